@@ -49,7 +49,7 @@ constexpr std::chrono::milliseconds timeWithoutProgress(400);
 constexpr std::chrono::milliseconds progressInterval(100);
 constexpr qint64 largeFileBytes = qint64(32) * 1024 * 1024;
 
-/// Says what the file is. Empty for a kind that can be opened.
+/// Returns a message that says why the file cannot be opened, or an empty text if it can be.
 QString whyNotOpened(const RecognisedFile &file, const QString &name)
 {
     using enum RecognisedFile::Kind;
@@ -154,7 +154,7 @@ FileOpener::~FileOpener() = default;
 
 bool FileOpener::eventFilter(QObject *watched, QEvent *event)
 {
-    // On the start page, a log is no address.
+    // An etcd log that is pasted on the start page opens as a log, and does not go into the address field.
     if (watched != &m_window && event->type() == QEvent::KeyPress &&
         static_cast<QKeyEvent *>(event)->matches(QKeySequence::Paste) && hasLogInClipboard()) {
         pasteLog();
@@ -186,7 +186,7 @@ void FileOpener::ask(bool forFolder)
     dialog->setOption(QFileDialog::ShowDirsOnly, forFolder);
     connect(dialog, &QFileDialog::fileSelected, this, &FileOpener::open);
     connect(dialog, &QFileDialog::filesSelected, this, [this](const QStringList &paths) {
-        if (paths.size() > 1) // one file comes with both signals
+        if (paths.size() > 1) // fileSelected has already handled a single file
             openAll(paths);
     });
     dialog->open();
@@ -233,7 +233,8 @@ void FileOpener::openSnapshot(const QString &path)
     showProgressAtStart();
 }
 
-/// Making the start page is a UI stall once the window is there. So a long reading has it from the beginning.
+/// Shows the progress of a large file at once if the window is not visible yet. Creating the start page
+/// later, in a visible window, would stall the UI.
 void FileOpener::showProgressAtStart()
 {
     if (const QFileInfo file(m_path);
@@ -268,7 +269,7 @@ void FileOpener::take(const RecognisedFile &file)
     emit offered();
 }
 
-/// Beside a log, a file of no known kind may be an empty or damaged part of it. The timeline says so.
+/// Also accepts unrecognized files beside a log: they may be empty or damaged parts of that log.
 void FileOpener::takeLogs(const QList<RecognisedFile> &files)
 {
     using enum RecognisedFile::Kind;
@@ -333,7 +334,7 @@ void FileOpener::finishSnapshot()
 {
     const std::unique_ptr<SnapshotOpening> opening = std::move(m_opening);
     const std::optional<SnapshotFault> &fault = opening->fault();
-    fault ? stop() : m_progress.stop(); // the progress stays until the tab replaces the start page
+    fault ? stop() : m_progress.stop(); // on success, the progress shows until the tab appears
     // A compressed file in which nothing was recognised is opened only to learn whether it is damaged.
     if (fault && m_file.kind == RecognisedFile::Kind::Packed &&
         (fault->kind == SnapshotFault::Kind::NoneInside || fault->kind == SnapshotFault::Kind::NoDatabase))
@@ -355,7 +356,7 @@ void FileOpener::showProgress()
     if (!m_page) {
         m_page = m_window.showStartPage();
         connect(m_page, &QObject::destroyed, &m_progress, [this] {
-            m_page.clear(); // only its QWidget is left
+            m_page.clear(); // stop() must not use the half-destroyed page
             stop();
         });
         m_progress.start(progressInterval);
@@ -364,7 +365,7 @@ void FileOpener::showProgress()
                            m_opening && m_opening->isUnpacking());
 }
 
-/// Called whenever another tab is in front, and for each workspace that its session makes after connecting.
+/// Opens the waiting file in the current tab if it can. Runs when the tabs change or that tab gets a page.
 void FileOpener::lookForCluster()
 {
     if (!m_isWaiting)

@@ -24,12 +24,12 @@ class SnapshotOpening;
 class StartPage;
 
 /// Opens what the user chooses, drops on the window or passes as an argument: one file, or several logs.
-/// - A snapshot or a data directory becomes a session. What is damaged is salvaged.
-/// - Logs join the timeline in front, or else get a tab of their own. They can also be pasted.
+/// - A snapshot or a data directory becomes a session. Damaged files are salvaged.
+/// - Logs are added to the current tab's timeline, or else get a new tab. They can also be pasted.
 /// - Connections are imported.
-/// - An EncryptionConfiguration decrypts the tab in front.
-/// - A file or folder of keys, or a recording, goes to the cluster in front, or else waits for the next one.
-///   That writes nothing.
+/// - An EncryptionConfiguration decrypts the objects in the current tab.
+/// - A file or folder of keys opens an import preview, and a recording is replayed. Both use the current
+///   tab's cluster, or wait until the user opens one. Neither writes to the cluster.
 ///
 /// If reading takes more than a moment, the start page shows the progress and offers to cancel. Closing that
 /// page cancels too.
@@ -39,25 +39,23 @@ class FileOpener final : public QObject
     Q_DISABLE_COPY_MOVE(FileOpener)
 
 public:
-    /// Both are borrowed and must outlive this object.
     FileOpener(MainWindow &window, Connections &connections);
     ~FileOpener() override;
 
-    /// Starts to read the file or folder. A file that is still being read, or that waits, is cancelled.
+    /// Starts to read the file or folder. Cancels a file that is still being read or waits for a cluster.
     void open(const QString &path);
-    /// The same for one file, or for several that must be logs.
+    /// Like open(), for one or more paths. Several files can be opened together only if they are etcd logs.
     void openAll(const QStringList &paths);
-    /// The same for a file that is said to be a snapshot, or for a data directory.
+    /// Like open(), but reads `path` as a snapshot or data directory without detecting its type.
     void openSnapshot(const QString &path);
 
 signals:
-    /// The slot takes the session, which is not open yet.
+    /// The receiver takes ownership of the session, which is not open yet.
     void ready(std::unique_ptr<etcdscope::Session> &session);
-    /// The file makes no session, and the window shows what the user can do with it.
+    /// The file has opened without a session of its own, for example as a log or an import preview.
     void offered();
-    /// This is worth opening again. `path` is what the user has chosen.
+    /// The file can be added to the recent files. `path` is the path that the user chose.
     void opened(const QString &path, const etcdscope::RecognisedFile &file);
-    /// `text` is for the user, and `details` are technical.
     void failed(const QString &text, const QString &details);
 
 protected:
@@ -69,7 +67,7 @@ private:
     void take(const RecognisedFile &file);
     void takeLogs(const QList<RecognisedFile> &files);
     void pasteLog();
-    /// `add` returns why it has added nothing, or an empty text.
+    /// `add` adds logs to the LogSet. It returns an error message, or an empty text on success.
     void addToTimeline(const std::function<QString(LogSet &)> &add);
     void readSnapshot(const RecognisedFile &file);
     void finishSnapshot();
@@ -81,15 +79,15 @@ private:
 
     MainWindow &m_window;
     Connections &m_connections;
-    QString m_path; // as it was chosen
+    QString m_path; // the path that the user chose, made absolute
     QString m_name;
     RecognisedFile m_file;
     Call<RecognisedFile> m_recognising;
     Call<void> m_recognisingAll;
     std::unique_ptr<SnapshotOpening> m_opening;
-    QPointer<StartPage> m_page; // while it shows the progress, or that the file waits
+    QPointer<StartPage> m_page; // set while that page shows the progress or the waiting file
     QTimer m_progress;
-    bool m_isWaiting = false; // for a cluster to hand m_file to
+    bool m_isWaiting = false; // m_file waits for the user to open a cluster
     QMetaObject::Connection m_workspaceAdded;
 };
 

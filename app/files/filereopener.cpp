@@ -24,7 +24,7 @@ namespace etcdscope {
 
 namespace {
 
-/// With the kind of keys that the store has, in place of the kind that was asked for.
+/// Returns `facts.choice` with the kind of keys (certain or uncertain) that was actually read.
 RecoveryChoice effectiveChoice(const SnapshotFacts &facts)
 {
     RecoveryChoice choice = facts.choice;
@@ -33,7 +33,7 @@ RecoveryChoice effectiveChoice(const SnapshotFacts &facts)
     return choice;
 }
 
-/// Also through a dialog. Null unless that tab shows files.
+/// The tab that contains `part` or its dialog. Null unless that tab shows a snapshot or data directory.
 SessionView *tabOfFiles(QWidget &part)
 {
     for (QWidget *above = &part; above; above = above->parentWidget()) {
@@ -74,7 +74,7 @@ FileReopener::FileReopener(MainWindow &window, Show show)
         if (m_view)
             m_view->recoveryBars()->setProgress(m_opening->progress());
         else
-            stop(); // its tab was closed
+            stop(); // the tab was closed
     });
     connect(&window.openTabs(), &OpenTabs::reopenRequested, this, &FileReopener::start);
 }

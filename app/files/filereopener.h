@@ -20,15 +20,14 @@ class Session;
 class SessionView;
 class SnapshotOpening;
 
-/// A session over the files that `opening` has read without a fault. Its name is `fileName` or that of the
-/// member, and says if the keys are uncertain.
+/// Creates a session for the files that `opening` has read successfully. The session is named after the
+/// member, or else `fileName`. The name also says if the keys are uncertain.
 [[nodiscard]] std::unique_ptr<Session> sessionOfFiles(const SnapshotOpening &opening,
                                                       const QString &fileName);
-/// The database of every member is called "db", so the name of its data directory is added.
+/// The file name to show. Every member's database is called "db", so that becomes "<data directory>/db".
 [[nodiscard]] QString nameOfFile(const QString &path);
 
-/// Answers OpenTabs::reopenFiles(). One tab's files are read at a time, and a newer request cancels the older
-/// one.
+/// Implements OpenTabs::reopenFiles(). A new request cancels the one that is still running.
 class FileReopener final : public QObject
 {
     Q_OBJECT
@@ -38,7 +37,6 @@ public:
     /// Shows a session in place of `replaced`, or else in a new tab.
     using Show = std::function<SessionView *(std::unique_ptr<Session> session, SessionView *replaced)>;
 
-    /// `window` is borrowed and must outlive this object.
     FileReopener(MainWindow &window, Show show);
     ~FileReopener() override;
 
@@ -51,7 +49,7 @@ private:
 
     MainWindow &m_window;
     const Show m_show;
-    QPointer<SessionView> m_view; // whose files are being read
+    QPointer<SessionView> m_view; // the tab whose files are being read
     std::unique_ptr<SnapshotOpening> m_opening;
     bool m_replaces = false;
     QTimer m_progress;

@@ -20,7 +20,6 @@ class LogTab final : public QWidget
     Q_DISABLE_COPY_MOVE(LogTab)
 
 public:
-    /// Both are borrowed.
     LogTab(OpenTabs &openTabs, ActionRegistry &registry);
     ~LogTab() override;
 
@@ -28,7 +27,7 @@ public:
 
 private:
     LogSet m_logs;
-    std::unique_ptr<TimelinePage> m_page; // ends before the logs that it borrows
+    std::unique_ptr<TimelinePage> m_page; // must be destroyed before m_logs, which it uses
 };
 
 } // namespace etcdscope

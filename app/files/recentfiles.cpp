@@ -58,7 +58,7 @@ QString RecentFile::description() const
     const auto found = std::ranges::find(recentKinds, kind, &RecentKind::kind);
     if (found == recentKinds.end())
         return formatSize(size);
-    if (kind == RecognisedFile::Kind::KeyFolder) // its files are not counted
+    if (kind == RecognisedFile::Kind::KeyFolder) // the size of a folder is not measured
         return QCoreApplication::translate("RecentFile", found->shown);
     return QStringLiteral("%1 · %2").arg(QCoreApplication::translate("RecentFile", found->shown),
                                          formatSize(size));

@@ -11,7 +11,7 @@ class QSettings;
 
 namespace etcdscope {
 
-/// A file or folder as it was when the user last opened it. Listing it touches no disk that may be slow.
+/// A recently opened file or folder. Its kind and size are stored, so listing it touches no slow disk.
 struct RecentFile
 {
     QString path;
@@ -23,9 +23,8 @@ struct RecentFile
     [[nodiscard]] QString description() const;
 };
 
-/// The latest one first.
+/// Newest first.
 [[nodiscard]] QList<RecentFile> recentFiles(QSettings &settings);
-/// Keeps the latest few.
 void addRecentFile(QSettings &settings, const RecentFile &file);
 void removeRecentFile(QSettings &settings, const QString &path);
 

@@ -22,7 +22,7 @@ namespace {
 
 using ConflictSide = WorkConflicts::Side;
 
-/// What a diff of the values does not show.
+/// Describes the kind of a staged change, such as "deleted", which a diff of the values does not show.
 QString stagedNote(const SharedChange &change)
 {
     if (!change)
@@ -72,15 +72,16 @@ ConflictsDialog::ConflictsDialog(KeySpace &keys, WorkConflicts &conflicts, QWidg
     addForAll(tr("Keep All &New"), "workConflicts.allNew", ConflictSide::New);
     QPushButton *const closeButton = buttons->button(QDialogButtonBox::Close);
     closeButton->setObjectName(QStringLiteral("workConflicts.close"));
-    closeButton->setDefault(true); // Enter chooses no side
+    closeButton->setDefault(true); // so Enter resolves no conflict by accident
     closeButton->setFocus();
-    m_review->findChild<FullWidthButton *>()->hide(); // there is no list beside it
+    m_review->findChild<FullWidthButton *>()->hide(); // this dialog has no list to hide
     auto *const layout = new QVBoxLayout(this);
     layout->addWidget(m_review, 1);
     layout->addWidget(buttons);
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
     connect(&conflicts, &WorkConflicts::resolved, this, &ConflictsDialog::showConflicts);
-    connect(&conflicts, &QObject::destroyed, this, [this] { delete this; }); // nothing may run after it
+    // Delete the dialog at once. With deleteLater(), a slot could still use the destroyed `conflicts`.
+    connect(&conflicts, &QObject::destroyed, this, [this] { delete this; });
     showConflicts();
 }
 

@@ -13,15 +13,15 @@ class KeySpace;
 class ReviewPage;
 struct ReviewItem;
 
-/// Shows the stored and the new side of each of the WorkConflicts, and lets the user choose. Writes nothing
-/// to the cluster. Closes after the last conflict or with `conflicts`, and then deletes itself.
+/// Shows each conflict between a stored edit and a new one, and lets the user choose. Writes nothing to the
+/// cluster. Deletes itself when it is closed, when no conflict is left, or when `conflicts` is destroyed.
 class ConflictsDialog final : public QDialog
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(ConflictsDialog)
 
 public:
-    /// `conflicts` are those of the keeper of `keys`. Both are borrowed.
+    /// `conflicts` must belong to the WorkKeeper of `keys`.
     ConflictsDialog(KeySpace &keys, WorkConflicts &conflicts, QWidget *parent);
 
 private:

@@ -16,12 +16,12 @@ namespace etcdscope {
 namespace {
 
 constexpr int healthFileVersion = 1;
-constexpr int pauseAfterNews = 1'000;    // milliseconds
-constexpr int pauseWithoutNews = 60'000; // an open tab renews the time all the while
+constexpr int pauseAfterNews = 1'000;    // milliseconds until a changed health is saved
+constexpr int pauseWithoutNews = 60'000; // if only a time has changed, as it does constantly in an open tab
 
 QHash<QString, HealthStore::Record> readHealthFile(const QString &path)
 {
-    constexpr qint64 largestFile = 16 * 1024 * 1024; // it only spares a check, and is written anew
+    constexpr qint64 largestFile = 16 * 1024 * 1024; // a larger file is ignored: it is only a cache
     if (path.isEmpty())
         return {};
     const Result<QByteArray> bytes = StoredFile::readBytes(path, largestFile);

@@ -16,12 +16,12 @@ namespace etcdscope {
 
 struct Profile;
 
-/// Names where a saved connection leads. Health that was seen at another place is not that of its cluster.
+/// Joins the addresses of a saved connection. If they change, its stored health no longer applies.
 [[nodiscard]] QString placeOfProfile(const Profile &profile);
 
-/// The last known health of each connection and address, by shelfName(), in a file that only the user can
-/// read. It has no keys and no secrets. The file is a cache: if it cannot be read or written, the health is
-/// unknown at the next start. A worker reads and writes it. The destructor writes what is left.
+/// Stores the last known health of each connection and address under its shelfName(), in a file that only the
+/// user can read. The file has no keys and no secrets. It is a cache: if it cannot be read or written, the
+/// health is unknown at the next start. A worker reads and writes it. The destructor saves unsaved changes.
 class HealthStore final : public QObject
 {
     Q_OBJECT
@@ -35,7 +35,7 @@ public:
         QJsonObject connection; ///< for an address: how to open it again, see profileToJson()
     };
 
-    /// An empty `path` keeps nothing between runs.
+    /// With an empty `path`, nothing is saved.
     explicit HealthStore(QString path);
     ~HealthStore() override;
 
@@ -44,7 +44,7 @@ public:
     [[nodiscard]] bool isLoaded() const { return m_isLoaded; }
     [[nodiscard]] Record record(const QString &id) const { return m_records.value(id); }
     [[nodiscard]] QList<QString> ids() const { return m_records.keys(); }
-    /// Keeps the time of the last answer if this is none.
+    /// If `record` has no time of the cluster's last answer, the time in the previous record is kept.
     void note(const QString &id, Record record);
     void keepOnly(const QSet<QString> &ids);
 
@@ -60,7 +60,7 @@ private:
     QHash<QString, Record> m_records;
     bool m_isLoading = false;
     bool m_isLoaded = false;
-    QTimer m_pause; // runs while there is something to write
+    QTimer m_pause; // delays the next save; active while there are unsaved changes
     QThreadPool m_writer;
 };
 

@@ -9,7 +9,7 @@ HistoryKeeper::HistoryKeeper(KeySpace &keys, const QString &path, QObject *paren
     , m_stored(keys.journal(), keys.preferences())
     , m_keeper(m_stored, keys.journal(), m_templates, path)
 {
-    // The keeper's last save reads the journal.
+    // Delete this object before the journal is destroyed, because m_keeper's last save reads the journal.
     connect(&keys, &KeySpace::closing, this, [this] { delete this; });
 }
 

@@ -9,22 +9,22 @@
 
 namespace etcdscope {
 
-/// Saves the journal of a key space in its work file, and nothing else of the tab. The WorkKeeper gets stores
-/// of its own for the rest, so edits that the file has already stay in it. Deleted when the key space closes.
+/// Saves only the journal of a key space in its work file. The WorkKeeper gets separate edits and templates,
+/// so those in the file stay there, and the tab's are not saved. Deleted when the key space closes.
 class HistoryKeeper final : public QObject
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(HistoryKeeper)
 
 public:
-    /// Before keeper() starts, give it a source that has a key: without one it would write in the clear.
+    /// Give keeper() a WorkKeySource that has a key before it starts, or it writes the file unencrypted.
     HistoryKeeper(KeySpace &keys, const QString &path, QObject *parent);
 
     [[nodiscard]] WorkKeeper &keeper() { return m_keeper; }
-    /// Has the edits from the time when the connection kept all its local data.
+    /// The file's contents. They can include edits from a time when the connection still saved edits.
     [[nodiscard]] SavedWork storedWork() const;
     void removeStoredEdits();
-    /// Deletes the file. Its edits move to the tab.
+    /// Deletes the work file, and moves the edits that it had into the tab.
     void stop();
 
 private:

@@ -11,23 +11,23 @@ namespace etcdscope {
 class SessionView;
 class WorkKeySource;
 
-/// The one message of a tab about a locked keychain. It says what is not being kept, and offers Unlock. It
-/// goes away with WorkKeySource::unlocked(), whichever tab the user has unlocked in. Owned by the view.
+/// A tab's single message about a locked keychain. It says what cannot be saved, and offers Unlock. Unlocking
+/// in any tab dismisses the message in all tabs. Owned by the view.
 class KeychainNotice final : public QObject
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(KeychainNotice)
 
 public:
-    /// From the least to the most severe.
+    /// What the locked keychain means for the tab, from the least to the most severe.
     enum class Effect {
         OtherDataUnread, ///< a file that this tab does not write cannot be read
         NotEncrypted,
-        HistoryNotKept, ///< the tab may only write encrypted files
+        HistoryNotKept, ///< the history may only be saved encrypted, so it is not saved
         NotKept,        ///< the tab's own file cannot be read, so nothing is written
     };
 
-    /// `view` becomes the parent. `keys` is borrowed, and may be null.
+    /// `keys` may be null.
     KeychainNotice(SessionView &view, WorkKeySource *keys);
 
     /// Shows the most severe effect so far. Returns false, and shows nothing, if the keychain is not locked.

@@ -15,7 +15,7 @@ namespace etcdscope {
 
 namespace {
 
-/// Takes no FileClaim, which could make a tab wait. A work file is always replaced as a whole.
+/// Reads without locking, which could make a tab wait. That is safe, as work files are replaced atomically.
 Result<QByteArray> readWorkFile(const QString &path)
 {
     QFile file(path);

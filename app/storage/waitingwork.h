@@ -12,16 +12,16 @@ namespace etcdscope {
 
 class WorkKeys;
 
-/// The work in one file that its cluster does not have yet.
+/// Counts the staged changes and unsaved edits in one work file.
 struct WaitingWork
 {
     QString connection; ///< see shelfName()
     QString name;       ///< see WorkOrigin::connection
     qsizetype staged = 0;
     qsizetype edited = 0;
-    bool isUnreadable = false; ///< so it may have any work
-    QDateTime changed;         ///< of the file
-    qint64 size = 0;           ///< of the file
+    bool isUnreadable = false; ///< then the counts are unknown
+    QDateTime changed;         ///< the file's modification time
+    qint64 size = 0;           ///< the file's size
 
     [[nodiscard]] bool isEmpty() const { return staged == 0 && edited == 0; }
 };
@@ -29,12 +29,12 @@ struct WaitingWork
 /// By the path of the file.
 using WorkFiles = QHash<QString, WaitingWork>;
 
-/// Counts the work in all files of `folder`, also in those of open tabs. Reads only the files that differ
-/// from `known`, and needs no key. Blocks.
+/// Counts the work in all files of `folder`, including those of open tabs. Skips reading a file whose size
+/// and time are as in `known`. Needs no encryption key. Blocks.
 [[nodiscard]] WorkFiles countWaitingWork(const QString &folder, const WorkFiles &known);
 
 /// Removes the edits and staged changes from the files of a connection. The journal and the templates stay.
-/// An error of kind Conflict if a tab has such a file, else of kind Local. Blocks.
+/// Fails with ErrorKind::Conflict if such a file is open in a tab, and otherwise with Local. Blocks.
 [[nodiscard]] Result<void> discardWaitingWork(const QString &folder, const QString &connection,
                                               WorkKeys &keys);
 

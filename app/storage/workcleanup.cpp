@@ -46,13 +46,13 @@ void WorkCleanup::run()
     const QString pattern = shelfName(m_view.session().settings()) + QLatin1String("-*.work");
     const QStringList files = WorkKeeper::filesIn(m_folder, pattern);
     for (const QString &copy : folder.entryList({pattern + QLatin1String(".copy")}, QDir::Files))
-        QFile::remove(folder.filePath(copy));               // see CopyRun
-    if (keepsOnlyHistory(m_view) && hasWorkKey(m_workKeys)) // WorkKeyring has encrypted the files with it
+        QFile::remove(folder.filePath(copy));               // the saved job of an unfinished CopyRun
+    if (keepsOnlyHistory(m_view) && hasWorkKey(m_workKeys)) // the files may stay: WorkKeyring encrypts them
         return;
     for (const QString &path : files) {
         if (m_locked.contains(path))
             continue;
-        withWorkKeys( // without keys, an encrypted history stays
+        withWorkKeys( // if the history may stay, pass no keys, so that encrypted files are left alone
             keepsOnlyHistory(m_view) ? nullptr : m_workKeys, this,
             [path](WorkKeys &keys) { return WorkKeeper::removeJournal(path, &keys); },
             [this, path](const std::optional<SavedWork> &left, bool isKeyMissing) {
@@ -65,7 +65,7 @@ void WorkCleanup::run()
                         run();
                     });
                 } else if (!left) {
-                    m_retry.start(); // another tab keeps its work there
+                    m_retry.start(); // the file is open in another tab
                 } else if (left->hasUnwritten()) {
                     offerEdits(*left, path, [path] { (void)WorkKeeper::remove(path); });
                 }
@@ -96,7 +96,7 @@ void WorkCleanup::offerEdits(const SavedWork &left, const QString &path, const s
     const QByteArray topic = "left " + path.toUtf8();
     const auto restore = [this, &space, remove, left, topic] {
         m_view.messages().dismiss(topic);
-        // A key that is edited here keeps this edit, and the other one stays on disk.
+        // If this tab has its own edit of a key, that edit wins, and the file stays on disk.
         if (space.pending().restoreUnwritten(left))
             remove();
     };

@@ -17,7 +17,7 @@ struct SavedWork;
 
 /// Whether the tab's session may save its change history on disk, but not its edits.
 [[nodiscard]] bool keepsOnlyHistory(SessionView &view);
-/// Whether the keychain has provided a key for work files. `source` may be null.
+/// Whether the keychain has provided an encryption key for work files. `source` may be null.
 [[nodiscard]] bool hasWorkKey(const WorkKeySource *source);
 
 /// Cleans up the work files of a connection that may no longer save its edits on disk. A journal is deleted
@@ -29,12 +29,12 @@ class WorkCleanup final : public QObject
     Q_DISABLE_COPY_MOVE(WorkCleanup)
 
 public:
-    /// All are borrowed. `workKeys` may be null.
+    /// `workKeys` may be null.
     WorkCleanup(SessionView &view, const QString &folder, WorkKeySource *workKeys, WorkMessages &messages);
 
     /// Call this once the link's cluster and user are known. Edits are only offered to such a link.
     void addLink(const Link &link) { m_links.insert(&link); }
-    /// Goes through the connection's files. If keepsOnlyHistory(), an encrypted journal stays.
+    /// Cleans up each work file of the connection. If keepsOnlyHistory(), an encrypted journal stays.
     void run();
     /// Offers the edits `left` from the file at `path`, once, if they belong to this cluster and user. Calls
     /// `remove` when the user discards them or has restored all of them.

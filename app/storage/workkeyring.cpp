@@ -18,7 +18,7 @@ namespace {
 
 constexpr int keyClaimPause = 100; // milliseconds
 
-/// Null if there is none yet.
+/// Reads the id of the key that encrypts new files. Null if there is no such key yet.
 QUuid currentKeyId(const QString &path)
 {
     const Result<QByteArray> text = StoredFile::readBytes(path, 100);
@@ -47,7 +47,7 @@ Call<void> WorkKeyring::provideKey()
     return provideKey(Prompting::Never);
 }
 
-/// A file's key comes first, because it may be in another keyring than the one for new keys.
+/// Unlocks an existing file's key first, because it may be in another keyring than the key for new files.
 Call<void> WorkKeyring::unlock()
 {
     return chained<void>(m_lockedKey.isNull() ? answered<void>({}) : load(m_lockedKey, Prompting::Allowed),
@@ -135,12 +135,12 @@ void WorkKeyring::claimAndCreate(const QUuid &formerId, Prompting prompting)
     inBackground(
         this,
         [claim, path = m_idPath] {
-            (void)makeOwnerOnlyFolder(QFileInfo(path).path()); // without it, the claim is impossible
+            (void)makeOwnerOnlyFolder(QFileInfo(path).path()); // the lock file needs this folder
             const FileClaim::Outcome outcome = claim->take();
             return std::pair(outcome, currentKeyId(path));
         },
         [this, claim, formerId, prompting](const std::pair<FileClaim::Outcome, QUuid> &found) {
-            if (found.second != formerId) // another program was first
+            if (found.second != formerId) // another program has just created a key
                 findCurrent(prompting);
             else if (found.first == FileClaim::Outcome::Ours)
                 create(claim, prompting);
@@ -167,8 +167,8 @@ void WorkKeyring::create(const std::shared_ptr<FileClaim> &claim, Prompting prom
                   inBackground(
                       this,
                       [claim, path = m_idPath, id = key->id()] {
-                          // Each work file names its own key. If this fails, the next start only creates
-                          // another.
+                          // A failure is harmless: each work file names its own key, and the next start
+                          // creates another key.
                           return bool(StoredFile::write(path, id.toByteArray(QUuid::WithoutBraces) + '\n'));
                       },
                       [this, stored = *key](bool) {
@@ -185,7 +185,7 @@ void WorkKeyring::encryptOlderFiles(const QString &folder)
         return;
     QThreadPool::globalInstance()->start([folder, key = *latest] {
         for (const QString &path : WorkKeeper::filesIn(folder, QStringLiteral("*.work")))
-            (void)WorkKeeper::encrypt(path, key); // else the tab that opens it does so, and reports errors
+            (void)WorkKeeper::encrypt(path, key); // on failure, the tab that opens the file tries again
     });
 }
 

@@ -13,18 +13,17 @@ namespace etcdscope {
 
 class FileClaim;
 
-/// Keeps the keys of work files in the keychain, which it does not touch until it is asked for a key. With
-/// the first key, it encrypts the older work files that no tab has open.
+/// Stores the encryption keys of work files in the keychain, which is not touched until a key is needed. As
+/// soon as the first key is known, the unencrypted work files that no tab has open are encrypted.
 ///
-/// Each key has its own entry, and no entry is ever replaced: a locked keychain can answer "not found". The
-/// file `work-key-id` names the key for new files. Its lock lets one program at a time create a key.
+/// Each key has its own entry. No entry is ever replaced, because a locked keychain can answer "not found".
+/// The file `work-key-id` names the key for new files. Its lock lets one program at a time create a key.
 class WorkKeyring final : public WorkKeySource
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(WorkKeyring)
 
 public:
-    /// `keychain` is borrowed. `stateFolder` is that of the Application.
     WorkKeyring(SecretStore &keychain, const QString &stateFolder);
 
     [[nodiscard]] Call<void> load(const QUuid &id) override;
@@ -35,10 +34,10 @@ public:
 private:
     [[nodiscard]] Call<void> load(const QUuid &id, Prompting prompting);
     [[nodiscard]] Call<void> provideKey(Prompting prompting);
-    /// Starts `begin`, unless the same request is under way. The null id stands for provideKey().
+    /// Calls `begin`, or joins the running request with the same `id`. provideKey() uses the null id.
     [[nodiscard]] Call<void> request(const QUuid &id, const std::function<void()> &begin);
     void finish(const QUuid &id, const Result<void> &result);
-    /// The error is NotFound if the keychain has answered without that key.
+    /// Fails with NotFound if the keychain answers but does not have this key.
     [[nodiscard]] Call<WorkKey> read(const QUuid &id, Prompting prompting);
     void findCurrent(Prompting prompting);
     void claimAndCreate(const QUuid &formerId, Prompting prompting);
@@ -49,7 +48,7 @@ private:
     const QString m_idPath;
     std::map<QUuid, std::vector<Promise<void>>> m_requests;
     bool m_isLocked = false;
-    QUuid m_lockedKey; // the last one that could not be read without a prompt
+    QUuid m_lockedKey; // the id of the last key that could not be read without a prompt
 };
 
 } // namespace etcdscope

@@ -64,7 +64,7 @@ void WorkMessages::connectEditKeeper(KeySpace &space, WorkKeeper &keeper)
                                      .arg(shortKeyList(keys));
             m_view.showInformation(text);
             connect(&drafts, &DraftStore::changed, this, [this, &drafts, keys, text](const QByteArray &key) {
-                if (!drafts.contains(key) && keys.contains(key)) // it is saved or discarded
+                if (!drafts.contains(key) && keys.contains(key)) // a restored edit was saved or discarded
                     m_view.messages().withdraw(text);
             });
         });

@@ -27,10 +27,10 @@ class WorkMessages final : public QObject
     Q_DISABLE_COPY_MOVE(WorkMessages)
 
 public:
-    /// All are borrowed. `workKeys` may be null.
+    /// `workKeys` may be null.
     WorkMessages(SessionView &view, WorkKeySource *workKeys, KeychainNotice &notice);
 
-    // Call these before the keeper starts: one of the first two, and then connectKeeper().
+    // Before the keeper starts, call connectEditKeeper() or connectHistoryKeeper(), and then connectKeeper().
     void connectEditKeeper(KeySpace &space, WorkKeeper &keeper);
     void connectHistoryKeeper(WorkKeeper &keeper);
     void connectKeeper(WorkKeeper &keeper);
@@ -39,14 +39,12 @@ public:
     void reportHistoryNotKept();
     [[nodiscard]] bool hasReportedHistory() const { return m_hasReportedHistory; }
     void reportInterruptedRun(const Journal &journal, quint64 run);
-    /// Says that the file at `path` cannot be decrypted. `effect` is a sentence on what that means for the
-    /// tab, or empty if the tab does not write this file. Calls `retry` when the user unlocks the keychain or
-    /// clicks Retry.
+    /// Says that the file at `path` cannot be decrypted. `effect` is a sentence about the consequence for the
+    /// tab, or empty if the tab does not write this file. Calls `retry` after an unlock or a click on Retry.
     void reportMissingKey(const QString &path, const QString &effect, const std::function<void()> &retry);
 
-    /// Says that a work file cannot be decrypted, and what the user can do.
     [[nodiscard]] static QString missingKeyText();
-    /// Names the edits that the file at `path` lacked, if there are any. Opens no prompt and takes no focus.
+    /// Lists the edits with secrets that were not saved to `path` and are lost. Takes no focus.
     static void reportLostWork(SessionView &view, const QString &path, const WithheldWork &lost);
 
 private:

@@ -100,7 +100,7 @@ void WorkOffer::look()
     const WorkKeeper *const keeper = ownKeeper();
     for (const QString &path : WorkKeeper::filesIn(QFileInfo(m_ownPath).path(), QStringLiteral("*.work"))) {
         const WorkName name = WorkName::of(path);
-        // A session that keeps no work asks about its own files: see WorkCleanup.
+        // If the session saves no work, WorkCleanup handles all files of its connection.
         const bool isOwn = keeper ? path == m_ownPath : name.connection == own.connection;
         if (name.cluster != own.cluster || name.isV2 != own.isV2 || isOwn || m_seen.contains(path) ||
             (keeper && keeper->origin().otherClusters.contains(name.fileName())))
@@ -144,7 +144,7 @@ void WorkOffer::consider(const QString &path, const SavedWork &work)
     const WorkName name = WorkName::of(path);
     if (work.isEmpty() || !name.isFor(m_user, work.origin))
         return;
-    // A file of an older format is shared by all users of its connection.
+    // All users of a connection shared one file in the older format. Restore such a file without asking.
     if (work.isOfOlderFormat && name.connection == WorkName::of(m_ownPath).connection)
         takeOver(path);
     else
@@ -180,7 +180,7 @@ void WorkOffer::offer(const QString &path, const SavedWork &work)
     m_view.messages().show(topicOfWork(path), message);
 }
 
-/// The file is read again: it may have changed since the offer.
+/// Reads the file again, because it may have changed since the message was shown.
 void WorkOffer::takeOver(const QString &path)
 {
     m_view.messages().dismiss(topicOfWork(path));

@@ -18,7 +18,7 @@ class WorkKeySource;
 struct SavedWork;
 struct WorkOrigin;
 
-/// The parts of the name of a file with work: "<connection>-<cluster>[-u<user>][-v2].work".
+/// The parts of a work file's name: "<connection>-<cluster>[-u<user>][-v2].work".
 struct WorkName
 {
     QString connection; ///< see shelfName()
@@ -26,32 +26,31 @@ struct WorkName
     QString user; ///< see tagOf()
     bool isV2 = false;
 
-    /// The cluster is 0 if this is no such name.
+    /// Parses the file name of `path`. If it has another form, `cluster` is 0.
     [[nodiscard]] static WorkName of(const QString &path);
-    /// A hash of a user's name; empty for nobody.
+    /// A hash of an etcd user's name; empty if no user is signed in.
     [[nodiscard]] static QString tagOf(const QByteArray &user);
     [[nodiscard]] QString fileName() const;
-    /// Whether the user `name` has worked in this file, or nobody who was signed in.
+    /// Whether the etcd user `name` has worked in this file. A file without any user belongs to everybody.
     [[nodiscard]] bool isFor(const QByteArray &name, const WorkOrigin &origin) const;
 };
 
-/// Offers the work that the same user has done on the same cluster through another address or connection.
-/// Clusters that one script has made share an id, so only the person can tell that it is the same cluster.
-/// Work that is open in another tab is offered when that tab has closed.
+/// Offers to restore the edits that the same user has made on the same cluster through another address or
+/// connection. The user must confirm, because clusters that one script has set up share their cluster id. A
+/// work file that is open in another tab is offered after that tab has closed.
 class WorkOffer final : public QObject
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(WorkOffer)
 
 public:
-    /// `view` becomes the parent. `ownPath` is the file of `keys`, also if the session keeps no work.
-    /// `workKeys` and `notice` are borrowed. `workKeys` may be null.
+    /// `ownPath` is the work file of `keys`, even if the session saves no work. `workKeys` may be null.
     WorkOffer(SessionView &view, KeySpace &keys, const QString &ownPath, WorkKeySource *workKeys,
               KeychainNotice &notice);
 
-    /// Looks for the work of the session's present user. The file of `keys` must have been read by now.
+    /// Searches other work files for the current user's work. Call it after the tab's own file has been read.
     void look();
-    /// Says who saves the journal, if `keys` has no keeper for all of its work. Borrowed; null = nobody.
+    /// Sets the keeper of a tab that saves only its journal (see HistoryKeeper). May be null.
     void setHistoryKeeper(WorkKeeper *keeper) { m_historyKeeper = keeper; }
 
 private:
@@ -70,7 +69,7 @@ private:
     WorkKeeper *m_historyKeeper = nullptr;
     QByteArray m_user;
     QSet<QString> m_seen; // files that were read for this user, or are being read
-    QTimer m_again;       // while a file has a keeper
+    QTimer m_again;       // retries the files that are open in another tab
 };
 
 } // namespace etcdscope

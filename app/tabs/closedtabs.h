@@ -24,7 +24,6 @@ class ClosedTabs final : public QObject
     Q_DISABLE_COPY_MOVE(ClosedTabs)
 
 public:
-    /// Both are borrowed, and `restore` owns this object.
     ClosedTabs(MainWindow &window, SessionRestore &restore);
 
 private:
@@ -35,13 +34,13 @@ private:
     };
 
     void addConnection(QWidget *tab);
-    /// Null if no open connection has a closed key.
+    /// The view in which a key tab was closed most recently. Null if no key tab can be reopened.
     [[nodiscard]] KeySpaceView *viewOfLastClosedKey() const;
     void reopenLast();
 
     MainWindow &m_window;
     SessionRestore &m_restore;
-    QList<Connection> m_connections; // the latest last
+    QList<Connection> m_connections; // in the order of closing
 };
 
 } // namespace etcdscope

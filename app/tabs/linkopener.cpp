@@ -20,7 +20,7 @@ namespace etcdscope {
 
 namespace {
 
-/// Goes to the key or folder of the link, as soon as the session has its API.
+/// Goes to the key or folder of the link. Waits until the session has connected to the link's API.
 void showLinkedItem(SessionView &view, const EtcdLink &link)
 {
     const Api api = link.isV2 ? Api::V2 : Api::V3;
@@ -34,7 +34,7 @@ void showLinkedItem(SessionView &view, const EtcdLink &link)
         QObject::connect(&view.session(), &Session::statusChanged, &view, retry, once);
     else if (link.key)
         Workspace::lead(keys, ToKey{.key = *link.key, .api = api});
-    else if ((*found)->keys().feed().state() == LiveFeed::State::Loading) // a folder has no row before that
+    else if ((*found)->keys().feed().state() == LiveFeed::State::Loading) // the folder has no row yet
         QObject::connect(&(*found)->keys().feed(), &LiveFeed::stateChanged, &view, retry, once);
     else if (!link.prefix.isEmpty())
         Workspace::lead(keys, ToFolder{.prefix = link.prefix, .api = api});
@@ -79,7 +79,7 @@ void LinkOpener::ask(const QString &text)
         [this, link = *link] { openReadOnly(link); }, saved.mid(0, maxOffers));
 }
 
-/// Only the key comes from the link. The connection keeps its own addresses and limits.
+/// Takes only the key or folder from the link. The connection keeps its own addresses and limits.
 void LinkOpener::openSaved(const QUuid &id, const EtcdLink &link) const
 {
     m_tabs.showSaved(id, [link](SessionView &view) { showLinkedItem(view, link); });

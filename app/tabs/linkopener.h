@@ -23,7 +23,6 @@ class LinkOpener final : public QObject
 
 public:
     using Arrive = std::function<void(SessionView &)>;
-    /// How tabs are opened.
     struct Tabs
     {
         /// Shows the tab of a saved connection, and calls `arrive` once it has a session.
@@ -31,10 +30,9 @@ public:
         std::function<SessionView *(SessionSettings)> openByAddress;
     };
 
-    /// `window` and `profiles` are borrowed and must outlive this object.
     LinkOpener(MainWindow &window, const ProfileServices &profiles, Tabs tabs);
 
-    /// A text that is no valid link is refused on the start page.
+    /// Asks the user how to open the link. If `text` is not a valid link, the start page shows why.
     void ask(const QString &text);
 
 private:

@@ -36,7 +36,7 @@ bool receivesReply(QLocalSocket &socket, QByteArrayView expected, const QDeadlin
 }
 
 #ifdef Q_OS_WIN
-/// Pipes have no folder, so another user of the machine could have created one with our name.
+/// Checks that the pipe's server is in our Windows session. Any user can create a pipe with our name.
 bool isServerOnThisDesktop(const QLocalSocket &socket)
 {
     const auto pipe = reinterpret_cast<HANDLE>(socket.socketDescriptor());
@@ -51,7 +51,7 @@ bool isServerOnThisDesktop(const QLocalSocket &socket)
 
 QString linkSocketName(const QString &configFolder)
 {
-    // With the display, a link from a remote login does not open on a screen that the user cannot see.
+    // The name includes the display, so a link from a remote login does not open on another screen.
     const QByteArray identity = QDir::cleanPath(configFolder).toUtf8() + '\n' + qgetenv("DISPLAY") + '\n' +
                                 qgetenv("WAYLAND_DISPLAY");
     const QByteArray hash = QCryptographicHash::hash(identity, QCryptographicHash::Sha256).toHex().left(16);
@@ -73,14 +73,15 @@ bool sendLinkToRunningProgram(const QString &socketName, const QString &link)
     QLocalSocket socket;
     socket.setReadBufferSize(sizeof linkGreeting);
     socket.connectToServer(socketName);
-    // Without the greeting, a frozen program would find the link when it wakes up, and open it a second time.
+    // Wait for the greeting before sending the link. Otherwise a frozen program would read the link later,
+    // after this program has opened it itself.
     if (!socket.waitForConnected(int(deadline.remainingTime())) ||
         !receivesReply(socket, linkGreeting, deadline))
         return false;
 #ifdef Q_OS_WIN
     if (!isServerOnThisDesktop(socket))
         return false;
-    ::AllowSetForegroundWindow(ASFW_ANY); // only the program that the user has just started has this right
+    ::AllowSetForegroundWindow(ASFW_ANY); // pass our right to take the focus on to the running program
 #endif
     socket.write(message);
     return receivesReply(socket, linkConfirmation, deadline);
@@ -93,7 +94,7 @@ LinkServer::LinkServer(const QString &socketName, QObject *parent)
 {
     if (m_name.isEmpty())
         return;
-    m_lock.setStaleLockTime(0); // it is stale only when its process has ended
+    m_lock.setStaleLockTime(0); // the lock is stale only when its process has ended
     m_server.setSocketOptions(QLocalServer::UserAccessOption);
     connect(&m_server, &QLocalServer::newConnection, this, [this] {
         while (QLocalSocket *const client = m_server.nextPendingConnection())
@@ -107,10 +108,10 @@ void LinkServer::listenIfFree()
 {
     if (m_server.isListening())
         return;
-#ifdef Q_OS_WIN // a pipe ends with its process, and several programs can listen on it
+#ifdef Q_OS_WIN // no lock is needed: a pipe ends with its process, and can have several listeners
     m_server.listen(m_name);
 #else
-    // listen() would replace the socket of a running program too, so the lock decides whose it is.
+    // listen() would also replace the socket of a running program, so only the holder of the lock listens.
     if (!m_lock.tryLock(0))
         return;
     QLocalServer::removeServer(m_name); // left by a program that was killed
@@ -134,7 +135,7 @@ void LinkServer::readLink(QLocalSocket &client)
     const qsizetype end = message.indexOf('\0');
     if (end < 0 && message.size() < maxLinkMessageBytes)
         return;
-    client.disconnect(this); // one link for each connection
+    client.disconnect(this); // accept only one link per connection
     const QString link = end < 0 ? QString() : QString::fromUtf8(message.first(end));
     if (!EtcdLink::isLink(link))
         return client.deleteLater();

@@ -12,16 +12,16 @@ class QLocalSocket;
 
 namespace etcdscope {
 
-/// The socket of the programs that have their settings in `configFolder` and share this display. Empty if the
-/// user has no private runtime folder; then every link starts a program of its own.
+/// The socket name shared by all instances with this `configFolder` and display. Empty if the user has no
+/// private runtime folder; then every link starts a new instance.
 [[nodiscard]] QString linkSocketName(const QString &configFolder);
 
 /// Returns whether a running program has confirmed the link. Blocks for three seconds at most, so call it
 /// before there is a window.
 [[nodiscard]] bool sendLinkToRunningProgram(const QString &socketName, const QString &link);
 
-/// Receives links on a socket that only this user can reach. Of several programs, the first one listens.
-/// After it has ended, the next one that the user activates takes over.
+/// Receives links on a socket that only this user can reach. If several instances of the program run, the
+/// first one listens. After it has ended, the next instance that the user activates takes over.
 class LinkServer final : public QObject
 {
     Q_OBJECT
@@ -41,7 +41,7 @@ private:
     void readLink(QLocalSocket &client);
 
     const QString m_name;
-    QLockFile m_lock; // before m_server, which must have removed its socket when this is released
+    QLockFile m_lock; // declared first, so that it is released after m_server has removed its socket
     QLocalServer m_server;
 };
 

@@ -32,7 +32,7 @@ PlaygroundOpener::PlaygroundOpener(MainWindow &window, TabOpener &tabs, CommandL
                                                                    .section = MenuSection::Help});
     connect(tour, &QAction::triggered, this, [this] {
         if (!m_view)
-            m_window.showStartPage(); // it shows the progress of the start
+            m_window.showStartPage(); // that page shows the playground starting
         open();
         m_launcher->openTour();
     });
@@ -59,7 +59,7 @@ void PlaygroundOpener::open()
     connect(m_launcher.get(), &PlaygroundLauncher::failed, this, &PlaygroundOpener::showFailure);
     if (StartPage *page = m_window.startPage())
         page->setPlaygroundStarting(true);
-    // Without etcd, the user gets a snapshot of the sample data. An unattended run fails instead.
+    // If etcd is not installed, open a snapshot of the sample data. An unattended run fails instead.
     if (findEtcd().isEmpty() && !m_task.commandLine().runsAnErrand())
         m_launcher->startFromSnapshot();
     else
@@ -76,7 +76,7 @@ void PlaygroundOpener::cancel()
 
 void PlaygroundOpener::showSession(std::unique_ptr<Session> &session)
 {
-    m_view = m_tabs.showTemporary(std::move(session)); // its cluster ends with this program
+    m_view = m_tabs.showTemporary(std::move(session)); // not restored: the cluster ends with this program
     m_launcher->prepareTab(m_window, *m_view);
     if (!m_task.commandLine().key)
         m_launcher->welcome();

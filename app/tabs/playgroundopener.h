@@ -15,16 +15,14 @@ class Session;
 class SessionView;
 class TabOpener;
 
-/// Opens the playground when the window asks for it or for its tour, and keeps it to one at a time. Owned by
-/// the Application. Destroy it after the window, because the playground's session uses the cluster until it
-/// closes.
+/// Opens the playground, at most one at a time. Owned by the Application. Destroy it after the window,
+/// because the playground's session uses the cluster until it closes.
 class PlaygroundOpener final : public QObject
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(PlaygroundOpener)
 
 public:
-    /// All are borrowed.
     PlaygroundOpener(MainWindow &window, TabOpener &tabs, CommandLineTask &task);
     ~PlaygroundOpener() override;
 
@@ -41,7 +39,7 @@ private:
     MainWindow &m_window;
     TabOpener &m_tabs;
     CommandLineTask &m_task;
-    std::unique_ptr<PlaygroundLauncher> m_launcher; // null before the first start
+    std::unique_ptr<PlaygroundLauncher> m_launcher;
     QPointer<SessionView> m_view;
 };
 

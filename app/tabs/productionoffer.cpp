@@ -17,7 +17,7 @@ namespace etcdscope {
 
 namespace {
 
-constexpr char productionTopic[] = "production"; // of messages
+constexpr char productionTopic[] = "production";
 constexpr char declinedProduction[] = "session/notProduction";
 
 } // namespace
@@ -28,7 +28,7 @@ ProductionOffer::ProductionOffer(SessionView &view, QSettings &settings)
     , m_settings(settings)
 {
     const SessionSettings &opened = view.session().settings();
-    // Queued, because a session that is being destroyed can still emit, after the observers have ended.
+    // Queued, because a session that is being destroyed can still emit after view.observers() is gone.
     if (opened.environment == Environment() && !opened.isTemporary && !view.session().snapshot())
         connect(&view.session(), &Session::statusChanged, this, &ProductionOffer::look, Qt::QueuedConnection);
 }

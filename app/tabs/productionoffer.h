@@ -9,16 +9,15 @@ namespace etcdscope {
 
 class SessionView;
 
-/// Proposes Production in a tab whose cluster has the objects of a Kubernetes API server, unless its
-/// connection has an environment or the user has declined. Owned by the view.
+/// Suggests marking the connection as production if its cluster holds Kubernetes objects, unless the
+/// connection already has an environment or the user has declined. Owned by the view.
 class ProductionOffer final : public QObject
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(ProductionOffer)
 
 public:
-    /// `view` becomes the parent. `settings` is borrowed, and remembers for which connections the user has
-    /// declined.
+    /// `settings` stores the connections for which the user has declined.
     ProductionOffer(SessionView &view, QSettings &settings);
 
 signals:

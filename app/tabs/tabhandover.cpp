@@ -23,14 +23,14 @@ SavedWork workIn(KeySpace &keys)
     return workOf(keys.drafts(), keys.journal(), keys.stage(), keys.templates());
 }
 
-/// Returns false, and leaves the work in `from` too, if `to` could not take all of it.
+/// Moves edits, stage and journal to `to`. If `to` cannot take all, returns false and `from` keeps them.
 bool moveWork(KeySpace &from, KeySpace &to)
 {
     for (const QByteArray &key : from.drafts().keys())
         from.drafts().collect(key);
     to.preferences().copyFrom(from.preferences());
     SavedWork work = workIn(from);
-    work.drafts.clear(); // those are only the parts that may be written to disk
+    work.drafts.clear(); // workIn() omits large drafts and decrypted text, so copy the drafts in full
     for (const QByteArray &key : from.drafts().keys())
         work.drafts += *from.drafts().find(key);
     work.newKey = from.drafts().newKey();
@@ -52,8 +52,8 @@ bool hasConfirmedHistory(const LiveFeed &feed)
     return feed.state() == LiveFeed::State::Live || feed.isPolling();
 }
 
-/// The copied timeline file lacks the latest times, and a tab that stores nothing has no such file. The times
-/// wait until `to` is live, because a feed may empty its clock before that.
+/// Copies the known times of revisions, since the timeline file lacks the latest ones or does not exist.
+/// Waits until `to` is live, because a feed may clear its clock before that.
 void copyRevisionTimes(const LiveFeed &from, LiveFeed &to, SessionView &next)
 {
     if (!hasConfirmedHistory(from))
@@ -64,7 +64,8 @@ void copyRevisionTimes(const LiveFeed &from, LiveFeed &to, SessionView &next)
             return;
         to.disconnect(waiting);
         waiting->deleteLater();
-        if (!hasConfirmedHistory(to) || to.clusterId() != cluster) // an outage could hide a restore
+        // Drop the times after an error too: the cluster may have been restored from a snapshot meanwhile.
+        if (!hasConfirmedHistory(to) || to.clusterId() != cluster)
             return;
         to.clock().takeEarlier(marks);
         if (TimelineRecorder *const recorder = next.observers().recorder())
@@ -91,7 +92,7 @@ TabHandover::TabHandover(MainWindow &window, SessionView &former, SessionView &n
     , m_former(&former)
     , m_next(next)
 {
-    if (former.session().isReadOnly() && !former.session().settings().readOnly) // locked by hand
+    if (former.session().isReadOnly() && !former.session().settings().readOnly) // the user chose read-only
         next.session().setReadOnly(true);
     if (!next.session().settings().keepWork)
         former.session().stopKeepingWork();
@@ -104,7 +105,7 @@ KeySpace *TabHandover::destinationOf(Link &link) const
 {
     const SessionSettings &before = m_former->session().settings();
     const SessionSettings &now = m_next.session().settings();
-    // Cluster ids alone do not tell: all servers that are started with the default flags have the same one.
+    // Compare addresses, not cluster ids: all servers that are started with the default flags share one id.
     const bool isSameAddress = now.tunnel == before.tunnel && now.basePath == before.basePath &&
                                std::ranges::any_of(before.endpoints.urls(), [&now](const QUrl &url) {
                                    return now.endpoints.urls().contains(url);
@@ -123,11 +124,11 @@ bool TabHandover::isReady() const
     const auto canMove = [&](Link *link) {
         KeySpace &from = link->keys();
         KeySpace *const to = destinationOf(*link);
-        if (from.writer().writesUnderWay() > 0) // their entries in the journal are still to come
+        if (from.writer().writesUnderWay() > 0) // these writes are not in the journal yet
             return false;
         if (workIn(from).isEmpty())
             return to || !next.isLookingForMore();
-        // Work that is on disk waits until the new tab can save it too.
+        // If the former tab saves its work on disk, wait until the new tab can save it too.
         return to && (to->drafts().isKept() || !from.drafts().isKept());
     };
     return next.firstLink() && !former.jobs().isWriting() && std::ranges::all_of(former.links(), canMove);
@@ -152,7 +153,7 @@ void TabHandover::finishIfReady()
     m_next.restoreWorkspaces(states);
     if (!isAllMoved)
         return;
-    if (m_former->session().settings().profile.isNull()) { // leaves no files under the address
+    if (m_former->session().settings().profile.isNull()) { // delete the unsaved address's files
         m_former->session().setKeepsHistory(false);
         m_former->session().stopKeepingWork();
     }

@@ -14,7 +14,7 @@ class SessionView;
 
 /// Replaces a tab by one with other settings, without losing its work. Once the new tab has reached the same
 /// cluster, it takes over the unsaved edits, the stage, the change history, the preferences, the times of
-/// revisions and what each page shows. Then the former tab is closed. Until then, both tabs stay open, so a
+/// revisions and the state of each page. Then the former tab is closed. Until then, both tabs stay open, so a
 /// wrong setting loses nothing. The new tab owns this object.
 class TabHandover final : public QObject
 {
@@ -22,13 +22,13 @@ class TabHandover final : public QObject
     Q_DISABLE_COPY_MOVE(TabHandover)
 
 public:
-    /// False if the tab has nothing that its connection would not find on disk.
+    /// True if reopening would lose work: the tab has no saved connection, or has work only in memory.
     [[nodiscard]] static bool isNeeded(SessionView &former);
 
     TabHandover(MainWindow &window, SessionView &former, SessionView &next);
 
 private:
-    /// The keys of the same cluster and API in the new tab, or null.
+    /// The key space of the new tab that has the same address and API as `link`, or null.
     [[nodiscard]] KeySpace *destinationOf(Link &link) const;
     [[nodiscard]] bool isReady() const;
     void finishIfReady();

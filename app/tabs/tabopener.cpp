@@ -139,7 +139,8 @@ void TabOpener::showConnectionThen(const QUuid &id, const std::function<void(Ses
         showConnection(id);
         arrive();
     } else if (RestoredPage *const page = m_restore ? m_restore->pageOf(id) : nullptr) {
-        connect(page, &QObject::destroyed, this, arrive, Qt::QueuedConnection); // its session replaces it
+        // The placeholder page is destroyed when the session's tab replaces it.
+        connect(page, &QObject::destroyed, this, arrive, Qt::QueuedConnection);
         showConnection(id);
     } else {
         m_profiles.connections.prepare(id, {}, &m_window, [this, arrive](const SessionSettings &settings) {
@@ -193,7 +194,7 @@ void TabOpener::replaceSession(SessionView *view, const SessionSettings &setting
     m_window.confirmLoss({view}, [this, view = QPointer<SessionView>(view), settings] {
         if (!view)
             return;
-        const QJsonObject states = view->workspaceStates(); // with the watches
+        const QJsonObject states = view->workspaceStates(); // including the user's watches
         SessionView *const again = showSession(makeSession(settings), view);
         again->restoreWorkspaces(states);
         if (settings.profile.isNull())
@@ -210,8 +211,8 @@ void TabOpener::showSnapshot(std::unique_ptr<Session> &session)
     const QByteArray page = requested.value_or(isDamaged ? QByteArray("cluster") : QByteArray());
     m_parts.definitions.follow(*session);
     SessionView *const view = m_window.makeView(std::move(session));
-    // `page` is only built in advance. It comes to the front once the session is open, because showing it may
-    // start work.
+    // Build `page` in advance, but leave Keys in front until the session is open, because showing a page can
+    // start its work.
     const auto showTab = [this, view, page, isRequested = requested.has_value()] {
         emit tabOpened(*m_window.addView(view));
         if (!isRequested && view->showWorkspace(page))
@@ -253,7 +254,7 @@ SessionView *TabOpener::showSession(std::unique_ptr<Session> session, SessionVie
 {
     const bool isKept =
         !m_parts.stateFolder.isEmpty() && !session->snapshot() && !session->settings().isTemporary;
-    // The cache reads its file while the view is made.
+    // Create the cache first, so that it reads its file in the background while the view is built.
     const IndexCache *const cache = isKept ? m_parts.caches->provide(*session) : nullptr;
     m_parts.definitions.follow(*session);
     RestoredPage *const page = m_restore ? m_restore->pageFor(session->settings()) : nullptr;

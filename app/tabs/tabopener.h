@@ -38,7 +38,6 @@ class TabOpener final : public QObject
     Q_DISABLE_COPY_MOVE(TabOpener)
 
 public:
-    /// All are borrowed.
     struct Parts
     {
         MainWindow &window;
@@ -54,7 +53,7 @@ public:
 
     TabOpener(Parts parts, QObject *parent);
 
-    /// Opens the tabs that `restore` requests, in the place of their pages. Borrowed.
+    /// Opens each tab that `restore` requests, in place of its placeholder page.
     void setRestore(SessionRestore &restore);
 
     /// Opens an address that has no saved connection, with the default separator.
@@ -66,16 +65,16 @@ public:
 
     /// Shows the tab of a saved connection, or opens it in a new one.
     void showConnection(const QUuid &id);
-    /// The same, and calls `then` once the tab has a session. No call comes if the user cancels.
+    /// Like showConnection(), and calls `then` once the tab has a session, unless the user cancels.
     void showConnectionThen(const QUuid &id, const std::function<void(SessionView &)> &then);
-    /// Opens the saved connections that open at the start of the program. Shows no prompt.
+    /// Opens the saved connections that are set to open at startup. Shows no prompt.
     void openStartupConnections();
     /// Opens the tab again with other settings. Asks first if the user would lose something.
     void replaceSession(SessionView *view, const SessionSettings &settings);
 
     /// Shows a session that is not restored at the next start, in a new tab or in place of `replaced`.
     SessionView *showTemporary(std::unique_ptr<Session> session, SessionView *replaced = nullptr);
-    /// The same for a file that was just read. Builds the tab over several turns of the event loop.
+    /// Like showTemporary(), for a snapshot or data directory. Builds the tab over several event loop turns.
     void showSnapshot(std::unique_ptr<Session> &session);
 
 signals:
@@ -88,7 +87,7 @@ private:
     void openWithoutPrompt(const Profile &profile);
     void openRemembered(const RememberedTab &tab, Prompting prompting);
     [[nodiscard]] SessionView *viewOf(const QUuid &id) const;
-    /// `prompting` is for the first ssh of its tunnel.
+    /// `prompting` says whether ssh may prompt the user when the session's tunnel first starts.
     [[nodiscard]] std::unique_ptr<Session> makeSession(SessionSettings settings,
                                                        Prompting prompting = Prompting::Allowed) const;
     SessionView *showSession(std::unique_ptr<Session> session, SessionView *replaced = nullptr);

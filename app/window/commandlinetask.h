@@ -21,30 +21,27 @@ class CommandLineTask final : public QObject
     Q_DISABLE_COPY_MOVE(CommandLineTask)
 
 public:
-    /// Both are borrowed.
     CommandLineTask(const CommandLine &commandLine, MainWindow &window, QObject *parent);
 
     [[nodiscard]] const CommandLine &commandLine() const { return m_commandLine; }
-    /// Sets the options about the cluster, such as its API. Does nothing once a tab has opened.
+    /// Copies cluster options such as the API from the command line. Does nothing once a tab has opened.
     void applyClusterOptions(SessionSettings &settings) const;
-    /// Set if the command line asks for a key or a page, and no tab has opened yet. Empty = the first page.
+    /// The page id for the first tab if the command line names a key or page. An empty id = the default.
     [[nodiscard]] std::optional<QByteArray> requestedPage() const;
-    /// Call this for every new tab. Only the first one is led to the requested page and keys.
+    /// Call this for every new tab. Only the first tab goes to the requested page and keys.
     void addTab(SessionView &view);
 
     /// With --screenshot, fails the run if the window is not ready in time.
     void startScreenshotTimeout();
-    /// With --screenshot, takes it after a moment. For a window that opens no session.
+    /// With --screenshot, takes the screenshot after a short delay. Use it if no session is opened.
     void scheduleScreenshot();
     /// Prints the error and ends the run. Does nothing unless the run is unattended.
     void failIfUnattended(const QString &text, const QString &details = {});
-    /// Prints one line to standard error.
     static void printError(const QString &text, const QString &details = {});
 
 signals:
     /// See Application::arriving().
     void arriving(etcdscope::SessionView &view, etcdscope::Arrival &arrival);
-    /// The program should end.
     void finished(int exitCode);
 
 private:

@@ -13,7 +13,7 @@ namespace etcdscope {
 
 namespace {
 
-/// The Copy Diff action at the focus if there is one, and otherwise those of all diffs on screen.
+/// Returns the Copy Diff action of the focused diff, or else the actions of all visible diffs.
 QList<QAction *> shownCopyDiffActions(const MainWindow &window)
 {
     if (const auto atFocus = offersAround(SharedCommand::CopyDiff, window.focusWidget()); !atFocus.isEmpty())

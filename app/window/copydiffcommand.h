@@ -5,8 +5,8 @@ namespace etcdscope {
 
 class MainWindow;
 
-/// Adds Copy Diff to the command palette. Every diff has such an action of its own, which the palette does
-/// not know. This one runs the action of the diff that has the focus, or of the only diff on screen.
+/// Adds Copy Diff to the command palette. Every diff has its own Copy Diff action, which the palette does not
+/// list. This command triggers the action of the focused diff, or of the only visible diff.
 void addCopyDiffCommand(MainWindow &window);
 
 } // namespace etcdscope

@@ -14,7 +14,6 @@ class RecentKeyFinder final : public Finder
     Q_DISABLE_COPY_MOVE(RecentKeyFinder)
 
 public:
-    /// `window` owns the finder.
     explicit RecentKeyFinder(MainWindow &window);
 
     [[nodiscard]] QString title() const override { return tr("Recent keys"); }

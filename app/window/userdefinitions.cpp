@@ -65,7 +65,7 @@ void UserDefinitions::follow(Session &session)
 void UserDefinitions::give(Session &session)
 {
     for (Link *const link : session.links()) {
-        if (!m_files) // the worker is late, and secrets cannot wait
+        if (!m_files) // the worker has not finished, but the definitions are needed now to mask secrets
             m_files = readDefinitionFiles(m_folder);
         AppRules::of(link->keys()).setDefinitions(m_files->definitions);
     }

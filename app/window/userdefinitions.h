@@ -14,18 +14,17 @@ namespace etcdscope {
 class MainWindow;
 class Session;
 
-/// Gives the app definitions to all sessions. Reads the user's files at the start, and again if they have
-/// changed when the program becomes active. A bad file is reported once, in the session in front.
+/// Gives the app definitions to all sessions. Reads the user's definition files at startup, and changed files
+/// again whenever the program becomes active. A bad file is reported once, in the current tab.
 class UserDefinitions final : public QObject
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(UserDefinitions)
 
 public:
-    /// `window` owns this object.
     UserDefinitions(MainWindow &window, QString folder);
 
-    /// Call it before the session is shown, so that no secret is.
+    /// Call this before the session is shown, because the definitions decide which values are masked.
     void follow(Session &session);
 
 private:
@@ -36,7 +35,7 @@ private:
 
     MainWindow &m_window;
     const QString m_folder;
-    QStringList m_stamps; // of the files that were read
+    QStringList m_stamps; // the names, sizes and times of the files, to detect changes
     std::optional<DefinitionFiles> m_files;
     QList<DefinitionError> m_reported;
     Call<void> m_reading;

@@ -6,7 +6,7 @@
 namespace etcdscope {
 
 /// Whether the key types a character with AltGr, such as @ or { on a German keyboard. Only Windows reports
-/// that as Ctrl+Alt, which would otherwise look like a command.
+/// that as Ctrl+Alt, which would otherwise look like a shortcut.
 [[nodiscard]] inline bool typesWithAltGr([[maybe_unused]] const QKeyEvent &event)
 {
 #ifdef Q_OS_WIN

@@ -15,11 +15,11 @@ namespace etcdscope {
 
 namespace {
 
-constexpr int cardEdge = 12; // above the first part and below the last
+constexpr int cardEdge = 12; // the margin above the first part and below the last
 constexpr int cardMargin = 16;
-constexpr int cardDigits = 86; // longer lines are hard to read
+constexpr int cardDigits = 86; // the maximum width in characters; longer lines are hard to read
 
-/// Asks for the height that its content has at the present width. QScrollArea asks for a guess.
+/// A scroll area whose size hint is its content's height at the current width. QScrollArea only guesses.
 class FittingArea final : public QScrollArea
 {
 public:
@@ -49,7 +49,8 @@ protected:
             fitTopMargin();
             if (const int height = sizeHint().height(); std::exchange(m_asked, height) != height)
                 updateGeometry();
-            // A scroll bar makes the content narrower and so higher, and would then stay for its own sake.
+            // Force the scroll bar off if the content fits without it. Otherwise the bar would make the
+            // content narrower and taller, and so keep itself necessary.
             const bool fits = m_asked <= height() && widget()->minimumSizeHint().height() <= height();
             setVerticalScrollBarPolicy(fits ? Qt::ScrollBarAlwaysOff : Qt::ScrollBarAsNeeded);
         }
@@ -57,7 +58,7 @@ protected:
     }
 
 private:
-    /// A wide part begins at the very top while nothing is shown above it. The other parts are layouts.
+    /// Removes the top margin if the first visible part is wide. Wide parts are widgets, the others layouts.
     void fitTopMargin()
     {
         QLayout &parts = *widget()->layout();
@@ -118,7 +119,7 @@ void Card::add(QLayout *part)
 void Card::addWide(QWidget *part)
 {
     m_parts->addWidget(part, 1);
-    m_parts->setContentsMargins(0, cardEdge, 0, 0); // until something stands below
+    m_parts->setContentsMargins(0, cardEdge, 0, 0); // add() restores the bottom margin
     if (std::exchange(m_isWide, true))
         return;
     for (QBoxLayout *const line : std::initializer_list<QBoxLayout *>{m_row, m_column}) {
@@ -154,7 +155,7 @@ void Card::paintEvent(QPaintEvent *)
 {
     QPainter painter(this);
     if (m_isWide)
-        return painter.fillRect(rect(), palette().window()); // it may stand over a page
+        return painter.fillRect(rect(), palette().window()); // opaque, as it may cover a page
     flat::drawBox(painter, m_box->geometry(), palette().color(QPalette::Base),
                   palette().color(QPalette::Midlight));
 }

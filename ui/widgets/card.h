@@ -10,8 +10,8 @@ namespace etcdscope {
 
 class FrameRow;
 
-/// A question or a form with its buttons right below it. The card stands at the top of the room that it is
-/// given, and is no higher than its parts. Where these do not fit they scroll, and the buttons stay in view.
+/// A question or a form with its buttons right below it. The card is at the top of the available space, and
+/// is no taller than its parts. If the parts do not fit, they scroll, and the buttons stay visible.
 class Card final : public QWidget
 {
     Q_OBJECT
@@ -20,17 +20,16 @@ class Card final : public QWidget
 public:
     explicit Card(QWidget *parent);
 
-    /// Adds a part below the earlier ones and above the buttons.
     void add(QWidget *part);
     void add(QLayout *part);
-    /// Adds a part that needs all the room there is, such as a difference. The card then fills that room from
-    /// edge to edge, with its buttons at the bottom.
+    /// Adds a part that needs all available space, such as a diff. The card then fills that space from edge
+    /// to edge, with its buttons at the bottom.
     void addWide(QWidget *part);
-    /// Makes a compact card wide enough for this many forms side by side.
+    /// Widens the card to hold this many forms side by side. Not for a card with a wide part.
     void setColumns(int columns);
-    /// Moves a compact card to the middle, a little below the top. Its top stays there when it grows.
+    /// Centers a card without a wide part horizontally, near the top. The card then grows only downwards.
     void center();
-    /// Has a stretch at first. Add the main button last.
+    /// The button row, which starts with a stretch. Add the main button last.
     [[nodiscard]] QHBoxLayout &buttons() const;
 
 protected:

@@ -7,7 +7,7 @@
 
 namespace etcdscope {
 
-/// The choice of a character set, each with the languages that it is for. `activated()` is the user's choice.
+/// A combo box of character sets, each labelled with its languages.
 class CharsetBox final : public QComboBox
 {
     Q_OBJECT

@@ -8,11 +8,10 @@ class QPainter;
 
 namespace etcdscope {
 
-/// Qt draws lines of one pixel many times faster than wider ones. So a wide line with many points is
-/// several of them. A single value is a dot.
+/// Draws a line that is `strokes` pixels wide, or a dot for a single point. A line with many points is drawn
+/// as several one-pixel lines, because Qt draws those many times faster than wide ones.
 void drawChartLine(QPainter &painter, QPolygonF line, int strokes);
 
-/// Returns the smaller font for the labels of a chart whose widget has `font`.
 [[nodiscard]] QFont chartLabelFont(QFont font);
 
 } // namespace etcdscope

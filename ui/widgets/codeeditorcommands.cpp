@@ -135,7 +135,7 @@ void CodeEditor::typeTab(bool backwards)
     ensureCursorVisible();
 }
 
-/// The indentation of the line at `position`, as far as it is before that position.
+/// Returns the leading whitespace of the line at `position`, cut off at that position.
 QString CodeEditor::indentBefore(int position) const
 {
     const QTextBlock first = m_breaks->blockOfLine(m_breaks->lineOf(document()->findBlock(position)));
@@ -144,7 +144,7 @@ QString CodeEditor::indentBefore(int position) const
 
 void CodeEditor::breakLine()
 {
-    // "key:", "key: |" or "- key:". The group is the dashes.
+    // Matches a YAML line that opens a block: "key:", "key: |" or "- key:". Group 1 is the list dashes.
     static const QRegularExpression yamlParent(QStringLiteral("^((?:- +)*+)[^#]*:(?: +[|>][-+]?)?$"));
     QTextCursor cursor = textCursor();
     const int start = cursor.selectionStart();
@@ -173,8 +173,8 @@ void CodeEditor::breakLine()
     ensureCursorVisible();
 }
 
-/// A closing bracket on a blank line gets the indentation of the line that opened it. Returns false if
-/// `typed` is anything else.
+/// If `typed` is a closing bracket on a blank line, inserts it with the indentation of the line that has the
+/// opening bracket. Otherwise returns false.
 bool CodeEditor::typeClosingBracket(const QString &typed)
 {
     QTextCursor cursor = textCursor();

@@ -18,11 +18,11 @@ namespace etcdscope {
 
 namespace {
 
-// These are formats of the document, because formats take part in undo.
+// The text's line ending is stored in the format of the document's root frame, so that undo restores it.
 constexpr int pastedEnding = QTextFormat::UserProperty + 2;
 constexpr int pastedMixed = QTextFormat::UserProperty + 3;
-// A format of the character that separates two blocks. Unlike that of a block, it goes where its line ending
-// goes.
+// A line's own ending, if it differs from the text's. It is stored in the format of the block separator
+// character, because that moves with the line break during edits, and a block format does not.
 constexpr int ownEnding = QTextFormat::UserProperty + 4;
 
 } // namespace
@@ -39,7 +39,7 @@ bool CodeEditor::mixesLineEndings() const
     return format.hasProperty(pastedMixed) ? format.boolProperty(pastedMixed) : m_form.isMixed;
 }
 
-/// For a text that replaces all lines.
+/// Makes the line endings of `form` the document's default. Call it when `form` replaces the whole text.
 void CodeEditor::adoptLineEndings(const TextForm &form)
 {
     if (form.ending == lineEnding() && form.isMixed == mixesLineEndings())
@@ -63,7 +63,7 @@ LineEnding CodeEditor::endingBefore(const QTextBlock &block, LineEnding usual)
     return format.hasProperty(ownEnding) ? LineEnding(format.intProperty(ownEnding)) : usual;
 }
 
-/// The last line has no ending, and takes that of the line before it.
+/// For the last line, which has no ending, returns the ending of the line before it.
 LineEnding CodeEditor::endingOfLineAt(int position) const
 {
     if (!mixesLineEndings())
@@ -73,7 +73,7 @@ LineEnding CodeEditor::endingOfLineAt(int position) const
     return next > 0 ? endingBefore(m_breaks->blockOfLine(next), lineEnding()) : lineEnding();
 }
 
-/// Empty if the text does not mix them.
+/// Returns an empty list if all lines of the text have the same ending.
 std::vector<LineEnding> CodeEditor::endingsBetween(int from, int to) const
 {
     std::vector<LineEnding> endings;
@@ -96,7 +96,7 @@ void CodeEditor::insertLineEnding(QTextCursor &cursor, LineEnding ending) const
     SoftBreaks::insertLineEnding(cursor, format);
 }
 
-/// Every line of `form` keeps its ending.
+/// Inserts the text of `form`. Every line keeps its own line ending.
 void CodeEditor::insertLines(QTextCursor &cursor, const TextForm &form) const
 {
     const LineEnding usual = lineEnding();

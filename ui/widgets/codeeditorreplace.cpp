@@ -13,7 +13,7 @@ namespace etcdscope {
 
 void TextSnapshot::mapToDocument(std::vector<TextReplacement> &matches) const
 {
-    size_t passed = 0; // soft breaks
+    size_t passed = 0; // the number of soft breaks before the current offset
     const auto passBreaksBefore = [&](qsizetype offset) {
         while (passed < softStarts.size() && softStarts[passed] - 1 - qsizetype(passed) < offset)
             ++passed;
@@ -25,7 +25,7 @@ void TextSnapshot::mapToDocument(std::vector<TextReplacement> &matches) const
     }
 }
 
-/// Whether the value can hold the new texts. Emits the reason if not.
+/// Whether the result fits the value's size limit and character set. If not, a signal says why.
 bool CodeEditor::admits(const std::vector<TextReplacement> &replacements)
 {
     qsizetype size = document()->characterCount();
@@ -54,7 +54,7 @@ bool CodeEditor::replace(const std::vector<TextReplacement> &replacements)
     return true;
 }
 
-/// This is no edit: the bytes stay the same.
+/// Masks or reveals secrets in the document. This does not count as an edit: the value's bytes stay the same.
 void CodeEditor::replaceMasks(const std::vector<TextReplacement> &replacements, bool joinsLastStep)
 {
     if (replacements.empty())
@@ -67,7 +67,7 @@ void CodeEditor::replaceMasks(const std::vector<TextReplacement> &replacements, 
 
 void CodeEditor::applyReplacements(const std::vector<TextReplacement> &replacements, bool joinsLastStep)
 {
-    // Lines cannot be looked up during the edit, because SoftBreaks learns of it only at its end.
+    // Look up the line endings first, because SoftBreaks updates its lines only after the edit block.
     std::vector<LineEnding> endings(replacements.size(), lineEnding());
     for (size_t i = 0; i < replacements.size(); ++i) {
         if (replacements[i].text.contains(u'\n'))
@@ -82,11 +82,10 @@ void CodeEditor::applyReplacements(const std::vector<TextReplacement> &replaceme
         const QTextBlockFormat format = cursor.blockFormat();
         cursor.setPosition(int(replacements[i].to), QTextCursor::KeepAnchor);
         cursor.removeSelectedText();
-        // Joined blocks can get the format of the later one, which would turn a line ending into a soft
-        // break.
+        // Joined blocks can get the later block's format, which would turn a line ending into a soft break.
         if (cursor.blockFormat() != format)
             cursor.setBlockFormat(format);
-        // In JSON, a replacement follows the escapes of the text, also with a mask that a group has moved.
+        // In JSON, a replacement can contain a mask character escaped as \uXXXX. Make it a mask again.
         const QStringList lines =
             fromDocumentText(m_masks->table().withUnescapedMasks(replacements[i].text)).split(u'\n');
         for (qsizetype line = 0; line < lines.size(); ++line) {

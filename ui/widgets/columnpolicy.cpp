@@ -16,7 +16,7 @@ namespace {
 constexpr int columnPadding = 18;
 } // namespace
 
-/// A column that is shown. Widths are in pixels.
+/// A visible column. Widths are in pixels.
 struct ColumnPolicy::Column
 {
     int index = 0;
@@ -100,7 +100,7 @@ int ColumnPolicy::digitsIn(int pixels) const
     return (pixels + digit() - 1) / digit();
 }
 
-/// A stored state may have given the head more sections than the model has.
+/// The number of columns. After restoreState(), the header can have more sections than the model.
 int ColumnPolicy::count() const
 {
     return m_view.model() ? std::min(m_head.count(), m_view.model()->columnCount()) : 0;
@@ -108,7 +108,7 @@ int ColumnPolicy::count() const
 
 QList<ColumnPolicy::Column> ColumnPolicy::columnsThatFit(int room) const
 {
-    constexpr int maxTitle = 28; // digits; the name of a field can be very long
+    constexpr int maxTitle = 28; // in digit widths; a title can be a very long field name
     QList<Column> columns;
     for (int i = 0; i < count(); ++i) {
         const ColumnRule rule = m_rules.value(i);
@@ -145,7 +145,7 @@ void ColumnPolicy::arrange()
         for (Column &one : columns)
             one.width -= (one.width - one.floor) * std::min(-spare, slack) / std::max(slack, 1);
     }
-    QList<Column *> growing; // those that reach their maximum first leave more to the others
+    QList<Column *> growing; // sorted by possible growth, so that unused shares go to the later columns
     for (Column &one : columns)
         growing += &one;
     std::ranges::stable_sort(growing, {}, [](const Column *one) { return one->max - one->width; });
@@ -190,7 +190,7 @@ void ColumnPolicy::followResize(int column, int before, int now)
 {
     if (m_isArranging)
         return;
-    if (before == 0 || now == 0) { // the head is in the middle of hiding or showing the column
+    if (before == 0 || now == 0) { // the header is hiding or showing the column
         m_rules.resize(std::max<qsizetype>(m_rules.size(), column + 1));
         m_rules[column].isWanted = now > 0;
         QMetaObject::invokeMethod(this, &ColumnPolicy::arrange, Qt::QueuedConnection);
@@ -218,7 +218,7 @@ void ColumnPolicy::measureNumbers()
                 break;
             const QRect place = m_view.visualRect(cell);
             y = std::max(y, place.bottom()) + 1;
-            if (place.width() > m_head.sectionSize(column)) // a heading across the columns
+            if (place.width() > m_head.sectionSize(column)) // skip a heading that spans several columns
                 continue;
             const QVariant font = cell.data(Qt::FontRole);
             const QFontMetrics metrics =
@@ -235,7 +235,7 @@ bool ColumnPolicy::eventFilter(QObject *, QEvent *event)
 {
     if (event->type() == QEvent::Resize || event->type() == QEvent::Show)
         arrange();
-    // A column cannot change while it is painted.
+    // Measure later, because a column must not be resized while it is painted.
     if (event->type() == QEvent::Paint && !std::exchange(m_isMeasureDue, true))
         QMetaObject::invokeMethod(this, &ColumnPolicy::measureNumbers, Qt::QueuedConnection);
     return false;
@@ -247,7 +247,7 @@ QByteArray ColumnPolicy::saveState()
     for (int i = 0; i < count(); ++i) {
         const int width = m_userWidths.value(i);
         m_head.setSectionResizeMode(i, width > 0 ? QHeaderView::Interactive : QHeaderView::Fixed);
-        if (width > 0) // a narrow list shows less of it
+        if (width > 0) // save the dragged width, even if the column is narrower now
             m_head.resizeSection(i, width);
     }
     const QByteArray state = m_head.saveState();
@@ -260,7 +260,7 @@ QByteArray ColumnPolicy::saveState()
 void ColumnPolicy::restoreState(const QByteArray &state)
 {
     const QScopedValueRollback arranging(m_isArranging, true);
-    // A state may be from a release in which the list could not be sorted.
+    // Keep the header clickable: the state may be from a release in which the list could not be sorted.
     const bool isClickable = m_head.sectionsClickable();
     if (!m_head.restoreState(state))
         return;
@@ -269,7 +269,7 @@ void ColumnPolicy::restoreState(const QByteArray &state)
     for (int i = 0; i < count(); ++i) {
         if (m_rules.value(i).isOptional)
             m_rules[i].isWanted = !m_head.isSectionHidden(i);
-        m_head.showSection(i); // a hidden section does not tell its size
+        m_head.showSection(i); // a hidden section reports the size 0
         m_userWidths[i] = m_head.sectionResizeMode(i) == QHeaderView::Interactive ? m_head.sectionSize(i) : 0;
     }
     m_head.setSectionResizeMode(QHeaderView::Interactive);

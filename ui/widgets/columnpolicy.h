@@ -13,35 +13,35 @@ class QHeaderView;
 
 namespace etcdscope {
 
-/// What a column needs. Widths are in digits of the list's font, and include the padding.
+/// The width and priority of a column. Widths count digits of the list's font, and include the padding.
 struct ColumnRule
 {
     static constexpr int unlimited = 10'000;
     static constexpr int essential = std::numeric_limits<int>::max();
 
-    int min = 12;             ///< is raised to fit the title
-    int max = 0;              ///< 0 = `min`; `unlimited` makes it a content column
-    int priority = essential; ///< the lowest leaves first, and equal ones leave together
+    int min = 12;             ///< a longer title raises it
+    int max = 0;              ///< 0 = the same as `min`; `unlimited` marks a content column
+    int priority = essential; ///< the lowest is hidden first, and equal ones are hidden together
     bool isWanted = true;
-    bool isOptional = false; ///< the user decides whether it is wanted, so a stored layout does too
+    bool isOptional = false; ///< the user can toggle `isWanted`, so restoreState() restores it
 };
 
-/// Decides which columns of a list are shown, and how wide they are. The list's head owns it.
-/// - Columns leave by priority until the minimums fit. If the essential ones do not fit, all give way alike.
-/// - Spare width is shared up to each maximum. The last content column takes the rest, and makes up for a
+/// Decides which columns of a list are shown, and how wide they are. The list's header owns it.
+/// - Columns are hidden by priority until the minimums fit. If the essential ones do not fit, all shrink.
+/// - Spare width is shared up to each maximum. The last content column takes the rest, and shrinks for a
 ///   scroll bar and for dragged widths. Without a content column, the rest stays empty.
-/// - Widths do not depend on the cells, so they stand still while data arrives. The exception is a column
-///   whose head is right-aligned: it widens rather than cut a number. Only the rows on screen are read.
+/// - Widths do not depend on the cells, so they do not change while data arrives. The exception is a column
+///   with a right-aligned header: it widens rather than cut a number. Only the rows on screen are read.
 class ColumnPolicy final : public QObject
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(ColumnPolicy)
 
 public:
-    /// `head` belongs to `view`, which has its model. A column without a rule has the default one.
+    /// `view` must already have its model. A column without a rule gets the default ColumnRule.
     ColumnPolicy(QAbstractItemView &view, QHeaderView &head, const QList<ColumnRule> &rules);
 
-    /// The policy of a list or of its head; null if it has none.
+    /// Finds the policy of a list or of its header; null if there is none.
     [[nodiscard]] static ColumnPolicy *of(const QWidget &list);
 
     void setRules(const QList<ColumnRule> &rules);
@@ -49,16 +49,16 @@ public:
     void setWanted(int column, bool isWanted);
     /// The list scrolls sideways rather than make a column narrower than its minimum.
     void setScrolls(bool scrolls);
-    /// For a list whose delegate formats the numbers.
+    /// Sets how a cell's text is obtained for measuring. Needed if the list's delegate formats the numbers.
     void setCellText(std::function<QString(const QModelIndex &)> text) { m_cellText = std::move(text); }
-    /// As if the user had dragged the column; 0 = the rule decides again.
+    /// Sets a width as if the user had dragged the column. 0 returns to the column's rule.
     void setUserWidth(int column, int pixels);
-    /// Drops the dragged widths and the widest numbers, for a list that gets other columns.
+    /// Forgets the dragged widths and the measured number widths. Call it when the list gets other columns.
     void forgetWidths();
-    /// Rounds up.
+    /// Converts pixels to digit widths, rounding up.
     [[nodiscard]] int digitsIn(int pixels) const;
 
-    /// A state of QHeaderView in which only the dragged columns are Interactive.
+    /// Returns a QHeaderView state. The resize mode Interactive marks the columns that the user has dragged.
     [[nodiscard]] QByteArray saveState();
     void restoreState(const QByteArray &state);
 
@@ -82,7 +82,7 @@ private:
     QHeaderView &m_head;
     QList<ColumnRule> m_rules;
     QHash<int, int> m_userWidths;   // in pixels
-    QHash<int, int> m_numberWidths; // in pixels; they only grow
+    QHash<int, int> m_numberWidths; // the widest number seen in each column, in pixels
     std::function<QString(const QModelIndex &)> m_cellText;
     bool m_scrolls = false;
     bool m_isArranging = false;

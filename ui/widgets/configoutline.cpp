@@ -27,7 +27,7 @@ ConfigOutline::ConfigOutline(QPlainTextEdit &editor)
     connect(&m_catchUp, &QTimer::timeout, this, [this] {
         scanTowards(std::min(m_wanted, m_editor.blockCount() - 1));
         if (!m_catchUp.isActive()) {
-            m_editor.update(); // the gutter
+            m_editor.update(); // repaints the gutter
             m_editor.viewport()->update();
         }
     });
@@ -52,7 +52,7 @@ void ConfigOutline::setSyntax(TextSyntax syntax)
     m_catchUp.stop();
 }
 
-/// A long line counts as a whole at its first block. A line longer than a slice is skipped.
+/// Scans a line with soft breaks as a whole, at its first block. Skips a line longer than outlineSlice.
 ConfigLine ConfigOutline::scan(const QTextBlock &block, ConfigState before) const
 {
     if (SoftBreaks::isContinuation(block))
@@ -96,7 +96,7 @@ QTextBlock ConfigOutline::foldEnd(const QTextBlock &head, Reach reach)
         return head;
     const ConfigState outer = stateBefore(head);
     const ConfigLine first = scan(head, outer);
-    // Files without sections are grouped into paragraphs, each below a comment.
+    // A comment after a blank line is a heading: folding it hides the paragraph below it.
     const bool isHeading = first.kind == Kind::Comment && head.previous().text().trimmed().isEmpty();
     QTextBlock last = head;
     ConfigState state = first.after;
@@ -115,7 +115,7 @@ QTextBlock ConfigOutline::foldEnd(const QTextBlock &head, Reach reach)
         if (!isInside)
             break;
         state = line.after;
-        // Comments at the end of a section usually describe the next one.
+        // Leave out comments at the end of a section, because they usually describe the next section.
         if (line.kind == Kind::Blank || (line.kind == Kind::Comment && !isHeading))
             continue;
         last = block;

@@ -13,8 +13,8 @@ class QPlainTextEdit;
 
 namespace etcdscope {
 
-/// Knows where the sections, elements, comments and strings of a configuration text begin and end. It scans
-/// only as far as it is asked, and again from an edited line on. Folding owns it.
+/// Finds where the sections, elements, comments and strings of a configuration text begin and end. It scans
+/// lazily, up to the requested line, and rescans from an edited line on. Owned by Folding.
 class ConfigOutline final : public QObject
 {
     Q_DISABLE_COPY_MOVE(ConfigOutline)
@@ -25,8 +25,8 @@ public:
     void setSyntax(TextSyntax syntax);
     [[nodiscard]] bool isActive() const { return isConfigSyntax(m_syntax); }
 
-    /// What is open where `block` begins. Far below the scanned lines the answer is "nothing" at first. The
-    /// scan then catches up in slices, and repaints the editor.
+    /// The parser state at the start of `block`, such as an open string. For a block far below the scanned
+    /// lines, returns the default state; the scan then catches up in slices and repaints the editor.
     [[nodiscard]] ConfigState stateBefore(const QTextBlock &block);
 
     enum class Reach { FirstLine, Whole };
@@ -40,8 +40,8 @@ private:
 
     QPlainTextEdit &m_editor;
     TextSyntax m_syntax = TextSyntax::Plain;
-    std::vector<ConfigState> m_states{1}; // before each block, as far as they are known
-    int m_wanted = 0;                     // the block that m_catchUp works towards
+    std::vector<ConfigState> m_states{1}; // the state before each block that has been scanned
+    int m_wanted = 0;                     // the block number up to which m_catchUp scans
     QTimer m_catchUp;
 };
 

@@ -47,7 +47,7 @@ QKeySequence shortcutOf(EditorCommand command)
 
 std::optional<EditorCommand> editorCommandFor(const QKeyEvent &event)
 {
-    // Whether a symbol needs Shift depends on the keyboard layout.
+    // Accept a symbol with or without Shift, because the keyboard layout decides whether it needs Shift.
     const bool isSymbol = event.key() <= Qt::Key_AsciiTilde && !QChar::isLetter(char32_t(event.key()));
     const Qt::KeyboardModifiers pressed = event.modifiers() & ~(Qt::KeypadModifier | Qt::GroupSwitchModifier);
     for (const EditorShortcut &shortcut : editorShortcuts) {

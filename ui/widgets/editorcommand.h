@@ -10,7 +10,7 @@ class QKeyEvent;
 
 namespace etcdscope {
 
-/// The commands of a text editor. ValueEditor::run() has all of them, CodeEditor::run() those from Indent on.
+/// The commands of a text editor. ValueEditor::run() handles all, CodeEditor::run() those from Indent on.
 enum class EditorCommand {
     GoToLine,
     GoToError,

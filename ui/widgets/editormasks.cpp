@@ -20,7 +20,7 @@ namespace etcdscope {
 namespace {
 
 constexpr auto copiedTextProperty = "etcdscopeCopiedText";
-constexpr qsizetype maxShownInPlace = 128 * 1024; // characters; more are loaded piece by piece
+constexpr qsizetype maxShownInPlace = 128 * 1024; // characters; revealing more reloads the text in pieces
 constexpr qsizetype maxPlacesAtOnce = 500;
 constexpr int recognitionPause = 300; // milliseconds
 
@@ -37,7 +37,7 @@ MaskedValue maskedValueOf(const QByteArray &bytes, const std::optional<SecretFin
     return masked;
 }
 
-/// Leaves out what both have at their ends, but never half a character.
+/// Returns the replacement without the common prefix and suffix. Never splits a surrogate pair.
 TextReplacement replacementBetween(QStringView before, QStringView after, qsizetype offset)
 {
     qsizetype start = std::ranges::mismatch(before, after).in1 - before.begin();
@@ -51,7 +51,7 @@ TextReplacement replacementBetween(QStringView before, QStringView after, qsizet
     return {offset + start, offset + before.size() - tail, after.sliced(start).chopped(tail).toString()};
 }
 
-/// Returns what turns the document into `text`, line by line if it has as many lines.
+/// Returns the replacements that turn `document` into `text`, one per changed line if the line counts match.
 std::vector<TextReplacement> replacementsFor(const TextSnapshot &document, const QString &text)
 {
     const QString former = document.text();
@@ -94,7 +94,7 @@ MaskedValue withAddedMasks(const TextSnapshot &document, const SecretFinder &fin
 struct MaskUpdate
 {
     TextMasks table;
-    std::optional<std::vector<TextReplacement>> replacements = {}; ///< none = the text has to be loaded
+    std::optional<std::vector<TextReplacement>> replacements = {}; ///< none = reload the whole text
 };
 
 MaskUpdate maskUpdateOf(const TextSnapshot &document, const std::optional<SecretFinder> &finder,
@@ -126,14 +126,14 @@ EditorMasks::EditorMasks(CodeEditor &editor)
     connect(&m_pause, &QTimer::timeout, this, &EditorMasks::checkRecognition);
     connect(&editor, &CodeEditor::edited, this, [this] {
         m_isEdited = true;
-        m_updating.cancel(); // its positions are those of the former text
+        m_updating.cancel(); // the pending update has positions in the text before this edit
         if (!m_table.isEmpty())
             m_pause.start();
     });
     connect(QGuiApplication::clipboard(), &QClipboard::dataChanged, this, &EditorMasks::addTextToClipboard);
 }
 
-/// The editor stays empty while a worker looks for the secrets.
+/// Shows `bytes` with masks. If a worker has to search for the secrets, the editor is empty until it is done.
 void EditorMasks::load(const QByteArray &bytes)
 {
     m_loading.cancel();
@@ -180,7 +180,7 @@ void EditorMasks::update()
         if (!update.replacements)
             return m_editor.updateBytes(m_editor.bytes());
         m_table = update.table;
-        // As a step of its own, undo would show the secrets again.
+        // Masking joins the previous undo step. As a step of its own, undoing it would reveal the secrets.
         m_editor.replaceMasks(*update.replacements, m_finder.has_value());
         m_pause.start();
         emit changed();
@@ -236,7 +236,7 @@ void EditorMasks::showSecretAt(int position)
         if (!mask)
             continue;
         const TextForm form = toTextForm(mask->bytes);
-        // The document cannot take such a secret as an edit.
+        // If this secret cannot be inserted into the document as it is, reveal the whole value instead.
         if (!form.exact || form.text.size() > maxShownInPlace || m_table.indexOfMask(form.text) >= 0)
             return emit showAllRequested(true);
         replacements.push_back({at, at + TextMasks::maskLength, form.text});
@@ -259,7 +259,8 @@ void EditorMasks::checkRecognition()
     });
 }
 
-/// Qt does not say what the data is for. So it gets its text only when it arrives on the clipboard.
+/// Qt calls this for Copy, a drag and the primary selection alike. So data with secrets has no text at first,
+/// and addTextToClipboard() adds the text only if the data reaches the clipboard.
 QMimeData *EditorMasks::newMimeData(const QString &selected)
 {
     const UnmaskedText clear = m_table.isEmpty() ? UnmaskedText() : m_table.restore(selected.toUtf8());

@@ -15,12 +15,12 @@ namespace etcdscope {
 
 class CodeEditor;
 
-/// Masks the secrets in a CodeEditor, which owns it. The document has the characters of TextMasks, and every
-/// text leaves the editor through that table. Secrets are looked for when a text is set, and not while the
-/// user types, so nothing vanishes under the cursor. MaskView paints the masks.
+/// Masks the secrets in a CodeEditor, which owns it. The document has a placeholder character for each
+/// secret, and table() restores the secrets in all text that leaves the editor. Secrets are detected when a
+/// text is set, not while the user types, so nothing vanishes under the cursor. MaskView paints the masks.
 ///
-/// Copy and Cut give the real text and say so. Pasted into any CodeEditor, it has its masks again. The
-/// primary selection and a drag offer other programs nothing if they have a mask.
+/// Copy and Cut give the real text and say so. Pasting it into any CodeEditor masks it again. A primary
+/// selection or a drag that contains a mask offers no text to other programs.
 class EditorMasks final : public QObject
 {
     Q_OBJECT
@@ -29,37 +29,35 @@ class EditorMasks final : public QObject
 public:
     explicit EditorMasks(CodeEditor &editor);
 
-    /// Counts for the next text, and for update(). Without a finder, nothing is masked.
+    /// Takes effect with the next text or the next update(). Without a finder, nothing is masked.
     void setFinder(const std::optional<SecretFinder> &finder) { m_finder = finder; }
-    /// Masks what the finder finds in the present text, and shows the rest. While the secret rules are the
-    /// same, a mask stays even if an edit has hidden it from the finder. The bytes stay, and so do the steps
-    /// of undo, unless the text has to be loaded again.
+    /// Masks the secrets that the finder detects in the current text, and reveals all others. While the
+    /// secret rules are the same, a mask stays even if an edit has hidden its secret from the finder. The
+    /// value's bytes do not change. The undo history is kept, unless the text has to be reloaded.
     void update();
-    /// Shows the secret of the mask at this position of a QTextCursor. Undo masks it again.
+    /// Reveals the secret of the mask at this document position. Undo masks it again.
     void showSecretAt(int position);
     /// Changes the text to these bytes as one step of undo, and touches only what differs.
     void edit(const QByteArray &bytes);
 
     [[nodiscard]] const TextMasks &table() const { return m_table; }
-    /// Reads the whole document.
+    /// Slow: it reads the whole document.
     [[nodiscard]] bool hasMasks() const;
     /// Whether a secret has been shown since the text was masked.
     [[nodiscard]] bool showsSecrets() const { return m_showsSecrets; }
-    /// The same, but also true if the user may have typed one.
+    /// Like showsSecrets(), but also true after any edit, because the user may have typed a secret.
     [[nodiscard]] bool mayShowSecrets() const { return m_showsSecrets || m_isEdited; }
-    /// Whether an edit has left a mask where the finder sees no secret. Known when typing pauses.
+    /// Whether an edit has left a mask where the finder detects no secret. Updated when typing pauses.
     [[nodiscard]] bool hasUnrecognizedMask() const { return m_hasUnrecognizedMask; }
-    /// The positions from the first to behind the last mask of the secret at `position`.
+    /// The range [first, end) of all masks of the secret at `position`. A secret has one mask per line.
     [[nodiscard]] std::pair<int, int> secretAround(int position) const;
-    /// Null if no mask begins at this position.
     [[nodiscard]] const TextMasks::Mask *maskAt(int position) const;
 
 signals:
-    /// The user wants to see all secrets, or none. The owner sets the finder and calls update().
+    /// The user wants to reveal or hide all secrets. The receiver calls setFinder() and update().
     void showAllRequested(bool shows);
-    /// Masks have come or gone, and the bytes are the same.
+    /// Secrets were masked or revealed. The value's bytes have not changed.
     void changed();
-    /// hasUnrecognizedMask() has changed.
     void recognitionChanged();
 
 private:
@@ -80,8 +78,8 @@ private:
     Call<void> m_loading;
     Call<void> m_updating;
     Call<void> m_checking;
-    QTimer m_pause;                // until checkRecognition()
-    QPointer<QMimeData> m_offered; // the last result of newMimeData() that has no text
+    QTimer m_pause;                // delays checkRecognition()
+    QPointer<QMimeData> m_offered; // the last result of newMimeData() whose text was withheld
     bool m_showsSecrets = false;
     bool m_isEdited = false;
     bool m_hasUnrecognizedMask = false;

@@ -10,7 +10,7 @@ class QSettings;
 
 namespace etcdscope {
 
-/// How all editors show their text. Like the palette, the options belong to the application.
+/// The display options of all editors. Like the color palette, they are global to the application.
 class EditorOptions final : public QObject
 {
     Q_OBJECT
@@ -21,7 +21,6 @@ public:
 
     [[nodiscard]] bool wrapsWords() const { return m_wrapsWords; }
     [[nodiscard]] bool showsWhitespace() const { return m_showsWhitespace; }
-    /// monospaceFont() at the current zoom.
     [[nodiscard]] QFont font() const;
 
     /// Runs a command for which changesOptions() is true.

@@ -11,15 +11,15 @@ class QWidget;
 namespace etcdscope::flat {
 
 constexpr int cellPadding = 8;
-constexpr int usualCellPadding = 3; ///< that of Fusion
+constexpr int usualCellPadding = 3; ///< the padding of Qt's Fusion style
 
-/// What cells and their heads keep free beside their text, beyond what Fusion does. Behind the branches of a
-/// tree the text begins at once.
+/// The padding that cells and headers get in addition to Fusion's. The first column of a tree with branch
+/// indicators gets none.
 [[nodiscard]] int morePadding(const QWidget *view, bool isFirst);
 [[nodiscard]] int morePadding(const QStyleOption *option, const QWidget *view);
 
-/// Draws a cell that has only a line of text, as Qt would. Qt lays such a text out three times, and this is
-/// most of the time that a list takes to paint. False, and nothing drawn, for any other cell.
+/// A fast path for a cell with only one line of text. Qt lays such a text out three times, which is most of a
+/// list's painting time. For any other cell, draws nothing and returns false.
 bool drawPlainCell(const QStyle &style, QPainter &painter, const QStyleOptionViewItem &item,
                    const QWidget *view);
 

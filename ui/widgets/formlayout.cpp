@@ -143,7 +143,7 @@ void FormLayout::addRow(QLabel *label, QWidget *field)
     addWidget(field, nextRow(label), 1);
     tie(label, field);
     const bool hasLines = qobject_cast<QLabel *>(field) || qobject_cast<QAbstractScrollArea *>(field);
-    if (label && hasLines) // beside the first of them
+    if (label && hasLines) // align the label with the field's first line
         setAlignment(label, Qt::AlignLeft | Qt::AlignTop);
 }
 
@@ -157,7 +157,7 @@ int FormLayout::nextRow(QLabel *label)
     const int row = m_rows++;
     setRowStretch(row, 0);
     setRowStretch(row + 1, 1);
-    if (label && !label->font().bold()) // a bold one is a heading
+    if (label && !label->font().bold()) // a bold label is a heading, and gets no colon
         addColon(*label);
     if (label)
         addWidget(label, row, 0, Qt::AlignLeft | Qt::AlignVCenter);

@@ -18,7 +18,7 @@ class FieldNote final : public QLabel
 public:
     explicit FieldNote(QWidget *field);
 
-    void explain(const QString &text); ///< hidden if `text` is empty
+    void explain(const QString &text); ///< an empty `text` hides the note
     void complain(const QString &text);
     void warn(const QString &text);
 
@@ -35,7 +35,7 @@ private:
     Look m_look = Look::Muted;
 };
 
-/// Ends the label of a field with a colon, unless it has one. Screen readers get the name without it.
+/// Appends a colon to a field's label, unless it has one. Screen readers get the name without the colon.
 void addColon(QLabel &label);
 
 /// The layout of every form: labels, each with a colon, on the left, fields on the right, all rows at the
@@ -48,7 +48,7 @@ public:
 
     /// `field` becomes the buddy of the label. If the text is empty, there is no label.
     void addRow(const QString &label, QWidget *field);
-    /// `beside` stands after the field, and the two keep their own widths.
+    /// Puts `beside` after the field in the same row. Neither is stretched.
     void addRow(const QString &label, QWidget *field, QWidget *beside);
     void addRow(QLabel *label, QWidget *field);
     void addRow(QLabel *label, QLayout *fields);

@@ -35,7 +35,7 @@ void FullWidthButton::setFullWidth(bool isFullWidth)
             return splitter->widget(0)->setVisible(!isFullWidth);
         disconnect(parts, nullptr, this, nullptr);
         ListAndPage::setFullWidth(*this, isFullWidth);
-        if (isFullWidth) // the user can also ask for the list by keyboard
+        if (isFullWidth) // uncheck the button if a shortcut brings the list back
             connect(parts, &ListAndPage::fullWidthChanged, this, [this] { setChecked(false); });
         return;
     }

@@ -5,8 +5,8 @@
 
 namespace etcdscope {
 
-/// Gives the page that contains it the whole width, by hiding the list beside it. The list returns when the
-/// page is left. The page must be in a ListAndPage or in a horizontal QSplitter.
+/// A toggle that hides the list beside its page, so that the page gets the whole width. Leaving the page
+/// shows the list again. The page must be in a ListAndPage or in a horizontal QSplitter.
 class FullWidthButton final : public QToolButton
 {
     Q_OBJECT

@@ -23,7 +23,7 @@ struct GroupSorter::Rows
         QByteArray id = {};
     };
 
-    /// Returns false if all rows were read.
+    /// Reads the cell of the next row. Returns false if no row was left.
     bool readNext(const Cells &cells)
     {
         for (; nextGroup < groups.size() && nextRow == groups[nextGroup].rows.size(); ++nextGroup)
@@ -79,7 +79,7 @@ void GroupSorter::sort(std::vector<ListGroup> groups)
     size_t count = 0;
     for (const ListGroup &group : m_given)
         count += group.rows.size();
-    // Starting anew at each change would keep a busy list from ever being shown.
+    // Let a running sort finish first. If each change restarted it, a busy list would never appear.
     m_isOutdated = count > maxAtOnce && m_rows;
     if (m_isOutdated)
         return;

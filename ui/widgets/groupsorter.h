@@ -14,10 +14,9 @@
 namespace etcdscope {
 
 /// Sorts the rows within each group of a list by one column. Cells with a ListCell::sortValue come first,
-/// then texts in their natural order, and last empty cells. Equal rows keep the order in which they were
-/// given.
+/// then texts in their natural order, and last empty cells. The sort is stable.
 ///
-/// A short list is sorted at once. Of a long one, the cells are read in slices and sorted on a worker.
+/// A short list is sorted at once. For a long list, the cells are read in slices and sorted on a worker.
 class GroupSorter final : public QObject
 {
     Q_DISABLE_COPY_MOVE(GroupSorter)
@@ -28,9 +27,9 @@ public:
 
     GroupSorter(Cells cells, Qt::SortOrder order, Receiver receiver);
 
-    /// The receiver gets the sorted groups. While a long list is being sorted, only the newest groups wait.
+    /// Passes the sorted groups to the receiver. Of the calls during a long sort, only the last is sorted.
     void sort(std::vector<ListGroup> groups);
-    /// The last groups, in their own order.
+    /// The argument of the last sort().
     [[nodiscard]] const std::vector<ListGroup> &given() const { return m_given; }
 
 private:
@@ -43,8 +42,8 @@ private:
     const Qt::SortOrder m_order;
     const Receiver m_receiver;
     std::vector<ListGroup> m_given;
-    std::shared_ptr<Rows> m_rows; // of the long list that is being sorted
-    bool m_isOutdated = false;    // m_rows are not those of m_given
+    std::shared_ptr<Rows> m_rows; // set while a long list is being sorted
+    bool m_isOutdated = false;    // m_given has changed since the running sort began
     Slicer m_slicer;
     Call<void> m_sorting;
 };

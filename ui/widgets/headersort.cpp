@@ -37,7 +37,7 @@ void HeaderSort::sortBy(int column)
         m_order = Qt::SortOrder(model.headerData(column, Qt::Horizontal, Qt::InitialSortOrderRole).toInt());
     m_column = column;
     model.sort(column, column < 0 ? Qt::AscendingOrder : m_order);
-    // Commands act on the selected row, so it stays in sight.
+    // Keep the selected row visible, because commands act on it.
     if (m_view.selectionModel()->hasSelection())
         m_view.scrollTo(m_view.currentIndex());
     else

@@ -11,19 +11,17 @@ class QMenu;
 
 namespace etcdscope {
 
-/// Sorts a list through QAbstractItemModel::sort() when a header is clicked, and the other way at a second
-/// click. The model shows the order with sortArrow(), and may answer Qt::InitialSortOrderRole. Column -1
-/// stands for the list's default order.
+/// Calls QAbstractItemModel::sort() when a header is clicked. A second click reverses the order. The model
+/// shows the order with sortArrow(), and may answer Qt::InitialSortOrderRole. Column -1 is the default order.
 class HeaderSort final : public QObject
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(HeaderSort)
 
 public:
-    /// `header` belongs to `view`, which owns this object.
     HeaderSort(QAbstractItemView &view, QHeaderView &header);
 
-    /// The submenu Sort By, for the list's context menu. It is the way by keyboard.
+    /// The Sort By submenu for the list's context menu. It lets keyboard users sort.
     [[nodiscard]] QAction *menuAction() const;
 
 private:
@@ -37,7 +35,7 @@ private:
     Qt::SortOrder m_order = Qt::AscendingOrder;
 };
 
-/// What follows the title of the sorted column.
+/// The arrow to append to the title of the sorted column.
 [[nodiscard]] QString sortArrow(Qt::SortOrder order);
 
 /// For a list that cannot be sorted: a click on `header` shows `reason` in a tooltip.

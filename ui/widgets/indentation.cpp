@@ -12,7 +12,7 @@ namespace etcdscope {
 Indentation detectIndentation(QByteArrayView text)
 {
     const QByteArray sample = utf8Prefix(text, 32 * 1024).toByteArray().replace('\r', '\n');
-    std::array<int, 9> steps = {}; // how often a line is so many spaces deeper than the one before
+    std::array<int, 9> steps = {}; // steps[n] counts the lines indented n spaces more than the line before
     int tabLines = 0;
     int spaceLines = 0;
     qsizetype previous = 0;
@@ -27,7 +27,7 @@ Indentation detectIndentation(QByteArrayView text)
         spaceLines += spaces > 0 ? 1 : 0;
         if (const qsizetype step = spaces - previous; step > 0 && step < qsizetype(steps.size()))
             ++steps[step];
-        // The members of a YAML list item are aligned behind its dash, whatever the width of a level is.
+        // The members of a YAML list item are aligned after its "- ", which is not a level of indentation.
         previous = spaces + (line.sliced(spaces).startsWith("- ") ? 2 : 0);
     }
     const int width = int(std::max_element(steps.begin(), steps.end()) - steps.begin());

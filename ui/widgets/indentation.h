@@ -6,13 +6,11 @@
 
 namespace etcdscope {
 
-/// How a text is indented.
 struct Indentation
 {
     bool usesTabs = false;
-    int width = 2; ///< of one level of spaces
+    int width = 2; ///< spaces per level
 
-    /// The text of one level.
     [[nodiscard]] QString unit() const { return usesTabs ? QStringLiteral("\t") : QString(width, u' '); }
 };
 

@@ -6,8 +6,8 @@
 
 namespace etcdscope {
 
-/// The application's font, for words inside a view that has the font of keys and values. Its family, style
-/// hint and size count as set. Otherwise Qt may paint it in the view's family, but measure its own.
+/// The application's font, for UI text inside a view that uses the monospace font. Family, style hint and
+/// size are set explicitly. Otherwise Qt may paint the text in the view's family, but measure it in this one.
 [[nodiscard]] inline QFont interfaceFont(const QWidget *widget)
 {
     QFont font = QApplication::font(widget);

@@ -18,11 +18,11 @@ class JobBar final : public QProgressBar
 public:
     JobBar(const QString &name, QWidget *parent);
 
-    /// `job` is borrowed and may be destroyed at any time; null = none.
+    /// `job` may be null, and may be destroyed at any time.
     void setJob(const Job *job);
 
 signals:
-    /// Ten times a second while the job is active, for texts that show its progress.
+    /// Emitted ten times a second while the job is active, so that labels can update their progress text.
     void ticked();
 
 private:

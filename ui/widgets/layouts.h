@@ -15,8 +15,7 @@ inline constexpr int styleSpacing = -1;
 QVBoxLayout *newColumn(QWidget *owner, int spacing = 0);
 QHBoxLayout *newRow(QWidget *owner, int spacing = 0);
 
-/// Makes a widget in which the parts stand below each other without gaps. `growing` is the part that takes
-/// the spare height, or null.
+/// Creates a widget that stacks `parts` vertically without gaps. `growing` gets the spare height, or is null.
 [[nodiscard]] QWidget *stacked(const QWidgetList &parts, const QWidget *growing, QWidget *parent);
 
 } // namespace etcdscope

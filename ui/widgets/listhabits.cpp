@@ -17,7 +17,7 @@ namespace etcdscope {
 
 namespace {
 
-/// Paints over the view, because delegates paint cells and know nothing of the row.
+/// Paints the focus mark over the view, because a delegate paints single cells and not whole rows.
 class FocusEdge final : public QObject
 {
 public:
@@ -57,7 +57,7 @@ private:
         m_view.viewport()->update(edge.left(), 0, thickness, m_view.viewport()->height());
     }
 
-    /// A list without a current row has the edge at its top. Of a row that is scrolled away, a stub stays.
+    /// Without a current row, the edge is at the top. If that row is scrolled out of view, 6 pixels remain.
     [[nodiscard]] QRect place() const
     {
         const QModelIndex current = m_view.currentIndex();

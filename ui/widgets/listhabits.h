@@ -7,11 +7,11 @@ class QAbstractItemView;
 
 namespace etcdscope {
 
-/// What a model answers to Qt::TextAlignmentRole for a column of numbers, in the cells and in the head.
+/// The value of Qt::TextAlignmentRole for a column of numbers, in its cells and its header.
 inline constexpr int numberAlignment = int(Qt::AlignRight) | int(Qt::AlignVCenter);
 
-/// Draws an edge beside the current row until the focus moves on. In a view of cells the edge stands beside
-/// the current cell. installAccessibility() calls this for every list that gets the focus.
+/// Draws a thin bar beside the current row or cell until the focus moves on. installAccessibility() calls
+/// this for every list that gets the focus.
 void showFocusEdge(QAbstractItemView &view);
 
 } // namespace etcdscope

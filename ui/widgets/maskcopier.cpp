@@ -13,7 +13,7 @@
 namespace etcdscope {
 
 namespace {
-constexpr QStringView shownMask = u"••••••••"; // secretMask, whose header knows Kubernetes
+constexpr QStringView shownMask = u"••••••••"; // a copy of secretMask, whose header is for Kubernetes
 }
 
 MaskCopier::MaskCopier(QPlainTextEdit &view, Hidden hidden)
@@ -30,8 +30,8 @@ bool MaskCopier::hasMask(const QTextCursor &selection)
     return selection.selectedText().contains(shownMask);
 }
 
-/// The mask that is selected, or the only one in the line of a cursor without a selection. Empty if there is
-/// none, or if its secret is not known or no text.
+/// Returns the secret behind the selected mask or, without a selection, behind the only mask in the cursor's
+/// line. Empty if there is no such mask, or if its secret is unknown or not UTF-8.
 QByteArray MaskCopier::secretAt(const QTextCursor &cursor) const
 {
     const QTextBlock line = cursor.block();

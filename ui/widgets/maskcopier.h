@@ -12,18 +12,17 @@ class QPlainTextEdit;
 
 namespace etcdscope {
 
-/// Copying for a text with masks. A mask alone copies the secret behind it, without showing it. A selection
-/// with a mask and other text is refused, and the clipboard stays as it is.
+/// Handles Copy in a view whose secrets are shown as masks. Copying one mask copies its secret without
+/// revealing it. Copying a mask together with other text is refused, and leaves the clipboard unchanged.
 class MaskCopier final : public QObject
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(MaskCopier)
 
 public:
-    /// Returns what the masks stand for, in order; see ValueText::hidden. No list = the text has no masks.
+    /// The secrets behind the masks, in order (see ValueText::hidden), or nullopt if nothing is masked.
     using Hidden = std::function<std::optional<QByteArrayList>()>;
 
-    /// `view` becomes the parent.
     MaskCopier(QPlainTextEdit &view, Hidden hidden);
 
     [[nodiscard]] static bool hasMask(const QTextCursor &selection);

@@ -21,9 +21,9 @@ namespace etcdscope {
 namespace {
 
 constexpr int maskColumns = 10;
-constexpr qreal eyeShare = 0.32; // of the width of a mask
+constexpr qreal eyeShare = 0.32; // the eye icon's share of a mask's width
 
-/// Relative to the block. `position` is that of a QTextCursor.
+/// The rectangle of the mask at this document position, relative to its block.
 QRectF rectOfMask(const QTextBlock &block, int position)
 {
     const int at = position - block.position();
@@ -49,7 +49,7 @@ MaskView::MaskView(CodeEditor &editor)
     editor.installEventFilter(this);
     editor.viewport()->installEventFilter(this);
     editor.viewport()->setMouseTracking(true);
-    // A screen reader has no word for the character of a mask.
+    // Announce masks, because a screen reader cannot speak their private-use characters.
     connect(&editor, &QPlainTextEdit::cursorPositionChanged, this, [this] {
         if (m_editor.masks().table().isEmpty() || !m_editor.hasFocus())
             return;
@@ -76,7 +76,7 @@ QList<QTextLayout::FormatRange> MaskView::formatsOf(const QTextBlock &block) con
         QTextCharFormat format;
         format.setForeground(Qt::transparent);
         format.setUnderlineStyle(QTextCharFormat::NoUnderline);
-        format.setFontStyleStrategy(QFont::NoFontMerging); // an icon font could have this character
+        format.setFontStyleStrategy(QFont::NoFontMerging); // no fallback font may draw an icon for it
         format.setFontLetterSpacingType(QFont::AbsoluteSpacing);
         format.setFontLetterSpacing((maskColumns - 1) * m_editor.fontMetrics().horizontalAdvance(u' '));
         ranges.append({position - block.position(), TextMasks::maskLength, format});
@@ -95,7 +95,7 @@ void MaskView::paint(QPainter &painter, const QTextBlock &block, const QPointF &
         const bool isSelected = cursor.selectionStart() <= position && position < cursor.selectionEnd();
         const QColor base = palette.color(isSelected ? QPalette::Highlight : QPalette::Base);
         const QColor text = palette.color(isSelected ? QPalette::HighlightedText : QPalette::Text);
-        // The text cursor needs the first pixel.
+        // Leave the first pixel free for the text cursor.
         const QRectF mask =
             QRectF(rectOfMask(block, position).translated(origin).toRect()).adjusted(1.5, -0.5, -1.5, 0.5);
         const QRectF eye = eyeOfMask(mask);
@@ -110,7 +110,7 @@ void MaskView::paint(QPainter &painter, const QTextBlock &block, const QPointF &
     }
 }
 
-/// Returns -1 if there is none. `point` is in the viewport.
+/// The document position of the mask at `point` in the viewport, or -1.
 int MaskView::maskUnder(const QPoint &point, bool onlyEye) const
 {
     const QTextBlock block = m_editor.cursorForPosition(point).block();
@@ -122,7 +122,7 @@ int MaskView::maskUnder(const QPoint &point, bool onlyEye) const
     return -1;
 }
 
-/// The nearest one in the line of the cursor; -1 if it has none.
+/// The position of the mask nearest to the cursor in its line, or -1.
 int MaskView::maskAtCursor() const
 {
     const QTextCursor cursor = m_editor.textCursor();
@@ -165,7 +165,7 @@ void MaskView::showMenu(const QContextMenuEvent &event)
     if (mask >= 0) {
         menu->addAction(tr("Show Secret"), shortcut(), this, [&masks, mask] { masks.showSecretAt(mask); });
         menu->addAction(tr("Copy Secret"), this, [this, mask] {
-            if (!m_editor.masks().maskAt(mask)) // another client has changed the value meanwhile
+            if (!m_editor.masks().maskAt(mask)) // the value has changed since the menu opened
                 return;
             const auto [first, end] = m_editor.masks().secretAround(mask);
             m_editor.select({first, end});

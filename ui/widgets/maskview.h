@@ -15,8 +15,8 @@ namespace etcdscope {
 
 class CodeEditor;
 
-/// Paints the masks of a CodeEditor, which owns it. Each has the same width and an eye. The eye, the context
-/// menu and shortcut() show the secret.
+/// Paints the masks of a CodeEditor, which owns it. All masks have the same width, and an eye icon. A click
+/// on the eye, the context menu or shortcut() reveals the secret.
 class MaskView final : public QObject
 {
     Q_DECLARE_TR_FUNCTIONS(MaskView)
@@ -27,7 +27,7 @@ public:
 
     [[nodiscard]] static QKeySequence shortcut() { return Qt::CTRL | Qt::SHIFT | Qt::Key_M; }
 
-    /// Returns the formats that make room for the masks of a block.
+    /// Returns the formats that hide the mask characters of a block and widen them to a painted mask.
     [[nodiscard]] QList<QTextLayout::FormatRange> formatsOf(const QTextBlock &block) const;
     /// `origin` is where the block is in the viewport.
     void paint(QPainter &painter, const QTextBlock &block, const QPointF &origin) const;

@@ -123,7 +123,7 @@ void PatternField::paintEvent(QPaintEvent *event)
     painter.setRenderHint(QPainter::Antialiasing);
     painter.setPen(QPen(colour, 2));
     painter.drawRoundedRect(rect().adjusted(1, 1, -1, -1), 3, 3);
-    // Only the cursor tells how far the text is scrolled.
+    // QLineEdit does not expose its scroll offset, so derive it from the cursor's rectangle.
     const QFontMetricsF metrics(font());
     const qreal left = cursorRect().center().x() + 1 -
                        metrics.horizontalAdvance(text().left(cursorPosition())) +

@@ -9,7 +9,7 @@ class QToolButton;
 
 namespace etcdscope {
 
-/// A field for a search text or a replacement, which can mark a mistake in place.
+/// A field for a search text or a replacement, which can underline a mistake in its text.
 class PatternField final : public QLineEdit
 {
     Q_OBJECT
@@ -26,7 +26,7 @@ public:
     [[nodiscard]] TextSearch search() const;
     void setSearch(const TextSearch &search);
     void setOptionsVisible(bool isVisible);
-    /// Lets Tab go to the replacement first, and then to the options.
+    /// Sets the tab order: this field, the replacement, and then the options.
     void orderTabs();
 
     /// Underlines `length` characters until the next call; 0 = no mistake.
@@ -34,7 +34,6 @@ public:
     [[nodiscard]] QString markedText() const { return text().mid(m_markOffset, m_markLength); }
 
 signals:
-    /// The text or an option has changed.
     void changed();
 
 protected:

@@ -29,7 +29,7 @@ SelectedLines::SelectedLines(CodeEditor &editor)
         --last;
     m_last = lastLineOfFold(last);
     unfold(m_first, m_last);
-    if (m_last != last) // so that the next command means the same lines
+    if (m_last != last) // select the unfolded lines too, so that the next command acts on the same lines
         editor.setTextCursor(rangeOf(m_first, m_last));
 }
 
@@ -96,10 +96,10 @@ void SelectedLines::unfold(int first, int last)
         m_editor.m_folding->unfold(block);
 }
 
-/// The changes are in ascending order.
+/// `changes` must be sorted by position.
 void SelectedLines::apply(const QList<Change> &changes)
 {
-    // SoftBreaks knows the lines again only after the edit block.
+    // Compute all positions first, because SoftBreaks updates its lines only after the edit block.
     std::vector<TextStretch> ranges;
     ranges.reserve(changes.size());
     for (const Change &change : changes)
@@ -164,7 +164,7 @@ QString SelectedLines::toggleComment()
     case TextSyntax::Properties:
         toggleLineComment({QStringLiteral("#"), QStringLiteral("!")});
         break;
-    case TextSyntax::Plain: // such as an INI file of which every line is commented out
+    case TextSyntax::Plain: // also accept ";": an INI file with only comments is detected as plain text
         toggleLineComment({QStringLiteral("#"), QStringLiteral("; "), QStringLiteral("// ")});
         break;
     case TextSyntax::Yaml:
@@ -176,7 +176,7 @@ QString SelectedLines::toggleComment()
     return {};
 }
 
-/// Removes the markers if every line has one. Otherwise inserts the first marker, aligned in one column.
+/// Removes the comment markers if every line has one. Otherwise inserts the first marker, in one column.
 void SelectedLines::toggleLineComment(const QStringList &markers)
 {
     const QStringList lines = textOf(m_first, m_last);
@@ -229,7 +229,7 @@ QString SelectedLines::toggleXmlComment()
     return {};
 }
 
-/// The selection moves down by `shift` lines.
+/// Replaces `range` by `lines`, and moves the selection down by `shift` lines.
 void SelectedLines::replace(QTextCursor range, const QStringList &lines, std::vector<LineEnding> endings,
                             int shift)
 {
@@ -278,7 +278,7 @@ void SelectedLines::move(bool up)
 
 void SelectedLines::duplicate()
 {
-    // The copy goes in before the ending of the last line, so it starts with that ending.
+    // The copy is inserted before the last line's ending, so that ending becomes the copy's first.
     std::vector<LineEnding> endings = endingsOf(m_first, m_last);
     std::rotate(endings.begin(), endings.end() - 1, endings.end());
     QTextCursor end = rangeOf(m_first, m_last);

@@ -11,8 +11,8 @@ namespace etcdscope {
 
 class CodeEditor;
 
-/// The whole lines that an editor's selection touches, including those in a fold at its end. Make one for
-/// each edit; this opens their folds. An edit is one undo step, and keeps the ending of every line.
+/// Edits the whole lines that an editor's selection touches, including a fold at its end. Create one object
+/// per edit; the constructor unfolds the lines. An edit is one undo step, and keeps every line's ending.
 class SelectedLines final
 {
     Q_DECLARE_TR_FUNCTIONS(SelectedLines)
@@ -20,14 +20,13 @@ class SelectedLines final
 public:
     explicit SelectedLines(CodeEditor &editor);
 
-    /// In characters.
     [[nodiscard]] int size() const { return endOf(m_last) - startOf(m_first); }
 
     void indent();
     void outdent();
     /// Returns why the lines cannot be commented out; empty on success.
     [[nodiscard]] QString toggleComment();
-    /// Moves the lines past their neighbour, or past all of its fold.
+    /// Moves the lines past the neighbouring line, or past its whole fold.
     void move(bool up);
     void duplicate();
 
@@ -59,7 +58,6 @@ private:
     int m_last = 0;
 };
 
-/// The spaces and tabs at the start of a line.
 [[nodiscard]] QString leadingWhitespace(const QString &line);
 
 } // namespace etcdscope

@@ -29,7 +29,7 @@ qreal spaceAbove(qreal lineHeight, qreal characterHeight)
     return std::floor(std::max<qreal>(0, lineHeight - characterHeight) / 2);
 }
 
-/// Moves the lines of a block apart. Qt asks for the rectangle of a block before it paints or searches it.
+/// Adds the line spacing in blockBoundingRect(), which Qt calls before it paints or hit-tests a block.
 class SpacedLayout final : public QPlainTextDocumentLayout
 {
 public:
@@ -82,7 +82,7 @@ QRectF SpacedTextEdit::withLineSpace(const QRectF &characters) const
             std::max(height, characters.height())};
 }
 
-/// To Qt, a point between two lines means the start or the end of a line, whatever its x.
+/// Moves a point between two lines onto the nearer line. Qt would ignore its x, and use the start or end.
 QPointF SpacedTextEdit::onCharacters(const QPointF &point) const
 {
     const QTextBlock block = cursorForPosition(point.toPoint()).block();
@@ -138,7 +138,7 @@ void SpacedTextEdit::paintEvent(QPaintEvent *event)
     QPlainTextEdit::paintEvent(event);
 }
 
-/// Qt paints a selection only as high as the characters, which would leave stripes.
+/// Fills the line spacing in a selection. Qt paints only the height of the characters, which leaves stripes.
 void SpacedTextEdit::paintSelectionGaps()
 {
     QPainter painter(viewport());
@@ -160,7 +160,7 @@ void SpacedTextEdit::paintSelectionGaps()
             selected.setLeft(origin.x() + line.cursorToX(std::max(from, line.textStart())));
             selected.setRight(fillsWidth && to > end ? viewport()->width() - document()->documentMargin()
                                                      : origin.x() + line.cursorToX(std::min(to, end)));
-            if (!fillsWidth && to > end) // Qt shows a selected line break this wide
+            if (!fillsWidth && to > end) // Qt draws a selected line break as a quarter of the line height
                 selected.setWidth(selected.width() + line.height() / 4);
             painter.fillRect(withLineSpace(selected), brush);
         }

@@ -9,7 +9,7 @@ class QPaintEvent;
 
 namespace etcdscope {
 
-/// The height of a line in editors and differences: 17 pixels for a font of 14.
+/// The line height in editors and diffs: 17 pixels for a font that is 14 pixels high.
 [[nodiscard]] int textLineHeight(const QFontMetrics &metrics);
 
 /// A QPlainTextEdit whose lines are textLineHeight() high. Qt ignores the line height of a block format in
@@ -28,7 +28,7 @@ protected:
 
     /// Where the lines of a block are in the viewport, without the margin below the last block.
     [[nodiscard]] QRectF linesRect(const QTextBlock &block) const;
-    /// Widens a rectangle around the characters of a line by the space above and below them.
+    /// Extends a rectangle around the characters of a line by the line spacing above and below them.
     [[nodiscard]] QRectF withLineSpace(const QRectF &characters) const;
 
 private:

@@ -3,7 +3,7 @@
 
 #include <QKeyCombination>
 
-// On macOS, Qt::CTRL is the Command key, and the system takes it with H, M, Tab and Space. Qt::META is the
+// On macOS, Qt::CTRL is the Command key, and the system reserves Command+H, M, Tab and Space. Qt::META is the
 // Control key there.
 namespace etcdscope::systemkeys {
 

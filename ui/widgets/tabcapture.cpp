@@ -65,7 +65,7 @@ private:
         case Qt::Key_Return:
         case Qt::Key_Enter:
         case Qt::Key_Space:
-            // A key that the field ignores would go on to the form and its default button.
+            // Deliver the key directly. If the field ignored it, Qt would pass it on to the default button.
             parent()->event(&event);
             return true;
         case Qt::Key_Escape:
@@ -109,7 +109,7 @@ void captureTab(QWidget &field, std::function<void(bool)> onTab)
         return;
     field.setProperty(capturesTabProperty, true);
     if (auto *const text = qobject_cast<QPlainTextEdit *>(&field))
-        text->setTabChangesFocus(true); // for a Tab that is let through
+        text->setTabChangesFocus(true); // needed for the Tab after Ctrl+M, which the filter lets through
     field.installEventFilter(new TabCapture(field, std::move(onTab)));
 }
 

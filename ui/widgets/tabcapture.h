@@ -16,7 +16,7 @@ namespace etcdscope {
 void captureTab(QWidget &field, std::function<void(bool backwards)> onTab = {});
 [[nodiscard]] bool capturesTab(const QWidget &field);
 
-/// For a form that Escape would close: in its fields that capture Tab, Escape moves to the next control.
+/// Makes Escape in the Tab-capturing fields of `form` move to the next control, and not close the form.
 void escapeToNextControl(QWidget &form);
 
 } // namespace etcdscope

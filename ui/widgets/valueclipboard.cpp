@@ -12,7 +12,7 @@ QMimeData *newValueMimeData(const QString &text)
     auto *const data = new QMimeData;
     data->setText(text);
 #ifdef Q_OS_WIN
-    // Qt registers a type that it does not know as a clipboard format of that name. The content is a DWORD.
+    // Qt registers an unknown MIME type as a clipboard format of that name. A DWORD of 0 means "no".
     for (const char *format : {"CanIncludeInClipboardHistory", "CanUploadToCloudClipboard"})
         data->setData(QLatin1String(format), QByteArray(4, '\0'));
 #endif

@@ -7,10 +7,10 @@ class QMimeData;
 
 namespace etcdscope {
 
-/// Returns data for the clipboard with a text that has values of keys in it. Any value may be a secret, so
-/// Windows is asked to keep it out of the clipboard's history and its cloud. The caller owns the data.
+/// Creates clipboard data for a text that contains etcd values. Any value may be a secret, so Windows is
+/// asked to keep it out of the clipboard history and the cloud clipboard. The caller owns the data.
 [[nodiscard]] QMimeData *newValueMimeData(const QString &text);
-/// Puts such a text on the clipboard: what is on the screen as it is, or one field. Whole values go through
+/// Copies text as it is displayed, or a single field, with newValueMimeData(). For whole values, use
 /// copyValues().
 void copyShownText(const QString &text);
 

@@ -22,7 +22,7 @@ bool isEnterKey(const QKeyEvent &event)
     return event.key() == Qt::Key_Return || event.key() == Qt::Key_Enter;
 }
 
-/// A key reaches the window only if no widget on its way has taken it.
+/// Shows the read-only hint for key presses that propagate to the window, which means no widget used them.
 class ReadOnlyHint final : public QObject
 {
 public:
@@ -32,7 +32,7 @@ protected:
     bool eventFilter(QObject *watched, QEvent *event) override
     {
         auto *const widget = event->type() == QEvent::KeyPress ? qobject_cast<QWidget *>(watched) : nullptr;
-        // Enter in a list may move the focus to a view before it gets to the window.
+        // Remember which widget got the key first: Enter in a list can move the focus before it propagates.
         if (widget && widget == widget->window()->focusWidget())
             m_receiver = widget;
         QWidget *const view =

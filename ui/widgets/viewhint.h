@@ -12,11 +12,11 @@ namespace etcdscope {
 /// Shows a sentence as a tooltip at the text cursor of `view`, and lets a screen reader speak it.
 void showHint(QWidget &view, const QString &text);
 
-/// Whether the key would change a text that can be edited.
+/// Whether the key press would change the text in an editable field.
 [[nodiscard]] bool wouldEdit(const QKeyEvent &event);
 
-/// Goes to a view before answerRefusedEdit() shows `answer`. An event filter that knows the reason can change
-/// it, or clear it and answer in its own way.
+/// Sent to a read-only view before answerRefusedEdit() shows `answer` as a hint. An event filter can put a
+/// better reason in `answer`, or clear it to suppress the hint.
 class RefusedEditEvent final : public QEvent
 {
 public:
@@ -26,11 +26,11 @@ public:
     QString answer;
 };
 
-/// Tells the user that `view` is read-only.
+/// Shows a hint that `view` is read-only.
 void answerRefusedEdit(QWidget &view);
 
-/// From now on, a key that wouldEdit() gets that answer in every widget whose property "readOnly" is true,
-/// unless the widget or a parent has a use for the key. Call it once.
+/// Installs a global filter that calls answerRefusedEdit() when the user tries to edit a widget whose
+/// property "readOnly" is true. Keys that the widget or a parent handles are left alone. Call it once.
 void installReadOnlyHint();
 
 } // namespace etcdscope

@@ -49,7 +49,7 @@ void WrappingRow::setGeometry(const QRect &place)
     const QRect inside = place.marginsRemoved(contentsMargins());
     const QList<QList<QLayoutItem *>> lines = linesFor(inside.width());
     const int step = m_line + spacing();
-    // Not at once: the layout around the widget is at work.
+    // Change the height later, because the parent's layout is running now.
     if (const int height = m_single + int(lines.size() - 1) * step; height != parentWidget()->maximumHeight())
         QMetaObject::invokeMethod(
             this,
@@ -69,8 +69,8 @@ void WrappingRow::setGeometry(const QRect &place)
         int end = inside.right() + 1;
         for (auto item = line.rbegin(); item != line.rend(); ++item) {
             const int least = (*item)->minimumSize().width();
-            const int width =
-                least > 0 ? least : std::max(0, std::exchange(spare, 0)); // a text that can be cut
+            // An item without a minimum width, such as an elided text, gets the spare width.
+            const int width = least > 0 ? least : std::max(0, std::exchange(spare, 0));
             end -= width;
             (*item)->setGeometry(
                 QStyle::visualRect(parentWidget()->layoutDirection(), place, {end, top, width, m_line}));

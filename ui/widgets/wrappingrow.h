@@ -5,7 +5,7 @@
 
 namespace etcdscope {
 
-/// A row that goes on in further lines where its parts do not fit, so that no button is cut. The last part
+/// A row that wraps onto more lines if its parts do not fit, so that no button is cut off. The last part
 /// stays at the end of the last line. The row sets the height of its widget.
 class WrappingRow final : public QHBoxLayout
 {
@@ -15,7 +15,7 @@ public:
     {
     }
 
-    /// `single` is the height of the widget with one line, and `line` that of a button.
+    /// `single` is the widget's height with one line. `line` is the height of a button.
     void setHeights(int single, int line);
 
     [[nodiscard]] QSize minimumSize() const override;

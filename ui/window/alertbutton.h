@@ -10,7 +10,7 @@ namespace etcdscope {
 /// Paints the mark of an alert, filling `place`: a red disc or an amber triangle, with an exclamation mark.
 void paintAlertMark(QPainter &painter, const QRectF &place, Severity severity, const QPalette &palette);
 
-/// The words of an alert in its colour. A click leads to the finding. Hidden while there is no alert.
+/// Shows an alert's text in the color of its severity. Hidden while there is no alert.
 class AlertButton final : public QAbstractButton
 {
     Q_OBJECT
@@ -18,8 +18,8 @@ class AlertButton final : public QAbstractButton
 
 public:
     enum class Form {
-        Word,    ///< for a tab, which has its mark elsewhere
-        Summary, ///< with the mark
+        Word,    ///< one word without an icon, for a tab
+        Summary, ///< the summary with its icon
     };
 
     AlertButton(Form form, QWidget *parent);

@@ -35,7 +35,7 @@ namespace {
 constexpr qsizetype longestShownKey = 60;  // bytes
 constexpr qsizetype maxUnusedOnCard = 120; // characters
 
-/// One word is an address, also while it is half typed.
+/// Splits the text into addresses. A single word counts as an address even if it is incomplete.
 QStringList addressesOf(const QString &text)
 {
     static const QRegularExpression command(QStringLiteral(R"([\s=]|etcdctl)"));
@@ -48,14 +48,14 @@ bool hasUser(const QString &address)
     return address.contains(u'@') && !isSocketAddress(address);
 }
 
-/// Also addresses with a user or a path, which say more than endpoints do.
+/// Whether to parse the text as an etcdctl line. That parser also reads addresses with a user or a path.
 bool isCommandText(const QString &text, const QStringList &addresses)
 {
     return !EtcdLink::isLink(text) && (addresses.isEmpty() || std::ranges::any_of(addresses, hasUser) ||
                                        splitBasePath(addresses).addresses != addresses);
 }
 
-/// Also where the parser drops it: in a link, or in an address beside --user.
+/// Finds "://user:password@", even where ProfileImport drops it: in a link, or together with --user.
 QString passwordInAddress(const QString &text)
 {
     static const QRegularExpression userInfo(QStringLiteral(R"(://[^\s/:@]*:(\S+)@)"));
@@ -73,8 +73,8 @@ ConnectCard::ConnectCard(QWidget *parent)
     m_field->setAccessibleName(tr("Address or connection"));
     m_field->setPlaceholderText(QStringLiteral("127.0.0.1:2379"));
     m_field->setFont(monospaceFont());
-    m_field->setMaxLength(ProfileImport::maxTextSize + 1); // a text that the field has cut is refused
-    m_field->setAcceptDrops(false);                        // the window opens a dropped file
+    m_field->setMaxLength(ProfileImport::maxTextSize + 1); // one more, to detect and refuse a truncated text
+    m_field->setAcceptDrops(false);                        // dropped files go to the window, which opens them
     m_connect->setObjectName(QStringLiteral("start.open"));
     m_connect->setAccessibleName(tr("Connect"));
     controls().addWidget(m_field, 1);
@@ -116,7 +116,7 @@ void ConnectCard::focusField()
     m_field->selectAll();
 }
 
-/// On a small screen, a long note pushes the field out of sight.
+/// Scrolls the field back into view, because on a small screen a long note pushes it out of sight.
 void ConnectCard::resizeEvent(QResizeEvent *event)
 {
     StartCard::resizeEvent(event);
@@ -137,7 +137,7 @@ void ConnectCard::understand()
         return present(typed, listed, {});
     if (typed.size() <= maxReadAtOnce || typed.size() > ProfileImport::maxTextSize)
         return present(typed, listed, ProfileImport::fromText(typed));
-    m_field->setEchoMode(QLineEdit::Password); // until it is known to have none
+    m_field->setEchoMode(QLineEdit::Password); // masked until the worker has searched it for a password
     m_submit = {};
     m_note.clear();
     filterList({}, {});
@@ -161,7 +161,7 @@ void ConnectCard::present(const QString &typed, const QStringList &listed, const
     filterList(typed, listed);
 }
 
-/// Filtering changes the selection, and with it the note.
+/// Also updates the note: filtering makes the list emit selectionChanged(), which calls showNote().
 void ConnectCard::filterList(const QString &typed, const QStringList &listed)
 {
     static const QRegularExpression addressSign(QStringLiteral(R"([.:]|^localhost$)"));
@@ -189,13 +189,13 @@ void ConnectCard::showNote()
     else if (isEmpty)
         note = tr("Type an address, or paste a link or an etcdctl line with its certificates and user.");
     setNote(note, m_submit || !row.isEmpty() ? Tone::Muted : Tone::Error);
-    if (note != m_field->accessibleDescription()) // the list reports every few seconds
+    if (note != m_field->accessibleDescription()) // this runs every few seconds, mostly with the same note
         m_field->setAccessibleDescription(note);
     m_connect->setEnabled(bool(m_submit));
     setButtonRole(*m_connect, isEmpty || !row.isEmpty() ? ButtonRole::Ordinary : ButtonRole::Main);
 }
 
-/// The text stays covered if an edit leaves the password in it, but no longer where a password stands.
+/// Masks the field while it contains a password, even one that the parser no longer finds after an edit.
 void ConnectCard::cover(const QString &text, const QString &password)
 {
     if (!password.isEmpty())
@@ -234,7 +234,7 @@ void ConnectCard::readLink(const QString &text)
           [this, text] { emit linkEntered(text); });
 }
 
-/// With a gap, the line could lead to another cluster than it does in a shell.
+/// Refuses a line with a setting that was not understood, since it might connect to the wrong cluster.
 void ConnectCard::readCommand(ProfileImport read)
 {
     using Note = ProfileImport::Note;
@@ -254,7 +254,7 @@ void ConnectCard::readCommand(ProfileImport read)
             lines.removeAll(QString());
             return refuse(lines.join(u'\n'));
         }
-        // As etcdctl does.
+        // Like etcdctl, use the default endpoint, with https if the line has TLS settings.
         const bool isSecure =
             read.has(Note::Kind::TlsRequired) ||
             (read.profile.tls != TlsSettings() && read.profile.api != Profile::ApiChoice::V2);

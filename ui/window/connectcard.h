@@ -21,9 +21,9 @@ namespace etcdscope {
 class ConnectionsPage;
 class FilterField;
 
-/// One field for a search in the list, addresses, a link or an etcdctl line. Enter opens the selected row if
-/// there is one, and else the text. The note says which. The button always opens the text. A text with a
-/// password is covered like a password. No command is run, and nobody is contacted.
+/// The start page's field. It filters the connection list, and accepts addresses, a link or an etcdctl line.
+/// Enter opens the selected row, or else the text; a note says which. The button always opens the text. A
+/// text with a password is masked. Typing runs no command and contacts no server.
 class ConnectCard final : public StartCard
 {
     Q_OBJECT
@@ -32,15 +32,13 @@ class ConnectCard final : public StartCard
 public:
     explicit ConnectCard(QWidget *parent);
 
-    /// The field filters this list from now on.
     void setList(ConnectionsPage *list);
-    /// Gives the focus to the field, so that typing replaces its text.
+    /// Focuses the field and selects its text.
     void focusField();
 
 signals:
     /// For `older`, see SessionSettings::olderEndpoints.
     void addressEntered(const etcdscope::EndpointSet &endpoints, const QList<QUrl> &older);
-    /// The text of a valid link.
     void linkEntered(const QString &link);
     /// `read` has endpoints or an SRV domain.
     void commandEntered(const etcdscope::ProfileImport &read);
@@ -63,9 +61,9 @@ private:
     FilterField *m_field;
     QPushButton *m_connect;
     QPointer<ConnectionsPage> m_list;
-    QString m_note;                 // about the text
-    std::function<void()> m_submit; // empty = the text cannot be opened
-    QString m_password;             // that was seen in the text
+    QString m_note;                 // describes the field's text, or says what is wrong with it
+    std::function<void()> m_submit; // opens the field's text; empty if the text is invalid
+    QString m_password;             // the password that was found in the field's text
     Call<void> m_parsing;
 };
 

@@ -25,7 +25,7 @@ namespace {
 
 constexpr char encryptionTopic[] = "encryption";
 
-/// API servers that encrypt use v3. Null until the session is open.
+/// Prefers the v3 link, because Kubernetes encryption requires v3. Null until the session is open.
 Preferences *preferencesToDecrypt(const Session &session)
 {
     const std::vector<Link *> links = session.links();
@@ -67,7 +67,7 @@ DecryptionAction::DecryptionAction(SessionView &view, ActionRegistry &actions)
 
 void DecryptionAction::updateApplicability()
 {
-    // Asking for the prefixes starts the search for them, which is up to the Keys page.
+    // apiServerPrefixes() starts a search on its first call, so do not call it before the Keys page exists.
     Link *const link = m_view.workspace("keys") ? m_view.session().linkOf(Api::V3) : nullptr;
     const bool hasObjects = link && !m_view.observers().apiServerPrefixes(link->keys()).prefixes().isEmpty();
     for (QAction *const action : {m_action, m_stop})
@@ -103,7 +103,7 @@ void DecryptionAction::tell(Preferences &preferences)
                                      {{file.path.isEmpty(), tr("No EncryptionConfiguration is selected.")}});
     m_view.messages().dismiss(encryptionTopic);
     if (!file.attempt.isEmpty() && !file.error)
-        return; // it is being read
+        return; // the file is still being read
     const bool saysSuccess = std::exchange(m_saysSuccess, false);
     const MessageStack::Button stop{.text = tr("Stop Decrypting"),
                                     .objectName = QStringLiteral("session.stopDecrypting"),
@@ -112,7 +112,7 @@ void DecryptionAction::tell(Preferences &preferences)
         std::vector<MessageStack::Button> buttons{{.text = EncryptionText::chooseFile(),
                                                    .objectName = QStringLiteral("session.chooseEncryption"),
                                                    .clicked = [this] { m_action->trigger(); }}};
-        if (file.attempt == file.path) // or the saved path would fail at each start
+        if (file.attempt == file.path) // offer to drop the saved path, which would fail at each start
             buttons.push_back(stop);
         m_view.messages().show(encryptionTopic, {.severity = Severity::Warning,
                                                  .text = EncryptionText::fileError(file.attempt, *file.error),

@@ -12,8 +12,8 @@ class ActionRegistry;
 class Preferences;
 class SessionView;
 
-/// "Decrypt Kubernetes Objects…" and "Stop Decrypting" of one tab, and its messages about the
-/// EncryptionConfiguration. It is a child of the view.
+/// A tab's actions "Decrypt Kubernetes Objects…" and "Stop Decrypting", and its messages about the
+/// EncryptionConfiguration. Owned by the view.
 class DecryptionAction final : public QObject
 {
     Q_OBJECT
@@ -33,7 +33,7 @@ private:
     SessionView &m_view;
     QAction *m_action;
     QAction *m_stop;
-    bool m_saysSuccess = false; // the user has asked here, where nothing else may show the effect
+    bool m_saysSuccess = false; // the user has just chosen a file here, so confirm with a message
 };
 
 } // namespace etcdscope

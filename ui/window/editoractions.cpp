@@ -13,7 +13,7 @@ namespace etcdscope {
 
 namespace {
 
-/// The Usage page has these keys too, so they are not among the editors' own shortcuts.
+/// Not in shortcutOf(), because the Usage page uses Ctrl+0 too. resetsZoom() decides who gets it.
 constexpr QKeyCombination resetZoomKeys = Qt::CTRL | Qt::Key_0;
 
 } // namespace
@@ -22,11 +22,11 @@ EditorActions::EditorActions(QWidget &window, ActionRegistry &registry, QSetting
     : QObject(&window)
     , m_window(window)
 {
-    MenuSection section = MenuSection::GoInValue; // of the actions that are added next
+    MenuSection section = MenuSection::GoInValue; // the section that add() puts actions in
     const auto add = [&](EditorCommand command, const char *id, const QString &text) {
         const QKeySequence keys =
             command == EditorCommand::ResetZoom ? QKeySequence(resetZoomKeys) : shortcutOf(command);
-        // As with Undo, the shortcut is only shown: the window itself never has the focus.
+        // Menus show this shortcut, but it never fires: it needs the window itself to have the focus.
         QAction *const action =
             registry.add(&window, {.id = id,
                                    .text = text,
@@ -109,7 +109,7 @@ void EditorActions::run(EditorCommand command)
         editor->run(command);
 }
 
-/// The text is zoomed, and the focus is in a value or still where the user has zoomed.
+/// True for Ctrl+0 if the text is zoomed, and the focus is in an editor or has not moved since zooming.
 bool EditorActions::resetsZoom(const QKeyEvent &event) const
 {
     if (event.key() != resetZoomKeys.key() ||
@@ -122,7 +122,7 @@ bool EditorActions::resetsZoom(const QKeyEvent &event) const
     return isAtValue && EditorOptions::shared().font() != monospaceFont();
 }
 
-/// A key that no widget has used arrives here. So commands that need no cursor also work from the key tree.
+/// Gets the keys that no widget has used, so that commands that need no cursor also work from the key tree.
 bool EditorActions::eventFilter(QObject *, QEvent *event)
 {
     const bool isPress = event->type() == QEvent::KeyPress;

@@ -23,7 +23,6 @@ class EditorActions final : public QObject
     Q_DISABLE_COPY_MOVE(EditorActions)
 
 public:
-    /// All are borrowed.
     EditorActions(QWidget &window, ActionRegistry &registry, QSettings &settings);
 
     /// Call this before the actions are shown.

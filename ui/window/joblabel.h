@@ -7,7 +7,7 @@ namespace etcdscope {
 
 class Job;
 
-/// What the window calls a job, and where it shows the job.
+/// A job's name in the window, and the page that shows the job.
 struct JobLabel
 {
     QString name;         ///< translated: "Deleting keys"

@@ -7,8 +7,8 @@
 
 namespace etcdscope {
 
-/// Further words under which the command palette finds an action, by the action's id; translated. They name
-/// what is behind the action and has no action of its own, or what people know by another name.
+/// Extra translated search words for the command palette, by action id. They are synonyms, or name features
+/// that are reached through the action and have no action of their own.
 [[nodiscard]] QHash<QByteArray, QStringList> paletteTerms();
 
 } // namespace etcdscope

@@ -137,7 +137,7 @@ void RecoveryBars::addRequests(const SnapshotFacts &facts, const MemberFiles &me
         other.ignoresDatabase = false;
         offer(bar, tr("Show Database Only"), "session.databaseAlone", other);
     } else if (agreed.revision > facts.position.value && member.faults.empty()) {
-        // With a fault, the tab opens on Cluster, which says this.
+        // If the files have a fault, the tab opens on the Cluster page, which reports these requests itself.
         other.apply = Apply::Agreed;
         offer(addBar("session.lacking", Severity::Note,
                      tr("The WAL has %Ln committed request(s) that the database lacks.", nullptr,

@@ -18,12 +18,12 @@ class SnapshotInfo;
 struct MemberFiles;
 struct SnapshotFacts;
 
-/// What is wrong with the files of a tab, for its mark, the rail and the status line. None if nothing is.
+/// The alert about a damaged snapshot or data directory. It converts to false if nothing is wrong.
 [[nodiscard]] Alert alertOfFiles(const SnapshotInfo &files);
 
-/// The bars above all workspaces of a tab that shows files: which keys were salvaged, which requests were
-/// applied, that a member is running, that a checksum is cut, and that a log lies beside a database. The
-/// first two cannot be closed, because they say what the keys are.
+/// The message bars above all pages of a snapshot or data directory. They say which keys were salvaged, which
+/// WAL requests were applied, that the member is running, that the checksum is truncated, or that the
+/// database has a WAL beside it. The first two cannot be closed, because they say where the keys come from.
 class RecoveryBars final : public QWidget
 {
     Q_OBJECT
@@ -32,7 +32,7 @@ class RecoveryBars final : public QWidget
 public:
     RecoveryBars(OpenTabs &openTabs, const SnapshotInfo &files, QWidget *parent);
 
-    /// How much of the files is read again, from 0 to 1. Empty = they are not being read.
+    /// Shows the progress of reloading the files, from 0 to 1. std::nullopt hides the progress bar.
     void setProgress(std::optional<double> progress);
 
 signals:

@@ -10,8 +10,8 @@ namespace etcdscope {
 class ActionRegistry;
 class SessionView;
 
-/// "Reveal Secrets" and "Secret Patterns…" of one tab. It turns masking on for each of the tab's key spaces,
-/// so it must exist before their workspaces do. It is a child of the view.
+/// A tab's actions "Reveal Secrets" and "Secret Patterns…". It also turns masking on for the tab's key
+/// spaces, so it must be created before the pages. Owned by the view.
 class SecretActions final : public QObject
 {
     Q_OBJECT

@@ -26,10 +26,8 @@ class SessionMessages final : public QObject
     Q_DISABLE_COPY_MOVE(SessionMessages)
 
 public:
-    /// The MessageStack topic of a refused login.
     static constexpr char loginTopic[] = "login";
 
-    /// `view` is borrowed.
     explicit SessionMessages(SessionView &view);
 
     /// Call this once for the key space of each link.
@@ -51,8 +49,8 @@ private:
     SessionView &m_view;
     Session &m_session;
     MessageStack &m_messages;
-    QUrl m_foreignEndpoint;                 // of the other cluster that the user was last asked about
-    QString m_tlsTrouble;                   // technical text of the last TLS problem
+    QUrl m_foreignEndpoint; // the endpoint of another cluster that the user was last asked about
+    QString m_tlsTrouble;   // technical text of the last TLS problem
     std::optional<QString> m_tunnelTrouble; // the last message about the tunnel; an empty text = it works
     bool m_proposesOnDemand = false;
 };

@@ -18,15 +18,15 @@ class SessionView;
 class StatusLine;
 class WorkspaceRail;
 
-/// Keeps the summary of a session up to date, and shows it: its state in the status line, and its alerts also
-/// on the rail and as messages. Owned by the SessionView.
+/// Keeps a session's summary up to date, and shows it in the status line. Alerts also appear on the rail and
+/// as messages. Owned by the SessionView.
 class SessionStatus final : public QObject
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(SessionStatus)
 
 public:
-    /// All are borrowed. `pages` has the ids of the rail's entries, in their order.
+    /// `pages` has the ids of the rail's entries, in their order.
     SessionStatus(SessionView &view, StatusLine &line, WorkspaceRail &rail, QByteArrayList pages);
 
     [[nodiscard]] const SessionSummary &summary() const { return m_summary; }
@@ -35,7 +35,7 @@ public:
     void addKeySpace(KeySpace &space);
     /// Shows the alerts of `workspace`, which is entry `index` of the rail.
     void setAlertSource(AlertingWorkspace &workspace, int index);
-    /// Calls update() within 100 ms, once for all calls in that time.
+    /// Calls update() within 100 ms. Several calls in that time cause one update.
     void scheduleUpdate();
     void update();
     /// Goes to the page that explains the worst alert. Does nothing if no workspace has findings.
@@ -54,9 +54,9 @@ private:
     StatusLine &m_line;
     WorkspaceRail &m_rail;
     const QByteArrayList m_pages;
-    QSet<int> m_marked; // entries of the rail that show an alert of m_alerting
+    QSet<int> m_marked; // the indexes of the rail entries that show an alert from m_alerting
     AlertingWorkspace *m_alerting = nullptr;
-    Alert m_filesAlert; // about damaged files; it hides the alert of m_alerting
+    Alert m_filesAlert; // about damaged files; it takes precedence over m_alerting's alert
     SessionSummary m_summary;
     QTimer m_update;
     QTimer m_ageing; // runs while the summary contains a time

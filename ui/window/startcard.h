@@ -12,17 +12,15 @@ class QLabel;
 
 namespace etcdscope {
 
-/// One way in on the start page: a title, a note, and a row of controls.
+/// A card on the start page, such as Connect: a title, a note, and a row of controls.
 class StartCard : public QWidget
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(StartCard)
 
 public:
-    /// `noteName` is the object name of the note.
     StartCard(Glyph glyph, const QString &title, const QString &noteName, QWidget *parent);
 
-    /// `text` is plain text.
     void setNote(const QString &text, Tone tone = Tone::Muted);
     [[nodiscard]] QHBoxLayout &controls() { return *m_controls; }
 

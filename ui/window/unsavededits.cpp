@@ -27,7 +27,7 @@ constexpr int maxEditNameWidth = 600;
 struct EditToStage
 {
     Draft draft;
-    QByteArray replaced; // the staged value, or else the stored one
+    QByteArray replaced; // the value that the edit replaces: the staged one, or else the stored one
     Encoding encoding;
 };
 
@@ -87,7 +87,7 @@ void UnsavedEdits::showList()
     menu->popup(m_button.mapToGlobal(QPoint(m_button.width() - size.width(), -size.height())));
 }
 
-/// An edit that Stage would refuse or ask about stays unsaved.
+/// Skips each edit for which the Stage command would refuse or ask a question. Such edits stay unsaved.
 void UnsavedEdits::stageAll(KeySpace &keys)
 {
     std::vector<EditToStage> edits;
@@ -99,7 +99,7 @@ void UnsavedEdits::stageAll(KeySpace &keys)
         const auto row = keys.index().find(key);
         if (draft && row && !keys.index().row(*row).isGoing &&
             keys.index().row(*row).modRevision > draft->base.modRevision)
-            continue; // its conflicts must be resolved first
+            continue; // the key has changed in etcd, so the user must resolve the conflict first
         if (draft && valueProblem(keys.store().features(), draft->value).isEmpty())
             edits.push_back({*draft,
                              (staged ? staged->write.valueAfter() : std::nullopt).value_or(draft->base.value),

@@ -14,14 +14,13 @@ class ActionRegistry;
 class KeySpace;
 class SessionView;
 
-/// The list behind "3 unsaved edits" in the status bar, and Stage All. Owned by the view.
+/// The menu behind "3 unsaved edits" in the status bar, and the action Stage All. Owned by the view.
 class UnsavedEdits final : public QObject
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(UnsavedEdits)
 
 public:
-    /// A click on `button` shows the list.
     UnsavedEdits(SessionView &view, QAbstractButton &button, ActionRegistry &registry);
 
     /// Call it when the number of edits may have changed.
@@ -29,7 +28,7 @@ public:
 
 signals:
     void editChosen(const etcdscope::Destination &destination);
-    /// For the status bar.
+    /// `text` is a result to show in the status bar.
     void noted(const QString &text);
 
 private:

@@ -14,18 +14,17 @@ namespace etcdscope {
 class ActionRegistry;
 class Session;
 
-/// The two choices that put v2 entries into a cluster's raft log: quorum reads, and writing although a
-/// member's version is unknown. Each asks first, and says what it can cost. Owned by the view.
+/// The two actions that allow v2 entries in a cluster's raft log: quorum reads, and writing although a
+/// member's version is unknown. Each asks first, and explains the risk. Owned by the view.
 class V2Actions final : public QObject
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(V2Actions)
 
 public:
-    /// Everything is borrowed. `view` becomes the parent.
     V2Actions(Session &session, QWidget &view, ActionRegistry &actions);
 
-    /// Asks whether to write although versions are unknown. Does nothing if none is.
+    /// Asks whether to allow v2 writes although a member's version is unknown. Otherwise does nothing.
     void askToAllowWrites();
 
 private:

@@ -10,15 +10,14 @@ namespace etcdscope {
 class KeySpace;
 class Session;
 
-/// The question of a WriteGuard: it shows the findings of a review that no sheet has shown. Enter and Escape
-/// never confirm it, because it appears just after the user has confirmed something else.
+/// The confirmation that a WriteGuard asks for. It lists the risks of a write that no sheet has shown yet.
+/// Enter and Escape never confirm it, because it appears just after the user has confirmed something else.
 class WriteQuestion final
 {
     Q_DECLARE_TR_FUNCTIONS(etcdscope::WriteQuestion)
 
 public:
-    /// Gives the guard of a key space of `session` its question, unless it has one. The questions appear over
-    /// `view`.
+    /// Makes the WriteGuard of `keys` ask this question over `view`, unless the guard already has a question.
     static void install(Session &session, KeySpace &keys, QWidget &view);
 };
 

@@ -8,8 +8,7 @@
 
 namespace etcdscope {
 
-/// A workspace that keeps an eye on the cluster while it is hidden, and tells the window of the worst
-/// finding.
+/// A page that monitors the cluster even while it is hidden, and reports the worst finding to the window.
 class AlertingWorkspace : public Workspace
 {
     Q_OBJECT
@@ -25,18 +24,18 @@ public:
     {
         return m_elsewhere.severity <= m_here.severity ? m_elsewhere : m_here;
     }
-    /// The worst of those that another workspace shows. It may be alert().
+    /// The worst finding that another page explains. alert() is the worse of this and alertHere().
     [[nodiscard]] const Alert &alertElsewhere() const { return m_elsewhere; }
-    /// The worst of those that this workspace shows. It may be alert().
+    /// The worst finding that this page explains itself.
     [[nodiscard]] const Alert &alertHere() const { return m_here; }
-    /// Brings the page with the findings to the front of this workspace.
+    /// Shows the part of this page that lists the findings.
     virtual void showFindings() = 0;
 
 signals:
     void alertChanged();
 
 protected:
-    /// If both are as severe, `elsewhere` counts as worse.
+    /// If both are equally severe, alert() returns `elsewhere`.
     void setAlert(const Alert &here, const Alert &elsewhere = {})
     {
         const bool isNew = std::exchange(m_here, here) != here;

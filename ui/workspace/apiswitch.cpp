@@ -15,7 +15,7 @@ namespace etcdscope {
 
 namespace {
 
-constexpr const char *chosenApiProperty = "chosenApi"; // of the session
+constexpr const char *chosenApiProperty = "chosenApi"; // a dynamic property of the Session
 
 } // namespace
 
@@ -105,12 +105,12 @@ int ApiSwitch::currentIndex() const
 void ApiSwitch::setCurrentIndex(int index)
 {
     if (!m_buttons->button(index))
-        addButtons(); // the caller may have heard of a new link first
+        addButtons(); // the caller may have received linkAdded() before this switch did
     QAbstractButton *const button = m_buttons->button(index);
     if (!button)
         return;
     button->setChecked(true);
-    if (isChosen()) // this switch may not have caught up
+    if (isChosen()) // setChecked() emits nothing if a hidden switch already had this index
         m_session.setProperty(chosenApiProperty, index);
 }
 

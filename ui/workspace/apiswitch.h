@@ -13,25 +13,25 @@ class Session;
 /// Chooses between the v3 and the v2 API of a session. It is hidden while the session has only one of them.
 /// Its indexes are those of Session::links().
 ///
-/// The choice belongs to the session: setting one switch sets it for all. A switch that is hidden or disabled
-/// catches up when it is next shown, so that a look at the other API does not disturb its page.
+/// All switches of a session share one choice. A hidden or disabled switch adopts the choice only when it is
+/// next shown, so that briefly viewing the other API on one page does not disturb the other pages.
 class ApiSwitch final : public QWidget
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(ApiSwitch)
 
 public:
-    /// `session` is borrowed and has a link. The object names of the buttons are `name` + "V3" and "V2".
+    /// `session` must have a link. The object names of the buttons are `name` + "V3" and "V2".
     ApiSwitch(Session &session, const QString &name, QWidget *parent);
 
     [[nodiscard]] Link &link() const;
     [[nodiscard]] int currentIndex() const;
     void setCurrentIndex(int index);
-    /// Makes the switch follow while it is hidden too. For pages whose commands work from other pages.
+    /// Adopts the session's choice even while hidden. For pages whose commands work from other pages.
     void followAlways();
-    /// Whether anything has set the session's choice yet.
+    /// Whether the user or the program has chosen an API for this session yet.
     [[nodiscard]] bool isChosen() const;
-    /// Shows how many things wait behind a button; 0 shows no number.
+    /// Shows a count on a button, such as "v3 (4)" for staged changes. 0 shows no number.
     void setCount(int index, qint64 count);
 
 signals:

@@ -8,10 +8,10 @@ class QWidget;
 
 namespace etcdscope {
 
-/// The button that leaves a page which has taken the place of another. It comes first in the header.
-/// `name` is its object name. `where` is its tooltip, such as "Back to Changes", and may be empty.
+/// Creates the Back button of a page that has replaced another page. Put it first in the header. `name` is
+/// its object name. `where` is its tooltip, such as "Back to Changes", and may be empty.
 [[nodiscard]] QToolButton *newBackButton(const char *name, const QString &where, QWidget *parent);
-/// The same for an action, whose text says where it leads.
+/// Creates a Back button that triggers `action`, and has the action's text as its tooltip.
 [[nodiscard]] QToolButton *newBackButton(QAction *action, QWidget *parent);
 
 } // namespace etcdscope

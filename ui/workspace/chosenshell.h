@@ -7,15 +7,14 @@
 
 namespace etcdscope {
 
-/// The shell for which the program writes the commands that the user runs on this computer. Any thread may
-/// ask.
+/// The shell whose syntax is used for generated commands that run on this computer. Thread-safe.
 [[nodiscard]] Shell chosenShell();
 void setChosenShell(Shell shell);
 
 /// Commands that are run on a member are always for a POSIX shell. Returns a sentence that says so, or
 /// nothing if the user has chosen that shell anyway.
 [[nodiscard]] QString memberShellNote();
-/// Returns the commands with that sentence as a comment above them.
+/// Returns the commands with memberShellNote() as a comment above them.
 [[nodiscard]] QString withMemberShellNote(const QString &commands);
 
 } // namespace etcdscope

@@ -25,13 +25,13 @@ QString weekdayText(qint64 time, QDate today)
            clockText(time, TimeDetail::Minutes);
 }
 
-/// `form` has a place for each end. The day is named once if both are on the same day.
+/// `form` has %1 and %2 for the start and the end. The day is named once if both are on the same day.
 QString spanOfTimesText(const QString &form, const RevisionClock::Times &times, QDate today)
 {
     if (times.earliest / 1'000 == times.latest / 1'000)
         return momentText(times.latest, today);
     const QDate firstDay = QDateTime::fromMSecsSinceEpoch(times.earliest).date();
-    constexpr qint64 wideSpan = 3'600'000; // milliseconds; as between two visits, where seconds say nothing
+    constexpr qint64 wideSpan = 3'600'000; // one hour; longer spans are shown without seconds
     if (times.latest - times.earliest >= wideSpan) {
         if (firstDay != QDateTime::fromMSecsSinceEpoch(times.latest).date())
             return form.arg(weekdayText(times.earliest, today), weekdayText(times.latest, today));

@@ -9,17 +9,16 @@
 
 namespace etcdscope {
 
-// The words for times. They take milliseconds since 1970, and give the local time.
+// These functions take milliseconds since 1970, and format them as local time.
 
-/// "14:01:05" if both are in one second, else "between 14:01:05 and 14:01:10".
+/// "14:01:05" if both times are in the same second, else "between 14:01:05 and 14:01:10".
 [[nodiscard]] QString timesText(const RevisionClock::Times &times, QDate today = QDate::currentDate());
-/// The same for narrow places: "14:01:05–14:01:10".
+/// A short form of timesText(): "14:01:05–14:01:10".
 [[nodiscard]] QString shortTimesText(const RevisionClock::Times &times, QDate today = QDate::currentDate());
 
-/// The timesText() of `revision`. Empty where its time is not known, also without a `clock`.
+/// The timesText() of `revision`. Empty if its time is unknown or `clock` is null.
 [[nodiscard]] QString revisionTimeText(const RevisionClock *clock, qint64 revision);
-/// Adds the time of `revision` to a text that ends with it: "revision 9,400 (14:01:05–14:01:10)". Returns
-/// `text` where the time is not known.
+/// Appends the time of `revision`, if known: "revision 9,400" becomes "revision 9,400 (14:01:05–14:01:10)".
 [[nodiscard]] QString withRevisionTime(const QString &text, const RevisionClock *clock, qint64 revision);
 
 } // namespace etcdscope

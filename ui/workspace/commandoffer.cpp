@@ -5,7 +5,7 @@ namespace etcdscope {
 
 namespace {
 
-/// Like the focus, the offers belong to the application. So a small widget needs no registry to make one.
+/// The offers are global, so that a small widget can add one without access to an ActionRegistry.
 QList<CommandOffer> &currentOffers()
 {
     static QList<CommandOffer> offers;

@@ -11,17 +11,16 @@
 
 namespace etcdscope {
 
-/// The commands that the window has once, and that different widgets carry out.
+/// Commands that have one action in the window, but are implemented by several widgets.
 enum class SharedCommand { Undo, Redo, CopyDiff };
 
-/// What Undo or Redo would act on.
 struct UndoStep
 {
     QString name = {}; ///< translated: "Rename"; empty if there is no step
     bool opensReview = false;
 };
 
-/// Says that `action` carries out a shared command for the widget `place`.
+/// Registers `action` as the implementation of a shared command inside the widget `place`.
 struct CommandOffer
 {
     SharedCommand command = SharedCommand::Undo;
@@ -30,12 +29,11 @@ struct CommandOffer
     std::function<UndoStep()> nextStep = {}; ///< only for Undo and Redo
 };
 
-/// The offer lasts until its place or its action is destroyed.
+/// Adds the offer. It lasts until its `place` or its `action` is destroyed.
 void offerCommand(const CommandOffer &offer);
 
-/// The offers of `widget` and of the widgets around it, the innermost first. `widget` may be null.
+/// The offers of `widget` and of its ancestors, the innermost first. `widget` may be null.
 [[nodiscard]] QList<CommandOffer> offersAround(SharedCommand command, const QWidget *widget);
-/// The offers of all visible widgets in `window`.
 [[nodiscard]] QList<CommandOffer> offersShownIn(SharedCommand command, const QWidget &window);
 
 } // namespace etcdscope

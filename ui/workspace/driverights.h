@@ -5,8 +5,8 @@
 
 namespace etcdscope {
 
-/// A sentence if others can read what was just saved for the user alone, as on a USB stick with FAT. Usually
-/// empty. `path` is the saved file, or the folder with the saved files.
+/// Returns a warning if the drive ignores file permissions, as FAT does, so that other users can read a saved
+/// file. Otherwise empty. `path` is the saved file, or the folder with the saved files.
 [[nodiscard]] QString driveRightsWarning(const QString &path);
 
 } // namespace etcdscope

@@ -13,7 +13,7 @@ class DurationBox final : public QSpinBox
     Q_DISABLE_COPY_MOVE(DurationBox)
 
 public:
-    /// `unitText` is shown after the number: " s". Unlike a suffix, the user can type over it.
+    /// `unitText`, such as " s", is shown after the number. Unlike a QSpinBox suffix, it can be typed over.
     DurationBox(std::chrono::milliseconds unit, QString unitText, QWidget *parent);
 
 protected:

@@ -11,15 +11,14 @@ namespace etcdscope {
 
 class Preferences;
 
-/// Lists the checks that are turned off for key patterns, and adds or removes such rules. Changes apply at
-/// once.
+/// Lists, adds and removes the rules that turn a check off for a key pattern. Changes apply at once.
 class IgnoredChecksDialog final : public QDialog
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(IgnoredChecksDialog)
 
 public:
-    /// The dialog deletes itself when it closes, and with `preferences`.
+    /// The dialog deletes itself when it closes or when `preferences` is destroyed.
     static void open(Preferences &preferences, QWidget *parent);
 
 private:

@@ -10,15 +10,15 @@ namespace etcdscope {
 class FrameRow;
 class MessageBar;
 
-/// What a page, or one of its panes, can have. There is no place for a further strip. All but the content
-/// are optional.
+/// The parts of a page or pane, top to bottom. No other rows are allowed. Only `content` is
+/// required.
 struct PageParts
 {
     FrameRow *header = nullptr;       ///< search or title first, then New, then the menu
-    QWidget *facts = nullptr;         ///< one line
-    QList<MessageBar *> notices = {}; ///< they take turns, see MessageBar::showOneAtATime()
+    QWidget *facts = nullptr;         ///< one line of metadata
+    QList<MessageBar *> notices = {}; ///< only one is visible, see MessageBar::showOneAtATime()
     QWidget *content = nullptr;       ///< a ListAndPage if the list has details
-    QWidget *empty = nullptr;         ///< takes the place of the content; the page shows one of the two
+    QWidget *empty = nullptr;         ///< the empty state; the page shows either this or `content`
     QList<QWidget *> notes = {};      ///< below the content, so that they never move it
     QWidget *footer = nullptr;        ///< one row, with the main button last
 };
@@ -27,7 +27,6 @@ struct PageParts
 /// notes gets the usual margins. The layout has the object name "pageFrame".
 void framePage(QWidget &page, const PageParts &parts);
 
-/// Makes a pane of its own from the parts.
 [[nodiscard]] QWidget *newPane(const PageParts &parts, QWidget *parent);
 
 } // namespace etcdscope

@@ -24,7 +24,7 @@ namespace etcdscope {
 
 namespace {
 
-constexpr qsizetype maxProblemRows = 25; // each takes about half a millisecond to make
+constexpr qsizetype maxProblemRows = 25; // creating a row takes about half a millisecond
 constexpr int visibleProblemRows = 3;
 
 } // namespace
@@ -58,7 +58,7 @@ void ProblemList::setProblems(const QByteArray &key, const Problems &problems, b
     for (const Problem &problem : problems)
         report.rows.append({key, problem});
     for (ProblemReport::Row row : others.rows) {
-        row.problem.line = 0; // of another value
+        row.problem.line = 0; // the line is in another key's value, so it cannot be linked
         row.problem.fix.reset();
         report.rows += row;
     }
@@ -119,7 +119,7 @@ void ProblemList::present(const ProblemReport &report, Mode mode)
     QVBoxLayout *const layout = newColumn(rows);
     for (qsizetype i = 0; i < m_report.rows.size(); ++i)
         layout->addWidget(makeRow(i));
-    if (QWidget *const old = m_scroll->takeWidget()) // one of its buttons may be the caller
+    if (QWidget *const old = m_scroll->takeWidget()) // a click on one of the old buttons may have led here
         old->deleteLater();
     m_scroll->setWidget(rows);
     rows->setAutoFillBackground(false);
@@ -149,8 +149,7 @@ QWidget *ProblemList::makeRow(qsizetype index)
     sentence->installEventFilter(this);
     layout->addWidget(sentence, 1);
 
-    // The row outlives a report with the same words, so its buttons look the problem up when they are
-    // clicked.
+    // A row is reused if a new report has the same text, so its buttons look up the problem on each click.
     const auto addLink = [&](const char *name, const QString &label, auto act) {
         auto *const link = new QPushButton(label, row);
         link->setObjectName(m_name + QLatin1String(name));
@@ -183,7 +182,7 @@ QWidget *ProblemList::makeRow(qsizetype index)
         more->setAccessibleName(tr("Ignore Problem"));
         more->setText(tr("Ignore"));
         more->setAutoRaise(true);
-        more->setMinimumWidth(more->sizeHint().width() + 16); // for the arrow
+        more->setMinimumWidth(more->sizeHint().width() + 16); // for the menu arrow
         more->setPopupMode(QToolButton::InstantPopup);
         auto *const menu = new QMenu(more);
         more->setMenu(menu);
@@ -211,7 +210,7 @@ QWidget *ProblemList::makeRow(qsizetype index)
     return row;
 }
 
-/// A click on a sentence leads to its place.
+/// A click on a problem's text goes to its place in the editor.
 bool ProblemList::eventFilter(QObject *watched, QEvent *event)
 {
     if (event->type() != QEvent::MouseButtonPress || m_mode > Mode::ReadOnlyEditor ||

@@ -13,27 +13,27 @@ namespace etcdscope {
 
 class Preferences;
 
-/// Lists the validator's problems, one per row, and scrolls beyond a few. It also counts changed
-/// secrets, and is hidden while there is nothing to show.
+/// Lists the validator's problems, one per row, and scrolls if there are more than three. It also shows how
+/// many secrets have changed. Hidden while there is nothing to show.
 class ProblemList final : public QWidget
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(ProblemList)
 
 public:
-    /// The object name is `name` + "Problems". The parts of each row are `name` + "Problem", "ProblemFix",
-    /// "ProblemPlace" and "ProblemMenu".
+    /// The object name is `name` + "Problems". The widgets in a row are named `name` + "Problem",
+    /// "ProblemFix", "ProblemPlace" and "ProblemMenu".
     ProblemList(const QString &name, QWidget *parent);
 
-    /// For an editor: each row has its fix, and leads to its line. `others` are named by their keys.
+    /// For an editor: rows link to their line and can offer a fix. `others` has problems of other keys.
     void setProblems(const QByteArray &key, const Problems &problems, bool offersFixes,
                      const ProblemReport &others = {});
-    /// For a preview. `namesKeys` adds the totals, and the key of each row.
+    /// For a preview of writes. With `namesKeys`, totals are shown, and each row names its key.
     void setReport(const ProblemReport &report, bool namesKeys = true);
-    /// For stored keys, which are named without `folder`. Each row has "ProblemOpen", and may have
-    /// "ProblemStage".
+    /// For keys stored in etcd. Their names are shown without the prefix `folder`. Each row has an Open Key
+    /// button ("ProblemOpen"), and may have Stage Fix ("ProblemStage").
     void setStoredProblems(const ProblemReport &report, const QByteArray &folder, bool offersFixes);
-    /// Gives each row a menu that turns its check off. The owner validates again at Preferences::changed().
+    /// Gives each row a menu that turns its check off. The owner must revalidate on Preferences::changed().
     void offerIgnoring(Preferences &preferences, char separator);
 
     /// Whether a problem needs the user's confirmation.
@@ -61,10 +61,10 @@ private:
 
     const QString m_name;
     ProblemReport m_report;
-    QByteArray m_key; // in the editor
+    QByteArray m_key; // the key that is open in the editor
     Mode m_mode = Mode::Editor;
     QByteArray m_folder;
-    QString m_shown; // rows are only made anew if this changes
+    QString m_shown; // all displayed text; the rows are rebuilt only if it changes
     QPointer<Preferences> m_preferences;
     char m_separator = '/';
     QLabel *m_summary;

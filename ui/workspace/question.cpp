@@ -24,15 +24,15 @@ namespace etcdscope {
 
 namespace {
 
-/// Oldest first. findChildren() would not do: a question can be cancelled while its window is being
-/// destroyed.
+/// All question sheets, oldest first. findChildren() would not work, because a question can be cancelled
+/// while its window is being destroyed.
 QList<QuestionSheet *> &allSheets()
 {
     static QList<QuestionSheet *> sheets;
     return sheets;
 }
 
-/// A word that is too long for the card, such as a fingerprint, widens it and is never cut.
+/// Widens the card if a word such as a fingerprint is too long for it, so that the word is never cut.
 QLabel *addLabel(Card &card, const QString &text, const QString &name)
 {
     constexpr int maxWordDigits = 76;
@@ -102,7 +102,7 @@ QuestionSheet::QuestionSheet(QWidget &owner, Question question)
 QuestionSheet::~QuestionSheet()
 {
     allSheets().removeOne(this);
-    if (m_isInFront) // its owner is being destroyed
+    if (m_isInFront) // destroyed unanswered, together with its owner
         QMetaObject::invokeMethod(
             &m_window, [window = &m_window] { showNext(*window); }, Qt::QueuedConnection);
 }
@@ -154,10 +154,10 @@ void QuestionSheet::setInFront(bool isInFront)
     if (isInFront) {
         m_formerFocus = m_window.focusWidget();
         m_layer->setSheet(this);
-        qApp->installEventFilter(this); // again, to come before the filter of the layer
+        qApp->installEventFilter(this); // again, so that this filter runs before the layer's
         return focusFirst();
     }
-    // Hiding comes second, because Qt would pass the focus to the next control.
+    // Restore the focus before hiding the sheet, or Qt would pass it to the next control.
     if (m_formerFocus && m_formerFocus->isVisible() && m_formerFocus->isEnabled())
         m_formerFocus->setFocus(Qt::OtherFocusReason);
     else if (QWidget *const focus = focusWidget())
@@ -175,7 +175,7 @@ void QuestionSheet::choose(const Answer &answer)
     if (std::exchange(m_isAnswered, true))
         return;
     setInFront(false);
-    // The answer may destroy the owner, while a button of this sheet is still handling its click.
+    // The callback may destroy the owner. That must not delete this sheet while its button handles a click.
     m_owner.disconnect(m_layer);
     m_layer->deleteLater();
     const QPointer<QWidget> window = &m_window;
@@ -200,12 +200,12 @@ bool QuestionSheet::eventFilter(QObject *watched, QEvent *event)
         return false;
     if (watched == &m_owner && (type == QEvent::Show || type == QEvent::Hide))
         showNext(m_window);
-    // A button may appear just where the user has double-clicked.
+    // Ignore double clicks on the buttons: one may have appeared under the mouse after the first click.
     if (type == QEvent::MouseButtonDblClick)
         return m_buttons.contains(watched);
     if (type != QEvent::FocusIn || !m_isInFront)
         return false;
-    // The page may move its focus meanwhile. That takes effect after the answer.
+    // If the covered page moves its focus, take the focus back, and give it to that widget after the answer.
     auto *const covered = qobject_cast<QWidget *>(watched);
     const Qt::FocusReason reason = static_cast<QFocusEvent *>(event)->reason();
     if (!m_window.isAncestorOf(covered) || isAncestorOf(covered))
@@ -226,7 +226,7 @@ bool QuestionSheet::focusNextPrevChild(bool isForward)
     return true;
 }
 
-/// Passes no key on: a dialog around the sheet would act on Enter and Escape.
+/// Accepts every key, because a dialog around the sheet would act on Enter and Escape.
 void QuestionSheet::keyPressEvent(QKeyEvent *event)
 {
     const int key = event->key();

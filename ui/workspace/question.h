@@ -17,7 +17,6 @@ namespace etcdscope {
 
 class SheetLayer;
 
-/// One button of a Question.
 struct Answer
 {
     QString label = {};
@@ -27,18 +26,18 @@ struct Answer
     bool takesEnter = true; ///< if false, only a click or Space presses the button
 };
 
-/// What ask() shows. All texts are plain.
+/// The contents of a question for ask(). All texts are plain text.
 struct Question
 {
-    const char *name = ""; ///< the object name; those of the labels add "Title" and "Text"
+    const char *name = ""; ///< the object name; the labels get this name + "Title" and "Text"
     QString title;
     QString text = {};
     QList<Answer> answers = {};
     Answer cancel = {};       ///< also chosen by Escape; its label is "Cancel" unless one is given
-    QWidget *badge = nullptr; ///< shown above the title; the question takes it
-    QWidget *field = nullptr; ///< a one-line input; the question takes it
+    QWidget *badge = nullptr; ///< shown above the title; the sheet takes ownership
+    QWidget *field = nullptr; ///< a one-line input; the sheet takes ownership
     QString fieldLabel = {};
-    QWidget *fieldNote = nullptr; ///< shown below the field; the question takes it
+    QWidget *fieldNote = nullptr; ///< shown below the field; the sheet takes ownership
 };
 
 /// A Question on a Card over the dimmed window. Unlike a Sheet it needs no cluster, and it must be answered:
@@ -57,9 +56,7 @@ public:
     [[nodiscard]] QString title() const;
     void setTitle(const QString &title);
     [[nodiscard]] QString text() const;
-    /// The button of the first answer.
     [[nodiscard]] QPushButton &firstButton() const { return *m_buttons.first(); }
-    /// Does what Escape does.
     void cancel();
 
 protected:
@@ -83,15 +80,15 @@ private:
     const Question m_question;
     SheetLayer *m_layer;
     QLabel *m_title;
-    QList<QPushButton *> m_buttons; // those of the answers, then the one that cancels
+    QList<QPushButton *> m_buttons; // the answers, and then Cancel
     QPointer<QWidget> m_formerFocus;
     bool m_isInFront = false;
     bool m_isAnswered = false;
 };
 
-/// Shows the question over the window of `owner`. It waits while `owner` is hidden, as in a tab that is not
-/// in front, and while another question is on screen. If `owner` asks the same again, the earlier question is
-/// cancelled. The sheet deletes itself after the answer. It also ends with `owner`, and then calls nothing.
+/// Shows the question over the window of `owner`. It waits while `owner` is hidden, as in a background tab,
+/// and while another question is on screen. Asking the same question again cancels the earlier one. The sheet
+/// deletes itself after the answer. If `owner` is destroyed first, the sheet is too, and no callback runs.
 QuestionSheet &ask(QWidget &owner, Question question);
 
 } // namespace etcdscope

@@ -22,7 +22,8 @@ std::vector<SearchReading> readingsOfFilter(const Query &typed)
     if (!pasted && (typed.kind() != Query::Kind::Plain || !typed.wordByWord().isEmpty()))
         return {{.pattern = pattern}};
     std::vector<SearchReading> readings = readingsOf(pattern, pasted);
-    // The last reading waits for new rows. For "/my app/*", that has to be the pattern and not the words.
+    // If nothing matches, the last reading stays active and filters the rows that arrive later. For "/my
+    // app/*", that must be the pattern and not the separate words.
     if (readings.back().kind == SearchReading::Kind::Words) {
         if (const SearchReading before = readings[readings.size() - 2];
             before.kind == SearchReading::Kind::Pattern)
@@ -97,7 +98,7 @@ void ReadingLine::useReading(size_t index)
 void ReadingLine::showText()
 {
     const SearchReading &reading = m_readings[m_index];
-    // A filter looks up no key, so a pasted text is described like a trimmed one.
+    // A filter does not look up a pasted key as a search does, so describe the text as trimmed.
     QStringList parts{reading.kind == SearchReading::Kind::Pasted
                           ? readingText(SearchReading::Kind::Trimmed, {.text = reading.pattern.text})
                           : readingText(reading.kind, reading.pattern)};
@@ -111,7 +112,7 @@ void ReadingLine::showText()
 
 void ReadingLine::onLinkClicked()
 {
-    m_field.setFocus(Qt::OtherFocusReason); // the link is about to vanish
+    m_field.setFocus(Qt::OtherFocusReason); // the link has the focus, and is about to be hidden
     if (m_findsNothing)
         return m_field.clear();
     m_isFixed = true;

@@ -13,10 +13,10 @@ class QPushButton;
 
 namespace etcdscope {
 
-/// Chooses how the text of a filter is read (see readingsOf()), and says so below the field.
+/// Chooses how a filter's text is interpreted, such as exactly or as a pattern, and says so below the field.
 ///
-/// The page filters by filter() or query(), and passes the result to reportMatches(). Without a match, the
-/// next reading is tried. A reading that has matched stays until the text changes, and so does the last one.
+/// The page filters by filter() or query(), and calls reportMatches(). If nothing matched, the next of
+/// readingsOf() is tried. A reading that has matched, or the last reading, stays until the text changes.
 class ReadingLine final : public NoteLine
 {
     Q_OBJECT
@@ -25,23 +25,23 @@ class ReadingLine final : public NoteLine
 public:
     enum class Choice {
         FirstMatch,
-        Widest, ///< the last reading at once, for keys that do not exist yet
+        Widest, ///< use the least literal reading at once, for keys that do not exist yet
         Exact,
     };
 
-    /// Returns the line for a field without conditions. A QueryField makes its own.
+    /// Creates the line for a plain text filter. A QueryField creates its own line.
     [[nodiscard]] static ReadingLine *forPlainField(QLineEdit &field, QWidget *parent);
-    /// `field` is borrowed, and has its object name. That of the line's text is this name + "Reading".
+    /// `field` must already have its object name. The line's label gets that name + "Reading".
     ReadingLine(QLineEdit &field, QWidget *parent);
 
-    /// Starts anew with what the field has now. It does not emit changed().
+    /// Starts over with the field's current text. Does not emit changed().
     void setTyped(const Query &typed, Choice choice);
     [[nodiscard]] const Query &query() const { return m_query; }
     [[nodiscard]] const TextFilter &filter() const { return m_filter; }
     /// Call this whenever rows were filtered by the present reading. `isComplete` is false while more rows
     /// are about to be searched. Returns true if it has moved to the next reading, and emitted changed().
     bool reportMatches(bool hasMatches, bool isComplete = true);
-    /// For a page that sets the order of Tab by hand.
+    /// The line's link button, for a page that sets its tab order by hand.
     [[nodiscard]] QPushButton &link() const;
 
 signals:

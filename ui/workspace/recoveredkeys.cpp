@@ -40,7 +40,7 @@ namespace {
 
 using RecoveredKeys = QList<RecoveredKey>;
 
-/// The certain keys, then the uncertain ones. No list is empty.
+/// Splits the keys into a list of certain and a list of uncertain ones. An empty list is left out.
 QList<RecoveredKeys> byCertainty(const RecoveredKeys &keys)
 {
     QList<RecoveredKeys> kinds(2);
@@ -77,7 +77,7 @@ QByteArray recoveredExport(const RecoveredKeys &keys, quint64 clusterId)
     return headLine({.clusterId = clusterId, .completeness = certaintyOf(keys)}, counts) + lines;
 }
 
-/// `present` are those of the keys that the cluster has. Both lists are in byte order.
+/// `present` has the cluster's current entries for those keys that exist. Both lists are in byte order.
 StagedChanges recoveringChanges(const RecoveredKeys &keys, const std::vector<Entry> &present)
 {
     StagedChanges changes;
@@ -196,7 +196,7 @@ void RecoveredKeysBar::showState()
     m_state->setText(open.isEmpty() || m_keys.isEmpty() ? QString() : stateIn(*open.first()));
 }
 
-/// Only the loaded names are asked, so no cluster learns of a key before the user has chosen it.
+/// Uses only the local index, so that no key name is sent to a cluster before the user has chosen it.
 QString RecoveredKeysBar::stateIn(Session &cluster) const
 {
     constexpr qsizetype maxLookUps = 10'000;

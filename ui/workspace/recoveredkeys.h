@@ -26,32 +26,32 @@ struct RecoveredKey
     QByteArray key = {};
     QByteArray value = {};
     bool isUncertain = false; ///< the key may never have had this value, or not at that time
-    bool hadLease = false;    ///< the user is told that the lease does not come back
+    bool hadLease = false;    ///< the user is told that the lease is not restored
 
     friend bool operator==(const RecoveredKey &, const RecoveredKey &) = default;
 };
 
 /// The row below recovered values: "staging-eu does not have this key.", Save Value… (for several keys:
-/// Export…) and Stage in…. It asks its own questions and shows its own results, in a bar above the row.
+/// Export…) and Stage in…. It shows its results in its own message bar, above the row.
 ///
-/// Stage in… offers the clusters of all tabs, the one with the same id first. It stages a change for each
-/// key, which expects the key as that cluster has it now, and leads to its Changes. It never writes to a
-/// cluster. Certain and uncertain values never go into one file or one staging: the user chooses the kind.
+/// Stage in… lists the clusters of all tabs, those with the same id first. It stages a change for each key,
+/// based on the key's current state in the chosen cluster, and opens that tab's Changes page. It never writes
+/// to a cluster. Certain and uncertain values are never saved or staged together: the user picks one kind.
 class RecoveredKeysBar final : public QWidget
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(RecoveredKeysBar)
 
 public:
-    /// The object names of its parts are `name` + "State", "Save", "Stage" and "Message". `clusterId` is that
-    /// of the member's files; 0 = unknown.
+    /// Its widgets are named `name` + "State", "Save", "Stage" and "Message". `clusterId` is the id of the
+    /// cluster that the files come from; 0 = unknown.
     RecoveredKeysBar(OpenTabs &openTabs, const QString &name, quint64 clusterId, QWidget *parent = nullptr);
     ~RecoveredKeysBar() override;
 
-    /// Without keys, both buttons are disabled. Of a key that is there twice, the last value counts.
+    /// An empty list disables both buttons. If a key appears twice, its last value is used.
     void setKeys(QList<RecoveredKey> keys);
 
-    /// What the buttons do, for entries of a menu. The bar must be visible, because it shows the results.
+    /// Menu entries can call these, as the two buttons do. The bar must be visible, as it shows the results.
     void askToSave();
     void askToStage();
 
@@ -77,7 +77,7 @@ private:
     CutLabel *m_state;
     QPushButton *m_save;
     QPushButton *m_stage;
-    QTimer m_refresh; // clusters open, close and change while the row is shown
+    QTimer m_refresh; // polls the open clusters while the row is visible
     Call<std::vector<Entry>> m_reading;
 };
 

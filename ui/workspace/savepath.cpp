@@ -59,14 +59,15 @@ QString savePathRefusal(const OpenTabs &openTabs, const QString &path)
 void proposeFileName(QFileDialog &dialog, const QString &name)
 {
     dialog.selectFile(name);
-#ifdef Q_OS_WIN // there a file without an ending opens with no program
+#ifdef Q_OS_WIN // Windows needs an extension to open a file
     dialog.setDefaultSuffix(QFileInfo(name).suffix());
 #endif
 }
 
 void onFileNameChosen(QFileDialog &dialog, QObject *context, std::function<void(const QString &path)> chosen)
 {
-    // Qt would add it after the system's dialog has asked about replacing another file, or none.
+    // Add the default suffix here. Qt would add it only after the native dialog has checked whether the name
+    // without the suffix exists, so a file could be overwritten without a question.
     const QString ending = dialog.defaultSuffix();
     dialog.setDefaultSuffix({});
     QObject::connect(

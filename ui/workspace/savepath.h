@@ -19,25 +19,24 @@ struct SnapshotFacts;
 /// opened data directory, over its archive, or over a damaged file that was salvaged. Links are followed. An
 /// existing folder that contains one of these is refused too, because an export writes below it.
 [[nodiscard]] QString savePathRefusal(const SnapshotFacts &opened, const QString &path);
-/// The same for all tabs of a window.
+/// Checks `path` against the files of all tabs of a window.
 [[nodiscard]] QString savePathRefusal(const OpenTabs &openTabs, const QString &path);
 
-/// On Windows, another name that is typed without an ending gets that of `name`.
+/// Preselects `name`. On Windows, its extension is added to another name that is typed without one.
 void proposeFileName(QFileDialog &dialog, const QString &name);
 
 /// Calls `chosen` with the path that the user chooses in `dialog`, which must have a parent. A new name
-/// without an ending gets the dialog's defaultSuffix(), and the user is asked if that file exists.
+/// without an extension gets the dialog's defaultSuffix(). If that file exists, the user is asked first.
 void onFileNameChosen(QFileDialog &dialog, QObject *context, std::function<void(const QString &path)> chosen);
-/// The same, unless savePathRefusal() objects. Then the tab in front says why.
+/// Like onFileNameChosen(), but if savePathRefusal() rejects the path, the current tab shows why instead.
 void onSavePathChosen(OpenTabs &openTabs, QFileDialog &dialog, QObject *context,
                       std::function<void(const QString &path)> chosen);
 
-/// Asks with the dialog of the platform for a file to write.
-/// Returns at once. Calls `chosen` when the user has chosen a file; see onSavePathChosen().
+/// Opens the platform's save dialog and returns at once. For `chosen`, see onSavePathChosen().
 void askForFile(OpenTabs &openTabs, QWidget *parent, const QString &title, const QString &suggestedName,
                 const std::function<void(const QString &path)> &chosen);
-/// The same for a name that comes from a key, whose ending, such as ".com", is added to no other name.
-/// Without a `suggestedName` it asks for a file to read.
+/// Like askForFile(), for a name that comes from a key. Its ending, such as ".com", is not treated as a
+/// default extension. If `suggestedName` is empty, asks for a file to read.
 void askForValueFile(OpenTabs &openTabs, QWidget *parent, const QString &title, const QString &suggestedName,
                      const std::function<void(const QString &path)> &chosen);
 

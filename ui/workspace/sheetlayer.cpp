@@ -92,7 +92,7 @@ bool SheetLayer::eventFilter(QObject *watched, QEvent *event)
     }
     if (reason == Qt::ShortcutFocusReason && sheet()) {
         sheet()->putAside();
-        covered->setFocus(Qt::OtherFocusReason); // its owner has given the focus to the page's first part
+        covered->setFocus(Qt::OtherFocusReason); // putAside() has moved the focus away from this widget
     }
     return false;
 }

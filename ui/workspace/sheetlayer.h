@@ -8,21 +8,19 @@ namespace etcdscope {
 
 class Sheet;
 
-/// Shows a Sheet or a QuestionSheet over the dimmed page. The page stays alive, but neither the mouse nor Tab
-/// reaches it. A shortcut that leads into the page puts the sheet aside. Other pages and tabs stay usable.
+/// Shows a Sheet or a QuestionSheet over the dimmed page. The page keeps updating, but the mouse and Tab do
+/// not reach it. A shortcut that focuses the page closes a Sheet. Other pages and tabs stay usable.
 class SheetLayer final : public QWidget
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(SheetLayer)
 
 public:
-    /// The layer covers `covered`, or else the page that `owner` is a part of. It is hidden and destroyed
-    /// with `owner`.
+    /// Covers `covered`, or else the page around `owner`. The layer is hidden and destroyed with `owner`.
     explicit SheetLayer(QWidget &owner, QWidget *covered = nullptr);
 
-    /// Takes the sheet if it is new, and shows it in place of any other. Null uncovers the page.
+    /// Takes ownership of the sheet, and shows it in place of any other. Null uncovers the page.
     void setSheet(QWidget *sheet);
-    /// The Sheet on screen, or null.
     [[nodiscard]] Sheet *sheet() const;
 
 protected:
@@ -31,7 +29,6 @@ protected:
 
 private:
     void follow();
-    /// Moves the focus on to the next part that is not covered.
     void focusPast(QWidget &covered, Qt::FocusReason reason);
 
     QWidget &m_owner;

@@ -26,7 +26,7 @@ StagedProblems::StagedProblems(KeySpace &keys, const QString &name, QWidget *par
     connect(&m_soon, &QTimer::timeout, this, &StagedProblems::start);
     connect(&keys.preferences(), &Preferences::changed, this, &StagedProblems::invalidate);
     connect(&keys.stage(), &Stage::edited, this, &StagedProblems::invalidate);
-    // A key that others keep rewriting changes the stage all the time, but not its values.
+    // Stage::changed also fires when other clients rewrite a staged key. Only a new count matters here.
     const auto followSize = [this] {
         if (!m_keys.apply().isActive() && m_keys.stage().changes().size() != m_stageSize)
             invalidate();

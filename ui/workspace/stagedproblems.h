@@ -14,24 +14,24 @@ namespace etcdscope {
 class KeySpace;
 class ProblemList;
 
-/// Lists the new problems of the staged values. It follows the stage while it is visible, and has no height
-/// without problems.
+/// Lists the problems that the staged values would introduce. It revalidates while visible, and has no height
+/// if there are no problems.
 class StagedProblems final : public QWidget
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(StagedProblems)
 
 public:
-    /// Borrows `keys`. `name` is that of its ProblemList.
+    /// `name` is passed to the ProblemList.
     StagedProblems(KeySpace &keys, const QString &name, QWidget *parent);
 
-    /// Limits the list to the keys with this prefix. Apps still judge the whole stage.
+    /// Limits the list to the keys with this prefix. The checks of app definitions still see the whole stage.
     void setPrefix(const QByteArray &prefix);
     /// Empty until the present stage is validated.
     [[nodiscard]] const std::optional<ProblemReport> &report() const { return m_report; }
     /// If there is no report(), makes one even while the list is hidden. validated() follows.
     void validate();
-    /// Drops a report() that depends on other keys of an app, since those may have changed.
+    /// Discards report() if it depends on an app's other keys, which may have changed.
     void recheckApps();
 
 signals:
@@ -48,7 +48,7 @@ private:
     ProblemList *m_list;
     QByteArray m_prefix;
     std::optional<ProblemReport> m_report;
-    qsizetype m_stageSize = 0; // when the validation began
+    qsizetype m_stageSize = 0; // the number of staged changes when the validation began
     QTimer m_soon;
     Call<ProblemReport> m_validating;
 };

@@ -20,7 +20,6 @@ struct RevisionWords
     Q_DECLARE_TR_FUNCTIONS(RevisionWords)
 };
 
-/// Why `clock` has no revision for `time`.
 QString unknownTimeText(qint64 time, const RevisionClock &clock, const QDateTime &now)
 {
     const QString moment = momentText(time, now.date());
@@ -29,7 +28,7 @@ QString unknownTimeText(qint64 time, const RevisionClock &clock, const QDateTime
     if (clock.marks().empty() || clock.marks().back().notBeyondAt == 0)
         return RevisionWords::tr(
             "etcd stores no timestamps, and this tab has not recorded any yet. Enter a number.");
-    // Both are rounded to a second that can be typed.
+    // Round the first time up and the last time down, so that typing a displayed time succeeds.
     const qint64 first = clock.marks().front().seenBy;
     return time < first
                ? RevisionWords::tr(
@@ -44,8 +43,8 @@ QString unknownTimeText(qint64 time, const RevisionClock &clock, const QDateTime
 TypedRevision readRevision(const QString &text, const RevisionClock &clock, const StoreFeatures &features,
                            const QDateTime &now)
 {
-    // Above the spans to which the clock thins out its old marks.
-    constexpr qint64 longestGap = 5 * 60'000; // milliseconds
+    // In milliseconds. It must exceed the gaps that RevisionClock::thinOut() leaves between old marks.
+    constexpr qint64 longestGap = 5 * 60'000;
     if (const qint64 number = readPosition(text); number > 0)
         return {.revision = number};
     const std::optional<qint64> time = readPastTime(text, now);

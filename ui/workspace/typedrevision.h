@@ -10,15 +10,14 @@ class KeySpace;
 class RevisionClock;
 struct StoreFeatures;
 
-/// What the user has typed where a revision is asked for: a number as for readPosition(), or a time as for
-/// readPastTime().
+/// The parsed text of a revision field: a number (see readPosition()) or a time (see readPastTime()).
 struct TypedRevision
 {
-    /// 0 = the text names none. For a time it is the lowest revision that the store may have been at. So a
-    /// read shows nothing that came later, and a compaction or a watch loses nothing that came later.
+    /// 0 if the text gives no revision. For a time, this is the lowest revision that the store may have had
+    /// then. So a read shows no later change, and a compaction or a watch loses no later change.
     qint64 revision = 0;
     bool isTime = false;
-    /// A sentence for a time: which revision that is and how uncertain, or why there is none.
+    /// For a time: a sentence that names its revision and the uncertainty, or says why there is none.
     QString note = {};
     /// For a refused time: the last revision known before it, or else the first revision with a known time.
     /// 0 = there is none.
@@ -32,11 +31,10 @@ struct TypedRevision
 [[nodiscard]] TypedRevision readRevision(const QString &text, KeySpace &keys,
                                          const QDateTime &now = QDateTime::currentDateTime());
 
-/// For the tooltip of a field that readRevision() reads.
 [[nodiscard]] QString revisionFieldHint();
 
-/// Reads a field that is read again and again. "10 min ago" counts from when the text was first read, so that
-/// the revision does not move between a preview and its run.
+/// Parses the same field repeatedly. "10 min ago" counts from when that text was first parsed, so that the
+/// revision does not move between a preview and its run.
 class RevisionReader final
 {
 public:

@@ -22,9 +22,8 @@ struct TypedWords
     Q_DECLARE_TR_FUNCTIONS(TypedWords)
 };
 
-constexpr qint64 longestTime = 9'000'000'000; // seconds
+constexpr qint64 longestTime = 9'000'000'000; // seconds; etcd's longest lease TTL
 
-/// For splitDuration().
 QStringList translatedTimeUnits()
 {
     //: Words that may be typed after a number, separated by blanks. The English words are always understood.
@@ -33,14 +32,14 @@ QStringList translatedTimeUnits()
             TypedWords::tr("d day days"), TypedWords::tr("w week weeks")};
 }
 
-/// Input methods for Chinese type digits and punctuation in full width.
+/// Converts full-width digits and punctuation, as Chinese input methods type them, to ASCII.
 QString narrowed(const QString &typed)
 {
     return typed.normalized(QString::NormalizationForm_KC).simplified();
 }
 
-/// Whether `label`, which stood before a number, ends in one of the English `words` or in the word that
-/// `sentence` has for it. Signs do not count.
+/// Whether `label`, the text before a number, ends in one of the English `words` or translated `sentences`.
+/// Only letters are compared, and a label without letters is accepted.
 bool isLabel(const QString &label, const QStringList &words, const QStringList &sentences)
 {
     static const QRegularExpression signs(QStringLiteral(R"(\P{L})"));
@@ -50,7 +49,8 @@ bool isLabel(const QString &label, const QStringList &words, const QStringList &
            });
 }
 
-/// "86,400" and "3 600 s". Seconds have no fraction, but "1.000" may still be meant as one.
+/// Parses seconds with digit grouping: "86,400", "3 600 s". Rejects "1.000" if "." is the decimal
+/// point.
 std::optional<qint64> groupedSeconds(const std::vector<DurationPart> &parts)
 {
     static const QRegularExpression form(QStringLiteral(R"(^\d+(\D)\d{3}(\D\d{3})*$)"));
@@ -71,7 +71,7 @@ std::optional<qint64> clockedSeconds(const QString &text)
     return (hours * 60 + match.captured(2).toInt()) * 60 + match.captured(3).toInt();
 }
 
-/// Takes only forms in which day and month cannot be mistaken for each other.
+/// Accepts only formats in which day and month cannot be confused.
 QDate readDate(const QString &text)
 {
     for (const QStringView form : {u"yyyy-M-d", u"yyyy/M/d", u"d.M.yyyy"}) {
@@ -81,8 +81,8 @@ QDate readDate(const QString &text)
     return {};
 }
 
-/// What `text` has at the place of "%1" in `form`, in English or in the user's language; empty if it has
-/// another form. Blanks beside "%1" are optional.
+/// Matches `text` against `form` or its translation, and returns the part at "%1": "10 min ago" and "%1 ago"
+/// give "10 min". Empty if it does not match. Spaces beside "%1" are optional.
 QString partInForm(const QString &text, const char *form)
 {
     for (const QString &words : {QString::fromLatin1(form), TypedWords::tr(form)}) {
@@ -96,7 +96,7 @@ QString partInForm(const QString &text, const char *form)
     return {};
 }
 
-/// Rewrites the end of a text as 24-hour time: "2 pm", "14 Uhr", "下午2点" and "14时30分".
+/// Rewrites a time at the end of `text`, such as "2 pm", "14 Uhr", "下午2点" or "14时30分", as hh:mm.
 QString withDigitalTime(const QString &text)
 {
     static const QRegularExpression form(
@@ -126,7 +126,7 @@ QDateTime timeInZone(QDate date, QTime time, const QString &zone)
             .addSecs(match.captured(1) == u'-' ? seconds : -seconds);
     }
     QDateTime local(date, time);
-    // The night in which summer time begins lacks an hour.
+    // A local time does not exist if it is in the hour that is skipped when daylight saving time begins.
     const bool exists = local.isValid() && local.time() == time;
     return exists && (zone.isEmpty() || zone == local.timeZoneAbbreviation()) ? local : QDateTime();
 }
@@ -189,7 +189,7 @@ std::optional<qint64> readPastTime(const QString &text, const QDateTime &now)
     //: May be typed where a revision is asked for. %1 is a duration, such as "10 min".
     const QString ago = partInForm(typed, QT_TRANSLATE_NOOP("TypedWords", "%1 ago"));
     const QString span = ago.isEmpty() ? typed : ago;
-    // "10 ago" may mean revisions as well as seconds.
+    // A duration needs a unit here, because "10 ago" could mean revisions as well as seconds.
     if (const auto seconds = span.isEmpty() || span.back().isDigit() ? std::nullopt : readDuration(span))
         return now.toMSecsSinceEpoch() - *seconds * 1'000;
     if (const QDate day = readDate(typed); day.isValid())
@@ -208,7 +208,7 @@ std::optional<qint64> readPastTime(const QString &text, const QDateTime &now)
                      match.captured(5).leftJustified(3, u'0', true).toInt());
     const bool isYesterday = hasWord ? !ofYesterday.isEmpty() : time > now.time();
     const QDate date = hasDate ? readDate(match.captured(1)) : now.date().addDays(isYesterday ? -1 : 0);
-    // Another zone may be on another day.
+    // A time with a zone needs a date, because that zone may already be on another day.
     const bool isDayClear = hasDate ? !hasWord : match.capturedLength(6) == 0;
     if (!match.hasMatch() || !isDayClear || !date.isValid() || !time.isValid())
         return std::nullopt;
@@ -228,7 +228,7 @@ std::optional<qint64> readComparedNumber(const QString &text)
                                  {QStringLiteral("rev"), QStringLiteral("revision"), QStringLiteral("index"),
                                   QStringLiteral("version")},
                                  {TypedWords::tr("revision %1"), TypedWords::tr("index %1")});
-    // ".5" is not 5.
+    // Reject "." and "," as labels, or ".5" would be read as 5.
     return match.hasMatch() && isKnown && label != u'.' && label != u',' ? readWholeNumber(match.captured(2))
                                                                          : std::nullopt;
 }
@@ -240,7 +240,7 @@ qint64 readPosition(const QString &text)
 
 std::optional<qint64> readLease(const QString &text)
 {
-    // What JSON calls a lease is decimal, however short. etcdctl's sentences go on after the id.
+    // A lease id in JSON is always decimal. In etcdctl's output, more words can follow the id.
     static const QRegularExpression json(QStringLiteral(R"re(^"(?:lease|id)" ?: ?(-?\d+),?$)re"),
                                          QRegularExpression::CaseInsensitiveOption);
     static const QRegularExpression sentence(

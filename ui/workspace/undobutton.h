@@ -7,11 +7,11 @@
 
 namespace etcdscope {
 
-// Each write is reported once. The status line reports it and offers Undo, unless a page in view does both.
+// The status line reports each write and offers Undo, unless a visible button with this property does so.
 
 inline constexpr char undoneRunProperty[] = "undoneRun";
 
-/// Declares that `button` stands beside a page's report of this run of the journal, and undoes the run.
+/// Marks `button` as a page's own Undo button for this run of the journal.
 inline void markAsUndoButton(QAbstractButton &button, quint64 run)
 {
     button.setProperty(undoneRunProperty, run);

@@ -8,7 +8,7 @@ namespace etcdscope {
 
 class Journal;
 
-/// Warns before a write if its former values will not reach the disk, or if the journal will forget older
+/// Warns before a write if the previous values cannot be saved to disk, or if the journal must drop older
 /// changes to make room for them. Hidden otherwise.
 class UndoNote final : public NoteLine
 {
@@ -16,11 +16,11 @@ class UndoNote final : public NoteLine
     Q_DISABLE_COPY_MOVE(UndoNote)
 
 public:
-    /// `journal` is borrowed. The object name of the text is `name` + "UndoNote".
+    /// The label's object name is `name` + "UndoNote".
     UndoNote(Journal &journal, const QString &name, QWidget *parent);
 
-    /// Says how large the write is, as Journal::bytesFor(); 0 = there is none. A worker asks the disk.
-    /// `mayBeLarger`: it also deletes ranges of unknown size.
+    /// `bytes` is the write's size from Journal::bytesFor(); 0 = no write. A worker checks the free disk
+    /// space. `mayBeLarger` means that the write also deletes ranges of unknown size.
     void expect(qsizetype bytes, bool mayBeLarger = false);
 
 private:
