@@ -72,7 +72,7 @@ void LeaseFinder::keyChanged(const Change &change)
         startSoon(quietTime);
 }
 
-/// The index may have got the keys of an earlier session, of which listeners hear only in part.
+/// The index may now hold cached keys. keyChanged() is not called for all of them, so search again.
 void LeaseFinder::keysForgotten()
 {
     m_isRefused = false;
@@ -91,7 +91,7 @@ void LeaseFinder::startSoon(int milliseconds)
 
 void LeaseFinder::start()
 {
-    // The listing had its leases after all: it came before the store knew the version of its server.
+    // The listing did include leases. The index assumed otherwise while the server's version was unknown.
     if (m_store.features().leasesWithoutValues)
         m_index.setLeasesKnown(m_index.newestChange().modRevision);
     if (std::exchange(m_hasNewKeys, false) && m_index.hasUnknownLeases())
@@ -101,7 +101,7 @@ void LeaseFinder::start()
     if (!m_leases || m_isRefused)
         return readLocks();
 
-    // A member lists leases from its own memory. The read before makes sure that it is up to date.
+    // A member lists leases from its own memory, which may lag. Reading any key first makes it catch up.
     QByteArray anyKey = successorOf({});
     m_index.visit({}, [&anyKey](QByteArrayView key, const KeyIndex::Row &) {
         anyKey = key.toByteArray();
@@ -138,7 +138,7 @@ void LeaseFinder::askSome(size_t count)
     m_call.then(this, [this](const Result<void> &asked) { asked ? fileAnswers() : fail(asked.error()); });
 }
 
-/// An answer is newer than the listing. That does no harm: the watch reports each key that was written since.
+/// A lease's keys were read after the listing. That is safe, because the watch reports every write since.
 void LeaseFinder::fileAnswers()
 {
     const auto fileOne = [this] {

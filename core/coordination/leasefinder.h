@@ -15,11 +15,10 @@
 
 namespace etcdscope {
 
-/// Gives an index the leases that its listings have left out (etcd 3.7). It starts by itself when such a
-/// listing has ended, and asks each lease for its keys: 2,000 leases at once, then 2,000 a second at most.
+/// Adds the missing leases to an index, because etcd 3.7 omits them from keys-only listings. It starts by
+/// itself after such a listing, and requests each lease's keys: 2,000 leases at once, then 2,000 a second.
 ///
-/// The store may refuse that to a user with few rights. Then the finder reads the keys that look like locks,
-/// and the leases of all other keys stay unknown.
+/// If the user may not do that, the finder reads the keys that look like locks. Other leases stay unknown.
 class LeaseFinder final : public QObject, private KeyListener
 {
     Q_OBJECT
@@ -28,11 +27,11 @@ class LeaseFinder final : public QObject, private KeyListener
 public:
     enum class State {
         Known,     ///< the index has the lease of every key
-        Finding,   ///< also while it waits to try again after a fault that may pass
-        OnlyLocks, ///< it has the leases of locks, and of keys that were written since the listing
+        Finding,   ///< includes waiting to retry after a temporary error
+        OnlyLocks, ///< known only for locks, and for keys written since the listing
     };
 
-    /// All are borrowed. Without `leases`, only the keys that look like locks are read.
+    /// If `leases` is null, only the keys that look like locks are read.
     LeaseFinder(Leases *leases, KeyStore &store, KeyIndex &index);
     ~LeaseFinder() override;
 
@@ -62,7 +61,7 @@ private:
     State m_state = State::Known;
     bool m_isRefused = false;
     bool m_hasNewKeys = false; // a key with an unknown lease has come since start()
-    qint64 m_revision = 0;     // the store had reached it before the leases were listed
+    qint64 m_revision = 0;     // the store's revision just before the leases were listed
     std::vector<qint64> m_toAsk;
     std::vector<LeaseState> m_answers;
     Call<void> m_call;

@@ -15,7 +15,7 @@ namespace etcdscope {
 
 namespace {
 
-constexpr qint64 leaderKeyMaxAge = 9'000; // milliseconds; a little less than a LockBoard's poll
+constexpr qint64 leaderKeyMaxAge = 9'000; // ms; a little less than LockBoard's poll interval
 constexpr size_t leaderKeysAtOnce = 4;
 
 } // namespace
@@ -66,7 +66,7 @@ Call<std::vector<LockQueue>> TtlLeaderKeys::all()
         });
 }
 
-/// A read with a quorum would add an entry to the raft log for each renewal.
+/// The read is serializable. A quorum read would add a raft log entry each time the leader renews its key.
 Call<void> TtlLeaderKeys::read(const QByteArray &key)
 {
     const auto before = m_keys.find(key);
@@ -75,7 +75,7 @@ Call<void> TtlLeaderKeys::read(const QByteArray &key)
     return chained<void>(
         m_store.get(key, {.serializable = true, .isAutomatic = true}), this,
         [this, key, changed = before->second.changed](const Result<ReadResult> &result) {
-            // Conflict: a part of the path is a key now, so there is no such key.
+            // Conflict means that a parent directory has been replaced by a key, so this key is gone.
             if (!result && result.error().kind != ErrorKind::Conflict)
                 return answered<void>(result.error());
             const auto found = m_keys.find(key);

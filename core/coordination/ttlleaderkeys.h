@@ -17,28 +17,28 @@
 
 namespace etcdscope {
 
-/// The keys of LockRecipe::TtlLeaderKey, found by their names among the keys that pass into an index. The
-/// name of such a lock is its key. all() reads the keys that have changed. It also reads a leader's key again
-/// after some seconds, because v2 can renew a TTL without telling watchers.
+/// Finds v2 leader keys (LockRecipe::TtlLeaderKey) by name among the keys of an index. Each key is one lock.
+/// all() reads the keys that have changed. It also reads a leader's key again after some seconds, because v2
+/// can renew a TTL without notifying watchers.
 class TtlLeaderKeys final : public QObject, public Locks, public KeyListener
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(TtlLeaderKeys)
 
 public:
-    /// Both are borrowed, and no key is loaded yet.
+    /// Create it before the index has loaded any key.
     TtlLeaderKeys(KeyStore &store, KeyIndex &index);
     ~TtlLeaderKeys() override;
 
     [[nodiscard]] LockRecipe recipe() const override { return LockRecipe::TtlLeaderKey; }
     [[nodiscard]] Call<std::vector<LockQueue>> all() override;
     [[nodiscard]] Call<LockQueue> queue(const QByteArray &name) override;
-    /// Returns null: see canJoin().
+    /// Returns null, because this program cannot join such an election. See canJoin().
     [[nodiscard]] std::unique_ptr<LockClaim> acquire(const QByteArray &, const LockOptions &) override
     {
         return nullptr;
     }
-    /// Compares the value instead of the index, because each renewal may write the key.
+    /// Deletes the key if its value is unchanged. Its v2 index is not compared: each renewal may change it.
     [[nodiscard]] Call<Position> remove(const Contender &contender) override;
     [[nodiscard]] std::unique_ptr<LockWatch> watch() override;
     void reconnect() override { keysForgotten(); }
@@ -58,10 +58,10 @@ signals:
 private:
     struct Key
     {
-        std::optional<Contender> leader; ///< empty = not read yet, or it has only the name of a leader key
+        std::optional<Contender> leader; ///< empty = not read yet, or no leader key despite its name
         qint64 readAt = 0;               ///< as steadyNow()
-        quint64 changed = 0;             ///< m_changes at its last change
-        quint64 read = 0;                ///< the same when its last reading began
+        quint64 changed = 0;             ///< m_changes when the key last changed
+        quint64 read = 0;                ///< `changed` when the last read began; differs = read again
     };
 
     [[nodiscard]] Call<void> read(const QByteArray &key);

@@ -12,7 +12,7 @@ Author authorOf(KeySpace &keys, const Entry &before, const std::optional<Entry> 
         return Author::You;
     if (!now && before.modRevision > 0 && keys.index().expiredAt(before.key) >= before.modRevision)
         return Author::Expiry;
-    // The watch can be quicker than the answer to a write, and a large run leaves no entries.
+    // The change may still be ours: a watch event can precede the response, and the journal omits large runs.
     const auto &runs = keys.journal().runs();
     const bool mayBeOwn = keys.isBeingWritten() || keys.writer().writesUnderWay() > 0 ||
                           (!runs.empty() && runs.rbegin()->second.missing > 0);

@@ -11,14 +11,14 @@ class KeySpace;
 
 /// Who has changed or deleted a key.
 enum class Author {
-    Unknown, ///< this program may have, but its journal does not tell yet
+    Unknown, ///< possibly this program, but the journal has no entry for it yet
     You,     ///< this tab
     OtherClient,
     Expiry, ///< its time to live or its lease has ended
 };
 
-/// Returns who has made `now` of the key that the user knew as `before`; empty = it is gone. For a deleted
-/// key with a lease it gives OtherClient, since only the server knows whether that lease has ended.
+/// Returns who changed the key from `before` to `now`. An empty `now` means that the key was deleted. A
+/// deleted key with a lease gives OtherClient, since only the server knows whether that lease has expired.
 [[nodiscard]] Author authorOf(KeySpace &keys, const Entry &before, const std::optional<Entry> &now);
 
 } // namespace etcdscope

@@ -15,7 +15,7 @@ namespace {
 
 constexpr qsizetype entriesAtOnce = 1'024;
 
-/// What the key, as it is now, says about a write. Empty = there is nothing to undo.
+/// Infers whether a write happened from the key's state `now` (null = missing). Empty = nothing to undo.
 std::optional<JournalEntry::Outcome> outcomeByReading(const JournalEntry &entry, const Entry *now)
 {
     using enum JournalEntry::Outcome;
@@ -25,7 +25,7 @@ std::optional<JournalEntry::Outcome> outcomeByReading(const JournalEntry &entry,
     const bool isSameLife = before && now->createRevision == before->createRevision;
     if (!entry.after)
         return isSameLife ? std::nullopt : std::optional(Unknown);
-    if (before && entry.isDirectory) // its revision does not move with its time to live
+    if (before && entry.isDirectory) // a new TTL does not change a directory's revision
         return Unknown;
     const bool keepsLease = before && before->lease == entry.lease;
     if (now->value == *entry.after && (keepsLease || now->lease == entry.lease) &&
@@ -41,7 +41,6 @@ bool isOldName(const JournalRun &run, qsizetype i)
     return !run.at(i).after && i + 1 < run.size() && run.at(i + 1).key == run.at(i).partner;
 }
 
-/// Returns the run without its entries.
 JournalRun emptied(const JournalRun &run)
 {
     JournalRun empty;
@@ -79,7 +78,8 @@ void JournalRecovery::beginRun()
     m_unknown.clear();
     if (found == runs.end())
         return;
-    // A copy that is resumed adds to its run. A member that answers alone may not have the writes yet.
+    // Wait while keys are being written, because a resumed copy adds to this run. Also wait during stale
+    // reads in v2, because the connected member may not have the writes yet.
     if (m_keys.isBeingWritten() || (m_keys.store().readsLocally() && !m_keys.store().features().transactions))
         return m_pause.start(m_backoff.next());
     readSome();
@@ -115,7 +115,7 @@ void JournalRecovery::take(qsizetype end, const Result<std::vector<Entry>> &read
     while (m_next < end) {
         const qsizetype count = isOldName(m_run, m_next) ? 2 : 1;
         auto outcome = outcomeAt(m_next);
-        if (outcome && count == 2) // anybody may have deleted the old name, but the new one tells
+        if (outcome && count == 2) // a rename: others may have deleted the old key, so check the new one
             outcome = outcomeAt(m_next + 1).value_or(Unknown);
         for (qsizetype i = m_next; outcome && i < m_next + count; ++i) {
             JournalEntry entry = m_run.at(i);
@@ -162,7 +162,7 @@ void JournalRecovery::endRun()
     journal.settle(m_settled);
 }
 
-/// Drafts and staged changes that were written would now be conflicts with their own write.
+/// Removes the drafts and staged changes that the run wrote. They would conflict with their own write.
 void JournalRecovery::removeWrittenWork()
 {
     const auto wasWritten = [this](const QByteArray &key, qint64 revision,

@@ -15,19 +15,18 @@ namespace etcdscope {
 
 class KeySpace;
 
-/// Settles the unfinished entries of a journal by reading their keys. It begins by itself when runs are
-/// restored, and tries again while the cluster does not answer.
+/// After a crash, finds the outcome of each unfinished journal entry by reading its key. It starts by itself
+/// when runs are restored, and retries while the cluster does not answer.
 ///
-/// - A key that is as the write wanted it: the entry is Done. Its draft or staged change is removed.
-/// - A key that certainly was not written, or is as it was before: the entry is removed.
-/// - Any other key: the entry is Unknown, and keeps its former value.
+/// - The key is in the intended state: the entry is Done. Its draft or staged change is removed.
+/// - The key certainly was not written, or is as it was before: the entry is removed.
+/// - Otherwise the entry is Unknown, and keeps its previous value.
 class JournalRecovery final : public QObject
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(JournalRecovery)
 
 public:
-    /// `keys` owns this object.
     explicit JournalRecovery(KeySpace &keys);
 
 private:
@@ -43,13 +42,13 @@ private:
     Backoff m_backoff{500, 5'000};
     Call<std::vector<Entry>> m_reading;
 
-    // Of the run in hand.
+    // The state of the run that is being recovered.
     JournalRun m_run;
     qsizetype m_next = 0; // in m_run
     JournalRun m_settled;
-    QHash<QByteArray, qsizetype> m_done; // places in m_settled
-    /// A key can have several unfinished entries, such as one for each branch of a transaction. So these wait
-    /// until it is known that none of them is Done.
+    QHash<QByteArray, qsizetype> m_done; // indexes into m_settled, by key
+    /// Entries with an unknown outcome. They are added last, and only if no entry of the same key is Done. A
+    /// key can have several entries, such as one for each branch of a transaction.
     std::vector<JournalEntry> m_unknown;
 };
 

@@ -14,7 +14,7 @@ namespace etcdscope {
 
 namespace {
 
-/// `change` is one of `all`. The edit of a renamed key goes back to the old name.
+/// Turns `change`, which is in `all`, into a draft. For a staged rename, the draft is for the old name.
 std::optional<Draft> draftOfChange(const StagedChange &change, const StagedChanges &all)
 {
     const Write &write = change.write;
@@ -52,7 +52,6 @@ bool stagesValue(const SharedChange &change, const QByteArray &value)
     return change && change->write.wanted == Write::Wanted::Value && change->write.value == value;
 }
 
-/// The value on which an edit of the key builds, if the change gives one.
 std::optional<QByteArray> stagedValueOf(const SharedChange &change)
 {
     return change && change->write.wanted == Write::Wanted::Value ? std::optional(change->write.value)
@@ -101,7 +100,7 @@ PendingChanges::Merged PendingChanges::merged(const QByteArray &key, const QByte
     return {merge.bytes, merge.isWhole};
 }
 
-/// Whether the unsaved edit of the key, if any, can take the write in.
+/// Whether `write` can be merged into the unsaved edit of its key. True if the key has no edit.
 bool PendingChanges::fitsEdit(const Write &write)
 {
     if (write.wanted != Write::Wanted::Value || !m_drafts.contains(write.key))
@@ -111,20 +110,20 @@ bool PendingChanges::fitsEdit(const Write &write)
     if (!draft)
         return true;
     if (!write.expected && !draft->isNew && write.value == draft->base.value)
-        return true; // it brings back what the edit began with, as the undo of a deletion does
+        return true; // the write recreates the edit's base value, as undoing a deletion does
     const QByteArray before = stagedValueOf(m_stage.find(write.key)).value_or(draft->base.value);
     return !draft->unencodedText && draft->base.value == write.expected.value_or(Entry()).value &&
            draft->isNew == !write.expected && merged(write.key, before, draft->value, write.value).isWhole;
 }
 
-/// Puts into the unsaved edits what has changed on the stage below them.
+/// Merges into each unsaved edit how the staged value of its key has changed since `before`.
 void PendingChanges::followStage(const StagedChanges &before)
 {
     const QList<QByteArray> edited = m_drafts.keys();
     for (const QByteArray &key : edited) {
         const SharedChange was = changeOf(before, key);
         const SharedChange now = m_stage.find(key);
-        // Typed text that leaves the stage stays in the edit, and so does a value that is deleted or renamed.
+        // The edit stays as it is if typed text was unstaged, or if a deletion or rename is staged now.
         const bool staysInEdit = !stagedValueOf(now) && (decidesValue(now) || (was && was->write.isTyped));
         if (was == now || staysInEdit || (!stagedValueOf(was) && !stagedValueOf(now)))
             continue;
@@ -132,7 +131,7 @@ void PendingChanges::followStage(const StagedChanges &before)
         const Draft *const draft = m_drafts.find(key);
         if (!draft || draft->unencodedText)
             continue;
-        // At the same revision, the edit's own base may know more, such as a TTL.
+        // Rebase only for another revision. The edit's own base may have more metadata, such as a TTL.
         const bool hasOtherBase = stagedValueOf(now) && now->write.expected.value_or(Entry()).modRevision !=
                                                             draft->base.modRevision;
         Draft next = hasOtherBase ? draft->rebased(now->write.expected) : *draft;
@@ -218,9 +217,9 @@ QByteArrayList PendingChanges::stageEdits(const QByteArrayList &keys, bool isVer
             continue;
         Write write = draft->write();
         write.isVerbatim = isVerbatim;
-        write.isTyped = !isVerbatim; // a restored version has only passed through the editor
+        write.isTyped = !isVerbatim; // the user has not typed a restored version
         if (write.hadExpiry && !write.changesExpiry())
-            write.restoreExpiry(draft->base); // Changes asks for a TTL if the lease has ended
+            write.restoreExpiry(draft->base); // if the lease has ended, the Changes page asks for a TTL
         if (const SharedChange staged = m_stage.find(key);
             staged && staged->write.wanted == Write::Wanted::Gone) {
             const SharedChange newName = m_stage.find(staged->write.partner);
@@ -246,7 +245,7 @@ PendingChanges::Unstaged PendingChanges::unstage(const Test &test)
 {
     const StagedChanges before = m_stage.changes();
     const qint64 count = m_stage.counts().changes;
-    // A draft that is there first spares an open editor the old value, which would end its undo steps.
+    // Create the drafts first, or an open editor would reload the server's value and lose its undo steps.
     for (const SharedChange &change : before) {
         const bool isNeeded = change->write.isTyped && test(*change) && !m_drafts.contains(change->write.key);
         if (const auto draft =
@@ -262,7 +261,7 @@ PendingChanges::Unstaged PendingChanges::unstage(const Test &test)
         if (!draft)
             continue;
         ++unstaged.edits;
-        // An edit under the old name of a renamed key does not contain the value of the new name.
+        // If this is a rename and the old name has its own edit, merge the new name's value into it.
         const Draft *const other = change->isNewName() ? m_drafts.find(draft->key) : nullptr;
         if (!other) {
             keepAsDraft(*draft, m_drafts);
@@ -286,7 +285,7 @@ void PendingChanges::discardStaged(const Test &test)
 void PendingChanges::discard(const QByteArray &key)
 {
     if (const SharedChange staged = m_stage.find(key); decidesValue(staged)) {
-        // Undo Discard brings back any value, typed or not.
+        // Turn the staged value into a draft first, typed or not, so that Undo Discard can restore it.
         if (const auto draft = draftOfChange(*staged, m_stage.changes()); draft && draft->key == key)
             keepAsDraft(*draft, m_drafts);
         unstage([&staged](const StagedChange &change) { return &change == staged.get(); });
@@ -310,7 +309,7 @@ void PendingChanges::redoStaging()
 
 void PendingChanges::followStep(const StagedChanges &before, bool isUndo)
 {
-    // Undo takes typed text off the stage, but not out of an edit that was built on it.
+    // When undo removes typed text from the stage, the key's edit keeps it. So treat that key as unchanged.
     StagedChanges followed = before;
     const QList<QByteArray> edited = m_drafts.keys();
     for (const QByteArray &key : edited) {
@@ -325,7 +324,7 @@ void PendingChanges::followStep(const StagedChanges &before, bool isUndo)
         const SharedChange now = m_stage.find(change->write.key);
         if (isUndo ? stagesValue(now, change->write.value) : bool(now))
             continue;
-        // While a rename stays staged, an edit of its new name belongs there.
+        // If the rename is still staged, the draft is for the new name. Otherwise it is for the old name.
         if (const auto draft = draftOfChange(*change, now ? StagedChanges() : before))
             keepAsDraft(*draft, m_drafts);
     }
@@ -442,9 +441,8 @@ void PendingChanges::removeWritten(const StagedChanges &changes)
 void PendingChanges::followRenames()
 {
     const Stage::Renames renames = std::exchange(m_renames, {});
-    // A name that was free on the server can have pending work of its own. An edit and a staged change of
-    // different keys must not meet there, or staging the edit would drop the change. So the work stays
-    // behind.
+    // If the new name has pending work of its own, the work stays under the old name. Otherwise the edit of
+    // one key could meet the staged change of another, and staging the edit would drop that change.
     Stage::Renames followed = renames;
     for (const auto &[from, to] : renames.asKeyValueRange()) {
         const SharedChange staged = m_stage.find(to.key);
@@ -461,7 +459,7 @@ void PendingChanges::followRenames()
             continue;
         Draft draft = *m_drafts.find(key);
         draft.key = draft.base.key = to->key;
-        // A staged rename may have changed the value too. If that does not merge, the edit is in conflict.
+        // The rename may also have changed the value. Merge that into the edit, or else leave a conflict.
         const JournalEntry *const old = m_journal.lastWriteOf(key, to->position.value - 1);
         const JournalEntry *const now = m_journal.lastWriteOf(to->key, to->position.value - 1);
         if (old && old->before && now && now->after && old->before->value == draft.base.value) {

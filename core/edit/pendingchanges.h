@@ -19,10 +19,10 @@ class Preferences;
 class TemplateStore;
 struct SavedWork;
 
-/// Owns the unsaved edits (drafts) and the stage of a key space. Only this class changes them: all other code
-/// gets both as `const`. It keeps one rule: **the unsaved edit of a key contains its staged change.** So
-/// saving, staging or unstaging the edit drops nothing. A change that cannot be merged with the key's pending
-/// work is left out, and the caller tells the user.
+/// Owns the unsaved edits (drafts) and the stage of a key space. All other code gets both as `const`. It
+/// keeps one rule: **the unsaved edit of a key contains its staged change.** So saving, staging or unstaging
+/// the edit drops nothing. A change that cannot be merged with the key's pending work is left out, and the
+/// caller tells the user.
 class PendingChanges final : public QObject
 {
     Q_OBJECT
@@ -33,18 +33,17 @@ public:
 
     struct Put
     {
-        QByteArray blockedKey = {}; ///< nothing was staged, because of what is pending for this key
+        QByteArray blockedKey = {}; ///< if set, this key's pending work blocked all writes
         qint64 leftOut = 0;         ///< see Stage::put()
     };
     struct Unstaged
     {
-        qint64 changes = 0; ///< as Stage::Counts::changes
-        qint64 edits = 0;   ///< of them, those that are unsaved edits now
+        qint64 changes = 0; ///< how many were unstaged; a rename counts once
+        qint64 edits = 0;   ///< how many of them became unsaved edits
     };
     /// When deletions replace staged values that were not typed, at most this many are kept as edits.
     static constexpr qsizetype maxUnstagedEdits = 1'000;
 
-    /// Both are borrowed.
     PendingChanges(Journal &journal, const Preferences &preferences);
     /// From now on, pending work moves to the new name of each key that the journal reports as renamed.
     void trackRenames();
@@ -73,42 +72,42 @@ public:
 
     // The user stages and unstages.
 
-    /// Stages all writes or none; see Stage::put(). `seen` is the stage from which they were made. A value
-    /// does not replace a staged value or deletion that is not in `seen`.
+    /// Stages all writes or none; see Stage::put(). `seen` is the stage as the caller saw it when it made the
+    /// writes. If a value would replace a staged value or deletion that is not in `seen`, nothing is staged.
     [[nodiscard]] Put put(const std::vector<Write> &writes, const StagedChanges &seen = {},
                           const std::map<QByteArray, QByteArrayList> &indexedRows = {});
     /// Stages many changes; see Stage::add(). Returns how many were left out. A staged value that a deletion
     /// replaces becomes an unsaved edit.
     [[nodiscard]] qint64 add(const StagedChanges &changes);
-    /// Stages the changes of keys that have no staged change, and takes the others out of the list. Returns
-    /// their number.
+    /// Stages only the changes that collide with no staged change or edit. Removes the other changes from
+    /// `changes`, and returns how many were left out.
     [[nodiscard]] qint64 addUnstaged(StagedChanges &changes);
-    /// Moves the unsaved edits of these keys to the stage, in one step. The edit of a key that is staged to
-    /// be renamed goes to its new name. Returns those that stay: of keys that are staged for deletion, and
-    /// those that conflict with the staged value of the new name.
+    /// Moves the unsaved edits of these keys to the stage, as one undo step. If a rename is staged, the edit
+    /// goes to the new name. Returns the keys whose edits stay unstaged: the key is staged for deletion, or
+    /// the edit conflicts with the staged value of the new name.
     QByteArrayList stageEdits(const QByteArrayList &keys, bool isVerbatim = false);
 
     /// Takes changes out of the stage. A value that was typed in an editor becomes an unsaved edit again,
     /// based on the revision that the change expected. Only undoStaging() brings the other changes back.
     Unstaged unstage(const Test &test);
-    /// Takes changes out of the stage. Only undoStaging() brings them back.
+    /// As unstage(), but no value becomes an edit. Only undoStaging() brings the changes back.
     void discardStaged(const Test &test);
-    /// Ends all that is pending for a key. undoDiscard() brings its text back.
+    /// Discards the key's unsaved edit and its staged value or deletion. undoDiscard() brings the text back.
     void discard(const QByteArray &key);
-    /// Stage::undoLast() and Stage::redo(). Only typed values become edits. An edit whose value is staged
-    /// again is removed.
+    /// Undo and redo one step of staging. A typed value that leaves the stage becomes an unsaved edit. An
+    /// edit is removed when its value is staged again.
     void undoStaging();
     void redoStaging();
-    /// Stage::rebase().
+    /// Calls Stage::rebase(), and merges the new staged value into the key's edit.
     bool settle(const SharedChange &seen, const QByteArray &value);
     void replaceEndedLeases(TimeToLive timeToLive) { m_stage.replaceEndedLeases(timeToLive); }
     /// Removes all edits and staged changes, for example after they have moved to another tab.
     void clear();
 
-    // Work is stored in a file, or comes back from a file.
+    // Storing pending work in the work file, and restoring it.
 
-    /// Adds `work` to the edits, the stage, the journal and `templates`, and keeps what is there. Returns
-    /// whether all of `work` was added.
+    /// Adds `work` to the edits, the stage, the journal and `templates`, without overwriting anything.
+    /// Returns whether all of `work` was added.
     bool restore(const SavedWork &work, TemplateStore &templates);
     /// Adds only the edits and staged changes. Returns false if pending work was in the way of any of them.
     bool restoreUnwritten(const SavedWork &work);
@@ -130,10 +129,10 @@ public:
 
     // This program has written a key.
 
-    /// Lets the unsaved edit of the key go on from a value that was saved or applied, or ends it.
+    /// Removes the key's edit if its value was written. An edit with the write's base is rebased on it.
     void settleEdit(const Write &written, Position at);
-    /// Leaves staged only what a save has not written. `included` is the change on which its edit was built;
-    /// null = none.
+    /// Unstages the part of the key's staged change that `saved` has written. A staged lease or TTL stays.
+    /// `included` is the staged change that the saved edit contained, or null.
     void settleStaged(const Write &saved, const SharedChange &included);
     void removeWritten(const StagedChanges &changes);
 
@@ -160,7 +159,7 @@ private:
     const Preferences &m_preferences;
     DraftStore m_drafts;
     Stage m_stage;
-    Stage::Renames m_renames; // that were not followed yet
+    Stage::Renames m_renames; // reported by the journal; their pending work has not moved yet
     QTimer m_following;
 };
 

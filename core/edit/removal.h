@@ -9,9 +9,9 @@
 
 namespace etcdscope {
 
-/// Sends a request that deletes keys and is no Write, such as the revocation of a lease, and notes it in the
-/// journal. `send` is called once the `former` keys are on the disk, and answers with the position of the
-/// deletion. `missing` counts further keys, whose values are not known.
+/// Sends a request that deletes keys without a Write, such as revoking a lease, and records it in the
+/// journal. `send` is called once the `former` entries are on disk, and returns the revision of the deletion.
+/// `missing` counts further deleted keys, whose values are not known.
 [[nodiscard]] Call<Position> removeWithJournal(Journal &journal, RunTag::Kind kind,
                                                const std::vector<Entry> &former, qint64 missing,
                                                std::function<Call<Position>()> send);

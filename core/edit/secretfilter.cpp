@@ -15,7 +15,7 @@ namespace etcdscope {
 
 namespace {
 
-/// A transaction has its values in quotes, and each of them follows its key.
+/// Finds each key and its quoted value in the text of a transaction, and checks them for secrets.
 bool transactionHoldsSecret(const SecretRules &rules, const QString &text)
 {
     static const QRegularExpression keyAndValue(QStringLiteral(
@@ -85,12 +85,12 @@ JournalRun SecretFilter::passed(const JournalRun &run) const
         const JournalEntry &entry = run.at(i);
         if (!keys.contains(entry.key) && !keys.contains(entry.partner)) {
             rest.append(entry);
-        } else if (!entry.after || entry.partner.isEmpty()) { // a renaming counts once
+        } else if (!entry.after || entry.partner.isEmpty()) { // count a rename once, by its old name
             rest.withheld += entry.key;
             ++rest.missing;
         }
     }
-    if (!run.isTakenBack()) // or the rest would pass for undone
+    if (!run.isTakenBack()) // with fewer entries, a partly undone run must not look fully undone
         rest.takenBack = std::min<qint64>(run.takenBack, std::max<qsizetype>(rest.size() - 1, 0));
     return rest;
 }

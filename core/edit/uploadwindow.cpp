@@ -9,7 +9,7 @@ namespace {
 
 constexpr qint64 minWindowBytes = 16'000;
 constexpr qint64 maxWindowBytes = 16'000'000;
-constexpr int minQueueTime = 100; // milliseconds; a server's own time varies by as much
+constexpr int minQueueTime = 100; // ms; a server's response time varies by this much anyway
 
 } // namespace
 
@@ -23,7 +23,7 @@ UploadWindow::UploadWindow(const LinkSpeed &link)
 void UploadWindow::noteAnswer(qint64 bytesInFlight, qint64 milliseconds)
 {
     milliseconds = std::max<qint64>(milliseconds, 1);
-    // The round trip would not do as the base: a slow disk would then look like a queue.
+    // Compare with the quickest transaction, not the round trip, or a slow disk would look like congestion.
     m_quickest = m_quickest == 0 ? milliseconds : std::min(m_quickest, milliseconds);
     const qint64 wanted = m_quickest + m_queueTime;
     const qint64 fitting = std::min(bytesInFlight * wanted / milliseconds, 2 * bytesInFlight);

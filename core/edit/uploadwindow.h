@@ -5,22 +5,22 @@
 
 namespace etcdscope {
 
-/// Tells how many bytes of transactions may be unanswered on a remote link. That is enough to fill the link,
-/// and so few that another call waits for about one more round trip.
+/// Limits the bytes of unanswered transactions on a remote link. The limit is high enough to fill the link,
+/// and low enough that another request waits only about one more round trip.
 ///
-/// The rate of downloads says little about uploads, which may be slower or compressed. So the window starts
-/// at 2 Mbit/s or less, and then follows the time that the transactions take.
+/// The download rate says little about uploads, which may be slower or compressed. So the window starts at 2
+/// Mbit/s or less, and then adapts to the response times of the transactions.
 class UploadWindow final
 {
 public:
     explicit UploadWindow(const LinkSpeed &link);
 
     [[nodiscard]] qint64 bytes() const { return m_bytes; }
-    /// The size of one transaction. With several in the window, the link has work while answers travel.
+    /// The size of one transaction. Several fit into the window, so the link is busy while responses travel.
     [[nodiscard]] qint64 transactionBytes() const { return m_bytes / 6; }
 
-    /// Notes that a transaction was answered after `milliseconds`. `bytesInFlight` were unanswered when it
-    /// was sent, its own included.
+    /// A transaction was answered after `milliseconds`. `bytesInFlight` is how many bytes were unanswered
+    /// when it was sent, its own included.
     void noteAnswer(qint64 bytesInFlight, qint64 milliseconds);
 
 private:

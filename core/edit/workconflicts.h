@@ -28,23 +28,22 @@ class WorkConflicts final : public QObject
 public:
     struct Conflict
     {
-        qsizetype id = 0; ///< never used again
+        qsizetype id = 0; ///< unique; never reused
         QByteArray key;
-        /// The staged changes are one change, or both halves of a renaming.
+        /// The side from the file. StagedChanges has one change, or both halves of a rename.
         std::variant<Draft, StagedChanges, NewKeyDraft> stored;
     };
     enum class Side { Stored, New };
 
-    /// Both are borrowed and must outlive this object.
     WorkConflicts(PendingChanges &pending, const TemplateStore &templates);
 
     [[nodiscard]] const QList<Conflict> &all() const { return m_conflicts; }
-    /// Takes the conflicts out of `stored`, so that PendingChanges::restore() loses nothing of the rest.
-    /// A stored template whose name is in use gets another name. Emits nothing.
+    /// Moves the conflicting parts of `stored` into this object, so that PendingChanges::restore() can add
+    /// all the rest. A stored template whose name is in use is renamed. Emits nothing.
     void takeFrom(SavedWork &stored);
     /// Replaces the new side of each conflict in `work` with the stored side.
     void putInto(SavedWork &work) const;
-    /// Keeps one side of these conflicts. Undo Discard brings the other side of an edit back.
+    /// Resolves the conflicts `ids` by keeping one side. Undo Discard brings a dropped edit back.
     void resolve(const QSet<qsizetype> &ids, Side kept);
 
 signals:

@@ -22,7 +22,7 @@ constexpr qsizetype workTagSize = crypto_aead_xchacha20poly1305_ietf_ABYTES;
 
 void startSodium()
 {
-    // It fails only if a mutex does. Without a source of random bytes, libsodium ends the program.
+    // The result is ignored: sodium_init() fails only if a mutex does, and aborts without a random source.
     [[maybe_unused]] static const int status = sodium_init();
 }
 

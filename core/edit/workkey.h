@@ -12,19 +12,18 @@
 
 namespace etcdscope {
 
-/// A random key that encrypts work files and their logs with XChaCha20-Poly1305. It can be used on any
-/// thread.
+/// A random key that encrypts work files and their logs with XChaCha20-Poly1305. Use it on any thread.
 class WorkKey final
 {
 public:
-    static constexpr qsizetype idSize = 16; ///< in a file
+    static constexpr qsizetype idSize = 16; ///< bytes of id() in a file
 
     [[nodiscard]] static WorkKey generate();
     /// Nothing if `text` is not from toText().
     [[nodiscard]] static std::optional<WorkKey> fromText(const QString &text);
-    /// The secret, for the keychain alone.
+    /// The secret key as Base64. Store it only in the keychain.
     [[nodiscard]] QString toText() const;
-    /// A hash of the key. Files name their key by it, so a wrong key is never taken for a damaged file.
+    /// A hash of the key. Each file records it, so a wrong key is never mistaken for a damaged file.
     [[nodiscard]] const QUuid &id() const { return m_id; }
 
     /// Returns a random nonce and the cipher text. `header` is authenticated, but is not part of the result.
@@ -47,9 +46,9 @@ public:
     [[nodiscard]] bool contains(const QUuid &id) const;
     /// The key to encrypt with.
     [[nodiscard]] std::optional<WorkKey> latest() const;
-    /// Returns the key that a file names. If it is not here, the error says so, and missing() is `id`.
+    /// Returns the key with this id. If there is none, returns an error and sets missing() to `id`.
     [[nodiscard]] Result<WorkKey> require(const QUuid &id);
-    /// Null unless require() has failed. The file that named this key is not damaged, and must stay as it is.
+    /// The id that require() did not find, or null. The file with this id is intact, and must stay as it is.
     [[nodiscard]] const QUuid &missing() const { return m_missing; }
 
 private:

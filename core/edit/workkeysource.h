@@ -23,7 +23,7 @@ public:
     WorkKeySource() = default;
 
     [[nodiscard]] const WorkKeys &known() const { return m_known; }
-    /// Adds the key that a file names to known(). An error if the keychain is locked or absent, or lacks it.
+    /// Adds the key with this id to known(). Fails if the keychain is locked or absent, or lacks the key.
     [[nodiscard]] virtual Call<void> load(const QUuid &id) = 0;
     /// Makes sure that known() has a key, and creates one if needed.
     [[nodiscard]] virtual Call<void> provideKey() = 0;
@@ -34,7 +34,7 @@ public:
     [[nodiscard]] virtual Call<void> unlock() = 0;
 
 signals:
-    /// Emitted before the call that brought the key is answered.
+    /// known() has a new key. Emitted before the call that loaded the key finishes.
     void keyAdded();
     /// The calls that have failed with isLocked() are worth another try.
     void unlocked();
@@ -54,8 +54,8 @@ private:
     WorkKeys m_known;
 };
 
-/// As inBackground(), for `work(WorkKeys &)` that reads work files. If it misses a key, that key is loaded,
-/// and it runs again. Ends with `done(result, isKeyMissing)`. `source` may be null.
+/// Runs `work(WorkKeys &)` in the background to read work files. If `work` lacks a key, loads the key from
+/// `source`, which may be null, and runs `work` again. Finally calls `done(result, isKeyMissing)`.
 template<class Work, class Done>
 void withWorkKeys(WorkKeySource *source, QObject *context, const Work &work, const Done &done)
 {

@@ -7,12 +7,12 @@
 
 namespace etcdscope {
 
-/// Where the work in a file was done, and by whom.
+/// The connection and the users whose edits a work file holds.
 struct WorkOrigin
 {
-    QString connection = {};   ///< its name, or else its address; empty = not known
-    QByteArrayList users = {}; ///< of etcd, who were signed in meanwhile
-    /// The names of files that have the same cluster id, but are of another cluster, as the person has said.
+    QString connection = {};   ///< its name, or else its address; empty = unknown
+    QByteArrayList users = {}; ///< the etcd users who were signed in during the work
+    /// Names of work files with the same cluster id that are not offered here again, such as after Ignore.
     QStringList otherClusters = {};
 };
 

@@ -27,11 +27,11 @@ namespace {
 
 constexpr QByteArrayView walMagic("etcdscope write-ahead log 1\n");
 constexpr QByteArrayView encryptedWalMagic("etcdscope write-ahead log 2\n"); // the id of its key follows
-constexpr size_t recordHead = 8;            // the size of the rest, and its CRC-32
-constexpr size_t recordBytes = 1024 * 1024; // the disk takes one record while the next is encoded
+constexpr size_t recordHead = 8; // bytes: the size of the record's body, and its CRC-32
+// A new record starts after this many bytes, so that the disk writes one while the next is encoded.
+constexpr size_t recordBytes = 1024 * 1024;
 
-// Numbers are varints, as in protobuf. QDataStream would take longer for 100,000 keys than etcd to delete
-// them.
+// Numbers are protobuf varints. QDataStream takes longer for 100,000 keys than etcd takes to delete them.
 
 struct RecordEncoder
 {
@@ -83,7 +83,7 @@ struct RecordDecoder
     bool isDamaged = false;
 };
 
-// One description serves both directions.
+// `Coder` is RecordEncoder or RecordDecoder, so one function both writes and reads the fields.
 
 template<class Coder> void codeHead(Coder &coder, quint64 &number, JournalRun &run)
 {
@@ -128,7 +128,7 @@ quint32 crcOf(QByteArrayView bytes)
 
 Result<void> writeAll(QFile &file, QByteArrayView bytes)
 {
-    // A write that fills the disk is only short. The next one tells the reason.
+    // When the disk fills up, write() is only short and gives no error. The next write() reports the error.
     while (!bytes.isEmpty()) {
         const qint64 written = file.write(bytes.data(), bytes.size());
         if (written <= 0)
@@ -273,7 +273,7 @@ Result<std::vector<WriteAheadFile::Record>> WriteAheadFile::read(WorkKeys *keys)
     const QByteArray magic = file.read(walMagic.size());
     if (QByteArrayView(magic) == encryptedWalMagic) {
         const QUuid id = QUuid::fromRfc4122(file.read(WorkKey::idSize));
-        if (id.isNull() || file.atEnd()) // it had only been begun
+        if (id.isNull() || file.atEnd()) // only the header, or a part of it, was written
             return records;
         WorkKeys none;
         const Result<WorkKey> key = (keys ? *keys : none).require(id);
@@ -373,7 +373,7 @@ void WriteAheadFile::removeUpTo(quint64 number)
 
 Result<void> WriteAheadFile::checkRoom(qsizetype bytes) const
 {
-    // The free space that a disk reports knows nothing of quotas.
+    // Allocate a temporary file, because the free space that a disk reports ignores quotas.
     QTemporaryFile probe(m_path);
     if (!probe.open())
         return Error::local(probe.errorString());

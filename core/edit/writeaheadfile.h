@@ -19,13 +19,13 @@ struct WriteIntent
     RunTag tag = {};
     qint64 time = 0; ///< milliseconds since 1970
     std::shared_ptr<const Writes> writes = {};
-    qsizetype maxBytes = 0;    ///< as JournalEntry::bytes(); the keys beyond that are only counted
-    SecretFilter secrets = {}; ///< the keys that it withholds are only counted, too; its key encrypts
+    qsizetype maxBytes = 0;    ///< limit on the sum of JournalEntry::bytes(); further keys are only counted
+    SecretFilter secrets = {}; ///< withheld keys are only counted; `secrets.key` encrypts the file
 };
 
-/// The file of a WriteAheadLog. Intents are appended as records with a checksum each, so the end of the
-/// program or a power failure can only damage a record whose writes were not sent yet. Only this user can
-/// read the file. All functions block, and may be called on any thread. Errors are of kind Local.
+/// The file of a WriteAheadLog. Intents are appended as records with a checksum each, so a crash or a power
+/// failure can only damage a record whose writes were not sent yet. Only this user can read the file. All
+/// functions block, and may be called on any thread. Errors are of kind Local.
 class WriteAheadFile final
 {
     Q_DISABLE_COPY_MOVE(WriteAheadFile)
@@ -38,14 +38,14 @@ public:
         JournalRun run;
     };
 
-    /// The file lies beside the file of saved work.
+    /// The log's path is that of the work file plus ".wal".
     explicit WriteAheadFile(const QString &workPath);
 
     [[nodiscard]] const QString &path() const { return m_path; }
     /// Returns all whole records; none if there is no file. Call it before append() and encrypt(). An
     /// encrypted file needs its key in `keys`; see WorkKeys::missing().
     [[nodiscard]] Result<std::vector<Record>> read(WorkKeys *keys = nullptr);
-    /// Encrypts the records that are there, and all later ones. A file that has a key already keeps it.
+    /// Encrypts the existing records and all later ones. Does nothing if the file is encrypted already.
     [[nodiscard]] Result<void> encrypt(const WorkKey &key);
     /// Returns when the intent is on the disk. After an error the file is as before.
     [[nodiscard]] Result<void> append(const WriteIntent &intent);
@@ -53,7 +53,7 @@ public:
     void removeUpTo(quint64 number);
     /// Removes the file. From now on append() succeeds without writing.
     void discard();
-    /// Tries whether the disk takes so many more bytes.
+    /// Succeeds if `bytes` more can be allocated on the file's disk.
     [[nodiscard]] Result<void> checkRoom(qsizetype bytes) const;
 
 private:
@@ -61,7 +61,7 @@ private:
 
     const QString m_path;
     QMutex m_mutex;
-    qint64 m_size = 0; // of the whole records
+    qint64 m_size = 0; // bytes up to the end of the last complete record
     quint64 m_lastNumber = 0;
     std::optional<WorkKey> m_key;
     bool m_isDiscarded = false;

@@ -59,7 +59,7 @@ Call<void> WriteAheadLog::begin(const WriteIntent &intent)
 
 void WriteAheadLog::append(Waiting waiting)
 {
-    if (waiting.promise.ended()) // cancelled while it waited, so nothing is sent
+    if (waiting.promise.ended()) // the caller cancelled while waiting, and will not send the writes
         return;
     waiting.intent.number = ++m_lastNumber;
     waiting.intent.secrets = m_secrets;

@@ -13,8 +13,8 @@
 
 namespace etcdscope {
 
-/// Puts former values on the disk before their request leaves. The file of saved work is written as a whole,
-/// which takes too long for that; it takes the outcomes over a little later, and then the log is removed.
+/// Stores the previous values of keys on disk before their writes are sent. The work file is too slow for
+/// that, because it is rewritten whole. It gets the outcomes a little later, and then the log is removed.
 ///
 /// A WorkKeeper owns the log, and writers reach it through Journal::beginWrites(). The log has a thread of
 /// its own, so that a save never waits for other work. The destructor waits for that thread.
@@ -24,34 +24,32 @@ class WriteAheadLog final : public QObject
     Q_DISABLE_COPY_MOVE(WriteAheadLog)
 
 public:
-    /// `secrets` is borrowed.
     WriteAheadLog(std::shared_ptr<WriteAheadFile> file, const SecretFilter &secrets);
     ~WriteAheadLog() override;
 
-    /// Says that the file was read, and may be written. Intents wait for this or for giveUp().
+    /// Call it once the file has been read. Intents are queued until this call or failWaitingIntents().
     void start(quint64 lastNumber);
-    /// Answers the intents that wait with an error: the file is not this log's to write.
+    /// Fails all queued intents. Call it if this tab may not write the file.
     void giveUp();
-    /// Intents also wait while the log is held.
+    /// While the log is held, new intents are queued instead of written.
     void setHeld(bool isHeld);
 
-    /// See Journal::beginWrites(). The log gives the intent its number and its filter. Cancelling only drops
-    /// the answer.
+    /// See Journal::beginWrites(). Sets the intent's number and filter. Cancelling does not stop a started
+    /// append.
     [[nodiscard]] Call<void> begin(const WriteIntent &intent);
     void end(quint64 run);
-    /// Whether the disk would take an intent of this size now.
     [[nodiscard]] Call<void> checkRoom(qsizetype bytes);
 
     [[nodiscard]] quint64 lastNumber() const { return m_lastNumber; }
-    /// The numbers of the intents that have not ended.
+    /// The numbers of the intents for whose run end() has not been called.
     [[nodiscard]] QList<quint64> openNumbers() const;
 
 signals:
-    /// Intents are about to be written. A receiver may still hold them.
+    /// Queued intents are about to be written. A receiver can still delay them with setHeld().
     void aboutToAppend();
-    /// An intent has ended.
+    /// end() was called for a run that has an intent.
     void ended();
-    /// An intent is not on the disk. `detail` is technical and untranslated.
+    /// An intent could not be written to disk. `detail` is technical and untranslated.
     void failed(const QString &detail);
 
 private:
@@ -69,9 +67,9 @@ private:
     bool m_isStarted = false;
     bool m_isHeld = false;
     quint64 m_lastNumber = 0;
-    std::vector<Waiting> m_waiting;              // for start(), or while held
-    std::map<quint64, Promise<void>> m_underWay; // by number
-    std::map<quint64, quint64> m_open;           // numbers by run
+    std::vector<Waiting> m_waiting;              // queued before start(), or while held
+    std::map<quint64, Promise<void>> m_underWay; // being appended; by intent number
+    std::map<quint64, quint64> m_open;           // the intent number of each unfinished run
     QThreadPool m_thread;
 };
 

@@ -11,19 +11,19 @@ namespace etcdscope {
 /// Counts the keys of `ranges` at a revision, in one request.
 [[nodiscard]] Call<qint64> countKeysAt(KeyStore &store, const KeyRanges &ranges, qint64 revision);
 
-/// Narrows down where keys were deleted, so that only those places have to be listed. It cuts the present
-/// keys into slices, and compares the number of keys that each is known to have had with the server's count.
+/// Finds where keys were deleted since a past revision, so that only those ranges have to be listed. It cuts
+/// the current keys into slices. A slice lost keys if the server counts more past keys in it than are known.
 class DeletionSearch final
 {
 public:
     static constexpr qint64 sliceKeys = 1'000;
 
-    /// Takes the present keys in byte order.
+    /// Call it for each current key, in byte order. `isUnchanged` = not written since the past revision.
     void addPresent(QByteArrayView key, bool isUnchanged);
-    /// Takes a key that existed then, and was not added as unchanged.
+    /// Adds a key that existed at the past revision, and was not added as unchanged.
     void addPast(const QByteArray &key);
-    /// The parts of `ranges` that had further keys at `revision`. All of them, if the counts fail or do not
-    /// add up to `total`. `store` is borrowed.
+    /// Returns the parts of `ranges` that had keys at `revision` which were not added. Returns all of
+    /// `ranges` if a count fails, or if the counts do not add up to `total`.
     [[nodiscard]] Call<KeyRanges> find(KeyStore &store, const KeyRanges &ranges, qint64 revision,
                                        qint64 total) const;
 

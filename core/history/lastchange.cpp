@@ -14,7 +14,7 @@ namespace etcdscope {
 
 namespace {
 
-/// The server sorts the whole range for this, so the index is asked where it has all keys.
+/// This makes the server sort the whole range. So it is used only if the index does not have all keys.
 Call<qint64> askForLastWrite(KeyStore &store, const KeyRange &range)
 {
     const Promise<qint64> promise;
@@ -49,7 +49,7 @@ Call<qint64> findLastWrite(KeySpace &keys, const KeyRanges &ranges)
     });
 }
 
-/// There were more than `keysNow` keys at the start of `span`, and no more at its end.
+/// Bisects for the last deletion. There were more than `keysNow` keys at span.oldest, but not at span.newest.
 Call<qint64> bisectDeletion(KeyStore &store, const KeyRanges &ranges, qint64 keysNow, HistorySpan span)
 {
     if (span.oldest + 1 >= span.newest)
@@ -65,7 +65,7 @@ Call<qint64> bisectDeletion(KeyStore &store, const KeyRanges &ranges, qint64 key
                            });
 }
 
-/// A deletion leaves no key behind. It shows in the number of keys, which no later write has raised.
+/// Looks for a deletion after `lastWrite`. No key was created since, so a lower key count proves a deletion.
 Call<qint64> findLaterDeletion(KeyStore &store, const KeyRanges &ranges, qint64 lastWrite, HistorySpan span)
 {
     span.oldest = std::clamp(lastWrite, span.oldest, span.newest);

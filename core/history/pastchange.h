@@ -15,17 +15,17 @@ struct PastChange
 {
     enum class Kind {
         Created,
-        Changed, ///< without `then`, it was written since, perhaps with the same value
+        Changed, ///< if `then` is empty, the key was written, perhaps with the same value
         Deleted,
-        MaybeCreated, ///< it exists now, and nobody knows whether it did then
+        MaybeCreated, ///< exists now; unknown whether it existed earlier
     };
 
     QByteArray key = {};
     Kind kind = Kind::Changed;
     std::optional<Entry> then = {}; ///< empty if it did not exist, or if its old value is not known
     std::optional<Entry> now = {};
-    bool isLeased = false; ///< on each side that is known
-    /// Null if the old value is not known, and for the key of a lock: only its holder may write that.
+    bool isLeased = false; ///< the key has a lease in each state where it is known to exist
+    /// Undoes the change. Null if the old value is unknown, or for a lock key: only its holder may write it.
     SharedChange rollback = {};
 
     [[nodiscard]] bool isOldValueKnown() const { return then || kind == Kind::Created; }
@@ -36,13 +36,13 @@ struct PastChanges
 {
     QList<PastChange> keys = {}; ///< in byte order
     Position now = {};
-    qint64 compactedAt = 0; ///< the oldest revision that is left, if the earlier state is older; else 0
-    /// How many keys of the earlier state were deleted before `compactedAt` and have left no name. Empty if
-    /// not even that is known.
+    qint64 compactedAt = 0; ///< if the earlier state is compacted, the oldest revision left; else 0
+    /// How many keys were deleted before `compactedAt`, so that their names are unknown. Empty if their
+    /// number is unknown too.
     std::optional<qint64> unnamedDeletions = 0;
 };
 
-/// Returns the place of the first change whose key is not less than `key`.
+/// Returns the index of the first change whose key is not less than `key`.
 [[nodiscard]] qsizetype placeOf(const QList<PastChange> &changes, const QByteArray &key);
 /// Null if there is no change of this key.
 [[nodiscard]] const PastChange *changeOf(const QList<PastChange> &changes, const QByteArray &key);

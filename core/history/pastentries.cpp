@@ -11,13 +11,13 @@ namespace {
 
 struct KeySides
 {
-    const Entry *then = nullptr; // in its life at `since`, but perhaps written later
+    const Entry *then = nullptr; // created by `since`, but read at `readAt`, so possibly with a newer value
     const Entry *now = nullptr;
     bool isCached = false;
     bool hadLease = false;
 };
 
-/// Each key of that time has either lived until the reading, or is named by the cache, or has left no trace.
+/// Counts the keys that existed at `since`, but are neither in the listing at `readAt` nor in the name cache.
 std::optional<qint64> countUnnamed(const PastEntries &read, const std::map<QByteArray, KeySides> &keys)
 {
     if (read.readAt == read.since || read.isCacheComplete)

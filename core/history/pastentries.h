@@ -9,22 +9,22 @@
 
 namespace etcdscope {
 
-/// What was read about the keys that may have changed since a revision.
+/// The candidate keys that may have changed since the revision `since`, with their past and present entries.
 struct PastEntries
 {
     qint64 since = 0;
-    qint64 readAt = 0;            ///< of `past`: `since`, or the oldest revision that a compaction has left
-    std::vector<Entry> past = {}; ///< those of the keys that existed at `readAt`
-    std::vector<Entry> present = {}; ///< those that exist now
+    qint64 readAt = 0;            ///< the revision of `past`: `since`, or after a compaction the oldest left
+    std::vector<Entry> past = {}; ///< the candidates that existed at `readAt`
+    std::vector<Entry> present = {}; ///< the candidates that exist now
 
-    // These matter only after a compaction.
-    /// Those of the keys that cached names show to have existed at `since`, each with whether it had a lease.
+    // The remaining fields matter only if `since` was compacted.
+    /// The candidates that existed at `since` according to the name cache; true = the key had a lease.
     std::map<QByteArray, bool> cached = {};
-    bool isCacheComplete = false;             ///< no other of the keys existed then
-    std::optional<qint64> keysSince = {};     ///< how many keys there were, changed or not
-    std::optional<qint64> keysAtReading = {}; ///< the same at `readAt`
+    bool isCacheComplete = false;             ///< no candidate outside `cached` existed at `since`
+    std::optional<qint64> keysSince = {};     ///< the number of all keys at `since`, changed or not
+    std::optional<qint64> keysAtReading = {}; ///< the number of all keys at `readAt`
 
-    /// States only what follows from the fields. It blocks, so call it on a worker.
+    /// Returns the changes, and marks those that the fields cannot prove. It blocks, so call it on a worker.
     [[nodiscard]] PastChanges judge() const;
 };
 

@@ -13,7 +13,7 @@ namespace etcdscope {
 
 namespace {
 
-/// Names from before the revision would show keys that were already gone by then.
+/// Uses the cached names only if they are not older than `state.at`. Older ones could include deleted keys.
 void takeCachedNames(IndexImage image, const KeyRanges &ranges, CompactedState &state)
 {
     KeyRanges covered;

@@ -12,16 +12,16 @@
 
 namespace etcdscope {
 
-/// Finds what has changed since a visit or another revision, also if the server has compacted it. It writes
-/// nothing. Destroying the object cancels its work.
+/// Finds the keys that have changed since an earlier revision, even if the server has compacted that
+/// revision. It writes nothing. Destroying the object cancels its work.
 class RevisionComparison final : public QObject
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(RevisionComparison)
 
 public:
-    /// Starts at once. `present` is borrowed, and has StoreFeatures::history. An empty `folder` means all
-    /// keys. `namesFile` is that of the session's IndexCache, and may be empty or missing.
+    /// Starts at once. `present` needs StoreFeatures::history. An empty `folder` means all keys. `namesFile`
+    /// is the file of the session's IndexCache, and may be empty or missing.
     RevisionComparison(KeySpace &present, const QByteArray &folder, const Visit &since, QString namesFile);
     ~RevisionComparison() override;
 
@@ -43,7 +43,7 @@ private:
     const QString m_namesFile;
     std::unique_ptr<KeySpace> m_past;
     std::unique_ptr<PastComparison> m_comparison; // borrows m_past
-    bool m_wasOvertaken = false;                  // by a compaction
+    bool m_wasOvertaken = false;                  // the past revision was compacted during the comparison
     Call<HistorySpan> m_spanning;
     Call<void> m_reading;
 };

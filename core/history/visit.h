@@ -7,19 +7,19 @@
 
 namespace etcdscope {
 
-/// The state in which an earlier session left a cluster. It has no key and no value.
+/// The revision and time at which an earlier session last saw a cluster. It holds no key names or values.
 struct Visit
 {
-    /// Whether `revision` means the same in the cluster that answers now.
+    /// Whether the connected cluster has the same history as at the visit, so that `revision` is comparable.
     enum class History {
         Same,
-        Unchecked, ///< nothing speaks against it, but the server's status is not known
+        Unchecked, ///< probably the same, but the server's status is not known
         OtherCluster,
         Restored, ///< from a backup, since the visit
     };
 
     qint64 revision = 0; ///< the last one that the session saw
-    qint64 time = 0;     ///< when it last knew the cluster to be there, in milliseconds since 1970
+    qint64 time = 0;     ///< when the session last saw the cluster, in milliseconds since 1970
     /// How many keys there were at `revision`, in the ranges that the present session shows. Empty if they
     /// were not all loaded, or if the visit saw other ranges.
     std::optional<qint64> keyCount = {};

@@ -13,7 +13,7 @@ namespace etcdscope {
 
 namespace {
 
-/// Whether JSON in UTF-8 can be neither binary data nor a Kubernetes object.
+/// True if this JSON text certainly is not binary data, a Kubernetes object or a Secret.
 bool isOrdinaryText(QByteArrayView json)
 {
     return !json.contains('\0') && asStdView(json).find("uid\":") == std::string_view::npos &&
@@ -94,7 +94,7 @@ std::optional<KeyMatches> KeyReplacer::search(QByteArrayView key, QByteArrayView
 {
     m_key = {.key = key, .value = value};
     m_value.reset(m_key);
-    // No wrapper begins like this, so most JSON is searched without being parsed.
+    // A value that begins with {" is neither compressed nor Base64, so it can be searched without parsing.
     const bool isPlainJson = value.startsWith("{\"") && !value.contains('\\') && value.isValidUtf8() &&
                              m_value.chosenFormat().isAutomatic();
     if (isPlainJson) {
@@ -139,7 +139,7 @@ std::optional<KeyMatches> KeyReplacer::searchText(QByteArrayView text)
         return KeyMatches{.skip = matches.status == Status::TooSlow ? ReplaceSkip::TooSlow
                                                                     : ReplaceSkip::TooLarge};
     if (matches.items.empty()) {
-        // The search in values finds such a key, so its absence needs an explanation.
+        // A value search would find this key by resolving its escapes. List it as skipped, to explain why.
         if ((!m_context.search.isRegex && text.contains('\\') && mayMatchField()) || mayMatchResolved(text))
             return KeyMatches{.skip = ReplaceSkip::Escaped};
         return std::nullopt;
@@ -165,7 +165,7 @@ bool KeyReplacer::mayMatch(QByteArrayView text)
 
 bool KeyReplacer::mayMatchResolved(QByteArrayView text)
 {
-    // TextReplacer resolves the escapes of JSON by itself.
+    // JSON is excluded here, because TextReplacer has already resolved its escapes.
     const std::optional<QByteArray> resolved = resolveEscapes(asStdView(text));
     return resolved && m_value.form() != QueriedValue::Form::Json && mayMatch(*resolved);
 }

@@ -34,7 +34,7 @@ enum class ReplaceSkip {
     NotPermitted,
 };
 
-/// The matches in one key, or the reason why it is skipped. A skipped key has only its name and its encoding.
+/// The matches in one key, or why the key is skipped. A skipped key has only write.key and `encoding`.
 struct KeyMatches
 {
     struct Match
@@ -44,17 +44,18 @@ struct KeyMatches
         bool isChecked = true;
     };
 
-    /// Has the value that was searched, which is the staged one if there is one. It keeps the lease and the
+    /// write.value is the searched value: the staged one, or else the server's. The write keeps lease and
     /// TTL.
     Write write = {};
     Encoding encoding = {}; ///< may be left automatic if there are no wrappers
     QByteArray text = {};   ///< the value without its compression, as UTF-8
     QList<Match> matches = {};
     std::optional<ReplaceSkip> skip = {};
-    bool isEscapedJson = false; ///< of `text`
+    bool isEscapedJson = false; ///< `text` is valid JSON and has a backslash
 
     [[nodiscard]] qsizetype checkedCount() const;
-    /// The value with the checked matches replaced. Fails if it must not be written. Call it on a worker.
+    /// Returns the value with the checked matches replaced, or an error if it cannot be encoded or would
+    /// break a Kubernetes object. Call it on a worker.
     [[nodiscard]] EncodedValue replacedValue() const;
 };
 
@@ -73,7 +74,6 @@ struct ReplaceContext
 class KeyReplacer final
 {
 public:
-    /// Borrows `context`.
     explicit KeyReplacer(const ReplaceContext &context);
 
     /// std::nullopt = the key has no match.

@@ -114,7 +114,7 @@ void ReplaceScan::examine(const Task &task, const std::vector<QueryVerdict> &ver
             if (batch.at(i).kind != Entry::Kind::Value || verdict == QueryVerdict::No ||
                 createsKey(changeOf(context->staged, name)) != task.isStagedOnly)
                 continue;
-            // A key that the query cannot judge is no result, but may be listed as skipped.
+            // If the query's verdict is unknown, the key is not replaced. It may still be listed as skipped.
             std::optional<KeyMatches> key = replacer.examine(batch, i);
             if (!key || (verdict != QueryVerdict::Yes && !key->skip))
                 continue;

@@ -33,13 +33,13 @@ public:
     enum class State {
         Running,
         Complete,
-        Stopped,  ///< by stop(), or by error()
+        Stopped,  ///< by stop(), or after an error; see error()
         TooSlow,  ///< the regex has used up its time in one key
         TooLarge, ///< the results have reached TextReplacer::maxMatches or maxBytes
     };
     static constexpr qsizetype maxBytes = 256 * 1024 * 1024;
 
-    /// Borrows `keys`. `search` must have no mistake.
+    /// `search` must be valid: TextReplacer::mistake() finds nothing in it.
     ReplaceScan(KeySpace &keys, const ReplaceScope &scope, const TextSearch &search,
                 const std::optional<AccessRights> &rights);
     ~ReplaceScan() override;
@@ -50,16 +50,15 @@ public:
     [[nodiscard]] qint64 keysRead() const { return m_keysRead; }
 
 signals:
-    /// Keys in ascending order. The lists themselves come in any order.
+    /// Each list is sorted by key, but the lists arrive in any order.
     void found(const QList<etcdscope::KeyMatches> &keys);
-    /// state() is no longer Running.
     void finished();
 
 private:
     struct Task
     {
         std::shared_ptr<const EntryBatch> batch = {};
-        bool isStagedOnly = false; ///< the keys are new ones from the stage
+        bool isStagedOnly = false; ///< the batch has keys that exist only on the stage
     };
 
     void submit();

@@ -34,7 +34,7 @@ std::vector<QByteArray> keysOfSubfolder(const KeyIndex &index, const QByteArray 
     });
     if (qint64(keys.size()) < index.keyCount(*folder))
         return {};
-    std::erase(keys, subfolder); // it has no name for a column
+    std::erase(keys, subfolder); // a key that is named like the folder itself has no column name
     return keys;
 }
 
@@ -64,7 +64,8 @@ bool hasLikeSubfolders(const KeyIndex &index, const QByteArray &folder)
 DecodedValue subfolderRecord(const TableRow &row, const TableLayout &layout, ValueExit *exit)
 {
     ValueExit screen(ValueExit::Purpose::Reading);
-    const TableLayout ofKeys{.rules = layout.rules}; // the format of the folder's own keys does not apply
+    // Drop the format that was chosen for the parent folder's keys.
+    const TableLayout ofKeys{.rules = layout.rules};
     Datum record{Datum::Kind::Map};
     for (const Entry &entry : row.subfolderKeys) {
         DecodedValue value = ofKeys.decode(entry.key, entry.value);

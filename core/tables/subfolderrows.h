@@ -15,15 +15,16 @@ class ValueExit;
 /// Returns the keys below a subfolder, at any depth. Empty if they are too many for a row, or if the index
 /// does not have all of them.
 [[nodiscard]] std::vector<QByteArray> keysOfSubfolder(const KeyIndex &index, const QByteArray &subfolder);
-/// Whether at least half of the keys in the first subfolders have a name that most of these subfolders share.
+/// Whether the subfolders look like records. In a sample, at least half of the keys must have a name that
+/// most subfolders share.
 [[nodiscard]] bool hasLikeSubfolders(const KeyIndex &index, const QByteArray &folder);
 
-/// Returns the keys of a subfolder's row as a map from their names to their decoded values. Each value passes
-/// `exit`, or without one gets the masks of the screen. Call it on a worker.
+/// Returns the keys of a subfolder's row as a map from their names to their decoded values. `exit` masks or
+/// counts their secrets. If it is null, secrets are masked as on screen. Call it on a worker.
 [[nodiscard]] DecodedValue subfolderRecord(const TableRow &row, const TableLayout &layout,
                                            ValueExit *exit = nullptr);
-/// Adds the keys of the first subfolders to the layout and the catalog of `table`. `hasKeys` tells whether
-/// the layout was proposed from rows that are keys, whose columns then stay.
+/// Adds the key names of the first subfolders as columns to the layout and the catalog of `table`. If
+/// `hasKeys`, the table also has rows that are keys, and keeps their columns.
 void addSubfolderColumns(TableContents &table, bool hasKeys);
 
 } // namespace etcdscope

@@ -21,10 +21,10 @@ class KeySpace;
 struct TableExpiries
 {
     std::vector<qint64> leases = {};                  ///< ascending
-    std::vector<std::optional<qint64>> ofLeases = {}; ///< for each of `leases`
-    QHash<QByteArray, qint64> ofKeys = {};            ///< in a store without leases
+    std::vector<std::optional<qint64>> ofLeases = {}; ///< the seconds left for each of `leases`
+    QHash<QByteArray, qint64> ofKeys = {};            ///< seconds left by key, in a store without leases (v2)
 
-    /// As QueriedKey::secondsLeft.
+    /// Returns QueriedKey::never if the key does not expire, and nothing if its lease was not read.
     [[nodiscard]] std::optional<qint64> secondsLeft(const Entry &entry) const;
 };
 
@@ -35,11 +35,10 @@ class TableExpiryReader final : public QObject
     Q_DISABLE_COPY_MOVE(TableExpiryReader)
 
 public:
-    /// `keys` is borrowed.
     explicit TableExpiryReader(KeySpace &keys);
     ~TableExpiryReader() override;
 
-    /// Reads, unless the last answer is still fresh. `leases` are ascending.
+    /// Reads the remaining times, unless the last result is still fresh. `leases` must be ascending.
     void refresh(const QByteArray &prefix, const std::vector<qint64> &leases);
     void forget();
     /// Null before the first answer.

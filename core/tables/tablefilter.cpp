@@ -19,7 +19,7 @@ Query withQuotedColumn(QueryText typed, const TableLayout &layout)
 {
     static const QRegularExpression comparison(QStringLiteral("^\\s*(!?[=~]|[<>])"));
     typed.inValues = true;
-    Query query(typed); // with its blanks, so that a mistake has its place in the field
+    Query query(typed); // untrimmed, so that an error's position matches the text in the field
     const QString text = typed.pattern.text.trimmed();
     if (query.kind() == Query::Kind::Plain) {
         typed.pattern.text = text;
@@ -40,7 +40,7 @@ Query withQuotedColumn(QueryText typed, const TableLayout &layout)
     return query;
 }
 
-/// Goes from the end, so that the places in `query` stay right for `text`.
+/// Prepends `prefix` to the names that @key is compared with. It edits backwards, so offsets stay valid.
 void prefixKeyNames(const Query &query, const QueryNode &node, const QString &prefix, QString &text)
 {
     for (auto child = node.children.rbegin(); child != node.children.rend(); ++child)

@@ -8,10 +8,9 @@ namespace etcdscope {
 
 struct TableLayout;
 
-/// Returns the query that a table takes `typed` for. Plain text is searched in values too, without the blanks
-/// around it. The name of a column needs no quotes at the beginning of a condition, whatever characters it
-/// has: `size (kB) > 5`, `@type = user`. After `@key =` and `@key !=`, a name as the first column shows it
-/// gets the prefix of the table, unless the keys are typed.
+/// Turns the text of a table's filter into a query. Plain text is trimmed, and is also searched in values. A
+/// column name at the start of a condition needs no quotes: `size (kB) > 5`, `@type = user`. After `@key =`
+/// and `@key !=`, the table's prefix is added to a name that lacks it, unless the table has a KeyType.
 [[nodiscard]] Query queryOfTable(const QueryText &typed, const TableLayout &layout);
 
 } // namespace etcdscope

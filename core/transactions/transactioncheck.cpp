@@ -16,7 +16,7 @@ namespace etcdscope {
 
 namespace {
 
-/// Reading a range ends after this many keys, once there is something to ask.
+/// Reading a deleted range stops after this many keys, if the guard already has an effect to confirm.
 constexpr qint64 keysCountedInRange = 1'000;
 
 struct TouchedKeys
@@ -96,7 +96,7 @@ Call<void> examineRange(KeyStore &store, WriteGuard &guard, const KeyRange &rang
                          }
                      });
     QObject::connect(reader, &RangeReader::finished, reader, [=](const std::optional<Error> &error) {
-        // The transaction itself tells best what is wrong with a range that is missing or forbidden.
+        // Ignore a missing or forbidden range. The transaction itself will report that error better.
         const bool isFault = error && (error->mayPass() || error->kind == ErrorKind::Compacted);
         stop();
         promise.finish(isFault ? Result<void>(*error) : Result<void>());
@@ -123,7 +123,7 @@ Call<void> checkTransaction(KeyStore &store, WriteGuard &guard, const Transactio
         if (read)
             return examiner->finish(store, {});
         Error error = read.error();
-        error.fate = RequestFate::NotSent; // the transaction was not
+        error.fate = RequestFate::NotSent; // the failed request was our read; the transaction was not sent
         return answered<void>(error);
     });
 }

@@ -40,7 +40,7 @@ AppCheck appCheckOf(const std::vector<Step> &steps, const std::vector<Entry> &pr
     return {changes.written.empty() ? changes.removed : KeyRange::all(), [changes] { return changes; }};
 }
 
-/// Only one branch runs, so each is judged by itself.
+/// Only one branch will run, so each is checked separately.
 Call<AppProblems> checkBranches(KeySpace &keys, const Transaction &transaction,
                                 const std::vector<Entry> &present)
 {

@@ -11,13 +11,13 @@ namespace etcdscope {
 
 class KeySpace;
 
-/// Returns the values that a transaction may write, in all branches. The writes expect nothing.
+/// Returns the puts of all branches as writes. Their Write::expected is not set.
 [[nodiscard]] std::vector<Write> putsOf(const Transaction &transaction);
 /// Whether the transaction writes a value, or deletes keys that an app may have.
 [[nodiscard]] bool needsValidation(const KeySpace &keys, const Transaction &transaction);
 
-/// Validates the putsOf() a transaction against the present values. A key that cannot be read counts as new.
-/// Apps judge the puts and deletions of each branch together. The call never fails.
+/// Validates the transaction's puts against the current values. A key that cannot be read counts as new. The
+/// rules of apps are checked for each branch, with its puts and deletions together. The call never fails.
 [[nodiscard]] Call<ProblemReport> validateTransaction(KeySpace &keys, const Transaction &transaction);
 
 } // namespace etcdscope

@@ -9,7 +9,7 @@ namespace etcdscope {
 
 namespace {
 
-/// Follows a shell only as far as the result is certain.
+/// Extracts the input of `etcdctl txn` from a shell command. It refuses syntax whose result is not certain.
 class TxnShell
 {
 public:
@@ -49,7 +49,7 @@ private:
             m_command.problem = problem;
     }
 
-    /// From `at` on there may be options, and then etcdctl's answer.
+    /// Requires that only options and etcdctl's printed output follow `at`.
     void requireEnd(qsizetype at)
     {
         static const QRegularExpression end(
@@ -57,7 +57,7 @@ private:
         require(end.match(m_text.mid(at)).hasMatch());
     }
 
-    /// What a shell makes of text between double quotes (`specials` has the quote) or in a here document.
+    /// Resolves escapes as a shell does in double quotes or a here document. Only `specials` can be escaped.
     QString expanded(QStringView text, QStringView specials)
     {
         QString result;
@@ -71,7 +71,7 @@ private:
         return result;
     }
 
-    /// The escapes on which `$'…'`, `echo -e` and `printf` agree.
+    /// Resolves the escapes that `$'…'`, `echo -e` and `printf` share. Any other escape is refused.
     QString unescaped(QStringView text, QStringView quotes)
     {
         QString result;
@@ -87,7 +87,7 @@ private:
         return result;
     }
 
-    /// Quoted parts that stand together. Moves `at` behind them.
+    /// Reads one shell word of adjacent quoted parts, such as 'a'"b", and moves `at` past it.
     QString word(qsizetype &at)
     {
         static const QRegularExpression part(
@@ -120,7 +120,7 @@ private:
         if (!match.hasMatch())
             return require(false);
         QString body = m_text.sliced(m_inputAt, match.capturedStart() - m_inputAt);
-        if (match.capturedLength(1) > 0) // copied from a terminal, with its prompt for further lines
+        if (match.capturedLength(1) > 0) // copied from a terminal: each line begins with the prompt "> "
             body.remove(QRegularExpression(QStringLiteral("^> ?"), QRegularExpression::MultilineOption));
         m_command.input = isQuoted ? body : expanded(body, u"$`\\\n");
         requireEnd(match.capturedEnd());
@@ -155,8 +155,8 @@ private:
     }
 
     const QString m_text;
-    const qsizetype m_begin; // of the line with etcdctl
-    const qsizetype m_end;   // of that line with those that continue it
+    const qsizetype m_begin; // the start of the line with etcdctl
+    const qsizetype m_end;   // the end of that line, with its backslash continuations
     qsizetype m_inputAt = 0;
     TxnCommand m_command;
 };

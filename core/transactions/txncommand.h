@@ -9,12 +9,12 @@
 
 namespace etcdscope {
 
-/// What a command for a shell gives to `etcdctl txn`.
+/// The input that a shell command passes to `etcdctl txn`.
 struct TxnCommand
 {
     QString input = {};
-    int linesBefore = 0; ///< in the whole text, before the input; with a problem, before the command
-    ParsedTxn::Problem problem = ParsedTxn::Problem::None; ///< or ShellCommand, or ShellVariable
+    int linesBefore = 0; ///< lines of the text before the input, or before the command if it has a problem
+    ParsedTxn::Problem problem = ParsedTxn::Problem::None; ///< None, ShellCommand or ShellVariable
 };
 
 /// Reads a here document, a here string, `echo` or `printf` before a pipe, or the lines that were typed after

@@ -16,7 +16,7 @@ namespace etcdscope {
 
 namespace {
 
-/// Puts the former key in the place of each deletion, with the revision of the deletion.
+/// Replaces each deletion with the key's previous entry, but with the deletion's revision as modRevision.
 std::shared_ptr<const EntryBatch> withDeletionsAsKeys(const EntryBatch &changes)
 {
     auto keys = std::make_shared<EntryBatch>();
@@ -51,7 +51,7 @@ void ChangeJudge::start(std::shared_ptr<const EntryBatch> batch)
     ask();
 }
 
-/// A watch runs for days, so each batch gets the formats and the times of leases as they are now.
+/// Each batch gets a new matcher, because formats and lease TTLs change while a watch runs for days.
 void ChangeJudge::ask()
 {
     m_matcher = std::make_unique<BatchMatcher>(
@@ -82,12 +82,12 @@ QueryVerdict ChangeJudge::verdictOf(qsizetype i)
     const QueryVerdict after = m_verdicts[size_t(i)];
     const bool hasPrevious = i > 0 && m_batch->at(i - 1).isPrevious;
     if (item.isDelete && hasPrevious && m_batch->at(i - 1).kind == Entry::Kind::Directory)
-        return QueryVerdict::Yes; // the one key that is watched went with its directory
+        return QueryVerdict::Yes; // a single watched key was deleted with its v2 directory
     if (hasPrevious)
         return eitherVerdict(after, m_verdicts[size_t(i) - 1]);
     if (!item.isDelete && item.version <= 1)
         return after;
-    // The former value was compacted.
+    // The previous value is unknown, because it was compacted. Match the earlier state by name alone.
     const QueryVerdict before = m_names.peek({.key = m_batch->key(i), .isValueLost = true});
     return eitherVerdict(item.isDelete ? m_names.peek(QueriedKey::of(*m_batch, i)) : after, before);
 }

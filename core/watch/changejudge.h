@@ -18,22 +18,22 @@ namespace etcdscope {
 
 class KeySpace;
 
-/// Judges the changes that a watch receives by its query, one batch at a time, on a worker.
+/// Matches the changes that a watch receives against its query, one batch at a time, on a worker.
 class ChangeJudge final : public QObject
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(ChangeJudge)
 
 public:
-    /// `keys` is borrowed, and has the formats and the leases. Null = there are none.
+    /// `keys` provides the value formats and the leases. It may be null.
     ChangeJudge(const Query &query, KeySpace *keys);
     ~ChangeJudge() override;
 
-    /// finished() follows. If the time of a lease cannot be had, it tries again until it can.
+    /// Emits finished() when the batch is matched. If a lease's TTL cannot be read, it retries every second.
     void start(std::shared_ptr<const EntryBatch> batch);
     [[nodiscard]] bool isBusy() const { return m_isBusy; }
-    /// After finished(): whether the key matches before or after the change at `i` of the batch. The
-    /// deletion of a directory matches if a key in it may have.
+    /// After finished(): whether the key matches before or after change `i` of the batch. The deletion of a
+    /// v2 directory matches if it may have held a matching key.
     [[nodiscard]] QueryVerdict verdictOf(qsizetype i);
 
 signals:

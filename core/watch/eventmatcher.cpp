@@ -42,7 +42,7 @@ QueriedKey keyOfEvent(const WatchEvent &event, const WatchEvent::KeyFacts &facts
 
 QueriedKey keyAfterEvent(const WatchEvent &event)
 {
-    // A recording has these two facts.
+    // Use event.revision and event.lease instead of event.after, because a recording has only those two.
     QueriedKey key =
         keyOfEvent(event, {event.after.version, event.after.created, event.revision, event.lease});
     key.value = QByteArrayView(event.value);
@@ -101,8 +101,8 @@ EventMatcher::EventMatcher(const Query &query, const EventRules &rules,
 {
     QueryText text = asPlainText(query.text());
     text.inValues = false;
-    // Laying out every row is slow. What could be a condition is only looked for there if it names a field
-    // as a row does: "args: env=prod".
+    // Formatting every row is slow. So search the rows only for plain text, or for a condition that could
+    // also be a row's "field: value" text, such as "args: env=prod".
     if (m_rowTexts &&
         (query.kind() == Query::Kind::Plain || (query.couldBeText() && text.pattern.text.contains(u": "))))
         m_inRow.emplace(Query(text), FormatRules(), isCancelled);
@@ -124,7 +124,7 @@ bool EventMatcher::rowHasText(const WatchEvent &event)
 {
     const std::optional<QByteArray> after = event.isDeletion() ? std::nullopt : std::optional(event.value);
     const Encoding encoding = m_rules.of(event).ruleOf(event.key).encoding;
-    // The line of JSON has only words of its values, which were searched already.
+    // Skip formatting JSON for a single word: its line has only words of the values, which were searched.
     const bool skipsLine = m_isOneWord && encoding.isAutomatic() &&
                            after.value_or(event.previous.value_or(QByteArray())).startsWith("{\"");
     const ChangeLine line = skipsLine ? ChangeLine() : changeLine(event.previous, after, encoding);

@@ -29,9 +29,9 @@ struct EventRules
     [[nodiscard]] const FormatRules &of(const WatchEvent &event) const { return event.isOfV2 ? ofV2 : ofV3; }
 };
 
-/// Judges events by a query. An event matches if its key does before or after it. So a key that stops
-/// matching, or is deleted, is seen. For @modified, a deletion also has its own revision. Use it on one
-/// worker at a time.
+/// Matches watch events against a query. An event matches if its key matches before or after the change, so
+/// the user sees a key stop matching or get deleted. For a deletion, @modified also matches the deletion's
+/// revision. Use it on one worker at a time.
 class EventMatcher final
 {
     Q_DISABLE_COPY_MOVE(EventMatcher)
@@ -45,7 +45,7 @@ public:
                  const std::shared_ptr<std::atomic<bool>> &isCancelled, RowTexts rowTexts = {});
     ~EventMatcher();
 
-    /// `event` is no marker. It stays open if it depends on a former value that is not known.
+    /// `event` must not be a marker. The verdict is unknown if it depends on an unknown previous value.
     [[nodiscard]] FilterVerdict match(const WatchEvent &event);
     [[nodiscard]] QueryTally takeTally();
 
@@ -62,7 +62,7 @@ private:
     bool m_isOneWord = false;
 };
 
-/// Whether the deletion of a directory at `revision` may have taken a key that matches. The store does not
+/// Whether deleting a v2 directory at `revision` may have deleted a key that matches. The server does not
 /// name those keys, so only `@key =` and a lower bound for @modified can rule that out.
 [[nodiscard]] bool mayMatchInDirectory(const Query &query, QByteArrayView directory, qint64 revision);
 

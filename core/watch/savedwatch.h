@@ -10,8 +10,8 @@
 
 namespace etcdscope {
 
-/// A watch as it is kept with its tab: names of keys, its query and choices, but no events.
-/// docs/file-formats.md has the members.
+/// A watch as it is saved with its tab: its key range, query and options, but no events. docs/file-formats.md
+/// describes the JSON.
 struct SavedWatch
 {
     Api api = Api::V3;

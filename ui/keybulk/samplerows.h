@@ -10,7 +10,7 @@
 
 namespace etcdscope {
 
-/// Shows some keys in the card of a question. The view is as high as its rows; more than eight scroll.
+/// Shows sample keys in a confirmation. The view is as high as its rows, and scrolls beyond eight.
 inline void showKeySample(RowTextView &view, const QList<TextRow> &rows)
 {
     view.setRows(rows);

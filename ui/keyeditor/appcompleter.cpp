@@ -94,7 +94,7 @@ void AppCompleter::offer()
     m_typed = int(QString::fromUtf8(found.typed).size());
     static_cast<QStringListModel *>(model())->setStringList(
         QString::fromUtf8(found.choices.join('\n')).split(u'\n', Qt::SkipEmptyParts));
-    complete(place); // which hides an empty list
+    complete(place); // hides the popup if there are no choices
     popup()->setCurrentIndex(completionModel()->index(0, 0));
 }
 

@@ -19,7 +19,7 @@ class AppCompleter final : public QCompleter
     Q_DISABLE_COPY_MOVE(AppCompleter)
 
 public:
-    /// Serves the text editors within `page`, which owns it, and `nameField`. `key` returns the edited key.
+    /// Completes in the text editors of `page`, its owner, and in `nameField`. `key` returns the edited key.
     AppCompleter(KeySpace &keys, QWidget &page, std::function<QByteArray()> key,
                  QLineEdit *nameField = nullptr);
 

@@ -15,18 +15,17 @@ class AppReader;
 class KeySpace;
 class MenuButton;
 
-/// One line with links to the objects of an app that a key refers to, and to those that use it. It is hidden
-/// while there are none.
+/// One line with links to the app objects that a key refers to, and to the objects that refer to the key. It
+/// is hidden while there are no links.
 class AppLinks final : public QWidget
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(AppLinks)
 
 public:
-    /// `keys` is borrowed.
     AppLinks(KeySpace &keys, QWidget *parent);
 
-    /// `key` may also be a folder that is an object. The key browser calls Apps::lookAt() for it.
+    /// `key` may also be a folder that is an app object. The key browser, not this class, recognizes the app.
     void setKey(const QByteArray &key);
 
 signals:
@@ -39,7 +38,7 @@ private:
         QLabel *title = nullptr;
         std::array<QPushButton *, 3> buttons = {};
         MenuButton *more = nullptr;
-        QList<std::pair<QByteArray, QByteArray>> links = {}; ///< name and key; the first ones of `count`
+        QList<std::pair<QByteArray, QByteArray>> links = {}; ///< name and key; may be fewer than `count`
         qsizetype count = 0;
     };
 

@@ -12,12 +12,12 @@ namespace etcdscope {
 
 struct KeyTarget;
 
-/// Where the Keys page shows a command. The palette has all of them.
+/// Where the Keys page shows a command. The command palette always lists every command.
 enum class CommandPlace {
     // Menus, with any number of commands.
     MenuBar,
-    KeyMenu, ///< the one menu of a key or folder: in the tree, the results, a table, and above a value
-    KeyMenuUnderMore, ///< the same, for a command whose section is in another menu of the menu bar
+    KeyMenu,          ///< the menu of a key or folder: in the tree, the results, a table, and above a value
+    KeyMenuUnderMore, ///< KeyMenu, but in its section MoreKeys instead of the command's section
     ListMenu,         ///< beside the search field
     ResultsMenu,      ///< below the results of a search
     FolderMenu,       ///< above the table of a folder
@@ -56,10 +56,9 @@ public:
 
     /// In the order of the table of commands.
     [[nodiscard]] virtual QList<QAction *> actionsAt(CommandPlace place) const = 0;
-    /// For a place that has exactly one command.
     [[nodiscard]] QAction *actionAt(CommandPlace place) const { return actionsAt(place).constFirst(); }
-    /// Fills `menu` as the KeyMenu. Its commands act on `tableRows`, or on the current target if that is
-    /// empty.
+    /// Fills `menu` as the KeyMenu. Its commands act on `tableRows`, or if that is empty on the current
+    /// target.
     virtual void fillKeyMenu(QMenu &menu, const QList<KeyTarget> &tableRows) const = 0;
     /// Makes the "…" button that opens the KeyMenu.
     [[nodiscard]] virtual QToolButton *makeMenuButton(QWidget *parent) const = 0;

@@ -21,7 +21,7 @@ EditorStack::EditorStack(QWidget *parent)
 ValueEditor *EditorStack::makeEditor()
 {
     auto *const editor = new ValueEditor(QStringLiteral("value"), this);
-    setAccessibleRole(*editor, QAccessible::Grouping); // the key is spoken before its value
+    setAccessibleRole(*editor, QAccessible::Grouping); // so a screen reader says the key before its value
     editor->maskSecrets();
     layout()->addWidget(editor);
     emit added(*editor);

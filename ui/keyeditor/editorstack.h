@@ -19,17 +19,16 @@ class EditorStack final : public QWidget
 public:
     explicit EditorStack(QWidget *parent);
 
-    /// There always is one.
     [[nodiscard]] ValueEditor &current() const { return *m_current; }
     /// Shows the editor of this key. Returns false if the key had none, so that its value has to be opened.
     bool showEditor(const QByteArray &key);
-    /// The key needs its editor no more. One spare editor is kept, because browsing replaces one at each key.
+    /// Frees the key's editor. One editor is kept for reuse, because browsing needs a new one for each key.
     void release(const QByteArray &key);
 
 signals:
     /// Not for the first editor, which the constructor makes.
     void added(etcdscope::ValueEditor &editor);
-    /// The former editor still exists.
+    /// Emitted while the previous editor still exists.
     void currentChanged();
 
 private:

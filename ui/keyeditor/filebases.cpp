@@ -21,7 +21,7 @@ FileBases::FileBases(OpenKey &key, ValueFiles &files)
     connect(&key, &OpenKey::opened, this, &FileBases::followKey);
 }
 
-/// Once the cluster has a file's value, later changes of that file start from there.
+/// If the key now has the value of a saved file, that file's base becomes the key's current revision.
 void FileBases::followKey()
 {
     const auto files = m_files.find(m_key.key());
@@ -35,7 +35,7 @@ void FileBases::followKey()
 
 void FileBases::rebaseDraft(const QString &path)
 {
-    // A file that was only loaded has no known origin, so it simply replaces the value.
+    // If this key was never saved to this file, there is no base, and the file simply replaces the value.
     std::map<QString, File> &files = m_files[m_key.key()];
     const auto found = files.find(QFileInfo(path).absoluteFilePath());
     if (found == files.end() || !m_key.draft())

@@ -24,7 +24,7 @@ KeyFacts::KeyFacts(KeySpace &keys, QWidget *page)
         if (m_entry)
             Workspace::lead(m_label, ToPast{.item = m_entry->key, .revision = revision});
     });
-    // The answer to a write can come before the watch tells of it.
+    // A write's response can precede its watch event, which provides the time. Show the time when it arrives.
     connect(&keys.feed(), &LiveFeed::applied, this, [this] {
         if (m_lacksTime && m_keys.feed().clock().timeOf(m_entry->modRevision))
             setFacts(m_entry);

@@ -22,11 +22,10 @@ class KeyFacts final : public QObject
     Q_DISABLE_COPY_MOVE(KeyFacts)
 
 public:
-    /// `keys` is borrowed.
     KeyFacts(KeySpace &keys, QWidget *page);
 
     [[nodiscard]] FactsLabel *label() const { return m_label; }
-    /// Without an entry, `words` say why there are no facts.
+    /// If `entry` is empty, the label shows `words` instead, as an explanation.
     void setFacts(const std::optional<Entry> &entry, const QString &words = {});
 
 private:

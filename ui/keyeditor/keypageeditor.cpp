@@ -34,11 +34,11 @@ void KeyPage::connectEditor()
     });
     connect(m_editor, &ValueEditor::holding, this, [this] {
         m_key.startEdit();
-        updateFooter(); // it can be saved at once
+        updateFooter(); // enables Save although the editor still holds the text back
     });
     connect(m_editor, &ValueEditor::undoingAll, this,
             [this] { m_key.keys().pending().discardEdit(m_key.key()); });
-    // The editor's steps are only values. With today's base, an older one would hide its conflict.
+    // An undo step has only a value. Restore its old base too, or the current base would hide a conflict.
     connect(m_editor, &ValueEditor::restoring, this, [this](const QByteArray &value) {
         const Draft *const former = m_key.keys().drafts().findDiscarded(m_key.key(), value);
         if (former && former->base.value != m_key.base().value)
@@ -60,7 +60,7 @@ void KeyPage::openEditor()
     const bool isTypingElsewhere = field && !field->text().isEmpty() && !isAncestorOf(field);
     const bool takesFocus = std::exchange(m_focusWhenRead, false) && isVisible() && !isTypingElsewhere;
     if (takesFocus) {
-        // Orca is silent about a text whose cursor has moved before it got the focus.
+        // Focus first: the Orca screen reader is silent if the cursor moves before the text has the focus.
         m_body->setCurrentIndex(EditorPage);
         focusValue();
     }
@@ -91,7 +91,7 @@ void KeyPage::resumeTyping(const QString &text)
     }
 }
 
-/// Brings the editor up to date. A draft that was changed elsewhere is one step of its undo.
+/// Shows the key's draft in the editor. A change from outside the editor becomes one undo step.
 void KeyPage::showDraft()
 {
     flush();

@@ -41,7 +41,7 @@ KeyTabBar::KeyTabBar(KeySpace &keys, QWidget *parent)
     setUsesScrollButtons(true);
     setMouseTracking(true);
     connect(this, &QTabBar::currentChanged, this, [this](int index) {
-        if (!m_isChanging) // by an arrow key, the wheel or a screen reader
+        if (!m_isChanging) // the user switched tabs with an arrow key, the wheel or a screen reader
             emit chosen(keyAt(index), !hasFocus());
     });
     connect(&keys.drafts(), &DraftStore::changed, this, [this](const QByteArray &key) {
@@ -128,7 +128,7 @@ void KeyTabBar::setActive(bool isActive)
     update();
 }
 
-/// The last part of the name, with as many folders as tell it from the other tabs: "svc07/db".
+/// The last part of the name, with as many parent folders as it needs to differ from other tabs: "svc07/db".
 QString KeyTabBar::titleOf(const QByteArray &key, const QByteArrayList &all) const
 {
     const char separator = m_keys.index().separator();
@@ -188,7 +188,7 @@ QRect KeyTabBar::closeRect(int index) const
                                {tabCloseSide, tabCloseSide}, tabRect(index).adjusted(6, 0, -6, 0));
 }
 
-/// QTabBar has one font for all tabs, and always shows one of them as selected.
+/// Paints the tabs itself, because QTabBar cannot make one tab italic, or show no tab as selected.
 void KeyTabBar::paintEvent(QPaintEvent *)
 {
     QPainter painter(this);
@@ -264,7 +264,7 @@ void KeyTabBar::mouseMoveEvent(QMouseEvent *event)
         update();
     if (!m_isDragging || !(event->buttons() & Qt::LeftButton) || index < 0 || index == currentIndex())
         return;
-    // The tab must end up under the pointer, or it would jump back and forth beside a wider one.
+    // Move the tab only if it ends up under the pointer. Beside a wider tab it would jump back and forth.
     const QRect dragged = tabRect(currentIndex());
     const int farEdge =
         tabRect(index).left() > dragged.left() ? tabRect(index).right() : tabRect(index).left();

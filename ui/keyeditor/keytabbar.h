@@ -8,15 +8,14 @@ namespace etcdscope {
 
 class KeySpace;
 
-/// A tab for each open key. At most one is the preview tab, in italics, which the next key takes over. A dot
-/// marks an unsaved edit. The bar only shows the tabs; KeyTabs opens their keys.
+/// A tab for each open key. At most one is the preview tab, in italics, which is reused for the next key. A
+/// dot marks an unsaved edit. The bar only shows the tabs; KeyTabs opens their keys.
 class KeyTabBar final : public QTabBar
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(KeyTabBar)
 
 public:
-    /// `keys` is borrowed.
     KeyTabBar(KeySpace &keys, QWidget *parent);
 
     [[nodiscard]] QByteArray keyAt(int index) const { return tabData(index).toByteArray(); }
@@ -24,14 +23,14 @@ public:
     [[nodiscard]] QByteArrayList pinnedKeys() const;
     [[nodiscard]] const QByteArray &previewKey() const { return m_preview; } ///< empty = none
 
-    /// Makes the key's tab current. A key without a tab gets the preview tab, unless it has an unsaved edit.
+    /// Makes the key's tab current. A key without one gets the preview tab, or a pinned tab if edited.
     void select(const QByteArray &key);
-    /// Gives the key a tab that browsing does not take over.
+    /// Gives the key a permanent tab, which is not reused for the next key as the preview tab is.
     void pin(const QByteArray &key);
     void remove(const QByteArray &key);
-    /// The tab of `to` takes the place of that of `from`.
+    /// Replaces the tab of `from` with a pinned tab for `to`, at the same position.
     void rename(const QByteArray &from, const QByteArray &to);
-    /// While the panel shows no key, no tab looks selected.
+    /// Pass false while no key is shown. Then no tab is painted as selected.
     void setActive(bool isActive);
     [[nodiscard]] bool isActive() const { return m_isActive; }
 
@@ -66,7 +65,7 @@ private:
     KeySpace &m_keys;
     QByteArray m_preview;
     bool m_isActive = false;
-    bool m_isChanging = false; // by this class, not by the user
+    bool m_isChanging = false; // this class, not the user, is changing the current tab
     bool m_isDragging = false;
     int m_hoveredClose = -1;
 };

@@ -8,8 +8,7 @@ namespace etcdscope {
 class CommandPlaces;
 class FrameRow;
 
-/// Makes the row for the path and the facts of a key or folder. It begins with the arrows for Back and
-/// Forward.
+/// Makes the row for the path and metadata of a key or folder. It begins with the Back and Forward arrows.
 [[nodiscard]] FrameRow *newLocationRow(const CommandPlaces &actions, QWidget *parent);
 
 } // namespace etcdscope

@@ -92,7 +92,7 @@ void ObjectPanel::followKey()
         m_defect->setText({});
         showOwners();
     }
-    // The line stays meanwhile, so that it does not flicker from one object to the next.
+    // While the value loads, the panel stays visible, so that it does not flicker between two objects.
     if (m_key.state() == OpenKey::State::Reading)
         return;
     const QByteArray value = m_key.current() ? m_key.current()->value : QByteArray();
@@ -116,7 +116,7 @@ void ObjectPanel::present(const std::optional<PlacedObject> &object)
     m_object = object;
     m_reading.cancel();
     setVisible(object && !object->head.uid.isEmpty());
-    // The editor names any other defect, because it cannot decode the value.
+    // Only an invalid quantity is shown here. Any other defect breaks decoding, so the editor reports it.
     const std::optional<ObjectDefect> defect = object ? object->head.defect : std::nullopt;
     m_defect->setText(defect && defect->kind == ObjectDefect::Kind::InvalidQuantity
                           ? ObjectText::defect(*defect)
@@ -127,7 +127,7 @@ void ObjectPanel::present(const std::optional<PlacedObject> &object)
     showOwners();
 }
 
-/// Changes whenever reading the owners again could give another result.
+/// A fingerprint of the owners' keys in the index. It changes whenever the owners need to be read again.
 QList<qint64> ObjectPanel::ownerRevisions() const
 {
     QList<qint64> revisions;

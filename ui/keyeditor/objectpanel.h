@@ -23,17 +23,16 @@ class OpenKey;
 class Remark;
 
 /// The line below the value of a stored Kubernetes object: its owners, and a link to what it owns. It is
-/// hidden for any other value. It follows the key, the owners and the encryption keys.
+/// hidden for any other value. It updates when the key, the owners or the encryption keys change.
 class ObjectPanel final : public QWidget
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(ObjectPanel)
 
 public:
-    /// `key` is borrowed.
     ObjectPanel(OpenKey &key, QWidget *parent);
 
-    /// Names a quantity that breaks the object. The caller places it.
+    /// The bar that warns of an invalid Kubernetes quantity, such as "2GB". The caller adds it to a layout.
     [[nodiscard]] MessageBar *defect() const;
 
 private:
@@ -52,7 +51,7 @@ private:
     QPushButton *m_owned;
     Remark *m_defect;
 
-    // What is shown was read from these.
+    // The inputs from which the shown content was computed, to detect changes.
     QByteArray m_shownKey;
     QByteArray m_value;
     std::weak_ptr<const EncryptionKeys> m_encryptionKeys;

@@ -14,12 +14,11 @@ class Popover final : public QWidget
     Q_DISABLE_COPY_MOVE(Popover)
 
 public:
-    /// It stands below the trailing end of `anchor`, within `page`. A click on `opener` is left to that
-    /// button. Both are borrowed, and lie within `page` when it opens.
+    /// The popover opens below `anchor`, at the trailing edge of `page`. A click on `opener` does not close
+    /// it, because that button handles the click. Both widgets must be inside `page` when it opens.
     Popover(QWidget &anchor, QWidget &opener, QWidget *page);
 
     void open();
-    /// Hides it, and gives the focus back.
     void dismiss();
 
 private:

@@ -23,7 +23,7 @@ public:
     Remark(const QString &name, QWidget *page, Severity severity = Severity::Note);
 
     [[nodiscard]] MessageBar *bar() const { return m_bar; }
-    /// Both are plain text. An empty `text` hides the bar.
+    /// `link` is the button's label. Both are plain text. An empty `text` hides the bar.
     void setText(const QString &text, const QString &link = {});
 
 signals:

@@ -17,13 +17,13 @@ TypingGuard::TypingGuard(QWidget &sheet)
     sheet.installEventFilter(this);
 }
 
-/// Tab can lead out of the sheet, so the whole application is watched while the sheet is shown.
+/// Tab can move the focus out of the sheet, so this filters the whole application while the sheet is shown.
 bool TypingGuard::eventFilter(QObject *watched, QEvent *event)
 {
     if (watched == &m_sheet && event->type() == QEvent::Show) {
         m_pending.clear();
         m_mayBeTyping = true;
-        m_sheet.removeEventFilter(this); // or its events would come twice
+        m_sheet.removeEventFilter(this); // or the sheet's events would be filtered twice
         qApp->installEventFilter(this);
     } else if (watched == &m_sheet && event->type() == QEvent::Hide) {
         qApp->removeEventFilter(this);
@@ -46,7 +46,7 @@ bool TypingGuard::eventFilter(QObject *watched, QEvent *event)
 
 bool TypingGuard::takes(const QKeyEvent &key, const QWidget &receiver)
 {
-    constexpr int maxTabs = 4; // more are a way to another control
+    constexpr int maxTabs = 4; // more Tab presses are navigation, not indentation
     if (key.modifiers().testAnyFlags(Qt::ControlModifier | Qt::AltModifier))
         return false;
     const bool isOnButton = &receiver == &m_sheet || (m_sheet.isAncestorOf(&receiver) &&

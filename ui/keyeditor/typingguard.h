@@ -9,8 +9,8 @@ class QWidget;
 
 namespace etcdscope {
 
-/// People press Ctrl+S out of habit and type on. This sends such text back to the editor, so that it is not
-/// lost and presses no button of the sheet that has opened.
+/// People press Ctrl+S out of habit and keep typing. This class sends such text back to the editor, so that
+/// it is not lost and presses no button of the confirmation sheet that has opened.
 ///
 /// Tab and Space may be meant for the sheet, so they count as text only once a letter follows. Until Tab has
 /// been pressed, Space presses no button.
@@ -20,7 +20,6 @@ class TypingGuard final : public QObject
     Q_DISABLE_COPY_MOVE(TypingGuard)
 
 public:
-    /// `sheet` becomes the parent.
     explicit TypingGuard(QWidget &sheet);
 
 signals:
@@ -35,7 +34,7 @@ private:
 
     QWidget &m_sheet;
     QString m_pending;          // tabs and spaces since the sheet appeared
-    bool m_mayBeTyping = false; // the user has done nothing else since then
+    bool m_mayBeTyping = false; // since the sheet appeared, the user has not clicked or navigated
 };
 
 } // namespace etcdscope

@@ -127,7 +127,7 @@ void BaselineChooser::askForFile()
                     [this](const QString &path) { choose({.file = path}); });
 }
 
-/// Only one of the controls shows a choice.
+/// Sets the baseline, and clears the other controls, so that only one of them shows a choice.
 void BaselineChooser::choose(const Baseline &baseline)
 {
     m_baseline = baseline;

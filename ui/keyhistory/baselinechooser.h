@@ -28,14 +28,14 @@ struct Baseline
     [[nodiscard]] bool isEmpty() const { return visit.revision == 0 && file.isEmpty(); }
 };
 
-/// The controls that choose a Baseline. Until the user chooses, it is the last visit.
+/// The controls that choose a Baseline. The default is the last visit.
 class BaselineChooser final : public QWidget
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(BaselineChooser)
 
 public:
-    /// All are borrowed. `visits` may be null.
+    /// `visits` may be null.
     BaselineChooser(KeySpace &keys, const VisitLog *visits, OpenTabs &openTabs, QWidget *parent);
 
     [[nodiscard]] const Baseline &baseline() const { return m_baseline; }
@@ -43,7 +43,7 @@ public:
     [[nodiscard]] QString baselineText() const;
     /// Whether the last visit is still being looked for.
     [[nodiscard]] bool isWaiting() const;
-    /// A sentence for a baseline that isEmpty().
+    /// Explains to the user why no visit is offered. For a baseline that isEmpty().
     [[nodiscard]] QString whyNoVisit() const;
     void askForFile();
 

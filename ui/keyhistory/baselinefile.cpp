@@ -56,7 +56,7 @@ void BaselineFile::takeOpening()
         readSnapshot();
 }
 
-/// A rollback would write the damaged values to the cluster.
+/// Refuses a snapshot with a bad checksum, because a rollback would write its damaged values to the cluster.
 void BaselineFile::readSnapshot()
 {
     const SnapshotInfo::Checksum checksum = m_services.snapshot->checksum();
@@ -104,7 +104,7 @@ QString BaselineFile::limitsText() const
     QStringList sentences;
     if (facts.prefix.size() > m_folder.size())
         sentences += tr("%1 has only the keys that begin with %2.").arg(name(), printable(facts.prefix));
-    const quint64 cluster = m_present.feed().clusterId(); // a snapshot has none
+    const quint64 cluster = m_present.feed().clusterId(); // 0 if the present keys are from a snapshot
     if (facts.clusterId != 0 && cluster != 0 && facts.clusterId != cluster)
         sentences += tr("The file is from another cluster.");
     else if (facts.position > m_now)

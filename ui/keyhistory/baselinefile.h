@@ -17,7 +17,7 @@ class KeySource;
 class KeySpace;
 class SnapshotOpening;
 
-/// Opens a snapshot or a file of keys, whichever its content is, and compares the present keys with it.
+/// Opens a snapshot or an exported key file, detected by content, and compares the present keys with it.
 /// Destroying the object cancels its work.
 class BaselineFile final : public QObject
 {
@@ -25,18 +25,17 @@ class BaselineFile final : public QObject
     Q_DISABLE_COPY_MOVE(BaselineFile)
 
 public:
-    /// Starts at once. `present` is borrowed. An empty `folder` means all keys.
+    /// Starts at once. An empty `folder` means all keys.
     BaselineFile(QString path, KeySpace &present, QByteArray folder);
     ~BaselineFile() override;
 
-    /// How many keys were looked at so far.
     [[nodiscard]] qint64 progress() const;
     /// After finished(): sentences about what the file does not cover. Empty if there is nothing to say.
     [[nodiscard]] QString limitsText() const;
 
 signals:
-    // Exactly one of these is emitted.
-    /// See FileComparison::finished(). An error is not one of the file.
+    // Exactly one of these signals is emitted. A problem with the file itself gives unreadable(). For the
+    // other errors, see FileComparison::finished().
     void finished(const etcdscope::Result<etcdscope::PastChanges> &changes);
     void unreadable(const QString &reason);
 
@@ -53,7 +52,7 @@ private:
     const KeyRanges m_ranges;
     Position m_now;
     std::unique_ptr<SnapshotOpening> m_opening;
-    Services m_services;                          // of a snapshot, without its keys
+    Services m_services;                          // the snapshot's; its key store has moved to m_snapshot
     std::unique_ptr<KeySpace> m_snapshot;         // borrows from m_services
     std::unique_ptr<FileComparison> m_comparison; // borrows m_snapshot
 };

@@ -9,18 +9,17 @@ namespace etcdscope {
 class KeyTreeView;
 class LiveFeed;
 
-/// Marks changed keys in a tree, and their number at each folder. As long as there are marks, the line says
-/// what they mean and offers to clear them. They go when the cluster has another history.
+/// Marks changed keys in a tree, and shows their number at each folder. This line explains the marks and
+/// offers to clear them. They are also cleared when the cluster is restored or replaced.
 class ChangeMarks final : public NoteLine
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(ChangeMarks)
 
 public:
-    /// `tree` is borrowed.
     ChangeMarks(KeyTreeView &tree, const LiveFeed &feed, QWidget *parent);
 
-    /// `meaning` is a sentence.
+    /// `meaning` is the sentence that explains the marks.
     void setChanges(const QList<PastChange> &changes, const QString &meaning);
 
 private:

@@ -68,7 +68,7 @@ ChangesSincePage::ChangesSincePage(const Sources &sources, QByteArray folder, QW
         Workspace::lead(this, ToKey{.key = change.key, .show = ToKey::Show::History});
     });
     connect(m_empty, &EmptyView::activated, this, [this] {
-        const std::function<void()> pressed = m_pressed; // it replaces m_pressed
+        const std::function<void()> pressed = m_pressed; // a copy, because the call replaces m_pressed
         pressed();
     });
     connect(m_outdated, &NoteLine::linkClicked, this, &ChangesSincePage::compare);
@@ -79,7 +79,7 @@ ChangesSincePage::ChangesSincePage(const Sources &sources, QByteArray folder, QW
             compare();
     });
     connect(&sources.keys.apply(), &StageApply::finished, this, [this] {
-        if (m_sinceRevision) // with a file, all values would be read again
+        if (m_sinceRevision) // not for a file, which would read all values again
             compare();
     });
     compare();
@@ -155,7 +155,7 @@ void ChangesSincePage::buildLayout()
     orderTabsByLayout(*this);
 }
 
-/// The former list goes at once, so that it never stands under another title.
+/// Cancels the comparison and drops its result, so that an old list never appears under a new title.
 void ChangesSincePage::stop()
 {
     m_progress.stop();
@@ -266,7 +266,7 @@ void ChangesSincePage::showResult(const Result<PastChanges> &changes)
     m_empty->hide();
 }
 
-/// It counts the rows that are shown.
+/// Explains what the comparison could not find out. Its counts cover only the rows that pass the filter.
 QString ChangesSincePage::unknownText() const
 {
     const PastChanges &changes = m_result;

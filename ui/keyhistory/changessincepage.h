@@ -27,15 +27,14 @@ class ReadingLine;
 class RestorePanel;
 class RevisionComparison;
 
-/// What has changed in all keys or in a folder since a Baseline, and what cannot be known. It takes the place
-/// of the tree on the Keys page, as Time Travel does, and writes nothing.
+/// Lists the changes in all keys or in a folder since a Baseline, and says what cannot be known. It replaces
+/// the tree on the Keys page, as Time Travel does, and writes nothing.
 class ChangesSincePage final : public QWidget
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(ChangesSincePage)
 
 public:
-    /// Everything that is not a value is borrowed.
     struct Sources
     {
         KeySpace &keys; ///< with StoreFeatures::history
@@ -87,11 +86,11 @@ private:
     NoteLine *m_outdated;
     MessageBar *m_message;
     DiffCopier *m_copier;
-    std::function<void()> m_pressed; // the button of m_empty
+    std::function<void()> m_pressed; // what the button of m_empty does
     std::unique_ptr<RevisionComparison> m_sinceRevision;
     std::unique_ptr<BaselineFile> m_sinceFile;
-    PastChanges m_result;         // without one, `now` is invalid
-    bool m_awaitsCluster = false; // to compare again after an error
+    PastChanges m_result;         // m_result.now is invalid while there is no result
+    bool m_awaitsCluster = false; // after a temporary error: compare again when the feed is live
     QTimer m_progress;
 };
 

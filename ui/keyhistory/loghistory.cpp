@@ -28,7 +28,7 @@ QString requestSentence(const TrailStep &step)
                 : isDone ? LogHistory::tr("Entry %1: it was written.")
                                       : LogHistory::tr("Entry %1: a request to write it."))
             .arg(entry);
-    // etcd ends an expired lease in the name of root.
+    // The WAL records an expiry as a revocation by root, so the two cannot be told apart.
     return (isRevoke              ? LogHistory::tr("Entry %1: its lease expired, or %2 revoked it.")
             : step.touch.isDelete ? isDone ? LogHistory::tr("Entry %1: %2 deleted it.")
                                            : LogHistory::tr("Entry %1: %2 asked to delete it.")
@@ -59,7 +59,7 @@ QString fateSentence(const KeyTouch &touch)
     return {};
 }
 
-/// The count of compacted versions loses those that the log has, and stands before them.
+/// A Gone row counts compacted versions. Subtracts those found in the WAL, and moves the row before them.
 void takeFromGone(std::vector<KeyVersion> &versions)
 {
     auto gone = std::ranges::find(versions, KeyVersion::Source::Gone, &KeyVersion::source);
@@ -103,7 +103,7 @@ void LogHistory::read()
         },
         [this](KeyTrail trail) {
             m_trail = std::move(trail);
-            // Deletions of whole ranges pass over every key that is not there.
+            // Drop deletions that changed nothing: a range deletion is listed even if this key did not exist.
             std::erase_if(m_trail.steps, [](const TrailStep &step) {
                 return step.touch.isDelete && step.touch.fate == KeyTouch::Fate::NoChange;
             });
@@ -129,7 +129,7 @@ std::vector<KeyVersion> LogHistory::joinedWith(std::vector<KeyVersion> stored) c
 {
     std::vector<KeyVersion> all;
     auto next = stored.begin();
-    // A count of compacted versions has no revision, and stays with the version after it.
+    // Copies stored versions up to `revision`. A Gone row has no revision, and moves with the next version.
     const auto takeUpTo = [&](qint64 revision) {
         for (auto one = next; one != stored.end() && one->revision <= revision; ++one) {
             if (one->revision > 0)

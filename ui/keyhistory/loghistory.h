@@ -17,31 +17,31 @@ namespace etcdscope {
 
 class OutcomeMatching;
 
-/// What the write-ahead log of a data directory adds to the history of one key, and the words for it. It
-/// reads on a worker, and stops when it is destroyed.
+/// Finds the requests for one key in the write-ahead log of a data directory, and describes them for the
+/// key's history. It reads on a worker, and stops when it is destroyed.
 class LogHistory final : public QObject
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(LogHistory)
 
 public:
-    /// `matching` is borrowed. finished() follows once.
+    /// Starts reading, and emits finished() once.
     LogHistory(std::shared_ptr<const MemberFiles> files, OutcomeMatching &matching, QByteArray key);
     ~LogHistory() override;
 
     [[nodiscard]] bool isFinished() const { return m_isFinished; }
-    /// Links the versions of the store to their requests, and puts the other requests between them.
+    /// Returns `stored` with each version linked to its WAL request, and the other requests in between.
     [[nodiscard]] std::vector<KeyVersion> joinedWith(std::vector<KeyVersion> stored) const;
     /// Null if no request is known for the version.
     [[nodiscard]] const TrailStep *stepOf(const KeyVersion &version) const;
-    /// Reads the value of a version that has a step. Empty if the file has changed.
+    /// Reads the value of a version for which stepOf() is not null. Empty if the WAL file has changed.
     [[nodiscard]] Call<std::optional<QByteArray>> readValue(const KeyVersion &version);
     /// Whether the key is known to have had this version.
     [[nodiscard]] bool isCertain(const KeyVersion &version) const;
 
     /// Who made the version, and what is not known about it.
     [[nodiscard]] QString sentencesOf(const KeyVersion &version) const;
-    /// About the log as a whole.
+    /// Sentences about the WAL as a whole, such as missing entries.
     [[nodiscard]] QStringList notes() const;
 
 signals:

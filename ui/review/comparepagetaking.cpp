@@ -127,7 +127,7 @@ QString ComparePage::objectionTo(size_t target) const
         return tr("Save or discard your edit first.");
     if (to.staged != stagedOf(to) || (to.staged && !to.showsStaged()))
         return tr("Apply or unstage the staged change of this key first.");
-    if (!from.value()) // a salvaged file may just have lost the key
+    if (!from.value()) // in a damaged file, a missing key may be lost rather than deleted
         return absenceText(keysOf(from)->store().features().completeness);
     return !m_secret->isHidden() && !m_secret->showsValues() ? tr("Choose Show Values first.") : QString();
 }
@@ -177,7 +177,7 @@ void ComparePage::takeTo(size_t target)
             else if (taken->error)
                 refusal = tr("Nothing was staged. %1. Select several changes to copy them together.")
                               .arg(DecodingText::damage(*taken->error));
-            else if (hasSecretObject && !isAnySecret(keyOf(to), taken->bytes)) // the stage would store it
+            else if (hasSecretObject && !isAnySecret(keyOf(to), taken->bytes)) // it would be stored on disk
                 refusal = tr("The data of a Secret can only be copied to another Secret.");
             else if (refusal.isEmpty())
                 refusal = valueProblem(keysOf(to)->store().features(), taken->bytes);
@@ -206,7 +206,7 @@ void ComparePage::stageIn(const Side &side, const std::optional<QByteArray> &val
     m_message->showMessage(Severity::Note, tr("Staged in %1: %2").arg(source.name, shortName(keyOf(side))));
     connect(m_message->addButton(tr("Review and Apply"), QStringLiteral("compareReview")),
             &QPushButton::clicked, source.keys, source.showStage);
-    side.rows->setFocus(Qt::OtherFocusReason); // the button is disabled while the values are compared
+    side.rows->setFocus(Qt::OtherFocusReason); // the clicked button is disabled during compare()
     m_wantsChange = true;
     compare();
 }

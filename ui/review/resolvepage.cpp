@@ -63,13 +63,14 @@ QWidget *titledPane(const QString &title, QLabel *note, const QWidgetList &tools
     return newPane({.header = titledRow(title, note, tools), .content = text}, nullptr);
 }
 
-/// The texts of a merge are decoded already.
+/// The texts of a merge are decoded already, so the finder keeps the secret rules but drops the format.
 SecretFinder finderForMerge(const Encoding &encoding)
 {
     return {Encoding().withKeysOf(encoding)};
 }
 
-/// Every line keeps its number. A secret that a side has changed is marked, since all masks look alike.
+/// Masks the secrets of all three sides, and keeps the line numbers. A changed secret gets a mark, since all
+/// masks look alike. Empty if there is no secret, or if a whole side is one.
 std::optional<Merge> withMaskedSides(Merge merge, const SecretFinder &finder)
 {
     const QByteArray base = merge.base.bytes;
@@ -162,8 +163,8 @@ QPushButton *ResolvePage::newButton(const QString &text, const char *name, const
 {
     auto *const button = new QPushButton(text, this);
     button->setObjectName(QLatin1String(name));
-    button->setAutoDefault(true); // Enter presses it while it has the focus
-    // A button's own shortcut clicks after an animation, and so after the next keystroke.
+    button->setAutoDefault(true);
+    // Use a QShortcut: a button's own shortcut clicks after an animation, so the next keystroke comes first.
     if (!shortcut.isEmpty())
         connect(new QShortcut(shortcut, button), &QShortcut::activated, button, &QPushButton::click);
     button->setToolTip(plainToolTip(shortcut.toString(QKeySequence::NativeText)));
@@ -272,7 +273,7 @@ void ResolvePage::present(const Draft &mine, const Entry &theirs, const Encoding
     m_merging = onWorker(
         this, [mine, theirs, encoding] { return find(mine, theirs, encoding); },
         [this, theirs](const Found &found) {
-            if (m_isBegun) // with the version that is on screen
+            if (m_isBegun) // the user has begun resolving the shown version meanwhile
                 return;
             m_theirs = theirs;
             showConflicts(found);
@@ -389,7 +390,7 @@ void ResolvePage::showSides(qsizetype conflict)
 void ResolvePage::accept(Resolution::Choice choice)
 {
     const qsizetype accepted = m_current;
-    m_result->setFocus(Qt::OtherFocusReason); // for Ctrl+Z
+    m_result->setFocus(Qt::OtherFocusReason); // so that Ctrl+Z undoes the choice
     m_result->accept(accepted, choice);
     const QList<Resolution::Conflict> all = m_result->resolution().conflicts();
     qsizetype ahead = 1;
@@ -476,7 +477,7 @@ bool ResolvePage::event(QEvent *event)
     return QWidget::event(event);
 }
 
-/// Tab indents in the result, so Escape is the way to the buttons.
+/// Tab indents in the result editor, so Escape moves the focus from there to the buttons.
 bool ResolvePage::eventFilter(QObject *, QEvent *event)
 {
     if (event->type() != QEvent::KeyPress || static_cast<QKeyEvent *>(event)->key() != Qt::Key_Escape)

@@ -37,17 +37,17 @@ class ResolvePage final : public QWidget
 public:
     ResolvePage(const StoreFeatures &features, QWidget *parent);
 
-    /// Merges on a worker, and goes to the first conflict. If `mine` is draft() and the user has begun,
-    /// the page stays with the former `theirs`, and only says that there is a newer one.
+    /// Merges on a worker, and goes to the first conflict. If the user has begun resolving this same draft,
+    /// the page keeps the previous `theirs`, and only says that the key has changed again.
     void present(const Draft &mine, const Entry &theirs, const Encoding &encoding);
-    /// Says who has changed the key.
+    /// Shows `cause`, a sentence about who has changed the key.
     void setCause(const QString &cause);
-    /// For a user who may be typing on: the focus goes to Back, and not into the result.
+    /// If true, the Back button gets the focus instead of the result, because the user may still be typing.
     void setFocusesBack(bool focusesBack);
     /// The resolved draft, whose base is theirs. Empty before the user has begun, while a conflict is open,
     /// and if the text cannot be encoded.
     [[nodiscard]] std::optional<Draft> result();
-    /// The presented draft, with all that was typed and accepted in the result. It keeps its base.
+    /// The draft from showMerge(), with all that was typed and accepted in the result. It keeps its base.
     [[nodiscard]] const Draft &draft() const { return m_draft; }
     /// Emits a pending draftChanged() now.
     void flush();
@@ -56,7 +56,7 @@ signals:
     void draftChanged();
     /// No conflict is open, and the user wants to save or stage. The base of `result` is theirs.
     void resolved(const etcdscope::Draft &result, bool stages);
-    /// These two take one side as a whole.
+    /// The user wants one side as a whole: mine (overwrite) or theirs (discard).
     void overwriteRequested();
     void discardRequested();
     /// Back or Escape.
@@ -74,7 +74,8 @@ private:
     {
         Conflicts conflicts = {};
         bool hasSecret = false;
-        std::optional<Merge> masked = {}; ///< empty if the secrets have no place in the texts
+        /// The merge with its secrets masked. Empty if it has none, or if they cannot be masked line by line.
+        std::optional<Merge> masked = {};
     };
 
     [[nodiscard]] static Found find(const Draft &mine, const Entry &theirs, const Encoding &encoding);
@@ -107,7 +108,7 @@ private:
     bool m_isMerging = false;
     Call<void> m_merging;
     Call<void> m_encoding;
-    QTimer m_pause; // until the draft is updated
+    QTimer m_pause; // delays the update of the draft after an edit
 
     CutLabel *m_key;
     QLabel *m_cause;

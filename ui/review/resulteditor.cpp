@@ -76,7 +76,7 @@ void ResultEditor::load(const Resolution &loaded)
 {
     m_pause.stop();
     m_loaded = m_current = loaded;
-    m_conflictLines.clear(); // the cursor passes through the text while it is replaced
+    m_conflictLines.clear(); // replacing the text moves the cursor, which must not select a conflict
     updateBytes(m_isBinary ? QByteArray() : loaded.text());
     findLines();
 }

@@ -19,7 +19,7 @@ public:
 
     /// A binary merge shows no text, and can only be resolved with accept().
     void setMerge(const Merge &merge);
-    /// Includes all that was typed, so changed() may come before it returns.
+    /// First applies any pending typing, so it may emit changed().
     [[nodiscard]] const Resolution &resolution();
     void accept(qsizetype conflict, Resolution::Choice choice);
     void goToConflict(qsizetype conflict);
@@ -40,7 +40,7 @@ private:
     void findLines();
     [[nodiscard]] int lineOfBlock(const QTextBlock &block) const;
 
-    Resolution m_loaded; // as the document was filled; typing is compared with it
+    Resolution m_loaded; // the state last loaded into the editor; typing is diffed against it
     Resolution m_current;
     QList<Resolution> m_undo;
     QList<Resolution> m_redo;

@@ -76,7 +76,7 @@ AppPanel::AppPanel(KeySpace &keys, bool isPast, QWidget *parent)
     for (const auto signal : {&FilterField::listRequested, &FilterField::left})
         connect(m_filter, signal, this, focusRows);
     connect(m_filter, &QLineEdit::returnPressed, this, focusRows);
-    // An edit is based on the row as the user saw it when the edit began.
+    // Do not rebuild during a cell edit, so that the edit is based on the row that the user saw.
     connect(m_view, &TableView::editingChanged, this, [this](bool isEditing) {
         m_isEditing = isEditing;
         isEditing ? cancelBuild() : rebuild();
@@ -93,7 +93,7 @@ AppPanel::AppPanel(KeySpace &keys, bool isPast, QWidget *parent)
     connect(m_problems, &ProblemList::stageRequested, this,
             [this, focusRows](const QByteArray &key, const ProblemFix &fix) {
                 const AppTable &table = *m_model->table();
-                focusRows(); // the button is about to vanish
+                focusRows(); // the clicked button is about to be removed
                 m_stager.stage({.layout = {.scope = {m_source.folder}, .encoding = {"text"}},
                                 .rows = {table.storedEntry(key)},
                                 .typed = fix.appliedTo(table.source.analysis->keys.find(key)->value)});
@@ -270,7 +270,7 @@ void AppPanel::cancelBuild()
     *std::exchange(m_isCancelled, std::make_shared<std::atomic<bool>>(false)) = true;
 }
 
-/// Changes wait for the running build, so that a busy app cannot keep the rows from ever appearing.
+/// If a build is running, the next one waits. Restarting it could keep a busy app's rows from ever appearing.
 void AppPanel::rebuild()
 {
     m_isStale = true;
@@ -361,7 +361,7 @@ void AppPanel::request(const QByteArray &path)
         emit path.endsWith('/') ? folderRequested(QByteArray(path)) : keyRequested(QByteArray(path));
 }
 
-/// A folder of keys is best shown as its row, which has its fields side by side.
+/// Opens the target. If it is a folder that is an app object, selects its row in the parent's table instead.
 void AppPanel::follow(const QByteArray &target)
 {
     const auto place = m_app ? m_app->placeOf(target) : std::nullopt;
@@ -408,7 +408,7 @@ void AppPanel::stageCells(const QModelIndex &cell, const QString &text)
     if (std::ssize(places) > RowStager::mostRows)
         return warn(tr("Nothing was staged. At most %1 rows can be changed at once.")
                         .arg(formatNumber(RowStager::mostRows)));
-    // The format that the app reads goes before the user's rules, as in the analysis.
+    // The format in the app's definition overrides the user's format rules, as it does in the analysis.
     const QByteArray format = type.path.isFolder ? QByteArray("text") : type.format;
     RowStager::Edit edit{.layout = {.scope = {m_source.folder},
                                     .rules = format.isEmpty() ? table.source.rules : FormatRules(),

@@ -23,15 +23,14 @@ class ReadingLine;
 class StagedProblems;
 class TableView;
 
-/// The tables that an app has for a folder, with their facts and problems. It reads only while it is visible.
-/// The view has the object name "appTable".
+/// Shows the tables that an app defines for a folder, with counts and problems. It reads only while visible.
 class AppPanel final : public QWidget
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(AppPanel)
 
 public:
-    /// `keys` is borrowed. With `isPast`, they are those of a past revision, and nothing can be staged.
+    /// With `isPast`, `keys` is a past revision, and nothing can be staged.
     AppPanel(KeySpace &keys, bool isPast, QWidget *parent);
     ~AppPanel() override;
 
@@ -39,19 +38,18 @@ public:
     void open(const QByteArray &folder);
     /// "Traefik Routers"; empty if the folder has no table.
     [[nodiscard]] QString title() const;
-    /// Replaces the rows above the table: the caller places filter() and facts() itself.
+    /// Call it if the caller puts filter() and facts() into its own layout.
     void lendControls();
     [[nodiscard]] QueryField &filter() const { return *m_filter; }
     [[nodiscard]] QWidget &facts() const;
     void focusFilter();
-    /// The key or the folder of the current row if the keyboard is in the table; otherwise empty.
+    /// The key or the folder of the current row if the table has the focus; otherwise empty.
     [[nodiscard]] QByteArray focusedRow() const;
 
 signals:
     void titleChanged();
     void keyRequested(const QByteArray &key);
     void folderRequested(const QByteArray &prefix);
-    /// For the status line.
     void noted(const QString &text);
 
 protected:
@@ -76,7 +74,7 @@ private:
     KeySpace &m_keys;
     const bool m_isEditable;
     std::optional<AppInstallation> m_app;
-    AppTable::Source m_source;    // only what the user has chosen
+    AppTable::Source m_source;    // folder, table, filter and sorting; rebuild() adds the data
     QPointer<AppReader> m_reader; // while the panel is visible
     RowStager m_stager;
     FrameRow *m_header;
@@ -93,7 +91,7 @@ private:
     NoteLine *m_staged;
     StagedProblems *m_stagedProblems;
     Call<void> m_building;
-    QByteArray m_awaited; // the row that a link leads to
+    QByteArray m_awaited; // the row to select after the next build
     std::shared_ptr<std::atomic<bool>> m_isCancelled = std::make_shared<std::atomic<bool>>(false);
     bool m_isStale = false;
     bool m_isEditing = false;

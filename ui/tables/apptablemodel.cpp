@@ -83,7 +83,7 @@ QVariant AppTableModel::data(const QModelIndex &index, int role) const
         return plainToolTip(
             QString(index.data().toString() + u'\n' + index.data(Qt::AccessibleDescriptionRole).toString())
                 .trimmed());
-    case Qt::EditRole: // a line edit cannot hold the line break at the end of a faulty value
+    case Qt::EditRole: // drop line breaks, such as a stray final one, which a line edit cannot hold
         return QString::fromUtf8(cell->text).remove(u'\n').remove(u'\r');
     case Qt::TextAlignmentRole:
         return headerData(index.column(), Qt::Horizontal, role);

@@ -8,19 +8,16 @@
 
 namespace etcdscope {
 
-/// The rows of an AppTable.
 class AppTableModel final : public RowModel
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(AppTableModel)
 
 public:
-    /// `keys` is borrowed.
     AppTableModel(KeySpace &keys, bool isEditable, QObject *parent);
 
     void setTable(const SharedAppTable &table);
     [[nodiscard]] const SharedAppTable &table() const { return m_table; } ///< never null
-    /// Null for an invalid index.
     [[nodiscard]] const AppCell *cellAt(const QModelIndex &index) const;
 
     [[nodiscard]] QByteArray keyAt(int row) const override;

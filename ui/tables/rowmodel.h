@@ -10,8 +10,8 @@
 
 namespace etcdscope {
 
-/// What a TableView shows: rows that stand for keys or folders. The selection and the current row stay on
-/// their keys when rows come, go or move.
+/// The model of a TableView, with one row per key or folder. The selection and the current row stay on their
+/// keys when rows are added, removed or moved.
 class RowModel : public QAbstractTableModel
 {
     Q_OBJECT
@@ -19,8 +19,8 @@ class RowModel : public QAbstractTableModel
 
 public:
     enum Role {
-        remarkRole = Qt::UserRole, ///< true for a cell that is no data
-        // Of a column's head.
+        remarkRole = Qt::UserRole, ///< true if the cell shows a remark instead of a value
+        // The roles of a column header.
         typeRole,       ///< "text", "number"
         descendingRole, ///< a bool for the sorted column, otherwise invalid
         growsRole,      ///< true if the column gets a share of the spare width
@@ -33,10 +33,10 @@ public:
     [[nodiscard]] virtual int placeOf(const QByteArray &key) const = 0;
     /// The text to highlight in the cells.
     [[nodiscard]] virtual QString searched() const = 0;
-    /// Whether the heads have a second line for typeRole.
+    /// Whether the column headers have a second line, which shows typeRole.
     [[nodiscard]] virtual bool hasTypes() const { return false; }
     [[nodiscard]] virtual std::span<const CellSpan> spansAt(const QModelIndex &) const { return {}; }
-    /// Asks when the leases of these rows end.
+    /// Requests the remaining time of the leases in these rows, instead of those from the last call.
     void followLeases(int first, int last);
 
     [[nodiscard]] int rowCount(const QModelIndex &parent = {}) const override
@@ -47,17 +47,16 @@ public:
     bool setData(const QModelIndex &index, const QVariant &value, int role) override;
 
 signals:
-    void rowsAboutToMove(); ///< before the signals of Qt
+    void rowsAboutToMove(); ///< emitted before layoutAboutToBeChanged()
     void typed(const QModelIndex &cell, const QString &text);
 
 protected:
-    /// `keys` is borrowed.
     RowModel(KeySpace &keys, QObject *parent);
 
     /// The entry whose lease the row shows; null for a row that does not exist.
     [[nodiscard]] virtual const Entry *entryAt(int row) const = 0;
     [[nodiscard]] QString timeLeft(const Entry &entry) const;
-    /// Both change the model to `count` rows, and call `take` at the moment when the new rows begin to count.
+    /// Both change the model to `count` rows. They call `take` when the subclass must switch to its new data.
     void resetRows(int count, const std::function<void()> &take);
     void updateRows(int count, bool keepsPlaces, const std::function<void()> &take);
 

@@ -74,7 +74,7 @@ TableQueryLine::TableQueryLine(FolderTable &table, QueryField &field, QWidget *p
     connect(&table, &FolderTable::changed, this, &TableQueryLine::refresh);
     connect(&table, &FolderTable::changed, reading, [&table, reading] {
         const TableContents &contents = *table.contents();
-        // The name of a column can make a condition of what the field takes for text.
+        // Use the table's query: a column name can turn what the field reads as plain text into a condition.
         if (table.filtering() == FolderTable::Filtering::Done &&
             contents.outcome.query.kind() == Query::Kind::Plain)
             reading->reportMatches(!contents.shown.empty(), !table.isReading());

@@ -12,14 +12,13 @@ class QueryField;
 class QueryLine;
 
 /// The line below the filter of a table. It can stop a slow filter. If only a part of the table was searched,
-/// it offers the rest.
+/// it offers to search the rest.
 class TableQueryLine final : public QWidget
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(TableQueryLine)
 
 public:
-    /// Both are borrowed.
     TableQueryLine(FolderTable &table, QueryField &field, QWidget *parent);
 
 signals:

@@ -49,7 +49,7 @@ int changedLinesOf(const Difference &difference)
     return int(lines);
 }
 
-/// A secret of several lines has a mask in each of them, and counts once.
+/// Counts the secrets in a masked text. Masks with only whitespace between them are one multi-line secret.
 qsizetype countMaskedSecrets(QByteArray text)
 {
     text.replace(changedSecretMark, "");

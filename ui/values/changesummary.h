@@ -20,7 +20,7 @@ public:
     static constexpr int maxFields = 6;
 
     QString title;             ///< "2 fields changed"
-    QList<FieldChange> fields; ///< the first ones
+    QList<FieldChange> fields; ///< the first maxFields changed fields
     int moreFields = 0;
     QStringList remarks; ///< on changes that `fields` do not show
 

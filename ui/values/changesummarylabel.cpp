@@ -32,7 +32,7 @@ QString spokenChange(const FieldChange &change)
     return note.isEmpty() ? text : QStringLiteral("%1 (%2)").arg(text, note);
 }
 
-/// Paints a value on a tint, at one end of `place`. Returns where it is.
+/// Paints a value on a colored background: at the right of `place` if removed, else left. Returns its rect.
 QRect paintChip(QPainter &painter, const QPalette &palette, QRect place, const QString &text, Tone tone)
 {
     const QFontMetrics metrics = painter.fontMetrics();

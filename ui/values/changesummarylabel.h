@@ -7,8 +7,8 @@
 
 namespace etcdscope {
 
-/// Shows a ChangeSummary without its title: one row for each field, then the remarks. Its text has the same
-/// rows, for screen readers. It lists fewer fields where it is too low, and is hidden while it is empty.
+/// Shows a ChangeSummary without its title: one row for each field, then the remarks. text() has the same
+/// rows, for screen readers. It lists fewer fields if it lacks height, and is hidden while it is empty.
 class ChangeSummaryLabel final : public QLabel
 {
     Q_OBJECT
@@ -25,7 +25,7 @@ protected:
     void paintEvent(QPaintEvent *event) override;
 
 private:
-    /// The rows that follow this many fields.
+    /// The rows below the fields if only `fields` of them are shown: "3 more", and the remarks.
     [[nodiscard]] QStringList rowsAfter(qsizetype fields) const;
     void paintFields(QPainter &painter, const QList<FieldChange> &fields, QRect row) const;
 

@@ -21,7 +21,7 @@ namespace etcdscope {
 
 namespace {
 
-/// One line for each value, the first of them with the label. Nothing without values.
+/// Returns one line for each value, with the label on the first line. Empty if there are no values.
 QString factLines(const QString &label, QStringList values)
 {
     values.removeAll(QString());

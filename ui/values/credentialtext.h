@@ -9,7 +9,7 @@ class QDateTime;
 
 namespace etcdscope {
 
-/// Certificates or a JWT in words. Its functions run on any thread.
+/// A readable description of certificates or a JWT. Its functions run on any thread.
 struct CredentialText
 {
     Q_DECLARE_TR_FUNCTIONS(CredentialText)
@@ -19,8 +19,7 @@ public:
     QString note = {};      ///< what a reader must not overlook; may be empty
     bool isWarning = false; ///< the note says that something is not valid now
 
-    /// Describes each certificate of a value in PEM or DER. Other blocks, such as a private key, are only
-    /// named.
+    /// Describes each certificate of a PEM or DER value. Other blocks, such as a private key, are only named.
     [[nodiscard]] static CredentialText ofCertificates(const QByteArray &value, const QDateTime &now);
     [[nodiscard]] static CredentialText ofToken(const QByteArray &value, const QDateTime &now);
 };

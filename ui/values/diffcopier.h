@@ -25,15 +25,14 @@ public:
 
     explicit DiffCopier(QWidget *parent);
 
-    /// Adds the commands to `widgets`, of which the first owns them. The shortcut works in each widget and
-    /// its children, and a RowTextView lists them in its context menu. Returns the command that masks.
+    /// Adds the two Copy Diff actions to `widgets`, and returns the one that masks secrets. The first widget
+    /// owns them. The shortcut works in each widget and its children; a RowTextView also has a menu entry.
     static QAction *offerIn(const QWidgetList &widgets, const std::function<ComparedValues()> &shown);
-    /// Makes the Copy Diff button of a review, for the caller to connect. Its object name is `name` +
-    /// "CopyDiff".
+    /// Makes a review's Copy Diff button, named `name` + "CopyDiff". The caller connects it.
     [[nodiscard]] static QToolButton *newButton(const QString &name, QWidget *parent);
 
-    /// Compares on a worker, and leaves out equal values. What is revealed on screen does not matter.
-    /// `remarks` become comment lines before the diff, for what it cannot show.
+    /// Compares on a worker, and leaves out equal values. Only `secrets` decides on masking, not the screen.
+    /// `remarks` become comment lines before the diff, for changes that a diff cannot show.
     void copy(std::vector<ComparedValues> keys, Secrets secrets = Secrets::Masked,
               const QStringList &remarks = {});
 

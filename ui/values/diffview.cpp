@@ -86,7 +86,7 @@ void DiffView::setRows(const ReviewRows::Source &source, const ReviewRows &rows)
         if (m_height == Height::OfContent)
             fitToRows(*side, mayScrollSideways);
     }
-    layout()->activate(); // the owner may scroll to a row next
+    layout()->activate(); // lay out now, because the caller may scroll to a row next
 }
 
 void DiffView::fitToRows(RowTextView &side, bool mayScrollSideways)
@@ -99,7 +99,7 @@ void DiffView::fitToRows(RowTextView &side, bool mayScrollSideways)
 
 void DiffView::unfold(RowTextView &side, qsizetype line)
 {
-    if (m_comparing.isActive()) // the rows are those of the former values
+    if (m_comparing.isActive()) // the shown rows are outdated, and about to be replaced
         return;
     m_source.lines.unfolded += line;
     m_unfolding = onWorker(

@@ -25,13 +25,13 @@ public:
         OfContent  ///< it is one of many in a scroll area
     };
 
-    /// The object names of its parts are `name` + "ChangedFields" and "Rows". The second side of a diff gets
-    /// the actions of this widget.
+    /// Its parts are named `name` + "ChangedFields" and `name` + "Rows". The right side of a side-by-side
+    /// diff is created later, and gets the actions() of this widget.
     DiffView(const QString &name, Height height, QWidget *parent);
 
     /// Compares on a worker. The former diff stays until then.
     void compare(const ReviewRows::Source &source);
-    /// Shows `rows`, which the caller has made of `source`.
+    /// Shows `rows`, which the caller has computed with ReviewRows::of(source).
     void setRows(const ReviewRows::Source &source, const ReviewRows &rows);
     /// Also cancels compare().
     void clear();

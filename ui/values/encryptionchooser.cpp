@@ -32,7 +32,8 @@ EncryptionChooser::EncryptionChooser(Preferences &preferences, QWidget *parent)
     addColon(*label);
     m_button->setObjectName(QStringLiteral("encryptionFile"));
     m_button->setAutoDefault(false);
-    connect(m_button, &QPushButton::clicked, this, &EncryptionChooser::chooseFile); // while it has no menu
+    // The button emits clicked() only while it has no menu, which is until a file is chosen.
+    connect(m_button, &QPushButton::clicked, this, &EncryptionChooser::chooseFile);
     m_menu->setObjectName(QStringLiteral("encryptionMenu"));
     m_menu->setAccessibleName(label->text());
     const auto choose = [this](bool keepsFile) {

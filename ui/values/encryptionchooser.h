@@ -13,21 +13,19 @@ class MessageBar;
 class Preferences;
 enum class DecryptionProblem;
 
-/// "Decrypt Secrets with", and the choice of the EncryptionConfiguration of one key space: a file, another
-/// one, or none. It is one line high, so it only marks a file that cannot be used; its tooltip and the tab's
-/// bar say why. The keys arrive in
-/// FormatRules::encryptionKeys(), and Preferences::changed() announces them.
+/// The "Decrypt Secrets with" control, which chooses the EncryptionConfiguration file of one key space. An
+/// unusable file only gets a warning icon; the tooltip and the tab's message bar say why. The loaded keys
+/// appear in FormatRules::encryptionKeys(), and Preferences::changed() announces them.
 class EncryptionChooser final : public QWidget
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(EncryptionChooser)
 
 public:
-    /// `preferences` may end before the chooser does.
+    /// `preferences` may be destroyed before the chooser.
     explicit EncryptionChooser(Preferences &preferences, QWidget *parent = nullptr);
     ~EncryptionChooser() override;
 
-    /// Asks for a file, as "Choose a File…" does.
     void chooseFile();
 
 private:
@@ -38,12 +36,10 @@ private:
     QMenu *m_menu;
 };
 
-/// Opens a file dialog, and gives the file to Preferences::chooseEncryptionFile(). The tab says if that
-/// fails.
+/// Opens a file dialog, and passes the file to Preferences::chooseEncryptionFile(). The tab reports errors.
 void askForEncryptionFile(Preferences &preferences, QWidget &parent);
 
-/// Adds "Choose EncryptionConfiguration…" to the message of the bar, for the caller to connect. Null if no
-/// file can help.
+/// Adds a "Choose EncryptionConfiguration…" button to `bar`, for the caller to connect. Null for KMS.
 [[nodiscard]] QPushButton *offerEncryptionFile(MessageBar &bar, DecryptionProblem problem);
 
 } // namespace etcdscope

@@ -7,11 +7,11 @@
 
 namespace etcdscope {
 
-/// Says how many values have left the program with secrets, or with masks. Empty if none have.
+/// Says how many copied or exported values have clear secrets, or else masked ones. Empty if there are none.
 [[nodiscard]] QString exitText(const ValueExit &exit);
 
-/// Puts a text with the values that have passed `exit` on the clipboard. Returns `note` with the exitText(),
-/// which the caller must show. `bytes` are offered too, unless they are null.
+/// Puts `text` on the clipboard, and `bytes` too unless it is null. The values in `text` must have gone
+/// through `exit`. Returns `note` plus exitText(), which the caller must show.
 [[nodiscard]] QString copyValues(const QString &text, const ValueExit &exit, const QString &note,
                                  const QByteArray &bytes = {});
 

@@ -42,7 +42,7 @@ DecodedImage decodeImage(const QByteArray &bytes)
     QBuffer buffer;
     buffer.setData(bytes);
     buffer.open(QIODevice::ReadOnly);
-    // No other plugin of Qt gets to see the bytes.
+    // Name the format, so that no other Qt image plugin parses these untrusted bytes.
     QImageReader reader(&buffer, header.format.toLower());
     reader.setAutoDetectImageFormat(false);
     reader.setAutoTransform(true);
@@ -67,7 +67,7 @@ DecodedImage decodeImage(const QByteArray &bytes)
     const QString caption =
         frames > 1 ? ImageView::tr("%1 · frame 1 of %2").arg(sizeText(image.size()), formatNumber(frames))
                    : sizeText(image.size());
-    // Painting then takes only a few milliseconds.
+    // Scale a large image down once, so that painting takes only a few milliseconds.
     constexpr QSize largest(2'048, 2'048);
     if (image.size().boundedTo(largest) != image.size())
         image = image.scaled(image.size().scaled(largest, Qt::KeepAspectRatio).expandedTo({1, 1}),
@@ -75,7 +75,6 @@ DecodedImage decodeImage(const QByteArray &bytes)
     return {image.convertToFormat(QImage::Format_ARGB32_Premultiplied), caption};
 }
 
-/// The ground that shows through where an image is transparent.
 QBrush checkerboard(const QPalette &palette)
 {
     constexpr int side = 8;

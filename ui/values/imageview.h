@@ -20,7 +20,7 @@ class ImageView final : public QLabel
     Q_DISABLE_COPY_MOVE(ImageView)
 
 public:
-    /// A few bytes can claim to be a huge image. A larger one than this is not decoded.
+    /// A larger image is not decoded, because a header of a few bytes can claim a huge size.
     static constexpr qint64 maxPixels = 25'000'000;
 
     explicit ImageView(QWidget *parent = nullptr);

@@ -18,7 +18,7 @@ LineCache::LineCache(QObject *parent)
 
 ChangeLine LineCache::line(const Row &row)
 {
-    // Both are more rows than a screen has.
+    // Both limits exceed the rows that fit on a screen.
     constexpr qsizetype maxLines = 4'000;
     constexpr size_t maxWaiting = 200;
     if (const auto known = m_lines.constFind(row.id); known != m_lines.cend() &&

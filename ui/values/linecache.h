@@ -14,8 +14,8 @@
 
 namespace etcdscope {
 
-/// Keeps the lines of the rows that a list has shown, so that painting decodes nothing twice. Small values
-/// are decoded at once, and the others on a worker. The list owns it.
+/// Caches the one-line summary of each row that a list has shown, so that painting decodes nothing twice.
+/// Small values are decoded at once, and the others on a worker. The list owns it.
 class LineCache final : public QObject
 {
     Q_OBJECT
@@ -34,7 +34,7 @@ public:
     explicit LineCache(QObject *parent);
     ~LineCache() override = default;
 
-    /// While the worker is at it, each side of the line is "…", and decoded() follows.
+    /// While a worker decodes the row, each side of the line is "…". decoded() is emitted when it is ready.
     [[nodiscard]] ChangeLine line(const Row &row);
     void clear();
 

@@ -23,7 +23,7 @@ QString LineText::value(const ValueLine &line)
 
 QString LineText::named(const ChangeLine &line, const QString &values)
 {
-    // A long path loses its first names, so that the values stay in view.
+    // Drop the leading parts of a long field path, so that the values stay in view.
     constexpr qsizetype maxPath = 24;
     const qsizetype dot = line.field.size() > maxPath ? line.field.indexOf(u'.', -maxPath) : -1;
     const QString field = dot < 0 ? line.field : QString(u'…' + line.field.sliced(dot + 1));
@@ -45,7 +45,7 @@ QString LineText::change(const ChangeLine &line)
         return line.field.isEmpty() ? text
                                     : (line.after ? QStringLiteral("+ ") : QStringLiteral("− ")) + text;
     }
-    // The former value must leave room for the new one.
+    // Shorten the old value more than the new one, so that the new one stays in view.
     const auto shortened = [](const ValueLine &one, qsizetype length) -> QString {
         QString text = one.kind == ValueLine::Kind::Text && one.text.isEmpty() ? tr("(empty)") : value(one);
         if (one.kind != ValueLine::Kind::Text || text.size() <= length)

@@ -17,11 +17,12 @@ class LineText
     Q_DECLARE_TR_FUNCTIONS(LineText)
 
 public:
-    /// The line itself, "PNG, 1,204 bytes", or "Secret · encrypted with key2 (aesgcm)".
+    /// The value's text, or a description: "PNG, 1,204 bytes", "Secret · encrypted with key2 (aesgcm)".
     [[nodiscard]] static QString value(const ValueLine &line);
-    /// "port: 8080 → 8081 and 2 more"; "+ port: 8081" for a new field. The one side, if there is no other.
+    /// "port: 8080 → 8081 and 2 more", or "+ port: 8081" for a new field. A new or deleted key gives its
+    /// value.
     [[nodiscard]] static QString change(const ChangeLine &line);
-    /// For a list with a column for each side: "port: 8080 and 2 more". "–" stands for what is not there.
+    /// For a list with a column for each side: "port: 8080 and 2 more". A missing side is "–".
     [[nodiscard]] static QString before(const ChangeLine &line) { return side(line, line.before); }
     [[nodiscard]] static QString after(const ChangeLine &line) { return side(line, line.after); }
 

@@ -18,18 +18,18 @@ struct ObjectText
     Q_DECLARE_TR_FUNCTIONS(ObjectText)
 
 public:
-    /// The key that has decrypted the object, and what is shown by number. Empty if neither applies.
+    /// Notes for the user: which key decrypted the object, and which unknown fields are shown by number.
     [[nodiscard]] static QString remarks(const ValueText &shown);
-    /// What an encrypted object is, as far as its etcd key tells, and why it is not decrypted. Empty unless
-    /// `value` has a decryptionProblem.
+    /// Names an encrypted object by its etcd key, and says why it is not decrypted. Empty unless `value` has
+    /// a decryptionProblem.
     [[nodiscard]] static QString notDecrypted(const DecodedValue &value, const QByteArray &key);
-    /// Why an API server cannot read an object. Empty if only our own limits have ended the check.
+    /// Why an API server cannot read an object. Empty if the check only hit our own size or depth limit.
     [[nodiscard]] static QString defect(const ObjectDefect &defect);
     /// Why an edit is neither saved nor staged. `damage` is from objectDamageOf().
     [[nodiscard]] static QString refusal(const DecodingError &damage);
     /// The warning beside the button that writes an object.
     [[nodiscard]] static QString bypassWarning();
-    /// In its place, if the write makes an unreadable object readable.
+    /// Replaces bypassWarning() if the write makes an unreadable object readable.
     [[nodiscard]] static QString mendingWarning();
 };
 

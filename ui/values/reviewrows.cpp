@@ -39,7 +39,7 @@ ReviewRows ReviewRows::of(const Source &source)
         rows.summary.addSecrets(*masked);
     ShownLines lines = source.lines;
     if (!lines.notes.isEmpty() && difference.right.count('\n') != source.after.count('\n')) {
-        // The value is shown formatted, so the lines of the notes do not exist.
+        // The diff shows reformatted text, so the notes' line numbers are wrong. Show the notes as a remark.
         QStringList notes = std::exchange(lines.notes, {}).values();
         notes.sort();
         notes.removeDuplicates();

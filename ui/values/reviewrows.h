@@ -23,11 +23,11 @@ public:
     {
         QByteArray before = {};
         QByteArray after = {};
-        std::optional<QByteArray> theirs = {}; ///< their new lines follow the difference, marked with '='
+        std::optional<QByteArray> theirs = {}; ///< the cluster's newer value; its diff is appended
         bool isSideBySide = false;
         Encoding encoding = {};
         bool showsSecret = false;
-        ShownLines lines = {}; ///< its notes count the lines of `after`
+        ShownLines lines = {}; ///< its line numbers refer to `after`
         qsizetype context = 3;
         qsizetype maxRows = 5'000;
 
@@ -37,11 +37,10 @@ public:
     ChangeSummary summary;
     QList<TextRow> left;
     QList<TextRow> right;             ///< as many as `left` if side by side, otherwise none
-    std::optional<QByteArray> merged; ///< with theirs; empty = both have changed the same lines or members
+    std::optional<QByteArray> merged; ///< `after` merged with `theirs`; empty = a conflict, or no `theirs`
     bool hasSecret = false;
     qsizetype changedSecrets = 0; ///< see Difference::changedSecrets
 
-    /// May be called on any thread.
     [[nodiscard]] static ReviewRows of(const Source &source);
     /// Spreads the unified rows in `left` over both sides.
     void splitSides();

@@ -9,8 +9,7 @@
 
 namespace etcdscope {
 
-/// "Show Values", beside a view that masks secrets. It is hidden at first: the view
-/// shows it while it has a secret.
+/// The "Show Values" button beside a view that masks secrets. It is hidden until the view shows it.
 class SecretButton final : public QPushButton
 {
     Q_OBJECT
@@ -22,11 +21,12 @@ public:
     ~SecretButton() override = default;
 
     [[nodiscard]] bool showsValues() const { return m_showsValues; }
-    /// Call this when the selection moves. Returns whether the values were shown.
+    /// Call this when the selection moves. Returns whether the values were shown before.
     bool cover();
-    /// `encoding` is the owner's copy, which replaceRules() keeps current.
+    /// Lets replaceRules() update the secret rules in `encoding`, which the owning view keeps.
     void follow(Encoding &encoding) { m_followed = &encoding; }
-    /// The user has changed the rules of a key space. Emits switched() if the view may show its values.
+    /// Call it when the secret rules change. If the view uses the `former` rules, or is visible and has no
+    /// tracked encoding, this hides the values and emits switched().
     void replaceRules(const std::shared_ptr<const SecretRules> &former,
                       const std::shared_ptr<const SecretRules> &present);
 

@@ -9,8 +9,8 @@
 
 namespace etcdscope {
 
-/// The lines of a value with masks, and with managedFields folded; none if it has no secret. Call it on a
-/// worker.
+/// Returns the lines of a value with its secrets masked and managedFields folded. Empty if it has no secret.
+/// Call it on a worker.
 [[nodiscard]] QList<TextRow> coveredRows(const QByteArray &value, const Encoding &encoding);
 
 } // namespace etcdscope

@@ -98,7 +98,7 @@ void ValueEditor::convertLineEndings(LineEnding ending)
         text->rewrite(converted);
 }
 
-/// This works on the value, because the formatted view never stores its own white space.
+/// Formats or minifies the value, not the shown text, because the formatted view's whitespace is never saved.
 void ValueEditor::rewriteJson(EditorCommand command)
 {
     if (m_isBlocked)
@@ -112,7 +112,7 @@ void ValueEditor::rewriteJson(EditorCommand command)
     if (m_value.size() <= maxRewrittenAtOnce && expectedEncoding().wrappers.isEmpty())
         return takeRewrittenJson(work());
     m_bar->setRemark(tr("formatting…"));
-    // Typing or another value cancels m_committing, so a late result overwrites neither.
+    // Typing or opening another value cancels m_committing, so a late result cannot overwrite either.
     m_committing = onWorker(this, work, [this](const EncodedValue &json) { takeRewrittenJson(json); });
 }
 
@@ -122,7 +122,7 @@ void ValueEditor::takeRewrittenJson(const EncodedValue &json)
     if (json.error)
         return shownProblems().value(0).error.line > 0 ? goToProblem()
                                                        : showRefusal(DecodingText::notDecoded(*json.error));
-    // A hidden editor may be behind the diff that the user is about to confirm.
+    // Do not change a hidden editor: the user may be confirming a diff of its current value.
     if (json.bytes == m_value || !m_editable || !isVisible())
         return;
     const bool isStoredAsText = isRecoded() || detectValue(json.bytes).format == ValueFormat::Json;

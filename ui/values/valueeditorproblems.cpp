@@ -63,7 +63,7 @@ Validation ValueEditor::validation() const
     return input;
 }
 
-/// Whether the lines and columns of problems are those on the screen.
+/// Whether the shown text is the validated text, so that the lines and columns of problems apply to it.
 bool ValueEditor::showsCheckedText() const
 {
     if (!m_viewer.decodes())
@@ -87,8 +87,7 @@ Problems ValueEditor::shownProblems() const
                  .error = *m_readerError,
                  .blocksWrite = true}};
     Problems problems = m_problems->result().problems;
-    // A stored value that cannot be decoded or checked needs no row until it is edited: ValueNote explains
-    // it.
+    // For an unedited value, omit "cannot be decoded or checked". ValueNote already says that.
     if (!m_newKey && m_saved.value_or(m_value) == m_value)
         problems.removeIf([](const Problem &one) {
             return one.line == 0 && one.app.effect.isEmpty() && one.app.cause == AppFinding::Cause::None;
@@ -103,7 +102,7 @@ void ValueEditor::showProblems()
     m_problemList->setProblems(m_newKey ? m_newKey->key : m_chosen.key, problems,
                                isOnScreen && !shownText()->isReadOnly(), m_problems->otherKeys());
     if (!m_problems->isCurrent() && !m_isBlocked && !problems.isEmpty())
-        return; // the marks move with the text meanwhile
+        return; // keep the old marks, which move with the text, until the new result arrives
     std::vector<ProblemMark> marks;
     for (const Problem &problem : isOnScreen ? problems : Problems()) {
         const QByteArray token = m_problems->checkedText().mid(
@@ -148,8 +147,8 @@ void ValueEditor::applyFix(const Problem &problem)
     const QByteArray checked = m_problems->checkedText();
     focusViewer();
     if (!problem.fix || !showsCheckedText() || text->bytes() != checked)
-        return m_problems->checkNow(); // the text has changed since
-    if (text->masks().hasMasks()) {    // the fix counts in the real bytes, and may have a secret in it
+        return m_problems->checkNow(); // the fix may be for an older text
+    if (text->masks().hasMasks()) { // the fix's offsets refer to the unmasked text, and it may hold a secret
         text->masks().edit(problem.fix->appliedTo(checked));
         return m_problems->checkNow();
     }

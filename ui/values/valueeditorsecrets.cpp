@@ -41,7 +41,7 @@ void ValueEditor::setShowsSecrets(bool shows)
 {
     flush();
     const bool wasShowing = std::exchange(m_showsSecrets, shows);
-    if (wasShowing && !shows) { // a screen reader also finds a hidden view
+    if (wasShowing && !shows) { // clear the hex view, because a screen reader can read it while it is hidden
         m_hex->setData({});
         m_filled.remove(hexViewer);
     }
@@ -75,11 +75,11 @@ void ValueEditor::updateMasks()
     emit statusChanged();
 }
 
-/// Hex, images and JWTs have no place for masks. So m_cover stands in for them if the value has a
-/// secret, and is empty while a worker finds that out.
+/// The hex, image and JWT views cannot mask a secret. Returns whether m_cover must be shown instead: if the
+/// value has a secret, or while a worker is still checking that.
 bool ValueEditor::fillCover()
 {
-    // The view of a certificate leaves out its private key.
+    // The certificate view needs no cover, because it leaves out the private key.
     const bool showsAll =
         m_viewer.id == hexViewer || (m_viewer.isRich() && m_content != RichContent::Certificate);
     if (!m_masksSecrets || m_showsSecrets || !showsAll)
@@ -114,7 +114,7 @@ void ValueEditor::explainRefusedEdit(RefusedEditEvent &event)
         event.answer.clear();
         return m_note->sayMasked();
     }
-    updateNote(); // it has the reason, and the user may have closed it
+    updateNote(); // show the note with the reason again, in case the user has closed it
     if (isLocked())
         event.answer = tr("To edit this object, choose Edit Anyway below.");
     else if (m_viewer.isRich() || m_viewer.id == decodedViewer)

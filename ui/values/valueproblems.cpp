@@ -12,7 +12,7 @@ namespace {
 constexpr int validationPause = 120;           // ms
 constexpr qsizetype maxValidatedAtOnce = 4096; // bytes
 
-/// A small compressed value can be huge, and a schema has to be read from its file.
+/// Accepts only short plain ASCII. A small compressed value can be huge, and a schema needs a file read.
 bool isQuickToValidate(const QByteArray &value, const Encoding &encoding)
 {
     const bool isPlainAscii = value.size() <= maxValidatedAtOnce &&
@@ -95,16 +95,16 @@ void ValueProblems::check()
         m_otherKeys = {};
         return emit changed();
     }
-    // An edit of plain text is only compared with its previous value.
+    // Read the sibling keys for a new key or an edited structured value. Edited plain text needs none.
     if (!input.previous || (m_result.syntax != TextSyntax::Plain && *input.previous != input.value))
         readSiblingsOf(input.encoding.key);
     input.siblings = m_siblings;
     const auto take = [this, input](const ValidationResult &result) {
         m_result.syntax = result.syntax;
         const AppCheck apps{KeyRange::single(input.encoding.key)};
-        // A new key may be the first of an app.
+        // A new key may create an app, so check it even if no known app owns it.
         if (m_keys && (input.previous ? apps.concerns(*m_keys) : apps.isWorthRunning(*m_keys))) {
-            checkApps(input, result); // the former rows stay meanwhile, so that the list does not flicker
+            checkApps(input, result); // the old problems stay listed meanwhile, to avoid flicker
         } else {
             m_result = result;
             m_otherKeys = {};
@@ -124,7 +124,7 @@ void ValueProblems::checkApps(const Validation &input, const ValidationResult &g
 {
     const QByteArray key = input.encoding.key;
     const QByteArray shown = input.shownText.value_or(input.value);
-    // Formatted JSON means the same to an app as the stored bytes. The text inside a wrapper does not.
+    // Check formatted JSON as shown, so that positions match. For other decoded text, check the stored bytes.
     const bool hasPlaces = shown == input.value || (shown.startsWith('{') && input.value.startsWith('{'));
     const SharedChange staged = m_keys->stage().find(key);
     const bool isStaged = staged && staged->write.valueAfter() == input.value;

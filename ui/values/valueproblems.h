@@ -25,23 +25,23 @@ public:
     void setKeySpace(KeySpace &keys);
     /// The lease that the key has after the write, which an app may require.
     void setLease(qint64 lease);
-    /// Validates again, because other keys of the app have changed. It does not delay a check under way.
+    /// Validates again, because other keys of the app have changed. A running check finishes first.
     void recheckApps();
 
     /// Validates after a short pause.
     void checkSoon();
-    /// Validates a small value before it returns, and a large one on a worker. Unlike checkSoon(), it also
-    /// judges a new value that is still empty.
+    /// Validates a small value synchronously, and a large one on a worker. Unlike checkSoon(), it also
+    /// validates a new value that is still empty.
     void checkNow();
     /// Drops the result, because the editor shows something else now.
     void clear();
 
-    /// Whether result() is that of the editor's present state, with the siblings.
+    /// Whether result() is up to date: no validation and no read of sibling keys is pending.
     [[nodiscard]] bool isCurrent() const;
     [[nodiscard]] const ValidationResult &result() const { return m_result; }
     /// The problems that the edit would cause in other keys of its app.
     [[nodiscard]] const ProblemReport &otherKeys() const { return m_otherKeys; }
-    /// The text that the places in result() refer to.
+    /// The text that the positions in result() refer to.
     [[nodiscard]] const QByteArray &checkedText() const { return m_checkedText; }
     [[nodiscard]] const Siblings &siblings() const { return m_siblings; }
 
@@ -60,7 +60,7 @@ private:
     ProblemReport m_otherKeys;
     QByteArray m_checkedText;
     qint64 m_lease = 0;
-    bool m_hasAppChanged = false; // since m_checkingApps began
+    bool m_hasAppChanged = false; // the app's keys have changed since m_checkingApps began
     bool m_judgesEmpty = false;
     std::optional<QByteArray> m_siblingsFolder;
     Siblings m_siblings;

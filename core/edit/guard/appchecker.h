@@ -12,15 +12,15 @@
 
 namespace etcdscope {
 
-/// Changes that are judged together: first the removals, then the written keys.
+/// Changes that are checked as one set. The removals are applied first, then the written keys.
 struct AppChanges
 {
     KeyRanges removed = {};
-    std::vector<Entry> written = {}; ///< key, value and lease, in any order; the last one of a key counts
+    std::vector<Entry> written = {}; ///< key, value and lease; unsorted; a key's last entry wins
 };
 
-/// Judges changes by the definitions of the apps that own their keys. The key space owns the checker.
-/// core/apps implements it.
+/// Checks changes against the rules of the apps that own their keys. core/apps implements it. A KeySpace owns
+/// it.
 class AppChecker : public QObject
 {
     Q_OBJECT
@@ -29,11 +29,11 @@ class AppChecker : public QObject
 public:
     AppChecker() = default;
 
-    /// Answers with all problems of the written keys, and with the new problems of other keys. It waits a few
-    /// seconds for the app's keys; what is unread by then is "not checked". The call never fails, and is not
-    /// answered after the key space has ended.
+    /// Returns all problems of the written keys, and the new problems of other keys. Keys of the app that
+    /// cannot be read within a few seconds are reported as "not checked". The call never fails, and is not
+    /// answered after the key space has closed.
     [[nodiscard]] virtual Call<AppProblems> check(AppChanges changes) = 0;
-    /// False if it is clear without a request that no app has any of these keys yet.
+    /// Whether a known app may own any of these keys. Sends no request.
     [[nodiscard]] virtual bool mayOwn(const KeyRanges &keys) const = 0;
 };
 

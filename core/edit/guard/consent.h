@@ -7,15 +7,15 @@
 
 namespace etcdscope {
 
-/// What the user has seen of some writes before starting them. The review asks about everything else, so the
-/// default is always safe.
+/// The warnings that the user has already seen for some writes. WriteReview asks about everything else, so a
+/// default Consent is always safe.
 struct Consent
 {
-    /// The result of judgeWrite() and AppCheck for these very writes. They are not judged a second time.
+    /// The problems shown, from addWriteToReport() and AppCheck. If set, the review skips validation.
     std::optional<ProblemReport> problems = {};
-    /// The user has confirmed them where the cluster and its environment are shown. Production needs this.
+    /// The user confirmed the writes while their cluster and environment were shown. Production needs this.
     bool isConfirmed = false;
-    /// The user was warned that they bypass a Kubernetes API server. Greater risks are still asked about.
+    /// The user was warned that the writes bypass the Kubernetes API server. Greater risks still prompt.
     bool bypassesApiServer = false;
 };
 

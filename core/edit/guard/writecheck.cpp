@@ -18,10 +18,10 @@ namespace etcdscope {
 
 namespace {
 
-constexpr quint32 maxCheckedAtOnce = 8; // writes; a value may have a megabyte of JSON
+constexpr quint32 maxCheckedAtOnce = 8; // writes checked synchronously; each may be 1 MB of JSON
 constexpr size_t maxSampledFolders = 256;
 constexpr size_t samplesInRead = 16;
-constexpr qint64 neighboursRead = 3; // one of them may be a stranger itself
+constexpr qint64 neighboursRead = 3; // keys per folder; a single one might not be a Kubernetes object
 
 WriteEffects::Expiry expiryOf(const Write &write)
 {
@@ -35,7 +35,7 @@ WriteEffects::Expiry expiryOf(const Write &write)
     return expires && write.changesExpiry() ? Removed : Same;
 }
 
-/// A read of the check has failed, so the write was not sent.
+/// For a failed read of the check: marks the error to say that the write itself was never sent.
 Error unsent(Error error)
 {
     error.fate = RequestFate::NotSent;
@@ -58,8 +58,8 @@ WriteExaminer examinerFor(WriteGuard &guard, const CheckedWrites &writes)
     return examiner;
 }
 
-/// Chooses the groups whose values are read. An API server keeps its objects in folders of their own, so one
-/// key tells of its folder. If there are too many folders, those that are taken lie evenly apart.
+/// Chooses which groups of writes to read as samples: the first of each folder. One key is enough, because an
+/// API server keeps objects in their own folders. Of too many folders, evenly spaced ones are chosen.
 class FolderSamples final
 {
 public:
@@ -101,7 +101,7 @@ private:
     std::map<QByteArray, quint32> m_ofResources;
 };
 
-/// One check that takes more than a moment. It deletes itself when its call has ended.
+/// Runs checkWrites() asynchronously, for many writes or for samples. It deletes itself when its call ends.
 class WriteCheck final : public QObject
 {
 public:
@@ -195,7 +195,7 @@ private:
     const WriteGuard::Case m_known;
     const std::shared_ptr<const Writes> m_writes;
     quint32 m_next = 0;
-    std::vector<Write> m_group; // the one before m_next
+    std::vector<Write> m_group; // the writes of group m_next - 1
     size_t m_inGroup = 0;
     WriteExaminer m_examiner;
     FolderSamples m_samples;
@@ -215,7 +215,7 @@ WriteExaminer::WriteExaminer(WriteGuard &guard)
 
 void WriteExaminer::add(const Write &write)
 {
-    if (write.quiet || write.isDirectory()) // a quiet write only renews what was asked about when it was set
+    if (write.quiet || write.isDirectory()) // a quiet write only renews a TTL that was reviewed earlier
         return;
     const QByteArray before = write.expected ? write.expected->value : QByteArray();
     if (write.isUndo)
@@ -249,14 +249,14 @@ Call<void> WriteExaminer::finish(KeyStore &store, const WriteGuard::Case &known)
     for (const QByteArray &prefix : prefixes) {
         steps.push_back({.range = KeyRange::prefix(prefix), .limit = neighboursRead});
         steps.push_back({.range = KeyRange::prefix(prefix + namespaceObjectFolder),
-                         .limit = 1}); // every cluster has some
+                         .limit = 1}); // every cluster has a Namespace object
     }
     return chained<void>(readSteps(store, std::move(steps)), &m_guard,
                          [known, examined = *this](const Result<std::vector<Entry>> &neighbours) {
                              if (!neighbours)
                                  return answered<void>(unsent(neighbours.error()));
                              WriteExaminer all = examined;
-                             std::set<QByteArray> owned; // folders and prefixes
+                             std::set<QByteArray> owned; // folders and prefixes that hold Kubernetes objects
                              for (const Entry &entry : *neighbours) {
                                  if (storedObject(entry.value))
                                      owned.insert({usualResourceFolder(entry.key), prefixOf(entry.key)});

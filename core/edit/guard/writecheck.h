@@ -15,11 +15,10 @@ namespace etcdscope {
 class Journal;
 class KeyStore;
 
-/// Collects the effects of writes whose former values are known.
+/// Collects the effects of writes on a Kubernetes API server. The writes' previous values must be known.
 class WriteExaminer final
 {
 public:
-    /// `guard` is borrowed.
     explicit WriteExaminer(WriteGuard &guard);
 
     void add(const Write &write);
@@ -29,19 +28,18 @@ public:
     void setPartial() { m_effects.isPartial = true; }
     void setRevocation() { m_effects.revokesLease = true; }
 
-    /// Reads a few keys of each usualResourceFolder() that gets other values, to see whether it holds stored
-    /// objects. For a built-in resource, it is enough that the prefix does. Then it asks the guard, if
-    /// there is something to ask.
+    /// Asks the guard to confirm the effects. If plain values are written to a usualResourceFolder(), it
+    /// first reads a few keys there to see whether the folder holds Kubernetes objects. For a built-in
+    /// resource, objects anywhere below the prefix are enough.
     [[nodiscard]] Call<void> finish(KeyStore &store, const WriteGuard::Case &known) const;
 
 private:
     WriteGuard &m_guard;
     ObjectReader m_reader;
     WriteEffects m_effects;
-    std::map<QByteArray, WriteEffects::Finding> m_strangers; // by folder
+    std::map<QByteArray, WriteEffects::Finding> m_strangers; // writes of non-objects, by resource folder
 };
 
-/// The writes that checkWrites() looks at.
 struct CheckedWrites
 {
     std::shared_ptr<const Writes> writes;
@@ -49,15 +47,14 @@ struct CheckedWrites
     bool isRevocation = false; ///< the keys are deleted by revoking their lease
 };
 
-/// Whether taking back the run `undone` is an undo. It is not for 0, and not for a redo: the undo of an undo.
+/// Whether reverting the run with the id `undone` is an undo. False for 0, and for a redo (undoing an undo).
 [[nodiscard]] bool isUndoOf(const Journal &journal, quint64 undone);
 
 /// Finds the WriteEffects, and passes them to WriteGuard::confirm(). The call succeeds if the writes may be
-/// sent. It is not active if that is clear at once. Writes go through a WriteReview instead, which calls
-/// this.
+/// sent, and is inactive if that is clear at once. To send writes, use WriteReview, which calls this.
 ///
-/// Writes without values are judged by samples, which are read: the first key of some hundred folders, and of
-/// each usualResourceFolder(). What the user may not read is not judged.
+/// If the previous values are not known, it reads samples: the first key of up to 256 folders, and of each
+/// usualResourceFolder(). Keys that the user may not read are not checked.
 [[nodiscard]] Call<void> checkWrites(KeyStore &store, WriteGuard &guard, const CheckedWrites &checked,
                                      const WriteGuard::Case &known);
 

@@ -19,11 +19,11 @@ struct WriteFindings
 {
     WriteEffects effects = {};
     ProblemReport problems = {};
-    bool isProduction = false; ///< and the user has not confirmed the writes there
+    bool isProduction = false; ///< the cluster is production, and the user has not confirmed that yet
 };
 
-/// Asks the user about the findings of a WriteReview, and remembers the answers. Each KeySpace owns one. A
-/// guard without a question, as in subcommands, asks nothing.
+/// Asks the user about the findings of a WriteReview, and remembers the answers. Each KeySpace owns one.
+/// Until setQuestion() is called, it lets every write pass. Subcommands never call that.
 class WriteGuard final : public QObject
 {
     Q_OBJECT
@@ -34,13 +34,13 @@ public:
     using Question = std::function<Call<bool>(const WriteFindings &)>;
     using Validator = std::function<Call<ProblemReport>(std::shared_ptr<const Writes>)>;
 
-    /// What is known of some writes besides their WriteEffects. The default suits a request that is no Write,
-    /// and has a sheet of its own.
+    /// The inputs of confirm() besides the WriteEffects. The defaults suit a request with its own
+    /// confirmation sheet, such as a typed transaction.
     struct Case
     {
         quint64 run = 0;             ///< a RunTag::id; 0 = the answer is not remembered
-        ProblemReport problems = {}; ///< that the user has not seen
-        bool isConfirmed = true;     ///< these two are as in Consent
+        ProblemReport problems = {}; ///< the problems that the user has not seen yet
+        bool isConfirmed = true;     ///< see Consent, also for bypassesApiServer
         bool bypassesApiServer = false;
     };
 
@@ -49,16 +49,16 @@ public:
     void setQuestion(Question question, bool isProduction, ObjectReader reader = {});
     [[nodiscard]] bool hasQuestion() const { return bool(m_question); }
     void setValidator(Validator validator) { m_validator = std::move(validator); }
-    /// Finds the problems of writes for which the Consent has none.
+    /// Finds the problems of the writes. WriteReview calls it if Consent::problems is not set.
     [[nodiscard]] Call<ProblemReport> validate(std::shared_ptr<const Writes> writes) const;
 
-    /// Succeeds if there is nothing to ask, or if the user confirms. Otherwise the error is isDeclined(). It
-    /// is not active if there is nothing to ask. A run is asked about again only for a new kind of finding,
-    /// or a greater WriteEffects::harm().
+    /// Succeeds if the user confirms, and otherwise fails with an isDeclined() error. The call is inactive if
+    /// there is nothing to ask. The same run prompts again only for a new kind of finding, or a greater
+    /// WriteEffects::harm().
     [[nodiscard]] Call<void> confirm(const WriteEffects &effects, const Case &known);
 
     [[nodiscard]] const ObjectReader &reader() const { return m_reader; } ///< may be null
-    /// The prefixes below which API servers are known to keep objects. They count like the usual ones.
+    /// Prefixes where Kubernetes objects were found. They are guarded like the usual /registry/.
     void setFoundPrefixes(const QByteArrayList &prefixes) { m_foundPrefixes = prefixes; }
     [[nodiscard]] const QByteArrayList &foundPrefixes() const { return m_foundPrefixes; }
 

@@ -79,7 +79,7 @@ void WriteReview::assignLeases(LeaseAssignment assign)
     m_writes = std::make_shared<LeasedWrites>(m_writes, std::move(assign));
 }
 
-/// A quiet write renews what was reviewed when it was set.
+/// A single quiet write only renews a TTL. That TTL was reviewed when it was set.
 bool WriteReview::onlyRenews() const
 {
     if (m_writes->size() != 1)

@@ -13,23 +13,22 @@ namespace etcdscope {
 class KeyStore;
 class WriteGuard;
 
-/// Writes, and the one review that they must pass: problems, app rules, a lost lease, changed secrets,
-/// Kubernetes and production. A WriteRun takes its writes from nothing else, and sends none before pass().
+/// Holds writes, and reviews them for problems, app rules, a lost lease, changed secrets, Kubernetes and
+/// production. Every WriteRun is made from a review, and sends nothing until checkAndConfirm() succeeds.
 class WriteReview final
 {
 public:
-    /// Gives a write of a group the lease that was granted for its time to live.
+    /// Replaces the TTL of a write in `group` with the lease that was granted for that TTL.
     using LeaseAssignment = std::function<void(quint32 group, LeaseChoice &, TimeToLive &)>;
 
-    /// `store` and `guard` are borrowed. `tag` names the run in the journal. `isPart` = more writes follow
-    /// with the same tag.
+    /// `tag` names the run in the journal. `isPart` means that more writes follow with the same tag.
     WriteReview(KeyStore &store, WriteGuard &guard, const RunTag &tag, std::shared_ptr<const Writes> writes,
                 Consent consent, bool isPart = false);
 
-    /// Succeeds if the writes may be sent, after a question about whatever the Consent does not cover. It is
-    /// not active if that is clear at once, or if they have passed before. Cancelling withdraws the question.
+    /// Asks the user about whatever the Consent does not cover, and succeeds if the writes may be sent. The
+    /// call is inactive if that is clear at once, or was confirmed before. Cancelling withdraws the question.
     [[nodiscard]] Call<void> pass() const;
-    /// Leases are granted after pass(), so that none runs out while the user decides.
+    /// Call it after checkAndConfirm(). A lease that is granted earlier could expire while the user decides.
     void assignLeases(LeaseAssignment assign);
 
     [[nodiscard]] KeyStore &store() const { return *m_store; }
@@ -45,7 +44,7 @@ private:
     std::shared_ptr<const Writes> m_writes;
     Consent m_consent;
     bool m_isPart;
-    std::shared_ptr<bool> m_hasPassed = std::make_shared<bool>(false); // by any copy
+    std::shared_ptr<bool> m_hasPassed = std::make_shared<bool>(false); // shared by all copies
 };
 
 } // namespace etcdscope

@@ -237,8 +237,8 @@ Call<ProblemReport> validateWrites(KeySpace &keys, std::vector<Write> writes, Ca
     return chained<ProblemReport>(
         chained<std::vector<Entry>>(std::move(apps), &keys, awaitSiblings), &keys,
         [=, &keys](const Result<std::vector<Entry>> &read) {
-            // The call's continuation holds the only reference, so the worker notices when the call has
-            // ended.
+            // Only the continuation below owns `wanted`. Cancelling the call frees it, which stops the
+            // worker.
             const auto wanted = std::make_shared<bool>();
             const auto work = [=, isWanted = std::weak_ptr(wanted), entries = *read,
                                rules = keys.preferences().rules()] {

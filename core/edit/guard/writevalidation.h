@@ -17,56 +17,56 @@ class KeySpace;
 /// cannot be read within three seconds.
 [[nodiscard]] Call<Siblings> readSiblings(KeySpace &keys, const QByteArray &key);
 
-/// Changes that are judged together by the definitions of apps.
+/// A set of changes to check against the rules of apps.
 struct AppCheck
 {
     static constexpr qsizetype maxCount = 100'000;
-    /// Stands for the lease that a write with a TTL will be granted.
+    /// A placeholder id for the lease that a write with a TTL will be granted.
     static constexpr qint64 newLease = 1;
 
-    KeyRanges bounds = {};                    ///< all changed keys are in them
+    KeyRanges bounds = {};                    ///< ranges that contain all changed keys
     std::function<AppChanges()> changes = {}; ///< runs on a worker
-    qsizetype count = 1;                      ///< above maxCount, the result is "not checked"
+    qsizetype count = 1;                      ///< of changes; above maxCount, the result is "not checked"
     bool onlyRemoves = false;
 
-    /// `changes` are in order. They are judged as if `earlier` were applied with them.
+    /// `changes` must be sorted by key. They are checked as if the `earlier` changes were applied too.
     [[nodiscard]] static AppCheck of(const StagedChanges &changes, const StagedChanges &earlier = {});
     [[nodiscard]] static AppCheck of(const Write &write) { return of(StagedChanges{sharedChange({write})}); }
     [[nodiscard]] static AppCheck ofRemoval(const KeyRanges &keys);
 
-    /// If not, run() finds problems only in an app that the changes create. So a caller can go on at once.
+    /// If false, run() can find problems only in an app that the changes create, so a caller need not wait.
     [[nodiscard]] bool concerns(const KeySpace &keys) const;
-    /// concerns(), or the changes are few and may create an app.
+    /// True if mayAffectKnownApp(), or if the changes are few and may create an app.
     [[nodiscard]] bool isWorthRunning(const KeySpace &keys) const;
-    /// See AppChecker::check(). Finds nothing in a key space without one.
+    /// See AppChecker::check(). Finds nothing if the key space has no AppChecker.
     [[nodiscard]] Call<AppProblems> run(KeySpace &keys) const;
 };
 
-/// Returns a key as a write that does not delete it leaves it.
+/// Returns the key, value and lease that result from `write`, which must not be a deletion.
 [[nodiscard]] Entry entryOf(const Write &write);
 
-/// Returns all problems of `key`, and removes it from `apps`.
+/// Removes the problems of `key` from `apps`, and returns them combined with the `general` problems.
 [[nodiscard]] Problems takeProblems(AppProblems &apps, const QByteArray &key, const Problems &general);
 
-/// Adds to `report` all that is wrong with one write: its problems, those that `apps` has for its key, a lost
-/// lease, and changed secrets. Removes the key from `apps`. Call it on a worker.
+/// Adds the findings for one write to `report`: validation problems, the key's problems in `apps`, a lost
+/// lease, and the number of changed secrets. Removes the key from `apps`. Call it on a worker.
 void judgeWrite(const Write &write, const Encoding &encoding, const Siblings &siblings, AppProblems &apps,
                 ProblemReport &report, CheckMode mode = {});
-/// The same without counting the secrets, for a caller that compares the two values anyway.
+/// As addWriteToReport(), without counting changed secrets. For a caller that compares the values anyway.
 void addWriteProblems(const Write &write, const Encoding &encoding, const Siblings &siblings,
                       AppProblems &apps, ProblemReport &report, CheckMode mode = {});
 
-/// Judges the writes that give a key another value, on a worker, which cancelling stops. Renames and
-/// unchanged values are left out. The siblings are read for the first 16 folders. The report also has what
-/// `apps` finds for keys with `prefix`.
+/// Validates the writes that change a value, except renames, on a worker. Cancelling stops the worker.
+/// Sibling keys are read for the first 16 folders. The report also gets the problems that `apps` finds in
+/// other keys that begin with `prefix`.
 [[nodiscard]] Call<ProblemReport>
 validateWrites(KeySpace &keys, std::vector<Write> writes,
                Call<AppProblems> apps = answered<AppProblems>(AppProblems()), const QByteArray &prefix = {},
                CheckMode mode = {});
 
-/// The same for the writes of a run, with the rules of apps. It is the WriteGuard::Validator of a key space.
+/// As validateWrites(), for the writes of a run, with the rules of apps. It is the WriteGuard::Validator.
 [[nodiscard]] Call<ProblemReport> validateRun(KeySpace &keys, std::shared_ptr<const Writes> writes);
-/// The same for the writesToValidate() of `changes`.
+/// As validateWrites(), for the writesToValidate() of `changes`.
 [[nodiscard]] Call<ProblemReport> validateChanges(KeySpace &keys, const StagedChanges &changes,
                                                   Call<AppProblems> apps, const QByteArray &prefix = {},
                                                   CheckMode mode = {});

@@ -17,7 +17,7 @@ namespace etcdscope {
 
 namespace {
 
-/// Returns the beginning of the character or the escape of JSON that has the byte `at`.
+/// Returns the offset where the character or JSON escape that contains the byte `at` begins.
 qsizetype startOfJsonCharacter(QByteArrayView json, qsizetype at)
 {
     constexpr qsizetype longestEscape = 12;
@@ -167,7 +167,7 @@ QByteArray ReplaceModel::maskedPart(const KeyMatches &key, qsizetype begin, qsiz
 ReplaceModel::Excerpt ReplaceModel::excerptAt(int row) const
 {
     constexpr qsizetype maxBefore = 28;
-    constexpr qsizetype maxAfter = 1'300; // more than excerptText() shows, also of escapes
+    constexpr qsizetype maxAfter = 1'300; // bytes; more than excerptText() shows, even if all are escapes
     const QByteArrayView text = keyAt(row).text;
     const TextReplacement &match = keyAt(row).matches[matchAt(row)].replacement;
     const auto isInLine = [text](qsizetype at) {

@@ -38,10 +38,10 @@ public:
 
     using QAbstractListModel::QAbstractListModel;
 
-    /// Inserts either the skipped keys of an ascending list, or the others.
+    /// `keys` must be sorted. Inserts only its skipped keys if `takesSkipped`, and otherwise only the rest.
     void add(const QList<KeyMatches> &keys, bool takesSkipped);
-    /// Removes all rows. A match that was unchecked is unchecked again when it is added again. If its key has
-    /// another text by then, all matches of that key are.
+    /// Removes all rows, but remembers the unchecked matches, which stay unchecked when they are added again.
+    /// If such a key's text has changed by then, all its matches are unchecked.
     void clear();
     void forgetUnchecked() { m_unchecked.clear(); }
     /// The excerpts are masked by these rules; null = not at all.

@@ -89,7 +89,7 @@ void ReplacePage::connectParts()
     connect(&m_keys.preferences(), &Preferences::changed, this, takeSecrets);
     takeSecrets();
     connect(&m_matches->keys(), &ReplaceModel::dataChanged, this, &ReplacePage::validate);
-    // Expanding a key moves the rows that are being collected.
+    // Expanding or collapsing a key shifts the rows, so restart a validation that is still collecting them.
     for (const auto signal : {&ReplaceModel::rowsInserted, &ReplaceModel::rowsRemoved})
         connect(&m_matches->keys(), signal, this, [this] {
             if (m_collectingToValidate.isActive())
@@ -176,7 +176,7 @@ void ReplacePage::keyPressEvent(QKeyEvent *event)
         QWidget::keyPressEvent(event);
 }
 
-/// The rows stay until the next search begins, but can no longer be staged.
+/// Marks the results as outdated. The rows stay until the next search begins, but cannot be staged.
 void ReplacePage::invalidate()
 {
     if (!isVisible())
@@ -346,7 +346,7 @@ void ReplacePage::cancelStaging()
 {
     m_collecting.cancel();
     m_staging.cancel();
-    validate(); // there is no scan now, so this only ends the validation
+    validate(); // without a scan, this only cancels the validation and clears its problems
 }
 
 void ReplacePage::finishStaging(const StagedChanges &changes, const QString &refusal)
@@ -354,12 +354,12 @@ void ReplacePage::finishStaging(const StagedChanges &changes, const QString &ref
     m_problem = refusal;
     if (!refusal.isEmpty())
         return updateStatus();
-    // Only put() merges with what is pending, but add() is much faster.
+    // Use the much faster add() if no key has pending work. Only put() merges with staged changes and edits.
     PendingChanges &pending = m_keys.pending();
     if (std::ranges::none_of(changes, [&pending](const SharedChange &change) {
             return pending.stage().find(change->write.key) || pending.drafts().contains(change->write.key);
         })) {
-        (void)pending.add(changes); // nothing is in its way
+        (void)pending.add(changes); // no change can be left out
     } else {
         std::vector<Write> writes;
         writes.reserve(size_t(changes.size()));

@@ -36,11 +36,10 @@ class ReplacePage final : public QWidget
     Q_DISABLE_COPY_MOVE(ReplacePage)
 
 public:
-    /// Borrows `link`.
     ReplacePage(Link &link, QWidget *parent);
 
-    /// Searches the keys with `prefix`. A `limit` narrows that to selected keys or to the results of a query,
-    /// until the user turns it off. The text of a search in values becomes the text to find.
+    /// Searches the keys with `prefix`. `limit` narrows that to selected keys or a query's results, until the
+    /// user turns it off. If that query is a plain search in values, its text becomes the text to find.
     void setScope(const QByteArray &prefix, const std::optional<ReplaceScope> &limit);
     void focusSearch();
 
@@ -91,8 +90,8 @@ private:
     ReplaceDiff *m_diff;
     ProblemList *m_problems;
     ReplaceScope m_limit;
-    QString m_problem; // with the fields, or with staging
-    QTimer m_pause;    // until typing pauses
+    QString m_problem; // the message for invalid input, or for failed staging
+    QTimer m_pause;    // delays the search until typing pauses
     QTimer m_progress;
     QElapsedTimer m_scanning;
     bool m_isSlow = false; // the last search took long on a slow link, so only Enter starts the next
