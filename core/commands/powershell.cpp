@@ -13,10 +13,10 @@ namespace etcdscope {
 
 namespace {
 
-// A command line of Windows has at most 32,767 characters. That leaves room for a key, a value and options.
+// Windows allows 32,767 characters per command line. With this limit, a key, a value and options all fit.
 constexpr qsizetype longestPowerShellArgument = 8'000;
 
-/// PowerShell takes curly quotes for quotes, and the console of Windows drops some other signs from a paste.
+/// PowerShell treats curly quotes as quotes, and the Windows console drops some other symbols from a paste.
 bool survivesPaste(QChar c)
 {
     return c.unicode() < 0x80 || c.isLetterOrNumber();
@@ -35,7 +35,7 @@ bool isPowerShellArgument(QByteArrayView bytes)
         !isPasteable(bytes))
         return false;
     const QString text = wholeText(bytes);
-    // 5.1 puts quotes around an argument with a blank, and the backslash then escapes the closing one.
+    // PowerShell 5.1 quotes an argument that has a space. A final backslash would escape the closing quote.
     return text != u"--%" &&
            (!text.endsWith(u'\\') || std::ranges::none_of(text, [](QChar c) { return c.isSpace(); }));
 }
@@ -45,7 +45,7 @@ QString powerShellWord(const QString &text)
     if (!isPowerShellArgument(text.toUtf8()))
         return QStringLiteral("$(throw 'PowerShell cannot pass an argument exactly that is empty or long, or "
                               "has a double quote, a control character, or a blank and a final backslash')");
-    // Without quotes, 1e3 is a number, and -a.b is two arguments.
+    // Matches words that need no quotes. Unquoted, PowerShell would read 1e3 as a number and split -a.b.
     static const QRegularExpression bare(QStringLiteral(R"(\A([A-Za-z/][A-Za-z0-9/._-]*|--[a-z][a-z-]*)\z)"));
     if (bare.match(text).hasMatch())
         return text;
@@ -85,8 +85,8 @@ QString powerShellInput(const QString &lines)
     return text + QLatin1String(" | ");
 }
 
-// PowerShell 5.1 has two sources of the mark: the global $OutputEncoding, and a console with the code page
-// 65001. The console keeps that code page here.
+// PowerShell 5.1 can put a byte order mark before piped text, because of the global $OutputEncoding or a
+// console with code page 65001 (UTF-8). This turns off both, but leaves the console's code page unchanged.
 QString powerShellPipeSetup()
 {
     return QStringLiteral("$encoding = $global:OutputEncoding; "

@@ -14,7 +14,7 @@ namespace etcdscope {
 
 namespace {
 
-// A terminal takes 4,095 bytes a line for a shell without an editor of its own, such as dash.
+// Long words are split at this length. In shells such as dash, the terminal limits a line to 4,095 bytes.
 constexpr qsizetype longestPiece = 800;
 
 bool isBare(char byte)
@@ -23,7 +23,7 @@ bool isBare(char byte)
     return isLetter || std::string_view("0123456789/._-:,@+%").find(byte) != std::string_view::npos;
 }
 
-/// Octal, because its three digits end by themselves.
+/// Uses octal, because an octal escape ends after three digits and cannot swallow the next character.
 void appendOctal(QString &text, uchar byte)
 {
     text += QLatin1Char('\\');
@@ -49,7 +49,7 @@ QString quoted(QByteArrayView bytes)
     return word + QLatin1Char('\'');
 }
 
-/// The inside of a literal of Go or Python. Without `hasShortEscapes`, every escape is `\xNN`.
+/// Escapes bytes for a Go or Python literal, without the quotes. `hasShortEscapes` allows `\n` for `\x0a`.
 QString asciiLiteral(QByteArrayView bytes, bool hasShortEscapes = true)
 {
     QByteArray text;
@@ -73,7 +73,7 @@ bool isPasteable(QByteArrayView bytes)
         return false;
     const QList<uint> text = wholeText(bytes).toUcs4();
     return std::ranges::all_of(text, [](char32_t c) {
-        return QChar::isPrint(c) && c != U'\u2028' && c != U'\u2029'; // separators of lines
+        return QChar::isPrint(c) && c != U'\u2028' && c != U'\u2029'; // Unicode line separators
     });
 }
 
@@ -88,7 +88,7 @@ QString printfs(QByteArrayView bytes)
     for (const char c : bytes) {
         if (format.size() > longestPiece)
             finish();
-        // bash looks for commands of its history behind '!', and a format that starts with '-' is an option.
+        // bash expands '!' from its history, and printf would read a leading '-' as an option.
         const bool isSpecial = c == '\'' || c == '\\' || c == '!';
         const bool beginsOption = c == '-' && format.isEmpty();
         if (c < ' ' || c >= 0x7f || isSpecial || beginsOption)

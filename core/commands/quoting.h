@@ -6,19 +6,18 @@
 
 namespace etcdscope {
 
-/// Whether the bytes are text that reaches a shell as it is when it is pasted between quotes.
+/// Whether the bytes are printable UTF-8, which survives being pasted into a shell between quotes.
 [[nodiscard]] bool isPasteable(QByteArrayView bytes);
-/// Returns shell commands that print the bytes, one a line.
+/// Returns `printf` commands, one per line, that together print the bytes.
 [[nodiscard]] QString printfs(QByteArrayView bytes);
-/// Returns a text as one word for a POSIX shell, quoted if needed. Line ends at its end are lost.
+/// Returns the text as one word for a POSIX shell, quoted if needed. Trailing line breaks are lost.
 [[nodiscard]] QString shellWord(const QString &text);
-/// The same for bytes without a NUL. A long word goes on in the next line, even if it needs no quotes.
+/// Like shellWord(), for bytes without a NUL. A long word is always split over several lines.
 [[nodiscard]] QString shellBytes(QByteArrayView bytes);
 
-/// Returns a string literal of Go with exactly these bytes. It has no invisible characters: a line break is
-/// `\n`.
+/// Returns a Go string literal with exactly these bytes. Invisible characters are escaped.
 [[nodiscard]] QString goLiteral(QByteArrayView bytes);
-/// The same as a bytes literal of Python.
+/// Returns a Python bytes literal with exactly these bytes.
 [[nodiscard]] QString pythonLiteral(QByteArrayView bytes);
 /// A literal of Go in plain ASCII, whose only escape is `\xNN`.
 [[nodiscard]] QString goHexLiteral(QByteArrayView bytes);

@@ -19,7 +19,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Writes the steps of one task. Lines and variables collect until finish() makes a step of them.
+/// Builds the steps of a RestoreTask. Lines and variables are collected until finishStep() makes a step.
 class RestorePlan
 {
 public:
@@ -67,8 +67,6 @@ private:
     static constexpr QLatin1String manifests{"/etc/kubernetes/manifests"};
     static constexpr QLatin1String stoppedManifests{"/etc/kubernetes/stopped"};
 
-    // --- the goals ---
-
     void restoreSnapshot()
     {
         const bool isRefused = isEmbedded() && !m_task.hasChecksum;
@@ -77,7 +75,7 @@ private:
             finish(AddChecksum);
         stop(StopAll);
         if (isEmbedded()) {
-            // k3s changes into its data folder first, and with S3 backups it looks the path up in the bucket.
+            // k3s resolves a relative path in its data folder, and in the S3 bucket unless S3 is off.
             m_lines += u"snapshot=$(realpath %1)"_s.arg(word(path, "SNAPSHOT"));
             resetCluster(uR"( --cluster-reset-restore-path="$snapshot" --etcd-s3=false)"_s);
             finish(Restore);
@@ -104,7 +102,7 @@ private:
         if (cluster.empty())
             restore({}, {}, path);
         m_lines += orFail(u"[ -e %1 ]"_s.arg(tokenFile()), u"This plan has not restored this member."_s);
-        // The service is only ready when a majority runs.
+        // Use --no-block, because etcd only reports ready once a majority of the members is running.
         m_lines += isKubeadm() ? u"mv %1/etcd.yaml %2"_s.arg(stoppedManifests, manifests)
                                : service("start --no-block");
         finish(StartRestored);
@@ -119,7 +117,7 @@ private:
         m_lines += u"cp -a %1/member %2"_s.arg(data, newFolder(isEmbedded() ? serverFolder() : data, "copy"));
         finish(CopyData, m_subject);
 
-        // Without its data, a member would start as an empty cluster.
+        // Fail if the data is missing, because the member would then start as an empty cluster.
         m_lines += u"ls -d %1/member/wal"_s.arg(dataDirectory());
         if (isEmbedded())
             resetCluster({});
@@ -161,15 +159,13 @@ private:
         check(cluster);
     }
 
-    // --- steps ---
-
     void stop(RestoreStep::Kind kind, const Member &member = {})
     {
         if (isPlain() && kind == StopAll)
             finish(StopClients);
         if (!isKubeadm())
             m_lines += service("stop");
-        if (m_installation == Installation::Rke2) // its etcd is a pod, which outlives the service
+        if (m_installation == Installation::Rke2) // RKE2's etcd pod outlives the service
             m_lines += u"rke2-killall.sh"_s;
         if (isKubeadm()) {
             m_lines += {"mkdir -p "_L1 + stoppedManifests, "cd "_L1 + manifests,
@@ -181,7 +177,7 @@ private:
         finish(kind, member);
     }
 
-    /// Returns the path of the file to restore.
+    /// Adds a step that unpacks the snapshot, if it is packed. Returns the path of the file to restore.
     QString unpacked()
     {
         QString path = m_task.snapshotPath;
@@ -205,7 +201,7 @@ private:
         return path;
     }
 
-    /// The old data is only moved when the new data is there.
+    /// Restores into a new folder first, so the old data is moved away only after that has succeeded.
     void restore(const Member &member, const std::vector<Member> &cluster, const QString &path)
     {
         const bool hasEtcdutl = m_version.isNull() || m_version >= QVersionNumber(3, 5);
@@ -222,11 +218,11 @@ private:
         const QString data = dataDirectory();
         m_lines += orFail(u"[ ! -e %1 ]"_s.arg(tokenFile()),
                           u"This plan was already used here. For a new one, open Restore Commands again."_s);
-        // A file records no patch release, and the tool may be of another one.
+        // The snapshot's version does not show whether the installed tool has these flags, so check its help.
         m_lines += {u"set -- --bump-revision=1000000000 --mark-compacted"_s,
                     tool + "--help 2>&1 | grep bump-revision >/dev/null ||\n"
                            "    { set --; echo 'Warning: this tool cannot bump the revision.' >&2; }"_L1};
-        if (isKubeadm()) // any other data directory has to exist, because it tells the service's user
+        if (isKubeadm()) // elsewhere the directory must exist, because chown below copies its owner
             m_lines += "mkdir -p -m 700 "_L1 + data;
         m_lines += {"new="_L1 + newFolder(data, "new"), continued(parts),
                     u"chown -R \"$(stat -L -c %u:%g "_s + data + ")\" \"$new\""_L1};
@@ -242,8 +238,8 @@ private:
             return;
         etcdctl(cluster, u"alarm list"_s);
         if (std::ranges::count(m_task.alarms, "NOSPACE"_ba, &Alarm::kind) > 0) {
-            // A repeated compaction is refused, but first waits until the member has finished the earlier
-            // one.
+            // Compact through each member. A repeated compaction is refused, but only after that member has
+            // finished the first one, so its defragmentation does not start too early.
             m_lines += uR"sh(export ETCDCTL_COMMAND_TIMEOUT=10m
   revision=$(etcdctl endpoint status -w fields | awk '/^"Revision"/ { print $3; exit }')
   urls=$(printenv ETCDCTL_ENDPOINTS | sed 's/,/ /g')
@@ -256,8 +252,8 @@ private:
         finish(ClearAlarms);
     }
 
-    /// `cluster` are the members that are there by now. A learner that fails to start cannot cost them their
-    /// quorum.
+    /// Adds `member` to the current members in `cluster`. It joins as a learner if etcd supports that, so the
+    /// cluster keeps its quorum if the member fails to start.
     void join(const Member &member, std::vector<Member> cluster)
     {
         if (isEmbedded()) {
@@ -295,7 +291,7 @@ private:
         check(cluster);
     }
 
-    /// Asks each voter by its own address, because --cluster would miss a member that is in another cluster.
+    /// Queries each voter at its own address. `etcdctl --cluster` would miss one that is in another cluster.
     void check(std::vector<Member> voters)
     {
         std::erase_if(voters, [](const Member &member) { return member.isLearner; });
@@ -308,7 +304,7 @@ private:
             {uR"sh(values() { printf '%s\n' "$reply" | grep "^\"$1\" " | cut -d' ' -f3 | sort -u; })sh"_s,
              uR"sh(same() { [ "$(values "$1" | wc -l)" -eq 1 ]; })sh"_s,
              u"reply=$(etcdctl endpoint status -w fields)"_s,
-             // The halves of a forced split have the same ID.
+             // Compare leaders too: after --force-new-cluster, both halves have the same cluster ID.
              orFail(u"same ClusterID && same Leader"_s, u"The members are not in one cluster."_s),
              orFail(u"[ \"$(values MemberID | wc -l)\" -eq %1 ]"_s.arg(count),
                     u"The endpoints do not match the voting members."_s)};
@@ -325,8 +321,6 @@ private:
         finish(Check);
     }
 
-    // --- lines ---
-
     void resetCluster(const QString &flags)
     {
         m_variables += u"SERVER_FLAGS"_s;
@@ -334,12 +328,11 @@ private:
             {u"eval \"set -- $SERVER_FLAGS\""_s, m_program + " server \"$@\" --cluster-reset"_L1 + flags};
     }
 
-    /// Starts the service with its own flags and `flags`, which are words for the shell.
+    /// Starts etcd with `flags` added to its usual flags. `flags` are already quoted for the shell.
     void start(const QStringList &flags)
     {
         if (isKubeadm()) {
-            // The flags follow the line "- etcd" of a copy of the manifest, and replace those of the same
-            // name.
+            // awk copies the manifest, inserts the flags after "- etcd", and drops flags of the same name.
             m_lines += {"cd "_L1 + stoppedManifests, "printf '%s\\n' "_L1 + flags.join(u' ') + " > flags"_L1,
                         uR"(awk 'NR == FNR { flag[++n] = $0; split($0, part, "="); given[part[1]]; next }
     { split($2, part, "=") } part[1] in given { next } { print }
@@ -361,11 +354,11 @@ private:
         m_lines += {u"systemctl daemon-reload"_s, service("restart")};
     }
 
-    /// A data directory is often a mount point, so the old data stays inside it.
+    /// Moves the old data into a subfolder, because the data directory itself is often a mount point.
     void moveAside()
     {
         const QString parent = isEmbedded() ? serverFolder() : dataDirectory();
-        // On the wrong host, or with DATA_DIR from an earlier step, this would be the survivor's data.
+        // Refuse data that etcd has locked. With a wrong host or DATA_DIR, it is the surviving member's.
         m_lines +=
             u"if [ -f %1 ] && ! flock -n %1 true; then\n    echo 'etcd is using this data' >&2; exit 1\n  fi"_s
                 .arg(parent + (isEmbedded() ? "/db/etcd"_L1 : ""_L1) + "/member/snap/db"_L1);
@@ -373,7 +366,7 @@ private:
             parent + (isEmbedded() ? "/db"_L1 : "/member"_L1), newFolder(parent, "old"));
     }
 
-    /// Variables instead of flags, because etcdctl refuses a flag whose variable is set in the user's shell.
+    /// Passes options as variables, because etcdctl refuses a flag whose variable the user has already set.
     void etcdctl(const std::vector<Member> &members, const QString &arguments)
     {
         QStringList endpoints;
@@ -398,7 +391,7 @@ private:
         m_lines += "etcdctl "_L1 + arguments;
     }
 
-    /// The subshell keeps a failure from running the next line, and from closing the user's shell.
+    /// Ends a step. Its lines run in a subshell with `set -e`, so a failure does not close the user's shell.
     void finish(RestoreStep::Kind kind, const Member &member = {})
     {
         QStringList lines = std::exchange(m_lines, {});
@@ -417,8 +410,6 @@ private:
                            .settings = std::exchange(m_settings, {})});
     }
 
-    // --- words ---
-
     QString variable(const char *name)
     {
         m_variables += QLatin1String(name);
@@ -430,7 +421,7 @@ private:
     }
     QString nameOf(const Member &member) { return word(member.name, "MEMBER_NAME"); }
     QString peersOf(const Member &member) { return word(member.peerUrls.join(u','), "PEER_URL"); }
-    /// A placeholder does no harm: IDs come from peer URLs, and a member publishes its name when it starts.
+    /// Falls back to "member-ID". That is harmless: IDs come from peer URLs, and the name is set at startup.
     [[nodiscard]] QString uniqueName(const Member &member) const
     {
         const auto isNamesake = [&member](const Member &other) {
@@ -452,7 +443,7 @@ private:
                 peers += uniqueName(member) + u'=' + url;
         }
         const QString text = peers.join(u',');
-        // A line break would add lines to a manifest.
+        // Use the variable if the text has a line break, which would inject lines into etcd.yaml.
         return word(isPasteable(text.toUtf8()) ? text : QString(), "INITIAL_CLUSTER");
     }
     QString dataDirectory()
@@ -490,7 +481,7 @@ private:
     const RestoreTask &m_task;
     const Installation m_installation;
     const QVersionNumber m_version;
-    const QString m_program; // that has etcd built in
+    const QString m_program; // "k3s" or "rke2", which embed etcd; otherwise empty
     Member m_subject;
     std::vector<Member> m_others;
     QStringList m_lines;

@@ -13,20 +13,19 @@
 
 namespace etcdscope {
 
-/// How etcd was set up.
 enum class Installation { Plain, Kubeadm, K3s, Rke2 };
 
 /// A random --initial-cluster-token. With a token that was used before, the cluster would get the same ID
 /// again, and accept a member that returns with its old data.
 [[nodiscard]] QString freshClusterToken();
 
-/// What is to be done to a cluster, and what is known of it. Empty or 0 = not known.
+/// The goal of a recovery, and the known facts about the cluster. An empty or zero field means unknown.
 struct RestoreTask
 {
     enum class Goal {
         RestoreSnapshot, ///< a new cluster from a file
-        SaveSurvivor,    ///< the quorum is lost: the files of `memberId` become a snapshot, to be restored
-        KeepSurvivor,    ///< the quorum is lost: `memberId` is forced to go on alone, and the others join it
+        SaveSurvivor,    ///< quorum is lost: save the files of `memberId` as a snapshot, to restore later
+        KeepSurvivor,    ///< quorum is lost: force `memberId` to run alone, then let the others rejoin
         ReplaceMember,   ///< the others have a quorum: `memberId` leaves, and joins again without its data
     };
 
@@ -35,17 +34,16 @@ struct RestoreTask
     quint64 memberId = 0;
     QByteArray version = {}; ///< of etcd, or of the cluster, such as "3.5.0"
 
-    // For RestoreSnapshot.
+    // These fields are used only for Goal::RestoreSnapshot.
     QString snapshotPath = {};
     bool hasChecksum = true;
-    QString packing = {};            ///< as in SnapshotFacts
-    QString nameInArchive = {};      ///< likewise
-    std::vector<Alarm> alarms = {};  ///< stored in the file
-    QList<quint64> restoredIds = {}; ///< the members that the user has chosen; see getsSnapshot()
+    QString packing = {};            ///< such as "gzip" or "tar.zst"; empty = not packed
+    QString nameInArchive = {};      ///< the snapshot's file name inside a zip or tar
+    std::vector<Alarm> alarms = {};  ///< the alarms that the snapshot has stored
+    QList<quint64> restoredIds = {}; ///< the members chosen to get the snapshot; see getsSnapshot()
     QString token = freshClusterToken();
 };
 
-/// One thing to do, on one host or on several.
 struct RestoreStep
 {
     enum class Kind {
@@ -53,10 +51,10 @@ struct RestoreStep
         StopAll,
         Stop,
         Unpack,
-        AddChecksum, ///< k3s and RKE2 refuse a file without one
+        AddChecksum, ///< k3s and RKE2 refuse a snapshot without a checksum
         SaveSnapshot,
         Restore,
-        Retire, ///< a member that does not get the snapshot
+        Retire, ///< take a member that does not get the snapshot out of service
         StartRestored,
         ClearAlarms,
         CopyData,
@@ -71,26 +69,24 @@ struct RestoreStep
     };
 
     Kind kind = Kind::Check;
-    QString member = {};  ///< the name of the member that it is about; empty = all, or the name is not known
-    QString peerUrl = {}; ///< the first one of that member
-    /// For a POSIX shell, as one paste that ends at the first failure. Empty if the user has to do it in a
-    /// way that only they know. Nothing in it deletes data.
+    QString member = {};  ///< the name of the member that the step is for; empty = all, or unknown
+    QString peerUrl = {}; ///< that member's first peer URL
+    /// POSIX shell commands to paste at once. They stop at the first failure, and never delete data. Empty if
+    /// the step is manual, such as stopping the cluster's clients.
     QString commands = {};
-    /// The shell variables that stand for what is not known, such as "DATA_DIR". While one of them is not
-    /// set, none of the commands runs.
+    /// The shell variables that the user must set first, such as "DATA_DIR". Otherwise no command runs.
     QStringList variables = {};
-    /// What the user first sets in the configuration of the service, as "flag=word for the shell". The
-    /// commands refuse to run without it.
+    /// The flags that the user must first set in etcd's configuration, as "name=value" with a shell-quoted
+    /// value. The commands check this and otherwise refuse to run.
     QStringList settings = {};
 };
 
-/// Returns the steps in their order. Runs nothing.
 [[nodiscard]] std::vector<RestoreStep> restoreSteps(const RestoreTask &task, Installation installation);
 
-/// What commands for a member's host call a file of this computer. A POSIX host has no path of Windows, so
-/// the file is then taken from the current folder.
+/// Returns how commands that run on a member's host refer to the local file `path`. A Windows path means
+/// nothing on that POSIX host, so it becomes "./FILENAME".
 [[nodiscard]] QString pathOnMember(const QString &path, PathRules rules = systemPathRules);
-/// Returns the value for --listen-peer-urls or --listen-client-urls. etcd cannot listen on a host name.
+/// Turns advertised URLs into a --listen-*-urls value. Host names become 0.0.0.0, as etcd cannot bind them.
 [[nodiscard]] QString listenUrls(QStringList advertised);
 
 } // namespace etcdscope

@@ -14,7 +14,7 @@ namespace etcdscope {
 
 std::vector<Member> distinctMembers(const RestoreTask &task)
 {
-    constexpr size_t maxMembers = 32; // a file can list any number
+    constexpr size_t maxMembers = 32; // a cap, since a file can list any number of members
     std::vector<Member> members;
     for (const Member &member : task.members) {
         const auto same = std::ranges::find_if(members, [&member](const Member &other) {
@@ -31,7 +31,7 @@ std::vector<Member> distinctMembers(const RestoreTask &task)
                 same->clientUrls.clear();
         }
     }
-    // etcd takes one learner at a time, so those that stay learners join last.
+    // Sort learners last. etcd allows only one learner at a time, and each new voter starts as one.
     std::ranges::sort(members, {},
                       [](const Member &one) { return std::tie(one.isLearner, one.name, one.peerUrls); });
     return members;

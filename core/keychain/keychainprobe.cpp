@@ -55,7 +55,7 @@ QDBusMessage secretServiceCall(const QString &method, const QString &path = u"/o
     return QDBusMessage::createMethodCall(u"org.freedesktop.secrets"_s, path, interface, method);
 }
 
-/// The item may be in another keyring than the default one. The attributes are those of QtKeychain.
+/// Checks whether the item is locked, in whichever keyring it is. Searches by QtKeychain's attributes.
 Call<void> checkItem(QObject *context, const KeychainProbe::Query &query)
 {
     qDBusRegisterMetaType<ItemAttributes>();
@@ -72,13 +72,13 @@ Call<void> checkItem(QObject *context, const KeychainProbe::Query &query)
 
 Call<void> checkKeyring(QObject *context, const QString &path, const KeychainProbe::Query &query)
 {
-    if (path == u"/") // there is none, and a write would ask for the password of a new one
+    if (path == u"/") // no default keyring; a write would prompt for the password of a new one
         return query.isWrite ? answered(lockedIf(true)) : checkItem(context, query);
     return chained<void>(
         callBus(context, secretServiceCall(u"Get"_s, path, u"org.freedesktop.DBus.Properties"_s),
                 {u"org.freedesktop.Secret.Collection"_s, u"Locked"_s}),
         context, [context, query](const BusReply &reply) {
-            // gnome-keyring can name a default keyring that does not exist.
+            // A failed call counts as locked: gnome-keyring can name a default keyring that does not exist.
             const bool isLocked = !reply || reply->value(0).value<QDBusVariant>().variant().toBool();
             if (query.isWrite || (isLocked && !query.searchesLocked))
                 return answered(lockedIf(isLocked));
@@ -97,7 +97,7 @@ Call<void> checkSecretService(QObject *context, const KeychainProbe::Query &quer
                          });
 }
 
-/// As QtKeychain, prefers KWallet in a KDE session if it answers.
+/// Picks the keychain as QtKeychain does: KWallet if it answers in a KDE session, else the Secret Service.
 Call<void> checkDesktop(QObject *context, const KeychainProbe::Query &query)
 {
     const int plasma = qEnvironmentVariableIntValue("KDE_SESSION_VERSION");

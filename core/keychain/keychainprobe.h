@@ -23,15 +23,15 @@ public:
         QString service;
         QString key;
         bool isWrite = false;
-        /// Also searches a locked keyring for the key, to which KeePassXC answers with a prompt. Otherwise
-        /// every key of a locked keyring counts as locked.
+        /// If true, a locked keyring is searched for the key, which makes KeePassXC prompt. If false, every
+        /// key counts as locked while the default keyring is locked.
         bool searchesLocked = false;
     };
 
     KeychainProbe() = default;
 
-    /// Succeeds if the access needs no prompt. Otherwise the error is one of needsUnlock(), or Unsupported if
-    /// no keychain answers. Calls are answered in their order.
+    /// Succeeds if the access needs no prompt. If it needs one, fails with an error for which needsUnlock()
+    /// is true. Fails with Unsupported if no keychain answers. Checks finish in the order of the calls.
     [[nodiscard]] Call<void> check(const Query &query);
 
 private:

@@ -10,8 +10,8 @@
 
 namespace etcdscope {
 
-/// Ties a session to the first cluster ID that it sees. Both APIs check every answer against it, and write
-/// only to an endpoint that has shown this ID since its last failure.
+/// Ties a session to the first cluster ID that it sees. An endpoint with another ID is *foreign*. Both APIs
+/// check every response, and write only to an endpoint that has shown the ID since its last failure.
 class ClusterIdentity final : public QObject
 {
     Q_OBJECT
@@ -22,27 +22,26 @@ public:
 
     [[nodiscard]] quint64 id() const { return m_id; } ///< 0 = none was seen yet
 
-    /// Notes the cluster ID in an answer; 0 = it had none. Returns false if the endpoint is foreign.
+    /// Records the cluster ID of a response (0 = it had none). Returns false if it is from another cluster.
     bool verify(const QUrl &endpoint, quint64 clusterId);
-    /// Notes that a call has failed. Another server may answer at this endpoint next.
+    /// The endpoint must be verified again after a failed call, because another server may now answer there.
     void noteFailure(const QUrl &endpoint, const Error &error);
     /// A write to this endpoint has to wait until verify() has accepted it.
     [[nodiscard]] bool needsVerifying(const QUrl &endpoint) const
     {
         return m_id != 0 && !m_verified.contains(endpoint);
     }
-    /// These are foreign whatever ID they show: --force-new-cluster keeps the ID.
+    /// Endpoints that left through --force-new-cluster. They keep the ID, but count as another cluster.
     [[nodiscard]] QSet<QUrl> &splitOff() { return m_splitOff; }
 
     /// The endpoints that were rejected, with their cluster IDs.
     [[nodiscard]] const QHash<QUrl, quint64> &foreign() const { return m_foreign; }
-    /// The user has been shown a restore plan that makes a cluster with this ID.
+    /// Remembers the ID that the cluster will have after a restore plan that the user was shown.
     void expect(quint64 clusterId) { m_expected += clusterId; }
     [[nodiscard]] bool isExpected(quint64 clusterId) const { return m_expected.contains(clusterId); }
     /// The user has chosen to continue with this cluster.
     void switchTo(quint64 clusterId);
 
-    /// The error of a call that has met a foreign endpoint.
     [[nodiscard]] static Error mismatch(RequestFate fate);
     [[nodiscard]] static bool isMismatch(const Error &error);
 

@@ -13,9 +13,9 @@ namespace etcdscope {
 
 namespace {
 
-constexpr qsizetype maxPools = 12; // Qt starts a thread for each
+constexpr qsizetype maxPools = 12; // Qt starts a thread for each pool
 
-/// Chooses the proxy that another manager would choose now.
+/// Chooses the same proxy as the QNetworkAccessManager `owner` would at that moment.
 class ProxyOfOwner final : public QNetworkProxyFactory
 {
 public:
@@ -47,7 +47,7 @@ HttpPool::HttpPool(QNetworkAccessManager &owner)
     : QNetworkAccessManager(&owner)
 {
     setProxyFactory(new ProxyOfOwner(owner));
-    // A load balancer may choose its backend by a cookie.
+    // Share the owner's cookies, because a load balancer may choose its backend by a cookie.
     setCookieJar(owner.cookieJar());
     owner.cookieJar()->setParent(&owner);
 }

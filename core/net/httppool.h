@@ -10,9 +10,9 @@ namespace etcdscope {
 
 /// Sends at most one request at a time to each origin, so that each TLS handshake belongs to a request.
 ///
-/// Qt opens a connection for each waiting request, but gives the request to the first connection that is
-/// free. If that is an older one, nobody is asked about the new connection's certificate. Qt then drops it in
-/// the middle of the handshake, and etcd logs a warning.
+/// Qt opens a connection for each waiting request, but gives the request to the first free connection. If
+/// that is an older one, no reply is there to accept the new connection's certificate. Qt then drops the new
+/// connection during the handshake, and etcd logs a warning.
 class HttpPool final : public QNetworkAccessManager
 {
     Q_OBJECT
@@ -24,7 +24,6 @@ public:
     /// nothing, if all pools are busy.
     [[nodiscard]] static QNetworkReply *send(QNetworkAccessManager &owner, Operation operation,
                                              const QNetworkRequest &request, QIODevice *body);
-    /// Closes the connections of all pools of `owner`.
     static void closeConnections(const QNetworkAccessManager &owner);
 
 private:

@@ -5,8 +5,8 @@
 
 namespace etcdscope {
 
-/// The deadline of a call. It starts anew whenever another 4 KiB of the call have been transferred, so a long
-/// transfer never times out, but a peer cannot keep a call open with single bytes.
+/// The timeout of a call. It restarts after every 4 KiB transferred. So a long transfer never times out, but
+/// a peer cannot keep a call open by sending single bytes.
 class IdleTimer final : public QTimer
 {
 public:

@@ -49,8 +49,8 @@ int LinkMeter::roundTrip() const
 
 void LinkMeter::noteResponse(ResponseTimer::Time time, qint64 now)
 {
-    // Old times are forgotten, because a path can get longer. That waits for a pause in bulk data, which
-    // delays every response.
+    // Start a new period now and then, so that the round trip estimate can rise again. Do not start one
+    // during a bulk transfer, which delays every response.
     const bool isPeriodOver = now - m_periodStart > 15'000 && m_responses >= 4 && !speed(now).isBusy;
     if (!m_shortest || isPeriodOver) {
         m_shortestBefore = std::exchange(m_shortest, time.total);
@@ -60,7 +60,7 @@ void LinkMeter::noteResponse(ResponseTimer::Time time, qint64 now)
     ++m_responses;
     m_shortest = std::min(*m_shortest, time.total);
     m_lastResponse = time.total;
-    // While a window opens, even a response on loopback is read late.
+    // Count only idle waiting: a busy GUI thread reads even a loopback response late.
     m_hasWaited |= time.waiting >= std::max(m_remoteRoundTrip, time.total / 4);
 }
 
@@ -77,7 +77,7 @@ void LinkMeter::noteReceived(qint64 bytes, qint64 now)
     const bool wasIdle = now - std::exchange(m_lastReceived, now) > roundTrip() * 3 / 2 + 100;
     if (!wasIdle) {
         m_sampleBytes += bytes;
-        // A shorter sample could cover only a burst.
+        // Keep collecting until the sample is long and large enough. A short one could be a mere burst.
         const qint64 time = now - m_sampleStart;
         if (time < std::max(roundTrip(), 100) || m_sampleBytes < 2 * bulkBytes)
             return;
@@ -87,8 +87,8 @@ void LinkMeter::noteReceived(qint64 bytes, qint64 now)
     m_sampleBytes = 0;
 }
 
-/// A low rate usually means that the server had little to send. It describes the link only if responses
-/// queue.
+/// Raises the estimated rate at once, but lowers it only while responses are queueing. Otherwise a low rate
+/// just means that the server had little to send.
 void LinkMeter::noteRate(qint64 bytesPerSecond)
 {
     const bool isQueueing = m_lastResponse > 2 * roundTrip() + 50;
@@ -97,7 +97,7 @@ void LinkMeter::noteRate(qint64 bytesPerSecond)
         m_isProbing = bytesPerSecond > m_rate * 23 / 20;
         m_rate = bytesPerSecond;
     } else if (isQueueing && bytesPerSecond < least * 4 / 5) {
-        m_isProbing = true; // otherwise a window that is too small would keep lowering the rate
+        m_isProbing = true; // widen the window, or a small one would keep lowering the measured rate
         m_rate = bytesPerSecond;
     } else {
         m_isProbing = false;
@@ -106,7 +106,7 @@ void LinkMeter::noteRate(qint64 bytesPerSecond)
 
 void LinkMeter::noteSent(qint64 bytes, qint64 now)
 {
-    // The upload's rate cannot be seen from here, so that of the download stands for it.
+    // The upload rate cannot be measured here, so assume that it equals the download rate.
     if (const LinkSpeed link = speed(now); link.isSlow() && bytes >= bulkBytes)
         m_uploadUntil = std::max(m_uploadUntil, now) + bytes * 1000 / link.expectedRate();
 }
@@ -123,7 +123,7 @@ std::optional<qint64> LinkMeter::window() const
 {
     constexpr qint64 firstWindow = 128 * 1024;
     constexpr qint64 smallestWindow = 32 * 1024;
-    constexpr qint64 jitter = 60; // milliseconds; also covers the time until this thread reads
+    constexpr qint64 jitter = 60; // milliseconds; includes this thread's delay in reading
     if (m_shortest && roundTrip() < m_remoteRoundTrip)
         return std::nullopt;
     if (m_rate == 0)

@@ -14,11 +14,11 @@ public:
     struct Time
     {
         int total = 0;
-        int waiting = 0; ///< the part in which this thread had nothing else to do
+        int waiting = 0; ///< the part of `total` in which this thread was idle
     };
 
     void start();
-    /// Returns the time since start(), once. Empty if the timer does not run.
+    /// Stops the timer and returns the time since start(). Empty if the timer was not running.
     [[nodiscard]] std::optional<Time> stop();
 
 private:
@@ -26,23 +26,23 @@ private:
     qint64 m_cpuTime = 0;
 };
 
-/// Estimates the round trip and the rate of the path to one server, from the traffic that passes anyway. All
-/// connections to that server share it. Times are in milliseconds, and `now` is that of steadyNow().
+/// Estimates the round trip time and the transfer rate to one server from ordinary traffic. All connections
+/// to that server share one meter. Times are in milliseconds, and `now` comes from steadyNow().
 class LinkMeter
 {
 public:
-    /// A link is remote from a round trip of 5 ms on, or of as many as $ETCDSCOPE_REMOTE_RTT says.
+    /// A link counts as remote if its round trip is at least $ETCDSCOPE_REMOTE_RTT, by default 5 ms.
     LinkMeter();
 
-    /// Takes the time from a read's request to the start of its response.
+    /// `time` runs from sending a read request to the start of its response.
     void noteResponse(ResponseTimer::Time time, qint64 now);
     void noteReceived(qint64 bytes, qint64 now);
     void noteSent(qint64 bytes, qint64 now);
 
     [[nodiscard]] LinkSpeed speed(qint64 now) const;
 
-    /// How many bytes the server may have on their way on one connection: enough to fill the link, and so few
-    /// that a small response does not wait long behind them. Empty = the server is near, and needs no limit.
+    /// The HTTP/2 receive window in bytes: large enough to fill the link, but small enough that a short
+    /// response does not wait long behind bulk data. Empty = the server is near, and needs no limit.
     [[nodiscard]] std::optional<qint64> window() const;
 
 private:
@@ -50,15 +50,15 @@ private:
     void noteRate(qint64 bytesPerSecond);
 
     int m_remoteRoundTrip;
-    std::optional<int> m_shortest;       // of the responses since m_periodStart
-    std::optional<int> m_shortestBefore; // in the period before
+    std::optional<int> m_shortest;       // the fastest response since m_periodStart
+    std::optional<int> m_shortestBefore; // the fastest response of the previous period
     qint64 m_periodStart = 0;
     int m_responses = 0; // in this period
     int m_lastResponse = 0;
     bool m_hasWaited = false; // a response took long although this thread was idle
 
     qint64 m_rate = 0;
-    bool m_isProbing = true; // the window is wider, to see whether the link carries more
+    bool m_isProbing = true; // window() is widened to test whether the link is faster
     qint64 m_sampleStart = 0;
     qint64 m_sampleBytes = 0;
     qint64 m_lastReceived = 0;

@@ -6,8 +6,8 @@
 
 namespace etcdscope {
 
-/// The gRPC calls that carry this in their CallInfo share one new connection, and fail unsent once it is
-/// lost. So a TCP load balancer cannot pass them to different servers. Destroying this closes the connection.
+/// All gRPC calls whose CallInfo has this object share one new connection, so a TCP load balancer cannot send
+/// them to different servers. They fail unsent once it is lost. The destructor closes the connection.
 class PinnedConnection final
 {
     Q_DISABLE_COPY_MOVE(PinnedConnection)

@@ -17,7 +17,7 @@ namespace etcdscope {
 
 namespace {
 
-/// For any thread.
+/// Caches the system's proxy lookups. Thread-safe.
 class ProxyCache final : public std::enable_shared_from_this<ProxyCache>
 {
 public:
@@ -33,7 +33,7 @@ public:
         return m_answers.contains(keyOf(query));
     }
 
-    /// Blocks unless has() is true.
+    /// Blocks for the lookup if the query is not cached yet.
     QList<QNetworkProxy> proxiesFor(const QNetworkProxyQuery &query)
     {
         QMutexLocker locked(&m_mutex);
@@ -43,7 +43,7 @@ public:
             return ask(query);
         }
         if (answer->fresh.hasExpired()) {
-            answer->fresh = QDeadlineTimer(QDeadlineTimer::Forever); // one worker is enough
+            answer->fresh = QDeadlineTimer(QDeadlineTimer::Forever); // so only one refresh starts
             QThreadPool::globalInstance()->start([self = shared_from_this(), query] { self->ask(query); });
         }
         return answer->proxies;
@@ -66,7 +66,7 @@ private:
     QList<QNetworkProxy> ask(const QNetworkProxyQuery &query)
     {
         QList<QNetworkProxy> proxies = m_lookup(query);
-        proxies += QNetworkProxy(QNetworkProxy::NoProxy); // as Qt does, so that a server can listen
+        proxies += QNetworkProxy(QNetworkProxy::NoProxy); // as in Qt; a listening socket needs this entry
         const QMutexLocker locked(&m_mutex);
         m_answers.insert(keyOf(query), {proxies, QDeadlineTimer(m_maxAge)});
         return proxies;
@@ -78,7 +78,7 @@ private:
     QHash<QString, Answer> m_answers;
 };
 
-/// Qt owns the application's factory, and has no function that returns it.
+/// Records itself in `installed`, because Qt has no getter for the application's proxy factory.
 class CachedProxyFactory final : public QNetworkProxyFactory
 {
     Q_DISABLE_COPY_MOVE(CachedProxyFactory)
@@ -104,7 +104,7 @@ public:
     const std::shared_ptr<ProxyCache> cache;
 };
 
-/// The questions that Qt's HTTP and HostConnector will ask, and that have no answer yet.
+/// Returns the proxy queries that connecting to `endpoints` will make, and that are not cached yet.
 QList<QNetworkProxyQuery> openProxyQueries(const QList<QUrl> &endpoints)
 {
     QList<QNetworkProxyQuery> queries;

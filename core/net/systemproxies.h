@@ -10,17 +10,16 @@
 #include <chrono>
 #include <functional>
 
-// Windows may take seconds to name a proxy: by default it searches the network for a script (WPAD), and then
-// runs that script for each address. Qt asks on the thread that connects, for every request. These functions
-// ask on a worker beforehand, and let Qt have the answers from a cache. Call them on the main thread.
+// A proxy lookup can take seconds on Windows, which searches the network for a script (WPAD) and runs it for
+// each address. Qt does that lookup for every request, on the thread that connects. These functions do it on
+// a worker beforehand, and give Qt the results from a cache. Call them on the main thread.
 
 namespace etcdscope {
 
 using ProxyLookup = std::function<QList<QNetworkProxy>(const QNetworkProxyQuery &)>;
 
-/// Instead of QNetworkProxyFactory::setUseSystemConfiguration(). Holds until the application gets another
-/// proxy. An answer older than `maxAge` is still used while a worker asks again. An address that nobody has
-/// looked up blocks, as it does in Qt.
+/// Replaces QNetworkProxyFactory::setUseSystemConfiguration(), until another application proxy is set. A
+/// result older than `maxAge` is still used while a worker refreshes it. An uncached address blocks.
 void useCachedProxies(ProxyLookup lookup = QNetworkProxyFactory::systemProxyForQuery,
                       std::chrono::milliseconds maxAge = std::chrono::seconds(30));
 

@@ -6,10 +6,9 @@
 
 namespace etcdscope {
 
-/// Returns `leaf`, its issuer, the issuer of that, and so on as far as they are found. An issuer counts only
-/// if its key has signed. As in OpenSSL, one of `trusted` is preferred to one of `sent`. Of several with the
-/// same key, such as an authority and its renewal, the one that lasts longest is taken. Nothing else is
-/// verified. Empty if `leaf` is null. May be called on any thread.
+/// Returns `leaf`, its issuer, that one's issuer, and so on, as far as they are found. Only signatures are
+/// verified. As in OpenSSL, an issuer in `trusted` is preferred to one in `sent`. Among issuers with the same
+/// key, such as a CA and its renewal, the last to expire wins. Empty if `leaf` is null. Thread-safe.
 [[nodiscard]] QList<QSslCertificate> chainOf(const QSslCertificate &leaf, const QList<QSslCertificate> &sent,
                                              const QList<QSslCertificate> &trusted);
 

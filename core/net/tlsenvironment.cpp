@@ -16,7 +16,7 @@ namespace {
 QList<QSslCertificate> readAuthorities(const QString &bundle, const QString &folders)
 {
     constexpr qint64 maxFileSize = 16 << 20;
-    QSet<QString> paths{QFileInfo(bundle).canonicalFilePath()}; // a folder has several links to each file
+    QSet<QString> paths{QFileInfo(bundle).canonicalFilePath()}; // a set: many symlinks share a target
     for (const QString &folder : folders.split(u':', Qt::SkipEmptyParts)) {
         for (const QFileInfo &entry : QDir(folder).entryInfoList(QDir::Files | QDir::Hidden))
             paths += entry.canonicalFilePath();
@@ -47,7 +47,7 @@ std::optional<QList<QSslCertificate>> authoritiesOfEnvironment()
         QStringList variables;
         QList<QSslCertificate> authorities;
     };
-    static auto *const cache = new Cache; // never freed, because Qt's TLS plugin is unloaded first
+    static auto *const cache = new Cache; // leaked: Qt unloads its TLS plugin before statics are destroyed
     const QMutexLocker lock(&cache->mutex);
     if (cache->variables != variables) {
         cache->authorities = readAuthorities(variables.first(), variables.last());

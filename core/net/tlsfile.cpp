@@ -25,9 +25,9 @@ namespace {
 
 using TlsKind = TlsFile::Kind;
 
-constexpr int maxBase64Depth = 2;  // people encode what is encoded already
-constexpr int maxBase64Runs = 200; // a Secret has three
-constexpr int maxKeysInFile = 16;  // each may take a while to decrypt
+constexpr int maxBase64Depth = 2;  // people Base64-encode text that already is Base64
+constexpr int maxBase64Runs = 200; // a Kubernetes TLS Secret has only three
+constexpr int maxKeysInFile = 16;  // each key may be slow to decrypt
 
 bool textMatches(const QByteArray &text, const char *pattern)
 {
@@ -35,7 +35,7 @@ bool textMatches(const QByteArray &text, const char *pattern)
         QRegularExpression(QLatin1String(pattern), QRegularExpression::MultilineOption));
 }
 
-/// Takes apart the layers of a file, and collects what it finds.
+/// Decodes the nested encodings of a file, and adds the certificates and keys that it finds to a TlsFile.
 class TlsFileParser final
 {
 public:
@@ -45,7 +45,7 @@ public:
     {
     }
 
-    /// `line` is where the Base64 begins from which the bytes come; 0 = they are the file itself.
+    /// `depth` counts the Base64 layers removed. `line` is where the outermost began in the file, or 0.
     void take(const QByteArray &bytes, int depth, qint64 line)
     {
         if (takeBinary(bytes))
@@ -54,7 +54,7 @@ public:
             return noteDamage(line);
         WholeText text = wholeTextOf(bytes, {.limit = TlsFile::maxSize});
         if (text.fault &&
-            text.fault->cause == TextFault::Cause::NotInCharset) // only the text around PEM can be
+            text.fault->cause == TextFault::Cause::NotInCharset) // PEM itself is ASCII, so try Latin-1
             text = wholeTextOf(bytes, {.charset = Charset::Latin1, .limit = TlsFile::maxSize});
         if (text.fault) {
             if (depth == 0)
@@ -103,7 +103,7 @@ private:
         }
     }
 
-    /// A kubeconfig has certificates too, but those of the API server.
+    /// Recognizes a kubeconfig or an SSH key. A kubeconfig's certificates are for the API server, not etcd.
     bool nameText(const QByteArray &text)
     {
         if (textMatches(
@@ -136,7 +136,7 @@ private:
             isSound = takeTrusted(block.bytes);
         } else if (label == "CERTIFICATE" && takeCertificates(block.bytes)) {
             isSound = true;
-        } else { // Windows calls anything a certificate
+        } else { // ignore the label: Windows also labels other formats CERTIFICATE
             m_hasUsualLabels = m_hasUsualLabels && (label.endsWith("REQUEST") || label.endsWith("CRL"));
             isSound = takeBinary(block.bytes);
         }
@@ -150,7 +150,7 @@ private:
             name(TlsKind::JavaKeyStore);
             return true;
         }
-        if (!bytes.startsWith('\x30')) // all of these are a SEQUENCE
+        if (!bytes.startsWith('\x30')) // every DER format below starts with the ASN.1 SEQUENCE tag
             return false;
         if (takeCertificates(bytes) || takePkcs12(bytes) || takePkcs7(bytes) || takeKey(bytes))
             return true;
@@ -175,7 +175,7 @@ private:
         return !certificates.isEmpty();
     }
 
-    /// OpenSSL's own form can also say that a certificate is not to be trusted.
+    /// Parses OpenSSL's TRUSTED CERTIFICATE format, and skips a certificate that it marks as rejected.
     bool takeTrusted(const QByteArray &der)
     {
         const auto certificate = fromDer<d2i_X509_AUX, X509_free>(der);
@@ -209,7 +209,7 @@ private:
         return true;
     }
 
-    /// False if this is no key at all.
+    /// Returns true for any key, even one that cannot be decrypted.
     bool takeKey(const QByteArray &pemOrDer)
     {
         if (m_keysTried == maxKeysInFile)
@@ -241,7 +241,6 @@ private:
     bool m_hasUsualLabels = true;
 };
 
-/// Empty for Unknown.
 QString kindWords(const TlsFile &file)
 {
     switch (file.kind) {
@@ -337,7 +336,7 @@ TlsFile parseTlsFile(const QByteArray &bytes, const QString &passphrase)
         file.kind = TlsKind::TooLarge;
     else
         TlsFileParser(file, passphrase).take(bytes, 0, 0);
-    ERR_clear_error(); // Qt would take what is left there for faults of its next connection
+    ERR_clear_error(); // Qt would blame leftover OpenSSL errors on its next connection
     return file;
 }
 
@@ -346,7 +345,7 @@ TlsFile readTlsFile(const QString &path, const QString &passphrase)
     if (path.isEmpty())
         return {};
     const QFileInfo info(path);
-    if (info.exists() && !info.isFile()) // to open a pipe may take for ever
+    if (info.exists() && !info.isFile()) // opening a named pipe could block forever
         return {.path = path, .kind = TlsKind::NotAFile};
     QFile device(path);
     if (!device.open(QIODevice::ReadOnly)) {

@@ -15,7 +15,7 @@ namespace etcdscope {
 
 namespace {
 
-/// A bundle may keep the expired certificate beside the renewed one.
+/// Prefers a currently valid certificate, because a bundle may have an expired one beside its renewal.
 QSslCertificate currentOf(const QList<QSslCertificate> &certificates)
 {
     const QDateTime now = QDateTime::currentDateTimeUtc();
@@ -100,7 +100,7 @@ Result<TlsFiles::Client> TlsFiles::client() const
     if (pairs.empty())
         return failure(TlsCause::WrongKey, QStringLiteral("this key does not belong to the certificate %1")
                                                .arg(QDir::toNativeSeparators(certificate.path)));
-    // Of two PEM files, every program takes the first key and the first certificate.
+    // Several pairs are accepted only in two plain PEM files, where other programs also use the first pair.
     const bool isUsualPair = !m_isOneFieldEmpty && key.isPlainPem &&
                              pairs.front().chain.first() == certificate.certificates.first();
     if (pairs.size() > 1 && !isUsualPair)

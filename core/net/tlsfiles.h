@@ -12,8 +12,8 @@
 
 namespace etcdscope {
 
-/// The three files of a connection, each read once. If only one of Client certificate and Client key is
-/// given, that file stands for both. The one passphrase is tried on all three.
+/// The CA, certificate and key files of a connection, each read once. If only the certificate file or only
+/// the key file is given, it is used for both. The same passphrase is tried on all three.
 struct TlsFiles
 {
     struct Client
@@ -22,10 +22,10 @@ struct TlsFiles
         QSslKey key;
     };
 
-    /// With TlsSettings::isOnSshHost, the files are taken from `remote`. One that is not there is Unreadable.
+    /// With TlsSettings::isOnSshHost, the contents come from `remote`. A file missing there is Unreadable.
     TlsFiles(const TlsSettings &settings, const QString &passphrase, const RemoteFileContents &remote = {});
 
-    /// Precondition: `certificate` has a path. An error has the tlsCause Other if several keys would do.
+    /// Pairs the key with its certificate, whose path must be set. If several match, the tlsCause is Other.
     [[nodiscard]] Result<Client> client() const;
     /// The file that is needed and that the passphrase does not open; empty if there is none.
     [[nodiscard]] QString lockedFile() const;

@@ -10,9 +10,9 @@ namespace etcdscope {
 
 namespace {
 
-constexpr qsizetype shortestDer = 48; // an Ed25519 key
+constexpr qsizetype shortestDer = 48; // bytes of an Ed25519 key, the smallest that is looked for
 
-/// What JSON, a shell and web pages make of line ends and blanks becomes a blank. No line changes its number.
+/// Replaces escapes such as a literal "\n", and invisible characters, with spaces. Line numbers are kept.
 QString withoutEscapes(const QByteArray &text)
 {
     static const QRegularExpression blanks(QStringLiteral(R"(\\{1,4}[nrt]|[\x{a0}\x{200b}\x{feff}])"));
@@ -21,7 +21,7 @@ QString withoutEscapes(const QByteArray &text)
         .replace(QLatin1String("\\/"), QLatin1String("/"));
 }
 
-/// Tells the lines of offsets that do not decrease.
+/// Converts offsets in a text to line numbers. Each offset must be at least the previous one.
 class PemLineCounter final
 {
 public:
@@ -73,7 +73,7 @@ QByteArray PemBlock::toPem() const
 
 QList<PemBlock> pemBlocks(const QByteArray &text)
 {
-    // YAML folds a long line at any blank, also inside of a label.
+    // A label may contain line breaks, because YAML folds a long line at any space.
     static const QRegularExpression edge(QStringLiteral(R"(-----(BEGIN|END)\s([A-Z0-9#.\s]{1,100}+)-----)"));
     static const QRegularExpression commented(QStringLiteral(R"(\A\s*+#)"));
     const QString plain = withoutEscapes(text);
@@ -84,7 +84,7 @@ QList<PemBlock> pemBlocks(const QByteArray &text)
         const QRegularExpressionMatch match = edges.next();
         const QByteArray label = match.captured(2).simplified().toLatin1();
         const bool begins = match.capturedView(1) == u"BEGIN";
-        if (begins || bodyBegin < 0) // an end without a beginning is a damaged block too
+        if (begins || bodyBegin < 0) // an END without a BEGIN also adds a block, which counts as damaged
             blocks += PemBlock{.label = label, .line = lines.lineAt(match.capturedStart())};
         const qsizetype from = std::exchange(bodyBegin, begins ? match.capturedEnd() : -1);
         if (begins || from < 0 || label != blocks.last().label)
@@ -100,7 +100,7 @@ QList<PemBlock> pemBlocks(const QByteArray &text)
 
 QList<PemBlock> base64Runs(const QByteArray &text)
 {
-    // A word that goes on with a dot or a colon is the next name, such as "tls.key:".
+    // A run of Base64 ends before a word that is followed by ".", ":", "_" or "-", such as "tls.key:".
     static const QRegularExpression run(
         QStringLiteral(R"([A-Za-z0-9+/]{16,}+(?:\s++[A-Za-z0-9+/]++(?![.:_-]))*+)"));
     const QString plain = withoutEscapes(text);

@@ -20,14 +20,14 @@ namespace {
 
 constexpr long maxPkcs12Rounds = 1'000'000; // the usual numbers are 2,048 and 10,000
 
-/// OpenSSL 3 keeps RC2, RC4 and DES in a module. This context has it, and TLS does not use this context.
+/// Returns an OpenSSL context with the "legacy" provider (RC2, RC4, DES). TLS never uses this context.
 OSSL_LIB_CTX *contextWithOldCiphers()
 {
     static OSSL_LIB_CTX *const context = [] {
         OSSL_LIB_CTX *const made = OSSL_LIB_CTX_new();
         OSSL_PROVIDER_load(made, "default");
-#ifndef Q_OS_WIN // there it is built in, and other users may be able to create this folder
-        // A package that brings its own OpenSSL has the module there.
+#ifndef Q_OS_WIN // Windows has the provider built in, and other users might create this folder there
+        // A package that bundles OpenSSL keeps the legacy provider in this folder.
         const QString own = QCoreApplication::instance() ? QCoreApplication::applicationDirPath() +
                                                                QLatin1String("/../lib/etcdscope-ossl")
                                                          : QString();
@@ -45,7 +45,7 @@ bool areTooManyRounds(const ASN1_INTEGER *rounds)
     return rounds && (ASN1_INTEGER_get(rounds) < 0 || ASN1_INTEGER_get(rounds) > maxPkcs12Rounds);
 }
 
-/// Whether the key would take seconds to derive. scrypt is not used in PKCS#12, and counts as such.
+/// Whether deriving the key could take seconds. In PBES2, anything but PBKDF2 (such as scrypt) counts.
 bool isSlowToDerive(const X509_ALGOR *cipher)
 {
     const auto parameters = [](const X509_ALGOR *of) { return toDer<i2d_ASN1_TYPE>(of->parameter); };
@@ -60,7 +60,7 @@ bool isSlowToDerive(const X509_ALGOR *cipher)
     return !derivation || areTooManyRounds(derivation->iter);
 }
 
-/// PKCS12_parse() would give the first key alone, and not say that there are more.
+/// Collects all keys and certificates of a PKCS#12 file. PKCS12_parse() silently returns only the first key.
 class Pkcs12Walk final
 {
 public:
@@ -84,7 +84,7 @@ public:
     }
 
     Pkcs12Contents contents;
-    QByteArray refusedCipher; ///< the name of one that was not even tried
+    QByteArray refusedCipher; ///< the name of a cipher that was refused as unknown or too slow
 
 private:
     bool accepts(const X509_ALGOR *cipher)
@@ -92,7 +92,7 @@ private:
         const int id = OBJ_obj2nid(cipher->algorithm);
         int cipherId = NID_undef;
         bool isKnown = EVP_PBE_find(EVP_PBE_TYPE_OUTER, id, &cipherId, nullptr, nullptr) == 1;
-        if (isKnown && cipherId > 0) // PBES2 names its cipher elsewhere
+        if (isKnown && cipherId > 0) // PBES2 has no cipherId: its cipher is in its parameters
             isKnown =
                 owned<EVP_CIPHER_free>(EVP_CIPHER_fetch(nullptr, OBJ_nid2sn(cipherId), nullptr)) != nullptr;
         if (isKnown && !isSlowToDerive(cipher))
@@ -166,7 +166,7 @@ Error unsupportedPkcs12(const QByteArray &what)
 
 std::optional<Pkcs12Contents> readPkcs12(const QByteArray &der, const QByteArray &passphrase)
 {
-    // This holds for the calling thread alone. OpenSSL 3.0 passes no context on to the parts of a file.
+    // Swap this thread's default context, because OpenSSL 3.0 passes no context to the parts of a file.
     OSSL_LIB_CTX *const usual = OSSL_LIB_CTX_set0_default(contextWithOldCiphers());
     const auto restore = qScopeGuard([usual] {
         ERR_clear_error();
@@ -180,7 +180,7 @@ std::optional<Pkcs12Contents> readPkcs12(const QByteArray &der, const QByteArray
     if (areTooManyRounds(rounds))
         return Pkcs12Contents{.error = unsupportedPkcs12("a checksum with so many rounds")};
 
-    // Programs differ in what they take for the empty passphrase.
+    // Try both "" and null, because programs encode an empty passphrase in either way.
     std::vector<const char *> candidates{"", nullptr};
     if (!passphrase.isEmpty())
         candidates.insert(candidates.begin(), passphrase.constData());

@@ -18,8 +18,8 @@ struct Pkcs12Contents
     std::optional<Error> error = {};
 };
 
-/// Opens a .p12 or .pfx file (RFC 7292) with `passphrase` in UTF-8, or else with the empty one. Knows the old
-/// ciphers of Windows, Java and OpenSSL 1, without offering them to TLS. Nothing if `der` is no such file.
+/// Opens a .p12 or .pfx file (RFC 7292) with `passphrase` in UTF-8, or else with an empty one. Supports the
+/// old ciphers of Windows, Java and OpenSSL 1. Returns nothing if `der` is not PKCS#12.
 [[nodiscard]] std::optional<Pkcs12Contents> readPkcs12(const QByteArray &der, const QByteArray &passphrase);
 
 } // namespace etcdscope

@@ -73,7 +73,7 @@ auto nameConstraintsOf(const X509 *certificate, int *isCritical = nullptr)
         X509_get_ext_d2i(certificate, NID_name_constraints, isCritical, nullptr)));
 }
 
-/// OpenSSL compares `*.corp.test` with an excluded `a.corp.test` as text, and so overlooks that it covers it.
+/// Refuses `*.corp.test` if the CA excludes `a.corp.test`. OpenSSL compares only the text, and misses that.
 std::optional<Error> faultOfWildcards(const QSslCertificate &certificate, const X509 *authority)
 {
     const auto constraints = nameConstraintsOf(authority);
@@ -127,9 +127,9 @@ QString unsupportedPart(X509 *certificate)
     return {};
 }
 
-/// Looks for a valid chain from a server's certificate to any of the authorities, and tries every issuer of
-/// the right name, as Go does. X509_verify_cert() cannot do this: it follows one chain only, and takes a
-/// certificate with the name of its issuer for a self-signed one.
+/// Searches for a valid chain from a server's certificate to any trusted CA. Like Go, it tries every issuer
+/// with a matching name. X509_verify_cert() follows only one chain, and mistakes a certificate that has the
+/// same name as its issuer for a self-signed one.
 class ChainSearch final
 {
 public:
@@ -174,7 +174,7 @@ private:
         const QString issuerName = last.certificate.issuerDisplayName();
         for (const bool isTrusted : {true, false}) {
             for (const QSslCertificate &candidate : isTrusted ? m_authorities : m_sent) {
-                // The display name spares decoding a whole bundle.
+                // Compare display names first, to avoid decoding every certificate of a bundle.
                 if (candidate.subjectDisplayName() != issuerName ||
                     std::ranges::count(m_chain, candidate, &Member::certificate) > 0 || --m_triesLeft < 0)
                     continue;
@@ -199,7 +199,7 @@ private:
         return false;
     }
 
-    /// The signatures have been verified, and the last certificate is trusted.
+    /// Checks dates, key strength, usage and constraints. The caller has checked signatures and trust.
     [[nodiscard]] std::optional<Error> faultOfChain() const
     {
         const auto stack = owned<OPENSSL_sk_free>(OPENSSL_sk_new_null());
@@ -238,7 +238,7 @@ private:
         }
         if (const QString part = unsupportedPart(x509); !part.isEmpty())
             return refusal(TlsCause::WrongUsage, certificate, u"has %1"_s.arg(part));
-        int digest = NID_undef; // stays so for Ed25519
+        int digest = NID_undef; // Ed25519 has no digest, and leaves this unchanged
         X509_get_signature_info(x509, &digest, nullptr, nullptr, nullptr);
         if (!isLast && !QList{NID_undef, NID_sha256, NID_sha384, NID_sha512}.contains(digest))
             return refusal(TlsCause::WrongUsage, certificate, u"has an unsupported type of signature"_s);
@@ -267,18 +267,18 @@ private:
     const QList<QSslCertificate> &m_authorities;
     const QList<QSslCertificate> &m_sent;
     std::vector<Member> m_chain;
-    std::optional<Error> m_fault; // of a chain that reaches an authority
+    std::optional<Error> m_fault; // why the last chain that reached a trusted CA is invalid
     std::optional<Error> m_badSignature;
     int m_triesLeft = 100; // as in Go; a server can send any number of certificates
 };
 
-/// Qt would also accept the common name, and a wildcard that is only part of a label.
+/// Matches subject alternative names only. Qt would also accept the common name, and wildcards like "a*".
 std::optional<Error> faultOfName(const QSslCertificate &leaf, const QString &name)
 {
     const auto names = leaf.subjectAlternativeNames();
     const QHostAddress address(name);
     QString host = QString::fromLatin1(QUrl::toAce(name));
-    if (host.isEmpty()) // not valid in DNS, but /etc/hosts may know it
+    if (host.isEmpty()) // not a valid DNS name, but it may be in /etc/hosts
         host = name.toLower();
     if (host.endsWith(u'.'))
         host.chop(1);
@@ -296,7 +296,7 @@ std::optional<Error> faultOfName(const QSslCertificate &leaf, const QString &nam
                                    : u"is not valid for %1, only for %2"_s.arg(name, validNames(leaf)));
 }
 
-/// Adds the checks that Qt lacks to its `errors`, which come from the system's CAs.
+/// Used when Qt has verified the chain and reported `errors`. Adds the name checks that Qt lacks.
 std::optional<Error> faultAfterQt(const QList<QSslCertificate> &sent, const QString &name,
                                   const QList<QSslError> &errors)
 {
@@ -334,7 +334,7 @@ std::optional<Error> faultOfServer(const TlsIdentity &identity, const QList<QSsl
 std::optional<Error> refusalOfServer(const TlsIdentity &identity, const QList<QSslCertificate> &sent,
                                      const QString &name, const QList<QSslError> &errors)
 {
-    const auto tidy = qScopeGuard(ERR_clear_error); // Qt would take what is left there for its own errors
+    const auto tidy = qScopeGuard(ERR_clear_error); // Qt would report leftover OpenSSL errors as its own
     if (sent.isEmpty())
         return Error{.kind = ErrorKind::Tls,
                      .detail = u"the server has sent no certificate"_s,
@@ -348,7 +348,7 @@ std::optional<Error> refusalOfServer(const TlsIdentity &identity, const QList<QS
 QString cutFingerprint(Error &error)
 {
     constexpr qsizetype length = 32 * 3 - 1;
-    const qsizetype at = error.detail.lastIndexOf(fingerprintIntro); // the server chooses earlier words
+    const qsizetype at = error.detail.lastIndexOf(fingerprintIntro); // a server can fake an earlier one
     if (error.kind != ErrorKind::Tls || at < 0)
         return {};
     QString fingerprint = error.detail.mid(at + fingerprintIntro.size(), length);
@@ -360,16 +360,16 @@ void verifyServer(QSslSocket *socket, const TlsIdentity &identity, const QString
                   const std::function<void(const std::optional<Error> &refusal)> &decided)
 {
     socket->setPeerVerifyName(identity.serverName.isEmpty() ? host : identity.serverName);
-    // On Windows, Qt asks the system to fetch an unknown issuer, for up to 15 s, unless errors are ignored in
-    // advance. It still reports them. connectToHostEncrypted() resets this, so it waits for the handshake.
+    // On Windows, Qt has the system fetch an unknown issuer, for up to 15 s, unless errors are ignored in
+    // advance. They are still reported. connectToHostEncrypted() resets that, so set it in modeChanged().
     if (!identity.authorities.isEmpty() || !identity.acceptedFingerprints.isEmpty())
         QObject::connect(socket, &QSslSocket::modeChanged, context, [socket] { socket->ignoreSslErrors(); });
-    // Qt tells its errors before encrypted(), and then goes on only if they are ignored.
+    // Qt emits encrypted() only if the errors are ignored. So collect them here, and decide in encrypted().
     const auto errors = std::make_shared<QList<QSslError>>();
     QObject::connect(socket, &QSslSocket::sslErrors, context,
                      [socket, errors](const QList<QSslError> &found) {
                          *errors = found;
-                         socket->ignoreSslErrors(found); // nothing is written before the verdict below
+                         socket->ignoreSslErrors(found); // safe: nothing is written before `decided`
                      });
     QObject::connect(socket, &QSslSocket::encrypted, context, [socket, identity, errors, decided] {
         decided(refusalOfServer(identity, socket->peerCertificateChain(), socket->peerVerifyName(), *errors));
@@ -391,10 +391,10 @@ void verifyServer(QNetworkReply *reply, const TlsIdentity &identity)
         }
         return !error;
     };
-    // Qt keeps ignored errors for all later connections to the host, and asks nobody about a connection that
-    // it has opened ahead of a request. Another server can cause the very same errors, by sending the trusted
-    // certificates after its own. So the errors are ignored for one handshake only: Qt's copies of the list
-    // share its elements, which are then overwritten. Qt's thread waits while encrypted() is emitted.
+    // Ignore the errors for one handshake only. Qt would keep ignoring them for the host, also on connections
+    // that it opens ahead of a request, which we never see. An impostor can cause the same errors by sending
+    // the trusted certificates after its own. So `revoke` overwrites the list's elements, which Qt's copies
+    // share. That is safe, because Qt's thread waits while encrypted() is emitted.
     const auto ignored = std::make_shared<QList<QSslError>>();
     const auto revoke = [ignored] {
         const QList<QSslError> shared = std::exchange(*ignored, {});

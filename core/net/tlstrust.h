@@ -22,42 +22,40 @@ struct TlsIdentity;
 /// chain, its own certificate first. `name` is the host name or address that it must have. `errors` are Qt's.
 ///
 /// - With accepted fingerprints, only the fingerprint counts.
-/// - With TlsIdentity::authorities, the rules are those of Go's crypto/x509, and so of etcdctl: any of them
-///   may end the chain. Keys below 112 bits of security are refused too. Qt has no authorities then, so it
+/// - With TlsIdentity::authorities, the rules are those of Go's crypto/x509, as in etcdctl: the chain may end
+///   at any of these CAs. Keys below 112 bits of security are refused too. Qt is given no CAs then, so it
 ///   reports an error for every connection, and this function alone decides.
-/// - Otherwise Qt has verified the chain with the system's authorities, and this function checks the names.
+/// - Otherwise Qt has verified the chain with the system's CAs, and this function checks the names.
 [[nodiscard]] std::optional<Error> refusalOfServer(const TlsIdentity &identity,
                                                    const QList<QSslCertificate> &sent, const QString &name,
                                                    const QList<QSslError> &errors);
 
-/// The detail of an error of refusalOfServer() names the certificate's SHA-256, in hex with colons. This
-/// removes it from the detail and returns it. Empty for any other error.
+/// refusalOfServer() appends the certificate's SHA-256 to an error's detail. This removes it from there and
+/// returns it, in hex with colons. Returns an empty string for any other error.
 [[nodiscard]] QString cutFingerprint(Error &error);
 
-/// Sets the name that the server must have, and applies refusalOfServer() to the socket's handshake. `host`
-/// counts unless the identity has a server name. `decided` is called at most once: with a refusal, or with
-/// nothing when the socket is encrypted and may be written to. It is not called if the handshake fails for
-/// another reason.
+/// Applies refusalOfServer() to the socket's handshake. The certificate must match the identity's server
+/// name, or `host` if there is none. `decided` is called at most once: with a refusal, or with nothing when
+/// the socket is safe to write to. It is not called if the handshake fails for another reason.
 void verifyServer(QSslSocket *socket, const TlsIdentity &identity, const QString &host, QObject *context,
                   const std::function<void(const std::optional<Error> &refusal)> &decided);
 
-/// The same for a reply of Qt's HTTP. A refused reply fails before a byte of its request is sent, and
-/// transportError() tells why.
+/// Applies refusalOfServer() to a reply's handshake. A refused reply fails before any of its request is sent,
+/// and transportError() gives the reason.
 void verifyServer(QNetworkReply *reply, const TlsIdentity &identity);
 
-/// A property that verifyServer() gives a reply: TlsIdentity::authorities, unless fingerprints decide.
+/// verifyServer() sets this reply property to TlsIdentity::authorities, unless fingerprints are used.
 inline constexpr char AuthoritiesProperty[] = "etcdscope.authorities";
 
-/// Another one: true if the reply has made a new connection, and the handshake has ended.
+/// verifyServer() sets this reply property to true when the reply has completed a handshake of its own.
 inline constexpr char HandshakeProperty[] = "etcdscope.handshake";
 
-/// Whether the error refuses a certificate that has its name only as the common name.
+/// Whether a certificate was refused because it has only a common name, and no subject alternative name.
 [[nodiscard]] bool isOfCommonNameOnly(const Error &error);
 
-/// Says what is too weak: the certificate's key, or the signature of its issuer. Empty if nothing is.
+/// Describes the certificate's key or signature if it is too weak. Empty if both are strong enough.
 [[nodiscard]] QString weaknessOf(const QSslCertificate &certificate);
 
-/// Whether the certificate's extended key usage allows servers, but not clients.
 [[nodiscard]] bool isForServersOnly(const QSslCertificate &certificate);
 
 } // namespace etcdscope

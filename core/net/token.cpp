@@ -35,7 +35,7 @@ TokenClaims TokenClaims::of(const QString &token)
     const QByteArray json =
         QByteArray::fromBase64(token.section(u'.', 1, 1).toLatin1(), QByteArray::Base64UrlEncoding);
     const QJsonObject claims = QJsonDocument::fromJson(json).object();
-    constexpr qint64 lastSecond = 253'402'300'799; // of the year 9999
+    constexpr qint64 lastSecond = 253'402'300'799; // the end of the year 9999
     const qint64 end = claims.value(u"exp").toInteger();
     return {.isJwt = true,
             .user = claims.value(u"username").toString(),

@@ -16,7 +16,7 @@ constexpr qsizetype maxTokenLength = 16'384; ///< characters
 /// What a JSON web token says about itself (RFC 7519). Its signature is not checked; the server does that.
 struct TokenClaims
 {
-    bool isJwt = false; ///< false for etcd's simple tokens, which say nothing
+    bool isJwt = false; ///< false for etcd's simple tokens, which carry no claims
     QString user = {};
     QDateTime expiry = {}; ///< invalid = unknown
 

@@ -19,8 +19,8 @@ namespace {
 
 constexpr QLatin1String socketDomain("unix.invalid");
 constexpr qsizetype maxSocketPath = 107; // bytes; sun_path of Linux without its NUL
-constexpr qsizetype bytesPerLabel = 30;  // a label of a host has at most 63 characters
-constexpr int socketPort = 2379;         // means nothing, but every endpoint has a port
+constexpr qsizetype bytesPerLabel = 30;  // 60 hex digits; a DNS label has at most 63 characters
+constexpr int socketPort = 2379;         // a dummy, because every endpoint needs a port
 
 } // namespace
 
@@ -44,7 +44,7 @@ Result<QUrl> parseSocketAddress(const QString &text)
     if (path.contains(control))
         return Error::local(QStringLiteral("endpoint: the path of the socket has a control character"));
     static const QRegularExpression login(QStringLiteral("^[^/]*:[^/]*@"));
-    if (path.contains(login)) // the text is not repeated: it may have a password
+    if (path.contains(login)) // this error does not quote the address, which has a password
         return Error::local(
             QStringLiteral("endpoint: user and password are given separately, not in the address"));
 

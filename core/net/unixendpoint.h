@@ -10,11 +10,11 @@
 
 namespace etcdscope {
 
-// Qt's HTTP knows neither Unix sockets nor their URLs. So the endpoint "unix:///run/etcd.sock" is an http
-// URL, and "unixs:" an https URL, whose host spells the path and ends in ".invalid", which no name server
-// knows (RFC 2606). A proxy of our own connects that host to the socket, see SocketGate.
+// Qt's HTTP client does not support Unix sockets. So "unix:///run/etcd.sock" is stored as an http URL, and
+// "unixs:" as an https URL. Its host is the path in hex plus ".unix.invalid", which never resolves (RFC
+// 2606). SocketGate, a built-in proxy, connects such a host to the socket.
 
-/// Whether the text begins with "unix:" or "unixs:". "unix:2379" is a host with its port.
+/// Whether the text begins with "unix:" or "unixs:". False for "unix:2379", which is a host and a port.
 [[nodiscard]] bool isSocketAddress(const QString &text);
 
 /// Parses the forms of etcd: "unix:///abs/path", "unix://rel/path", "unix:rel/path", and
@@ -22,7 +22,7 @@ namespace etcdscope {
 /// An error of kind Local when the path is empty or too long. Precondition: isSocketAddress(text).
 [[nodiscard]] Result<QUrl> parseSocketAddress(const QString &text);
 
-/// The absolute path of the socket that the host of an endpoint stands for; empty for every other host.
+/// Returns the absolute socket path that is encoded in `host`; empty for an ordinary host.
 [[nodiscard]] QString socketPathOf(const QString &host);
 [[nodiscard]] bool isSocket(const QUrl &endpoint);
 

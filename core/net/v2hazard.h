@@ -7,11 +7,11 @@
 
 namespace etcdscope {
 
-/// Whether a v2 entry in the raft log could stop a member. v2 writes and quorum reads are such entries, and
-/// etcd 3.6 panics on each of them, again at every start.
+/// Whether a v2 entry in the raft log could crash a member. v2 writes and v2 quorum reads create such
+/// entries. etcd 3.6 panics when it applies one, and again at every restart.
 enum class V2Hazard {
     None,
-    UnknownVersion, ///< a member of a 3.5 cluster may be running 3.6, or be on its way there
+    UnknownVersion, ///< a member's version is unknown, so it may be running or upgrading to 3.6
     NewerMember,    ///< a member runs 3.6 or later
 };
 

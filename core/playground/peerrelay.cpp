@@ -13,7 +13,7 @@ namespace etcdscope {
 class PeerRelay::Connection final : public QObject
 {
 public:
-    /// Takes `caller`. `cut` is borrowed from `parent`.
+    /// Takes ownership of `caller`. `cut` refers to a member of `parent`.
     Connection(QTcpSocket *caller, QUrl receiver, quint16 targetPort, const std::optional<Link> &cut,
                QObject *parent)
         : QObject(parent)
@@ -29,15 +29,15 @@ public:
         connect(m_target, &QTcpSocket::connected, this,
                 [this] { m_target->setSocketOption(QAbstractSocket::LowDelayOption, 1); });
         connect(m_target, &QTcpSocket::readyRead, this, [this] { forward(m_target->readAll(), *m_caller); });
-        // This also reports that the target has closed. The caller still gets what was sent before.
+        // errorOccurred() also signals a normal close. disconnectFromHost() first sends pending bytes.
         connect(m_target, &QTcpSocket::errorOccurred, m_caller, &QTcpSocket::disconnectFromHost);
         m_target->setProxy(QNetworkProxy::NoProxy);
         m_target->connectToHost(QHostAddress::LocalHost, targetPort);
     }
 
 private:
-    /// Raft requests name their sender in a header. etcd's probes do not, and a raft request may follow a
-    /// probe on the same connection.
+    /// Learns the sending member from the X-PeerURLs header. etcd's probes lack it, but a raft request may
+    /// follow on the same connection, so this keeps looking until it finds the header.
     void forwardRequest()
     {
         const QByteArray bytes = m_caller->readAll();
@@ -51,10 +51,10 @@ private:
         forward(bytes, *m_target);
     }
 
-    /// Members send heartbeats, so an open connection notices a cut within two seconds.
+    /// Closes the connection if its link is cut. Heartbeats make that happen within two seconds.
     void forward(const QByteArray &bytes, QTcpSocket &sink)
     {
-        constexpr qint64 maxBacklog = 64 * 1024 * 1024; // to a member that is frozen
+        constexpr qint64 maxBacklog = 64 * 1024 * 1024; // limits what is buffered for a frozen member
         const bool isCut = m_cut == Link(m_sender, m_receiver) || m_cut == Link(m_receiver, m_sender);
         if (isCut || sink.bytesToWrite() > maxBacklog)
             deleteLater();

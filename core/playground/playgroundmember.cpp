@@ -13,7 +13,7 @@ namespace etcdscope {
 
 namespace {
 
-constexpr int disposeTime = 2'000; // milliseconds for the end of a killed process
+constexpr int disposeTime = 2'000; // milliseconds to wait for a killed process to exit
 
 QUrl loopbackUrl(quint16 port)
 {
@@ -32,7 +32,7 @@ PlaygroundMember::PlaygroundMember(QString name, const QString &folder, quint16 
     , m_listenPeerUrl(loopbackUrl(peerPort))
 {
     QProcessEnvironment environment = etcdEnvironment();
-    // From 3.6 on, etcd refuses the option --enable-v2, but ignores the variable.
+    // Use the variable: etcd 3.6 and later ignore it, but would refuse the flag --enable-v2.
     environment.insert(QStringLiteral("ETCD_ENABLE_V2"), QStringLiteral("true"));
     m_process.setProcessEnvironment(environment);
     m_process.setProcessChannelMode(QProcess::MergedChannels);
@@ -67,13 +67,13 @@ void PlaygroundMember::start(const QString &program, const QString &cluster)
                      QStringLiteral("--listen-peer-urls=") + m_listenPeerUrl.toString(),
                      QStringLiteral("--initial-advertise-peer-urls=") + m_peerUrl.toString(),
                      QStringLiteral("--initial-cluster=") + cluster,
-                     // Half of the default, for a quick start. With pre-vote, a member that comes back
-                     // causes no election.
+                     // The election timeout is half of the default, for a quick start. Pre-vote keeps a
+                     // returning member from causing an election.
                      QStringLiteral("--election-timeout=500"),
                      QStringLiteral("--pre-vote=true"),
                      QStringLiteral("--bcrypt-cost=4"),
                      QStringLiteral("--quota-backend-bytes=%1").arg(quota),
-                     // Something changes in it every second, for days if nobody closes the window.
+                     // Compact, because sample keys change every second, possibly for days.
                      QStringLiteral("--auto-compaction-mode=revision"),
                      QStringLiteral("--auto-compaction-retention=10000"),
                      QStringLiteral("--logger=zap"),

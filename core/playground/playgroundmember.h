@@ -16,7 +16,7 @@ class PlaygroundMember final : public QObject
     Q_DISABLE_COPY_MOVE(PlaygroundMember)
 
 public:
-    /// The most bytes of the database. It is small, so that it can be filled in a few seconds.
+    /// The database quota in bytes. It is small, so that the playground can fill it in a few seconds.
     static constexpr qint64 quota = 64 * 1024 * 1024;
 
     /// The member keeps its data and its log in `folder`, under its name. It listens for its peers at
@@ -27,7 +27,7 @@ public:
 
     /// `cluster` is etcd's --initial-cluster. A member that has run before goes on with its data.
     void start(const QString &program, const QString &cluster);
-    /// From its next start on, the member is a cluster of its own with an empty data folder, or itself again.
+    /// If true, the next start() uses a separate data folder, so the member can form a cluster of its own.
     void setAlone(bool isAlone) { m_isAlone = isAlone; }
     [[nodiscard]] bool isAlone() const { return m_isAlone; }
     /// Ends the process as a crash would. ended() follows.
@@ -36,8 +36,7 @@ public:
     [[nodiscard]] const QString &name() const { return m_name; }
     [[nodiscard]] const QString &dataFolder() const { return m_dataFolder; }
     [[nodiscard]] const QUrl &endpoint() const { return m_endpoint; }
-    [[nodiscard]] const QUrl &peerUrl() const { return m_peerUrl; } ///< the advertised one
-    /// True from start() until the process has ended.
+    [[nodiscard]] const QUrl &peerUrl() const { return m_peerUrl; } ///< as advertised, with the relay's port
     [[nodiscard]] bool isRunning() const { return m_process.state() != QProcess::NotRunning; }
     /// Whether kill() was called after the last start().
     [[nodiscard]] bool wasKilled() const { return m_wasKilled; }

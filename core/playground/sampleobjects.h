@@ -7,8 +7,7 @@
 
 namespace etcdscope {
 
-/// Returns a typed table as txaioetcd keeps it: slot 1 has teas in CBOR, by UUID. Slot 2 is its index by
-/// name.
+/// Returns a sample table in txaioetcd's format: slot 1 maps UUIDs to CBOR rows, and slot 2 indexes names.
 [[nodiscard]] std::vector<SampleKey> sampleTypedTable();
 
 } // namespace etcdscope

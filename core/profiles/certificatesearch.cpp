@@ -24,7 +24,7 @@ namespace {
 
 using FoundClient = CertificateSearch::Client;
 
-/// False if there are too many entries. `seen` counts them.
+/// Appends the folder's files to `files`. Returns false once `seen`, the count of entries, exceeds maxFiles.
 bool listFolder(const QString &folder, const QString &top, int levels, int &seen, QStringList &files)
 {
     for (QDirIterator entries(folder, QDir::Files | QDir::Dirs | QDir::NoDotAndDotDot); entries.hasNext();) {
@@ -82,21 +82,21 @@ bool isAuthorityCertificate(const QSslCertificate &certificate)
     return rolesOf(certificate).isAuthority;
 }
 
-/// "client" for client.crt, client.key and client-key.pem, with the folder.
+/// The path without its extension and key or cert suffix: "a/client" for a/client.crt and a/client-key.pem.
 QString pairNameOf(const QString &path)
 {
     static const QRegularExpression ending(QStringLiteral("([-_.](key|cert|crt))?\\.\\w+$"));
     return QString(path).remove(ending);
 }
 
-/// Narrows `items` to those that are preferred, if there are any.
+/// Keeps only the preferred items. If none is preferred, keeps all.
 template<class T, class Test> void prefer(QList<T> &items, const Test &isPreferred)
 {
     if (std::ranges::any_of(std::as_const(items), isPreferred))
         items.removeIf([&isPreferred](const T &item) { return !isPreferred(item); });
 }
 
-/// The first of `authorities` that has signed the chain.
+/// Returns the path of the first file in `authorities` that has a CA of the chain; empty if none has.
 QString issuerFileOf(const QList<QSslCertificate> &chain, const QList<TlsFile> &authorities)
 {
     for (const TlsFile &file : authorities) {
@@ -108,7 +108,7 @@ QString issuerFileOf(const QList<QSslCertificate> &chain, const QList<TlsFile> &
     return {};
 }
 
-/// The public half of an encrypted key is not known, so its name has to match instead.
+/// Finds the file with the certificate's key. An encrypted key cannot be compared, so its name must match.
 QString keyFileOf(const QSslCertificate &certificate, const TlsFile &own, const QList<TlsFile> &files)
 {
     QList<TlsFile> holders = files;
@@ -153,7 +153,7 @@ QList<FoundClient> clientsAmong(const QList<TlsFile> &files, const QList<TlsFile
 
 CertificateSearch CertificateSearch::in(const QStringList &paths, const QList<QSslCertificate> &serverChain)
 {
-    constexpr qint64 largest = qint64(256) * 1024; // bytes; a folder may hold a snapshot too
+    constexpr qint64 largest = qint64(256) * 1024; // bytes; skips snapshots and the like in a folder
     const std::optional<QStringList> names = filesAmong(paths);
     if (!names)
         return {.hasTooManyFiles = true};
@@ -165,7 +165,7 @@ CertificateSearch CertificateSearch::in(const QStringList &paths, const QList<QS
         const TlsFile file = readTlsFile(name, {});
         const bool isAuthority =
             !file.certificates.isEmpty() && std::ranges::all_of(file.certificates, isAuthorityCertificate);
-        // A file with a CA and a key has that CA's key.
+        // Skip a CA file that also has a key, so that the CA's private key is never proposed.
         if (!isAuthority || (file.keys.isEmpty() && !file.keyError))
             (isAuthority ? authorities : files) += file;
     }

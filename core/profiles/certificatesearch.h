@@ -8,7 +8,7 @@
 
 namespace etcdscope {
 
-/// The CA and the client certificates among some files, told apart by their contents.
+/// The result of searching some files for a CA and client certificates. Files are classified by content.
 struct CertificateSearch
 {
     static constexpr int maxFiles = 500;
@@ -17,18 +17,17 @@ struct CertificateSearch
     {
         QString certificateFile;
         QString keyFile = {};       ///< empty = not among the files; never the key of a CA
-        QString authorityFile = {}; ///< of the CA that goes with it; empty = not among the files
-        QSslCertificate certificate = QSslCertificate(); ///< null if a passphrase hides it
+        QString authorityFile = {}; ///< the CA file to use with this client; empty = none found
+        QSslCertificate certificate = QSslCertificate(); ///< null if it is encrypted
         bool isForClientsOnly = false;
     };
 
     QString authorityFile = {};   ///< empty if there is none, or if it depends on the client that is chosen
-    QList<Client> clients = {};   ///< those that fit equally well; certificates for clients only come first
+    QList<Client> clients = {};   ///< the best candidates; client-only certificates come first
     bool hasTooManyFiles = false; ///< more than maxFiles; then nothing was read
 
-    /// Reads the files in `paths`, and those in its folders and two levels below. A link that leads out of
-    /// its folder is not followed. `serverChain` is what the server has sent, if known; it decides between
-    /// several CAs. Blocks, so call it on a worker.
+    /// Reads the files in `paths`, and searches its folders and two levels of subfolders. Does not follow a
+    /// symlink out of a folder. `serverChain`, if known, chooses among several CAs. Blocks, so use a worker.
     [[nodiscard]] static CertificateSearch in(const QStringList &paths,
                                               const QList<QSslCertificate> &serverChain);
 };

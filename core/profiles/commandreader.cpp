@@ -85,7 +85,7 @@ bool runsElsewhere(const CommandWords &words)
     return false;
 }
 
-/// The word after "<<"; empty if there is none.
+/// Returns the here-document's delimiter, such as "EOF" for "<<EOF"; empty if there is none.
 QString endOfHereDocument(const CommandWords &words)
 {
     static const QRegularExpression start(uR"(^<<-?(\w*)$)"_s);
@@ -96,7 +96,7 @@ QString endOfHereDocument(const CommandWords &words)
     return {};
 }
 
-/// Adds the words that a blank has split off a list of addresses: "a:1, b:2" and "[a:1 b:2]".
+/// Appends the next words to `list` while they continue a list of addresses, as in "a:1, b:2" or "[a:1 b:2]".
 void joinAddresses(ShellWord &list, const CommandWords &words, qsizetype &at)
 {
     qsizetype open = list.text.count(u'[') - list.text.count(u']');
@@ -114,7 +114,6 @@ void joinAddresses(ShellWord &list, const CommandWords &words, qsizetype &at)
     }
 }
 
-/// What a command of curl says about the connection.
 struct CurlRequest
 {
     ShellWord endpoint; ///< empty if the request is not for etcd
@@ -122,7 +121,6 @@ struct CurlRequest
     UnusedWords unused;
 };
 
-/// `words` begin with "curl".
 CurlRequest curlRequest(const CommandWords &words)
 {
     CurlRequest request;
@@ -131,11 +129,11 @@ CurlRequest curlRequest(const CommandWords &words)
     while (!rest.isEmpty()) {
         const ShellWord word = rest.takeFirst();
         auto flag = writtenFlag(word);
-        if (word.text.endsWith(u"-unix-socket")) // the host in the URL means nothing
+        if (word.text.endsWith(u"-unix-socket")) // the URL's host is then only a dummy
             return {};
         const auto info =
             !flag ? std::nullopt : curlFlag(flag->dashes.size() == 1 ? word.text.mid(1, 1) : flag->name);
-        if (flag && flag->dashes.size() == 1 && word.text.size() > 2) { // "-sk" and "-uann"
+        if (flag && flag->dashes.size() == 1 && word.text.size() > 2) { // split "-sk" or "-uann"
             flag = {flag->dashes, word.text.mid(1, 1), {}};
             if (info && info->takesValue)
                 flag->value = ShellWord{word.text.mid(2), word.complete, word.missing};
@@ -152,7 +150,7 @@ CurlRequest curlRequest(const CommandWords &words)
                 request.unused.add(*flag->value);
         } else if (const QString endpoint = endpointOfRequest(word.text);
                    !endpoint.isEmpty() && request.endpoint.text.isEmpty()) {
-            static const QRegularExpression unknown(u"[$%`]"_s); // the key may be unknown
+            static const QRegularExpression unknown(u"[$%`]"_s); // a variable in the path does not matter
             request.endpoint = {endpoint, word.complete || !endpoint.contains(unknown), word.missing};
         } else {
             request.unused.add(word);
@@ -193,7 +191,7 @@ private:
         for (auto words = commands.next(m_variables); !words.isEmpty(); words = commands.next(m_variables)) {
             if (m_depth == 0)
                 m_line = commands.line();
-            // "--user ann:pa&ss": the rest of a password must not be named.
+            // The shell cuts "--user ann:pa&ss" at "&". Warn, and never show "ss" as a command.
             const QString option = std::exchange(m_lastOption, {});
             if (!option.isEmpty() && commands.isAttached() && isStray(words.first()))
                 m_given.note({ProfileImport::Note::Kind::CutValue, option});
@@ -204,7 +202,6 @@ private:
             m_given.note({ProfileImport::Note::Kind::OpenQuote});
     }
 
-    /// Whether the word begins no command that is known here.
     [[nodiscard]] bool isStray(const ShellWord &word) const
     {
         static const QRegularExpression known(uR"(etcdctl|^ETCD|^export$|^--|^>)"_s);
@@ -213,7 +210,7 @@ private:
 
     [[nodiscard]] bool readInnerScript(QString text)
     {
-        // A variable can put the same script in again and again.
+        // Limit the depth and the total size, because variables can expand to scripts without end.
         if (m_depth == maxScriptDepth || text.size() > m_variables.room || !holdsScript(text))
             return false;
         m_variables.room -= text.size();
@@ -227,8 +224,8 @@ private:
         return true;
     }
 
-    /// Where etcdctl stands; -1 if nowhere. A container may have that name too, so it is the last before the
-    /// first command or long flag of etcdctl.
+    /// Returns the index of the word that runs etcdctl, or -1. A container can be named etcdctl too, so this
+    /// takes the last match before etcdctl's first subcommand or long flag.
     [[nodiscard]] qsizetype findEtcdctl(const CommandWords &words) const
     {
         static const QRegularExpression program(uR"(^([^=]*[/\\.])?etcdctl(\.exe|\.sh|[-_]?v?[\d.]+)?$)"_s);
@@ -243,7 +240,7 @@ private:
         return found;
     }
 
-    /// Follows the text to other hosts and back.
+    /// Reads one command, and tracks on which host it and the following commands run (ssh, sudo, exit).
     void readCommand(const CommandWords &words)
     {
         static const QRegularExpression wrapper(
@@ -259,7 +256,7 @@ private:
         if (runsSsh && readSsh(words, ssh))
             return;
         SshRoute route = outer;
-        if (ssh < head.size()) // as in "gcloud compute ssh"
+        if (ssh < head.size()) // an ssh that cannot become a tunnel, such as "gcloud compute ssh"
             route = {.isUnknown = true};
         else if (program == 0 && m_aliases.contains(first) && m_given.routeOfLastCommand().isRemote())
             route = m_given.routeOfLastCommand();
@@ -268,13 +265,12 @@ private:
         readPlainCommand(words);
         if (first == u"exit" || first == u"logout" || (first == m_endOfRemoteLines && !first.isEmpty()))
             m_given.setRoute({});
-        else if (first != u"sudo" || program >= 0) // "sudo -i" holds for the next lines
+        else if (first != u"sudo" || program >= 0) // only a sudo such as "sudo -i" outlasts its line
             m_given.setRoute(outer);
         else
             m_given.setRoute({.tunnel = outer.tunnel, .isUnknown = outer.isUnknown, .usesSudo = true});
     }
 
-    /// `words` have ssh at `start`.
     [[nodiscard]] bool readSsh(const CommandWords &words, qsizetype start)
     {
         const SshRoute outer = m_given.route();
@@ -286,7 +282,7 @@ private:
             readOtherWords(words.first(start + ssh->end), false, false);
         } else {
             readOtherWords(words.first(start), true, false);
-            m_given.addUnused(u"ssh "_s + ssh->route.tunnel.host); // until it becomes the tunnel
+            m_given.addUnused(u"ssh "_s + ssh->route.tunnel.host); // removed later if it is the tunnel
             m_given.addUnused(ssh->ignored.join(u' '));
         }
         m_given.setFolder({});
@@ -320,7 +316,7 @@ private:
             program < 0 && !hasEndpoints &&
             (hasFlag(words, [](const QString &name) { return serverSetting(name).has_value(); }) ||
              (isFlags && m_isOfServer) || words.first().text.contains(server));
-        // Without "etcdctl" these are flags alone, or those of an alias that the text does not define.
+        // Even without "etcdctl", --endpoints or a line of bare flags counts as a call of etcdctl.
         const bool isClient = program >= 0 || hasEndpoints || (isFlags && !isServer);
         qsizetype flags = program < 0 ? words.size() : program;
         for (qsizetype at = words.size() - 1; program < 0 && isClient && at >= 0; --at) {
@@ -345,7 +341,7 @@ private:
     [[nodiscard]] bool readCurl(const CommandWords &words)
     {
         static const QRegularExpression program(uR"((^|[/\\])curl(\.exe)?$)"_s);
-        static const QRegularExpression passphrase(uR"((?<=..):(.+))"_s); // not after a drive
+        static const QRegularExpression passphrase(uR"((?<=..):(.+))"_s); // "cert:pass", but not "C:\"
         const qsizetype start =
             std::ranges::find_if(words, [](const ShellWord &word) { return word.text.contains(program); }) -
             words.begin();
@@ -379,10 +375,10 @@ private:
     {
         static const QStringList syntax =
             u"alias declare do else export function local readonly then"_s.split(u' ');
-        static const QRegularExpression prose(uR"(^(\d+\. ?)?…?$)"_s); // of which no word may be shown
+        static const QRegularExpression prose(uR"(^(\d+\. ?)?…?$)"_s); // matches if no word can be shown
         UnusedWords unused;
         bool isAllUnused = !isBeforeEtcdctl;
-        const qsizetype place = m_given.unusedCount(); // before the words of inner scripts
+        const qsizetype place = m_given.unusedCount(); // report these words before those of nested scripts
         for (qsizetype at = 0; at < words.size(); ++at) {
             const ShellWord &word = words[at];
             const auto flag = isServer ? writtenFlag(word) : std::nullopt;
@@ -420,7 +416,7 @@ private:
     {
         static const QRegularExpression assignment(uR"(^(?:--env=|-e=?(?=ETCD))?([A-Za-z_][\w.-]{0,79})=)"_s);
         const QRegularExpressionMatch match = assignment.match(words[at].text);
-        // Base64 ends like an empty assignment, and the value of another program may hold anything.
+        // Base64 such as "aB3dE9==" looks like an assignment but may be a secret, so it is not read as one.
         static const QRegularExpression base64(
             uR"(^(?=.*[a-z])(?=.*[A-Z\d].*[A-Z\d].*[A-Z\d])[A-Za-z\d]+=+$)"_s);
         if (!match.hasMatch() ||
@@ -483,7 +479,7 @@ private:
             hasFlags = hasFlags && word.text != u"--";
             auto flag = hasFlags ? writtenFlag(word) : std::nullopt;
             auto info = flag ? etcdctlFlag(flag->name) : std::nullopt;
-            if (flag && !info && flag->dashes.size() == 1 && !unused.hasCommand()) { // "-dexample.org"
+            if (flag && !info && flag->dashes.size() == 1 && !unused.hasCommand()) { // an attached value
                 info = etcdctlFlag(word.text.mid(1, 1));
                 flag = {flag->dashes, word.text.mid(1, 1), ShellWord{word.text.mid(2), word.complete}};
                 if (info && !info->takesValue)
@@ -531,12 +527,12 @@ private:
     GivenOptions &m_given;
     const bool m_readsCurl;
     const ShellDialect m_dialect;
-    const bool m_isOfServer; // then flags alone are a server's too
+    const bool m_isOfServer; // the text has server flags, so a line of bare flags is for a server too
     ShellVariables m_variables;
     QStringList m_otherVariables;
-    QSet<QString> m_aliases;    // and functions, of etcdctl
-    QString m_function;         // whose body is being read
-    QString m_lastOption;       // whose value was the last word, if it mayHaveAnySign()
+    QSet<QString> m_aliases;    // the aliases and shell functions that run etcdctl
+    QString m_function;         // the shell function whose body is being read
+    QString m_lastOption;       // the option just read, if the shell may have cut its value short
     QString m_endOfRemoteLines; // "EOF" after "ssh node <<EOF"
     int m_depth = 0;
     int m_line = 1;
@@ -548,7 +544,7 @@ void readCommands(const QString &text, GivenOptions &given)
 {
     const PastedScript script = PastedScript::from(text, given.rules());
     const CommandReader reader(script, given, false);
-    // Beside etcdctl, curl may ask any other service, which must not get etcdctl's password.
+    // Curl is only a fallback: it may call another service, which must not get etcdctl's password.
     if (given.isEmpty() && script.text.contains(u"curl")) {
         given = GivenOptions(given.rules());
         const CommandReader curlReader(script, given, true);

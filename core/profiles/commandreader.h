@@ -7,9 +7,9 @@ namespace etcdscope {
 
 class GivenOptions;
 
-/// Tells `given` the options of etcdctl and of servers in a pasted text, and all words that are none. Those
-/// of curl count only if there are no others. It looks inside quoted commands, aliases and functions. It runs
-/// nothing. `text` has LF for every line end.
+/// Parses pasted text, and reports to `given` the options of etcdctl and of servers, and all unused words.
+/// Options of curl count only if there are no others. Looks inside quoted commands, aliases and functions,
+/// but runs nothing. Lines of `text` must end with LF.
 void readCommands(const QString &text, GivenOptions &given);
 
 } // namespace etcdscope

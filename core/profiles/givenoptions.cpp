@@ -52,7 +52,7 @@ GivenOptions::Folder GivenOptions::Folder::after(const QList<ShellWord> &words, 
     Folder folder = *this;
     const QString &program = words.first().text;
     const bool isWindows = rules == PathRules::Windows;
-    const bool changesDrive = isWindows && words.size() > 2 && words[1].text.toLower() == u"/d"; // of cmd
+    const bool changesDrive = isWindows && words.size() > 2 && words[1].text.toLower() == u"/d"; // "cd /d"
     const ShellWord to = words.value(changesDrive ? 2 : 1);
     if (program == u"sudo" && (to.text == u"-i" || to.text == u"su"))
         return {};
@@ -60,7 +60,7 @@ GivenOptions::Folder GivenOptions::Folder::after(const QList<ShellWord> &words, 
         return folder;
     const QString path = isWindows ? QString(to.text).replace(u'\\', u'/') : to.text;
     const bool isFull = isWindows && isWindowsPath(to.text);
-    // The `cd` of cmd takes a path with blanks without quotes.
+    // cmd allows unquoted spaces in a path. Such a path arrives as several words, and is not used.
     const bool isWholePath = isFull ? words.size() <= (changesDrive ? 3 : 2) : path.contains(plainPath);
     if ((program != u"cd" && program != u"pushd") || !to.complete || !isWholePath)
         return {};
@@ -84,7 +84,7 @@ void GivenOptions::set(Source source, const EtcdctlOptionInfo &info, const QStri
         addSecret(value.text.mid(colon + 1));
     if (info.option == EtcdctlOption::Output)
         return addUnused(name);
-    // k3s can keep its data in other databases too, whose user must not become etcd's.
+    // Ignore a k3s datastore that is not etcd, so that its user and password are not imported.
     static const QRegularExpression otherDatabase(uR"(^(mysql|postgres|postgresql|sqlite|nats)://)"_s);
     if (source == Source::Server && value.text.contains(otherDatabase))
         return addUnused(name);
@@ -99,7 +99,7 @@ void GivenOptions::set(Source source, const EtcdctlOptionInfo &info, const QStri
     const auto former = options.find(info.option);
     const bool isRepeatedFlag = isFlag && former != options.end() && former->name.startsWith(u'-');
     if (info.option == EtcdctlOption::Endpoints && source == Source::Command && isRepeatedFlag) {
-        former->value.text += u',' + value.text; // etcdctl adds them up
+        former->value.text += u',' + value.text; // etcdctl joins repeated --endpoints
         if (!value.complete && std::exchange(former->value.complete, false))
             former->value.missing = value.missing;
         return;
@@ -229,7 +229,7 @@ void GivenOptions::merge()
             m_merged.insert(given.key(), *given);
     }
     for (auto given = m_merged.cbegin(); given != m_merged.cend(); ++given) {
-        // What follows a dollar in a password is a part of that password.
+        // Do not name the unresolved variable if it may be part of a password, as in "pa$sword".
         const bool isPrivate = isSecretOption(given.key()) || given.key() == EtcdctlOption::User ||
                                given->value.text.contains(u'@');
         if (!given->value.complete)
@@ -274,9 +274,9 @@ void GivenOptions::takeFile(EtcdctlOption option, QString &file)
     const Given *given = find(option);
     if (!given)
         return;
-    if (given->value.text.contains(u'\n') || given->value.text.contains(u"-----BEGIN")) // the key itself
+    if (given->value.text.contains(u'\n') || given->value.text.contains(u"-----BEGIN")) // not a path
         return note({NoteKind::BadValue, given->name});
-    if (m_lastRoute.tunnel.isSet()) { // the home folder and the rules of this computer do not apply
+    if (m_lastRoute.tunnel.isSet()) { // the path is on the SSH host, so do not expand or check it locally
         file = given->value.text;
         m_result.profile.tls.isOnSshHost = true;
         if (!file.startsWith(u'/') && !file.startsWith(u"~/"))
@@ -318,7 +318,7 @@ void GivenOptions::takeUser()
     if (const Given *password = find(EtcdctlOption::Password))
         m_result.password = password->value.text;
     const ShellWord user = m_merged.value(EtcdctlOption::User).value;
-    // etcdctl: with --password the whole of --user is the name.
+    // As in etcdctl, --user is split at ":" only if there is no --password.
     const qsizetype colon = m_merged.contains(EtcdctlOption::Password) ? -1 : user.text.indexOf(u':');
     const QString name = colon < 0 ? user.text : user.text.left(colon);
     static const QRegularExpression unknown(u"[$%`]"_s);
@@ -371,7 +371,7 @@ void GivenOptions::applyTlsRequirement()
     if (const Given *given = find(EtcdctlOption::InsecureTransport);
         given && !isSet(EtcdctlOption::InsecureTransport))
         m_tlsOption = given->name;
-    // Without the flag, etcdctl accepts insecure records for API 3, but not for API 2.
+    // Without --insecure-discovery, etcdctl accepts plain HTTP SRV records for API 3, but not for API 2.
     const Given *const discovery = find(EtcdctlOption::InsecureDiscovery);
     const bool acceptsInsecureRecords =
         discovery ? isSet(EtcdctlOption::InsecureDiscovery) : profile.api != Profile::ApiChoice::V2;
@@ -379,7 +379,7 @@ void GivenOptions::applyTlsRequirement()
         return;
     if (!acceptsInsecureRecords) {
         m_tlsOption = (discovery ? discovery : find(EtcdctlOption::DiscoverySrv))->name;
-        profile.tls.serverName = profile.srv.domain; // whoever forges the records also chooses their hosts
+        profile.tls.serverName = profile.srv.domain; // the hosts in SRV records can be forged
     }
     if (!m_tlsOption.isEmpty())
         profile.srv.scheme = SrvScheme::Https;
@@ -388,22 +388,22 @@ void GivenOptions::applyTlsRequirement()
 void GivenOptions::takeEndpoints()
 {
     const TlsSettings &tls = m_result.profile.tls;
-    // What etcdctl does with an address that has no scheme: API 3 asks whether anything of TLS was given.
+    // As in etcdctl with API 3, any TLS file makes an address without a scheme use https.
     const bool hasFiles =
         !tls.authorityFile.isEmpty() || !tls.certificateFile.isEmpty() || !tls.keyFile.isEmpty();
-    // The list "https://a,b" means one cluster, and a cluster has one scheme.
+    // The first address also sets the scheme for the others, as in "https://a,b".
     const bool isSecure = (m_result.profile.api != Profile::ApiChoice::V2 && hasFiles) ||
                           !m_tlsOption.isEmpty() || isEncryptedAddress(m_addresses.value(0));
     const Given *given = find(EtcdctlOption::Endpoints);
     const QStringList typed = given ? splitAddresses(given->value.text) : m_addresses;
     if (given && typed.isEmpty())
         note({NoteKind::MissingValue, given->name});
-    // A comma in a password would make a host of the user, and show the password as its port.
+    // Refuse a URL with a comma in its password. Split there, part of the password would be shown as a port.
     static const QRegularExpression cutPassword(
         uR"(://[^/@,\s\[:]*:[^@,\s]*[^\d/@,\s][^@,\s]*[,;][^\s]*@)"_s);
     if ((given ? given->value.text : typed.join(u',')).left(2000).contains(cutPassword))
         return note({NoteKind::BadEndpoint});
-    if (given && given->value.text.contains(u'{')) // node{1,2,3}
+    if (given && given->value.text.contains(u'{')) // brace expansion, as in node{1,2,3}
         return note({NoteKind::UnresolvedValue, given->name});
     const AddressesWithBasePath split = splitBasePath(typed);
     m_result.profile.basePath = split.basePath;
@@ -433,7 +433,7 @@ void GivenOptions::takeRoute()
     const bool hasPlace =
         m_merged.contains(EtcdctlOption::Endpoints) || m_merged.contains(EtcdctlOption::DiscoverySrv);
     const bool impliesTls = profile.tls.isSet() && profile.api != Profile::ApiChoice::V2;
-    if (!hasPlace && !m_isElsewhere && !m_isPartial) // etcdctl's default, as that host sees it
+    if (!hasPlace && !m_isElsewhere && !m_isPartial) // use etcdctl's default endpoint on the SSH host
         takeEndpoint(u"127.0.0.1:2379"_s, !m_tlsOption.isEmpty() || impliesTls);
 }
 

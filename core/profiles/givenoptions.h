@@ -19,10 +19,10 @@ namespace etcdscope {
 class GivenOptions final
 {
 public:
-    /// The first counts most.
+    /// Where an option comes from, in order of priority, highest first.
     enum class Source { Command, EarlierCommands, Variable, Server };
 
-    /// `rules` are those of this computer's paths. A path of the other kind is that of another host.
+    /// `rules` say whether local paths are POSIX or Windows. A path of the other kind is on another host.
     explicit GivenOptions(PathRules rules = systemPathRules)
         : m_rules(rules)
     {
@@ -32,42 +32,42 @@ public:
     /// `name` is the flag or variable as it was written.
     void set(Source source, const EtcdctlOptionInfo &info, const QString &name, const ShellWord &value);
     void unset(EtcdctlOption option);
-    /// The options of one command of etcdctl are complete. They join those of earlier commands, unless these
-    /// have other endpoints: a password must not go to another cluster.
+    /// Ends one etcdctl command, and merges its options into those of earlier commands. If the endpoints or
+    /// the SSH host differ, the earlier ones are dropped, so that no password goes to another cluster.
     void endCommand();
-    /// The whole text is a list of addresses.
+    /// Call this if the whole pasted text is a list of addresses.
     void setAddresses(const QStringList &addresses) { m_addresses = addresses; }
-    /// Where commands run, which gives relative paths their meaning.
+    /// The working directory of the pasted commands, against which relative paths are resolved.
     struct Folder
     {
         QString path;        ///< empty = unknown
-        QStringList phrases; ///< the commands that led there, as they stand among the unused words
+        QStringList phrases; ///< the `cd` commands that led there; "unused" unless a path needs them
 
-        /// The folder after a command. It is unknown after `cd -`, and in a new shell.
+        /// Returns the working directory after `words` have run. It is unknown after `cd -` or `su`.
         [[nodiscard]] Folder after(const QList<ShellWord> &words, PathRules rules) const;
     };
     [[nodiscard]] Folder folder() const { return m_folder; }
     void setFolder(const Folder &folder) { m_folder = folder; }
-    /// Where the next commands run. The profile gets the tunnel of the last one.
+    /// The host on which the next commands run. The profile gets the tunnel of the last etcdctl command.
     [[nodiscard]] const SshRoute &route() const { return m_route; }
     void setRoute(const SshRoute &route);
     [[nodiscard]] const SshRoute &routeOfLastCommand() const { return m_lastRoute; }
     /// Whether there was neither an option nor a command of etcdctl.
     [[nodiscard]] bool isEmpty() const;
-    /// The text runs in a container or on another host.
+    /// Records that the pasted commands run in a container or on another host.
     void setElsewhere() { m_isElsewhere = true; }
-    /// The text may say more than was understood: it reads a file, or has an unknown flag of etcdctl.
+    /// Records that settings may be missing, because the text sources a file or has an unknown etcdctl flag.
     void setPartial() { m_isPartial = true; }
 
     void note(const ProfileImport::Note &note);
-    /// `place` -1 = at the end.
+    /// Inserts `phrase` into the list of unused words at the index `place`; -1 appends it.
     void addUnused(const QString &phrase, qsizetype place = -1);
     [[nodiscard]] qsizetype unusedCount() const { return m_result.unused.size(); }
     void addUnusedLine(int line) { m_result.unusedLines << line; }
-    /// No word of `unused` will be this one. A variable or a command that gives it is no secret.
+    /// Masks `secret` in the unused words. A mere reference, such as $PASSWORD or $(cat file), is not masked.
     void addSecret(const QString &secret);
 
-    /// Call it once.
+    /// Call this only once, because it moves the result out.
     [[nodiscard]] ProfileImport finish();
 
 private:

@@ -24,7 +24,7 @@ ShellDialect dialectOf(const QString &text, PathRules rules)
         return ShellDialect::PowerShell;
     if (text.contains(cmd))
         return ShellDialect::Cmd;
-    // A share, or a path below the home folder, as sh could not read them.
+    // sh would drop the backslashes of `\\server\x` or `~\x`, so read such text as PowerShell.
     static const QRegularExpression windowsPath(uR"([=\s]"?(\\\\[\w.-]+|~|\$HOME)\\[^\\\s])"_s);
     return rules == PathRules::Windows && text.contains(windowsPath) ? ShellDialect::PowerShell
                                                                      : ShellDialect::Posix;
@@ -37,7 +37,6 @@ bool mentionsSettings(const QString &line)
     return line.contains(signs);
 }
 
-/// 0 if the line has no prompt.
 qsizetype promptLength(const QString &line, bool hashIsPrompt)
 {
     static const QRegularExpression prompt(
@@ -57,15 +56,15 @@ qsizetype promptLength(const QString &line, bool hashIsPrompt)
     return hashIsPrompt ? hash.match(start).capturedLength() : 0;
 }
 
-/// Removes the prompts, and empties the lines of output. The output of `cat` or `ps` may be what the user
-/// means, but that of etcdctl never is.
+/// Removes shell prompts, blanks the lines of command output, and returns their numbers. Output that mentions
+/// settings stays, as from `cat` or `ps`, unless etcdctl has printed it.
 QList<int> removePromptsAndOutput(QStringList &lines)
 {
     static const QRegularExpression secondPrompt(uR"(^\s{0,40}(>>?|More\?|d?quote>)\s+)"_s);
     static const QRegularExpression goesOn(uR"([\\^`|]$)"_s);
     static const QRegularExpression flagLine(uR"(^\s*--\w)"_s);
     static const QRegularExpression runsEtcdctl(uR"((?<!grep )\betcdctl(\.exe)?\s)"_s);
-    // Beside lines that count, "# export …" is a setting that was turned off.
+    // "# export …" is a root prompt, unless other lines have settings. Then it is a commented-out line.
     const bool hashIsPrompt = std::ranges::none_of(lines, [](const QString &line) {
         const bool isContinuation = line.contains(flagLine) || line.startsWith(u'>');
         return !line.trimmed().startsWith(u'#') && !isContinuation && mentionsSettings(line) &&
@@ -101,7 +100,7 @@ QList<int> removePromptsAndOutput(QStringList &lines)
     return output;
 }
 
-/// Empties the lines that `<<EOF` gives to etcdctl, which are values.
+/// Blanks the here-documents given to etcdctl, which are data and not commands. Returns their line numbers.
 QList<int> removeInput(QStringList &lines)
 {
     static const QRegularExpression start(uR"((?<!<)<<-? ?["']?(\w+))"_s);
@@ -120,7 +119,7 @@ QList<int> removeInput(QStringList &lines)
     return input;
 }
 
-/// One word, in which variables still count.
+/// Quotes `value` as one shell word, unless it is quoted. Uses double quotes, so variables still expand.
 QString asOneWord(QString value)
 {
     const bool isQuoted = value.size() > 1 && value.front() == value.back() &&
@@ -145,7 +144,7 @@ void rewriteAssignments(QString &line, ShellDialect dialect)
         line = set.captured(1) + u'=' + asOneWord(set.captured(2).trimmed()) + set.captured(3);
 }
 
-/// Line by line, because people paste parts of a file, with any indentation and with templates in them.
+/// Turns YAML into `name=value` line by line, because a YAML parser would reject fragments and templates.
 void rewriteYaml(QStringList &lines)
 {
     static const QRegularExpression entry(uR"re(^(\s*+)(?:-\s+)?"?([A-Za-z_][\w./-]*)"?:(?:\s+(.*))?$)re"_s);
@@ -153,10 +152,10 @@ void rewriteYaml(QStringList &lines)
     static const QRegularExpression jsonItem(uR"(^\s*+("[^"]*"),?\s*$)"_s);
     static const QRegularExpression comment(uR"((^|\s)#[^"']*$|^[|>][-+]?$)"_s);
     static const QRegularExpression nextItem(uR"(,\s+|,(?=["'])|(?<=["']),)"_s);
-    qsizetype peerIndent = -1; // of the section whose files are for the other members
+    qsizetype peerIndent = -1; // the indentation of "peer-transport-security:" while inside it; else -1
     bool isInList = false;
     for (qsizetype i = 0; i < lines.size(); ++i) {
-        if (lines[i].contains(uR"(","--)") && !lines[i].contains(entry)) // a command as a list of JSON
+        if (lines[i].contains(uR"(","--)") && !lines[i].contains(entry)) // a command as a JSON array
             lines[i]
                 .replace(uR"(",")"_s, uR"(" ")"_s)
                 .replace(uR"([")"_s, uR"(;")"_s)
@@ -184,7 +183,7 @@ void rewriteYaml(QStringList &lines)
             name.prepend(u"peer-"_s);
         if (value.endsWith(u','))
             value.chop(1);
-        if (name == u"name" && value.startsWith(u"ETCD")) { // a variable of a container
+        if (name == u"name" && value.startsWith(u"ETCD")) { // an `env` entry of a container
             const auto next = entry.match(lines.value(i + 1));
             const bool hasValue = next.captured(2) == u"value";
             lines[i] = value + u'=' + (hasValue ? asOneWord(next.captured(3).trimmed()) : u"$()"_s);
@@ -205,7 +204,7 @@ void rewriteYaml(QStringList &lines)
 QString withPlainSpaces(QString text)
 {
     static const QRegularExpression colours(uR"(\x1b\[[\d;]*[mK])"_s);
-    // Slack makes <http://a.example|a.example> of a host that was typed without a scheme.
+    // Slack turns a bare host name into <http://a.example|a.example>.
     static const QRegularExpression host(uR"(<http://([^\s<>|]++)\|\1>)"_s);
     static const QRegularExpression link(uR"(<((?:https?|unixs?)://[^\s<>|]++)(?:\|[^\s<>|]++)?>)"_s);
     text.remove(colours).replace(host, uR"(\1)"_s).replace(link, uR"(\1)"_s);

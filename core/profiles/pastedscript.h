@@ -9,14 +9,13 @@
 
 namespace etcdscope {
 
-/// A pasted text as commands that ShellText can split. Prompts and the output of commands are removed. Lines
-/// of YAML and of systemd units, and the ways in which other shells set a variable, become `name=value` or
-/// words of a command. Every line keeps its number.
+/// Pasted text, rewritten as commands that ShellText can split. Prompts and command output are removed. YAML,
+/// systemd units and other shells' assignments become `name=value` or plain words. Line numbers are kept.
 struct PastedScript
 {
     QString text;
     ShellDialect dialect = ShellDialect::Posix;
-    QList<int> outputLines; ///< from 1; with the lines of etcdctl's input
+    QList<int> outputLines; ///< the lines removed as output or as etcdctl's input, counted from 1
 
     /// `text` has LF for every line end.
     [[nodiscard]] static PastedScript from(const QString &text, PathRules rules = systemPathRules);

@@ -5,8 +5,8 @@
 
 namespace etcdscope {
 
-/// Makes a connection Production, with the storage that it then has by default: of its local data only the
-/// change history stays, and only encrypted. A connection that stored nothing still stores nothing.
+/// Marks the connection as Production and applies that environment's default storage: only the change history
+/// is stored, and only encrypted. A connection that stored nothing still stores nothing.
 inline void makeProduction(Profile &profile)
 {
     profile.environment.kind = Environment::Kind::Production;

@@ -14,8 +14,8 @@
 
 namespace etcdscope {
 
-/// The answers for ssh that the user wants saved with one profile, by SshQuestion::id. They are one secret in
-/// the store, so that they go with the profile. Nothing is cached. `store` must outlive this object.
+/// The saved answers to ssh's prompts for one profile, keyed by SshQuestion::id. They are stored together as
+/// one secret of that profile. Nothing is cached. `store` must outlive this object.
 class SshAnswerStore final : public QObject
 {
     Q_OBJECT
@@ -26,9 +26,8 @@ public:
 
     SshAnswerStore(SecretStore &store, const QUuid &profile, QObject *parent = nullptr);
 
-    /// The errors of both are those of SecretStore.
     [[nodiscard]] Call<std::optional<QString>> find(const QString &id, Prompting prompting);
-    /// The user has asked to save the answers, so the keychain may prompt.
+    /// May make the keychain prompt, because the user has just asked to save the answers.
     [[nodiscard]] Call<std::monostate> change(const Changes &changes);
 
 private:

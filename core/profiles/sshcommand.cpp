@@ -12,7 +12,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// The options of one ssh, by their names in ssh_config in lower case. As in ssh, the first value counts.
+/// The options of one ssh command, keyed by lower-case ssh_config names. As in ssh, the first value wins.
 class SshOptions final
 {
 public:
@@ -38,7 +38,7 @@ public:
         }
     }
 
-    /// "[user@]host" or "ssh://[user@]host[:port]".
+    /// Reads "[user@]host" or "ssh://[user@]host[:port]".
     void readDestination(const ShellWord &word)
     {
         const bool isUrl = word.text.startsWith(u"ssh://");
@@ -71,7 +71,7 @@ public:
             tunnel.host += u':' + m_values.value(u"port"_s);
         bool isKnown = m_isKnown && !from.isUnknown;
         if (from.tunnel.isSet()) {
-            // A jump host takes no key file, and that of the second ssh is not on this computer.
+            // Nested ssh cannot use key files: a jump host takes none, and the inner ssh's file is remote.
             isKnown = isKnown && from.tunnel.identityFile.isEmpty() && tunnel.identityFile.isEmpty();
             tunnel.jumpHosts = from.tunnel.jumpHosts + QStringList{from.tunnel.host} + tunnel.jumpHosts;
         }
@@ -93,7 +93,7 @@ private:
             name = match.captured(1).toLower();
             value.text.remove(0, match.capturedEnd());
         }
-        // Without these, the same name may be another host.
+        // These options can change which host is reached, and a tunnel cannot use them.
         if (letter == u'F' || letter == u'S' || name == u"hostname" || name == u"proxycommand")
             m_isKnown = false;
         else if (!names.key(name).isNull())

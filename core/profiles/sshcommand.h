@@ -15,22 +15,22 @@ namespace etcdscope {
 struct SshRoute
 {
     TunnelSettings tunnel = {};
-    bool isUnknown = false; ///< ssh leads there in a way that a tunnel cannot take; `tunnel` is not set
+    bool isUnknown = false; ///< the host is reached by an ssh that cannot become a tunnel; `tunnel` is unset
     bool usesSudo = false;  ///< the text runs sudo there
 
     [[nodiscard]] bool isRemote() const { return isUnknown || tunnel.isSet(); }
 };
 
-/// A call of ssh in a pasted text. Only names are taken from it, as TunnelSettings requires.
+/// An ssh command in pasted text. Only the user, host, port, jump hosts and key file are taken from it.
 struct SshCommand
 {
     SshRoute route = {};
-    qsizetype end = 0;        ///< the first word of the remote command
-    bool opensShell = true;   ///< without a remote command, the next lines run on the host
-    QStringList ignored = {}; ///< flags that were not taken, without their values
+    qsizetype end = 0;        ///< the index of the first word of the remote command
+    bool opensShell = true;   ///< false for options such as -N or -L; the next lines then stay local
+    QStringList ignored = {}; ///< the flags that were ignored, without their values
 
     [[nodiscard]] static bool isProgram(const QString &word);
-    /// `words` begin with ssh, which runs at `from`. Nothing if they name no host.
+    /// Parses `words`, which begin with "ssh" and run on the host `from`. Empty if they name no host.
     [[nodiscard]] static std::optional<SshCommand> read(const QList<ShellWord> &words, const SshRoute &from);
 };
 

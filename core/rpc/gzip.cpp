@@ -35,7 +35,7 @@ Inflater::Inflater()
     : m_stream(std::make_unique<z_stream>())
     , m_output(64 * 1024, Qt::Uninitialized)
 {
-    inflateInit2(m_stream.get(), gzipFormat); // after a failure, inflate() fails too
+    inflateInit2(m_stream.get(), gzipFormat); // unchecked: if this fails, inflate() reports an error
 }
 
 Inflater::~Inflater()

@@ -23,12 +23,10 @@ public:
     Inflater();
     ~Inflater();
 
-    /// Begins the next stream.
     void reset();
 
-    /// Consumes from the start of `input`, and returns at most 64 KiB, which are valid until the next call.
-    /// Call it until it returns an empty view. Returns std::nullopt for damaged data, and for bytes behind
-    /// the end of the stream.
+    /// Consumes bytes from the start of `input`, and returns up to 64 KiB of output, valid until the next
+    /// call. Call it until it returns an empty view. Returns std::nullopt for corrupt data or trailing bytes.
     [[nodiscard]] std::optional<QByteArrayView> next(QByteArrayView &input);
 
     /// Whether the stream has ended, with a correct checksum.

@@ -10,7 +10,7 @@ void ReplyStream::setPaused(bool paused)
     if (m_paused == paused)
         return;
     m_paused = paused;
-    // Not read from here: the caller may be in the middle of something.
+    // Resume from the event loop, so that no signal is emitted while the caller is still in this call.
     if (paused)
         m_continue.stop();
     else if (m_reply)

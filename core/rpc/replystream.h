@@ -9,8 +9,8 @@
 
 namespace etcdscope {
 
-/// A call that reads one network reply. A subclass sets the reply, reads on when `m_continue` fires, and
-/// calls cancel() in its destructor.
+/// Base of the calls that read one QNetworkReply. A subclass sets `m_reply`, continues reading when
+/// `m_continue` fires, and calls cancel() in its destructor.
 class ReplyStream : public ServerStream
 {
 public:

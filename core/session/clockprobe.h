@@ -12,19 +12,17 @@ namespace etcdscope {
 class LiveFeed;
 class StorePulse;
 
-/// Finds out for the clock of a feed at which times the store had *not yet* passed a revision. Owned by the
-/// link.
+/// Tells the feed's RevisionClock at which times the store had *not yet* passed a revision. The Link owns it.
 ///
-/// A watch or a status only proves that a revision exists: a member may lag or be cut off, and still name a
-/// leader. So while the feed is live, every second beat of the pulse is followed by a read that a quorum
-/// confirms. In the v2 API that would add a raft entry, so a member that has a leader answers alone.
+/// A watch or a status proves only that a revision exists, because the member may lag or be cut off. So while
+/// the feed is live, a linearizable read follows every other status poll. With the v2 API that would add a
+/// raft entry, so a plain read from a member that has a leader is used instead.
 class ClockProbe final : public QObject
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(ClockProbe)
 
 public:
-    /// Everything is borrowed.
     ClockProbe(KeyStore &store, LiveFeed &feed, const StorePulse &pulse, QObject *parent = nullptr);
 
 private:

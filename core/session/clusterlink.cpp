@@ -20,7 +20,7 @@ QString viaOf(const SessionSettings &settings)
     if (tunnel.kind == TunnelSettings::Kind::Ssh)
         return std::ranges::any_of(settings.endpoints.urls(), isLoopback) ? tunnel.host.section(u'@', -1)
                                                                           : QString();
-    // kubeadm names a context "user@cluster", and OpenShift "namespace/cluster/user".
+    // Strip the user from kubeadm's "user@cluster" and OpenShift's "namespace/cluster/user".
     tunnel.context = tunnel.context.section(u'/', 0, 1).section(u'@', -1);
     return tunnel.farEnd();
 }

@@ -7,11 +7,10 @@ namespace etcdscope {
 
 struct SessionSettings;
 
-/// Returns the link to the cluster of `settings`, without a key. It has no credentials, not even the user
-/// name of a tunnel.
+/// Returns the etcd:// link to the cluster, without a key. It has no credentials, not even the SSH user.
 [[nodiscard]] EtcdLink linkToCluster(const SessionSettings &settings, bool isV2);
-/// Whether `settings` have one of the link's addresses, with the same base path and tunnel, and allow its
-/// API.
+/// Whether the link points to the cluster of `settings`: a shared address, the same base path and tunnel, and
+/// an API that the settings allow.
 [[nodiscard]] bool leadsTo(const EtcdLink &link, const SessionSettings &settings);
 
 } // namespace etcdscope

@@ -19,7 +19,7 @@ namespace etcdscope {
 
 namespace {
 
-/// Loads the TLS library, which can take long.
+/// Call this on a worker: it may load the TLS library, which is slow.
 QSslConfiguration anonymousTlsConfiguration()
 {
     QSslConfiguration tls = QSslConfiguration::defaultConfiguration();
@@ -27,7 +27,7 @@ QSslConfiguration anonymousTlsConfiguration()
     tls.setPrivateKey({});
     tls.setCaCertificates({});
     tls.setPeerVerifyMode(QSslSocket::VerifyPeer);
-    // With TLS 1.2, a server that wants a client certificate ends the handshake before Qt reports its errors.
+    // Get errors at once. A TLS 1.2 server that wants a client certificate would end the handshake first.
     tls.setHandshakeMustInterruptOnError(true);
     return tls;
 }
@@ -59,7 +59,7 @@ Call<CertificateDate> startBareHandshake(QObject &parent, const QSslConfiguratio
                          finishIfExpired(error);
                          socket->continueInterruptedHandshake();
                      });
-    // Only OpenSSL interrupts a handshake.
+    // For TLS backends other than OpenSSL, which never emit handshakeInterruptedOnError().
     QObject::connect(socket, &QSslSocket::peerVerifyError, attempt, finishIfExpired);
     QObject::connect(socket, &QSslSocket::encrypted, attempt, fail);
     QObject::connect(socket, &QSslSocket::errorOccurred, attempt, fail);

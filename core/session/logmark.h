@@ -5,24 +5,23 @@
 
 namespace etcdscope {
 
-/// Ties a revision to the raft log, so that a later status can show a restore from a backup.
+/// Pairs a revision with a raft index. A later status that contradicts the pair reveals a restored backup.
 struct LogMark
 {
-    /// A member reads its revision before its applied index, and may apply this many entries in between.
+    /// Safety margin in raft entries: a member may apply some between reading its revision and its index.
     static constexpr qint64 margin = 10'000;
 
     qint64 revision = 0;   ///< 0 = there is no mark
-    qint64 leastIndex = 0; ///< the raft entries up to here made no later revision
-    quint64 term = 0;      ///< at `leastIndex`; 0 = unknown
+    qint64 leastIndex = 0; ///< the raft entries up to this index produced no revision above `revision`
+    quint64 term = 0;      ///< the raft term at `leastIndex`; 0 = unknown
 
-    /// Whether the raft figures of `status` can be compared at all.
     [[nodiscard]] static bool canUse(const MemberStatus &status)
     {
         return status.appliedIndex > 0 && status.leaderId != 0;
     }
 
-    /// Each revision takes a raft entry, so within one history the revision cannot grow by more than the raft
-    /// index does. A member that lags proves nothing, because it has no newer revision.
+    /// Whether `status` shows a restore: its revision is newer, but has grown more than the raft index, or
+    /// its term is lower. Normally each revision takes a raft entry. A lagging member never contradicts.
     [[nodiscard]] bool isContradictedBy(const MemberStatus &status) const
     {
         const qint64 revisions = status.position.value - revision;

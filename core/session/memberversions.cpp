@@ -17,8 +17,8 @@ namespace etcdscope {
 namespace {
 
 constexpr int memberDeadline = 3'000; // milliseconds
-constexpr qint64 maxAge = 6'000;      // milliseconds; a poll and the wait for a silent member fit into it
-constexpr size_t maxMembers = 64;     // a server can list any number
+constexpr qint64 maxAge = 6'000;      // milliseconds; covers one status poll plus memberDeadline
+constexpr size_t maxMembers = 64;     // a cap, since a server can list any number of members
 constexpr qsizetype maxUrls = 8;
 
 bool isAtLeast(const QVersionNumber &version, int minor)
@@ -62,7 +62,7 @@ void MemberVersions::acceptUnknown()
     update();
 }
 
-/// A server that tells no version is etcd 2.1 or older, or is behind a proxy that passes only the API.
+/// Whether etcd is older than 3.5. No version counts as old: etcd 2.1 or older, or a proxy that hides it.
 bool MemberVersions::isOldCluster() const
 {
     const auto &status = m_pulse.status();
@@ -118,9 +118,9 @@ Call<void> MemberVersions::askMembers(const QVersionNumber &ofEndpoint)
         if (listed && !listed->empty())
             m_members = std::move(*listed);
         else if (m_members.empty())
-            m_members.emplace_back(); // stands for whoever is there
+            m_members.emplace_back(); // a placeholder of unknown version, since the list is unavailable
         m_members.resize(std::min(m_members.size(), maxMembers));
-        // The member in use may advertise an address that cannot be reached from here.
+        // The connected member's version is already known, and its advertised address may be unreachable.
         const quint64 inUse = m_members.size() == 1                  ? m_members.front().id
                               : m_pulse.status() && !m_pulse.error() ? m_pulse.status()->memberId
                                                                      : 0;
@@ -133,7 +133,7 @@ Call<void> MemberVersions::askMembers(const QVersionNumber &ofEndpoint)
     });
 }
 
-/// An address that several members advertise is that of a load balancer, and tells nothing about this one.
+/// Skips an address that several members advertise. It is a load balancer, so any member could answer.
 Call<void> MemberVersions::askMember(const Member &member)
 {
     QList<QUrl> addresses;
@@ -159,14 +159,14 @@ Call<void> MemberVersions::askMember(const Member &member)
                          });
 }
 
-/// A member of 3.6 that falls silent has probably panicked, and is still of 3.6.
+/// A null `version` means no answer. A member last seen on 3.6 keeps that version, as it may have panicked.
 void MemberVersions::note(quint64 id, const QVersionNumber &version)
 {
     if (!version.isNull())
         m_accepted.remove(id);
     if (!version.isNull() || !isAtLeast(m_versions.value(id), 6))
         m_versions.insert(id, version);
-    if (m_age.isValid() || isAtLeast(version, 6)) // in the first check, the others are still being asked
+    if (m_age.isValid() || isAtLeast(version, 6)) // on the first check, wait for all members
         update();
 }
 

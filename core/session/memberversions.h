@@ -23,23 +23,23 @@ namespace v2 {
 class Client;
 }
 
-/// Finds out whether a v2 entry could stop a member, see V2Hazard. Only a cluster of etcd 3.5 can have both
-/// the v2 API and members of 3.6. There, each member is asked for its version after each status poll. A
-/// member that does not answer counts as unknown, because it may be in the middle of its upgrade.
+/// Finds out whether a v2 entry could crash a member; see V2Hazard. Only a 3.5 cluster can have both the v2
+/// API and 3.6 members. There, each member is asked for its version after each status poll. A member that
+/// does not answer counts as unknown, because it may be in the middle of its upgrade.
 class MemberVersions final : public QObject
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(MemberVersions)
 
 public:
-    /// All three are borrowed. The client's writes and quorum reads wait until hazard() is up to date.
+    /// Makes the writes and quorum reads of `client` wait until hazard() is up to date.
     MemberVersions(v2::Client &client, Members &members, const StorePulse &pulse);
     ~MemberVersions() override;
 
     [[nodiscard]] V2Hazard hazard() const { return m_hazard; }
     /// The names of the members that cause V2Hazard::UnknownVersion. Empty if the members cannot be listed.
     [[nodiscard]] QStringList unknownMembers() const;
-    /// The user vouches for these members. That holds for each of them until it has told its version again.
+    /// The user confirms that the unknown members are safe. This lasts for each until it reports a version.
     void acceptUnknown();
 
 signals:
@@ -59,13 +59,13 @@ private:
     v2::Client &m_client;
     Members &m_service;
     const StorePulse &m_pulse;
-    QVersionNumber m_ofEndpoint; // of the member in use
+    QVersionNumber m_ofEndpoint; // the version of the connected member
     std::vector<Member> m_members;
     QHash<quint64, QVersionNumber> m_versions;
     QSet<quint64> m_accepted;
     V2Hazard m_hazard = V2Hazard::None;
     Call<void> m_checking;
-    QElapsedTimer m_age; // of the last check that has succeeded
+    QElapsedTimer m_age; // the time since the last successful check
     std::vector<Promise<void>> m_waiting;
 };
 

@@ -5,8 +5,8 @@ namespace etcdscope {
 
 class Session;
 
-/// Whether the cluster refuses the session's given token, or a password that was changed after the keys were
-/// read. No call leaves before Session::setLogin() or refresh(), but a watch that is open may go on.
+/// Whether the cluster rejects the user's token, or a password that worked earlier in this session. No call
+/// is then sent until Session::setLogin() or refresh(), but an open watch may continue.
 [[nodiscard]] bool isSignedOut(const Session &session);
 
 } // namespace etcdscope

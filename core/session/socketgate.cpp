@@ -20,7 +20,7 @@ bool mayOpenSocket(const QUrl &address, const QList<QUrl> &endpoints)
 
 SocketGate::SocketGate([[maybe_unused]] const QList<QUrl> &endpoints)
 {
-#ifndef Q_OS_WIN // there it stays shut: Qt would open a named pipe of that name, which any user can create
+#ifndef Q_OS_WIN // Disabled on Windows: Qt would open a named pipe instead, which any user can create.
     m_gate.open({.socketOf = [endpoints](const QString &host) {
         QUrl address;
         address.setHost(host);

@@ -9,12 +9,12 @@
 
 namespace etcdscope {
 
-/// Whether a session with these endpoints may open the socket of `address`. A server must not send this
-/// program to a socket of its choice, unless all endpoints are sockets, so that the server runs here too.
+/// Whether a session may open the socket `address`. It must be one of `endpoints`, so that a server cannot
+/// direct us to any local socket. If all endpoints are sockets, the server is local and any is allowed.
 [[nodiscard]] bool mayOpenSocket(const QUrl &address, const QList<QUrl> &endpoints);
 
-/// The proxy through which Qt reaches Unix sockets, see unixendpoint.h. Only this program knows its password,
-/// so it opens the sockets to no other user. Destroying it cuts its connections.
+/// The local proxy through which Qt reaches Unix sockets; see unixendpoint.h. Other users cannot use it,
+/// because only this process knows its password. Destroying it closes its connections.
 class SocketGate final
 {
 public:

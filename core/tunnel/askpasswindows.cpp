@@ -16,8 +16,8 @@ namespace etcdscope {
 
 namespace {
 
-/// Writes to a pipe, past the C library, which would turn "\n" into "\r\n". Microsoft's ssh hands out a pipe
-/// for overlapped writes, and Git's an ordinary one. This works with both.
+/// Writes with WriteFile(), because the C library would turn "\n" into "\r\n". Works with both the overlapped
+/// pipe of Microsoft's ssh and the ordinary pipe of Git's ssh.
 bool writeToPipe(HANDLE pipe, const QByteArray &bytes)
 {
     OVERLAPPED state{};
@@ -28,8 +28,8 @@ bool writeToPipe(HANDLE pipe, const QByteArray &bytes)
     return written == DWORD(bytes.size());
 }
 
-/// Microsoft's ssh takes an empty answer if it notices this program's end before its read has returned. Once
-/// it reads the line feed, it has the rest.
+/// Writes the answer, then the line feed, and waits until ssh has read each. Microsoft's ssh would use an
+/// empty answer if this process exited before its read had returned.
 bool answerSsh(const QByteArray &line)
 {
     const HANDLE output = ::GetStdHandle(STD_OUTPUT_HANDLE);
@@ -55,8 +55,8 @@ std::optional<int> runAsAskpass(int, char **)
                       SECURITY_SQOS_PRESENT | SECURITY_IDENTIFICATION, nullptr);
     if (channel == INVALID_HANDLE_VALUE)
         return 1;
-    // Not argv, where the C library may have replaced "?" and "*" by names of files. Microsoft's ssh does not
-    // quote every prompt, so it may come in pieces.
+    // Avoid argv, where the C library may have expanded "?" and "*" to file names. Join the arguments,
+    // because Microsoft's ssh does not quote every prompt.
     const QByteArray prompt = argumentsIn(::GetCommandLineW()).join(u' ').toUtf8();
     bool isOpen = writeToPipe(channel, (qgetenv("SSH_ASKPASS_PROMPT") == "none" ? 'n' : 'q') + prompt + '\0');
     QByteArray reply;

@@ -12,8 +12,8 @@ namespace etcdscope {
 
 namespace {
 
-// Prints the contents, the mark, the exit status with the error message, and the mark. The message is kept
-// apart, so that a part of a key is never taken for it. A pipe or a device could keep cat running for ever.
+// For each file, send() prints the contents, a marker, the exit status with any error message, and a marker.
+// So part of a private key is never shown as an error. Pipes and devices are refused, as cat could hang.
 constexpr const char *readingFunctions = R"sh(
 LC_ALL=C; export LC_ALL
 contents() {
@@ -27,7 +27,7 @@ send() {
 }
 printf '%s' "$first$second")sh";
 
-/// One word of sh that cat cannot take for an option.
+/// Quotes the path for sh. A relative path is prefixed with $HOME, so cat never reads it as an option.
 QByteArray quotedRemotePath(const QString &path)
 {
     QByteArray bytes = (path.startsWith(u"~/") ? path.mid(2) : path).toUtf8();
@@ -46,7 +46,7 @@ RemoteFileReader::RemoteFileReader(QStringList paths, bool usesSudo)
 
 QByteArray RemoteFileReader::script() const
 {
-    // The mark is in two halves, so that a host that echoes the script does not seem to answer.
+    // Split the marker in two, so that a host that echoes the script does not print the whole marker.
     QByteArray text = "first=" + m_mark.left(16) + " second=" + m_mark.mid(16) + "\nrestricted() { " +
                       (m_usesSudo ? "sudo -n cat" : "cat") + " \"$1\"; }" + readingFunctions;
     for (const QString &path : m_paths)
@@ -88,7 +88,7 @@ void RemoteFileReader::takeStatus(const QByteArray &status)
         ++m_next;
         return;
     }
-    // sudo may first warn of something else, such as a host name that it cannot resolve.
+    // Use only the last line, because sudo may print a warning first, such as "unable to resolve host".
     const QString message =
         visibleText(QString::fromUtf8(status.mid(status.indexOf(' ') + 1))).section(u'\n', -1).right(300);
     static const QRegularExpression ofCat(QStringLiteral(R"(^(\S*/)?cat: |^Not a regular file$)"));

@@ -12,9 +12,8 @@
 
 namespace etcdscope {
 
-/// Reads files on an SSH host into memory: script() goes to the standard input of `sh` there, and its
-/// standard output comes back to take(). The paths never pass the login shell, whose quoting rules are
-/// unknown. One object serves one run of `sh`.
+/// Reads files on an SSH host into memory. Send script() to the standard input of a remote `sh`, and pass its
+/// output to addOutput(). The paths thus avoid the login shell, whose quoting rules are unknown. Use once.
 class RemoteFileReader final
 {
 public:
@@ -26,13 +25,13 @@ public:
 
     /// Changes nothing on the host, and leaves `sh` waiting for more input.
     [[nodiscard]] QByteArray script() const;
-    /// Takes the next bytes of the output. They are dropped once isComplete(), and after a failure().
+    /// Parses the next bytes of the output. Ignores them once isComplete() or failure() is set.
     void take(const QByteArray &bytes);
 
     [[nodiscard]] bool isComplete() const { return m_next == m_paths.size(); }
-    /// Its words name the file. They never contain a part of a file.
+    /// The failure's message names the file, but never contains any of its contents.
     [[nodiscard]] const std::optional<TunnelFailure> &failure() const { return m_failure; }
-    /// By path, as it was given.
+    /// The contents of each file, keyed by its path as it was given.
     [[nodiscard]] const QHash<QString, QByteArray> &contents() const { return m_contents; }
 
 private:
@@ -47,7 +46,7 @@ private:
     const QByteArray m_mark; // ends each part of the output; random, so that no file has it
     QByteArray m_pending;
     Part m_part = Part::Greeting;
-    qsizetype m_next = 0; // in m_paths
+    qsizetype m_next = 0; // the index in m_paths of the file being read
     QHash<QString, QByteArray> m_contents;
     std::optional<TunnelFailure> m_failure;
 };

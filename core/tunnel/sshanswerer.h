@@ -8,8 +8,8 @@
 
 namespace etcdscope {
 
-/// Answers the questions of the ssh of one tunnel at a time. A program that gives one to a tunnel must call
-/// runAsAskpass() first thing.
+/// Answers the prompts of ssh, for one tunnel at a time. A program that gives an answerer to a tunnel must
+/// call runAsAskpass() at the start of main().
 class SshAnswerer
 {
     Q_DISABLE_COPY_MOVE(SshAnswerer)
@@ -18,10 +18,10 @@ public:
     SshAnswerer() = default;
     virtual ~SshAnswerer() = default;
 
-    /// Unless `mayAskUser`, only a saved answer will do; without one, the error is of kind Unauthenticated.
-    /// Every other error means that the user has cancelled. The call is cancelled when ssh no longer waits.
+    /// If `mayAskUser` is false, returns a saved answer or fails with Unauthenticated. Any other error means
+    /// that the user has cancelled. The call is cancelled when ssh stops waiting.
     [[nodiscard]] virtual Call<QString> answer(const SshQuestion &question, bool mayAskUser) = 0;
-    /// That ssh has logged in, or has ended without. Comes once for each ssh.
+    /// Called once for each ssh process, when it has logged in or has ended without a login.
     virtual void finish(bool isLoggedIn) = 0;
 };
 

@@ -16,8 +16,8 @@ constexpr bool canTellCallers = true;
 constexpr bool canTellCallers = false;
 #endif
 
-/// The arguments of the ssh that has started the program at the other end of `caller`. Nothing unless that
-/// program descends from `ssh`: on Linux it is in its session (setsid), and on Windows in its job object.
+/// Returns the arguments of the ssh that started the askpass process at the other end of `caller`. Empty
+/// unless that process descends from `ssh`, judged by its session (setsid) on Linux or its job on Windows.
 [[nodiscard]] std::optional<QStringList> argumentsBehind(const QLocalSocket &caller, const QProcess &ssh);
 
 } // namespace etcdscope

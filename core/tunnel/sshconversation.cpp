@@ -30,8 +30,8 @@ namespace {
 
 constexpr qint64 maxPromptSize = 65'536; // bytes
 
-/// Our own options and the socket of this run say nothing about the way. Neither do our port and the address
-/// of one connection, which Tunnel joins to their -D and -W.
+/// Reduces ssh's arguments to those that identify the route to the host. Removes what changes between runs:
+/// -o options, our socket, and the -D and -W that Tunnel adds with their values attached.
 QStringList wayIn(QStringList arguments, const QString &folder)
 {
     const bool isOurs = arguments.contains(u"-oControlPath=none");
@@ -56,7 +56,7 @@ SshQuestion questionIn(const QByteArray &request, const QStringList &hop)
 void sendAnswer(QLocalSocket *caller, const QString &answer)
 {
     caller->write(answer.section(u'\n', 0, 0).toUtf8() + '\n');
-#ifndef Q_OS_WIN // there the caller hangs up, because a pipe loses what is unread when its server does
+#ifndef Q_OS_WIN // On Windows the caller disconnects, because closing a pipe here would drop unread data.
     caller->disconnectFromServer();
 #endif
 }
@@ -79,7 +79,7 @@ SshConversation::Pointer SshConversation::open(const QString &folder, std::share
 {
     Pointer conversation(new SshConversation(folder, std::move(answerer), mayAskUser));
 #ifdef Q_OS_WIN
-    // The first to create a pipe owns its name, so nobody must be able to guess it.
+    // Use a random name, because another user who created the pipe first would own it.
     const QString name = QLatin1String("etcdscope-ssh-") + QUuid::createUuid().toString(QUuid::Id128);
     conversation->m_server.setSocketOptions(QLocalServer::UserAccessOption);
 #else
@@ -147,7 +147,7 @@ void SshConversation::take(QLocalSocket *caller, const TunnelProcess &ssh, const
     if (!m_ssh)
         return;
     SshQuestion question = questionIn(request, hop);
-    // An answer is kept only if it is certain who asks.
+    // Never save an answer if the route is unknown, or if a server could have faked a passphrase prompt.
     if (const std::optional<SshLog> &log = m_ssh->log();
         log && (hop.isEmpty() || (question.kind == Kind::Passphrase && !log->marksServerPrompts())))
         question.id.clear();
@@ -181,7 +181,7 @@ void SshConversation::ask(QLocalSocket *caller, SshQuestion question)
     using Kind = SshQuestion::Kind;
     if (question.kind == Kind::Notice && !m_mayAskUser)
         return;
-    // Only what ssh says after the last question tells why it fails.
+    // Remove ssh's output so far, so that a later failure is explained only by what follows this prompt.
     const QString printed = visibleText(m_ssh->takeComplaints());
     if (question.kind == Kind::OfServer)
         question.preface = printed;

@@ -20,51 +20,50 @@ namespace etcdscope {
 
 class TunnelProcess;
 
-/// Stands in the place of -N for the ssh that reads files. The questions of both have the same ids.
+/// Replaces -N when ssh must also read files. Both forms give the same SshQuestion::id.
 constexpr QLatin1String sshShellOption("-oRemoteCommand=sh");
 
-/// Carries the questions of one ssh, and of the ssh that it starts for each jump host, to an SshAnswerer.
-/// They come through runAsAskpass(): on Linux to a socket in a private folder, and on Windows to a pipe that
-/// only this user can open. Only processes that descend from that ssh are served, see argumentsBehind().
+/// Passes the prompts of one ssh, and of the ssh processes for its jump hosts, to an SshAnswerer. They arrive
+/// from runAsAskpass(): on Linux through a socket in a private folder, and on Windows through a per-user
+/// pipe. Only descendants of that ssh are served; see argumentsBehind().
 class SshConversation final : public QObject
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(SshConversation)
 
 public:
-    /// Ends the conversation. No signal comes afterwards. May be used in a slot.
+    /// The deleter of Pointer. It ends the conversation, which emits no signal afterwards. Safe in a slot.
     struct End
     {
         void operator()(SshConversation *conversation) const;
     };
     using Pointer = std::unique_ptr<SshConversation, End>;
 
-    /// Listens in `folder`, which Windows does not need. Null where that is not possible.
+    /// Listens on a socket in `folder`, or on a named pipe on Windows. Returns null if that is not possible.
     [[nodiscard]] static Pointer open(const QString &folder, std::shared_ptr<SshAnswerer> answerer,
                                       bool mayAskUser);
 
     [[nodiscard]] QString socketPath() const { return m_server.fullServerName(); }
     void serve(TunnelProcess &ssh);
-    /// Keeps the passwords and passphrases of the first login in memory, for serveAgain().
+    /// Keeps the passwords and passphrases of the first login in memory, for serveLaterLogin().
     void keepAnswers() { m_keepsAnswers = true; }
-    /// Serves a further ssh that goes the same way as the first. It gets each kept answer once. The answerer
-    /// is not asked: any other question is a failure.
+    /// Serves another ssh process for the same route. It gets each remembered answer once. Any other prompt
+    /// emits failed(), and the answerer is never asked.
     void serveAgain(TunnelProcess &ssh);
-    /// Tells the answerer that ssh has logged in.
     void finishLogin();
 
 signals:
-    /// A question is open, so time limits should wait.
+    /// A prompt is waiting for its answer, so timeouts should pause until resumed().
     void paused();
     void resumed();
-    /// ssh gets no answer and must be killed. It would take a missing answer for an empty password.
+    /// A prompt gets no answer. The receiver must kill ssh, which would otherwise send an empty password.
     void failed(etcdscope::TunnelFailure::Cause cause);
 
 private:
     struct LaterLogin
     {
         QPointer<TunnelProcess> ssh;
-        QSet<QString> answered = {}; ///< ids
+        QSet<QString> answered = {}; ///< the ids of the questions already answered
     };
 
     SshConversation(QString folder, std::shared_ptr<SshAnswerer> answerer, bool mayAskUser);
@@ -82,7 +81,7 @@ private:
     QLocalServer m_server;
     QPointer<TunnelProcess> m_ssh;
     QPointer<QLocalSocket> m_waiting; // the caller whose question is open
-    QSet<QString> m_answered;         // ids
+    QSet<QString> m_answered;         // the ids of the questions asked so far
     Call<QString> m_answer;
     bool m_keepsAnswers = false;
     QHash<QString, QString> m_answersToRepeat; // by id

@@ -32,7 +32,7 @@ QByteArray SshLog::take(const QByteArray &bytes)
     m_unfinished = lines.takeLast().right(maxLogLineSize);
     QByteArray plain;
     for (const QByteArray &line : lines) {
-        // A server's banner need not end with a line feed, so a message can begin within a line.
+        // Search the whole line: a server's banner may lack a final line feed and precede the message.
         const auto match = debug.match(QString::fromLatin1(line));
         if (match.hasMatch())
             note(line.mid(match.capturedEnd()));
@@ -48,7 +48,7 @@ void SshLog::note(const QByteArray &message)
 {
     static const QRegularExpression version(QStringLiteral(R"(OpenSSH_[A-Za-z_]*(\d{1,3})\.(\d{1,2}))"));
     static const QRegularExpression confirmed(QStringLiteral(R"(^channel \d+: open confirm)"));
-    // ssh names its version before a server can print anything, so only the first such line counts.
+    // Trust only the first such line. It comes before the server's banner, which could imitate it.
     if (m_version < 0 && message.startsWith("Local version string ")) {
         const auto match = version.match(QString::fromLatin1(message));
         m_version = match.captured(1).toInt() * 100 + match.captured(2).toInt();

@@ -6,13 +6,13 @@
 
 namespace etcdscope {
 
-/// Follows the standard error of an ssh with LogLevel=DEBUG2. An ssh that listens on no socket tells only
-/// there how far it has got. The option does not reach the ssh of a jump host. The lines that count are the
-/// same from OpenSSH 7.7 on.
+/// Parses the standard error of an ssh that runs with LogLevel=DEBUG2. This is the only way to see the
+/// progress of an ssh that listens on no socket. The ssh of a jump host does not inherit the option. The
+/// parsed lines are the same since OpenSSH 7.7.
 class SshLog final
 {
 public:
-    /// Takes the next bytes. Returns the complete lines that ssh would also print with LogLevel=INFO.
+    /// Parses the next bytes. Returns the complete lines that ssh would also print with LogLevel=INFO.
     [[nodiscard]] QByteArray take(const QByteArray &bytes);
 
     /// The login is over, and ssh has tried to listen on the port of -D, if it has one.
@@ -20,10 +20,10 @@ public:
     [[nodiscard]] bool couldNotListenOn(int port) const { return m_takenPorts.contains(port); }
     /// The server has connected to the address of -W.
     [[nodiscard]] bool isForwarding() const { return m_stage >= Stage::Forwarding; }
-    /// That address has hung up, and ssh has written all its bytes.
+    /// The target of -W has closed the connection, and ssh has written out all the bytes from it.
     [[nodiscard]] bool isDrained() const { return m_stage == Stage::Drained; }
-    /// This ssh is known to begin a server's own prompts with "(user@host) ". The 8.1 of Windows 10 does not,
-    /// so its server can pose as ssh and ask for the passphrase of a key.
+    /// Whether this ssh is known to prefix a server's prompts with "(user@host) ". OpenSSH 8.1 in Windows 10
+    /// does not, so there a server can imitate ssh's prompt for the passphrase of a key.
     [[nodiscard]] bool marksServerPrompts() const { return m_version >= 806; }
 
 private:

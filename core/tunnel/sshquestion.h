@@ -6,8 +6,8 @@
 
 namespace etcdscope {
 
-/// What ssh asks through SSH_ASKPASS. The wording is that of OpenSSH 8.7 and later, which is English in every
-/// locale. ssh begins a server's own words with "(user@host) ", so a server cannot pose as ssh.
+/// A prompt that ssh shows through SSH_ASKPASS. It is parsed by the wording of OpenSSH 8.7 and later, which
+/// is never translated. ssh prefixes a server's prompts with "(user@host) ", so a server cannot pose as ssh.
 struct SshQuestion
 {
     enum class Kind {
@@ -25,14 +25,14 @@ struct SshQuestion
     QString text = {};        ///< printable characters and line feeds; for OfServer, the server's words alone
     QString subject = {};     ///< "user@host", the key file, or the host whose key is new
     QString fingerprint = {}; ///< of a new host key: "ED25519 SHA256:…"
-    /// The same only for the same words of an ssh that goes the same way. Empty if the answer must not be
-    /// kept, because it may be a one-time code.
+    /// The key under which the answer is saved: a hash of the prompt and the ssh arguments. Empty if the
+    /// answer must not be saved, because it may be a one-time code.
     QString id = {};
     QString preface = {};    ///< for OfServer: what the server and ssh have printed since the last question
     bool isRepeated = false; ///< this ssh has had an answer to it, and asks again
 
-    /// `hop` are the arguments of the ssh that asks. The prompt alone does not tell two ports of a host
-    /// apart, nor the "localhost" behind two jump hosts.
+    /// `hop` has the arguments of the ssh that asks. They go into `id`, because the prompt is the same for
+    /// two ports of one host, or for "localhost" behind two different jump hosts.
     [[nodiscard]] static SshQuestion of(const QString &prompt, const QStringList &hop);
 };
 

@@ -7,9 +7,8 @@
 
 namespace etcdscope::v2 {
 
-/// Returns the seconds left for the "ttl" of an answer. It is below 0 while an expired key is not removed
-/// yet. etcd counts in Go's durations and so never sends more than 292 years; more would overflow as
-/// milliseconds.
+/// Clamps the "ttl" of a v2 response. It is negative while an expired key is not yet removed. The upper bound
+/// is Go's longest duration, 292 years, which keeps the value from overflowing as milliseconds.
 [[nodiscard]] constexpr qint64 secondsLeftOf(qint64 ttl)
 {
     return std::clamp<qint64>(ttl, 0, 9'223'372'037);

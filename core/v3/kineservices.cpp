@@ -23,10 +23,10 @@ namespace etcdscope {
 
 namespace {
 
-/// kine creates this key. A read that finds no key may name an older revision.
+/// A key that kine always creates. It is read for the revision, as a missing key may report an old one.
 constexpr char kineHealthKey[] = "/registry/health";
 
-/// The part of a range below "/". No other keys can be listed.
+/// Returns the part of `range` that has the prefix "/". kine cannot list other keys.
 KeyRange kineRange(const KeyRange &range)
 {
     if (range.extent == KeyRange::Extent::Single && range.begin.startsWith('/'))
@@ -35,8 +35,8 @@ KeyRange kineRange(const KeyRange &range)
     return part.isEmpty() ? KeyRange::span({}, {}) : part.front();
 }
 
-/// The range to ask for in place of a kineRange(). Before 0.16.3, kine lists and watches only whole folders,
-/// whose names go into an SQL pattern.
+/// Widens a kineRange() to the enclosing folder, because kine before 0.16.3 lists and watches only whole
+/// folders. The folder's name goes into an SQL pattern, so it must not have special characters.
 KeyRange kineRequestRange(const KeyRange &range)
 {
     if (range.isEmpty())
@@ -54,15 +54,15 @@ KeyRange kineRequestRange(const KeyRange &range)
     return folder;
 }
 
-/// A name shortly before `key`, because kine before 0.14.4 leaves out the first key of a request. It adds no
-/// zero byte and no invalid UTF-8, which PostgreSQL refuses.
+/// Returns a key that sorts just before `key`, because kine before 0.14.4 omits the first key of a range.
+/// Adds no zero byte and no invalid UTF-8, which PostgreSQL refuses.
 QByteArray kineStartBefore(const QByteArray &key)
 {
     const int last = uchar(key.back());
     return last <= 1 ? key.chopped(1) : QByteArray(key.chopped(1) + char(std::min(last - 1, 0x7f)) + '\x7f');
 }
 
-/// kine's lease IDs are only the TTLs that were asked for, so the store has no leases.
+/// A read-only KeyStore for kine. It reports no leases, because kine's lease IDs are just TTLs.
 class KineStore final : public KeyStore
 {
 public:
@@ -88,7 +88,7 @@ public:
     {
         return get(kineHealthKey, {.deadline = deadline, .isAutomatic = true});
     }
-    /// Sends one request as it is, except that kine before 0.14 has to send the values too.
+    /// Sends one list request. If kine refuses keysOnly, as it does before 0.14, repeats it with values.
     [[nodiscard]] Call<ListedPage> readPage(ListQuery query);
     [[nodiscard]] bool hasKeysOnly() const { return m_hasKeysOnly; }
     [[nodiscard]] Channel &channel() const { return *m_channel; }
@@ -99,8 +99,8 @@ private:
     bool m_hasKeysOnly = true;
 };
 
-/// Reads pages of the folder that contains the range, and keeps the keys of the range. kine's count of a page
-/// reaches to the end of the folder, so the keys behind the range are counted too, and subtracted.
+/// Lists a range by reading pages of its enclosing folder and dropping the other keys. kine's count runs to
+/// the end of the folder, so the keys after the range are counted separately and subtracted.
 class KineListing final : public Listing
 {
 public:
@@ -123,7 +123,7 @@ public:
         }
         const Error unsupported{.kind = ErrorKind::Unsupported,
                                 .detail = QStringLiteral("kine neither sorts nor filters")};
-        // Without a revision, a page that has more is older than the revision that it names.
+        // Pin a revision first. Otherwise a partial page can be older than the revision that it reports.
         m_pinning = isPlain ? store.readPosition(query.deadline) : answered<ReadResult>(unsupported);
         m_pinning.then(this, [this](const Result<ReadResult> &now) {
             if (!now)
@@ -158,7 +158,7 @@ private:
             return;
         const bool keysOnly = m_query.keysOnly || m_wanted == 0;
         qint64 limit = std::min<qint64>(m_wanted + 2, keysOnly && m_store.hasKeysOnly() ? 5'000 : 500);
-        if (m_range.end != m_request.end) { // keys behind the range are read in vain, so pages grow slowly
+        if (m_range.end != m_request.end) { // start small, since keys after the range are wasted
             limit = std::min(limit, m_pageSize);
             m_pageSize = 4 * limit;
         }
@@ -187,7 +187,7 @@ private:
         });
     }
 
-    /// The order is that of the database's collation. Another one would cut the listing short, or never end.
+    /// Checks byte order. kine sorts by the database's collation, which could truncate or loop the listing.
     [[nodiscard]] bool isInOrder(const ListedPage &page) const
     {
         const EntryBatch &entries = page.entries;
@@ -233,8 +233,8 @@ private:
     KineStore &m_store;
     ListQuery m_query;
     const KeyRange m_range;
-    KeyRange m_request; // of the next page
-    QByteArray m_from;  // keys before it were taken, or are not wanted
+    KeyRange m_request; // the range of the next page
+    QByteArray m_from;  // keys before this one are already delivered, or not wanted
     qint64 m_wanted;
     qint64 m_pageSize = 16;
     qint64 m_total = 0;
@@ -247,8 +247,8 @@ private:
     bool m_owesPage = false;
 };
 
-/// kine names no revision when it accepts a watch, and a watch without one gets the whole history. So the
-/// revision is read first. kine ignores filters, and each of its revisions has one event.
+/// A watch on kine. It reads the revision first, because kine reports none when it accepts a watch, and would
+/// replay the whole history without one. kine ignores filters, and has one event per revision.
 class KineChanges final : public ChangeStream, private v3::WatchSink
 {
 public:
@@ -338,7 +338,7 @@ private:
         }
     }
 
-    /// The consumer does not say when it has taken what is pending.
+    /// Pauses the watch while too much is pending. Polls, as the consumer does not signal that it has read.
     void holdBack()
     {
         constexpr qsizetype maxPendingBytes = 8 << 20;
@@ -359,11 +359,11 @@ private:
     QTimer m_recheck;
     bool m_isPaused = false;
     bool m_isHeldBack = false;
-    bool m_isSatisfied = false; // WatchQuery::once has its change
+    bool m_isSatisfied = false; // WatchQuery::once is set, and its one change has arrived
 };
 
-/// kine refuses serializable reads. For a name that ends with "/", older releases read the whole folder and
-/// return its first key.
+/// Never asks for a serializable read, which kine refuses. Checks the returned key, because for a name that
+/// ends with "/", older releases return the first key of that folder.
 Call<ReadResult> KineStore::get(const QByteArray &key, const ReadOptions &options)
 {
     return m_plain
@@ -402,7 +402,7 @@ std::unique_ptr<ChangeStream> KineStore::watch(const WatchQuery &query)
     return std::make_unique<KineChanges>(*this, query);
 }
 
-/// kine takes only the few transactions of an API server. So reads are sent one by one, at one revision.
+/// kine accepts only Kubernetes' own transactions. So each read is sent separately, at one revision.
 Call<TransactionResult> KineStore::commit(const Transaction &transaction)
 {
     const auto isRead = [](const Step &step) { return std::holds_alternative<ReadStep>(step); };
@@ -437,8 +437,8 @@ Call<TransactionResult> KineStore::commit(const Transaction &transaction)
     });
 }
 
-/// kine's own status has no revision, names an invented version, and may scan the whole database for its
-/// size. So the status is a read.
+/// Gets the status from a read of one key. kine's own Status call has no revision, reports an invented
+/// version, and may scan the whole database for its size.
 class KineMaintenance final : public Maintenance
 {
 public:
@@ -474,7 +474,7 @@ private:
 
 } // namespace
 
-/// kine names a version of etcd that tells how much of its database is in use, but does not tell that itself.
+/// kine claims to be etcd 3.4 or later, but unlike those reports no database size in use.
 Call<bool> isKine(Channel &channel)
 {
     const auto version = QVersionNumber::fromString(QLatin1String(channel.probedVersion()));

@@ -9,8 +9,8 @@ namespace etcdscope {
 
 class Channel;
 
-/// Whether the server is kine, the default store of k3s. `channel` comes from openChannel(). Asks nothing of
-/// a server whose status is plainly that of etcd.
+/// Whether the server is kine, the default store of k3s. `channel` comes from openChannel(). Sends no request
+/// if the server's status already shows that it is etcd.
 [[nodiscard]] Call<bool> isKine(Channel &channel);
 
 /// Returns what kine offers: the keys below "/", for reading and watching, and a status that has only the

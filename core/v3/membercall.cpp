@@ -15,10 +15,10 @@ namespace etcdscope::v3 {
 
 namespace {
 
-// Each new connection through a TCP balancer is another chance to reach the member.
+// Behind a TCP load balancer, each new connection may reach another member. Give up after this many.
 constexpr int maxConnections = 20;
-// Several requests at once expose a proxy that balances each request. For the gateway, which cannot pin a
-// connection, they also cover all six connections of Qt's pool.
+// Concurrent status requests reveal a proxy that balances per request, as different members answer. Six also
+// cover all connections of Qt's pool, for the JSON gateway, which cannot pin a connection.
 constexpr size_t statusRequests = 6;
 
 Call<CallOptions> tryConnection(Channel &channel, quint64 memberId, CallOptions options, int attempt)
@@ -34,7 +34,7 @@ Call<CallOptions> tryConnection(Channel &channel, quint64 memberId, CallOptions 
     const auto judge = [&channel, memberId, options, seen, attempt](const Result<void> &asked) {
         if (!asked) {
             Error error = asked.error();
-            error.fate = RequestFate::NotSent; // of the action itself
+            error.fate = RequestFate::NotSent; // the caller's actual request was not sent
             return answered<CallOptions>(error);
         }
         if (*seen == QSet{memberId})

@@ -19,7 +19,7 @@ Error unsupportedBefore(const QVersionNumber &minimum)
             .detail = QStringLiteral("this request needs etcd %1 or later").arg(minimum.toString())};
 }
 
-/// For the error of a read that comes before a write.
+/// Marks the error of a preparatory read as NotSent, because the write itself has not been sent.
 Error beforeSending(Error error)
 {
     error.fate = RequestFate::NotSent;
@@ -50,7 +50,7 @@ int minimumMinorVersion(const Condition &condition)
     return condition.relation == Condition::Relation::NotEqual ? 1 : 0;
 }
 
-/// `entries` has the present key for each put of the success branch that keeps something.
+/// Replaces "keep the value or lease" in puts with explicit ones from `entries`, which has one per such put.
 Transaction withExplicitPuts(Transaction transaction, const std::vector<Entry> &entries)
 {
     auto next = entries.begin();
@@ -63,7 +63,7 @@ Transaction withExplicitPuts(Transaction transaction, const std::vector<Entry> &
             put.value = entry.value;
         if (put.lease.kind == LeaseChoice::Kind::Keep)
             put.lease = LeaseChoice::of(entry.lease);
-        // A second comparison of the same revision would count against the server's limit.
+        // Do not add a second comparison for the key, because the server limits their number.
         const bool isGuarded = std::ranges::any_of(transaction.conditions, [&](const Condition &one) {
             return one.key == put.key && one.target == Condition::Target::ModRevision &&
                    one.relation == Condition::Relation::Equal;
@@ -74,9 +74,9 @@ Transaction withExplicitPuts(Transaction transaction, const std::vector<Entry> &
     return transaction;
 }
 
-/// The first request has the caller's conditions and failure branch, and reads in place of the success
-/// branch. The second has the success branch alone. So only the caller's conditions choose the failure
-/// branch.
+/// Emulates puts that keep a value or lease with two transactions. The first has the caller's conditions and
+/// failure branch, and reads those keys on success. The second writes, and has no failure branch. So only the
+/// caller's conditions can trigger the failure branch.
 Call<TransactionResult> readAndWriteBack(const Transaction &transaction, const SendTransaction &send,
                                          QObject *context, int attempt)
 {
@@ -98,7 +98,7 @@ Call<TransactionResult> readAndWriteBack(const Transaction &transaction, const S
             return answered(read);
         std::vector<Entry> entries;
         for (const StepResult &step : read->steps) {
-            if (step.entries.empty()) // a newer server refuses this too
+            if (step.entries.empty()) // a newer server also refuses such a put on a missing key
                 return answered<TransactionResult>(
                     Error{.kind = ErrorKind::NotFound, .detail = QStringLiteral("key not found")});
             entries.push_back(step.entries.front());
@@ -137,7 +137,7 @@ Call<TransactionResult> commitOnOlderServer(const Transaction &transaction, cons
     return readAndWriteBack(transaction, send, context, 0);
 }
 
-/// Unlike an unknown field, an unknown method is an error. LeaseLeases came with 3.3, and changes nothing.
+/// Tries LeaseLeases, a harmless method added in 3.3. Servers reject unknown methods, unlike unknown fields.
 Call<QVersionNumber> probeVersion(Channel &channel)
 {
     using etcdserverpb::LeaseLeasesResponse;

@@ -25,7 +25,7 @@ namespace {
 
 enum CertificateRow { AuthorityRow, ClientRow, KeyRow };
 
-constexpr int typingPause = 200; // milliseconds until files are looked at
+constexpr int typingPause = 200; // milliseconds without typing before the files are read
 
 } // namespace
 
@@ -154,12 +154,12 @@ bool CertificateFields::eventFilter(QObject *watched, QEvent *event)
     if (paths.isEmpty() || paths.contains(QString()))
         return false;
     if (qobject_cast<QLineEdit *>(watched) && paths.size() == 1 && !QFileInfo(paths.first()).isDir())
-        return false;                    // one file on one field is meant for that field
-    drop->setDropAction(Qt::CopyAction); // after a move, a file manager would delete the files
+        return false;                    // the field itself handles a single file
+    drop->setDropAction(Qt::CopyAction); // with MoveAction, the source would delete the files
     drop->accept();
     if (event->type() == QEvent::Drop) {
         emit dropped();
-        // A key that comes alone belongs to the certificate that is already there.
+        // A single dropped file may be the key for the certificate already entered, so search both.
         const bool isOneFile = paths.size() == 1 && !QFileInfo(paths.first()).isDir();
         if (isOneFile && files().keyFile.isEmpty() && !files().certificateFile.isEmpty())
             paths += files().certificateFile;
@@ -211,7 +211,7 @@ void CertificateFields::showFound(const CertificateSearch &found)
 
     if (!found.authorityFile.isEmpty())
         m_rows[AuthorityRow].field->setPath(found.authorityFile);
-    // The others are then those of the members.
+    // Preselect the only client-only certificate. The other certificates usually belong to members.
     const bool isClear =
         std::ranges::count(found.clients, true, &CertificateSearch::Client::isForClientsOnly) == 1;
     if (found.clients.size() == 1 || isClear) {
@@ -232,7 +232,7 @@ void CertificateFields::useClient(const CertificateSearch::Client &client)
     setFiles(chosen);
 }
 
-/// A worker reads the files, because a passphrase is made to be slow to try.
+/// Reads the files on a worker, because trying a passphrase is slow by design.
 void CertificateFields::showFacts()
 {
     m_rest.stop();

@@ -31,30 +31,26 @@ public:
     /// Adds the rows to `layout`, whose widget becomes the parent. Object names begin with `prefix`.
     CertificateFields(FormLayout &layout, const QByteArray &prefix);
 
-    /// Only the three paths are set.
+    /// Only the three file paths of the result are set.
     [[nodiscard]] TlsSettings files() const;
     void setFiles(const TlsSettings &files);
-    /// Nothing if none is typed, or none is needed.
+    /// Empty if the user has typed no passphrase, or if no file needs one.
     [[nodiscard]] std::optional<QString> passphrase() const;
     void setPassphrase(const QString &passphrase);
-    /// Paths on the SSH server are taken as they are typed, and nothing is read here.
+    /// If true, the paths are on the SSH server: they are used as typed, and the files are not read.
     void setRemote(bool isRemote);
-    /// Hides the row of the passphrase unless a file is encrypted.
     void hideUnneededPassphrase();
-    /// What the server has sent. It decides which of several CAs is proposed.
+    /// The certificates that the server has sent. They decide which of several dropped CAs is proposed.
     void setServerChain(const QList<QSslCertificate> &chain) { m_serverChain = chain; }
     /// Files that are dropped anywhere on `area` are sorted into the fields too.
     void takeDropsOn(QWidget &area);
-    /// Reads the files again, and describes them.
     void showFacts();
-    /// Focuses the field that most likely needs attention.
     void focusFirst();
 
 signals:
     void changed();
     /// The user has stopped typing, and the files are being read.
     void settled();
-    /// The user has dropped files.
     void dropped();
 
 protected:

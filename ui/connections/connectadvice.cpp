@@ -76,7 +76,7 @@ ConnectAdvice adviceFor(const ConnectionTest::EndpointResult &result, const Sess
             advice.parts = {ProxyPassword};
         break;
     case Cause::BadTlsFile:
-        // The fields say what is wrong with files of this computer.
+        // For local files, the fields already show the problem, so no remedy is needed.
         advice.remedy = tried.tls.isOnSshHost ? errorSentence(error) : QString();
         advice.parts = {Certificates};
         break;
@@ -153,7 +153,7 @@ ConnectAdvice adviceFor(const ConnectionTest::EndpointResult &result, const Sess
     case Cause::CertificateRevoked:
     case Cause::CertificateNotAccepted:
     case Cause::WrongUsage:
-        break; // only the server can change these
+        break; // no field helps: the server's certificate must change
     default:
         advice.parts = {Address};
         advice.mayNeedTunnel = result.failedStage() <= ConnectionTest::Stage::Tcp;
@@ -190,7 +190,7 @@ ConnectionTest::EndpointResult resultOfError(const Session &session, const Error
     } else if (isOfProxyLogin(error)) {
         failure.cause = Cause::ProxyFailed;
     } else if (failure.cause == Cause::ConnectionClosed) {
-        failure.cause = Cause::Other; // it may as well have been refused
+        failure.cause = Cause::Other; // a network error does not tell "closed" from "refused"
     }
 
     ConnectionTest::EndpointResult result;

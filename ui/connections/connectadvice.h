@@ -8,12 +8,12 @@
 
 namespace etcdscope {
 
-/// What to tell a user whose connection has failed, and what to ask for.
+/// The explanation of a failed connection, and the form fields that can fix it.
 struct ConnectAdvice
 {
     QString cause;                       ///< one sentence
     QString remedy;                      ///< may be empty
-    QList<ConnectForm::Part> parts = {}; ///< the most likely first
+    QList<ConnectForm::Part> parts = {}; ///< the fields to show, the most likely fix first
     QString fixText = {};                ///< for a button such as "Use https"; empty = there is none
     std::function<void(Profile &)> fix = {};
     bool mayNeedTunnel = false;
@@ -23,10 +23,10 @@ struct ConnectAdvice
 [[nodiscard]] ConnectAdvice adviceFor(const ConnectionTest::EndpointResult &result,
                                       const SessionSettings &tried);
 
-/// What the error of a session says about the stages, without a test.
+/// Builds a test result from a session's error, without running a ConnectionTest.
 [[nodiscard]] ConnectionTest::EndpointResult resultOfError(const Session &session, const Error &error);
 
-/// The endpoint that has come furthest, because it tells best what is missing. Null if there is none.
+/// Returns the endpoint that passed the most stages, since its failure is the most telling. Null if none.
 [[nodiscard]] const ConnectionTest::EndpointResult *furthestOf(const ConnectionTest &test);
 
 } // namespace etcdscope

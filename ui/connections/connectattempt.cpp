@@ -19,7 +19,7 @@ namespace {
 
 constexpr std::chrono::milliseconds verdictPatience(700);
 
-/// A cluster without a leader is one that its administrator wants to open.
+/// Whether to open the cluster. One that is overloaded or has no leader counts, so that it can be inspected.
 bool isReached(const ConnectionTest::EndpointResult &result)
 {
     const auto failed = result.failedStage();
@@ -29,7 +29,7 @@ bool isReached(const ConnectionTest::EndpointResult &result)
     return cause == ConnectionTest::Cause::NoLeader || cause == ConnectionTest::Cause::Overloaded;
 }
 
-/// Whether the handshake fails until the user changes a setting. The server logs a warning for each attempt.
+/// Whether retrying is useless until the user changes a TLS setting. etcd logs a warning for each attempt.
 bool needsOtherTlsSettings(const ConnectionTest::EndpointResult *result)
 {
     using enum ConnectionTest::Cause;
@@ -56,7 +56,7 @@ ConnectionTest::EndpointResult blankResult(const QUrl &endpoint)
     return result;
 }
 
-/// Whether the tunnel of a session with `running` also serves `wanted`. That spares a second login.
+/// Whether a test of `wanted` can reuse the tunnel of a session with `running`, which saves a second login.
 bool sharesTunnel(const SessionSettings &running, const SessionSettings &wanted)
 {
     const auto firstOf = [](const SessionSettings &settings) {
@@ -170,7 +170,7 @@ void ConnectAttempt::letIn(bool isForGood)
 
 bool ConnectAttempt::takeRefusal(const Error &error)
 {
-    // Without a login, the refusal may be of the second API alone.
+    // Without a login, only the second API (v2 or v3) may have refused. So require that the first has failed.
     Link *const link = m_session.firstLink();
     if (m_admission == Admission::Granted || !link ||
         (!m_session.settings().login.isSet() && link->keys().feed().state() != LiveFeed::State::Failed))
@@ -224,7 +224,7 @@ void ConnectAttempt::followFeed()
     } else if (feed.state() == LiveFeed::State::Failed) {
         const Error error = feed.lastError().value_or(Error());
         const bool usesCertificate = !m_session.settings().login.isSet() && !m_session.user().isEmpty();
-        // Every user may ask for his own rights, so a certificate that cannot is no user.
+        // Any user may read their own permissions. NotFound there means that the certificate names no user.
         const bool isNoUser = error.kind == ErrorKind::PermissionDenied && usesCertificate &&
                               link->rights().error() && link->rights().error()->kind == ErrorKind::NotFound;
         if (error.kind == ErrorKind::Unauthenticated || isNoUser)
@@ -260,7 +260,7 @@ void ConnectAttempt::startTest()
         m_test->useTunnel(*tunnel);
     else if (m_tried.tunnel.isSet() && awaitsResult() && m_makeAnswerer)
         m_test->setSshAnswerer(m_makeAnswerer(m_tried));
-    // Queued, because the answer to a verdict may be the next test.
+    // Queued, because the slot may delete this test or start the next one.
     connect(m_test.get(), &ConnectionTest::changed, this, &ConnectAttempt::followTest, Qt::QueuedConnection);
     m_test->start();
 }
@@ -276,7 +276,7 @@ void ConnectAttempt::followTest()
             changeState(Event::Ended);
             emit worked();
         } else if (!m_session.firstLink()) {
-            m_session.refresh(); // the trouble has passed
+            m_session.refresh(); // the test has succeeded, so let the session retry now
         }
     } else if (const std::optional<Error> &error = m_test->settingsError()) {
         ConnectionTest::EndpointResult result = blankResult(furthest->endpoint);

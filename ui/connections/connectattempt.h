@@ -13,9 +13,9 @@
 
 namespace etcdscope {
 
-/// Follows a session until it has shown keys. When the session fails, a ConnectionTest finds out why. Other
-/// settings are tried with a test too, so the session is replaced only by one that works. Nothing is tested
-/// for a session that connects.
+/// Tracks a session until it has shown keys. If the session fails, a ConnectionTest finds the cause. Changed
+/// settings are tested too, so that only working settings replace the session. A session that connects
+/// successfully is never tested.
 class ConnectAttempt final : public QObject
 {
     Q_OBJECT
@@ -24,24 +24,23 @@ class ConnectAttempt final : public QObject
 public:
     using MakeAnswerer = std::function<std::shared_ptr<SshAnswerer>(const SessionSettings &)>;
 
-    /// `session` is borrowed and must outlive this object.
     ConnectAttempt(Session &session, QObject *parent);
     ~ConnectAttempt() override;
 
-    /// Without it, the ssh of a test cannot ask.
+    /// `make` creates the object that answers ssh's prompts in a test. Without it, ssh cannot prompt.
     void setAnswerer(MakeAnswerer make) { m_makeAnswerer = std::move(make); }
     /// Tests start by themselves only while this is true. Turn it off while the user is not looking, and
     /// once the user has begun to type.
     void setAutomatic(bool isAutomatic);
 
-    /// Tries these settings. A password or token of earlier ones does not follow to another address. An error
-    /// if the settings are invalid.
+    /// Tries the settings that the user has entered, and later emits worked() or failed(). The session's
+    /// password or token is not reused for another address. Returns an error if the settings are invalid.
     [[nodiscard]] Result<void> start(const Profile &profile, const ProfileSecrets &typed);
-    /// Stops the test, and a session that is not open.
+    /// Stops the test. Also closes the session, unless it is already open.
     void stop();
-    /// Ends a lockout, because the login has changed or the user wants to go on without one.
+    /// Call this when the login has changed. With `isForGood`, later refusals cause no lockout either.
     void letIn(bool isForGood);
-    /// Call this for Session::loginRefused(). False if the session has keys to show all the same.
+    /// Call this for Session::loginRefused(). Returns false if the session still has keys to show.
     bool takeRefusal(const Error &error);
 
     /// The session is open, but has shown no keys because its login was refused.
@@ -49,16 +48,14 @@ public:
     [[nodiscard]] bool isTesting() const { return m_test && m_test->isRunning(); }
     /// The settings of the last attempt.
     [[nodiscard]] const SessionSettings &tried() const { return m_tried; }
-    /// The stages as far as they are known.
     [[nodiscard]] const ConnectionTest::EndpointResult &result() const { return m_result; }
-    /// Null before the first test.
+    /// Null before the first test, and after a test has succeeded or was stopped.
     [[nodiscard]] const ConnectionTest *test() const { return m_test.get(); }
-    /// The raw errors.
     [[nodiscard]] QString details() const;
 
 signals:
     void changed();
-    /// result() has a failed stage. `isAsked`: it answers start().
+    /// result() now has a failed stage. `isAsked` is true if this is the outcome of a call of start().
     void failed(bool isAsked);
     /// The settings of start() work; they are in tried().
     void worked();
@@ -98,8 +95,8 @@ private:
     SessionSettings m_tried;
     ConnectionTest::EndpointResult m_result;
     std::unique_ptr<ConnectionTest> m_test;
-    QSet<QString> m_explained; // errors of the session, which repeats them
-    QTimer m_patience;         // until the session's error is shown without the test's verdict
+    QSet<QString> m_explained; // the kinds of session errors already diagnosed
+    QTimer m_patience;         // on timeout, the session's error is shown without waiting for the test
     bool m_isAutomatic = false;
     Phase m_phase = Phase::Watching;
     Admission m_admission;

@@ -15,7 +15,7 @@ namespace etcdscope {
 
 namespace {
 
-/// Each part has a form of its own, but their fields stand in one column.
+/// Gives each part's label column the same width, so that the fields of all parts line up.
 void lineUp(QWidget &part)
 {
     constexpr int labelDigits = 18;

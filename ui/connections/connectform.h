@@ -15,8 +15,8 @@ namespace etcdscope {
 class CertificateFields;
 class TunnelGroup;
 
-/// The fields of a connection that is not up yet. It shows only the parts that are asked for. The others keep
-/// their values.
+/// The form for fixing a connection that has failed. It shows only the parts given to showParts(). Hidden
+/// parts keep their values.
 class ConnectForm final : public QWidget
 {
     Q_OBJECT
@@ -29,11 +29,10 @@ public:
     ConnectForm(const Profile &profile, QWidget &page);
 
     [[nodiscard]] Profile profile() const;
-    /// Fills the fields. Secrets stay.
+    /// Fills the fields, except for those that hold secrets.
     void setProfile(const Profile &profile);
-    /// Those that the user has typed.
     [[nodiscard]] ProfileSecrets secrets() const;
-    /// Fills the fields of the login, unless they have a value. `note` says where the login comes from.
+    /// Fills the login fields, unless a user or token is entered. `note` says where the login comes from.
     void offerLogin(const Login &login, const QString &note);
     void forgetLoginSecrets();
     /// One sentence that says why the fields cannot be tried; empty when they can.
@@ -41,12 +40,10 @@ public:
 
     void ask(const QList<Part> &parts);
     [[nodiscard]] const QList<Part> &asked() const { return m_asked; }
-    /// Focuses the first part that was asked for.
     void focusFirst();
     [[nodiscard]] CertificateFields &certificates() { return *m_certificates; }
 
 signals:
-    /// The user has changed a field.
     void edited();
 
 private:
@@ -55,7 +52,7 @@ private:
     void showMethod();
     [[nodiscard]] bool usesToken() const;
 
-    Profile m_profile; // for everything without a field
+    Profile m_profile; // supplies the settings that have no field
     QList<Part> m_asked;
     QMap<Part, QWidget *> m_parts;
     QLineEdit *m_address = nullptr;

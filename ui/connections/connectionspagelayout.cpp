@@ -30,7 +30,7 @@ namespace etcdscope {
 
 namespace {
 
-/// A line around its contents.
+/// Draws a thin border around its child widget.
 class ListOutline final : public QWidget
 {
 public:
@@ -77,7 +77,7 @@ void ConnectionsPage::buildLayout(ActionRegistry &actions)
     m_tree->setRowButtons(buildRowButtons());
     m_stack->addWidget(m_tree);
     m_stack->addWidget(m_empty);
-    // The list takes what is left. Else the start page would scroll around it in a low window.
+    // The list gets only the remaining height. Otherwise the whole page would scroll in a short window.
     m_stack->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Ignored);
     m_stack->setMinimumHeight(fontMetrics().height() * 9);
     m_empty->setAutoFillBackground(true);
@@ -161,7 +161,7 @@ QWidget *ConnectionsPage::buildRowButtons()
     connect(more, &QToolButton::clicked, this,
             [this, more] { showMenu(more->mapToGlobal(more->rect().bottomLeft())); });
     QHBoxLayout *const row = newRow(buttons, 4);
-    // A screen reader sees no widgets inside a list. Enter and the Menu key do the same as these.
+    // The buttons take no focus, as screen readers ignore widgets in a list. Enter and Menu replace them.
     for (QWidget *const button : std::initializer_list<QWidget *>{opens, more}) {
         button->setFocusPolicy(Qt::NoFocus);
         row->addWidget(button);

@@ -23,7 +23,7 @@ namespace {
 constexpr int narrowList = 960; // pixels
 constexpr int buttonMargin = 8;
 
-/// Each title stands above the texts of its column, not above their marks.
+/// Indents each column title to line up with the text in its cells, and not with their status icons.
 class IndentedHeader final : public QHeaderView
 {
 public:
@@ -98,7 +98,7 @@ void ProfileTree::scrollContentsBy(int dx, int dy)
     placeButtons();
 }
 
-/// Times and work are never cut. Name and health share the rest.
+/// The Seen and Work columns get the width that their texts need. Name and Health share the rest.
 void ProfileTree::fitColumns()
 {
     if (header()->count() != ProfileTreeModel::ColumnCount)

@@ -49,7 +49,7 @@ QString healthFacts(const KnownHealth &health, const QDateTime &now)
 RowStatus RowStatus::of(const KnownHealth &health, const QDateTime &now)
 {
     using Verdict = KnownHealth::Verdict;
-    // A time in the future means that the clock was set, so the age is not known.
+    // A time over a minute in the future means that the clock was changed, so it counts as stale.
     const qint64 age = health.seen.secsTo(now);
     const bool isFresh = age > -60 && age < 3'600;
     const auto status = [&](Mark mark, const QString &words) {

@@ -151,7 +151,7 @@ void SshDialog::addButtons(SshQuestion::Kind kind)
     if (m_field) {
         proceed->setDefault(true);
         new FormKeys(*this, [this] { accept(); });
-    } else { // an Enter that was meant for another window must not accept a key
+    } else { // Cancel is the default, so that a stray Enter cannot accept a host key
         cancel->setDefault(true);
         cancel->setFocus();
     }

@@ -12,8 +12,7 @@ class QVBoxLayout;
 
 namespace etcdscope {
 
-/// Shows one question of ssh. The server's words stand in a frame of their own, as plain text. Deletes itself
-/// when it is closed.
+/// Shows one prompt of ssh, with the server's text in a separate plain-text box. Deletes itself on close.
 class SshDialog final : public QDialog
 {
     Q_OBJECT
@@ -22,10 +21,10 @@ class SshDialog final : public QDialog
 public:
     struct Options
     {
-        QString connection;       ///< its name
+        QString connection;       ///< the connection's name
         bool canSave = false;     ///< offer to save the answer in the keychain
-        bool wantsSaving = false; ///< the first state of that offer
-        bool isInMemory = false;  ///< the offer is to keep it until the program ends instead
+        bool wantsSaving = false; ///< whether that checkbox starts checked
+        bool isInMemory = false;  ///< the checkbox keeps the answer in memory instead, until exit
         QString refusal = {};     ///< what was wrong with the last answer
     };
 

@@ -23,27 +23,26 @@ class SshInquiry final : public QObject, public SshAnswerer
     Q_DISABLE_COPY_MOVE(SshInquiry)
 
 public:
-    /// Where `saved` keeps its answers.
     enum class Place {
         Keychain,
         Memory,
-        MemoryByDefault, ///< the connection keeps its passwords there, so the offer is checked at first
+        MemoryByDefault, ///< the connection keeps its passwords in memory, so the checkbox starts checked
     };
 
     /// `connection` is the name to show. Without `saved`, nothing is looked up or saved.
     SshInquiry(QString connection, std::unique_ptr<SshAnswerStore> saved, Place place, QWidget *window);
 
-    /// Neither the user nor the keychain is prompted while `isAttended` returns false. With Prompting::Never,
-    /// the same holds for the first ssh, which the user has not asked for.
+    /// Neither the user nor the keychain is prompted while `isAttended` returns false. If `first` is
+    /// Prompting::Never, nothing prompts for the first ssh run either, as for a tab that opens at startup.
     void restrictPrompts(Prompting first, std::function<bool()> isAttended);
 
     [[nodiscard]] Call<QString> answer(const SshQuestion &question, bool mayAskUser) override;
     void finish(bool isLoggedIn) override;
 
 signals:
-    /// The saved answers should be changed like this.
+    /// The receiver should apply `changes` to the saved answers.
     void changesWanted(const etcdscope::SshAnswerStore::Changes &changes);
-    /// ssh has logged in. `remembered` are those of its answers that are saved, or are about to be.
+    /// ssh has logged in. `remembered` has the answers that it used and that are, or will be, saved.
     void loggedIn(const etcdscope::SshAnswerStore::Changes &remembered);
 
 private:
@@ -53,11 +52,11 @@ private:
     const std::unique_ptr<SshAnswerStore> m_saved;
     const Place m_place;
     const QPointer<QWidget> m_window;
-    Prompting m_prompting = Prompting::Allowed; // for the present ssh
+    Prompting m_prompting = Prompting::Allowed; // applies to the current ssh run
     std::function<bool()> m_isAttended;
-    SshAnswerStore::Changes m_sent;    // the saved answers that this ssh has got
+    SshAnswerStore::Changes m_sent;    // the saved answers already sent in this ssh run
     QSet<QString> m_refused;           // ids whose saved answer is wrong
-    SshAnswerStore::Changes m_changes; // wait for the login
+    SshAnswerStore::Changes m_changes; // applied only after a successful login
 };
 
 } // namespace etcdscope

@@ -22,7 +22,6 @@ class StageList final : public QWidget
 public:
     explicit StageList(QWidget *parent);
 
-    /// Stages that the connection does not have are left out.
     void showResult(const ConnectionTest::EndpointResult &result, bool hasTunnel);
 
 private:

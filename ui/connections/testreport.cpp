@@ -20,8 +20,8 @@ struct TestReport
     Q_DECLARE_TR_FUNCTIONS(TestReport)
 };
 
-/// Of the accepted certificates those that a member may still have. One that was replaced is only known to be
-/// when all members have shown theirs.
+/// Removes the accepted fingerprints that no endpoint presents any more. Keeps all of them if an endpoint has
+/// shown no certificate, because it may still use one.
 QByteArrayList stillShown(const ConnectionTest &test, QByteArrayList accepted)
 {
     QByteArrayList shown;
@@ -102,7 +102,7 @@ void showServerCertificate(const ConnectionTest &test, const ConnectionTest::End
     const ConnectionTest::StageResult &stage = result.stage(ConnectionTest::Stage::Tls);
     const QSslCertificate &certificate = result.chain.first();
     const QByteArray fingerprint = fingerprintOf(certificate);
-    // The names last: whoever made the certificate chose them, and may have written a fingerprint there.
+    // Show the names last: the certificate's creator chose them, and could put a fake fingerprint there.
     const QString names = u'\n' + TestReport::tr("Valid for: %1").arg(validNames(certificate));
     if (!canAccept(stage.cause)) {
         ask(*parent, {.name = "test.question",

@@ -23,7 +23,6 @@ QString expiryOfToken(const TokenClaims &claims)
     return formatExactTime(claims.expiry.toLocalTime());
 }
 
-/// Empty unless the token says that it has expired.
 QString expiredTokenText(const TokenClaims &claims)
 {
     if (!claims.expiry.isValid() || claims.expiry > QDateTime::currentDateTimeUtc())

@@ -39,7 +39,7 @@ QString foundText(const ProfileImport &read)
                            : ProfileImportText::tr("Found: %1").arg(parts.join(ProfileImportText::tr(", ")));
 }
 
-/// "2–4, 7"
+/// Formats sorted line numbers as ranges, such as "2–4, 7".
 QString lineRanges(const QList<int> &lines)
 {
     constexpr qsizetype maxRanges = 12;

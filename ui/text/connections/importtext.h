@@ -10,12 +10,12 @@ namespace etcdscope {
 
 constexpr qsizetype maxReadAtOnce = 4'096; ///< characters; a longer text is read on a worker
 
-// What a pasted text has given, in words. None of them is a password or a token.
+// These functions describe the result of parsing pasted text. They never include a password or a token.
 
 [[nodiscard]] QString importNoteText(const ProfileImport::Note &note);
-/// Which kinds of text can be read; empty unless nothing was found and no note says why.
+/// Lists the supported kinds of text. Empty unless the import's only note is NothingFound.
 [[nodiscard]] QString readableKindsText(const ProfileImport &read);
-/// That the settings lack an endpoint; empty if they have one, or if a note says why not.
+/// Says that no endpoint was found. Empty if there is one, if nothing was found, or if a note explains it.
 [[nodiscard]] QString noEndpointText(const ProfileImport &read);
 
 /// The settings that were found, the notes, and what was not used. The list of unused words is cut after
