@@ -28,8 +28,8 @@ std::optional<JournalEntry::Outcome> outcomeByReading(const JournalEntry &entry,
     if (before && entry.isDirectory) // a new TTL does not change a directory's revision
         return Unknown;
     const bool keepsLease = before && before->lease == entry.lease;
-    if (now->value == *entry.after && (keepsLease || now->lease == entry.lease) &&
-        (!before || now->modRevision != before->modRevision))
+    const bool isAsIntended = now->value == *entry.after && (keepsLease || now->lease == entry.lease);
+    if (isAsIntended && (!before || now->modRevision != before->modRevision))
         return Done;
     const bool isAsBefore = before && now->value == before->value && now->lease == before->lease;
     const bool isWrittenOnce = before ? isSameLife && now->version == before->version + 1 : now->version == 1;

@@ -164,9 +164,10 @@ PendingChanges::Put PendingChanges::put(const std::vector<Write> &writes, const 
     for (const Write &write : writes) {
         const SharedChange staged = m_stage.find(write.key);
         const SharedChange known = changeOf(seen, write.key);
+        const bool replacesStaged =
+            write.wanted == Write::Wanted::Value && decidesValue(staged) && !indexedRows.contains(write.key);
         const bool replacesUnseen =
-            write.wanted == Write::Wanted::Value && decidesValue(staged) &&
-            !indexedRows.contains(write.key) &&
+            replacesStaged &&
             !(decidesValue(known) && known->write.valueAfter() == staged->write.valueAfter());
         if (replacesUnseen || !fitsEdit(write))
             return {write.key};
@@ -462,7 +463,8 @@ void PendingChanges::followRenames()
         // The rename may also have changed the value. Merge that into the edit, or else leave a conflict.
         const JournalEntry *const old = m_journal.lastWriteOf(key, to->position.value - 1);
         const JournalEntry *const now = m_journal.lastWriteOf(to->key, to->position.value - 1);
-        if (old && old->before && now && now->after && old->before->value == draft.base.value) {
+        const bool isBasedOnRenamedValue = old && old->before && old->before->value == draft.base.value;
+        if (isBasedOnRenamedValue && now && now->after) {
             const Merged both = merged(key, draft.base.value, draft.value, *now->after);
             if (both.isWhole && (!draft.unencodedText || both.value == draft.value)) {
                 draft.value = both.value;

@@ -54,9 +54,11 @@ bool SecretFilter::withholds(const JournalEntry &entry) const
 
 bool SecretFilter::withholdsTemplate(const QString &text) const
 {
-    return !keepsAll &&
-           (quotesSecret(text) || (!key && transactionHoldsSecret(rules ? *rules : SecretRules(), text))) &&
-           !stored.contains(text.toUtf8());
+    if (keepsAll)
+        return false;
+    const bool hasSecret =
+        quotesSecret(text) || (!key && transactionHoldsSecret(rules ? *rules : SecretRules(), text));
+    return hasSecret && !stored.contains(text.toUtf8());
 }
 
 StagedChanges SecretFilter::passed(const StagedChanges &changes) const

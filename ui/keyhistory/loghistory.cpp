@@ -166,7 +166,8 @@ Call<std::optional<QByteArray>> LogHistory::readValue(const KeyVersion &version)
 bool LogHistory::isCertain(const KeyVersion &version) const
 {
     const std::optional<DatabaseLoss> &loss = m_files->facts().loss;
-    return !version.isVoid && !version.isInDoubt &&
+    const bool wasApplied = !version.isVoid && !version.isInDoubt;
+    return wasApplied &&
            (version.source == KeyVersion::Source::Log || !loss || loss->isCertain(version.revision));
 }
 

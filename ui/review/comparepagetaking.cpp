@@ -118,8 +118,9 @@ QString ComparePage::objectionTo(size_t target) const
 {
     const Side &to = m_sides[target];
     const Side &from = m_sides[1 - target];
-    if (!to.isRead || !from.isRead || !keysOf(to) || !keysOf(from) || m_isComparing ||
-        (m_changes.isEmpty() && to.value().has_value() == from.value().has_value()))
+    const bool hasBothSides = to.isRead && from.isRead && keysOf(to) && keysOf(from);
+    const bool sidesDiffer = !m_changes.isEmpty() || to.value().has_value() != from.value().has_value();
+    if (!hasBothSides || m_isComparing || !sidesDiffer)
         return tr("There is no change to copy.");
     if (!keysOf(to)->store().features().changes)
         return unchangeableText();

@@ -274,8 +274,8 @@ void AppPanel::cancelBuild()
 void AppPanel::rebuild()
 {
     m_isStale = true;
-    if (!m_reader || !m_source.type || m_reader->installation() != m_app || m_isEditing ||
-        m_building.isActive())
+    const bool hasReaderForTable = m_reader && m_source.type && m_reader->installation() == m_app;
+    if (!hasReaderForTable || m_isEditing || m_building.isActive())
         return;
     m_isStale = false;
     AppTable::Source source = m_source;

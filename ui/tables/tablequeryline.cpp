@@ -109,9 +109,10 @@ void TableQueryLine::showOutcome()
         scope += tr("Searched only %1 of %2 rows.").arg(formatNumber(read), formatNumber(m_table.total()));
     else if (isPart)
         scope += tr("Searched only the first %Ln row(s).", nullptr, int(read));
-    if (query.uses(QuerySubject::Kind::Key) && !m_table.scope().prefix.isEmpty() &&
-        (contents.shown.empty() || contents.layout.keyType != KeyType()) &&
-        !queryMissingSentence(query, contents.outcome.byQuery).contains(u"@key"))
+    const bool mayMisunderstandKey = query.uses(QuerySubject::Kind::Key) &&
+                                     !m_table.scope().prefix.isEmpty() &&
+                                     (contents.shown.empty() || contents.layout.keyType != KeyType());
+    if (mayMisunderstandKey && !queryMissingSentence(query, contents.outcome.byQuery).contains(u"@key"))
         scope += tr("@key is the whole name as it is stored, and begins with “%1”.")
                      .arg(shortName(m_table.scope().prefix));
     QueryLine::Facts facts = FilterFacts::of(contents.outcome, scope.join(u' '), m_table.isComplete());

@@ -69,8 +69,8 @@ bool ValueEditor::showsCheckedText() const
     if (!m_viewer.decodes())
         return m_viewer.id == textViewer && encoding().wrappers.isEmpty() && !isEncrypted(m_value) &&
                m_problems->result().syntax != TextSyntax::Notation;
-    return !m_reader->isDecoding() && !m_reader->isLoading() && !m_reader->isTruncated() &&
-           !m_reader->decoded().isExpanded && !m_reader->decoded().text.isEmpty() &&
+    const bool isFullyLoaded = !m_reader->isDecoding() && !m_reader->isLoading() && !m_reader->isTruncated();
+    return isFullyLoaded && !m_reader->decoded().isExpanded && !m_reader->decoded().text.isEmpty() &&
            decoderOf(m_reader->decoded().value.encoding.format).isText;
 }
 

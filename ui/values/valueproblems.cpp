@@ -17,8 +17,10 @@ bool isQuickToValidate(const QByteArray &value, const Encoding &encoding)
 {
     const bool isPlainAscii = value.size() <= maxValidatedAtOnce &&
                               std::ranges::none_of(value, [](uchar c) { return c < '\t' || c >= 0x7f; });
-    return isPlainAscii && encoding.isAutomatic() &&
-           (value.size() < 16 || value.contains(' ') || value.contains('"'));
+    const auto mayBeLongBase64 = [&] {
+        return value.size() >= 16 && !value.contains(' ') && !value.contains('"');
+    };
+    return isPlainAscii && encoding.isAutomatic() && !mayBeLongBase64();
 }
 
 } // namespace

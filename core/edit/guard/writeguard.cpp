@@ -31,8 +31,9 @@ Call<void> WriteGuard::confirm(const WriteEffects &effects, const Case &known)
     const bool isRiskier =
         now.harm > before.harm && !(known.bypassesApiServer && effects.onlySkipsValidation());
     const bool isProduction = m_isProduction && !known.isConfirmed && !m_answers.contains(known.run);
-    if (!m_question || !(isRiskier || isProduction || now.acceptsProblems != before.acceptsProblems ||
-                         now.acceptsSecrets != before.acceptsSecrets))
+    const bool hasNewKindOfFinding =
+        now.acceptsProblems != before.acceptsProblems || now.acceptsSecrets != before.acceptsSecrets;
+    if (!m_question || !(isRiskier || isProduction || hasNewKindOfFinding))
         return {};
     const WriteFindings findings{isRiskier ? effects : WriteEffects(), known.problems, isProduction};
     return chained<void>(m_question(findings), this,

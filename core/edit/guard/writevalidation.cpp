@@ -134,7 +134,8 @@ bool AppCheck::concerns(const KeySpace &keys) const
 bool AppCheck::isWorthRunning(const KeySpace &keys) const
 {
     constexpr qsizetype few = 1'000;
-    return concerns(keys) || (keys.appChecker() && !onlyRemoves && !bounds.isEmpty() && count <= few);
+    const bool writesFewKeys = !onlyRemoves && !bounds.isEmpty() && count <= few;
+    return concerns(keys) || (keys.appChecker() && writesFewKeys);
 }
 
 Call<AppProblems> AppCheck::run(KeySpace &keys) const
