@@ -110,8 +110,8 @@ ReviewItem ConflictsDialog::itemOf(const WorkConflicts::Conflict &conflict)
         item.note = present ? tr("Unsaved edit") : tr("The new edit was saved, staged or discarded");
         item.before = stored->unencodedText.value_or(stored->value);
         item.after = present ? present->unencodedText.value_or(present->value) : stored->base.value;
-        if (present && !present->isNew && present->base == stored->base && !present->unencodedText &&
-            !stored->unencodedText) {
+        const bool hasSameBase = present && !present->isNew && present->base == stored->base;
+        if (hasSameBase && !present->unencodedText && !stored->unencodedText) {
             item.remedies += ReviewItem::Act{tr("Merge Both"), "workConflicts.both",
                                              [this, id = conflict.id, one = *stored, other = *present,
                                               encoding = item.encoding] { merge(id, one, other, encoding); }};

@@ -102,8 +102,9 @@ void WorkOffer::look()
         const WorkName name = WorkName::of(path);
         // If the session saves no work, WorkCleanup handles all files of its connection.
         const bool isOwn = keeper ? path == m_ownPath : name.connection == own.connection;
-        if (name.cluster != own.cluster || name.isV2 != own.isV2 || isOwn || m_seen.contains(path) ||
-            (keeper && keeper->origin().otherClusters.contains(name.fileName())))
+        const bool isSameClusterAndApi = name.cluster == own.cluster && name.isV2 == own.isV2;
+        const bool isIgnored = keeper && keeper->origin().otherClusters.contains(name.fileName());
+        if (!isSameClusterAndApi || isOwn || m_seen.contains(path) || isIgnored)
             continue;
         m_seen.insert(path);
         withWorkKeys(
@@ -217,11 +218,13 @@ void WorkOffer::takeOver(const QString &path)
 
 void WorkOffer::removeTaken(const QString &path)
 {
+    // Another user's file stays on disk, but is not offered again.
     if (const QString owner = WorkName::of(path).user; !owner.isEmpty() && owner != WorkName::tagOf(m_user))
-        return ownKeeper()->addOrigin({.otherClusters = {QFileInfo(path).fileName()}}); // it stays theirs
-    const QLatin1String copy(".copy");                                                  // see CopyRun
-    if (WorkKeeper::remove(path) && !m_historyKeeper && QFile::exists(path + copy) &&
-        FileClaim(path + copy).take() == FileClaim::Outcome::Ours &&
+        return ownKeeper()->addOrigin({.otherClusters = {QFileInfo(path).fileName()}});
+    if (!WorkKeeper::remove(path) || m_historyKeeper)
+        return;
+    const QLatin1String copy(".copy"); // the saved job of an unfinished CopyRun moves with the work
+    if (QFile::exists(path + copy) && FileClaim(path + copy).take() == FileClaim::Outcome::Ours &&
         renameFile(path + copy, m_ownPath + copy))
         emit m_keys.workKept();
 }

@@ -33,8 +33,9 @@ bool drawPlainCell(const QStyle &style, QPainter &painter, const QStyleOptionVie
                    const QWidget *view)
 {
     using Item = QStyleOptionViewItem;
-    if (item.features & (Item::HasDecoration | Item::HasCheckIndicator) || !item.showDecorationSelected ||
-        item.state & (QStyle::State_Editing | QStyle::State_HasFocus) || item.text.contains(u'\n') ||
+    const bool needsMoreThanText = item.features & (Item::HasDecoration | Item::HasCheckIndicator) ||
+                                   item.state & (QStyle::State_Editing | QStyle::State_HasFocus);
+    if (needsMoreThanText || !item.showDecorationSelected || item.text.contains(u'\n') ||
         item.text.contains(QChar::LineSeparator))
         return false;
     const int margin =

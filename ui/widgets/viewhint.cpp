@@ -65,8 +65,8 @@ bool wouldEdit(const QKeyEvent &event)
         return true;
     const bool isCommand = event.modifiers() & (Qt::ControlModifier | Qt::AltModifier | Qt::MetaModifier);
     const bool types = isEnterKey(event) || (!event.text().isEmpty() && event.text().at(0).isPrint());
-    return (types && !isCommand) || typesWithAltGr(event) || event.matches(QKeySequence::Cut) ||
-           event.matches(QKeySequence::Paste);
+    const bool insertsText = (types && !isCommand) || typesWithAltGr(event);
+    return insertsText || event.matches(QKeySequence::Cut) || event.matches(QKeySequence::Paste);
 }
 
 RefusedEditEvent::RefusedEditEvent()

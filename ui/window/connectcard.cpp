@@ -168,8 +168,8 @@ void ConnectCard::filterList(const QString &typed, const QStringList &listed)
     static const QRegularExpression schemeOrPath(QStringLiteral(R"(^\w+://|/.*)"));
     if (!m_list)
         return showNote();
-    if (typed.isEmpty() || !m_password.isEmpty() || EtcdLink::isLink(typed) ||
-        (m_submit && isCommandText(typed, listed)))
+    const bool mayBeSearch = !typed.isEmpty() && m_password.isEmpty() && !EtcdLink::isLink(typed);
+    if (!mayBeSearch || (m_submit && isCommandText(typed, listed)))
         m_list->filter({});
     else if (listed.value(0).contains(addressSign))
         m_list->filter(typed, listed.value(0).remove(schemeOrPath));

@@ -26,8 +26,9 @@ Alert alertOfFiles(const SnapshotInfo &files)
     const MemberFaultText verdict = member ? MemberFilesText::verdict(*member) : MemberFaultText();
     const std::optional<DatabaseLoss> &loss = files.facts().loss;
     const bool isCritical = verdict.severity == Severity::Critical;
-    if (loss && !isCritical && member && member->databaseName.isEmpty() &&
-        member->has(MemberFault::Kind::NoDatabase))
+    const bool lacksDatabase =
+        member && member->databaseName.isEmpty() && member->has(MemberFault::Kind::NoDatabase);
+    if (loss && !isCritical && lacksDatabase)
         return {.severity = Severity::Critical,
                 .word = RecoveryBars::tr("No database"),
                 .summary = RecoveryBars::tr("No database"),

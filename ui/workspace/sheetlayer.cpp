@@ -77,8 +77,8 @@ void SheetLayer::follow()
 bool SheetLayer::eventFilter(QObject *watched, QEvent *event)
 {
     const QEvent::Type type = event->type();
-    if ((watched == parentWidget() && type == QEvent::Resize) ||
-        (watched == &m_owner && (type == QEvent::Show || type == QEvent::Hide)))
+    const bool isOwnerShownOrHidden = watched == &m_owner && (type == QEvent::Show || type == QEvent::Hide);
+    if ((watched == parentWidget() && type == QEvent::Resize) || isOwnerShownOrHidden)
         follow();
     if (type != QEvent::FocusIn || !m_sheet || !isVisible())
         return false;
@@ -104,8 +104,9 @@ void SheetLayer::focusPast(QWidget &covered, Qt::FocusReason reason)
     };
     for (QWidget *part = next(&covered); part != &covered; part = next(part)) {
         const bool isCovered = parentWidget()->isAncestorOf(part) && !isAncestorOf(part);
-        if (!isCovered && (part->focusPolicy() & Qt::TabFocus) && part->isVisible() && part->isEnabled() &&
-            !part->focusProxy() && part->window() == window()) {
+        const bool isTabStop = (part->focusPolicy() & Qt::TabFocus) && part->isVisible() &&
+                               part->isEnabled() && !part->focusProxy();
+        if (!isCovered && isTabStop && part->window() == window()) {
             part->setFocus(reason);
             return;
         }
