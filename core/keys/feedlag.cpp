@@ -52,7 +52,7 @@ void FeedLag::start(qint64 staleFor)
     m_silent.start();
     if (staleFor > longOutage && m_watches.position() < storePosition())
         m_backlogEnd = storePosition();
-    if (storePosition().isValid()) { // otherwise nobody reports to this feed, or not yet
+    if (storePosition().isValid()) { // invalid until the store first reports its position
         m_unreported.start();
         wake();
     }
@@ -106,7 +106,8 @@ void FeedLag::look()
         dropWitness();
     }
     const bool isMissing = !isWaiting && position < storePosition() && expectsEveryRevision();
-    // A progress notification may overtake changes, so only an applied change proves that none is left.
+    // A progress notification can arrive before earlier changes do. So the watches have caught up only when
+    // the applied changes have reached the store's position too.
     if (!isWaiting && std::min(position, m_watches.applied()) >= storePosition())
         m_lag.clear();
     else if (isWaiting)
@@ -148,14 +149,14 @@ bool FeedLag::isBacklogOver() const
     return !expectsEveryRevision() && m_silent.elapsed() > silence;
 }
 
-/// Returns the age of the first revision that has not arrived, or 0 while it seems to be of other keys.
+/// Returns the age of the first missing revision, or 0 while the witness watch is open and lacks it too.
 qint64 FeedLag::missingAge()
 {
     const qint64 age = ageOf({m_position.value + 1});
     if (!m_witness && !m_isProven && std::min(age, m_silent.elapsed()) > WatchLag::lateAge && !isLinkBusy()) {
         m_witness = m_store.watch({.since = m_position, .valueBytes = 0});
         connect(m_witness.get(), &ChangeStream::opened, this, [this] { m_witnessOpen.start(); });
-        // After a compaction, for instance, only a new watch of the feed can find out what was missed.
+        // If the witness watch fails, such as after a compaction, the feed's watch needs replacing too.
         connect(m_witness.get(), &ChangeStream::finished, this, [this] { m_isProven = true; });
     }
     if (m_witness && (m_isProven || waitingIn(*m_witness).first.isValid())) {

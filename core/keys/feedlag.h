@@ -15,47 +15,40 @@ class RangeWatches;
 
 /// Measures how far the watches of a LiveFeed are behind the store. The feed owns it.
 ///
-/// A watch of all keys receives every revision, so it is also behind while nothing arrives. But behind a
-/// proxy with a namespace, "all keys" are only some of them. A second watch tells the two cases apart: it
-/// either receives the missing revision, or stays silent too.
+/// A watch of all keys must receive every revision, so a missing revision counts as lag. But a proxy with a
+/// namespace hides some revisions. So a second watch, the *witness*, asks for the missing revision. If the
+/// witness receives it, the first watch is stuck. Otherwise the revision is hidden.
 class FeedLag final : public QObject
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(FeedLag)
 
 public:
-    /// Both are borrowed.
     FeedLag(KeyStore &store, const RangeWatches &watches);
     ~FeedLag() override;
 
-    /// The watches are open from start() to stop(). Before, the index may have been out of date for
-    /// `staleFor` milliseconds.
+    /// Call this when the watches open. `staleFor` is the milliseconds that the index was out of date.
     void start(qint64 staleFor);
     void stop();
-    /// See LiveFeed::noteStorePosition().
     void noteStorePosition(Position position);
     void forgetHistory() { m_ages = {}; }
 
     [[nodiscard]] bool isBehind() const { return m_shown > 0; }
-    /// The watches are at least this far behind; 0 unless isBehind().
+    /// A lower bound of the lag; 0 unless isBehind().
     [[nodiscard]] qint64 milliseconds() const { return m_shown; }
-    /// On a remote link, the store has not reported its position for so long that the changes which arrive
-    /// may be old.
+    /// Whether the lag is unknown, because a remote store has not reported its position for 8 s.
     [[nodiscard]] bool isUnknown() const { return m_isUnknown; }
-    /// The changes of a long outage or listing are still arriving. Their age may be unknown.
+    /// Whether the changes that were made during a long outage or listing are still arriving.
     [[nodiscard]] bool isCatchingUp() const { return m_backlogEnd.isValid(); }
-    /// The position that the store reported last.
     [[nodiscard]] Position storePosition() const { return m_ages.newest(); }
-    /// See PositionAges::ageOf().
     [[nodiscard]] qint64 ageOf(Position position) const;
-    /// See WatchLag.
     [[nodiscard]] double pace() const { return m_lag.pace(); }
     [[nodiscard]] qint64 timeToCatchUp() const { return m_lag.timeToReach(storePosition()); }
 
 signals:
     /// milliseconds(), isUnknown() or isCatchingUp() has changed. Not emitted by stop().
     void changed();
-    /// The watch has delivered nothing for a long time, although a new one did. It should be replaced.
+    /// The watch has delivered nothing for 15 s, although the witness watch has. Replace the watch.
     void stalled();
 
 private:
@@ -77,13 +70,13 @@ private:
     bool m_isStarted = false;
     bool m_isUnknown = false;
 
-    Position m_position;    // of the watches at the last look
+    Position m_position;    // the watches' position at the last measureLag()
     QElapsedTimer m_silent; // since a watch has moved or received anything
-    Position m_backlogEnd;  // valid while isCatchingUp()
+    Position m_backlogEnd;  // catching up ends at this position
 
-    std::unique_ptr<ChangeStream> m_witness; // the second watch
+    std::unique_ptr<ChangeStream> m_witness; // see the class comment
     QElapsedTimer m_witnessOpen;
-    bool m_isProven = false; // the witness has received a change that the watch has not
+    bool m_isProven = false; // the witness received a change that the feed's watch lacks, or failed
     bool m_skipsRevisions = false;
 };
 

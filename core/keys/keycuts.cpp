@@ -7,10 +7,10 @@ namespace etcdscope {
 
 namespace {
 
-constexpr qsizetype maxStepBytes = 16; // each step takes a round trip
-constexpr qsizetype maxCutLevels = 64; // and so does each part
+constexpr qsizetype maxStepBytes = 16; // bounds the round trips of stepToward()
+constexpr qsizetype maxCutLevels = 64; // bounds the parts, and so requests, of cutAfterPage()
 
-/// Bytes of one kind are likely neighbours in names; the ends of the kinds are where to cut.
+/// Returns the first byte after the class of `byte`: digits, capitals, small letters, or a gap between them.
 uchar endOfClass(uchar byte)
 {
     if (byte < '0')
@@ -32,7 +32,7 @@ uchar endOfClass(uchar byte)
 
 std::vector<KeyRange> cutAtLastByte(const KeyRange &range)
 {
-    // One range per byte within the kind of byte the names go on with, then coarser ones per kind.
+    // Cut at every later byte of the last byte's class, such as each digit. After that, cut once per class.
     std::vector<KeyRange> parts;
     const QByteArray stem = range.begin.chopped(1);
     QByteArray begin = range.begin;
@@ -57,8 +57,8 @@ std::vector<KeyRange> cutAtLastByte(const KeyRange &range)
 
 std::vector<KeyRange> cutAfterPage(const KeyRange &range, const QByteArray &first, const QByteArray &last)
 {
-    // One part for the later siblings of each prefix of `last`. Most of these parts are empty. One that has
-    // many keys comes here again, and is then cut into the single siblings.
+    // Cut where each prefix of `last` ends: for `/a/19`, at `/a/2`, `/a0` and so on. Most parts are empty. A
+    // part with many keys is passed to this function again, and is then cut more finely.
     const qsizetype depth = std::ranges::mismatch(first, last).in2 - last.begin() + 1;
     std::vector<QByteArray> ends;
     for (qsizetype size = std::max<qsizetype>(depth - maxCutLevels, 1); size <= depth; ++size)

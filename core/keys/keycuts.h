@@ -14,8 +14,8 @@ namespace etcdscope {
 /// For example, the range from `/users/b` on is cut at `/users/c`, `/users/d` and so on.
 [[nodiscard]] std::vector<KeyRange> cutAtLastByte(const KeyRange &range);
 
-/// A page of `range` had the keys from `first` to `last`, and many more follow. Returns the rest in parts, in
-/// their order. For a page from `/a/100` to `/a/199`, they end at `/a/2`, `/a0` and so on.
+/// Splits the rest of `range` after a page that had the keys from `first` to `last`. The parts are in key
+/// order. After a page from `/a/100` to `/a/199`, they end at `/a/2`, `/a0` and so on.
 [[nodiscard]] std::vector<KeyRange> cutAfterPage(const KeyRange &range, const QByteArray &first,
                                                  const QByteArray &last);
 
@@ -25,9 +25,9 @@ namespace etcdscope {
 [[nodiscard]] std::vector<KeyRange> cutAfterStream(const KeyRange &range, const QByteArray &first,
                                                    const QByteArray &last);
 
-/// Returns the next part at the begin of `range` that lies before `key`, and that is likely to be empty or to
-/// hold the names numbered with 0. For `/a/27` these parts end at `/1`, `/a/1` and `/a/21`. Empty when there
-/// is no such part within the first bytes of `key`.
+/// Returns a first part of `range` that ends before `key` and probably has few keys, so it is cheap to read.
+/// For the key `/a/27`, successive parts end at `/1`, `/a/1` and `/a/21`. Returns std::nullopt if the first
+/// 16 bytes of `key` give no further part.
 [[nodiscard]] std::optional<KeyRange> stepToward(const QByteArray &key, const KeyRange &range);
 
 } // namespace etcdscope

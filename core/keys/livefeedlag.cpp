@@ -21,9 +21,8 @@ bool LiveFeed::isCurrent() const
 
 void LiveFeed::followLag()
 {
-    // In milliseconds.
-    constexpr qint64 shortBacklog = 3'000; // not worth losing the changes for
-    constexpr qint64 calmTime = 120'000;
+    constexpr qint64 shortBacklog = 3'000; // ms; a shorter backlog is awaited, as polling loses changes
+    constexpr qint64 calmTime = 120'000;   // ms of watching after which the retry backoff is reset
     if (!m_lag->isBehind() || !m_store.linkSpeed().isRemote || !m_store.features().history || isReading() ||
         m_lag->timeToCatchUp() <= std::max(listingTime(), shortBacklog)) {
         emit lagChanged();
@@ -40,7 +39,8 @@ void LiveFeed::followLag()
     listAgain();
 }
 
-/// In milliseconds. The last listing may have waited through an outage, and cached names had none.
+/// Estimates the milliseconds that listing all keys would take. The measured time of the last listing is only
+/// an upper limit: it may include an outage, and there is none if the names came from the cache.
 qint64 LiveFeed::listingTime() const
 {
     constexpr qint64 keyBytes = 80;
@@ -51,9 +51,9 @@ qint64 LiveFeed::listingTime() const
     return m_listingTime > 0 ? std::min(m_listingTime, estimate) : estimate;
 }
 
-/// Called after each listing of an overloaded feed; the one before it was at `before`. A listing does not
-/// tell how large the values are. So the watches are also tried now and then while the revision grows as
-/// fast.
+/// Decides after each listing whether an overloaded feed stops polling. `before` is the position of the
+/// previous listing. A listing does not show whether values have become smaller, so the watches are also
+/// retried from time to time while the write rate stays high.
 bool LiveFeed::mayWatchAgain(Position before)
 {
     const QElapsedTimer previous = std::exchange(m_polled, m_listed);

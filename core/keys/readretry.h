@@ -14,7 +14,6 @@ namespace etcdscope {
 class ReadRetry final
 {
 public:
-    /// Call this when keys have arrived.
     void noteProgress(const LinkSpeed &link)
     {
         m_isRemote = m_isRemote || link.isRemote;
@@ -32,7 +31,7 @@ public:
     }
 
 private:
-    static constexpr int maxAttempts = 6; // in a row without a key
+    static constexpr int maxAttempts = 6; // consecutive retries during which no key arrived
 
     Backoff m_backoff{500, 8'000};
     bool m_isRemote = false;

@@ -18,8 +18,8 @@ void RevisionClock::note(const Mark &mark)
     if (m_marks.size() >= maxMarks)
         thinOut();
     auto place = std::ranges::lower_bound(m_marks, mark.revision, {}, &Mark::revision);
-    // The revision was seen before it can have been made. The computer's clock was set back by an unknown
-    // amount, for instance between two sessions.
+    // The new mark says that the revision was seen before it can have been written. So the computer's clock
+    // was set back by an unknown amount, perhaps between two sessions, and the old marks are useless.
     if (place != m_marks.begin() && std::prev(place)->notBeyondAt > mark.seenBy) {
         clear();
         place = m_marks.end();
@@ -27,7 +27,8 @@ void RevisionClock::note(const Mark &mark)
     const qint64 inherited = place == m_marks.begin() ? 0 : std::prev(place)->notBeyondAt;
     const bool exists = place != m_marks.end() && place->revision == mark.revision;
     const auto next = exists ? std::next(place) : place;
-    // A store that had got further before is a member with other data, or has another history now.
+    // If a later revision was already seen before this mark's `notBeyondAt`, that bound is wrong, and is
+    // ignored. The mark comes from a member with other data, or from another history.
     const bool isDisproved = next != m_marks.end() && next->seenBy < mark.notBeyondAt;
     Mark merged{mark.revision, mark.seenBy, std::max(inherited, isDisproved ? 0 : mark.notBeyondAt)};
     if (place != m_marks.end())
@@ -41,7 +42,7 @@ void RevisionClock::note(const Mark &mark)
     } else if (place == m_marks.end() || merged.seenBy < place->seenBy || merged.notBeyondAt > inherited) {
         place = m_marks.insert(place, merged);
     } else {
-        return; // its neighbours say as much
+        return; // the neighbouring marks already imply this mark
     }
     for (auto later = std::next(place); later != m_marks.end() && later->notBeyondAt < merged.notBeyondAt;
          ++later)
@@ -51,22 +52,22 @@ void RevisionClock::note(const Mark &mark)
         earlier->seenBy = merged.seenBy;
 }
 
-/// A busy watch brings many batches in a second, and no time is shown more exactly than that.
+/// Marks within one second are merged: a busy watch adds many, and times are shown only to the second.
 bool RevisionClock::replacesLast(const Mark &mark) const
 {
     return m_marks.size() >= 2 && m_marks.back().seenBy / 1'000 == mark.seenBy / 1'000 &&
            m_marks[m_marks.size() - 2].notBeyondAt == mark.notBeyondAt;
 }
 
-/// Leaves the newest quarter alone. Of the older marks, only the last in each span of time stays: that one
-/// tells for how long the store stood still afterwards. The spans double until a quarter is free.
+/// Frees a quarter of the marks. The newest quarter stays. Of the older marks, only the last in each time
+/// span stays, since it shows how long the store was idle afterwards. The span doubles until enough are gone.
 void RevisionClock::thinOut()
 {
     constexpr size_t quarter = maxMarks / 4;
     constexpr qint64 longestSpan = 128'000; // milliseconds
     for (qint64 span = 2'000; span <= longestSpan && m_marks.size() > 3 * quarter; span *= 2) {
         const size_t old = m_marks.size() - quarter;
-        size_t kept = 1; // the first mark tells since when anything is known
+        size_t kept = 1; // keep the first mark, where the known times begin
         for (size_t i = 1; i < m_marks.size(); ++i) {
             if (i >= old || m_marks[i].seenBy / span != m_marks[i + 1].seenBy / span)
                 m_marks[kept++] = m_marks[i];
@@ -85,7 +86,8 @@ void RevisionClock::clear()
 qint64 RevisionClock::now()
 {
     constexpr qint64 rounding = 2; // milliseconds
-    // The thread may be interrupted between the readings, so the lead is only known within bounds.
+    // A drop in the wall clock's offset from the steady clock means that the wall clock was set back. The
+    // thread may be preempted between readings, so two steady readings give bounds for that offset.
     const qint64 before = steadyNow();
     const qint64 time = QDateTime::currentMSecsSinceEpoch();
     const qint64 after = steadyNow();
@@ -97,7 +99,8 @@ qint64 RevisionClock::now()
     return time;
 }
 
-/// Nobody knows since when the clock was ahead, so the marks are widened rather than moved.
+/// It is unknown which marks were made while the clock was ahead. So only each `notBeyondAt` moves back,
+/// which widens the intervals and keeps them correct.
 void RevisionClock::setBack(qint64 milliseconds)
 {
     for (Mark &mark : m_marks)
@@ -118,7 +121,7 @@ std::optional<RevisionClock::Revisions> RevisionClock::revisionAt(qint64 time) c
     const auto limit = std::ranges::lower_bound(m_marks, time, {}, &Mark::notBeyondAt);
     if (unseen == m_marks.begin() || limit == m_marks.end())
         return std::nullopt;
-    // The two cross if the store has moved on within that millisecond.
+    // The bounds are swapped if the store wrote further revisions within that same millisecond.
     const auto [lowest, highest] = std::minmax(std::prev(unseen)->revision, limit->revision);
     return Revisions{lowest, highest};
 }

@@ -9,27 +9,27 @@
 
 namespace etcdscope {
 
-/// When the revisions of one history were made, as far as this computer has seen them arrive. etcd stores no
-/// times. All times are milliseconds since 1970, by this computer's clock. Its size is bounded: old times
-/// become less exact, never wrong. A week of a busy cluster is kept to about a minute.
+/// Estimates when each revision was written, from when this computer saw it, because etcd stores no times.
+/// Times are milliseconds since 1970 on this computer's clock. Memory is bounded, so old times become less
+/// precise, but never wrong. After a week on a busy cluster, they are precise to about a minute.
 class RevisionClock final
 {
 public:
-    /// The store was at `revision` or later by `seenBy`, and at no later one at `notBeyondAt` (0 = not
-    /// known).
+    /// One observation. By the time `seenBy`, the store had reached `revision`. At the time `notBeyondAt`, it
+    /// had not yet passed `revision` (0 = unknown).
     struct Mark
     {
         qint64 revision = 0;
         qint64 seenBy = 0;
         qint64 notBeyondAt = 0;
     };
-    /// Something happened between two times, both included.
+    /// A time interval, including both ends.
     struct Times
     {
         qint64 earliest = 0;
         qint64 latest = 0;
     };
-    /// At some moment, the store was at one of these revisions, both included.
+    /// A range of revisions, including both ends.
     struct Revisions
     {
         qint64 lowest = 0;
@@ -40,17 +40,16 @@ public:
 
     /// Marks may come in any order.
     void note(const Mark &mark);
-    /// For a store that has another history now.
     void clear();
-    /// The present time, for a mark. Calls setBack() if the computer's clock was set back since the last
-    /// call.
+    /// Returns the current time. Calls applyClockSetback() if the clock was set back since the last call.
     [[nodiscard]] qint64 now();
-    /// The computer's clock was set back. What is known so far becomes that much less exact.
+    /// Widens all known time intervals, because the computer's clock was set back by `milliseconds`.
     void setBack(qint64 milliseconds);
 
-    /// Empty where either bound is not known, as for all that was written before the first mark.
+    /// Returns when `revision` was written; std::nullopt unless marks before and after it give both bounds.
     [[nodiscard]] std::optional<Times> timeOf(qint64 revision) const;
-    /// Empty for a time before the first mark, and for one after the last `notBeyondAt`.
+    /// Returns the store's revision at `time`; std::nullopt before the first mark or after the last
+    /// `notBeyondAt`.
     [[nodiscard]] std::optional<Revisions> revisionAt(qint64 time) const;
 
     /// Oldest first. No field ever decreases from one mark to the next.
@@ -63,7 +62,7 @@ private:
     void thinOut();
 
     std::vector<Mark> m_marks;
-    std::optional<qint64> m_leastLead; // of the computer's clock over steadyNow()
+    std::optional<qint64> m_leastLead; // lower bound of the wall clock minus steadyNow()
 };
 
 } // namespace etcdscope

@@ -45,7 +45,7 @@ std::vector<SearchReading> readingsOf(const KeyPattern &typed, const std::option
     // "app*.json" means a name in any folder, as in a file manager.
     if (hasWildcards && !bare.startsWith(u'*') && !bare.startsWith(u'/'))
         add(Kind::Pattern, KeyPattern::Kind::Wildcard, u'*' + bare);
-    // Quotes keep the words together.
+    // Search for separate words only if the text is not in quotes.
     if (bare == typed.text.trimmed() && bare.simplified().contains(u' '))
         add(Kind::Words, KeyPattern::Kind::Words, bare);
     return readings;

@@ -25,22 +25,22 @@ struct SearchReading
         Trimmed, ///< without the spaces or quotes around it
         Pattern,
         Words,
-        Pasted, ///< see NamedKey
+        Pasted, ///< the key that a pasted link or command names
     };
 
     Kind kind = Kind::Exact;
     KeyPattern pattern = {};
 };
 
-/// Returns the readings of a text, the most literal one first. A search uses the first that has a match, so a
-/// key with a real star or space in its name stays findable. Only a substring has more than its exact
-/// reading.
+/// Returns the ways to interpret a search text, the most literal first. A search uses the first that has a
+/// match, so a key with a real star or space in its name can be found. A pattern whose kind is not Substring
+/// is only taken literally.
 ///
 /// `pasted` is the result of readPastedKey() for the same text.
 [[nodiscard]] std::vector<SearchReading> readingsOf(const KeyPattern &typed,
                                                     const std::optional<NamedKey> &pasted = {});
 
-/// Returns a substring or a regular expression that finds where a value has matched `pattern`.
+/// Converts `pattern` to a substring or regular expression that an editor can search for in a value.
 [[nodiscard]] KeyPattern patternInValue(const KeyPattern &pattern);
 
 } // namespace etcdscope

@@ -10,7 +10,7 @@ namespace etcdscope {
 
 namespace {
 
-/// Calls `use` for each pair, without case. The start and the end of the name count as bytes too.
+/// Calls `use` for each pair of adjacent bytes, in lower case. A zero byte is added at both ends of the name.
 template<class Use> void forEachBytePair(QByteArrayView name, Use use)
 {
     size_t previous = 0;
@@ -85,7 +85,7 @@ bool SimilarNames::step()
     return hasMore;
 }
 
-/// Keys come in byte order, so the folders that a key shares with the one before it are rated already.
+/// Rates `key` and its folders, except the folders shared with the previous key, which are rated already.
 void SimilarNames::rateNewParts(QByteArrayView key)
 {
     const char separator = m_index.separator();
@@ -104,7 +104,7 @@ void SimilarNames::rateNewParts(QByteArrayView key)
 
 void SimilarNames::rate(QByteArrayView name, QByteArrayView lastPart)
 {
-    constexpr double minSimilarity = 0.5; // two swapped letters leave 0.57 of a name with six
+    constexpr double minSimilarity = 0.5; // a six-letter name with two letters swapped scores 0.57
     const double similarity = m_lastPart.similarity(lastPart);
     if (similarity < (m_best.size() == maxNames ? m_best.back().score.first : minSimilarity))
         return;

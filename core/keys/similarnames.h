@@ -26,11 +26,10 @@ class SimilarNames final : public QObject
 public:
     static constexpr size_t maxNames = 3;
 
-    /// The index is borrowed.
     explicit SimilarNames(KeyIndex &index, QObject *parent = nullptr);
 
-    /// Drops the previous search. The last part of `typed` counts most, and its folders decide between
-    /// equals. An empty name finds nothing.
+    /// Cancels the previous search. Names are ranked by their likeness to the last segment of `typed`, and
+    /// ties by their likeness to the whole path. An empty name finds nothing.
     void start(const QByteArray &typed);
     [[nodiscard]] const QByteArray &typed() const { return m_typed; }
     /// Whole keys, and folders with their separator at the end; the best first. Empty until finished().
@@ -54,7 +53,7 @@ private:
     };
     struct Candidate
     {
-        std::pair<double, double> score; ///< of its last part, and of its whole name
+        std::pair<double, double> score; ///< the similarity of the last segment, then of the whole name
         QByteArray name;
     };
 

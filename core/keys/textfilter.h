@@ -10,8 +10,8 @@
 
 namespace etcdscope {
 
-/// Decides which rows of a list a filter shows. A row may have several texts. A substring or a pattern has to
-/// match one of them, while each of several words may be in another.
+/// Decides which rows of a list a filter shows. A row may have several texts, such as its cells. A substring
+/// or pattern must match within one text. In a search for words, each word may match a different text.
 ///
 /// Use each object on one thread at a time.
 class TextFilter final

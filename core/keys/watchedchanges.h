@@ -5,14 +5,14 @@
 
 namespace etcdscope {
 
-/// The entries [begin, end) of a batch that a watch has brought. Their values are cut: the size of a value is
-/// `valueSize + cutBytes`.
+/// The entries [begin, end) of a batch of watch events. Their values are truncated: the full size of a value
+/// is `valueSize + cutBytes`.
 struct WatchedChanges
 {
-    const EntryBatch *batch = nullptr; ///< borrowed
+    const EntryBatch *batch = nullptr;
     qsizetype begin = 0;
     qsizetype end = 0;
-    /// Changes up to here were made before the watch stood, at an unknown time. Later ones happen now.
+    /// Changes up to this position predate the watch, so their time is unknown. Later changes arrive live.
     Position caughtUpTo = {};
 };
 

@@ -17,8 +17,8 @@ ChangeSpan waitingIn(ChangeStream &stream, qsizetype taken)
 
 void PositionAges::note(Position position, qint64 now)
 {
-    constexpr size_t maxReports = 4'096; // over an hour
-    // Higher positions may be of a former history, and no watch would ever reach them.
+    constexpr size_t maxReports = 4'096; // enough for over an hour of status polls
+    // If the position went back, as after a restore, drop the higher reports: no watch would reach them.
     while (newest() > position && !m_reports.empty())
         m_reports.pop_back();
     if (position > newest())
@@ -35,7 +35,7 @@ qint64 PositionAges::ageOf(Position position, qint64 now) const
 
 void WatchLag::note(qint64 age, Position reached, qint64 now)
 {
-    // The store reports its position every 2 to 4 s, so these two keep the real lag below 10 s.
+    // In ms. With a status poll every 2 to 4 s, these limits detect a lag before it reaches 10 s.
     constexpr qint64 behindAge = 4'000;
     constexpr qint64 confirmationTime = 1'000;
     if (age <= lateAge)
@@ -55,7 +55,7 @@ void WatchLag::note(qint64 age, Position reached, qint64 now)
 
 void WatchLag::expire(qint64 now, bool isLinkBusy)
 {
-    // The largest value that etcd accepts by default takes 6 s at 2 Mbit/s.
+    // A busy link gets longer, because etcd's largest default value takes 6 s to arrive at 2 Mbit/s.
     if (now - m_lastLateAt > (isLinkBusy ? 15'000 : 2'000))
         clear();
 }
@@ -69,7 +69,7 @@ double WatchLag::pace() const
 qint64 WatchLag::timeToReach(Position newest) const
 {
     constexpr double maxTime = 1e12;
-    // Without progress, the revision that is arriving is taken to need as long again.
+    // If the watch has not advanced yet, assume that each revision takes as long as the current lag.
     const double perRevision = pace() > 0 ? 1'000 / pace() : double(m_age);
     const double revisions = std::max(1.0, double(newest.value) - double(m_reached.value));
     return qint64(std::min(revisions * perRevision, maxTime));

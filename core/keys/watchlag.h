@@ -8,8 +8,8 @@
 
 namespace etcdscope {
 
-/// Returns the changes that have arrived on `stream` and were not taken yet. The first `taken` entries of its
-/// pending() do not count.
+/// Returns the positions of the changes that have arrived on `stream` but are not processed yet. The first
+/// `taken` entries of its pending() count as processed.
 [[nodiscard]] ChangeSpan waitingIn(ChangeStream &stream, qsizetype taken = 0);
 
 /// Remembers when a store first reported each of its latest positions. Times are as steadyNow().
@@ -17,7 +17,7 @@ class PositionAges final
 {
 public:
     void note(Position position, qint64 now);
-    /// For how many milliseconds the store is known to have had `position`. 0 = it has not reported it.
+    /// Returns the milliseconds since the store first reported `position` or a later one; 0 if it has not.
     [[nodiscard]] qint64 ageOf(Position position, qint64 now) const;
     [[nodiscard]] Position newest() const
     {
@@ -47,15 +47,15 @@ public:
     /// A change that is `age` milliseconds old has just arrived, or is still awaited. The watch has received
     /// changes up to `reached`.
     void note(qint64 age, Position reached, qint64 now);
-    /// Call this regularly. On a busy link the next late change may take longer to arrive.
+    /// Call this regularly. Clears the lag if no change was late for 2 s, or for 15 s on a busy link.
     void expire(qint64 now, bool isLinkBusy);
     void clear() { *this = {}; }
 
-    /// Whether late changes were noted and have not expired.
+    /// Whether a change older than `lateAge` was added, and clearIfExpired() has not cleared it yet.
     [[nodiscard]] bool isLate() const { return m_age > 0; }
     /// The age of the last late change; 0 unless the watch is behind.
     [[nodiscard]] qint64 milliseconds() const { return m_isBehind ? m_age : 0; }
-    /// The revisions a second that the watch has advanced while it was late.
+    /// The speed at which the watch has advanced while it was late.
     [[nodiscard]] double pace() const;
     /// Estimates the milliseconds that the watch needs to reach `newest`.
     [[nodiscard]] qint64 timeToReach(Position newest) const;

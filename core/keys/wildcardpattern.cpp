@@ -26,7 +26,7 @@ bool hasOnlyAscii(QByteArrayView bytes)
     return std::ranges::all_of(bytes, [](char byte) { return uchar(byte) < 0x80; });
 }
 
-/// `offsets` gets the first byte of each character, and then the size of the key.
+/// Decodes `key` to code points. `offsets` receives each character's byte offset, and then the key's size.
 std::u32string charactersOf(QByteArrayView key, bool matchCase, std::vector<qsizetype> &offsets)
 {
     QString text;
@@ -42,7 +42,7 @@ std::u32string charactersOf(QByteArrayView key, bool matchCase, std::vector<qsiz
         } else if (character >= 0x80 && bytes[size_t(at) + 1] == offsets.back() + 1) {
             character += firstRawByte;
         }
-        // Some letters, such as the sign for Kelvin, would fold to ASCII. The search in bytes cannot do that.
+        // Never fold a non-ASCII letter, such as the Kelvin sign, to ASCII: the ASCII fast path would differ.
         if (!matchCase && character < firstRawByte &&
             (character < 0x80 || QChar::toCaseFolded(character) >= 0x80))
             character = QChar::toCaseFolded(character);
@@ -52,8 +52,8 @@ std::u32string charactersOf(QByteArrayView key, bool matchCase, std::vector<qsiz
     return characters;
 }
 
-/// The first piece has to stand at the start, and the last one at the end. Each other piece takes its first
-/// place, which leaves the most room for the rest.
+/// Matches the pieces between a pattern's stars. The first piece must be at the start of the text, and the
+/// last at its end. Each other piece matches as early as possible, which leaves the most text for the rest.
 template<class CharacterAt>
 bool matchPieces(const std::vector<std::u32string> &pieces, qsizetype size, CharacterAt characterAt,
                  std::vector<ByteRange> *found)
@@ -148,7 +148,7 @@ QString WildcardPattern::lineExpression(const QString &text)
         for (QString &literal : literals)
             literal = QRegularExpression::escape(QString::fromUtf8(fromPrintable(literal)));
         const QString joined = literals.join(QLatin1String("[^\\n]"));
-        // An atomic group keeps the first place of each piece, as matchPieces() does.
+        // The atomic group (?>…) matches each piece as early as possible and never backtracks.
         expression += expression.isEmpty() ? joined : QStringLiteral("(?>[^\\n]*?%1)").arg(joined);
     }
     return expression.isEmpty() ? QStringLiteral("^") : expression;

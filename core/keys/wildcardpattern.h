@@ -34,7 +34,7 @@ public:
     [[nodiscard]] static QString lineExpression(const QString &text);
 
 private:
-    std::vector<std::u32string> m_pieces; // between the stars
+    std::vector<std::u32string> m_pieces; // the parts of the pattern between its stars
     bool m_matchCase = false;
     bool m_isAscii = true;
     bool m_hasQuestionMark = false;

@@ -107,7 +107,7 @@ std::optional<int> WordSearch::scoreOf(QByteArrayView key) const
     return score;
 }
 
-/// Keys come in byte order, so of two equally good ones the earlier stays.
+/// Of keys with equal scores, the shorter ranks higher, and then the one that was added first.
 void WordSearch::add(QByteArrayView key, int score)
 {
     const auto place = std::ranges::find_if(m_hits, [&](const KeyHit &hit) {

@@ -16,24 +16,22 @@ namespace etcdscope {
 class KeyIndex;
 
 /// Finds the few keys that best match some words in any order: "svc07 db" finds /app/services/svc07/db. A
-/// word counts most as a whole segment, and in the last segment. All keys are ranked, in slices.
+/// word scores higher as a whole path segment, and in the last segment. All keys are ranked, in time slices.
 class WordSearch final : public QObject
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(WordSearch)
 
 public:
-    /// The index is borrowed.
     WordSearch(KeyIndex &index, size_t maxHits, QObject *parent = nullptr);
 
-    /// Drops the previous search. Words are in printable form, and case is ignored. No words find nothing.
+    /// Cancels the previous search. `text` is in printable form, and case is ignored. Blank finds nothing.
     void start(const QString &text);
-    /// The same for any pattern. A substring counts as its words.
+    /// Starts a search for a wildcard pattern. The text of any other kind of pattern is split into words.
     void start(const KeyPattern &pattern);
     [[nodiscard]] const QString &text() const { return m_text; }
     [[nodiscard]] bool isActive() const { return m_slicer.isActive(); }
-    /// The best keys so far, the best first.
-    [[nodiscard]] const std::vector<KeyHit> &hits() const { return m_hits; }
+    [[nodiscard]] const std::vector<KeyHit> &hits() const { return m_hits; } ///< the best first
 
 signals:
     /// hits() has changed, or the search has ended. Emitted at most 20 times a second.
@@ -48,7 +46,7 @@ private:
     const size_t m_maxHits;
     Slicer m_slicer;
     QString m_text;
-    KeyMatcher m_phrase; // for names that contain spaces
+    KeyMatcher m_phrase; // the whole text; a key that contains it, with its spaces, ranks higher
     std::vector<KeyMatcher> m_words;
     std::vector<KeyHit> m_hits;
     QByteArray m_next;

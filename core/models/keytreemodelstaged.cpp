@@ -146,8 +146,6 @@ QVariant KeyTreeModel::stagedData(const QModelIndex &index, const StagedRow &row
     }
 }
 
-// --- the stage or the index changes ---
-
 void KeyTreeModel::readStage()
 {
     m_stagedLines = std::make_shared<QHash<QByteArray, QVariant>>();
@@ -169,7 +167,7 @@ void KeyTreeModel::updateStagedRows()
     if (std::exchange(m_stagedFor, m_index.keySet()) == m_index.keySet() ||
         (m_newKeys.empty() && m_stagedRows.empty()))
         return;
-    std::map<QByteArray, StagedRows> wanted; // by the prefix of their directory
+    std::map<QByteArray, StagedRows> wanted; // the staged rows, by the prefix of their directory
     for (const StagedRow &added : m_newKeys) {
         const QByteArray &key = added.key;
         DirectoryId stored = rootDirectory;
@@ -211,7 +209,7 @@ void KeyTreeModel::updateStagedRows()
     }
 }
 
-/// Rows that stay keep their persistent indexes.
+/// Removes and inserts only the rows that differ, so that the others keep their persistent indexes.
 void KeyTreeModel::setStagedRows(DirectoryId directory, const StagedRows &wanted)
 {
     StagedRows &rows = m_stagedRows[directory];
@@ -237,7 +235,7 @@ void KeyTreeModel::setStagedRows(DirectoryId directory, const StagedRows &wanted
             endRemoveRows();
         last = first;
     }
-    // Now `rows` is a part of `wanted`, in the same order.
+    // `rows` is now a subsequence of `wanted`. Insert the missing rows.
     for (size_t first = 0; first < wanted.size(); ++first) {
         size_t end = first;
         while (end < wanted.size() && (first >= rows.size() || wanted[end].key != rows[first].key))

@@ -28,7 +28,7 @@ MarkedText markedKey(QByteArrayView key, const std::vector<ByteRange> &marks)
     for (const ByteRange &range : marks) {
         auto end = size_t(range.end);
         while (end > 0 && end + 1 < places.size() && places[end] == places[end - 1])
-            ++end; // half a character is shown as the whole one
+            ++end; // extend a mark that ends inside a multi-byte character
         marked.marks.append({places[size_t(range.begin)], places[end]});
     }
     return marked;

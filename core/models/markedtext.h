@@ -16,7 +16,7 @@ namespace etcdscope {
 struct TextRange
 {
     qsizetype begin = 0;
-    qsizetype end = 0; ///< after the last one
+    qsizetype end = 0; ///< exclusive
 };
 
 /// One line for the screen, with the parts of it that match a search.
@@ -26,9 +26,9 @@ struct MarkedText
     QList<TextRange> marks = {};
 };
 
-/// A key in its printable form.
+/// Returns the key in printable form, with the byte ranges `marks` converted to ranges of that text.
 [[nodiscard]] MarkedText markedKey(QByteArrayView key, const std::vector<ByteRange> &marks);
-/// A part of a value. Whatever would break or hide the line becomes a space. `marks` are in ascending order.
+/// Returns `bytes` as one line, with spaces for unprintable characters. `marks` must be in ascending order.
 [[nodiscard]] MarkedText markedValue(QByteArrayView bytes, const std::vector<ByteRange> &marks = {});
 
 } // namespace etcdscope

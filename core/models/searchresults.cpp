@@ -41,14 +41,12 @@ SearchResults::SearchResults(KeySpace &keys, QObject *parent)
     m_rest.setSingleShot(true);
     m_rest.setInterval(RowDetails::restTime);
     connect(&m_rest, &QTimer::timeout, this, &SearchResults::readShownValues);
-    connect(&keys.feed(), &QObject::destroyed, this, [this] { // and with it the index and the store
+    connect(&keys.feed(), &QObject::destroyed, this, [this] { // the index and store die with the feed
         m_rest.stop();
         m_values.reset({}, {});
     });
     resetValues();
 }
-
-// --- searching ---
 
 std::optional<KeyMatcher::Fault> SearchResults::start(const KeyPattern &names, QueryText values)
 {
@@ -58,7 +56,7 @@ std::optional<KeyMatcher::Fault> SearchResults::start(const KeyPattern &names, Q
     values.inValues = true;
     values.isLiteral = true;
     if (values.pattern.kind == KeyPattern::Kind::Fuzzy)
-        values.pattern.kind = KeyPattern::Kind::Substring; // in a long text nearly everything would match
+        values.pattern.kind = KeyPattern::Kind::Substring; // fuzzy would match almost any long value
     if (values.isEmpty())
         values = {};
     const bool hasOtherNames = names != m_search.matcher().pattern();
@@ -150,8 +148,6 @@ void SearchResults::applyRules()
         startFullSearch();
 }
 
-// --- the rows ---
-
 void SearchResults::onNamesFound()
 {
     m_isOutdated = false;
@@ -174,7 +170,9 @@ void SearchResults::publish()
     emit progressed();
 }
 
-/// The full search knows no ranks, and the server's keys for a prefix need not match its pattern.
+/// Whether the full search's rows can replace the quick search's. Unless the user sorts, they cannot replace
+/// ranked matches, whose order they lack, or the server's keys for a prefix, which need not match the
+/// pattern.
 bool SearchResults::isFullSearchListable() const
 {
     return m_full.state() == QuerySearch::State::Complete &&
@@ -251,8 +249,6 @@ bool SearchResults::matchesByValue(const QByteArray &key) const
         return false;
     return m_search.matcher().match(key) != KeyMatcher::Answer::Yes || !valueOf(key).excerpt.text.isEmpty();
 }
-
-// --- the values on screen ---
 
 void SearchResults::setShowsPreviews(bool showsPreviews)
 {

@@ -33,7 +33,6 @@ class SearchResults final : public QObject
 public:
     enum class Source { Loaded, Server };
 
-    /// `keys` is borrowed.
     explicit SearchResults(KeySpace &keys, QObject *parent = nullptr);
 
     /// Searches the names for `names`, and the values for `values`, which is never read as a condition. Both
@@ -42,7 +41,7 @@ public:
     std::optional<KeyMatcher::Fault> start(const KeyPattern &names, QueryText values = {});
     /// Asks the server for all keys with this prefix, loaded or not, and shows them.
     void searchServer(const QByteArray &prefix);
-    /// Shows the results for the pattern again, after searchServer().
+    /// Switches from the results of searchServer() back to the matches among the loaded keys.
     void showLoaded();
     void cancelServer();
     /// Sorts all matches by their keys or values. The order holds until another search starts.
@@ -68,22 +67,21 @@ public:
     [[nodiscard]] int rowOf(const QByteArray &key) const; ///< -1 = it is not listed
     /// The key in its printable form, with the parts that match.
     [[nodiscard]] MarkedText markedName(const QByteArray &key) const;
-    /// Whether the key is known to match by its value. If its name matches too, that needs showRows().
+    /// Whether the key's value is known to match. If its name matches too, the row must be visible.
     [[nodiscard]] bool matchesByValue(const QByteArray &key) const;
 
-    /// Whether values that do not match are shown too; true at first.
+    /// Sets whether rows also show a preview of values that do not match. The default is true.
     void setShowsPreviews(bool showsPreviews);
     [[nodiscard]] bool showsValues() const { return m_showsPreviews || searchesValues(); }
     /// Reads the values of these rows after a moment, unless they are known and unchanged. Other values are
     /// forgotten. rowsChanged() follows.
     void showRows(int first, int last);
-    /// The excerpt or the preview of a key that is on screen.
+    /// Returns the matching excerpt or the preview of the value. Only visible rows have one.
     [[nodiscard]] QueryRow valueOf(const QByteArray &key) const;
 
 signals:
-    /// Another search has begun.
     void restarted();
-    /// rowsChanged() follows in the same turn, with other rows.
+    /// Emitted before the rows change. rowsChanged() follows before control returns to the event loop.
     void aboutToChangeRows();
     /// The rows, or the values on screen, may have changed.
     void rowsChanged();
@@ -111,8 +109,8 @@ private:
     FormatRules m_rules;
     std::optional<QueryLayout> m_order;
 
-    QByteArrayList m_rows;                       // unless m_listsAll
-    mutable QHash<QByteArray, int> m_rowNumbers; // made by the first rowOf()
+    QByteArrayList m_rows;                       // unused while m_listsAll is set
+    mutable QHash<QByteArray, int> m_rowNumbers; // an index of m_rows, which rowOf() builds on demand
     bool m_listsAll = false;
     bool m_isOutdated = false; // the rows still belong to the previous search
     bool m_hasNewFullRows = false;

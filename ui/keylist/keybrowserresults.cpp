@@ -23,7 +23,7 @@ namespace etcdscope {
 
 namespace {
 
-/// One more than can be copied is enough to be refused.
+/// Returns at most NameCopier::maxNames + 1 names. The extra name makes NameCopier refuse the copy.
 QByteArrayList namesFoundBy(const QuerySearch &search)
 {
     QByteArrayList keys;
@@ -47,8 +47,8 @@ void KeyBrowser::connectResults()
             [this](QMenu &menu) { resultTable().results().addSortMenu(menu); });
     connect(m_bar, &ResultBar::selectAllRequested, this, [this] {
         ResultTable &table = resultTable();
-        table.setFocus(Qt::OtherFocusReason); // the link is about to go
-        // A single row that is selected would still mean only itself.
+        table.setFocus(Qt::OtherFocusReason); // the focused Select All link is about to be hidden
+        // With only one row, a selection would mean that key and not "all results", so clear it instead.
         table.results().rowCount() > 1 ? table.selectAll() : table.clearSelection();
     });
     connect(m_queryPage, &QueryPage::currentKeyChanged, this, [this] {
@@ -88,7 +88,7 @@ bool KeyBrowser::isConditionRun() const
     return m_conditions->isCurrent();
 }
 
-/// What could be text too shows its matches as text, if it has any, until it is run.
+/// A condition that may be plain text, such as `env=prod`, shows its text matches, if any, until it is run.
 bool KeyBrowser::showsCondition() const
 {
     const bool hasTextMatches = m_found->rowCount() > 0;
@@ -102,7 +102,7 @@ void KeyBrowser::updateResults()
         m_status->showCondition(
             m_found->isSearching() || !m_search->query().couldBeText() ? 0 : m_found->search().matches(),
             !isWide());
-    else // its hints are about the text as it was typed
+    else // the status line's hints refer to the text exactly as typed
         m_status->showText(m_search->exactQuery(), m_found->fullSearch(), m_found->search().matches());
     if (isWide())
         m_queryPage->follow();
@@ -157,8 +157,8 @@ SelectedKeys KeyBrowser::selectedResults() const
     return selected;
 }
 
-/// The highlighted rows. Without any, or with all of them, it is every result, also those that are not
-/// listed.
+/// Returns the keys that the result bar acts on: the selected rows. If no row or every row is selected, the
+/// scope is all results, including those that are not listed.
 ResultScope KeyBrowser::resultScope() const
 {
     if (!m_search->isActive())
@@ -168,7 +168,9 @@ ResultScope KeyBrowser::resultScope() const
     const bool hasRows = table.selectedCount() > 0 || table.hasDeliberateSelection();
     if (!showsResults() || !hasRows || table.isAllSelected())
         return scope;
-    if (!isWide()) // a name may be listed as the record of a DNS name, which the query would not find again
+    // Use the selected keys without the query. A search for a DNS name also lists that name's record keys,
+    // which the query would not match.
+    if (!isWide())
         scope = {};
     scope.isSelection = true;
     scope.count = table.selectedCount();

@@ -24,7 +24,7 @@
 namespace etcdscope {
 
 namespace {
-constexpr int leastWidthForLayout = 1'100; // of the window, for "Group by" and "Columns"
+constexpr int leastWidthForLayout = 1'100; // in pixels; a narrower window hides "Group by" and "Columns"
 
 /// Whether the text is a pattern or a list of words, and so is not the name of one key.
 bool describesKeys(const Query &query)
@@ -44,7 +44,8 @@ void KeyBrowser::connectSearch()
     });
     connect(m_load, &LoadLine::needChanged, this, &KeyBrowser::updateHeads);
     connect(m_search, &SearchBar::listRequested, this, [this] {
-        // Other ways into the list highlight no row, because that would change what the bar acts on.
+        // The user moves from the search field into the list, so select a row. Other ways of focusing the
+        // list select nothing, because a selection changes which keys the result bar acts on.
         if (showsResults())
             resultTable().highlightRow();
         focusList();
@@ -52,7 +53,7 @@ void KeyBrowser::connectSearch()
     connect(m_search, &SearchBar::left, this, &KeyBrowser::focusList);
 }
 
-/// Changes of the results open no other key, so the one that the user works on stays when its row leaves.
+/// Only the user's moves open another key. So the open key stays open when its row leaves the results.
 void KeyBrowser::connectMatches()
 {
     connect(m_matches, &ResultTable::moved, this, [this] {
@@ -62,7 +63,7 @@ void KeyBrowser::connectMatches()
         m_chosen.clear();
         m_awaited.clear();
         emit targetChanged(currentTarget());
-        if (hasSelectedResults()) // the page of that key must not stand for several
+        if (hasSelectedResults()) // make the panel show the selection instead of this one key
             QMetaObject::invokeMethod(this, &KeyBrowser::selectionSettled, Qt::QueuedConnection);
     });
     connect(m_matches, &ResultTable::placeChanged, this,
@@ -88,7 +89,8 @@ void KeyBrowser::leaveResults()
     focusList();
 }
 
-/// The row below the field: what was searched, how much is loaded, or the heads of the tree's columns.
+/// Shows or hides the rows below the search field: the search note, the loading progress, the tree's header,
+/// and the row that opens the typed key.
 void KeyBrowser::updateHeads()
 {
     const bool isSearch = m_search->isActive();
@@ -137,7 +139,7 @@ bool KeyBrowser::meansExactKey() const
     if (m_search->query().kind() == Query::Kind::Condition)
         return false;
     const QByteArray typed = m_search->typedKey().bytes;
-    if (isWide()) // a condition with a mistake
+    if (isWide()) // the text is a condition with a syntax error
         return m_keys.index().find(typed) || folderNamed(typed);
     if (m_keys.index().find(typed) || folderNamed(typed))
         return true;
@@ -152,7 +154,7 @@ void KeyBrowser::enter(bool exactly)
     const TypedKey typed = m_search->typedKey();
     if (!exactly && m_search->isChoosingReading() && !m_keys.index().find(typed.bytes) &&
         !folderNamed(typed.bytes)) {
-        m_entered = m_search->text(); // what Enter means depends on the reading
+        m_entered = m_search->text(); // repeat Enter once it is decided how the text is interpreted
         return;
     }
     if (exactly || meansExactKey()) {
@@ -169,7 +171,7 @@ void KeyBrowser::enter(bool exactly)
             m_conditions->run();
     } else if (m_found->hasMatches()) {
         m_entered.clear();
-        focusList(); // a value that is still being read would not take the focus from the field
+        focusList(); // otherwise the focus would stay in the field while the value is loading
         m_matches->chooseCurrent();
     } else if (m_found->isSearching()) {
         m_entered = m_search->text(); // the first match opens as soon as it is found
@@ -190,12 +192,12 @@ void KeyBrowser::searchChanged()
         m_matches->step(*std::exchange(m_stepAfter, std::nullopt), m_lastFound);
 }
 
-/// F3 and Shift+F3 walk through the matches, also once one was opened.
+/// F3 and Shift+F3 step through the matches, even after a match was opened and the search has closed.
 bool KeyBrowser::event(QEvent *event)
 {
     if (event->type() == QEvent::ShortcutOverride && static_cast<QKeyEvent *>(event)->key() == Qt::Key_F3 &&
         (m_search->isActive() || !m_lastFound.isEmpty())) {
-        event->accept(); // else it would search in the value
+        event->accept(); // otherwise the shortcut would run Find Next in Value
         return true;
     }
     if (event->type() == QEvent::Resize)
@@ -208,7 +210,7 @@ void KeyBrowser::keyPressEvent(QKeyEvent *event)
     if (event->key() == Qt::Key_F3)
         step(!(event->modifiers() & Qt::ShiftModifier));
     else if (event->key() == Qt::Key_Escape && m_keys.feed().state() == LiveFeed::State::Loading)
-        m_keys.feed().cancelReading(); // from the empty field, which has the keyboard until there are rows
+        m_keys.feed().cancelReading(); // the search field has the focus until the first rows arrive
     else
         QWidget::keyPressEvent(event);
 }

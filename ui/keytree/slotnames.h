@@ -12,20 +12,19 @@ namespace etcdscope {
 
 class KeySpace;
 
-/// Names the rows of typed tables in the tree: "Slot 3", and below it each key as its UUIDs, numbers and
-/// times. The type of the keys is the one that the user chose for the table, or else is detected from the
-/// first keys of the slot.
+/// Labels the tree rows of typed tables, whose keys are binary. A table is shown as "Slot 3", and its keys as
+/// decoded UUIDs, numbers and times. The key type is the user's choice for that table, or else is detected
+/// from its first keys.
 class SlotNames final : public QObject
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(SlotNames)
 
 public:
-    /// `keys` is borrowed.
     SlotNames(KeySpace &keys, QObject *parent);
     ~SlotNames() override = default;
 
-    /// `key` is a slot, or a key in one. A key that is not of the slot's type gives its bytes, with escapes.
+    /// Returns the label of a slot or of a key in it. A key that does not decode is shown as escaped bytes.
     [[nodiscard]] QString name(const QByteArray &key, bool isDirectory);
 
 private:

@@ -5,14 +5,13 @@
 
 namespace etcdscope {
 
-/// The row above a page that stands in the place of the results. It leads back to them.
+/// A row with a "Back to List" button. It is shown above a page that covers the search results.
 class BackToResults final : public FrameRow
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(BackToResults)
 
 public:
-    /// It is hidden at first.
     explicit BackToResults(QWidget *parent);
 
 signals:

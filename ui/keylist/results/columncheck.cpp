@@ -26,13 +26,14 @@ ColumnCheck::ColumnCheck(KeySpace &keys, ConditionSearch &search, QObject *paren
     connect(&search, &ConditionSearch::restarted, this, [this] { m_present.clear(); });
     connect(&search, &ConditionSearch::changed, this, &ColumnCheck::follow);
     connect(&m_cells, &RowCells::changed, this, &ColumnCheck::follow);
-    connect(&keys.feed(), &QObject::destroyed, this, [this] { // and with it the index and the store
+    connect(&keys.feed(), &QObject::destroyed, this, [this] { // the index and store die with the feed
         m_search.disconnect(this);
         m_cells.reset({}, {});
     });
 }
 
-/// The line speaks of the fields of the query itself.
+/// Returns the columns that the user has added and that no result is known to have. Fields that the query
+/// uses are left out, because the status line already warns if those are missing.
 QList<QuerySubject> ColumnCheck::doubtfulColumns() const
 {
     const QuerySearch &search = m_search.search();
@@ -75,7 +76,7 @@ void ColumnCheck::follow()
             sentences += missingSentences(m_columns[i], lacking);
     }
     const bool isRead = std::ranges::all_of(rows, [](const QueryRow &row) { return row.cells.has_value(); });
-    // While a new result is read, what was said stays, so that the line does not flicker.
+    // Keep the old sentences until all rows are read, so that the status line does not flicker.
     if (const QString text = sentences.join(u' '); isRead && std::exchange(m_sentences, text) != text)
         emit changed();
 }

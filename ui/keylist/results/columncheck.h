@@ -14,8 +14,8 @@ namespace etcdscope {
 class ConditionSearch;
 class KeySpace;
 
-/// Finds the columns that the user has added and that no result has. The sample of the search proves that a
-/// field is there, but not that it is missing. So the results are read for the columns that the sample lacks.
+/// Detects columns that the user has added but that no result has a field for, such as a mistyped path. The
+/// search only samples values, so for a field that the sample lacks, up to `maxRows` results are read.
 class ColumnCheck final : public QObject
 {
     Q_OBJECT
@@ -24,7 +24,6 @@ class ColumnCheck final : public QObject
 public:
     static constexpr qint64 maxRows = 1'000;
 
-    /// Both are borrowed.
     ColumnCheck(KeySpace &keys, ConditionSearch &search, QObject *parent);
 
     /// "No result has the field data.usrname. Did you mean data.username?" Empty until that is known.
@@ -42,8 +41,8 @@ private:
     ConditionSearch &m_search;
     LeaseDeadlines m_noDeadlines{nullptr};
     RowCells m_cells;
-    QList<QuerySubject> m_columns; // of m_cells
-    QList<QuerySubject> m_present; // some result of this search has them
+    QList<QuerySubject> m_columns; // the columns that m_cells reads
+    QList<QuerySubject> m_present; // the columns that some result of this search has
     QString m_sentences;
 };
 

@@ -22,7 +22,7 @@ namespace etcdscope {
 
 namespace {
 
-constexpr qint64 maxUnfoldedResults = 50; // with more, the first group would hide the others
+constexpr qint64 maxUnfoldedResults = 50; // with more results, the groups start folded
 
 QString obstacleTitle(QueryVerdict obstacle)
 {
@@ -77,7 +77,7 @@ void ConditionModel::restart()
     update();
 }
 
-/// Only a part of a cell is worth a mark, and only if it is why the key matches.
+/// Collects the patterns to highlight in cells: substring and regex tests, unless they are negated.
 void ConditionModel::collectMarkers(const QueryNode &node)
 {
     KeyPattern pattern{.text = node.literal, .matchCase = m_search.query().text().pattern.matchCase};
@@ -119,7 +119,7 @@ void ConditionModel::resetFolding()
     m_isFoldingChosen = false;
 }
 
-/// Only while the groups are first read, so that later changes fold nothing under the user's eyes.
+/// Decides whether groups start folded. The choice is final once the search completes or the user folds one.
 void ConditionModel::chooseFolding()
 {
     if (std::exchange(m_isFoldingChosen,
@@ -139,7 +139,7 @@ void ConditionModel::updateColumns()
     endResetModel();
 }
 
-/// By a sample, which is exact while the rows are in the order of their keys.
+/// Finds the results' common folder from 65 evenly spaced rows. This is exact if the rows are sorted by key.
 void ConditionModel::findCommonFolder()
 {
     constexpr qint64 steps = 64;
@@ -154,7 +154,7 @@ void ConditionModel::findCommonFolder()
     m_commonFolder.truncate(directorySize(m_commonFolder, keys().index().separator()));
 }
 
-/// By the first rows. It is remembered, because their cells may be dropped when they are out of view.
+/// Detects numeric columns from the first 20 rows, and remembers them, as off-screen cells may be dropped.
 void ConditionModel::findNumberColumns()
 {
     constexpr qint64 sample = 20;
@@ -168,16 +168,14 @@ void ConditionModel::findNumberColumns()
     }
 }
 
-// --- rows ---
-
-/// -1 = there are no groups.
+/// Returns the index of the group that contains `row`, or -1 if the results are not grouped.
 qsizetype ConditionModel::groupAt(int row) const
 {
     const qsizetype group = std::ranges::upper_bound(m_heads, row) - m_heads.begin() - 1;
     return group < qsizetype(m_search.groups().size()) ? group : -1;
 }
 
-/// The row of the search; -1 for a head, and for a row that is about to go.
+/// Maps a table row to its row in m_search. Returns -1 for a group header or a row that m_search has lost.
 qint64 ConditionModel::resultAt(int row) const
 {
     qint64 result = row;
@@ -267,8 +265,6 @@ void ConditionModel::showRows(int first, int last)
         m_search.showRows(results);
 }
 
-// --- columns ---
-
 ResultModel::Order ConditionModel::order() const
 {
     const QueryLayout &layout = m_search.layout();
@@ -280,7 +276,7 @@ void ConditionModel::sortBy(int column)
     m_conditions.sortBy(subjectAt(column));
 }
 
-/// Columns leave from the right, unless the user has chosen them.
+/// In a narrow table, default columns are hidden from the right. Columns that the user chose scroll instead.
 void ConditionModel::arrangeColumns(ColumnPolicy &columns, int) const
 {
     const bool areChosen = m_conditions.hasChosenColumns();
@@ -299,8 +295,6 @@ int ConditionModel::columnCount(const QModelIndex &parent) const
 {
     return parent.isValid() ? 0 : 1 + int(m_columns.size());
 }
-
-// --- cells ---
 
 QuerySubject ConditionModel::subjectAt(int column) const
 {

@@ -18,15 +18,14 @@ namespace etcdscope {
 
 class ConditionSearch;
 
-/// The results of a condition as a table: the key, then the chosen columns. Each group has a row as its head,
-/// and can be folded. The groups of many results start folded.
+/// The results of a condition as a table: the key, then the chosen columns. Each group has a header row, its
+/// *head*, and can be folded. If there are many results, the groups start folded.
 class ConditionModel final : public ResultModel
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(ConditionModel)
 
 public:
-    /// `keys` and `search` are borrowed.
     ConditionModel(KeySpace &keys, ConditionSearch &search, QObject *parent);
 
     [[nodiscard]] QByteArray keyAt(int row) const override;
@@ -66,11 +65,11 @@ private:
 
     ConditionSearch &m_conditions;
     QuerySearch &m_search;
-    QList<QuerySubject> m_columns;       // after the key
-    QList<QuerySubject> m_numberColumns; // fields whose headings stand above numbers
+    QList<QuerySubject> m_columns;       // the columns after the key column
+    QList<QuerySubject> m_numberColumns; // columns of numbers, whose headers are right-aligned
     std::optional<QuerySubject> m_groupedBy;
-    std::vector<int> m_heads;   // the row of each group
-    QSet<QByteArray> m_toggled; // the groups that are not as m_startsFolded says
+    std::vector<int> m_heads;   // the header row of each group
+    QSet<QByteArray> m_toggled; // ids of the groups whose folding differs from m_startsFolded
     bool m_startsFolded = false;
     bool m_isFoldingChosen = false;
     std::vector<std::pair<QuerySubject, KeyMatcher>> m_markers;

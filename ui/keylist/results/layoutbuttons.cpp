@@ -86,14 +86,14 @@ void LayoutButtons::fillMore(QMenu &menu)
     m_results.addSortMenu(menu);
 }
 
-/// The usual fields, the facts, and a line in which any other field can be typed.
+/// Fills `menu` with common fields, a line edit for any other field, and key metadata such as Size.
 void LayoutButtons::addSubjects(QMenu &menu, const QList<QuerySubject> &checked,
                                 const std::function<void(const QuerySubject &, bool isOn)> &chosen)
 {
     constexpr qsizetype maxListed = 10;
     const FieldCatalog &catalog = m_search.catalog();
     QList<QuerySubject> candidates = checked + m_search.layout().columns;
-    // The field "type" is left out beside kubectl's column Type, and "kind" beside the fact Kind.
+    // Avoid duplicates: omit the field "type" if kubectl's column Type is listed, and "kind" beside Kind.
     QStringList taken;
     for (const QuerySubject &subject : std::as_const(candidates)) {
         if (subject.kind == QuerySubject::Kind::Field && subjectName(subject) != subject.text())
@@ -145,7 +145,7 @@ void LayoutButtons::addSubjects(QMenu &menu, const QList<QuerySubject> &checked,
     menu.addSeparator();
     for (const QuerySubject &fact : m_facts)
         add(subjectTitle(fact), fact);
-    // Encrypted values give the catalog nothing.
+    // Offer Kubernetes columns only for objects, or if nothing was sampled, as with encrypted values.
     if (catalog.find({"apiVersion"}).count == 0 && catalog.sampled() > 0 &&
         std::ranges::none_of(candidates, &QuerySubject::isOfObject))
         return;

@@ -17,15 +17,14 @@ class MenuButton;
 class ResultModel;
 struct StoreFeatures;
 
-/// "Group by" and "Columns" beside the field, and a button "⋯" with the order. In a narrow window all three
-/// are under that button.
+/// The buttons "Group by", "Columns" and "⋯" beside the search field. The menu "⋯" has the sort order. In a
+/// narrow window, the other two buttons move into that menu.
 class LayoutButtons final : public QWidget
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(LayoutButtons)
 
 public:
-    /// `search` and its `results` are borrowed.
     LayoutButtons(ConditionSearch &search, ResultModel &results, const StoreFeatures &features,
                   QWidget *parent);
 

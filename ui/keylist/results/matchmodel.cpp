@@ -74,11 +74,11 @@ void MatchModel::sortBy(int column)
     m_results.sortBy(subjectOfMatchColumn(column), column == order().column && !order().isDescending);
 }
 
-/// The names get half of the width. Longer names take more, until the values are at their narrowest.
+/// The key column gets half of the width. Long names get more, but the value column keeps a minimum.
 void MatchModel::arrangeColumns(ColumnPolicy &columns, int width) const
 {
     constexpr int minValueWidth = 12;
-    constexpr int roomyWidth = 60; // from here on, one long name must not leave only a stub of each value
+    constexpr int roomyWidth = 60; // from this width on, the values keep at least a third
     constexpr int namePadding = 5; // for the indent and the dot of an unsaved edit
     if (!m_results.hasMatches() && rowCount() > 0)
         return; // the rows of the previous search keep their columns
@@ -126,7 +126,7 @@ QVariant MatchModel::data(const QModelIndex &index, int role) const
                        : textOf(index).text.size());
     case Qt::FontRole: {
         QFont font = monospaceFont();
-        font.setItalic(!keys().feed().isComplete() && !keys().index().find(key)); // it is not loaded
+        font.setItalic(!keys().feed().isComplete() && !keys().index().find(key)); // italic = not loaded
         return font;
     }
     default:

@@ -18,7 +18,6 @@ class MatchModel final : public ResultModel
 public:
     enum Column { KeyColumn, ValueColumn, ColumnCount };
 
-    /// `keys` and `results` are borrowed.
     MatchModel(KeySpace &keys, SearchResults &results, QObject *parent);
 
     [[nodiscard]] QByteArray keyAt(int row) const override;
@@ -38,7 +37,7 @@ private:
     [[nodiscard]] MarkedText textOf(const QModelIndex &index) const;
 
     SearchResults &m_results;
-    int m_longestName = 0; // among the first rows; it only grows during a search
+    int m_longestName = 0; // in bytes, among the first rows; never shrinks during a search
 };
 
 } // namespace etcdscope

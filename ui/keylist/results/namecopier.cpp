@@ -37,7 +37,7 @@ bool NameCopier::step()
         ++m_count;
     };
     if (m_isInIndex) {
-        int left = 16; // an expression may take a millisecond for each
+        int left = 16; // keys per step; a regular expression may take a millisecond for each key
         m_isInIndex = false;
         m_index.visit(QByteArray(m_next), [&](QByteArrayView key, const KeyIndex::Row &) {
             if (left-- == 0) {

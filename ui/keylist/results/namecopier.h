@@ -11,7 +11,7 @@ namespace etcdscope {
 
 class KeyIndex;
 
-/// Puts the names of results on the clipboard, one in each line: all of them, or none.
+/// Copies key names to the clipboard, one per line. With more than `maxNames` names, it copies nothing.
 class NameCopier final : public QObject
 {
     Q_OBJECT
@@ -20,14 +20,12 @@ class NameCopier final : public QObject
 public:
     static constexpr qsizetype maxNames = 100'000;
 
-    /// `index` is borrowed.
     NameCopier(const KeyIndex &index, QObject *parent);
 
     /// Copies the keys of the index that match `pattern`, and then `keys`.
     void copy(QByteArrayList keys, const KeyPattern &pattern = {});
 
 signals:
-    /// Says what was copied, or why nothing was.
     void noted(const QString &text);
 
 private:
@@ -37,8 +35,8 @@ private:
     const KeyIndex &m_index;
     Slicer m_slicer;
     KeyMatcher m_matcher;
-    QByteArray m_next;     // in the index
-    QByteArrayList m_keys; // that are still to be added
+    QByteArray m_next;     // the index key at which the scan continues
+    QByteArrayList m_keys; // the given keys that are not yet in m_text
     bool m_isInIndex = false;
     QString m_text;
     qsizetype m_count = 0;

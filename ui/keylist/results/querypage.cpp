@@ -64,7 +64,7 @@ void QueryPage::follow()
     m_stack->widget(1)->setEnabled(isCurrent);
 }
 
-/// While a key is open in the place of this page, changes of the results must not take it away.
+/// Does nothing while an open key covers this page, so that changing results do not replace that key.
 void QueryPage::followPlace()
 {
     if (!isVisible())

@@ -23,7 +23,6 @@ class QueryPage final : public QWidget
     Q_DISABLE_COPY_MOVE(QueryPage)
 
 public:
-    /// Both are borrowed.
     QueryPage(KeySpace &keys, ConditionSearch &search, QWidget *parent);
 
     [[nodiscard]] ResultTable &table() const { return *m_table; }
@@ -33,7 +32,7 @@ public:
     void follow();
 
 signals:
-    /// The user stands on another key; empty = on none.
+    /// The table's current row has moved to `key`. An empty key means that no key is current.
     void currentKeyChanged(const QByteArray &key);
 
 protected:

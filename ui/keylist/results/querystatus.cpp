@@ -65,7 +65,7 @@ void QueryStatus::showText(const Query &query, const QuerySearch &values, qint64
                            .skipsEncrypted = values.tally().encrypted > 0};
     if (names == 0 && values.state() == QuerySearch::State::Complete &&
         !queryHints(query, values.tally()).isEmpty()) {
-        facts.tally = values.tally(); // the line says itself what was skipped
+        facts.tally = values.tally(); // with a tally, the line reports the skipped keys itself
         facts.scope = completeText(values);
     }
     present(facts, false);
@@ -89,7 +89,7 @@ void QueryStatus::showCondition(qint64 names, bool listsText)
         facts.isComplete ? keysText(search.rowCount()) : tr("%1 so far").arg(formatNumber(search.rowCount()));
     facts.scope = searchedText();
     QStringList warnings{rightsText(search.denied()), m_columns->sentences()};
-    if (m_keys.leases() && !m_keys.store().features().changes) // the past has no leases
+    if (m_keys.leases() && !m_keys.store().features().changes) // a snapshot at its last revision
         warnings += snapshotTimeText(search.query());
     warnings.removeAll(QString());
     facts.warning = warnings.join(u' ');
@@ -111,7 +111,7 @@ QString QueryStatus::waitingText(bool listsText) const
     return sentences.join(u' ');
 }
 
-/// The count is that of the last pass over all keys, so it stands with the position of that pass.
+/// The key count comes from the last full pass, so the text names the revision of that pass.
 QString QueryStatus::completeText(const QuerySearch &search) const
 {
     const StoreFeatures features = m_keys.store().features();

@@ -17,31 +17,30 @@ class KeyRanges;
 class KeySpace;
 class QuerySearch;
 
-/// The row below the field: the QueryLine with what was searched, and a button that stops or continues the
-/// search for a condition. It is hidden while it has nothing to say.
+/// The row below the search field: a QueryLine that says what was searched, and a button that stops or
+/// continues the search for a condition. The row is hidden while the line is empty.
 class QueryStatus final : public QWidget
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(QueryStatus)
 
 public:
-    /// Both are borrowed.
     QueryStatus(KeySpace &keys, ConditionSearch &search, QWidget *parent);
 
-    /// For plain text, which `names` contain. `values` is its search in the values, if there is one.
+    /// Shows the status of a text search. `names` counts the matching names; `values` is the value search.
     void showText(const Query &query, const QuerySearch &values, qint64 names);
-    /// For the typed condition. `names` contain its text. `listsText`: the matches of the text are listed,
-    /// not the results of a condition.
+    /// Shows the status of the typed condition. `names` counts the key names that contain it as plain text.
+    /// `listsText` is true if those keys are listed instead of the condition's results.
     void showCondition(qint64 names, bool listsText);
     /// The cluster serves another API too, whose keys are not searched.
     void setHasOthers() { m_hasOthers = true; }
-    /// Whether the user's rights leave keys out of every search. It is said from the next show…() on.
+    /// Sets whether the user may read only some keys. The next showText() or showCondition() warns of that.
     void setLimitedByRights(bool isLimited) { m_isLimitedByRights = isLimited; }
     [[nodiscard]] bool isLimitedByRights() const { return m_isLimitedByRights; }
 
 signals:
     void queryProposed(const etcdscope::QueryText &text);
-    /// showCondition() would say something else, although the search has not changed.
+    /// Call showCondition() again: a warning about the columns has changed.
     void outdated();
 
 protected:

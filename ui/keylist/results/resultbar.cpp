@@ -80,12 +80,12 @@ QString ResultBar::refusalOf(ResultAction action) const
     if (!m_scope.refusal.isEmpty())
         return m_scope.refusal;
     if (action == ResultAction::Watch && m_scope.isSelection) {
-        constexpr qsizetype shortestCondition = 12; // "@key = a or "
+        constexpr qsizetype shortestCondition = 12; // bytes that each key needs at least: "@key = a or "
         if (m_scope.selected.size() * shortestCondition > Query::mostBytes ||
             Query(watchedQuery(m_scope)).mistake())
             return tr("Too many keys are selected for one watch.");
     }
-    // These two are also about keys that do not match now.
+    // Watch and Restore work without results, because they also cover keys that do not match now.
     if (m_scope.count == 0 && action != ResultAction::Watch && action != ResultAction::Restore)
         return tr("There are no results.");
     return {};
@@ -137,7 +137,7 @@ void ResultBar::fillMore(QMenu &menu)
     menu.setToolTipsVisible(true);
     for (const ResultAction action : std::as_const(actions)) {
         QAction *const entry = menu.addAction(titleOf(action), this, [this, action] {
-            if (refusalOf(action).isEmpty()) // the results go on changing under an open menu
+            if (refusalOf(action).isEmpty()) // the results may have changed since the menu opened
                 emit requested(action);
         });
         entry->setEnabled(refusalOf(action).isEmpty());

@@ -15,8 +15,8 @@ class QPushButton;
 
 namespace etcdscope {
 
-/// Below the results of a search: "All 16 results" or "2 selected", and what can be done with them. A button
-/// for which there is no room goes into the menu "⋯".
+/// The bar below the search results. It shows "All 16 results" or "2 selected", and buttons that act on those
+/// keys. Buttons that do not fit move into the menu "⋯".
 class ResultBar final : public FrameRow
 {
     Q_OBJECT
@@ -29,7 +29,7 @@ public:
 
     void setScope(const ResultScope &scope);
     [[nodiscard]] const ResultScope &scope() const { return m_scope; }
-    /// Why nothing can be written; empty when it can.
+    /// Sets the reason why writes are refused, which disables Delete. Empty = writes are allowed.
     void setWriteRefusal(const QString &refusal);
     /// Why the action is not available; empty when it is.
     [[nodiscard]] QString refusalOf(ResultAction action) const;

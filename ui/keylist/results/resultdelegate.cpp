@@ -16,7 +16,7 @@ namespace etcdscope {
 
 namespace {
 
-/// Each cell paints its part of the whole row, because spans make a table of many rows slow.
+/// Paints one cell's part of a header that spans the whole row. QTableView's spans are slow with many rows.
 void paintGroupHead(QPainter &painter, const QStyleOptionViewItem &cell, const QModelIndex &head,
                     bool isFolded)
 {
@@ -56,7 +56,7 @@ QTextCharFormat markFormat(const QPalette &palette, QPalette::ColorGroup group)
     QTextCharFormat format;
     format.setBackground(toneEmphasis(palette, Tone::Warning));
     format.setForeground(palette.color(group, QPalette::Text));
-    format.setFontWeight(QFont::Bold); // also for who does not see the colour
+    format.setFontWeight(QFont::Bold); // so that colour is not the only sign
     return format;
 }
 
@@ -115,7 +115,7 @@ MarkedText cutInTheMiddle(const QString &text, const QString &cut, const QList<T
         return {text, marks};
     const auto differ = std::mismatch(cut.begin(), cut.end(), text.begin(), text.end());
     const qsizetype head = differ.first - cut.begin();
-    const qsizetype tail = std::max<qsizetype>(0, cut.size() - head - 1); // behind the ellipsis
+    const qsizetype tail = std::max<qsizetype>(0, cut.size() - head - 1); // characters after the ellipsis
     const qsizetype tailBegin = text.size() - tail;
     const auto placeOf = [&](qsizetype at, bool isEnd) {
         if (at <= head)
@@ -146,7 +146,7 @@ void ResultDelegate::initStyleOption(QStyleOptionViewItem *option, const QModelI
     if (index.data(KeyTreeModel::StagedRole).toInt() == KeyTreeModel::StagedDeletion)
         option->font.setStrikeOut(true);
     if (index.data(KeyTreeModel::RecentRole).toBool()) {
-        option->font.setBold(true); // for those who do not see the tint
+        option->font.setBold(true); // so that colour is not the only sign
         option->backgroundBrush = toneBackground(option->palette, Tone::Recent);
     }
 }
@@ -157,7 +157,7 @@ void ResultDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option
     constexpr int dotSize = 8;
     const auto &model = static_cast<const ResultModel &>(*index.model());
     QStyleOptionViewItem item = option;
-    if (!item.state.testFlag(QStyle::State_Enabled)) // grey on grey cannot be read
+    if (!item.state.testFlag(QStyle::State_Enabled)) // a disabled row is unreadable if painted selected
         item.state.setFlag(QStyle::State_Selected, false);
     if (model.isHead(index.row()))
         return paintGroupHead(*painter, item, index.siblingAtColumn(0), model.isFolded(index.row()));

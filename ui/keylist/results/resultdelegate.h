@@ -7,8 +7,8 @@
 
 namespace etcdscope {
 
-/// Moves the marks of `text` to `cut`, which is that text as QFontMetrics elides it. The ellipsis is marked
-/// when something that it stands for is.
+/// Maps `marks` from `text` to `cut`, which is the same text as elided by QFontMetrics. The ellipsis is
+/// marked if any of the elided text was.
 [[nodiscard]] MarkedText cutInTheMiddle(const QString &text, const QString &cut,
                                         const QList<TextRange> &marks);
 
@@ -19,10 +19,9 @@ class ResultDelegate final : public QStyledItemDelegate
     Q_DISABLE_COPY_MOVE(ResultDelegate)
 
 public:
-    /// The room before a key in a table that can have groups, for the arrow of a head.
+    /// The key's indent in pixels in a table with groups. It leaves space for the header's fold arrow.
     static constexpr int groupIndent = 22;
 
-    /// `indent` is the room before a key, in pixels.
     ResultDelegate(int indent, QObject *parent);
 
     void paint(QPainter *painter, const QStyleOptionViewItem &option,

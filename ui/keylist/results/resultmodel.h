@@ -11,13 +11,12 @@ namespace etcdscope {
 class ColumnPolicy;
 class KeySpace;
 
-/// The rows of a ResultTable: the key, and then further columns. A model may have groups, each with a row as
-/// its head.
+/// The base class of a ResultTable's models. Column 0 is the key. Rows may be grouped, and each group then
+/// has a header row, its *head*.
 ///
-/// A million rows cannot be compared at each change. So rows only come and go at the end, and all others get
-/// new contents. A view keeps its place with markOf() and rowOf(), between aboutToChange() and changed().
-///
-/// Roles: those below, and KeyBytesRole, DraftRole, StagedRole and RecentRole of KeyTreeModel.
+/// Comparing a million rows at each change is too slow. So rows are only inserted and removed at the end, and
+/// all rows get dataChanged(). A view calls markOf() at aboutToChange(), and rowOf() at changed() to restore
+/// its selection. The model also has KeyBytesRole, DraftRole, StagedRole and RecentRole of KeyTreeModel.
 class ResultModel : public QAbstractTableModel
 {
     Q_OBJECT
@@ -26,11 +25,11 @@ class ResultModel : public QAbstractTableModel
 public:
     enum Role {
         MarksRole = Qt::UserRole + 200, ///< QList<TextRange>: the parts of the cell that match
-        MutedLengthRole,                ///< int: of the beginning of the cell that matters less
-        GroupNameRole,                  ///< of a head
-        GroupFactsRole,                 ///< of a head: "5 keys · 12 KiB"
+        MutedLengthRole,                ///< int: how many leading characters are greyed out
+        GroupNameRole,                  ///< QString: a group header's name
+        GroupFactsRole,                 ///< QString: a group header's totals, "5 keys · 12 KiB"
     };
-    /// What a row is about, wherever it stands.
+    /// Identifies a row by its key or group, so that the row can be found again after it has moved.
     struct Mark
     {
         QByteArray id = {}; ///< a key, or the id of a group; empty = no row
@@ -44,10 +43,10 @@ public:
         bool isDescending = false;
     };
 
-    [[nodiscard]] virtual QByteArray keyAt(int row) const = 0; ///< empty for a head
+    [[nodiscard]] virtual QByteArray keyAt(int row) const = 0; ///< empty for a group header
     [[nodiscard]] virtual Mark markOf(int row) const { return {keyAt(row)}; }
-    [[nodiscard]] virtual int rowOf(const Mark &mark) const = 0; ///< -1 = it is gone or folded away
-    /// Reads the cells of these rows.
+    [[nodiscard]] virtual int rowOf(const Mark &mark) const = 0; ///< -1 = gone, or in a folded group
+    /// Tells the model which rows are on screen, so that it reads their cells.
     virtual void showRows(int first, int last) = 0;
 
     [[nodiscard]] virtual bool isHead(int /*row*/) const { return false; }
@@ -60,20 +59,19 @@ public:
     virtual void sortBy(int column) = 0;
     /// Adds "Sort By", which does by keyboard what a click on a header does.
     void addSortMenu(QMenu &menu);
-    /// Sets the rules for a table that is `width` digits wide.
+    /// Sets the widths and priorities of the columns. `width` is the table's width, measured in digits.
     virtual void arrangeColumns(ColumnPolicy &columns, int width) const = 0;
 
     [[nodiscard]] int rowCount(const QModelIndex &parent = {}) const override;
 
 signals:
-    /// Another search has begun, so the user's place means nothing any more.
+    /// Another search has begun, so the view should drop its selection and scroll position.
     void restarted();
     void aboutToChange();
-    /// Also emitted by itself, when only cells have changed.
+    /// Follows aboutToChange(). It also comes without that signal if only the contents of cells have changed.
     void changed();
 
 protected:
-    /// `keys` is borrowed.
     ResultModel(KeySpace &keys, QObject *parent);
 
     [[nodiscard]] KeySpace &keys() const { return m_keys; }

@@ -47,7 +47,7 @@ ResultPreview::ResultPreview(KeySpace &keys, QWidget *parent)
     m_text->setAccessibleName(tr("Matching lines"));
     m_text->setMinimumHeight(listRowHeight(fontMetrics()));
     auto *const head = new FrameRow(FrameRow::Kind::Second, this);
-    head->parts().addWidget(m_title, 1'000); // up to its maximum width
+    head->parts().addWidget(m_title, 1'000); // the title takes all space up to its maximum width
     head->parts().addWidget(m_note, 1);
     head->parts().addWidget(m_open);
     framePage(*this, {.facts = head, .content = m_text});
@@ -74,7 +74,7 @@ void ResultPreview::present(const QByteArray &key, qint64 modRevision, const Que
     const bool isSame = key == m_title->key() && (key.isEmpty() || query.text() == m_query.text());
     if (std::exchange(m_revision, modRevision) == modRevision && isSame)
         return;
-    if (isSame && m_isBusy) { // a key that changes all the time would never be shown
+    if (isSame && m_isBusy) { // finish the running read, or a busy key would never be shown
         m_isOutdated = true;
         return;
     }

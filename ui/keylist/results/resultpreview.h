@@ -21,18 +21,17 @@ class KeyLabel;
 class KeySpace;
 class RowTextView;
 
-/// Below the results: the lines of one value that make it match.
+/// The pane below the results. It shows the lines of the current key's value that match the query.
 class ResultPreview final : public QWidget
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(ResultPreview)
 
 public:
-    /// `keys` is borrowed.
     ResultPreview(KeySpace &keys, QWidget *parent);
     ~ResultPreview() override;
 
-    /// Reads the value, unless all three are the same as before. An empty key shows none.
+    /// Reads and shows the value, unless all arguments are unchanged. An empty key clears the pane.
     void present(const QByteArray &key, qint64 modRevision, const Query &query);
 
 signals:

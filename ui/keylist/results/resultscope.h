@@ -16,27 +16,27 @@ class KeySpace;
 
 enum class ResultAction { Export, Watch, CopyTo, Delete, Compare, Restore, CopyNames };
 
-/// The keys that an action on the results of a search means. Whoever acts finds them again by the query, so
-/// they need not be on screen or in memory.
+/// Describes the keys that an action on search results, such as Export, applies to. The action runs the query
+/// again, so the keys need not be on screen or in memory.
 struct ResultScope
 {
     QueryText query = {};
-    QByteArray prefix = {};           ///< only keys that begin with it
-    QByteArrayList selected = {};     ///< only these keys; empty = all results
+    QByteArray prefix = {};           ///< limits the scope to keys with this prefix
+    QByteArrayList selected = {};     ///< limits the scope to these keys; empty = all results
     std::optional<qint64> count = {}; ///< std::nullopt = not known
-    bool isSelection = false;         ///< `count` is that of the selected rows
-    bool hasUnloaded = false;         ///< only the loaded keys are listed, but all are meant
-    QString refusal = {};             ///< why no action can take them now
+    bool isSelection = false;         ///< the scope is the selected rows, not all results
+    bool hasUnloaded = false;         ///< the scope includes keys that are not loaded or listed
+    QString refusal = {};             ///< why no action is possible now; empty = actions work
 
     bool operator==(const ResultScope &) const = default;
 };
 
-/// Where an action leads, unless it is Delete or CopyNames. `revision` 0 = the present.
+/// Returns the page that performs `action`. Not for Delete or CopyNames. `revision` 0 = the current keys.
 [[nodiscard]] Destination resultDestination(ResultAction action, const ResultScope &scope, KeySpace &keys,
                                             qint64 revision = 0);
 /// The query of a watch on the results. For selected rows it names their keys.
 [[nodiscard]] QueryText watchedQuery(const ResultScope &scope);
-/// Where Delete looks for the keys that match ResultScope::query.
+/// Returns the keys or ranges that Delete and Replace search for matches of ResultScope::query.
 [[nodiscard]] SelectedKeys searchedKeys(const ResultScope &scope, KeySpace &keys);
 
 } // namespace etcdscope

@@ -30,7 +30,7 @@ ResultTable::ResultTable(ResultModel &model, int indent, QWidget *parent)
     QHeaderView *const head = horizontalHeader();
     head->setSectionsClickable(true);
     head->setHighlightSections(false);
-    // QTableView would select the column, and so every row.
+    // By default, a click on the header selects the column, which would select every row.
     disconnect(head, &QHeaderView::sectionPressed, this, nullptr);
     disconnect(head, &QHeaderView::sectionEntered, this, nullptr);
     connect(head, &QHeaderView::sectionClicked, this, [this](int column) {
@@ -127,7 +127,7 @@ void ResultTable::step(bool forward, const QByteArray &from)
     if (row < 0 && !forward)
         row = rows;
     else if (currentIndex().isValid() && !selectionModel()->hasSelection())
-        row += forward ? -1 : 1; // the user has not been on the current row yet
+        row += forward ? -1 : 1; // step onto the current row itself, since it is not selected yet
     const bool hasKeys = m_model.headsIn(0, rows - 1) < rows;
     for (int tried = 0; tried < rows; ++tried) {
         row = (row + (forward ? 1 : -1) + rows) % rows;
@@ -154,8 +154,6 @@ void ResultTable::chooseCurrent()
     selectionModel()->select(currentIndex(), QItemSelectionModel::ClearAndSelect | QItemSelectionModel::Rows);
     emit chosen(key);
 }
-
-// --- while the rows change ---
 
 void ResultTable::rememberPlace()
 {
@@ -204,17 +202,17 @@ QItemSelection ResultTable::selectionAt(const Place &place) const
 
 void ResultTable::restorePlace()
 {
-    horizontalHeader()->viewport()->update(); // it shows the order
+    horizontalHeader()->viewport()->update(); // the sort arrow may have changed
     if (m_place) {
         const Place &place = *m_place;
         int current = m_model.rowOf(place.current);
-        if (current < 0) // its neighbour takes its place, but is not selected
+        if (current < 0) // the current key is gone, so the row now at its position becomes current
             current = std::min(place.currentRow, m_model.rowCount() - 1);
         setAutoScroll(false);
         if (current != currentIndex().row())
             selectionModel()->setCurrentIndex(m_model.index(current, 0), QItemSelectionModel::NoUpdate);
         if (const QItemSelection selection = selectionAt(place); selection != selectionModel()->selection()) {
-            selectionModel()->clearSelection(); // Qt compares each old range with each new one
+            selectionModel()->clearSelection(); // for speed: Qt compares each old range with each new one
             selectionModel()->select(selection, QItemSelectionModel::Select);
         }
         setAutoScroll(true);
@@ -227,8 +225,6 @@ void ResultTable::restorePlace()
     emit placeChanged();
 }
 
-// --- the user ---
-
 void ResultTable::reportMove()
 {
     if (m_place)
@@ -240,14 +236,14 @@ void ResultTable::reportMove()
 void ResultTable::currentChanged(const QModelIndex &current, const QModelIndex &previous)
 {
     RowTable::currentChanged(current, previous);
-    // A click selects its row a moment later. Until then, highlightedKey() is a row of the old selection.
+    // On a mouse press, Qt moves the current row before it selects it. Wait, or the old key is reported.
     if (QGuiApplication::mouseButtons() == Qt::NoButton || selectionModel()->isSelected(current))
         reportMove();
 }
 
 void ResultTable::selectionChanged(const QItemSelection &selected, const QItemSelection &deselected)
 {
-    // For a screen reader, QTableView would list every selected cell.
+    // Skip the base class for large changes, as it would report every selected cell to screen readers.
     const auto isLong = [](const QItemSelectionRange &range) { return range.height() > maxSelected; };
     if (m_place || std::ranges::any_of(selected, isLong) || std::ranges::any_of(deselected, isLong))
         viewport()->update();
@@ -277,7 +273,7 @@ void ResultTable::keyPressEvent(QKeyEvent *event)
         RowTable::keyPressEvent(event);
 }
 
-/// Qt would search a million rows for a typed letter.
+/// Disables Qt's type-ahead search, which would scan up to a million rows for each letter.
 void ResultTable::keyboardSearch(const QString &) {}
 
 void ResultTable::mouseReleaseEvent(QMouseEvent *event)

@@ -22,25 +22,25 @@ class ResultTable final : public RowTable
     Q_DISABLE_COPY_MOVE(ResultTable)
 
 public:
-    /// Of more selected rows only the ends are remembered, so no action can take them.
+    /// Actions refuse a larger selection, because only the ends of its ranges are tracked while rows change.
     static constexpr int maxSelected = 10'000;
 
-    /// `model` is borrowed. `indent` is the room before a key, in pixels.
+    /// `indent` is the space before a key, in pixels.
     ResultTable(ResultModel &model, int indent, QWidget *parent);
 
     [[nodiscard]] ResultModel &results() const { return m_model; }
-    [[nodiscard]] QByteArray currentKey() const; ///< empty on a head
+    [[nodiscard]] QByteArray currentKey() const; ///< empty on a group header
     /// The current key if it is selected, or else the first selected one. Empty if there is none.
     [[nodiscard]] QByteArray highlightedKey() const;
-    /// Whether the selection is more than the highlight that follows the current row. A single row counts if
-    /// it is what is left after the user has taken the current row out.
+    /// Whether any row other than the current row is selected. The current row alone is selected by merely
+    /// moving to it, so that does not count.
     [[nodiscard]] bool hasDeliberateSelection() const;
     [[nodiscard]] bool isAllSelected() const;
-    [[nodiscard]] qint64 selectedCount() const; ///< without heads
+    [[nodiscard]] qint64 selectedCount() const; ///< group headers do not count
     /// In the order of their rows; no more than `limit`.
     [[nodiscard]] QByteArrayList selectedKeys(qsizetype limit) const;
-    /// Goes to the next or previous key, and from the last to the first. Among folded groups, to the next
-    /// head. Without a current row, it starts at the key `from`.
+    /// Selects the next or previous key, and wraps around at the ends. If all groups are folded, it moves
+    /// between their headers. Without a current row, it starts at the key `from`.
     void step(bool forward, const QByteArray &from = {});
     /// Selects the current or the first row, unless the user has selected one.
     void highlightRow();
@@ -56,8 +56,8 @@ signals:
     /// The user has moved or selected. placeChanged() follows.
     void moved();
     void chosen(const QByteArray &key);
-    void left();   ///< Escape
-    void leftUp(); ///< Up from the first row
+    void left();   ///< the user pressed Escape
+    void leftUp(); ///< the user pressed Up on the first row
     void menuRequested(const QPoint &globalPosition);
 
 protected:
@@ -75,7 +75,8 @@ private:
         int currentRow = -1;
         ResultModel::Mark top = {};
         bool isAll = false;
-        std::vector<std::pair<ResultModel::Mark, ResultModel::Mark>> selected = {}; ///< first and last rows
+        /// The first and last row of each selected range. For a single row, the second mark is empty.
+        std::vector<std::pair<ResultModel::Mark, ResultModel::Mark>> selected = {};
     };
 
     void arrangeColumns();
@@ -86,7 +87,7 @@ private:
 
     ResultModel &m_model;
     ShownRows *m_shown;
-    std::optional<Place> m_place; // while the rows change
+    std::optional<Place> m_place; // set only while the model changes its rows
 };
 
 } // namespace etcdscope

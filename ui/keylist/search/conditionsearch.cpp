@@ -32,7 +32,7 @@ ConditionSearch::ConditionSearch(KeySpace &keys, QObject *parent)
 
 void ConditionSearch::followRules()
 {
-    // The columns have masks even if the query reads no value.
+    // Even a query that reads no values restarts for new secret rules, because its columns mask secrets.
     const FormatRules &rules = m_keys.preferences().rules();
     const bool differs = m_started.needsValues() ? m_rules.withAppProblems({}) != rules.withAppProblems({})
                                                  : m_rules.secrets() != rules.secrets();
@@ -111,7 +111,7 @@ void ConditionSearch::start()
     emit changed();
 }
 
-/// The usual fields are added once, so that the columns do not jump while the user reads.
+/// Adds the results' common fields as columns, but only once per search, so that the columns do not jump.
 void ConditionSearch::followSearch()
 {
     constexpr qint64 enoughSamples = 20;

@@ -14,18 +14,17 @@ namespace etcdscope {
 
 class KeySpace;
 
-/// The search for the condition in the field, with its columns, groups and order. A condition that reads
-/// nothing runs as it is typed. Any other waits for run(), and until then search() has the former condition.
+/// Runs the condition in the search field, and holds its columns, groups and order. A condition that needs no
+/// request runs as it is typed. Any other waits for run(); until then, search() has the previous results.
 class ConditionSearch final : public QObject
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(ConditionSearch)
 
 public:
-    /// `keys` is borrowed.
     ConditionSearch(KeySpace &keys, QObject *parent);
 
-    /// Takes a Condition or a Mistaken query. An empty one ends the search.
+    /// `query` is a condition, possibly with a syntax error. An empty query ends the search.
     void setTyped(const Query &query);
     /// Searches for the typed condition, or continues a search for it that was stopped.
     void run();
@@ -34,25 +33,24 @@ public:
     [[nodiscard]] const Query &typed() const { return m_typed; }
     [[nodiscard]] QuerySearch &search() { return m_search; }
     [[nodiscard]] const QuerySearch &search() const { return m_search; }
-    /// Whether search() has the results of typed(). An unfinished last part makes no difference.
+    /// Whether search() belongs to typed(). An unfinished last term, such as "and status.", is ignored.
     [[nodiscard]] bool isCurrent() const;
-    /// The fields of the results, or else of the values that were searched. It may be empty.
+    /// The fields seen in the results or, if there are none, in all searched values. It may be empty.
     [[nodiscard]] const FieldCatalog &catalog() const;
 
-    // These choices hold until the search ends.
+    // The user's columns, grouping and order last until setTyped() gets an empty query.
 
     [[nodiscard]] const QueryLayout &layout() const { return m_layout; }
     [[nodiscard]] bool hasChosenColumns() const { return m_hasChosenColumns; }
     void setColumnShown(const QuerySubject &subject, bool isShown);
     void groupBy(const std::optional<QuerySubject> &subject);
-    /// The same subject again turns the order round.
+    /// Sorts in ascending order. Sorting by the same subject again reverses the order.
     void sortBy(const QuerySubject &subject);
 
 signals:
-    /// Any of the answers above, or the results, may have changed.
+    /// The results, or the value of any getter, may have changed.
     void changed();
     void layoutChanged();
-    /// A search for another condition has begun.
     void restarted();
 
 private:
@@ -67,7 +65,7 @@ private:
     QuerySearch m_search;
     Query m_typed;
     Query m_started;
-    FormatRules m_rules; // of m_started
+    FormatRules m_rules; // the rules with which m_started was run
     QueryLayout m_layout{.isNatural = true};
     bool m_hasChosenColumns = false;
     bool m_hasUsualColumns = false;

@@ -29,7 +29,7 @@ void ReadingChooser::setTyped(const QueryText &typed)
         return;
     m_choice.pasted = readPastedKey(typed.pattern.text);
     const Query query(typed);
-    // "a or b" gets a link to the query that it probably means.
+    // Text like `a or b` is only taken literally, because the status line offers it as a condition instead.
     if (m_choice.pasted || (query.kind() == Query::Kind::Plain && query.wordByWord().isEmpty()))
         m_choice.readings = readingsOf(typed.pattern, m_choice.pasted);
 }

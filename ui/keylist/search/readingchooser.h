@@ -12,26 +12,25 @@ namespace etcdscope {
 
 class SearchResults;
 
-/// Decides how the text in the search field is read. It goes through the readings (see readingsOf()) until
-/// one has a match. That reading then stays until the text or a mode changes.
+/// Chooses how to interpret the search text: literally, trimmed, as a wildcard pattern or as words (see
+/// readingsOf()). The first reading with a match is kept until the text or a search option changes.
 class ReadingChooser final
 {
 public:
-    /// Starts again at the exact reading, unless nothing has changed.
+    /// Starts again with the literal reading, unless `typed` is unchanged.
     void setTyped(const QueryText &typed);
-    /// Sets a reading that is not chosen again, such as a saved query or a former result of text(). Returns
-    /// the text for the field. For one of the last searches, that is what the user had typed.
+    /// Sets a fixed reading, such as a saved query or an earlier text(). Returns the text for the search
+    /// field. If the reading comes from a recent search, that is the text which the user typed then.
     [[nodiscard]] QueryText restore(const QueryText &reading);
     /// Moves on to the next reading if the search for this one has ended without a match. Returns whether it
     /// did, so that text() has to be searched.
     [[nodiscard]] bool advance(const SearchResults &results);
 
-    /// The text as it is read now.
+    /// The query in its current reading.
     [[nodiscard]] QueryText text() const { return m_choice.text(); }
     [[nodiscard]] SearchReading::Kind kind() const { return m_choice.readings.at(m_choice.index).kind; }
     [[nodiscard]] const QueryText &typed() const { return m_choice.typed; }
     [[nodiscard]] const std::optional<NamedKey> &pasted() const { return m_choice.pasted; }
-    /// Whether another reading may still take the place of this one.
     [[nodiscard]] bool isOpen() const
     {
         return !m_isSettled && m_choice.index + 1 < m_choice.readings.size();
@@ -51,7 +50,7 @@ private:
     Choice m_choice;
     std::deque<Choice> m_history; // the last readings that were not the exact text, the newest first
     bool m_isSettled = false;
-    bool m_isGiven = false; // by restore(), so a change of mode tries no other reading either
+    bool m_isGiven = false; // restore() set this text, so it keeps its reading when an option changes
 };
 
 } // namespace etcdscope

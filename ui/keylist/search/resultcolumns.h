@@ -13,21 +13,21 @@ class FieldCatalog;
 class Query;
 struct StoreFeatures;
 
-/// The columns after the key: the subjects of the query, kubectl's columns or some usual fields of `found`,
-/// and Changed.
+/// Returns the columns after the key: the query's subjects, then kubectl's columns or common fields of
+/// `found`, then Changed.
 [[nodiscard]] QList<QuerySubject> defaultColumns(const Query &query, const FieldCatalog &found);
-/// Up to `limit` fields that hold a plain value, the most telling first.
+/// Returns up to `limit` scalar fields: kubectl's columns first, then the shallow and frequent fields.
 [[nodiscard]] QList<QuerySubject> usualFields(const FieldCatalog &catalog, qsizetype limit);
-/// The facts that the keys of this store have, without the name.
+/// Returns the metadata columns that this store supports, such as Size and Lease, except the key name.
 [[nodiscard]] QList<QuerySubject> factsOfStore(const StoreFeatures &features);
 
-/// "Size", or as much of the end of a path as tells it from those of `others`.
+/// Returns a short column title: "Size", or the shortest end of a field's path that differs from `others`.
 [[nodiscard]] QString subjectTitle(const QuerySubject &subject, const QList<QuerySubject> &others = {});
-/// The whole path, or the heading of a column of kubectl.
+/// Returns the long name of a column: the field's whole path, or kubectl's heading if it has one.
 [[nodiscard]] QString subjectName(const QuerySubject &subject);
-/// Whether the cells of a fact are numbers, which stand at the right.
+/// Whether the column is numeric key metadata, such as Size or Version. Such columns are right-aligned.
 [[nodiscard]] bool isNumericFact(const QuerySubject &subject);
-/// A cell in one line, with the unit of its fact. Empty if the key lacks it.
+/// Formats a cell as one line, with a unit for sizes and TTLs. Empty if the key has no such field.
 [[nodiscard]] QString resultCellText(const QuerySubject &subject, const QueryCell &cell);
 
 } // namespace etcdscope

@@ -17,10 +17,10 @@ class ShownRows final : public QObject
     Q_DISABLE_COPY_MOVE(ShownRows)
 
 public:
-    /// `show` is called from the event loop, after other rows than before were painted.
+    /// `show` is called from the event loop after a repaint, if the range of visible rows has changed.
     ShownRows(QAbstractItemView &view, std::function<void(int first, int last)> show);
 
-    /// The same places have other rows or columns now.
+    /// Call this when the model's contents have changed, so that the next repaint calls `show` again.
     void forget() { m_rows = {-1, -1}; }
 
 protected:

@@ -6,7 +6,7 @@
 
 namespace etcdscope {
 
-/// A checkable button that is drawn as an on/off switch, with its text behind it.
+/// A checkable button that is drawn as an on/off switch, followed by its text.
 class SwitchButton final : public QToolButton
 {
 public:

@@ -21,7 +21,7 @@ namespace {
 struct ManifestOrReason
 {
     Manifest manifest = {};
-    QString reason = {}; ///< why there is none
+    QString reason = {}; ///< why the key has no manifest
 };
 
 ManifestOrReason manifestOfEntry(const Entry &entry, const EncryptionKeys *keys)
@@ -84,7 +84,7 @@ CopiedManifests CopiedManifests::of(const std::vector<Entry> &entries, const Enc
     if (copied == 0)
         return {.note = tr("Nothing was copied. %1").arg(firstReason)};
 
-    // The status line cuts the end, so what matters most comes first.
+    // The status line cuts off long text, so the most important sentence comes first.
     QStringList sentences{hasSecret
                               ? tr("%Ln manifest(s) copied, with the values of Secrets.", nullptr, copied)
                               : tr("%Ln manifest(s) copied.", nullptr, copied)};

@@ -12,13 +12,13 @@ namespace etcdscope {
 
 class EncryptionKeys;
 
-/// What "Copy as Manifest" puts on the clipboard, and what it says. Secrets have their real values.
+/// The clipboard text and status message of "Copy as Manifest". The values of Secrets are not masked.
 struct CopiedManifests
 {
     Q_DECLARE_TR_FUNCTIONS(CopiedManifests)
 
 public:
-    /// Skips the keys that have no manifest, and says why. `keys` may be null. Call it on a worker.
+    /// Keys without a manifest are skipped, and `note` says why. `keys` may be null. Call it on a worker.
     [[nodiscard]] static CopiedManifests of(const std::vector<Entry> &entries, const EncryptionKeys *keys);
 
     QString text = {}; ///< documents of YAML; empty = nothing is copied

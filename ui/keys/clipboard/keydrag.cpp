@@ -22,7 +22,7 @@ KeyDrag::KeyDrag(KeyNavigator &navigator)
     , m_navigator(navigator)
     , m_tree(navigator.browser().tree())
 {
-    // Not the tree itself, because an empty cluster shows a notice in its place.
+    // The tree's parent accepts the drops, because an empty cluster shows a notice instead of the tree.
     navigator.browser().lists()->setAcceptDrops(true);
     navigator.browser().lists()->installEventFilter(this);
     // Queued, because the tab may be closed during the drag's event loop.
@@ -45,7 +45,7 @@ void KeyDrag::start()
     auto *const drag = new QDrag(m_tree.window());
     drag->setMimeData(data.release());
     drag->exec(Qt::CopyAction | Qt::MoveAction,
-               Qt::CopyAction); // whatever the receiver reports, nothing is deleted
+               Qt::CopyAction); // the result is ignored: even a move deletes nothing here
 }
 
 bool KeyDrag::eventFilter(QObject *watched, QEvent *event)
@@ -70,7 +70,7 @@ void KeyDrag::handleDrag(QDropEvent &event)
         isOnTree ? m_tree.indexAt(m_position).siblingAtColumn(KeyTreeModel::NameColumn) : QModelIndex();
     const bool isOwn = data->source == &m_navigator;
     KeyTarget target = m_tree.targetAt(row);
-    if (isOwn && isOnTree && !row.isValid()) { // below the last row is the top level
+    if (isOwn && isOnTree && !row.isValid()) { // a drop below the last row goes to the top level
         const QByteArray root(1, m_navigator.keys().index().separator());
         target = {.kind = KeyTarget::Kind::Directory,
                   .bytes = data->names.first().startsWith(root) ? root : QByteArray()};
@@ -80,7 +80,8 @@ void KeyDrag::handleDrag(QDropEvent &event)
     const KeyPaste paste(*data, m_navigator, target, isMove);
     const bool isPossible = paste.refusal().isEmpty();
     event.setDropAction(isMove ? Qt::MoveAction : Qt::CopyAction);
-    event.setAccepted(isPossible || event.type() == QEvent::DragEnter); // or no further event would come
+    // Always accept DragEnter, because Qt sends no DragMove or Drop after a rejected one.
+    event.setAccepted(isPossible || event.type() == QEvent::DragEnter);
     if (event.type() == QEvent::Drop) {
         leave();
         paste.preview();

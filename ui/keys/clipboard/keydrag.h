@@ -14,9 +14,9 @@ namespace etcdscope {
 class KeyNavigator;
 class KeyTreeView;
 
-/// Drags rows out of a view's tree, and takes drops on it. A drop moves within the tree and copies from
-/// another; Ctrl forces a copy and Shift a move. It only opens a preview, see KeyPaste. The navigator owns
-/// this object.
+/// Handles dragging rows from a key tree and dropping rows on it. By default, a drop moves keys within a tree
+/// and copies them from another tree. Ctrl forces a copy, and Shift a move. A drop only opens a preview, see
+/// KeyPaste. The navigator owns this object.
 class KeyDrag final : public QObject
 {
     Q_OBJECT
@@ -37,7 +37,7 @@ private:
 
     KeyNavigator &m_navigator;
     KeyTreeView &m_tree;
-    QWidget *m_highlight = nullptr; // made at the first drag
+    QWidget *m_highlight = nullptr; // the frame around the drop target; created on demand
     QPoint m_position;              // of the pointer, in the tree's viewport
     QPersistentModelIndex m_hovered;
     QTimer m_expand;

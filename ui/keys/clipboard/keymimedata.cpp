@@ -27,7 +27,7 @@ std::unique_ptr<KeyMimeData> KeyMimeData::fromSelection(KeyNavigator &navigator,
         return nullptr;
     }
     QList<KeyTarget> rows = navigator.browser().selectedRows(KeyCopier::maxRows);
-    if (selected.isOne()) // may be an open key that has no row
+    if (selected.isOne()) // a single key may be open without a row in the list
         rows = {selected.only};
     else if (rows.size() < 2)
         rows = {navigator.currentTarget()};
@@ -41,7 +41,7 @@ std::unique_ptr<KeyMimeData> KeyMimeData::fromSelection(KeyNavigator &navigator,
         for (const BulkPart &part : selectionOf(row, navigator.keys().index().separator()).parts)
             ranges.push_back(part.range);
     }
-    // A range of rows would also take the keys that are created between them before the paste.
+    // Narrow the selection to the exact rows, or the paste would include keys created between them meanwhile.
     if (selected.rows <= KeySelection::mostExact)
         selected.parts = within(selected, KeyRanges(std::move(ranges))).parts;
     KeyCopier::setNames(*data, data->names);

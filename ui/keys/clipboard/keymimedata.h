@@ -13,8 +13,8 @@ namespace etcdscope {
 
 class KeyNavigator;
 
-/// Keys and folders on the clipboard or in a drag. It refers to the keys and holds no values, which the
-/// preview of a paste reads. Other programs get the names as text, one per line.
+/// Keys and folders on the clipboard or in a drag. It holds only names; the paste preview reads the values.
+/// Other programs get the names as text, one per line.
 class KeyMimeData final : public QMimeData
 {
     Q_OBJECT
@@ -22,15 +22,15 @@ class KeyMimeData final : public QMimeData
 
 public:
     KeyMimeData() = default;
-    /// The selected rows, or else `tableRow` if there is one. Null if there are none, or too many, which the
-    /// navigator then reports.
+    /// Returns the data for `tableRow` if it is given, and otherwise for the selected rows. Returns null if
+    /// there are no rows or too many. Too many rows are reported in the status line.
     [[nodiscard]] static std::unique_ptr<KeyMimeData> fromSelection(KeyNavigator &navigator,
                                                                     const KeyTarget &tableRow = {});
 
     QPointer<KeyNavigator> source; ///< null once its tab is closed
     SelectedKeys selection;
-    QByteArrayList names;   ///< of all rows
-    QByteArrayList folders; ///< of the rows that are folders
+    QByteArrayList names;   ///< the full names of all rows
+    QByteArrayList folders; ///< those names that are folders
     bool isCut = false;
 };
 

@@ -12,27 +12,27 @@ class KeyMimeData;
 class KeyNavigator;
 struct TransferRequest;
 
-/// One paste or drop. It works out the new names and opens a preview, and never writes. Within a v3 tree the
-/// preview is the rename sheet. Otherwise it is Transfer's copy page, also for two tabs of one cluster:
-/// clusters that were set up alike have the same id, so they cannot be told apart.
+/// One paste or drop. It computes the new names and opens a preview, but never writes. Within one v3 tree,
+/// the preview is the rename sheet. Otherwise it is the Transfer page. That includes two tabs of one cluster,
+/// because equal cluster IDs do not prove that the cluster is the same.
 class KeyPaste final
 {
     Q_DECLARE_TR_FUNCTIONS(etcdscope::KeyPaste)
 
 public:
-    /// The rows go into `target` if it is a folder, and beside it if it is a key or one of the rows. Without
-    /// a target they keep their names. `navigator` is borrowed; `data` is not kept.
+    /// The rows go into `target` if it is a folder, or into its parent if it is a key or a copied folder.
+    /// Without a target, they keep their full names. `data` is not kept.
     KeyPaste(const KeyMimeData &data, KeyNavigator &navigator, const KeyTarget &target, bool isMove);
 
     /// Why the rows cannot go there; empty if they can.
     [[nodiscard]] QString refusal() const;
-    /// The folder that receives the rows.
     [[nodiscard]] const QByteArray &folder() const { return m_folder; }
     /// Opens the preview, or reports the refusal().
     void preview() const;
 
-    /// Opens the import preview for `etcdctl put` commands or .env lines from another program. Commands keep
-    /// their key names, and settings go into or beside `target`. Returns false for any other text.
+    /// Opens the import preview for pasted `etcdctl put` commands or .env lines; returns false for other
+    /// text. Commands keep their key names. Lines of .env go into the folder `target`, or beside the key
+    /// `target`.
     [[nodiscard]] static bool previewText(const QByteArray &text, KeyNavigator &navigator,
                                           const KeyTarget &target);
     /// Opens the delete sheet for TransferRequest::Kind::DeleteOriginals.
@@ -44,7 +44,7 @@ private:
     QPointer<KeyNavigator> m_source;
     KeyNavigator &m_navigator;
     SelectedKeys m_selection;
-    QByteArray m_parent; // of the rows in the source
+    QByteArray m_parent; // the common parent folder of the copied rows
     QByteArray m_folder;
     bool m_isMove;
     bool m_isIntoItself = false;

@@ -23,7 +23,7 @@ namespace etcdscope {
 
 namespace {
 
-/// Says why if there are none.
+/// Returns the names that a copy command acts on. If there are none, the status line says why.
 QByteArrayList keysToCopy(const KeyContext &context, bool alsoFolders)
 {
     const bool isInTable = !context.tableRows.isEmpty();
@@ -47,7 +47,7 @@ QByteArrayList keysToCopy(const KeyContext &context, bool alsoFolders)
     return keys;
 }
 
-/// Completes a command of the submenu Copy As.
+/// Returns `command` set up for the submenu Copy As. Running it calls `copy` with the selected keys.
 KeyCommand copyAs(void (KeyCopier::*copy)(const QByteArrayList &), KeyCommand command)
 {
     command.scope = KeyCommand::Scope::Lists;
@@ -137,7 +137,7 @@ QList<KeyCommand> KeyCommands::copying(const StoreFeatures &features)
             return tr("The key has a NUL byte. Commands cannot contain it.");
         return needsServer(c);
     };
-    // A command that names a key needs no value, so the key may be deleted or only staged.
+    // `etcdctl get` and `del` need only the name, so they also work for a deleted or only staged key.
     const auto needsName = [needsEtcdctl](KeyContext c) {
         c.target.isGoing = c.target.isStaged = false;
         return needsEtcdctl(c);

@@ -28,14 +28,14 @@ void startNewKeyHere(const KeyContext &context, bool isDirectory)
         isDirectory);
 }
 
-/// Something else can be in the place of the open key.
+/// Brings the open key's page to the front, since the list, a sheet or a form may cover it.
 KeyPage &turnToKey(const KeyContext &context)
 {
     context.navigator.turnToPanel().showKey();
     return context.page;
 }
 
-/// The table row that has the keyboard, or else the selection.
+/// Returns the folder table's row if that table has the focus, and otherwise the selection.
 SelectedKeys focusedKeys(const KeyContext &context)
 {
     const KeyTarget row = context.panel.focusedTableRow();
@@ -197,7 +197,7 @@ QList<KeyCommand> KeyCommands::editing(const StoreFeatures &features)
          .run =
              [needsTransaction](const KeyContext &c) {
                  c.keys().preferences().setFavourite(c.target.bytes, c.isChecked);
-                 // In many programs, Ctrl+D duplicates.
+                 // Ctrl+D duplicates in many programs, so point users of the shortcut to Duplicate.
                  const bool isShortcut = QGuiApplication::keyboardModifiers().testFlag(Qt::ControlModifier);
                  if (!c.isChecked)
                      c.say(tr("Removed from favorites."));
@@ -230,7 +230,7 @@ QList<KeyCommand> KeyCommands::editing(const StoreFeatures &features)
              },
          .run =
              [](const KeyContext &c) {
-                 c.panel.tabBar().pin(c.key.key()); // the file ends with the tab
+                 c.panel.tabBar().pin(c.key.key()); // closing the key's tab would remove the file
                  c.external.open();
              }},
     };

@@ -20,7 +20,7 @@ QByteArray folderAboveTarget(const KeyContext &context)
     return name.first(directorySize(name, context.separator()));
 }
 
-/// Resolve Conflicts has Alt+Left and Alt+Right for its choices. They reach it only while these are off.
+/// Back and Forward are disabled in Resolve Conflicts, which needs their shortcuts Alt+Left and Alt+Right.
 QString whyNotInHistory(const KeyContext &context, bool hasLocation, const QString &otherwise)
 {
     if (context.page.isResolving())

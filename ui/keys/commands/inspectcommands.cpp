@@ -24,7 +24,7 @@ QString needsPast(const KeyContext &context)
     return context.features().history ? QString() : KeyCommands::tr("The v2 API has no history.");
 }
 
-/// The keys of all tabs: the context's own, then those of its API, then the others.
+/// Returns the key spaces of all open tabs: this one first, then those with the same API, then the rest.
 QList<ComparePage::Source> comparableKeys(const KeyContext &context)
 {
     QList<ComparePage::Source> sources;

@@ -20,17 +20,17 @@
 
 namespace etcdscope {
 
-/// One command of the Keys page. Its action, its shortcut and its entries in menus and in the palette follow
-/// from this value; see KeyCommandActions.
+/// Describes one command of the Keys page. KeyCommandActions creates its action, its shortcut and its entries
+/// in the menus and the command palette.
 struct KeyCommand
 {
-    /// The main window handles a shortcut with the scope Window. The action only shows it.
+    /// With the scope Window, the main window handles the shortcut, and the action only displays it.
     enum class Scope { View, Lists, Window };
     enum class Toggle { None, Off, OnAndRemembered };
-    /// What the command does in the menu of a table's rows. With OpensKey, the row's key is opened first.
+    /// Which rows the command accepts in a folder table's menu. OpensKey opens the row's key first.
     enum class InTable { OneRow, AllRows, OpensKey, Unlisted };
 
-    QByteArray id = {}; ///< "keys.save"
+    QByteArray id = {}; ///< such as "keys.save"
     QString text = {};  ///< translated, with mnemonic
     QString terms = {}; ///< translated; other words for the palette, separated by ", "
     std::optional<Glyph> icon = {};
@@ -40,25 +40,25 @@ struct KeyCommand
     MenuSection section = MenuSection::Other;
     QList<CommandPlace> places = {};
     InTable inTable = InTable::OneRow;
-    Toggle toggle = Toggle::None; ///< and its first state
-    /// For a toggle whose state can change elsewhere.
+    Toggle toggle = Toggle::None; ///< whether it is checkable, and its initial state
+    /// Returns the checked state. Set it for a toggle whose state can also change without the action.
     std::function<bool(const KeyContext &)> isChecked = {};
     /// Whether the context menus list it now; null = always.
     std::function<bool(const KeyContext &)> isListed = {};
-    /// Why it cannot run now, or an empty text; null = it always can. It is asked at every change of the
-    /// target or the open key, so it must be cheap. ActionRegistry adds the refusal of a read-only session.
+    /// Returns why the command is disabled, or an empty text; null = always enabled. It runs at every change
+    /// of the target or open key, so it must be cheap. ActionRegistry adds the check for a read-only session.
     std::function<QString(const KeyContext &)> whyNot = {};
-    /// Null for a toggle that its place follows by itself.
+    /// Null for a toggle whose widget connects to the action's toggled() signal instead.
     std::function<void(const KeyContext &)> run = {};
 };
 
-/// The table of all commands of a view. Each family is a function in a file of its own.
+/// The table of all commands of the Keys page. Each group of commands is a function in its own file.
 class KeyCommands final
 {
     Q_DECLARE_TR_FUNCTIONS(etcdscope::KeyCommands)
 
 public:
-    /// In the order in which they stand within a menu section. Only texts and places depend on `features`.
+    /// Returns the commands in their menu order. Only their texts and places depend on `features`.
     [[nodiscard]] static QList<KeyCommand> all(const StoreFeatures &features);
 
 private:
@@ -79,16 +79,16 @@ private:
 
     // Common values of KeyCommand::whyNot.
     static QString needsRow(const KeyContext &context);
-    /// A key or folder that is neither deleted nor only staged.
+    /// Requires a key or folder that is neither deleted nor only staged. Several selected rows always pass.
     static QString needsStoredRow(const KeyContext &context);
-    /// The same for a key. Several rows always do, because the command takes the keys among them.
+    /// Like needsStoredRow(), but refuses a single folder.
     static QString needsStoredKey(const KeyContext &context);
     static QString needsEditor(const KeyContext &context);
 
-    /// The same commands, with `section` and `effect` wherever they name none.
+    /// Returns `commands`, with `section` and `effect` filled in where a command has not set them.
     static QList<KeyCommand> withDefaults(QList<KeyCommand> commands, MenuSection section,
                                           Effect effect = Effect::Local);
-    /// The same command, but while the results of a search are meant, it does `action` with them.
+    /// Returns `command`, changed to run `action` on the search results whenever those are the target.
     static KeyCommand alsoForResults(ResultAction action, KeyCommand command);
 };
 

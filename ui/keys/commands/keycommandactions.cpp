@@ -155,7 +155,7 @@ void KeyCommandActions::fillKeyMenu(QMenu &menu, const QList<KeyTarget> &tableRo
     fillMenuWithEntries(menu, entries);
 }
 
-/// The view's own actions and their shortcuts mean the folder whose table is shown. So its rows get others.
+/// Creates a separate action for a table's rows, because the view's own actions target the table's folder.
 QAction *KeyCommandActions::makeTableAction(const Item &item, const KeyContext &context, QMenu &menu) const
 {
     const KeyCommand &command = item.command;

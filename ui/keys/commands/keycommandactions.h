@@ -15,8 +15,8 @@
 
 namespace etcdscope {
 
-/// The actions of one view, one for each of KeyCommands::all(). It runs the commands, and keeps each action
-/// as available as its command says. The view owns it.
+/// Creates one QAction for each of KeyCommands::all(), runs the commands, and enables each action according
+/// to its KeyCommand::whyNot. The view owns this object.
 class KeyCommandActions final : public QObject, public CommandPlaces
 {
     Q_OBJECT
@@ -27,27 +27,25 @@ public:
     {
         KeyCommand command;
         QAction *action = nullptr;
-        QString whyNot = {}; ///< as the action has it
+        QString whyNot = {}; ///< the reason that was last set on the action
     };
 
-    /// `view` and `lists` own the actions, by their KeyCommand::Scope. The actions do nothing until bind(),
-    /// because the parts of the context show them.
+    /// `view` or `lists` owns each action, depending on its KeyCommand::Scope. The actions do nothing until
+    /// bind(). That is a separate step because the context's widgets need the actions to be constructed.
     KeyCommandActions(QWidget &view, QWidget &lists, const StoreFeatures &features, ActionRegistry &registry);
 
     void bind(const KeyContext &context);
     /// Call this before a part of the context is destroyed.
     void unbind() { m_context.reset(); }
 
-    /// To run a command as the user would, trigger its action.
     [[nodiscard]] const std::vector<Item> &items() const { return m_items; }
     [[nodiscard]] QList<QAction *> actionsAt(CommandPlace place) const override;
     void fillKeyMenu(QMenu &menu, const QList<KeyTarget> &tableRows) const override;
     [[nodiscard]] QToolButton *makeMenuButton(QWidget *parent) const override;
-    /// Makes the KeyMenu of the current target. The menu deletes itself when it closes.
+    /// Creates the context menu of the current target. The menu deletes itself when it closes.
     [[nodiscard]] QMenu *makeKeyMenu(QWidget *parent) const;
-    /// Lists an action of the page under More in the KeyMenu, while `isListed` holds. `action` is borrowed.
+    /// Adds an action that is no KeyCommand under More in the key's context menu, while `isListed` is true.
     void addToKeyMenu(QAction &action, const std::function<bool(const KeyContext &)> &isListed);
-    /// The context menu below the last row.
     [[nodiscard]] QMenu *makeEmptySpaceMenu(QWidget *parent) const;
 
 private:

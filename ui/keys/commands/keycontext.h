@@ -27,8 +27,8 @@ class OpenTabs;
 class ReplaceLauncher;
 class Session;
 
-/// What a command acts on, and the parts of one view that it acts with. All references are borrowed. A
-/// command gets a context for one call, and must not keep it.
+/// The target of a command, and the objects of the view that the command may use. A context is valid for one
+/// call, so a command must not keep it.
 struct KeyContext
 {
     Session &session;
@@ -38,7 +38,7 @@ struct KeyContext
     KeyNavigator &navigator;
     KeyBrowser &browser;
     KeyPanel &panel;
-    KeyPage &page; ///< of the open key
+    KeyPage &page; ///< the page of the open key
     KeyTabs &tabs;
     KeyCopier &copier;
     KeyPlaces &places;
@@ -47,13 +47,13 @@ struct KeyContext
     ReplaceLauncher &replace;
 
     KeyTarget target = {};
-    bool hasSeveral = false;         ///< rows are selected, of which `target` is one
+    bool hasSeveral = false;         ///< several rows are selected; `target` is one of them
     bool isChecked = false;          ///< the new state of a toggle that is run
-    QList<KeyTarget> tableRows = {}; ///< only for a command from the menu of these rows of a table
+    QList<KeyTarget> tableRows = {}; ///< set if the command comes from these table rows' menu
 
-    /// The context for KeyCommand::whyNot. It changes nothing.
+    /// Returns a copy with the current target, for KeyCommand::whyNot. It has no side effects.
     [[nodiscard]] KeyContext forChecking() const;
-    /// The context for KeyCommand::run. First hands the keystrokes that the editor holds back to the draft.
+    /// Returns a copy for KeyCommand::run, after flushing the editor's pending keystrokes to the draft.
     [[nodiscard]] KeyContext forRunning(bool checked) const;
     /// The same context, with these rows of a table in place of the target and the selection.
     [[nodiscard]] KeyContext withTableRows(const QList<KeyTarget> &rows) const;
@@ -63,7 +63,6 @@ struct KeyContext
     [[nodiscard]] char separator() const;
     [[nodiscard]] SelectedKeys selection() const;
     [[nodiscard]] bool meansResults(ResultAction action) const;
-    /// Shows the text in the status line.
     void say(const QString &text) const;
     void lead(const Destination &destination) const;
 };

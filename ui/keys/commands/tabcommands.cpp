@@ -22,7 +22,7 @@ QString needsOpenKey(const KeyContext &context)
     return context.key.state() != OpenKey::State::Nothing ? QString() : KeyCommands::tr("No key is open.");
 }
 
-/// While the panel shows a folder, this is the key that was shown last.
+/// Closes the current key tab. While the panel shows a folder, that is the tab of the key shown last.
 void closeCurrentKey(const KeyContext &context)
 {
     const KeyTabBar &bar = context.panel.tabBar();

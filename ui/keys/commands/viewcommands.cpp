@@ -31,7 +31,7 @@ bool isFolderTarget(const KeyContext &context)
     return context.target.isDirectory();
 }
 
-/// Shows or hides an optional column of the tree. Not every API has it.
+/// Returns a command that shows or hides a column of the tree. `exists` is false if the API lacks the column.
 KeyCommand columnToggle(const QByteArray &id, const QString &title, int column, bool exists)
 {
     return {.id = id,

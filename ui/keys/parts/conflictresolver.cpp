@@ -40,14 +40,14 @@ void ConflictResolver::open(const QByteArray &key, bool isBySave)
     m_key.keys().drafts().collect(key);
     if (m_key.key() != key || !m_key.draft())
         return;
-    if (!hasConflict()) { // their version may still be loading
+    if (!hasConflict()) { // the server's current value may still be loading
         m_awaited = key;
         return;
     }
     KeyPage &keyPage = m_panel.page();
     ResolvePage &page = pageOf(key);
     if (const auto &text = m_key.draft()->unencodedText; text && text != page.draft().unencodedText) {
-        leave(); // the merge would drop the text that has the error
+        leave(); // the editor's text has a syntax error, and the merge would lose that text
         return keyPage.editor().goToProblem();
     }
     keyPage.setResolving(true);
@@ -73,7 +73,7 @@ ResolvePage &ConflictResolver::pageOf(const QByteArray &key)
         pending.updateEdit(page->draft());
         m_edited = page;
     });
-    // The key's editor gets all that was typed as one undo step.
+    // When the page is left, pass all its edits to the key's editor as one undo step.
     connect(page, &ResolvePage::replaced, this, [this, page, key, &pending] {
         m_panel.page().setResolving(false);
         if (std::exchange(m_edited, nullptr) == page && pending.drafts().contains(key))
@@ -132,7 +132,7 @@ void ConflictResolver::finish(const Draft &result, bool stages)
     m_edited = nullptr;
     leave();
     m_key.keys().pending().replaceEdit(result);
-    if (hasConflict()) // they have written again meanwhile
+    if (hasConflict()) // another client has changed the key again meanwhile
         return open(result.key);
     KeyPage &page = m_panel.page();
     stages ? page.stage() : page.startSave();

@@ -13,22 +13,20 @@ class OpenKey;
 class ResolvePage;
 struct Draft;
 
-/// Connects Resolve Conflicts to the drafts of a view, which owns it. Each key keeps its ResolvePage until
-/// its draft is gone. Typed text goes into the draft, but the draft gets a new base only when all conflicts
-/// are resolved. So after a restart it is still in conflict.
+/// Connects the Resolve Conflicts page to the drafts. The view owns this object. Each key keeps its
+/// ResolvePage until its draft is gone. Text typed there goes into the draft, but the draft is rebased only
+/// when all conflicts are resolved. So a half-resolved draft is still in conflict after a restart.
 class ConflictResolver final : public QObject
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(ConflictResolver)
 
 public:
-    /// Both are borrowed.
     ConflictResolver(const OpenKey &key, KeyNavigator &navigator, QObject *parent);
 
-    /// Of the open key.
     [[nodiscard]] bool hasConflict() const;
-    /// Shows the page once `key` is open and read, if its draft is in conflict. See
-    /// KeyPage::resolveRequested().
+    /// Shows Resolve Conflicts for the open key `key`, as soon as its draft is known to be in conflict. For
+    /// `isBySave`, see KeyPage::resolveRequested().
     void open(const QByteArray &key, bool isBySave = false);
 
 private:
@@ -44,7 +42,7 @@ private:
     KeyNavigator &m_navigator;
     KeyPanel &m_panel;
     QHash<QByteArray, ResolvePage *> m_pages; // owned by the view's panel
-    const ResolvePage *m_edited = nullptr;    // has changed a draft behind its editor
+    const ResolvePage *m_edited = nullptr;    // the page whose edits the key's editor has not seen yet
     QByteArray m_awaited;
 };
 

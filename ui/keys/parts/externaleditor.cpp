@@ -37,7 +37,7 @@ struct ExternalEditor::Prepared
     bool isEditable = false;
     bool isSecret = false;
 
-    /// Call it on a worker.
+    /// Converts the value to the file's text and checks it for secrets. Call it on a worker.
     void complete(const QString &command)
     {
         const QByteArray &key = record.draft.key;
@@ -81,7 +81,7 @@ ExternalEditor::ExternalEditor(Session &session, Link &link, OpenKey &key, KeyPa
     m_status->setClosable(false);
     connect(&key, &OpenKey::opened, m_failure, &MessageBar::dismiss);
     connect(&key, &OpenKey::opened, this, &ExternalEditor::update);
-    // Queued, because the tab of a renamed key is released before its edit has followed.
+    // Queued, because a rename releases the old name's tab before the ExternalEdit has the new name.
     connect(&page, &KeyPage::released, this, &ExternalEditor::release, Qt::QueuedConnection);
     connect(&key.keys().pending(), &PendingChanges::renamed, this, &ExternalEditor::update,
             Qt::QueuedConnection);
@@ -95,7 +95,7 @@ ExternalEditor::ExternalEditor(Session &session, Link &link, OpenKey &key, KeyPa
     update();
 }
 
-/// Clusters that one script has made share their id, so the addresses count too.
+/// Identifies this cluster and user in recovery files. The addresses count too, as cluster IDs can repeat.
 QString ExternalEditor::owner() const
 {
     const SessionSettings &settings = m_session.settings();
@@ -174,7 +174,7 @@ void ExternalEditor::confirm(Prepared prepared)
 void ExternalEditor::launch(const Prepared &prepared)
 {
     const ExternalRecord &record = prepared.record;
-    // A file that is open already gets what was typed here, unless it has text that the draft lacks.
+    // If the key already has a file, overwrite it only if it is out of date and has no newer text.
     if (ExternalEdit *const edit = editOf(record.draft.key)) {
         const bool hasNewerText = edit->readNow() || (m_key.keys().drafts().contains(edit->key()) &&
                                                       edit->record().draft.value != record.exported);
@@ -193,7 +193,7 @@ void ExternalEditor::launch(const Prepared &prepared)
         return;
     if (former)
         end(former);
-    // The draft ties the edit to this revision, and makes Save and Discard available at once.
+    // Create the draft now. It records the base revision, and enables Save and Discard at once.
     m_key.keys().pending().beginEdit(record.draft);
     follow(prepared.file, record);
 }
@@ -268,7 +268,7 @@ void ExternalEditor::recover()
         });
 }
 
-/// Text that has no other place stays on the disk wherever a draft would.
+/// A file whose text could not be applied stays on disk, if drafts are stored and it is not sensitive.
 bool ExternalEditor::outlivesTab(const ExternalEdit &edit) const
 {
     return edit.problem() != ExternalEdit::Problem::None && m_key.keys().drafts().isKept() &&
@@ -294,7 +294,7 @@ void ExternalEditor::close()
         const Draft draft = edit->record().draft;
         delete edit;
         if (!draft.isNew && draft.value == draft.base.value && !m_key.keys().stage().find(draft.key))
-            m_key.keys().pending().endEdit(draft.key); // the value was only looked at
+            m_key.keys().pending().endEdit(draft.key); // drop the draft, as the value was not changed
     }
 }
 

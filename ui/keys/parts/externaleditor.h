@@ -20,27 +20,26 @@ class Session;
 class WriteTarget;
 struct ExternalRecord;
 
-/// Open in External Editor: the consent, and the bar above a value that is open elsewhere. It
-/// owns one ExternalEdit for each such key, and recovers those of a crash. The view owns it.
+/// Implements Open in External Editor: it asks for consent, and shows a status bar above the value. It owns
+/// one ExternalEdit per externally opened key, and recovers such edits after a crash. The view owns it.
 class ExternalEditor final : public QObject
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(ExternalEditor)
 
 public:
-    /// All are borrowed.
     ExternalEditor(Session &session, Link &link, OpenKey &key, KeyPage &page, const WriteTarget &target,
                    QObject *parent);
 
-    /// Hands the value of the open key to the editor.
+    /// Opens the value of the open key in the external editor.
     void open();
     /// Reads all files. Returns how many have text that cannot be applied, and that close() would remove.
     [[nodiscard]] int collect();
-    /// Reads all files a last time and removes them. Call it while the view is still whole.
+    /// Reads all files once more and removes them, unless outlivesTab(). Call it before the view is
+    /// destroyed.
     void close();
 
 signals:
-    /// For the status line.
     void noted(const QString &text);
 
 private:
@@ -69,7 +68,7 @@ private:
     MessageBar *m_status;
     MessageBar *m_failure;
     QList<ExternalEdit *> m_edits;
-    const ExternalEdit *m_shown = nullptr; // in m_status
+    const ExternalEdit *m_shown = nullptr; // the edit that m_status describes
     QString m_recoveredOwner;
     Call<void> m_opening;
 };

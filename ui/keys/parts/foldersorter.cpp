@@ -56,7 +56,7 @@ FolderSorter::FolderSorter(KeyNavigator &navigator)
 
 QString FolderSorter::titleOf(int treeColumn) const
 {
-    if (treeColumn == KeyTreeModel::NameColumn) // its header also names the environment
+    if (treeColumn == KeyTreeModel::NameColumn) // the tree's own header also names the environment
         return tr("Key");
     return m_navigator.browser()
         .tree()
@@ -82,7 +82,7 @@ void FolderSorter::sortBy(int treeColumn)
             tr("A folder cannot be sorted by “%1”. Choose another column.").arg(title));
     FolderPage &page = m_navigator.panel().folderPage();
     page.sortBy({column->inTable}, shown.isDirectory());
-    // In a wide table, the header with the arrow is out of sight.
+    // Report the order in the status line, because the sort arrow may be scrolled out of view.
     emit m_navigator.noted(page.table().table().query().isDescending
                                ? tr("Sorted by “%1”, descending").arg(title)
                                : tr("Sorted by “%1”, ascending").arg(title));

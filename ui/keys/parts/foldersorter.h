@@ -9,8 +9,8 @@ namespace etcdscope {
 
 class KeyNavigator;
 
-/// The tree stays in byte order. So a click on one of its headers leads to the table of the current folder,
-/// sorted by that column. The palette has the same for the keyboard. The navigator owns this object.
+/// Handles clicks on the tree's headers. The tree stays in byte order, so a click opens the current folder's
+/// table, sorted by that column. The command palette has the same actions. The navigator owns this object.
 class FolderSorter final : public QObject
 {
     Q_DECLARE_TR_FUNCTIONS(etcdscope::FolderSorter)

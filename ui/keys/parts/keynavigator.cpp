@@ -68,7 +68,7 @@ void KeyNavigator::connectList()
     connect(&m_browser.search(), &SearchBar::changed, this, [this] {
         if (m_browser.search().isActive())
             onSearchChanged();
-        else // the list first reports the row of the tree that it returns to
+        else // the search has ended; queued, so that the list first reports the tree row that it returns to
             QMetaObject::invokeMethod(this, &KeyNavigator::onSearchChanged, Qt::QueuedConnection);
     });
 }
@@ -95,7 +95,7 @@ void KeyNavigator::connectPanel()
     });
     connect(&m_panel, &KeyPanel::openRequested, this, [this](const QByteArray &key) {
         goToKey(key);
-        if (!m_parts.isAncestorOf(m_parts.window()->focusWidget())) // the pressed button had it
+        if (!m_parts.isAncestorOf(m_parts.window()->focusWidget())) // the focused button is gone
             focusList();
     });
 }
@@ -114,7 +114,7 @@ void KeyNavigator::connectTabs()
         showInList();
     });
     connect(&m_tabs, &KeyTabs::lastClosed, this, [this] {
-        m_isMovingList = true; // a list without a current row goes to its first when it gets the focus
+        m_isMovingList = true; // focusing a list makes its first row current; do not open that row
         focusList();
         m_isMovingList = false;
         goTo({.query = listedQuery()});
@@ -149,8 +149,6 @@ void KeyNavigator::connectKeys()
     });
 }
 
-// --- which keys are meant ---
-
 KeyTarget KeyNavigator::shown() const
 {
     const Location &at = location();
@@ -169,7 +167,7 @@ bool KeyNavigator::isOffList() const
 {
     if (m_parts.coversList())
         return !m_panel.showsSeveral();
-    if (m_panel.showsRun()) // the location is hidden behind it, and may have been deleted
+    if (m_panel.showsRun()) // a bulk operation covers the location, and may have deleted it
         return false;
     return !m_parts.showsOnlyList() && !location().isRow(m_browser.currentTarget()) &&
            m_browser.selectedRows(2).size() < 2;
@@ -187,8 +185,9 @@ SelectedKeys KeyNavigator::selection() const
     return within(rows, m_keys.feed().ranges());
 }
 
-/// A result that is open in place of the results takes all commands. A key or folder beside the matches of a
-/// text keeps Watch and Delete, which its page offers too.
+/// While a search is active, commands act on its results, with two exceptions. A key whose page covers the
+/// results gets all commands. A key or folder that is open beside text matches gets Watch and Delete, because
+/// its page offers those too.
 bool KeyNavigator::meansResults(ResultAction action) const
 {
     if (!m_browser.search().isActive() || m_parts.coversList())
@@ -207,8 +206,6 @@ void KeyNavigator::actOnResults(ResultAction action)
     else
         Workspace::lead(&m_panel, resultDestination(action, scope, m_keys));
 }
-
-// --- showing the location ---
 
 void KeyNavigator::goTo(const Location &destination, Arrival arrival)
 {
@@ -230,7 +227,7 @@ void KeyNavigator::showInList()
     if (listedQuery() != at.query)
         m_browser.search().setQuery(at.query, true);
     for (ResultTable *const list : m_browser.lists()->findChildren<ResultTable *>()) {
-        if (!list->isVisible()) // covered results keep the row that Back returns to
+        if (!list->isVisible()) // a hidden list keeps its current row, so that Back can return to it
             continue;
         const int row = at.kind == Location::Kind::Key ? list->results().rowOf({at.name}) : -1;
         if (row >= 0)
@@ -263,7 +260,9 @@ void KeyNavigator::showInPanel()
     updateSelection();
 }
 
-/// The focus stays on its side, except that a search without its row gets it in the field.
+/// Shows the location after Back or Forward. The focus stays where it was, in the list or in the panel. But
+/// if the location is a search whose list does not have the open key as its current row, the search field
+/// gets the focus.
 void KeyNavigator::showFromHistory()
 {
     const bool wasInPanel = m_parts.coversList() || m_panel.isAncestorOf(m_panel.window()->focusWidget());
@@ -298,16 +297,14 @@ void KeyNavigator::updateSelection()
     announceCurrent();
 }
 
-// --- what the user does in the list ---
-
-/// An address that is being typed after Ctrl+L is no search.
+/// Returns the search whose results are listed. A key name that is typed after Ctrl+L is not a search.
 QueryText KeyNavigator::listedQuery() const
 {
     const SearchBar &search = m_browser.search();
     return search.isActive() && !search.isAddress() ? search.query().text() : QueryText();
 }
 
-/// Results without the panel beside them look the same on every row, so they are one location.
+/// While results fill the whole view, moving between their rows adds no entry to the history.
 KeyNavigator::Arrival KeyNavigator::arrivalInList(bool isStep) const
 {
     if (m_parts.showsOnlyList() && !location().query.isEmpty() && location().query == listedQuery())
@@ -320,11 +317,11 @@ void KeyNavigator::onRowChanged(const KeyTarget &row)
     if (m_isMovingList)
         return;
     const bool isResult = m_browser.search().isActive();
-    if (isResult && row.kind == KeyTarget::Kind::None) // the open key stays beside results that lack it
+    if (isResult && row.kind == KeyTarget::Kind::None) // keep showing the open key
         return announceCurrent();
     const bool isStep =
         isResult ? QGuiApplication::mouseButtons() == Qt::NoButton : m_browser.tree().isStepping();
-    const bool isShown = location().isRow(row); // a row that loads late must not close a form
+    const bool isShown = location().isRow(row); // if so, keep the panel: it may show a form by now
     m_history.visit(Location::ofRow(row, listedQuery()), arrivalInList(isStep));
     isShown ? updateSelection() : showInPanel();
 }
@@ -334,7 +331,7 @@ void KeyNavigator::onRowClicked()
     const KeyTarget row = m_browser.currentTarget();
     if (!row.isKey() || QGuiApplication::keyboardModifiers() != Qt::NoModifier)
         return;
-    onRowChanged(row); // a list does not report a click on its current row
+    onRowChanged(row); // a click on the current row emits no targetChanged()
     if (!m_parts.isNarrow())
         return;
     turnToPanel().showKey();
@@ -352,8 +349,6 @@ void KeyNavigator::onSearchChanged()
     emit directionsChanged();
 }
 
-// --- going somewhere ---
-
 bool KeyNavigator::isDirectory(const QByteArray &key) const
 {
     return m_keys.store().features().explicitDirectories && key.endsWith(m_keys.index().separator());
@@ -370,7 +365,7 @@ void KeyNavigator::goToKey(const QByteArray &key)
     goTo(locationOfKey(key));
 }
 
-/// Results stay in the list.
+/// Opens `key` without ending the search, so that the results stay in the list.
 void KeyNavigator::goToListedKey(const QByteArray &key, Arrival arrival)
 {
     Location destination = locationOfKey(key);
@@ -391,7 +386,7 @@ void KeyNavigator::openTyped(const QByteArray &key, bool exactly)
     m_panel.focusValue();
 }
 
-/// The user may go to a folder without the separator at its end, or before it is loaded.
+/// If the open key does not exist but a folder of that name does, such as `/app/` for `/app`, goes there.
 void KeyNavigator::redirectToFolder()
 {
     if (m_key.state() != OpenKey::State::Absent || m_key.hasValue())
@@ -407,7 +402,7 @@ void KeyNavigator::redirectToFolder()
 
 void KeyNavigator::goToFolder(const QByteArray &prefix)
 {
-    const QByteArray slot = slotOf(prefix); // a separator in a typed table's key is a byte like any other
+    const QByteArray slot = slotOf(prefix); // a typed table has no subfolders, so go to its slot
     goTo({.kind = Location::Kind::Folder, .name = slot.isEmpty() ? prefix : slot});
     focusList();
 }
@@ -452,7 +447,7 @@ void KeyNavigator::startNewKey(const QByteArray &beginning, bool isDirectory)
     turnToPanel().showNewKey(beginning, isDirectory ? NewKeyPage::Make::Directory : NewKeyPage::Make::Key);
 }
 
-/// The user goes on with a renamed key or folder. Its new row comes with the changes of the cluster.
+/// After a rename, goes to the new name, as soon as the watch has added its row to the tree.
 void KeyNavigator::goToRenamed()
 {
     const QByteArray name = m_panel.newNameOfShownRun();
@@ -468,8 +463,6 @@ void KeyNavigator::goToRenamed()
     if (hadFocus && !m_browser.search().isActive())
         focusList();
 }
-
-// --- the focus ---
 
 KeyBrowser &KeyNavigator::turnToList()
 {
@@ -492,7 +485,7 @@ void KeyNavigator::focusList()
 void KeyNavigator::focusValue()
 {
     m_parts.turnToPage();
-    if (m_panel.tabBar().isActive()) // the user has come to work on this key
+    if (m_panel.tabBar().isActive()) // the user means to work on this key, so keep its tab open
         m_panel.tabBar().pin(m_key.key());
     m_panel.focusValue();
 }

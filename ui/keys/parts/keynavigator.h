@@ -19,16 +19,15 @@ class KeyTabs;
 class ListAndPage;
 class OpenKey;
 
-/// Keeps the Location of a view and its history, and makes the list, the tabs and the panel show it. Which
-/// keys a command means follows from the Location and the highlighted rows. The navigator hands the editor's
-/// keystrokes to the draft before the panel shows something else. The view owns it.
+/// Holds a view's Location and history, and makes the list, the tabs and the panel show that location. The
+/// location and the selected rows determine the target of commands. Before the panel shows something else,
+/// the navigator flushes the editor's keystrokes to the draft. The view owns it.
 class KeyNavigator final : public QObject
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(KeyNavigator)
 
 public:
-    /// All are borrowed. `parts` holds the browser and the panel.
     KeyNavigator(OpenKey &key, KeyBrowser &browser, KeyPanel &panel, KeyTabs &tabs, ListAndPage &parts,
                  QObject *parent);
 
@@ -38,9 +37,9 @@ public:
 
     [[nodiscard]] const LocationHistory &history() const { return m_history; }
     [[nodiscard]] const Location &location() const { return m_history.current(); }
-    /// The key or folder of the location, with what its row knows about it.
+    /// Returns the key or folder of location(), with the details of its row if that row is current.
     [[nodiscard]] KeyTarget shown() const;
-    /// Whether commands act on shown() and not on the list, which is covered or does not highlight it.
+    /// Whether commands act on shownTarget(), because the list is covered or its current row is another one.
     [[nodiscard]] bool isOffList() const;
     [[nodiscard]] KeyTarget currentTarget() const;
     [[nodiscard]] KeyTarget announcedTarget() const { return currentTarget(); }
@@ -48,28 +47,27 @@ public:
     [[nodiscard]] bool hasSeveral() const { return m_hasSeveral; }
     void announceCurrent() { emit announced(currentTarget()); }
 
-    /// Whether a command with this meaning acts on the results of a search now, and not on the target.
+    /// Whether the command for `action` now applies to the search results instead of currentTarget().
     [[nodiscard]] bool meansResults(ResultAction action) const;
     void actOnResults(ResultAction action);
 
-    /// Opens exactly this key, reading it alone, and shows it in the tree as soon as it is loaded.
+    /// Opens exactly this key with a request of its own. The tree selects the key once its row is loaded.
     void goToKey(const QByteArray &key);
-    /// The same, but unless it is meant `exactly`, `key` may be the name of a folder. A key without a tab
-    /// gets the preview tab.
+    /// Like goToKey(), but unless `exactly` is set, `key` may also name a folder. A key without a tab opens
+    /// in the preview tab.
     void openTyped(const QByteArray &key, bool exactly);
     /// Selects the folder in the tree, and gives the tree the focus.
     void goToFolder(const QByteArray &prefix);
-    /// Where the panel covers the list, Back first returns to the list. Both do nothing at the ends of the
-    /// history.
+    /// If the panel covers the list, Back first uncovers the list. At the history's end, nothing happens.
     void goBack();
     void goForward();
-    /// Goes on with the unsaved edit of this key. An empty key stands for the New Key form.
+    /// Continues the unsaved edit of `key`. An empty key reopens the New Key form.
     void resumeEdit(const QByteArray &key);
     void showHistory(const QByteArray &key);
     void showTable(const QByteArray &prefix, bool isSlot);
     void startNewKey(const QByteArray &beginning, bool isDirectory = false);
 
-    /// These two bring their side to the front, where the view has room for only one.
+    /// These two bring the list or the panel to the front, if the view is too narrow for both.
     KeyBrowser &turnToList();
     KeyPanel &turnToPanel();
     void focusList();
@@ -78,9 +76,8 @@ public:
 signals:
     /// currentTarget(), hasSeveral() or history() may have changed.
     void announced(const etcdscope::KeyTarget &target);
-    /// For the status line.
     void noted(const QString &text);
-    /// A change of the search has changed history().
+    /// The user has changed the search, which has changed history().
     void directionsChanged();
 
 private:
@@ -116,9 +113,9 @@ private:
     KeyTabs &m_tabs;
     ListAndPage &m_parts;
     LocationHistory m_history;
-    bool m_isMovingList = false; // what the list reports meanwhile does not come from the user
+    bool m_isMovingList = false; // the navigator is changing the list, so ignore the list's signals
     bool m_hasSeveral = false;
-    QTimer m_targetUpdate; // what is shown of a directory follows the keys, as fast as a person reads
+    QTimer m_targetUpdate; // limits updates of the target and the folder page to ten a second
 };
 
 } // namespace etcdscope

@@ -14,7 +14,8 @@ namespace etcdscope {
 
 namespace {
 
-/// Edits from elsewhere get a tab while there are fewer. The status bar lists all of them.
+/// An edit that is restored, or made outside the key's editor, opens a tab only while there are fewer tabs
+/// than this. The status bar lists all edits anyway.
 constexpr int maxAutomaticTabs = 20;
 
 } // namespace
@@ -48,7 +49,7 @@ KeyTabs::KeyTabs(KeyPanel &panel, OpenKey &key, const CommandPlaces &actions, QO
     connect(&key, &OpenKey::opened, this, &KeyTabs::update);
     connect(&key.keys().feed(), &LiveFeed::stateChanged, this, [this] {
         for (std::optional<Entry> &entry : m_entries)
-            entry.reset(); // a restored backup can have other values at the same revisions
+            entry.reset(); // drop the cached value: a restored backup may reuse its revision
     });
 
     connect(&key.keys().pending(), &PendingChanges::renamed, this, &KeyTabs::followRenames);
@@ -144,7 +145,8 @@ void KeyTabs::followRenames(const Stage::Renames &renames)
     }
 }
 
-/// Takes the open key if it has a discarded edit and no newer one, else the key that was discarded last.
+/// Restores the open key's discarded edit if it has one and no newer edit. Otherwise restores the edit that
+/// was discarded last.
 void KeyTabs::undoDiscard()
 {
     const QByteArray key = m_key.canBringBack() && !m_key.draft() ? m_key.key() : m_discarded.last();

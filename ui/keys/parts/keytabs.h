@@ -27,13 +27,12 @@ class KeyTabs final : public QObject
 public:
     using Clock = std::chrono::steady_clock;
 
-    /// All are borrowed.
     KeyTabs(KeyPanel &panel, OpenKey &key, const CommandPlaces &actions, QObject *parent);
 
-    /// Opens the key in its tab, or in the preview tab. `listed` is the key as its row has it, see
-    /// OpenKey::open().
+    /// Opens the key in its tab, or in the preview tab. `listed` is the entry that the key's row has cached,
+    /// see OpenKey::open().
     void open(const QByteArray &key, const std::optional<Entry> &listed = {});
-    /// Goes this many tabs to the right. Requires a tab.
+    /// Shows the tab `offset` places to the right, wrapping around. At least one tab must exist.
     void step(int offset);
     void close(const QByteArrayList &keys);
     [[nodiscard]] bool canReopen() const { return !m_closed.isEmpty(); }
@@ -48,10 +47,10 @@ public:
     void undoDiscard();
 
 signals:
-    /// The view shall show this key, and call open() for it.
+    /// Asks the navigator to show this key. The navigator then calls open().
     void showRequested(const QByteArray &key, bool focusesValue);
     void lastClosed();
-    /// The open key has got this name while the panel shows something else.
+    /// The open key was renamed to `key` while the panel showed something else.
     void openKeyRenamed(const QByteArray &key);
     /// The tabs, canReopen() or canUndoDiscard() may have changed.
     void changed();
@@ -68,9 +67,9 @@ private:
 
     OpenKey &m_key;
     KeyTabBar &m_bar;
-    QHash<QByteArray, std::optional<Entry>> m_entries; // of the tabs, as they were read last
-    QList<ClosedKey> m_closed;                         // the latest last
-    QByteArrayList m_discarded;                        // the same
+    QHash<QByteArray, std::optional<Entry>> m_entries; // each tab's key as it was last read
+    QList<ClosedKey> m_closed;                         // oldest first
+    QByteArrayList m_discarded;                        // keys with a discarded edit, oldest first
 };
 
 } // namespace etcdscope

@@ -45,7 +45,7 @@ void LocationHistory::visit(const Location &location, Arrival arrival)
         m_arrival = arrival;
         m_forward.clear();
     }
-    if (!m_back.isEmpty() && m_back.last().isSamePlace(location)) { // Back would lead to where the user is
+    if (!m_back.isEmpty() && m_back.last().isSamePlace(location)) { // avoid a duplicate entry
         m_back.removeLast();
         m_arrival = Arrival::Choice;
     }

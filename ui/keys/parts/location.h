@@ -16,7 +16,7 @@ struct Location
     enum class Origin {
         Other,
         TypedName, ///< the key may turn out to be a folder that was not loaded yet
-        Table,     ///< it was opened from a row of the table that Back leads to
+        Table,     ///< opened from a row of a folder's table, to which Back returns
     };
 
     Kind kind = Kind::Nothing;
@@ -25,9 +25,9 @@ struct Location
     Origin origin = Origin::Other;
 
     [[nodiscard]] static Location ofRow(const KeyTarget &row, const QueryText &query = {});
-    /// Whether the panel shows this row of a list.
+    /// Whether `row` is the key or folder of this location.
     [[nodiscard]] bool isRow(const KeyTarget &row) const;
-    /// Whether both look the same. The origin does not count.
+    /// Whether both locations show the same key or folder and the same search. `origin` is ignored.
     [[nodiscard]] bool isSamePlace(const Location &other) const;
     [[nodiscard]] bool isNowhere() const { return kind == Kind::Nothing && query.isEmpty(); }
 };
@@ -36,12 +36,12 @@ struct Location
 class LocationHistory final
 {
 public:
-    /// How the user came to a location. Except for a choice, it can replace the current one.
+    /// How the user reached a location. That decides whether it is added to the history or replaces an entry.
     enum class Arrival {
         Choice,
-        Step,     ///< by moving through rows with the keyboard; it replaces a step
-        Typing,   ///< by changing the search; it replaces an earlier state of that search
-        Redirect, ///< it always replaces the current location, and keeps Forward
+        Step,     ///< by keyboard through the rows; replaces the previous entry if that was a Step too
+        Typing,   ///< by editing the search; replaces the previous entry if that was Typing too
+        Redirect, ///< always replaces the current entry, and keeps the Forward history
     };
 
     [[nodiscard]] const Location &current() const { return m_current; }
@@ -50,8 +50,8 @@ public:
     /// While the panel covers the list, Back can lead to that list even without an earlier location.
     void setListCovered(bool isCovered) { m_isListCovered = isCovered; }
 
-    /// Makes `location` current. If it is another place, Forward ends here. Back and Forward never lead
-    /// to nowhere.
+    /// Makes `location` current. A different place clears the Forward history, except for a Redirect. Empty
+    /// locations (isNowhere()) are never added to the history.
     void visit(const Location &location, Arrival arrival);
     /// These return false at the ends of the history.
     bool goBack() { return moveCurrent(m_back, m_forward); }
@@ -61,10 +61,10 @@ private:
     bool moveCurrent(QList<Location> &from, QList<Location> &to);
 
     Location m_current;
-    Arrival m_arrival = Arrival::Choice; // at m_current
+    Arrival m_arrival = Arrival::Choice; // how m_current was reached
     bool m_isListCovered = false;
-    QList<Location> m_back;    // the nearest last
-    QList<Location> m_forward; // likewise
+    QList<Location> m_back;    // Back goes to the last entry
+    QList<Location> m_forward; // Forward goes to the last entry
 };
 
 } // namespace etcdscope

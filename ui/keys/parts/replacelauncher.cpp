@@ -64,8 +64,8 @@ void ReplaceLauncher::createPage()
     });
 }
 
-/// Gives the page the search results, the selected rows, the selected folder, or else all keys. An open key
-/// limits nothing. Returns false, and says why, if the results cannot be used.
+/// Limits Replace in Keys to the search results, the selected rows or the selected folder. A single key sets
+/// no limit. Returns false, with a status message, if the search results cannot be used.
 bool ReplaceLauncher::takeScope()
 {
     const ResultScope results =

@@ -9,14 +9,13 @@ class KeyNavigator;
 class Link;
 class ReplacePage;
 
-/// Opens Replace in Value, or Replace in Keys with the keys that are meant. The view owns this object.
+/// Opens Replace in Value, or Replace in Keys for the selection or search results. The view owns this object.
 class ReplaceLauncher final : public QObject
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(ReplaceLauncher)
 
 public:
-    /// Both are borrowed.
     ReplaceLauncher(Link &link, KeyNavigator &navigator, QObject *parent);
 
     void replaceInValue();
@@ -29,7 +28,7 @@ private:
     Link &m_link;
     KeyNavigator &m_navigator;
     ReplacePage *m_page = nullptr; // created at its first use
-    QByteArray m_opened;           // by Open Key; from there, the page returns with its scope
+    QByteArray m_opened;           // the key opened from the page; returning from it keeps the scope
 };
 
 } // namespace etcdscope

@@ -17,7 +17,7 @@ ValueHit::ValueHit(KeyBrowser &browser, const OpenKey &key, KeyPage &page, QObje
     , m_open(key)
     , m_page(page)
 {
-    // Queued, so that the page has its editor and its value.
+    // Queued, so that the key's page has created its editor and shows the value first.
     connect(&browser, &KeyBrowser::targetChanged, this, &ValueHit::restart, Qt::QueuedConnection);
     connect(&browser, &KeyBrowser::keyActivated, this, &ValueHit::restart, Qt::QueuedConnection);
     connect(&key, &OpenKey::opened, this, &ValueHit::update, Qt::QueuedConnection);

@@ -11,15 +11,14 @@ class KeyPage;
 class OpenKey;
 class ValueFinder;
 
-/// Hands the text of a value search to the editor when a hit opens, so that the match is selected and F3
-/// continues in the value. The view owns this object.
+/// When the user opens a result of a value search, passes the search text to the key's editor. The editor
+/// then selects the match, and F3 continues in the value. The view owns this object.
 class ValueHit final : public QObject
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(ValueHit)
 
 public:
-    /// All are borrowed.
     ValueHit(KeyBrowser &browser, const OpenKey &key, KeyPage &page, QObject *parent);
 
 private:
@@ -29,9 +28,9 @@ private:
     KeyBrowser &m_browser;
     const OpenKey &m_open;
     KeyPage &m_page;
-    QPointer<ValueFinder> m_finder; // that shows the hit
+    QPointer<ValueFinder> m_finder; // the editor's finder, while it shows the hit
     QByteArray m_key;
-    bool m_isPending = false; // returning to a key's tab keeps its cursor
+    bool m_isPending = false; // set by choosing a result, so that switching tabs keeps the cursor
 };
 
 } // namespace etcdscope
