@@ -139,9 +139,8 @@ bool holdsConnections(const QByteArray &content)
 bool holdsCommands(const QByteArray &text, std::optional<ImportFormat> format)
 {
     using enum ImportFormat;
-    if (text.size() > fileHeadSize ||
-        (format && format != Env && format != Properties && format != Yaml && format != Csv &&
-         format != Ini && format != Toml && format != EtcdctlPlain))
+    constexpr std::array lookAlikes{Env, Properties, Yaml, Csv, Ini, Toml, EtcdctlPlain};
+    if (text.size() > fileHeadSize || (format && std::ranges::count(lookAlikes, *format) == 0))
         return false;
     return headMatches(format == Csv ? text.split('\n').first() : text,
                        R"(\bETCDCTL_\w+\s*=|\betcdctl(\.exe)?\s|\bETCD_(LISTEN|ADVERTISE)_CLIENT_URLS=)"

@@ -21,6 +21,9 @@
 #include <QProcessEnvironment>
 #include <QSet>
 
+#include <algorithm>
+#include <array>
+
 namespace etcdscope {
 
 using namespace Qt::StringLiterals;
@@ -71,7 +74,7 @@ private:
                 return std::pair(ProblemScan::of(part->keys, rules, mode), withPrefixesIn(part->keys, known));
             };
             m_working = onWorker(this, work, [this](const std::pair<ProblemScan, QByteArrayList> &found) {
-                enter(found.first);
+                countResults(found.first);
                 m_prefixes = found.second;
                 QByteArray text;
                 for (const auto &[key, problem] : found.first.rows)
@@ -81,7 +84,7 @@ private:
         });
     }
 
-    void enter(const ProblemScan &scan)
+    void countResults(const ProblemScan &scan)
     {
         m_account.pass(scan.passed);
         const qsizetype before = m_failed.size();
@@ -98,7 +101,7 @@ private:
     }
 
     /// Fails the objects of a finding. Returns false if they are all excluded.
-    [[nodiscard]] bool enter(const ObjectFinding &finding)
+    [[nodiscard]] bool failObjectsOf(const ObjectFinding &finding)
     {
         const bool isOfContents = finding.fault == ObjectFault::NamespaceGone; // its own key does not exist
         QByteArrayList keys = isOfContents ? finding.contents.listed : QByteArrayList{finding.key};
@@ -130,7 +133,7 @@ private:
             for (const CappedList<ObjectFinding> &findings : report.faults) {
                 const qsizetype before = m_failed.size();
                 for (const ObjectFinding &one : findings.listed) {
-                    if (enter(one))
+                    if (failObjectsOf(one))
                         text += lineOf(
                             one.key, objectCheckId(one.fault),
                             ObjectFaultText::title(one.fault) + u": "_s + ObjectFaultText::summary(one), 0);
@@ -181,9 +184,8 @@ private:
         using enum ImportFormat;
         if (m_hasEncrypted && !m_rules.encryptionKeys())
             sayUnlessQuiet(tr("To check encrypted values, add --encryption-config."));
-        if (const auto format = m_input.facts().import.used.format; format == Json || format == Yaml ||
-                                                                    format == Toml || format == Ini ||
-                                                                    format == Env || format == Properties)
+        constexpr std::array configFormats{Json, Yaml, Toml, Ini, Env, Properties};
+        if (std::ranges::count(configFormats, m_input.facts().import.used.format) > 0)
             sayUnlessQuiet(tr("The file was read as a list of keys. To check it as one value, add --files."));
         m_account.conclude(tr("%1 in total: %2 checked, %3 failed, %4 not checked."), m_hasProblems);
     }

@@ -187,8 +187,9 @@ private:
         constexpr qint64 slack = 2 * ClusterMonitor::readingInterval + 1'000;
         const ClusterState &state = m_monitor->state();
         const auto isBeingTimed = [&state](const MemberState &one) {
-            return one.disk.isLatestSlow && !one.disk.isSinceStart && !one.disk.isConfirmed() &&
-                   steadyNow() - one.disk.slowUntil < slack &&
+            const bool isSlowNow =
+                one.disk.isLatestSlow && !one.disk.isSinceStart && steadyNow() - one.disk.slowUntil < slack;
+            return isSlowNow && !one.disk.isConfirmed() &&
                    (one.disk.isSuspected() || state.missingVoters().empty());
         };
         return m_asking.elapsed() < DiskTrend::window() + slack &&
@@ -227,9 +228,10 @@ private:
         if (isTimingDisk() || isWatchingMember())
             return false;
         const bool isWaiting = !m_monitor->isSettled();
+        const bool isFullyKnown =
+            !isWaiting && state.isListed && state.authentication != AuthenticationState::Asking;
         if (m_asking.elapsed() < patience)
-            return !isWaiting && state.isListed && state.leaderId != 0 &&
-                   state.authentication != AuthenticationState::Asking &&
+            return isFullyKnown && state.leaderId != 0 &&
                    std::ranges::all_of(state.members, &MemberState::answers);
         // Without a leader nobody can sign in, so the list may never come.
         const bool isListSettled = state.isListed || state.listError || state.isProxy || state.isLeaderless();
@@ -265,7 +267,7 @@ private:
             m_console.say(tr("Not all hashes could be read. That needs the root role, and each member in "
                              "--endpoints. %1")
                               .arg(errorSentence(*hashes.error)));
-        m_choice.withUsage &&m_facts.isV3 ? survey() : print();
+        (m_choice.withUsage && m_facts.isV3) ? survey() : print();
     }
 
     void survey()

@@ -388,8 +388,9 @@ bool isSourceGiven(const QCommandLineParser &parser, const QProcessEnvironment &
     const auto isVariableGiven = [&](const QString &name) {
         return isOfSource(etcdctlVariable(name)) && !environment.value(name).isEmpty();
     };
-    return parser.isSet(u"profile"_s) || parser.isSet(u"snapshot"_s) || parser.isSet(u"fingerprint"_s) ||
-           std::ranges::any_of(connectionOptions(), isFlagGiven) ||
+    const bool hasOwnFlag =
+        parser.isSet(u"profile"_s) || parser.isSet(u"snapshot"_s) || parser.isSet(u"fingerprint"_s);
+    return hasOwnFlag || std::ranges::any_of(connectionOptions(), isFlagGiven) ||
            std::ranges::any_of(variableNames(environment), isVariableGiven);
 }
 

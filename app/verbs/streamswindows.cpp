@@ -53,9 +53,9 @@ bool isPipeClosed(HANDLE handle)
             GetProcAddress(GetModuleHandleW(L"ntdll.dll"), "NtQueryInformationFile")));
     IO_STATUS_BLOCK status{};
     FILE_PIPE_LOCAL_INFORMATION pipe{};
-    return query && GetFileType(handle) == FILE_TYPE_PIPE &&
-           query(handle, &status, &pipe, sizeof pipe, FilePipeLocalInformation) == 0 &&
-           (pipe.NamedPipeState == disconnected || pipe.NamedPipeState == closing);
+    const bool hasState = query && GetFileType(handle) == FILE_TYPE_PIPE &&
+                          query(handle, &status, &pipe, sizeof pipe, FilePipeLocalInformation) == 0;
+    return hasState && (pipe.NamedPipeState == disconnected || pipe.NamedPipeState == closing);
 }
 
 /// Goes past the C runtime, which would turn "\n" into "\r\n". After a failure, see GetLastError().

@@ -26,7 +26,7 @@ constexpr std::array endingSignals{SIGINT, SIGTERM, SIGHUP};
 volatile std::sig_atomic_t receivedSignal = 0;
 std::array<int, 2> signalPipe{-1, -1};
 
-void noteSignal(int number)
+void recordSignal(int number)
 {
     receivedSignal = number;
     [[maybe_unused]] const ssize_t written = ::write(signalPipe[1], "!", 1);
@@ -105,7 +105,7 @@ SignalGuard::SignalGuard()
         ::sigaction(number, nullptr, &action);
         if (action.sa_handler == SIG_IGN) // as under nohup
             continue;
-        action.sa_handler = noteSignal;
+        action.sa_handler = recordSignal;
         action.sa_flags = int(SA_RESETHAND | SA_RESTART);
         ::sigaction(number, &action, nullptr);
     }

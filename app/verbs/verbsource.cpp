@@ -293,8 +293,8 @@ void VerbSource::connectToCluster()
         // A remote link gets the time for a second status call, which comes over a new connection.
         const LinkSpeed speed = link().keys().store().linkSpeed();
         const qint64 patience = qint64(m_settings.callTimeout) * (speed.isRemote ? 2 : 1);
-        if (!(speed.isRemote && speed.isBusy) && link().pulse().silence() >= patience &&
-            (error->kind == ErrorKind::Timeout || error->kind == ErrorKind::Network))
+        const bool isUnreachable = error->kind == ErrorKind::Timeout || error->kind == ErrorKind::Network;
+        if (isUnreachable && !(speed.isRemote && speed.isBusy) && link().pulse().silence() >= patience)
             m_console.fail(failureText(*error));
     });
     m_console.showProgress([] { return tr("Connecting…"); });
@@ -421,8 +421,8 @@ QStringList VerbSource::omissions() const
         sentences += absence;
     if (const SnapshotInfo *const files = m_session->snapshot(); files && !m_request.choice.readsLoosePages) {
         const std::optional<DatabaseLoss> &loss = files->facts().loss;
-        const MemberFiles *const member = m_snapshot->member().get();
-        if (loss && (loss->isEndLost || !loss->gaps.empty()) && (!member || !member->databaseName.isEmpty()))
+        const bool hasDatabase = !m_snapshot->member() || !m_snapshot->member()->databaseName.isEmpty();
+        if (loss && (loss->isEndLost || !loss->gaps.empty()) && hasDatabase)
             sentences += tr("Unreferenced pages may have more keys. To search them, use --salvage=uncertain "
                             "--unused-pages.");
     }

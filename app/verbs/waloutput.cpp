@@ -62,8 +62,9 @@ QString walStatusText(const WalRow &row)
     const Kind kind = row.request.kind;
     if (row.outcome.effect == Effect::Unknown || kind == Kind::Access)
         return WalTableText::tr("unknown");
-    if (row.outcome.effect == Effect::NoChange &&
-        (kind == Kind::Put || kind == Kind::Delete || kind == Kind::Txn || kind == Kind::RevokeLease))
+    const bool canChangeKeys =
+        kind == Kind::Put || kind == Kind::Delete || kind == Kind::Txn || kind == Kind::RevokeLease;
+    if (row.outcome.effect == Effect::NoChange && canChangeKeys)
         return WalTableText::tr("unchanged");
     return row.status == RequestStatus::Applied ? WalTableText::tr("applied") : WalTableText::tr("agreed");
 }
