@@ -23,8 +23,9 @@ void LiveFeed::followLag()
 {
     constexpr qint64 shortBacklog = 3'000; // ms; a shorter backlog is awaited, as polling loses changes
     constexpr qint64 calmTime = 120'000;   // ms of watching after which the retry backoff is reset
-    if (!m_lag->isBehind() || !m_store.linkSpeed().isRemote || !m_store.features().history || isReading() ||
-        m_lag->timeToCatchUp() <= std::max(listingTime(), shortBacklog)) {
+    const bool mayPoll =
+        m_lag->isBehind() && m_store.linkSpeed().isRemote && m_store.features().history && !isReading();
+    if (!mayPoll || m_lag->timeToCatchUp() <= std::max(listingTime(), shortBacklog)) {
         emit lagChanged();
         return;
     }

@@ -101,7 +101,8 @@ void KeyBrowser::updateHeads()
     const TypedKey typed = isSearch ? m_search->typedKey() : TypedKey();
     const bool isLoaded = m_keys.index().find(typed.bytes) || folderNamed(typed.bytes);
     const bool isNoName = describesKeys(m_search->query()) && m_found->rowCount() > 0 && !isLoaded;
-    m_exact->setVisible(isSearch && !isNoName && typed.problem.isEmpty() && (isLoaded || !isWide()));
+    const bool isKeyName = !isNoName && typed.problem.isEmpty();
+    m_exact->setVisible(isSearch && isKeyName && (isLoaded || !isWide()));
     if (m_exact->isHidden())
         return;
     const bool isFolder = !m_keys.index().find(typed.bytes) && folderNamed(typed.bytes);
@@ -145,8 +146,9 @@ bool KeyBrowser::meansExactKey() const
         return true;
     if (describesKeys(m_search->query()) && m_found->hasMatches())
         return false;
-    return m_search->isAddress() || m_search->reading() == SearchReading::Kind::Pasted ||
-           (!m_found->hasMatches() && !m_found->isSearching() && looksLikeKey());
+    const bool namesKey = m_search->isAddress() || m_search->reading() == SearchReading::Kind::Pasted;
+    const bool hasFoundNothing = !m_found->hasMatches() && !m_found->isSearching();
+    return namesKey || (hasFoundNothing && looksLikeKey());
 }
 
 void KeyBrowser::enter(bool exactly)

@@ -41,8 +41,9 @@ QList<QuerySubject> ColumnCheck::doubtfulColumns() const
         return {};
     QList<QuerySubject> columns = m_search.layout().columns;
     columns.removeIf([&](const QuerySubject &column) {
-        return column.kind != QuerySubject::Kind::Field || m_present.contains(column) ||
-               !kubectlHeading(column.path).isEmpty() || search.query().subjects().contains(column) ||
+        const bool isPlainField =
+            column.kind == QuerySubject::Kind::Field && kubectlHeading(column.path).isEmpty();
+        return !isPlainField || m_present.contains(column) || search.query().subjects().contains(column) ||
                search.tally().found.find(column.path).count > 0;
     });
     return columns;

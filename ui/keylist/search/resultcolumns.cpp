@@ -126,8 +126,9 @@ QString subjectTitle(const QuerySubject &subject, const QList<QuerySubject> &oth
     if (!kubectlHeading(path).isEmpty())
         return subjectName(subject);
     const QByteArray last = path.last();
-    const bool saysLittle = last == "name" || last.isEmpty() || (last[0] >= '0' && last[0] <= '9') ||
-                            path.value(path.size() - 2) == "labels";
+    const bool startsWithDigit = !last.isEmpty() && last[0] >= '0' && last[0] <= '9';
+    const bool saysLittle =
+        last == "name" || last.isEmpty() || startsWithDigit || path.value(path.size() - 2) == "labels";
     qsizetype names = std::min<qsizetype>(saysLittle ? 2 : 1, path.size());
     const auto endsAlike = [&](const QuerySubject &other) {
         return other != subject && other.path.size() >= names && other.path.last(names) == path.last(names);

@@ -12,7 +12,7 @@ namespace etcdscope {
 KeyContext KeyContext::forChecking() const
 {
     KeyContext context = *this;
-    context.target = navigator.announcedTarget();
+    context.target = navigator.currentTarget();
     context.hasSeveral = navigator.hasSeveral();
     return context;
 }
@@ -21,7 +21,6 @@ KeyContext KeyContext::forRunning(bool checked) const
 {
     page.flush();
     KeyContext context = forChecking();
-    context.target = navigator.currentTarget();
     context.isChecked = checked;
     return context;
 }

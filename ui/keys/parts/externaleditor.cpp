@@ -60,9 +60,10 @@ struct ExternalEditor::Prepared
 
     [[nodiscard]] bool hasSecret(const QByteArray &value) const
     {
-        return hasSecretParts(value, record.encoding) || isEncrypted(value) ||
-               isAnySecret(record.draft.key, value) || richContentOf(value) == RichContent::Token ||
-               coveredSecret(value, withoutSecretRules(record.encoding)) ||
+        const bool isKnownSecret = hasSecretParts(value, record.encoding) || isEncrypted(value) ||
+                                   isAnySecret(record.draft.key, value) ||
+                                   richContentOf(value) == RichContent::Token;
+        return isKnownSecret || coveredSecret(value, withoutSecretRules(record.encoding)) ||
                SecretFilter{.rules = record.encoding.secrets}.withholds(record.draft.key, value);
     }
 };

@@ -192,8 +192,9 @@ bool KeyNavigator::meansResults(ResultAction action) const
 {
     if (!m_browser.search().isActive() || m_parts.coversList())
         return false;
-    return (action != ResultAction::Watch && action != ResultAction::Delete) || m_browser.isWide() ||
-           m_hasSeveral || currentTarget().kind == KeyTarget::Kind::None;
+    const bool isOfferedByPage = action == ResultAction::Watch || action == ResultAction::Delete;
+    return !isOfferedByPage || m_browser.isWide() || m_hasSeveral ||
+           currentTarget().kind == KeyTarget::Kind::None;
 }
 
 void KeyNavigator::actOnResults(ResultAction action)

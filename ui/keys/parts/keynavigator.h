@@ -42,7 +42,6 @@ public:
     /// Whether commands act on shownTarget(), because the list is covered or its current row is another one.
     [[nodiscard]] bool isOffList() const;
     [[nodiscard]] KeyTarget currentTarget() const;
-    [[nodiscard]] KeyTarget announcedTarget() const { return currentTarget(); }
     [[nodiscard]] SelectedKeys selection() const;
     [[nodiscard]] bool hasSeveral() const { return m_hasSeveral; }
     void announceCurrent() { emit announced(currentTarget()); }
