@@ -62,13 +62,13 @@ bool isArchiveFile(const QByteArray &head)
     return packing == u"zip" || packing == u"tar";
 }
 
-/// Its values may look like any other kind of file.
+/// Tested first, because the values in an export may look like any other kind of file.
 bool isExportFile(const QByteArray &head)
 {
     return headMatches(head, R"(\A\s*(# )?\{"format":"etcdscope-export")");
 }
 
-/// The first event may be longer than the head.
+/// If the first event is longer than `head`, its JSON cannot be parsed, so only its start is matched.
 bool isRecordingFile(const QByteArray &head)
 {
     const QJsonObject line = firstJsonLine(head);
@@ -81,7 +81,7 @@ bool isScriptExportFile(const QByteArray &head)
     return headMatches(head, R"(\A#!.*\n# \{"format":"etcdscope-export")");
 }
 
-/// After the length of the first record comes its type, which is that of a checksum.
+/// A WAL segment starts with an 8-byte record length, and then a record of the type CRC.
 bool isWriteAheadFile(const QByteArray &head)
 {
     return hasBytesAt(head, 8, "\x08\x04\x10");
@@ -92,7 +92,7 @@ bool isPemFile(const QByteArray &head)
     return head.trimmed().startsWith("-----BEGIN ");
 }
 
-/// Also a broken one: as a file of keys, its secrets would be offered for import.
+/// A malformed EncryptionConfiguration counts too. Otherwise its secrets would be offered for import as keys.
 bool isEncryptionFile(const QByteArray &head)
 {
     using enum EncryptionFileError::Cause;
@@ -110,14 +110,14 @@ struct FileSignature
     bool (*matches)(const QByteArray &head);
 };
 
-/// For the start of the file as it is stored. The first match counts.
+/// These are tested on the first raw bytes of a file. The first match wins.
 constexpr std::array fileSignatures{
     FileSignature{FileKind::Snapshot, isBoltFile},
-    FileSignature{FileKind::Snapshot, isArchiveFile}, // its opening says what else is in it
+    FileSignature{FileKind::Snapshot, isArchiveFile}, // opening it shows what it really holds
     FileSignature{FileKind::WriteAheadLog, isWriteAheadFile},
 };
 
-/// For the start of its text, unpacked and in UTF-8.
+/// These are tested on the start of a file's text, after decompression and conversion to UTF-8.
 constexpr std::array textSignatures{
     FileSignature{FileKind::Keys, isExportFile},
     FileSignature{FileKind::Recording, isRecordingFile},
@@ -126,7 +126,7 @@ constexpr std::array textSignatures{
     FileSignature{FileKind::EncryptionConfiguration, isEncryptionFile},
 };
 
-/// The import says so itself if a newer version has written the file.
+/// A connections file from a newer version counts too, so that the import can explain why it cannot read it.
 bool holdsConnections(const QByteArray &content)
 {
     const auto ours = ProfileDocument::fromBytes(content);
@@ -134,8 +134,8 @@ bool holdsConnections(const QByteArray &content)
            ForeignConnections::read(content);
 }
 
-/// Commands and variables of etcdctl, and the settings of a server, would also pass for .env or YAML. In
-/// other formats of keys, such words can only be in a value.
+/// Whether the text has etcdctl commands or variables, or server settings. Such a text may be mistaken for a
+/// format in `lookAlikes`. In any other key format, these words can only be part of a value.
 bool holdsCommands(const QByteArray &text, std::optional<ImportFormat> format)
 {
     using enum ImportFormat;
@@ -148,7 +148,7 @@ bool holdsCommands(const QByteArray &text, std::optional<ImportFormat> format)
            ProfileImport::fromText(QString::fromUtf8(text)).profile != Profile();
 }
 
-/// A folder of keys may have a file called "db" too.
+/// The name "db" is not enough, because a folder of exported keys may have such a file too.
 bool isMemberDatabase(const QFileInfo &database)
 {
     if (!database.isFile())
@@ -158,7 +158,7 @@ bool isMemberDatabase(const QFileInfo &database)
            (file.open(QIODevice::ReadOnly) && isBoltFile(file.read(fileHeadSize)));
 }
 
-/// The folder above "wal" or "snap", if that is of a member; otherwise empty.
+/// If `folder` is a member's "wal" or "snap" folder, returns its parent. Otherwise returns an empty path.
 QString dataDirectoryAbove(const QDir &folder)
 {
     const QString above = QFileInfo(folder.absolutePath()).path();
@@ -171,7 +171,6 @@ QString dataDirectoryAbove(const QDir &folder)
     return isPart && isDataDirectory(above) ? above : QString();
 }
 
-/// The user may choose the data directory or a folder in it.
 RecognisedFile recogniseFolder(const QString &path)
 {
     if (!QFileInfo(path).isReadable())
@@ -187,7 +186,7 @@ RecognisedFile recogniseFolder(const QString &path)
     return {.kind = hasLog ? FileKind::OtherFolder : FileKind::KeyFolder, .path = path};
 }
 
-/// A file in another character set is recognised all the same; its reader then asks about that.
+/// If the file is not UTF-8, retries with the guessed character set, and stores that in `options`.
 QByteArray textHeadOf(const QString &path, TextOptions &options)
 {
     TextInput input(path, options);
@@ -198,7 +197,7 @@ QByteArray textHeadOf(const QString &path, TextOptions &options)
     return TextInput(path, options).peek(fileHeadSize);
 }
 
-/// The packing that is left after one layer of gzip or zstd; empty if there is none.
+/// The archive or compression format that remains after one layer of gzip or zstd is removed; empty if none.
 QString remainingPacking(const QString &path)
 {
     TextInput input(path);
@@ -238,9 +237,9 @@ RecognisedFile recogniseFile(const QString &path)
     const QFileInfo info(path);
     if (info.isDir())
         return recogniseFolder(path);
-    if (!info.isFile()) // to open a pipe or a device could block for ever
+    if (!info.isFile()) // opening a pipe or a device could block forever
         return {.kind = info.exists() ? FileKind::Unknown : FileKind::Missing, .path = path};
-    // Its content may be what is damaged.
+    // A WAL segment is recognised by its name and folder, because its content may be damaged.
     if (const QString above = info.suffix() == u"wal" ? dataDirectoryAbove(info.dir()) : QString();
         !above.isEmpty())
         return {.kind = FileKind::DataDirectory, .path = above};

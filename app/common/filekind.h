@@ -10,31 +10,30 @@ struct RecognisedFile
 {
     enum class Kind {
         // These can be opened.
-        Snapshot, ///< also a packed one, and any zip or tar
+        Snapshot, ///< also a compressed one, and any zip or tar
         DataDirectory,
         Keys,      ///< in any format that can be imported
         KeyFolder, ///< a file for each key
         Recording,
         ServerLog,
-        Connections,             ///< exported by this program or another, or commands and variables
+        Connections,             ///< a connections export of this or another program, or etcdctl commands
         EncryptionConfiguration, ///< of a Kubernetes API server
-        // These can only be named.
-        Packed,        ///< in a way that is not read, or damaged
-        Script,        ///< an export as commands of etcdctl
-        PlainOutput,   ///< of etcdctl
-        WriteAheadLog, ///< outside of a data directory
-        Certificate,   ///< or a key
-        OtherFolder,   ///< with files of a write-ahead log, outside of a data directory
+        // These cannot be opened. They are recognised so that a message can say what the file is.
+        Packed,        ///< compressed in an unsupported format, or damaged
+        Script,        ///< keys exported as etcdctl commands
+        PlainOutput,   ///< etcdctl's plain text output
+        WriteAheadLog, ///< a WAL segment outside a data directory
+        Certificate,   ///< or a private key, in PEM
+        OtherFolder,   ///< has WAL segments, but is not part of a data directory
         Unknown,
         Missing,
         Unreadable,
     };
 
     Kind kind = Kind::Unknown;
-    QString path = {}; ///< to read: for a part of a data directory, that directory
-    qint64 size = 0;   ///< bytes, of that file
-    QString detail =
-        {}; ///< for Unreadable, the words of the operating system; for Packed, a packing that is not read
+    QString path = {};   ///< what to open; if the user chose a part of a data directory, that directory
+    qint64 size = 0;     ///< bytes of the file at `path`
+    QString detail = {}; ///< Unreadable: the system's error text. Packed: the unsupported format.
 };
 
 /// Reads the start of the file, and all of it only if it may hold connections. Blocks.

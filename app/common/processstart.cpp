@@ -37,7 +37,7 @@ std::optional<int> prepareProcess(const char *name, int argc, char **argv)
         return status;
     // OpenSSL would clean up at exit while a worker's thread is still ending, which crashes that thread.
     OPENSSL_init_crypto(OPENSSL_INIT_NO_ATEXIT, nullptr);
-    QCoreApplication::setApplicationName(QStringLiteral("etcdscope")); // both programs share its folders
+    QCoreApplication::setApplicationName(QStringLiteral("etcdscope")); // both programs use the same folders
     nameOfProgram = name;
     return std::nullopt;
 }
@@ -52,14 +52,14 @@ namespace {
 
 bool hasBorrowedConsole = false;
 
-/// Null if there is none. Explorer passes a monitor in the place of standard output.
+/// Null if `handle` is not a stream. For example, Explorer passes a monitor handle as standard output.
 HANDLE usableStream(HANDLE handle)
 {
     return handle && handle != INVALID_HANDLE_VALUE && GetFileType(handle) != FILE_TYPE_UNKNOWN ? handle
                                                                                                 : nullptr;
 }
 
-/// Tells etcdscope.exe from etcdscope.com, whatever their names are.
+/// Whether this is the GUI program (etcdscope.exe) or the console one (etcdscope.com), even if renamed.
 bool isProgramWithWindows()
 {
     const auto *const image = reinterpret_cast<const char *>(GetModuleHandleW(nullptr));
@@ -73,7 +73,7 @@ bool isProgramWithWindows()
 QStringList takeArguments(int &argc, char **)
 {
     argc = qMin(argc, 1);
-    QStringList arguments{programName()}; // messages name what to type, not the .exe
+    QStringList arguments{programName()}; // messages show the command to type, without .exe
     int count = 0;
     wchar_t **const words = CommandLineToArgvW(GetCommandLineW(), &count);
     for (int i = 1; words && i < count; ++i)

@@ -12,20 +12,19 @@ namespace etcdscope {
 /// The first step of both programs. `name` is a literal, which programName() then returns. If ssh has started
 /// this process for a prompt, the prompt is handled here, and the result is the exit status.
 [[nodiscard]] std::optional<int> prepareProcess(const char *name, int argc, char **argv);
-/// "etcdscope" or "etcdscope-cli", for messages and examples.
 [[nodiscard]] QString programName();
 
 /// The arguments of the process, with the name of the program first.
 ///
-/// On Windows they come from the wide command line, and `argc` becomes 1. Qt looks for its own options, such
-/// as -platformpluginpath, also after `--`, and a link with a quote in it can add arguments there.
+/// On Windows they come from the wide command line, and `argc` becomes 1 to hide them from Qt. Qt obeys
+/// options such as -platformpluginpath even after `--`, and a crafted URL with a quote could inject them.
 [[nodiscard]] QStringList takeArguments(int &argc, char **argv);
 
 /// Windows gives etcdscope.exe no console. This joins that of the parent, if it has one, and points standard
 /// output and error to it unless they are redirected. Closing that console then ends the process.
 void borrowParentConsole();
-/// Whether borrowParentConsole() has joined a console. A shell does not wait for a program with windows, so
-/// it reads the keyboard and draws its prompt meanwhile.
+/// Whether borrowParentConsole() has joined a console. The shell does not wait for a GUI program, so the
+/// shell keeps reading the keyboard and drawing its prompt on that console.
 [[nodiscard]] bool isConsoleBorrowed();
 
 /// Prints to stdout or stderr. On Windows, a message box shows the text if the process has no such stream.

@@ -7,7 +7,7 @@
 
 namespace etcdscope {
 
-/// A widget of the key space that the Keys workspace shows. Null while the session has not opened.
+/// Finds a child widget in the current view of the Keys page. Null until the session has opened.
 template<class Part> [[nodiscard]] Part *keysPart(const SessionView &view, const QString &name = {})
 {
     const auto *const keys = qobject_cast<KeysWorkspace *>(view.workspace("keys"));

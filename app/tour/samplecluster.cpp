@@ -34,7 +34,7 @@ QByteArray sampleText(const Datum &map, std::string_view name)
     return map.find(name) ? map.find(name)->bytes() : QByteArray();
 }
 
-/// Removes a member, and returns its text.
+/// Removes the field `name` from the map, and returns its text.
 QByteArray takeSampleText(Datum &map, std::string_view name)
 {
     QByteArray text = sampleText(map, name);
@@ -45,7 +45,7 @@ QByteArray takeSampleText(Datum &map, std::string_view name)
     return text;
 }
 
-/// The fieldsV1 of a writer that has set all but what the cluster assigns. A list counts as one field.
+/// Builds `managedFields.fieldsV1` with all fields except those in `assigned`. A list counts as one field.
 Datum sampleFieldSet(const Datum &value)
 {
     static const QByteArrayList assigned{"apiVersion", "kind",      "name",       "namespace",
@@ -72,7 +72,8 @@ QByteArray sampleObjectKey(const Datum &object)
            sampleText(metadata, "name");
 }
 
-/// Adds what an API server adds. `references` lead to the former objects, by "NAMESPACE/KIND/NAME".
+/// Adds the metadata that an API server would add. `references` collects an owner reference for each object
+/// so far, by "NAMESPACE/KIND/NAME".
 void completeSampleObject(Datum &object, Datum &metadata, QHash<QByteArray, Datum> &references)
 {
     const QByteArray scope = sampleText(metadata, "namespace") + '/';
@@ -118,7 +119,7 @@ SampleCluster sampleCluster()
         const QByteArrayList encrypted = takeSampleText(metadata, "encrypted").split('/');
         completeSampleObject(object, metadata, references);
         QByteArray value = encodeValue({.encoding = {.format = "kubernetes"}}, object).bytes;
-        if (key.endsWith("/sales-report")) // the encoder refuses this, as it should
+        if (key.endsWith("/sales-report")) // plants an invalid quantity, which the encoder would refuse
             value.replace("2Gi", "2GB");
         if (encryption && encrypted.size() == 2)
             value = encryption->encrypt(value, key, {encrypted[0], encrypted[1]}).value_or(QByteArray());

@@ -13,14 +13,14 @@ namespace etcdscope {
 /// The playground's Kubernetes cluster, from resources/playground-cluster.
 struct SampleCluster
 {
-    /// As an API server stores them. A key that occurs twice has these versions, in this order.
+    /// The encoded objects. If a key occurs twice, each entry is one version of it, oldest first.
     std::vector<SampleKey> keys = {};
-    /// Those of the namespace staging, which are deleted afterwards.
+    /// The keys of the namespace "staging". They are deleted after `keys` are written.
     QByteArrayList deletedKeys = {};
 };
 
 [[nodiscard]] SampleCluster sampleCluster();
-/// The text of the file that decrypts its Secrets.
+/// The EncryptionConfiguration that decrypts the Secrets of the sample cluster.
 [[nodiscard]] QByteArray sampleEncryptionConfiguration();
 
 } // namespace etcdscope

@@ -14,7 +14,7 @@ namespace etcdscope {
 
 namespace {
 
-/// Each put gets a revision, and the deletions of a stop share one. Returns the values, one after the other.
+/// Each put gets its own revision; the deletions of one TourStop share one. Returns all values concatenated.
 QByteArray appendSamples(const std::vector<TourStop> &stops, SnapshotContents &contents)
 {
     QByteArray values;
@@ -47,7 +47,7 @@ Result<QString> writeSampleSnapshot(const std::vector<TourStop> &stops, const QS
 {
     SnapshotContents contents;
     contents.makeEmpty();
-    // The writer takes the values from a file.
+    // writeSnapshot() reads the values from a file.
     const QString valuesPath = QDir(folder).filePath(QStringLiteral("values"));
     if (const auto saved =
             WholeFile(valuesPath, WholeFile::Rights::Owner).write(appendSamples(stops, contents));

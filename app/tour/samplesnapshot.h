@@ -10,8 +10,8 @@
 
 namespace etcdscope {
 
-/// Writes the keys of `stops` with their history as a snapshot into `folder`, and returns its path. Leases,
-/// locks and users are left out. Blocks.
+/// Writes the sample keys and their history as a snapshot into `folder`, and returns its path. Leases, locks
+/// and users are left out. Blocks.
 [[nodiscard]] Result<QString> writeSampleSnapshot(const std::vector<TourStop> &stops, const QString &folder);
 
 } // namespace etcdscope

@@ -19,11 +19,11 @@ using WriterSteps = std::vector<std::function<Call<void>()>>;
 
 constexpr std::chrono::seconds tickInterval(1);
 constexpr std::chrono::seconds clientInterval(5);
-constexpr int fillAttempts = 5; // a busy computer may cause an election
+constexpr int fillAttempts = 5; // on a busy computer, a leader election can make an attempt fail
 constexpr size_t batchesAtOnce = 8;
-constexpr qint64 emptyingSecond = 8; // the tab has loaded the keys by then
+constexpr qint64 emptyingSecond = 8; // when emptiedFolders are deleted; the tab has loaded by then
 
-// Well below what etcd takes in one request, so that one write does not hold up the others.
+// Well below etcd's request size limit, so that one large write does not delay the others.
 constexpr qsizetype batchBytes = 256 * 1024;
 
 } // namespace
@@ -58,7 +58,6 @@ SampleWriter::~SampleWriter()
     m_session.disconnect(this);
 }
 
-/// Waits until it is known whether the server has the v2 API.
 void SampleWriter::startFilling()
 {
     if (m_session.firstLink() && !m_session.isLookingForMore() && !std::exchange(m_hasStarted, true))
@@ -159,13 +158,13 @@ Call<void> SampleWriter::writeAccounts()
 {
     return forEachCall(m_accounts.size(), 1, this, [this](size_t index) {
         return link().access()->change(m_accounts[index]).transform([](const Result<void> &changed) {
-            // An earlier attempt may have come this far.
+            // An earlier attempt may have created this user or role already.
             return !changed && changed.error().kind == ErrorKind::AlreadyExists ? Result<void>() : changed;
         });
     });
 }
 
-/// A client that has just found its lease gone sits out this turn, so that another one takes its keys.
+/// A client whose lease was revoked writes nothing in this turn, so another client can take over its lock.
 Call<void> SampleWriter::runClients()
 {
     return forEachCall(m_clients.size(), 1, this, [this](size_t index) {
@@ -202,7 +201,7 @@ Call<void> SampleWriter::createKeys(const Client &client)
                 create.conditions.push_back(Condition::absent(key));
             else
                 create.failure.emplace_back(PutStep{key, sample.otherValue, lease});
-            // A full cluster refuses this, but the other clients still have to renew their leases.
+            // NOSPACE is ignored here, because the other clients must still renew their leases.
             return link().keys().store().commit(create).transform(
                 [](const Result<TransactionResult> &created) {
                     return created || created.error().kind == ErrorKind::NoSpace
@@ -215,7 +214,7 @@ Call<void> SampleWriter::createKeys(const Client &client)
 void SampleWriter::tick()
 {
     if (m_writing.isActive())
-        return; // etcd is slow or away; what it missed is not made up for
+        return; // the previous write is still running, so this tick is skipped
     const SampleTick now = sampleTick(m_second);
     const auto commit = [this, now] {
         Transaction change;

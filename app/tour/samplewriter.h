@@ -16,9 +16,9 @@
 
 namespace etcdscope {
 
-/// Writes everything that the playground writes: the data of the tour, a few changes every second, and the
-/// keys of the sample clients. It has a session of its own. So the user's tab logs none of these requests,
-/// and its read-only switch does not stop them. Destroying the writer ends all of it.
+/// Writes all sample data of the playground: the initial keys, a few changes every second, and the keys of
+/// the sample clients. It has its own session, so the user's tab logs none of these requests, and the tab's
+/// read-only switch does not stop them. Destroying the writer ends all writing.
 class SampleWriter final : public QObject
 {
     Q_OBJECT
@@ -29,14 +29,14 @@ public:
     SampleWriter(const EndpointSet &endpoints, const std::vector<TourStop> &stops);
     ~SampleWriter() override;
 
-    /// For other requests that are not the user's. Only after filled().
+    /// The writer's own connection, for other playground requests. Valid only after filled().
     [[nodiscard]] Link &link() const { return *m_session.firstLink(); }
 
 signals:
-    /// The data of all stops is written.
+    /// The initial sample data has been written.
     void filled();
     void failed(const etcdscope::Error &error);
-    /// The cluster has taken the changes of a second.
+    /// Emitted each second, when that second's sample changes have been written.
     void ticked();
 
 private:

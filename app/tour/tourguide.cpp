@@ -41,7 +41,7 @@ TourGuide::TourGuide(SessionView &view, TroubleMenu &scenarios)
               {QStringLiteral("leader"), tr("Stop the leader"), tr("Under Scenarios, choose Stop Leader.")}}
 {
     connect(&scenarios, &TroubleMenu::leaderStopped, this, [this] { tick(Leader); });
-    // The view makes its pages one by one, and the v2 API may join later.
+    // Pages are created one by one, and a v2 link may be added later, so connect again each time.
     connect(&view, &SessionView::actionsChanged, this, &TourGuide::followPages, Qt::QueuedConnection);
     connect(&view.session(), &Session::linkAdded, this, &TourGuide::followPages, Qt::QueuedConnection);
     followPages();
@@ -93,7 +93,7 @@ void TourGuide::noteWrite(quint64 run)
     const JournalRun *const written = static_cast<const Journal *>(sender())->find(run);
     if (written && written->tag.kind == RunTag::Kind::Undo)
         tick(Undo);
-    else if (written && written->summary().changed > 0) // a table saves without a draft
+    else if (written && written->summary().changed > 0) // saving a table cell creates no draft
         tick(Edit);
 }
 
@@ -124,7 +124,7 @@ void TourGuide::tick(Step step)
     }
 }
 
-/// Goes to the place of the step, and leaves the deed to the user.
+/// Shows the page on which the step is done. The user then performs the step.
 void TourGuide::showMe(int step)
 {
     m_current = step;
@@ -147,7 +147,7 @@ void TourGuide::showMe(int step)
         if (auto *const field = qobject_cast<QueryField *>(m_view.window()->focusWidget()))
             field->setQuery({.pattern = {QLatin1String(sampleQuery)}});
     } else if (step == Watch) {
-        if (Workspace *const watch = showPage("watch"); watch->saveState().isEmpty()) // all are removed
+        if (Workspace *const watch = showPage("watch"); watch->saveState().isEmpty()) // no watch is left
             watch->showItem(ToWatch{.item = livePrefix, .isFolder = true});
     } else if (step == Lock) {
         showPage("locks");
@@ -159,7 +159,7 @@ void TourGuide::showMe(int step)
 
 bool TourGuide::eventFilter(QObject *watched, QEvent *event)
 {
-    // A pane changes its size when the checklist leaves it. Going back for that reason would never end.
+    // Moving the checklist out of a pane resizes that pane. Reacting to this would move it back, in a loop.
     const bool mayMove =
         qobject_cast<Workspace *>(watched) || !m_panel || !qobject_cast<Workspace *>(m_panel->parent());
     if (event->type() == QEvent::Show || event->type() == QEvent::Hide ||
@@ -174,7 +174,7 @@ void TourGuide::placeSoon()
         QMetaObject::invokeMethod(this, &TourGuide::place, Qt::QueuedConnection);
 }
 
-/// The checklist joins the layout of a pane. Floating above the page, it would cover buttons and sheets.
+/// Puts the checklist into a pane's layout. As an overlay, it would cover buttons and sheets.
 void TourGuide::place()
 {
     m_willPlace = false;
@@ -203,8 +203,8 @@ void TourGuide::place()
     }
 }
 
-/// Returns the left one of two panes. Returns the whole page if it has only one, or too little room for the
-/// steps in one column.
+/// Returns the widget that should hold the checklist: the left pane of the page's splitter, or the whole page
+/// if there is no splitter or that pane is too small.
 QWidget *TourGuide::paneOf(QWidget &page)
 {
     constexpr int minLines = 34;

@@ -11,20 +11,18 @@ namespace etcdscope {
 class SessionView;
 class TroubleMenu;
 
-/// Runs the tour in the playground's tab. It keeps the checklist on the page in front, leads to each step,
-/// and ticks a step when the user has done it, in any order and also while the checklist is closed.
+/// Runs the tour in the playground's tab. It moves the checklist to the current page, navigates to a step on
+/// request, and marks a step when the user has done it, in any order and also while the checklist is closed.
 class TourGuide final : public QObject
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(TourGuide)
 
 public:
-    /// Both are borrowed. Destroy this object as soon as one of them is gone. The checklist is closed at
-    /// first.
+    /// Destroy this object as soon as `view` or `scenarios` is gone. The checklist starts closed.
     TourGuide(SessionView &view, TroubleMenu &scenarios);
     ~TourGuide() override;
 
-    /// Shows the checklist, with the ticks so far.
     void open();
 
 protected:
@@ -48,8 +46,8 @@ private:
     SessionView &m_view;
     TroubleMenu &m_scenarios;
     QList<TourStep> m_steps;     // in the order of Step
-    int m_current = Edit;        // -1 = all are done
-    QPointer<TourPanel> m_panel; // its pane owns it, and may be destroyed
+    int m_current = Edit;        // an index into m_steps; -1 = all are done
+    QPointer<TourPanel> m_panel; // its parent pane may delete it
     bool m_isOpen = false;
     bool m_willPlace = false;
 };

@@ -22,7 +22,7 @@
 
 namespace etcdscope {
 
-/// The whole row is the button. It says "Show Me" while it is current, focused or under the pointer.
+/// One row of the checklist, clickable as a whole. It shows "Show Me" while current, focused or hovered.
 class TourPanel::StepButton final : public QAbstractButton
 {
 public:
@@ -179,7 +179,7 @@ void TourPanel::setColumns(int columns)
         m_grid->removeWidget(m_buttons[i]);
         m_grid->addWidget(m_buttons[i], i % rows, i / rows);
     }
-    // Room for a longer hint, which would otherwise move the steps under the pointer.
+    // Reserve space for a long hint. Otherwise a new hint would shift the steps under the mouse pointer.
     m_hint->setMinimumHeight((columns == 1 ? 2 : 1) * fontMetrics().lineSpacing() + 10);
 }
 

@@ -9,7 +9,6 @@ class QLabel;
 
 namespace etcdscope {
 
-/// One line of the tour's checklist. The texts are translated.
 struct TourStep
 {
     QString id;    ///< its button has the object name "tour." + `id`
@@ -28,11 +27,10 @@ class TourPanel final : public QWidget
 public:
     TourPanel(const QList<TourStep> &steps, QWidget *parent);
 
-    /// Shows which of the same `steps` are done. `current` is an index, or -1 after the last step.
+    /// `steps` is the constructor's list with updated `isDone`. `current` is an index, or -1 if all are done.
     void showProgress(const QList<TourStep> &steps, int current);
 
 signals:
-    /// The user has clicked Show Me.
     void stepChosen(int index);
     void closeRequested();
 

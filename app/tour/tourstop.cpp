@@ -34,7 +34,7 @@ TourStop keysStop(const QString &folder)
     const SampleKey older{limits.key, limits.value.replace("\"refundDays\": 30", "\"refundDays\": 14")};
     limits.value.replace("\"perDay\": 10000.00", "\"perDay\": 5000.00");
     keys.insert(keys.end(), {older, newest});
-    // The objects come first, so that the namespace staging has a long life in the history.
+    // The Kubernetes objects are written first, so that the namespace "staging" exists for many revisions.
     const SampleCluster cluster = sampleCluster();
     keys.insert(keys.begin(), cluster.keys.begin(), cluster.keys.end());
     const auto decrypt =
@@ -58,7 +58,7 @@ TourStop watchStop()
             }};
 }
 
-/// Two database servers, as Patroni keeps them.
+/// The keys that Patroni would write for a PostgreSQL primary and its replica.
 TourStop leasesStop()
 {
     const auto server = [](const QByteArray &name) {
@@ -93,7 +93,7 @@ TourStop locksStop()
 
 TourStop clusterStop()
 {
-    constexpr int cached = 240; // enough for the timeline to tell of their deletion
+    constexpr int cached = 240; // enough keys for their deletion to appear as an event on the timeline
     std::vector<SampleKey> keys;
     keys.reserve(cached);
     for (int i = 0; i < cached; ++i)
@@ -122,7 +122,7 @@ TourStop accessStop()
     return {.workspace = "access", .accounts = std::move(changes)};
 }
 
-/// As a spreadsheet saves it, with a title and more columns than are needed.
+/// A CSV file as a spreadsheet program saves it, with a title row and an extra column.
 constexpr char sampleSheet[] = "Features for spring;;\r\n"
                                "key;value;owner\r\n"
                                "/staging/features/answer;42;alice\r\n"

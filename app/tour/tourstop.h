@@ -17,16 +17,16 @@ namespace etcdscope {
 class Link;
 class Workspace;
 
-/// A program of the sample shop. It keeps a lease alive, and creates each of its keys on that lease whenever
-/// the key does not exist. So it comes back after the user has broken its lock or revoked its lease.
+/// A simulated etcd client in the playground. It keeps a lease alive, and creates each of its keys on that
+/// lease whenever the key is missing. So it recovers after the user has broken its lock or revoked its lease.
 struct SampleClient
 {
     struct Key
     {
         QByteArray name;
         QByteArray value = {};
-        bool isQueue = false; ///< `name` is that of a lock or an election, see etcdLockKey()
-        /// With these, the key is written at every turn: `value` if they hold, else `otherValue`.
+        bool isQueue = false; ///< `name` is a lock or an election, and the key is made by etcdLockKey()
+        /// If not empty, the key is rewritten every turn: `value` if the conditions hold, else `otherValue`.
         std::vector<Condition> conditions = {};
         QByteArray otherValue = {};
     };
@@ -35,36 +35,34 @@ struct SampleClient
     std::vector<Key> keys;
 };
 
-/// The sample data that the playground has for one workspace.
+/// The playground's sample data for one page of the window.
 struct TourStop
 {
-    QByteArray workspace; ///< as WorkspaceSpec::id
-    /// A key that occurs several times gets these versions, in this order.
+    QByteArray workspace; ///< the page's WorkspaceSpec::id
+    /// If a key occurs several times, each entry is one version of it, oldest first.
     std::vector<SampleKey> keys = {};
-    QByteArrayList deletedKeys = {};        ///< they go in one step, after all `keys` are written
-    QByteArrayList emptiedFolders = {};     ///< their keys go some seconds later, while the tab looks on
+    QByteArrayList deletedKeys = {};        ///< deleted in one transaction, after all `keys` are written
+    QByteArrayList emptiedFolders = {};     ///< deleted a few seconds later, so that the tab sees it happen
     std::vector<SampleKey> v2Keys = {};     ///< left out where the server has no v2 API
-    std::vector<SampleClient> clients = {}; ///< they join their queues in this order
+    std::vector<SampleClient> clients = {}; ///< they queue for locks and elections in this order
     AccountChanges accounts = {};
-    /// Sets up what lives in the tab and not in the cluster. Called once, when the workspace has been made.
+    /// Sets up state of the tab, such as a watch or a filled form. Called once, when the page is created.
     std::function<void(Workspace &, Link &)> prepare = {};
 };
 
-/// The key that the playground opens on.
+/// The key that is selected when the playground opens.
 inline constexpr char limitsKey[] = "/config/payments/limits.json";
-/// The key whose value is welcomeText().
 inline constexpr char welcomeKey[] = "/welcome.txt";
-/// The keys that change every second.
+/// The prefix of the keys that change every second.
 inline constexpr char livePrefix[] = "/live/";
-/// The search that the tour proposes.
 inline constexpr char sampleQuery[] = "zone = north and weight >= 50";
 /// The password of all sample users, root included.
 inline constexpr char samplePassword[] = "tea";
 
-/// Returns the stops of the tour, in the order of the rail. Their `prepare` may put files into `folder`.
+/// Returns the sample data of all pages, in page order. Each `prepare` may put files into `folder`.
 [[nodiscard]] std::vector<TourStop> tourStops(const QString &folder);
 
-/// Returns a few lines about a playground with this many members; 0 = a snapshot of the sample keys.
+/// Returns the value of `welcomeKey` for a playground with this many members; 0 = the sample snapshot.
 [[nodiscard]] QString welcomeText(int members);
 
 } // namespace etcdscope

@@ -28,7 +28,7 @@ namespace etcdscope {
 
 namespace {
 
-// Topics of messages.
+// A new message in the tab replaces the earlier one with the same topic.
 constexpr char leaderTopic[] = "playground.leader";
 constexpr char membersTopic[] = "playground.members";
 constexpr char linkTopic[] = "playground.link";
@@ -40,13 +40,13 @@ constexpr char tableTopic[] = "playground.table";
 constexpr char ballastKey[] = "/reports/ballast";
 constexpr qsizetype ballastBytes = 1024 * 1024;
 
-// This would fill the quota in ten minutes, and ends after five.
+// The runaway writer scenario. At this rate it would fill the quota in ten minutes, but it stops after five.
 constexpr char runawayKey[] = "/reports/export-progress";
 constexpr qsizetype runawayBytes = 24 * 1024;
 constexpr int runawayInterval = 250; // milliseconds
 constexpr int runawayTurns = 1'200;
 
-/// The state of a job that saves its whole list of work at each step.
+/// Imitates a job that saves its whole to-do list at every step.
 QByteArray runawayValue(int turn)
 {
     QByteArray value = R"({"job":"export-orders","attempt":)" + QByteArray::number(turn) + R"(,"pending":[1)";
@@ -127,7 +127,7 @@ void TroubleMenu::addButton(MainWindow &window)
     m_button->setPopupMode(QToolButton::InstantPopup);
     auto *const menu = new QMenu(m_button);
     menu->setAccessibleName(m_button->text());
-    menu->setToolTipsVisible(true); // they say why something is not available
+    menu->setToolTipsVisible(true); // tooltips say why an action is disabled
     menu->addActions({m_stopLeader, m_startMembers, m_openFiles, m_cutLink, m_repairLink, m_split, m_rejoin,
                       m_fillQuota, m_startRunaway, m_stopRunaway});
     menu->addSeparator();
@@ -249,8 +249,8 @@ void TroubleMenu::setSplit(bool isSplit)
                                          [action = m_rejoin] { action->trigger(); }}}});
 }
 
-/// One key is overwritten again and again. So its history fills the database, and compaction and
-/// defragmentation are enough to make room.
+/// Overwrites one key many times. Only old revisions fill the database, so the user can recover by compaction
+/// and defragmentation, without deleting keys.
 void TroubleMenu::fillQuota()
 {
     Transaction put;
@@ -259,12 +259,12 @@ void TroubleMenu::fillQuota()
     const auto write = [this, put](size_t) {
         return m_writer.link().keys().store().commit(put).transform(
             [](const Result<TransactionResult> &written) {
-                // The load may cause an election.
+                // The load may cause a leader election. So go on after a write whose outcome is unknown.
                 return written || written.error().mayHaveHappened() ? Result<void>()
                                                                     : Result<void>(written.error());
             });
     };
-    // Twice the quota, because etcd learns the size of its database with a delay.
+    // Write up to twice the quota, because etcd notices the size of its database with a delay.
     m_filling = forEachCall(size_t(2 * PlaygroundMember::quota / ballastBytes), 1, this, write);
     m_filling.then(this, [this](const Result<void> &outcome) { showFilled(outcome); });
     m_view.messages().show(quotaTopic, {.text = tr("Filling database…")});
@@ -308,7 +308,7 @@ void TroubleMenu::startRunaway()
     updateActions();
 }
 
-/// A write that fails is not made up for. The writer outlasts an election, as a real one would.
+/// A failed write is not repeated. The writer goes on during a leader election, as a real client would.
 void TroubleMenu::writeRunaway()
 {
     if (++m_runawayTurns > runawayTurns)
@@ -334,7 +334,7 @@ void TroubleMenu::endRunaway(const QString &reason)
     updateActions();
 }
 
-/// The keys of a typed table sort before all others, so the playground does not start with them.
+/// These keys are only added on request, because they sort first and would be at the top of the key tree.
 void TroubleMenu::addTypedTable()
 {
     Transaction puts;

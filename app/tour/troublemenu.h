@@ -19,8 +19,7 @@ class PlaygroundMember;
 class SampleWriter;
 class SessionView;
 
-/// "Scenarios" in the tab of a playground: its actions, its button beside the tabs, and the messages that
-/// say what has happened and how to recover.
+/// The Scenarios menu of a playground tab, which simulates failures and explains how to recover from them.
 class TroubleMenu final : public QObject
 {
     Q_OBJECT
@@ -31,7 +30,6 @@ public:
     TroubleMenu(MainWindow &window, SessionView &view, Playground &playground, SampleWriter &writer);
     ~TroubleMenu() override;
 
-    /// Opens the menu with Stop Leader selected.
     void pointAtStopLeader();
 
 signals:
@@ -39,7 +37,7 @@ signals:
 
 private:
     void addButton(MainWindow &window);
-    /// Calls `act` with the leader, or shows `withoutLeader` as a message.
+    /// Calls `act` with the leader. If there is no leader, shows the message `withoutLeader`.
     void findLeader(void (TroubleMenu::*act)(const PlaygroundMember &), const QString &withoutLeader);
     void stopLeader(const PlaygroundMember &leader);
     void cutFollowerLink(const PlaygroundMember &leader);

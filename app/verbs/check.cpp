@@ -30,7 +30,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Validates all values, and notes where API servers keep objects. Then it checks those at the same revision.
+/// Validates all values. If it finds Kubernetes prefixes, it then checks their objects at the same revision.
 class CheckRun final : public QObject
 {
     Q_DECLARE_TR_FUNCTIONS(Check)
@@ -100,10 +100,11 @@ private:
         }
     }
 
-    /// Fails the objects of a finding. Returns false if they are all excluded.
+    /// Counts the objects that a finding concerns as failed. Returns false if --exclude matches them all.
     [[nodiscard]] bool failObjectsOf(const ObjectFinding &finding)
     {
-        const bool isOfContents = finding.fault == ObjectFault::NamespaceGone; // its own key does not exist
+        // A missing namespace has no key of its own, so the objects in it are counted.
+        const bool isOfContents = finding.fault == ObjectFault::NamespaceGone;
         QByteArrayList keys = isOfContents ? finding.contents.listed : QByteArrayList{finding.key};
         keys.removeIf([this](const QByteArray &key) { return m_input.exclusions().matches(key); });
         const qsizetype before = m_failed.size();
@@ -138,7 +139,7 @@ private:
                             one.key, objectCheckId(one.fault),
                             ObjectFaultText::title(one.fault) + u": "_s + ObjectFaultText::summary(one), 0);
                 }
-                // If the listed objects had all failed before, as broken JSON has, the others had too.
+                // The list is capped. If all listed objects had failed already, assume the rest had too.
                 if (m_failed.size() > before)
                     m_account.failUnnamed(findings.count - findings.listed.size());
                 if (findings.count > findings.listed.size())
@@ -208,7 +209,7 @@ private:
     bool m_hasEncrypted = false;
 };
 
-/// Whether this is a snapshot or an export, whose keys a check of it as one value would not see.
+/// Whether the path is a snapshot, a data directory or an export. Checked as one value, its keys are missed.
 bool isDumpOfKeys(const QString &argument)
 {
     using enum RecognisedFile::Kind;
@@ -218,7 +219,7 @@ bool isDumpOfKeys(const QString &argument)
     const RecognisedFile::Kind kind = recogniseFile(path).kind;
     if (kind != Keys)
         return kind == Snapshot || kind == DataDirectory;
-    // Other JSON passes for an export without a header, and must not make a hook fail.
+    // Any JSON file can look like an export without a header. Refusing those would break a git hook.
     const QByteArray head = TextInput(path).peek(64 * 1024);
     const std::optional<ImportFormat> format = recogniseFormat(head, path);
     return head.startsWith(R"({"format":"etcdscope-export")") || format == ImportFormat::EtcdctlJson ||

@@ -18,7 +18,8 @@ namespace etcdscope {
 namespace {
 
 constexpr int redrawInterval = 200; // milliseconds
-constexpr int progressDelay = 500;  // after other output, which a later command of a pipe may still print
+// Milliseconds without a progress line after output, as the next command in a pipe may still be printing.
+constexpr int progressDelay = 500;
 
 } // namespace
 
@@ -58,7 +59,7 @@ void Console::say(const QString &text)
         return;
     clearProgress();
     QString line = programName() + QLatin1String(": ");
-    for (const QChar character : text) { // a server and the values have a say in messages
+    for (const QChar character : text) { // the text may quote a server or a value
         const bool isControl = character != u'\n' && character.category() == QChar::Other_Control;
         line += isControl ? printable(QString(character).toUtf8()) : QString(character);
     }

@@ -15,7 +15,7 @@ namespace etcdscope {
 
 enum class ExitStatus { Success = 0, Nothing = 1, Warning = 1, Error = 2 };
 
-/// The standard streams and the end of a verb. Results go to standard output, and all else to standard error.
+/// Prints for a subcommand, and ends it with an exit status. Results go to stdout, and all else to stderr.
 class Console final : public QObject
 {
     Q_OBJECT
@@ -27,19 +27,20 @@ public:
     Console();
     ~Console() override;
 
-    /// Whether standard output is a terminal, which would obey the control characters of a key.
+    /// Whether standard output is a terminal. If so, control characters in keys must be escaped.
     [[nodiscard]] bool isTerminal() const { return m_isTerminal; }
-    /// Writes to standard output on a worker, and answers when all is written. Only one call at a time.
-    /// Without bytes, it only looks whether the pipe is still open.
+    /// Writes to standard output on a worker, and finishes when all is written. Only one call may run at a
+    /// time. With empty `bytes`, it only checks whether the pipe is still open.
     [[nodiscard]] Call<Reader> write(const QByteArray &bytes);
 
     /// Writes a line to standard error, unless `text` is empty.
     void say(const QString &text);
-    /// On a terminal, shows what `text` returns while nothing else is printed. Null = no progress.
-    /// While the text is empty, the terminal is left alone.
+    /// Shows the result of `text` as a progress line on a terminal, and refreshes it while nothing else is
+    /// printed. A null function turns progress off. An empty result draws nothing.
     void showProgress(std::function<QString()> text);
 
-    /// Both end the event loop. Only the first call counts. After any output, fail() calls it incomplete.
+    /// Both end the event loop, and only the first call counts. If there was output already, fail() also
+    /// warns that the output is incomplete.
     void finish(ExitStatus status);
     void fail(const QString &cause);
 
@@ -48,7 +49,7 @@ private:
     void clearProgress();
 
     const bool m_isTerminal;
-    const bool m_mayReachTerminal; // standard output is no file
+    const bool m_mayReachTerminal; // stdout is a terminal or a pipe, not a file
     std::function<QString()> m_progress;
     QTimer m_redraw;
     QElapsedTimer m_quiet;

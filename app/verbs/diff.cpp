@@ -81,7 +81,7 @@ private:
         });
     }
 
-    /// Also removes the keys whose files were not read, since nobody knows that they differ.
+    /// Counts `keys` as different. First drops those whose file was not read, because they may be equal.
     void enter(std::vector<UnequalKey> &keys)
     {
         const auto unread = std::erase_if(
@@ -96,7 +96,7 @@ private:
     {
         QByteArray all;
         for (const QByteArray &text : texts) {
-            // The two lines with the key are printable already.
+            // The two header lines of a diff, which name the key, are escaped already.
             const qsizetype body =
                 m_isJson || m_isNameOnly ? text.size() : text.indexOf('\n', text.indexOf('\n') + 1);
             all += text.first(body) + safeLines(m_console, text.sliced(body));

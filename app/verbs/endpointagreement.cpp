@@ -19,7 +19,7 @@ EndpointAgreement::EndpointAgreement(Link &link, Console &console, qint64 connec
     : m_link(link)
     , m_console(console)
 {
-    // The first status signs in.
+    // Request the status of the current endpoint first, because that call also signs in.
     m_asking = chained<void>(
         link.maintenance()->status(), this, [this, connectTime](const Result<MemberStatus> &status) {
             if (!status)
@@ -40,7 +40,7 @@ Call<void> EndpointAgreement::ask(const QUrl &endpoint, bool isRepeated)
         m_link.maintenance()->probe(endpoint), this,
         [this, endpoint, isRepeated](const Result<MemberStatus> &status) {
             const bool isRefused = !status && status.error().kind == ErrorKind::Unauthenticated;
-            // The token may just have been replaced. A status call waits for the new one.
+            // The auth token may just have been replaced. status() waits for the new one, so retry after it.
             if (isRefused && !isRepeated)
                 return chained<void>(
                     m_link.maintenance()->status(), this,
@@ -61,8 +61,8 @@ Call<void> EndpointAgreement::ask(const QUrl &endpoint, bool isRepeated)
         });
 }
 
-/// Servers with the same flags have the same IDs. A second address of one server has an index between those
-/// that the first address had before and after.
+/// Two separate servers that were started with the same flags report the same member ID. If `endpoint` is
+/// really the current server, its raft index lies between that server's index before and after the probe.
 Call<void> EndpointAgreement::askForTwin(const QUrl &endpoint, qint64 raftIndex)
 {
     return withoutValue(m_link.maintenance()->status(),

@@ -15,18 +15,17 @@ namespace etcdscope {
 class Console;
 class Link;
 
-/// Asks all endpoints of a subcommand while it does its work, and warns on stderr if they are not one
-/// cluster.
+/// Probes all endpoints while a subcommand runs, and warns on stderr if they are different clusters.
 class EndpointAgreement final : public QObject
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(EndpointAgreement)
 
 public:
-    /// Both are borrowed. `connectTime` is how many milliseconds the endpoint in use took to answer.
+    /// `connectTime` is how many milliseconds the current endpoint took to answer.
     EndpointAgreement(Link &link, Console &console, qint64 connectTime);
 
-    /// All endpoints have answered, or have had about as much time as a working one needs.
+    /// Whether all endpoints have answered, or the short time limit for their answers has passed.
     [[nodiscard]] bool isDone() const { return m_isDone; }
 
 signals:
@@ -42,7 +41,7 @@ private:
     Link &m_link;
     Console &m_console;
     std::map<QUrl, EndpointView> m_views;
-    MemberStatus m_first; // of the endpoint in use
+    MemberStatus m_first; // the first status of the current endpoint
     QSet<QUrl> m_warned;
     Call<void> m_asking;
     bool m_isDone = false;

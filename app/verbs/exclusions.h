@@ -6,9 +6,9 @@
 
 namespace etcdscope {
 
-/// The patterns of --exclude. A pattern matches whole names anywhere in a key, and all below them: `tmp`
-/// matches `a/tmp/b`, but not `a/tmp2`. With a leading '/' it matches only at the start. `*` and `?` stay
-/// within a name, and `**` does not. An empty pattern matches nothing.
+/// The patterns of --exclude. A pattern matches whole path segments anywhere in a key, and all keys below:
+/// `tmp` matches `a/tmp/b`, but not `a/tmp2`. With a leading '/' it matches only at the start. `*` and `?` do
+/// not match '/', but `**` does. An empty pattern matches nothing.
 class Exclusions final
 {
 public:

@@ -48,15 +48,15 @@ bool comesWithName(const QuerySubject &column)
            !column.needsValue();
 }
 
-/// Prints the matches part by part. The next part is taken when the last is written, so a slow reader holds
-/// the server back.
+/// Prints the matches batch by batch. The next batch is read only after the previous one is written, so a
+/// slow reader of the output slows down the reading from the server.
 class FindRun final : public QObject
 {
     Q_DECLARE_TR_FUNCTIONS(Find)
     Q_DISABLE_COPY_MOVE(FindRun)
 
 public:
-    /// A kept query with the name `kept` takes the place of `query`, unless the name is empty.
+    /// If `kept` is not empty, it names a saved query that replaces `query`.
     FindRun(Query query, QString kept, FindOutput output, QList<QuerySubject> columns, SourceRequest request,
             Console &console)
         : m_query(std::move(query))
@@ -96,7 +96,7 @@ private:
         FormatRules rules = keys.preferences().rules();
         const bool showsProblems = m_columns.contains(QuerySubject{QuerySubject::Kind::Problem});
         const bool usesApps = !m_columns.isEmpty() || m_query.uses(QuerySubject::Kind::Problem);
-        // Columns would print the secrets that a broken definition names.
+        // With --fields, a broken app definition is fatal, because its secrets would be printed unmasked.
         if (usesApps && !addUserDefinitions(rules, m_console, !m_columns.isEmpty()))
             return;
         m_keys = KeySource::open(
@@ -109,7 +109,7 @@ private:
             &keys);
         if (!m_columns.isEmpty()) {
             rules = withSecrets(rules, keys.preferences().secretPatterns());
-            // Leases only know the present.
+            // The TTL of a lease is not known for a past revision.
             m_fields.emplace(m_columns, rules, m_source.at().isValid() ? nullptr : keys.leases());
         }
         m_console.showProgress([this] {
@@ -209,7 +209,7 @@ private:
         if (m_source.isSnapshot() && !m_source.at().isValid())
             sentences += snapshotTimeText(m_query);
         if (m_matches == 0) {
-            // A damaged database may have lost the keys, and its revision too.
+            // A damaged database may have lost matching keys and its true revision, so claim less for it.
             sentences.prepend(m_source.link().keys().store().features().completeness != Completeness::Complete
                                   ? tr("Nothing found among the keys that could be read.")
                                   : nothingFoundSentence(m_query, facts.tally, facts.position));
@@ -241,11 +241,11 @@ private:
     Call<QByteArray> m_formatting;
     Call<Console::Reader> m_writing;
     qint64 m_matches = 0;
-    int m_brokenKeys = 0; // they contain what ends a key in the output
+    int m_brokenKeys = 0; // printed keys that contain the output's separator: a line feed or a null byte
     bool m_hasHead = false;
 };
 
-/// Why the arguments and the options of find itself do not fit; empty if they do.
+/// Returns the message for an invalid combination of find's arguments and options; empty if they are valid.
 QString findUsageProblem(const QCommandLineParser &parser)
 {
     const qsizetype queries = parser.positionalArguments().size() - 1;
@@ -260,7 +260,7 @@ QString findUsageProblem(const QCommandLineParser &parser)
     } else if (queries == 0) {
         return withShellQuotes(FindRun::tr("A query is needed. The empty query '' finds all keys."));
     }
-    if (queries > 1) // not repeated: one may be a password that has lost its option
+    if (queries > 1) // the message does not echo them, because one may be a password
         return withShellQuotes(FindRun::tr("Only one query can be given. Put it in quotes: 'kind = Pod'"));
     for (const QStringList &group : {QStringList{u"text"_s, u"regex"_s, u"fuzzy"_s, u"pattern"_s, u"words"_s},
                                      QStringList{u"json"_s, u"count"_s, u"null"_s, u"fields"_s}}) {

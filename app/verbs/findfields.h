@@ -12,13 +12,13 @@
 
 namespace etcdscope {
 
-/// Makes the lines of `find --fields`: a key and its cells, with tabs between them, all as by printable().
+/// Formats the lines of `find --fields`: a key and its cells, separated by tabs and escaped by printable().
 class FindFields final
 {
     Q_DECLARE_TR_FUNCTIONS(FindFields)
 
 public:
-    /// Reads names with commas between them. The detail of an error is a sentence for the user.
+    /// Parses comma-separated field names. The detail of an error is a sentence for the user.
     [[nodiscard]] static Result<QList<QuerySubject>> read(const QString &names);
 
     /// `leases` is for @ttl; null = the times are not known.
@@ -26,7 +26,7 @@ public:
 
     /// Works on another thread. Only one call at a time.
     [[nodiscard]] Call<QByteArray> linesOf(const SharedPart &part);
-    /// After the last lines: sentences about fields that no key has, and about unknown and masked cells.
+    /// Notes to print at the end, about fields that no key has, and about unknown and masked cells.
     [[nodiscard]] QStringList remarks() const;
 
 private:

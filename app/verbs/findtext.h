@@ -11,13 +11,11 @@ namespace etcdscope {
 class Query;
 struct QueryTally;
 
-// What `etcdscope find` says on standard error.
-
-/// The sentence about the mistake, then the query, and a caret below the place.
+/// The message for a query's syntax error, followed by the query and a caret below the error.
 [[nodiscard]] QString markedMistake(const Query &query);
-/// How a query without matches was understood, and what was searched.
+/// The message for a query without matches: what was searched, and how the query was interpreted.
 [[nodiscard]] QString nothingFoundSentence(const Query &query, const QueryTally &tally, Position at);
-/// What else to try with a query without matches.
+/// Suggests other options for a query without matches.
 [[nodiscard]] QStringList adviceSentences(const Query &query);
 
 } // namespace etcdscope

@@ -75,7 +75,7 @@ private:
 
     void printVersions()
     {
-        constexpr size_t maxVersions = 16; // their values are held at once
+        constexpr size_t maxVersions = 16; // per batch, because their values are in memory together
         if (m_versions.empty())
             return conclude();
         std::vector<Entry> versions;
@@ -90,7 +90,7 @@ private:
             if (!entries)
                 return m_console.fail(m_source.failureText(entries.error()));
             QByteArray text;
-            for (const Entry &version : versions) { // a deletion has no entry
+            for (const Entry &version : versions) { // `entries` has no element for a deletion
                 const auto entry = std::ranges::find(*entries, version.modRevision, &Entry::modRevision);
                 const QString title =
                     entry == entries->end() ? tr("Revision %1: deleted") : tr("Revision %1");
@@ -102,7 +102,7 @@ private:
         });
     }
 
-    /// Also says why a value is not decoded.
+    /// Formats one version for stdout. If the value cannot be decoded, also prints the reason on stderr.
     [[nodiscard]] QByteArray outputOf(const Entry &entry, bool isDeletion = false)
     {
         if (m_isRaw || (isDeletion && !m_isJson))

@@ -86,7 +86,7 @@ void InputAccount::conclude(const QString &summary, bool hasFindings)
     const QString sentence = summary.arg(formatNumber(m_total), formatNumber(m_passed),
                                          formatNumber(m_failed), formatNumber(notChecked()));
     const bool isJson = m_options.contains(u"json");
-    // Scripts take each line of standard output for a result, so the summary only goes there on request.
+    // Scripts treat each line of stdout as a result, so the summary only goes there with --summary.
     if (m_options.contains(u"summary")) {
         m_printing = printThen(m_console, isJson ? json() : QByteArray(sentence.toUtf8() + '\n'), status,
                                [this, status] { m_console.finish(status); });

@@ -12,54 +12,52 @@ class QCommandLineParser;
 
 namespace etcdscope {
 
-/// What became of each key or file that `check` or `diff` was given, and the exit status that follows.
-/// KeyInput counts what it meets, and the subcommand gives the results. If they do not add up, the status
-/// is 2.
+/// Counts the result of each key or file that `check` or `diff` was given, and derives the exit status.
+/// KeyInput adds each key to the total, and the subcommand adds the results. If the results do not add up to
+/// the total, the exit status is 2.
 class InputAccount final
 {
     Q_DECLARE_TR_FUNCTIONS(InputAccount)
     Q_DISABLE_COPY_MOVE(InputAccount)
 
 public:
-    /// Why a key was not checked.
     struct Omission
     {
         enum class Cause {
-            Chosen,    ///< the user wants that; it never changes the status
-            NoVerdict, ///< as for a template; the status is 1 with --strict
-            Unread,    ///< the status is 2
+            Chosen,    ///< left out on purpose, as by --exclude; it does not change the exit status
+            NoVerdict, ///< cannot be checked, such as a template; the exit status is 1 with --strict
+            Unread,    ///< could not be read; the exit status is 2
         };
         Cause cause = Cause::Unread;
         QString reason = {}; ///< a sentence
     };
 
     [[nodiscard]] static QCommandLineOption summaryOption();
-    /// `console` is borrowed.
     InputAccount(const QCommandLineParser &parser, Console &console);
 
-    /// Each of these keys needs one of the next three calls. A negative number takes back keys that were met
-    /// twice.
+    /// Each key in the total must later be counted as passed, failed or skipped. A negative number corrects
+    /// the total for keys that were added twice, as on both sides of a diff.
     void expect(qint64 keys) { m_total += keys; }
     void pass(qint64 keys) { m_passed += keys; }
     void fail(qint64 keys) { m_failed += keys; }
     /// A key that is skipped twice, as on both sides of a diff, counts once and keeps its first reason.
     void skip(const QByteArray &key, const Omission &omission);
     [[nodiscard]] bool isSkipped(const QByteArray &key) const { return m_skipped.contains(key); }
-    /// A later check fails a key that was passed or skipped.
+    /// Counts a key as failed that was counted as passed or skipped before.
     void failAfterAll(const QByteArray &key);
-    /// The same for keys that were passed, and whose names are not known.
+    /// Moves this many keys from passed to failed. It is for keys whose names are not known.
     void failUnnamed(qint64 keys);
 
-    /// For the keys of a file that lie outside the prefix. They need no expect().
+    /// Counts input keys that lie outside the prefix. It adds them to the total itself.
     void dropByPrefix(qint64 keys, const QByteArray &example);
-    /// For a cluster or a snapshot, which is read only within --prefix, so that dropByPrefix() is not called.
-    /// If there is no key at all, the prefix is probably mistyped, and the status is 2.
+    /// Makes the exit status 2 if --prefix matches no key, since it is probably mistyped. Call it for a
+    /// cluster or a snapshot, whose keys outside the prefix are never read or counted.
     void requireKeyWithPrefix() { m_needsKey = m_options.contains(u"prefix"); }
-    /// An unknown number of keys was not read, so the status is 2. An empty sentence is ignored.
+    /// Records that an unknown number of keys was not read, so the status is 2. Ignores an empty `sentence`.
     void addGap(const QString &sentence);
 
-    /// Prints what was not checked and the summary, and ends the subcommand. `summary` has places for the
-    /// total and the three counts. With `hasFindings`, the status is at least 1.
+    /// Prints the skipped keys and the summary, and ends the subcommand. In `summary`, %1 to %4 are the
+    /// total, passed, failed and unchecked keys. With `hasFindings`, the exit status is at least 1.
     void conclude(const QString &summary, bool hasFindings = false);
 
 private:
@@ -68,7 +66,7 @@ private:
     void sayOmissions() const;
     [[nodiscard]] QByteArray json() const;
 
-    const QStringList m_options; // the names of those that are given
+    const QStringList m_options; // the names of the options on the command line
     Console &m_console;
     qint64 m_total = 0;
     qint64 m_passed = 0;

@@ -17,7 +17,7 @@ using Cause = InputAccount::Omission::Cause;
 
 namespace {
 
-/// It takes the path, because an export gives a key of such a name another file name.
+/// Pass a file's path, not its key: a real key such as `.gitignore` is exported under an escaped file name.
 bool isGitFile(QByteArrayView path)
 {
     static const Exclusions names({u".git"_s, u".gitattributes"_s, u".gitignore"_s, u".gitkeep"_s,
@@ -86,7 +86,7 @@ void InputFiles::addPipe(const QString &path, const QByteArray &key, const Snaps
     const Result<QByteArray> value = readPipe(path, FolderListing::maxBytes + 1, progress);
     if (!value)
         return skip(key, {Cause::Unread, tr("Not read: %1.").arg(value.error().detail)});
-    if (value->isEmpty()) // the command before it has probably failed
+    if (value->isEmpty()) // the command that writes to the pipe has probably failed
         return skip(key, {Cause::Unread, tr("Not read: the pipe is empty.")});
     files.insert({key, {DiskFolder(path), {}, *value}});
     listed.push_back(KeyRange::single(key));

@@ -13,7 +13,7 @@ namespace etcdscope {
 
 struct SnapshotProgress;
 
-/// Files that each hold the value of one key. Only pipes are read yet.
+/// A list of files that each hold the value of one key. Pipes are read at once, and other files later.
 struct InputFiles
 {
     Q_DECLARE_TR_FUNCTIONS(InputFiles)
@@ -27,19 +27,18 @@ public:
     };
 
     [[nodiscard]] static InputAccount::Omission excluded();
-    /// Adds a file or a pipe as `key`, or the files of a folder below `key`. A link is followed only if it is
-    /// `path` itself. Blocks.
+    /// Adds a file or a pipe as `key`, or the files of a folder below `key`. It follows a symbolic link at
+    /// `path`, but not links inside the folder. Blocks.
     void add(const QString &path, const QByteArray &key, const Exclusions &exclusions,
              const SnapshotProgress &progress);
-    /// Adds the files of a folder with `prefix` before their paths. Blocks.
     void addFolder(const QString &path, const QByteArray &prefix, const Exclusions &exclusions);
 
-    bool needsEveryEntry = true; ///< a link or a device in a folder makes the input incomplete
+    bool needsEveryEntry = true; ///< a link or a device in a folder counts as unread, so the exit status is 2
     std::map<QByteArray, File> files = {};
-    std::map<QByteArray, InputAccount::Omission> skipped = {}; ///< a folder among them is not entered
-    std::vector<KeyRange> listed = {};                         ///< the keys that the paths stand for
-    std::vector<KeyRange> unknown = {}; ///< those of them that are skipped, but may be in the cluster
-    QString fault = {};                 ///< why a folder cannot be listed; then the rest is incomplete
+    std::map<QByteArray, InputAccount::Omission> skipped = {}; ///< a skipped folder is one entry
+    std::vector<KeyRange> listed = {};                         ///< the key ranges that the given paths cover
+    std::vector<KeyRange> unknown = {}; ///< the ranges of skipped files, where keys may or may not exist
+    QString fault = {};                 ///< why a folder could not be listed; if set, `files` is incomplete
 
 private:
     void addPipe(const QString &path, const QByteArray &key, const SnapshotProgress &progress);
@@ -47,12 +46,11 @@ private:
     void skip(const QByteArray &key, const InputAccount::Omission &omission);
 };
 
-/// Reads the files within some ranges, in byte order of their keys. A file that cannot be read is no error of
-/// the source, but is entered in the account.
+/// Reads the files whose keys lie in `ranges`, in key order. An unreadable file does not fail the source, but
+/// is counted as skipped in the InputAccount.
 class InputFileSource final : public KeySource
 {
 public:
-    /// `account` is borrowed.
     InputFileSource(std::shared_ptr<const InputFiles> files, KeyRanges ranges, InputAccount &account);
 
     [[nodiscard]] Call<SharedPart> next() override;

@@ -104,7 +104,7 @@ void KeyInput::openPath(const QString &path)
         return m_console.fail(tr("--folder-prefix cannot be used with a snapshot or a data directory."));
     SourceRequest request = m_request.source;
     request.snapshot = path;
-    if (m_pipe) // the path of the copy means nothing to the user
+    if (m_pipe) // a message should name the pipe, not its temporary copy
         request.onUnreadable = [this, path](QString reason) {
             m_console.fail(reason.replace(path, nameOfInput(m_request.paths.first())));
         };

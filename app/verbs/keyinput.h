@@ -16,8 +16,8 @@ struct InputFiles;
 struct PipeCopy;
 struct SnapshotProgress;
 
-/// The keys of a cluster, a snapshot, a file or a folder, in byte order. It enters every key that it meets in
-/// an InputAccount, and everything that it could not read. A failure ends the subcommand.
+/// Reads the input of `check` or `diff` in key order, from a cluster, a snapshot, a file or a folder. It
+/// reports each key, and anything that it could not read, to an InputAccount. A failure ends the subcommand.
 class KeyInput final : public QObject
 {
     Q_DECLARE_TR_FUNCTIONS(KeyInput)
@@ -27,39 +27,38 @@ public:
     struct Request
     {
         SourceRequest source = {};
-        QStringList paths = {}; ///< if there are some, `source` only gives prefixes and encryption keys
-        bool areValues =
-            false; ///< each file is a value, with its path as the key; otherwise there is one path
-        QByteArray folderPrefix = {}; ///< is put before the keys of files; other keys are of no interest
+        QStringList paths = {}; ///< if not empty, `source` only supplies the prefixes and encryption keys
+        /// Each of `paths` is one value, with its path as the key. If false, there is at most one path.
+        bool areValues = false;
+        QByteArray folderPrefix = {}; ///< is prepended to keys from files; keys outside it are not read
         Exclusions exclusions = {};
-        bool isForCheck = false; ///< then a link in a folder leaves the input complete
-        QString stdinName = {};  ///< with `areValues`, the path that `-` stands for
+        bool isForCheck = false; ///< for `check`, where a link in a folder is not an error
+        QString stdinName = {};  ///< with `areValues`, the file name to use for `-`
     };
-    /// --folder-prefix and --exclude.
     [[nodiscard]] static QList<QCommandLineOption> options();
-    /// Without `arguments`, the request is for `source`. The detail of an error is a sentence.
+    /// `arguments` are paths. If there are none, `source` is read. An error's detail is a user message.
     [[nodiscard]] static Result<Request> requestFor(const QStringList &arguments, bool areValues,
                                                     const QCommandLineParser &parser,
                                                     const SourceRequest &source);
 
-    /// Calls `opened` from the event loop. The other functions need that. `account` is borrowed.
+    /// Calls `opened` from the event loop when the input is ready. Call the other functions only after that.
     KeyInput(Request request, Console &console, InputAccount &account, std::function<void()> opened);
     ~KeyInput() override;
 
     [[nodiscard]] KeySpace *keySpace() const; ///< null for files
-    /// With the user's app definitions. If one is broken, it ends the subcommand instead.
+    /// The format rules, with the user's app definitions. If a definition is broken, ends the subcommand.
     [[nodiscard]] std::optional<FormatRules> rules() const;
     [[nodiscard]] const Exclusions &exclusions() const { return m_request.exclusions; }
     [[nodiscard]] KeyRanges requested() const;
     [[nodiscard]] KeyRanges readable() const { return m_source ? m_source->ranges() : requested(); }
-    /// Where a key that was not read does not exist: readable(), without files that were not given.
+    /// The ranges in which a key that was not read is certainly absent. Skipped files are not in them.
     [[nodiscard]] KeyRanges known() const;
     [[nodiscard]] const SourceFacts &facts() const { return m_facts; } ///< of the last read()
 
-    /// The first source is the one for read(). After a read(), another is at the same revision.
+    /// Pass the first result to readNextPart(). Sources that are opened after a read use the same revision.
     [[nodiscard]] std::unique_ptr<KeySource> open(const KeyRanges &ranges);
-    /// Passes on the next part without its excluded keys, or null at the end. The caller owes the account a
-    /// result for each value.
+    /// Calls `take` with the next batch, without excluded keys, or with null at the end. The caller must then
+    /// report a result for each value to the InputAccount.
     void read(KeySource &keys, const std::function<void(const SharedPart &)> &take);
     void fail(const TransferFailure &failure);
 
@@ -77,11 +76,11 @@ private:
     const std::function<void()> m_opened;
     std::shared_ptr<PipeCopy> m_pipe;
     std::shared_ptr<SnapshotProgress> m_listing; // cancels the reading of pipes in listFiles()
-    // One of the next three is set.
+    // Exactly one of the next three members is set, depending on the kind of input.
     std::unique_ptr<VerbSource> m_source;
     std::shared_ptr<const InputFiles> m_files;
     QString m_keyFile;
-    QPointer<SortedFileSource> m_fileSource; // the first source of m_keyFile
+    QPointer<SortedFileSource> m_fileSource; // the first source that was opened for m_keyFile
     SourceFacts m_facts;
     bool m_isOpen = false;
     bool m_hasKeys = false;

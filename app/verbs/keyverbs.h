@@ -16,17 +16,17 @@ namespace etcdscope {
 [[nodiscard]] Verb diffVerb();
 [[nodiscard]] Verb checkVerb();
 
-/// Writes UTF-8, or any bytes unless the output is a terminal, and then calls `proceed`. If the reader has
-/// closed the pipe, the subcommand ends quietly with `ifClosed`.
+/// Writes `bytes` to stdout, and then calls `proceed`. For a terminal, they must be UTF-8. If the reader has
+/// closed the pipe, the subcommand ends quietly with the status `ifClosed`.
 [[nodiscard]] Call<Console::Reader> printThen(Console &console, const QByteArray &bytes, ExitStatus ifClosed,
                                               const std::function<void()> &proceed);
 /// For a terminal, makes the text printable() but keeps spaces, tabs and line feeds.
 [[nodiscard]] QByteArray safeLines(const Console &console, const QByteArray &text);
-/// Adds the user's app definitions, and says which files are skipped. If there are some and `needsAll` is
-/// set, it ends the subcommand and returns false.
+/// Adds the user's app definitions to `rules`, and warns about each broken file. If a file is broken and
+/// `needsAll` is set, it ends the subcommand and returns false.
 bool addUserDefinitions(FormatRules &rules, Console &console, bool needsAll);
-/// Adds the secrets of `patterns`, and those of the rules' apps. A subcommand recognizes no app, so any
-/// folder may be an app's.
+/// Returns `rules` set to mask the secrets that `patterns` and the app definitions name. Subcommands do not
+/// detect which folder belongs to which app, so each app's secrets are masked in every folder.
 [[nodiscard]] FormatRules withSecrets(FormatRules rules, SecretPatterns patterns, bool reveals = false);
 
 } // namespace etcdscope

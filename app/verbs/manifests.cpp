@@ -36,7 +36,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Prints nothing until all is read and verified, because the reader may be kubectl.
+/// Prints nothing until all is read and the endpoints are compared, because kubectl may apply the output.
 class ManifestsRun final : public QObject
 {
     Q_DECLARE_TR_FUNCTIONS(Manifests)
@@ -58,7 +58,7 @@ public:
 private:
     [[nodiscard]] KeySpace &keys() const { return m_source.link().keys(); }
 
-    /// Ends the verb unless the result is good.
+    /// If `result` is an error, ends the subcommand and returns false.
     template<class T> [[nodiscard]] bool succeeded(const Result<T> &result)
     {
         if (!result)
@@ -78,7 +78,7 @@ private:
         });
     }
 
-    /// The search may miss a prefix, for example one that has objects only at an older revision.
+    /// The --prefix values as folders. They are used if detection finds no prefix, as for deleted objects.
     [[nodiscard]] QByteArrayList givenFolders() const
     {
         QByteArrayList folders = m_givenPrefixes;
@@ -88,7 +88,7 @@ private:
         return folders;
     }
 
-    /// Why the objects of exactly one cluster cannot be read whole; empty if they can.
+    /// Returns an error message unless `prefixes` belong to one Kubernetes cluster and are fully readable.
     [[nodiscard]] QString prefixProblem(const QByteArrayList &prefixes) const
     {
         if (prefixes.isEmpty())
@@ -141,7 +141,7 @@ private:
         });
     }
 
-    /// A bit for each object that should be printed, even if it has no manifest.
+    /// One bit per planned object: whether the options ask for it, even if no manifest can be made for it.
     [[nodiscard]] QBitArray wanted() const
     {
         QBitArray bits(qsizetype(m_plan->objects.size()));

@@ -5,8 +5,7 @@
 
 namespace etcdscope {
 
-/// `etcdscope manifests --namespace NAME` prints a namespace of Kubernetes for `kubectl apply`.
-/// docs/command-line/manifests.md describes it.
+/// `etcdscope manifests` prints a namespace for `kubectl apply`. See docs/command-line/manifests.md.
 [[nodiscard]] Verb manifestsVerb();
 
 } // namespace etcdscope

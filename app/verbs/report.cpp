@@ -52,7 +52,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Reads the logs, then asks the cluster or reads the files, surveys its keys, and prints the report.
+/// Reads the logs, queries the cluster or reads a snapshot, surveys usage if asked, and prints the report.
 class ReportRun final : public QObject
 {
     Q_DECLARE_TR_FUNCTIONS(ReportVerb)
@@ -62,7 +62,7 @@ public:
     struct Choice
     {
         QStringList logs = {};
-        std::optional<SourceRequest> source = {}; ///< empty = only the logs
+        std::optional<SourceRequest> source = {}; ///< empty = report only on the logs
         QStringList snapshots = {};               ///< still to be read; each gets its own report
         QList<QUrl> metricsUrls = {};
         int keyLevels = KeyLevel().levels;
@@ -81,8 +81,8 @@ public:
     }
 
 private:
-    // In milliseconds: how long a cluster gets before anything that is missing counts. The monitor notices
-    // silence 1.6 s and 2.6 s after its start.
+    // Milliseconds to wait for a missing answer or leader before the report may go on without it. The monitor
+    // checks for silent members 1.6 s and 2.6 s after its start, so this lies between the two.
     static constexpr qint64 patience = 2'300;
 
     void readLogs()
@@ -180,8 +180,8 @@ private:
         });
     }
 
-    /// Slow fsyncs are being seen, but not yet for long enough. A single one does not delay the report of an
-    /// outage.
+    /// Whether a member's fsyncs are slow, but have not been measured long enough to confirm it. While a
+    /// voting member is missing, a single slow sample does not delay the report.
     [[nodiscard]] bool isTimingDisk() const
     {
         constexpr qint64 slack = 2 * ClusterMonitor::readingInterval + 1'000;
@@ -196,7 +196,7 @@ private:
                std::ranges::any_of(state.members, isBeingTimed);
     }
 
-    /// With five members, counting the heartbeats of a link takes longer than the usual limit.
+    /// Whether a link between members is still unconfirmed after the call timeout, as with five members.
     [[nodiscard]] bool isConfirmingLink() const
     {
         return m_asking.elapsed() >= m_source->session().settings().callTimeout &&
@@ -233,11 +233,11 @@ private:
         if (m_asking.elapsed() < patience)
             return isFullyKnown && state.leaderId != 0 &&
                    std::ranges::all_of(state.members, &MemberState::answers);
-        // Without a leader nobody can sign in, so the list may never come.
+        // Without a leader, signing in fails, so the member list may never arrive.
         const bool isListSettled = state.isListed || state.listError || state.isProxy || state.isLeaderless();
-        // A remote link has to be ruled out before a silent member counts as down.
+        // On a remote link, wait longer: a member may seem silent only because the user's network is slow.
         const qint64 allowance = state.link.isRemote ? 5'000 + 20 * qint64(state.link.roundTrip) : 0;
-        // An endpoint that keeps a request waiting is known only once that request has timed out.
+        // An endpoint that hangs is only detected when its request times out, so allow a second timeout.
         const qint64 timeouts = state.isCheckingEndpoints && hasAnswer(state) ? 2 : 1;
         return (!isWaiting && isListSettled && hasAnswer(state)) ||
                m_asking.elapsed() >= timeouts * m_source->session().settings().callTimeout + allowance;
@@ -289,7 +289,7 @@ private:
 
     void print()
     {
-        if (m_facts.logs) // after the cluster was asked, which knows the names of its members
+        if (m_facts.logs) // done last, because the timeline uses the member names from the cluster
             m_facts.takeTimeline({.logs = m_facts.logs.get()}, {});
         const std::vector<ReportFinding> findings = reportFindings(m_facts);
         const ExitStatus status = seriousCount(findings) > 0 ? ExitStatus::Warning : ExitStatus::Success;
@@ -321,14 +321,13 @@ private:
     Console &m_console;
     ReportFacts m_facts;
     std::unique_ptr<VerbSource> m_source;
-    std::unique_ptr<SessionUsage> m_usage; // ends before the session
-    ClusterMonitor *m_monitor = nullptr;   // of the source's session
+    std::unique_ptr<SessionUsage> m_usage; // declared after m_source, so it is destroyed first
+    ClusterMonitor *m_monitor = nullptr;   // owned by the session of m_source
     QElapsedTimer m_asking;
     Call<void> m_reading;
     Call<Console::Reader> m_writing;
 };
 
-/// The detail of an error is a sentence for the user.
 Result<ReportRun::Choice> readReportChoice(const QCommandLineParser &parser)
 {
     QStringList logs = parser.values(u"log"_s);
@@ -339,7 +338,7 @@ Result<ReportRun::Choice> readReportChoice(const QCommandLineParser &parser)
                              .isJson = parser.isSet(u"json"_s),
                              .comparesHashes = parser.isSet(u"compare-hashes"_s)};
     choice.logs.removeDuplicates();
-    if (parser.positionalArguments().size() > 1) // not repeated: it may be a password
+    if (parser.positionalArguments().size() > 1) // the message does not echo it: it may be a password
         return Error::local(ReportRun::tr("report takes only options. Give each log with --log."));
     if (parser.isSet(u"prefix"_s) || parser.isSet(u"rev"_s))
         return Error::local(
@@ -370,9 +369,9 @@ Result<ReportRun::Choice> readReportChoice(const QCommandLineParser &parser)
             return Error::local(ReportRun::tr("--compare-hashes needs a running cluster."));
         choice.snapshots = parser.values(u"snapshot"_s);
         if (!choice.snapshots.isEmpty())
-            request->warnings.clear(); // no snapshot is ignored here
+            request->warnings.clear(); // drops "Only the last --snapshot is read": report reads all
         request->readsKeys = choice.withUsage;
-        request->choice.salvages = true; // damage is a finding
+        request->choice.salvages = true; // damage is reported as a finding, not as an error
         request->tellsOfRecovery = false;
         choice.source = std::move(*request);
     }

@@ -5,8 +5,7 @@
 
 namespace etcdscope {
 
-/// `etcdscope report` prints the health of a cluster and what its logs say. docs/command-line/report.md
-/// describes it.
+/// `etcdscope report` prints a cluster's health and findings from its logs. See docs/command-line/report.md.
 [[nodiscard]] Verb reportVerb();
 
 } // namespace etcdscope

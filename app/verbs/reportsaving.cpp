@@ -26,7 +26,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Saves the contents that VerbSource has read, because a pipe cannot be read again.
+/// Runs --save-snapshot. It saves the contents that VerbSource has read, because a pipe cannot be read twice.
 class SavingRun final : public QObject
 {
     Q_DECLARE_TR_FUNCTIONS(etcdscope::SaveSnapshotDialog)
@@ -44,7 +44,8 @@ public:
     ~SavingRun() override
     {
         m_progress->isCancelled = true;
-        if (m_saving.isActive()) // a signal ends the process next, so the worker has to remove its file first
+        // After Ctrl+C the process ends next, so wait until the worker has removed its unfinished file.
+        if (m_saving.isActive())
             QThreadPool::globalInstance()->waitForDone();
     }
 
@@ -54,7 +55,7 @@ private:
         const auto &files = dynamic_cast<const CheckedSnapshot &>(*m_source.session().snapshot());
         if (const QString refusal = recoveredFilesRefusal(files.facts(), m_path); !refusal.isEmpty())
             return m_console.fail(refusal);
-        // Restoring it would replace a cluster's keys with nothing.
+        // Refuse to save an empty snapshot: restoring it would wipe the keys of a cluster.
         if (const std::optional<DatabaseLoss> &loss = files.facts().loss; loss && storedKeyCount(files) == 0)
             return m_console.fail(
                 loss->uncertainKeys > 0
@@ -100,7 +101,6 @@ private:
     Call<WrittenSnapshot> m_saving;
 };
 
-/// The detail of an error is a sentence for the user.
 Result<SourceRequest> readSavingOptions(const QCommandLineParser &parser, const QString &path)
 {
     const QStringList allowed = u"save-snapshot snapshot salvage unused-pages apply"_s.split(u' ');
@@ -135,7 +135,8 @@ std::unique_ptr<QObject> startSavingSnapshot(const QCommandLineParser &parser, C
         return nullptr;
     }
     request->readsKeys = false;
-    if (request->choice.keys == RecoveryChoice::Keys::Uncertain) // alone, they would lack the newest keys
+    // A snapshot of the uncertain keys alone would lack the newest keys.
+    if (request->choice.keys == RecoveryChoice::Keys::Uncertain)
         request->choice.keys = RecoveryChoice::Keys::Both;
     return std::make_unique<SavingRun>(std::move(*request), path, console);
 }

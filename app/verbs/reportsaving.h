@@ -12,9 +12,8 @@ namespace etcdscope {
 
 class Console;
 
-/// `report --save-snapshot NEW`, which writes a snapshot in place of the report.
 [[nodiscard]] QCommandLineOption saveSnapshotOption();
-/// As Verb::start.
+/// Starts `report --save-snapshot`. Verb::start has the contract.
 [[nodiscard]] std::unique_ptr<QObject> startSavingSnapshot(const QCommandLineParser &parser,
                                                            Console &console);
 

@@ -37,7 +37,7 @@ struct OptionText
     Q_DECLARE_TR_FUNCTIONS(SourceOptions)
 };
 
-/// The flags that describe a cluster, and so do not go with --profile or --snapshot.
+/// The flags that describe how to reach a cluster. They cannot be combined with --profile or --snapshot.
 QList<QCommandLineOption> connectionOptions()
 {
     QList<QCommandLineOption> options{
@@ -67,7 +67,6 @@ QList<QCommandLineOption> connectionOptions()
     return options;
 }
 
-/// The first of connectionOptions() on the command line, with its dashes; empty if there is none.
 QString firstConnectionFlag(const QCommandLineParser &parser)
 {
     for (const QCommandLineOption &option : connectionOptions()) {
@@ -77,7 +76,7 @@ QString firstConnectionFlag(const QCommandLineParser &parser)
     return {};
 }
 
-/// Windows does not tell `etcdctl_user` from `ETCDCTL_USER`.
+/// On Windows the names are returned in upper case, because variables are case-insensitive there.
 QStringList variableNames(const QProcessEnvironment &environment)
 {
     QStringList names = environment.keys();
@@ -91,7 +90,7 @@ QStringList variableNames(const QProcessEnvironment &environment)
 ProfileImport readEtcdctlOptions(const QCommandLineParser &parser, const QProcessEnvironment &environment)
 {
     GivenOptions given;
-    // Only ETCDCTL_API and --api choose the API. A forgotten variable of v2 must not hide the keys of v3.
+    // Only ETCDCTL_API and --api choose the API. A leftover v2 variable must not switch to v2 and hide keys.
     const auto set = [&given](GivenOptions::Source source, EtcdctlOptionInfo info, const QString &name,
                               const QString &value) {
         info.v2Only = false;
@@ -113,7 +112,7 @@ ProfileImport readEtcdctlOptions(const QCommandLineParser &parser, const QProces
             hasPassword = hasPassword || (info->option == EtcdctlOption::User && value.contains(u':'));
         }
     }
-    for (const bool isOfV2 : {true, false}) { // the later ones win
+    for (const bool isOfV2 : {true, false}) { // v3 variables are set last, so they override v2 ones
         for (const QString &name : variableNames(environment)) {
             const std::optional<EtcdctlOptionInfo> info = etcdctlVariable(name);
             if (!info || info->v2Only != isOfV2 || environment.value(name).isEmpty())
@@ -131,7 +130,7 @@ ProfileImport readEtcdctlOptions(const QCommandLineParser &parser, const QProces
 
 Result<void> readFingerprints(const QCommandLineParser &parser, Profile &profile)
 {
-    // The prefix is what `openssl x509 -fingerprint -sha256` prints.
+    // The optional "sha256 Fingerprint=" is what `openssl x509 -fingerprint -sha256` prints.
     static const QRegularExpression form(uR"(^(?:sha256(?::| fingerprint=))?((?:[\da-f]{2}:?){32})$)"_s,
                                          QRegularExpression::CaseInsensitiveOption);
     if (!parser.isSet(u"fingerprint"_s))
@@ -148,7 +147,7 @@ Result<void> readFingerprints(const QCommandLineParser &parser, Profile &profile
     return {};
 }
 
-/// Sentences about the options that concern security, but have no effect.
+/// Returns warnings about security options that were given but are ignored.
 QStringList securityWarnings(const ProfileImport &read)
 {
     using Kind = ProfileImport::Note::Kind;
@@ -281,7 +280,7 @@ Result<void> takeRecovery(const QCommandLineParser &parser, SourceRequest &reque
 Result<void> takeEncryptionKeys(const QCommandLineParser &parser, SourceRequest &request)
 {
     const QString name = encryptionOption().names().constFirst();
-    if (!parser.optionNames().contains(name)) // isSet() warns if the verb has no such option
+    if (!parser.optionNames().contains(name)) // isSet() warns if the subcommand has no such option
         return {};
     const QString path = pathOfArgument(parser.value(name));
     if (path.isEmpty() || parser.values(name).size() > 1)
@@ -322,7 +321,7 @@ QList<QCommandLineOption> sourceOptions(const QStringList &refused)
         {u"unused-pages"_s, OptionText::tr("With --salvage, also searches unreferenced pages.")},
         {u"apply"_s, OptionText::tr("Replays the WAL in memory: agreed (committed entries) or all."),
          u"WHICH"_s}};
-    QCommandLineOption listProfiles(u"list-profiles"_s); // for completion
+    QCommandLineOption listProfiles(u"list-profiles"_s); // used by the shell completion scripts
     listProfiles.setFlags(QCommandLineOption::HiddenFromHelp);
     for (QCommandLineOption &option : own) {
         if (refused.contains(option.names().constFirst()))
@@ -367,7 +366,7 @@ Result<SourceRequest> readSourceOptions(const QCommandLineParser &parser,
     if (parser.isSet(u"rev"_s)) {
         bool isNumber = false;
         request.at.value = QLocale(QLocale::English).toLongLong(parser.value(u"rev"_s), &isNumber);
-        if (!isNumber || request.at.value < 0) // 0 is now, as for etcdctl
+        if (!isNumber || request.at.value < 0) // 0 = the newest revision, as for etcdctl
             return Error::local(OptionText::tr("--rev needs a revision, such as 48213."));
     }
     if (const Result<void> taken = takeEncryptionKeys(parser, request); !taken)

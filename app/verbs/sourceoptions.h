@@ -23,46 +23,46 @@ namespace etcdscope {
 
 class EncryptionKeys;
 
-/// Which keys a verb shall read. It may have a secret.
+/// Which cluster or snapshot a subcommand reads, and which keys of it. It may contain a password.
 struct SourceRequest
 {
     QString snapshot = {};                ///< a file, a folder or a pipe; empty = the cluster of `profile`
-    Profile profile = {};                 ///< without an id, unless it is a saved one
+    Profile profile = {};                 ///< its id is null unless it is a saved connection
     std::optional<QString> password = {}; ///< or the token, see Profile::usesToken
     QByteArrayList prefixes = {};         ///< empty = all keys of the source
     Position at = {};                     ///< invalid = now
-    bool isOneKey = false; ///< the only prefix is a whole key, so the user's rights are not looked up
+    bool isOneKey = false; ///< `prefixes` holds one exact key; the user's permissions are not looked up
     bool needsV3 = false;
     bool quorumReads = false; ///< see Session::setQuorumReads()
-    bool readsKeys = true;    ///< false = the verb only asks the members about themselves
-    std::shared_ptr<const EncryptionKeys> encryptionKeys = {};       ///< see encryptionOption()
-    QStringList warnings = {};                                       ///< sentences
+    bool readsKeys = true;    ///< false = the subcommand needs no keys, as for a health report
+    std::shared_ptr<const EncryptionKeys> encryptionKeys = {}; ///< see encryptionOption()
+    QStringList warnings = {}; ///< printed on stderr when the source is opened
     RecoveryChoice choice = {.keys = RecoveryChoice::Keys::Certain}; ///< how `snapshot` is read
-    bool isChoiceFixed = false;  ///< the file is not that of --snapshot, so no option changes `choice`
-    bool tellsOfRecovery = true; ///< standard error says what was salvaged, applied, or left in the log
-    /// If set, it gets the reason why `snapshot` cannot be opened, and the subcommand does not end.
+    /// The path was not given with --snapshot, so options such as --salvage do not change `choice`.
+    bool isChoiceFixed = false;
+    bool tellsOfRecovery = true; ///< print notes on stderr about salvaged keys and replayed WAL entries
+    /// If set, it is called with the error when `snapshot` cannot be opened, and the subcommand goes on.
     std::function<void(const QString &)> onUnreadable = {};
 };
 
-/// The options with which every verb is given its source: its own, and the connection flags of etcdctl.
-/// Those named in `refused` are left out of the help, but stay known, so that they can be refused clearly.
+/// The options that choose a subcommand's source, including etcdctl's connection flags. Options named in
+/// `refused` are hidden from the help but still parsed, so that the subcommand can give a clear error.
 [[nodiscard]] QList<QCommandLineOption> sourceOptions(const QStringList &refused = {});
-/// For a verb that reads the objects of Kubernetes. VerbSource puts the keys of that file into the rules of
-/// its key space.
+/// --encryption-config. VerbSource uses the keys in that file to decrypt Kubernetes objects.
 [[nodiscard]] QCommandLineOption encryptionOption();
-/// A switch of etcdctl may have a value, which one of Qt may not. So a bare one becomes `--switch=true`.
-/// Likewise, a bare `--salvage` becomes `--salvage=certain`.
+/// etcdctl's boolean flags take an optional value, which QCommandLineParser cannot express. So this turns a
+/// bare `--flag` into `--flag=true`, and a bare `--salvage` into `--salvage=certain`.
 [[nodiscard]] QStringList withValuesOfSwitches(QStringList arguments);
 
-/// Flags override variables, and without either the endpoint is etcdctl's default. Nothing is connected.
-/// The detail of an error is a sentence for the user.
+/// Flags override environment variables. Without either, the endpoint is etcdctl's default. It does not
+/// connect. The detail of an error is a sentence for the user.
 [[nodiscard]] Result<SourceRequest> readSourceOptions(const QCommandLineParser &parser,
                                                       const QProcessEnvironment &environment);
 
-/// Whether a flag or a variable tells of a cluster or a snapshot. A timeout or the choice of an API does not.
+/// Whether a flag or a variable points to a cluster or a snapshot. Timeouts and API versions do not count.
 [[nodiscard]] bool isSourceGiven(const QCommandLineParser &parser, const QProcessEnvironment &environment);
 
-/// Reads the saved connections. Unlike ProfileStore, it leaves a damaged file alone. Errors are as above.
+/// Reads the saved connections. Unlike ProfileStore, it leaves a damaged file in place, and only reports it.
 [[nodiscard]] Result<QList<Profile>> savedProfiles();
 
 } // namespace etcdscope

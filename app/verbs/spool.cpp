@@ -23,13 +23,13 @@ namespace etcdscope {
 
 namespace {
 
-/// Opening /dev/stdin again fails for a socket, and for the pipe of another user, as under sudo.
+/// /dev/stdin is read from descriptor 0, because reopening it fails for a socket, or for a pipe under sudo.
 bool namesStandardInput(const QString &path)
 {
     return path == u"-" || (path == u"/dev/stdin" && !QFileInfo(path).isFile());
 }
 
-/// Gets the pieces of a pipe. A fault ends the reading.
+/// Receives the data of a pipe in chunks. Returning a fault ends the reading.
 using PipeSink = std::function<std::optional<SnapshotFault>(QByteArrayView)>;
 
 std::optional<SnapshotFault> spoolDescriptor(int input, const PipeSink &sink,
@@ -41,7 +41,7 @@ std::optional<SnapshotFault> spoolDescriptor(int input, const PipeSink &sink,
 #ifdef Q_OS_WIN
         const qint64 size = ::_read(input, piece.data(), unsigned(piece.size()));
 #else
-        // A silent writer must not keep the program from ending.
+        // Poll with a timeout, so that a cancellation is noticed even if the writer sends nothing.
         if (pollfd waiting{.fd = input, .events = POLLIN, .revents = 0}; ::poll(&waiting, 1, 100) <= 0)
             continue;
         const qint64 size = ::read(input, piece.data(), size_t(piece.size()));
@@ -107,7 +107,6 @@ std::optional<SnapshotFault> spool(const QString &path, RawFile &file, const Sna
     return fault;
 }
 
-/// Where an open file can be opened again by its descriptor. Empty on systems without such a folder.
 QString folderOfDescriptors()
 {
 #ifdef Q_OS_LINUX

@@ -10,11 +10,10 @@
 
 namespace etcdscope {
 
-/// For `-`, which is standard input, and for a pipe: the function that copies it to its end into a
-/// ScratchFile, because a database is read at any offset. Null for any other path.
+/// If `path` is `-` (standard input) or a pipe, returns a function that copies all its data into a
+/// ScratchFile, because reading a database needs random access. Returns null for any other path.
 ///
-/// The function's faults are NotAFile with a detail for a terminal, Unreadable, NoSpace, NotUnpacked and
-/// Cancelled.
+/// That function can fail with NotAFile (for a terminal), Unreadable, NoSpace, NotUnpacked or Cancelled.
 [[nodiscard]] FileOpening spoolingOf(const QString &path);
 
 /// Reads a path for which spoolingOf() is not null into memory, up to its end or `maxBytes`. Blocks. The
@@ -22,12 +21,12 @@ namespace etcdscope {
 [[nodiscard]] Result<QByteArray> readPipe(const QString &path, qsizetype maxBytes,
                                           const SnapshotProgress &progress);
 
-/// A copy of a pipe for readers that open a path, and open it several times. The copy has no name in any
-/// folder, so it needs the /proc of Linux.
+/// A temporary copy of a pipe, for readers that need a path and open it several times. The file has no name
+/// in any folder, so path() is in /proc/self/fd, which only Linux has.
 struct PipeCopy
 {
     [[nodiscard]] static bool canCopy(const QString &path);
-    /// Blocks, with the faults of spoolingOf().
+    /// Copies the pipe. Blocks. spoolingOf() lists the possible faults.
     [[nodiscard]] std::optional<SnapshotFault> fill(const QString &pipe);
     [[nodiscard]] QString path() const;
 
@@ -35,7 +34,6 @@ struct PipeCopy
     SnapshotProgress progress;
 };
 
-/// How a message names the path: `-` is "stdin".
 [[nodiscard]] QString nameOfInput(const QString &path);
 
 } // namespace etcdscope

@@ -16,11 +16,10 @@ namespace etcdscope {
 void printText(std::FILE *stream, const QString &text);
 
 [[nodiscard]] bool isOutputAFile();
-/// Blocks until all is written. Without bytes, it only looks whether the pipe is still open. For a console of
-/// Windows, `bytes` must be whole characters of UTF-8.
+/// Blocks until all is written. With empty `bytes`, it only checks whether the pipe is still open. For a
+/// Windows console, `bytes` must be complete UTF-8 characters.
 [[nodiscard]] Result<Console::Reader> writeToStandardOutput(QByteArrayView bytes);
 
-/// Whether standard error is a terminal on which a line can be written over.
 [[nodiscard]] bool canShowProgressLine();
 /// Replaces the line of the cursor. An empty text clears it. Requires canShowProgressLine().
 void showProgressLine(const QString &text);

@@ -21,14 +21,14 @@ namespace {
 constexpr qsizetype maxConsoleWrite = 8'192; // characters
 constexpr qsizetype maxFileWrite = 1 << 20;
 
-/// _isatty() would also say so of NUL.
+/// _isatty() is not used, because it is also true for the NUL device.
 bool isConsole(HANDLE handle)
 {
     DWORD mode = 0;
     return GetConsoleMode(handle, &mode);
 }
 
-/// The terminal of Git Bash, MSYS2 and Cygwin may be a pipe, which only its name tells from others.
+/// The terminal of Git Bash, MSYS2 and Cygwin may be a pipe. Only its name distinguishes it from other pipes.
 bool isCygwinTerminal(HANDLE handle)
 {
     struct
@@ -43,7 +43,7 @@ bool isCygwinTerminal(HANDLE handle)
     return QString::fromWCharArray(info.name, qsizetype(info.bytes / sizeof(wchar_t))).contains(form);
 }
 
-/// Writing no bytes would tell too, but a reader takes that for the end of its input.
+/// A write of zero bytes would detect this too, but the reader would take it for the end of its input.
 bool isPipeClosed(HANDLE handle)
 {
     constexpr ULONG disconnected = 1; // FILE_PIPE_DISCONNECTED_STATE
@@ -58,7 +58,7 @@ bool isPipeClosed(HANDLE handle)
     return hasState && (pipe.NamedPipeState == disconnected || pipe.NamedPipeState == closing);
 }
 
-/// Goes past the C runtime, which would turn "\n" into "\r\n". After a failure, see GetLastError().
+/// Bypasses the C runtime, which would turn "\n" into "\r\n". After a failure, see GetLastError().
 bool writeToHandle(HANDLE handle, QByteArrayView bytes)
 {
     if (isConsole(handle))
@@ -150,7 +150,7 @@ bool canShowProgressLine()
            qgetenv("TERM") != "dumb";
 }
 
-/// Escape sequences would need a change of the console's mode, which a killed process could not take back.
+/// Uses no escape sequences. They need another console mode, which a killed process could not restore.
 void showProgressLine(const QString &text)
 {
     const HANDLE console = streamHandle(stderr);

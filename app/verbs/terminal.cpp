@@ -22,7 +22,7 @@ namespace etcdscope {
 namespace {
 
 constexpr std::array endingSignals{SIGINT, SIGTERM, SIGHUP};
-// A signal handler can reach nothing else.
+// These are global, because a signal handler cannot access anything else.
 volatile std::sig_atomic_t receivedSignal = 0;
 std::array<int, 2> signalPipe{-1, -1};
 
@@ -32,7 +32,7 @@ void recordSignal(int number)
     [[maybe_unused]] const ssize_t written = ::write(signalPipe[1], "!", 1);
 }
 
-/// The terminal while a question stands on it.
+/// /dev/tty while a prompt waits for input. close() restores the terminal's previous settings.
 struct OpenTerminal
 {
     void print(const QByteArray &text) const
@@ -78,7 +78,7 @@ Call<QString> askOnTerminal(const QString &prompt, Echo echo, QObject *context)
     const Promise<QString> promise;
     terminal->notifier = new QSocketNotifier(terminal->descriptor, QSocketNotifier::Read, context);
     QObject::connect(terminal->notifier, &QSocketNotifier::activated, context, [terminal, promise, echo] {
-        QByteArray line(4'096, '\0'); // a terminal takes no longer lines
+        QByteArray line(4'096, '\0'); // the longest line that a terminal accepts
         const ssize_t size = ::read(terminal->descriptor, line.data(), size_t(line.size()));
         const bool isEntered = size > 0 && line.at(size - 1) == '\n';
         terminal->close(echo == Echo::Off || !isEntered);
@@ -93,7 +93,7 @@ Call<QString> askOnTerminal(const QString &prompt, Echo echo, QObject *context)
 
 SignalGuard::SignalGuard()
 {
-    (void)std::signal(SIGPIPE, SIG_IGN); // writing fails instead
+    (void)std::signal(SIGPIPE, SIG_IGN); // write() then fails with EPIPE instead
     if (::pipe(signalPipe.data()) != 0)
         return;
     for (const int descriptor : signalPipe)
@@ -103,7 +103,7 @@ SignalGuard::SignalGuard()
     for (const int number : endingSignals) {
         struct sigaction action = {};
         ::sigaction(number, nullptr, &action);
-        if (action.sa_handler == SIG_IGN) // as under nohup
+        if (action.sa_handler == SIG_IGN) // stays ignored, as under nohup
             continue;
         action.sa_handler = recordSignal;
         action.sa_flags = int(SA_RESETHAND | SA_RESTART);

@@ -14,8 +14,8 @@ namespace etcdscope {
 
 enum class Echo { Off, On };
 
-/// Asks for a line on the terminal of this process, also if the standard streams go elsewhere. Without a
-/// terminal, the error is of kind Unauthenticated. The terminal is as before when the call has ended.
+/// Prompts for a line on the controlling terminal, even if the standard streams are redirected. Without a
+/// terminal, the error is of kind Unauthenticated. The terminal's settings are restored afterwards.
 [[nodiscard]] Call<QString> askOnTerminal(const QString &prompt, Echo echo, QObject *context);
 
 /// While this object lives, Ctrl+C, SIGTERM and SIGHUP end the event loop, so that destructors can restore

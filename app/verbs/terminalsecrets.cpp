@@ -86,11 +86,11 @@ Call<QString> TerminalSecrets::askForSsh(const SshQuestion &question, bool mayAs
 {
     if (question.kind == SshQuestion::Kind::Notice) {
         m_console.say(question.text);
-        return Promise<QString>().call(); // an answer would end it; ssh cancels the call
+        return Promise<QString>().call(); // never finishes: an answer would end the notice, so ssh cancels it
     }
     if (!mayAskUser)
         return answered(Result<QString>(Error{.kind = ErrorKind::Unauthenticated}));
-    // As ssh does it, so that a server cannot pose as this program.
+    // Prefix a server's prompt with "(user@host)" as ssh does, so that it cannot pose as this program.
     const QString prompt =
         question.kind == SshQuestion::Kind::OfServer
             ? QStringLiteral("%1\n(%2) %3").arg(question.preface, question.subject, question.text)

@@ -17,13 +17,12 @@ namespace etcdscope {
 
 class Console;
 
-/// The secrets of one connection for a verb: from the keychain, or else from the terminal. It saves none.
+/// Gets a connection's secrets for a subcommand from the keychain, or else from the terminal. It saves none.
 class TerminalSecrets final : public QObject, public SshAnswerer
 {
     Q_DISABLE_COPY_MOVE(TerminalSecrets)
 
 public:
-    /// `console` is borrowed.
     TerminalSecrets(Profile profile, Console &console);
 
     /// The detail of an error is a sentence for the user.
@@ -43,7 +42,7 @@ private:
     MemorySecretStore m_thisRun;
     SecretKeeper m_keeper{m_keychain, m_thisRun};
     SshAnswerStore m_sshAnswers{m_keychain, m_profile.id};
-    QSet<QString> m_sentAnswers; // by SshQuestion::id
+    QSet<QString> m_sentAnswers; // each SshQuestion::id for which the keychain was tried already
 };
 
 } // namespace etcdscope

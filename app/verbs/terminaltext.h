@@ -6,11 +6,11 @@
 
 namespace etcdscope {
 
-/// JSON lets DEL and the controls from U+0080 on stand as they are, but a terminal may obey them.
+/// Escapes U+007F to U+009F. JSON allows them unescaped, but a terminal may treat them as control codes.
 [[nodiscard]] QByteArray withEscapedControls(const QByteArray &json);
 
-/// An example of a command, which quotes with apostrophes, as this system's shells take it. cmd.exe knows
-/// only double quotes, and PowerShell knows them too.
+/// On Windows, replaces the single quotes in an example command with double quotes. cmd.exe knows only those,
+/// and PowerShell accepts them too.
 [[nodiscard]] QString withShellQuotes(QString example);
 
 } // namespace etcdscope

@@ -20,7 +20,7 @@ namespace etcdscope {
 
 namespace {
 
-// The handler runs on a thread of its own, and may do so while the guard ends. So the event is never closed.
+// The event is never closed, because the Ctrl+C handler's thread may use it while SignalGuard is destroyed.
 std::atomic<bool> isInterrupted = false;
 HANDLE interruption = nullptr;
 
@@ -40,8 +40,8 @@ BOOL WINAPI noteInterruption(DWORD event)
     return TRUE;
 }
 
-/// The console while a question stands on it. It reads single keys, because a ReadConsole() of a line cannot
-/// be taken back: the console would swallow the next line that is typed for the shell.
+/// The console while a prompt waits for input. It reads single keys, because a ReadConsole() for a whole line
+/// cannot be cancelled: it would swallow the next line that is typed for the shell.
 struct ConsoleQuestion
 {
     enum class State { Typing, Entered, Cancelled };
@@ -84,7 +84,7 @@ struct ConsoleQuestion
                 state = State::Cancelled;
             if (count == 0)
                 return;
-            // A character that is not on the keyboard, also a pasted one, comes when Alt is released.
+            // A character without a key of its own, typed or pasted, arrives with the key-up event of Alt.
             const KEY_EVENT_RECORD &key = record.Event.KeyEvent;
             if (record.EventType != KEY_EVENT || (!key.bKeyDown && key.wVirtualKeyCode != VK_MENU))
                 continue;
@@ -116,7 +116,7 @@ struct ConsoleQuestion
 Call<QString> askOnTerminal(const QString &prompt, Echo echo, QObject *context)
 {
     const auto question = std::make_shared<ConsoleQuestion>();
-    // On a borrowed console the shell would get the password, show it and run it.
+    // On a console shared with a running shell, that shell would read the password, show it and run it.
     question->keyboard = isConsoleBorrowed() ? nullptr : openConsole(L"CONIN$");
     if (!question->keyboard)
         return answered<QString>(Error{.kind = ErrorKind::Unauthenticated});
@@ -157,7 +157,7 @@ SignalGuard::SignalGuard()
 
 SignalGuard::~SignalGuard()
 {
-    // First, because removing a handler waits for one that runs.
+    // Terminate before removing the handler, because removing it waits until a running handler returns.
     if (isInterrupted)
         endAsInterrupted();
     SetConsoleCtrlHandler(noteInterruption, FALSE);

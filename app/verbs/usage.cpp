@@ -47,8 +47,8 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Asks the member in use about itself, has a survey made, and prints its report. Unlike a ClusterMonitor, it
-/// asks no other member.
+/// Runs `etcdscope usage`: reads the connected member's status, runs a UsageSurvey, and prints its report.
+/// Unlike a ClusterMonitor, it contacts no other member.
 class UsageRun final : public QObject
 {
     Q_DECLARE_TR_FUNCTIONS(UsageVerb)
@@ -91,7 +91,7 @@ private:
         });
     }
 
-    /// The status has the quota only since etcd 3.6, which in turn may tell it only to root.
+    /// Reads the quota from /metrics. The status lacks it before etcd 3.6, and 3.6 may show it only to root.
     void askMetrics()
     {
         m_metrics = clusterSourcesOf(m_source.session()).fetchMetrics(m_source.link().endpoint());
@@ -102,7 +102,7 @@ private:
                 m_member.databaseSize = qint64(metrics.databaseSize);
                 m_member.databaseInUse = qint64(metrics.databaseInUse);
             }
-            if (metrics.memberId == m_member.memberId) // a load balancer may lead to another
+            if (metrics.memberId == m_member.memberId) // a load balancer may pick another member
                 m_member.quota = qint64(metrics.quota);
             askName();
         });
@@ -200,7 +200,7 @@ private:
 
     void print(UsageReport report)
     {
-        // After a failover, the name and the quota are those of the member that has failed.
+        // After a failover, drop the name and the quota, because they belong to the member that has failed.
         if (UsageOutput &output = m_choice.output;
             !m_source.isSnapshot() && output.endpoint != endpointVia(m_source.session())) {
             output.endpoint = endpointVia(m_source.session());
@@ -232,13 +232,12 @@ private:
     Call<Console::Reader> m_writing;
 };
 
-/// The detail of an error is a sentence for the user.
 Result<UsageRun::Choice> readUsageChoice(const QCommandLineParser &parser)
 {
     constexpr size_t defaultLimit = 10;
     UsageRun::Choice choice{.isExact = parser.isSet(u"exact"_s) || parser.isSet(u"snapshot"_s),
                             .isJson = parser.isSet(u"json"_s)};
-    if (parser.positionalArguments().size() > 1) // not repeated: it may be a password
+    if (parser.positionalArguments().size() > 1) // the message does not echo it: it may be a password
         return Error::local(UsageRun::tr("usage takes only options. Give a file with --snapshot."));
     if (parser.isSet(u"rev"_s))
         return Error::local(UsageRun::tr("--rev does not apply: the file has all revisions at once. "
@@ -277,7 +276,7 @@ std::unique_ptr<QObject> startUsage(const QCommandLineParser &parser, Console &c
         return nullptr;
     }
     request->needsV3 = true;
-    request->at.value = choice->output.compactTo; // the source refuses a revision that it does not have
+    request->at.value = choice->output.compactTo; // makes VerbSource check that this revision exists
     return std::make_unique<UsageRun>(std::move(*choice), std::move(*request), console);
 }
 
@@ -296,7 +295,7 @@ Verb usageVerb()
          UsageRun::tr("Says what a compaction to this revision would free. Nothing is compacted."),
          u"REV"_s}};
     for (QCommandLineOption option : sourceOptions()) {
-        // These stay known, because the code that all subcommands share asks for them.
+        // These are hidden instead of removed, because readSourceOptions() looks them up.
         if (QStringList{u"rev"_s, u"api"_s, u"quorum"_s}.contains(option.names().constFirst()))
             option.setFlags(QCommandLineOption::HiddenFromHelp);
         options += option;

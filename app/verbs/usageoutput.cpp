@@ -39,7 +39,7 @@ qint64 compactionTarget(const UsageReport &report, const UsageOutput &output)
     return output.compactTo > 0 ? output.compactTo : report.at.value;
 }
 
-/// The cells of `textColumn` stand at the left, and all others at the right.
+/// Formats a table. The column `textColumn` is left-aligned, and all others are right-aligned.
 QString alignedColumns(const QList<QStringList> &rows, qsizetype textColumn)
 {
     QList<qsizetype> widths(rows.first().size());

@@ -10,15 +10,14 @@ namespace etcdscope {
 
 struct UsageReport;
 
-/// What `etcdscope usage` needs besides the report to print it.
 struct UsageOutput
 {
-    size_t limit = 0;         ///< of folders, and of keys
+    size_t limit = 0;         ///< how many folders, and how many keys, are listed
     qint64 compactTo = 0;     ///< 0 = the newest revision
     qint64 quota = 0;         ///< bytes; 0 = not known
     QString endpoint = {};    ///< empty for a snapshot
     QString memberName = {};  ///< printable; empty = not known
-    QString limitedUser = {}; ///< whose rights leave keys out
+    QString limitedUser = {}; ///< the user's name, if their permissions hide some keys
 };
 
 [[nodiscard]] QString usageAsText(const UsageReport &report, const UsageOutput &output);

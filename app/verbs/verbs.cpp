@@ -55,14 +55,14 @@ QCommandLineOption verbHelpOption()
     return {{QStringLiteral("h"), QStringLiteral("help")}, VerbText::tr("Shows this help.")};
 }
 
-/// In `--namespace usage manifests`, the parser of usage does not know the option, and takes its value for
-/// the subcommand. So a subcommand that understands all arguments wins over one that does not.
+/// Finds the subcommand. In `--namespace usage manifests`, the word "usage" is only an option's value. So a
+/// subcommand whose parser accepts all arguments wins over one whose parser does not.
 std::optional<VerbCall> verbCallIn(const QStringList &arguments)
 {
     std::optional<VerbCall> call;
     for (const Verb &verb : allVerbs()) {
         const qsizetype place = arguments.indexOf(verb.name);
-        if (place < 0 || arguments.value(place - 1) == u"--workspace") // one has the name of a verb
+        if (place < 0 || arguments.value(place - 1) == u"--workspace") // a page is called "usage" too
             continue;
         auto parser = std::make_unique<QCommandLineParser>();
         parser->setApplicationDescription(verb.summary);
@@ -93,7 +93,6 @@ QString helpOfVerb(const VerbCall &call)
                          call.parser->helpText().section(u'\n', 1) + u'\n' + examples + u'\n');
 }
 
-/// For arguments that name no subcommand. Returns the exit status.
 int printOverview(const QStringList &arguments, const QString &version)
 {
     QCommandLineParser parser;
@@ -107,7 +106,7 @@ int printOverview(const QStringList &arguments, const QString &version)
                   parser.isSet(QStringLiteral("help")) ? help : programName() + u' ' + version + u'\n');
         return int(ExitStatus::Success);
     }
-    // Any other argument is not repeated, because it may contain a password.
+    // Only a plain word is echoed in the message. Any other argument may contain a password.
     static const QRegularExpression word(QStringLiteral(R"(\A\w[\w-]*\z)"));
     const QString problem = arguments.value(1).contains(word)
                                 ? VerbText::tr("Unknown subcommand “%1”.").arg(arguments.at(1))
@@ -131,9 +130,9 @@ QString parsingProblem(const QCommandLineParser &parser)
     const QStringList unknown = parser.unknownOptionNames();
     if (unknown.isEmpty())
         return parser.errorText();
-    // The parser would list each letter of -pSECRET.
+    // Name only the first unknown option. The parser's own message would list each letter of -pSECRET.
     QString problem = VerbText::tr("Unknown option “%1”.").arg(unknown.first());
-    if (unknown.first() == u"w" || unknown.first() == u"write-out") // of etcdctl
+    if (unknown.first() == u"w" || unknown.first() == u"write-out") // etcdctl's option for the format
         problem += u' ' + VerbText::tr("For JSON, use --json.");
     return problem;
 }
@@ -169,7 +168,8 @@ bool isForVerb(const QStringList &arguments, const ParsedCommandLine &forWindow)
 
 int runVerbOrHelp(const QStringList &given, const QString &version)
 {
-    QLocale::setDefault(QLocale(QLocale::English, QLocale::UnitedStates)); // as the numbers of its queries
+    // Print numbers in English format, which is the format that queries accept.
+    QLocale::setDefault(QLocale(QLocale::English, QLocale::UnitedStates));
     setAudience(Audience::Terminal);
     const QStringList arguments = withHelpAsOption(given);
     const std::optional<VerbCall> found = verbCallIn(arguments);

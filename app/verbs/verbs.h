@@ -15,7 +15,7 @@ namespace etcdscope {
 
 class Console;
 
-/// A task that the program does without a window, such as `etcdscope find`. A verb only reads.
+/// A subcommand, such as `etcdscope find`. It runs without a window, and never writes to a cluster.
 struct Verb
 {
     QString name;
@@ -23,24 +23,23 @@ struct Verb
     QString summary;
     QString details;                   ///< follows the options in its help
     QList<QCommandLineOption> options; ///< without --help
-    /// Begins the work, which goes on while the result lives, and which has to end with Console::finish() or
-    /// Console::fail(). The first of the parser's positional arguments is the name of the verb.
+    /// Starts the work, which runs while the returned object lives. It must end with Console::finish() or
+    /// Console::fail(). The parser's first positional argument is the name of the subcommand.
     std::unique_ptr<QObject> (*start)(const QCommandLineParser &parser, Console &console);
 };
 
-/// The lines about all verbs in the help of the program.
 [[nodiscard]] QString verbsHelp();
 
 struct ParsedCommandLine;
 
-/// Whether the arguments are for a verb. Options may stand before its name, as for etcdctl. What the window
-/// takes is not for a verb: `etcdscope find` and `etcdscope help` open a file of that name if there is one.
+/// Whether to run a subcommand instead of the window. Options may precede its name, as for etcdctl. Arguments
+/// that are valid for the window win: `etcdscope find` opens a file named "find" if there is one.
 [[nodiscard]] bool isForVerb(const QStringList &arguments, const ParsedCommandLine &forWindow);
 /// Runs the subcommand that the arguments name, and returns the exit status. Without one, it prints the
 /// version or lists the subcommands. Requires a QCoreApplication.
 [[nodiscard]] int runVerbOrHelp(const QStringList &given, const QString &version);
 
-/// Ends a verb whose command line is wrong.
+/// Ends a subcommand whose arguments are invalid: prints `why` and a hint to use --help.
 void refuseUsage(Console &console, const QCommandLineParser &parser, const QString &why);
 
 } // namespace etcdscope

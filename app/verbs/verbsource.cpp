@@ -46,7 +46,7 @@ namespace etcdscope {
 
 namespace {
 
-// A session needs so many attempts to settle for a cluster that only has the v2 API.
+// A session tries the v3 API up to this many times before it falls back to the v2 API alone.
 constexpr qsizetype attemptsForV2 = 3;
 
 QString describeRanges(const KeyRanges &ranges)
@@ -105,7 +105,7 @@ VerbSource::~VerbSource()
 {
     m_console.showProgress({});
     if (m_session)
-        m_session->disconnect(this); // it closes after other members are gone
+        m_session->disconnect(this); // its destructor runs after later members are destroyed
 }
 
 Link &VerbSource::link() const
@@ -115,7 +115,7 @@ Link &VerbSource::link() const
 
 void VerbSource::openSnapshot()
 {
-    // Salvage finds damage that the strict reader accepts, and verifies the checksum before any output.
+    // Always open in salvage mode. It finds more damage, and verifies the checksum before any output.
     RecoveryChoice choice = m_request.choice;
     choice.salvages = true;
     m_snapshot = std::make_unique<SnapshotOpening>(m_request.snapshot, choice, nullptr,
@@ -285,12 +285,12 @@ void VerbSource::connectToCluster()
     connect(m_session.get(), &Session::stateChanged, this, &VerbSource::followSession);
     connect(m_session.get(), &Session::loginRefused, this,
             [this](const Error &error) { m_console.fail(failureText(error)); });
-    // A read of many keys has a long deadline, so the pulse is the first to notice a cluster that hangs.
+    // A large read has a long deadline, so the periodic status poll is the first to notice a hung cluster.
     connect(m_session.get(), &Session::statusChanged, this, [this] {
         const std::optional<Error> &error = m_session->lastError();
         if (!m_request.readsKeys || !m_session->firstLink() || !error)
             return;
-        // A remote link gets the time for a second status call, which comes over a new connection.
+        // On a remote link, wait twice as long, so that a second status call can try a new connection.
         const LinkSpeed speed = link().keys().store().linkSpeed();
         const qint64 patience = qint64(m_settings.callTimeout) * (speed.isRemote ? 2 : 1);
         const bool isUnreachable = error->kind == ErrorKind::Timeout || error->kind == ErrorKind::Network;
@@ -306,7 +306,7 @@ void VerbSource::followSession()
     if (m_session->state() != Session::State::Retrying)
         return;
     const Error error = m_session->lastError().value_or(Error());
-    // Only the tunnel finds out that a key on the SSH host is encrypted.
+    // If the TLS client key is on the SSH host, only connecting reveals that it needs a passphrase.
     if (m_settings.tls.isOnSshHost && error.tlsCause == TlsCause::KeyNeedsPassphrase) {
         if (m_secret.isActive())
             return;
@@ -327,7 +327,7 @@ void VerbSource::followSession()
 
 void VerbSource::chooseRanges()
 {
-    if (!m_request.readsKeys) { // asking for the user's rights would need a quorum
+    if (!m_request.readsKeys) { // skip the permissions, since looking them up needs a quorum
         emit opened();
         return;
     }
@@ -355,13 +355,13 @@ void VerbSource::chooseRanges()
     if (!m_rights.isActive())
         return checkRevision();
     m_rights.then(this, [this](const Result<AccessRights> &rights) {
-        // The name in a certificate need not be a user. If it matters, reading the keys will fail.
+        // A certificate's name may not be an etcd user. Go on: if that matters, reading the keys will fail.
         m_isNoUser = !rights && rights.error().kind == ErrorKind::NotFound;
         rights ? narrowRanges(*rights) : checkRevision();
     });
 }
 
-/// Roles do not count while authentication is off. So one of the keys outside of them is tried first.
+/// Roles have no effect while authentication is off. So narrow the ranges only if a test read is denied.
 void VerbSource::narrowRanges(const AccessRights &rights)
 {
     const KeyRanges readable = m_ranges.within(rights.readable);
@@ -397,7 +397,7 @@ void VerbSource::checkRevision()
             m_console.fail(tr("Revision %1 has been compacted. The oldest that is left is %2.")
                                .arg(formatNumber(wanted), formatNumber(span->oldest)));
         else
-            finishOpening(); // reading the keys tells of an error
+            finishOpening(); // if `span` is an error, reading the keys will report it
     });
 }
 
@@ -436,7 +436,7 @@ QStringList VerbSource::omissions() const
     return sentences;
 }
 
-/// Empty unless the server has refused a user whose name is known.
+/// Explains a failed login or a denied permission with the user's name. Empty for other errors.
 QString VerbSource::refusalText(const Error &error) const
 {
     if (error.kind == ErrorKind::Unauthenticated && !m_settings.login.user.isEmpty() &&
@@ -444,7 +444,7 @@ QString VerbSource::refusalText(const Error &error) const
         return tr("The password is wrong, or there is no user “%1”.")
             .arg(printable(m_settings.login.user.toUtf8()));
     const bool isNoUser = (m_isNoUser && error.kind == ErrorKind::PermissionDenied) ||
-                          error.serverMessage.contains(u"user name not found"); // to a call only for root
+                          error.serverMessage.contains(u"user name not found"); // from a root-only call
     if (isNoUser && !m_settings.login.isSet()) {
         const QString text =
             tr("The client certificate's name, “%1”, is not an etcd user.").arg(printable(m_session->user()));
@@ -475,7 +475,7 @@ QString VerbSource::failureText(const Error &error) const
         return endpointVia(*m_session) + QStringLiteral(": ") + refusal;
     Error shown = error;
     const QString fingerprint = m_request.profile.id.isNull() ? cutFingerprint(shown) : QString();
-    // The remedies of errorText() are about the window.
+    // errorText() is not used, because its advice refers to the window.
     QString text = endpointVia(*m_session) + QStringLiteral(": ") + errorSentence(shown);
     if (const QString hint = lostQuorumHint(error); !hint.isEmpty() && !m_session->firstLink())
         text += u' ' + hint;
@@ -560,7 +560,7 @@ QString verbFaultSentence(const SnapshotFault &fault, const QString &path)
     if (spoolingOf(path))
         return pipeFaultSentence(fault, nameOfInput(path));
     using enum RecognisedFile::Kind;
-    // The only files that are recognised as a data directory are its segments.
+    // If a regular file is recognised as DataDirectory, it is a WAL segment inside one.
     const RecognisedFile file =
         fault.kind == SnapshotFault::Kind::NoDatabase ? recogniseFile(path) : RecognisedFile();
     if (file.kind == DataDirectory)

@@ -33,42 +33,40 @@ class Session;
 class SnapshotOpening;
 class TerminalSecrets;
 
-/// Opens the cluster or the snapshot of a verb as a read-only session, which loads no index and writes no
-/// file. Unlike the window, it gives up when each endpoint has failed. It ends the verb by Console::fail() if
-/// the source cannot be opened, or falls silent while keys are read.
+/// Opens the cluster or snapshot of a subcommand as a read-only session, which loads no index and writes no
+/// file. Unlike the window, it gives up when every endpoint has failed. It calls Console::fail() if the
+/// source cannot be opened, or stops answering while keys are read.
 class VerbSource final : public QObject
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(VerbSource)
 
 public:
-    /// `console` is borrowed.
     VerbSource(SourceRequest request, Console &console);
     ~VerbSource() override;
 
-    // After opened().
+    // The following functions may only be called after opened().
     [[nodiscard]] Session &session() const { return *m_session; }
     [[nodiscard]] Link &link() const;
-    /// The requested keys, as far as the connection shows them and the user may read them.
+    /// The requested keys, limited to the connection's prefixes and to the user's read permissions.
     [[nodiscard]] const KeyRanges &ranges() const { return m_ranges; }
     [[nodiscard]] bool isLimitedByRights() const { return m_isLimitedByRights; }
-    /// The keys that the user has asked for, and that the connection or the user's rights hide.
+    /// The requested keys that the connection's prefixes or the user's permissions hide.
     [[nodiscard]] KeyRanges withheld() const { return m_asked.minus(m_ranges); }
     [[nodiscard]] Position at() const { return m_request.at; }
     [[nodiscard]] bool isSnapshot() const { return !m_request.snapshot.isEmpty(); }
-    /// Sentences about keys of the source that are always left out, for a verb that has found nothing.
+    /// Notes on keys that this source cannot show, such as v2 keys. They are printed when nothing was found.
     [[nodiscard]] QStringList omissions() const;
-    /// Why a read has failed, in sentences.
     [[nodiscard]] QString failureText(const Error &error) const;
-    /// Ends the subcommand with failureText(). If a certificate was denied access, first asks whether its
-    /// name is a user.
+    /// Ends the subcommand with failureText(). If a client certificate was denied access, it first checks
+    /// whether the certificate's name is an etcd user, to give a better message.
     void fail(const Error &error);
-    /// Calls `proceed`. For a cluster, first lets the endpoints be compared.
+    /// Calls `proceed` once EndpointAgreement is done, or at once if there is no other endpoint to compare.
     void whenVerified(const std::function<void()> &proceed);
-    /// Calls `proceed` once omissions() knows whether the cluster has the v2 API too, or after three seconds.
+    /// Calls `proceed` once it is known whether the cluster also has the v2 API, or after three seconds.
     void whenApisAreKnown(const std::function<void()> &proceed);
-    /// Passes on a sentence if the source may have v2 keys with these prefixes that it does not read, and
-    /// otherwise an empty one.
+    /// Calls `proceed` with a warning if unread v2 keys may exist under `prefixes`, else with an empty
+    /// string.
     void findV2Keys(const QByteArrayList &prefixes, const std::function<void(const QString &)> &proceed);
 
 signals:
@@ -101,7 +99,7 @@ private:
     std::unique_ptr<KeySource> m_v2Keys;
     KeyRanges m_asked;
     KeyRanges m_ranges;
-    std::optional<KeyRanges> m_readable; // by the roles of a user who may not read everything
+    std::optional<KeyRanges> m_readable; // what the user's roles may read; empty optional = all or unknown
     bool m_isLimitedByRights = false;
     bool m_isNoUser = false; // the cluster does not know the name in the client certificate
     qsizetype m_failedAttempts = 0;
@@ -112,7 +110,7 @@ private:
     Call<HistorySpan> m_span;
 };
 
-/// Says why `path` does not open as a snapshot. It may read the file, to say what that is instead.
+/// Returns the message for a path that is not a usable snapshot. It may read the file to say what it is.
 [[nodiscard]] QString verbFaultSentence(const SnapshotFault &fault, const QString &path);
 
 } // namespace etcdscope

@@ -43,7 +43,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Prints the requests part by part, so that a slow reader does not make memory grow.
+/// Prints the requests in batches, so that output for a slow reader does not pile up in memory.
 class WalRun final : public QObject
 {
     Q_DECLARE_TR_FUNCTIONS(Wal)
@@ -61,7 +61,7 @@ public:
             const double done = m_opening.progress();
             return done == 0 ? QString() : tr("Reading the files: %1%").arg(int(done * 100));
         });
-        // No write notices a closed pipe while the files are read and searched.
+        // Nothing is written while the files are read and searched, so poll for a closed output pipe.
         connect(&m_pipeCheck, &QTimer::timeout, this, [this] {
             if (const auto reader = writeToStandardOutput({}); reader && *reader == Console::Reader::Gone)
                 m_console.finish(ExitStatus::Success);
@@ -139,7 +139,7 @@ private:
         });
     }
 
-    /// They follow the rows, because a terminal has scrolled on by then.
+    /// Problems of the files are printed after the rows, so that they do not scroll out of view.
     void sayFaults()
     {
         m_console.say(MemberFilesText::inUse(*m_files));
@@ -192,7 +192,7 @@ private:
     std::optional<RaftLog::Reader> m_reader;
     FilteredRequests m_found;
     std::shared_ptr<const RequestOutcomes> m_outcomes;
-    size_t m_printed = 0; // of m_found
+    size_t m_printed = 0; // how many rows of m_found are printed
     bool m_hasUser = false;
     QTimer m_pipeCheck;
     Call<void> m_searching;
@@ -207,13 +207,12 @@ std::optional<RequestGroup> requestGroupIn(const QCommandLineParser &parser)
     return place < 0 ? std::nullopt : std::optional(RequestGroup(place));
 }
 
-/// The folder, and then the query if there is one.
 QStringList walArguments(const QCommandLineParser &parser)
 {
     return parser.values(u"snapshot"_s) + parser.positionalArguments().mid(1);
 }
 
-/// Returns false unless the option is absent or an index.
+/// If the option is set, parses it into `index`. Returns false if it is not a number of 0 or more.
 bool readIndexOption(const QCommandLineParser &parser, const QString &name, qint64 &index)
 {
     bool isNumber = true;
@@ -222,7 +221,7 @@ bool readIndexOption(const QCommandLineParser &parser, const QString &name, qint
     return isNumber && index >= 0;
 }
 
-/// Why the arguments and the options do not fit; empty if they do.
+/// Returns the message for an invalid combination of arguments and options; empty if they are valid.
 QString walUsageProblem(const QCommandLineParser &parser)
 {
     if (parser.values(u"snapshot"_s).size() > 1 || walArguments(parser).value(0).isEmpty())

@@ -5,8 +5,7 @@
 
 namespace etcdscope {
 
-/// `etcdscope wal FOLDER [QUERY]` prints the requests in a member's write-ahead log.
-/// docs/command-line/wal.md describes it.
+/// `etcdscope wal` prints the requests in a member's WAL. See docs/command-line/wal.md.
 [[nodiscard]] Verb walVerb();
 
 } // namespace etcdscope

@@ -40,7 +40,7 @@ QByteArray walColumns(const std::array<QString, 8> &cells)
     return QString(line + cells.back() + u'\n').toUtf8();
 }
 
-/// If another leader has overwritten the entry, its revision went to another request.
+/// Only a committed entry has a revision. An uncommitted one may have been replaced by another leader.
 bool hasAgreedRevision(const WalRow &row)
 {
     return row.outcome.revision > 0 &&
@@ -57,8 +57,8 @@ QString walStatusText(const WalRow &row)
         return WalTableText::tr("not known");
     if (row.outcome.effect == Effect::Refused)
         return WalTableText::tr("refused");
-    // etcd also logs the changes of users and roles that it denies, and they make no revision that could
-    // tell.
+    // The WAL also holds user and role changes that etcd denied. They create no revision, so their outcome is
+    // unknown.
     const Kind kind = row.request.kind;
     if (row.outcome.effect == Effect::Unknown || kind == Kind::Access)
         return WalTableText::tr("unknown");
@@ -69,7 +69,7 @@ QString walStatusText(const WalRow &row)
     return row.status == RequestStatus::Applied ? WalTableText::tr("applied") : WalTableText::tr("agreed");
 }
 
-/// Adds members to a JSON object that is open, and has one already.
+/// Appends members to an unclosed JSON object. Each starts with a comma, so the object must not be empty.
 class WalJson final
 {
 public:

@@ -10,7 +10,6 @@
 
 namespace etcdscope {
 
-/// What `etcdscope wal` knows of one row of the log.
 struct WalRow
 {
     RaftLog::Entry entry = {};
@@ -19,7 +18,7 @@ struct WalRow
     RequestOutcome outcome = {};
 };
 
-// Each is one line, with its line end.
+// Each function returns one line, including its line feed.
 [[nodiscard]] QByteArray walTableHead();
 [[nodiscard]] QByteArray walTableLine(const WalRow &row, const RequestStepTest &matches);
 [[nodiscard]] QByteArray walJsonLine(const WalRow &row);

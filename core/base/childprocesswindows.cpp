@@ -34,7 +34,7 @@ ProcessHandle openProcess(qint64 id, DWORD furtherRights = 0)
     return ProcessHandle(::OpenProcess(PROCESS_QUERY_INFORMATION | furtherRights, FALSE, DWORD(id)));
 }
 
-/// All zero if Windows refuses.
+/// Returns a zeroed struct if the query fails.
 PROCESS_BASIC_INFORMATION basicsOf(HANDLE process)
 {
     static const auto query =
@@ -46,7 +46,7 @@ PROCESS_BASIC_INFORMATION basicsOf(HANDLE process)
     return basics;
 }
 
-/// Reads the subsystem in the header of the program's file.
+/// Whether the process is a GUI program, going by the subsystem in its executable's header.
 bool isProgramWithWindows(HANDLE process)
 {
     std::wstring path(32'768, L'\0');
@@ -105,13 +105,13 @@ public:
         return nullptr;
     }
 
-    /// The child is in the job before it exists. If it were assigned afterwards, a crash in between would
-    /// leave it behind.
+    /// Makes CreateProcess() start the child inside the job. If the child were assigned afterwards, a crash
+    /// of this program in between would leave it running.
     void prepare(QProcess::CreateProcessArguments &arguments)
     {
         arguments.flags |= CREATE_NO_WINDOW;
         if (!m_isReady) {
-            arguments.applicationName = L""; // fails to start, rather than to end
+            arguments.applicationName = L""; // makes the start fail: the child could not be killed later
             return;
         }
         m_startup.StartupInfo = *arguments.startupInfo;
@@ -126,8 +126,8 @@ public:
         return m_job && process && ::IsProcessInJob(process, m_job, &isInside) && isInside;
     }
 
-    /// Returns whether only spared programs are left. A program may start another just before it is killed,
-    /// so this looks again until it finds no new one.
+    /// Kills all in the job except GUI programs and their descendants, and repeats this in case one has just
+    /// started another. If that fails, it terminates the whole job and returns false.
     bool killConsolePrograms()
     {
         QSet<qint64> killed;
@@ -179,7 +179,7 @@ private:
             return false;
         for (DWORD i = 0; i < found.listed; ++i) {
             ProcessHandle handle = openProcess(qint64(found.ids[i]), PROCESS_TERMINATE);
-            if (!holds(handle.get())) // it has ended, and its id may be another's by now
+            if (!holds(handle.get())) // the process has ended, and its id may have been reused
                 continue;
             Member &member = members[qint64(found.ids[i])];
             member.parent = qint64(basicsOf(handle.get()).InheritedFromUniqueProcessId);
@@ -191,7 +191,7 @@ private:
 
     static bool isSpared(qint64 id, const Members &members)
     {
-        // Windows uses ids again, so the parents may form a circle.
+        // Windows reuses process ids, so the chain of parents may have a cycle.
         for (size_t steps = 0; steps < members.size() && members.contains(id); ++steps) {
             if (members.at(id).hasWindows)
                 return true;

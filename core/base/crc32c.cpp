@@ -16,7 +16,7 @@ namespace etcdscope {
 
 namespace {
 
-// Table n is for a byte that n more bytes follow, so that eight bytes can be looked up side by side.
+// Slicing-by-8: table n has the CRC of a byte followed by n zero bytes, so eight bytes are handled at once.
 constexpr auto crcTables = [] {
     std::array<std::array<quint32, 256>, 8> tables = {};
     for (quint32 byte = 0; byte < 256; ++byte) {

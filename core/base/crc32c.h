@@ -5,9 +5,9 @@
 
 namespace etcdscope {
 
-/// CRC-32C (Castagnoli). `before` is the result for the bytes that precede these.
+/// CRC-32C (Castagnoli). To continue a checksum, pass the CRC of the preceding bytes as `before`.
 [[nodiscard]] quint32 crc32c(QByteArrayView bytes, quint32 before = 0);
-/// The same without the processor's instruction, which crc32c() uses where there is one.
+/// CRC-32C in software. crc32c() falls back to it if the processor has no CRC instruction.
 [[nodiscard]] quint32 portableCrc32c(QByteArrayView bytes, quint32 before = 0);
 
 } // namespace etcdscope

@@ -31,13 +31,13 @@ public:
         : m_number(qint64(number))
     {
     }
-    /// Needs Q_ENUM.
+    /// Logs the name of the enumerator. The enum needs Q_ENUM.
     template<class Enum>
     requires std::is_enum_v<Enum> LogWord(Enum value)
         : m_text(QMetaEnum::fromType<Enum>().valueToKey(int(value)))
     {
     }
-    /// Gives the kind, and the gRPC, v2 or HTTP code.
+    /// Logs only the error's kind, and its gRPC, v2 or HTTP code.
     LogWord(const std::optional<Error> &error);
 
     [[nodiscard]] QByteArray text() const;
@@ -47,7 +47,7 @@ private:
     std::optional<qint64> m_number;
 };
 
-/// Notes a change of state, on any thread. `subject` only tells several objects of one kind apart.
+/// Logs a change of state. Thread-safe. A hash of `subject` distinguishes objects of the same class.
 ///
 ///     logState(LogCategory::Feed, this, {state, "at", position().value});
 void logState(LogCategory category, const void *subject, std::initializer_list<LogWord> words);

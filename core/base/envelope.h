@@ -7,9 +7,8 @@
 
 namespace etcdscope {
 
-/// The frame of a binary file of local data: a line such as `etcdscope timeline 6\n` with the format's name
-/// and version, the 32 bytes of the body's SHA-256, and the body. Released files have it, so it cannot
-/// change.
+/// The frame of a binary file of local data, which released versions depend on: a line with the name and
+/// version of the format (`etcdscope timeline 6\n`), the 32 bytes of the body's SHA-256, and the body.
 struct Envelope
 {
     /// For a format that has its version in the body. Its first line has no number: `etcdscope work\n`.
@@ -19,9 +18,8 @@ struct Envelope
     QByteArray body = {};
 
     [[nodiscard]] QByteArray toBytes(const QByteArray &format) const;
-    /// Accepts the versions 1 to `newestVersion`. A later version is an error of the kind Unsupported,
-    /// whatever follows its first line. Any other first line, or a wrong checksum, is an error of the kind
-    /// Local.
+    /// Accepts the versions 1 to `newestVersion`. A later version gives ErrorKind::Unsupported, whatever
+    /// follows the first line. Any other first line, or a wrong checksum, gives ErrorKind::Local.
     [[nodiscard]] static Result<Envelope> fromBytes(const QByteArray &bytes, const QByteArray &format,
                                                     int newestVersion);
 };

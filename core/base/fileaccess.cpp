@@ -36,11 +36,11 @@ bool retryFileAccess(const std::function<bool()> &attempt)
 Result<void> synchronizeFile(QFileDevice &file)
 {
 #ifdef Q_OS_DARWIN
-    // There, fsync() leaves the data in the drive's cache. Some file systems have only that.
+    // On macOS, fsync() leaves the data in the drive's cache. Not every file system has F_FULLFSYNC.
     if (::fcntl(file.handle(), F_FULLFSYNC) == 0)
         return {};
 #endif
-    if (::fsync(file.handle()) != 0 && errno != EINVAL && errno != ENOSYS) // not every file system can
+    if (::fsync(file.handle()) != 0 && errno != EINVAL && errno != ENOSYS) // these two: fsync is unsupported
         return Error::local(qt_error_string(errno));
     return {};
 }

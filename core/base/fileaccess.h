@@ -12,19 +12,18 @@ class QFile;
 class QFileDevice;
 
 // Windows refuses to remove, rename and sometimes to open a file while another program has it open, as virus
-// scanners and the search index do with every new file. There these functions wait for up to two seconds
-// until the file is free. Elsewhere they try once. Errors are of kind Local, and their detail is the reason,
-// without the path.
+// scanners and the search index do with every new file. So on Windows these functions retry for up to two
+// seconds. Elsewhere they try once. Errors are of kind Local, and their detail is the reason, without the
+// path.
 
 namespace etcdscope {
 
-/// As QFile::open(). The reason for a failure is in `file`.
 [[nodiscard]] bool openFile(QFile &file, QIODevice::OpenMode mode);
 
 /// False also if there is no such file.
 bool removeFile(const QString &path);
 
-/// Refuses to take the place of another file. Both paths lie in one folder.
+/// Fails if `newPath` exists. Both paths must be in the same folder.
 [[nodiscard]] Result<void> renameFile(const QString &path, const QString &newPath);
 
 /// For a writer that does not tell why it failed, such as QSettings. On Windows, `attempt` is repeated for up
@@ -34,7 +33,7 @@ bool retryFileAccess(const std::function<bool()> &attempt);
 /// Waits until all that was written to an unbuffered file is on the disk.
 [[nodiscard]] Result<void> synchronizeFile(QFileDevice &file);
 
-/// Waits until the name of a file that was created or replaced is on the disk.
+/// Syncs the file's parent folder, so that a new or renamed file survives a power failure.
 void synchronizeFolderOf(const QString &path);
 
 /// Whether writing failed because the disk or a quota is full, or the file is too large for the disk.

@@ -64,7 +64,7 @@ unsigned long retryWhileInUse(const std::function<bool()> &attempt)
     DWORD code = ERROR_SUCCESS;
     repeatUntilTrue(inUsePatience, [&] {
         code = attempt() ? ERROR_SUCCESS : ::GetLastError();
-        // Access is denied to a file that is being deleted, and to a rename over an open file.
+        // ERROR_ACCESS_DENIED also means "in use": for a file being deleted, or a rename over an open file.
         return code != ERROR_SHARING_VIOLATION && code != ERROR_LOCK_VIOLATION &&
                code != ERROR_ACCESS_DENIED && code != ERROR_USER_MAPPED_FILE;
     });
@@ -75,13 +75,13 @@ Result<void> flushToDisk(void *handle)
 {
     const DWORD code = ::FlushFileBuffers(handle) ? ERROR_SUCCESS : ::GetLastError();
     if (code == ERROR_SUCCESS || code == ERROR_INVALID_FUNCTION || code == ERROR_NOT_SUPPORTED)
-        return {}; // not every file system can
+        return {}; // the file system does not support flushing
     return Error::local(qt_error_string(int(code)));
 }
 
 bool openFile(QFile &file, QIODevice::OpenMode mode)
 {
-    repeatUntilTrue(inUsePatience, [&] { // QFile keeps only the words of an error
+    repeatUntilTrue(inUsePatience, [&] { // QFile has no system error code, so compare the texts
         return file.open(mode) || file.errorString() != qt_error_string(ERROR_SHARING_VIOLATION);
     });
     return file.isOpen();

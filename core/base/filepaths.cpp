@@ -24,7 +24,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Also without the prefix `\\?\` of long paths, unless only that makes it a path, as with a volume's GUID.
+/// Also removes the long-path prefix `\\?\` from drive and UNC paths. A volume GUID path needs and keeps it.
 QString withForwardSlashes(QString path)
 {
     static const QRegularExpression longPrefix(uR"(^//\?/(?=[A-Za-z]:)|(?<=^//)\?/UNC/)"_s);
@@ -51,7 +51,7 @@ QString typedPath(const QString &text, PathRules rules)
         const QString typed = text.trimmed();
         return typed.startsWith(u"~/") ? QDir::home().filePath(typed.mid(2)) : typed;
     }
-    // No name has a quote. The properties of a file put an invisible U+202A before its path.
+    // Windows file names cannot contain quotes. A path copied from a file's Properties starts with U+202A.
     QString path = QString(text).remove(u'"').remove(u'\u202a').trimmed();
     if (path.startsWith(u"file:", Qt::CaseInsensitive)) {
         static const QRegularExpression beforeDrive(uR"(^file:/*(localhost/)?(?=[A-Za-z]:))"_s,

@@ -5,7 +5,7 @@
 #include <QString>
 #include <QStringList>
 
-// Paths have '/' inside the program on every system. QDir::toNativeSeparators() makes them fit to be read.
+// Inside the program, paths use '/' on every system. Use QDir::toNativeSeparators() to show them.
 
 namespace etcdscope {
 
@@ -21,18 +21,18 @@ inline constexpr PathRules systemPathRules = PathRules::Posix;
 /// Replaces the `~` of `~/x` with the home folder. On Windows also that of `~\x`.
 [[nodiscard]] QString withHomeFolder(const QString &path, PathRules rules = systemPathRules);
 
-/// The path that the text of a field means: without blanks around it, and withHomeFolder(). On Windows the
-/// text may also have backslashes, the quotes of Explorer's "Copy as path", or a variable such as `%TEMP%` at
-/// its start, or be a file URL.
+/// Turns a path that the user typed or pasted into a usable one: trims it, and expands `~/`. On Windows the
+/// text may also have backslashes, the quotes of Explorer's "Copy as path", or a leading variable such as
+/// `%TEMP%`, or be a file URL.
 [[nodiscard]] QString typedPath(const QString &text, PathRules rules = systemPathRules);
 
-/// The path that an argument of the command line means. A POSIX shell has done all that is needed. The shells
-/// of Windows leave `~` alone, and turn `"C:\a b\"` into `C:\a b"`, so there it is typedPath().
+/// Turns a command-line argument into a path. After a POSIX shell, it needs no change. Windows shells do not
+/// expand `~`, and turn `"C:\a b\"` into `C:\a b"`, so there typedPath() cleans it up.
 [[nodiscard]] QString pathOfArgument(const QString &argument, PathRules rules = systemPathRules);
 
 /// Compares the texts, and does not ask the disk. On Windows neither case nor the kind of slash counts.
 [[nodiscard]] bool isSamePath(const QString &one, const QString &other, PathRules rules = systemPathRules);
-/// Whether `path` is `folder` or lies in it, compared as by isSamePath().
+/// Whether `path` is `folder` or inside it, compared as by isSamePath().
 [[nodiscard]] bool isPathInside(const QString &path, const QString &folder,
                                 PathRules rules = systemPathRules);
 

@@ -5,8 +5,8 @@
 
 namespace etcdscope {
 
-/// Long work that goes on while no page shows it. A JobList knows the jobs of a session. Destroying a job
-/// sends nothing more, and emits nothing.
+/// A long operation that continues when the user leaves its page. A session lists its jobs in a JobList. A
+/// job that is destroyed sends no more requests, and emits no signal.
 class Job : public QObject
 {
     Q_OBJECT
@@ -36,7 +36,7 @@ public:
         Waiting,  ///< the cluster does not answer; the job will try again
         Stopping, ///< the job waits for the work that is under way
         Stopped,
-        Failed, ///< the subclass says why
+        Failed, ///< the subclass provides the error
         Finished,
     };
     Q_ENUM(State)
@@ -44,7 +44,6 @@ public:
     [[nodiscard]] Type type() const { return m_type; }
     [[nodiscard]] bool writes() const { return m_type < Type::Export; }
     [[nodiscard]] State state() const { return m_state; }
-    /// Running, Waiting or Stopping.
     [[nodiscard]] bool isActive() const { return m_state > State::Ready && m_state < State::Stopped; }
     /// How much of total() is done, in the job's own unit. No signal announces a change.
     [[nodiscard]] virtual qint64 progress() const { return 0; }
@@ -54,7 +53,7 @@ public:
     [[nodiscard]] const QObject *target() const { return m_target; }
     /// The key space that a copy reads, perhaps of another session; else null.
     [[nodiscard]] virtual const QObject *source() const { return nullptr; }
-    /// Whether closing the session would leave work undone for good.
+    /// Whether closing the session now would abandon unfinished work of this job.
     [[nodiscard]] virtual bool needsSession() const { return isActive(); }
 
     /// Asks an active job to end early. finished() follows, perhaps before this returns.

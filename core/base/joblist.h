@@ -9,8 +9,8 @@
 
 namespace etcdscope {
 
-/// The jobs of a session, which owns the list. Whoever needs to know whether something is running asks here.
-/// A job stays listed until it is destroyed.
+/// The jobs of a session, which owns the list. It is the one place to check whether something is running. A
+/// job stays listed until it is destroyed.
 class JobList final : public QObject
 {
     Q_OBJECT
@@ -19,7 +19,7 @@ class JobList final : public QObject
 public:
     JobList() = default;
 
-    /// Lists a job that a key space owns. See Job::target().
+    /// Lists a job without owning it. `target` is the key space that the job writes to.
     void add(Job &job, const QObject *target);
     /// Lists and owns the job. Call deleteLater() on it when its outcome is no longer shown.
     template<class T> T *adopt(std::unique_ptr<T> job, const QObject *target = nullptr)
@@ -28,7 +28,7 @@ public:
         add(*job, target);
         return job.release();
     }
-    /// Makes a job of a call, until its answer comes. Cancelling the returned call only drops the answer.
+    /// Lists `call` as a job until it finishes. Cancelling the returned call does not stop the request.
     template<class T> [[nodiscard]] Call<T> run(Job::Type type, Call<T> call, const QObject *target = nullptr)
     {
         Job *const job = adopt(std::unique_ptr<Job>(new Job(type, Job::State::Running)), target);
@@ -40,14 +40,12 @@ public:
         });
         return promise.call();
     }
-    /// Destroys the jobs that the list owns.
     void clear();
 
-    /// In the order in which they were listed.
     [[nodiscard]] QList<Job *> all() const;
     /// Whether a job that writes is active. With a `target`, only jobs that write to that key space count.
     [[nodiscard]] bool isWriting(const QObject *target = nullptr) const;
-    /// The same for the jobs of one type, whether they write or not.
+    /// Whether a job of this type is active, whether it writes or not. `target` is as for isWriting().
     [[nodiscard]] bool isRunning(Job::Type type, const QObject *target = nullptr) const;
 
 signals:

@@ -5,15 +5,14 @@
 
 namespace etcdscope {
 
-/// What has been measured of the network path to a server. The defaults describe a file, or a server that has
-/// not answered yet.
+/// Measurements of the network path to a server. The defaults apply to a file, and before the first answer.
 struct LinkSpeed
 {
-    int roundTrip = 0; ///< milliseconds; the shortest of late, so without queues and the server's work
-    /// Bytes on the wire towards this program. Compressed answers carry more. 0 = too little has arrived.
+    int roundTrip = 0; ///< milliseconds; the shortest recent one, which excludes queueing and server time
+    /// The download rate on the wire, before decompression. 0 = too little has arrived to measure it.
     qint64 bytesPerSecond = 0;
-    bool isRemote = false; ///< round trips are worth saving: not loopback or a LAN
-    bool isBusy = false;   ///< bulk data is arriving now
+    bool isRemote = false; ///< the round trip is longer than on loopback or a LAN
+    bool isBusy = false;   ///< a large transfer is using the link now
 
     /// Whether the link, and not the server or this program, limits a large transfer.
     [[nodiscard]] bool isSlow() const

@@ -22,7 +22,7 @@ namespace etcdscope {
 
 namespace {
 
-/// The SID of the user, which is not the token's owner while the program runs as an administrator.
+/// Reads TokenUser, not TokenOwner: in an elevated process, the token's owner is the Administrators group.
 PSID currentUserSid()
 {
     alignas(TOKEN_USER) static std::array<char, sizeof(TOKEN_USER) + SECURITY_MAX_SID_SIZE> buffer;
@@ -39,7 +39,6 @@ PSID currentUserSid()
     return sid;
 }
 
-/// Security attributes with the memory that they point to.
 class OwnerOnlySecurity final
 {
     Q_DISABLE_COPY_MOVE(OwnerOnlySecurity)
@@ -56,7 +55,7 @@ public:
         if (user)
             ::AddAccessAllowedAceEx(acl, ACL_REVISION, inheritance, FILE_ALL_ACCESS, user);
         if (place == Place::Server) {
-            // A server may know the user by another account, which would be locked out of its own file.
+            // A file server may know the user under another account. So also allow whoever owns the file.
             SID ownerRights{
                 SID_REVISION, 1, {SECURITY_CREATOR_SID_AUTHORITY}, {SECURITY_CREATOR_OWNER_RIGHTS_RID}};
             ::AddAccessAllowedAceEx(acl, ACL_REVISION, inheritance, FILE_ALL_ACCESS, &ownerRights);
@@ -141,7 +140,7 @@ Result<void> openOwnerOnly(QFile &file, QIODevice::OpenMode mode)
         mode |= QIODevice::WriteOnly;
     HANDLE created = INVALID_HANDLE_VALUE;
     if (mode.testFlag(QIODevice::WriteOnly) && !mode.testFlag(QIODevice::ExistingOnly)) {
-        // While this handle is open, nobody can put another file in its place.
+        // Create the file first. While this handle is open, nobody can replace it before QFile opens it.
         const std::wstring path = widePath(file.fileName());
         created = ::CreateFileW(path.c_str(), GENERIC_READ, FILE_SHARE_READ | FILE_SHARE_WRITE,
                                 ownerOnlyFileAttributes(file.fileName()), CREATE_NEW, FILE_ATTRIBUTE_NORMAL,
@@ -176,7 +175,7 @@ bool isOwnerOnly(const QString &path)
                                 nullptr, &descriptor) != ERROR_SUCCESS)
         return false;
     const auto release = qScopeGuard([descriptor] { ::LocalFree(descriptor); });
-    if (!acl) // everybody may do everything
+    if (!acl) // a null DACL allows everybody everything
         return false;
     for (DWORD i = 0; i < acl->AceCount; ++i) {
         void *entry = nullptr;

@@ -20,7 +20,7 @@ public:
         : QObject(parent)
     {
         m_pause.setSingleShot(true);
-        m_pause.setInterval(std::chrono::milliseconds(2)); // for input, painting and other timers
+        m_pause.setInterval(std::chrono::milliseconds(2)); // leaves time for input, painting and timers
         connect(&m_pause, &QTimer::timeout, this, &TurnQueue::runNext);
     }
 

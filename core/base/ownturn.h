@@ -7,9 +7,9 @@ class QObject;
 
 namespace etcdscope {
 
-/// Runs `step` later, in a turn of the event loop in which no other such step runs, unless `context` is gone
-/// by then. It is for steps that cannot be split, and that together would be a UI stall. They run in the
-/// order of the calls. Only for the application's thread.
+/// Queues `step` to run in its own iteration of the event loop. Use it for steps that cannot be split, and
+/// that together would stall the UI. Steps run in the order of the calls, and a step is dropped if `context`
+/// is gone by then. Main thread only.
 void inOwnTurn(QObject *context, std::function<void()> step);
 
 } // namespace etcdscope

@@ -42,7 +42,7 @@ void addMacFoldersToPath(const QString &root, const QString &home)
         const QString name = line.trimmed();
         const bool isInHome = name.startsWith(u"~/");
         const QString folder = isInHome ? home + name.mid(1) : root + name;
-        // A relative folder would let the current one supply programs.
+        // Skip relative folders. They would make programs in the current folder run from PATH.
         if ((isInHome || name.startsWith(u'/')) && !path.contains(folder) && QFileInfo(folder).isDir())
             path += folder;
     }

@@ -27,14 +27,14 @@ Result<QByteArray> StoredFile::readBytes(const QString &path, qint64 maxBytes)
 
 Result<void> StoredFile::write(const QString &path, const QByteArray &bytes)
 {
-    (void)makeOwnerOnlyFolder(QFileInfo(path).path()); // without it, the write fails and says why
+    (void)makeOwnerOnlyFolder(QFileInfo(path).path()); // if this fails, the write reports it
     return WholeFile(path, WholeFile::Rights::Owner).write(bytes);
 }
 
 FileClaim::Outcome StoredFile::claim()
 {
     const auto guard = lock();
-    (void)makeOwnerOnlyFolder(QFileInfo(m_path).path()); // without it, the claim is impossible
+    (void)makeOwnerOnlyFolder(QFileInfo(m_path).path()); // if this fails, the result is Impossible
     return m_claim.take();
 }
 

@@ -14,10 +14,9 @@
 
 namespace etcdscope {
 
-/// A file of local data. Only the user can read it, one object in all programs writes it, and saving stops
-/// when the user withdraws consent. Share the object with the workers, so that the claim lasts until the last
-/// write is done. All functions are thread-safe, and block unless they say otherwise. The detail of an error
-/// is the reason, without the path.
+/// A file of local data that only the user can read. A lock file allows only one writer across processes.
+/// Share the object with the workers, so that the lock lasts until the last write is done. All functions are
+/// thread-safe, and block unless they say "No I/O". The detail of an error is the reason, without the path.
 class StoredFile final
 {
     Q_DISABLE_COPY_MOVE(StoredFile)
@@ -25,7 +24,7 @@ class StoredFile final
 public:
     explicit StoredFile(const QString &path);
 
-    /// Reads a file without claiming it. A missing file gives T().
+    /// Reads and parses a file without taking its write lock. A missing file gives T().
     template<class T>
     [[nodiscard]] static Result<T> read(const QString &path, Result<T> (*parse)(const QByteArray &),
                                         qint64 maxBytes = std::numeric_limits<qint64>::max())
@@ -35,28 +34,27 @@ public:
         const Result<QByteArray> bytes = readBytes(path, maxBytes);
         return bytes ? parse(*bytes) : bytes.error();
     }
-    /// A missing file is an error.
     [[nodiscard]] static Result<QByteArray> readBytes(const QString &path, qint64 maxBytes);
-    /// Replaces a file as a whole without claiming it, and creates its folder.
+    /// Replaces a file atomically without taking its write lock, and creates its folder.
     [[nodiscard]] static Result<void> write(const QString &path, const QByteArray &bytes);
 
     [[nodiscard]] const QString &path() const { return m_path; }
-    /// Keeps other threads out of this object during several steps, such as claiming and reading.
+    /// Locks this object's mutex across several calls, such as acquireWriteLock() and a read.
     [[nodiscard]] std::unique_lock<std::recursive_mutex> lock() { return std::unique_lock(m_mutex); }
-    /// Creates the folder, and takes the right to write the file.
+    /// Creates the folder, and takes the lock file that keeps other writers out.
     [[nodiscard]] FileClaim::Outcome claim();
     void release();
 
-    /// Numbers a save when it is requested, because workers can overtake each other. Does not block.
+    /// Returns the number for save(). Get it when queueing the save, as workers may run out of order. No I/O.
     [[nodiscard]] quint64 nextVersion() { return ++m_requested; }
-    /// Claims the file and calls `writeFile`. If a newer version was saved or consent was withdrawn, it only
-    /// returns the result of the last save.
+    /// Takes the write lock and calls `writeFile`. If a newer version is already saved, or after
+    /// withdrawConsent(), it writes nothing and returns the result of the last save.
     [[nodiscard]] Result<void> save(quint64 version, const std::function<Result<void>()> &writeFile);
 
-    /// Skips every save that has not begun. Call remove() on a worker afterwards. Does not block.
+    /// Skips all later saves, as the user has turned off local data. No I/O: call remove() on a worker next.
     void withdrawConsent() { m_hasConsent = false; }
     [[nodiscard]] bool hasConsent() const { return m_hasConsent; }
-    /// Waits for a running save, deletes the file and releases it. False if the file is still there.
+    /// Waits for a running save, deletes the file and releases the write lock. False if the file remains.
     bool remove();
 
 private:

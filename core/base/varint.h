@@ -5,8 +5,7 @@
 
 #include <iterator>
 
-/// Varints as in protobuf: seven bits in each byte, the lowest first. They are inline for the loops over all
-/// keys.
+/// Varints as in protobuf: seven bits per byte, the lowest first. Inline, because they run for every key.
 namespace etcdscope::wire {
 
 enum class Outcome : quint8 {
@@ -14,7 +13,7 @@ enum class Outcome : quint8 {
     Short,     ///< more bytes are needed
     BadVarint, ///< longer than ten bytes, or more than 64 bits
     BadTag,    ///< field number 0 or out of range
-    BadType,   ///< a group, or an undefined type
+    BadType,   ///< a protobuf group, or an undefined wire type
 };
 
 /// Reads the varint at `at` and moves `at` behind it. On failure `at` does not move.
@@ -46,8 +45,7 @@ inline Outcome readVarint(const char *&at, const char *end, quint64 &value)
     return Outcome::BadVarint;
 }
 
-/// Reads the varint at `at` without any check, and moves `at` behind it. Only for memory that writeVarint()
-/// has filled.
+/// Like readVarint(), but without any check. Only for memory that writeVarint() has filled.
 inline quint64 readTrustedVarint(const char *&at)
 {
     quint64 value = 0;
@@ -68,7 +66,6 @@ template<class Output> Output writeVarint(Output out, quint64 value)
     return out;
 }
 
-/// `bytes` is a QByteArray or a std::string.
 template<class Bytes> void appendVarint(Bytes &bytes, quint64 value)
 {
     writeVarint(std::back_inserter(bytes), value);

@@ -20,8 +20,8 @@
 
 #include <aclapi.h>
 
-// QSaveFile does not serve on Windows. It gives the new file the rights of its folder, leaves the unfinished
-// file behind after a crash, and gives up at once when somebody has the former file open.
+// QSaveFile is unsuitable on Windows. It gives the new file the permissions of its folder, leaves the
+// temporary file behind after a crash, and fails at once if another program has the old file open.
 
 namespace etcdscope {
 
@@ -43,8 +43,8 @@ bool setDeletedOnClose(HANDLE file, bool isDeleted)
     return ::SetFileInformationByHandle(file, FileDispositionInfo, &disposition, sizeof disposition);
 }
 
-/// Replaces a file that its readers have opened with FILE_SHARE_DELETE, as RawFile does. They go on reading
-/// the former file. Only some file systems can do that, NTFS among them.
+/// Replaces a file that readers have open with FILE_SHARE_DELETE, as RawFile does. They go on reading the old
+/// content. Only some file systems support this, NTFS among them.
 bool replaceUnderReaders(const std::wstring &from, const std::wstring &to)
 {
     // The headers of MinGW-w64 10 do not offer FileRenameInfoEx and its flags.
@@ -74,7 +74,7 @@ bool isOpenElsewhere(const std::wstring &path)
     return false;
 }
 
-/// ReplaceFileW() is not used: it takes several steps, and between them the name has no file.
+/// ReplaceFileW() is not used, because it is not atomic: for a moment, no file exists under the target name.
 DWORD moveIntoPlace(const std::wstring &from, const std::wstring &to)
 {
     const DWORD code = retryWhileInUse([&] {
@@ -85,13 +85,13 @@ DWORD moveIntoPlace(const std::wstring &from, const std::wstring &to)
         ::SetLastError(reason);
         return isReplaced;
     });
-    // "Access is denied" would send the user to look at rights.
+    // If the file is only in use, report that. "Access is denied" would suggest a permission problem.
     return code == ERROR_ACCESS_DENIED && isOpenElsewhere(to) ? ERROR_SHARING_VIOLATION : code;
 }
 
 } // namespace
 
-/// The unfinished file, beside the one that it will replace.
+/// The temporary file that is written next to the target, and then renamed to it.
 struct WholeFile::Writer::File
 {
     Q_DISABLE_COPY_MOVE(File)
@@ -137,7 +137,7 @@ struct WholeFile::Writer::File
             fail(::GetLastError());
         } else {
             path = name;
-            // Unlike FILE_FLAG_DELETE_ON_CLOSE, this can be taken back. Not every server allows that.
+            // Delete the file after a crash. commit() must undo this, which some file servers do not allow.
             vanishes = !isOnNetworkDrive(name) && setDeletedOnClose(handle, true);
         }
         ::LocalFree(former.lpSecurityDescriptor);
@@ -150,10 +150,10 @@ struct WholeFile::Writer::File
     }
 
     const std::wstring target;
-    QString path; ///< empty unless the unfinished file exists
+    QString path; ///< of the temporary file; empty if that does not exist
     HANDLE handle = INVALID_HANDLE_VALUE;
-    bool vanishes = false; ///< with its handle, however the program ends
-    Result<void> status;   ///< the first error stays, so that a file with a gap never gets its name
+    bool vanishes = false; ///< Windows deletes the file when its handle is closed, even after a crash
+    Result<void> status;   ///< keeps the first error, so that an incomplete file is never committed
 };
 
 WholeFile::Writer::Writer(const QString &path, Rights rights)
@@ -197,7 +197,7 @@ Result<void> WholeFile::Writer::commit()
     File &file = *m_file;
     if (file.status && file.vanishes && !setDeletedOnClose(file.handle, false))
         file.fail(::GetLastError());
-    // NTFS journals the rename but not the content. A power failure could leave zeros under the name.
+    // Flush first: NTFS journals the rename but not the content, so a power failure could leave zeros.
     if (!synchronize())
         return file.status;
     ::CloseHandle(std::exchange(file.handle, INVALID_HANDLE_VALUE));

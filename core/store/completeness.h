@@ -5,15 +5,15 @@
 
 namespace etcdscope {
 
-/// How far the keys of a store or of an export can be relied on, best first. Unless they are Complete,
-/// nothing may be concluded from the absence of a key, and nothing may be deleted because of it.
+/// How reliable the keys of a store or an export are, best first. Unless they are Complete, a missing key may
+/// still exist in the cluster, so nothing may be deleted because it is missing here.
 enum class Completeness {
     Complete,
-    Incomplete, ///< the certain keys of a damaged database; others are missing
+    Incomplete, ///< from a damaged database: these keys are correct, but others are missing
     Uncertain,  ///< these keys may have had other values, or may have been deleted
 };
 
-/// The member "salvaged" of an export's head. Empty for Complete.
+/// The value of the field "salvaged" in an export's header. Empty for Complete.
 [[nodiscard]] inline const char *salvageMark(Completeness completeness)
 {
     return completeness == Completeness::Complete     ? ""
@@ -21,7 +21,7 @@ enum class Completeness {
                                                       : "uncertain";
 }
 
-/// A mark that is not known promises nothing.
+/// The inverse of salvageMark(). An unknown text counts as Uncertain.
 [[nodiscard]] inline Completeness completenessOfMark(QByteArrayView mark)
 {
     return mark.isEmpty()                      ? Completeness::Complete

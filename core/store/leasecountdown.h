@@ -7,7 +7,7 @@
 
 namespace etcdscope {
 
-/// Counts a lease down from one answer of the store. Moments are as steadyNow(), durations in milliseconds.
+/// Counts a lease's TTL down locally from one response. All values are milliseconds; times are steadyNow().
 struct LeaseCountdown
 {
     static constexpr qint64 minInterval = 2'000; ///< between two requests for one lease
@@ -15,11 +15,10 @@ struct LeaseCountdown
 
     qint64 granted = 0; ///< the full time to live; 0 = no answer yet, or the lease does not exist
     qint64 ends = 0;
-    /// When to ask again. A client can renew a lease silently, so an answer serves for a quarter of
-    /// `granted`.
+    /// When to request the TTL again: after a quarter of `granted`, as a client may renew the lease silently.
     qint64 due = 0;
 
-    /// An overdue lease ends `now`. The extra time that a new leader gives is not counted.
+    /// The time left is clamped to between 0 and the granted TTL, although a new leader extends leases.
     [[nodiscard]] static LeaseCountdown start(const LeaseState &state, qint64 now)
     {
         const qint64 full = state.granted * 1'000;

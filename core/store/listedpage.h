@@ -8,16 +8,16 @@
 
 namespace etcdscope {
 
-/// The whole answer of a listing.
+/// The complete result of one Listing.
 struct ListedPage
 {
     EntryBatch entries;
-    qint64 total = 0; ///< see Listing
+    qint64 total = 0; ///< keys in the whole range, whatever the query's limit
     bool more = false;
     Position position = {};
 };
 
-/// A small listing as a call. `owner` must not outlive the store.
+/// Runs KeyStore::list() and returns all entries at once, so keep it small. `owner` must not outlive `store`.
 [[nodiscard]] inline Call<ListedPage> listPage(KeyStore &store, const ListQuery &query, QObject *owner)
 {
     const Promise<ListedPage> promise;

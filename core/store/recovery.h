@@ -9,17 +9,17 @@
 
 namespace etcdscope {
 
-/// How the files of a member, or a damaged snapshot, are to be read. Another choice means opening them again.
+/// Options for reading a data directory or a damaged snapshot. Changing them requires reopening the files.
 struct RecoveryChoice
 {
     /// Which requests of the write-ahead log are applied on top of the database, in memory.
     enum class Apply {
         None,
-        Agreed, ///< with one voter, those after the stored commit count too
-        All,    ///< also those that are not known to be agreed
+        Agreed, ///< the committed ones; with only one voting member, also those after the stored commit index
+        All,    ///< also those that are not known to be committed
     };
-    /// Which keys of a damaged database the store has. A tab or a verb has one kind alone, so that no view
-    /// and no export can mix them.
+    /// Which keys of a damaged database are shown. An uncertain key may have been changed or deleted in the
+    /// lost part. A tab or a subcommand gets only one kind, so that no view or export can mix them.
     enum class Keys {
         Certain,
         Uncertain,
@@ -27,11 +27,12 @@ struct RecoveryChoice
         Both, ///< only for a new snapshot, at the user's wish
     };
 
-    bool salvages = false;        ///< damage does not end the opening
-    bool readsLoosePages = false; ///< pages that nothing points to fill the gaps
+    bool salvages = false;        ///< read what is left of a damaged database, instead of failing
+    bool readsLoosePages = false; ///< also search unreferenced bbolt pages for lost revisions
     Apply apply = Apply::None;
     Keys keys = Keys::Best;
-    bool ignoresDatabase = false; ///< of a data directory, so that `apply` rebuilds the keys from its log
+    /// Skip a data directory's database, so `apply` rebuilds the keys from the WAL.
+    bool ignoresDatabase = false;
 
     friend bool operator==(const RecoveryChoice &, const RecoveryChoice &) = default;
 };
@@ -39,39 +40,39 @@ struct RecoveryChoice
 /// What is missing from a database that was read in spite of damage.
 struct DatabaseLoss
 {
-    /// Changes with these revisions, both included, may be missing.
+    /// An inclusive range of revisions whose changes may be lost.
     struct Gap
     {
         qint64 first = 0;
         qint64 last = 0;
     };
 
-    /// A key that was last changed at or before this revision may have been changed or deleted in a gap.
-    /// 0 = no gap can do that. Ask isCertain() about a key, because `doubted` counts too.
+    /// Keys whose mod revision is at most this are uncertain: a lost revision may have changed or deleted
+    /// them. 0 = there are none. Use isCertain() for a key, because it also checks `doubted`.
     qint64 uncertainUpTo = 0;
 
-    RecoveryChoice::Keys shown = RecoveryChoice::Keys::Both; ///< never Best
+    RecoveryChoice::Keys shown = RecoveryChoice::Keys::Both; ///< which keys the store has; never Best
     qint64 certainKeys = 0;
     qint64 uncertainKeys = 0;
 
-    std::vector<Gap> gaps = {}; ///< the first thousand; whole keys may be lost in them
-    /// The newest changes are in a gap, so no stored key is certain. The last gap then reaches further than
-    /// it says, and the member's revision is not known.
+    std::vector<Gap> gaps = {}; ///< at most the first thousand; keys created in a gap may be missing entirely
+    /// The newest revisions are lost, so no stored key is certain. The member's true revision is then
+    /// unknown, and the last gap may extend beyond its `last`.
     bool isEndLost = false;
     bool isGarbled = false;     ///< bytes were changed, not only lost, so no stored key is certain
-    bool usesOlderMeta = false; ///< the state may be that before the last commit
-    qint64 missingBytes = 0;    ///< of a file that was cut short
+    bool usesOlderMeta = false; ///< bbolt's other meta page was used, so the last commit may be missing
+    qint64 missingBytes = 0;    ///< how many bytes a truncated file lacks
     qint64 badPages = 0;
-    qint64 looseVersions = 0;           ///< found on pages that nothing points to
-    QByteArrayList damagedBuckets = {}; ///< other than "key"; what they hold is incomplete
-    QString detail = {};                ///< of the first damage; technical and untranslated
+    qint64 looseVersions = 0;           ///< key versions that were found on unreferenced pages
+    QByteArrayList damagedBuckets = {}; ///< bbolt buckets other than "key" that are incomplete
+    QString detail = {};                ///< describes the first damage found; technical and untranslated
 
-    qint64 zeroedValues = 0; ///< have a sector of zeros, which may be a lost one; they make no gap
-    /// Further revisions whose versions are uncertain, in order and apart: those of the zeroed values, and
-    /// the gaps in the compacted history, which cannot hide a change of another key.
+    qint64 zeroedValues = 0; ///< values with a sector of zeros, which may be damage; not counted in `gaps`
+    /// More revision ranges whose keys are uncertain, sorted and disjoint: those of the zeroed values, and
+    /// gaps in the compacted history. Unlike other gaps, these do not make older keys uncertain.
     std::vector<Gap> doubted = {};
 
-    /// Whether the member had a key with this last change so at the revision shown.
+    /// Whether a key with this mod revision certainly had the shown value at the shown revision.
     [[nodiscard]] bool isCertain(qint64 modRevision) const
     {
         const auto next = std::ranges::lower_bound(doubted, modRevision, {}, &Gap::last);

@@ -7,7 +7,7 @@
 
 namespace etcdscope {
 
-/// A further base class of a KeyStore whose database may be damaged.
+/// A second interface that a KeyStore implements if its database may be damaged.
 class SalvagedStore
 {
     Q_DISABLE_COPY_MOVE(SalvagedStore)
@@ -16,8 +16,8 @@ public:
     SalvagedStore() = default;
     virtual ~SalvagedStore() = default;
 
-    /// Whether a read at `at` (invalid = the newest) answers with a revision that is true of the cluster.
-    /// If the newest changes are lost, the store's own is only the highest that was found.
+    /// Whether a read at `at` (invalid = the newest) reports a revision that is true for the cluster. If the
+    /// newest changes are lost, the store's newest revision is only the highest that survived.
     [[nodiscard]] virtual bool knowsPosition(Position at) const = 0;
 };
 

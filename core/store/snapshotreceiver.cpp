@@ -66,13 +66,13 @@ void SnapshotReceiver::stop()
         return;
     m_stream->disconnect(this);
     m_stream->setParent(this);
-    m_stream.release()->deleteLater(); // it may be the sender
+    m_stream.release()->deleteLater(); // stop() may run inside one of the stream's signals
     dropWork();
 }
 
 void SnapshotReceiver::pump()
 {
-    constexpr qsizetype leastPiece = qsizetype(1024) * 1024; // is worth a turn on the worker
+    constexpr qsizetype leastPiece = qsizetype(1024) * 1024; // smaller ones are not worth a worker task
     constexpr qsizetype largestPiece = 4 * leastPiece;
 
     QByteArray &pending = m_stream->pending();
@@ -94,7 +94,7 @@ void SnapshotReceiver::pump()
     const auto databaseBytes = qsizetype(std::clamp<qint64>(databaseSize - m_taken, 0, pending.size()));
     m_taken = m_received;
     m_work->piece.swap(pending);
-    pending.resize(0); // keeps the memory
+    pending.resize(0); // keeps the allocated capacity
     m_isWorking = true;
     inBackground(
         this,
@@ -112,7 +112,7 @@ void SnapshotReceiver::end(Outcome outcome)
     emit finished(outcome);
 }
 
-/// The sink may hold a large file, and removing that takes a while.
+/// Destroys the sink on a worker thread, because it may delete a large file, which is slow.
 void SnapshotReceiver::dropWork()
 {
     if (m_work)

@@ -13,8 +13,8 @@ namespace etcdscope {
 
 class SnapshotStream;
 
-/// Hands a snapshot to a worker piece by piece, and compares its checksum. The server is held back while the
-/// worker lags, so the memory does not grow with the snapshot. Destroying the object cancels.
+/// Passes a snapshot stream to a sink on a worker, piece by piece, and verifies its checksum. The stream is
+/// paused while the worker lags, so memory use stays bounded. Destroying the object cancels.
 class SnapshotReceiver final : public QObject
 {
     Q_OBJECT
@@ -24,15 +24,15 @@ public:
     enum class Outcome {
         Whole,
         NotReceived, ///< see error()
-        Damaged,     ///< the checksum is missing or does not fit
-        NotWritten,  ///< the sink knows why
+        Damaged,     ///< the checksum is missing or does not match
+        NotWritten,  ///< the sink returned false, and has the reason
     };
 
     struct Piece
     {
         QByteArrayView bytes = {};
-        qsizetype databaseBytes = 0; ///< the other bytes follow them, and belong to the checksum
-        qint64 databaseSize = 0;     ///< of the whole snapshot
+        qsizetype databaseBytes = 0; ///< how many of `bytes` are database content; the rest is the checksum
+        qint64 databaseSize = 0;     ///< of the whole database, without the checksum
     };
 
     /// Takes the pieces in their order, and returns false to give up. It is called and destroyed on workers.
@@ -60,10 +60,10 @@ private:
     void dropWork();
 
     std::unique_ptr<SnapshotStream> m_stream; // null after the end
-    std::shared_ptr<Work> m_work;             // the worker's while m_isWorking
+    std::shared_ptr<Work> m_work;             // only the worker may use it while m_isWorking
     Error m_error;
     qint64 m_received = 0;
-    qint64 m_taken = 0; // by the worker
+    qint64 m_taken = 0; // bytes handed to the worker so far
     qint64 m_total = 0;
     bool m_hasAll = false;
     bool m_isWorking = false;
