@@ -114,7 +114,7 @@ int runAsAsked(int argc, char **argv)
 #ifdef Q_OS_MACOS
     addMacFoldersToPath({}, QDir::homePath());
 #endif
-    const QStringList arguments = takeArguments(argc, argv);
+    const QStringList arguments = processArguments(argc, argv);
     const QString version = QStringLiteral(ETCDSCOPE_VERSION);
     const ParsedCommandLine parsed = parseCommandLine(arguments, version);
     if (parsed.exitCode || parsed.commandLine.runsAnErrand())

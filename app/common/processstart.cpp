@@ -70,7 +70,7 @@ bool isProgramWithWindows()
 
 } // namespace
 
-QStringList takeArguments(int &argc, char **)
+QStringList processArguments(int &argc, char **)
 {
     argc = qMin(argc, 1);
     QStringList arguments{programName()}; // messages show the command to type, without .exe
@@ -119,7 +119,7 @@ void endWithoutUnloading(int status)
     TerminateProcess(GetCurrentProcess(), UINT(status));
 }
 #else
-QStringList takeArguments(int &argc, char **argv)
+QStringList processArguments(int &argc, char **argv)
 {
     QStringList arguments;
     for (int i = 0; i < argc; ++i)

@@ -18,7 +18,7 @@ namespace etcdscope {
 ///
 /// On Windows they come from the wide command line, and `argc` becomes 1 to hide them from Qt. Qt obeys
 /// options such as -platformpluginpath even after `--`, and a crafted URL with a quote could inject them.
-[[nodiscard]] QStringList takeArguments(int &argc, char **argv);
+[[nodiscard]] QStringList processArguments(int &argc, char **argv);
 
 /// Windows gives etcdscope.exe no console. This joins that of the parent, if it has one, and points standard
 /// output and error to it unless they are redirected. Closing that console then ends the process.

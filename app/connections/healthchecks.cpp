@@ -107,7 +107,7 @@ KnownHealth healthOfTab(SessionView &view)
 
 /// Returns the settings that are needed to connect again, as a profile in JSON. Settings that concern only
 /// the open tab, such as its name and prefixes, are reset.
-QJsonObject wayToAddress(const SessionSettings &settings)
+QJsonObject profileJsonOfAddress(const SessionSettings &settings)
 {
     Profile profile = profileOf(settings);
     profile.name.clear();
@@ -130,7 +130,7 @@ HealthChecks::HealthChecks(HealthStore &store, Connections &connections)
     connect(&m_next, &QTimer::timeout, this, &HealthChecks::checkNext);
 }
 
-void HealthChecks::follow(SessionView &view)
+void HealthChecks::addTab(SessionView &view)
 {
     const auto profile = m_connections.store().profile(view.session().settings().profile);
     const Tab tab{&view, profile ? placeOfProfile(*profile) : QString()};
@@ -139,7 +139,7 @@ void HealthChecks::follow(SessionView &view)
     connect(&view.session(), &Session::opened, this, [this, tab] { readTab(tab); });
 }
 
-QList<QString> HealthChecks::followed() const
+QList<QString> HealthChecks::idsWithTabs() const
 {
     QList<QString> ids;
     for (const Tab &tab : m_tabs) {
@@ -189,12 +189,12 @@ bool HealthChecks::readTab(const Tab &tab)
     HealthStore::Record record = m_store.record(id);
     record.place = tab.place;
     if (tellsWay)
-        record.connection = wayToAddress(settings);
+        record.connection = profileJsonOfAddress(settings);
     if (isKnown) {
         record.health = health;
         m_skipped.remove(id);
     }
-    m_store.note(id, record);
+    m_store.setRecord(id, record);
     return isKnown;
 }
 
@@ -240,7 +240,7 @@ void HealthChecks::checkNext()
         *profile,
         [self = QPointer(this), place = placeOfProfile(*profile)](const SessionSettings &settings) {
             if (self)
-                self->run(place, settings);
+                self->startCheck(place, settings);
         },
         skip);
 }
@@ -251,11 +251,11 @@ void HealthChecks::check(const QUuid &profile, QWidget *window)
     m_connections.prepare(profile, {}, window,
                           [self = QPointer(this), place](const SessionSettings &settings) {
                               if (self)
-                                  self->run(place, settings);
+                                  self->startCheck(place, settings);
                           });
 }
 
-void HealthChecks::run(const QString &place, const SessionSettings &settings)
+void HealthChecks::startCheck(const QString &place, const SessionSettings &settings)
 {
     const QString id = shelfName(settings);
     if (m_running.value(id))
@@ -266,7 +266,7 @@ void HealthChecks::run(const QString &place, const SessionSettings &settings)
     const auto finish = [this, check, id, place](const KnownHealth &health) {
         check->deleteLater();
         m_running.remove(id);
-        m_store.note(id, {.health = health, .place = place, .connection = {}});
+        m_store.setRecord(id, {.health = health, .place = place, .connection = {}});
     };
     connect(check, &HealthCheck::examined, this, [finish, check](const ClusterState &state) {
         const Session &session = check->session();

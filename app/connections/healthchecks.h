@@ -33,11 +33,11 @@ public:
     HealthChecks(HealthStore &store, Connections &connections);
 
     /// Records the health of this tab's cluster for as long as the tab is open.
-    void follow(SessionView &view);
+    void addTab(SessionView &view);
     /// Copies the health that each open tab knows now to the store.
     void readTabs();
     /// The IDs of the connections and addresses that are open in a tab.
-    [[nodiscard]] QList<QString> followed() const;
+    [[nodiscard]] QList<QString> idsWithTabs() const;
     /// The first tab of this connection or address; null if it has none.
     [[nodiscard]] SessionView *tabOf(const QString &id) const;
 
@@ -65,7 +65,7 @@ private:
     /// Copies the tab's health to the store. Returns false if the tab has no usable verdict.
     bool readTab(const Tab &tab);
     void checkNext();
-    void run(const QString &place, const SessionSettings &settings);
+    void startCheck(const QString &place, const SessionSettings &settings);
 
     HealthStore &m_store;
     Connections &m_connections;

@@ -61,9 +61,9 @@ StartList::StartList(Connections &connections, QSettings &settings, const QStrin
     , m_checks(m_health, connections)
 {
     m_look.setInterval(listLookInterval);
-    connect(&m_look, &QTimer::timeout, this, &StartList::look);
+    connect(&m_look, &QTimer::timeout, this, &StartList::reloadHealthAndWork);
     m_presenting.setSingleShot(true);
-    connect(&m_presenting, &QTimer::timeout, this, &StartList::present);
+    connect(&m_presenting, &QTimer::timeout, this, &StartList::updateRows);
     const auto presentSoon = [this] {
         if (m_page && m_page->isVisible() && !m_presenting.isActive())
             m_presenting.start(presentingPause);
@@ -74,7 +74,7 @@ StartList::StartList(Connections &connections, QSettings &settings, const QStrin
     connect(&connections.store(), &ProfileStore::profileChanged, this, presentSoon);
 }
 
-void StartList::fill(ConnectionsPage &page)
+void StartList::attachPage(ConnectionsPage &page)
 {
     if (m_page)
         m_page->removeEventFilter(this);
@@ -91,7 +91,7 @@ void StartList::fill(ConnectionsPage &page)
     connect(&page, &ConnectionsPage::recentRemoved, this, &StartList::removeRecent);
     connect(&page, &ConnectionsPage::workOpened, this, &StartList::openWork);
     connect(&page, &ConnectionsPage::workDiscarded, this, &StartList::discardWork);
-    present();
+    updateRows();
 }
 
 /// Refreshes the list only while the start page is visible. The filter is installed on the current page
@@ -102,14 +102,15 @@ bool StartList::eventFilter(QObject *, QEvent *event)
         m_look.stop();
     } else if (event->type() == QEvent::Show) {
         m_look.start();
-        QTimer::singleShot(presentingPause, this, &StartList::look); // after the window was painted
+        QTimer::singleShot(presentingPause, this,
+                           &StartList::reloadHealthAndWork); // after the window was painted
     }
     return false;
 }
 
-void StartList::follow(SessionView &view)
+void StartList::addTab(SessionView &view)
 {
-    m_checks.follow(view);
+    m_checks.addTab(view);
     if (const auto wanted = std::exchange(m_wanted, {}); wanted.first == shelfName(view.session().settings()))
         view.showWorkspace(wanted.second);
 }
@@ -127,7 +128,7 @@ void StartList::rememberAddress(Session &session)
         recent.removeAll(address);
         recent.prepend(address);
         m_settings.setValue(setting, recent.mid(0, maxRecentAddresses));
-        present();
+        updateRows();
     });
 }
 
@@ -139,15 +140,15 @@ void StartList::forgetAddress(const Session &session)
 void StartList::rememberFile(const QString &path, const RecognisedFile &file)
 {
     addRecentFile(m_settings, {path, file.kind, file.size, QDateTime::currentDateTimeUtc()});
-    present();
+    updateRows();
 }
 
-void StartList::look()
+void StartList::reloadHealthAndWork()
 {
     m_health.load();
     m_checks.readTabs();
     if (m_workFolder.isEmpty())
-        return present();
+        return updateRows();
     if (std::exchange(m_isCounting, true))
         return;
     inBackground(
@@ -156,13 +157,13 @@ void StartList::look()
             m_isCounting = false;
             m_work = work;
             forgetUnlisted();
-            present();
+            updateRows();
         });
 }
 
 void StartList::forgetUnlisted()
 {
-    const QList<QString> open = m_checks.followed();
+    const QList<QString> open = m_checks.idsWithTabs();
     QSet<QString> listed(open.cbegin(), open.cend());
     for (const Profile &profile : m_connections.store().profiles())
         listed += profile.id.toString(QUuid::WithoutBraces);
@@ -172,10 +173,10 @@ void StartList::forgetUnlisted()
         listed += id;
     for (const WaitingWork &work : std::as_const(m_work))
         listed += work.connection;
-    m_health.keepOnly(listed);
+    m_health.removeAllExcept(listed);
 }
 
-void StartList::present()
+void StartList::updateRows()
 {
     if (!m_page)
         return;
@@ -214,7 +215,7 @@ QList<StartList::Address> StartList::addresses() const
         if (id.isEmpty() ||
             std::ranges::any_of(std::as_const(found), [&id](const Address &one) { return one.id == id; }))
             return;
-        if (const Profile way = wayTo(id, address); !way.endpoints.isEmpty())
+        if (const Profile way = profileOfAddress(id, address); !way.endpoints.isEmpty())
             found.append({id, way, recent});
     };
     for (const QString &address : m_settings.value(recentAddressesSetting).toStringList())
@@ -235,7 +236,7 @@ QList<StartList::Address> StartList::addresses() const
     return found;
 }
 
-Profile StartList::wayTo(const QString &id, const QString &address) const
+Profile StartList::profileOfAddress(const QString &id, const QString &address) const
 {
     if (const QJsonObject known = m_health.record(id).connection; !known.isEmpty())
         return profileFromJson(known);
@@ -243,7 +244,7 @@ Profile StartList::wayTo(const QString &id, const QString &address) const
     return endpoints ? profileOf({.name = {}, .endpoints = *endpoints}) : Profile();
 }
 
-WaitingWork StartList::workAt(const QString &id) const
+WaitingWork StartList::unsavedWorkOf(const QString &id) const
 {
     WaitingWork sum;
     for (const WaitingWork &work : m_work) {
@@ -271,7 +272,7 @@ RowStatus StartList::statusOf(const QString &id, const QString &place) const
                                QDateTime::currentDateTimeUtc());
     if (const QString why = m_checks.whySkipped(id); !why.isEmpty() && !m_checks.isChecking(id))
         status.facts = tr("Not checked: %1", "why").arg(why);
-    const WaitingWork work = workAt(id);
+    const WaitingWork work = unsavedWorkOf(id);
     status.setWork(work.staged, work.edited);
     if (work.isUnreadable)
         status.work += tr("Local data cannot be read");
@@ -296,13 +297,13 @@ void StartList::removeRecent(const QString &id)
         tunnels.removeAll(id) > 0)
         m_settings.setValue(recentTunnelsSetting, tunnels);
     removeRecentFile(m_settings, id);
-    present();
+    updateRows();
 }
 
 /// Shows the unsaved work of a connection. It reuses an open tab, as a second tab would not get that work.
 void StartList::openWork(const QString &id)
 {
-    const QByteArray workspace = workAt(id).staged > 0 ? "changes" : "keys";
+    const QByteArray workspace = unsavedWorkOf(id).staged > 0 ? "changes" : "keys";
     if (SessionView *const view = m_checks.tabOf(id)) {
         view->showWorkspace(workspace);
         return emit viewRequested(view);
@@ -324,7 +325,7 @@ void StartList::discardWork(const QString &id)
         m_workKeys, this,
         [folder = m_workFolder, id](WorkKeys &keys) { return discardWaitingWork(folder, id, keys); },
         [this, id, isOpen](const Result<void> &discarded, bool isKeyMissing) {
-            look();
+            reloadHealthAndWork();
             if (discarded || !m_page)
                 return;
             if (isKeyMissing && m_workKeys && m_workKeys->isLocked())

@@ -42,9 +42,9 @@ public:
               WorkKeySource *workKeys = nullptr);
 
     /// Call this for the list of each new start page.
-    void fill(ConnectionsPage &page);
+    void attachPage(ConnectionsPage &page);
     /// Call this for each tab of a connection or an address.
-    void follow(SessionView &view);
+    void addTab(SessionView &view);
     /// Adds the address to the recent ones once the session connects, so a mistyped one is never listed.
     void rememberAddress(Session &session);
     /// Removes the address from the recent ones. Its row stays while it has unsaved work.
@@ -70,12 +70,12 @@ private:
         QString recent; ///< its entry in the recent list; empty = it is listed only for its unsaved work
     };
 
-    void look();
+    void reloadHealthAndWork();
     void forgetUnlisted();
-    void present();
+    void updateRows();
     [[nodiscard]] QList<Address> addresses() const;
-    [[nodiscard]] Profile wayTo(const QString &id, const QString &address) const;
-    [[nodiscard]] WaitingWork workAt(const QString &id) const;
+    [[nodiscard]] Profile profileOfAddress(const QString &id, const QString &address) const;
+    [[nodiscard]] WaitingWork unsavedWorkOf(const QString &id) const;
     [[nodiscard]] RowStatus statusOf(const QString &id, const QString &place) const;
     void openRecent(const QString &id);
     void removeRecent(const QString &id);

@@ -126,11 +126,11 @@ FileOpener::FileOpener(MainWindow &window, Connections &connections)
 {
     window.setAcceptDrops(true);
     window.installEventFilter(this);
-    connect(&window, &MainWindow::fileRequested, this, [this] { ask(false); });
+    connect(&window, &MainWindow::fileRequested, this, [this] { showFileDialog(false); });
     connect(&window, &MainWindow::startPageMade, this, [this](StartPage *page) {
         page->installEventFilter(this);
         page->findChild<QLineEdit *>(QStringLiteral("start.endpoint"))->installEventFilter(this);
-        connect(page, &StartPage::folderRequested, this, [this] { ask(true); });
+        connect(page, &StartPage::folderRequested, this, [this] { showFileDialog(true); });
         connect(page, &StartPage::fileCancelled, this, &FileOpener::stop);
     });
     connect(&window.openTabs(), &OpenTabs::pathRequested, this, &FileOpener::openSnapshot);
@@ -139,7 +139,7 @@ FileOpener::FileOpener(MainWindow &window, Connections &connections)
                                        .text = tr("Open &Data Directory…"),
                                        .group = QCoreApplication::translate("etcdscope::MainWindow", "File"),
                                        .section = MenuSection::OpenFile});
-    connect(folder, &QAction::triggered, this, [this] { ask(true); });
+    connect(folder, &QAction::triggered, this, [this] { showFileDialog(true); });
     const QAction *const paste =
         window.actions().add(&window, {.id = "file.pasteLog",
                                        .text = tr("Paste etcd &Log"),
@@ -147,7 +147,7 @@ FileOpener::FileOpener(MainWindow &window, Connections &connections)
                                        .section = MenuSection::OpenFile});
     connect(paste, &QAction::triggered, this, &FileOpener::pasteLog);
     connect(&m_progress, &QTimer::timeout, this, &FileOpener::showProgress);
-    connect(&window, &MainWindow::tabsChanged, this, &FileOpener::lookForCluster, Qt::QueuedConnection);
+    connect(&window, &MainWindow::tabsChanged, this, &FileOpener::openWaitingFile, Qt::QueuedConnection);
 }
 
 FileOpener::~FileOpener() = default;
@@ -177,7 +177,7 @@ bool FileOpener::eventFilter(QObject *watched, QEvent *event)
     return true;
 }
 
-void FileOpener::ask(bool forFolder)
+void FileOpener::showFileDialog(bool forFolder)
 {
     auto *const dialog = new QFileDialog(&m_window, forFolder ? tr("Open Folder") : tr("Open File"));
     dialog->setObjectName(QStringLiteral("fileDialog"));
@@ -192,7 +192,7 @@ void FileOpener::ask(bool forFolder)
     dialog->open();
 }
 
-void FileOpener::begin(const QString &path)
+void FileOpener::beginOpening(const QString &path)
 {
     stop();
     m_path = QDir::cleanPath(QFileInfo(path).absoluteFilePath());
@@ -202,11 +202,12 @@ void FileOpener::begin(const QString &path)
 
 void FileOpener::open(const QString &path)
 {
-    begin(path);
+    beginOpening(path);
     m_recognising = onWorker<RecognisedFile>(
         this, [whole = m_path] { return Result<RecognisedFile>(recogniseFile(whole)); });
-    m_recognising.then(this,
-                       [this](const Result<RecognisedFile> &file) { take(file ? *file : RecognisedFile()); });
+    m_recognising.then(this, [this](const Result<RecognisedFile> &file) {
+        openRecognisedFile(file ? *file : RecognisedFile());
+    });
     showProgressAtStart();
 }
 
@@ -214,7 +215,7 @@ void FileOpener::openAll(const QStringList &paths)
 {
     if (paths.size() == 1)
         return open(paths.first());
-    begin(paths.first());
+    beginOpening(paths.first());
     m_recognisingAll = onWorker(
         this,
         [paths] {
@@ -223,12 +224,12 @@ void FileOpener::openAll(const QStringList &paths)
                 files += recogniseFile(QDir::cleanPath(QFileInfo(path).absoluteFilePath()));
             return files;
         },
-        [this](const QList<RecognisedFile> &files) { takeLogs(files); });
+        [this](const QList<RecognisedFile> &files) { openLogs(files); });
 }
 
 void FileOpener::openSnapshot(const QString &path)
 {
-    begin(path);
+    beginOpening(path);
     readSnapshot({.kind = RecognisedFile::Kind::Snapshot, .path = m_path, .size = QFileInfo(m_path).size()});
     showProgressAtStart();
 }
@@ -242,17 +243,17 @@ void FileOpener::showProgressAtStart()
         showProgress();
 }
 
-void FileOpener::take(const RecognisedFile &file)
+void FileOpener::openRecognisedFile(const RecognisedFile &file)
 {
     using Kind = RecognisedFile::Kind;
     if (file.kind == Kind::Snapshot || file.kind == Kind::DataDirectory || file.kind == Kind::Packed)
         return readSnapshot(file);
     if (file.kind == Kind::ServerLog)
-        return takeLogs({file});
+        return openLogs({file});
     stop();
     if (SessionView *const view = m_window.currentSession();
         view && file.kind == Kind::EncryptionConfiguration && view->decryption().useFile(file.path))
-        return emit offered();
+        return emit shownWithoutSession();
     if (const QString why = whyNotOpened(file, m_name); !why.isEmpty())
         return emit failed(why, {});
     if (file.kind == Kind::Connections) {
@@ -264,13 +265,13 @@ void FileOpener::take(const RecognisedFile &file)
             m_window.showStartPage();
         emit opened(m_path, file);
         m_isWaiting = true;
-        lookForCluster();
+        openWaitingFile();
     }
-    emit offered();
+    emit shownWithoutSession();
 }
 
 /// Also accepts unrecognized files beside a log: they may be empty or damaged parts of that log.
-void FileOpener::takeLogs(const QList<RecognisedFile> &files)
+void FileOpener::openLogs(const QList<RecognisedFile> &files)
 {
     using enum RecognisedFile::Kind;
     stop();
@@ -317,7 +318,7 @@ void FileOpener::addToTimeline(const std::function<QString(LogSet &)> &add)
             m_window.addPage(tab.release(), tr("Logs", "the tab of logs without a cluster"));
     }
     if (refusal.isEmpty())
-        emit offered();
+        emit shownWithoutSession();
     else
         emit failed(refusal, {});
 }
@@ -366,15 +367,15 @@ void FileOpener::showProgress()
 }
 
 /// Opens the waiting file in the current tab if it can. Runs when the tabs change or that tab gets a page.
-void FileOpener::lookForCluster()
+void FileOpener::openWaitingFile()
 {
     if (!m_isWaiting)
         return;
     disconnect(m_workspaceAdded);
     if (SessionView *const view = m_window.currentSession(); view && !view->session().snapshot()) {
-        if (handTo(*view))
+        if (openFileInTab(*view))
             return stop();
-        m_workspaceAdded = connect(view, &SessionView::actionsChanged, this, &FileOpener::lookForCluster,
+        m_workspaceAdded = connect(view, &SessionView::actionsChanged, this, &FileOpener::openWaitingFile,
                                    Qt::QueuedConnection);
     }
     StartPage *const page = m_window.startPage();
@@ -383,7 +384,7 @@ void FileOpener::lookForCluster()
     page->setFileWaiting(waitingSentence(m_file.kind).arg(m_name));
 }
 
-bool FileOpener::handTo(SessionView &view) const
+bool FileOpener::openFileInTab(SessionView &view) const
 {
     const QByteArray id = m_file.kind == RecognisedFile::Kind::Recording ? "watch" : "transfer";
     Workspace *const workspace = view.workspace(id);

@@ -53,7 +53,7 @@ signals:
     /// The receiver takes ownership of the session, which is not open yet.
     void ready(std::unique_ptr<etcdscope::Session> &session);
     /// The file has opened without a session of its own, for example as a log or an import preview.
-    void offered();
+    void shownWithoutSession();
     /// The file can be added to the recent files. `path` is the path that the user chose.
     void opened(const QString &path, const etcdscope::RecognisedFile &file);
     void failed(const QString &text, const QString &details);
@@ -62,10 +62,10 @@ protected:
     bool eventFilter(QObject *watched, QEvent *event) override;
 
 private:
-    void ask(bool forFolder);
-    void begin(const QString &path);
-    void take(const RecognisedFile &file);
-    void takeLogs(const QList<RecognisedFile> &files);
+    void showFileDialog(bool forFolder);
+    void beginOpening(const QString &path);
+    void openRecognisedFile(const RecognisedFile &file);
+    void openLogs(const QList<RecognisedFile> &files);
     void pasteLog();
     /// `add` adds logs to the LogSet. It returns an error message, or an empty text on success.
     void addToTimeline(const std::function<QString(LogSet &)> &add);
@@ -73,8 +73,8 @@ private:
     void finishSnapshot();
     void showProgress();
     void showProgressAtStart();
-    void lookForCluster();
-    [[nodiscard]] bool handTo(SessionView &view) const;
+    void openWaitingFile();
+    [[nodiscard]] bool openFileInTab(SessionView &view) const;
     void stop();
 
     MainWindow &m_window;

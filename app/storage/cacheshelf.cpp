@@ -156,7 +156,7 @@ void CacheShelf::equip(SessionView &view, const IndexCache &cache)
     auto owned =
         std::make_unique<TimelineStore>(QDir(m_timelines).filePath(fileName(settings, timelineEnding)));
     TimelineStore *const store = owned.get();
-    view.observers().keepTimelineIn(std::move(owned));
+    view.observers().setTimelineStore(std::move(owned));
     connect(&view.session(), &Session::keepingWorkStopped, store, [this, store, name = shelfName(settings)] {
         store->withdrawConsent();
         tidy({name});
@@ -166,7 +166,7 @@ void CacheShelf::equip(SessionView &view, const IndexCache &cache)
     connect(&cache, &IndexCache::ignored, &view, [&view](IndexCache::Flaw flaw, const QString &detail) {
         view.messages().show("cache", {.text = flawText(flaw), .details = detail});
         if (flaw == IndexCache::Flaw::OtherHistory && view.observers().visits())
-            view.observers().visits()->noteOtherHistory();
+            view.observers().visits()->markLastVisitRestored();
     });
     connect(store, &TimelineStore::problemFound, &view,
             [&view](TimelineStore::Problem problem, const QString &detail) {
@@ -179,7 +179,7 @@ void CacheShelf::equip(SessionView &view, const IndexCache &cache)
 void CacheShelf::keepVisits(SessionView &view)
 {
     const SessionSettings &settings = view.session().settings();
-    view.observers().keepVisitsIn(QDir(m_visits).filePath(shelfName(settings) + u'.' + visitsEnding));
+    view.observers().setVisitsPath(QDir(m_visits).filePath(shelfName(settings) + u'.' + visitsEnding));
     connect(&view.session(), &Session::opened, &view, [this, &view, id = settings.profile] {
         VisitLog *const log = view.observers().visits();
         if (!log)

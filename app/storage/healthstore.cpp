@@ -106,7 +106,7 @@ void HealthStore::merge(const QHash<QString, Record> &read)
     }
 }
 
-void HealthStore::note(const QString &id, Record record)
+void HealthStore::setRecord(const QString &id, Record record)
 {
     load();
     const Record former = m_records.value(id);
@@ -118,7 +118,7 @@ void HealthStore::note(const QString &id, Record record)
     emit changed();
 }
 
-void HealthStore::keepOnly(const QSet<QString> &ids)
+void HealthStore::removeAllExcept(const QSet<QString> &ids)
 {
     const qsizetype before = m_records.size();
     for (auto one = m_records.begin(); one != m_records.end();)

@@ -45,8 +45,8 @@ public:
     [[nodiscard]] Record record(const QString &id) const { return m_records.value(id); }
     [[nodiscard]] QList<QString> ids() const { return m_records.keys(); }
     /// If `record` has no time of the cluster's last answer, the time in the previous record is kept.
-    void note(const QString &id, Record record);
-    void keepOnly(const QSet<QString> &ids);
+    void setRecord(const QString &id, Record record);
+    void removeAllExcept(const QSet<QString> &ids);
 
 signals:
     void changed();

@@ -67,13 +67,14 @@ void WorkCleanup::run()
                 } else if (!left) {
                     m_retry.start(); // the file is open in another tab
                 } else if (left->hasUnwritten()) {
-                    offerEdits(*left, path, [path] { (void)WorkKeeper::remove(path); });
+                    proposeRestoringEdits(*left, path, [path] { (void)WorkKeeper::remove(path); });
                 }
             });
     }
 }
 
-void WorkCleanup::offerEdits(const SavedWork &left, const QString &path, const std::function<void()> &remove)
+void WorkCleanup::proposeRestoringEdits(const SavedWork &left, const QString &path,
+                                        const std::function<void()> &remove)
 {
     const auto links = m_view.session().links();
     const WorkName name = WorkName::of(path);
@@ -82,7 +83,8 @@ void WorkCleanup::offerEdits(const SavedWork &left, const QString &path, const s
         const bool isSameCluster = status && status->clusterId == name.cluster;
         return m_links.contains(link) && isSameCluster && (link->api() == Api::V2) == name.isV2;
     });
-    if (found == links.end() || m_offered.contains(path) || !name.isFor(m_view.session().user(), left.origin))
+    if (found == links.end() || m_offered.contains(path) ||
+        !name.belongsToUser(m_view.session().user(), left.origin))
         return;
     m_offered.insert(path);
     KeySpace &space = (*found)->keys();

@@ -38,7 +38,8 @@ public:
     void run();
     /// Offers the edits `left` from the file at `path`, once, if they belong to this cluster and user. Calls
     /// `remove` when the user discards them or has restored all of them.
-    void offerEdits(const SavedWork &left, const QString &path, const std::function<void()> &remove);
+    void proposeRestoringEdits(const SavedWork &left, const QString &path,
+                               const std::function<void()> &remove);
 
 private:
     SessionView &m_view;

@@ -78,7 +78,8 @@ Call<void> WorkKeyring::load(const QUuid &id, Prompting prompting)
 
 Call<void> WorkKeyring::provideKey(Prompting prompting)
 {
-    return known().latest() ? answered<void>({}) : request({}, [this, prompting] { findCurrent(prompting); });
+    return known().latest() ? answered<void>({})
+                            : request({}, [this, prompting] { loadOrCreateCurrentKey(prompting); });
 }
 
 Call<void> WorkKeyring::request(const QUuid &id, const std::function<void()> &begin)
@@ -113,23 +114,23 @@ Call<WorkKey> WorkKeyring::read(const QUuid &id, Prompting prompting)
         });
 }
 
-void WorkKeyring::findCurrent(Prompting prompting)
+void WorkKeyring::loadOrCreateCurrentKey(Prompting prompting)
 {
     inBackground(
         this, [path = m_idPath] { return currentKeyId(path); },
         [this, prompting](const QUuid &id) {
             if (id.isNull())
-                return claimAndCreate(id, prompting);
+                return lockAndCreateKey(id, prompting);
             letFinish(load(id, prompting), this, [this, id, prompting](const Result<void> &loaded) {
                 if (!loaded && loaded.error().kind == ErrorKind::NotFound)
-                    claimAndCreate(id, prompting);
+                    lockAndCreateKey(id, prompting);
                 else
                     finish({}, loaded);
             });
         });
 }
 
-void WorkKeyring::claimAndCreate(const QUuid &formerId, Prompting prompting)
+void WorkKeyring::lockAndCreateKey(const QUuid &formerId, Prompting prompting)
 {
     const auto claim = std::make_shared<FileClaim>(m_idPath);
     inBackground(
@@ -141,18 +142,18 @@ void WorkKeyring::claimAndCreate(const QUuid &formerId, Prompting prompting)
         },
         [this, claim, formerId, prompting](const std::pair<FileClaim::Outcome, QUuid> &found) {
             if (found.second != formerId) // another program has just created a key
-                findCurrent(prompting);
+                loadOrCreateCurrentKey(prompting);
             else if (found.first == FileClaim::Outcome::Ours)
-                create(claim, prompting);
+                createKey(claim, prompting);
             else if (found.first == FileClaim::Outcome::Others)
                 QTimer::singleShot(keyClaimPause, this,
-                                   [this, formerId, prompting] { claimAndCreate(formerId, prompting); });
+                                   [this, formerId, prompting] { lockAndCreateKey(formerId, prompting); });
             else
                 finish({}, Error::local(QStringLiteral("%1 cannot be locked").arg(m_idPath)));
         });
 }
 
-void WorkKeyring::create(const std::shared_ptr<FileClaim> &claim, Prompting prompting)
+void WorkKeyring::createKey(const std::shared_ptr<FileClaim> &claim, Prompting prompting)
 {
     const WorkKey created = WorkKey::generate();
     const auto readBack = [this, id = created.id(), prompting](const Result<std::monostate> &written) {

@@ -39,9 +39,9 @@ private:
     void finish(const QUuid &id, const Result<void> &result);
     /// Fails with NotFound if the keychain answers but does not have this key.
     [[nodiscard]] Call<WorkKey> read(const QUuid &id, Prompting prompting);
-    void findCurrent(Prompting prompting);
-    void claimAndCreate(const QUuid &formerId, Prompting prompting);
-    void create(const std::shared_ptr<FileClaim> &claim, Prompting prompting);
+    void loadOrCreateCurrentKey(Prompting prompting);
+    void lockAndCreateKey(const QUuid &formerId, Prompting prompting);
+    void createKey(const std::shared_ptr<FileClaim> &claim, Prompting prompting);
     void encryptOlderFiles(const QString &folder);
 
     SecretStore &m_keychain;

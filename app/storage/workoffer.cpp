@@ -61,7 +61,7 @@ QString WorkName::fileName() const
              isV2 ? QStringLiteral("-v2") : QString());
 }
 
-bool WorkName::isFor(const QByteArray &name, const WorkOrigin &origin) const
+bool WorkName::belongsToUser(const QByteArray &name, const WorkOrigin &origin) const
 {
     return origin.users.contains(name) || (user.isEmpty() ? origin.users.isEmpty() : user == tagOf(name));
 }
@@ -78,14 +78,14 @@ WorkOffer::WorkOffer(SessionView &view, KeySpace &keys, const QString &ownPath, 
 {
     m_again.setSingleShot(true);
     m_again.setInterval(lookAgainPause);
-    connect(&m_again, &QTimer::timeout, this, &WorkOffer::look);
+    connect(&m_again, &QTimer::timeout, this, &WorkOffer::findOtherWork);
     connect(&view.session(), &Session::refreshed, this, [this] {
         const QByteArray user = m_view.session().user();
         if (std::exchange(m_user, user) == user)
             return;
         for (const QString &path : std::exchange(m_seen, {}))
             m_view.messages().dismiss(topicOfWork(path));
-        look();
+        findOtherWork();
     });
 }
 
@@ -94,7 +94,7 @@ WorkKeeper *WorkOffer::ownKeeper() const
     return m_historyKeeper ? m_historyKeeper : m_keys.workKeeper();
 }
 
-void WorkOffer::look()
+void WorkOffer::findOtherWork()
 {
     const WorkName own = WorkName::of(m_ownPath);
     const WorkKeeper *const keeper = ownKeeper();
@@ -113,7 +113,7 @@ void WorkOffer::look()
                 if (isKeyMissing)
                     return reportMissingKey(path);
                 if (work)
-                    return consider(path, *work);
+                    return restoreOrProposeWork(path, *work);
                 m_seen.remove(path);
                 m_again.start();
             });
@@ -125,7 +125,7 @@ void WorkOffer::reportMissingKey(const QString &path)
     const auto retry = [this, path] {
         m_view.messages().dismiss(topicOfWork(path));
         m_seen.remove(path);
-        look();
+        findOtherWork();
     };
     if (m_notice.showIfLocked(KeychainNotice::Effect::OtherDataUnread)) {
         connect(m_workKeys, &WorkKeySource::unlocked, this, retry, Qt::SingleShotConnection);
@@ -140,19 +140,19 @@ void WorkOffer::reportMissingKey(const QString &path)
                                          .clicked = retry}}});
 }
 
-void WorkOffer::consider(const QString &path, const SavedWork &work)
+void WorkOffer::restoreOrProposeWork(const QString &path, const SavedWork &work)
 {
     const WorkName name = WorkName::of(path);
-    if (work.isEmpty() || !name.isFor(m_user, work.origin))
+    if (work.isEmpty() || !name.belongsToUser(m_user, work.origin))
         return;
     // All users of a connection shared one file in the older format. Restore such a file without asking.
     if (work.isOfOlderFormat && name.connection == WorkName::of(m_ownPath).connection)
-        takeOver(path);
+        restoreWork(path);
     else
-        offer(path, work);
+        showRestoreMessage(path, work);
 }
 
-void WorkOffer::offer(const QString &path, const SavedWork &work)
+void WorkOffer::showRestoreMessage(const QString &path, const SavedWork &work)
 {
     const QString found = work.origin.connection.isEmpty()
                               ? tr("Another connection has local data for this cluster ID.")
@@ -169,7 +169,7 @@ void WorkOffer::offer(const QString &path, const SavedWork &work)
         message.text += u' ' + tr("The change history would exceed its limit and drop its oldest entries.");
     message.buttons.push_back({.text = tr("Restore Edits"),
                                .objectName = QStringLiteral("session.takeWork"),
-                               .clicked = [this, path] { takeOver(path); }});
+                               .clicked = [this, path] { restoreWork(path); }});
     if (WorkKeeper *const keeper = ownKeeper()) {
         message.buttons.push_back({.text = tr("Ignore"),
                                    .objectName = QStringLiteral("session.declineWork"),
@@ -182,7 +182,7 @@ void WorkOffer::offer(const QString &path, const SavedWork &work)
 }
 
 /// Reads the file again, because it may have changed since the message was shown.
-void WorkOffer::takeOver(const QString &path)
+void WorkOffer::restoreWork(const QString &path)
 {
     m_view.messages().dismiss(topicOfWork(path));
     withWorkKeys(
@@ -210,13 +210,13 @@ void WorkOffer::takeOver(const QString &path)
                 keeper && !(m_historyKeeper && work->hasUnwritten())) {
                 letFinish(keeper->save(), this, [this, path](const Result<void> &saved) {
                     if (saved && ownKeeper())
-                        removeTaken(path);
+                        removeRestoredFile(path);
                 });
             }
         });
 }
 
-void WorkOffer::removeTaken(const QString &path)
+void WorkOffer::removeRestoredFile(const QString &path)
 {
     // Another user's file stays on disk, but is not offered again.
     if (const QString owner = WorkName::of(path).user; !owner.isEmpty() && owner != WorkName::tagOf(m_user))

@@ -32,7 +32,7 @@ struct WorkName
     [[nodiscard]] static QString tagOf(const QByteArray &user);
     [[nodiscard]] QString fileName() const;
     /// Whether the etcd user `name` has worked in this file. A file without any user belongs to everybody.
-    [[nodiscard]] bool isFor(const QByteArray &name, const WorkOrigin &origin) const;
+    [[nodiscard]] bool belongsToUser(const QByteArray &name, const WorkOrigin &origin) const;
 };
 
 /// Offers to restore the edits that the same user has made on the same cluster through another address or
@@ -49,17 +49,17 @@ public:
               KeychainNotice &notice);
 
     /// Searches other work files for the current user's work. Call it after the tab's own file has been read.
-    void look();
+    void findOtherWork();
     /// Sets the keeper of a tab that saves only its journal (see HistoryKeeper). May be null.
     void setHistoryKeeper(WorkKeeper *keeper) { m_historyKeeper = keeper; }
 
 private:
     [[nodiscard]] WorkKeeper *ownKeeper() const;
     void reportMissingKey(const QString &path);
-    void consider(const QString &path, const SavedWork &work);
-    void offer(const QString &path, const SavedWork &work);
-    void takeOver(const QString &path);
-    void removeTaken(const QString &path);
+    void restoreOrProposeWork(const QString &path, const SavedWork &work);
+    void showRestoreMessage(const QString &path, const SavedWork &work);
+    void restoreWork(const QString &path);
+    void removeRestoredFile(const QString &path);
 
     SessionView &m_view;
     KeySpace &m_keys;

@@ -75,7 +75,7 @@ void WorkShelf::keepHistories()
             keepHistory(link->keys(), place);
             continue;
         }
-        place.offer->look();
+        place.offer->findOtherWork();
         if (!link->keys().journal().runs().empty() ||
             !WorkKeeper::filesIn(m_folder, QFileInfo(place.path).fileName()).isEmpty())
             m_messages.reportHistoryNotKept();
@@ -93,10 +93,10 @@ void WorkShelf::keepHistory(KeySpace &space, Place &place)
     m_messages.connectHistoryKeeper(keeper);
     connect(&keeper, &WorkKeeper::restored, this, [this, history] {
         if (const SavedWork stored = history->storedWork(); stored.hasUnwritten())
-            m_cleanup.offerEdits(stored, history->keeper().path(),
-                                 [history] { history->removeStoredEdits(); });
+            m_cleanup.proposeRestoringEdits(stored, history->keeper().path(),
+                                            [history] { history->removeStoredEdits(); });
     });
-    connect(&keeper, &WorkKeeper::restored, place.offer, &WorkOffer::look);
+    connect(&keeper, &WorkKeeper::restored, place.offer, &WorkOffer::findOtherWork);
     startKeeper(space, keeper);
 }
 
@@ -132,10 +132,10 @@ void WorkShelf::look()
             WorkKeeper &keeper = keys.keepWork(path);
             m_messages.connectEditKeeper(keys, keeper);
             startKeeper(keys, keeper);
-            connect(&keeper, &WorkKeeper::restored, offer, &WorkOffer::look);
+            connect(&keeper, &WorkKeeper::restored, offer, &WorkOffer::findOtherWork);
         } else {
             if (!keepsOnlyHistory(m_view))
-                offer->look();
+                offer->findOtherWork();
             mayAsk = true;
         }
     }

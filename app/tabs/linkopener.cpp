@@ -49,7 +49,7 @@ LinkOpener::LinkOpener(MainWindow &window, const ProfileServices &profiles, Tabs
 {
 }
 
-void LinkOpener::ask(const QString &text)
+void LinkOpener::confirmAndOpen(const QString &text)
 {
     EtcdLink::Fault fault{};
     const auto link = EtcdLink::parse(text, &fault);

@@ -33,7 +33,7 @@ public:
     LinkOpener(MainWindow &window, const ProfileServices &profiles, Tabs tabs);
 
     /// Asks the user how to open the link. If `text` is not a valid link, the start page shows why.
-    void ask(const QString &text);
+    void confirmAndOpen(const QString &text);
 
 private:
     void openReadOnly(const EtcdLink &link) const;

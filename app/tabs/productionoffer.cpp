@@ -30,22 +30,24 @@ ProductionOffer::ProductionOffer(SessionView &view, QSettings &settings)
     const SessionSettings &opened = view.session().settings();
     // Queued, because a session that is being destroyed can still emit after view.observers() is gone.
     if (opened.environment == Environment() && !opened.isTemporary && !view.session().snapshot())
-        connect(&view.session(), &Session::statusChanged, this, &ProductionOffer::look, Qt::QueuedConnection);
+        connect(&view.session(), &Session::statusChanged, this, &ProductionOffer::checkForKubernetes,
+                Qt::QueuedConnection);
 }
 
-void ProductionOffer::look()
+void ProductionOffer::checkForKubernetes()
 {
     for (Link *const link : m_view.session().links()) {
         if (link->api() != Api::V3 || m_isOffered)
             continue;
         const ApiServerPrefixes &found = m_view.observers().apiServerPrefixes(link->keys());
-        connect(&found, &ApiServerPrefixes::changed, this, &ProductionOffer::look, Qt::UniqueConnection);
+        connect(&found, &ApiServerPrefixes::changed, this, &ProductionOffer::checkForKubernetes,
+                Qt::UniqueConnection);
         if (!found.prefixes().isEmpty())
-            offer();
+            proposeProduction();
     }
 }
 
-void ProductionOffer::offer()
+void ProductionOffer::proposeProduction()
 {
     m_isOffered = true;
     const SessionSettings &opened = m_view.session().settings();

@@ -24,8 +24,8 @@ signals:
     void accepted();
 
 private:
-    void look();
-    void offer();
+    void checkForKubernetes();
+    void proposeProduction();
 
     SessionView &m_view;
     QSettings &m_settings;

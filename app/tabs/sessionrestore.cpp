@@ -68,7 +68,7 @@ void SessionRestore::heedConsentIn(const ProfileStore &profiles)
 
 bool SessionRestore::start()
 {
-    if (m_file->claim() == FileClaim::Outcome::Others) {
+    if (m_file->acquireWriteLock() == FileClaim::Outcome::Others) {
         startAside();
         return false;
     }
@@ -102,7 +102,7 @@ void SessionRestore::startAside()
     m_isAside = true;
     m_path += u'.' + QUuid::createUuid().toString(QUuid::Id128) + QLatin1String(".open");
     m_file = std::make_unique<StoredFile>(m_path);
-    if (m_file->claim() == FileClaim::Outcome::Ours)
+    if (m_file->acquireWriteLock() == FileClaim::Outcome::Ours)
         follow();
 }
 

@@ -67,7 +67,7 @@ void copyRevisionTimes(const LiveFeed &from, LiveFeed &to, SessionView &next)
         // Drop the times after an error too: the cluster may have been restored from a snapshot meanwhile.
         if (!hasConfirmedHistory(to) || to.clusterId() != cluster)
             return;
-        to.clock().takeEarlier(marks);
+        to.clock().addEarlierMarks(marks);
         if (TimelineRecorder *const recorder = next.observers().recorder())
             recorder->saveSoon();
     };

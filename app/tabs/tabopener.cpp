@@ -73,7 +73,7 @@ SessionView *TabOpener::openByAddress(SessionSettings settings, Prompting prompt
 {
     const auto production = m_profiles.productionAt(settings);
     SessionView *view = showSession(makeSession(std::move(settings), prompting));
-    m_parts.startList.follow(*view);
+    m_parts.startList.addTab(*view);
     if (production)
         view->showInformation(tr("This address belongs to the production connection “%1”. This session is "
                                  "treated as production, too.")
@@ -175,7 +175,7 @@ void TabOpener::openConnection(const SessionSettings &settings, Prompting prompt
     });
     SessionView *const replaced = isAwaited || failing == views.end() ? nullptr : *failing;
     SessionView *view = showSession(makeSession(settings, prompting), replaced);
-    m_parts.startList.follow(*view);
+    m_parts.startList.addTab(*view);
     if (replaced)
         m_window.bringToFront(view);
 }
@@ -187,7 +187,7 @@ void TabOpener::replaceSession(SessionView *view, const SessionSettings &setting
         if (m_parts.caches)
             m_parts.caches->copyTimeline(view->session().settings(), session->settings());
         SessionView *const next = showSession(std::move(session));
-        m_parts.startList.follow(*next);
+        m_parts.startList.addTab(*next);
         new TabHandover(m_window, *view, *next);
         return;
     }
@@ -199,7 +199,7 @@ void TabOpener::replaceSession(SessionView *view, const SessionSettings &setting
         again->restoreWorkspaces(states);
         if (settings.profile.isNull())
             m_parts.startList.rememberAddress(again->session());
-        m_parts.startList.follow(*again);
+        m_parts.startList.addTab(*again);
     });
 }
 
@@ -209,7 +209,7 @@ void TabOpener::showSnapshot(std::unique_ptr<Session> &session)
     const std::shared_ptr<const MemberFiles> member = memberFilesOf(session->snapshot());
     const bool isDamaged = member && !member->faults.empty();
     const QByteArray page = requested.value_or(isDamaged ? QByteArray("cluster") : QByteArray());
-    m_parts.definitions.follow(*session);
+    m_parts.definitions.addSession(*session);
     SessionView *const view = m_window.makeView(std::move(session));
     // Build `page` in advance, but leave Keys in front until the session is open, because showing a page can
     // start its work.
@@ -256,7 +256,7 @@ SessionView *TabOpener::showSession(std::unique_ptr<Session> session, SessionVie
         !m_parts.stateFolder.isEmpty() && !session->snapshot() && !session->settings().isTemporary;
     // Create the cache first, so that it reads its file in the background while the view is built.
     const IndexCache *const cache = isKept ? m_parts.caches->provide(*session) : nullptr;
-    m_parts.definitions.follow(*session);
+    m_parts.definitions.addSession(*session);
     RestoredPage *const page = m_restore ? m_restore->pageFor(session->settings()) : nullptr;
     SessionView *view = replaced ? m_window.replaceSession(replaced, std::move(session))
                                  : m_window.addSession(std::move(session), page);

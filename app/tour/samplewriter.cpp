@@ -41,7 +41,7 @@ SampleWriter::SampleWriter(const EndpointSet &endpoints, const std::vector<TourS
             m_clients.push_back({client});
     }
     m_tick.setInterval(tickInterval);
-    connect(&m_tick, &QTimer::timeout, this, &SampleWriter::tick);
+    connect(&m_tick, &QTimer::timeout, this, &SampleWriter::writeLiveChanges);
     m_clientTurn.setInterval(clientInterval);
     connect(&m_clientTurn, &QTimer::timeout, this, [this] {
         if (!m_runningClients.isActive())
@@ -49,7 +49,7 @@ SampleWriter::SampleWriter(const EndpointSet &endpoints, const std::vector<TourS
                 runClients().then(this, [](const Result<void> &) {}); // the next turn tries again
     });
     for (const auto signal : {&Session::opened, &Session::statusChanged})
-        connect(&m_session, signal, this, &SampleWriter::startFilling, Qt::QueuedConnection);
+        connect(&m_session, signal, this, &SampleWriter::startWritingIfReady, Qt::QueuedConnection);
     m_session.open();
 }
 
@@ -58,16 +58,16 @@ SampleWriter::~SampleWriter()
     m_session.disconnect(this);
 }
 
-void SampleWriter::startFilling()
+void SampleWriter::startWritingIfReady()
 {
     if (m_session.firstLink() && !m_session.isLookingForMore() && !std::exchange(m_hasStarted, true))
-        fill(1);
+        writeInitialData(1);
 }
 
-void SampleWriter::fill(int attempt)
+void SampleWriter::writeInitialData(int attempt)
 {
     const WriterSteps lanes{[this] {
-                                return inSequence(this, {[this] { return grantFor(m_keys); },
+                                return inSequence(this, {[this] { return grantLeasesFor(m_keys); },
                                                          [this] { return writeKeys(); },
                                                          [this] { return deleteKeys(); }});
                             },
@@ -79,17 +79,17 @@ void SampleWriter::fill(int attempt)
             m_keys = {};
             m_tick.start();
             m_clientTurn.start();
-            tick();
+            writeLiveChanges();
             emit filled();
         } else if (written.error().mayPass() && attempt < fillAttempts) {
-            QTimer::singleShot(tickInterval, this, [this, attempt] { fill(attempt + 1); });
+            QTimer::singleShot(tickInterval, this, [this, attempt] { writeInitialData(attempt + 1); });
         } else {
             emit failed(written.error());
         }
     });
 }
 
-Call<void> SampleWriter::grantFor(const std::vector<SampleKey> &samples)
+Call<void> SampleWriter::grantLeasesFor(const std::vector<SampleKey> &samples)
 {
     QSet<int> durations;
     WriterSteps grants;
@@ -169,12 +169,12 @@ Call<void> SampleWriter::runClients()
 {
     return forEachCall(m_clients.size(), 1, this, [this](size_t index) {
         Client &client = m_clients[index];
-        return inSequence(this, {[this, &client] { return keepLease(client); },
+        return inSequence(this, {[this, &client] { return grantOrRenewLease(client); },
                                  [this, &client] { return createKeys(client); }});
     });
 }
 
-Call<void> SampleWriter::keepLease(Client &client)
+Call<void> SampleWriter::grantOrRenewLease(Client &client)
 {
     Leases &leases = *link().leases();
     if (client.lease == 0)
@@ -211,7 +211,7 @@ Call<void> SampleWriter::createKeys(const Client &client)
         });
 }
 
-void SampleWriter::tick()
+void SampleWriter::writeLiveChanges()
 {
     if (m_writing.isActive())
         return; // the previous write is still running, so this tick is skipped
@@ -230,7 +230,7 @@ void SampleWriter::tick()
             deletion.success.emplace_back(RemoveStep{.range = KeyRange::prefix(folder)});
         return withoutValue(link().keys().store().commit(deletion));
     };
-    const auto grant = [this, now] { return grantFor(now.puts); };
+    const auto grant = [this, now] { return grantLeasesFor(now.puts); };
     m_writing = m_second == emptyingSecond ? inSequence(this, {grant, commit, emptyFolders})
                                            : inSequence(this, {grant, commit});
     m_writing.then(this, [this](const Result<void> &written) {

@@ -51,17 +51,17 @@ private:
         QDeadlineTimer ends;
     };
 
-    void startFilling();
-    void fill(int attempt);
-    [[nodiscard]] Call<void> grantFor(const std::vector<SampleKey> &samples);
+    void startWritingIfReady();
+    void writeInitialData(int attempt);
+    [[nodiscard]] Call<void> grantLeasesFor(const std::vector<SampleKey> &samples);
     [[nodiscard]] Call<void> writeKeys();
     [[nodiscard]] Call<void> deleteKeys();
     [[nodiscard]] Call<void> writeV2Keys();
     [[nodiscard]] Call<void> writeAccounts();
     [[nodiscard]] Call<void> runClients();
-    [[nodiscard]] Call<void> keepLease(Client &client);
+    [[nodiscard]] Call<void> grantOrRenewLease(Client &client);
     [[nodiscard]] Call<void> createKeys(const Client &client);
-    void tick();
+    void writeLiveChanges();
     [[nodiscard]] Step putStep(const SampleKey &sample) const;
 
     Session m_session;

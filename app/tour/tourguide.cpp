@@ -40,11 +40,11 @@ TourGuide::TourGuide(SessionView &view, TroubleMenu &scenarios)
                tr("Select a lock to see its holder and its queue.")},
               {QStringLiteral("leader"), tr("Stop the leader"), tr("Under Scenarios, choose Stop Leader.")}}
 {
-    connect(&scenarios, &TroubleMenu::leaderStopped, this, [this] { tick(Leader); });
+    connect(&scenarios, &TroubleMenu::leaderStopped, this, [this] { markStepDone(Leader); });
     // Pages are created one by one, and a v2 link may be added later, so connect again each time.
-    connect(&view, &SessionView::actionsChanged, this, &TourGuide::followPages, Qt::QueuedConnection);
-    connect(&view.session(), &Session::linkAdded, this, &TourGuide::followPages, Qt::QueuedConnection);
-    followPages();
+    connect(&view, &SessionView::actionsChanged, this, &TourGuide::connectToPages, Qt::QueuedConnection);
+    connect(&view.session(), &Session::linkAdded, this, &TourGuide::connectToPages, Qt::QueuedConnection);
+    connectToPages();
 }
 
 TourGuide::~TourGuide()
@@ -55,62 +55,63 @@ TourGuide::~TourGuide()
 void TourGuide::open()
 {
     m_isOpen = true;
-    place();
+    placePanel();
 }
 
-void TourGuide::followPages()
+void TourGuide::connectToPages()
 {
     constexpr Qt::ConnectionType once = Qt::UniqueConnection;
     for (Link *const link : m_view.session().links()) {
-        connect(&link->keys().drafts(), &DraftStore::changed, this, &TourGuide::noteDraft, once);
-        connect(&link->keys().journal(), &Journal::added, this, &TourGuide::noteWrite, once);
+        connect(&link->keys().drafts(), &DraftStore::changed, this, &TourGuide::checkEditStep, once);
+        connect(&link->keys().journal(), &Journal::added, this, &TourGuide::checkEditAndUndoSteps, once);
     }
     if (const Workspace *const keys = m_view.workspace("keys")) {
         for (ConditionSearch *const conditions : keys->findChildren<ConditionSearch *>())
-            connect(&conditions->search(), &QuerySearch::progressed, this, &TourGuide::noteSearch, once);
+            connect(&conditions->search(), &QuerySearch::progressed, this, &TourGuide::checkSearchStep, once);
         for (const SearchResults *const results : keys->findChildren<SearchResults *>())
-            connect(&results->fullSearch(), &QuerySearch::progressed, this, &TourGuide::noteSearch, once);
+            connect(&results->fullSearch(), &QuerySearch::progressed, this, &TourGuide::checkSearchStep,
+                    once);
     }
     if (const Workspace *const watch = m_view.workspace("watch"))
-        connect(watch->findChild<EventPanel *>(), &EventPanel::chosenChanged, this, &TourGuide::noteEvent,
-                once);
+        connect(watch->findChild<EventPanel *>(), &EventPanel::chosenChanged, this,
+                &TourGuide::checkWatchStep, once);
     if (const Workspace *const locks = m_view.workspace("locks"))
         connect(locks->findChild<GroupedList *>(QStringLiteral("locksList")), &GroupedList::chosen, this,
-                &TourGuide::noteLock, once);
+                &TourGuide::markLockStepDone, once);
     for (Workspace *const page : m_view.workspaces())
         page->installEventFilter(this);
-    placeSoon();
+    placePanelLater();
 }
 
-void TourGuide::noteDraft(const QByteArray &key)
+void TourGuide::checkEditStep(const QByteArray &key)
 {
     if (static_cast<const DraftStore *>(sender())->contains(key))
-        tick(Edit);
+        markStepDone(Edit);
 }
 
-void TourGuide::noteWrite(quint64 run)
+void TourGuide::checkEditAndUndoSteps(quint64 run)
 {
     const JournalRun *const written = static_cast<const Journal *>(sender())->find(run);
     if (written && written->tag.kind == RunTag::Kind::Undo)
-        tick(Undo);
+        markStepDone(Undo);
     else if (written && written->summary().changed > 0) // saving a table cell creates no draft
-        tick(Edit);
+        markStepDone(Edit);
 }
 
-void TourGuide::noteSearch()
+void TourGuide::checkSearchStep()
 {
     const auto *const search = static_cast<const QuerySearch *>(sender());
     if (search->state() == QuerySearch::State::Complete && search->wouldRead(search->query()))
-        tick(Search);
+        markStepDone(Search);
 }
 
-void TourGuide::noteEvent()
+void TourGuide::checkWatchStep()
 {
     if (static_cast<const EventPanel *>(sender())->chosen())
-        tick(Watch);
+        markStepDone(Watch);
 }
 
-void TourGuide::tick(Step step)
+void TourGuide::markStepDone(Step step)
 {
     if (std::exchange(m_steps[step].isDone, true))
         return;
@@ -125,7 +126,7 @@ void TourGuide::tick(Step step)
 }
 
 /// Shows the page on which the step is done. The user then performs the step.
-void TourGuide::showMe(int step)
+void TourGuide::goToStep(int step)
 {
     m_current = step;
     m_panel->showProgress(m_steps, m_current);
@@ -153,7 +154,7 @@ void TourGuide::showMe(int step)
         showPage("locks");
     } else {
         showPage("cluster");
-        m_scenarios.pointAtStopLeader();
+        m_scenarios.openMenuAtStopLeader();
     }
 }
 
@@ -164,18 +165,18 @@ bool TourGuide::eventFilter(QObject *watched, QEvent *event)
         qobject_cast<Workspace *>(watched) || !m_panel || !qobject_cast<Workspace *>(m_panel->parent());
     if (event->type() == QEvent::Show || event->type() == QEvent::Hide ||
         (event->type() == QEvent::Resize && mayMove))
-        placeSoon();
+        placePanelLater();
     return QObject::eventFilter(watched, event);
 }
 
-void TourGuide::placeSoon()
+void TourGuide::placePanelLater()
 {
     if (m_isOpen && !std::exchange(m_willPlace, true))
-        QMetaObject::invokeMethod(this, &TourGuide::place, Qt::QueuedConnection);
+        QMetaObject::invokeMethod(this, &TourGuide::placePanel, Qt::QueuedConnection);
 }
 
 /// Puts the checklist into a pane's layout. As an overlay, it would cover buttons and sheets.
-void TourGuide::place()
+void TourGuide::placePanel()
 {
     m_willPlace = false;
     Workspace *const page = m_view.workspace(m_view.currentWorkspace());
@@ -187,7 +188,7 @@ void TourGuide::place()
     if (!m_panel) {
         m_panel = new TourPanel(m_steps, column->parentWidget());
         m_panel->showProgress(m_steps, m_current);
-        connect(m_panel, &TourPanel::stepChosen, this, &TourGuide::showMe);
+        connect(m_panel, &TourPanel::stepChosen, this, &TourGuide::goToStep);
         connect(m_panel, &TourPanel::closeRequested, this, [this] {
             m_isOpen = false;
             if (m_panel->isAncestorOf(m_view.window()->focusWidget()))

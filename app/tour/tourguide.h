@@ -31,16 +31,16 @@ protected:
 private:
     enum Step { Edit, Undo, Search, Watch, Lock, Leader };
 
-    void followPages();
-    void noteDraft(const QByteArray &key);
-    void noteWrite(quint64 run);
-    void noteSearch();
-    void noteEvent();
-    void noteLock() { tick(Lock); }
-    void tick(Step step);
-    void showMe(int step);
-    void placeSoon();
-    void place();
+    void connectToPages();
+    void checkEditStep(const QByteArray &key);
+    void checkEditAndUndoSteps(quint64 run);
+    void checkSearchStep();
+    void checkWatchStep();
+    void markLockStepDone() { markStepDone(Lock); }
+    void markStepDone(Step step);
+    void goToStep(int step);
+    void placePanelLater();
+    void placePanel();
     [[nodiscard]] QWidget *paneOf(QWidget &page);
 
     SessionView &m_view;

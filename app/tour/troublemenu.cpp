@@ -96,7 +96,7 @@ TroubleMenu::TroubleMenu(MainWindow &window, SessionView &view, Playground &play
     m_runaway.setInterval(runawayInterval);
     connect(&m_runaway, &QTimer::timeout, this, &TroubleMenu::writeRunaway);
     addButton(window);
-    connect(&playground, &Playground::memberEnded, this, &TroubleMenu::showEnded);
+    connect(&playground, &Playground::memberEnded, this, &TroubleMenu::showStoppedMembers);
     connect(&playground, &Playground::stateChanged, this, &TroubleMenu::updateActions);
     connect(&writer, &SampleWriter::ticked, this, [this] {
         m_view.messages().dismiss(leaderTopic);
@@ -136,7 +136,7 @@ void TroubleMenu::addButton(MainWindow &window)
     window.addCornerButton(*m_button, m_view);
 }
 
-void TroubleMenu::pointAtStopLeader()
+void TroubleMenu::openMenuAtStopLeader()
 {
     QMenu *const menu = m_button->menu();
     menu->popup(m_button->mapToGlobal(m_button->rect().bottomRight()) - QPoint(menu->sizeHint().width(), 0));
@@ -202,7 +202,7 @@ void TroubleMenu::repairLink()
     updateActions();
 }
 
-void TroubleMenu::showEnded(const PlaygroundMember &member)
+void TroubleMenu::showStoppedMembers(const PlaygroundMember &member)
 {
     m_lastEnded = &member;
     QStringList stopped;
@@ -218,7 +218,7 @@ void TroubleMenu::showEnded(const PlaygroundMember &member)
                        .text = !member.wasKilled()   ? tr("%1 exited unexpectedly.").arg(member.name())
                                : stopped.size() == 1 ? tr("Stopped the leader, %1.").arg(member.name())
                                                      : tr("Stopped members: %1.").arg(stopped.join(u", ")),
-                       .details = member.wasKilled() ? QString() : member.lastWords(),
+                       .details = member.wasKilled() ? QString() : member.lastOutput(),
                        .buttons = {{tr("Restart Members"), QStringLiteral("playground.startAgain"),
                                     [action = m_startMembers] { action->trigger(); }},
                                    {tr("Open Data Directory"), QStringLiteral("playground.showFiles"),
@@ -266,12 +266,12 @@ void TroubleMenu::fillQuota()
     };
     // Write up to twice the quota, because etcd notices the size of its database with a delay.
     m_filling = forEachCall(size_t(2 * PlaygroundMember::quota / ballastBytes), 1, this, write);
-    m_filling.then(this, [this](const Result<void> &outcome) { showFilled(outcome); });
+    m_filling.then(this, [this](const Result<void> &outcome) { showFillResult(outcome); });
     m_view.messages().show(quotaTopic, {.text = tr("Filling database…")});
     updateActions();
 }
 
-void TroubleMenu::showFilled(const Result<void> &outcome)
+void TroubleMenu::showFillResult(const Result<void> &outcome)
 {
     m_isFull = !outcome && outcome.error().kind == ErrorKind::NoSpace;
     if (m_isFull) {

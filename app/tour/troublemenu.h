@@ -30,7 +30,7 @@ public:
     TroubleMenu(MainWindow &window, SessionView &view, Playground &playground, SampleWriter &writer);
     ~TroubleMenu() override;
 
-    void pointAtStopLeader();
+    void openMenuAtStopLeader();
 
 signals:
     void leaderStopped();
@@ -49,8 +49,8 @@ private:
     void writeRunaway();
     void endRunaway(const QString &reason);
     void addTypedTable();
-    void showEnded(const PlaygroundMember &member);
-    void showFilled(const Result<void> &outcome);
+    void showStoppedMembers(const PlaygroundMember &member);
+    void showFillResult(const Result<void> &outcome);
     void updateActions();
 
     SessionView &m_view;

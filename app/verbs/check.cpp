@@ -55,18 +55,18 @@ private:
         m_rules = *rules;
         if (m_input.keySpace())
             m_account.requireKeyWithPrefix();
-        m_keys =
-            std::make_unique<AppSource>(m_input.open(m_input.readable()),
-                                        SourceChoice{.ranges = m_input.known()}, m_input.keySpace(), m_rules);
+        m_keys = std::make_unique<AppSource>(m_input.open(m_input.readableRanges()),
+                                             SourceChoice{.ranges = m_input.knownRanges()},
+                                             m_input.keySpace(), m_rules);
         m_console.showProgress([this] { return tr("Keys checked: %1").arg(formatNumber(m_read)); });
         readNext();
     }
 
     void readNext()
     {
-        m_input.read(*m_keys, [this](const SharedPart &part) {
+        m_input.readNextPart(*m_keys, [this](const SharedPart &part) {
             if (!part)
-                return m_prefixes.isEmpty() ? conclude() : checkObjects();
+                return m_prefixes.isEmpty() ? finishWithSummary() : checkObjects();
             m_read += part->keys.size();
             const CheckMode mode{.isFile = !m_input.keySpace(), .isStrict = m_isStrict};
             const auto work = [part, mode, rules = m_rules.withAppProblems(m_keys->problems()),
@@ -86,16 +86,16 @@ private:
 
     void countResults(const ProblemScan &scan)
     {
-        m_account.pass(scan.passed);
+        m_account.addPassed(scan.passed);
         const qsizetype before = m_failed.size();
         for (const auto &[key, problem] : scan.rows)
             m_failed += key;
-        m_account.fail(m_failed.size() - before);
+        m_account.addFailed(m_failed.size() - before);
         for (const auto &[key, problem] : scan.unchecked) {
             const QString reason = problem.app.cause == AppFinding::Cause::Unread
                                        ? tr("Not checked: other keys of its app were not read.")
                                        : ProblemText::sentence(problem);
-            m_account.skip(key, {InputAccount::Omission::Cause::NoVerdict, reason});
+            m_account.addSkipped(key, {InputAccount::Omission::Cause::NoVerdict, reason});
             m_hasEncrypted = m_hasEncrypted || problem.error.problem == DecodingProblem::Encrypted;
         }
     }
@@ -110,11 +110,11 @@ private:
         const qsizetype before = m_failed.size();
         for (const QByteArray &key : std::as_const(keys)) {
             if (!m_failed.contains(key))
-                m_account.failAfterAll(key);
+                m_account.changeToFailed(key);
             m_failed += key;
         }
         if (isOfContents && m_failed.size() > before)
-            m_account.failUnnamed(finding.contents.count - finding.contents.listed.size());
+            m_account.movePassedToFailed(finding.contents.count - finding.contents.listed.size());
         return !keys.isEmpty();
     }
 
@@ -122,7 +122,8 @@ private:
     {
         m_objects = std::make_unique<ObjectCheck>(
             ObjectCheck::Source{[this](const KeyRanges &ranges, Position) { return m_input.open(ranges); },
-                                m_input.known(), m_input.facts().completeness != Completeness::Complete},
+                                m_input.knownRanges(),
+                                m_input.facts().completeness != Completeness::Complete},
             ObjectCheck::Options{m_prefixes, m_rules.encryptionKeys()});
         connect(m_objects.get(), &Job::finished, this, [this] {
             if (const std::optional<TransferFailure> &failure = m_objects->failure())
@@ -141,17 +142,17 @@ private:
                 }
                 // The list is capped. If all listed objects had failed already, assume the rest had too.
                 if (m_failed.size() > before)
-                    m_account.failUnnamed(findings.count - findings.listed.size());
+                    m_account.movePassedToFailed(findings.count - findings.listed.size());
                 if (findings.count > findings.listed.size())
-                    sayUnlessQuiet(tr("%1: only %2 of %3 are listed.")
-                                       .arg(ObjectFaultText::title(findings.listed.first().fault),
-                                            formatNumber(findings.listed.size()),
-                                            formatNumber(findings.count)));
+                    printUnlessQuiet(tr("%1: only %2 of %3 are listed.")
+                                         .arg(ObjectFaultText::title(findings.listed.first().fault),
+                                              formatNumber(findings.listed.size()),
+                                              formatNumber(findings.count)));
             }
             if (report.lacksNamespaces)
-                sayUnlessQuiet(
+                printUnlessQuiet(
                     tr("Namespaces could not be read, so the check for missing namespaces was skipped."));
-            m_printing = printThen(m_console, text, ExitStatus::Warning, [this] { conclude(); });
+            m_printing = printThen(m_console, text, ExitStatus::Warning, [this] { finishWithSummary(); });
         });
     }
 
@@ -174,21 +175,22 @@ private:
         return json + R"(,"line":)" + (line > 0 ? QByteArray::number(line) : "null"_ba) + "}\n";
     }
 
-    void sayUnlessQuiet(const QString &sentence)
+    void printUnlessQuiet(const QString &sentence)
     {
         if (!m_isQuiet)
-            m_console.say(sentence);
+            m_console.printNote(sentence);
     }
 
-    void conclude()
+    void finishWithSummary()
     {
         using enum ImportFormat;
         if (m_hasEncrypted && !m_rules.encryptionKeys())
-            sayUnlessQuiet(tr("To check encrypted values, add --encryption-config."));
+            printUnlessQuiet(tr("To check encrypted values, add --encryption-config."));
         constexpr std::array configFormats{Json, Yaml, Toml, Ini, Env, Properties};
         if (std::ranges::count(configFormats, m_input.facts().import.used.format) > 0)
-            sayUnlessQuiet(tr("The file was read as a list of keys. To check it as one value, add --files."));
-        m_account.conclude(tr("%1 in total: %2 checked, %3 failed, %4 not checked."), m_hasProblems);
+            printUnlessQuiet(
+                tr("The file was read as a list of keys. To check it as one value, add --files."));
+        m_account.finishWithSummary(tr("%1 in total: %2 checked, %3 failed, %4 not checked."), m_hasProblems);
     }
 
     const bool m_isJson;

@@ -15,7 +15,7 @@ int runCliAsAsked(int argc, char **argv)
 {
     if (const std::optional<int> status = prepareProcess("etcdscope-cli", argc, argv))
         return *status;
-    const QStringList arguments = takeArguments(argc, argv);
+    const QStringList arguments = processArguments(argc, argv);
     const QCoreApplication application(argc, argv);
     const Language language(savedLanguage());
     return runVerbOrHelp(arguments, QStringLiteral(ETCDSCOPE_VERSION));

@@ -53,7 +53,7 @@ Call<Console::Reader> Console::write(const QByteArray &bytes)
         });
 }
 
-void Console::say(const QString &text)
+void Console::printNote(const QString &text)
 {
     if (text.isEmpty())
         return;
@@ -83,9 +83,9 @@ void Console::fail(const QString &cause)
 {
     if (m_isFinished)
         return;
-    say(cause);
+    printNote(cause);
     if (m_hasWritten)
-        say(tr("The output is incomplete."));
+        printNote(tr("The output is incomplete."));
     finish(ExitStatus::Error);
 }
 

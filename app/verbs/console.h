@@ -34,7 +34,7 @@ public:
     [[nodiscard]] Call<Reader> write(const QByteArray &bytes);
 
     /// Writes a line to standard error, unless `text` is empty.
-    void say(const QString &text);
+    void printNote(const QString &text);
     /// Shows the result of `text` as a progress line on a terminal, and refreshes it while nothing else is
     /// printed. A null function turns progress off. An empty result draws nothing.
     void showProgress(std::function<QString()> text);

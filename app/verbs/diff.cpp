@@ -41,7 +41,10 @@ public:
     }
 
 private:
-    [[nodiscard]] KeyRanges compared() const { return m_old.readable().within(m_new.readable()); }
+    [[nodiscard]] KeyRanges comparedRanges() const
+    {
+        return m_old.readableRanges().within(m_new.readableRanges());
+    }
 
     void start()
     {
@@ -53,7 +56,7 @@ private:
         m_rules = withSecrets(*rules, m_new.keySpace()->preferences().secretPatterns(), m_reveals);
         if (m_old.keySpace())
             m_account.requireKeyWithPrefix();
-        m_keys = {m_old.open(compared()), m_new.open(compared())};
+        m_keys = {m_old.open(comparedRanges()), m_new.open(comparedRanges())};
         m_console.showProgress([] { return tr("Comparing…"); });
         readNext();
     }
@@ -62,34 +65,35 @@ private:
     {
         const std::optional<size_t> side = m_diff.neededSide();
         if (!side)
-            return conclude();
-        (*side == 0 ? m_old : m_new).read(*m_keys[*side], [this, side = *side](const SharedPart &part) {
-            std::vector<UnequalKey> keys = m_diff.add(side, part);
-            enter(keys);
-            if (keys.empty() || m_isQuiet)
-                return readNext();
-            const auto work = [keys = std::move(keys), rules = m_rules, isJson = m_isJson,
-                               isNameOnly = m_isNameOnly] {
-                QByteArrayList texts;
-                for (const UnequalKey &key : keys)
-                    texts += isNameOnly ? QByteArray(printable(key.key).toUtf8() + '\n')
-                             : isJson   ? jsonOf(key, rules)
-                                        : textOf(key, rules);
-                return texts;
-            };
-            m_working = onWorker(this, work, [this](const QByteArrayList &texts) { print(texts); });
-        });
+            return finishWithSummary();
+        (*side == 0 ? m_old : m_new)
+            .readNextPart(*m_keys[*side], [this, side = *side](const SharedPart &part) {
+                std::vector<UnequalKey> keys = m_diff.add(side, part);
+                countDifferences(keys);
+                if (keys.empty() || m_isQuiet)
+                    return readNext();
+                const auto work = [keys = std::move(keys), rules = m_rules, isJson = m_isJson,
+                                   isNameOnly = m_isNameOnly] {
+                    QByteArrayList texts;
+                    for (const UnequalKey &key : keys)
+                        texts += isNameOnly ? QByteArray(printable(key.key).toUtf8() + '\n')
+                                 : isJson   ? jsonOf(key, rules)
+                                            : textOf(key, rules);
+                    return texts;
+                };
+                m_working = onWorker(this, work, [this](const QByteArrayList &texts) { print(texts); });
+            });
     }
 
     /// Counts `keys` as different. First drops those whose file was not read, because they may be equal.
-    void enter(std::vector<UnequalKey> &keys)
+    void countDifferences(std::vector<UnequalKey> &keys)
     {
         const auto unread = std::erase_if(
             keys, [this](const UnequalKey &key) { return !key.values[0] && m_account.isSkipped(key.key); });
         const auto onBothSides =
             std::ranges::count_if(keys, [](const UnequalKey &key) { return key.values[0] && key.values[1]; });
-        m_account.expect(-qint64(unread) - onBothSides);
-        m_account.fail(qint64(keys.size()));
+        m_account.addToTotal(-qint64(unread) - onBothSides);
+        m_account.addFailed(qint64(keys.size()));
     }
 
     void print(const QByteArrayList &texts)
@@ -133,14 +137,14 @@ private:
         return json + "}\n";
     }
 
-    void conclude()
+    void finishWithSummary()
     {
-        if (!m_old.requested().minus(compared()).isEmpty())
-            m_account.addGap(
+        if (!m_old.requestedRanges().minus(comparedRanges()).isEmpty())
+            m_account.markIncomplete(
                 KeyInput::tr("The source shows only some of the keys. Choose those with --prefix."));
-        m_account.expect(-m_diff.equalKeys());
-        m_account.pass(m_diff.equalKeys());
-        m_account.conclude(tr("%1 in total: %2 same, %3 different, %4 not compared."));
+        m_account.addToTotal(-m_diff.equalKeys());
+        m_account.addPassed(m_diff.equalKeys());
+        m_account.finishWithSummary(tr("%1 in total: %2 same, %3 different, %4 not compared."));
     }
 
     const bool m_isJson;

@@ -29,12 +29,12 @@ EndpointAgreement::EndpointAgreement(Link &link, Console &console, qint64 connec
                                &EndpointAgreement::finish);
             const QList<QUrl> urls = m_link.endpoints()->urls();
             return forEachCall(size_t(urls.size()), size_t(urls.size()), this,
-                               [this, urls](size_t i) { return ask(urls[qsizetype(i)]); });
+                               [this, urls](size_t i) { return probeEndpoint(urls[qsizetype(i)]); });
         });
     m_asking.then(this, [this](const Result<void> &) { finish(); });
 }
 
-Call<void> EndpointAgreement::ask(const QUrl &endpoint, bool isRepeated)
+Call<void> EndpointAgreement::probeEndpoint(const QUrl &endpoint, bool isRepeated)
 {
     return chained<void>(
         m_link.maintenance()->probe(endpoint), this,
@@ -44,18 +44,18 @@ Call<void> EndpointAgreement::ask(const QUrl &endpoint, bool isRepeated)
             if (isRefused && !isRepeated)
                 return chained<void>(
                     m_link.maintenance()->status(), this,
-                    [this, endpoint](const Result<MemberStatus> &) { return ask(endpoint, true); });
+                    [this, endpoint](const Result<MemberStatus> &) { return probeEndpoint(endpoint, true); });
             if (isRefused && endpoint != m_link.endpoint())
-                m_console.say(
+                m_console.printNote(
                     tr("Warning: %1 does not accept the login of %2. It may be a different cluster.")
                         .arg(endpointText(endpoint), endpointText(m_link.endpoint())));
             if (!status)
                 return answered<void>({});
             const auto take = [this, endpoint, status](const Result<std::vector<Member>> &members) {
                 m_views[endpoint] = {*status, members ? *members : std::vector<Member>()};
-                compare();
+                compareEndpoints();
                 const bool mayBeTwin = endpoint != m_link.endpoint() && status->memberId == m_first.memberId;
-                return mayBeTwin ? askForTwin(endpoint, status->raftIndex) : answered<void>({});
+                return mayBeTwin ? checkSameServer(endpoint, status->raftIndex) : answered<void>({});
             };
             return chained<void>(m_link.members()->list(endpoint), this, take);
         });
@@ -63,32 +63,32 @@ Call<void> EndpointAgreement::ask(const QUrl &endpoint, bool isRepeated)
 
 /// Two separate servers that were started with the same flags report the same member ID. If `endpoint` is
 /// really the current server, its raft index lies between that server's index before and after the probe.
-Call<void> EndpointAgreement::askForTwin(const QUrl &endpoint, qint64 raftIndex)
+Call<void> EndpointAgreement::checkSameServer(const QUrl &endpoint, qint64 raftIndex)
 {
     return withoutValue(m_link.maintenance()->status(),
                         [this, endpoint, raftIndex](const MemberStatus &after) {
                             if (after.memberId == m_first.memberId &&
                                 (raftIndex < m_first.raftIndex || raftIndex > after.raftIndex))
-                                warn(endpoint);
+                                warnOfOtherCluster(endpoint);
                         });
 }
 
-void EndpointAgreement::compare()
+void EndpointAgreement::compareEndpoints()
 {
     const auto own = m_views.find(m_link.endpoint());
     for (const auto &[endpoint, view] : m_views) {
         if (own != m_views.end() && areDifferentClusters(own->second, view))
-            warn(endpoint);
+            warnOfOtherCluster(endpoint);
     }
 }
 
-void EndpointAgreement::warn(const QUrl &endpoint)
+void EndpointAgreement::warnOfOtherCluster(const QUrl &endpoint)
 {
     if (m_warned.contains(endpoint))
         return;
     m_warned += endpoint;
-    m_console.say(tr("Warning: %1 and %2 are different clusters. Keys are read from %1.")
-                      .arg(endpointText(m_link.endpoint()), endpointText(endpoint)));
+    m_console.printNote(tr("Warning: %1 and %2 are different clusters. Keys are read from %1.")
+                            .arg(endpointText(m_link.endpoint()), endpointText(endpoint)));
 }
 
 void EndpointAgreement::finish()

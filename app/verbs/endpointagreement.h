@@ -32,10 +32,10 @@ signals:
     void done();
 
 private:
-    [[nodiscard]] Call<void> ask(const QUrl &endpoint, bool isRepeated = false);
-    [[nodiscard]] Call<void> askForTwin(const QUrl &endpoint, qint64 raftIndex);
-    void compare();
-    void warn(const QUrl &endpoint);
+    [[nodiscard]] Call<void> probeEndpoint(const QUrl &endpoint, bool isRepeated = false);
+    [[nodiscard]] Call<void> checkSameServer(const QUrl &endpoint, qint64 raftIndex);
+    void compareEndpoints();
+    void warnOfOtherCluster(const QUrl &endpoint);
     void finish();
 
     Link &m_link;

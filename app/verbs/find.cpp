@@ -70,7 +70,7 @@ public:
     }
 
 private:
-    [[nodiscard]] bool takeKeptQuery()
+    [[nodiscard]] bool loadSavedQuery()
     {
         QStringList names;
         for (const KeptQuery &kept : keptQueries(m_source.link().keys().preferences())) {
@@ -90,7 +90,7 @@ private:
 
     void search()
     {
-        if (!m_kept.isEmpty() && !takeKeptQuery())
+        if (!m_kept.isEmpty() && !loadSavedQuery())
             return;
         KeySpace &keys = m_source.link().keys();
         FormatRules rules = keys.preferences().rules();
@@ -131,9 +131,10 @@ private:
                 return print(textOf(**part), [this] { readNext(); });
             const QByteArray rest =
                 m_output == FindOutput::Count ? QByteArray::number(m_matches) + '\n' : textOf({});
-            m_source.whenVerified([this, rest] {
+            m_source.afterEndpointCheck([this, rest] {
                 print(rest, [this] {
-                    m_matches > 0 ? conclude() : m_source.whenApisAreKnown([this] { conclude(); });
+                    m_matches > 0 ? finishWithNotes()
+                                  : m_source.whenApisAreKnown([this] { finishWithNotes(); });
                 });
             });
         });
@@ -198,10 +199,10 @@ private:
         });
     }
 
-    void conclude()
+    void finishWithNotes()
     {
         const SourceFacts &facts = m_keys->facts();
-        QStringList sentences{queryMissingSentence(m_query, facts.tally), querySkippedSentence(facts.tally)};
+        QStringList sentences{queryHintsText(m_query, facts.tally), querySkippedSentence(facts.tally)};
         if (facts.tally.encrypted > 0)
             sentences += m_source.link().keys().preferences().rules().encryptionKeys()
                              ? tr("The EncryptionConfiguration has no key that decrypts those values.")
@@ -213,7 +214,7 @@ private:
             sentences.prepend(m_source.link().keys().store().features().completeness != Completeness::Complete
                                   ? tr("Nothing found among the keys that could be read.")
                                   : nothingFoundSentence(m_query, facts.tally, facts.position));
-            sentences << m_source.omissions() << adviceSentences(m_query);
+            sentences << m_source.omissionNotes() << adviceSentences(m_query);
         }
         if (m_fields)
             sentences += m_fields->remarks();
@@ -225,7 +226,7 @@ private:
                     : tr("%Ln key(s) contain a line break. Use --null or --json to tell the keys apart.",
                          nullptr, m_brokenKeys);
         for (const QString &sentence : std::as_const(sentences))
-            m_console.say(sentence);
+            m_console.printNote(sentence);
         m_console.finish(m_matches > 0 ? ExitStatus::Success : ExitStatus::Nothing);
     }
 

@@ -74,10 +74,10 @@ QStringList adviceSentences(const Query &query)
     };
     if (canBe(SearchReading::Kind::Pattern))
         sentences += FindText::tr("To use * and ? as wildcards for the whole key, add --pattern.");
-    if (canBe(SearchReading::Kind::Words) && query.wordByWord().isEmpty())
+    if (canBe(SearchReading::Kind::Words) && query.asSeparateWords().isEmpty())
         sentences += FindText::tr("To find all words in any order, add --words.");
-    if (!query.wordByWord().isEmpty())
-        sentences += FindText::tr("To find each word by itself, search for: %1").arg(query.wordByWord());
+    if (!query.asSeparateWords().isEmpty())
+        sentences += FindText::tr("To find each word by itself, search for: %1").arg(query.asSeparateWords());
     return sentences;
 }
 

@@ -49,9 +49,9 @@ private:
                     return m_source.fail(read.error());
                 m_isFound = read->entry && read->entry->kind == Entry::Kind::Value;
                 if (!m_isFound)
-                    return conclude();
-                m_printing =
-                    printThen(m_console, outputOf(*read->entry), ExitStatus::Success, [this] { conclude(); });
+                    return finishWithNotes();
+                m_printing = printThen(m_console, outputOf(*read->entry), ExitStatus::Success,
+                                       [this] { finishWithNotes(); });
             });
     }
 
@@ -77,7 +77,7 @@ private:
     {
         constexpr size_t maxVersions = 16; // per batch, because their values are in memory together
         if (m_versions.empty())
-            return conclude();
+            return finishWithNotes();
         std::vector<Entry> versions;
         std::vector<ReadStep> steps;
         for (; !m_versions.empty() && versions.size() < maxVersions; m_versions.pop_back()) {
@@ -117,13 +117,13 @@ private:
         const ValueText shown = textOfValue(entry.value, rules.ruleOf(entry.key).encoding);
         const DecodedValue &value = shown.value;
         if (value.decryptionProblem == DecryptionProblem::NoKeys)
-            m_console.say(tr("The value is encrypted. To decrypt it, add --encryption-config."));
+            m_console.printNote(tr("The value is encrypted. To decrypt it, add --encryption-config."));
         else if (value.decryptionProblem && value.encryptedBy)
-            m_console.say(EncryptionText::problem(*value.decryptionProblem, *value.encryptedBy));
+            m_console.printNote(EncryptionText::problem(*value.decryptionProblem, *value.encryptedBy));
         else if (value.error)
-            m_console.say(DecodingText::notDecoded(*value.error));
+            m_console.printNote(DecodingText::notDecoded(*value.error));
         else if (shown.text.size() >= longestText)
-            m_console.say(tr("The text is very long and may be cut. For the exact bytes, use --raw."));
+            m_console.printNote(tr("The text is very long and may be cut. For the exact bytes, use --raw."));
         const bool hasText = value.encoding.format != "binary" && !(value.error && shown.text.isEmpty());
         if (!m_isJson)
             return hasText ? safeLines(m_console, shown.text + (shown.text.endsWith('\n') ? "" : "\n"))
@@ -151,21 +151,22 @@ private:
         return text;
     }
 
-    void conclude()
+    void finishWithNotes()
     {
         if (!m_isFound) {
-            m_console.say(tr("The key %1 was not found.").arg(printable(key())));
-            m_console.say(absenceText(store().features().completeness));
+            m_console.printNote(tr("The key %1 was not found.").arg(printable(key())));
+            m_console.printNote(absenceText(store().features().completeness));
         }
         if (m_history && m_history->isCut())
-            m_console.say(tr("Only the newest %1 or so versions are read.")
-                              .arg(formatNumber(KeyHistory::mostVersions)));
+            m_console.printNote(tr("Only the newest %1 or so versions are read.")
+                                    .arg(formatNumber(KeyHistory::mostVersions)));
         else if (m_history && m_history->span().oldest > 1)
-            m_console.say(tr("The history before revision %1 has been compacted.")
-                              .arg(formatNumber(m_history->span().oldest)));
+            m_console.printNote(tr("The history before revision %1 has been compacted.")
+                                    .arg(formatNumber(m_history->span().oldest)));
         if (m_history && m_history->mayMissLives())
-            m_console.say(tr("The key may also have existed briefly at revisions that were not sampled."));
-        m_source.whenVerified(
+            m_console.printNote(
+                tr("The key may also have existed briefly at revisions that were not sampled."));
+        m_source.afterEndpointCheck(
             [this] { m_console.finish(m_isFound ? ExitStatus::Success : ExitStatus::Nothing); });
     }
 

@@ -27,28 +27,28 @@ InputAccount::InputAccount(const QCommandLineParser &parser, Console &console)
 {
 }
 
-void InputAccount::skip(const QByteArray &key, const Omission &omission)
+void InputAccount::addSkipped(const QByteArray &key, const Omission &omission)
 {
     if (!m_skipped.try_emplace(key, omission).second)
         --m_total;
 }
 
-void InputAccount::failAfterAll(const QByteArray &key)
+void InputAccount::changeToFailed(const QByteArray &key)
 {
     if (m_skipped.erase(key) > 0)
         ++m_failed;
     else
-        failUnnamed(1);
+        movePassedToFailed(1);
 }
 
-void InputAccount::failUnnamed(qint64 keys)
+void InputAccount::movePassedToFailed(qint64 keys)
 {
     const qint64 moved = std::min(keys, m_passed);
     m_passed -= moved;
     m_failed += moved;
 }
 
-void InputAccount::dropByPrefix(qint64 keys, const QByteArray &example)
+void InputAccount::addOutsidePrefix(qint64 keys, const QByteArray &example)
 {
     if (m_outside == 0)
         m_firstOutside = example;
@@ -56,7 +56,7 @@ void InputAccount::dropByPrefix(qint64 keys, const QByteArray &example)
     m_total += keys;
 }
 
-void InputAccount::addGap(const QString &sentence)
+void InputAccount::markIncomplete(const QString &sentence)
 {
     if (!sentence.isEmpty() && !m_gaps.contains(sentence))
         m_gaps += sentence;
@@ -67,13 +67,13 @@ qint64 InputAccount::countOf(Omission::Cause cause) const
     return std::ranges::count(m_skipped, cause, [](const auto &skipped) { return skipped.second.cause; });
 }
 
-void InputAccount::conclude(const QString &summary, bool hasFindings)
+void InputAccount::finishWithSummary(const QString &summary, bool hasFindings)
 {
     using enum Omission::Cause;
     if (m_total != m_passed + m_failed + notChecked())
-        addGap(tr("Some keys have no result. Please report this as a bug."));
+        markIncomplete(tr("Some keys have no result. Please report this as a bug."));
     if (m_total == m_outside + countOf(Chosen) && (m_outside > 0 || (m_total == 0 && m_needsKey)))
-        addGap(tr("No key begins with the prefix."));
+        markIncomplete(tr("No key begins with the prefix."));
     const bool fails =
         hasFindings || m_failed > 0 || (m_options.contains(u"strict") && countOf(NoVerdict) > 0);
     const ExitStatus status = !m_gaps.isEmpty() || countOf(Unread) > 0 ? ExitStatus::Error
@@ -82,7 +82,7 @@ void InputAccount::conclude(const QString &summary, bool hasFindings)
     const bool isQuiet =
         (m_options.contains(u"quiet") || m_options.contains(u"q")) && status != ExitStatus::Error;
     if (!isQuiet)
-        sayOmissions();
+        printOmissions();
     const QString sentence = summary.arg(formatNumber(m_total), formatNumber(m_passed),
                                          formatNumber(m_failed), formatNumber(notChecked()));
     const bool isJson = m_options.contains(u"json");
@@ -94,26 +94,28 @@ void InputAccount::conclude(const QString &summary, bool hasFindings)
     }
     m_console.finish(status); // also clears the line of progress
     if (!isQuiet)
-        isJson ? printText(stderr, QString::fromUtf8(withEscapedControls(json()))) : m_console.say(sentence);
+        isJson ? printText(stderr, QString::fromUtf8(withEscapedControls(json())))
+               : m_console.printNote(sentence);
 }
 
-void InputAccount::sayOmissions() const
+void InputAccount::printOmissions() const
 {
     constexpr qint64 maxNames = 50; // for each reason
     std::map<QString, qint64> counts;
     for (const auto &[key, omission] : m_skipped) {
         if (++counts[omission.reason] <= maxNames)
-            m_console.say(printable(key) + u": "_s + omission.reason);
+            m_console.printNote(printable(key) + u": "_s + omission.reason);
     }
     for (const auto &[reason, count] : counts) {
         if (count > maxNames)
-            m_console.say(tr("%1 more, which --json names: %2").arg(formatNumber(count - maxNames), reason));
+            m_console.printNote(
+                tr("%1 more, which --json names: %2").arg(formatNumber(count - maxNames), reason));
     }
     if (m_outside > 0)
-        m_console.say(tr("The prefix leaves out %Ln key(s), such as %1.", nullptr, int(m_outside))
-                          .arg(printable(m_firstOutside)));
+        m_console.printNote(tr("The prefix leaves out %Ln key(s), such as %1.", nullptr, int(m_outside))
+                                .arg(printable(m_firstOutside)));
     for (const QString &gap : m_gaps)
-        m_console.say(gap);
+        m_console.printNote(gap);
 }
 
 QByteArray InputAccount::json() const

@@ -37,33 +37,33 @@ public:
 
     /// Each key in the total must later be counted as passed, failed or skipped. A negative number corrects
     /// the total for keys that were added twice, as on both sides of a diff.
-    void expect(qint64 keys) { m_total += keys; }
-    void pass(qint64 keys) { m_passed += keys; }
-    void fail(qint64 keys) { m_failed += keys; }
+    void addToTotal(qint64 keys) { m_total += keys; }
+    void addPassed(qint64 keys) { m_passed += keys; }
+    void addFailed(qint64 keys) { m_failed += keys; }
     /// A key that is skipped twice, as on both sides of a diff, counts once and keeps its first reason.
-    void skip(const QByteArray &key, const Omission &omission);
+    void addSkipped(const QByteArray &key, const Omission &omission);
     [[nodiscard]] bool isSkipped(const QByteArray &key) const { return m_skipped.contains(key); }
     /// Counts a key as failed that was counted as passed or skipped before.
-    void failAfterAll(const QByteArray &key);
+    void changeToFailed(const QByteArray &key);
     /// Moves this many keys from passed to failed. It is for keys whose names are not known.
-    void failUnnamed(qint64 keys);
+    void movePassedToFailed(qint64 keys);
 
     /// Counts input keys that lie outside the prefix. It adds them to the total itself.
-    void dropByPrefix(qint64 keys, const QByteArray &example);
+    void addOutsidePrefix(qint64 keys, const QByteArray &example);
     /// Makes the exit status 2 if --prefix matches no key, since it is probably mistyped. Call it for a
     /// cluster or a snapshot, whose keys outside the prefix are never read or counted.
     void requireKeyWithPrefix() { m_needsKey = m_options.contains(u"prefix"); }
     /// Records that an unknown number of keys was not read, so the status is 2. Ignores an empty `sentence`.
-    void addGap(const QString &sentence);
+    void markIncomplete(const QString &sentence);
 
     /// Prints the skipped keys and the summary, and ends the subcommand. In `summary`, %1 to %4 are the
     /// total, passed, failed and unchecked keys. With `hasFindings`, the exit status is at least 1.
-    void conclude(const QString &summary, bool hasFindings = false);
+    void finishWithSummary(const QString &summary, bool hasFindings = false);
 
 private:
     [[nodiscard]] qint64 notChecked() const { return qint64(m_skipped.size()) + m_outside; }
     [[nodiscard]] qint64 countOf(Omission::Cause cause) const;
-    void sayOmissions() const;
+    void printOmissions() const;
     [[nodiscard]] QByteArray json() const;
 
     const QStringList m_options; // the names of the options on the command line

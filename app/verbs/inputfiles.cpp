@@ -46,7 +46,7 @@ Result<QByteArray> readValue(const InputFiles::File &file)
 
 } // namespace
 
-InputAccount::Omission InputFiles::excluded()
+InputAccount::Omission InputFiles::excludedOmission()
 {
     return {Cause::Chosen, tr("Left out: it matches --exclude.")};
 }
@@ -64,7 +64,7 @@ void InputFiles::add(const QString &path, const QByteArray &key, const Exclusion
     if (isGitFile(key)) {
         skipped[key] = gitFile();
     } else if (exclusions.matches(key)) {
-        skip(key, excluded());
+        skip(key, excludedOmission());
     } else if (spoolingOf(path)) {
         addPipe(path, key, progress);
     } else if (target.isDir()) {
@@ -115,7 +115,7 @@ void InputFiles::addFolder(const QString &path, const QByteArray &prefix, const 
         files.insert(files.end(), {prefix + item.key, {folder, item.path}});
     for (const FolderListing::Item &item : listing.skipped) {
         if (!isGitFile(item.path))
-            skip(prefix + item.key, isLeftOut(item) ? excluded() : omissionOfEntry(item.status.type));
+            skip(prefix + item.key, isLeftOut(item) ? excludedOmission() : omissionOfEntry(item.status.type));
         else if (!files.contains(prefix + item.key))
             skipped[prefix + item.key] = gitFile();
     }
@@ -161,9 +161,9 @@ Call<SharedPart> InputFileSource::next()
     };
     return onWorker<Read>(this, work).transform([this](const Result<Read> &read) {
         m_next = read->next;
-        m_account.expect(qint64(read->errors.size()));
+        m_account.addToTotal(qint64(read->errors.size()));
         for (const auto &[key, detail] : read->errors)
-            m_account.skip(key, {Cause::Unread, InputFiles::tr("Not read: %1.").arg(detail)});
+            m_account.addSkipped(key, {Cause::Unread, InputFiles::tr("Not read: %1.").arg(detail)});
         return Result<SharedPart>(read->part);
     });
 }

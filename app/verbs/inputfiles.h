@@ -26,7 +26,7 @@ public:
         std::optional<QByteArray> piped = {}; ///< the value itself, if it came from a pipe
     };
 
-    [[nodiscard]] static InputAccount::Omission excluded();
+    [[nodiscard]] static InputAccount::Omission excludedOmission();
     /// Adds a file or a pipe as `key`, or the files of a folder below `key`. It follows a symbolic link at
     /// `path`, but not links inside the folder. Blocks.
     void add(const QString &path, const QByteArray &key, const Exclusions &exclusions,

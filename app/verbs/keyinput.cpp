@@ -114,7 +114,7 @@ void KeyInput::openPath(const QString &path)
 void KeyInput::openSource(SourceRequest request)
 {
     m_source = std::make_unique<VerbSource>(std::move(request), m_console);
-    connect(m_source.get(), &VerbSource::opened, this, [this] { m_source->whenVerified(m_opened); });
+    connect(m_source.get(), &VerbSource::opened, this, [this] { m_source->afterEndpointCheck(m_opened); });
 }
 
 void KeyInput::listFiles()
@@ -154,22 +154,22 @@ std::optional<FormatRules> KeyInput::rules() const
     return addUserDefinitions(rules, m_console, true) ? std::optional(rules) : std::nullopt;
 }
 
-KeyRanges KeyInput::requested() const
+KeyRanges KeyInput::requestedRanges() const
 {
     return KeyRanges::prefixes(m_request.source.prefixes).within(KeyRange::prefix(m_request.folderPrefix));
 }
 
-KeyRanges KeyInput::known() const
+KeyRanges KeyInput::knownRanges() const
 {
-    return m_files ? requested().within(KeyRanges(m_files->listed)).minus(KeyRanges(m_files->unknown))
-                   : readable();
+    return m_files ? requestedRanges().within(KeyRanges(m_files->listed)).minus(KeyRanges(m_files->unknown))
+                   : readableRanges();
 }
 
 std::unique_ptr<KeySource> KeyInput::open(const KeyRanges &ranges)
 {
     const bool isFirst = !std::exchange(m_isOpen, true);
     if (isFirst && m_files)
-        enterUnreadFiles(ranges);
+        countUnreadFiles(ranges);
     if (m_files)
         return std::make_unique<InputFileSource>(m_files, ranges, m_account);
     if (!m_source) {
@@ -183,7 +183,7 @@ std::unique_ptr<KeySource> KeyInput::open(const KeyRanges &ranges)
                            keySpace());
 }
 
-void KeyInput::read(KeySource &keys, const std::function<void(const SharedPart &)> &take)
+void KeyInput::readNextPart(KeySource &keys, const std::function<void(const SharedPart &)> &take)
 {
     m_reading = keys.next().then(this, [this, &keys, take](const Result<SharedPart> &part) {
         m_facts = keys.facts();
@@ -193,13 +193,13 @@ void KeyInput::read(KeySource &keys, const std::function<void(const SharedPart &
             m_console.fail(tr("%1 has no values, as after etcdctl get --keys-only.")
                                .arg(nameOfInput(m_request.paths.first())));
         else if (*part)
-            take(enter(*part));
+            take(countAndFilterKeys(*part));
         else
-            enterGaps([take] { take(nullptr); });
+            reportUnreadKeys([take] { take(nullptr); });
     });
 }
 
-SharedPart KeyInput::enter(const SharedPart &part)
+SharedPart KeyInput::countAndFilterKeys(const SharedPart &part)
 {
     const auto rest = exclusions().isEmpty() ? nullptr : std::make_shared<SourcePart>();
     const EntryBatch &keys = part->keys;
@@ -207,9 +207,9 @@ SharedPart KeyInput::enter(const SharedPart &part)
         if (keys.at(i).kind != Entry::Kind::Value)
             continue;
         m_hasKeys = true;
-        m_account.expect(1);
+        m_account.addToTotal(1);
         if (rest && exclusions().matches(keys.key(i))) {
-            m_account.skip(keys.key(i).toByteArray(), InputFiles::excluded());
+            m_account.addSkipped(keys.key(i).toByteArray(), InputFiles::excludedOmission());
         } else if (rest) {
             rest->keys.append(keys.key(i), keys.value(i), keys.at(i));
             rest->seconds.push_back(part->seconds[size_t(i)]);
@@ -218,47 +218,49 @@ SharedPart KeyInput::enter(const SharedPart &part)
     return rest ? rest : part;
 }
 
-void KeyInput::enterUnreadFiles(const KeyRanges &ranges)
+void KeyInput::countUnreadFiles(const KeyRanges &ranges)
 {
     for (const auto &[key, file] : m_files->files) {
         if (!ranges.contains(key))
-            m_account.dropByPrefix(1, key);
+            m_account.addOutsidePrefix(1, key);
     }
     for (const auto &[key, omission] : m_files->skipped) {
         if (ranges.contains(key) || !ranges.within(KeyRange::prefix(key + '/')).isEmpty()) {
-            m_account.expect(1);
-            m_account.skip(key, omission);
+            m_account.addToTotal(1);
+            m_account.addSkipped(key, omission);
         } else {
-            m_account.dropByPrefix(1, key);
+            m_account.addOutsidePrefix(1, key);
         }
     }
 }
 
-void KeyInput::enterGaps(const std::function<void()> &proceed)
+void KeyInput::reportUnreadKeys(const std::function<void()> &proceed)
 {
-    m_account.addGap(salvagedText(m_facts.completeness));
+    m_account.markIncomplete(salvagedText(m_facts.completeness));
     if (m_fileSource) {
         const SortedFileSource::Counts &counts = m_fileSource->counts();
         const QString name = nameOfInput(m_request.paths.first());
-        m_account.dropByPrefix(counts.outside, counts.firstOutside);
+        m_account.addOutsidePrefix(counts.outside, counts.firstOutside);
         if (counts.entries < m_facts.keys)
-            m_account.addGap(tr("%1 is cut short. Keys announced in its header: %2. Keys that follow: %3.")
-                                 .arg(name, formatNumber(m_facts.keys), formatNumber(counts.entries)));
+            m_account.markIncomplete(
+                tr("%1 is cut short. Keys announced in its header: %2. Keys that follow: %3.")
+                    .arg(name, formatNumber(m_facts.keys), formatNumber(counts.entries)));
         if (m_facts.import.isPartial)
-            m_account.addGap(tr("%1 has only a part of the keys, as after etcdctl get --limit.").arg(name));
+            m_account.markIncomplete(
+                tr("%1 has only a part of the keys, as after etcdctl get --limit.").arg(name));
     }
     if (!m_source)
         return proceed();
-    if (!m_source->withheld().within(KeyRange::prefix(m_request.folderPrefix)).isEmpty())
-        m_account.addGap(tr("The source shows only some of the keys. Choose those with --prefix."));
+    if (!m_source->hiddenRanges().within(KeyRange::prefix(m_request.folderPrefix)).isEmpty())
+        m_account.markIncomplete(tr("The source shows only some of the keys. Choose those with --prefix."));
     if (keySpace()->store().features().hiddenKeys)
-        m_console.say(tr("The v2 API does not list names that begin with “_”."));
+        m_console.printNote(tr("The v2 API does not list names that begin with “_”."));
     if (m_hasKeys)
         return proceed();
     const QByteArray &prefix = m_request.folderPrefix;
     m_source->findV2Keys(prefix.isEmpty() ? m_request.source.prefixes : QByteArrayList{prefix},
                          [this, proceed](const QString &sentence) {
-                             m_account.addGap(sentence);
+                             m_account.markIncomplete(sentence);
                              proceed();
                          });
 }

@@ -49,26 +49,29 @@ public:
     /// The format rules, with the user's app definitions. If a definition is broken, ends the subcommand.
     [[nodiscard]] std::optional<FormatRules> rules() const;
     [[nodiscard]] const Exclusions &exclusions() const { return m_request.exclusions; }
-    [[nodiscard]] KeyRanges requested() const;
-    [[nodiscard]] KeyRanges readable() const { return m_source ? m_source->ranges() : requested(); }
+    [[nodiscard]] KeyRanges requestedRanges() const;
+    [[nodiscard]] KeyRanges readableRanges() const
+    {
+        return m_source ? m_source->ranges() : requestedRanges();
+    }
     /// The ranges in which a key that was not read is certainly absent. Skipped files are not in them.
-    [[nodiscard]] KeyRanges known() const;
-    [[nodiscard]] const SourceFacts &facts() const { return m_facts; } ///< of the last read()
+    [[nodiscard]] KeyRanges knownRanges() const;
+    [[nodiscard]] const SourceFacts &facts() const { return m_facts; } ///< of the last readNextPart()
 
     /// Pass the first result to readNextPart(). Sources that are opened after a read use the same revision.
     [[nodiscard]] std::unique_ptr<KeySource> open(const KeyRanges &ranges);
     /// Calls `take` with the next batch, without excluded keys, or with null at the end. The caller must then
     /// report a result for each value to the InputAccount.
-    void read(KeySource &keys, const std::function<void(const SharedPart &)> &take);
+    void readNextPart(KeySource &keys, const std::function<void(const SharedPart &)> &take);
     void fail(const TransferFailure &failure);
 
 private:
     void openPath(const QString &path);
     void openSource(SourceRequest request);
     void listFiles();
-    [[nodiscard]] SharedPart enter(const SharedPart &part);
-    void enterUnreadFiles(const KeyRanges &ranges);
-    void enterGaps(const std::function<void()> &proceed);
+    [[nodiscard]] SharedPart countAndFilterKeys(const SharedPart &part);
+    void countUnreadFiles(const KeyRanges &ranges);
+    void reportUnreadKeys(const std::function<void()> &proceed);
 
     const Request m_request;
     Console &m_console;

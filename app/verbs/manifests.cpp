@@ -74,7 +74,7 @@ private:
         m_names = findApiServerPrefixes(keys().store(), m_source.ranges());
         m_names.then(this, [this](const Result<QByteArrayList> &found) {
             if (succeeded(found))
-                plan(found->isEmpty() ? givenFolders() : *found);
+                planManifests(found->isEmpty() ? givenFolders() : *found);
         });
     }
 
@@ -95,7 +95,7 @@ private:
             return QStringList(
                        QStringList{tr("No Kubernetes objects were found. If you know their prefix, give "
                                       "it with --prefix.")} +
-                       m_source.omissions())
+                       m_source.omissionNotes())
                 .join(u' ');
         if (clustersOf(prefixes).size() > 1)
             return tr("Several clusters keep their objects here: %1. Choose one with --prefix.")
@@ -108,7 +108,7 @@ private:
         return {};
     }
 
-    void plan(const QByteArrayList &prefixes)
+    void planManifests(const QByteArrayList &prefixes)
     {
         if (const QString problem = prefixProblem(prefixes); !problem.isEmpty())
             return m_console.fail(problem);
@@ -118,19 +118,19 @@ private:
             if (!succeeded(planned))
                 return;
             m_plan = *planned;
-            m_plan->objects.empty() ? refuseName() : write();
+            m_plan->objects.empty() ? failForEmptyPlan() : buildManifestFile();
         });
     }
 
-    void refuseName()
+    void failForEmptyPlan()
     {
         m_names = listNamespaces(keys().store(), m_objects);
         m_names.then(this, [this](const Result<QByteArrayList> &existing) {
             if (!succeeded(existing))
                 return;
-            m_console.say(existing->isEmpty() ? tr("No Kubernetes namespace was found at revision %1.")
-                                                    .arg(formatNumber(m_plan->at.value))
-                                              : unknownNamespaceSentence(m_name, *existing));
+            m_console.printNote(existing->isEmpty() ? tr("No Kubernetes namespace was found at revision %1.")
+                                                          .arg(formatNumber(m_plan->at.value))
+                                                    : unknownNamespaceSentence(m_name, *existing));
             QStringList hints{tr("Searched below %1. For another prefix, use --prefix.")
                                   .arg(printable(m_objects.prefixes.join(", ")))};
             if (!m_source.at().isValid())
@@ -142,7 +142,7 @@ private:
     }
 
     /// One bit per planned object: whether the options ask for it, even if no manifest can be made for it.
-    [[nodiscard]] QBitArray wanted() const
+    [[nodiscard]] QBitArray objectsToPrint() const
     {
         QBitArray bits(qsizetype(m_plan->objects.size()));
         for (qsizetype i = 0; i < bits.size(); ++i) {
@@ -153,14 +153,14 @@ private:
         return bits;
     }
 
-    void write()
+    void buildManifestFile()
     {
-        const QBitArray chosen = wanted();
+        const QBitArray chosen = objectsToPrint();
         m_writing = onWorker(
             this, [plan = m_plan, chosen] { return manifestFile(*plan, chosen, SecretValues::Shown); },
             [this](ManifestFile file) {
                 m_file = std::move(file);
-                m_source.whenVerified([this] { print(); });
+                m_source.afterEndpointCheck([this] { print(); });
             });
     }
 
@@ -169,26 +169,26 @@ private:
         m_printing = m_console.write(m_file.text);
         m_printing.then(this, [this](const Result<Console::Reader> &reader) {
             if (reader)
-                conclude();
+                finishWithSummary();
             else
                 m_console.fail(tr("The output cannot be written: %1").arg(reader.error().detail));
         });
     }
 
-    void conclude()
+    void finishWithSummary()
     {
         const auto total = qsizetype(m_plan->objects.size());
-        m_console.say(
+        m_console.printNote(
             tr("Printed %1 of %Ln object(s) of the namespace “%2”, as at revision %3.", nullptr, int(total))
                 .arg(formatNumber(m_file.objects), printable(m_name), formatNumber(m_plan->at.value)));
         for (const QString &line : manifestFileLines(*m_plan, m_file))
-            m_console.say(line);
+            m_console.printNote(line);
         if (std::ranges::count(m_plan->objects, DecryptionProblem::NoKeys, &PlannedObject::problem) > 0)
-            m_console.say(tr("Give the EncryptionConfiguration with --encryption-config."));
+            m_console.printNote(tr("Give the EncryptionConfiguration with --encryption-config."));
         if (m_file.hasDefinitions)
-            m_console.say(tr("Use --no-crds if the cluster still has the CRDs. An older CRD can remove "
-                             "fields from objects in every namespace."));
-        const qsizetype missing = wanted().count(true) - m_file.objects;
+            m_console.printNote(tr("Use --no-crds if the cluster still has the CRDs. An older CRD can remove "
+                                   "fields from objects in every namespace."));
+        const qsizetype missing = objectsToPrint().count(true) - m_file.objects;
         if (missing > 0)
             m_console.fail(tr("%Ln object(s) have no manifest.", nullptr, int(missing)));
         else

@@ -77,7 +77,7 @@ public:
     {
         m_facts.isOfVerb = true;
         m_facts.keyLevel.levels = m_choice.keyLevels;
-        m_choice.logs.isEmpty() ? openCluster() : readLogs();
+        m_choice.logs.isEmpty() ? openNextSource() : readLogs();
     }
 
 private:
@@ -96,10 +96,10 @@ private:
                 {.path = path, .isStream = path == TextOptions::standardInput || !QFileInfo(path).isFile()});
         m_reading = onWorker(
             this, [sources, options] { return digestOfSources(sources, options); },
-            [this](LogDigest logs) { takeLogs(std::move(logs)); });
+            [this](LogDigest logs) { addLogFacts(std::move(logs)); });
     }
 
-    void takeLogs(LogDigest logs)
+    void addLogFacts(LogDigest logs)
     {
         m_console.showProgress({});
         m_facts.logCopies = m_choice.logs;
@@ -114,10 +114,10 @@ private:
                     (file.fault ? textFaultSentence(*file.fault) : tr("The file has no etcd log lines.")));
         }
         m_facts.logs = std::make_shared<const LogDigest>(std::move(logs));
-        m_choice.source ? openCluster() : print();
+        m_choice.source ? openNextSource() : print();
     }
 
-    void openCluster()
+    void openNextSource()
     {
         m_usage.reset();
         m_source.reset();
@@ -125,29 +125,29 @@ private:
         if (!m_choice.snapshots.isEmpty())
             request.snapshot = pathOfArgument(m_choice.snapshots.takeFirst());
         request.onUnreadable = [this](const QString &reason) {
-            m_console.say(reason);
+            m_console.printNote(reason);
             finishReport(ExitStatus::Error);
         };
         m_source = std::make_unique<VerbSource>(std::move(request), m_console);
         connect(m_source.get(), &VerbSource::opened, this,
-                m_source->isSnapshot() ? &ReportRun::takeFiles : &ReportRun::askMembers);
+                m_source->isSnapshot() ? &ReportRun::addSnapshotFacts : &ReportRun::startMonitor);
     }
 
-    void takeFiles()
+    void addSnapshotFacts()
     {
         const SnapshotInfo *const files = m_source->session().snapshot();
         if (files->checksum() == SnapshotInfo::Checksum::Checking) {
-            connect(files, &SnapshotInfo::checked, this, &ReportRun::takeFiles);
+            connect(files, &SnapshotInfo::checked, this, &ReportRun::addSnapshotFacts);
             return;
         }
-        m_facts.takeSession(m_source->session());
-        m_choice.withUsage ? survey() : print();
+        m_facts.captureSession(m_source->session());
+        m_choice.withUsage ? startUsageSurvey() : print();
     }
 
-    void askMembers()
+    void startMonitor()
     {
         if (showsKine(m_source->session()))
-            return askKine();
+            return requestKineStatus();
         m_monitor = m_source->session().monitor();
         if (!m_monitor)
             return m_console.fail(m_source->failureText({.kind = ErrorKind::Unsupported}));
@@ -158,8 +158,8 @@ private:
         });
         // An active, watched monitor emits this at least once a second.
         connect(m_monitor, &ClusterMonitor::changed, this, [this] {
-            if (hasHeardEnough())
-                m_choice.comparesHashes ? compareHashes() : takeCluster();
+            if (canStopMonitoring())
+                m_choice.comparesHashes ? compareHashes() : addClusterFacts();
         });
         m_asking.start();
         m_monitor->setMetricsAddresses(m_choice.metricsUrls);
@@ -167,7 +167,7 @@ private:
         m_monitor->setWatched(true);
     }
 
-    void askKine()
+    void requestKineStatus()
     {
         if (m_choice.comparesHashes)
             return m_console.fail(kineLacksText());
@@ -175,7 +175,7 @@ private:
         m_reading.then(this, [this](const Result<void> &read) {
             if (!read)
                 return m_console.fail(m_source->failureText(read.error()));
-            m_facts.takeSession(m_source->session());
+            m_facts.captureSession(m_source->session());
             print();
         });
     }
@@ -207,7 +207,7 @@ private:
     {
         constexpr qint64 longest = 40'000; // milliseconds; the members measure each other every 30 s
         const ClusterState &state = m_monitor->state();
-        return m_asking.elapsed() < longest && (needsLongerLook(state) || isConfirmingLink()) &&
+        return m_asking.elapsed() < longest && (needsLongerPolling(state) || isConfirmingLink()) &&
                !Health::of(state).isAlarming();
     }
 
@@ -218,11 +218,11 @@ private:
             return m_console.fail(tr("--compare-hashes needs the v3 API."));
         m_console.showProgress([] { return tr("Comparing hashes…"); });
         m_monitor->setActive(false);
-        connect(m_monitor, &ClusterMonitor::hashesCompared, this, &ReportRun::takeCluster);
+        connect(m_monitor, &ClusterMonitor::hashesCompared, this, &ReportRun::addClusterFacts);
         m_monitor->compareHashes(true);
     }
 
-    [[nodiscard]] bool hasHeardEnough() const
+    [[nodiscard]] bool canStopMonitoring() const
     {
         const ClusterState &state = m_monitor->state();
         if (isTimingDisk() || isWatchingMember())
@@ -250,27 +250,28 @@ private:
                std::ranges::any_of(state.members, &MemberState::isKnownToRun);
     }
 
-    void takeCluster()
+    void addClusterFacts()
     {
         m_monitor->disconnect(this);
         m_monitor->setActive(false);
         Session &session = m_source->session();
-        m_facts.takeSession(session);
+        m_facts.captureSession(session);
         if (const ClusterState &state = m_monitor->state(); !hasAnswer(state))
             return m_console.fail(m_source->failureText(
                 session.lastError().value_or(state.listError.value_or(Error{.kind = ErrorKind::Timeout}))));
         HashCheck &hashes = m_facts.cluster->hashes;
         hashes.isRequired = m_choice.comparesHashes;
         if (hashes.error && hashes.error->kind == ErrorKind::Unsupported)
-            m_console.say(tr("Comparing hashes needs etcd 3.3 or later."));
+            m_console.printNote(tr("Comparing hashes needs etcd 3.3 or later."));
         else if (hashes.error)
-            m_console.say(tr("Not all hashes could be read. That needs the root role, and each member in "
-                             "--endpoints. %1")
-                              .arg(errorSentence(*hashes.error)));
-        (m_choice.withUsage && m_facts.isV3) ? survey() : print();
+            m_console.printNote(
+                tr("Not all hashes could be read. That needs the root role, and each member in "
+                   "--endpoints. %1")
+                    .arg(errorSentence(*hashes.error)));
+        (m_choice.withUsage && m_facts.isV3) ? startUsageSurvey() : print();
     }
 
-    void survey()
+    void startUsageSurvey()
     {
         m_usage = std::make_unique<SessionUsage>(m_source->session());
         m_usage->refresh();
@@ -282,7 +283,7 @@ private:
             if (m_usage->survey() && m_usage->survey()->isActive())
                 return;
             m_usage->disconnect(this);
-            m_facts.takeUsage(*m_usage);
+            m_facts.captureUsage(*m_usage);
             print();
         });
     }
@@ -290,7 +291,7 @@ private:
     void print()
     {
         if (m_facts.logs) // done last, because the timeline uses the member names from the cluster
-            m_facts.takeTimeline({.logs = m_facts.logs.get()}, {});
+            m_facts.captureTimeline({.logs = m_facts.logs.get()}, {});
         const std::vector<ReportFinding> findings = reportFindings(m_facts);
         const ExitStatus status = seriousCount(findings) > 0 ? ExitStatus::Warning : ExitStatus::Success;
         const QByteArray text = m_choice.isJson ? withEscapedControls(reportAsJson(m_facts, findings))
@@ -313,7 +314,7 @@ private:
         m_facts.usageFailure.clear();
         m_facts.usageNotes.clear();
         QMetaObject::invokeMethod(
-            this, [this] { openCluster(); }, Qt::QueuedConnection);
+            this, [this] { openNextSource(); }, Qt::QueuedConnection);
     }
 
     Choice m_choice;

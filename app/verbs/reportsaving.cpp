@@ -69,12 +69,12 @@ private:
                                     *progress);
         });
         m_saving.then(this, [this, &files](const Result<WrittenSnapshot> &written) {
-            written ? conclude(*written, files)
+            written ? finishWithSummary(*written, files)
                     : m_console.fail(tr("%1 cannot be written: %2").arg(m_path, written.error().detail));
         });
     }
 
-    void conclude(const WrittenSnapshot &written, const CheckedSnapshot &files)
+    void finishWithSummary(const WrittenSnapshot &written, const CheckedSnapshot &files)
     {
         QStringList sentences = SavedSnapshotText::notes(written, files.facts(), files.member().get());
         if (files.facts().loss)
@@ -90,7 +90,7 @@ private:
                 "DriveRights", "This drive does not restrict access, so others can read what was saved.");
         sentences += SavedSnapshotText::summary(written, m_path);
         for (const QString &sentence : std::as_const(sentences))
-            m_console.say(sentence);
+            m_console.printNote(sentence);
         m_console.finish(ExitStatus::Success);
     }
 

@@ -165,8 +165,8 @@ QStringList securityWarnings(const ProfileImport &read)
     return warnings;
 }
 
-Result<void> takeFlags(const QCommandLineParser &parser, const QProcessEnvironment &environment,
-                       SourceRequest &request)
+Result<void> readConnectionFlags(const QCommandLineParser &parser, const QProcessEnvironment &environment,
+                                 SourceRequest &request)
 {
     using Kind = ProfileImport::Note::Kind;
     const ProfileImport read = readEtcdctlOptions(parser, environment);
@@ -195,7 +195,7 @@ Result<void> takeFlags(const QCommandLineParser &parser, const QProcessEnvironme
     return {};
 }
 
-Result<void> takeProfile(const QString &name, SourceRequest &request)
+Result<void> readProfileOption(const QString &name, SourceRequest &request)
 {
     const Result<QList<Profile>> profiles = savedProfiles();
     if (!profiles)
@@ -214,8 +214,8 @@ Result<void> takeProfile(const QString &name, SourceRequest &request)
                                   .arg(name, titles.join(u", "_s)));
 }
 
-Result<void> takePlace(const QCommandLineParser &parser, const QProcessEnvironment &environment,
-                       SourceRequest &request)
+Result<void> readSourceLocation(const QCommandLineParser &parser, const QProcessEnvironment &environment,
+                                SourceRequest &request)
 {
     const QString flag = firstConnectionFlag(parser);
     const auto refuse = [](const QString &one, const QString &other) {
@@ -239,10 +239,10 @@ Result<void> takePlace(const QCommandLineParser &parser, const QProcessEnvironme
         return {};
     }
     if (!parser.isSet(u"profile"_s))
-        return takeFlags(parser, environment, request);
+        return readConnectionFlags(parser, environment, request);
     if (!flag.isEmpty())
         return refuse(u"--profile"_s, flag);
-    return takeProfile(parser.value(u"profile"_s).trimmed(), request);
+    return readProfileOption(parser.value(u"profile"_s).trimmed(), request);
 }
 
 bool isKindOfKeys(const QString &word)
@@ -250,7 +250,7 @@ bool isKindOfKeys(const QString &word)
     return word == u"certain" || word == u"uncertain";
 }
 
-Result<void> takeRecovery(const QCommandLineParser &parser, SourceRequest &request)
+Result<void> readRecoveryOptions(const QCommandLineParser &parser, SourceRequest &request)
 {
     for (const QString &name : {u"salvage"_s, u"unused-pages"_s, u"apply"_s}) {
         if (parser.isSet(name) && request.snapshot.isEmpty())
@@ -277,7 +277,7 @@ Result<void> takeRecovery(const QCommandLineParser &parser, SourceRequest &reque
     return {};
 }
 
-Result<void> takeEncryptionKeys(const QCommandLineParser &parser, SourceRequest &request)
+Result<void> readEncryptionOption(const QCommandLineParser &parser, SourceRequest &request)
 {
     const QString name = encryptionOption().names().constFirst();
     if (!parser.optionNames().contains(name)) // isSet() warns if the subcommand has no such option
@@ -349,9 +349,9 @@ Result<SourceRequest> readSourceOptions(const QCommandLineParser &parser,
                                         const QProcessEnvironment &environment)
 {
     SourceRequest request;
-    if (const Result<void> taken = takePlace(parser, environment, request); !taken)
+    if (const Result<void> taken = readSourceLocation(parser, environment, request); !taken)
         return taken.error();
-    if (const Result<void> taken = takeRecovery(parser, request); !taken)
+    if (const Result<void> taken = readRecoveryOptions(parser, request); !taken)
         return taken.error();
     if (parser.isSet(u"api"_s)) {
         using enum Profile::ApiChoice;
@@ -369,7 +369,7 @@ Result<SourceRequest> readSourceOptions(const QCommandLineParser &parser,
         if (!isNumber || request.at.value < 0) // 0 = the newest revision, as for etcdctl
             return Error::local(OptionText::tr("--rev needs a revision, such as 48213."));
     }
-    if (const Result<void> taken = takeEncryptionKeys(parser, request); !taken)
+    if (const Result<void> taken = readEncryptionOption(parser, request); !taken)
         return taken.error();
     return request;
 }

@@ -58,7 +58,7 @@ Call<QString> TerminalSecrets::find(SecretKind kind)
                                       .arg(found->error->detail);
             if (kind == SecretKind::Password && !m_profile.isFromOthers)
                 missing += u' ' + SecretText::tr("Set ETCDCTL_USER and ETCDCTL_PASSWORD.");
-            return ask(nameOf(kind) + u':', true).transform([missing](Result<QString> typed) {
+            return promptUser(nameOf(kind) + u':', true).transform([missing](Result<QString> typed) {
                 if (!typed)
                     return Result<QString>(Error::local(typed.error().kind == ErrorKind::Unauthenticated
                                                             ? missing
@@ -72,20 +72,20 @@ Call<QString> TerminalSecrets::answer(const SshQuestion &question, bool mayAskUs
 {
     if (m_profile.secretKeeping != Profile::SecretKeeping::Keychain || question.id.isEmpty() ||
         m_sentAnswers.contains(question.id))
-        return askForSsh(question, mayAskUser);
+        return promptForSsh(question, mayAskUser);
     m_sentAnswers.insert(question.id);
     const Prompting prompting = mayAskUser ? Prompting::Allowed : Prompting::Never;
     return chained<QString>(m_sshAnswers.find(question.id, prompting), this,
                             [this, question, mayAskUser](const Result<std::optional<QString>> &saved) {
                                 return saved && *saved ? answered(Result<QString>(**saved))
-                                                       : askForSsh(question, mayAskUser);
+                                                       : promptForSsh(question, mayAskUser);
                             });
 }
 
-Call<QString> TerminalSecrets::askForSsh(const SshQuestion &question, bool mayAskUser)
+Call<QString> TerminalSecrets::promptForSsh(const SshQuestion &question, bool mayAskUser)
 {
     if (question.kind == SshQuestion::Kind::Notice) {
-        m_console.say(question.text);
+        m_console.printNote(question.text);
         return Promise<QString>().call(); // never finishes: an answer would end the notice, so ssh cancels it
     }
     if (!mayAskUser)
@@ -95,10 +95,10 @@ Call<QString> TerminalSecrets::askForSsh(const SshQuestion &question, bool mayAs
         question.kind == SshQuestion::Kind::OfServer
             ? QStringLiteral("%1\n(%2) %3").arg(question.preface, question.subject, question.text)
             : question.text;
-    return ask(prompt, question.kind != SshQuestion::Kind::NewHostKey);
+    return promptUser(prompt, question.kind != SshQuestion::Kind::NewHostKey);
 }
 
-Call<QString> TerminalSecrets::ask(const QString &prompt, bool isSecret)
+Call<QString> TerminalSecrets::promptUser(const QString &prompt, bool isSecret)
 {
     m_console.showProgress({});
     return askOnTerminal(prompt, isSecret ? Echo::Off : Echo::On, this);

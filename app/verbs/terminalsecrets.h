@@ -32,8 +32,8 @@ public:
     void finish(bool) override {}
 
 private:
-    [[nodiscard]] Call<QString> ask(const QString &prompt, bool isSecret);
-    [[nodiscard]] Call<QString> askForSsh(const SshQuestion &question, bool mayAskUser);
+    [[nodiscard]] Call<QString> promptUser(const QString &prompt, bool isSecret);
+    [[nodiscard]] Call<QString> promptForSsh(const SshQuestion &question, bool mayAskUser);
     [[nodiscard]] QString nameOf(SecretKind kind) const;
 
     const Profile m_profile;

@@ -30,7 +30,7 @@ void endAsInterrupted()
     TerminateProcess(GetCurrentProcess(), STATUS_CONTROL_C_EXIT);
 }
 
-BOOL WINAPI noteInterruption(DWORD event)
+BOOL WINAPI recordInterruption(DWORD event)
 {
     if (isInterrupted.exchange(true))
         endAsInterrupted();
@@ -152,7 +152,7 @@ SignalGuard::SignalGuard()
         return;
     auto *const notifier = new QWinEventNotifier(interruption, this);
     connect(notifier, &QWinEventNotifier::activated, this, &QCoreApplication::quit);
-    SetConsoleCtrlHandler(noteInterruption, TRUE);
+    SetConsoleCtrlHandler(recordInterruption, TRUE);
 }
 
 SignalGuard::~SignalGuard()
@@ -160,7 +160,7 @@ SignalGuard::~SignalGuard()
     // Terminate before removing the handler, because removing it waits until a running handler returns.
     if (isInterrupted)
         endAsInterrupted();
-    SetConsoleCtrlHandler(noteInterruption, FALSE);
+    SetConsoleCtrlHandler(recordInterruption, FALSE);
 }
 
 } // namespace etcdscope

@@ -69,16 +69,16 @@ public:
     {
         connect(&m_source, &VerbSource::opened, this, [this] {
             if (const SnapshotInfo *snapshot = m_source.link().snapshot())
-                follow(std::make_unique<ExactUsage>(ExactUsage::contentsOf(*snapshot), exactChoice()));
+                runSurvey(std::make_unique<ExactUsage>(ExactUsage::contentsOf(*snapshot), exactChoice()));
             else if (showsKine(m_source.session()))
                 m_console.fail(kineLacksText());
             else
-                askStatus();
+                requestStatus();
         });
     }
 
 private:
-    void askStatus()
+    void requestStatus()
     {
         m_status = m_source.link().maintenance()->status();
         m_status.then(this, [this](const Result<MemberStatus> &status) {
@@ -87,12 +87,12 @@ private:
             else if (status.error().kind != ErrorKind::PermissionDenied &&
                      status.error().kind != ErrorKind::Unauthenticated)
                 return m_console.fail(m_source.failureText(status.error()));
-            m_member.quota > 0 ? askName() : askMetrics();
+            m_member.quota > 0 ? requestMemberName() : requestMetrics();
         });
     }
 
     /// Reads the quota from /metrics. The status lacks it before etcd 3.6, and 3.6 may show it only to root.
-    void askMetrics()
+    void requestMetrics()
     {
         m_metrics = clusterSourcesOf(m_source.session()).fetchMetrics(m_source.link().endpoint());
         m_metrics.then(this, [this](const Result<Metrics> &page) {
@@ -104,11 +104,11 @@ private:
             }
             if (metrics.memberId == m_member.memberId) // a load balancer may pick another member
                 m_member.quota = qint64(metrics.quota);
-            askName();
+            requestMemberName();
         });
     }
 
-    void askName()
+    void requestMemberName()
     {
         m_members = m_source.link().members()->list();
         m_members.then(this, [this](const Result<std::vector<Member>> &members) {
@@ -121,11 +121,11 @@ private:
             output.quota = m_member.quota;
             if (m_source.isLimitedByRights())
                 output.limitedUser = QString::fromUtf8(m_source.session().user());
-            m_choice.isExact ? lookForRoom() : estimate();
+            m_choice.isExact ? checkFreeSpace() : startEstimate();
         });
     }
 
-    void estimate()
+    void startEstimate()
     {
         KeySpace &keys = m_source.link().keys();
         EstimatedUsage::Choice choice{.ranges = m_source.ranges(), .rules = keys.preferences().rules()};
@@ -134,28 +134,28 @@ private:
         choice.members = m_source.link().members();
         choice.leases = m_source.link().leases();
         choice.askMember = [this] { return m_source.link().maintenance()->status(); };
-        follow(std::make_unique<EstimatedUsage>(keys, std::move(choice)));
+        runSurvey(std::make_unique<EstimatedUsage>(keys, std::move(choice)));
     }
 
-    void lookForRoom()
+    void checkFreeSpace()
     {
         m_looking = onWorker(
-            this, [size = m_member.databaseSize] { return ExactUsage::roomFor(size); },
-            [this](const ExactUsage::Room &room) { measure(room); });
+            this, [size = m_member.databaseSize] { return ExactUsage::checkDiskSpace(size); },
+            [this](const ExactUsage::Room &room) { measureSnapshot(room); });
     }
 
-    void measure(const ExactUsage::Room &room)
+    void measureSnapshot(const ExactUsage::Room &room)
     {
         const qint64 size = m_member.databaseSize;
         if (!room.isEnough)
-            return m_console.fail(lackOfRoomSentence(size, room.freeBytes, room.folder));
+            return m_console.fail(lackOfDiskSpaceSentence(size, room.freeBytes, room.folder));
         const QString &endpoint = m_choice.output.endpoint;
-        m_console.say(
+        m_console.printNote(
             size > 0
                 ? tr("Reading a snapshot of %1 from %2 into a temporary file in %3.")
                       .arg(formatSize(size), endpoint, room.folder)
                 : tr("Reading a snapshot from %1 into a temporary file in %2.").arg(endpoint, room.folder));
-        follow(std::make_unique<ExactUsage>(m_source.link().maintenance()->snapshot(), exactChoice()));
+        runSurvey(std::make_unique<ExactUsage>(m_source.link().maintenance()->snapshot(), exactChoice()));
     }
 
     [[nodiscard]] ExactUsage::Choice exactChoice() const
@@ -166,13 +166,13 @@ private:
                 .memberId = m_member.memberId};
     }
 
-    void follow(std::unique_ptr<UsageSurvey> survey)
+    void runSurvey(std::unique_ptr<UsageSurvey> survey)
     {
         m_survey = std::move(survey);
         m_console.showProgress([this] { return progressText(); });
         connect(m_survey.get(), &Job::finished, this, [this] {
             if (m_survey->report())
-                m_source.whenVerified([this] { print(*m_survey->report()); });
+                m_source.afterEndpointCheck([this] { print(*m_survey->report()); });
             else
                 m_console.fail(failureText());
         });

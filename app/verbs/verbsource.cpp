@@ -94,7 +94,7 @@ VerbSource::VerbSource(SourceRequest request, Console &console)
     , m_console(console)
 {
     for (const QString &warning : std::as_const(m_request.warnings))
-        console.say(warning);
+        console.printNote(warning);
     if (m_request.snapshot.isEmpty())
         findEndpoints();
     else
@@ -127,7 +127,7 @@ void VerbSource::openSnapshot()
                                           : tr("Reading the snapshot: %1%"))
             .arg(int(m_snapshot->progress() * 100));
     });
-    connect(m_snapshot.get(), &SnapshotOpening::finished, this, &VerbSource::takeSnapshot);
+    connect(m_snapshot.get(), &SnapshotOpening::finished, this, &VerbSource::openSnapshotSession);
 }
 
 void VerbSource::refuseSnapshot(const QString &reason)
@@ -135,7 +135,7 @@ void VerbSource::refuseSnapshot(const QString &reason)
     m_request.onUnreadable ? m_request.onUnreadable(reason) : m_console.fail(reason);
 }
 
-void VerbSource::takeSnapshot()
+void VerbSource::openSnapshotSession()
 {
     if (const std::optional<SnapshotFault> &fault = m_snapshot->fault()) {
         QString sentences = verbFaultSentence(*fault, m_request.snapshot);
@@ -149,8 +149,8 @@ void VerbSource::takeSnapshot()
     const MemberFiles *const member = m_snapshot->member().get();
     if (const QString folder = member ? QString() : dataDirectoryOfDatabase(m_request.snapshot);
         !folder.isEmpty())
-        m_console.say(LossText::logBeside() + u' ' +
-                      tr("To read it too, give the data directory: %1").arg(folder));
+        m_console.printNote(LossText::logBeside() + u' ' +
+                            tr("To read it too, give the data directory: %1").arg(folder));
     if (!member && m_request.choice.apply != RecoveryChoice::Apply::None)
         return refuseSnapshot(
             tr("--apply needs a data directory. %1 has no WAL.").arg(nameOfInput(m_request.snapshot)));
@@ -164,7 +164,7 @@ void VerbSource::takeSnapshot()
         else if (!member || !member->databaseName.isEmpty())
             sentences += u' ' + tr("Details: %1.").arg(loss->detail) + u' ' +
                          tr("To read what is left of it, add --salvage.");
-        else if (member->replay->reachOf(RecoveryChoice::Apply::Agreed).requests > 0)
+        else if (member->replay->resultOfApplying(RecoveryChoice::Apply::Agreed).requests > 0)
             sentences += u' ' + tr("To rebuild the keys from the WAL, add --apply agreed.");
         else
             sentences += u' ' + tr("%1 wal prints the requests in the WAL.").arg(programName());
@@ -173,7 +173,7 @@ void VerbSource::takeSnapshot()
     if (!loss && m_request.choice.keys == RecoveryChoice::Keys::Uncertain)
         return refuseSnapshot(tr("The database is intact, so it has no uncertain keys."));
     for (const QString &note : m_request.tellsOfRecovery ? recoveryNotes() : QStringList())
-        m_console.say(note);
+        m_console.printNote(note);
     m_session->open();
     chooseRanges();
 }
@@ -195,8 +195,8 @@ QStringList VerbSource::recoveryNotes() const
     if (!member)
         return notes;
     notes << MemberFilesText::inUse(*member) << MemberFilesText::v2Keys(*member);
-    const LogReplay::Reach agreed = member->replay->reachOf(Apply::Agreed);
-    const LogReplay::Reach all = member->replay->reachOf(Apply::All);
+    const LogReplay::Reach agreed = member->replay->resultOfApplying(Apply::Agreed);
+    const LogReplay::Reach all = member->replay->resultOfApplying(Apply::All);
     if (facts.choice.apply == Apply::None && agreed.revision > facts.position.value)
         notes += tr("The WAL has %Ln committed request(s) that the database lacks.", nullptr,
                     int(agreed.requests)) +
@@ -282,7 +282,7 @@ void VerbSource::connectToCluster()
             m_agreement = std::make_unique<EndpointAgreement>(link(), m_console, steadyNow() - began);
     });
     connect(m_session.get(), &Session::opened, this, &VerbSource::chooseRanges, Qt::QueuedConnection);
-    connect(m_session.get(), &Session::stateChanged, this, &VerbSource::followSession);
+    connect(m_session.get(), &Session::stateChanged, this, &VerbSource::handleFailedAttempt);
     connect(m_session.get(), &Session::loginRefused, this,
             [this](const Error &error) { m_console.fail(failureText(error)); });
     // A large read has a long deadline, so the periodic status poll is the first to notice a hung cluster.
@@ -301,7 +301,7 @@ void VerbSource::connectToCluster()
     m_session->open();
 }
 
-void VerbSource::followSession()
+void VerbSource::handleFailedAttempt()
 {
     if (m_session->state() != Session::State::Retrying)
         return;
@@ -348,7 +348,7 @@ void VerbSource::chooseRanges()
         const QString limit = tr("This connection is limited to %1.").arg(describeRanges(shown));
         if (m_ranges.isEmpty())
             return m_console.fail(limit);
-        m_console.say(limit);
+        m_console.printNote(limit);
     }
     if (!m_request.isOneKey)
         m_rights = link().askRights();
@@ -376,7 +376,7 @@ void VerbSource::narrowRanges(const AccessRights &rights)
         if (!read && read.error().kind == ErrorKind::PermissionDenied) {
             m_ranges = readable;
             m_isLimitedByRights = true;
-            m_console.say(
+            m_console.printNote(
                 tr("This user may only read %1. Other keys are left out.").arg(describeRanges(readable)));
         }
         checkRevision();
@@ -413,7 +413,7 @@ void VerbSource::finishOpening()
     emit opened();
 }
 
-QStringList VerbSource::omissions() const
+QStringList VerbSource::omissionNotes() const
 {
     QStringList sentences;
     if (const QString absence = absenceText(link().keys().store().features().completeness);
@@ -509,7 +509,7 @@ void VerbSource::fail(const Error &error)
     });
 }
 
-void VerbSource::whenVerified(const std::function<void()> &proceed)
+void VerbSource::afterEndpointCheck(const std::function<void()> &proceed)
 {
     if (m_agreement && !m_agreement->isDone()) {
         connect(m_agreement.get(), &EndpointAgreement::done, this, proceed);

@@ -52,17 +52,17 @@ public:
     [[nodiscard]] const KeyRanges &ranges() const { return m_ranges; }
     [[nodiscard]] bool isLimitedByRights() const { return m_isLimitedByRights; }
     /// The requested keys that the connection's prefixes or the user's permissions hide.
-    [[nodiscard]] KeyRanges withheld() const { return m_asked.minus(m_ranges); }
+    [[nodiscard]] KeyRanges hiddenRanges() const { return m_asked.minus(m_ranges); }
     [[nodiscard]] Position at() const { return m_request.at; }
     [[nodiscard]] bool isSnapshot() const { return !m_request.snapshot.isEmpty(); }
     /// Notes on keys that this source cannot show, such as v2 keys. They are printed when nothing was found.
-    [[nodiscard]] QStringList omissions() const;
+    [[nodiscard]] QStringList omissionNotes() const;
     [[nodiscard]] QString failureText(const Error &error) const;
     /// Ends the subcommand with failureText(). If a client certificate was denied access, it first checks
     /// whether the certificate's name is an etcd user, to give a better message.
     void fail(const Error &error);
     /// Calls `proceed` once EndpointAgreement is done, or at once if there is no other endpoint to compare.
-    void whenVerified(const std::function<void()> &proceed);
+    void afterEndpointCheck(const std::function<void()> &proceed);
     /// Calls `proceed` once it is known whether the cluster also has the v2 API, or after three seconds.
     void whenApisAreKnown(const std::function<void()> &proceed);
     /// Calls `proceed` with a warning if unread v2 keys may exist under `prefixes`, else with an empty
@@ -74,14 +74,14 @@ signals:
 
 private:
     void openSnapshot();
-    void takeSnapshot();
+    void openSnapshotSession();
     void refuseSnapshot(const QString &reason);
     [[nodiscard]] QStringList recoveryNotes() const;
     void findEndpoints();
     void makeSettings();
     void findSecrets(QList<SecretKind> kinds);
     void connectToCluster();
-    void followSession();
+    void handleFailedAttempt();
     void chooseRanges();
     void narrowRanges(const AccessRights &rights);
     void checkRevision();

@@ -111,7 +111,7 @@ private:
     {
         constexpr qsizetype partBytes = 256 * 1024;
         if (m_printed == m_found.rows.size())
-            return conclude();
+            return finishWithNotes();
         QByteArray text = m_printed == 0 && !m_isJson ? walTableHead() : QByteArray();
         for (; m_printed < m_found.rows.size() && text.size() < partBytes; ++m_printed) {
             const qsizetype row = m_found.rows[m_printed];
@@ -131,7 +131,7 @@ private:
             if (!reader) {
                 m_console.fail(tr("The output cannot be written: %1").arg(reader.error().detail));
             } else if (*reader == Console::Reader::Gone) { // as after `| head`
-                sayFaults();
+                printFileProblems();
                 m_console.finish(ExitStatus::Success);
             } else {
                 printNext();
@@ -140,44 +140,44 @@ private:
     }
 
     /// Problems of the files are printed after the rows, so that they do not scroll out of view.
-    void sayFaults()
+    void printFileProblems()
     {
-        m_console.say(MemberFilesText::inUse(*m_files));
+        m_console.printNote(MemberFilesText::inUse(*m_files));
         for (const MemberFaultText &fault : MemberFilesText::faults(*m_files))
-            m_console.say(QString(fault.headline + u' ' + fault.detail).trimmed());
+            m_console.printNote(QString(fault.headline + u' ' + fault.detail).trimmed());
     }
 
-    void conclude()
+    void finishWithNotes()
     {
         const Query &query = m_filter.query;
         const RaftLog::Facts &facts = m_files->log->facts();
         const qint64 first = std::max(facts.firstIndex, m_filter.firstIndex);
         const qint64 last = std::min(facts.lastIndex, m_filter.lastIndex);
         if (m_files->log->size() == 0) {
-            m_console.say(tr("The WAL has no readable entries."));
+            m_console.printNote(tr("The WAL has no readable entries."));
         } else if (m_found.rows.empty() && first > last) {
-            m_console.say(tr("The WAL has only the entries %1 to %2.")
-                              .arg(formatNumber(facts.firstIndex), formatNumber(facts.lastIndex)));
+            m_console.printNote(tr("The WAL has only the entries %1 to %2.")
+                                    .arg(formatNumber(facts.firstIndex), formatNumber(facts.lastIndex)));
         } else if (m_found.rows.empty()) {
-            m_console.say(
+            m_console.printNote(
                 tr("Nothing found in the entries %1 to %2.").arg(formatNumber(first), formatNumber(last)));
-            m_console.say(unfoundLeasesText(*m_files->log, m_filter));
+            m_console.printNote(unfoundLeasesText(*m_files->log, m_filter));
             if (facts.firstIndex > std::max<qint64>(1, m_filter.firstIndex))
-                m_console.say(tr("Older entries are not in the WAL."));
+                m_console.printNote(tr("Older entries are not in the WAL."));
             if (query.kind() != Query::Kind::Empty)
-                m_console.say(tr("The query means: %1.").arg(requestQueryMeaning(query)));
+                m_console.printNote(tr("The query means: %1.").arg(requestQueryMeaning(query)));
             for (const QString &advice : adviceSentences(query))
-                m_console.say(advice);
+                m_console.printNote(advice);
         } else if (!m_isJson) {
-            m_console.say(
+            m_console.printNote(
                 m_hasUser
                     ? tr("The WAL has no timestamps.")
                     : tr("The WAL has no timestamps, and names users only while authentication is on."));
         }
-        m_console.say(skippedRequestsText(m_found));
+        m_console.printNote(skippedRequestsText(m_found));
         if (m_found.tally.encrypted > 0 && !m_filter.rules.encryptionKeys())
-            m_console.say(tr("To search encrypted values, add --encryption-config."));
-        sayFaults();
+            m_console.printNote(tr("To search encrypted values, add --encryption-config."));
+        printFileProblems();
         m_console.finish(m_found.rows.empty() ? ExitStatus::Nothing : ExitStatus::Success);
     }
 

@@ -78,33 +78,34 @@ public:
     {
     }
 
-    void raw(const char *name, QByteArrayView json)
+    void addRaw(const char *name, QByteArrayView json)
     {
         m_text.append(",\"").append(name).append("\":").append(json);
     }
-    void number(const char *name, qint64 value) { raw(name, QByteArray::number(value)); }
-    void bytes(const char *name, QByteArrayView value)
+    void addNumber(const char *name, qint64 value) { addRaw(name, QByteArray::number(value)); }
+    void addBytes(const char *name, QByteArrayView value)
     {
         appendExportedBytes(m_text.append(','), name, value);
     }
-    void bytesIfAny(const char *name, QByteArrayView value)
+    void addBytesIfAny(const char *name, QByteArrayView value)
     {
         if (!value.isEmpty())
-            bytes(name, value);
+            addBytes(name, value);
     }
-    void id(const char *name, quint64 value)
+    void addHexId(const char *name, quint64 value)
     {
-        bytes(name, QByteArray::number(value, 16).rightJustified(16, '0'));
+        addBytes(name, QByteArray::number(value, 16).rightJustified(16, '0'));
     }
-    void flag(const char *name, bool isSet)
+    void addFlag(const char *name, bool isSet)
     {
         if (isSet)
-            raw(name, "true");
+            addRaw(name, "true");
     }
 
-    template<class Item, class Write> void list(const char *name, const std::vector<Item> &items, Write write)
+    template<class Item, class Write>
+    void addList(const char *name, const std::vector<Item> &items, Write write)
     {
-        raw(name, "[");
+        addRaw(name, "[");
         for (const Item &item : items) {
             m_text.append(&item == items.data() ? "{" : ",{");
             write(item);
@@ -113,7 +114,7 @@ public:
         m_text.append(']');
     }
 
-    void step(const LoggedRequest::Step &step)
+    void addStep(const LoggedRequest::Step &step)
     {
         using enum LoggedRequest::Kind;
         if (step.kind == Txn) {
@@ -123,58 +124,58 @@ public:
                                     : one.kind == Delete ? "delete"
                                     : one.kind == Range  ? "range"
                                                          : "txn");
-                this->step(one);
+                this->addStep(one);
             };
-            list("compare", step.comparisons, [this](const auto &one) { comparison(one); });
-            list("success", step.success, inner);
-            list("failure", step.failure, inner);
+            addList("compare", step.comparisons, [this](const auto &one) { addComparison(one); });
+            addList("success", step.success, inner);
+            addList("failure", step.failure, inner);
             return;
         }
-        bytes("key", step.key);
-        bytesIfAny("rangeEnd", step.rangeEnd);
+        addBytes("key", step.key);
+        addBytesIfAny("rangeEnd", step.rangeEnd);
         if (step.kind == Put && !step.keepsValue)
-            bytes("value", step.value);
+            addBytes("value", step.value);
         if (step.lease != 0)
-            id("lease", quint64(step.lease));
-        flag("ignoreValue", step.keepsValue);
-        flag("ignoreLease", step.keepsLease);
+            addHexId("lease", quint64(step.lease));
+        addFlag("ignoreValue", step.keepsValue);
+        addFlag("ignoreLease", step.keepsLease);
     }
 
-    void body(const LoggedRequest &request)
+    void addRequestFields(const LoggedRequest &request)
     {
         using enum LoggedRequest::Kind;
         if (request.kind == Range || request.kind == Put || request.kind == Delete || request.kind == Txn)
-            step(request.step);
+            addStep(request.step);
         if (request.kind == GrantLease || request.kind == RevokeLease)
-            id("lease", quint64(request.lease));
+            addHexId("lease", quint64(request.lease));
         if (request.kind == GrantLease || request.kind == Compact)
-            number(request.kind == Compact ? "compactRevision" : "ttl", request.number);
+            addNumber(request.kind == Compact ? "compactRevision" : "ttl", request.number);
         if (request.kind == CheckpointLeases) {
-            list("leases", request.checkpoints, [this](const LoggedRequest::Checkpoint &one) {
+            addList("leases", request.checkpoints, [this](const LoggedRequest::Checkpoint &one) {
                 m_text.append("\"ttl\":").append(QByteArray::number(one.secondsLeft));
-                id("lease", quint64(one.lease));
+                addHexId("lease", quint64(one.lease));
             });
         }
         if (request.memberId != 0)
-            id("member", request.memberId);
-        bytesIfAny("subject", request.subject);
-        bytesIfAny("detail", request.detail);
+            addHexId("member", request.memberId);
+        addBytesIfAny("subject", request.subject);
+        addBytesIfAny("detail", request.detail);
     }
 
 private:
-    void comparison(const LoggedRequest::Comparison &one)
+    void addComparison(const LoggedRequest::Comparison &one)
     {
         using enum LoggedRequest::Comparison::Target;
         appendExportedBytes(m_text, "key", one.key);
-        bytesIfAny("rangeEnd", one.rangeEnd);
-        bytes("target", std::array{"version", "create", "mod", "value", "lease"}[size_t(one.target)]);
-        bytes("result", std::array{"=", ">", "<", "!="}[size_t(one.test)]);
+        addBytesIfAny("rangeEnd", one.rangeEnd);
+        addBytes("target", std::array{"version", "create", "mod", "value", "lease"}[size_t(one.target)]);
+        addBytes("result", std::array{"=", ">", "<", "!="}[size_t(one.test)]);
         if (one.target == Value)
-            bytes("value", one.value);
+            addBytes("value", one.value);
         else if (one.target == Lease)
-            id("lease", quint64(one.number));
+            addHexId("lease", quint64(one.number));
         else
-            number("number", one.number);
+            addNumber("number", one.number);
     }
 
     QByteArray &m_text;
@@ -208,21 +209,21 @@ QByteArray walJsonLine(const WalRow &row)
 {
     QByteArray text = "{\"index\":" + QByteArray::number(row.entry.index);
     WalJson json(text);
-    json.number("term", row.entry.term);
-    json.bytes("user", row.request.user);
-    json.bytes("request", row.request.name);
-    json.body(row.request);
+    json.addNumber("term", row.entry.term);
+    json.addBytes("user", row.request.user);
+    json.addBytes("request", row.request.name);
+    json.addRequestFields(row.request);
     if (row.request.size)
-        json.number("size", *row.request.size);
-    json.bytes("status", std::array{"applied", "agreed", "unknown", "overwritten"}[size_t(row.status)]);
-    json.flag("afterFault", row.entry.isAfterFault);
+        json.addNumber("size", *row.request.size);
+    json.addBytes("status", std::array{"applied", "agreed", "unknown", "overwritten"}[size_t(row.status)]);
+    json.addFlag("afterFault", row.entry.isAfterFault);
     if (row.status != RequestStatus::Overwritten) {
-        json.bytes("outcome",
-                   std::array{"unknown", "changed", "unchanged", "refused"}[size_t(row.outcome.effect)]);
+        json.addBytes("outcome",
+                      std::array{"unknown", "changed", "unchanged", "refused"}[size_t(row.outcome.effect)]);
         if (row.request.kind == LoggedRequest::Kind::Txn)
-            json.bytes("branch", std::array{"unknown", "success", "failure"}[size_t(row.outcome.branch)]);
+            json.addBytes("branch", std::array{"unknown", "success", "failure"}[size_t(row.outcome.branch)]);
         if (hasAgreedRevision(row))
-            json.number("revision", row.outcome.revision);
+            json.addNumber("revision", row.outcome.revision);
     }
     text.append("}\n");
     return text;

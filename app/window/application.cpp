@@ -140,7 +140,7 @@ void Application::buildFiles()
     connect(m_files.get(), &FileOpener::ready, m_opener, &TabOpener::showSnapshot);
     connect(m_files.get(), &FileOpener::failed, this, &Application::showProblem);
     connect(m_files.get(), &FileOpener::failed, m_task, &CommandLineTask::failIfUnattended);
-    connect(m_files.get(), &FileOpener::offered, m_task, &CommandLineTask::scheduleScreenshot);
+    connect(m_files.get(), &FileOpener::shownWithoutSession, m_task, &CommandLineTask::scheduleScreenshot);
     // Nothing in a snapshot is kept, not even the names of its keys.
     m_reopener =
         std::make_unique<FileReopener>(*m_window, std::bind_front(&TabOpener::showTemporary, m_opener));
@@ -153,7 +153,7 @@ void Application::listenForLinks(const QString &socketName)
         m_window->setWindowState(m_window->windowState() & ~Qt::WindowMinimized);
         m_window->raise();
         m_window->activateWindow();
-        m_links->ask(link);
+        m_links->confirmAndOpen(link);
     });
 }
 
@@ -194,11 +194,11 @@ bool Application::eventFilter(QObject *watched, QEvent *event)
     const auto *const opening = static_cast<QFileOpenEvent *>(event);
     const QUrl url = opening->url();
     if (EtcdLink::isLink(opening->file())) // with several endpoints it is no URL, so it comes as a file name
-        m_links->ask(opening->file());
+        m_links->confirmAndOpen(opening->file());
     else if (url.isLocalFile())
         m_files->open(url.toLocalFile());
     else
-        m_links->ask(url.toString(QUrl::FullyEncoded));
+        m_links->confirmAndOpen(url.toString(QUrl::FullyEncoded));
     return true;
 }
 
@@ -231,7 +231,7 @@ void Application::start()
             m_window->showStartPage();
         m_opener->openStartupConnections();
         if (!m_commandLine.link.isEmpty())
-            m_links->ask(m_commandLine.link);
+            m_links->confirmAndOpen(m_commandLine.link);
         m_task->scheduleScreenshot();
     }
 }
@@ -307,9 +307,9 @@ void Application::fillStartPage(StartPage *page)
     };
     connect(m_dialogs.get(), &ProgramDialogs::settingsChanged, connections, takeSettings);
     takeSettings();
-    m_startList->fill(*connections);
+    m_startList->attachPage(*connections);
     page->setConnections(connections);
-    connect(page, &StartPage::linkRequested, m_links.get(), &LinkOpener::ask);
+    connect(page, &StartPage::linkRequested, m_links.get(), &LinkOpener::confirmAndOpen);
     connect(page, &StartPage::commandRequested, this, [this](const ProfileImport &read) {
         Connections::askAboutSudo(read, m_window.get(), [this, password = read.password](const Profile &way) {
             m_opener->openUnsaved(way, password);

@@ -23,12 +23,12 @@ UserDefinitions::UserDefinitions(MainWindow &window, QString folder)
 {
     connect(qGuiApp, &QGuiApplication::applicationStateChanged, this, [this](Qt::ApplicationState state) {
         if (state == Qt::ApplicationActive)
-            read();
+            readChangedFiles();
     });
-    read();
+    readChangedFiles();
 }
 
-void UserDefinitions::read()
+void UserDefinitions::readChangedFiles()
 {
     const auto work = [folder = m_folder, former = m_stamps] {
         QStringList stamps{folder};
@@ -42,27 +42,27 @@ void UserDefinitions::read()
     m_reading = onWorker(this, work, [this](const auto &found) {
         m_stamps = found.first;
         if (found.second)
-            take(*found.second);
+            setDefinitionFiles(*found.second);
     });
 }
 
-void UserDefinitions::take(const DefinitionFiles &files)
+void UserDefinitions::setDefinitionFiles(const DefinitionFiles &files)
 {
     m_files = files;
     for (SessionView *const view : m_window.sessions())
-        give(view->session());
-    report();
+        applyToSession(view->session());
+    reportBadFiles();
 }
 
-void UserDefinitions::follow(Session &session)
+void UserDefinitions::addSession(Session &session)
 {
-    connect(&session, &Session::opened, this, [this, &session] { give(session); });
-    connect(&session, &Session::linkAdded, this, [this, &session] { give(session); });
-    give(session);
-    QMetaObject::invokeMethod(this, &UserDefinitions::report, Qt::QueuedConnection);
+    connect(&session, &Session::opened, this, [this, &session] { applyToSession(session); });
+    connect(&session, &Session::linkAdded, this, [this, &session] { applyToSession(session); });
+    applyToSession(session);
+    QMetaObject::invokeMethod(this, &UserDefinitions::reportBadFiles, Qt::QueuedConnection);
 }
 
-void UserDefinitions::give(Session &session)
+void UserDefinitions::applyToSession(Session &session)
 {
     for (Link *const link : session.links()) {
         if (!m_files) // the worker has not finished, but the definitions are needed now to mask secrets
@@ -71,7 +71,7 @@ void UserDefinitions::give(Session &session)
     }
 }
 
-void UserDefinitions::report()
+void UserDefinitions::reportBadFiles()
 {
     SessionView *const view = m_window.currentSession();
     if (!view || !m_files)

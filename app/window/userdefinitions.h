@@ -25,13 +25,13 @@ public:
     UserDefinitions(MainWindow &window, QString folder);
 
     /// Call this before the session is shown, because the definitions decide which values are masked.
-    void follow(Session &session);
+    void addSession(Session &session);
 
 private:
-    void read();
-    void take(const DefinitionFiles &files);
-    void give(Session &session);
-    void report();
+    void readChangedFiles();
+    void setDefinitionFiles(const DefinitionFiles &files);
+    void applyToSession(Session &session);
+    void reportBadFiles();
 
     MainWindow &m_window;
     const QString m_folder;

@@ -50,10 +50,10 @@ public:
         forEachObject([this](AppObject &object) { readAppObject(object, m_analysis, m_rules); });
         forEachObject([this](AppObject &object) {
             for (AppReference &reference : object.references)
-                resolve(object, reference);
+                resolveReference(object, reference);
         });
         forEachObject([this](AppObject &object) {
-            compute(object);
+            addComputedFields(object);
             applyRules(object);
             std::erase_if(object.problems, [this](const AppProblem &one) {
                 return m_rules.ruleOf(one.spot.key)
@@ -102,7 +102,7 @@ private:
         }
     }
 
-    void resolve(AppObject &user, AppReference &reference)
+    void resolveReference(AppObject &user, AppReference &reference)
     {
         const AppObjectType &type = *m_definition.type(reference.field->reference->target);
         const Names &names = m_names[&type];
@@ -121,16 +121,17 @@ private:
         if (type.hasDnsNames)
             link(names.lower_bound(id + '/'), names.lower_bound(prefixSuccessor(QByteArray(id + '/'))));
 
-        const KeyRange place = KeyRange::prefix(m_analysis.installation.root + type.path.head() + id);
+        const KeyRange place =
+            KeyRange::prefix(m_analysis.installation.root + type.path.literalPrefix() + id);
         reference.state = !reference.targets.empty()                       ? AppReference::State::Found
                           : m_analysis.keys.unread.within(place).isEmpty() ? AppReference::State::Missing
                                                                            : AppReference::State::Unread;
         if (reference.state != AppReference::State::Found &&
             reference.field->reference->missing == AppField::Reference::Missing::Report)
-            user.problems.push_back({reference.spot, problemOf(reference, names)});
+            user.problems.push_back({reference.spot, problemOfMissingTarget(reference, names)});
     }
 
-    Problem problemOf(const AppReference &reference, const Names &names)
+    Problem problemOfMissingTarget(const AppReference &reference, const Names &names)
     {
         Problem problem = missingTarget(m_definition, reference);
         if (reference.state == AppReference::State::Unread)
@@ -147,7 +148,7 @@ private:
         return problem;
     }
 
-    void compute(AppObject &object)
+    void addComputedFields(AppObject &object)
     {
         Datum &fields = object.value.datum;
         for (const auto &[name, expression] : object.type->computed) {
@@ -168,7 +169,7 @@ private:
             const AppRule &rule = object.type->rules[i];
             if (i == matchers.size())
                 matchers.emplace_back(rule.when, FormatRules());
-            if (!m_analysis.holds(matchers[i], object))
+            if (!m_analysis.matchesCondition(matchers[i], object))
                 continue;
             AppProblem found = placeOfField(object, m_analysis, rule.field);
             found.problem.kind = Problem::Kind::AppRule;
@@ -247,16 +248,17 @@ QByteArray AppAnalysis::targetOf(const AppReference &reference) const
     const AppObject &first = objects[reference.targets.front()];
     if (!first.type->hasDnsNames)
         return first.path;
-    const QByteArray key = installation.root + first.type->path.head() + pathOfDnsName(reference.name);
+    const QByteArray key =
+        installation.root + first.type->path.literalPrefix() + pathOfDnsName(reference.name);
     return first.path == key ? key : key + '/';
 }
 
-bool AppAnalysis::holds(QueryMatcher &condition, const AppObject &object) const
+bool AppAnalysis::matchesCondition(QueryMatcher &condition, const AppObject &object) const
 {
     QueriedKey key = QueriedKey::of(keys.entries[object.entries.front()]);
     key.key = QByteArrayView(object.path).sliced(installation.root.size());
     key.decoded = &object.value;
-    return condition.peek(key) == QueryVerdict::Yes;
+    return condition.matchUncounted(key) == QueryVerdict::Yes;
 }
 
 AppProblems AppAnalysis::problems() const

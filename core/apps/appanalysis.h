@@ -88,7 +88,7 @@ struct AppAnalysis
     /// The key or the folder that a reference leads to; empty unless it is Found.
     [[nodiscard]] QByteArray targetOf(const AppReference &reference) const;
     /// Whether `condition` is true for `object`. In the condition, `@key` is relative to the app's folder.
-    [[nodiscard]] bool holds(QueryMatcher &condition, const AppObject &object) const;
+    [[nodiscard]] bool matchesCondition(QueryMatcher &condition, const AppObject &object) const;
     /// Returns the problems of all objects, by key. A key without problems has no entry.
     [[nodiscard]] AppProblems problems() const;
 };

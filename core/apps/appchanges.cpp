@@ -47,18 +47,18 @@ public:
         }
         for (const AppObject &object : m_before.objects) {
             if (!m_after.objectOf(m_before.keys.entries[object.entries.front()].key))
-                judgeRemoval(object);
+                checkRemovedObject(object);
         }
         for (const AppObject &object : m_after.objects) {
             const AppObject *const former = m_before.objectOf(firstKey(m_after, object));
             const auto isWritten = [&](quint32 at) { return written.contains(m_after.keys.entries[at].key); };
             const bool isChanged = std::ranges::any_of(object.entries, isWritten);
             if (isChanged)
-                judgeChange(object, former);
-            judgeProblems(object, former, judgeReferences(object, former), written);
+                checkChangedObject(object, former);
+            addObjectProblems(object, former, checkReferences(object, former), written);
         }
         for (const auto &[target, use] : m_inUse)
-            add(target, use.first);
+            addProblem(target, use.first);
         return std::move(m_problems);
     }
 
@@ -68,33 +68,33 @@ private:
         return analysis.keys.entries[object.entries.front()].key;
     }
 
-    void add(const QByteArray &key, const Problem &problem)
+    void addProblem(const QByteArray &key, const Problem &problem)
     {
         if (!m_rules.ruleOf(key).encoding.ignoredChecks.contains(checkId(problem.kind)))
             m_problems[key] += problem;
     }
 
-    void warn(const QByteArray &key, const QString &warning)
+    void addWarning(const QByteArray &key, const QString &warning)
     {
         if (!warning.isEmpty())
-            add(key,
-                {.kind = Problem::Kind::AppRule, .app = {Cause::Warning, m_definition.name, {}, warning}});
+            addProblem(key, {.kind = Problem::Kind::AppRule,
+                             .app = {Cause::Warning, m_definition.name, {}, warning}});
     }
 
-    void addUnread(const QByteArray &key)
+    void addUnreadProblem(const QByteArray &key)
     {
-        add(key, {.kind = Problem::Kind::NotChecked, .app = {Cause::Unread, m_definition.name}});
+        addProblem(key, {.kind = Problem::Kind::NotChecked, .app = {Cause::Unread, m_definition.name}});
     }
 
-    void judgeRemoval(const AppObject &object)
+    void checkRemovedObject(const AppObject &object)
     {
         const QByteArray &key = firstKey(m_before, object);
-        warn(key, object.type->deleteWarning);
+        addWarning(key, object.type->deleteWarning);
         if (!m_before.keys.unread.isEmpty() && isReferredTo(m_definition, *object.type))
-            addUnread(key);
+            addUnreadProblem(key);
     }
 
-    void judgeChange(const AppObject &object, const AppObject *former)
+    void checkChangedObject(const AppObject &object, const AppObject *former)
     {
         const auto state = [](const AppAnalysis &analysis) {
             return [&analysis](quint32 at) {
@@ -106,14 +106,14 @@ private:
         const bool isRunning = !m_before.objects.empty() || !m_before.keys.unread.isEmpty();
         if (isRunning && !(former && std::ranges::equal(former->entries, object.entries, {}, state(m_before),
                                                         state(m_after))))
-            warn(firstKey(m_after, object), object.type->changeWarning);
+            addWarning(firstKey(m_after, object), object.type->changeWarning);
         if (!m_after.keys.unread.within(KeyRange::prefix(object.path)).isEmpty() &&
             object.type->path.isFolder)
-            addUnread(firstKey(m_after, object));
+            addUnreadProblem(firstKey(m_after, object));
     }
 
     /// Reports the references of `object` that the changes break. Returns those whose target was removed.
-    std::vector<AppSpot> judgeReferences(const AppObject &object, const AppObject *former)
+    std::vector<AppSpot> checkReferences(const AppObject &object, const AppObject *former)
     {
         std::vector<AppSpot> broken;
         for (const AppReference &reference : object.references) {
@@ -130,7 +130,7 @@ private:
                 broken.push_back(reference.spot);
             } else if (!isOld &&
                        reference.field->reference->missing == AppField::Reference::Missing::OnWrite) {
-                add(reference.spot.key, missingTarget(m_definition, reference));
+                addProblem(reference.spot.key, missingTarget(m_definition, reference));
             }
         }
         return broken;
@@ -150,8 +150,8 @@ private:
 
     /// Reports the object's new problems, and all problems of written keys. A problem is not new if `former`
     /// has an equal one. The comparison ignores positions, which move, and the key of a folder-wide problem.
-    void judgeProblems(const AppObject &object, const AppObject *former, const std::vector<AppSpot> &broken,
-                       const ChangedEntries &written)
+    void addObjectProblems(const AppObject &object, const AppObject *former,
+                           const std::vector<AppSpot> &broken, const ChangedEntries &written)
     {
         std::vector<AppProblem> known =
             former && !object.problems.empty() ? former->problems : std::vector<AppProblem>();

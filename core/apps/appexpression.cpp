@@ -45,9 +45,9 @@ public:
     {
     }
 
-    AppExpression whole()
+    AppExpression parseAll()
     {
-        AppExpression expression = next(0);
+        AppExpression expression = parseExpression(0);
         if (!m_rest.isEmpty())
             fail("unexpected text: %1", m_rest);
         return expression;
@@ -56,15 +56,15 @@ public:
     QString error;
 
 private:
-    AppExpression next(int depth)
+    AppExpression parseExpression(int depth)
     {
         const auto *const end =
             std::ranges::find_if(m_rest, [](char c) { return c == '(' || c == ')' || c == ','; });
         const QByteArray word = m_rest.first(end - m_rest.begin()).trimmed().toByteArray();
         m_rest = m_rest.sliced(end - m_rest.begin());
-        const bool isCall = take('(');
+        const bool isCall = skipIfNext('(');
         if (!isCall && !word.startsWith('@'))
-            return operand(word);
+            return parseOperand(word);
 
         const auto *const function =
             std::ranges::find(appFunctions, QByteArrayView(word), &AppFunction::name);
@@ -73,10 +73,10 @@ private:
         if (depth > maxExpressionDepth || (depth > 0 && function->kind == AppExpression::Kind::Ttl))
             return fail("%1 cannot be nested here", word);
         AppExpression call{.kind = function->kind};
-        while (isCall && error.isEmpty() && !take(')')) {
-            if (!call.arguments.empty() && !take(','))
+        while (isCall && error.isEmpty() && !skipIfNext(')')) {
+            if (!call.arguments.empty() && !skipIfNext(','))
                 return fail("missing closing parenthesis after %1", word);
-            call.arguments.push_back(next(depth + 1));
+            call.arguments.push_back(parseExpression(depth + 1));
         }
         if (call.arguments.size() < function->minArguments || call.arguments.size() > function->maxArguments)
             return fail("wrong number of arguments for %1", word);
@@ -85,7 +85,7 @@ private:
         return call;
     }
 
-    AppExpression operand(const QByteArray &word)
+    AppExpression parseOperand(const QByteArray &word)
     {
         bool isNumber = false;
         if (!word.isEmpty() && std::isdigit(uchar(word.back())) != 0) // "inf" and "nan" are fields
@@ -96,7 +96,7 @@ private:
         return {isNumber ? AppExpression::Kind::Number : AppExpression::Kind::Field, path, word};
     }
 
-    bool take(char c)
+    bool skipIfNext(char c)
     {
         const bool isThere = m_rest.startsWith(c);
         m_rest = m_rest.sliced(isThere ? 1 : 0).trimmed();
@@ -118,7 +118,7 @@ private:
 std::variant<AppExpression, QString> AppExpression::parse(const QByteArray &text)
 {
     ExpressionParser parser(text);
-    AppExpression expression = parser.whole();
+    AppExpression expression = parser.parseAll();
     if (!parser.error.isEmpty())
         return parser.error;
     return expression;

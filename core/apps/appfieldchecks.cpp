@@ -126,7 +126,7 @@ public:
                        std::move(leaf), m_definition.ignoresCase);
         }
         makeLists(tree);
-        finish(std::move(tree));
+        checkAndStoreTree(std::move(tree));
     }
 
     void readKey(const FormatRules &rules)
@@ -160,13 +160,13 @@ public:
                 insertLeaf(tree, flat.items[i].text, '.', std::move(flat.items[i + 1]),
                            m_definition.ignoresCase);
         }
-        finish(std::move(tree));
+        checkAndStoreTree(std::move(tree));
     }
 
 private:
-    void finish(Datum tree)
+    void checkAndStoreTree(Datum tree)
     {
-        check(tree, m_type.value);
+        checkField(tree, m_type.value);
         if (m_hasTooManyReferences) {
             Problem unchecked{.kind = Problem::Kind::NotChecked, .app = {.app = m_definition.name}};
             unchecked.error = {.problem = DecodingProblem::TooLarge,
@@ -225,7 +225,7 @@ private:
                                                                                      : shownFieldName(*named);
     }
 
-    [[nodiscard]] AppProblem at(const Datum &part, bool isValue = true) const
+    [[nodiscard]] AppProblem problemAtPart(const Datum &part, bool isValue = true) const
     {
         AppProblem found;
         if (m_type.path.isFolder) {
@@ -244,13 +244,13 @@ private:
         return found;
     }
 
-    Problem &add(AppProblem found, Cause cause, const QString &effect, const QString &detail = {})
+    Problem &addProblem(AppProblem found, Cause cause, const QString &effect, const QString &detail = {})
     {
         found.problem.app = {cause, m_definition.name, effect.isEmpty() ? m_type.effect : effect, detail};
         return m_object.problems.emplace_back(std::move(found)).problem;
     }
 
-    void check(const Datum &part, const AppField &field)
+    void checkField(const Datum &part, const AppField &field)
     {
         // Skip nulls, which count as missing fields, and tagged values such as unresolved YAML aliases.
         if ((part.kind == Datum::Kind::Null && !m_path.empty()) || part.kind == Datum::Kind::Tagged ||
@@ -265,13 +265,14 @@ private:
         else
             checkElements(part, field);
         if (part.kind != Datum::Kind::Map)
-            checkRequired(part, field);
+            checkRequiredMembers(part, field);
     }
 
     void addWrongType(const Datum &part, const AppField &field)
     {
-        Problem &problem = add(at(part), Cause::WrongType, m_type.effect.isEmpty() ? field.effect : QString(),
-                               namesOfTypes(field.types));
+        Problem &problem =
+            addProblem(problemAtPart(part), Cause::WrongType,
+                       m_type.effect.isEmpty() ? field.effect : QString(), namesOfTypes(field.types));
         if (part.kind != Datum::Kind::Text && !part.isNumber())
             return;
         const QByteArray text = part.bytes();
@@ -293,7 +294,8 @@ private:
     }
 
     /// Returns which rule of `field` the scalar `text` breaks, with a detail; Cause::None if it is valid.
-    [[nodiscard]] static std::pair<Cause, QString> judge(const QByteArray &text, const AppField &field)
+    [[nodiscard]] static std::pair<Cause, QString> findBrokenRule(const QByteArray &text,
+                                                                  const AppField &field)
     {
         bool isNumber = false;
         const double number = field.min || field.max ? text.toDouble(&isNumber) : 0;
@@ -311,9 +313,9 @@ private:
     void checkScalar(const Datum &part, const AppField &field)
     {
         const QByteArray text = part.bytes();
-        if (const auto [cause, detail] = judge(text, field); cause != Cause::None) {
-            Problem &problem = add(at(part), cause, field.effect, detail);
-            if (judge(text.trimmed(), field).first == Cause::None)
+        if (const auto [cause, detail] = findBrokenRule(text, field); cause != Cause::None) {
+            Problem &problem = addProblem(problemAtPart(part), cause, field.effect, detail);
+            if (findBrokenRule(text.trimmed(), field).first == Cause::None)
                 explainByWhitespace(problem, valueOf(part), text);
         } else if (field.reference && !field.reference->isByName) {
             addReferences(part, field);
@@ -325,7 +327,7 @@ private:
         // A secret field gets no references, because a link or a "missing target" message would reveal it.
         if (m_hasTooManyReferences || isSecret(m_path.size()))
             return;
-        const AppProblem place = at(part);
+        const AppProblem place = problemAtPart(part);
         const auto addName = [&](const QByteArray &name) {
             m_hasTooManyReferences = m_object.references.size() >= maxObjectReferences;
             if (!name.isEmpty() && !m_hasTooManyReferences)
@@ -344,7 +346,7 @@ private:
         for (size_t i = 0; i < list.items.size(); ++i) {
             m_path.push_back(std::to_string(i));
             if (element)
-                check(list.items[i], *element);
+                checkField(list.items[i], *element);
             else if (list.items[i].isScalar() && list.items[i].kind != Datum::Kind::Null)
                 checkScalar(list.items[i], field);
             m_path.pop_back();
@@ -359,16 +361,16 @@ private:
             if (field.reference && field.reference->isByName)
                 addReferences(name, field);
             if (const AppField *const member = field.member(name.text, m_definition.ignoresCase))
-                check(map.items[i + 1], *member);
+                checkField(map.items[i + 1], *member);
             else if (name.text != "<<" && m_object.problems.size() < maxObjectProblems)
-                checkUnknown(name, map, field);
+                checkUnknownMember(name, map, field);
             m_path.pop_back();
         }
         if (!map.find("<<"))
-            checkRequired(map, field);
+            checkRequiredMembers(map, field);
     }
 
-    void checkUnknown(const Datum &name, const Datum &map, const AppField &field)
+    void checkUnknownMember(const Datum &name, const Datum &map, const AppField &field)
     {
         // A closed field suggests `middlewares` for `middleware` even if `middlewares` is present too.
         const auto meant = std::ranges::find_if(field.fields, [&](const AppField &known) {
@@ -377,7 +379,7 @@ private:
         });
         if (meant == field.fields.end() && !field.isClosed)
             return;
-        Problem &problem = add(at(name, false), Cause::UnknownField, m_type.unknownEffect);
+        Problem &problem = addProblem(problemAtPart(name, false), Cause::UnknownField, m_type.unknownEffect);
         problem.field = isSecret(m_path.size() - 1) ? QString() : shownFieldName(name.text);
         if (!field.isClosed)
             problem.app.effect = m_type.unknownEffect;
@@ -391,7 +393,7 @@ private:
                                      name.begin + offset + qsizetype(name.text.size()), meant->name};
     }
 
-    void checkRequired(const Datum &parent, const AppField &field)
+    void checkRequiredMembers(const Datum &parent, const AppField &field)
     {
         for (const AppField &member : field.fields) {
             if (!member.isRequired || member.name == "*" || !m_object.isReadable)
@@ -402,7 +404,7 @@ private:
                 return one.problem.expectedName.toUtf8() == member.name;
             };
             if (isMissing && std::ranges::none_of(m_object.problems, isExplained))
-                add(at(parent, false), Cause::MissingField, member.effect).field =
+                addProblem(problemAtPart(parent, false), Cause::MissingField, member.effect).field =
                     QString::fromUtf8(member.name);
         }
     }

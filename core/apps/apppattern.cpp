@@ -63,7 +63,7 @@ bool AppPattern::isBelow(QByteArrayView folder) const
     return false;
 }
 
-QByteArray AppPattern::head() const
+QByteArray AppPattern::literalPrefix() const
 {
     QByteArray head;
     for (qsizetype i = 0; i + 1 < segments.size() && !segments[i].contains('*'); ++i)

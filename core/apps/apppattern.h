@@ -32,7 +32,7 @@ struct AppPattern
     /// Whether matches of this pattern can lie inside `folder`, which is relative to the app's folder.
     [[nodiscard]] bool isBelow(QByteArrayView folder) const;
     /// The folders before the first `*`: "http/routers/" for `http/routers/*/`.
-    [[nodiscard]] QByteArray head() const;
+    [[nodiscard]] QByteArray literalPrefix() const;
 };
 
 } // namespace etcdscope

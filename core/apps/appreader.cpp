@@ -61,18 +61,18 @@ AppReader::AppReader(KeySpace &keys, AppInstallation installation)
     , m_staged(m_stored)
 {
     m_update.setSingleShot(true);
-    connect(&m_update, &QTimer::timeout, this, &AppReader::update);
+    connect(&m_update, &QTimer::timeout, this, &AppReader::startAnalysis);
     m_waiting.setInterval(20);
     connect(&m_waiting, &QTimer::timeout, this, &AppReader::answerWaiters);
     connect(&m_reader, &FolderReader::received, this, [this](const RangeContents &contents) {
         m_read.push_back(contents);
-        schedule();
+        scheduleAnalysis();
     });
-    connect(&m_reader, &FolderReader::stateChanged, this, &AppReader::schedule);
-    connect(&keys.preferences(), &Preferences::changed, this, &AppReader::schedule);
+    connect(&m_reader, &FolderReader::stateChanged, this, &AppReader::scheduleAnalysis);
+    connect(&keys.preferences(), &Preferences::changed, this, &AppReader::scheduleAnalysis);
     connect(&keys.stage(), &Stage::changed, this, [this] {
         if (m_staged != m_stored || m_keys.stage().hasBelow(m_installation.root))
-            schedule();
+            scheduleAnalysis();
     });
     m_asked.start();
     m_reader.readUpTo(limit);
@@ -88,7 +88,7 @@ AppReader::~AppReader()
     }
 }
 
-Call<SharedAnalysis> AppReader::current(int timeout)
+Call<SharedAnalysis> AppReader::requestCurrentAnalysis(int timeout)
 {
     m_asked.restart();
     m_waiters.push_back({{}, QDeadlineTimer(timeout)});
@@ -104,7 +104,7 @@ bool AppReader::isIdle() const
 }
 
 /// The next analysis is delayed by the duration of the last, so that a busy app does not use a whole core.
-void AppReader::schedule()
+void AppReader::scheduleAnalysis()
 {
     m_isStale = true;
     const bool isAwaited = !m_reader.isReading() && (m_isLoading || !m_waiters.empty());
@@ -112,7 +112,7 @@ void AppReader::schedule()
         m_update.start(isAwaited ? 0 : int(std::clamp<qint64>(m_cost, 10, 2'000)));
 }
 
-void AppReader::update()
+void AppReader::startAnalysis()
 {
     m_isStale = false;
     const KeyRange whole = KeyRange::prefix(m_installation.root);
@@ -141,7 +141,7 @@ void AppReader::update()
                                ++m_analyses;
                                m_isLoading = isLoading;
                                if (m_isStale)
-                                   schedule();
+                                   scheduleAnalysis();
                                emit changed();
                            });
 }

@@ -35,7 +35,7 @@ public:
 
     /// Answers with stored() once it includes every change that the key index has seen. It also answers after
     /// a read error, after `timeout` milliseconds, or if the reader is destroyed. It never fails.
-    [[nodiscard]] Call<SharedAnalysis> current(int timeout);
+    [[nodiscard]] Call<SharedAnalysis> requestCurrentAnalysis(int timeout);
     /// Whether changed() has no receiver, and requestCurrentAnalysis() was not called for a minute.
     [[nodiscard]] bool isIdle() const;
 
@@ -50,8 +50,8 @@ private:
         std::optional<qint64> needed = {}; ///< answer when m_analyses reaches this; unset while reading
     };
 
-    void schedule();
-    void update();
+    void scheduleAnalysis();
+    void startAnalysis();
     void answerWaiters();
 
     KeySpace &m_keys;

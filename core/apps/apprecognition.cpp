@@ -113,7 +113,7 @@ bool fulfills(QueryMatcher &condition, const QByteArray &root, const Entry &samp
     constexpr qsizetype maxSampleBytes = qsizetype(64) * 1024;
     QueriedKey key = QueriedKey::of(sample);
     key.key = key.key.sliced(root.size());
-    return sample.value.size() <= maxSampleBytes && condition.peek(key) == QueryVerdict::Yes;
+    return sample.value.size() <= maxSampleBytes && condition.matchUncounted(key) == QueryVerdict::Yes;
 }
 
 } // namespace

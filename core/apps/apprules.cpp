@@ -122,7 +122,7 @@ void AppRules::setDefinitions(const AppDefinitions &definitions)
     publishSecrets();
 }
 
-void AppRules::follow(KeySpace &present)
+void AppRules::mirrorRulesOf(KeySpace &present)
 {
     const auto take = [this, &present, source = QPointer(&of(present))] {
         if (source)
@@ -155,7 +155,7 @@ void AppRules::publishSecrets()
     m_keys.preferences().setApps(definitions, all);
 }
 
-void AppRules::wantProblems(KeySpace &keys, QObject *user, bool isWanted)
+void AppRules::setProblemsWanted(KeySpace &keys, QObject *user, bool isWanted)
 {
     auto *const rules = isWanted ? &of(keys) : keys.appServices().rules.get();
     if (!rules || rules->m_users.contains(user) == isWanted)

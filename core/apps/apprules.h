@@ -28,11 +28,11 @@ public:
     /// Returns the AppRules of `keys`. The first call masks the built-in apps' secrets. It reads no key.
     static AppRules &of(KeySpace &keys);
     /// Registers or unregisters `user`. App problems are computed and updated only while there is a user.
-    static void wantProblems(KeySpace &keys, QObject *user, bool isWanted);
+    static void setProblemsWanted(KeySpace &keys, QObject *user, bool isWanted);
 
     void setDefinitions(const AppDefinitions &definitions);
     /// For a key space at a past revision: keeps its definitions and masked fields in step with `present`.
-    void follow(KeySpace &present);
+    void mirrorRulesOf(KeySpace &present);
 
 private:
     explicit AppRules(KeySpace &keys);

@@ -75,14 +75,14 @@ Apps::Apps(KeySpace &keys)
     , m_definitions(builtInDefinitions())
 {
     m_soon.setSingleShot(true);
-    connect(&m_soon, &QTimer::timeout, this, &Apps::search);
-    connect(&m_slicer, &Slicer::finished, this, &Apps::proveNext);
+    connect(&m_soon, &QTimer::timeout, this, &Apps::startSearch);
+    connect(&m_slicer, &Slicer::finished, this, &Apps::verifyNextCandidates);
     connect(&keys.feed(), &LiveFeed::stateChanged, this, &Apps::scheduleSearch);
     connect(&keys.feed(), &LiveFeed::progressed, this, &Apps::scheduleSearch);
     connect(&keys.feed(), &LiveFeed::applied, this, &Apps::scheduleSearch);
     connect(&keys.feed(), &LiveFeed::historyReplaced, this, [this] { setDefinitions(m_definitions); });
     connect(&keys.preferences(), &Preferences::changed, this, [this] {
-        publish();
+        publishInstallations();
         scheduleSearch();
     });
     connect(&m_idle, &QTimer::timeout, this, [this] {
@@ -108,7 +108,7 @@ void Apps::setDefinitions(const AppDefinitions &definitions)
     m_valuesRead = 0;
     m_bytesRead = 0;
     m_searchedKeys.reset();
-    publish();
+    publishInstallations();
     scheduleSearch();
 }
 
@@ -135,11 +135,11 @@ bool Apps::isIgnored(const QByteArray &root) const
 void Apps::setIgnored(const QByteArray &root, bool isIgnored)
 {
     m_keys.preferences().setTableChoice(root, ignoredChoice, isIgnored ? QVariant(true) : QVariant());
-    publish();
+    publishInstallations();
     scheduleSearch();
 }
 
-void Apps::publish()
+void Apps::publishInstallations()
 {
     QList<AppInstallation> used = isIgnored({}) ? QList<AppInstallation>() : m_recognized;
     used.removeIf([this](const AppInstallation &one) { return isIgnored(one.root); });
@@ -174,7 +174,7 @@ void Apps::scheduleSearch()
         m_soon.start(m_searchedKeys ? 500 + 2 * m_foldersSeen : 0);
 }
 
-void Apps::search()
+void Apps::startSearch()
 {
     const KeyIndex &index = m_keys.index();
     if (m_keys.feed().state() == LiveFeed::State::Loading)
@@ -186,7 +186,7 @@ void Apps::search()
             m_sampledFolders.remove(one.root); // sample it again if the app comes back
         return isGone;
     });
-    publish();
+    publishInstallations();
     m_folders = {QByteArray()};
     m_foldersSeen = 0;
     m_slicer.start([this] { return searchNextFolder(); });
@@ -219,7 +219,7 @@ bool Apps::searchNextFolder()
     return !m_folders.empty();
 }
 
-void Apps::proveNext()
+void Apps::verifyNextCandidates()
 {
     std::vector<AppCandidate> batch;
     QSet<QByteArray> samples;
@@ -246,13 +246,13 @@ void Apps::proveNext()
     if (batch.empty()) {
         scheduleSearch();
     } else {
-        m_proving = prove(batch);
-        m_proving.then(this, [this](const Result<void> &) { proveNext(); });
+        m_proving = verifyCandidates(batch);
+        m_proving.then(this, [this](const Result<void> &) { verifyNextCandidates(); });
     }
-    publish();
+    publishInstallations();
 }
 
-Call<void> Apps::prove(const std::vector<AppCandidate> &candidates)
+Call<void> Apps::verifyCandidates(const std::vector<AppCandidate> &candidates)
 {
     std::set<QByteArray> keys;
     for (const AppCandidate &candidate : candidates)
@@ -277,7 +277,7 @@ Call<void> Apps::prove(const std::vector<AppCandidate> &candidates)
                     (candidate.samples.empty() || std::ranges::any_of(entries, proves)))
                     addInstallation(m_recognized, candidate.installation);
             }
-            publish();
+            publishInstallations();
             return answered<void>({});
         });
 }
@@ -316,9 +316,9 @@ std::vector<AppCandidate> Apps::candidatesAbove(const std::vector<QByteArray> &k
     return candidates;
 }
 
-Call<void> Apps::lookAt(const QByteArray &key)
+Call<void> Apps::recognizeAppsOnPath(const QByteArray &key)
 {
-    return prove(candidatesAbove({key}));
+    return verifyCandidates(candidatesAbove({key}));
 }
 
 AppReader &Apps::reader(const AppInstallation &installation)
@@ -376,7 +376,7 @@ Call<AppProblems> Apps::check(AppChanges changes)
             const AppKeys none{.unread = isEmpty ? KeyRanges() : KeyRange::prefix(one.root)};
             calls->push_back(isEmpty || calls->size() >= maxCheckedApps
                                  ? answered<SharedAnalysis>(AppAnalysis::of(one, none, {}))
-                                 : reader(one).current(checkTimeout));
+                                 : reader(one).requestCurrentAnalysis(checkTimeout));
         }
         return gathered(calls, this);
     };
@@ -398,7 +398,8 @@ Call<AppProblems> Apps::check(AppChanges changes)
         });
     };
     return chained<AppProblems>(
-        chained<Analyses>(chained<QList<AppInstallation>>(prove(candidates), this, analyze), this, read),
+        chained<Analyses>(chained<QList<AppInstallation>>(verifyCandidates(candidates), this, analyze), this,
+                          read),
         this, judge);
 }
 

@@ -46,7 +46,7 @@ public:
 
     /// Tries to recognize an app at each folder on the path of `key`, which the background search may have
     /// skipped. It reads a few values at most, and never fails. Afterwards, at() has the result.
-    [[nodiscard]] Call<void> lookAt(const QByteArray &key);
+    [[nodiscard]] Call<void> recognizeAppsOnPath(const QByteArray &key);
     /// From now on, searches also sample unlikely candidates, and read up to maxFolders values instead of
     /// maxValues. Call it for a query that reads all values anyway.
     void searchThoroughly();
@@ -69,12 +69,12 @@ private:
     explicit Apps(KeySpace &keys);
 
     void scheduleSearch();
-    void search();
+    void startSearch();
     bool searchNextFolder();
-    void proveNext();
+    void verifyNextCandidates();
     [[nodiscard]] std::vector<AppCandidate> candidatesAbove(const std::vector<QByteArray> &keys) const;
-    [[nodiscard]] Call<void> prove(const std::vector<AppCandidate> &candidates);
-    void publish();
+    [[nodiscard]] Call<void> verifyCandidates(const std::vector<AppCandidate> &candidates);
+    void publishInstallations();
 
     KeySpace &m_keys;
     AppDefinitions m_definitions;

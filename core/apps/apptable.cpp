@@ -144,7 +144,8 @@ private:
     {
         const Query &filter = m_source.filter;
         if (filter.kind() == Query::Kind::Empty ||
-            (filter.kind() == Query::Kind::Condition && m_source.analysis->holds(m_filter, *row.object)))
+            (filter.kind() == Query::Kind::Condition &&
+             m_source.analysis->matchesCondition(m_filter, *row.object)))
             return true;
         if (filter.kind() == Query::Kind::Condition && !filter.couldBeText())
             return false;
@@ -162,7 +163,7 @@ private:
                                  const AppObject &object)
     {
         for (const auto &[name, condition] : column.cases) {
-            if (analysis.holds(m_cases.at(&condition), object))
+            if (analysis.matchesCondition(m_cases.at(&condition), object))
                 return {name.toUtf8(), name};
         }
         AppCell cell;
@@ -170,7 +171,7 @@ private:
             column.cases.empty() ? evaluate(column.value, analysis, object) : std::vector<AppValue>();
         for (const AppValue &value : values) {
             const bool isFirst = &value == values.data();
-            const QByteArray text = masked(value, column, analysis, object);
+            const QByteArray text = maskedText(value, column, analysis, object);
             cell.text.append(isFirst ? "" : ", ").append(text);
             if (cell.shown.size() > TableCell::mostBytes)
                 continue;
@@ -191,8 +192,8 @@ private:
         return cell;
     }
 
-    [[nodiscard]] QByteArray masked(const AppValue &value, const AppColumn &column,
-                                    const AppAnalysis &analysis, const AppObject &object) const
+    [[nodiscard]] QByteArray maskedText(const AppValue &value, const AppColumn &column,
+                                        const AppAnalysis &analysis, const AppObject &object) const
     {
         const SecretRules *const secrets = m_source.rules.secrets().get();
         if (!secrets)

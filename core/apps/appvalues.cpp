@@ -29,55 +29,56 @@ public:
         switch (expression.kind) {
         case Kind::Field:
         case Kind::Value:
-            return field(expression.path);
+            return fieldValues(expression.path);
         case Kind::Number:
             return {{expression.text}};
         case Kind::Name:
             return {{m_object.id}};
         case Kind::Folder:
-            return {{folder().chopped(1).split('/').constLast()}};
+            return {{parentFolder().chopped(1).split('/').constLast()}};
         case Kind::Ttl:
             return {};
         case Kind::First:
-            return first(expression.arguments);
+            return firstNonEmpty(expression.arguments);
         case Kind::Sum:
         case Kind::Difference:
         case Kind::Max:
-            return calculated(expression);
+            return evaluateArithmetic(expression);
         case Kind::Other:
-            return withoutParts(other(expression));
+            return withoutParts(fieldOfOtherObject(expression));
         case Kind::Children:
-            return count(m_object.type->path.isFolder ? m_object.path : m_object.path + '/');
+            return countKeysBelow(m_object.type->path.isFolder ? m_object.path : m_object.path + '/');
         case Kind::Siblings:
-            return count(folder());
+            return countKeysBelow(parentFolder());
         case Kind::Users:
             return m_analysis.keys.unread.isEmpty() ? AppValues{{QByteArray::number(m_object.users.size())}}
                                                     : AppValues();
         default:
-            return converted(expression);
+            return evaluatePerValue(expression);
         }
     }
 
 private:
-    [[nodiscard]] QByteArray folder() const
+    [[nodiscard]] QByteArray parentFolder() const
     {
         return m_object.path.left(m_object.path.lastIndexOf('/', -2) + 1);
     }
 
-    [[nodiscard]] AppValues count(const QByteArray &prefix) const
+    [[nodiscard]] AppValues countKeysBelow(const QByteArray &prefix) const
     {
         if (!m_analysis.keys.unread.within(KeyRange::prefix(prefix)).isEmpty())
             return {};
         return {{QByteArray::number(m_analysis.keys.below(prefix).size())}};
     }
 
-    [[nodiscard]] AppValues field(const FieldPath &path) const
+    [[nodiscard]] AppValues fieldValues(const FieldPath &path) const
     {
         AppValues values;
         // A non-map value with computed fields was wrapped in a map. An empty path means the original value.
         const Datum &whole = m_object.value.datum;
         const bool isWrapped = path.isEmpty() && whole.kind == Datum::Kind::Map && !whole.text.empty();
-        collect({.part = isWrapped ? &whole.items[1] : &whole, .spot = {m_object.path}}, path, 0, values);
+        collectFieldValues({.part = isWrapped ? &whole.items[1] : &whole, .spot = {m_object.path}}, path, 0,
+                           values);
         const auto isComputed = [&path](const auto &one) { return one.first == path.value(0); };
         for (AppValue &value : values) {
             if (std::ranges::any_of(m_object.type->computed, isComputed))
@@ -88,12 +89,13 @@ private:
         return values;
     }
 
-    void collect(AppValue at, const FieldPath &path, qsizetype step, AppValues &values) const
+    void collectFieldValues(AppValue at, const FieldPath &path, qsizetype step, AppValues &values) const
     {
         const Datum &part = *at.part;
         const QByteArray name = path.value(step);
         const auto descend = [&](const Datum &item, const QByteArray &itemName, qsizetype nextStep) {
-            collect({{}, &item, {at.spot.key, at.spot.path + FieldPath{itemName}}}, path, nextStep, values);
+            collectFieldValues({{}, &item, {at.spot.key, at.spot.path + FieldPath{itemName}}}, path, nextStep,
+                               values);
         };
         if (part.kind == Datum::Kind::List) {
             bool isIndex = false;
@@ -114,7 +116,7 @@ private:
         }
     }
 
-    [[nodiscard]] AppValues first(const std::vector<AppExpression> &choices) const
+    [[nodiscard]] AppValues firstNonEmpty(const std::vector<AppExpression> &choices) const
     {
         for (const AppExpression &choice : choices) {
             if (AppValues values = of(choice); !values.empty())
@@ -124,7 +126,7 @@ private:
     }
 
     /// Evaluates sum(), difference() and max(). It uses doubles, so integers are exact up to 2^53.
-    [[nodiscard]] AppValues calculated(const AppExpression &expression) const
+    [[nodiscard]] AppValues evaluateArithmetic(const AppExpression &expression) const
     {
         std::optional<double> result;
         for (const AppExpression &argument : expression.arguments) {
@@ -147,14 +149,14 @@ private:
         return {{QByteArray::number(result.value_or(0), 'g', 16)}};
     }
 
-    [[nodiscard]] AppValues other(const AppExpression &expression) const
+    [[nodiscard]] AppValues fieldOfOtherObject(const AppExpression &expression) const
     {
         const AppObject *object = m_analysis.objectOf(m_analysis.installation.root + expression.text);
         for (const AppReference &reference : m_object.references) {
             if (!object && reference.field->name == expression.text && !reference.targets.empty())
                 object = &m_analysis.objects[reference.targets.front()];
         }
-        return object ? Evaluator(m_analysis, *object).field(expression.path) : AppValues();
+        return object ? Evaluator(m_analysis, *object).fieldValues(expression.path) : AppValues();
     }
 
     [[nodiscard]] static AppValues withoutParts(AppValues values)
@@ -165,7 +167,7 @@ private:
     }
 
     /// Evaluates same(), dns(), expiry() and names(), which apply to each value of their first argument.
-    [[nodiscard]] AppValues converted(const AppExpression &expression) const
+    [[nodiscard]] AppValues evaluatePerValue(const AppExpression &expression) const
     {
         AppValues results;
         QSet<QByteArray> others;
@@ -173,7 +175,8 @@ private:
              expression.kind == Kind::Same ? of(expression.arguments.back()) : AppValues())
             others += other.text;
         const AppExpression &argument = expression.arguments.front();
-        for (const AppValue &value : argument.kind == Kind::Other ? other(argument) : of(argument)) {
+        for (const AppValue &value :
+             argument.kind == Kind::Other ? fieldOfOtherObject(argument) : of(argument)) {
             if (expression.kind == Kind::Same) {
                 if (!others.isEmpty())
                     results.push_back({others.contains(value.text) ? "true" : "false"});

@@ -41,7 +41,7 @@ public:
         if (const auto &problem = m_yaml.problem(); problem && !error)
             fail({.line = problem->causeLine > 0 ? problem->causeLine : problem->line}, "invalid YAML: %1",
                  problem->words);
-        return error ? AppDefinition() : definition(root);
+        return error ? AppDefinition() : parseRoot(root);
     }
 
     std::optional<DefinitionError> error;
@@ -69,7 +69,7 @@ private:
                 break;
             Node item = readNode(*event, depth + 1);
             if (start.type == NodeType::Mapping) {
-                const QByteArray name = text(item);
+                const QByteArray name = parseText(item);
                 if (names.contains(name))
                     fail(item, "%1 appears twice", name);
                 names += name;
@@ -83,7 +83,7 @@ private:
         return node;
     }
 
-    QByteArray text(const Node &node)
+    QByteArray parseText(const Node &node)
     {
         if (node.type != NodeType::Scalar || node.text.isEmpty())
             fail(node, node.name.isEmpty() ? "expected a single value" : "%1 needs a single value",
@@ -91,7 +91,7 @@ private:
         return node.text;
     }
 
-    QString words(const Node &node) { return QString::fromUtf8(text(node)).simplified(); }
+    QString parseSentence(const Node &node) { return QString::fromUtf8(parseText(node)).simplified(); }
 
     const std::vector<Node> &members(const Node &node)
     {
@@ -101,49 +101,49 @@ private:
     }
 
     /// Returns the items of a list node. Any other node counts as a list of one item.
-    static std::span<const Node> list(const Node &node)
+    static std::span<const Node> itemsOf(const Node &node)
     {
         return node.type == NodeType::List ? std::span(node.items) : std::span(&node, 1);
     }
 
     /// Returns the index of the node's text in `choices`.
-    qsizetype choice(const Node &node, const QByteArrayList &choices)
+    qsizetype parseChoice(const Node &node, const QByteArrayList &choices)
     {
-        const qsizetype at = choices.indexOf(text(node));
+        const qsizetype at = choices.indexOf(parseText(node));
         if (at < 0)
             fail(node, "expected one of: %1", choices.join(", "));
         return std::max<qsizetype>(at, 0);
     }
 
-    bool flag(Node node)
+    bool parseBoolean(Node node)
     {
         node.text = node.text.toLower(); // YAML also allows True and TRUE
-        return choice(node, {"false", "true"}) == 1;
+        return parseChoice(node, {"false", "true"}) == 1;
     }
 
-    double number(const Node &node)
+    double parseNumber(const Node &node)
     {
         bool isNumber = false;
-        const double value = text(node).toDouble(&isNumber);
+        const double value = parseText(node).toDouble(&isNumber);
         if (!isNumber)
             fail(node, "%1 needs a number", node.name);
         return value;
     }
 
-    QRegularExpression expression(const Node &node)
+    QRegularExpression parseRegularExpression(const Node &node)
     {
         // Replace a final `$` by `\z`, as `$` accepts a trailing line feed, the most common typo in values.
         QRegularExpression compiled(
-            QString::fromUtf8(text(node))
+            QString::fromUtf8(parseText(node))
                 .replace(QRegularExpression(QStringLiteral(R"((?<!\\)\$\z)")), QStringLiteral("\\z")));
         if (!compiled.isValid())
             fail(node, "invalid regular expression: %1", compiled.errorString().toUtf8());
         return compiled;
     }
 
-    Query condition(const Node &node)
+    Query parseCondition(const Node &node)
     {
-        Query query({.pattern = {QString::fromUtf8(text(node))}});
+        Query query({.pattern = {QString::fromUtf8(parseText(node))}});
         if (query.kind() != Query::Kind::Condition || query.mistake())
             fail(node, "not a valid condition: %1", node.text);
         else if (query.uses(QuerySubject::Kind::Problem) || query.uses(QuerySubject::Kind::TimeToLive))
@@ -151,17 +151,17 @@ private:
         return query;
     }
 
-    AppPattern pattern(const Node &node)
+    AppPattern parsePattern(const Node &node)
     {
-        const std::optional<AppPattern> parsed = AppPattern::parse(text(node));
+        const std::optional<AppPattern> parsed = AppPattern::parse(parseText(node));
         if (!parsed)
             fail(node, "not a valid path below the app's folder: %1", node.text);
         return parsed.value_or(AppPattern());
     }
 
-    AppExpression computed(const Node &node)
+    AppExpression parseExpression(const Node &node)
     {
-        const auto parsed = AppExpression::parse(text(node));
+        const auto parsed = AppExpression::parse(parseText(node));
         if (const auto *const reason = std::get_if<QString>(&parsed)) {
             fail(node, "%1", reason->toUtf8());
             return {};
@@ -169,10 +169,10 @@ private:
         return std::get<AppExpression>(parsed);
     }
 
-    void unknown(const Node &node) { fail(node, "unknown setting: %1", node.name); }
+    void failOnUnknownSetting(const Node &node) { fail(node, "unknown setting: %1", node.name); }
 
     /// Returns the field at a dotted path such as "a.b". Missing fields on the path are created.
-    AppField &fieldAt(AppField &parent, const Node &node, const QByteArray &path)
+    AppField &findOrCreateField(AppField &parent, const Node &node, const QByteArray &path)
     {
         AppField *field = &parent;
         const QByteArrayList names = path.split('.');
@@ -186,31 +186,31 @@ private:
         return *field;
     }
 
-    unsigned types(const Node &node)
+    unsigned parseTypes(const Node &node)
     {
         unsigned types = 0;
-        for (const Node &name : list(node))
-            types |= 1U << choice(name, {AppField::typeNames.begin(), AppField::typeNames.end()});
+        for (const Node &name : itemsOf(node))
+            types |= 1U << parseChoice(name, {AppField::typeNames.begin(), AppField::typeNames.end()});
         return types;
     }
 
-    AppField::Reference reference(const Node &node)
+    AppField::Reference parseReference(const Node &node)
     {
         AppField::Reference reference;
         if (node.type == NodeType::Scalar)
-            reference.target = text(node);
+            reference.target = parseText(node);
         for (const Node &item : node.type == NodeType::Scalar ? node.items : members(node)) {
             if (item.name == "to")
-                reference.target = text(item);
+                reference.target = parseText(item);
             else if (item.name == "extract")
-                reference.extract = expression(item);
+                reference.extract = parseRegularExpression(item);
             else if (item.name == "missing")
                 reference.missing =
-                    AppField::Reference::Missing(choice(item, {"report", "on-write", "ignore"}));
+                    AppField::Reference::Missing(parseChoice(item, {"report", "on-write", "ignore"}));
             else if (item.name == "by")
-                reference.isByName = choice(item, {"value", "name"}) == 1;
+                reference.isByName = parseChoice(item, {"value", "name"}) == 1;
             else
-                unknown(item);
+                failOnUnknownSetting(item);
         }
         if (reference.extract && reference.extract->captureCount() == 0)
             fail(node, "\"extract\" needs parentheses around the name");
@@ -218,75 +218,75 @@ private:
         return reference;
     }
 
-    void fieldSetting(AppField &field, const Node &item)
+    void parseFieldSetting(AppField &field, const Node &item)
     {
         if (item.name == "type") {
-            field.types = types(item);
+            field.types = parseTypes(item);
         } else if (item.name == "required") {
-            field.isRequired = flag(item);
+            field.isRequired = parseBoolean(item);
         } else if (item.name == "closed") {
-            field.isClosed = flag(item);
+            field.isClosed = parseBoolean(item);
         } else if (item.name == "allowed") {
-            for (const Node &value : list(item))
-                field.allowed += text(value);
+            for (const Node &value : itemsOf(item))
+                field.allowed += parseText(value);
         } else if (item.name == "min" || item.name == "max") {
-            (item.name == "min" ? field.min : field.max) = number(item);
+            (item.name == "min" ? field.min : field.max) = parseNumber(item);
         } else if (item.name == "pattern") {
-            field.pattern = expression(item);
+            field.pattern = parseRegularExpression(item);
         } else if (item.name == "message" || item.name == "effect") {
-            (item.name == "message" ? field.message : field.effect) = words(item);
+            (item.name == "message" ? field.message : field.effect) = parseSentence(item);
         } else if (item.name == "refers") {
-            field.reference = reference(item);
+            field.reference = parseReference(item);
         } else if (item.name == "known") {
-            for (const Node &name : list(item))
-                fieldAt(field, name, text(name));
+            for (const Node &name : itemsOf(item))
+                findOrCreateField(field, name, parseText(name));
         } else if (item.name == "fields") {
             for (const Node &member : members(item))
-                fieldSettings(fieldAt(field, member, member.name), member);
+                parseFieldSettings(findOrCreateField(field, member, member.name), member);
         } else {
-            unknown(item);
+            failOnUnknownSetting(item);
         }
     }
 
-    void fieldSettings(AppField &field, const Node &node)
+    void parseFieldSettings(AppField &field, const Node &node)
     {
         if (node.type != NodeType::Mapping) {
-            field.types = types(node);
+            field.types = parseTypes(node);
             return;
         }
         for (const Node &item : node.items)
-            fieldSetting(field, item);
+            parseFieldSetting(field, item);
     }
 
-    AppRule rule(const Node &node)
+    AppRule parseRule(const Node &node)
     {
         AppRule rule;
         for (const Node &item : members(node)) {
             if (item.name == "when")
-                rule.when = condition(item);
+                rule.when = parseCondition(item);
             else if (item.name == "field")
-                rule.field = text(item).split('.');
+                rule.field = parseText(item).split('.');
             else if (item.name == "message" || item.name == "effect")
-                (item.name == "message" ? rule.message : rule.effect) = words(item);
+                (item.name == "message" ? rule.message : rule.effect) = parseSentence(item);
             else
-                unknown(item);
+                failOnUnknownSetting(item);
         }
         if (rule.when.kind() == Query::Kind::Empty || rule.message.isEmpty())
             fail(node, "a rule needs \"when\" and \"message\"");
         return rule;
     }
 
-    AppColumn column(const Node &node)
+    AppColumn parseColumn(const Node &node)
     {
         AppColumn column{QString::fromUtf8(node.name)};
         if (node.type != NodeType::Mapping)
-            column.value = computed(node);
+            column.value = parseExpression(node);
         for (const Node &item : node.items)
-            column.cases.emplace_back(QString::fromUtf8(item.name), condition(item));
+            column.cases.emplace_back(QString::fromUtf8(item.name), parseCondition(item));
         return column;
     }
 
-    void typeSetting(AppObjectType &type, const Node &item)
+    void parseTypeSetting(AppObjectType &type, const Node &item)
     {
         static const QHash<QByteArray, QString AppObjectType::*> texts = {
             {"title", &AppObjectType::title},
@@ -299,58 +299,58 @@ private:
         static const QByteArrayList formats = {"json", "yaml",       "toml", "xml",
                                                "ini",  "properties", "env",  "text"};
         if (texts.contains(item.name)) {
-            type.*texts[item.name] = words(item);
+            type.*texts[item.name] = parseSentence(item);
         } else if (item.name == "path") {
-            type.path = pattern(item);
+            type.path = parsePattern(item);
         } else if (item.name == "format") {
-            type.format = formats[choice(item, formats)];
+            type.format = formats[parseChoice(item, formats)];
         } else if (item.name == "role") {
-            type.role = AppObjectType::Role(1 + choice(item, {"leader", "instance"}));
+            type.role = AppObjectType::Role(1 + parseChoice(item, {"leader", "instance"}));
         } else if (item.name == "names") {
-            type.hasDnsNames = choice(item, {"plain", "dns"}) == 1;
+            type.hasDnsNames = parseChoice(item, {"plain", "dns"}) == 1;
         } else if (item.name == "compute") {
             for (const Node &value : members(item))
-                type.computed.emplace_back(value.name, computed(value));
+                type.computed.emplace_back(value.name, parseExpression(value));
         } else if (item.name == "rules") {
-            for (const Node &one : list(item))
-                type.rules.push_back(rule(one));
+            for (const Node &one : itemsOf(item))
+                type.rules.push_back(parseRule(one));
         } else if (item.name == "columns") {
             for (const Node &one : members(item))
-                type.columns.push_back(column(one));
+                type.columns.push_back(parseColumn(one));
         } else if (item.name == "secrets") {
-            for (const Node &path : list(item))
-                type.secrets += path.text == "@value" ? FieldPath() : text(path).split('.');
+            for (const Node &path : itemsOf(item))
+                type.secrets += path.text == "@value" ? FieldPath() : parseText(path).split('.');
         } else {
-            fieldSetting(type.value, item);
+            parseFieldSetting(type.value, item);
         }
     }
 
-    AppObjectType objectType(const Node &node)
+    AppObjectType parseObjectType(const Node &node)
     {
         AppObjectType type{
             .id = node.name, .title = QString::fromUtf8(node.name), .noun = QString::fromUtf8(node.name)};
         for (const Node &item : members(node))
-            typeSetting(type, item);
+            parseTypeSetting(type, item);
         if (type.path.segments.isEmpty())
             fail(node, "%1 needs a \"path\"", node.name);
         return type;
     }
 
-    AppShape shape(const Node &node)
+    AppShape parseShape(const Node &node)
     {
         AppShape shape;
         for (const Node &item : members(node)) {
             if (item.name == "prefix") {
-                shape.prefix = text(item).endsWith('/') ? item.text : item.text + '/';
+                shape.prefix = parseText(item).endsWith('/') ? item.text : item.text + '/';
             } else if (item.name == "folder") {
-                shape.folder = text(item);
+                shape.folder = parseText(item);
             } else if (item.name == "keys") {
-                for (const Node &key : list(item))
-                    shape.keys.push_back(pattern(key));
+                for (const Node &key : itemsOf(item))
+                    shape.keys.push_back(parsePattern(key));
             } else if (item.name == "where") {
-                shape.where = condition(item);
+                shape.where = parseCondition(item);
             } else {
-                unknown(item);
+                failOnUnknownSetting(item);
             }
         }
         if (shape.keys.empty() && (shape.where || shape.prefix.isEmpty()))
@@ -358,29 +358,29 @@ private:
         return shape;
     }
 
-    AppDefinition definition(const Node &root)
+    AppDefinition parseRoot(const Node &root)
     {
         // Check the version first: for a newer file, that is a clearer error than "unknown setting".
         const auto version = std::ranges::find(members(root), QByteArray("version"), &Node::name);
         if (version == root.items.end())
             fail(root, "\"version: 1\" is missing");
-        else if (text(*version) != "1")
+        else if (parseText(*version) != "1")
             fail(*version, "this program reads version 1, not %1", version->text);
 
         AppDefinition definition;
         for (const Node &item : root.items) {
             if (item.name == "name") {
-                definition.name = words(item);
+                definition.name = parseSentence(item);
             } else if (item.name == "ignore-case") {
-                definition.ignoresCase = flag(item);
+                definition.ignoresCase = parseBoolean(item);
             } else if (item.name == "recognize") {
-                for (const Node &one : list(item))
-                    definition.shapes.push_back(shape(one));
+                for (const Node &one : itemsOf(item))
+                    definition.shapes.push_back(parseShape(one));
             } else if (item.name == "objects") {
                 for (const Node &one : members(item))
-                    definition.types.push_back(objectType(one));
+                    definition.types.push_back(parseObjectType(one));
             } else if (item.name != "version") {
-                unknown(item);
+                failOnUnknownSetting(item);
             }
         }
         if (definition.name.isEmpty() || definition.shapes.empty() || definition.types.empty())

@@ -107,7 +107,7 @@ public:
 
     /// Makes CreateProcess() start the child inside the job. If the child were assigned afterwards, a crash
     /// of this program in between would leave it running.
-    void prepare(QProcess::CreateProcessArguments &arguments)
+    void addToStartArguments(QProcess::CreateProcessArguments &arguments)
     {
         arguments.flags |= CREATE_NO_WINDOW;
         if (!m_isReady) {
@@ -120,7 +120,7 @@ public:
         arguments.flags |= EXTENDED_STARTUPINFO_PRESENT;
     }
 
-    bool holds(HANDLE process) const
+    bool containsProcess(HANDLE process) const
     {
         BOOL isInside = FALSE;
         return m_job && process && ::IsProcessInJob(process, m_job, &isInside) && isInside;
@@ -133,7 +133,7 @@ public:
         QSet<qint64> killed;
         for (int round = 0; round < 10; ++round) {
             Members members;
-            if (!list(members))
+            if (!listMembers(members))
                 break;
             const qsizetype before = killed.size();
             for (const auto &[id, member] : members) {
@@ -166,7 +166,7 @@ private:
         return ::SetInformationJobObject(m_job, JobObjectExtendedLimitInformation, &limits, sizeof limits);
     }
 
-    bool list(Members &members) const
+    bool listMembers(Members &members) const
     {
         struct
         {
@@ -179,7 +179,7 @@ private:
             return false;
         for (DWORD i = 0; i < found.listed; ++i) {
             ProcessHandle handle = openProcess(qint64(found.ids[i]), PROCESS_TERMINATE);
-            if (!holds(handle.get())) // the process has ended, and its id may have been reused
+            if (!containsProcess(handle.get())) // the process has ended, and its id may have been reused
                 continue;
             Member &member = members[qint64(found.ids[i])];
             member.parent = qint64(basicsOf(handle.get()).InheritedFromUniqueProcessId);
@@ -215,7 +215,7 @@ void dieWithThisProgram(QProcess &process)
          before = process.createProcessArgumentsModifier()](QProcess::CreateProcessArguments *arguments) {
             if (before)
                 before(arguments);
-            job->prepare(*arguments);
+            job->addToStartArguments(*arguments);
         });
 }
 
@@ -229,7 +229,7 @@ void killWithDescendants(QProcess &process)
 bool isChildOrDescendant(const QProcess &process, qint64 id)
 {
     const ChildJob *const job = ChildJob::of(process);
-    return job && job->holds(openProcess(id).get());
+    return job && job->containsProcess(openProcess(id).get());
 }
 
 QStringList argumentsOfParent(qint64 id)

@@ -22,7 +22,7 @@ public:
     /// Lists a job without owning it. `target` is the key space that the job writes to.
     void add(Job &job, const QObject *target);
     /// Lists and owns the job. Call deleteLater() on it when its outcome is no longer shown.
-    template<class T> T *adopt(std::unique_ptr<T> job, const QObject *target = nullptr)
+    template<class T> T *addOwned(std::unique_ptr<T> job, const QObject *target = nullptr)
     {
         job->setParent(this);
         add(*job, target);
@@ -31,7 +31,7 @@ public:
     /// Lists `call` as a job until it finishes. Cancelling the returned call does not stop the request.
     template<class T> [[nodiscard]] Call<T> run(Job::Type type, Call<T> call, const QObject *target = nullptr)
     {
-        Job *const job = adopt(std::unique_ptr<Job>(new Job(type, Job::State::Running)), target);
+        Job *const job = addOwned(std::unique_ptr<Job>(new Job(type, Job::State::Running)), target);
         const Promise<T> promise;
         letFinish(std::move(call), job, [job, promise](const Result<T> &result) {
             job->setState(result ? Job::State::Finished : Job::State::Failed);

@@ -31,14 +31,14 @@ Result<void> StoredFile::write(const QString &path, const QByteArray &bytes)
     return WholeFile(path, WholeFile::Rights::Owner).write(bytes);
 }
 
-FileClaim::Outcome StoredFile::claim()
+FileClaim::Outcome StoredFile::acquireWriteLock()
 {
     const auto guard = lock();
     (void)makeOwnerOnlyFolder(QFileInfo(m_path).path()); // if this fails, the result is Impossible
     return m_claim.take();
 }
 
-void StoredFile::release()
+void StoredFile::releaseWriteLock()
 {
     const auto guard = lock();
     m_claim.giveBack();
@@ -49,7 +49,7 @@ Result<void> StoredFile::save(quint64 version, const std::function<Result<void>(
     const auto guard = lock();
     if (m_hasConsent && version > m_saved) {
         m_saved = version;
-        m_lastResult = claim() == FileClaim::Outcome::Ours
+        m_lastResult = acquireWriteLock() == FileClaim::Outcome::Ours
                            ? writeFile()
                            : Error::local(QStringLiteral("the file cannot be created or locked"));
     }

@@ -42,8 +42,8 @@ public:
     /// Locks this object's mutex across several calls, such as acquireWriteLock() and a read.
     [[nodiscard]] std::unique_lock<std::recursive_mutex> lock() { return std::unique_lock(m_mutex); }
     /// Creates the folder, and takes the lock file that keeps other writers out.
-    [[nodiscard]] FileClaim::Outcome claim();
-    void release();
+    [[nodiscard]] FileClaim::Outcome acquireWriteLock();
+    void releaseWriteLock();
 
     /// Returns the number for save(). Get it when queueing the save, as workers may run out of order. No I/O.
     [[nodiscard]] quint64 nextVersion() { return ++m_requested; }

@@ -17,8 +17,8 @@ const EndpointProbe *ClusterAnswers::probeAt(const QUrl &address) const
     return found == probes.end() ? nullptr : &found->second;
 }
 
-void ClusterAnswers::compareMembersAt(const QUrl &address, quint64 former, quint64 now,
-                                      const ClusterState &state)
+void ClusterAnswers::detectLoadBalancer(const QUrl &address, quint64 former, quint64 now,
+                                        const ClusterState &state)
 {
     if (former != now && state.find(former) && state.find(now))
         balanced += address;

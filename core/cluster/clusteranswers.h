@@ -130,7 +130,7 @@ struct ClusterAnswers
 
     [[nodiscard]] const EndpointProbe *probeAt(const QUrl &address) const;
     /// Counts the address as balanced if `former` and `now` are two different members of the cluster.
-    void compareMembersAt(const QUrl &address, quint64 former, quint64 now, const ClusterState &state);
+    void detectLoadBalancer(const QUrl &address, quint64 former, quint64 now, const ClusterState &state);
     /// Whether the address leads to several members, as a load balancer does. If such an address stops
     /// answering, no member is blamed.
     [[nodiscard]] bool isShared(const QUrl &address, const ClusterState &state,

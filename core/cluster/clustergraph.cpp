@@ -47,7 +47,7 @@ ClusterGraph::ClusterGraph(std::vector<Node> nodes, const std::vector<Observatio
         }
         m_isLeaderInDoubt = lastRead <= lastSilence + Symptom::patience;
     }
-    spreadDownNodes();
+    markLinksOfDownNodes();
 }
 
 std::optional<size_t> ClusterGraph::indexOf(quint64 id) const
@@ -177,7 +177,7 @@ bool ClusterGraph::canLeaderHaveQuorum() const
     return possible > std::ranges::count(m_nodes, true, &Node::votes) / 2;
 }
 
-void ClusterGraph::spreadDownNodes()
+void ClusterGraph::markLinksOfDownNodes()
 {
     for (Link &link : m_links) {
         if (stateOf(link.ends.first) == State::Down || stateOf(link.ends.second) == State::Down)

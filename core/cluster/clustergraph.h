@@ -106,7 +106,7 @@ private:
     void deriveLinks(const std::vector<Observation> &observations, const std::vector<Contact> &contacts);
     void deriveNodes(const std::vector<Contact> &contacts);
     [[nodiscard]] bool canLeaderHaveQuorum() const;
-    void spreadDownNodes();
+    void markLinksOfDownNodes();
 
     std::vector<Node> m_nodes;
     std::vector<Link> m_links;

@@ -79,9 +79,9 @@ void ClusterMonitor::setWatched(bool isWatched)
 void ClusterMonitor::refresh()
 {
     m_authenticationAskedAt.reset();
-    m_handshakes.expire();
+    m_handshakes.markAllDue();
     list();
-    m_status.askAll();
+    m_status.pollAddresses();
 }
 
 void ClusterMonitor::confirm()
@@ -112,11 +112,11 @@ void ClusterMonitor::tick()
     if (m_isWatched) {
         if (number % 2 == 0)
             list();
-        m_status.askAll();
+        m_status.pollAddresses();
     } else if (records || isInDoubt()) {
         askSparingly();
     } else {
-        m_status.askNew();
+        m_status.pollNewAddresses();
         if (std::ranges::none_of(m_answers.probes, [](const auto &one) { return one.second.isAsking; }))
             return;
     }
@@ -144,7 +144,7 @@ void ClusterMonitor::askSparingly()
 {
     const bool isListStale = m_state.listError ? m_state.listError->mayPass()
                                                : !m_state.isListed || membershipMark() != m_listedMark;
-    m_status.askAll();
+    m_status.pollAddresses();
     if (!m_state.isProxy && (isListStale || isInDoubt()))
         list();
     if (m_state.isStatusRefused())
@@ -155,7 +155,7 @@ bool ClusterMonitor::isInDoubt() const
 {
     return m_state.isLinkInDoubt() ||
            std::ranges::any_of(m_state.members,
-                               [](const MemberState &one) { return one.evidence.isInDoubt(); }) ||
+                               [](const MemberState &one) { return one.evidence.hasUnconfirmedSymptom(); }) ||
            std::ranges::any_of(m_answers.probes, [](const auto &one) {
                const EndpointProbe &probe = one.second;
                return probe.unlisted.isSuspected() || probe.twin.isSuspected() ||
@@ -230,9 +230,9 @@ void ClusterMonitor::applyList(std::vector<Member> members)
         return concludeSoon();
     if (!setListedMembers(m_state, std::move(members)))
         return;
-    m_metrics.forgetDropped();
+    m_metrics.markDroppedMetricsDue();
     locateMembers(m_state, m_answers, m_sources.routes(), steadyNow());
-    m_status.askNew();
+    m_status.pollNewAddresses();
     conclude();
 }
 

@@ -212,7 +212,7 @@ quint64 addScrapedMetrics(ClusterState &state, ClusterAnswers &answers, const QU
     if (scrape.memberId != 0) {
         const auto probe = answers.probes.find(address);
         if (probe != answers.probes.end()) // a balancer may send status and metrics to different members
-            answers.compareMembersAt(address, probe->second.memberId, scrape.memberId, state);
+            answers.detectLoadBalancer(address, probe->second.memberId, scrape.memberId, state);
         if (probe != answers.probes.end() && probe->second.error) {
             probe->second.peerCount = metrics->activePeerCount();
             probe->second.memberId = scrape.memberId;
@@ -229,7 +229,7 @@ quint64 addScrapedMetrics(ClusterState &state, ClusterAnswers &answers, const QU
                              .detail = QStringLiteral("the metrics are of no member of this cluster")};
     } else {
         owner->takeMetrics(std::move(*metrics), now);
-        notePeerLosses(state, *owner);
+        recordPeerOutages(state, *owner);
         return owner->member.id;
     }
     return 0;

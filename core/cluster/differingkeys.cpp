@@ -69,7 +69,7 @@ int DifferingKey::majority() const
     return -1;
 }
 
-bool DifferingKey::isOdd(size_t member) const
+bool DifferingKey::isOutlier(size_t member) const
 {
     const int usual = majority();
     return usual >= 0 && members[member].variant >= 0 && members[member].variant != usual;

@@ -38,7 +38,7 @@ struct DifferingKey
     /// The KeyOnMember::variant of more than half of all voters, counting unread voters too; -1 = none.
     [[nodiscard]] int majority() const;
     /// Whether there is a majority, and this member is known to differ from it.
-    [[nodiscard]] bool isOdd(size_t member) const;
+    [[nodiscard]] bool isOutlier(size_t member) const;
 };
 
 struct ComparedMember

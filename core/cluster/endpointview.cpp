@@ -14,7 +14,7 @@ const Member *listedMember(const EndpointView &view, quint64 id)
 }
 
 /// Whether `view` has a leader, and lists itself but not `other`. Without a leader, its list may just be old.
-bool leadsWithout(const EndpointView &view, const EndpointView &other)
+bool hasLeaderAndExcludes(const EndpointView &view, const EndpointView &other)
 {
     return view.status.leaderId != 0 && listedMember(view, view.status.memberId) &&
            !listedMember(view, other.status.memberId);
@@ -34,7 +34,7 @@ bool areDifferentClusters(const EndpointView &one, const EndpointView &other)
         return first && second && (first->name != second->name || first->clientUrls != second->clientUrls);
     }
     return one.status.leaderId != other.status.leaderId &&
-           (leadsWithout(one, other) || leadsWithout(other, one));
+           (hasLeaderAndExcludes(one, other) || hasLeaderAndExcludes(other, one));
 }
 
 } // namespace etcdscope

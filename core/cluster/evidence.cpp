@@ -81,7 +81,7 @@ void checkRevision(const ClusterState &state, MemberState &one)
     evidence.divergence =
         std::clamp(evidence.divergence + (isOddOneOut(state, one) ? weight : -weight), 0, certain);
     if (evidence.divergence == 0)
-        return evidence.diverged.note(false, one.answeredAt);
+        return evidence.diverged.recordPresence(false, one.answeredAt);
     evidence.diverged.since = one.answeredAt;
     evidence.diverged.isConfirmed |= evidence.divergence == certain;
 }
@@ -93,8 +93,8 @@ void checkReplication(MemberState &one, qint64 committed)
     const bool isFirst = evidence.applied == 0;
     const bool isStalled = applied < committed && (isFirst || applied == evidence.applied);
     if (isStalled && applied < evidence.committed)
-        evidence.stalled.note(true, evidence.readingAt);
-    evidence.stalled.note(isStalled, one.answeredAt);
+        evidence.stalled.recordPresence(true, evidence.readingAt);
+    evidence.stalled.recordPresence(isStalled, one.answeredAt);
     evidence.applied = applied;
     evidence.revision = revisionOf(one);
     evidence.committed = committed;
@@ -114,7 +114,7 @@ bool followsLeader(const ClusterState &state, const MemberState &one)
 
 } // namespace
 
-void Symptom::note(bool isPresent, qint64 time)
+void Symptom::recordPresence(bool isPresent, qint64 time)
 {
     if (!isPresent)
         *this = {.absentAt = time};
@@ -191,7 +191,7 @@ double WatcherTrend::growth() const
     return grewAt - since >= 10 * DiskTrend::window() && highest >= 1.5 * first ? highest - first : 0;
 }
 
-bool MemberEvidence::isInDoubt() const
+bool MemberEvidence::hasUnconfirmedSymptom() const
 {
     return failingReads.isSuspected() || otherList.isSuspected() || otherLeader.isSuspected() ||
            stalled.isSuspected() || diverged.isSuspected();
@@ -219,7 +219,8 @@ void compareMembers(ClusterState &state)
             one.evidence = {};
         if (!isNew(one))
             continue;
-        one.evidence.otherLeader.note(state.leaderId != 0 && !followsLeader(state, one), one.answeredAt);
+        one.evidence.otherLeader.recordPresence(state.leaderId != 0 && !followsLeader(state, one),
+                                                one.answeredAt);
         if (one.answers() && one.appliedIndex() > 0)
             checkReplication(one, committed);
         else

@@ -19,7 +19,7 @@ struct Symptom
     qint64 since = 0;    ///< when it appeared; 0 = it is not present
     bool isConfirmed = false;
 
-    void note(bool isPresent, qint64 time);
+    void recordPresence(bool isPresent, qint64 time);
     [[nodiscard]] bool isSuspected() const { return since != 0 && !isConfirmed; }
 };
 
@@ -76,7 +76,7 @@ struct MemberEvidence
     int divergence = 0;   ///< rises with each reading that conflicts with other members, and else falls
 
     /// Whether a symptom is present but not confirmed yet, so that further readings are needed.
-    [[nodiscard]] bool isInDoubt() const;
+    [[nodiscard]] bool hasUnconfirmedSymptom() const;
 };
 
 /// Compares each member that has a new status with the others, and updates its evidence.

@@ -53,7 +53,7 @@ public:
         const double left = std::max(quota - m_points.back().inUse, 0.0) / rate;
         const std::optional<double> next = nextCompaction();
         if (next && left > *next) {
-            const double kept = std::min(keptRate(), rate);
+            const double kept = std::min(netGrowthRate(), rate);
             if (kept <= 0)
                 return std::nullopt;
             return QuotaForecast{.bytesPerSecond = kept, .secondsLeft = *next + (left - *next) * rate / kept};
@@ -158,7 +158,7 @@ private:
 
     /// The growth per second that remains after compactions. It is the lower rate of the last two periods
     /// between compactions, because one of them may have had a burst.
-    [[nodiscard]] double keptRate() const
+    [[nodiscard]] double netGrowthRate() const
     {
         const auto before = [this](size_t i) {
             return (m_troughs[i].inUse - m_troughs[i - 1].inUse) /

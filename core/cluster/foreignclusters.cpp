@@ -28,7 +28,7 @@ void findTwins(ClusterAnswers &answers, const SessionRoutes &routes)
                 highest = std::max(highest, other.status->raftIndex);
         }
         probe.twinIndex = probe.twin.since != 0 ? std::min(probe.twinIndex, highest) : highest;
-        probe.twin.note(probe.status->raftIndex < probe.twinIndex, probe.answeredAt);
+        probe.twin.recordPresence(probe.status->raftIndex < probe.twinIndex, probe.answeredAt);
     }
 }
 
@@ -95,8 +95,9 @@ QUrl markForeignEndpoints(const ClusterState &state, ClusterAnswers &answers, co
                                 scrape->second.memberId == probe.memberId && probe.error &&
                                 probe.error->kind == ErrorKind::Timeout;
         const bool isThere = probe.answers() || probe.isRefused() || hasMetrics;
-        probe.unlisted.note(isThere && state.isListed && probe.memberId != 0 && !state.find(probe.memberId),
-                            hasMetrics ? now : probe.answeredAt);
+        probe.unlisted.recordPresence(isThere && state.isListed && probe.memberId != 0 &&
+                                          !state.find(probe.memberId),
+                                      hasMetrics ? now : probe.answeredAt);
         // A member that starts afresh with the same peer URL gets the same member ID. If it denies the status
         // request, only the cluster ID that the session saw at login shows that it is foreign.
         const bool isOtherAtLogin = probe.isRefused() && routes.foreignId(address) != 0;

@@ -31,7 +31,7 @@ void HandshakeChecks::check(const QSet<QUrl> &addresses)
     }
 }
 
-void HandshakeChecks::expire()
+void HandshakeChecks::markAllDue()
 {
     for (auto &[address, one] : m_checks)
         one.dueAt = 0;

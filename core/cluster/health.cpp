@@ -25,7 +25,7 @@ bool makesUnhealthy(const ClusterFinding &finding)
 }
 
 /// Whether this member answers, but cannot give the evidence for this check however long we wait.
-bool isGap(Health::Kind kind, const MemberState &one)
+bool cannotGiveEvidence(Health::Kind kind, const MemberState &one)
 {
     using enum Health::Kind;
     if (!one.answers())
@@ -49,7 +49,7 @@ void countCoverage(Health &health, const ClusterState &state)
                 (check.kind == Health::Kind::Hashes && !state.hashes.isRequired))
                 continue;
             isWhole = false;
-            if (isGap(check.kind, one))
+            if (cannotGiveEvidence(check.kind, one))
                 gaps.insert(check.kind);
             else
                 isCovered = false;
@@ -85,7 +85,7 @@ bool isApplicable(Health::Kind kind, const ClusterState &state, const MemberStat
 }
 
 /// Returns when this running member last gave evidence that it passes the check; 0 = never.
-qint64 provenAt(Health::Kind kind, const ClusterState &state, const MemberState &one)
+qint64 lastPassedAt(Health::Kind kind, const ClusterState &state, const MemberState &one)
 {
     using enum Health::Kind;
     const qint64 statusAt = one.answers() ? one.answeredAt : 0;
@@ -149,7 +149,7 @@ Health::Check runCheck(Health::Kind kind, const ClusterState &state,
     Health::Check check{kind, state.isListed ? NotApplicable : NotChecked};
     for (const MemberState &one : state.members) {
         const bool applies = isApplicable(kind, state, one);
-        qint64 time = applies && one.isKnownToRun() ? provenAt(kind, state, one) : 0;
+        qint64 time = applies && one.isKnownToRun() ? lastPassedAt(kind, state, one) : 0;
         if (const StrayEndpoint *const stray = state.strayOf(one.member.id);
             stray && kind == Health::Kind::Reachable)
             time = stray->time;

@@ -27,7 +27,8 @@ constexpr qint64 maxPageKeys = 10'000;
 constexpr qint64 firstPageKeys = 32;
 
 /// Returns an error if the answer is incomplete, or comes from another member than `memberId`.
-std::optional<Error> faultOfAnswer(Listing &listing, const ListQuery &query, quint64 memberId, bool hasMore)
+std::optional<Error> errorInMemberAnswer(Listing &listing, const ListQuery &query, quint64 memberId,
+                                         bool hasMore)
 {
     const auto fault = [](const QString &detail) {
         return Error{.kind = ErrorKind::Protocol, .fate = RequestFate::Answered, .detail = detail};
@@ -76,7 +77,7 @@ MemberDiff::MemberDiff(KeyStore &store, Plan plan)
     m_pause.setSingleShot(true);
     m_pause.callOnTimeout(this, [this] {
         if (!m_rest.isEmpty())
-            return askRevisions({}, revisionAttempts);
+            return requestRevisions({}, revisionAttempts);
         m_result.error = Error{.kind = ErrorKind::PermissionDenied};
         end(State::Failed);
     });
@@ -126,7 +127,7 @@ Call<ListedPage> MemberDiff::read(size_t member, ListQuery query)
         listing->deleteLater();
         const bool hasMore = isCut || listing->more();
         if (!error)
-            error = faultOfAnswer(*listing, query, id, hasMore);
+            error = errorInMemberAnswer(*listing, query, id, hasMore);
         if (error)
             return promise.finish(*error);
         promise.finish(ListedPage{std::exchange(listing->pending(), {}), listing->total(), hasMore,
@@ -163,7 +164,7 @@ void MemberDiff::readAll(const std::function<ListQuery(size_t)> &queryOf, std::f
     m_step = forEachCall(pages->size(), std::max<size_t>(pages->size(), 1), this, ask);
     m_step.then(this, [this, pages, then = std::move(then)](const Result<void> &asked) {
         if (!asked && ++m_compactions < maxCompactionsInARow)
-            return askRevisions({}, revisionAttempts);
+            return requestRevisions({}, revisionAttempts);
         if (!asked)
             m_result.error = asked.error();
         if (!asked || std::ranges::count_if(*pages, [](const auto &page) { return page.has_value(); }) < 2)
@@ -173,19 +174,20 @@ void MemberDiff::readAll(const std::function<ListQuery(size_t)> &queryOf, std::f
 }
 
 /// Gets each member's revision from a read, because not every user may request the status.
-void MemberDiff::askRevisions(Position target, int attemptsLeft)
+void MemberDiff::requestRevisions(Position target, int attemptsLeft)
 {
     const QByteArray first = m_rest.front().begin;
     ListQuery query{.range = KeyRange::single(first.isEmpty() ? QByteArray(1, '\0') : first),
                     .countOnly = true,
                     .deadline = revisionDeadline};
-    readAll([query = std::move(query)](size_t) { return query; },
-            [this, target, attemptsLeft](const Pages &pages) { takeRevisions(pages, target, attemptsLeft); });
+    readAll(
+        [query = std::move(query)](size_t) { return query; },
+        [this, target, attemptsLeft](const Pages &pages) { chooseRevisions(pages, target, attemptsLeft); });
 }
 
 /// Chooses the revision at which to read each member. It first waits briefly for all of them to reach
 /// `target`, the highest revision of the first attempt. In a busy cluster they do so in a moment.
-void MemberDiff::takeRevisions(const Pages &pages, Position target, int attemptsLeft)
+void MemberDiff::chooseRevisions(const Pages &pages, Position target, int attemptsLeft)
 {
     std::vector<Position> revisions;
     for (const std::optional<ListedPage> &page : pages) {
@@ -196,7 +198,8 @@ void MemberDiff::takeRevisions(const Pages &pages, Position target, int attempts
     target = target.isValid() ? std::min(target, highest) : highest;
     if (lowest < target && attemptsLeft > 1 && !m_usesOwnRevisions) {
         m_pause.disconnect(this);
-        m_pause.callOnTimeout(this, [this, target, attemptsLeft] { askRevisions(target, attemptsLeft - 1); });
+        m_pause.callOnTimeout(this,
+                              [this, target, attemptsLeft] { requestRevisions(target, attemptsLeft - 1); });
         return m_pause.start(revisionPause);
     }
     for (size_t i = 0; i < pages.size(); ++i) {
@@ -212,10 +215,10 @@ void MemberDiff::takeRevisions(const Pages &pages, Position target, int attempts
         if (m_result.compared == 0)
             m_result.at = lowest;
     }
-    askPages();
+    requestPages();
 }
 
-void MemberDiff::askPages()
+void MemberDiff::requestPages()
 {
     readAll(
         [this](size_t member) {
@@ -237,10 +240,10 @@ void MemberDiff::compare(Pages pages)
     }
     m_step = onWorker(
         this, [pages = std::make_shared<const Pages>(std::move(pages))] { return comparePages(*pages); },
-        [this](ComparedPages outcome) { take(std::move(outcome)); });
+        [this](ComparedPages outcome) { addComparedPages(std::move(outcome)); });
 }
 
-void MemberDiff::take(ComparedPages outcome)
+void MemberDiff::addComparedPages(ComparedPages outcome)
 {
     m_result.compared += outcome.compared;
     // Entries beyond the compared range are read again. A member that lacks many keys would waste most of
@@ -250,7 +253,7 @@ void MemberDiff::take(ComparedPages outcome)
     for (DifferingKey &found : outcome.keys) {
         ++m_result.count;
         for (size_t i = 0; i < found.members.size(); ++i)
-            m_result.members[i].oddKeys += found.isOdd(i);
+            m_result.members[i].oddKeys += found.isOutlier(i);
         if (m_result.keys.size() < DifferingKeys::maxKeys && m_keyBytes < DifferingKeys::maxKeyBytes) {
             m_keyBytes += found.key.size();
             m_result.keys.push_back(std::move(found));
@@ -260,7 +263,7 @@ void MemberDiff::take(ComparedPages outcome)
                           : m_rest.without(m_rest.front());
     if (m_rest.isEmpty())
         return end(State::Finished);
-    askPages();
+    requestPages();
 }
 
 Call<std::optional<QByteArray>> MemberDiff::valueOf(const DifferingKey &key, size_t member)

@@ -66,11 +66,11 @@ private:
 
     [[nodiscard]] Call<ListedPage> read(size_t member, ListQuery query);
     void readAll(const std::function<ListQuery(size_t member)> &queryOf, std::function<void(Pages)> then);
-    void askRevisions(Position target, int attemptsLeft);
-    void takeRevisions(const Pages &pages, Position target, int attemptsLeft);
-    void askPages();
+    void requestRevisions(Position target, int attemptsLeft);
+    void chooseRevisions(const Pages &pages, Position target, int attemptsLeft);
+    void requestPages();
     void compare(Pages pages);
-    void take(ComparedPages outcome);
+    void addComparedPages(ComparedPages outcome);
     void end(State state);
 
     KeyStore &m_store;

@@ -102,7 +102,7 @@ void MetricsPoller::scrapeMarked()
     }
 }
 
-void MetricsPoller::forgetDropped()
+void MetricsPoller::markDroppedMetricsDue()
 {
     std::erase_if(m_answers.scrapes,
                   [this](const auto &one) { return one.second.error && m_state.find(one.second.memberId); });

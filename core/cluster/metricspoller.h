@@ -27,7 +27,7 @@ public:
     /// Reads the metrics that were never read, or were marked as due by setting MetricsScrape::sentAt to 0.
     void scrapeMarked();
     /// Metrics that came before their member was listed have been dropped. This makes them due again.
-    void forgetDropped();
+    void markDroppedMetricsDue();
     [[nodiscard]] bool isAsking() const;
     /// The addresses whose metrics are missing, and why.
     [[nodiscard]] std::map<QUrl, Error> errors() const;

@@ -135,7 +135,7 @@ void confirmBrokenLinks(ClusterState &state, qint64 now)
             const bool isSame =
                 former.link.state == link.state && former.link.unreachable == link.unreachable;
             Symptom symptom = isSame ? former.symptom : Symptom();
-            symptom.note(true, symptom.since == 0 ? now : link.time);
+            symptom.recordPresence(true, symptom.since == 0 ? now : link.time);
             broken[link.ends] = {link, symptom};
         }
         // Wait only for a witness with fresh metrics. Behind a load balancer, it may never be reached again.

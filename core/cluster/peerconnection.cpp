@@ -104,7 +104,8 @@ SilentPeers silentPeersOf(const MemberState &follower)
 }
 
 /// Decides whether `peer` is among the peers that the follower `witness` does not hear.
-PeerConnection byHeartbeats(const ClusterState &state, const MemberState &witness, const MemberState &peer)
+PeerConnection connectionByHeartbeats(const ClusterState &state, const MemberState &witness,
+                                      const MemberState &peer)
 {
     using enum PeerConnection;
     const SilentPeers silent = silentPeersOf(witness);
@@ -143,7 +144,7 @@ bool isSilentFollower(const MemberState &leader, const MemberState &peer)
 
 /// Judges the link by whether bytes are still sent to the peer. The active peers gauge can count a peer
 /// twice, and then stays at 1 after that peer is lost.
-PeerConnection bySentBytes(const MemberState &witness, quint64 peerId)
+PeerConnection connectionBySentBytes(const MemberState &witness, quint64 peerId)
 {
     using enum PeerConnection;
     const PeerCounters now = witness.metrics.back().second.peer(peerId);
@@ -175,7 +176,7 @@ PeerConnection peerConnection(const ClusterState &state, const MemberState &witn
         return Connected;
     if (isSilentFollower(witness, peer) || (recent && metrics.hasLeader == 0 && id == state.leaderId))
         return Disconnected;
-    if (const PeerConnection connection = bySentBytes(witness, id); connection != Connected)
+    if (const PeerConnection connection = connectionBySentBytes(witness, id); connection != Connected)
         return connection;
     if (!missesHangingLinks(witness))
         return Connected;
@@ -184,7 +185,7 @@ PeerConnection peerConnection(const ClusterState &state, const MemberState &witn
         return Unconfirmed;
     if (metrics.isLeader > 0)
         return trafficWith(witness, id, twoHeartbeats) ? Unconfirmed : NeedsAnotherReading;
-    return byHeartbeats(state, witness, peer);
+    return connectionByHeartbeats(state, witness, peer);
 }
 
 } // namespace etcdscope

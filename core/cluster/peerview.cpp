@@ -79,7 +79,7 @@ bool isLostByPeers(const ClusterState &state, const ClusterGraph &graph, quint64
            });
 }
 
-void notePeerLosses(ClusterState &state, const MemberState &witness)
+void recordPeerOutages(ClusterState &state, const MemberState &witness)
 {
     if (witness.metrics.size() < 2 || !isWithMajority(witness))
         return;
@@ -130,7 +130,7 @@ std::map<quint64, double> slowPeersOf(const ClusterState &state)
 
 /// The peers' counters do not say when they rose. So they count only if the member is also late or has just
 /// restarted.
-bool needsLongerLook(const ClusterState &state)
+bool needsLongerPolling(const ClusterState &state)
 {
     constexpr double young = 20; // seconds
     for (const MemberState &one : state.members) {

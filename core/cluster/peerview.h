@@ -18,12 +18,12 @@ namespace etcdscope {
 
 /// Records an outage for each peer that `witness` has lost between its last two readings. Peers with metrics
 /// of their own are skipped.
-void notePeerLosses(ClusterState &state, const MemberState &witness);
+void recordPeerOutages(ClusterState &state, const MemberState &witness);
 
 /// The members that are to blame for slow round trips in the last minute, each with the worst p99.
 [[nodiscard]] std::map<quint64, double> slowPeersOf(const ClusterState &state);
 
 /// Whether a member may be overloaded or in a crash loop, which 30 more seconds of polling would show.
-[[nodiscard]] bool needsLongerLook(const ClusterState &state);
+[[nodiscard]] bool needsLongerPolling(const ClusterState &state);
 
 } // namespace etcdscope

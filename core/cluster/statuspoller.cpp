@@ -33,7 +33,7 @@ StatusPoller::StatusPoller(const ClusterSources &sources, const ClusterState &st
 
 /// While the Cluster page is hidden, a running member is polled at one address only, besides the endpoints
 /// that the user has given. Its own addresses are still polled behind a load balancer, and without a leader.
-bool StatusPoller::isNeeded(const QUrl &address) const
+bool StatusPoller::isPolledWhileHidden(const QUrl &address) const
 {
     if (m_sources.configured.contains(address) || m_state.isLeaderless())
         return true;
@@ -52,15 +52,15 @@ bool StatusPoller::isNeeded(const QUrl &address) const
            });
 }
 
-void StatusPoller::askNew()
+void StatusPoller::pollNewAddresses()
 {
-    askAll([this](const QUrl &address) {
+    pollAddresses([this](const QUrl &address) {
         const auto probe = m_answers.probes.find(address);
         return probe == m_answers.probes.end() || probe->second.isIdle;
     });
 }
 
-void StatusPoller::askAll(const std::function<bool(const QUrl &)> &isDue)
+void StatusPoller::pollAddresses(const std::function<bool(const QUrl &)> &isDue)
 {
     QList<QUrl> addresses = m_sources.endpoints() + m_sources.configured;
     for (const MemberState &one : m_state.members) {
@@ -72,7 +72,7 @@ void StatusPoller::askAll(const std::function<bool(const QUrl &)> &isDue)
     std::erase_if(m_calls, isGone);
     std::erase_if(m_answers.probes, isGone);
     for (const QUrl &address : std::as_const(addresses)) {
-        if (m_isWatched || isNeeded(address)) {
+        if (m_isWatched || isPolledWhileHidden(address)) {
             if (!isDue || isDue(address))
                 requestStatus(address);
         } else if (const auto probe = m_answers.probes.find(address); probe != m_answers.probes.end()) {
@@ -120,7 +120,7 @@ void StatusPoller::storeStatus(const QUrl &address, Result<MemberStatus> status,
             m_answers.lastLeaderId = 0; // a lower raft index means a restore, which is no leader change
         if (isNews || probe.memberId != status->memberId || probe.status->term != status->term)
             probe.isListDue = true;
-        m_answers.compareMembersAt(address, probe.memberId, status->memberId, m_state);
+        m_answers.detectLoadBalancer(address, probe.memberId, status->memberId, m_state);
         probe.memberId = status->memberId;
         probe.roundTrip = roundTrip;
         probe.status = std::move(*status);
@@ -154,7 +154,7 @@ void StatusPoller::checkReads(const QUrl &address, EndpointProbe &probe)
         probe.sentAt - probe.readAt < pollTimes::reading - pollTimes::tick / 2)
         return;
     // The first read is timed from now, because the status request may have been sent long ago.
-    probe.failingReads.note(true, probe.failingReads.since == 0 ? steadyNow() : probe.sentAt);
+    probe.failingReads.recordPresence(true, probe.failingReads.since == 0 ? steadyNow() : probe.sentAt);
     if (m_calls[address].read.isActive())
         return;
     probe.readAt = probe.sentAt;
@@ -166,7 +166,7 @@ void StatusPoller::checkReads(const QUrl &address, EndpointProbe &probe)
             const bool isProof = read || (isDenied && read.error().grpcCode >= 0);
             probe.areReadsRefused = !isProof && (!read.error().mayPass() || read.error().isOfLearner());
             if (isProof || probe.areReadsRefused)
-                probe.failingReads.note(false, isProof ? steadyNow() : 0);
+                probe.failingReads.recordPresence(false, isProof ? steadyNow() : 0);
             probe.hasServedReads |= bool(read);
             probe.wantsLogin = wantsLogin && probe.hasServedReads && !m_state.isV2;
             emit newsArrived();
@@ -188,7 +188,7 @@ void StatusPoller::checkList(const QUrl &address, EndpointProbe &probe)
         const bool isSame = probe.members && (probe.members->empty() || lacksClusterList ||
                                               std::ranges::is_permutation(*probe.members, m_state.members, {},
                                                                           &Member::id, idOf));
-        probe.otherList.note(!isSame, probe.answeredAt);
+        probe.otherList.recordPresence(!isSame, probe.answeredAt);
         probe.otherList.isConfirmed &= probe.members.has_value();
         return isSame;
     };
@@ -207,11 +207,11 @@ void StatusPoller::checkList(const QUrl &address, EndpointProbe &probe)
 
 void StatusPoller::checkDeadlines()
 {
-    findSilent();
-    findLate();
+    markOverdueRequests();
+    markLateAndSilent();
 }
 
-void StatusPoller::findSilent()
+void StatusPoller::markOverdueRequests()
 {
     const LinkSpeed link = m_sources.link();
     // Keep the old link speed if the session has failed over to an unmeasured endpoint that is silent too.
@@ -233,7 +233,7 @@ void StatusPoller::findSilent()
             probe.isIdle = true;
         }
     }
-    m_answers.link.isRemote ? excuseSilent() : retrySilent();
+    m_answers.link.isRemote ? deferErrorsOfRemoteLink() : retrySilent();
 }
 
 /// The extra time that a remote link needs for the first answer on a new connection, in milliseconds. The
@@ -261,7 +261,7 @@ void StatusPoller::reconnect(const QUrl &address, EndpointProbe &probe)
 
 /// A remote link that is saturated, down or new makes the members time out one after the other. So their
 /// errors are held back until checkDeferredError() rules out the link, or until all are silent.
-void StatusPoller::excuseSilent()
+void StatusPoller::deferErrorsOfRemoteLink()
 {
     bool isCutOff = !m_answers.link.isBusy;
     for (auto &[address, probe] : m_answers.probes) {
@@ -289,7 +289,7 @@ void StatusPoller::excuseSilent()
             probe.error = probe.excuse;
             probe.isIdle = false;
         } else {
-            testExcuse(address, probe);
+            checkDeferredError(address, probe);
         }
     }
 }
@@ -297,7 +297,7 @@ void StatusPoller::excuseSilent()
 /// Finds out whether the member or the link causes the silence. If another address answers a later request,
 /// this address gets a new connection. If that happens again, the member is at fault. Queueing on the link
 /// cannot cause this, because it keeps the order of answers.
-void StatusPoller::testExcuse(const QUrl &address, EndpointProbe &probe)
+void StatusPoller::checkDeferredError(const QUrl &address, EndpointProbe &probe)
 {
     const qint64 lead = probe.isRetried ? longestSilence + linkAllowance() : pollTimes::tick / 2;
     const auto witness = std::ranges::find_if(m_answers.probes, [&probe, lead](const auto &other) {
@@ -350,7 +350,7 @@ void StatusPoller::retrySilent()
 
 /// Marks addresses as late or silent, and makes the metrics due that may explain why: a late member's own, or
 /// all members' when one falls silent.
-void StatusPoller::findLate()
+void StatusPoller::markLateAndSilent()
 {
     const qint64 now = steadyNow();
     for (auto &[address, probe] : m_answers.probes) {

@@ -28,9 +28,9 @@ public:
     /// `isWatched`: the Cluster page is visible. Otherwise fewer addresses are polled, with a longer timeout.
     void setWatched(bool isWatched) { m_isWatched = isWatched; }
     /// Requests the status at each address that is needed now. `isDue`, if given, narrows these down.
-    void askAll(const std::function<bool(const QUrl &)> &isDue = {});
+    void pollAddresses(const std::function<bool(const QUrl &)> &isDue = {});
     /// Like pollAddresses(), but only for addresses that are new, or have no current answer.
-    void askNew();
+    void pollNewAddresses();
     /// Marks the requests that are late or overdue, and tries silent addresses again on new connections.
     void checkDeadlines();
 
@@ -52,18 +52,18 @@ private:
     static constexpr int longestSilence = 1'400;
     static constexpr int longestUnwatchedSilence = 3'000; // longer, so a slow link raises no alert on the tab
 
-    [[nodiscard]] bool isNeeded(const QUrl &address) const;
+    [[nodiscard]] bool isPolledWhileHidden(const QUrl &address) const;
     void requestStatus(const QUrl &address);
     void storeStatus(const QUrl &address, Result<MemberStatus> status, double roundTrip);
     void checkReads(const QUrl &address, EndpointProbe &probe);
     void checkList(const QUrl &address, EndpointProbe &probe);
-    void findSilent();
+    void markOverdueRequests();
     [[nodiscard]] qint64 linkAllowance() const;
     void reconnect(const QUrl &address, EndpointProbe &probe);
     void retrySilent();
-    void excuseSilent();
-    void testExcuse(const QUrl &address, EndpointProbe &probe);
-    void findLate();
+    void deferErrorsOfRemoteLink();
+    void checkDeferredError(const QUrl &address, EndpointProbe &probe);
+    void markLateAndSilent();
 
     const ClusterSources &m_sources;
     const ClusterState &m_state;

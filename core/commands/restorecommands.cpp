@@ -45,17 +45,17 @@ public:
     {
         switch (m_task.goal) {
         case RestoreTask::Goal::RestoreSnapshot:
-            restoreSnapshot();
+            planSnapshotRestore();
             break;
         case RestoreTask::Goal::SaveSurvivor:
-            stop(StopAll);
-            finish(SaveSnapshot, m_subject);
+            addStopStep(StopAll);
+            finishStep(SaveSnapshot, m_subject);
             break;
         case RestoreTask::Goal::KeepSurvivor:
-            keepSurvivor();
+            planForcedNewCluster();
             break;
         case RestoreTask::Goal::ReplaceMember:
-            replaceMember();
+            planMemberReplacement();
             break;
         }
         return std::move(m_steps);
@@ -67,23 +67,23 @@ private:
     static constexpr QLatin1String manifests{"/etc/kubernetes/manifests"};
     static constexpr QLatin1String stoppedManifests{"/etc/kubernetes/stopped"};
 
-    void restoreSnapshot()
+    void planSnapshotRestore()
     {
         const bool isRefused = isEmbedded() && !m_task.hasChecksum;
-        const QString path = isRefused ? QString() : unpacked();
+        const QString path = isRefused ? QString() : addUnpackStep();
         if (isRefused)
-            finish(AddChecksum);
-        stop(StopAll);
+            finishStep(AddChecksum);
+        addStopStep(StopAll);
         if (isEmbedded()) {
             // k3s resolves a relative path in its data folder, and in the S3 bucket unless S3 is off.
-            m_lines += u"snapshot=$(realpath %1)"_s.arg(word(path, "SNAPSHOT"));
+            m_lines += u"snapshot=$(realpath %1)"_s.arg(wordOrVariable(path, "SNAPSHOT"));
             resetCluster(uR"( --cluster-reset-restore-path="$snapshot" --etcd-s3=false)"_s);
-            finish(Restore);
-            m_lines += service("start");
-            finish(StartRestored);
+            finishStep(Restore);
+            m_lines += systemctlLine("start");
+            finishStep(StartRestored);
             clearAlarms({});
-            join({}, {});
-            return check({});
+            addJoinSteps({}, {});
+            return addCheckStep({});
         }
         std::vector<Member> cluster;
         for (const Member &member : m_others) {
@@ -93,78 +93,78 @@ private:
                 continue;
             }
             if (isPlain())
-                m_lines += service("disable");
-            moveAside();
-            finish(Retire, member);
+                m_lines += systemctlLine("disable");
+            moveDataAside();
+            finishStep(Retire, member);
         }
         for (const Member &member : cluster)
-            restore(member, cluster, path);
+            addRestoreStep(member, cluster, path);
         if (cluster.empty())
-            restore({}, {}, path);
+            addRestoreStep({}, {}, path);
         m_lines += orFail(u"[ -e %1 ]"_s.arg(tokenFile()), u"This plan has not restored this member."_s);
         // Use --no-block, because etcd only reports ready once a majority of the members is running.
         m_lines += isKubeadm() ? u"mv %1/etcd.yaml %2"_s.arg(stoppedManifests, manifests)
-                               : service("start --no-block");
-        finish(StartRestored);
+                               : systemctlLine("start --no-block");
+        finishStep(StartRestored);
         clearAlarms(cluster);
         checkAndResume(cluster);
     }
 
-    void keepSurvivor()
+    void planForcedNewCluster()
     {
-        stop(StopAll);
+        addStopStep(StopAll);
         const QString data = dataDirectory();
         m_lines += u"cp -a %1/member %2"_s.arg(data, newFolder(isEmbedded() ? serverFolder() : data, "copy"));
-        finish(CopyData, m_subject);
+        finishStep(CopyData, m_subject);
 
         // Fail if the data is missing, because the member would then start as an empty cluster.
         m_lines += u"ls -d %1/member/wal"_s.arg(dataDirectory());
         if (isEmbedded())
             resetCluster({});
         else
-            start({u"--force-new-cluster=true"_s});
-        finish(ForceNewCluster, m_subject);
+            addStartLines({u"--force-new-cluster=true"_s});
+        finishStep(ForceNewCluster, m_subject);
 
         if (isEmbedded()) {
-            m_lines += service("start");
+            m_lines += systemctlLine("start");
         } else if (isKubeadm()) {
-            etcdctl({m_subject}, u"endpoint health"_s);
+            addEtcdctl({m_subject}, u"endpoint health"_s);
             m_lines += u"mv %1/etcd.yaml %2"_s.arg(stoppedManifests, manifests);
         } else {
-            etcdctl({m_subject}, u"endpoint health"_s);
-            start({u"--force-new-cluster=false"_s});
+            addEtcdctl({m_subject}, u"endpoint health"_s);
+            addStartLines({u"--force-new-cluster=false"_s});
         }
-        finish(StartNormally, m_subject);
+        finishStep(StartNormally, m_subject);
 
         std::vector<Member> cluster{m_subject};
         std::erase_if(m_others, [](const Member &member) { return member.name.isEmpty(); }); // never started
         if (m_others.empty() && m_subject.peerUrls.isEmpty()) // the members are not known
             m_others.emplace_back();
         for (const Member &member : m_others) {
-            join(member, cluster);
+            addJoinSteps(member, cluster);
             cluster.push_back(member);
         }
         checkAndResume(cluster);
     }
 
-    void replaceMember()
+    void planMemberReplacement()
     {
-        stop(Stop, m_subject);
-        etcdctl(m_others, "member remove "_L1 +
-                              (m_subject.id ? QString::number(m_subject.id, 16) : variable("MEMBER_ID")));
-        finish(Remove, m_subject);
-        join(m_subject, m_others);
+        addStopStep(Stop, m_subject);
+        addEtcdctl(m_others, "member remove "_L1 +
+                                 (m_subject.id ? QString::number(m_subject.id, 16) : variable("MEMBER_ID")));
+        finishStep(Remove, m_subject);
+        addJoinSteps(m_subject, m_others);
         std::vector<Member> cluster = m_others;
         cluster.push_back(m_subject);
-        check(cluster);
+        addCheckStep(cluster);
     }
 
-    void stop(RestoreStep::Kind kind, const Member &member = {})
+    void addStopStep(RestoreStep::Kind kind, const Member &member = {})
     {
         if (isPlain() && kind == StopAll)
-            finish(StopClients);
+            finishStep(StopClients);
         if (!isKubeadm())
-            m_lines += service("stop");
+            m_lines += systemctlLine("stop");
         if (m_installation == Installation::Rke2) // RKE2's etcd pod outlives the service
             m_lines += u"rke2-killall.sh"_s;
         if (isKubeadm()) {
@@ -174,11 +174,11 @@ private:
                         u"while pgrep -x %1 >/dev/null; do sleep 1; done"_s.arg(
                             kind == StopAll ? "'etcd|kube-apiserver'"_L1 : "etcd"_L1)};
         }
-        finish(kind, member);
+        finishStep(kind, member);
     }
 
     /// Adds a step that unpacks the snapshot, if it is packed. Returns the path of the file to restore.
-    QString unpacked()
+    QString addUnpackStep()
     {
         QString path = m_task.snapshotPath;
         if (path.startsWith(u'-'))
@@ -197,17 +197,17 @@ private:
         }
         path += ".unpacked.db"_L1;
         m_lines += {u"set -C"_s, u"umask 077"_s, command + " > "_L1 + shellWord(path)};
-        finish(Unpack);
+        finishStep(Unpack);
         return path;
     }
 
     /// Restores into a new folder first, so the old data is moved away only after that has succeeded.
-    void restore(const Member &member, const std::vector<Member> &cluster, const QString &path)
+    void addRestoreStep(const Member &member, const std::vector<Member> &cluster, const QString &path)
     {
         const bool hasEtcdutl = m_version.isNull() || m_version >= QVersionNumber(3, 5);
         const QString tool =
             hasEtcdutl ? u"etcdutl snapshot restore "_s : u"ETCDCTL_API=3 etcdctl snapshot restore "_s;
-        QStringList parts{tool + word(path, "SNAPSHOT") + " \"$@\""_L1,
+        QStringList parts{tool + wordOrVariable(path, "SNAPSHOT") + " \"$@\""_L1,
                           u"--data-dir=\"$new/data\" --name="_s +
                               (cluster.empty() ? nameOf(member) : shellWord(uniqueName(member))),
                           "--initial-advertise-peer-urls="_L1 + peersOf(member),
@@ -224,19 +224,19 @@ private:
                            "    { set --; echo 'Warning: this tool cannot bump the revision.' >&2; }"_L1};
         if (isKubeadm()) // elsewhere the directory must exist, because chown below copies its owner
             m_lines += "mkdir -p -m 700 "_L1 + data;
-        m_lines += {"new="_L1 + newFolder(data, "new"), continued(parts),
+        m_lines += {"new="_L1 + newFolder(data, "new"), continuedLines(parts),
                     u"chown -R \"$(stat -L -c %u:%g "_s + data + ")\" \"$new\""_L1};
-        moveAside();
+        moveDataAside();
         m_lines += {"mv \"$new/data/member\" "_L1 + data, u"rmdir \"$new/data\" \"$new\""_s,
                     "touch "_L1 + tokenFile()};
-        finish(Restore, member);
+        finishStep(Restore, member);
     }
 
     void clearAlarms(const std::vector<Member> &cluster)
     {
         if (m_task.alarms.empty())
             return;
-        etcdctl(cluster, u"alarm list"_s);
+        addEtcdctl(cluster, u"alarm list"_s);
         if (std::ranges::count(m_task.alarms, "NOSPACE"_ba, &Alarm::kind) > 0) {
             // Compact through each member. A repeated compaction is refused, but only after that member has
             // finished the first one, so its defragmentation does not start too early.
@@ -249,55 +249,56 @@ private:
   done)sh"_s;
         }
         m_lines += u"etcdctl alarm disarm"_s;
-        finish(ClearAlarms);
+        finishStep(ClearAlarms);
     }
 
     /// Adds `member` to the current members in `cluster`. It joins as a learner if etcd supports that, so the
     /// cluster keeps its quorum if the member fails to start.
-    void join(const Member &member, std::vector<Member> cluster)
+    void addJoinSteps(const Member &member, std::vector<Member> cluster)
     {
         if (isEmbedded()) {
-            moveAside();
-            m_lines += service("start");
-            return finish(Join, member);
+            moveDataAside();
+            m_lines += systemctlLine("start");
+            return finishStep(Join, member);
         }
         const bool hasLearners = m_version.isNull() || m_version >= QVersionNumber(3, 4);
         const std::vector<Member> asked = cluster;
-        etcdctl(asked, u"member add %1--peer-urls=%2 -- %3"_s.arg(hasLearners ? u"--learner "_s : QString(),
-                                                                  peersOf(member), nameOf(member)));
-        finish(Add, member);
+        addEtcdctl(asked, u"member add %1--peer-urls=%2 -- %3"_s.arg(
+                              hasLearners ? u"--learner "_s : QString(), peersOf(member), nameOf(member)));
+        finishStep(Add, member);
 
         cluster.push_back(member);
         const bool isKnown = !asked.empty() && uniqueName(member) == member.name;
-        moveAside();
-        start({"--initial-cluster="_L1 + (isKnown ? initialCluster(cluster) : variable("INITIAL_CLUSTER")),
-               u"--initial-cluster-state=existing"_s});
-        finish(Join, member);
+        moveDataAside();
+        addStartLines(
+            {"--initial-cluster="_L1 + (isKnown ? initialCluster(cluster) : variable("INITIAL_CLUSTER")),
+             u"--initial-cluster-state=existing"_s});
+        finishStep(Join, member);
         if (!hasLearners || member.isLearner)
             return;
-        etcdctl(asked, u"member promote \"$(etcdctl member list | grep -F -e %1, | cut -d, -f1)\""_s.arg(
-                           word(member.peerUrls.value(0), "PEER_URL")));
-        finish(Promote, member);
+        addEtcdctl(asked, u"member promote \"$(etcdctl member list | grep -F -e %1, | cut -d, -f1)\""_s.arg(
+                              wordOrVariable(member.peerUrls.value(0), "PEER_URL")));
+        finishStep(Promote, member);
     }
 
     void checkAndResume(const std::vector<Member> &cluster)
     {
-        check(cluster);
+        addCheckStep(cluster);
         if (!isKubeadm())
             return;
         m_lines += {"cd "_L1 + stoppedManifests, "mv "_L1 + controlPlane() + manifests,
                     u"systemctl restart kubelet"_s};
-        finish(ResumeKubernetes);
-        check(cluster);
+        finishStep(ResumeKubernetes);
+        addCheckStep(cluster);
     }
 
     /// Queries each voter at its own address. `etcdctl --cluster` would miss one that is in another cluster.
-    void check(std::vector<Member> voters)
+    void addCheckStep(std::vector<Member> voters)
     {
         std::erase_if(voters, [](const Member &member) { return member.isLearner; });
         if (std::ranges::any_of(voters, &QStringList::isEmpty, &Member::peerUrls))
             voters.clear();
-        etcdctl(voters, u"endpoint health"_s);
+        addEtcdctl(voters, u"endpoint health"_s);
         const QString count = voters.empty() ? u"\"$(etcdctl member list | grep -vc 'true$')\""_s
                                              : QString::number(voters.size());
         m_lines +=
@@ -318,7 +319,7 @@ private:
     reply=$(etcdctl endpoint hashkv -w fields --rev="$(values Revision | sort -n | tail -n 1)"))sh"_s,
                     orFail(u"same Hash"_s, u"The hashes differ."_s),
                     u"echo 'Verified: one cluster ID and equal hashes.'"_s};
-        finish(Check);
+        finishStep(Check);
     }
 
     void resetCluster(const QString &flags)
@@ -329,7 +330,7 @@ private:
     }
 
     /// Starts etcd with `flags` added to its usual flags. `flags` are already quoted for the shell.
-    void start(const QStringList &flags)
+    void addStartLines(const QStringList &flags)
     {
         if (isKubeadm()) {
             // awk copies the manifest, inserts the flags after "- etcd", and drops flags of the same name.
@@ -351,11 +352,11 @@ private:
                            QString(name).replace(u'-', u'.'), variable("CONFIG_FILE"), flag.section(u'=', 1)),
                        u"First set %1 as this step says."_s.arg(name)));
         }
-        m_lines += {u"systemctl daemon-reload"_s, service("restart")};
+        m_lines += {u"systemctl daemon-reload"_s, systemctlLine("restart")};
     }
 
     /// Moves the old data into a subfolder, because the data directory itself is often a mount point.
-    void moveAside()
+    void moveDataAside()
     {
         const QString parent = isEmbedded() ? serverFolder() : dataDirectory();
         // Refuse data that etcd has locked. With a wrong host or DATA_DIR, it is the surviving member's.
@@ -367,7 +368,7 @@ private:
     }
 
     /// Passes options as variables, because etcdctl refuses a flag whose variable the user has already set.
-    void etcdctl(const std::vector<Member> &members, const QString &arguments)
+    void addEtcdctl(const std::vector<Member> &members, const QString &arguments)
     {
         QStringList endpoints;
         for (const Member &member : members) {
@@ -377,7 +378,7 @@ private:
         if (std::ranges::any_of(members,
                                 [](const Member &one) { return !one.isLearner && one.clientUrls.isEmpty(); }))
             endpoints.clear();
-        m_lines += "export ETCDCTL_ENDPOINTS="_L1 + word(endpoints.join(u','), "ENDPOINTS");
+        m_lines += "export ETCDCTL_ENDPOINTS="_L1 + wordOrVariable(endpoints.join(u','), "ENDPOINTS");
         if (!m_version.isNull() && m_version < QVersionNumber(3, 4))
             m_lines += u"export ETCDCTL_API=3"_s;
         if (m_installation != Installation::Plain) {
@@ -392,7 +393,7 @@ private:
     }
 
     /// Ends a step. Its lines run in a subshell with `set -e`, so a failure does not close the user's shell.
-    void finish(RestoreStep::Kind kind, const Member &member = {})
+    void finishStep(RestoreStep::Kind kind, const Member &member = {})
     {
         QStringList lines = std::exchange(m_lines, {});
         m_variables.removeDuplicates();
@@ -415,12 +416,12 @@ private:
         m_variables += QLatin1String(name);
         return u"\"$%1\""_s.arg(QLatin1String(name));
     }
-    QString word(const QString &text, const char *otherwise)
+    QString wordOrVariable(const QString &text, const char *otherwise)
     {
         return text.isEmpty() ? variable(otherwise) : shellWord(text);
     }
-    QString nameOf(const Member &member) { return word(member.name, "MEMBER_NAME"); }
-    QString peersOf(const Member &member) { return word(member.peerUrls.join(u','), "PEER_URL"); }
+    QString nameOf(const Member &member) { return wordOrVariable(member.name, "MEMBER_NAME"); }
+    QString peersOf(const Member &member) { return wordOrVariable(member.peerUrls.join(u','), "PEER_URL"); }
     /// Falls back to "member-ID". That is harmless: IDs come from peer URLs, and the name is set at startup.
     [[nodiscard]] QString uniqueName(const Member &member) const
     {
@@ -444,7 +445,7 @@ private:
         }
         const QString text = peers.join(u',');
         // Use the variable if the text has a line break, which would inject lines into etcd.yaml.
-        return word(isPasteable(text.toUtf8()) ? text : QString(), "INITIAL_CLUSTER");
+        return wordOrVariable(isPasteable(text.toUtf8()) ? text : QString(), "INITIAL_CLUSTER");
     }
     QString dataDirectory()
     {
@@ -453,7 +454,7 @@ private:
                              : variable("DATA_DIR");
     }
     [[nodiscard]] QString serverFolder() const { return u"/var/lib/rancher/%1/server"_s.arg(m_program); }
-    QString service(const char *verb)
+    QString systemctlLine(const char *verb)
     {
         const QString unit = isPlain()                             ? variable("SERVICE")
                              : m_installation == Installation::K3s ? u"k3s"_s
@@ -472,7 +473,7 @@ private:
     {
         return u"kube-apiserver.yaml kube-controller-manager.yaml kube-scheduler.yaml "_s;
     }
-    static QString continued(const QStringList &parts) { return parts.join(u" \\\n    "); }
+    static QString continuedLines(const QStringList &parts) { return parts.join(u" \\\n    "); }
 
     [[nodiscard]] bool isPlain() const { return m_installation == Installation::Plain; }
     [[nodiscard]] bool isKubeadm() const { return m_installation == Installation::Kubeadm; }

@@ -48,7 +48,7 @@ LeaseFinder::LeaseFinder(Leases *leases, KeyStore &store, KeyIndex &index)
     m_start.setSingleShot(true);
     connect(&m_start, &QTimer::timeout, this, &LeaseFinder::start);
     m_pause.setSingleShot(true);
-    connect(&m_pause, &QTimer::timeout, this, [this] { askSome(laterQuestions); });
+    connect(&m_pause, &QTimer::timeout, this, [this] { requestKeysOfLeases(laterQuestions); });
     connect(&m_slicer, &Slicer::finished, this, [this] { std::exchange(m_afterSlices, {})(); });
 }
 
@@ -120,11 +120,11 @@ void LeaseFinder::start()
     };
     m_call = inSequence(this, {readRevision, listLeases});
     m_call.then(this, [this](const Result<void> &listed) {
-        listed ? askSome(firstQuestions) : fail(listed.error());
+        listed ? requestKeysOfLeases(firstQuestions) : restartAfterError(listed.error());
     });
 }
 
-void LeaseFinder::askSome(size_t count)
+void LeaseFinder::requestKeysOfLeases(size_t count)
 {
     count = std::min(count, m_toAsk.size());
     const size_t atOnce = m_store.linkSpeed().isRemote ? remoteQuestionsAtOnce : questionsAtOnce;
@@ -135,11 +135,13 @@ void LeaseFinder::askSome(size_t count)
             m_answers.push_back({.id = id, .keys = state.keys});
         });
     });
-    m_call.then(this, [this](const Result<void> &asked) { asked ? fileAnswers() : fail(asked.error()); });
+    m_call.then(this, [this](const Result<void> &asked) {
+        asked ? addLeasesToIndex() : restartAfterError(asked.error());
+    });
 }
 
 /// A lease's keys were read after the listing. That is safe, because the watch reports every write since.
-void LeaseFinder::fileAnswers()
+void LeaseFinder::addLeasesToIndex()
 {
     const auto fileOne = [this] {
         if (m_answers.empty())
@@ -153,7 +155,7 @@ void LeaseFinder::fileAnswers()
         }
         return true;
     };
-    slice(fileOne, [this] {
+    runInSlices(fileOne, [this] {
         if (!m_toAsk.empty())
             return m_pause.start(questionPause);
         m_index.setLeasesKnown(m_revision);
@@ -178,7 +180,7 @@ void LeaseFinder::readLocks()
         });
         return !next.isEmpty();
     };
-    slice(collect, [this, keys] {
+    runInSlices(collect, [this, keys] {
         m_call = withoutValue(readKeys(m_store, *keys), [this](const std::vector<Entry> &entries) {
             for (const Entry &entry : entries) {
                 if (entry.lease != 0)
@@ -191,7 +193,7 @@ void LeaseFinder::readLocks()
     });
 }
 
-void LeaseFinder::fail(const Error &error)
+void LeaseFinder::restartAfterError(const Error &error)
 {
     m_isRefused = !error.mayPass();
     startSoon(m_isRefused ? 0 : retryTime);
@@ -205,7 +207,7 @@ void LeaseFinder::finish()
     emit finished();
 }
 
-void LeaseFinder::slice(std::function<bool()> step, std::function<void()> then)
+void LeaseFinder::runInSlices(std::function<bool()> step, std::function<void()> then)
 {
     m_afterSlices = std::move(then);
     m_slicer.start(std::move(step));

@@ -48,12 +48,12 @@ private:
     void keysForgotten() override;
     void startSoon(int milliseconds);
     void start();
-    void askSome(size_t count);
-    void fileAnswers();
+    void requestKeysOfLeases(size_t count);
+    void addLeasesToIndex();
     void readLocks();
-    void fail(const Error &error);
+    void restartAfterError(const Error &error);
     void finish();
-    void slice(std::function<bool()> step, std::function<void()> then);
+    void runInSlices(std::function<bool()> step, std::function<void()> then);
 
     Leases *const m_leases;
     KeyStore &m_store;

@@ -32,7 +32,7 @@ DatabaseHistory::DatabaseHistory(const SnapshotContents &contents)
     }
 }
 
-bool DatabaseHistory::hasAllOf(qint64 revision) const
+bool DatabaseHistory::hasAllVersionsOf(qint64 revision) const
 {
     return m_isIntact && revision > m_compacted && revision <= m_newest;
 }
@@ -106,8 +106,8 @@ bool DatabaseHistory::mayHaveWritten(const RequestWrites::Write &write, const St
            (put.value.size() == version.valueSize && valueOf(version).value_or(put.value) == put.value);
 }
 
-std::optional<bool> DatabaseHistory::holds(const LoggedRequest::Comparison &comparison,
-                                           const RevisionBounds &at) const
+std::optional<bool> DatabaseHistory::evaluateComparison(const LoggedRequest::Comparison &comparison,
+                                                        const RevisionBounds &at) const
 {
     using Target = LoggedRequest::Comparison::Target;
     using Test = LoggedRequest::Comparison::Test;
@@ -143,11 +143,12 @@ std::optional<bool> DatabaseHistory::holds(const LoggedRequest::Comparison &comp
                                               : std::is_neq(order);
 }
 
-bool DatabaseHistory::mayTake(const RequestWrites &row, Branch branch, const RevisionBounds &before) const
+bool DatabaseHistory::mayTakeBranch(const RequestWrites &row, Branch branch,
+                                    const RevisionBounds &before) const
 {
     bool mayFail = false;
     for (const LoggedRequest::Comparison &comparison : row.request.step.comparisons) {
-        const std::optional<bool> result = holds(comparison, before);
+        const std::optional<bool> result = evaluateComparison(comparison, before);
         if (result && !*result)
             return branch == Branch::Failure;
         mayFail = mayFail || !result;
@@ -159,7 +160,7 @@ bool DatabaseHistory::mayHaveRevoked(qint64 lease, qint64 revision) const
 {
     const auto [first, end] = versionsOf(revision);
     if (first == end)
-        return !hasAllOf(revision);
+        return !hasAllVersionsOf(revision);
     if (!m_contents.log.isDelete(first))
         return false;
     const State former =
@@ -167,7 +168,7 @@ bool DatabaseHistory::mayHaveRevoked(qint64 lease, qint64 revision) const
     return !former.version || former.version->lease == lease;
 }
 
-bool DatabaseHistory::mayHaveMade(const RequestWrites &row, Branch branch, qint64 revision) const
+bool DatabaseHistory::mayHaveCreatedRevision(const RequestWrites &row, Branch branch, qint64 revision) const
 {
     if (row.isRevoke())
         return branch == Branch::Success && mayHaveRevoked(row.request.lease, revision);
@@ -179,7 +180,7 @@ bool DatabaseHistory::mayHaveMade(const RequestWrites &row, Branch branch, qint6
     if (!anyWrite([](const auto &) { return true; }))
         return false;
     const auto [first, end] = versionsOf(revision);
-    if (first == end && hasAllOf(revision))
+    if (first == end && hasAllVersionsOf(revision))
         return false;
     const QByteArrayView firstKey = first < end ? m_contents.log.key(first) : QByteArrayView();
     for (VersionNumber number = first; number < end && number - first < maxCheckedVersions; ++number) {
@@ -196,14 +197,14 @@ bool DatabaseHistory::mayHaveMade(const RequestWrites &row, Branch branch, qint6
         // transaction wrote the key again.
         return after.isKnown && !isWritten && (!write.isDelete() || after.version);
     };
-    return !anyWrite(leftNoTrace) && mayTake(row, branch, RevisionBounds::exactly(revision - 1));
+    return !anyWrite(leftNoTrace) && mayTakeBranch(row, branch, RevisionBounds::exactly(revision - 1));
 }
 
-bool DatabaseHistory::mayHaveMade(const RequestWrites &row, qint64 revision) const
+bool DatabaseHistory::mayHaveCreatedRevision(const RequestWrites &row, qint64 revision) const
 {
     const bool mayBeAnyRequest = row.isUnknown() || row.entry.mayBeOverwritten;
-    return revision > 1 && (mayBeAnyRequest || mayHaveMade(row, Branch::Success, revision) ||
-                            mayHaveMade(row, Branch::Failure, revision));
+    return revision > 1 && (mayBeAnyRequest || mayHaveCreatedRevision(row, Branch::Success, revision) ||
+                            mayHaveCreatedRevision(row, Branch::Failure, revision));
 }
 
 bool DatabaseHistory::wouldWrite(const RequestWrites &row, Branch branch, const RevisionBounds &before) const
@@ -212,7 +213,7 @@ bool DatabaseHistory::wouldWrite(const RequestWrites &row, Branch branch, const 
         return row.writes.front().branch == branch && !row.writes.front().isNested;
     // For a range delete or a lease revocation, test the first key that the next revision changed. If the
     // request covers that key and the key existed, the request would delete it.
-    const auto [first, end] = before.isExact() && hasAllOf(before.low + 1)
+    const auto [first, end] = before.isExact() && hasAllVersionsOf(before.low + 1)
                                   ? versionsOf(before.low + 1)
                                   : std::pair<VersionNumber, VersionNumber>();
     if (row.isRevoke()) {

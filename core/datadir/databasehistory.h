@@ -32,7 +32,7 @@ public:
     [[nodiscard]] bool isTrusted() const { return !m_isGarbled; }
     [[nodiscard]] bool isIntact() const { return m_isIntact; }
     /// Whether the database has all versions that were written at this revision.
-    [[nodiscard]] bool hasAllOf(qint64 revision) const;
+    [[nodiscard]] bool hasAllVersionsOf(qint64 revision) const;
     /// The numbers of the stored versions of this revision, as a half-open range.
     [[nodiscard]] std::pair<VersionNumber, VersionNumber> versionsOf(qint64 revision) const;
     /// The key's newest stored put or deletion at or before `revision`.
@@ -44,17 +44,18 @@ public:
 
     // The may…() functions return false only if the database proves that the answer is no.
     [[nodiscard]] bool mayHaveWritten(const RequestWrites::Write &write, const StoredVersion &version) const;
-    [[nodiscard]] bool mayTake(const RequestWrites &row, Branch branch, const RevisionBounds &before) const;
-    [[nodiscard]] bool mayHaveMade(const RequestWrites &row, Branch branch, qint64 revision) const;
-    [[nodiscard]] bool mayHaveMade(const RequestWrites &row, qint64 revision) const;
+    [[nodiscard]] bool mayTakeBranch(const RequestWrites &row, Branch branch,
+                                     const RevisionBounds &before) const;
+    [[nodiscard]] bool mayHaveCreatedRevision(const RequestWrites &row, Branch branch, qint64 revision) const;
+    [[nodiscard]] bool mayHaveCreatedRevision(const RequestWrites &row, qint64 revision) const;
 
     /// Whether this branch of the request is certain to change a key, provided that etcd does not reject it.
     [[nodiscard]] bool wouldWrite(const RequestWrites &row, Branch branch,
                                   const RevisionBounds &before) const;
 
 private:
-    [[nodiscard]] std::optional<bool> holds(const LoggedRequest::Comparison &comparison,
-                                            const RevisionBounds &at) const;
+    [[nodiscard]] std::optional<bool> evaluateComparison(const LoggedRequest::Comparison &comparison,
+                                                         const RevisionBounds &at) const;
     [[nodiscard]] bool mayHaveRevoked(qint64 lease, qint64 revision) const;
 
     const SnapshotContents &m_contents;

@@ -134,7 +134,7 @@ public:
             const bool hasWritten = result.effect == RequestOutcome::Effect::Changed;
             if (result.stop != LogReplay::Stop::None || (isDoubtful && !hasWritten) || !matchesStored())
                 return false;
-            if (hasWritten && (!outcomes.isAdmitted(*row) || one.needsSomething(result.branch)))
+            if (hasWritten && (!outcomes.isAdmitted(*row) || one.dependsOnExistingData(result.branch)))
                 isDoubtful = true;
         }
         return span.end.revision == RevisionBounds::unbounded ? !isDoubtful

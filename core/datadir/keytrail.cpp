@@ -27,23 +27,23 @@ public:
         if (outcomes.beginsEmpty())
             m_presence = Presence::Absent;
         else
-            forget();
+            markKeyUnknown();
     }
 
-    void take(qsizetype row, const RequestWrites &one)
+    void addRow(qsizetype row, const RequestWrites &one)
     {
         if (!one.entry.isOverwritten) {
             const qint64 last = std::exchange(m_index, one.entry.index);
             const bool isGap = one.isUnknown() || (last > 0 && one.entry.index != last + 1);
             m_trail.hasGaps = m_trail.hasGaps || isGap;
             if (isGap || one.entry.mayBeOverwritten)
-                forget();
+                markKeyUnknown();
         }
         if (one.isRevoke())
-            takeRevoke(row, one);
+            addRevocation(row, one);
         for (const RequestWrites::Write &write : one.writes) {
             if (write.isRange() ? write.range().contains(m_key) : write.step->key == m_key)
-                takeWrite(row, one, write);
+                addWrite(row, one, write);
         }
     }
 
@@ -59,7 +59,7 @@ private:
 
     /// Called where WAL entries are missing. The key may then exist or not, and may have any lease that one
     /// of its stored versions has.
-    void forget()
+    void markKeyUnknown()
     {
         m_presence = Presence::Unknown;
         if (std::exchange(m_hasStoredLeases, true))
@@ -74,7 +74,8 @@ private:
         m_hasStoredLeases = false;
     }
 
-    void add(qsizetype row, const RequestWrites &one, const TouchFate &fate, const KeyTouch &touch, int place)
+    void addStep(qsizetype row, const RequestWrites &one, const TouchFate &fate, const KeyTouch &touch,
+                 int place)
     {
         m_steps.push_back({.row = row,
                            .index = one.entry.index,
@@ -90,7 +91,7 @@ private:
         }
     }
 
-    void noteDeletion(bool isCertain)
+    void applyDeletion(bool isCertain)
     {
         if (isCertain) {
             m_presence = Presence::Absent;
@@ -100,7 +101,7 @@ private:
         }
     }
 
-    void takeRevoke(qsizetype row, const RequestWrites &one)
+    void addRevocation(qsizetype row, const RequestWrites &one)
     {
         const bool mayHaveLease = one.request.lease != 0 && m_leases.contains(one.request.lease);
         if (!mayHaveLease && m_presence != Presence::Unknown)
@@ -110,21 +111,21 @@ private:
         const KeyTouch touch = fate.touchOf(nullptr, m_key, hasLease ? Presence::Present : Presence::Unknown);
         if (!mayHaveLease && touch.fate != KeyTouch::Fate::Done)
             return;
-        add(row, one, fate, touch, 0);
+        addStep(row, one, fate, touch, 0);
         if (touch.isPossible())
-            noteDeletion(touch.fate == KeyTouch::Fate::Done);
+            applyDeletion(touch.fate == KeyTouch::Fate::Done);
     }
 
-    void takeWrite(qsizetype row, const RequestWrites &one, const RequestWrites::Write &write)
+    void addWrite(qsizetype row, const RequestWrites &one, const RequestWrites::Write &write)
     {
         const TouchFate fate(m_history, m_outcomes, one, row);
         const KeyTouch touch = fate.touchOf(&write, m_key, m_presence);
-        add(row, one, fate, touch, int(&write - one.writes.data()));
+        addStep(row, one, fate, touch, int(&write - one.writes.data()));
         const bool isDone = touch.fate == KeyTouch::Fate::Done;
         if (!touch.isPossible())
             return;
         if (touch.isDelete)
-            return noteDeletion(isDone || fate.wasRun(&write));
+            return applyDeletion(isDone || fate.wasRun(&write));
         if (write.step->keepsLease)
             return; // the possible leases stay the same
         if (isDone) {
@@ -157,7 +158,7 @@ std::optional<KeyTrail> trailOf(const MemberFiles &files, const RequestOutcomes 
     TrailWalk walk(files, outcomes, key);
     RaftLog::Reader reader(*files.log);
     for (qsizetype row = 0; row < files.log->size() && !isCancelled; ++row)
-        walk.take(row, RequestWrites(*files.log, reader, row));
+        walk.addRow(row, RequestWrites(*files.log, reader, row));
     return isCancelled ? std::nullopt : std::optional(walk.finish());
 }
 

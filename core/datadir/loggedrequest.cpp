@@ -127,7 +127,7 @@ bool readLoggedStep(quint32 operation, QByteArrayView bytes, LoggedRequest::Step
 }
 
 /// Copies a member's name and URLs from etcd's JSON into `request`, and returns the parsed object.
-QJsonObject takeMemberJson(QByteArrayView json, QStringView urlsName, LoggedRequest &request)
+QJsonObject readMemberJson(QByteArrayView json, QStringView urlsName, LoggedRequest &request)
 {
     QJsonObject member = QJsonDocument::fromJson(json.toByteArray()).object();
     request.subject = member.value(u"name").toString().toUtf8();
@@ -160,7 +160,7 @@ bool readConfChange(QByteArrayView data, LoggedRequest &request)
     if (type >= names.size())
         return false;
     request.memberId = isFirstForm ? message.id(3) : change.id(2);
-    const QJsonObject member = takeMemberJson(message.view(isFirstForm ? 4 : 3), u"peerURLs", request);
+    const QJsonObject member = readMemberJson(message.view(isFirstForm ? 4 : 3), u"peerURLs", request);
     nameRequest(request, LoggedRequest::Kind::Member,
                 type == 0 && member.value(u"isPromote").toBool() ? "member-promote" : names[type]);
     return isValid && change.isValid();
@@ -202,7 +202,7 @@ bool readV2Request(QByteArrayView bytes, LoggedRequest &request)
     } else if (isPut && path.startsWith("/0/members/") && path.endsWith("/attributes")) {
         nameRequest(request, LoggedRequest::Kind::Member, "member-publish");
         request.memberId = path.split('/').at(3).toULongLong(nullptr, 16);
-        takeMemberJson(message.view(4), u"clientURLs", request);
+        readMemberJson(message.view(4), u"clientURLs", request);
     } else {
         nameRequest(request, LoggedRequest::Kind::V2, name);
         request.subject = path;

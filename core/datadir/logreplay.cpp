@@ -48,7 +48,7 @@ LogReplay::Stop reasonForEnd(const RaftLog &log, qint64 lastIndex)
     return stop;
 }
 
-void takeReplayedRecords(SnapshotContents &contents, BucketRecords records, qint64 index, qint64 term)
+void storeReplayedRecords(SnapshotContents &contents, BucketRecords records, qint64 index, qint64 term)
 {
     contents.records = std::move(records);
     std::map<QByteArray, QByteArray> &meta = contents.records["meta"];
@@ -66,7 +66,7 @@ std::shared_ptr<const LogReplay> LogReplay::run(const RaftLog &log, SnapshotCont
     const auto replay = std::make_shared<LogReplay>();
     const SoleVoter soleVoter(log, contents);
     const qint64 storedIndex = contents.facts.appliedIndex;
-    replay->m_agreedIndex = soleVoter.lastAgreedAfter(std::max(storedIndex, log.facts().commit));
+    replay->m_agreedIndex = soleVoter.extendCommitIndex(std::max(storedIndex, log.facts().commit));
 
     ReplayedKeys keys(contents);
     RequestApplier applier(log, contents, keys);
@@ -97,7 +97,7 @@ std::shared_ptr<const LogReplay> LogReplay::run(const RaftLog &log, SnapshotCont
         RequestApplier::Result result;
         if (!knowsStart)
             result.stop = Stop::UnknownStart;
-        else if (entry.mayBeOverwritten && !soleVoter.wasAt(entry.index))
+        else if (entry.mayBeOverwritten && !soleVoter.wasOnlyVoterAt(entry.index))
             result.stop = Stop::DamagedLog;
         else
             result = applier.apply(*row);
@@ -128,10 +128,10 @@ std::shared_ptr<const LogReplay> LogReplay::run(const RaftLog &log, SnapshotCont
         (endsWithLog && reach.lastIndex == replay->m_agreed.lastIndex))
         replay->m_agreed = reach;
 
-    if (const Reach wanted = replay->reachOf(apply); wanted.requests > 0) {
+    if (const Reach wanted = replay->resultOfApplying(apply); wanted.requests > 0) {
         if (!chosen)
             chosen = applier.state();
-        takeReplayedRecords(contents, std::move(chosen->records), wanted.lastIndex, chosenTerm);
+        storeReplayedRecords(contents, std::move(chosen->records), wanted.lastIndex, chosenTerm);
         contents.facts.appliedRequests = wanted.requests;
         replay->m_usersWithoutPassword = chosen->usersWithoutPassword;
         if (chosenChanges > 0) {
@@ -143,7 +143,7 @@ std::shared_ptr<const LogReplay> LogReplay::run(const RaftLog &log, SnapshotCont
     return replay;
 }
 
-LogReplay::Reach LogReplay::reachOf(RecoveryChoice::Apply apply) const
+LogReplay::Reach LogReplay::resultOfApplying(RecoveryChoice::Apply apply) const
 {
     return apply == RecoveryChoice::Apply::None     ? m_stored
            : apply == RecoveryChoice::Apply::Agreed ? m_agreed

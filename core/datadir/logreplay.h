@@ -51,7 +51,7 @@ public:
                                                               SnapshotProgress &progress);
 
     /// The result for any choice, not only the one passed to run(). Apply::None gives the stored database.
-    [[nodiscard]] Reach reachOf(RecoveryChoice::Apply apply) const;
+    [[nodiscard]] Reach resultOfApplying(RecoveryChoice::Apply apply) const;
     /// Entries up to this index are committed.
     [[nodiscard]] qint64 agreedIndex() const { return m_agreedIndex; }
     /// Empty for an index that the database has applied, and past reachOf(Apply::All).

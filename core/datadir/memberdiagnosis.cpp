@@ -69,32 +69,33 @@ public:
     /// Runs the checks in the order in which a starting etcd would hit the faults.
     void run()
     {
-        identify();
+        identifyMember();
         if (!isAtLeast(6))
             readV2Store();
         if (m_database.isArchiveDamaged)
-            return add({.kind = Kind::ArchiveDamaged});
+            return addFault({.kind = Kind::ArchiveDamaged});
         checkDatabaseFile();
         checkLog();
         checkFreeSpace();
-        // checkStart() compares the WAL with the other files. That proves nothing if a running member changes
-        // them, or if WAL damage hides snapshot records and entries.
+        // checkStartSnapshot() compares the WAL with the other files. That proves nothing if a running member
+        // changes them, or if WAL damage hides snapshot records and entries.
         if (!m_files.isInUse && m_isLogWhole && m_log.memberId != 0)
-            checkStart();
+            checkStartSnapshot();
         else if (m_database.state == State::Missing || m_database.state == State::Empty)
-            add({.kind = Kind::NoDatabase});
+            addFault({.kind = Kind::NoDatabase});
         if (m_isRemoved)
-            addStop({.kind = Kind::Removed}, "the member has been permanently removed from the cluster");
+            addFatalFault({.kind = Kind::Removed},
+                          "the member has been permanently removed from the cluster");
         const std::vector<RaftLog::SnapshotMark> marks = agreedSnapshotsOf(*m_files.log);
         if (isAtLeast(5) && m_files.lastV2Entry > (marks.empty() ? 0 : marks.front().index))
-            add({.kind = Kind::V2Entries, .effect = Effect::Starts, .index = m_files.lastV2Entry});
+            addFault({.kind = Kind::V2Entries, .effect = Effect::Starts, .index = m_files.lastV2Entry});
         std::set<QByteArray> kinds;
         for (const Alarm &alarm : m_alarms) {
             if ((alarm.kind == "NOSPACE" || alarm.kind == "CORRUPT") &&
                 kinds.insert(alarm.kind).second) // with an alarm, etcd starts but rejects writes
-                add({.kind = Kind::Alarm,
-                     .effect = Effect::Starts,
-                     .words = QString::fromLatin1(alarm.kind)});
+                addFault({.kind = Kind::Alarm,
+                          .effect = Effect::Starts,
+                          .words = QString::fromLatin1(alarm.kind)});
         }
         std::ranges::stable_sort(m_files.faults, {}, [](const MemberFault &one) {
             const bool isMended = one.kind == Kind::Log || one.kind == Kind::MissingSnapshotFile;
@@ -103,13 +104,13 @@ public:
     }
 
 private:
-    void add(MemberFault fault) { m_files.faults.push_back(std::move(fault)); }
+    void addFault(MemberFault fault) { m_files.faults.push_back(std::move(fault)); }
 
-    void addStop(MemberFault fault, const char *etcdWords)
+    void addFatalFault(MemberFault fault, const char *etcdWords)
     {
         fault.effect = Effect::StopsStart;
         fault.etcdWords = QString::fromLatin1(etcdWords);
-        add(std::move(fault));
+        addFault(std::move(fault));
     }
 
     /// Whether the cluster version is 3.`minor` or newer. False if the version is not known.
@@ -118,7 +119,7 @@ private:
         return QVersionNumber::fromString(QString::fromLatin1(m_files.version)) >= QVersionNumber(3, minor);
     }
 
-    void identify()
+    void identifyMember()
     {
         m_files.members = m_files.contents->members;
         m_files.memberId = m_log.memberId;
@@ -150,7 +151,7 @@ private:
             else if (request.name == "cluster-version" && (needsVersion || status == RequestStatus::Agreed))
                 m_files.version = request.subject.left(32);
             else if (status == RequestStatus::Agreed)
-                takeUnapplied(request);
+                applyStartupRequest(request);
         }
     }
 
@@ -176,7 +177,7 @@ private:
     }
 
     /// Records the effect of a committed but unapplied request, because etcd applies it during startup.
-    void takeUnapplied(const LoggedRequest &request)
+    void applyStartupRequest(const LoggedRequest &request)
     {
         const Alarm alarm{request.memberId, request.subject};
         if (request.name == "member-remove" && request.memberId == m_files.memberId)
@@ -190,11 +191,11 @@ private:
     void checkDatabaseFile()
     {
         if (m_database.state == State::NotRead)
-            return add({.kind = Kind::DatabaseNotRead, .words = m_database.refusal});
+            return addFault({.kind = Kind::DatabaseNotRead, .words = m_database.refusal});
         if (!m_database.hasMetaPage)
-            return addStop({.kind = Kind::DatabaseDamaged}, "invalid database");
+            return addFatalFault({.kind = Kind::DatabaseDamaged}, "invalid database");
         if (m_database.state == State::Unusable)
-            return add({.kind = Kind::DatabaseDamaged});
+            return addFault({.kind = Kind::DatabaseDamaged});
         const std::optional<DatabaseLoss> &loss = m_files.facts().loss;
         if (m_files.databaseName.isEmpty() || !loss)
             return;
@@ -208,10 +209,10 @@ private:
             loss->badPages > (lacksMeta ? 1 : 0) || !loss->gaps.empty() || !loss->damagedBuckets.isEmpty();
         const bool stopsStart = hasLostPages && loss->missingBytes > 0 && !loss->isGarbled;
         const bool mayStopStart = hasLostPages || loss->isGarbled || loss->missingBytes > 0;
-        add({.kind = Kind::DatabaseDamaged,
-             .effect = stopsStart     ? Effect::StopsStart
-                       : mayStopStart ? Effect::MayStopStart
-                                      : Effect::Starts});
+        addFault({.kind = Kind::DatabaseDamaged,
+                  .effect = stopsStart     ? Effect::StopsStart
+                            : mayStopStart ? Effect::MayStopStart
+                                           : Effect::Starts});
     }
 
     /// etcd preallocates its next WAL segment, and exits if it cannot write it.
@@ -223,18 +224,18 @@ private:
         const QStorageInfo disk(m_folder.wal.begin()->second.path);
         const bool isWritable = disk.isValid() && disk.isReady() && !disk.isReadOnly();
         if (isWritable && disk.bytesTotal() > 0 && disk.bytesAvailable() < segmentBytes)
-            add({.kind = Kind::DiskFull, .index = disk.bytesAvailable()});
+            addFault({.kind = Kind::DiskFull, .index = disk.bytesAvailable()});
     }
 
     void checkLog()
     {
         if (!m_folder.walRefusal.isEmpty())
-            return add({.kind = Kind::LogNotRead, .words = m_folder.walRefusal});
+            return addFault({.kind = Kind::LogNotRead, .words = m_folder.walRefusal});
         if (m_folder.wal.empty())
-            return add({.kind = Kind::NoLog});
+            return addFault({.kind = Kind::NoLog});
         if (m_log.bytes == 0 &&
             std::ranges::count(m_log.faults, RaftLogFault::Kind::Unreadable, &RaftLogFault::kind) == 0)
-            return addStop({.kind = Kind::NoLog}, "");
+            return addFatalFault({.kind = Kind::NoLog}, "");
         std::set<RaftLogFault::Kind> seen;
         for (const RaftLogFault &fault : m_log.faults) {
             const bool isTorn = fault.kind == RaftLogFault::Kind::TornTail;
@@ -242,20 +243,20 @@ private:
                 continue;
             const MemberFault found{.kind = Kind::Log, .log = fault};
             // etcd stops reading at the first fault, so only that fault can determine its error message.
-            const char *const words = m_isLogWhole && !fault.looksTorn ? wordsOfStop(fault) : nullptr;
+            const char *const words = m_isLogWhole && !fault.looksTorn ? fatalMessageFor(fault) : nullptr;
             if (isTorn && (!fault.passesFileEnd || isAtLeast(6)))
-                add({.kind = Kind::Log, .effect = Effect::Starts, .log = fault});
+                addFault({.kind = Kind::Log, .effect = Effect::Starts, .log = fault});
             else if (words)
-                addStop(found, words);
+                addFatalFault(found, words);
             else
-                add(found);
+                addFault(found);
             m_isLogWhole = m_isLogWhole && isTorn;
         }
     }
 
     /// Part of the message with which etcd exits on this fault, or "" if that is not known. Null unless the
     /// fault is certain to stop etcd. etcd verifies all segments, even those that it does not need.
-    [[nodiscard]] const char *wordsOfStop(const RaftLogFault &fault) const
+    [[nodiscard]] const char *fatalMessageFor(const RaftLogFault &fault) const
     {
         using enum RaftLogFault::Kind;
         if (fault.kind == WrongChecksum || fault.kind == MissingSegment)
@@ -281,12 +282,12 @@ private:
             m_snapFiles[found->first] = found->second.openInto(*file) ? nullptr : std::move(file);
         }
         const RawFile *const file = m_snapFiles[found->first].get();
-        return file ? std::optional(snapFileFits(*file, m_isCancelled)) : std::nullopt;
+        return file ? std::optional(snapFileMatchesChecksum(*file, m_isCancelled)) : std::nullopt;
     }
 
     /// Checks that etcd has a snapshot to start from. It uses the newest committed one. Before 3.7, it needs
     /// that snapshot's .snap file, and otherwise falls back to an older snapshot.
-    void checkStart()
+    void checkStartSnapshot()
     {
         const std::vector<RaftLog::SnapshotMark> marks = agreedSnapshotsOf(*m_files.log);
         const qint64 newest = marks.empty() ? 0 : marks.front().index;
@@ -307,12 +308,12 @@ private:
         if (logBegin > newest) {
             const RaftLogFault missing{.kind = RaftLogFault::Kind::MissingSegment,
                                        .segment = m_folder.wal.begin()->first};
-            addStop({.kind = Kind::Log, .log = missing}, "file not found");
+            addFatalFault({.kind = Kind::Log, .log = missing}, "file not found");
         } else if (start < newest) {
             MemberFault fault{
                 .kind = Kind::MissingSnapshotFile, .index = newest, .words = snapFileNameOf(marks.front())};
             fault.effect = logBegin <= start && isWhole ? Effect::Starts : Effect::MayStopStart;
-            logBegin > start &&isStartKnown ? addStop(fault, "file not found") : add(fault);
+            logBegin > start &&isStartKnown ? addFatalFault(fault, "file not found") : addFault(fault);
         }
     }
 
@@ -322,18 +323,18 @@ private:
         const qint64 applied = m_files.databaseIndex;
         if (m_database.isReplaced) { // at startup, etcd renames the leader's INDEX.snap.db to db
             if (m_database.state == State::Missing)
-                addStop({.kind = Kind::NoDatabase}, "of the backend is missing");
+                addFatalFault({.kind = Kind::NoDatabase}, "of the backend is missing");
         } else if (m_database.state == State::Missing || m_database.state == State::Empty) {
             if (start > 0 && isStartKnown)
-                addStop({.kind = Kind::NoDatabase}, noSnapshotFile);
+                addFatalFault({.kind = Kind::NoDatabase}, noSnapshotFile);
             else // etcd rebuilds the database if the WAL begins with the first entry
-                add({.kind = Kind::NoDatabase,
-                     .effect = isStartKnown && hasEntries ? Effect::Starts : Effect::MayStopStart});
+                addFault({.kind = Kind::NoDatabase,
+                          .effect = isStartKnown && hasEntries ? Effect::Starts : Effect::MayStopStart});
         } else if (m_database.state == State::Read && m_isIndexKnown) {
             if (applied < start)
-                addStop({.kind = Kind::DatabaseBehind, .index = applied}, noSnapshotFile);
+                addFatalFault({.kind = Kind::DatabaseBehind, .index = applied}, noSnapshotFile);
             else if (applied > m_log.lastIndex) // a sole member skips new requests; a follower panics
-                add({.kind = Kind::DatabaseAhead, .index = applied});
+                addFault({.kind = Kind::DatabaseAhead, .index = applied});
         }
     }
 

@@ -93,7 +93,7 @@ SnapshotFault tooManyMemberFiles()
 /// Searches for member folders. Collects their paths in `found`, and the first listing error in `refusal`.
 struct MemberSearch
 {
-    void lookAt(const QString &path)
+    void addIfMemberFolder(const QString &path)
     {
         const MemberFolder folder = MemberFolder::list(path);
         if (!folder.wal.empty() || !folder.snap.empty())
@@ -102,17 +102,17 @@ struct MemberSearch
             refusal = QDir::toNativeSeparators(path) + u": "_s + folder.snapRefusal;
     }
 
-    void lookAround(const QString &path)
+    void searchUsualFolders(const QString &path)
     {
         const QFileInfo given(path);
         if (given.fileName() == u"wal" || given.fileName() == u"snap") {
             if (QFileInfo::exists(given.path() + u"/snap"_s))
-                lookAt(given.path());
+                addIfMemberFolder(given.path());
         }
         // The last two paths are for /var/lib/rancher/k3s and /var/lib/rancher/rke2.
         for (const char16_t *below : {u"/member", u"", u"/db/etcd/member", u"/server/db/etcd/member"}) {
             if (found.isEmpty())
-                lookAt(path + QString::fromUtf16(below));
+                addIfMemberFolder(path + QString::fromUtf16(below));
         }
         if (!found.isEmpty() || !refusal.isEmpty())
             return;
@@ -120,7 +120,7 @@ struct MemberSearch
         QStringList children = namesInFolder(path, maxChildren).names;
         children.sort();
         for (const QString &child : std::as_const(children))
-            lookAt(path + u'/' + child + u"/member"_s);
+            addIfMemberFolder(path + u'/' + child + u"/member"_s);
         // Ignore unreadable subfolders, such as lost+found, unless their name begins with "etcd".
         if (const QString etcd = path + u"/etcd"_s; !refusal.startsWith(QDir::toNativeSeparators(etcd)))
             refusal.clear();
@@ -156,7 +156,7 @@ FoundMember findMemberIn(const QString &path)
 {
     const QString root = QDir::cleanPath(QFileInfo(path).absoluteFilePath());
     MemberSearch search;
-    search.lookAround(root);
+    search.searchUsualFolders(root);
     if (search.found.isEmpty()) {
         return {.fault = search.refusal.isEmpty()
                              ? SnapshotFault{SnapshotFault::Kind::NotAFile}
@@ -181,7 +181,7 @@ bool isDataDirectory(const QString &path)
     return !fault || fault->kind != SnapshotFault::Kind::NotAFile;
 }
 
-ScratchFile *MemberArchive::claim(const QString &name)
+ScratchFile *MemberArchive::scratchFileFor(const QString &name)
 {
     QStringList parts = QString(name).replace(u'\\', u'/').split(u'/', Qt::SkipEmptyParts);
     parts.removeAll(u"."_s);
@@ -207,7 +207,7 @@ ScratchFile *MemberArchive::claim(const QString &name)
     return m_withWal <= 1 && m_withSnap <= 1 ? file.unpacked.get() : nullptr;
 }
 
-FoundMember MemberArchive::take()
+FoundMember MemberArchive::assembleMember()
 {
     if (m_withWal > 1 || m_withSnap > 1) {
         QStringList paths;

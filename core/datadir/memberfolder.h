@@ -60,10 +60,10 @@ class MemberArchive final
 {
 public:
     /// Where to unpack the file with this name. Null if it is not needed.
-    [[nodiscard]] ScratchFile *claim(const QString &name);
+    [[nodiscard]] ScratchFile *scratchFileFor(const QString &name);
     [[nodiscard]] bool isEmpty() const { return m_folders.empty(); }
     /// Call it after the last file. A WAL in a separate folder (--wal-dir) is paired with the only database.
-    [[nodiscard]] FoundMember take();
+    [[nodiscard]] FoundMember assembleMember();
 
 private:
     std::map<QString, MemberFolder> m_folders; // by the path of "member", or of a separate WAL folder

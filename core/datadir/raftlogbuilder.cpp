@@ -25,28 +25,28 @@ void RaftLogBuilder::add(const LogSegment &segment, SegmentScan scan)
 {
     ++m_log.m_facts.segments;
     m_log.m_facts.bytes += scan.bytes;
-    if (!join(segment.name, scan))
+    if (!chainSegment(segment.name, scan))
         return;
     const qsizetype firstRow = m_log.m_size;
     size_t faults = 0;
     for (const SegmentScan::Event &event : scan.events) {
-        takeState(event.before);
+        applyHardState(event.before);
         if (event.kind == SegmentScan::Event::Kind::Entries) {
-            takeEntries(event, scan.anchors[size_t(m_log.m_size - firstRow)].word * LogRecord::frameBytes,
-                        scan.bytes);
+            addEntries(event, scan.anchors[size_t(m_log.m_size - firstRow)].word * LogRecord::frameBytes,
+                       scan.bytes);
         } else if (event.kind == SegmentScan::Event::Kind::Snapshot) {
-            takeSnapshot(event);
+            addSnapshot(event);
         } else {
-            takeDamage(event, event.index <= scan.syncedOffset,
-                       faults < scan.faults.size() ? std::optional(scan.faults[faults++]) : std::nullopt);
+            addDamage(event, event.index <= scan.syncedOffset,
+                      faults < scan.faults.size() ? std::optional(scan.faults[faults++]) : std::nullopt);
         }
     }
-    takeState(scan.state);
+    applyHardState(scan.state);
     if (!scan.anchors.empty())
         m_log.m_segments.push_back({segment.file, firstRow, std::move(scan.anchors)});
 }
 
-bool RaftLogBuilder::join(const QString &name, const SegmentScan &scan)
+bool RaftLogBuilder::chainSegment(const QString &name, const SegmentScan &scan)
 {
     using enum RaftLogFault::Kind;
     RaftLog::Facts &facts = m_log.m_facts;
@@ -80,7 +80,7 @@ bool RaftLogBuilder::join(const QString &name, const SegmentScan &scan)
     return true;
 }
 
-void RaftLogBuilder::takeState(const SegmentScan::HardState &state)
+void RaftLogBuilder::applyHardState(const SegmentScan::HardState &state)
 {
     RaftLog::Facts &facts = m_log.m_facts;
     const bool isStale = m_agreedBeforeFault && state.commit < facts.commit;
@@ -92,7 +92,7 @@ void RaftLogBuilder::takeState(const SegmentScan::HardState &state)
         m_agreed = state.commit;
 }
 
-void RaftLogBuilder::takeEntries(const SegmentScan::Event &event, qint64 offset, qint64 end)
+void RaftLogBuilder::addEntries(const SegmentScan::Event &event, qint64 offset, qint64 end)
 {
     const qint64 expected = std::max(lastIndex(), m_newestSnapshot.index) + 1;
     if (m_log.m_size > 0 && !m_agreedBeforeGap && event.index > expected) {
@@ -118,11 +118,11 @@ void RaftLogBuilder::takeEntries(const SegmentScan::Event &event, qint64 offset,
     }
     overwriteFrom(event.index);
     if (const std::optional<qint64> agreed = std::exchange(m_agreedBeforeGap, std::nullopt))
-        doubtAfter(*agreed, event.term);
+        markUncertainAfter(*agreed, event.term);
     m_log.m_current.push_back(run);
 }
 
-void RaftLogBuilder::takeSnapshot(const SegmentScan::Event &event)
+void RaftLogBuilder::addSnapshot(const SegmentScan::Event &event)
 {
     const RaftLog::SnapshotMark mark{event.index, event.term};
     m_log.m_facts.snapshots.push_back(mark);
@@ -137,11 +137,11 @@ void RaftLogBuilder::takeSnapshot(const SegmentScan::Event &event)
     if (run != m_log.m_current.end() && (run->first.index > mark.index || run->first.term == mark.term))
         return;
     overwriteFrom(mark.index);
-    doubtAfter(m_agreedBeforeGap.value_or(m_agreed), mark.term);
+    markUncertainAfter(m_agreedBeforeGap.value_or(m_agreed), mark.term);
 }
 
-void RaftLogBuilder::takeDamage(const SegmentScan::Event &event, bool isSynced,
-                                std::optional<RaftLogFault> fault)
+void RaftLogBuilder::addDamage(const SegmentScan::Event &event, bool isSynced,
+                               std::optional<RaftLogFault> fault)
 {
     if (m_isBehindTornTail || !fault)
         return beginGap();
@@ -203,7 +203,7 @@ void RaftLogBuilder::overwriteFrom(qint64 index)
 
 /// Sets mayBeOverwritten on the entries after `index`. `nextTerm` is the term of the entry or snapshot after
 /// the gap. If the last entry has the same term, one leader wrote both, so nothing was overwritten.
-void RaftLogBuilder::doubtAfter(qint64 index, qint64 nextTerm)
+void RaftLogBuilder::markUncertainAfter(qint64 index, qint64 nextTerm)
 {
     std::vector<RaftLog::Run> &runs = m_log.m_current;
     if (runs.empty() || runs.back().first.term == nextTerm || runs.back().first.mayBeOverwritten)
@@ -224,7 +224,7 @@ qint64 RaftLogBuilder::lastIndex() const
 void RaftLogBuilder::finish()
 {
     if (m_agreedBeforeGap)
-        doubtAfter(*m_agreedBeforeGap, 0);
+        markUncertainAfter(*m_agreedBeforeGap, 0);
     RaftLog::Facts &facts = m_log.m_facts;
     if (!m_log.m_current.empty()) {
         facts.firstIndex = m_log.m_current.front().first.index;

@@ -27,16 +27,16 @@ public:
 
 private:
     /// Checks that the segment continues the previous one. False if it belongs to another member.
-    [[nodiscard]] bool join(const QString &name, const SegmentScan &scan);
-    void takeState(const SegmentScan::HardState &state);
-    void takeEntries(const SegmentScan::Event &event, qint64 offset, qint64 end);
-    void takeSnapshot(const SegmentScan::Event &event);
-    void takeDamage(const SegmentScan::Event &event, bool isSynced, std::optional<RaftLogFault> fault);
+    [[nodiscard]] bool chainSegment(const QString &name, const SegmentScan &scan);
+    void applyHardState(const SegmentScan::HardState &state);
+    void addEntries(const SegmentScan::Event &event, qint64 offset, qint64 end);
+    void addSnapshot(const SegmentScan::Event &event);
+    void addDamage(const SegmentScan::Event &event, bool isSynced, std::optional<RaftLogFault> fault);
     void addFault(RaftLogFault fault);
     void beginGap();
     void splitAt(qint64 index);
     void overwriteFrom(qint64 index);
-    void doubtAfter(qint64 index, qint64 nextTerm);
+    void markUncertainAfter(qint64 index, qint64 nextTerm);
     [[nodiscard]] qint64 lastIndex() const;
 
     RaftLog &m_log;

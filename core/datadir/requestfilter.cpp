@@ -56,26 +56,26 @@ public:
         , m_usesLease(filter.query.uses(QuerySubject::Kind::Lease))
     {
         if (m_isPlain && filter.query.text().pattern.kind == KeyPattern::Kind::Substring)
-            learnName(fromPrintable(filter.query.text().pattern.text));
+            addNameIfMatching(fromPrintable(filter.query.text().pattern.text));
         else if (filter.query.kind() == Query::Kind::Condition)
-            learnLiterals(filter.query.root());
+            addQueryLiterals(filter.query.root());
     }
 
     /// Remembers the matching keys that the request puts, so that a later range delete can match. Also call
     /// it for requests outside the filter's group.
-    void learnNames(const LoggedRequest &request)
+    void addPutNames(const LoggedRequest &request)
     {
         if (m_filter.query.kind() == Query::Kind::Empty || m_nameBytes > maxNameBytes)
             return;
         for (const LoggedRequest::Step *step : request.keySteps()) {
             if (step->kind == LoggedRequest::Kind::Put)
-                learnName(step->key);
+                addNameIfMatching(step->key);
         }
     }
 
     /// Remembers the leases with which matching keys are put, so that a later revocation can match. Also call
     /// it for requests outside the filter's group.
-    void learnLeases(const LoggedRequest &request)
+    void trackLeases(const LoggedRequest &request)
     {
         using enum LoggedRequest::Kind;
         if (m_filter.query.kind() == Query::Kind::Empty)
@@ -88,7 +88,7 @@ public:
         }
         for (const LoggedRequest::Step *step : request.keySteps()) {
             if (step->lease != 0 && !m_leases.contains(step->lease) &&
-                m_matcher.peek({.key = step->key, .lease = step->lease, .isValueLost = true}) ==
+                m_matcher.matchUncounted({.key = step->key, .lease = step->lease, .isValueLost = true}) ==
                     QueryVerdict::Yes)
                 m_leases.emplace(step->lease, false);
         }
@@ -99,55 +99,55 @@ public:
         return request.kind == LoggedRequest::Kind::RevokeLease && m_leases.contains(request.lease);
     }
 
-    QueryVerdict judge(const LoggedRequest &request)
+    QueryVerdict matchRequest(const LoggedRequest &request)
     {
         using enum LoggedRequest::Kind;
         if (m_filter.query.kind() == Query::Kind::Empty)
             return QueryVerdict::Yes;
-        QueryVerdict verdict = m_isPlain ? judgeWords(request) : QueryVerdict::No;
+        QueryVerdict verdict = m_isPlain ? matchPlainText(request) : QueryVerdict::No;
         if (request.kind == Range || request.kind == Put || request.kind == Delete || request.kind == Txn)
-            return verdict == QueryVerdict::Yes ? verdict : eitherVerdict(verdict, judgeStep(request.step));
+            return verdict == QueryVerdict::Yes ? verdict : eitherVerdict(verdict, matchStep(request.step));
         if (request.kind == GrantLease || request.kind == RevokeLease)
-            verdict = eitherVerdict(verdict, judgeLease(request.lease));
+            verdict = eitherVerdict(verdict, matchLease(request.lease));
         for (const LoggedRequest::Checkpoint &checkpoint : request.checkpoints)
-            verdict = eitherVerdict(verdict, judgeLease(checkpoint.lease));
+            verdict = eitherVerdict(verdict, matchLease(checkpoint.lease));
         return verdict;
     }
 
     [[nodiscard]] bool matches(const LoggedRequest::Step &step)
     {
-        return judgeStep(step) == QueryVerdict::Yes;
+        return matchStep(step) == QueryVerdict::Yes;
     }
 
 private:
     // Limits the memory of m_names. A query that matches more keys is not a search for one key anyway.
     static constexpr qsizetype maxNameBytes = 16 << 20;
 
-    void learnLiterals(const QueryNode &node)
+    void addQueryLiterals(const QueryNode &node)
     {
         if (node.kind == QueryNode::Kind::Text || node.subject.kind == QuerySubject::Kind::Key)
-            learnName(fromPrintable(node.literal));
+            addNameIfMatching(fromPrintable(node.literal));
         for (const QueryNode &child : node.children)
-            learnLiterals(child);
+            addQueryLiterals(child);
     }
 
-    void learnName(const QByteArray &key)
+    void addNameIfMatching(const QByteArray &key)
     {
         constexpr qsizetype overhead = 96;
-        if (judgeName(key) == QueryVerdict::Yes && m_names.insert(key).second)
+        if (matchName(key) == QueryVerdict::Yes && m_names.insert(key).second)
             m_nameBytes += key.size() + overhead;
     }
 
     /// Matches a key without a value. A condition on the value then gives No, not LacksFact, so the search
     /// does not count as incomplete.
-    QueryVerdict judgeName(QByteArrayView key)
+    QueryVerdict matchName(QByteArrayView key)
     {
-        const QueryVerdict verdict = m_matcher.peek({.key = key, .lease = 0, .isValueLost = true});
+        const QueryVerdict verdict = m_matcher.matchUncounted({.key = key, .lease = 0, .isValueLost = true});
         return verdict == QueryVerdict::LacksFact && (m_isPlain || m_needsValues) ? QueryVerdict::No
                                                                                   : verdict;
     }
 
-    QueryVerdict judgeWords(const LoggedRequest &request)
+    QueryVerdict matchPlainText(const LoggedRequest &request)
     {
         QueryVerdict verdict = QueryVerdict::No;
         const bool hasV2Value = request.kind == LoggedRequest::Kind::V2;
@@ -156,30 +156,30 @@ private:
               hasV2Value && !m_filter.query.text().inValues ? QByteArray() : request.detail,
               request.memberId != 0 ? QByteArray::number(request.memberId, 16) : QByteArray()}) {
             if (!word.isEmpty())
-                verdict = eitherVerdict(verdict, judgeName(word));
+                verdict = eitherVerdict(verdict, matchName(word));
         }
         return verdict;
     }
 
-    QueryVerdict judgeLease(qint64 lease)
+    QueryVerdict matchLease(qint64 lease)
     {
         if (m_isPlain)
-            return judgeName(QByteArray::number(quint64(lease), 16).rightJustified(16, '0'));
-        return verdictIf(m_usesLease && m_matcher.peek({.lease = lease}) == QueryVerdict::Yes);
+            return matchName(QByteArray::number(quint64(lease), 16).rightJustified(16, '0'));
+        return verdictIf(m_usesLease && m_matcher.matchUncounted({.lease = lease}) == QueryVerdict::Yes);
     }
 
-    QueryVerdict judgeStep(const LoggedRequest::Step &step)
+    QueryVerdict matchStep(const LoggedRequest::Step &step)
     {
         using enum LoggedRequest::Kind;
         if (step.kind == Txn)
-            return judgeTransaction(step);
+            return matchTransaction(step);
         if ((m_filter.group == RequestGroup::Deletes && step.kind != Delete) ||
             (m_filter.group == RequestGroup::Writes && step.kind != Put))
             return QueryVerdict::No;
         if (m_filter.query.kind() == Query::Kind::Empty)
             return QueryVerdict::Yes;
         if (step.kind == Put) {
-            return m_matcher.peek(
+            return m_matcher.matchUncounted(
                 {.key = step.key,
                  .value = step.keepsValue ? std::nullopt : std::optional(QByteArrayView(step.value)),
                  .lease = step.keepsLease ? KeyLease::unknown() : KeyLease(step.lease)});
@@ -189,20 +189,20 @@ private:
             if (inside != m_names.end() && (step.rangeEnd == QByteArray(1, '\0') || *inside < step.rangeEnd))
                 return QueryVerdict::Yes;
         }
-        return judgeName(step.key);
+        return matchName(step.key);
     }
 
-    QueryVerdict judgeTransaction(const LoggedRequest::Step &step)
+    QueryVerdict matchTransaction(const LoggedRequest::Step &step)
     {
         QueryVerdict verdict = QueryVerdict::No;
         for (const auto *branch : {&step.success, &step.failure}) {
             for (auto inner = branch->begin(); inner != branch->end() && verdict != QueryVerdict::Yes;
                  ++inner)
-                verdict = eitherVerdict(verdict, judgeStep(*inner));
+                verdict = eitherVerdict(verdict, matchStep(*inner));
         }
         for (const LoggedRequest::Comparison &comparison : step.comparisons) {
             if (m_filter.group == RequestGroup::All && verdict != QueryVerdict::Yes)
-                verdict = eitherVerdict(verdict, judgeName(comparison.key));
+                verdict = eitherVerdict(verdict, matchName(comparison.key));
         }
         return verdict;
     }
@@ -239,16 +239,16 @@ std::optional<FilteredRequests> filterRequests(const RaftLog &log, const Request
         const LoggedRequest request = data ? decodeRequest(*data, log.at(row).isConfChange) : LoggedRequest();
         found.unreadable += int(isInRange && request.kind == LoggedRequest::Kind::Unknown);
         if (hasDeletes)
-            matcher.learnNames(request);
+            matcher.addPutNames(request);
         if (hasRevocations && !log.at(row).isOverwritten)
-            matcher.learnLeases(request);
+            matcher.trackLeases(request);
         if (!isInRange)
             return std::nullopt;
         if (matcher.endsMatchingKey(request))
             return QueryVerdict::Yes;
         if (request.kind == LoggedRequest::Kind::Unknown || !isInRequestGroup(request, filter.group))
             return std::nullopt;
-        return matcher.judge(request);
+        return matcher.matchRequest(request);
     };
     for (qsizetype row = 0; row < log.size() && !progress->isCancelled; ++row) {
         const std::optional<QueryVerdict> verdict = judge(row);
@@ -280,7 +280,7 @@ std::optional<qsizetype> firstMatchingName(const QByteArrayList &names, const Re
         return std::nullopt;
     QueryMatcher matcher(filter.query, filter.rules, isCancelled);
     for (qsizetype i = 0; i < names.size() && !*isCancelled; ++i) {
-        if (matcher.peek({.key = names[i], .isValueLost = true}) == QueryVerdict::Yes)
+        if (matcher.matchUncounted({.key = names[i], .isValueLost = true}) == QueryVerdict::Yes)
             return i;
     }
     return std::nullopt;

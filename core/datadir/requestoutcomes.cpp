@@ -37,19 +37,20 @@ public:
 
     void run()
     {
-        const qint64 revision = m_files.replay->reachOf(RecoveryChoice::Apply::None).revision;
+        const qint64 revision = m_files.replay->resultOfApplying(RecoveryChoice::Apply::None).revision;
         m_outcomes.m_base = std::clamp<qint64>(revision, 1, RevisionBounds::unbounded / 2);
         m_outcomes.m_rows.resize(size_t(m_log.size()));
         m_outcomes.m_beginsEmpty = beginsEmpty();
-        if (m_outcomes.m_base != revision || !walkBack() || !walkForward() || !decideAll()) {
+        if (m_outcomes.m_base != revision || !narrowBackwards() || !narrowForwards() ||
+            !determineOutcomes()) {
             for (RequestOutcomes::Row &row : m_outcomes.m_rows)
                 row = {.effect = quint8(row.neverWrites ? Effect::NoChange : Effect::Unknown)};
             m_outcomes.m_numbered.clear();
             m_outcomes.m_beginsEmpty = false;
         }
         if (m_outcomes.m_beginsEmpty)
-            takeFirstRequests();
-        takeOthers();
+            resolveByReplay();
+        resolveUnappliedRows();
     }
 
 private:
@@ -115,25 +116,26 @@ private:
     [[nodiscard]] bool mustWrite(qsizetype row, const RequestWrites &one, const RevisionBounds &before) const
     {
         return m_outcomes.isAdmitted(row) && std::ranges::all_of(RequestWrites::branches, [&](Branch branch) {
-                   return (!one.needsSomething(branch) && m_history.wouldWrite(one, branch, before)) ||
-                          !m_history.mayTake(one, branch, before);
+                   return (!one.dependsOnExistingData(branch) && m_history.wouldWrite(one, branch, before)) ||
+                          !m_history.mayTakeBranch(one, branch, before);
                });
     }
 
-    [[nodiscard]] RevisionBounds stepBack(qsizetype row, const RequestWrites &one, RevisionBounds after) const
+    [[nodiscard]] RevisionBounds boundsBeforeRequest(qsizetype row, const RequestWrites &one,
+                                                     RevisionBounds after) const
     {
-        return {after.low - m_history.mayHaveMade(one, after.low),
+        return {after.low - m_history.mayHaveCreatedRevision(one, after.low),
                 after.high - mustWrite(row, one, RevisionBounds::exactly(after.high))};
     }
 
     /// Lowers the lower bound across missing entries, each of which may have created a revision.
-    static void skipBack(RevisionBounds &bounds, qint64 entries)
+    static void widenForMissingEntries(RevisionBounds &bounds, qint64 entries)
     {
         bounds.low = std::max<qint64>(bounds.low - std::max<qint64>(entries, 0), 1);
     }
 
     /// Intersects `before` with the row's stored bounds, and updates both. False if empty, or if cancelled.
-    [[nodiscard]] bool narrow(qsizetype row, RevisionBounds &before)
+    [[nodiscard]] bool narrowBounds(qsizetype row, RevisionBounds &before)
     {
         const RevisionBounds known = m_outcomes.boundsBefore(row);
         before = {std::max(before.low, known.low), std::min(before.high, known.high)};
@@ -143,7 +145,7 @@ private:
 
     /// The first pass. It also visits the unapplied entries, because etcd 3.4 stores changes of alarms and
     /// users without updating its applied index.
-    [[nodiscard]] bool walkBack()
+    [[nodiscard]] bool narrowBackwards()
     {
         const Accounts &accounts = m_files.contents->accounts;
         const std::optional<qint64> authRevision = storedAuthRevision();
@@ -176,18 +178,18 @@ private:
             // Only root is certainly permitted, because releases differ in what other users may do.
             stored.isPermitted = isAuthOff || (!isObscure && one.request.authRevision == authRevision &&
                                                accounts.rolesOf(one.request.user).contains(rootName));
-            skipBack(now, std::min(missing, m_files.databaseIndex - one.entry.index));
+            widenForMissingEntries(now, std::min(missing, m_files.databaseIndex - one.entry.index));
             const qint64 after = now.low;
             if (!stored.neverWrites)
-                now = stepBack(row, one, now);
-            noteWitness(row, one, now.low < after && !isObscure ? after : 0);
-            if (!narrow(row, now))
+                now = boundsBeforeRequest(row, one, now);
+            recordWitness(row, one, now.low < after && !isObscure ? after : 0);
+            if (!narrowBounds(row, now))
                 return false;
         }
         return !m_isCancelled;
     }
 
-    void noteWitness(qsizetype row, const RequestWrites &one, qint64 revision)
+    void recordWitness(qsizetype row, const RequestWrites &one, qint64 revision)
     {
         using Comparison = LoggedRequest::Comparison;
         size_t hash = 0;
@@ -235,7 +237,7 @@ private:
         return {};
     }
 
-    [[nodiscard]] bool walkForward()
+    [[nodiscard]] bool narrowForwards()
     {
         RevisionBounds now = boundsAtStart();
         std::optional<qint64> last;
@@ -248,7 +250,7 @@ private:
             if (!isApplied(m_log.at(row)))
                 continue;
             skipTo(m_log.at(row).index);
-            if (!narrow(row, now))
+            if (!narrowBounds(row, now))
                 return false;
             RequestOutcomes::Row &stored = rowAt(row);
             if (stored.neverWrites)
@@ -261,15 +263,15 @@ private:
             }
             const RequestWrites one(m_log, m_reader, row);
             now = {now.low + mustWrite(row, one, RevisionBounds::exactly(now.low)),
-                   now.high +
-                       (now.high < RevisionBounds::unbounded && m_history.mayHaveMade(one, now.high + 1))};
+                   now.high + (now.high < RevisionBounds::unbounded &&
+                               m_history.mayHaveCreatedRevision(one, now.high + 1))};
         }
         skipTo(m_files.databaseIndex + 1);
         m_end = {std::max(now.low, boundsAtEnd().low), std::min(now.high, boundsAtEnd().high)};
         return !last || m_end.low <= m_end.high;
     }
 
-    [[nodiscard]] bool decideAll()
+    [[nodiscard]] bool determineOutcomes()
     {
         RevisionBounds now = m_end;
         qint64 next = m_files.databaseIndex + 1;
@@ -277,10 +279,10 @@ private:
             const RaftLog::Entry entry = m_log.at(row);
             if (!isApplied(entry))
                 continue;
-            skipBack(now, std::exchange(next, entry.index) - entry.index - 1);
+            widenForMissingEntries(now, std::exchange(next, entry.index) - entry.index - 1);
             if (rowAt(row).neverWrites) {
                 rowAt(row).effect = quint8(Effect::NoChange);
-                if (!narrow(row, now))
+                if (!narrowBounds(row, now))
                     return false;
                 continue;
             }
@@ -295,11 +297,11 @@ private:
                 continue;
             }
             const RequestWrites one(m_log, m_reader, row);
-            const RevisionBounds after = std::exchange(now, stepBack(row, one, now));
-            if (!narrow(row, now))
+            const RevisionBounds after = std::exchange(now, boundsBeforeRequest(row, one, now));
+            if (!narrowBounds(row, now))
                 return false;
             if (!one.entry.mayBeOverwritten)
-                decide(row, one, now, after);
+                determineOutcome(row, one, now, after);
         }
         std::ranges::reverse(m_outcomes.m_numbered);
         return true;
@@ -310,14 +312,14 @@ private:
         if (last - first >= maxTriedRevisions)
             return !one.isTransaction() || !one.writes.empty();
         for (qint64 revision = first; revision <= last; ++revision) {
-            if (m_history.mayHaveMade(one, revision))
+            if (m_history.mayHaveCreatedRevision(one, revision))
                 return true;
         }
         return false;
     }
 
-    void decide(qsizetype row, const RequestWrites &one, const RevisionBounds &before,
-                const RevisionBounds &after)
+    void determineOutcome(qsizetype row, const RequestWrites &one, const RevisionBounds &before,
+                          const RevisionBounds &after)
     {
         const bool hasWritten = after.low > before.high || mustWrite(row, one, before);
         const bool isIdle =
@@ -327,13 +329,13 @@ private:
         int possible = 0;
         Branch taken = Branch::Unknown;
         for (const Branch branch : RequestWrites::branches) {
-            if ((hasWritten && !one.isTransaction()) || !m_history.mayTake(one, branch, before))
+            if ((hasWritten && !one.isTransaction()) || !m_history.mayTakeBranch(one, branch, before))
                 continue;
             const bool wouldWrite = m_history.wouldWrite(one, branch, before);
             isRefused = isRefused && wouldWrite;
             const bool wasCarriedOut =
-                hasWritten || (m_outcomes.isAdmitted(row) && !one.needsSomething(branch));
-            const bool fits = revision > 0 ? m_history.mayHaveMade(one, branch, revision)
+                hasWritten || (m_outcomes.isAdmitted(row) && !one.dependsOnExistingData(branch));
+            const bool fits = revision > 0 ? m_history.mayHaveCreatedRevision(one, branch, revision)
                               : hasWritten
                                   ? std::ranges::count(one.writes, branch, &RequestWrites::Write::branch) > 0
                                   : !(isIdle && wouldWrite && wasCarriedOut);
@@ -349,7 +351,7 @@ private:
             m_outcomes.m_numbered.push_back(quint32(row));
     }
 
-    [[nodiscard]] bool isOpen(qsizetype row) const
+    [[nodiscard]] bool isOutcomeIncomplete(qsizetype row) const
     {
         const RequestOutcomes::Row &one = rowAt(row);
         const auto effect = Effect(one.effect);
@@ -358,7 +360,7 @@ private:
         return effect == Effect::Unknown || lacksRevision || (lacksBranch && effect != Effect::Refused);
     }
 
-    [[nodiscard]] bool fitsDatabase(const ReplayedRow &one) const
+    [[nodiscard]] bool agreesWithDatabase(const ReplayedRow &one) const
     {
         const RevisionBounds bounds = m_outcomes.boundsBefore(one.row);
         const auto effect = Effect(rowAt(one.row).effect);
@@ -368,17 +370,18 @@ private:
 
     /// Replays the WAL from its first entry to find outcomes that are still unknown. A compacted database
     /// alone does not show which requests were rejected.
-    void takeFirstRequests()
+    void resolveByReplay()
     {
         qsizetype last = m_log.size() - 1;
-        while (last >= 0 && !(isApplied(m_log.at(last)) && isOpen(last)))
+        while (last >= 0 && !(isApplied(m_log.at(last)) && isOutcomeIncomplete(last)))
             --last;
         if (last < 0)
             return;
         // Replay one more entry, so that the outcome of row `last` is also checked against the database.
         const qint64 lastIndex = std::min(m_log.at(last).index + 1, m_files.databaseIndex);
         const std::vector<ReplayedRow> rows = replayFirstRequests(m_log, lastIndex, m_isCancelled);
-        if (rows.empty() || !std::ranges::all_of(rows, [this](const auto &one) { return fitsDatabase(one); }))
+        if (rows.empty() ||
+            !std::ranges::all_of(rows, [this](const auto &one) { return agreesWithDatabase(one); }))
             return;
         std::vector<quint32> numbered;
         for (const ReplayedRow &one : rows) {
@@ -397,7 +400,7 @@ private:
     }
 
     /// Sets the outcomes of the rows that the database has not applied, from the LogReplay.
-    void takeOthers()
+    void resolveUnappliedRows()
     {
         // etcd 3.4 does not store its applied index with every entry. Until the next change of a key, the
         // database may already contain an entry's effect on leases or users. The replay then rejects the

@@ -39,7 +39,10 @@ public:
     [[nodiscard]] bool isRevoke() const { return request.kind == LoggedRequest::Kind::RevokeLease; }
     [[nodiscard]] bool isTransaction() const { return request.kind == LoggedRequest::Kind::Txn; }
     /// Whether the branch depends on an existing lease, key or revision. If that is missing, etcd rejects it.
-    [[nodiscard]] bool needsSomething(Branch branch) const { return m_needs[branch == Branch::Failure]; }
+    [[nodiscard]] bool dependsOnExistingData(Branch branch) const
+    {
+        return m_needs[branch == Branch::Failure];
+    }
 
     const RaftLog::Entry entry;
     const LoggedRequest request;

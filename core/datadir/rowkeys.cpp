@@ -36,17 +36,18 @@ public:
     [[nodiscard]] RowKeys run()
     {
         const bool hasRange = m_one.isRevoke() || std::ranges::any_of(m_one.writes, &Write::isRange);
-        const bool isStored = m_history.isIntact() && m_before.isExact() && m_before.low <= newestStored() &&
+        const bool isStored = m_history.isIntact() && m_before.isExact() &&
+                              m_before.low <= newestStoredRevision() &&
                               m_before.low >= m_files.facts().compacted.value;
         for (const Write &write : m_one.writes) {
             if (!write.isRange())
-                want(write.step->key);
+                addKey(write.step->key);
         }
         if (hasRange)
-            wantStoredKeys();
-        const bool isLogWhole = hasRange && !isStored && wantLoggedKeys();
+            addKeysFromDatabase();
+        const bool isLogWhole = hasRange && !isStored && addKeysFromLog();
         m_result.mayLackKeys = hasRange && !isStored && !isLogWhole;
-        walkBack();
+        findFormerValues();
         for (auto found = m_found.begin(); found != m_found.end() && !m_isCancelled; ++found)
             addTouches(found->first, found->second.former);
         return std::move(m_result);
@@ -72,9 +73,9 @@ private:
         bool wasRun = false;
     };
 
-    [[nodiscard]] qint64 newestStored() const { return m_files.facts().position.value; }
+    [[nodiscard]] qint64 newestStoredRevision() const { return m_files.facts().position.value; }
 
-    void want(const QByteArray &key)
+    void addKey(const QByteArray &key)
     {
         if ((m_only && key != *m_only) || m_found.contains(key))
             return;
@@ -84,7 +85,7 @@ private:
             m_open.emplace(key, &m_found[key]);
     }
 
-    void wantStoredKeys()
+    void addKeysFromDatabase()
     {
         const VersionLog &log = m_files.contents->log;
         const auto consider = [&](VersionNumber number) {
@@ -92,7 +93,7 @@ private:
             const DatabaseHistory::State state = m_history.stateOf(key, m_before);
             if (!state.isKnown ||
                 (state.version && (!m_one.isRevoke() || state.version->lease == m_one.request.lease)))
-                want(key);
+                addKey(key);
         };
         const auto goesOn = [this] { return !m_isCancelled && !m_result.isCut; };
         const VersionNumber end = log.countUpTo(m_before.high);
@@ -110,13 +111,13 @@ private:
         }
         if (const qint64 revision = m_outcomes.at(m_row).revision; revision > 0) {
             for (auto [number, last] = m_history.versionsOf(revision); number < last && goesOn(); ++number)
-                want(log.key(number).toByteArray());
+                addKey(log.key(number).toByteArray());
         }
     }
 
     /// Adds the keys of earlier puts that the row's range delete or revocation may remove. Returns whether
     /// the WAL is complete from the cluster's start up to the row.
-    [[nodiscard]] bool wantLoggedKeys()
+    [[nodiscard]] bool addKeysFromLog()
     {
         bool isWhole = m_outcomes.beginsEmpty();
         qint64 index = 0;
@@ -133,32 +134,32 @@ private:
                 if (!put.isDelete() &&
                     (m_one.isRevoke() ? put.step->lease == m_one.request.lease && put.step->lease != 0
                                       : std::ranges::any_of(m_one.writes, covers)))
-                    want(put.step->key);
+                    addKey(put.step->key);
             }
         }
         return isWhole && index + 1 == m_one.entry.index;
     }
 
-    static void doubt(FormerValue &former, Doubt reason)
+    static void addDoubt(FormerValue &former, Doubt reason)
     {
         if (former.doubt == Doubt::None)
             former.doubt = reason;
     }
 
-    void setRow(FormerValue &former, qsizetype row, const RequestWrites &one) const
+    void setSourceRow(FormerValue &former, qsizetype row, const RequestWrites &one) const
     {
         former.row = row;
         former.index = one.entry.index;
         former.user = one.request.user;
     }
 
-    [[nodiscard]] bool hasRoomFor(qint64 bytes)
+    [[nodiscard]] bool reserveValueBytes(qint64 bytes)
     {
         m_valueBytes += bytes;
         return m_only || m_valueBytes <= RowKeys::maxValueBytes;
     }
 
-    void takeStored(Found &found, const std::optional<StoredVersion> &version)
+    void useStoredVersion(Found &found, const std::optional<StoredVersion> &version)
     {
         FormerValue &former = found.former;
         if (version && !found.hasLease)
@@ -169,42 +170,43 @@ private:
         if (!version)
             return;
         former.revision = version->modRevision;
-        if (hasRoomFor(version->valueSize))
+        if (reserveValueBytes(version->valueSize))
             former.value = m_history.valueOf(*version);
         if (const std::optional<qsizetype> row = m_outcomes.rowOf(version->modRevision))
-            setRow(former, *row, RequestWrites(m_log, m_reader, *row));
+            setSourceRow(former, *row, RequestWrites(m_log, m_reader, *row));
     }
 
-    void askDatabase(const RevisionBounds &at)
+    void resolveFromDatabase(const RevisionBounds &at)
     {
         std::erase_if(m_open, [&](const auto &open) {
             const DatabaseHistory::State state =
                 m_isCancelled ? DatabaseHistory::State() : m_history.stateOf(open.first, at);
-            if (state.isKnown && !(state.version && wasRevoked(*open.second, state.version->lease)))
-                takeStored(*open.second, state.version);
+            if (state.isKnown && !(state.version && resolveIfRevoked(*open.second, state.version->lease)))
+                useStoredVersion(*open.second, state.version);
             return state.isKnown;
         });
     }
 
     /// If a row that was already visited revoked `lease`, marks the key as absent and returns true. A
     /// doubtful revocation only adds a doubt.
-    [[nodiscard]] bool wasRevoked(Found &found, qint64 lease)
+    [[nodiscard]] bool resolveIfRevoked(Found &found, qint64 lease)
     {
         const auto revocation = m_revoked.find(lease);
         if (lease == 0 || found.hasLease || revocation == m_revoked.end())
             return false;
         if (!revocation->second.wasRun || found.former.doubt != Doubt::None) {
-            doubt(found.former, Doubt::MayBeRefused);
+            addDoubt(found.former, Doubt::MayBeRefused);
             return false;
         }
         found.former = {.source = Source::Absent};
-        setRow(found.former, revocation->second.row, RequestWrites(m_log, m_reader, revocation->second.row));
+        setSourceRow(found.former, revocation->second.row,
+                     RequestWrites(m_log, m_reader, revocation->second.row));
         return true;
     }
 
     /// Updates the key's former value from one earlier write. Returns true if the key's search is finished.
-    [[nodiscard]] bool takeWrite(qsizetype row, const RequestWrites &one, const TouchFate &fates,
-                                 const Write &write, const QByteArray &key, Found &found)
+    [[nodiscard]] bool resolveFromWrite(qsizetype row, const RequestWrites &one, const TouchFate &fates,
+                                        const Write &write, const QByteArray &key, Found &found)
     {
         const KeyTouch touch = fates.touchOf(&write, key, Presence::Unknown);
         FormerValue &former = found.former;
@@ -212,16 +214,16 @@ private:
             return false;
         const bool isCertain = touch.fate == Fate::Done || fates.wasRun(&write);
         if (!isCertain)
-            doubt(former, touch.fate == Fate::BranchUnknown ? Doubt::BranchUnknown : Doubt::MayBeRefused);
+            addDoubt(former, touch.fate == Fate::BranchUnknown ? Doubt::BranchUnknown : Doubt::MayBeRefused);
         if (touch.isDelete) {
             if (isCertain && !found.hasValue) {
                 former.source = Source::Absent;
-                setRow(former, row, one);
+                setSourceRow(former, row, one);
             }
             return isCertain;
         }
         if (!write.step->keepsLease && !found.hasLease) {
-            if (wasRevoked(found, touch.lease))
+            if (resolveIfRevoked(found, touch.lease))
                 return true;
             former.lease = touch.lease;
             found.hasLease = true;
@@ -232,14 +234,14 @@ private:
             former.source = stored && stored->modRevision == former.revision && m_history.isIntact()
                                 ? Source::Database
                                 : Source::Log;
-            if (hasRoomFor(write.step->value.size()))
+            if (reserveValueBytes(write.step->value.size()))
                 former.value = write.step->value;
-            setRow(former, row, one);
+            setSourceRow(former, row, one);
         }
         return found.hasValue && found.hasLease;
     }
 
-    void takeRow(qsizetype row, const RequestWrites &one)
+    void resolveFromRow(qsizetype row, const RequestWrites &one)
     {
         std::optional<TouchFate> fates; // created on demand, because few rows write a searched key
         if (one.isRevoke() && m_outcomes.at(row).effect != RequestOutcome::Effect::NoChange &&
@@ -251,18 +253,19 @@ private:
                  open != m_open.end() && range.contains(open->first) && !m_isCancelled;) {
                 if (!fates)
                     fates.emplace(m_history, m_outcomes, one, row);
-                open = takeWrite(row, one, *fates, *write, open->first, *open->second) ? m_open.erase(open)
-                                                                                       : std::next(open);
+                open = resolveFromWrite(row, one, *fates, *write, open->first, *open->second)
+                           ? m_open.erase(open)
+                           : std::next(open);
             }
         }
     }
 
-    void walkBack()
+    void findFormerValues()
     {
-        bool hasAsked = m_before.high <= newestStored();
+        bool hasAsked = m_before.high <= newestStoredRevision();
         bool hasGap = false;
         qint64 next = m_one.entry.index;
-        askDatabase(m_before);
+        resolveFromDatabase(m_before);
         for (qsizetype row = m_row - 1; row >= 0 && !m_open.empty() && !m_isCancelled; --row) {
             if (m_log.at(row).isOverwritten)
                 continue;
@@ -271,34 +274,35 @@ private:
                                one.isUnknown() || one.entry.mayBeOverwritten;
             if (isGap && !std::exchange(hasGap, true)) {
                 for (const auto &[key, found] : m_open)
-                    doubt(found->former, Doubt::GapInLog);
+                    addDoubt(found->former, Doubt::GapInLog);
             }
-            takeRow(row, one);
-            if (!hasAsked && m_outcomes.boundsBefore(row).high <= newestStored()) {
+            resolveFromRow(row, one);
+            if (!hasAsked && m_outcomes.boundsBefore(row).high <= newestStoredRevision()) {
                 hasAsked = true;
-                askDatabase(m_outcomes.boundsBefore(row));
+                resolveFromDatabase(m_outcomes.boundsBefore(row));
             }
         }
         for (auto open = m_open.begin(); open != m_open.end() && !m_isCancelled; ++open)
-            takeOlderThanLog(open->first, *open->second, hasGap, next);
+            resolveOlderThanLog(open->first, *open->second, hasGap, next);
     }
 
     /// Handles a key whose search has reached the start of the WAL. `firstIndex` is the oldest entry's index.
-    void takeOlderThanLog(const QByteArray &key, Found &found, bool hasGap, qint64 firstIndex)
+    void resolveOlderThanLog(const QByteArray &key, Found &found, bool hasGap, qint64 firstIndex)
     {
         if (m_outcomes.beginsEmpty() && !hasGap)
-            return takeStored(found, std::nullopt);
+            return useStoredVersion(found, std::nullopt);
         const std::optional<StoredVersion> stored = m_history.newest(key, m_before.high);
         const bool isBefore = stored && (stored->modRevision <= m_before.low || !m_history.isIntact());
         if (!isBefore || stored->isDelete())
             return;
         if (!m_history.isIntact())
-            doubt(found.former, Doubt::Damage);
-        else if (!m_history.stateOf(key, {m_before.low, std::min(m_before.high, newestStored())}).isKnown ||
+            addDoubt(found.former, Doubt::Damage);
+        else if (!m_history.stateOf(key, {m_before.low, std::min(m_before.high, newestStoredRevision())})
+                      .isKnown ||
                  firstIndex > m_files.databaseIndex + 1)
-            doubt(found.former, Doubt::GapInLog);
-        if (!wasRevoked(found, stored->lease))
-            takeStored(found, stored);
+            addDoubt(found.former, Doubt::GapInLog);
+        if (!resolveIfRevoked(found, stored->lease))
+            useStoredVersion(found, stored);
     }
 
     void addTouches(const QByteArray &key, const FormerValue &former)

@@ -67,17 +67,17 @@ public:
     {
         while (m_offset < m_reported + logChunkBytes || reportProgress(m_offset)) {
             LogRecord record = LogRecord::read(m_window, m_size, m_offset);
-            Problem problem = take(record);
+            Problem problem = scanRecord(record);
             if (problem == Problem::Unreadable) { // retry: perhaps only the read-ahead hit a bad sector
                 record = LogRecord::read(m_window, m_size, m_offset);
-                problem = take(record);
+                problem = scanRecord(record);
             }
             if (problem == Problem::None) {
                 m_offset = record.end;
             } else if (problem == Problem::Zero && m_offset > 0 && writtenEnd() <= m_offset) {
                 m_scan.checksumAfter = m_checksum;
                 break;
-            } else if (!passDamage(record, problem)) {
+            } else if (!skipDamage(record, problem)) {
                 break;
             }
         }
@@ -102,7 +102,7 @@ private:
         return !m_progress.isCancelled;
     }
 
-    Problem take(const LogRecord &record)
+    Problem scanRecord(const LogRecord &record)
     {
         switch (record.status) {
         case LogRecord::Status::Ok:
@@ -131,7 +131,7 @@ private:
             return Problem::Checksum;
         const qint64 synced = m_entryBeforeState;
         const std::optional<LogRecordData> data = LogRecordData::read(*bytes);
-        if (!data || !takeData(record.type, *data))
+        if (!data || !addRecordData(record.type, *data))
             return Problem::Contents;
         // etcd syncs after it has written entries and a hard state. So a record after that hard state proves
         // that those entries reached the disk.
@@ -140,7 +140,7 @@ private:
         return Problem::None;
     }
 
-    bool takeData(LogRecord::Type type, const LogRecordData &data)
+    bool addRecordData(LogRecord::Type type, const LogRecordData &data)
     {
         const auto [first, second, third] = data.numbers;
         switch (type) {
@@ -238,7 +238,7 @@ private:
         return problem == Problem::Zero || problem == Problem::PastEnd;
     }
 
-    bool verifies(const Resumption &candidate)
+    bool hasValidRecordAt(const Resumption &candidate)
     {
         m_searchBudget -= 64;
         const LogRecord record = LogRecord::read(m_probe, m_size, candidate.offset);
@@ -254,7 +254,7 @@ private:
     std::optional<Resumption> findResumption(const LogRecord &damaged, Problem problem)
     {
         // Perhaps only the record's stored checksum is damaged, and its data is intact.
-        if (problem == Problem::Checksum && verifies({damaged.end, m_computed}))
+        if (problem == Problem::Checksum && hasValidRecordAt({damaged.end, m_computed}))
             return Resumption{damaged.end, m_computed};
         for (qint64 offset = m_offset; offset < writtenEnd() && m_searchBudget > 0;
              offset += LogRecord::frameBytes) {
@@ -264,7 +264,8 @@ private:
             // Skip ahead: a failing disk is slow on each try.
             if (record.status == LogRecord::Status::Unreadable)
                 offset = (offset / logChunkBytes + 1) * logChunkBytes - LogRecord::frameBytes;
-            else if (record.status == LogRecord::Status::Ok && verifies({record.end, record.checksum}))
+            else if (record.status == LogRecord::Status::Ok &&
+                     hasValidRecordAt({record.end, record.checksum}))
                 return Resumption{record.end, record.checksum};
         }
         return std::nullopt;
@@ -298,7 +299,7 @@ private:
     }
 
     /// Records the damage, and moves to the next record that verifies. False if there is none.
-    bool passDamage(const LogRecord &record, Problem problem)
+    bool skipDamage(const LogRecord &record, Problem problem)
     {
         m_scan.events.push_back({.kind = Event::Kind::Damage,
                                  .isTornForEtcd = isTornForEtcd(record, problem),

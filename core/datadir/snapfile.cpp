@@ -14,7 +14,7 @@
 namespace etcdscope {
 
 /// A .snap file is a protobuf message. Field 1 is the CRC of field 2, which has the data.
-bool snapFileFits(const RawFile &file, const std::atomic<bool> &isCancelled)
+bool snapFileMatchesChecksum(const RawFile &file, const std::atomic<bool> &isCancelled)
 {
     constexpr qint64 pieceSize = qint64(1024) * 1024;
     FileWindow window(file);

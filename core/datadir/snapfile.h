@@ -12,7 +12,7 @@ namespace etcdscope {
 class RawFile;
 
 /// Whether a member's .snap file matches its checksum. Blocks.
-[[nodiscard]] bool snapFileFits(const RawFile &file, const std::atomic<bool> &isCancelled);
+[[nodiscard]] bool snapFileMatchesChecksum(const RawFile &file, const std::atomic<bool> &isCancelled);
 
 /// The v2 store in a .snap file.
 struct SnappedStore

@@ -54,8 +54,8 @@ public:
     {
         std::future<StoredFiles> result = std::async(std::launch::async, [this] { return read(); });
         while (result.wait_for(std::chrono::milliseconds(20)) != std::future_status::ready)
-            follow();
-        follow();
+            updateProgress();
+        updateProgress();
         return m_progress.isCancelled ? cancelledReading() : result.get();
     }
 
@@ -68,7 +68,7 @@ private:
         std::atomic<bool> isFinished = false;
     };
 
-    void follow()
+    void updateProgress()
     {
         qint64 done = 0;
         qint64 total = 0;
@@ -102,12 +102,12 @@ private:
         m_files->log = log.get();
         if (!m_files->log)
             return cancelledReading();
-        if (auto refusal = judgeDatabase(fault))
+        if (auto refusal = classifyDatabase(fault))
             return {.fault = std::move(refusal)};
-        if (auto refusal = takeLeadersDatabase())
+        if (auto refusal = readDatabaseFromLeader())
             return {.fault = std::move(refusal)};
         m_ofDatabase.isFinished = true;
-        return finish();
+        return replayAndDiagnose();
     }
 
     [[nodiscard]] std::optional<SnapshotFault> openDatabase(const QString &name)
@@ -164,7 +164,7 @@ private:
 
     /// Sets m_database from the result of reading the database. Returns the fault if opening must fail. After
     /// any other fault, the WAL is opened with an empty database.
-    [[nodiscard]] std::optional<SnapshotFault> judgeDatabase(const std::optional<SnapshotFault> &fault)
+    [[nodiscard]] std::optional<SnapshotFault> classifyDatabase(const std::optional<SnapshotFault> &fault)
     {
         using enum SnapshotFault::Kind;
         const RawFile &file = m_contents->file;
@@ -212,7 +212,7 @@ private:
     /// Reads INDEX.snap.db instead of "db" if etcd would. A follower saves its leader's database under that
     /// name, writes a snapshot record to its WAL, and then renames the file. If it crashed before the rename,
     /// etcd renames the file at startup.
-    [[nodiscard]] std::optional<SnapshotFault> takeLeadersDatabase()
+    [[nodiscard]] std::optional<SnapshotFault> readDatabaseFromLeader()
     {
         const std::vector<RaftLog::SnapshotMark> marks = agreedSnapshotsOf(*m_files->log);
         if (m_files->isInUse || marks.empty() || marks.front().index <= m_contents->facts.appliedIndex ||
@@ -239,16 +239,16 @@ private:
         empty->makeEmpty();
         const std::shared_ptr<const LogReplay> replay =
             LogReplay::run(*m_files->log, *empty, RecoveryChoice::Apply::None, m_ofReplay.progress);
-        if (!replay || replay->reachOf(RecoveryChoice::Apply::Agreed).requests == 0)
+        if (!replay || replay->resultOfApplying(RecoveryChoice::Apply::Agreed).requests == 0)
             return false;
-        const LogReplay::Reach all = replay->reachOf(RecoveryChoice::Apply::All);
+        const LogReplay::Reach all = replay->resultOfApplying(RecoveryChoice::Apply::All);
         const SnapshotFacts &stored = m_contents->facts;
         // A corrupted database may have any revision. Then the replay only has to reach the end of the WAL.
         return stored.loss->isGarbled ? !all.isCutShort : all.revision >= stored.position.value;
     }
 
     /// Discards the database, and replays the WAL into empty contents. False if it was cancelled.
-    [[nodiscard]] bool rebuild()
+    [[nodiscard]] bool rebuildFromLog()
     {
         const qint64 modified = m_contents->facts.modified;
         m_contents = SnapshotContents::create();
@@ -266,7 +266,7 @@ private:
         return m_files->replay != nullptr;
     }
 
-    [[nodiscard]] StoredFiles finish()
+    [[nodiscard]] StoredFiles replayAndDiagnose()
     {
         SnapshotFacts &facts = m_contents->facts;
         m_files->databaseIndex = facts.appliedIndex;
@@ -294,7 +294,7 @@ private:
                 DatabaseLoss{.gaps = {{2, 2}}, .isEndLost = true, .detail = u"no database was read"_s};
         if (!m_contents->keepChosenKeys(m_ofReplay.progress) ||
             !diagnoseMember(*m_files, m_found.folder, m_database, m_ofReplay.progress.isCancelled) ||
-            (rebuilds && !rebuild()))
+            (rebuilds && !rebuildFromLog()))
             return cancelledReading();
         m_ofReplay.isFinished = true;
         return {.contents = m_contents, .member = m_files};
@@ -335,11 +335,11 @@ StoredFiles readStoredFiles(const QString &path, const RecoveryChoice &choice, S
         return {.fault = std::move(fault)};
     facts.modified = contents->file.modified() / 1'000'000;
     MemberArchive archive;
-    const auto claim = [&archive](const QString &name) { return archive.claim(name); };
+    const auto claim = [&archive](const QString &name) { return archive.scratchFileFor(name); };
     if (auto fault = unpackSnapshot(contents->file, facts, progress, claim))
         return {.fault = std::move(fault)};
     if (!archive.isEmpty())
-        return readFoundMember(archive.take(), facts, progress);
+        return readFoundMember(archive.assembleMember(), facts, progress);
 
     if (auto fault = contents->readOpenFile(progress))
         return {.fault = std::move(fault)};

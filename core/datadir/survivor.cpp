@@ -103,7 +103,7 @@ Survivor Survivor::of(const MemberFiles &files, const std::atomic<bool> &isCance
             survivor.term = mark.term;
         }
     }
-    const LogReplay::Reach agreed = files.replay->reachOf(RecoveryChoice::Apply::Agreed);
+    const LogReplay::Reach agreed = files.replay->resultOfApplying(RecoveryChoice::Apply::Agreed);
     // If the WAL is damaged, only the entries before the damage are kept, even if a later hard state has a
     // higher commit index.
     if (survivor.flaw == Flaw::Damaged && agreed.stop == LogReplay::Stop::DamagedLog)
@@ -111,7 +111,7 @@ Survivor Survivor::of(const MemberFiles &files, const std::atomic<bool> &isCance
     if (files.facts().loss || files.has(MemberFault::Kind::NoDatabase))
         return survivor;
     if (survivor.keptIndex == files.databaseIndex)
-        survivor.revision = files.replay->reachOf(RecoveryChoice::Apply::None).revision;
+        survivor.revision = files.replay->resultOfApplying(RecoveryChoice::Apply::None).revision;
     else if (survivor.keptIndex == agreed.lastIndex)
         survivor.revision = agreed.revision;
     if (survivor.revision > 0 && survivor.revision <= files.facts().position.value)

@@ -57,7 +57,7 @@ public:
         }
     }
 
-    void fill(SurvivorLoss &loss, bool hasAllEntries) const
+    void copyInto(SurvivorLoss &loss, bool hasAllEntries) const
     {
         if (hasAllEntries)
             loss.requests = m_requests;
@@ -106,7 +106,7 @@ struct LostEntries
 {
     /// Advances `row` to the next entry whose index is above `after`, and returns that index. Empty at the
     /// end.
-    std::optional<qint64> next(qint64 after)
+    std::optional<qint64> advancePast(qint64 after)
     {
         for (; row < survivor->log->size(); ++row) {
             const RaftLog::Entry entry = survivor->log->at(row);
@@ -131,8 +131,8 @@ struct LostEntries
 
 /// Fills `loss` from the requests of the entries after index `after`. Each entry is read from the first of
 /// `logs` that has it, preferring a copy that is known to be committed where that matters.
-void takeFromLogs(SurvivorLoss &loss, std::vector<LostEntries> logs, qint64 after,
-                  const std::atomic<bool> &isCancelled)
+void fillLossFromLogs(SurvivorLoss &loss, std::vector<LostEntries> logs, qint64 after,
+                      const std::atomic<bool> &isCancelled)
 {
     RequestedKeys requested;
     qint64 certain = 0;
@@ -141,7 +141,7 @@ void takeFromLogs(SurvivorLoss &loss, std::vector<LostEntries> logs, qint64 afte
         // The best cursor's entry index, and whether that entry is doubtful; the lowest pair wins.
         std::pair<qint64, bool> rank{std::numeric_limits<qint64>::max(), true};
         for (LostEntries &log : logs) {
-            const std::optional<qint64> index = log.next(after);
+            const std::optional<qint64> index = log.advancePast(after);
             if (!index)
                 continue;
             if (const std::pair own(*index, (loss.isAgreed || log.foundOn) && !log.isAgreed());
@@ -160,12 +160,12 @@ void takeFromLogs(SurvivorLoss &loss, std::vector<LostEntries> logs, qint64 afte
             after = rank.first;
         }
     }
-    requested.fill(loss, certain == loss.entries);
+    requested.copyInto(loss, certain == loss.entries);
 }
 
 /// Adds the keys that changed after `revision` in the source's database. They replace keys from the WAL,
 /// because the database shows what happened, and the WAL only what was requested.
-void takeFromHistory(SurvivorLoss &loss, const Survivor &source, qint64 revision)
+void fillLossFromHistory(SurvivorLoss &loss, const Survivor &source, qint64 revision)
 {
     if (revision <= 0 || source.revision < revision)
         return;
@@ -238,9 +238,9 @@ std::vector<SurvivorLoss> lossesOfChoosing(size_t chosen, const std::vector<Surv
                 if (!history->changes && witness.changes && endsAtLast && witness.revision == source.revision)
                     history = &witness;
             }
-            takeFromLogs(loss, std::move(logs), after, isCancelled);
+            fillLossFromLogs(loss, std::move(logs), after, isCancelled);
             if (part == Part::Kept)
-                takeFromHistory(loss, *history, revision);
+                fillLossFromHistory(loss, *history, revision);
             if (loss.requests != 0 || loss.revisions > 0)
                 losses.push_back(std::move(loss));
         }

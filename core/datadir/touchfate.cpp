@@ -29,13 +29,13 @@ bool TouchFate::wasRun(const RequestWrites::Write *write) const
     const Branch branch = write ? write->branch : Branch::Success;
     const Branch taken = m_outcome.branch == Branch::Unknown ? Branch::Success : m_outcome.branch;
     const bool isAccepted = m_outcome.effect == RequestOutcome::Effect::Changed ||
-                            (m_isAdmitted && !m_one.needsSomething(branch));
+                            (m_isAdmitted && !m_one.dependsOnExistingData(branch));
     return isBranchKnown(write) && branch == taken && m_outcome.effect != RequestOutcome::Effect::Refused &&
            isAccepted;
 }
 
-KeyTouch::Fate TouchFate::fateOf(const RequestWrites::Write *write, const QByteArray &key,
-                                 Presence presence) const
+KeyTouch::Fate TouchFate::effectOnKey(const RequestWrites::Write *write, const QByteArray &key,
+                                      Presence presence) const
 {
     using Branch = RequestOutcome::Branch;
     using Effect = RequestOutcome::Effect;
@@ -62,7 +62,7 @@ KeyTouch::Fate TouchFate::fateOf(const RequestWrites::Write *write, const QByteA
                 return Fate::Done;
             if (!fits(*write) && !wasRun(write))
                 return Fate::OtherBranch;
-        } else if (m_history.hasAllOf(m_outcome.revision)) {
+        } else if (m_history.hasAllVersionsOf(m_outcome.revision)) {
             return isDelete ? Fate::NoChange : Fate::OtherBranch;
         }
     }
@@ -87,7 +87,7 @@ KeyTouch TouchFate::touchOf(const RequestWrites::Write *write, const QByteArray 
 {
     return {.key = key,
             .isDelete = !write || write->isDelete(),
-            .fate = fateOf(write, key, presence),
+            .fate = effectOnKey(write, key, presence),
             .branch = m_one.isTransaction() ? write->branch : RequestOutcome::Branch::Unknown,
             .keepsValue = write && write->step->keepsValue,
             .lease = write ? write->step->lease : 0};

@@ -25,8 +25,8 @@ public:
                                    Presence presence) const;
 
 private:
-    [[nodiscard]] KeyTouch::Fate fateOf(const RequestWrites::Write *write, const QByteArray &key,
-                                        Presence presence) const;
+    [[nodiscard]] KeyTouch::Fate effectOnKey(const RequestWrites::Write *write, const QByteArray &key,
+                                             Presence presence) const;
     [[nodiscard]] bool isBranchKnown(const RequestWrites::Write *write) const;
 
     const DatabaseHistory &m_history;

@@ -39,7 +39,7 @@ HealthCheck::HealthCheck(SessionSettings settings, QObject *parent)
         else
             fail(m_session->lastError().value_or(Error{.kind = ErrorKind::Timeout}));
     });
-    connect(m_session.get(), &Session::stateChanged, this, &HealthCheck::followSession);
+    connect(m_session.get(), &Session::stateChanged, this, &HealthCheck::startMonitorOrFail);
     connect(m_session.get(), &Session::loginRefused, this, &HealthCheck::fail);
 }
 
@@ -57,12 +57,12 @@ void HealthCheck::start()
 }
 
 /// Each endpoint gets one connection attempt. A local or login error fails at once, as retrying cannot help.
-void HealthCheck::followSession()
+void HealthCheck::startMonitorOrFail()
 {
     if (m_isFinished)
         return;
     if (m_session->state() == Session::State::Open && !m_monitor) {
-        examine();
+        startMonitor();
     } else if (m_session->state() == Session::State::Retrying) {
         const Error error = m_session->lastError().value_or(Error{.kind = ErrorKind::Network});
         if (++m_attempts >= m_session->settings().endpoints.size() || error.kind == ErrorKind::Local ||
@@ -71,7 +71,7 @@ void HealthCheck::followSession()
     }
 }
 
-void HealthCheck::examine()
+void HealthCheck::startMonitor()
 {
     Link &link = *m_session->firstLink();
     if (!link.members()) { // kine has no members, so one answer to the status poll ends the check

@@ -37,8 +37,8 @@ signals:
     void failed(const etcdscope::Error &error);
 
 private:
-    void followSession();
-    void examine();
+    void startMonitorOrFail();
+    void startMonitor();
     [[nodiscard]] bool isComplete() const;
     void finish();
     void fail(const Error &error);

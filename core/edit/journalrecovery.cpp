@@ -41,7 +41,7 @@ bool isOldName(const JournalRun &run, qsizetype i)
     return !run.at(i).after && i + 1 < run.size() && run.at(i + 1).key == run.at(i).partner;
 }
 
-JournalRun emptied(const JournalRun &run)
+JournalRun withoutEntries(const JournalRun &run)
 {
     JournalRun empty;
     empty.tag = run.tag;
@@ -73,7 +73,7 @@ void JournalRecovery::beginRun()
         std::ranges::find_if(runs, [](const auto &run) { return run.second.summary().hasUnfinished; });
     m_run = found == runs.end() ? JournalRun() : found->second;
     m_next = 0;
-    m_settled = emptied(m_run);
+    m_settled = withoutEntries(m_run);
     m_done.clear();
     m_unknown.clear();
     if (found == runs.end())
@@ -82,10 +82,10 @@ void JournalRecovery::beginRun()
     // reads in v2, because the connected member may not have the writes yet.
     if (m_keys.isBeingWritten() || (m_keys.store().readsLocally() && !m_keys.store().features().transactions))
         return m_pause.start(m_backoff.next());
-    readSome();
+    readNextKeys();
 }
 
-void JournalRecovery::readSome()
+void JournalRecovery::readNextKeys()
 {
     qsizetype end = std::min(m_next + entriesAtOnce, m_run.size());
     end += isOldName(m_run, end - 1) ? 1 : 0;
@@ -95,10 +95,10 @@ void JournalRecovery::readSome()
             names.push_back(m_run.at(i).key);
     }
     m_reading = readKeys(m_keys.store(), names, {}, DeniedKeys::Fail);
-    m_reading.then(this, [this, end](const Result<std::vector<Entry>> &read) { take(end, read); });
+    m_reading.then(this, [this, end](const Result<std::vector<Entry>> &read) { resolveEntries(end, read); });
 }
 
-void JournalRecovery::take(qsizetype end, const Result<std::vector<Entry>> &read)
+void JournalRecovery::resolveEntries(qsizetype end, const Result<std::vector<Entry>> &read)
 {
     using enum JournalEntry::Outcome;
     if (!read && read.error().kind != ErrorKind::PermissionDenied && read.error().kind != ErrorKind::TooLarge)
@@ -123,14 +123,14 @@ void JournalRecovery::take(qsizetype end, const Result<std::vector<Entry>> &read
             if (written && outcome == Done &&
                 written->version == (entry.before ? entry.before->version : 0) + 1)
                 entry.position = {written->modRevision};
-            keep(std::move(entry), *outcome);
+            recordOutcome(std::move(entry), *outcome);
         }
         m_next += count;
     }
-    m_next < m_run.size() ? readSome() : endRun();
+    m_next < m_run.size() ? readNextKeys() : endRun();
 }
 
-void JournalRecovery::keep(JournalEntry entry, JournalEntry::Outcome outcome)
+void JournalRecovery::recordOutcome(JournalEntry entry, JournalEntry::Outcome outcome)
 {
     entry.outcome = outcome;
     if (outcome == JournalEntry::Outcome::Unknown) {

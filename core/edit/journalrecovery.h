@@ -31,9 +31,9 @@ public:
 
 private:
     void beginRun();
-    void readSome();
-    void take(qsizetype end, const Result<std::vector<Entry>> &read);
-    void keep(JournalEntry entry, JournalEntry::Outcome outcome);
+    void readNextKeys();
+    void resolveEntries(qsizetype end, const Result<std::vector<Entry>> &read);
+    void recordOutcome(JournalEntry entry, JournalEntry::Outcome outcome);
     void endRun();
     void removeWrittenWork();
 

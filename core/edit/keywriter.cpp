@@ -74,7 +74,7 @@ quint64 KeyWriter::begin(const RunTag &tag, std::vector<Write> writes, const Con
     const WriteReview review(m_store, m_guard, tag, WriteList::apart(std::move(writes)), consent);
     m_runs.push_back({id, key, nullptr, {}});
     if (m_leases && timeToLive.kind == TimeToLive::Kind::Seconds) {
-        m_runs.back().granting = afterCheck<LeaseState>(review.pass(), this, [this, timeToLive] {
+        m_runs.back().granting = afterCheck<LeaseState>(review.checkAndConfirm(), this, [this, timeToLive] {
                                      return m_leases->grant(timeToLive.seconds);
                                  }).then(this, [this, review, id, key](const Result<LeaseState> &lease) {
             if (lease)
@@ -134,7 +134,7 @@ quint64 KeyWriter::createInOrder(const QByteArray &directory, const QByteArray &
     const Write write = Write::create(directory, value, LeaseChoice::detach(), timeToLive);
     m_runs.push_back({tag.id, directory, nullptr, {}});
     Call<void> &reviewing = m_runs.back().reviewing;
-    reviewing = WriteReview(m_store, m_guard, tag, WriteList::apart({write}), consent).pass();
+    reviewing = WriteReview(m_store, m_guard, tag, WriteList::apart({write}), consent).checkAndConfirm();
     if (reviewing.isActive())
         reviewing.then(this, create);
     else

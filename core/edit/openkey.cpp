@@ -560,11 +560,11 @@ void OpenKey::writeFinished(const WriteOutcome &outcome)
     if (outcome.kind != WriteOutcome::Kind::Done)
         m_troubles.insert(outcome.key, outcome);
     else if (isSaved)
-        m_keys.pending().settleEdit(sent, outcome.position);
+        m_keys.pending().updateEditAfterWrite(sent, outcome.position);
     if (outcome.key == m_key && m_state != State::Nothing)
         takeOutcome(outcome, sent.valueAfter());
     if (isSaved) // only now, or the editor would show the former value for a moment
-        m_keys.pending().settleStaged(sent, included);
+        m_keys.pending().updateStageAfterSave(sent, included);
     emit written(outcome, !sent.valueAfter());
 }
 

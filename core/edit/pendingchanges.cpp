@@ -70,7 +70,7 @@ PendingChanges::PendingChanges(Journal &journal, const Preferences &preferences)
     , m_preferences(preferences)
 {
     m_following.setSingleShot(true);
-    connect(&m_following, &QTimer::timeout, this, &PendingChanges::followRenames);
+    connect(&m_following, &QTimer::timeout, this, &PendingChanges::moveWorkOfRenamedKeys);
 }
 
 void PendingChanges::trackRenames()
@@ -101,7 +101,7 @@ PendingChanges::Merged PendingChanges::merged(const QByteArray &key, const QByte
 }
 
 /// Whether `write` can be merged into the unsaved edit of its key. True if the key has no edit.
-bool PendingChanges::fitsEdit(const Write &write)
+bool PendingChanges::canMergeIntoEdit(const Write &write)
 {
     if (write.wanted != Write::Wanted::Value || !m_drafts.contains(write.key))
         return true;
@@ -117,7 +117,7 @@ bool PendingChanges::fitsEdit(const Write &write)
 }
 
 /// Merges into each unsaved edit how the staged value of its key has changed since `before`.
-void PendingChanges::followStage(const StagedChanges &before)
+void PendingChanges::mergeStageIntoEdits(const StagedChanges &before)
 {
     const QList<QByteArray> edited = m_drafts.keys();
     for (const QByteArray &key : edited) {
@@ -169,12 +169,12 @@ PendingChanges::Put PendingChanges::put(const std::vector<Write> &writes, const 
         const bool replacesUnseen =
             replacesStaged &&
             !(decidesValue(known) && known->write.valueAfter() == staged->write.valueAfter());
-        if (replacesUnseen || !fitsEdit(write))
+        if (replacesUnseen || !canMergeIntoEdit(write))
             return {write.key};
     }
     const StagedChanges before = m_stage.changes();
     const qint64 leftOut = m_stage.put(writes, indexedRows);
-    followStage(before);
+    mergeStageIntoEdits(before);
     keepReplacedValues(before);
     return {.leftOut = leftOut};
 }
@@ -184,7 +184,7 @@ qint64 PendingChanges::add(const StagedChanges &changes)
     QSet<QByteArray> blocked;
     const QList<QByteArray> edited = m_drafts.keys();
     for (const QByteArray &key : edited) {
-        if (const SharedChange change = changeOf(changes, key); change && !fitsEdit(change->write))
+        if (const SharedChange change = changeOf(changes, key); change && !canMergeIntoEdit(change->write))
             blocked += key;
     }
     StagedChanges fitting = changes;
@@ -194,7 +194,7 @@ qint64 PendingChanges::add(const StagedChanges &changes)
         });
     const StagedChanges before = m_stage.changes();
     const qint64 leftOut = m_stage.add(fitting);
-    followStage(before);
+    mergeStageIntoEdits(before);
     keepReplacedValues(before);
     return leftOut + blocked.size();
 }
@@ -202,7 +202,7 @@ qint64 PendingChanges::add(const StagedChanges &changes)
 qint64 PendingChanges::addUnstaged(StagedChanges &changes)
 {
     const qsizetype leftOut = changes.removeIf([this](const SharedChange &change) {
-        return m_stage.find(change->write.key) || !fitsEdit(change->write);
+        return m_stage.find(change->write.key) || !canMergeIntoEdit(change->write);
     });
     return leftOut + add(changes);
 }
@@ -280,7 +280,7 @@ void PendingChanges::discardStaged(const Test &test)
 {
     const StagedChanges before = m_stage.changes();
     m_stage.dropIf(test);
-    followStage(before);
+    mergeStageIntoEdits(before);
 }
 
 void PendingChanges::discard(const QByteArray &key)
@@ -298,17 +298,17 @@ void PendingChanges::undoStaging()
 {
     const StagedChanges before = m_stage.changes();
     m_stage.undoLast();
-    followStep(before, true);
+    updateEditsAfterUndoOrRedo(before, true);
 }
 
 void PendingChanges::redoStaging()
 {
     const StagedChanges before = m_stage.changes();
     m_stage.redo();
-    followStep(before, false);
+    updateEditsAfterUndoOrRedo(before, false);
 }
 
-void PendingChanges::followStep(const StagedChanges &before, bool isUndo)
+void PendingChanges::updateEditsAfterUndoOrRedo(const StagedChanges &before, bool isUndo)
 {
     // When undo removes typed text from the stage, the key's edit keeps it. So treat that key as unchanged.
     StagedChanges followed = before;
@@ -318,7 +318,7 @@ void PendingChanges::followStep(const StagedChanges &before, bool isUndo)
         if (const SharedChange now = m_stage.find(key); isUndo && was && was->write.isTyped && now)
             followed[placeOf(before, key)] = now;
     }
-    followStage(followed);
+    mergeStageIntoEdits(followed);
     for (const SharedChange &change : before) {
         if (!change->write.isTyped)
             continue;
@@ -337,11 +337,11 @@ void PendingChanges::followStep(const StagedChanges &before, bool isUndo)
     }
 }
 
-bool PendingChanges::settle(const SharedChange &seen, const QByteArray &value)
+bool PendingChanges::resolveStagedConflict(const SharedChange &seen, const QByteArray &value)
 {
     const StagedChanges before = m_stage.changes();
     const bool isSettled = m_stage.rebase(seen, value);
-    followStage(before);
+    mergeStageIntoEdits(before);
     return isSettled;
 }
 
@@ -399,7 +399,7 @@ void PendingChanges::replaceWithStored(const StagedChanges &stored)
     m_stage.add(stored);
 }
 
-void PendingChanges::settleEdit(const Write &written, Position at)
+void PendingChanges::updateEditAfterWrite(const Write &written, Position at)
 {
     const bool mayHaveEdit = m_drafts.size() > 0 && written.wanted == Write::Wanted::Value;
     const Draft *const edit = mayHaveEdit ? m_drafts.find(written.key) : nullptr;
@@ -414,7 +414,7 @@ void PendingChanges::settleEdit(const Write &written, Position at)
     m_drafts.put(next);
 }
 
-void PendingChanges::settleStaged(const Write &saved, const SharedChange &included)
+void PendingChanges::updateStageAfterSave(const Write &saved, const SharedChange &included)
 {
     const SharedChange staged = m_stage.find(saved.key);
     if (!staged)
@@ -439,7 +439,7 @@ void PendingChanges::removeWritten(const StagedChanges &changes)
     m_stage.update(std::move(removals));
 }
 
-void PendingChanges::followRenames()
+void PendingChanges::moveWorkOfRenamedKeys()
 {
     const Stage::Renames renames = std::exchange(m_renames, {});
     // If the new name has pending work of its own, the work stays under the old name. Otherwise the edit of

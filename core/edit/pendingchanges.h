@@ -99,7 +99,7 @@ public:
     void undoStaging();
     void redoStaging();
     /// Calls Stage::rebase(), and merges the new staged value into the key's edit.
-    bool settle(const SharedChange &seen, const QByteArray &value);
+    bool resolveStagedConflict(const SharedChange &seen, const QByteArray &value);
     void replaceEndedLeases(TimeToLive timeToLive) { m_stage.replaceEndedLeases(timeToLive); }
     /// Removes all edits and staged changes, for example after they have moved to another tab.
     void clear();
@@ -130,10 +130,10 @@ public:
     // This program has written a key.
 
     /// Removes the key's edit if its value was written. An edit with the write's base is rebased on it.
-    void settleEdit(const Write &written, Position at);
+    void updateEditAfterWrite(const Write &written, Position at);
     /// Unstages the part of the key's staged change that `saved` has written. A staged lease or TTL stays.
     /// `included` is the staged change that the saved edit contained, or null.
-    void settleStaged(const Write &saved, const SharedChange &included);
+    void updateStageAfterSave(const Write &saved, const SharedChange &included);
     void removeWritten(const StagedChanges &changes);
 
 signals:
@@ -149,11 +149,11 @@ private:
 
     [[nodiscard]] Merged merged(const QByteArray &key, const QByteArray &base, const QByteArray &mine,
                                 const QByteArray &theirs) const;
-    [[nodiscard]] bool fitsEdit(const Write &write);
-    void followStage(const StagedChanges &before);
+    [[nodiscard]] bool canMergeIntoEdit(const Write &write);
+    void mergeStageIntoEdits(const StagedChanges &before);
     void keepReplacedValues(const StagedChanges &before);
-    void followStep(const StagedChanges &before, bool isUndo);
-    void followRenames();
+    void updateEditsAfterUndoOrRedo(const StagedChanges &before, bool isUndo);
+    void moveWorkOfRenamedKeys();
 
     Journal &m_journal;
     const Preferences &m_preferences;

@@ -381,7 +381,7 @@ bool SavedWork::withhold(const SecretFilter &filter)
         if (filter.withholdsTemplate(templates.value(name)))
             templates.remove(name);
     }
-    const StagedChanges all = std::exchange(staged, filter.passed(staged));
+    const StagedChanges all = std::exchange(staged, filter.withoutSecrets(staged));
     for (const SharedChange &change : all) {
         if (staged.size() < all.size() && !changeOf(staged, change->write.key))
             keys.insert(change->write.key);
@@ -390,7 +390,7 @@ bool SavedWork::withhold(const SecretFilter &filter)
     bool hasWithheld = withheld.changes > 0;
     for (JournalRun &run : runs) {
         const qsizetype entries = run.size();
-        run = filter.passed(run);
+        run = filter.withoutSecrets(run);
         hasWithheld = hasWithheld || run.size() < entries;
     }
     return hasWithheld;

@@ -61,7 +61,7 @@ bool SecretFilter::withholdsTemplate(const QString &text) const
     return hasSecret && !stored.contains(text.toUtf8());
 }
 
-StagedChanges SecretFilter::passed(const StagedChanges &changes) const
+StagedChanges SecretFilter::withoutSecrets(const StagedChanges &changes) const
 {
     StagedChanges rest = changes;
     const qsizetype removed = rest.removeIf([this](const SharedChange &change) {
@@ -72,7 +72,7 @@ StagedChanges SecretFilter::passed(const StagedChanges &changes) const
     return removed == 0 ? changes : inOrder(std::move(rest));
 }
 
-JournalRun SecretFilter::passed(const JournalRun &run) const
+JournalRun SecretFilter::withoutSecrets(const JournalRun &run) const
 {
     QSet<QByteArray> keys;
     for (qsizetype i = 0; i < run.size(); ++i) {

@@ -43,9 +43,9 @@ struct SecretFilter
     [[nodiscard]] bool withholdsTemplate(const QString &text) const;
 
     /// Returns the changes that may be stored. Both halves of a rename are kept or dropped together.
-    [[nodiscard]] StagedChanges passed(const StagedChanges &changes) const;
+    [[nodiscard]] StagedChanges withoutSecrets(const StagedChanges &changes) const;
     /// Returns the run with only the entries that may be stored. JournalRun::withheld gets the other keys.
-    [[nodiscard]] JournalRun passed(const JournalRun &run) const;
+    [[nodiscard]] JournalRun withoutSecrets(const JournalRun &run) const;
 };
 
 } // namespace etcdscope

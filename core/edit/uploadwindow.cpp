@@ -20,7 +20,7 @@ UploadWindow::UploadWindow(const LinkSpeed &link)
     m_bytes = std::max(rate * (link.roundTrip + m_queueTime) / 1'000, minWindowBytes);
 }
 
-void UploadWindow::noteAnswer(qint64 bytesInFlight, qint64 milliseconds)
+void UploadWindow::recordResponseTime(qint64 bytesInFlight, qint64 milliseconds)
 {
     milliseconds = std::max<qint64>(milliseconds, 1);
     // Compare with the quickest transaction, not the round trip, or a slow disk would look like congestion.

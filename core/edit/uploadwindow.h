@@ -21,7 +21,7 @@ public:
 
     /// A transaction was answered after `milliseconds`. `bytesInFlight` is how many bytes were unanswered
     /// when it was sent, its own included.
-    void noteAnswer(qint64 bytesInFlight, qint64 milliseconds);
+    void recordResponseTime(qint64 bytesInFlight, qint64 milliseconds);
 
 private:
     qint64 m_queueTime; // milliseconds that a transaction may take longer than the quickest

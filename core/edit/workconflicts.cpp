@@ -42,7 +42,7 @@ bool WorkConflicts::collides(const StagedChange &stored) const
     return present && effect(present->write) != effect(stored.write);
 }
 
-void WorkConflicts::takeFrom(SavedWork &stored)
+void WorkConflicts::extractConflicts(SavedWork &stored)
 {
     const DraftStore &edits = m_pending.drafts();
     QList<Draft> drafts;
@@ -73,7 +73,7 @@ void WorkConflicts::takeFrom(SavedWork &stored)
     renameTakenTemplates(stored.templates, m_templates.texts());
 }
 
-void WorkConflicts::putInto(SavedWork &work) const
+void WorkConflicts::insertStoredSides(SavedWork &work) const
 {
     StagedChanges staged;
     for (const Conflict &conflict : m_conflicts) {

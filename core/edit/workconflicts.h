@@ -40,9 +40,9 @@ public:
     [[nodiscard]] const QList<Conflict> &all() const { return m_conflicts; }
     /// Moves the conflicting parts of `stored` into this object, so that PendingChanges::restore() can add
     /// all the rest. A stored template whose name is in use is renamed. Emits nothing.
-    void takeFrom(SavedWork &stored);
+    void extractConflicts(SavedWork &stored);
     /// Replaces the new side of each conflict in `work` with the stored side.
-    void putInto(SavedWork &work) const;
+    void insertStoredSides(SavedWork &work) const;
     /// Resolves the conflicts `ids` by keeping one side. Undo Discard brings a dropped edit back.
     void resolve(const QSet<qsizetype> &ids, Side kept);
 

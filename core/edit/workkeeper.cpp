@@ -289,14 +289,14 @@ WorkKeeper::Reading WorkKeeper::readFile(File &file, WorkKeys keys,
     const QString &path = file.stored.path();
     const auto guard = file.stored.lock();
     Reading reading;
-    reading.claim = file.stored.claim();
+    reading.claim = file.stored.acquireWriteLock();
     if (reading.claim == FileClaim::Outcome::Others)
         return reading;
     auto work = readWork(path, keys);
     const auto records = file.log->read(&keys);
     reading.missingKey = keys.missing();
     if (!reading.missingKey.isNull()) {
-        file.stored.release(); // so that Clear Local Data can delete a file whose key is gone
+        file.stored.releaseWriteLock(); // so that Clear Local Data can delete a file whose key is gone
         return reading;
     }
     const auto setAside = [&reading](const QString &unreadable, const Error &error) {
@@ -330,7 +330,7 @@ void WorkKeeper::read()
         },
         [this, rules = m_secrets.rules](const Reading &reading) {
             if (m_stopped) {
-                m_file->stored.release();
+                m_file->stored.releaseWriteLock();
             } else if (reading.claim == FileClaim::Outcome::Others) {
                 wait();
             } else if (!reading.missingKey.isNull()) {
@@ -356,7 +356,7 @@ void WorkKeeper::wait()
 void WorkKeeper::suspendLog()
 {
     m_journal.setLog(nullptr);
-    m_log->giveUp();
+    m_log->failWaitingIntents();
 }
 
 void WorkKeeper::useKeys(WorkKeySource *source)
@@ -441,7 +441,7 @@ bool WorkKeeper::hasWork() const
 void WorkKeeper::take(const Reading &reading)
 {
     SavedWork mergeable = reading.work;
-    m_conflicts->takeFrom(mergeable);
+    m_conflicts->extractConflicts(mergeable);
     m_started = !reading.isInTheWay;
     const bool hadWork = std::exchange(m_dirty, false);
     m_secrets.key = m_keys ? m_keys->known().latest() : std::nullopt;
@@ -466,7 +466,7 @@ void WorkKeeper::take(const Reading &reading)
     if (hadWork || reading.hasLog || needsMigration || !reading.work.withheld.isEmpty())
         changed();
     m_journal.setLog(m_started ? m_log.get() : nullptr);
-    m_started ? m_log->start(reading.work.lastIntent) : m_log->giveUp();
+    m_started ? m_log->start(reading.work.lastIntent) : m_log->failWaitingIntents();
     logState(LogCategory::Storage, this,
              {"read", reading.work.drafts.size(), "drafts and", reading.work.staged.size(),
               "staged changes, encrypted", reading.work.key.has_value(), "problem",
@@ -518,7 +518,7 @@ void WorkKeeper::setSecretRules(const std::shared_ptr<const SecretRules> &rules)
         return;
     }
     SavedWork onDisk = workOf(m_pending.drafts(), m_journal, m_pending.stage(), m_templates);
-    m_conflicts->putInto(onDisk);
+    m_conflicts->insertStoredSides(onDisk);
     m_changingRules = onWorker(
         this,
         [work = std::move(onDisk), former = m_secrets, rules]() mutable {
@@ -584,7 +584,7 @@ Call<void> WorkKeeper::save()
     if (m_isWaitingForKey)
         return m_deferredSaves.emplace_back().call();
     SavedWork work = workOf(m_pending.drafts(), m_journal, m_pending.stage(), m_templates);
-    m_conflicts->putInto(work);
+    m_conflicts->insertStoredSides(work);
     work.origin = m_origin;
     work.lastIntent = m_log->lastNumber();
     work.openIntents = m_log->openNumbers();

@@ -371,7 +371,7 @@ void WriteAheadFile::removeUpTo(quint64 number)
         m_size = 0;
 }
 
-Result<void> WriteAheadFile::checkRoom(qsizetype bytes) const
+Result<void> WriteAheadFile::checkDiskSpace(qsizetype bytes) const
 {
     // Allocate a temporary file, because the free space that a disk reports ignores quotas.
     QTemporaryFile probe(m_path);

@@ -54,7 +54,7 @@ public:
     /// Removes the file. From now on append() succeeds without writing.
     void discard();
     /// Succeeds if `bytes` more can be allocated on the file's disk.
-    [[nodiscard]] Result<void> checkRoom(qsizetype bytes) const;
+    [[nodiscard]] Result<void> checkDiskSpace(qsizetype bytes) const;
 
 private:
     [[nodiscard]] Result<void> encryptLocked(const WorkKey &key);

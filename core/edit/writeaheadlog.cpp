@@ -43,7 +43,7 @@ void WriteAheadLog::appendWaiting()
         append(std::move(waiting));
 }
 
-void WriteAheadLog::giveUp()
+void WriteAheadLog::failWaitingIntents()
 {
     for (const Waiting &waiting : std::exchange(m_waiting, {}))
         waiting.promise.finish(Error::local(QStringLiteral("work is not kept on disk")));
@@ -84,9 +84,9 @@ void WriteAheadLog::end(quint64 run)
         emit ended();
 }
 
-Call<void> WriteAheadLog::checkRoom(qsizetype bytes)
+Call<void> WriteAheadLog::checkDiskSpace(qsizetype bytes)
 {
-    return onWorker<void>(this, [file = m_file, bytes] { return file->checkRoom(bytes); });
+    return onWorker<void>(this, [file = m_file, bytes] { return file->checkDiskSpace(bytes); });
 }
 
 QList<quint64> WriteAheadLog::openNumbers() const

@@ -30,7 +30,7 @@ public:
     /// Call it once the file has been read. Intents are queued until this call or failWaitingIntents().
     void start(quint64 lastNumber);
     /// Fails all queued intents. Call it if this tab may not write the file.
-    void giveUp();
+    void failWaitingIntents();
     /// While the log is held, new intents are queued instead of written.
     void setHeld(bool isHeld);
 
@@ -38,7 +38,7 @@ public:
     /// append.
     [[nodiscard]] Call<void> begin(const WriteIntent &intent);
     void end(quint64 run);
-    [[nodiscard]] Call<void> checkRoom(qsizetype bytes);
+    [[nodiscard]] Call<void> checkDiskSpace(qsizetype bytes);
 
     [[nodiscard]] quint64 lastNumber() const { return m_lastNumber; }
     /// The numbers of the intents for whose run end() has not been called.

@@ -107,7 +107,7 @@ void WriteRun::checkAndKeep()
             m_keeping.then(this, [this](const Result<void> &) { pump(); });
         }
     };
-    m_keeping = m_review.pass();
+    m_keeping = m_review.checkAndConfirm();
     if (!m_keeping.isActive())
         return keep();
     m_keeping.then(this, [this, keep](const Result<void> &checked) {
@@ -292,7 +292,7 @@ void WriteRun::answered(Flight *flight, const Result<TransactionResult> &result)
         return;
     }
     if (m_window)
-        m_window->noteAnswer(flight->bytesInFlight, flight->batch.sent.elapsed());
+        m_window->recordResponseTime(flight->bytesInFlight, flight->batch.sent.elapsed());
     const WriteBatch batch = land(flight);
     for (const WriteBatch::Item &item : batch.items)
         done(item.group, item.writes, result->position, false);

@@ -15,7 +15,7 @@ namespace etcdscope {
 namespace {
 
 /// This makes the server sort the whole range. So it is used only if the index does not have all keys.
-Call<qint64> askForLastWrite(KeyStore &store, const KeyRange &range)
+Call<qint64> requestLastWrite(KeyStore &store, const KeyRange &range)
 {
     const Promise<qint64> promise;
     Listing *const listing = store
@@ -38,7 +38,7 @@ Call<qint64> askForLastWrite(KeyStore &store, const KeyRange &range)
 Call<qint64> findLastWrite(KeySpace &keys, const KeyRanges &ranges)
 {
     if (!keys.feed().isComplete())
-        return askForLastWrite(keys.store(), ranges.hull());
+        return requestLastWrite(keys.store(), ranges.hull());
     const auto last = std::make_shared<qint64>(0);
     const auto visit = [last](QByteArrayView, const KeyIndex::Row &row) {
         *last = std::max(*last, row.modRevision);

@@ -228,7 +228,7 @@ void PastComparison::readPresent()
         if (!read)
             return end(read.error());
         m_work = onWorker(
-            this, [entries = m_entries] { return entries->judge(); },
+            this, [entries = m_entries] { return entries->inferChanges(); },
             [this](PastChanges changes) {
                 changes.now = m_now;
                 end(changes);

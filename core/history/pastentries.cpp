@@ -34,7 +34,7 @@ std::optional<qint64> countUnnamed(const PastEntries &read, const std::map<QByte
 
 } // namespace
 
-PastChanges PastEntries::judge() const
+PastChanges PastEntries::inferChanges() const
 {
     std::map<QByteArray, KeySides> keys;
     for (const Entry &entry : past) {

@@ -25,7 +25,7 @@ struct PastEntries
     std::optional<qint64> keysAtReading = {}; ///< the number of all keys at `readAt`
 
     /// Returns the changes, and marks those that the fields cannot prove. It blocks, so call it on a worker.
-    [[nodiscard]] PastChanges judge() const;
+    [[nodiscard]] PastChanges inferChanges() const;
 };
 
 } // namespace etcdscope

@@ -14,7 +14,7 @@ namespace etcdscope {
 namespace {
 
 /// Uses the cached names only if they are not older than `state.at`. Older ones could include deleted keys.
-void takeCachedNames(IndexImage image, const KeyRanges &ranges, CompactedState &state)
+void useCachedNames(IndexImage image, const KeyRanges &ranges, CompactedState &state)
 {
     KeyRanges covered;
     bool areOfThen = true;
@@ -72,7 +72,7 @@ void RevisionComparison::readNames(HistorySpan span)
             CompactedState earlier{.at = {m_since.revision},
                                    .keyCount = isWholeTree ? m_since.keyCount : std::nullopt};
             if (image && image->clusterId == m_present.feed().clusterId())
-                takeCachedNames(std::move(*image), m_ranges, earlier);
+                useCachedNames(std::move(*image), m_ranges, earlier);
             compare(span, std::move(earlier));
         });
 }

@@ -25,7 +25,10 @@ struct Visit
     std::optional<qint64> keyCount = {};
     History history = History::Unchecked;
 
-    [[nodiscard]] bool applies() const { return history == History::Same || history == History::Unchecked; }
+    [[nodiscard]] bool isComparable() const
+    {
+        return history == History::Same || history == History::Unchecked;
+    }
 };
 
 } // namespace etcdscope

@@ -25,7 +25,7 @@ FeedLag::FeedLag(KeyStore &store, const RangeWatches &watches)
     , m_watches(watches)
 {
     m_look.setInterval(lagLookInterval);
-    connect(&m_look, &QTimer::timeout, this, &FeedLag::look);
+    connect(&m_look, &QTimer::timeout, this, &FeedLag::measureLag);
     m_unreported.setSingleShot(true);
     m_unreported.setInterval(maxUnreportedTime);
     connect(&m_unreported, &QTimer::timeout, this, [this] {
@@ -38,9 +38,9 @@ FeedLag::FeedLag(KeyStore &store, const RangeWatches &watches)
             return;
         m_silent.start();
         const Position last{changes.batch->at(changes.end - 1).modRevision};
-        m_lag.note(ageOf(last), last, steadyNow());
+        m_lag.addChangeAge(ageOf(last), last, steadyNow());
         if (m_lag.isLate())
-            wake();
+            startMeasuring();
     });
 }
 
@@ -54,7 +54,7 @@ void FeedLag::start(qint64 staleFor)
         m_backlogEnd = storePosition();
     if (storePosition().isValid()) { // invalid until the store first reports its position
         m_unreported.start();
-        wake();
+        startMeasuring();
     }
 }
 
@@ -67,19 +67,19 @@ void FeedLag::stop()
     m_shown = 0;
     m_isUnknown = false;
     m_backlogEnd = {};
-    dropWitness();
+    closeWitnessWatch();
 }
 
-void FeedLag::noteStorePosition(Position position)
+void FeedLag::addStorePosition(Position position)
 {
     if (!position.isValid())
         return;
-    m_ages.note(position, steadyNow());
+    m_ages.addReport(position, steadyNow());
     if (!m_isStarted)
         return;
     m_unreported.start();
     if (position > m_watches.position())
-        wake();
+        startMeasuring();
     if (std::exchange(m_isUnknown, false))
         emit changed();
 }
@@ -89,13 +89,13 @@ qint64 FeedLag::ageOf(Position position) const
     return m_ages.ageOf(position, steadyNow());
 }
 
-void FeedLag::wake()
+void FeedLag::startMeasuring()
 {
     if (!m_look.isActive())
         m_look.start();
 }
 
-void FeedLag::look()
+void FeedLag::measureLag()
 {
     const qint64 now = steadyNow();
     const Position position = m_watches.position();
@@ -103,7 +103,7 @@ void FeedLag::look()
     const bool isWaiting = waiting.first.isValid();
     if (std::exchange(m_position, position) != position || isWaiting) {
         m_silent.start();
-        dropWitness();
+        closeWitnessWatch();
     }
     const bool isMissing = !isWaiting && position < storePosition() && expectsEveryRevision();
     // A progress notification can arrive before earlier changes do. So the watches have caught up only when
@@ -111,10 +111,10 @@ void FeedLag::look()
     if (!isWaiting && std::min(position, m_watches.applied()) >= storePosition())
         m_lag.clear();
     else if (isWaiting)
-        m_lag.note(ageOf(waiting.first), waiting.last, now);
+        m_lag.addChangeAge(ageOf(waiting.first), waiting.last, now);
     else if (isMissing)
-        m_lag.note(missingAge(), position, now);
-    m_lag.expire(now, isLinkBusy() && !expectsEveryRevision());
+        m_lag.addChangeAge(missingRevisionAge(), position, now);
+    m_lag.clearIfExpired(now, isLinkBusy() && !expectsEveryRevision());
 
     bool hasChanged = std::exchange(m_shown, m_lag.milliseconds()) != m_lag.milliseconds();
     if (isCatchingUp() && isBacklogOver()) {
@@ -150,7 +150,7 @@ bool FeedLag::isBacklogOver() const
 }
 
 /// Returns the age of the first missing revision, or 0 while the witness watch is open and lacks it too.
-qint64 FeedLag::missingAge()
+qint64 FeedLag::missingRevisionAge()
 {
     const qint64 age = ageOf({m_position.value + 1});
     if (!m_witness && !m_isProven && std::min(age, m_silent.elapsed()) > WatchLag::lateAge && !isLinkBusy()) {
@@ -160,19 +160,19 @@ qint64 FeedLag::missingAge()
         connect(m_witness.get(), &ChangeStream::finished, this, [this] { m_isProven = true; });
     }
     if (m_witness && (m_isProven || waitingIn(*m_witness).first.isValid())) {
-        dropWitness();
+        closeWitnessWatch();
         m_isProven = true;
     }
     if (!m_witnessOpen.isValid() || isLinkBusy())
         return age;
     if (m_witnessOpen.elapsed() > witnessTime) {
         m_skipsRevisions = true;
-        dropWitness();
+        closeWitnessWatch();
     }
     return 0;
 }
 
-void FeedLag::dropWitness()
+void FeedLag::closeWitnessWatch()
 {
     m_witness.reset();
     m_witnessOpen.invalidate();

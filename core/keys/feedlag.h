@@ -30,7 +30,7 @@ public:
     /// Call this when the watches open. `staleFor` is the milliseconds that the index was out of date.
     void start(qint64 staleFor);
     void stop();
-    void noteStorePosition(Position position);
+    void addStorePosition(Position position);
     void forgetHistory() { m_ages = {}; }
 
     [[nodiscard]] bool isBehind() const { return m_shown > 0; }
@@ -42,7 +42,7 @@ public:
     [[nodiscard]] bool isCatchingUp() const { return m_backlogEnd.isValid(); }
     [[nodiscard]] Position storePosition() const { return m_ages.newest(); }
     [[nodiscard]] qint64 ageOf(Position position) const;
-    [[nodiscard]] double pace() const { return m_lag.pace(); }
+    [[nodiscard]] double revisionsPerSecond() const { return m_lag.revisionsPerSecond(); }
     [[nodiscard]] qint64 timeToCatchUp() const { return m_lag.timeToReach(storePosition()); }
 
 signals:
@@ -52,13 +52,13 @@ signals:
     void stalled();
 
 private:
-    void wake();
-    void look();
+    void startMeasuring();
+    void measureLag();
     [[nodiscard]] bool isLinkBusy() const;
     [[nodiscard]] bool expectsEveryRevision() const;
     [[nodiscard]] bool isBacklogOver() const;
-    [[nodiscard]] qint64 missingAge();
-    void dropWitness();
+    [[nodiscard]] qint64 missingRevisionAge();
+    void closeWitnessWatch();
 
     KeyStore &m_store;
     const RangeWatches &m_watches;

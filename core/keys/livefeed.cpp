@@ -416,7 +416,7 @@ void LiveFeed::applyPending()
     m_pacer.batchStarted();
     m_changesSeen += m_watches.take(m_index, m_pacer);
     m_pacer.batchApplied();
-    m_clock.note({.revision = m_watches.applied().value, .seenBy = m_clock.now()});
+    m_clock.addMark({.revision = m_watches.applied().value, .seenBy = m_clock.now()});
     if (m_state == State::Live)
         m_expiry.start();
     if (!m_fade.isActive())

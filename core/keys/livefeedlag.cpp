@@ -11,7 +11,7 @@ namespace etcdscope {
 
 void LiveFeed::noteStorePosition(Position position)
 {
-    m_lag->noteStorePosition(position);
+    m_lag->addStorePosition(position);
 }
 
 bool LiveFeed::isCurrent() const
@@ -32,7 +32,7 @@ void LiveFeed::followLag()
     if (m_opened.isValid() && m_opened.elapsed() > calmTime)
         m_trials.reset();
     m_trial.setRemainingTime(m_trials.next());
-    m_watchPace = m_lag->pace();
+    m_watchPace = m_lag->revisionsPerSecond();
     m_polled.invalidate();
     halt();
     m_isPolling = true;

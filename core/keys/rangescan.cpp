@@ -223,7 +223,7 @@ void RangeScan::take(Part &part, qsizetype leastBytes)
     part.keys += pending.size();
     part.bytes += pending.byteSize();
     part.lastKey = pending.key(pending.size() - 1).toByteArray();
-    m_retry.noteProgress(m_store.linkSpeed());
+    m_retry.recordReceivedKeys(m_store.linkSpeed());
     emit received(pending);
     pending.clear();
 }
@@ -242,7 +242,7 @@ void RangeScan::partFinished(Part *part, const std::optional<Error> &error)
         const bool hasArrived =
             std::ranges::any_of(m_parts, [](const auto &one) { return !one->listing->pending().isEmpty(); });
         if (hasArrived)
-            m_retry.noteProgress(m_store.linkSpeed());
+            m_retry.recordReceivedKeys(m_store.linkSpeed());
         if (const std::optional<int> pause = m_retry.pauseAfter(*error)) {
             m_pause.start(*pause); // first, so that no slot starts a part
             for (const auto &other : m_parts)

@@ -14,7 +14,7 @@ namespace etcdscope {
 class ReadRetry final
 {
 public:
-    void noteProgress(const LinkSpeed &link)
+    void recordReceivedKeys(const LinkSpeed &link)
     {
         m_isRemote = m_isRemote || link.isRemote;
         m_backoff.reset();

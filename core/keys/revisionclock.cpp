@@ -11,12 +11,12 @@
 
 namespace etcdscope {
 
-void RevisionClock::note(const Mark &mark)
+void RevisionClock::addMark(const Mark &mark)
 {
     if (mark.revision <= 0 || mark.seenBy <= 0)
         return;
     if (m_marks.size() >= maxMarks)
-        thinOut();
+        thinOutOldMarks();
     auto place = std::ranges::lower_bound(m_marks, mark.revision, {}, &Mark::revision);
     // The new mark says that the revision was seen before it can have been written. So the computer's clock
     // was set back by an unknown amount, perhaps between two sessions, and the old marks are useless.
@@ -37,7 +37,7 @@ void RevisionClock::note(const Mark &mark)
     if (exists) {
         merged.notBeyondAt = std::max(merged.notBeyondAt, place->notBeyondAt);
         *place = merged;
-    } else if (place == m_marks.end() && replacesLast(merged)) {
+    } else if (place == m_marks.end() && shouldReplaceLastMark(merged)) {
         *--place = merged;
     } else if (place == m_marks.end() || merged.seenBy < place->seenBy || merged.notBeyondAt > inherited) {
         place = m_marks.insert(place, merged);
@@ -53,7 +53,7 @@ void RevisionClock::note(const Mark &mark)
 }
 
 /// Marks within one second are merged: a busy watch adds many, and times are shown only to the second.
-bool RevisionClock::replacesLast(const Mark &mark) const
+bool RevisionClock::shouldReplaceLastMark(const Mark &mark) const
 {
     return m_marks.size() >= 2 && m_marks.back().seenBy / 1'000 == mark.seenBy / 1'000 &&
            m_marks[m_marks.size() - 2].notBeyondAt == mark.notBeyondAt;
@@ -61,7 +61,7 @@ bool RevisionClock::replacesLast(const Mark &mark) const
 
 /// Frees a quarter of the marks. The newest quarter stays. Of the older marks, only the last in each time
 /// span stays, since it shows how long the store was idle afterwards. The span doubles until enough are gone.
-void RevisionClock::thinOut()
+void RevisionClock::thinOutOldMarks()
 {
     constexpr size_t quarter = maxMarks / 4;
     constexpr qint64 longestSpan = 128'000; // milliseconds
@@ -92,7 +92,7 @@ qint64 RevisionClock::now()
     const qint64 time = QDateTime::currentMSecsSinceEpoch();
     const qint64 after = steadyNow();
     if (m_leastLead && time - before + rounding < *m_leastLead) {
-        setBack(*m_leastLead - (time - after));
+        applyClockSetback(*m_leastLead - (time - after));
         m_leastLead.reset();
     }
     m_leastLead = std::max(m_leastLead.value_or(time - after), time - after);
@@ -101,7 +101,7 @@ qint64 RevisionClock::now()
 
 /// It is unknown which marks were made while the clock was ahead. So only each `notBeyondAt` moves back,
 /// which widens the intervals and keeps them correct.
-void RevisionClock::setBack(qint64 milliseconds)
+void RevisionClock::applyClockSetback(qint64 milliseconds)
 {
     for (Mark &mark : m_marks)
         mark.notBeyondAt = std::max<qint64>(mark.notBeyondAt - milliseconds, 0);
@@ -126,13 +126,13 @@ std::optional<RevisionClock::Revisions> RevisionClock::revisionAt(qint64 time) c
     return Revisions{lowest, highest};
 }
 
-void RevisionClock::takeEarlier(const std::vector<Mark> &marks)
+void RevisionClock::addEarlierMarks(const std::vector<Mark> &marks)
 {
     const std::vector<Mark> own = std::exchange(m_marks, {});
     for (const Mark &mark : marks)
-        note(mark);
+        addMark(mark);
     for (const Mark &mark : own)
-        note(mark);
+        addMark(mark);
 }
 
 } // namespace etcdscope

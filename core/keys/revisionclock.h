@@ -39,12 +39,12 @@ public:
     static constexpr size_t maxMarks = 32'768; ///< 768 KiB
 
     /// Marks may come in any order.
-    void note(const Mark &mark);
+    void addMark(const Mark &mark);
     void clear();
     /// Returns the current time. Calls applyClockSetback() if the clock was set back since the last call.
     [[nodiscard]] qint64 now();
     /// Widens all known time intervals, because the computer's clock was set back by `milliseconds`.
-    void setBack(qint64 milliseconds);
+    void applyClockSetback(qint64 milliseconds);
 
     /// Returns when `revision` was written; std::nullopt unless marks before and after it give both bounds.
     [[nodiscard]] std::optional<Times> timeOf(qint64 revision) const;
@@ -55,11 +55,11 @@ public:
     /// Oldest first. No field ever decreases from one mark to the next.
     [[nodiscard]] const std::vector<Mark> &marks() const { return m_marks; }
     /// Adds the marks of an earlier session. The caller has made sure that they are of the same history.
-    void takeEarlier(const std::vector<Mark> &marks);
+    void addEarlierMarks(const std::vector<Mark> &marks);
 
 private:
-    [[nodiscard]] bool replacesLast(const Mark &mark) const;
-    void thinOut();
+    [[nodiscard]] bool shouldReplaceLastMark(const Mark &mark) const;
+    void thinOutOldMarks();
 
     std::vector<Mark> m_marks;
     std::optional<qint64> m_leastLead; // lower bound of the wall clock minus steadyNow()

@@ -58,7 +58,7 @@ void SimilarNames::start(const QByteArray &typed)
     m_lastPart.setName(name.sliced(lastIndexOf(name, m_index.separator()) + 1));
     m_whole.setName(m_typed);
     if (!name.isEmpty())
-        m_slicer.start([this] { return step(); });
+        m_slicer.start([this] { return rateNextKeys(); });
 }
 
 QByteArrayList SimilarNames::names() const
@@ -69,7 +69,7 @@ QByteArrayList SimilarNames::names() const
     return names;
 }
 
-bool SimilarNames::step()
+bool SimilarNames::rateNextKeys()
 {
     qsizetype bytesLeft = 65'536;
     bool hasMore = false;
@@ -94,15 +94,15 @@ void SimilarNames::rateNewParts(QByteArrayView key)
     qsizetype begin = lastIndexOf(key.first(shared), separator) + 1;
     for (qsizetype at = shared; at < key.size(); ++at) {
         if (key[at] == separator) {
-            rate(key.first(at + 1), key.sliced(begin, at - begin));
+            rateName(key.first(at + 1), key.sliced(begin, at - begin));
             begin = at + 1;
         }
     }
-    rate(key, key.sliced(begin));
+    rateName(key, key.sliced(begin));
     m_previousKey.assign(key.data(), size_t(key.size()));
 }
 
-void SimilarNames::rate(QByteArrayView name, QByteArrayView lastPart)
+void SimilarNames::rateName(QByteArrayView name, QByteArrayView lastPart)
 {
     constexpr double minSimilarity = 0.5; // a six-letter name with two letters swapped scores 0.57
     const double similarity = m_lastPart.similarity(lastPart);

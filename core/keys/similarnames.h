@@ -57,9 +57,9 @@ private:
         QByteArray name;
     };
 
-    [[nodiscard]] bool step();
+    [[nodiscard]] bool rateNextKeys();
     void rateNewParts(QByteArrayView key);
-    void rate(QByteArrayView name, QByteArrayView lastPart);
+    void rateName(QByteArrayView name, QByteArrayView lastPart);
 
     KeyIndex &m_index;
     Slicer m_slicer;

@@ -15,7 +15,7 @@ ChangeSpan waitingIn(ChangeStream &stream, qsizetype taken)
             std::max(arriving.last, Position{pending.at(pending.size() - 1).modRevision})};
 }
 
-void PositionAges::note(Position position, qint64 now)
+void PositionAges::addReport(Position position, qint64 now)
 {
     constexpr size_t maxReports = 4'096; // enough for over an hour of status polls
     // If the position went back, as after a restore, drop the higher reports: no watch would reach them.
@@ -33,7 +33,7 @@ qint64 PositionAges::ageOf(Position position, qint64 now) const
     return first == m_reports.end() ? 0 : now - first->time;
 }
 
-void WatchLag::note(qint64 age, Position reached, qint64 now)
+void WatchLag::addChangeAge(qint64 age, Position reached, qint64 now)
 {
     // In ms. With a status poll every 2 to 4 s, these limits detect a lag before it reaches 10 s.
     constexpr qint64 behindAge = 4'000;
@@ -53,14 +53,14 @@ void WatchLag::note(qint64 age, Position reached, qint64 now)
     m_isBehind = m_isBehind || now - *m_tooOldSince >= confirmationTime;
 }
 
-void WatchLag::expire(qint64 now, bool isLinkBusy)
+void WatchLag::clearIfExpired(qint64 now, bool isLinkBusy)
 {
     // A busy link gets longer, because etcd's largest default value takes 6 s to arrive at 2 Mbit/s.
     if (now - m_lastLateAt > (isLinkBusy ? 15'000 : 2'000))
         clear();
 }
 
-double WatchLag::pace() const
+double WatchLag::revisionsPerSecond() const
 {
     const qint64 time = m_lastLateAt - m_firstLateAt;
     return time > 0 ? double(m_reached.value - m_firstReached.value) * 1'000 / double(time) : 0;
@@ -70,7 +70,7 @@ qint64 WatchLag::timeToReach(Position newest) const
 {
     constexpr double maxTime = 1e12;
     // If the watch has not advanced yet, assume that each revision takes as long as the current lag.
-    const double perRevision = pace() > 0 ? 1'000 / pace() : double(m_age);
+    const double perRevision = revisionsPerSecond() > 0 ? 1'000 / revisionsPerSecond() : double(m_age);
     const double revisions = std::max(1.0, double(newest.value) - double(m_reached.value));
     return qint64(std::min(revisions * perRevision, maxTime));
 }

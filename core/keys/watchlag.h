@@ -16,7 +16,7 @@ namespace etcdscope {
 class PositionAges final
 {
 public:
-    void note(Position position, qint64 now);
+    void addReport(Position position, qint64 now);
     /// Returns the milliseconds since the store first reported `position` or a later one; 0 if it has not.
     [[nodiscard]] qint64 ageOf(Position position, qint64 now) const;
     [[nodiscard]] Position newest() const
@@ -46,9 +46,9 @@ public:
 
     /// A change that is `age` milliseconds old has just arrived, or is still awaited. The watch has received
     /// changes up to `reached`.
-    void note(qint64 age, Position reached, qint64 now);
+    void addChangeAge(qint64 age, Position reached, qint64 now);
     /// Call this regularly. Clears the lag if no change was late for 2 s, or for 15 s on a busy link.
-    void expire(qint64 now, bool isLinkBusy);
+    void clearIfExpired(qint64 now, bool isLinkBusy);
     void clear() { *this = {}; }
 
     /// Whether a change older than `lateAge` was added, and clearIfExpired() has not cleared it yet.
@@ -56,7 +56,7 @@ public:
     /// The age of the last late change; 0 unless the watch is behind.
     [[nodiscard]] qint64 milliseconds() const { return m_isBehind ? m_age : 0; }
     /// The speed at which the watch has advanced while it was late.
-    [[nodiscard]] double pace() const;
+    [[nodiscard]] double revisionsPerSecond() const;
     /// Estimates the milliseconds that the watch needs to reach `newest`.
     [[nodiscard]] qint64 timeToReach(Position newest) const;
 

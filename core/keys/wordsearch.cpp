@@ -60,10 +60,10 @@ void WordSearch::start(const KeyPattern &pattern)
     }
     m_sinceProgress.start();
     if (!m_words.empty())
-        m_slicer.start([this] { return step(); });
+        m_slicer.start([this] { return rankNextKeys(); });
 }
 
-bool WordSearch::step()
+bool WordSearch::rankNextKeys()
 {
     constexpr int progressInterval = 50; // milliseconds
     qsizetype bytesLeft = 32'768 / qsizetype(m_words.size());
@@ -73,7 +73,7 @@ bool WordSearch::step()
         if (hasMore)
             m_next = key.toByteArray();
         else if (const std::optional<int> score = scoreOf(key))
-            add(key, *score);
+            addHit(key, *score);
         bytesLeft -= key.size();
         return !hasMore;
     });
@@ -108,7 +108,7 @@ std::optional<int> WordSearch::scoreOf(QByteArrayView key) const
 }
 
 /// Of keys with equal scores, the shorter ranks higher, and then the one that was added first.
-void WordSearch::add(QByteArrayView key, int score)
+void WordSearch::addHit(QByteArrayView key, int score)
 {
     const auto place = std::ranges::find_if(m_hits, [&](const KeyHit &hit) {
         return score > hit.score || (score == hit.score && key.size() < hit.key.size());

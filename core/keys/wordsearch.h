@@ -38,9 +38,9 @@ signals:
     void progressed();
 
 private:
-    [[nodiscard]] bool step();
+    [[nodiscard]] bool rankNextKeys();
     [[nodiscard]] std::optional<int> scoreOf(QByteArrayView key) const;
-    void add(QByteArrayView key, int score);
+    void addHit(QByteArrayView key, int score);
 
     KeyIndex &m_index;
     const size_t m_maxHits;

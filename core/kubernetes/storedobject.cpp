@@ -66,7 +66,7 @@ std::optional<StoredObject> documentObject(const QCborValue &document)
 
 } // namespace
 
-QByteArray StoredObject::subject() const
+QByteArray StoredObject::kindAndName() const
 {
     if (kind.isEmpty() || name.isEmpty())
         return kind;

@@ -20,7 +20,7 @@ struct StoredObject
     bool isDamaged = false;   ///< true = certainly unreadable; false = no damage was noticed
 
     /// "Service shop/web"; empty if the kind is not known.
-    [[nodiscard]] QByteArray subject() const;
+    [[nodiscard]] QByteArray kindAndName() const;
     /// Whether `key` does not end with the namespace and name inside the object. False if there is no name.
     [[nodiscard]] bool contradicts(QByteArrayView key) const;
     /// Whether the encryption authenticates the etcd key. A copy under another key is then unreadable.

@@ -70,7 +70,7 @@ void WriteEffects::addUndo(const QByteArray &key, const QByteArray &before,
         addDeletion(key, before);
 }
 
-int WriteEffects::harm() const
+int WriteEffects::harmRank() const
 {
     constexpr int kinds = int(ApiServerEffect::NoLongerExpires) + 1;
     int worst = 0;
@@ -94,7 +94,7 @@ bool WriteEffects::onlyDeletes() const
     });
 }
 
-void WriteEffects::addStrangers(const QByteArray &key, qint64 count)
+void WriteEffects::addNonObjectValues(const QByteArray &key, qint64 count)
 {
     add(ApiServerEffect::Unreadable, key, {}, count);
 }

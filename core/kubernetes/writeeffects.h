@@ -69,12 +69,12 @@ public:
     void addUndo(const QByteArray &key, const QByteArray &before, const std::optional<QByteArray> &after,
                  bool isRenaming);
     /// Records that `count` keys in a folder of objects get values that are not objects. `key` is the first.
-    void addStrangers(const QByteArray &key, qint64 count);
+    void addNonObjectValues(const QByteArray &key, qint64 count);
 
     [[nodiscard]] const std::map<ApiServerEffect, Finding> &findings() const { return m_findings; }
     [[nodiscard]] bool isEmpty() const { return m_findings.empty(); }
     /// Ranks the worst finding: higher is worse, 0 = none. Findings with isInUsualPlace rank highest.
-    [[nodiscard]] int harm() const;
+    [[nodiscard]] int harmRank() const;
     [[nodiscard]] bool onlySkipsValidation() const;
     [[nodiscard]] bool onlyDeletes() const;
 

@@ -110,7 +110,7 @@ public:
 
     void finish(LogDigest &digest)
     {
-        m_writers.resolve();
+        m_writers.resolveMembers();
         m_requests.finish(m_writers, digest);
         m_events.finish(m_writers, digest);
         for (auto &groups : m_warnings) {
@@ -206,7 +206,7 @@ private:
                 std::ranges::find(facts.memberIds, id) == facts.memberIds.end())
                 facts.memberIds.push_back(id);
         }
-        const int writer = m_writers.writerOf(line);
+        const int writer = m_writers.assignWriter(line);
         if (line.warning)
             addWarning(line, time, writer);
         if (line.kind == LogLine::Kind::SlowApply || line.kind == LogLine::Kind::SlowRequest) {

@@ -90,15 +90,15 @@ public:
         if (entry.kind == EventKind::Election)
             addElection(entry);
         else if (entry.kind == EventKind::LeaderElected)
-            addLeader(entry);
+            addElectedLeader(entry);
         else if (entry.kind == EventKind::LeaderLost)
-            addLoss(entry);
+            addLeaderLoss(entry);
         else if (isOfAlarm(entry.kind) && entry.words == "NOSPACE")
-            addNoSpace(entry);
+            addNoSpaceAlarm(entry);
         else if (isOfAlarm(entry.kind) || entry.kind == EventKind::Compacted)
-            addOfCluster(entry);
+            addClusterEvent(entry);
         else
-            addOfMember(entry);
+            addMemberEvent(entry);
     }
 
     /// Call this after the last add(). raft's text lines have only whole seconds. This gives such an event a
@@ -142,7 +142,7 @@ private:
         return events.size() - 1;
     }
 
-    void addOfMember(const EventEntry &entry)
+    void addMemberEvent(const EventEntry &entry)
     {
         const std::pair key(m_writers.memberOf(entry.writer), entry.kind);
         EventEntry *const event = find(m_ofMembers, key);
@@ -175,7 +175,7 @@ private:
 
     /// A follower logs the same leader and term again whenever it reconnects, which is no new event. If the
     /// leader itself logs them again much later, the terms have started over, as after a restore.
-    void addLeader(const EventEntry &entry)
+    void addElectedLeader(const EventEntry &entry)
     {
         const std::pair key(entry.leaderId, entry.term);
         EventEntry *const event = find(m_leaders, key);
@@ -191,7 +191,7 @@ private:
     }
 
     /// Merges "lost leader" lines only within one term. Lines with different terms may be separate losses.
-    void addLoss(const EventEntry &entry)
+    void addLeaderLoss(const EventEntry &entry)
     {
         const std::pair key(entry.leaderId, entry.term);
         if (EventEntry *const event = find(m_losses, key); event && areNear(*event, entry))
@@ -202,7 +202,7 @@ private:
 
     /// Merges an alarm or a compaction, which every member logs when it applies the raft entry. A member that
     /// was down logs it late, just after its start.
-    void addOfCluster(const EventEntry &entry)
+    void addClusterEvent(const EventEntry &entry)
     {
         const std::tuple key(entry.kind, entry.words, entry.alarmedId, entry.revision);
         const int member = m_writers.memberOf(entry.writer);
@@ -224,7 +224,7 @@ private:
 
     /// Each member may raise NOSPACE for itself, and may log that many times and with two different messages.
     /// All those lines become one event. So do the lines that disarm the alarms.
-    void addNoSpace(const EventEntry &entry)
+    void addNoSpaceAlarm(const EventEntry &entry)
     {
         const bool isRaised = entry.kind == EventKind::AlarmRaised;
         NoSpaceChange &change = isRaised ? m_raising : m_disarming;
@@ -278,10 +278,10 @@ void LogEvents::add(Entry entry)
     }
     m_entries.push_back(std::move(entry));
     if (m_entries.size() >= maxEventEntries)
-        keepNewest(maxEventEntries / 2);
+        trimToNewest(maxEventEntries / 2);
 }
 
-void LogEvents::keepNewest(size_t count)
+void LogEvents::trimToNewest(size_t count)
 {
     std::ranges::stable_sort(m_entries, {},
                              [](const Entry &entry) { return std::pair(entry.begin, raftOrderOf(entry)); });
@@ -302,13 +302,13 @@ void LogEvents::keepNewest(size_t count)
 
 void LogEvents::finish(const LogWriters &writers, LogDigest &digest)
 {
-    keepNewest(maxEventEntries);
+    trimToNewest(maxEventEntries);
     EventJoiner joiner(writers);
     for (const Entry &entry : m_entries)
         joiner.add(entry);
     joiner.orderWithinSeconds();
     m_entries = std::move(joiner.events);
-    keepNewest(maxLogEvents);
+    trimToNewest(maxLogEvents);
     digest.droppedEvents = m_dropped;
     for (const Entry &entry : m_entries) {
         const bool isOfLeader = entry.kind == EventKind::LeaderElected || entry.kind == EventKind::LeaderLost;

@@ -40,7 +40,7 @@ public:
     void finish(const LogWriters &writers, LogDigest &digest);
 
 private:
-    void keepNewest(size_t count);
+    void trimToNewest(size_t count);
 
     std::vector<Entry> m_entries;
     // The index of the last entry in m_entries, by writer and kind. A Problem uses a hash as its kind.

@@ -49,7 +49,7 @@ std::vector<QByteArray> readLogBatch(TextInput &input, const LogOptions &options
 
 /// Whether the line shows that its file is an etcd log. Being parsable is not enough: many programs log with
 /// zap or print Go panics, and etcd's line "name = x" also occurs in exported keys.
-bool isTellingLine(const LogLine &line, QByteArrayView bytes)
+bool isDistinctiveEtcdLine(const LogLine &line, QByteArrayView bytes)
 {
     using enum LogLine::Kind;
     static const QRegularExpression mark(QStringLiteral(
@@ -110,13 +110,13 @@ private:
         while (!text.isEmpty()) {
             const qsizetype length = offsetOf('\n', text);
             if (length == text.size())
-                return keep(text);
+                return bufferPartialLine(text);
             endLine(text.first(length));
             text = text.sliced(length + 1);
         }
     }
 
-    void keep(QByteArrayView part)
+    void bufferPartialLine(QByteArrayView part)
     {
         m_isLost = m_isLost || m_begun.size() + part.size() > maxLogLine;
         if (!m_isLost)
@@ -126,7 +126,7 @@ private:
     void endLine(QByteArrayView line)
     {
         if (!m_begun.isEmpty()) {
-            keep(line);
+            bufferPartialLine(line);
             line = m_begun;
         }
         if (std::exchange(m_isLost, false)) {
@@ -136,7 +136,7 @@ private:
         while (!line.isEmpty()) {
             const qsizetype length = offsetOf('\r', line);
             if (length > 0)
-                takeRecords({line.data(), size_t(length)});
+                splitIntoRecords({line.data(), size_t(length)});
             line = line.sliced(std::min(length + 1, line.size()));
         }
         m_begun.clear();
@@ -144,7 +144,7 @@ private:
 
     /// Splits a line that holds many records, such as a JSON array or a whole log in one string. Each record
     /// starts with {"level":. That text never matches inside a record's data, where it is escaped once more.
-    void takeRecords(std::string_view line)
+    void splitIntoRecords(std::string_view line)
     {
         constexpr std::string_view plain = R"({"level":)";
         constexpr std::string_view quoted = R"({\"level\":)";
@@ -299,7 +299,7 @@ bool isLogOfEtcd(const LogSource &source)
     int signs = 0;
     readLogHead(head, [&](const LogLine &line, QByteArrayView bytes) {
         // A quoted log line counts only half, because it may be just a value in a file of exported keys.
-        if (signs < 2 && (isTellingLine(line, bytes) || (hasUsage && line.warning)))
+        if (signs < 2 && (isDistinctiveEtcdLine(line, bytes) || (hasUsage && line.warning)))
             signs += line.isQuoted ? 1 : 2;
     });
     return signs >= 2;

@@ -111,7 +111,7 @@ struct LogLineReader::State
 
     LogLine read(std::string_view line);
     std::shared_ptr<const LogLine> readCutPanic(const logscan::Frame &frame);
-    bool isOfServer(const logscan::Frame &frame, const LogLine &line, bool hasOwnTime);
+    bool isFromEtcdServer(const logscan::Frame &frame, const LogLine &line, bool hasOwnTime);
     void setTime(std::optional<logscan::Time> time, const logscan::Frame &frame, LogLine &line);
 };
 
@@ -119,7 +119,7 @@ void LogLineReader::State::setTime(std::optional<logscan::Time> time, const logs
                                    LogLine &line)
 {
     if (!time && frame.yearlessTime && (lastTime || year != 0))
-        time = lastTime ? frame.yearlessTime->following(*lastTime) : frame.yearlessTime->inYear(year);
+        time = lastTime ? frame.yearlessTime->withYearNear(*lastTime) : frame.yearlessTime->inYear(year);
     else if (!time)
         time = frame.time;
     else if (!time->hasZone && frame.time && frame.time->hasZone)
@@ -146,7 +146,7 @@ LogLineReader::LogLineReader(int utcOffset, int year)
 
 LogLineReader::~LogLineReader() = default;
 
-bool LogLineReader::State::isOfServer(const logscan::Frame &frame, const LogLine &line, bool hasOwnTime)
+bool LogLineReader::State::isFromEtcdServer(const logscan::Frame &frame, const LogLine &line, bool hasOwnTime)
 {
     constexpr size_t maxServers = 1'000;
     if (frame.program.empty() || isNameOfEtcd(frame.program) || servers.contains(frame.program))
@@ -161,7 +161,7 @@ std::shared_ptr<const LogLine> LogLineReader::State::readCutPanic(const logscan:
 {
     LogLine line;
     const std::optional<logscan::Time> time = logscan::readJsonLine(closedFatalRecord(text), buffers, line);
-    if (line.kind != LogLine::Kind::Panic || !time || !isOfServer(frame, line, true))
+    if (line.kind != LogLine::Kind::Panic || !time || !isFromEtcdServer(frame, line, true))
         return nullptr;
     setTime(time, frame, line);
     line.origin = logscan::wordsOf(frame.origin);
@@ -193,7 +193,7 @@ LogLine LogLineReader::State::read(std::string_view line)
     if (result.kind == LogLine::Kind::NotUnderstood) {
         result.isCut = logscan::isCutRecord(text);
         result.cutPanic = result.isCut ? readCutPanic(frame) : nullptr;
-    } else if (!isOfServer(frame, result, time.has_value()) && result.warning) {
+    } else if (!isFromEtcdServer(frame, result, time.has_value()) && result.warning) {
         result = {};
     } else {
         setTime(time, frame, result);

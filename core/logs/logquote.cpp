@@ -59,7 +59,7 @@ QByteArray cutQuote(QByteArrayView text)
                                          : text.first(maxQuotedBytes).toByteArray().append("\xe2\x80\xa6");
 }
 
-QByteArray coveredWords(std::string_view text)
+QByteArray maskedLogText(std::string_view text)
 {
     for (size_t at = 0; at < text.size() && at <= size_t(maxQuotedBytes); ++at) {
         if (text[at] == '\\' || logscan::beginsUserData(at == 0 ? " " : text.substr(0, at), text.substr(at)))
@@ -68,7 +68,7 @@ QByteArray coveredWords(std::string_view text)
     return logscan::bytesOf(text);
 }
 
-QByteArray coveredJson(std::string_view text, bool hasKnownMessage)
+QByteArray maskedLogJson(std::string_view text, bool hasKnownMessage)
 {
     QByteArray covered;
     for (logscan::JsonMembers members(text); covered.size() <= maxQuotedBytes && members.next();) {
@@ -81,7 +81,7 @@ QByteArray coveredJson(std::string_view text, bool hasKnownMessage)
         if (isHarmlessMember(name) || (name == "msg" && hasKnownMessage))
             covered += logscan::bytesOf(members.value());
         else
-            covered += name == "msg" ? coveredWords(members.value()) : QByteArray(quoteMask);
+            covered += name == "msg" ? maskedLogText(members.value()) : QByteArray(quoteMask);
         covered += quote;
     }
     return covered.append('}');
@@ -92,7 +92,7 @@ bool isLineOfRequest(const LogLine &line)
     return line.kind == LogLine::Kind::SlowApply || line.kind == LogLine::Kind::SlowRequest;
 }
 
-void keepFirstLines(LogQuote &quote)
+void trimToFirstLines(LogQuote &quote)
 {
     std::ranges::stable_sort(quote.lines, {}, &LogQuote::Line::time);
     quote.hasMore = quote.hasMore || quote.lines.size() > maxQuotedLines;
@@ -101,7 +101,7 @@ void keepFirstLines(LogQuote &quote)
 
 } // namespace
 
-QByteArray coveredLogLine(QByteArrayView text, const LogLine &line)
+QByteArray maskedLogLine(QByteArrayView text, const LogLine &line)
 {
     using enum LogLine::Kind;
     if (line.kind == NotUnderstood)
@@ -109,8 +109,8 @@ QByteArray coveredLogLine(QByteArrayView text, const LogLine &line)
     const std::string_view view(text.data(), size_t(text.size()));
     const bool isJson = view.starts_with('{');
     QByteArray covered =
-        isJson ? coveredJson(view, line.kind != Other && line.kind != Identity && line.kind != Panic)
-               : coveredWords(view);
+        isJson ? maskedLogJson(view, line.kind != Other && line.kind != Identity && line.kind != Panic)
+               : maskedLogText(view);
     // The mask has hidden the call, key and duration along with the request. So append them in brackets.
     if (isLineOfRequest(line)) {
         covered.append("  [")
@@ -148,16 +148,16 @@ LogQuote quoteOfLogs(const std::vector<LogSource> &sources, const LogDigest &dig
             quote.lines.push_back({.time = time,
                                    .writer = line.origin.isEmpty() ? name : QString::fromUtf8(line.origin),
                                    .text = cutQuote(reader.text()),
-                                   .covered = coveredLogLine(reader.text(), line)});
+                                   .covered = maskedLogLine(reader.text(), line)});
             if (quote.lines.size() >= 2 * maxQuotedLines) {
-                keepFirstLines(quote);
+                trimToFirstLines(quote);
                 latest = quote.lines.back().time - 1;
             }
         };
         if (const std::optional<TextFault> fault = readLogFile(source, options, take))
             quote.faulty.push_back({.path = file.path, .fault = fault});
     }
-    keepFirstLines(quote);
+    trimToFirstLines(quote);
     return quote;
 }
 

@@ -32,6 +32,6 @@ struct LogQuote
                                    const LogOptions &options = {});
 
 /// Masks possible values and secrets in `text`, for LogQuote::Line::covered. `line` is the parsed `text`.
-[[nodiscard]] QByteArray coveredLogLine(QByteArrayView text, const LogLine &line);
+[[nodiscard]] QByteArray maskedLogLine(QByteArrayView text, const LogLine &line);
 
 } // namespace etcdscope

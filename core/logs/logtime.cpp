@@ -71,7 +71,7 @@ std::optional<int> takeZoneOffset(std::string_view &text)
 
 } // namespace
 
-std::optional<Time> YearlessTime::following(qint64 earlier) const
+std::optional<Time> YearlessTime::withYearNear(qint64 earlier) const
 {
     // Allow a date up to a month before `earlier`: host clocks differ, and `journalctl -r` goes backwards.
     const qint64 earliest = earlier - 31 * millisecondsPerDay;

@@ -24,7 +24,7 @@ struct YearlessTime
 
     /// Guesses the year from `earlier`, the time of a previous line. That line is assumed to be less than
     /// eleven months older.
-    [[nodiscard]] std::optional<Time> following(qint64 earlier) const;
+    [[nodiscard]] std::optional<Time> withYearNear(qint64 earlier) const;
     [[nodiscard]] std::optional<Time> inYear(int year) const;
 };
 

@@ -27,7 +27,7 @@ void LogWriters::beginFile(const QString &path, const QString &member)
     m_fileNames.append(QFileInfo(path).fileName());
 }
 
-int LogWriters::writerOf(const LogLine &line)
+int LogWriters::assignWriter(const LogLine &line)
 {
     const QByteArray origin = line.origin.left(maxWriterName);
     const QByteArray name = line.member.left(maxWriterName);
@@ -61,7 +61,7 @@ int LogWriters::writerOf(const LogLine &line)
     return number;
 }
 
-void LogWriters::resolve()
+void LogWriters::resolveMembers()
 {
     // Lines with the same origin (host, Pod or container) belong together across files. Lines without an
     // origin belong together only within their file.

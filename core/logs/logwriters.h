@@ -23,9 +23,9 @@ public:
     /// `member` is the name that the user has entered for lines that identify no member. It may be empty.
     void beginFile(const QString &path, const QString &member);
     /// Returns the number of the line's writer. Call this for every understood line, in order.
-    [[nodiscard]] int writerOf(const LogLine &line);
+    [[nodiscard]] int assignWriter(const LogLine &line);
     /// Call this once, after the last file and before any of the functions below.
-    void resolve();
+    void resolveMembers();
 
     /// Returns the same number for all writers that are known to be the same member.
     [[nodiscard]] int memberOf(int writer) const { return m_writers[writer].member; }

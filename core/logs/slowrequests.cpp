@@ -60,12 +60,12 @@ void SlowRequests::add(const LogLine &line, int writer)
                     .isApply = line.kind == LogLine::Kind::SlowApply,
                     .part = m_part};
     ++m_linesOfFile;
-    const bool isPaired = takeOtherLineOf(request);
+    const bool isPaired = removeMatchingLine(request);
     while (!m_arrivals.empty() &&
            (m_arrivals.size() >= maxWaitingLines || request.time - m_arrivals.front().first > maxLineWait))
         endOldestWait();
     if (!request.isApply)
-        count(request);
+        countRequest(request);
     if (isPaired)
         return;
     if (!request.isApply && m_linesOfFile <= linesAtEdge && m_firstRequests.size() < maxLinesAtEdges)
@@ -73,10 +73,10 @@ void SlowRequests::add(const LogLine &line, int writer)
     // Wait for the request's other line. The apply of a write may be logged after the request, if the client
     // gave up meanwhile. The apply of a read always comes first, so a Range request need not wait.
     if (request.isApply || line.call != "Range")
-        wait(std::move(request));
+        addWaitingLine(std::move(request));
 }
 
-bool SlowRequests::areOne(const Request &apply, const Request &request)
+bool SlowRequests::areSameRequest(const Request &apply, const Request &request)
 {
     const auto gap = double(request.time - apply.time);
     if (gap < 0)
@@ -86,7 +86,7 @@ bool SlowRequests::areOne(const Request &apply, const Request &request)
     return gap <= request.group.seconds * 1000 + slack;
 }
 
-bool SlowRequests::takeOtherLineOf(const Request &line)
+bool SlowRequests::removeMatchingLine(const Request &line)
 {
     // Pair a request with the longest apply that fits into it. That leaves the shorter applies for shorter
     // requests.
@@ -98,7 +98,7 @@ bool SlowRequests::takeOtherLineOf(const Request &line)
         if (waiting.writer != line.writer || waiting.subject != line.subject ||
             waiting.isApply == line.isApply)
             break;
-        if (line.isApply ? areOne(line, waiting) : areOne(waiting, line)) {
+        if (line.isApply ? areSameRequest(line, waiting) : areSameRequest(waiting, line)) {
             m_waiting.erase(other);
             return true;
         }
@@ -106,7 +106,7 @@ bool SlowRequests::takeOtherLineOf(const Request &line)
     return false;
 }
 
-void SlowRequests::wait(Request line)
+void SlowRequests::addWaitingLine(Request line)
 {
     const Place place(line.writer, line.subject, line.isApply, line.group.seconds, m_serial++);
     m_arrivals.emplace_back(line.time, place);
@@ -116,11 +116,11 @@ void SlowRequests::wait(Request line)
 void SlowRequests::endOldestWait()
 {
     if (const auto node = m_waiting.extract(m_arrivals.front().second); node && node.mapped().isApply)
-        count(node.mapped());
+        countRequest(node.mapped());
     m_arrivals.pop_front();
 }
 
-void SlowRequests::count(const Request &request)
+void SlowRequests::countRequest(const Request &request)
 {
     if (m_times && !m_times->covers(request.time))
         return;
@@ -154,10 +154,10 @@ void SlowRequests::finish(const LogWriters &writers, LogDigest &digest)
             const bool isInOtherPart = request.writer != apply.writer || request.part != apply.part;
             return request.subject == apply.subject && isInOtherPart &&
                    writers.memberOf(request.writer) == writers.memberOf(apply.writer) &&
-                   areOne(apply, request);
+                   areSameRequest(apply, request);
         });
         if (same == m_firstRequests.end())
-            count(apply);
+            countRequest(apply);
         else
             m_firstRequests.erase(same);
     }

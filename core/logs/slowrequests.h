@@ -44,11 +44,11 @@ private:
     };
     using Place = std::tuple<int, size_t, bool, double, qint64>; // writer, subject, isApply, seconds, serial
 
-    [[nodiscard]] static bool areOne(const Request &apply, const Request &request);
-    [[nodiscard]] bool takeOtherLineOf(const Request &line);
-    void wait(Request line);
+    [[nodiscard]] static bool areSameRequest(const Request &apply, const Request &request);
+    [[nodiscard]] bool removeMatchingLine(const Request &line);
+    void addWaitingLine(Request line);
     void endOldestWait();
-    void count(const Request &request);
+    void countRequest(const Request &request);
 
     LogEvents &m_events;
     const std::optional<LogFilter> m_times;

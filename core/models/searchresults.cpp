@@ -24,9 +24,9 @@ SearchResults::SearchResults(KeySpace &keys, QObject *parent)
     , m_rules(keys.preferences().rules())
     , m_values({keys.store(), keys.index(), keys.feed(), m_noDeadlines})
 {
-    connect(&m_search, &KeySearch::progressed, this, &SearchResults::onNamesFound);
-    connect(&m_server, &PrefixSearch::progressed, this, &SearchResults::onNamesFound);
-    connect(&m_server, &PrefixSearch::finished, this, &SearchResults::onNamesFound);
+    connect(&m_search, &KeySearch::progressed, this, &SearchResults::listFoundNames);
+    connect(&m_server, &PrefixSearch::progressed, this, &SearchResults::listFoundNames);
+    connect(&m_server, &PrefixSearch::finished, this, &SearchResults::listFoundNames);
     connect(&keys.feed(), &LiveFeed::applied, &m_search, &KeySearch::keysChanged);
     connect(&keys.feed(), &LiveFeed::progressed, &m_search, &KeySearch::keysChanged);
     connect(&keys.feed(), &LiveFeed::stateChanged, &m_search, &KeySearch::keysChanged);
@@ -35,7 +35,7 @@ SearchResults::SearchResults(KeySpace &keys, QObject *parent)
         if (m_listsAll)
             emit aboutToChangeRows();
     });
-    connect(&m_full, &QuerySearch::progressed, this, &SearchResults::publish);
+    connect(&m_full, &QuerySearch::progressed, this, &SearchResults::publishRows);
     connect(&keys.preferences(), &Preferences::changed, this, &SearchResults::applyRules);
     connect(&m_values, &RowCells::changed, this, &SearchResults::rowsChanged);
     m_rest.setSingleShot(true);
@@ -106,7 +106,7 @@ void SearchResults::restart(Source source)
     emit restarted();
     startFullSearch();
     if (source == Source::Server || !m_search.isFirstPass())
-        onNamesFound();
+        listFoundNames();
 }
 
 void SearchResults::startFullSearch()
@@ -133,7 +133,7 @@ void SearchResults::sortBy(QuerySubject::Kind subject, bool isDescending)
     }
     m_full.setLayout(*m_order);
     m_full.resume();
-    publish();
+    publishRows();
 }
 
 void SearchResults::applyRules()
@@ -148,15 +148,15 @@ void SearchResults::applyRules()
         startFullSearch();
 }
 
-void SearchResults::onNamesFound()
+void SearchResults::listFoundNames()
 {
     m_isOutdated = false;
     if (!m_listsAll)
         listFirstMatches();
-    publish();
+    publishRows();
 }
 
-void SearchResults::publish()
+void SearchResults::publishRows()
 {
     if (!m_listsAll && !m_isOutdated) {
         if (isFullSearchListable()) {
@@ -263,7 +263,7 @@ void SearchResults::resetValues()
     m_values.reset({.query = Query(m_valueText), .rules = m_rules}, {}, m_showsPreviews);
 }
 
-void SearchResults::showRows(int first, int last)
+void SearchResults::setVisibleRows(int first, int last)
 {
     m_shownKeys.clear();
     for (int row = first; row <= std::min(last, rowCount() - 1); ++row)
@@ -282,13 +282,13 @@ void SearchResults::readShownValues()
         rows.push_back({.key = key,
                         .modRevision = item ? item->modRevision : m_full.row(m_full.rowOf(key)).modRevision});
     }
-    m_values.show(rows);
+    m_values.setVisibleRows(rows);
 }
 
 QueryRow SearchResults::valueOf(const QByteArray &key) const
 {
     QueryRow row{.key = key};
-    m_values.fill(row);
+    m_values.fillRow(row);
     return row;
 }
 

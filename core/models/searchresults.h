@@ -75,7 +75,7 @@ public:
     [[nodiscard]] bool showsValues() const { return m_showsPreviews || searchesValues(); }
     /// Reads the values of these rows after a moment, unless they are known and unchanged. Other values are
     /// forgotten. rowsChanged() follows.
-    void showRows(int first, int last);
+    void setVisibleRows(int first, int last);
     /// Returns the matching excerpt or the preview of the value. Only visible rows have one.
     [[nodiscard]] QueryRow valueOf(const QByteArray &key) const;
 
@@ -91,8 +91,8 @@ signals:
 private:
     void restart(Source source);
     void startFullSearch();
-    void onNamesFound();
-    void publish();
+    void listFoundNames();
+    void publishRows();
     void applyRules();
     void resetValues();
     void readShownValues();

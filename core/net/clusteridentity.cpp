@@ -19,7 +19,7 @@ bool ClusterIdentity::verify(const QUrl &endpoint, quint64 clusterId)
     return true;
 }
 
-void ClusterIdentity::noteFailure(const QUrl &endpoint, const Error &error)
+void ClusterIdentity::recordFailure(const QUrl &endpoint, const Error &error)
 {
     m_verified.remove(endpoint);
     if (error.kind == ErrorKind::Network)

@@ -25,7 +25,7 @@ public:
     /// Records the cluster ID of a response (0 = it had none). Returns false if it is from another cluster.
     bool verify(const QUrl &endpoint, quint64 clusterId);
     /// The endpoint must be verified again after a failed call, because another server may now answer there.
-    void noteFailure(const QUrl &endpoint, const Error &error);
+    void recordFailure(const QUrl &endpoint, const Error &error);
     /// A write to this endpoint has to wait until verify() has accepted it.
     [[nodiscard]] bool needsVerifying(const QUrl &endpoint) const
     {

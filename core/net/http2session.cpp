@@ -287,7 +287,7 @@ void Http2Session::pauseReading()
 
 void Http2Session::noteResponse(ResponseTimer::Time time)
 {
-    m_meter->noteResponse(time, steadyNow());
+    m_meter->addResponseTime(time, steadyNow());
 }
 
 void Http2Session::noteProgress()
@@ -319,7 +319,7 @@ void Http2Session::receive()
         const qint64 size = m_socket->read(m_input.data(), Portion);
         m_readSincePause += size;
         m_lastByte.start();
-        m_meter->noteReceived(size, steadyNow());
+        m_meter->addReceivedBytes(size, steadyNow());
         m_silence.heard();
         if (size > 0 && !m_framing.receive(QByteArrayView(m_input.constData(), size))) {
             end(Failure::ProtocolError, m_framing.errorText());
@@ -383,7 +383,7 @@ void Http2Session::send()
         m_output.resize(0); // keeps the allocated memory
         const bool ok = m_framing.collect(m_output, WriteLimit);
         if (!m_output.isEmpty()) {
-            m_meter->noteSent(m_output.size(), steadyNow());
+            m_meter->addSentBytes(m_output.size(), steadyNow());
             m_socket->write(m_output);
             m_socket->flush();
         }

@@ -131,7 +131,7 @@ void Http2Stream::noteSent(bool isPeerKnown)
 void Http2Stream::noteUploadProgress(qint64 bytes)
 {
     if (!m_headersCame)
-        m_deadline.noteProgress(bytes);
+        m_deadline.addProgress(bytes);
 }
 
 void Http2Stream::notePeerKnown()
@@ -184,7 +184,7 @@ void Http2Stream::noteBody(QByteArrayView bytes)
     else
         m_chunks.emplace_back(bytes.data(), bytes.size());
     m_available += bytes.size();
-    m_deadline.noteProgress(bytes.size());
+    m_deadline.addProgress(bytes.size());
     m_tellBody = true;
     touch();
 }

@@ -16,7 +16,7 @@ public:
         setSingleShot(true);
     }
 
-    void noteProgress(qint64 bytes)
+    void addProgress(qint64 bytes)
     {
         m_bytes += bytes;
         if (m_bytes >= 4 * 1024 && isActive()) {

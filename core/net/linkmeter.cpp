@@ -47,7 +47,7 @@ int LinkMeter::roundTrip() const
     return m_shortest ? std::min(*m_shortest, m_shortestBefore.value_or(*m_shortest)) : 0;
 }
 
-void LinkMeter::noteResponse(ResponseTimer::Time time, qint64 now)
+void LinkMeter::addResponseTime(ResponseTimer::Time time, qint64 now)
 {
     // Start a new period now and then, so that the round trip estimate can rise again. Do not start one
     // during a bulk transfer, which delays every response.
@@ -64,7 +64,7 @@ void LinkMeter::noteResponse(ResponseTimer::Time time, qint64 now)
     m_hasWaited |= time.waiting >= std::max(m_remoteRoundTrip, time.total / 4);
 }
 
-void LinkMeter::noteReceived(qint64 bytes, qint64 now)
+void LinkMeter::addReceivedBytes(qint64 bytes, qint64 now)
 {
     if (now - m_recentStart > busySpan) {
         m_recentStart = now;
@@ -81,7 +81,7 @@ void LinkMeter::noteReceived(qint64 bytes, qint64 now)
         const qint64 time = now - m_sampleStart;
         if (time < std::max(roundTrip(), 100) || m_sampleBytes < 2 * bulkBytes)
             return;
-        noteRate(m_sampleBytes * 1000 / time);
+        updateRate(m_sampleBytes * 1000 / time);
     }
     m_sampleStart = now;
     m_sampleBytes = 0;
@@ -89,7 +89,7 @@ void LinkMeter::noteReceived(qint64 bytes, qint64 now)
 
 /// Raises the estimated rate at once, but lowers it only while responses are queueing. Otherwise a low rate
 /// just means that the server had little to send.
-void LinkMeter::noteRate(qint64 bytesPerSecond)
+void LinkMeter::updateRate(qint64 bytesPerSecond)
 {
     const bool isQueueing = m_lastResponse > 2 * roundTrip() + 50;
     const qint64 least = m_rate > 0 ? m_rate : LinkSpeed().expectedRate() / 2;
@@ -104,7 +104,7 @@ void LinkMeter::noteRate(qint64 bytesPerSecond)
     }
 }
 
-void LinkMeter::noteSent(qint64 bytes, qint64 now)
+void LinkMeter::addSentBytes(qint64 bytes, qint64 now)
 {
     // The upload rate cannot be measured here, so assume that it equals the download rate.
     if (const LinkSpeed link = speed(now); link.isSlow() && bytes >= bulkBytes)

@@ -35,9 +35,9 @@ public:
     LinkMeter();
 
     /// `time` runs from sending a read request to the start of its response.
-    void noteResponse(ResponseTimer::Time time, qint64 now);
-    void noteReceived(qint64 bytes, qint64 now);
-    void noteSent(qint64 bytes, qint64 now);
+    void addResponseTime(ResponseTimer::Time time, qint64 now);
+    void addReceivedBytes(qint64 bytes, qint64 now);
+    void addSentBytes(qint64 bytes, qint64 now);
 
     [[nodiscard]] LinkSpeed speed(qint64 now) const;
 
@@ -47,7 +47,7 @@ public:
 
 private:
     [[nodiscard]] int roundTrip() const;
-    void noteRate(qint64 bytesPerSecond);
+    void updateRate(qint64 bytesPerSecond);
 
     int m_remoteRoundTrip;
     std::optional<int> m_shortest;       // the fastest response since m_periodStart

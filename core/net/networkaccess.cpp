@@ -48,10 +48,10 @@ void measure(QNetworkReply *reply, const std::shared_ptr<LinkMeter> &meter)
     const auto timer = std::make_shared<ResponseTimer>();
     QObject::connect(reply, &QNetworkReply::metaDataChanged, reply, [timer, meter] {
         if (const auto time = timer->stop())
-            meter->noteResponse(*time, steadyNow());
+            meter->addResponseTime(*time, steadyNow());
     });
     onProgress(reply, &QNetworkReply::downloadProgress,
-               [meter](qint64 bytes) { meter->noteReceived(bytes, steadyNow()); });
+               [meter](qint64 bytes) { meter->addReceivedBytes(bytes, steadyNow()); });
     timer->start();
 }
 
@@ -60,7 +60,7 @@ void endAfter(QNetworkReply *reply, int milliseconds)
 {
     auto *timer = new IdleTimer(reply);
     for (const auto signal : {&QNetworkReply::downloadProgress, &QNetworkReply::uploadProgress})
-        onProgress(reply, signal, [timer](qint64 bytes) { timer->noteProgress(bytes); });
+        onProgress(reply, signal, [timer](qint64 bytes) { timer->addProgress(bytes); });
     QObject::connect(timer, &QTimer::timeout, reply, [reply] {
         if (reply->isFinished())
             return;

@@ -40,11 +40,12 @@ public:
         const auto answer = m_answers.find(keyOf(query));
         if (answer == m_answers.end()) {
             locked.unlock();
-            return ask(query);
+            return lookUpAndStore(query);
         }
         if (answer->fresh.hasExpired()) {
             answer->fresh = QDeadlineTimer(QDeadlineTimer::Forever); // so only one refresh starts
-            QThreadPool::globalInstance()->start([self = shared_from_this(), query] { self->ask(query); });
+            QThreadPool::globalInstance()->start(
+                [self = shared_from_this(), query] { self->lookUpAndStore(query); });
         }
         return answer->proxies;
     }
@@ -63,7 +64,7 @@ private:
                  QString::number(query.peerPort()));
     }
 
-    QList<QNetworkProxy> ask(const QNetworkProxyQuery &query)
+    QList<QNetworkProxy> lookUpAndStore(const QNetworkProxyQuery &query)
     {
         QList<QNetworkProxy> proxies = m_lookup(query);
         proxies += QNetworkProxy(QNetworkProxy::NoProxy); // as in Qt; a listening socket needs this entry
@@ -105,7 +106,7 @@ public:
 };
 
 /// Returns the proxy queries that connecting to `endpoints` will make, and that are not cached yet.
-QList<QNetworkProxyQuery> openProxyQueries(const QList<QUrl> &endpoints)
+QList<QNetworkProxyQuery> uncachedProxyQueries(const QList<QUrl> &endpoints)
 {
     QList<QNetworkProxyQuery> queries;
     for (const QUrl &url : endpoints) {
@@ -130,12 +131,12 @@ void useCachedProxies(ProxyLookup lookup, std::chrono::milliseconds maxAge)
 
 bool areProxiesKnown(const QList<QUrl> &endpoints)
 {
-    return openProxyQueries(endpoints).isEmpty();
+    return uncachedProxyQueries(endpoints).isEmpty();
 }
 
 Call<void> lookUpProxies(const QList<QUrl> &endpoints, QObject *context)
 {
-    const QList<QNetworkProxyQuery> queries = openProxyQueries(endpoints);
+    const QList<QNetworkProxyQuery> queries = uncachedProxyQueries(endpoints);
     if (queries.isEmpty())
         return answered<void>({});
     return onWorker<void>(context, [cache = CachedProxyFactory::installed->cache, queries] {

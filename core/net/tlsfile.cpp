@@ -46,26 +46,26 @@ public:
     }
 
     /// `depth` counts the Base64 layers removed. `line` is where the outermost began in the file, or 0.
-    void take(const QByteArray &bytes, int depth, qint64 line)
+    void parse(const QByteArray &bytes, int depth, qint64 line)
     {
-        if (takeBinary(bytes))
+        if (parseBinary(bytes))
             return;
         if (bytes.startsWith("\x30\x82"))
-            return noteDamage(line);
+            return markDamaged(line);
         WholeText text = wholeTextOf(bytes, {.limit = TlsFile::maxSize});
         if (text.fault &&
             text.fault->cause == TextFault::Cause::NotInCharset) // PEM itself is ASCII, so try Latin-1
             text = wholeTextOf(bytes, {.charset = Charset::Latin1, .limit = TlsFile::maxSize});
         if (text.fault) {
             if (depth == 0)
-                noteTextFault(*text.fault);
+                setKindFromTextFault(*text.fault);
         } else if (text.utf8.trimmed().isEmpty()) {
             if (depth == 0)
                 m_file.kind = TlsKind::Empty;
-        } else if (!nameText(text.utf8)) {
+        } else if (!detectOtherTextFormat(text.utf8)) {
             const QList<PemBlock> blocks = pemBlocks(text.utf8);
             for (const PemBlock &block : blocks)
-                takeBlock(block, depth == 0 ? block.line : line);
+                parsePemBlock(block, depth == 0 ? block.line : line);
             if (depth == 0 && !blocks.isEmpty())
                 m_file.isPlainPem =
                     m_hasUsualLabels && m_file.damagedLine == 0 && strictPemCount(bytes) == blocks.size();
@@ -74,26 +74,26 @@ public:
             for (const PemBlock &run : runs) {
                 if (++m_runsTried > maxBase64Runs)
                     return;
-                take(run.bytes, depth + 1, depth == 0 ? run.line : line);
+                parse(run.bytes, depth + 1, depth == 0 ? run.line : line);
             }
         }
     }
 
 private:
-    void name(TlsKind kind)
+    void setKindIfUnknown(TlsKind kind)
     {
         if (m_file.kind == TlsKind::Unknown)
             m_file.kind = kind;
     }
 
-    void noteDamage(qint64 line)
+    void markDamaged(qint64 line)
     {
         m_file.kind = TlsKind::Damaged;
         if (m_file.damagedLine == 0)
             m_file.damagedLine = line;
     }
 
-    void noteTextFault(const TextFault &fault)
+    void setKindFromTextFault(const TextFault &fault)
     {
         if (fault.cause == TextFault::Cause::TooLarge) {
             m_file.kind = TlsKind::TooLarge;
@@ -104,97 +104,97 @@ private:
     }
 
     /// Recognizes a kubeconfig or an SSH key. A kubeconfig's certificates are for the API server, not etcd.
-    bool nameText(const QByteArray &text)
+    bool detectOtherTextFormat(const QByteArray &text)
     {
         if (textMatches(
                 text,
                 R"(\bkind"?: *"?Config\b|(certificate-authority|client-certificate|client-key)-data"?:)"))
-            name(TlsKind::Kubeconfig);
+            setKindIfUnknown(TlsKind::Kubeconfig);
         else if (textMatches(text, R"(^(PuTTY-User-Key-File|---- BEGIN SSH2|(sk-)?(ssh|ecdsa)-\S+ AAAA))") &&
                  !text.contains("-----BEGIN "))
-            name(TlsKind::SshKey);
+            setKindIfUnknown(TlsKind::SshKey);
         else
             return false;
         return true;
     }
 
-    void takeBlock(const PemBlock &block, qint64 line)
+    void parsePemBlock(const PemBlock &block, qint64 line)
     {
         const QByteArray &label = block.label;
         m_file.hasOnlyCertificates = m_file.hasOnlyCertificates && label == "CERTIFICATE";
         if (label.startsWith("OPENSSH"))
-            return name(TlsKind::SshKey);
+            return setKindIfUnknown(TlsKind::SshKey);
         if (label.endsWith("PUBLIC KEY"))
-            return name(TlsKind::PublicKey);
+            return setKindIfUnknown(TlsKind::PublicKey);
         if (label.endsWith("PARAMETERS") || label.startsWith("PGP"))
             return;
         bool isSound = false;
         if (label.endsWith("PRIVATE KEY")) {
-            isSound = !block.bytes.isEmpty() && takeKey(block.toPem());
+            isSound = !block.bytes.isEmpty() && parseKey(block.toPem());
         } else if (label == "TRUSTED CERTIFICATE") {
             m_hasUsualLabels = false;
-            isSound = takeTrusted(block.bytes);
-        } else if (label == "CERTIFICATE" && takeCertificates(block.bytes)) {
+            isSound = parseTrustedCertificate(block.bytes);
+        } else if (label == "CERTIFICATE" && parseCertificates(block.bytes)) {
             isSound = true;
         } else { // ignore the label: Windows also labels other formats CERTIFICATE
             m_hasUsualLabels = m_hasUsualLabels && (label.endsWith("REQUEST") || label.endsWith("CRL"));
-            isSound = takeBinary(block.bytes);
+            isSound = parseBinary(block.bytes);
         }
         if (!isSound)
-            noteDamage(line);
+            markDamaged(line);
     }
 
-    bool takeBinary(const QByteArray &bytes)
+    bool parseBinary(const QByteArray &bytes)
     {
         if (bytes.startsWith("\xfe\xed\xfe\xed") || bytes.startsWith("\xce\xce\xce\xce")) {
-            name(TlsKind::JavaKeyStore);
+            setKindIfUnknown(TlsKind::JavaKeyStore);
             return true;
         }
         if (!bytes.startsWith('\x30')) // every DER format below starts with the ASN.1 SEQUENCE tag
             return false;
-        if (takeCertificates(bytes) || takePkcs12(bytes) || takePkcs7(bytes) || takeKey(bytes))
+        if (parseCertificates(bytes) || parsePkcs12(bytes) || parsePkcs7(bytes) || parseKey(bytes))
             return true;
         if (fromDer<d2i_X509_REQ, X509_REQ_free>(bytes))
-            name(TlsKind::SigningRequest);
+            setKindIfUnknown(TlsKind::SigningRequest);
         else if (fromDer<d2i_X509_CRL, X509_CRL_free>(bytes))
-            name(TlsKind::RevocationList);
+            setKindIfUnknown(TlsKind::RevocationList);
         else if (fromDer<d2i_X509_PUBKEY, X509_PUBKEY_free>(bytes))
-            name(TlsKind::PublicKey);
+            setKindIfUnknown(TlsKind::PublicKey);
         else
             return false;
         return true;
     }
 
-    bool takeCertificates(const QByteArray &der)
+    bool parseCertificates(const QByteArray &der)
     {
         const QList<QSslCertificate> certificates = QSslCertificate::fromData(der, QSsl::Der);
         for (const QSslCertificate &certificate : certificates) {
-            if (isNew(certificate.toDer()))
+            if (rememberIfNew(certificate.toDer()))
                 m_file.certificates += certificate;
         }
         return !certificates.isEmpty();
     }
 
     /// Parses OpenSSL's TRUSTED CERTIFICATE format, and skips a certificate that it marks as rejected.
-    bool takeTrusted(const QByteArray &der)
+    bool parseTrustedCertificate(const QByteArray &der)
     {
         const auto certificate = fromDer<d2i_X509_AUX, X509_free>(der);
         return certificate &&
                (X509_check_trust(certificate.get(), X509_TRUST_SSL_SERVER, 0) == X509_TRUST_REJECTED ||
-                takeCertificates(toDer<i2d_X509>(certificate.get())));
+                parseCertificates(toDer<i2d_X509>(certificate.get())));
     }
 
-    bool takePkcs7(const QByteArray &der)
+    bool parsePkcs7(const QByteArray &der)
     {
         const auto list = fromDer<d2i_PKCS7, PKCS7_free>(der);
         if (!list || !PKCS7_type_is_signed(list.get()) || !list->d.sign)
             return false;
         for (int i = 0; i < sk_X509_num(list->d.sign->cert); ++i)
-            takeCertificates(toDer<i2d_X509>(sk_X509_value(list->d.sign->cert, i)));
+            parseCertificates(toDer<i2d_X509>(sk_X509_value(list->d.sign->cert, i)));
         return true;
     }
 
-    bool takePkcs12(const QByteArray &der)
+    bool parsePkcs12(const QByteArray &der)
     {
         const std::optional<Pkcs12Contents> contents = readPkcs12(der, m_passphrase);
         if (!contents)
@@ -203,14 +203,14 @@ private:
         if (contents->error)
             m_file.keyError = contents->error;
         for (const QByteArray &certificate : contents->certificates)
-            takeCertificates(certificate);
+            parseCertificates(certificate);
         for (const QByteArray &key : contents->keys)
-            takeKey(PemBlock{.label = "PRIVATE KEY", .bytes = key}.toPem());
+            parseKey(PemBlock{.label = "PRIVATE KEY", .bytes = key}.toPem());
         return true;
     }
 
     /// Returns true for any key, even one that cannot be decrypted.
-    bool takeKey(const QByteArray &pemOrDer)
+    bool parseKey(const QByteArray &pemOrDer)
     {
         if (m_keysTried == maxKeysInFile)
             return false;
@@ -226,7 +226,7 @@ private:
         return true;
     }
 
-    bool isNew(const QByteArray &der)
+    bool rememberIfNew(const QByteArray &der)
     {
         const qsizetype before = m_known.size();
         m_known += der;
@@ -241,7 +241,7 @@ private:
     bool m_hasUsualLabels = true;
 };
 
-QString kindWords(const TlsFile &file)
+QString kindDescription(const TlsFile &file)
 {
     switch (file.kind) {
     case TlsKind::Unknown:
@@ -280,14 +280,14 @@ QString kindWords(const TlsFile &file)
     return {};
 }
 
-Error lackIn(const TlsFile &file, TlsCause cause, const QString &otherwise)
+Error absenceError(const TlsFile &file, TlsCause cause, const QString &otherwise)
 {
     if (file.kind == TlsKind::Missing)
         cause = TlsCause::FileMissing;
     else if (file.kind == TlsKind::NotAFile || file.kind == TlsKind::Unreadable ||
              file.kind == TlsKind::TooLarge)
         cause = TlsCause::FileUnreadable;
-    const QString words = kindWords(file);
+    const QString words = kindDescription(file);
     return {.detail = QStringLiteral("%1: %2").arg(QDir::toNativeSeparators(file.path),
                                                    words.isEmpty() ? otherwise : words),
             .tlsCause = cause};
@@ -307,26 +307,26 @@ bool TlsFile::isLocked() const
                         keyError->tlsCause == TlsCause::WrongPassphrase);
 }
 
-std::optional<Error> TlsFile::lackOfCertificate() const
+std::optional<Error> TlsFile::noCertificateError() const
 {
     if (!certificates.isEmpty())
         return std::nullopt;
     if (isPkcs12 && keyError)
         return namingFile(*this, *keyError);
-    return lackIn(*this, TlsCause::NoCertificate,
-                  keys.isEmpty() && !keyError ? QStringLiteral("there is no certificate in this file")
-                                              : QStringLiteral("this is a key, not a certificate"));
+    return absenceError(*this, TlsCause::NoCertificate,
+                        keys.isEmpty() && !keyError ? QStringLiteral("there is no certificate in this file")
+                                                    : QStringLiteral("this is a key, not a certificate"));
 }
 
-std::optional<Error> TlsFile::lackOfKey() const
+std::optional<Error> TlsFile::noKeyError() const
 {
     if (!keys.isEmpty())
         return std::nullopt;
     if (keyError)
         return namingFile(*this, *keyError);
-    return lackIn(*this, TlsCause::NoKey,
-                  certificates.isEmpty() ? QStringLiteral("there is no private key in this file")
-                                         : QStringLiteral("this is a certificate, not a key"));
+    return absenceError(*this, TlsCause::NoKey,
+                        certificates.isEmpty() ? QStringLiteral("there is no private key in this file")
+                                               : QStringLiteral("this is a certificate, not a key"));
 }
 
 TlsFile parseTlsFile(const QByteArray &bytes, const QString &passphrase)
@@ -335,7 +335,7 @@ TlsFile parseTlsFile(const QByteArray &bytes, const QString &passphrase)
     if (file.size > TlsFile::maxSize)
         file.kind = TlsKind::TooLarge;
     else
-        TlsFileParser(file, passphrase).take(bytes, 0, 0);
+        TlsFileParser(file, passphrase).parse(bytes, 0, 0);
     ERR_clear_error(); // Qt would blame leftover OpenSSL errors on its next connection
     return file;
 }

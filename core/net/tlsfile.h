@@ -58,8 +58,8 @@ struct TlsFile
     [[nodiscard]] bool isLocked() const;
     /// Return why the file has no certificate, or no key; nothing if it has one. The error is of kind Local,
     /// has a tlsCause, and names the file.
-    [[nodiscard]] std::optional<Error> lackOfCertificate() const;
-    [[nodiscard]] std::optional<Error> lackOfKey() const;
+    [[nodiscard]] std::optional<Error> noCertificateError() const;
+    [[nodiscard]] std::optional<Error> noKeyError() const;
 };
 
 /// An empty path gives an empty result. `passphrase` is ignored if the file is not encrypted.

@@ -81,8 +81,8 @@ Result<TlsFiles::Client> TlsFiles::client() const
         return Error{.detail = QStringLiteral("%1: %2").arg(QDir::toNativeSeparators(key.path), what),
                      .tlsCause = cause};
     };
-    const std::optional<Error> noCertificate = certificate.lackOfCertificate();
-    const std::optional<Error> noKey = key.lackOfKey();
+    const std::optional<Error> noCertificate = certificate.noCertificateError();
+    const std::optional<Error> noKey = key.noKeyError();
     if (m_isOneFieldEmpty && key.kind != TlsFile::Kind::Damaged) {
         if (!noCertificate && noKey && !key.keyError)
             return failure(TlsCause::KeyMissing, QStringLiteral("the key of this certificate is not given"));

@@ -86,7 +86,7 @@ Result<TlsIdentity> loadTlsIdentity(const TlsSettings &settings, const QString &
     identity.acceptedFingerprints = settings.acceptedFingerprints;
     const TlsFiles files(settings, passphrase, remote);
     if (!settings.authorityFile.isEmpty()) {
-        if (const std::optional<Error> error = files.authority.lackOfCertificate())
+        if (const std::optional<Error> error = files.authority.noCertificateError())
             return *error;
         identity.authorities = files.authority.certificates;
         identity.forms.isAuthorityPem = files.authority.isPlainPem && files.authority.hasOnlyCertificates;

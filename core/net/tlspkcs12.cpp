@@ -76,7 +76,7 @@ public:
         bool isWhole = parts != nullptr;
         for (int i = 0; i < sk_PKCS7_num(parts); ++i) {
             STACK_OF(PKCS12_SAFEBAG) *const bags = bagsOf(sk_PKCS7_value(parts, i));
-            isWhole = takeBags(bags) && isWhole;
+            isWhole = readBags(bags) && isWhole;
             sk_PKCS12_SAFEBAG_pop_free(bags, PKCS12_SAFEBAG_free);
         }
         sk_PKCS7_pop_free(parts, PKCS7_free);
@@ -113,15 +113,15 @@ private:
         return PKCS12_unpack_p7encdata(part, m_passphrase, -1);
     }
 
-    bool takeBags(const STACK_OF(PKCS12_SAFEBAG) * bags)
+    bool readBags(const STACK_OF(PKCS12_SAFEBAG) * bags)
     {
         bool isWhole = bags != nullptr;
         for (int i = 0; i < sk_PKCS12_SAFEBAG_num(bags); ++i)
-            isWhole = takeBag(sk_PKCS12_SAFEBAG_value(bags, i)) && isWhole;
+            isWhole = readBag(sk_PKCS12_SAFEBAG_value(bags, i)) && isWhole;
         return isWhole;
     }
 
-    bool takeBag(const PKCS12_SAFEBAG *bag)
+    bool readBag(const PKCS12_SAFEBAG *bag)
     {
         switch (PKCS12_SAFEBAG_get_nid(bag)) {
         case NID_certBag:
@@ -132,15 +132,15 @@ private:
             contents.keys += toDer<i2d_PKCS8_PRIV_KEY_INFO>(PKCS12_SAFEBAG_get0_p8inf(bag));
             return true;
         case NID_pkcs8ShroudedKeyBag:
-            return takeEncryptedKey(bag);
+            return readEncryptedKey(bag);
         case NID_safeContentsBag:
-            return takeBags(PKCS12_SAFEBAG_get0_safes(bag));
+            return readBags(PKCS12_SAFEBAG_get0_safes(bag));
         default:
             return true;
         }
     }
 
-    bool takeEncryptedKey(const PKCS12_SAFEBAG *bag)
+    bool readEncryptedKey(const PKCS12_SAFEBAG *bag)
     {
         const X509_ALGOR *cipher = nullptr;
         X509_SIG_get0(PKCS12_SAFEBAG_get0_pkcs8(bag), &cipher, nullptr);

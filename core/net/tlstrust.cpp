@@ -147,8 +147,8 @@ public:
             return refusal(TlsCause::Other, leaf, u"cannot be read"_s);
         m_chain = {{leaf, own.get()}};
         if (m_authorities.contains(leaf))
-            return faultOfChain();
-        if (extend())
+            return validateChain();
+        if (extendChain())
             return std::nullopt;
         if (m_fault)
             return m_fault;
@@ -168,7 +168,7 @@ private:
     };
 
     /// Whether some issuer of the last certificate leads to a valid chain.
-    bool extend() // NOLINT(misc-no-recursion): m_triesLeft limits the depth
+    bool extendChain() // NOLINT(misc-no-recursion): m_triesLeft limits the depth
     {
         const Member last = m_chain.back();
         const QString issuerName = last.certificate.issuerDisplayName();
@@ -190,8 +190,8 @@ private:
                 }
                 m_chain.push_back({candidate, issuer.get()});
                 if (isTrusted)
-                    m_fault = faultOfChain();
-                if (isTrusted ? !m_fault : extend())
+                    m_fault = validateChain();
+                if (isTrusted ? !m_fault : extendChain())
                     return true;
                 m_chain.pop_back();
             }
@@ -200,11 +200,11 @@ private:
     }
 
     /// Checks dates, key strength, usage and constraints. The caller has checked signatures and trust.
-    [[nodiscard]] std::optional<Error> faultOfChain() const
+    [[nodiscard]] std::optional<Error> validateChain() const
     {
         const auto stack = owned<OPENSSL_sk_free>(OPENSSL_sk_new_null());
         for (size_t depth = 0; depth < m_chain.size(); ++depth) {
-            if (std::optional<Error> fault = faultAt(depth))
+            if (std::optional<Error> fault = validateCertificateAt(depth))
                 return fault;
             OPENSSL_sk_push(stack.get(), m_chain[depth].x509);
         }
@@ -221,7 +221,7 @@ private:
         return std::nullopt;
     }
 
-    [[nodiscard]] std::optional<Error> faultAt(size_t depth) const
+    [[nodiscard]] std::optional<Error> validateCertificateAt(size_t depth) const
     {
         const auto &[certificate, x509] = m_chain[depth];
         const bool isLast = depth + 1 == m_chain.size();

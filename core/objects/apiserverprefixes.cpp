@@ -69,11 +69,11 @@ ApiServerPrefixes::ApiServerPrefixes(KeySpace &keys)
     : m_keys(keys)
 {
     m_pause.setSingleShot(true);
-    connect(&m_pause, &QTimer::timeout, this, &ApiServerPrefixes::look);
+    connect(&m_pause, &QTimer::timeout, this, &ApiServerPrefixes::startScan);
     const LiveFeed *const feed = &keys.feed();
     const auto noteLoading = [this] {
         if (m_keySet != m_keys.index().keySet() || !m_isKnown)
-            lookSoon();
+            scheduleScan();
     };
     connect(feed, &LiveFeed::stateChanged, this, noteLoading);
     connect(feed, &LiveFeed::firstRows, this, noteLoading);
@@ -81,29 +81,29 @@ ApiServerPrefixes::ApiServerPrefixes(KeySpace &keys)
         if (feed->mode() == LoadMode::OnDemand)
             noteLoading();
     });
-    connect(feed, &LiveFeed::changesTaken, this, &ApiServerPrefixes::noteChanges);
-    lookSoon();
+    connect(feed, &LiveFeed::changesTaken, this, &ApiServerPrefixes::scanIfObjectsAppear);
+    scheduleScan();
 }
 
-void ApiServerPrefixes::noteChanges(const WatchedChanges &changes)
+void ApiServerPrefixes::scanIfObjectsAppear(const WatchedChanges &changes)
 {
     for (qsizetype i = changes.begin; i < changes.end && !m_isWanted; ++i) {
         const QByteArrayView key = changes.batch->key(i);
         const QByteArrayView start = changes.batch->value(i); // the feed keeps only the first bytes
         if ((hasObjectMagic(start) || beginsWithObjectType(start)) &&
             !ResourcePath::belowAny(m_prefixes, key) && ResourcePath::guessed(key))
-            lookSoon();
+            scheduleScan();
     }
 }
 
-void ApiServerPrefixes::lookSoon()
+void ApiServerPrefixes::scheduleScan()
 {
     m_isWanted = true;
     if (!m_pause.isActive() && !m_looking.isActive())
         m_pause.start(0);
 }
 
-void ApiServerPrefixes::look()
+void ApiServerPrefixes::startScan()
 {
     const LiveFeed &feed = m_keys.feed();
     const KeyIndex &index = m_keys.index();
@@ -116,10 +116,11 @@ void ApiServerPrefixes::look()
     m_looking = isWhole ? scanForPrefixes(m_keys.store(), &index, feed.ranges())
                         : scanForPrefixes(m_keys.store(), nullptr,
                                           feed.ranges().within(foldersNamedLikeApiServers(index)));
-    m_looking.then(this, [this, isFinal](const Result<QByteArrayList> &found) { take(found, isFinal); });
+    m_looking.then(this,
+                   [this, isFinal](const Result<QByteArrayList> &found) { applyScanResult(found, isFinal); });
 }
 
-void ApiServerPrefixes::take(const Result<QByteArrayList> &found, bool isFinal)
+void ApiServerPrefixes::applyScanResult(const Result<QByteArrayList> &found, bool isFinal)
 {
     if (!found) {
         m_error = found.error();

@@ -51,10 +51,10 @@ signals:
     void changed();
 
 private:
-    void noteChanges(const WatchedChanges &changes);
-    void lookSoon();
-    void look();
-    void take(const Result<QByteArrayList> &found, bool isFinal);
+    void scanIfObjectsAppear(const WatchedChanges &changes);
+    void scheduleScan();
+    void startScan();
+    void applyScanResult(const Result<QByteArrayList> &found, bool isFinal);
 
     KeySpace &m_keys;
     QByteArrayList m_prefixes;

@@ -233,7 +233,7 @@ struct FieldDropper
     }
 
     /// Drops the fields at `path` below `parent`. Returns whether that has made `parent` empty.
-    bool visit(Datum &parent, std::string_view path, const FieldSets &sets)
+    bool dropAtPath(Datum &parent, std::string_view path, const FieldSets &sets)
     {
         const size_t space = path.find(' ');
         const bool isLast = space == std::string_view::npos;
@@ -243,14 +243,14 @@ struct FieldDropper
         if (name != "*") {
             Datum *const value = writableMember(parent, name);
             const FieldSets inner = setsOfMember(sets, name);
-            if (value != nullptr && (isLast ? drops(*value, inner) : visit(*value, rest, inner)))
+            if (value != nullptr && (isLast ? drops(*value, inner) : dropAtPath(*value, rest, inner)))
                 takeMember(parent, name);
         } else if (parent.kind == Datum::Kind::List && isLast) {
             std::erase_if(parent.items,
                           [&](const Datum &item) { return drops(item, setsOfItem(sets, item)); });
         } else if (parent.kind == Datum::Kind::List) {
             for (Datum &item : parent.items)
-                visit(item, rest, setsOfItem(sets, item));
+                dropAtPath(item, rest, setsOfItem(sets, item));
         }
         return before > 0 && parent.items.empty();
     }
@@ -327,7 +327,7 @@ QByteArrayList dropAssignedFields(Datum &object, BoundVolume volume, const Datum
         const bool mayBeChosen =
             field.dropping == Dropping::UnlessChosen || field.dropping == Dropping::IfSurelyAssigned;
         FieldDropper dropper{.field = field, .object = object, .hasManagers = !chosen.empty()};
-        dropper.visit(object, field.path, mayBeChosen ? chosen : FieldSets());
+        dropper.dropAtPath(object, field.path, mayBeChosen ? chosen : FieldSets());
         if (dropper.hasDropped)
             dropped += droppedName(field.path);
     }

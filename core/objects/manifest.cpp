@@ -44,7 +44,7 @@ void moveBytesToBinaryData(Datum &configMap)
 }
 
 /// Converts `datum` to what JSON can express, and adds the paths of fields that lose data to `lost`.
-void keepWritable(Datum &datum, std::string &place, QByteArrayList &lost)
+void reduceToJson(Datum &datum, std::string &place, QByteArrayList &lost)
 {
     const auto note = [&place, &lost] {
         const QByteArray name = QByteArray::fromStdString(place).mid(1);
@@ -59,7 +59,7 @@ void keepWritable(Datum &datum, std::string &place, QByteArrayList &lost)
         }
     } else if (datum.kind == Datum::Kind::List) {
         for (Datum &item : datum.items)
-            keepWritable(item, place, lost);
+            reduceToJson(item, place, lost);
     } else if (datum.kind == Datum::Kind::Map) {
         const size_t length = place.size();
         for (size_t i = 0; i + 1 < datum.items.size(); place.resize(length)) {
@@ -68,8 +68,8 @@ void keepWritable(Datum &datum, std::string &place, QByteArrayList &lost)
                 note();
                 datum.items.erase(datum.items.begin() + qsizetype(i), datum.items.begin() + qsizetype(i) + 2);
             } else {
-                keepWritable(datum.items[i++], place, lost);
-                keepWritable(datum.items[i++], place, lost);
+                reduceToJson(datum.items[i++], place, lost);
+                reduceToJson(datum.items[i++], place, lost);
             }
         }
     } else {
@@ -124,7 +124,7 @@ Manifest manifestOf(Datum object, BoundVolume volume, const Datum *definition)
     if (qualifiedKind(object) == "ConfigMap")
         moveBytesToBinaryData(object);
     std::string place;
-    keepWritable(object, place, manifest.lost);
+    reduceToJson(object, place, manifest.lost);
     putMembersFirst(object, {"apiVersion", "kind", "metadata", "type"});
     if (Datum *const metadata = writableMember(object, "metadata"))
         putMembersFirst(*metadata, {"name", "namespace"});
@@ -142,7 +142,7 @@ QByteArray coveredManifestText(const Manifest &manifest)
 {
     if (!manifest.isSecret)
         return manifestText(manifest);
-    Datum covered = coveredSecret(notationLine(manifest.datum)).value_or(Datum());
+    Datum covered = maskedSecret(notationLine(manifest.datum)).value_or(Datum());
     return manifestText({covered.kind == Datum::Kind::Map ? std::move(covered) : Datum::ofText(secretMask)});
 }
 

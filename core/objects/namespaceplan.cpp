@@ -74,7 +74,7 @@ struct NamespaceReading
         return bare;
     }
 
-    [[nodiscard]] SharedPlan finish()
+    [[nodiscard]] SharedPlan buildPlan()
     {
         const auto isNamespace = [](const PlanEntry &entry) { return entry.kind() == "Namespace"; };
         if (!entries.empty() && std::ranges::none_of(entries, isNamespace))
@@ -91,8 +91,8 @@ struct NamespaceReading
 using SharedNamespaceReading = std::shared_ptr<NamespaceReading>;
 
 /// Decodes the keys of `page` from `begin` on, at most objectsPerWorker.
-Call<void> takeSomeObjects(KeyStore &store, const SharedNamespaceReading &reading,
-                           const std::shared_ptr<const EntryBatch> &page, qsizetype begin)
+Call<void> decodePartOfPage(KeyStore &store, const SharedNamespaceReading &reading,
+                            const std::shared_ptr<const EntryBatch> &page, qsizetype begin)
 {
     using Entries = std::shared_ptr<std::vector<PlanEntry>>;
     auto decode = [page, begin, source = reading->source] {
@@ -111,14 +111,14 @@ Call<void> takeSomeObjects(KeyStore &store, const SharedNamespaceReading &readin
 }
 
 /// Decodes a page on workers. The result is the key at which the next page begins.
-Call<QByteArray> takeObjects(KeyStore &store, const SharedNamespaceReading &reading, EntryBatch batch)
+Call<QByteArray> decodePageOfObjects(KeyStore &store, const SharedNamespaceReading &reading, EntryBatch batch)
 {
     const auto page = std::make_shared<const EntryBatch>(std::move(batch));
     const QByteArray next = successorOf(page->key(page->size() - 1).toByteArray());
     const auto parts = size_t((page->size() + objectsPerWorker - 1) / objectsPerWorker);
     return forEachCall(parts, parts, &store,
                        [&store, reading, page](size_t part) {
-                           return takeSomeObjects(store, reading, page, qsizetype(part) * objectsPerWorker);
+                           return decodePartOfPage(store, reading, page, qsizetype(part) * objectsPerWorker);
                        })
         .transform([next](const Result<void> &taken) {
             return taken ? Result<QByteArray>(next) : Result<QByteArray>(taken.error());
@@ -129,9 +129,10 @@ Call<void> readObjects(KeyStore &store, const SharedNamespaceReading &reading,
                        const std::vector<KeyRange> &ranges)
 {
     return forEachCall(ranges.size(), rangesAtOnce, &store, [&store, reading, ranges](size_t i) {
-        return withoutValue(forEachPage(
-            store, {.range = ranges[i], .limit = 200, .at = reading->source.at},
-            [&store, reading](EntryBatch page) { return takeObjects(store, reading, std::move(page)); }));
+        return withoutValue(forEachPage(store, {.range = ranges[i], .limit = 200, .at = reading->source.at},
+                                        [&store, reading](EntryBatch page) {
+                                            return decodePageOfObjects(store, reading, std::move(page));
+                                        }));
     });
 }
 
@@ -176,7 +177,7 @@ Call<SharedPlan> planNamespace(KeyStore &store, const ObjectSource &source, cons
                  [&store, reading, ranges] { return readObjects(store, reading, *ranges); },
                  [&store, reading] { return readObjects(store, reading, relatedKeys(*reading)); }});
     return chained<SharedPlan>(std::move(read), &store, [&store, reading](const Result<void> &done) {
-        return done ? onWorker<SharedPlan>(&store, [reading] { return reading->finish(); })
+        return done ? onWorker<SharedPlan>(&store, [reading] { return reading->buildPlan(); })
                     : answered<SharedPlan>(done.error());
     });
 }

@@ -83,10 +83,10 @@ void ObjectCheck::open(const KeyRanges &ranges)
 {
     m_source = m_keys.open(ranges, m_at);
     m_isRead = false;
-    read();
+    readNextPart();
 }
 
-void ObjectCheck::read()
+void ObjectCheck::readNextPart()
 {
     const auto maxTurns = size_t(std::clamp(QThread::idealThreadCount(), 2, 4));
     if (m_isRead || m_reading.isActive() || m_turns.size() >= maxTurns)
@@ -98,12 +98,12 @@ void ObjectCheck::read()
         m_at = m_source->facts().position;
         m_isRead = !*part;
         if (*part)
-            judge(*part);
-        collect();
+            checkPartOnWorker(*part);
+        mergeFinishedParts();
     });
 }
 
-void ObjectCheck::judge(const SharedPart &part)
+void ObjectCheck::checkPartOnWorker(const SharedPart &part)
 {
     const auto work = [part, context = std::shared_ptr<const CheckContext>(m_context)] {
         auto tally = std::make_shared<ObjectTally>();
@@ -114,25 +114,25 @@ void ObjectCheck::judge(const SharedPart &part)
     turn.keys = part->keys.size();
     turn.work = onWorker(this, work, [this, &turn](std::shared_ptr<ObjectTally> tally) {
         turn.tally = std::move(tally);
-        collect();
+        mergeFinishedParts();
     });
 }
 
-void ObjectCheck::collect()
+void ObjectCheck::mergeFinishedParts()
 {
     for (; !m_turns.empty() && m_turns.front().tally; m_turns.pop_front()) {
         m_tally->append(*m_turns.front().tally);
         m_judged += m_turns.front().keys;
     }
     if (!m_isRead || !m_turns.empty())
-        return read();
+        return readNextPart();
     if (std::exchange(m_hasContainers, true))
         return end(State::Finished);
-    learnContainers();
+    copyContainersToContext();
     open(m_readable.minus(m_containers));
 }
 
-void ObjectCheck::learnContainers()
+void ObjectCheck::copyContainersToContext()
 {
     const QHash<QByteArray, bool> &found = m_context->containers = m_tally->containers();
     m_context->definedVersions = m_tally->definedVersions();

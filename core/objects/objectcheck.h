@@ -71,10 +71,10 @@ private:
     };
 
     void open(const KeyRanges &ranges);
-    void read();
-    void judge(const SharedPart &part);
-    void collect();
-    void learnContainers();
+    void readNextPart();
+    void checkPartOnWorker(const SharedPart &part);
+    void mergeFinishedParts();
+    void copyContainersToContext();
     void fail(const TransferFailure &failure);
     void end(State state);
 

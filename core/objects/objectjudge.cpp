@@ -62,13 +62,13 @@ ObjectFolder::ObjectFolder(const ResourcePath &path, const CheckContext &context
     , definedVersions(context.definedVersions.value(definitionsOf(path.prefix).append(resource)))
 {
     const EncryptionKeys *const keys = context.encryptionKeys.get();
-    isForeign = keys && context.prefixes.size() > 1 && !keys->writesWith(resource);
+    isForeign = keys && context.prefixes.size() > 1 && !keys->keyForWriting(resource);
     // An EncryptionConfiguration names resources with their API groups, which an unknown folder lacks.
     isConfigured = keys && !isForeign && (path.builtIn || !path.group().isEmpty());
 }
 
-Judgement judgeObject(QByteArrayView key, const QByteArray &value, const ResourcePath &path,
-                      const ObjectFolder &folder, const CheckContext &context)
+Judgement diagnoseObject(QByteArrayView key, const QByteArray &value, const ResourcePath &path,
+                         const ObjectFolder &folder, const CheckContext &context)
 {
     Judgement judged{.encryptedBy = encryptedBy(value)};
     const auto faulty = [&judged](ObjectFault fault) {
@@ -104,7 +104,7 @@ Judgement judgeObject(QByteArrayView key, const QByteArray &value, const Resourc
         return faulty(ObjectFault::InvalidQuantity);
     if (path.kind() == QByteArrayView("CustomResourceDefinition"))
         judged.definedVersions = definedApiVersions(apiObject(clear.bytes, context.limits).datum);
-    if (folder.isConfigured && !context.encryptionKeys->reads(folder.resource, judged.encryptedBy)) {
+    if (folder.isConfigured && !context.encryptionKeys->canRead(folder.resource, judged.encryptedBy)) {
         judged.problem = DecryptionProblem::MissingKey;
         return faulty(ObjectFault::NotDecryptable);
     }

@@ -64,7 +64,7 @@ struct Judgement
 };
 
 /// Checks one object, but not the state of its namespace. `path` is the parsed `key`. Runs on any thread.
-[[nodiscard]] Judgement judgeObject(QByteArrayView key, const QByteArray &value, const ResourcePath &path,
-                                    const ObjectFolder &folder, const CheckContext &context);
+[[nodiscard]] Judgement diagnoseObject(QByteArrayView key, const QByteArray &value, const ResourcePath &path,
+                                       const ObjectFolder &folder, const CheckContext &context);
 
 } // namespace etcdscope

@@ -46,7 +46,7 @@ EncryptionUse::Status statusOfUse(const EncryptionUse &use, const ObjectFolder &
         return Missing;
     if (!folder.isConfigured)
         return Unknown;
-    if (!keys->reads(folder.resource, use.by))
+    if (!keys->canRead(folder.resource, use.by))
         return Missing;
     return use.by == use.writtenWith ? Current : Outdated;
 }
@@ -68,7 +68,7 @@ void ObjectTally::add(const EntryBatch &batch, const CheckContext &context)
             folder->facts = ObjectFolder(*path, context);
         }
         const Judgement judged =
-            judgeObject(key, batch.value(i).toByteArray(), *path, folder->facts, context);
+            diagnoseObject(key, batch.value(i).toByteArray(), *path, folder->facts, context);
         count(key, batch.at(i), *path, *folder, judged);
         countInNamespace(key, *path, folder->facts, judged, context);
     }
@@ -227,7 +227,7 @@ void ObjectTally::reportEncryption(ObjectReport &report, const CheckContext &con
     for (const auto &[key, folder] : m_folders) {
         const QByteArray &resource = folder.facts.resource;
         const std::optional<EncryptedBy> written =
-            folder.facts.isConfigured ? keys->writesWith(resource) : std::nullopt;
+            folder.facts.isConfigured ? keys->keyForWriting(resource) : std::nullopt;
         const bool hasEncrypted = folder.uses.size() > folder.uses.count({});
         if (!hasEncrypted && !written && resource != "secrets")
             continue;
@@ -245,7 +245,7 @@ void ObjectTally::reportEncryption(ObjectReport &report, const CheckContext &con
         }
     }
     for (const EncryptedBy &by : std::as_const(unused)) {
-        if (!keys->isWritten(by) && !report.unusedKeys.contains(by))
+        if (!keys->isUsedForWriting(by) && !report.unusedKeys.contains(by))
             report.unusedKeys += by;
     }
 }

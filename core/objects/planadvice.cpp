@@ -254,22 +254,22 @@ public:
     {
         for (PlanEntry &entry : m_entries) {
             if (!entry.isImpossible() && entry.definition.isEmpty())
-                decide(entry);
+                adviseObject(entry);
         }
         for (PlanEntry &entry : m_entries) {
             if (!entry.definition.isEmpty())
-                decideCustomResource(entry);
+                adviseCustomResource(entry);
         }
     }
 
 private:
-    [[nodiscard]] PlanEntry *named(QByteArrayView kind, const QByteArray &name) const
+    [[nodiscard]] PlanEntry *findEntry(QByteArrayView kind, const QByteArray &name) const
     {
         return m_byName.value({kind.toByteArray(), name});
     }
 
     /// Whether the entry's controller is in the plan, and so will exist again. False for a cycle of owners.
-    [[nodiscard]] bool hasReturningOwner(const PlanEntry &entry) const
+    [[nodiscard]] bool hasControllerInPlan(const PlanEntry &entry) const
     {
         constexpr int maxOwners = 32;
         const PlanEntry *owned = &entry;
@@ -289,11 +289,11 @@ private:
         if (isSelfMade(entry))
             return Remark::MadeByKubernetes;
         if (kind == "Endpoints") {
-            const PlanEntry *const service = named("Service", entry.object.name);
+            const PlanEntry *const service = findEntry("Service", entry.object.name);
             if (service != nullptr && !memberAt(service->datum, {"spec", "selector"}).items.empty())
                 return Remark::FromService;
         }
-        if (!hasReturningOwner(entry))
+        if (!hasControllerInPlan(entry))
             return Remark::None;
         // Restore an owned claim anyway, because it leads to the data. The exception is a Pod's ephemeral
         // claim: a new Pod refuses a claim that was not created for it.
@@ -304,7 +304,7 @@ private:
         return isOfService ? Remark::FromService : Remark::Owned;
     }
 
-    void decide(PlanEntry &entry, const Datum *definition = nullptr) const
+    void adviseObject(PlanEntry &entry, const Datum *definition = nullptr) const
     {
         PlannedObject &object = entry.object;
         object.remark = whyNotNeeded(entry);
@@ -319,7 +319,7 @@ private:
 
         // A claim stays bound to a retained volume, because a new volume would lack the application's data.
         const PlanEntry *const volume =
-            named("PersistentVolume", memberAt(entry.datum, {"spec", "volumeName"}).bytes());
+            findEntry("PersistentVolume", memberAt(entry.datum, {"spec", "volumeName"}).bytes());
         const bool isRetained =
             volume != nullptr &&
             memberAt(volume->datum, {"spec", "persistentVolumeReclaimPolicy"}).text == "Retain";
@@ -358,11 +358,11 @@ private:
     }
 
     /// Call this only after the CRDs have their manifests.
-    void decideCustomResource(PlanEntry &resource) const
+    void adviseCustomResource(PlanEntry &resource) const
     {
-        PlanEntry *const definition = named(definitionKind, resource.definition);
+        PlanEntry *const definition = findEntry(definitionKind, resource.definition);
         if (!resource.isImpossible())
-            decide(resource, definition != nullptr ? &definition->object.manifest.datum : nullptr);
+            adviseObject(resource, definition != nullptr ? &definition->object.manifest.datum : nullptr);
         if (definition == nullptr)
             return;
         const Datum &kind = memberAt(definition->datum, {"spec", "names", "kind"});

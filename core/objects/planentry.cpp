@@ -14,7 +14,7 @@ namespace etcdscope {
 
 namespace {
 
-void ruleOut(PlannedObject &object, PlannedObject::Remark remark, const QByteArray &detail = {})
+void markImpossible(PlannedObject &object, PlannedObject::Remark remark, const QByteArray &detail = {})
 {
     object.advice = PlannedObject::Advice::Impossible;
     object.remark = remark;
@@ -28,7 +28,7 @@ std::optional<QByteArray> clearValueOf(PlannedObject &object, const EncryptionKe
     object.problem = clear.problem;
     if (!clear.problem)
         return std::move(clear.bytes);
-    ruleOut(object, PlannedObject::Remark::Encrypted);
+    markImpossible(object, PlannedObject::Remark::Encrypted);
     return std::nullopt;
 }
 
@@ -39,15 +39,15 @@ Datum decodeClearValue(PlannedObject &object, const QByteArray &clear)
         return memberAt(decoded.datum, path).text.empty();
     };
     if (decoded.error || lacks({"apiVersion"}) || lacks({"kind"}) || lacks({"metadata", "name"}))
-        ruleOut(object, PlannedObject::Remark::Undecodable);
+        markImpossible(object, PlannedObject::Remark::Undecodable);
     else if (decoded.isKindUnknown)
-        ruleOut(object, PlannedObject::Remark::UnknownKind);
+        markImpossible(object, PlannedObject::Remark::UnknownKind);
     else
         return std::move(decoded.datum);
     return {};
 }
 
-bool isAtHome(const ObjectHead &head, const ResourcePath &path)
+bool headMatchesPath(const ObjectHead &head, const ResourcePath &path)
 {
     return head.name == path.name && head.nameSpace == path.nameSpace &&
            (!path.builtIn || head.kind == path.kind());
@@ -87,10 +87,11 @@ PlanEntry readPlanEntry(Entry entry, const ObjectSource &source)
         read.controller = *owner;
 
     if (head.name.isEmpty() || (head.defect && head.defect->kind == ObjectDefect::Kind::Undecodable)) {
-        ruleOut(object, PlannedObject::Remark::Undecodable);
-    } else if (!isAtHome(head, path)) {
-        ruleOut(object, PlannedObject::Remark::Misplaced,
-                head.kind + ' ' + (head.nameSpace.isEmpty() ? head.name : head.nameSpace + '/' + head.name));
+        markImpossible(object, PlannedObject::Remark::Undecodable);
+    } else if (!headMatchesPath(head, path)) {
+        markImpossible(object, PlannedObject::Remark::Misplaced,
+                       head.kind + ' ' +
+                           (head.nameSpace.isEmpty() ? head.name : head.nameSpace + '/' + head.name));
     } else {
         read.invalidQuantity = head.defect ? head.defect->field : QByteArray();
         const QByteArray kind = read.kind();

@@ -55,7 +55,7 @@ QByteArray skippedPart(const QByteArray &key, int level)
 
 /// Whether the value is CBOR of the built-in object that its key names. Unlike JSON, CBOR is accepted without
 /// a uid, because nobody writes manifests in CBOR.
-bool isCborAtHome(QByteArrayView key, const QByteArray &value, const QByteArray &prefix)
+bool isCborMatchingKey(QByteArrayView key, const QByteArray &value, const QByteArray &prefix)
 {
     const std::optional<ResourcePath> path = ResourcePath::below(prefix, key);
     if (!path || !path->builtIn || !value.startsWith(kubernetesCborMagic))
@@ -70,7 +70,7 @@ bool isCborAtHome(QByteArrayView key, const QByteArray &value, const QByteArray 
 QByteArray prefixShownBy(QByteArrayView key, const QByteArray &value, const QByteArray &candidate)
 {
     const std::optional<StoredObject> object = storedObject(value);
-    if (object ? object->isDamaged || !object->provider.isEmpty() : isCborAtHome(key, value, candidate))
+    if (object ? object->isDamaged || !object->provider.isEmpty() : isCborMatchingKey(key, value, candidate))
         return candidate;
     const std::optional<ResourcePath> path = pathOfObject(key, value);
     return path ? path->prefix.toByteArray() : QByteArray();
@@ -95,10 +95,10 @@ public:
     {
         // Queue "/registry/namespaces/" first, so that "/registry/" wins over a prefix nested in it. Queue
         // the usual prefixes next, so that the page limit cannot hide them.
-        add(KeyRange::prefix(namespacesOf(defaultApiServerPrefix)), maxScannedLevels);
+        queueRange(KeyRange::prefix(namespacesOf(defaultApiServerPrefix)), maxScannedLevels);
         for (const QByteArray &usual : usualApiServerPrefixes())
-            add(KeyRange::prefix(usual), 2);
-        add(KeyRange::prefix("/"), 1);
+            queueRange(KeyRange::prefix(usual), 2);
+        queueRange(KeyRange::prefix("/"), 1);
     }
 
     [[nodiscard]] Call<QByteArrayList> start()
@@ -117,7 +117,7 @@ private:
         int level = 1; ///< the depth of the folders that are skipped after their first page
     };
 
-    void add(const KeyRange &wanted, int level)
+    void queueRange(const KeyRange &wanted, int level)
     {
         for (const KeyRange &range : m_ranges.within(wanted))
             m_parts.push_back({range, level});
@@ -134,14 +134,14 @@ private:
         while (!m_parts.empty() && m_pagesLeft > 0 && m_checksLeft > 0 && m_found.size() < maxFoundPrefixes) {
             Part part = std::move(m_parts.front());
             m_parts.pop_front();
-            if (const qsizetype known = foundAround(part.range.begin); known >= 0)
+            if (const qsizetype known = indexOfFoundPrefix(part.range.begin); known >= 0)
                 part.range = part.range.startingAt(prefixSuccessor(m_found[known]));
             if (part.range.isEmpty())
                 continue;
             --m_pagesLeft;
             m_reading = namesIn(part.range);
             m_reading.then(this, [this, part](const Result<ListedPage> &page) {
-                page ? takeNames(part, *page) : fail(page.error());
+                page ? findCandidateInPage(part, *page) : failUnlessDenied(page.error());
             });
             return;
         }
@@ -152,7 +152,7 @@ private:
     }
 
     /// Ends the scan, unless the read was denied: the user may still be allowed to read another range.
-    void fail(const Error &error)
+    void failUnlessDenied(const Error &error)
     {
         if (error.kind != ErrorKind::PermissionDenied)
             return end(error);
@@ -160,7 +160,7 @@ private:
         readNext();
     }
 
-    [[nodiscard]] qsizetype foundAround(QByteArrayView key) const
+    [[nodiscard]] qsizetype indexOfFoundPrefix(QByteArrayView key) const
     {
         for (qsizetype i = 0; i < m_found.size(); ++i) {
             if (key.startsWith(m_found[i]))
@@ -185,14 +185,14 @@ private:
         return answered<ListedPage>(std::move(page));
     }
 
-    void takeNames(const Part &part, const ListedPage &page)
+    void findCandidateInPage(const Part &part, const ListedPage &page)
     {
         for (qsizetype i = 0; i < page.entries.size(); ++i) {
             const QByteArray key = page.entries.key(i).toByteArray();
             const std::optional<ResourcePath> path = ResourcePath::guessed(key);
             if (!path)
                 continue;
-            if (foundAround(key) >= 0) {
+            if (indexOfFoundPrefix(key) >= 0) {
                 m_parts.push_front({part.range.startingAt(key), part.level});
                 ++m_pagesLeft;
                 return readNext();
@@ -202,16 +202,16 @@ private:
                 !m_checkedFolders.contains(path->folderKey())) {
                 m_checkedFolders.insert(path->folderKey());
                 m_parts.push_front({part.range.startingAt(successorOf(key)), part.level});
-                return check(candidate, key);
+                return verifyCandidate(candidate, key);
             }
         }
         if (page.more && !page.entries.isEmpty())
-            skipAfter(page.entries.key(page.entries.size() - 1).toByteArray(), part);
+            skipRestOfFolder(page.entries.key(page.entries.size() - 1).toByteArray(), part);
         readNext();
     }
 
     /// Continues the scan after the folder of `last`. The rest of that folder is queued for the next level.
-    void skipAfter(const QByteArray &last, const Part &part)
+    void skipRestOfFolder(const QByteArray &last, const Part &part)
     {
         const QByteArray skipped = skippedPart(last, part.level);
         const Part behind{part.range.startingAt(prefixSuccessor(skipped)), part.level};
@@ -225,20 +225,20 @@ private:
 
     /// Reads a value to confirm the prefix `candidate`. Tries a Namespace before `key`, because a Namespace
     /// is small, while a cluster's first key is a CRD of up to a megabyte.
-    void check(const QByteArray &candidate, const QByteArray &key)
+    void verifyCandidate(const QByteArray &candidate, const QByteArray &key)
     {
         const KeyRanges namespaces = m_ranges.within(KeyRange::prefix(candidate + namespaceObjectFolder));
         if (m_checks[candidate]++ > 0 || namespaces.isEmpty() || namespaces.contains(key))
-            return checkFirstIn(KeyRange::single(key), candidate, {});
-        checkFirstIn(namespaces.front(), candidate, key);
+            return verifyByFirstValueIn(KeyRange::single(key), candidate, {});
+        verifyByFirstValueIn(namespaces.front(), candidate, key);
     }
 
-    void checkFirstIn(const KeyRange &range, const QByteArray &candidate, const QByteArray &nextKey)
+    void verifyByFirstValueIn(const KeyRange &range, const QByteArray &candidate, const QByteArray &nextKey)
     {
         m_reading = listPage(m_store, {.range = range, .limit = 1}, this);
         m_reading.then(this, [this, candidate, nextKey](const Result<ListedPage> &page) {
             if (!page && (page.error().kind != ErrorKind::PermissionDenied || nextKey.isEmpty()))
-                return fail(page.error());
+                return failUnlessDenied(page.error());
             const QByteArray prefix =
                 page && !page->entries.isEmpty()
                     ? prefixShownBy(page->entries.key(0), page->entries.value(0).toByteArray(), candidate)
@@ -246,7 +246,7 @@ private:
             if (prefix.isEmpty() && page)
                 m_vainBytes += page->entries.byteSize();
             if (prefix.isEmpty() && !nextKey.isEmpty())
-                return checkFirstIn(KeyRange::single(nextKey), candidate, {});
+                return verifyByFirstValueIn(KeyRange::single(nextKey), candidate, {});
             if (prefix.isEmpty() || overlapsAnyPrefix(prefix, m_found)) {
                 m_checksLeft =
                     m_store.linkSpeed().millisecondsFor(m_vainBytes) > maxVainTime ? 0 : m_checksLeft - 1;

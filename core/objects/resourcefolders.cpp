@@ -35,11 +35,11 @@ struct PagedReading : std::enable_shared_from_this<PagedReading>
     {
         listing = listPage(store, query, &store);
         listing.then(&store, [self = shared_from_this()](Result<ListedPage> page) {
-            page ? self->handOver(*page) : self->promise.finish(page.error());
+            page ? self->deliverPage(*page) : self->promise.finish(page.error());
         });
     }
 
-    void handOver(ListedPage &page)
+    void deliverPage(ListedPage &page)
     {
         if (!query.at.isValid())
             query.at = page.position;

@@ -252,7 +252,7 @@ void Playground::noteEnd(const PlaygroundMember &member)
     if (m_state == State::Running && &member == m_members.back().get() &&
         std::exchange(m_isRestartingLast, false))
         return startMember(*m_members.back());
-    const QString words = member.lastWords();
+    const QString words = member.lastOutput();
     if (m_state == State::Starting) {
         if (m_attempt < launchAttempts && words.contains(QLatin1String(portIsTaken)))
             return launch();

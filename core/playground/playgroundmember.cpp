@@ -88,7 +88,7 @@ void PlaygroundMember::kill()
     m_process.kill();
 }
 
-QString PlaygroundMember::lastWords() const
+QString PlaygroundMember::lastOutput() const
 {
     if (m_process.error() == QProcess::FailedToStart)
         return m_process.errorString();

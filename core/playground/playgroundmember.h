@@ -42,7 +42,7 @@ public:
     [[nodiscard]] bool wasKilled() const { return m_wasKilled; }
     [[nodiscard]] qint64 processId() const { return m_process.processId(); } ///< 0 when it is not running
     /// The end of etcd's output, or why the program could not be started.
-    [[nodiscard]] QString lastWords() const;
+    [[nodiscard]] QString lastOutput() const;
 
 signals:
     /// The process has ended, or could not be started. A slot must not delete the member.

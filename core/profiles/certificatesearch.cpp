@@ -151,7 +151,8 @@ QList<FoundClient> clientsAmong(const QList<TlsFile> &files, const QList<TlsFile
 
 } // namespace
 
-CertificateSearch CertificateSearch::in(const QStringList &paths, const QList<QSslCertificate> &serverChain)
+CertificateSearch CertificateSearch::searchPaths(const QStringList &paths,
+                                                 const QList<QSslCertificate> &serverChain)
 {
     constexpr qint64 largest = qint64(256) * 1024; // bytes; skips snapshots and the like in a folder
     const std::optional<QStringList> names = filesAmong(paths);

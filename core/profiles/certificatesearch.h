@@ -28,8 +28,8 @@ struct CertificateSearch
 
     /// Reads the files in `paths`, and searches its folders and two levels of subfolders. Does not follow a
     /// symlink out of a folder. `serverChain`, if known, chooses among several CAs. Blocks, so use a worker.
-    [[nodiscard]] static CertificateSearch in(const QStringList &paths,
-                                              const QList<QSslCertificate> &serverChain);
+    [[nodiscard]] static CertificateSearch searchPaths(const QStringList &paths,
+                                                       const QList<QSslCertificate> &serverChain);
 };
 
 } // namespace etcdscope

@@ -58,7 +58,7 @@ bool isLongEtcdctlFlag(const std::optional<WrittenFlag> &flag)
     return flag && flag->name.size() > 1 && etcdctlFlag(flag->name);
 }
 
-bool mayHaveAnySign(EtcdctlOption option)
+bool allowsAnyCharacter(EtcdctlOption option)
 {
     using enum EtcdctlOption;
     return QList{User, Password, CaFile, CertificateFile, KeyFile}.contains(option);
@@ -193,16 +193,16 @@ private:
                 m_line = commands.line();
             // The shell cuts "--user ann:pa&ss" at "&". Warn, and never show "ss" as a command.
             const QString option = std::exchange(m_lastOption, {});
-            if (!option.isEmpty() && commands.isAttached() && isStray(words.first()))
-                m_given.note({ProfileImport::Note::Kind::CutValue, option});
+            if (!option.isEmpty() && commands.isAttached() && isUnknownWord(words.first()))
+                m_given.addNote({ProfileImport::Note::Kind::CutValue, option});
             else
                 readCommand(words);
         }
         if (commands.isCut())
-            m_given.note({ProfileImport::Note::Kind::OpenQuote});
+            m_given.addNote({ProfileImport::Note::Kind::OpenQuote});
     }
 
-    [[nodiscard]] bool isStray(const ShellWord &word) const
+    [[nodiscard]] bool isUnknownWord(const ShellWord &word) const
     {
         static const QRegularExpression known(uR"(etcdctl|^ETCD|^export$|^--|^>)"_s);
         return !isKnownProgram(word.text) && !word.text.contains(known) && !m_aliases.contains(word.text);
@@ -324,13 +324,13 @@ private:
             if (flag && (at == 0 || isLongEtcdctlFlag(flag)))
                 flags = at;
         }
-        noteThePlace(words.first(flags));
+        markIfElsewhere(words.first(flags));
         readOtherWords(words.first(flags), isClient, isServer);
         if (isClient)
             readArguments(words.sliced(program < 0 ? flags : flags + 1));
     }
 
-    void noteThePlace(const CommandWords &words)
+    void markIfElsewhere(const CommandWords &words)
     {
         if (!runsElsewhere(words))
             return;
@@ -348,7 +348,7 @@ private:
         const CurlRequest request = start < words.size() ? curlRequest(words.sliced(start)) : CurlRequest();
         if (request.endpoint.text.isEmpty())
             return false;
-        noteThePlace(words.first(start));
+        markIfElsewhere(words.first(start));
         readOtherWords(words.first(start), true, false);
         m_given.set(OptionSource::Command, {EtcdctlOption::Endpoints, true, false}, u"curl"_s,
                     request.endpoint);
@@ -361,7 +361,7 @@ private:
             m_given.set(OptionSource::Command, info, flag.dashes + flag.name, value);
         }
         if (!request.unused.isLoneWord())
-            report(request.unused, m_given.unusedCount());
+            reportUnused(request.unused, m_given.unusedCount());
         m_given.endCommand();
         if (const auto last = writtenFlag(words.value(words.size() - 2));
             last && (last->name == u"u" || last->name == u"user"))
@@ -387,8 +387,8 @@ private:
             const bool isSyntax = setsVariable || (at == 0 && syntax.contains(word.text));
             const QString option = std::exchange(m_lastOption, {});
             const bool followsValue = !option.isEmpty() && !isBeforeEtcdctl && unused.phrase().isEmpty();
-            if (followsValue && isStray(word) && !word.text.contains(u'='))
-                return m_given.note({ProfileImport::Note::Kind::CutValue, option});
+            if (followsValue && isUnknownWord(word) && !word.text.contains(u'='))
+                return m_given.addNote({ProfileImport::Note::Kind::CutValue, option});
             const int before = unused.count();
             if (setting) {
                 readFlag(OptionSource::Server, *setting, *flag, words, at);
@@ -431,7 +431,7 @@ private:
         m_variables.values.insert(keyOf(name), value);
         if (!words[at].isArray)
             m_variables.arrays.remove(keyOf(name));
-        if (const auto info = option ? option : setting; info && mayHaveAnySign(info->option))
+        if (const auto info = option ? option : setting; info && allowsAnyCharacter(info->option))
             m_lastOption = name;
         if (option) {
             m_given.set(isBeforeEtcdctl ? OptionSource::Command : OptionSource::Variable, *option, name,
@@ -458,7 +458,7 @@ private:
         if (!flag.value && info.takesValue) {
             const bool mayLookLikeFlag = info.option == EtcdctlOption::Password;
             if (at + 1 == words.size() || (words[at + 1].text.startsWith(u"--") && !mayLookLikeFlag))
-                return m_given.note({ProfileImport::Note::Kind::MissingValue, written});
+                return m_given.addNote({ProfileImport::Note::Kind::MissingValue, written});
             value = words[++at];
         }
         if (info.option == EtcdctlOption::Endpoints || info.option == EtcdctlOption::ListenEndpoints)
@@ -498,27 +498,27 @@ private:
                                 info->option == EtcdctlOption::Password ||
                                 info->option == EtcdctlOption::Token;
                 unused.skipFlag(isAfterSecret);
-                if (mayHaveAnySign(info->option))
+                if (allowsAnyCharacter(info->option))
                     m_lastOption = flag->dashes + flag->name;
                 continue;
             }
             const bool isUnknown = !word.complete && QStringView(u"$%`").contains(word.text.front());
             if (isUnknown && hasFlags && (!unused.hasCommand() || word.missing.contains(flagsVariable)))
-                m_given.note({ProfileImport::Note::Kind::UnresolvedWord,
-                              isAfterSecret || word.missing.isEmpty() ? u"$…"_s : word.missing});
+                m_given.addNote({ProfileImport::Note::Kind::UnresolvedWord,
+                                 isAfterSecret || word.missing.isEmpty() ? u"$…"_s : word.missing});
             else if (!word.text.isEmpty())
                 unused.addArgument(word);
             if (!unused.hasCommand() && !word.text.isEmpty())
                 m_given.setPartial();
             isAfterSecret = false;
         }
-        report(unused, m_given.unusedCount());
+        reportUnused(unused, m_given.unusedCount());
         m_given.endCommand();
         if (!m_function.isEmpty())
             m_aliases += std::exchange(m_function, {});
     }
 
-    void report(const UnusedWords &unused, qsizetype place)
+    void reportUnused(const UnusedWords &unused, qsizetype place)
     {
         m_given.addUnused(unused.phrase(), place);
         m_given.addSecret(unused.secret());

@@ -92,7 +92,7 @@ void GivenOptions::set(Source source, const EtcdctlOptionInfo &info, const QStri
     const bool isFlag = name.startsWith(u'-');
     if (value.text.isEmpty() && !isSecretOption(info.option)) {
         if (isFlag)
-            note({NoteKind::MissingValue, name});
+            addNote({NoteKind::MissingValue, name});
         options.remove(info.option);
         return;
     }
@@ -104,7 +104,7 @@ void GivenOptions::set(Source source, const EtcdctlOptionInfo &info, const QStri
             former->value.missing = value.missing;
         return;
     }
-    put(options, info.option, {name, value, info.v2Only});
+    replaceOption(options, info.option, {name, value, info.v2Only});
 }
 
 void GivenOptions::unset(EtcdctlOption option)
@@ -113,7 +113,7 @@ void GivenOptions::unset(EtcdctlOption option)
         addUnused(given.name);
 }
 
-void GivenOptions::put(Options &options, EtcdctlOption option, const Given &given)
+void GivenOptions::replaceOption(Options &options, EtcdctlOption option, const Given &given)
 {
     const auto former = options.constFind(option);
     if (former != options.cend() && former->value.text != given.value.text)
@@ -121,7 +121,7 @@ void GivenOptions::put(Options &options, EtcdctlOption option, const Given &give
     options.insert(option, given);
 }
 
-void GivenOptions::drop(Options &options)
+void GivenOptions::discardOptions(Options &options)
 {
     for (const Given &given : std::as_const(options))
         addUnused(given.name + u"=…"_s);
@@ -174,16 +174,16 @@ void GivenOptions::endCommand()
     };
     const QString place = placeOf(placeOf(command).isEmpty() ? from(Source::Variable) : command);
     if (isOtherHost || (!place.isEmpty() && !m_place.isEmpty() && place != m_place)) {
-        note({NoteKind::SeveralClusters});
-        drop(earlier);
+        addNote({NoteKind::SeveralClusters});
+        discardOptions(earlier);
     }
     if (!place.isEmpty())
         m_place = place;
     for (auto given = command.cbegin(); given != command.cend(); ++given)
-        put(earlier, given.key(), *given);
+        replaceOption(earlier, given.key(), *given);
 }
 
-void GivenOptions::note(const ProfileImport::Note &note)
+void GivenOptions::addNote(const ProfileImport::Note &note)
 {
     if (!m_result.notes.contains(note))
         m_result.notes << note;
@@ -204,16 +204,16 @@ void GivenOptions::addSecret(const QString &secret)
     m_result.secret = secret;
 }
 
-void GivenOptions::merge()
+void GivenOptions::mergeSources()
 {
     Options &server = from(Source::Server);
     for (const Source source : {Source::Variable, Source::EarlierCommands}) {
         const Options &options = from(source);
         for (auto given = options.cbegin(); given != options.cend(); ++given)
-            put(m_merged, given.key(), *given);
+            replaceOption(m_merged, given.key(), *given);
     }
     if (m_merged.contains(EtcdctlOption::Endpoints) || m_merged.contains(EtcdctlOption::DiscoverySrv))
-        drop(server);
+        discardOptions(server);
     if (const Given listen = server.take(EtcdctlOption::ListenEndpoints); !listen.name.isEmpty()) {
         const auto advertised = server.constFind(EtcdctlOption::Endpoints);
         if (advertised == server.cend())
@@ -233,7 +233,7 @@ void GivenOptions::merge()
         const bool isPrivate = isSecretOption(given.key()) || given.key() == EtcdctlOption::User ||
                                given->value.text.contains(u'@');
         if (!given->value.complete)
-            note({NoteKind::UnresolvedValue, given->name, isPrivate ? QString() : given->value.missing});
+            addNote({NoteKind::UnresolvedValue, given->name, isPrivate ? QString() : given->value.missing});
     }
 }
 
@@ -250,11 +250,11 @@ bool GivenOptions::isSet(EtcdctlOption option)
         return false;
     const auto value = goBool(given->value.text);
     if (!value)
-        note({NoteKind::BadValue, given->name});
+        addNote({NoteKind::BadValue, given->name});
     return value.value_or(false);
 }
 
-void GivenOptions::takeApi()
+void GivenOptions::importApi()
 {
     if (std::ranges::any_of(std::as_const(m_merged), &Given::isOfV2))
         m_result.profile.api = Profile::ApiChoice::V2;
@@ -266,21 +266,21 @@ void GivenOptions::takeApi()
     else if (given->value.text == u"2")
         m_result.profile.api = Profile::ApiChoice::V2;
     else
-        note({NoteKind::BadValue, given->name});
+        addNote({NoteKind::BadValue, given->name});
 }
 
-void GivenOptions::takeFile(EtcdctlOption option, QString &file)
+void GivenOptions::importFile(EtcdctlOption option, QString &file)
 {
     const Given *given = find(option);
     if (!given)
         return;
     if (given->value.text.contains(u'\n') || given->value.text.contains(u"-----BEGIN")) // not a path
-        return note({NoteKind::BadValue, given->name});
+        return addNote({NoteKind::BadValue, given->name});
     if (m_lastRoute.tunnel.isSet()) { // the path is on the SSH host, so do not expand or check it locally
         file = given->value.text;
         m_result.profile.tls.isOnSshHost = true;
         if (!file.startsWith(u'/') && !file.startsWith(u"~/"))
-            note({NoteKind::RelativeFile, file});
+            addNote({NoteKind::RelativeFile, file});
         return;
     }
     const bool isWindows = m_rules == PathRules::Windows;
@@ -292,10 +292,10 @@ void GivenOptions::takeFile(EtcdctlOption option, QString &file)
     if (isOfWindows || written.startsWith(u'/'))
         m_isElsewhere = m_isElsewhere || isOfWindows != isWindows;
     else if (QDir::isRelativePath(file))
-        note({NoteKind::RelativeFile, file});
+        addNote({NoteKind::RelativeFile, file});
 }
 
-void GivenOptions::takeTime(EtcdctlOption option, int &time)
+void GivenOptions::importTimeout(EtcdctlOption option, int &time)
 {
     const Given *given = find(option);
     if (!given)
@@ -303,10 +303,10 @@ void GivenOptions::takeTime(EtcdctlOption option, int &time)
     if (const auto duration = goDuration(given->value.text))
         time = *duration;
     else
-        note({NoteKind::BadValue, given->name});
+        addNote({NoteKind::BadValue, given->name});
 }
 
-void GivenOptions::takeUser()
+void GivenOptions::importLogin()
 {
     if (const Given *token = find(EtcdctlOption::Token); token && !token->value.text.isEmpty()) {
         m_result.profile.usesToken = true;
@@ -328,7 +328,7 @@ void GivenOptions::takeUser()
         m_result.password = user.text.mid(colon + 1);
 }
 
-void GivenOptions::takeEndpoint(const QString &typed, bool isSecure)
+void GivenOptions::importEndpoint(const QString &typed, bool isSecure)
 {
     static const QRegularExpression harmless(uR"(^(\w+://)?(\[[^\]]*\]|[^:?#]*)(:\d*)?(/[^?#]*)?$)"_s);
     QString endpoint = typed;
@@ -349,7 +349,7 @@ void GivenOptions::takeEndpoint(const QString &typed, bool isSecure)
     }
     const Result<QUrl> url = EndpointSet::parseOne(endpoint);
     if (!url)
-        return note(
+        return addNote(
             {NoteKind::BadEndpoint, endpoint == typed && typed.contains(harmless) ? typed : QString()});
     if (m_isOfServer && (url->host() == u"0.0.0.0" || url->host() == u"::")) {
         m_listenAddress = endpoint;
@@ -360,7 +360,7 @@ void GivenOptions::takeEndpoint(const QString &typed, bool isSecure)
     if (isSocket && !m_tlsOption.isEmpty())
         endpoint = u"unixs:"_s + endpoint.section(u':', 1);
     if (isPlainAddress(endpoint) && !m_tlsOption.isEmpty())
-        return note({NoteKind::PlainEndpoint, m_tlsOption});
+        return addNote({NoteKind::PlainEndpoint, m_tlsOption});
     if (!m_result.profile.endpoints.contains(endpoint))
         m_result.profile.endpoints << endpoint;
 }
@@ -385,7 +385,7 @@ void GivenOptions::applyTlsRequirement()
         profile.srv.scheme = SrvScheme::Https;
 }
 
-void GivenOptions::takeEndpoints()
+void GivenOptions::importEndpoints()
 {
     const TlsSettings &tls = m_result.profile.tls;
     // As in etcdctl with API 3, any TLS file makes an address without a scheme use https.
@@ -397,29 +397,29 @@ void GivenOptions::takeEndpoints()
     const Given *given = find(EtcdctlOption::Endpoints);
     const QStringList typed = given ? splitAddresses(given->value.text) : m_addresses;
     if (given && typed.isEmpty())
-        note({NoteKind::MissingValue, given->name});
+        addNote({NoteKind::MissingValue, given->name});
     // Refuse a URL with a comma in its password. Split there, part of the password would be shown as a port.
     static const QRegularExpression cutPassword(
         uR"(://[^/@,\s\[:]*:[^@,\s]*[^\d/@,\s][^@,\s]*[,;][^\s]*@)"_s);
     if ((given ? given->value.text : typed.join(u',')).left(2000).contains(cutPassword))
-        return note({NoteKind::BadEndpoint});
+        return addNote({NoteKind::BadEndpoint});
     if (given && given->value.text.contains(u'{')) // brace expansion, as in node{1,2,3}
-        return note({NoteKind::UnresolvedValue, given->name});
+        return addNote({NoteKind::UnresolvedValue, given->name});
     const AddressesWithBasePath split = splitBasePath(typed);
     m_result.profile.basePath = split.basePath;
     for (const QString &address : split.addresses)
-        takeEndpoint(address, isSecure);
+        importEndpoint(address, isSecure);
     const QStringList &endpoints = m_result.profile.endpoints;
     const qsizetype encrypted = std::ranges::count_if(endpoints, isEncryptedAddress);
     if (encrypted > 0 && encrypted < endpoints.size())
-        note({NoteKind::MixedSchemes});
+        addNote({NoteKind::MixedSchemes});
     else if (hasFiles && std::ranges::any_of(endpoints, isPlainAddress))
-        note({NoteKind::FilesWithoutTls});
+        addNote({NoteKind::FilesWithoutTls});
     if (endpoints.isEmpty() && !m_listenAddress.isEmpty())
-        note({NoteKind::ListenAddress, m_listenAddress});
+        addNote({NoteKind::ListenAddress, m_listenAddress});
 }
 
-void GivenOptions::takeRoute()
+void GivenOptions::importTunnel()
 {
     Profile &profile = m_result.profile;
     profile.tunnel = m_lastRoute.tunnel;
@@ -429,28 +429,28 @@ void GivenOptions::takeRoute()
     }
     m_usedPhrases += u"ssh "_s + profile.tunnel.host;
     if (m_lastRoute.usesSudo && profile.tls.isOnSshHost)
-        note({NoteKind::SudoWanted});
+        addNote({NoteKind::SudoWanted});
     const bool hasPlace =
         m_merged.contains(EtcdctlOption::Endpoints) || m_merged.contains(EtcdctlOption::DiscoverySrv);
     const bool impliesTls = profile.tls.isSet() && profile.api != Profile::ApiChoice::V2;
     if (!hasPlace && !m_isElsewhere && !m_isPartial) // use etcdctl's default endpoint on the SSH host
-        takeEndpoint(u"127.0.0.1:2379"_s, !m_tlsOption.isEmpty() || impliesTls);
+        importEndpoint(u"127.0.0.1:2379"_s, !m_tlsOption.isEmpty() || impliesTls);
 }
 
-void GivenOptions::noteThePlace()
+void GivenOptions::addLocationNotes()
 {
     static const QRegularExpression local(uR"(^(\w+://)?(127\.|localhost\b|\[::1\]|0\.0\.0\.0)|^unixs?:)"_s);
     const Profile &profile = m_result.profile;
     const bool isLocal = !profile.endpoints.filter(local).isEmpty();
     const bool usesDefaultEndpoint = m_hasCommand && profile.endpoints.isEmpty();
     if (isLocal && m_lastRoute.isUnknown)
-        note({NoteKind::UnknownRoute});
+        addNote({NoteKind::UnknownRoute});
     else if (m_isOfServer)
-        note({NoteKind::ServerSettings});
+        addNote({NoteKind::ServerSettings});
     else if (m_isElsewhere && (isLocal || profile.tls != TlsSettings() || usesDefaultEndpoint))
-        note({NoteKind::Elsewhere});
+        addNote({NoteKind::Elsewhere});
     if (isSet(EtcdctlOption::ClientCertificates) && profile.tls.certificateFile.isEmpty())
-        note({NoteKind::CertificateWanted});
+        addNote({NoteKind::CertificateWanted});
     const bool isOfLocalClient = !m_isOfServer && !m_isElsewhere && !m_hasSsh;
     m_result.meansThisComputer = isOfLocalClient && !m_isPartial && (m_hasCommand || !m_merged.isEmpty());
 }
@@ -473,30 +473,30 @@ void GivenOptions::hideSecrets()
 
 ProfileImport GivenOptions::finish()
 {
-    merge();
+    mergeSources();
     Profile &profile = m_result.profile;
-    takeApi();
-    takeFile(EtcdctlOption::CaFile, profile.tls.authorityFile);
-    takeFile(EtcdctlOption::CertificateFile, profile.tls.certificateFile);
-    takeFile(EtcdctlOption::KeyFile, profile.tls.keyFile);
-    takeTime(EtcdctlOption::ConnectTimeout, profile.connectTimeout);
-    takeTime(EtcdctlOption::CallTimeout, profile.callTimeout);
-    takeUser();
+    importApi();
+    importFile(EtcdctlOption::CaFile, profile.tls.authorityFile);
+    importFile(EtcdctlOption::CertificateFile, profile.tls.certificateFile);
+    importFile(EtcdctlOption::KeyFile, profile.tls.keyFile);
+    importTimeout(EtcdctlOption::ConnectTimeout, profile.connectTimeout);
+    importTimeout(EtcdctlOption::CallTimeout, profile.callTimeout);
+    importLogin();
     if (const Given *domain = find(EtcdctlOption::DiscoverySrv))
         profile.srv.domain = domain->value.text;
     if (const Given *service = find(EtcdctlOption::DiscoverySrvName))
         profile.srv.serviceName = service->value.text;
     applyTlsRequirement();
-    takeEndpoints();
+    importEndpoints();
     if (isSet(EtcdctlOption::InsecureSkipVerify))
-        note({NoteKind::VerificationWanted});
-    takeRoute();
+        addNote({NoteKind::VerificationWanted});
+    importTunnel();
     const bool hasPlace = !profile.endpoints.isEmpty() || !profile.srv.domain.isEmpty();
     if (!m_tlsOption.isEmpty() && !hasPlace && !m_result.has(NoteKind::PlainEndpoint))
-        note({NoteKind::TlsRequired, m_tlsOption});
-    noteThePlace();
+        addNote({NoteKind::TlsRequired, m_tlsOption});
+    addLocationNotes();
     if (profile == Profile() && !m_result.password)
-        note({NoteKind::NothingFound});
+        addNote({NoteKind::NothingFound});
     m_result.unused.removeIf([this](const QString &phrase) { return m_usedPhrases.contains(phrase); });
     hideSecrets();
     return std::move(m_result);

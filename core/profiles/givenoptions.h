@@ -59,7 +59,7 @@ public:
     /// Records that settings may be missing, because the text sources a file or has an unknown etcdctl flag.
     void setPartial() { m_isPartial = true; }
 
-    void note(const ProfileImport::Note &note);
+    void addNote(const ProfileImport::Note &note);
     /// Inserts `phrase` into the list of unused words at the index `place`; -1 appends it.
     void addUnused(const QString &phrase, qsizetype place = -1);
     [[nodiscard]] qsizetype unusedCount() const { return m_result.unused.size(); }
@@ -80,21 +80,21 @@ private:
     using Options = QMap<EtcdctlOption, Given>;
 
     [[nodiscard]] Options &from(Source source) { return m_sources.at(size_t(source)); }
-    void put(Options &options, EtcdctlOption option, const Given &given);
-    void drop(Options &options);
+    void replaceOption(Options &options, EtcdctlOption option, const Given &given);
+    void discardOptions(Options &options);
     void completePaths(Options &options);
-    void merge();
+    void mergeSources();
     [[nodiscard]] const Given *find(EtcdctlOption option) const;
     [[nodiscard]] bool isSet(EtcdctlOption option);
-    void takeApi();
-    void takeFile(EtcdctlOption option, QString &file);
-    void takeTime(EtcdctlOption option, int &time);
-    void takeUser();
+    void importApi();
+    void importFile(EtcdctlOption option, QString &file);
+    void importTimeout(EtcdctlOption option, int &time);
+    void importLogin();
     void applyTlsRequirement();
-    void takeEndpoints();
-    void takeEndpoint(const QString &typed, bool isSecure);
-    void takeRoute();
-    void noteThePlace();
+    void importEndpoints();
+    void importEndpoint(const QString &typed, bool isSecure);
+    void importTunnel();
+    void addLocationNotes();
     void hideSecrets();
 
     PathRules m_rules;

@@ -17,7 +17,7 @@ namespace {
 constexpr int allNames = std::numeric_limits<int>::max();
 
 /// How many arguments of a program are names of files, hosts or containers; -1 for an unknown program.
-int namesAfter(const QString &program)
+int nameArgumentCount(const QString &program)
 {
     static const QRegularExpression known(
         uR"(^(?:\S*[/\\])?(?:(crictl|docker|docker-compose|k|k3s|kubectl|microk8s|nerdctl|oc|podman|systemctl))"
@@ -44,7 +44,7 @@ bool isFlagWord(const QString &word)
 
 bool isKnownProgram(const QString &word)
 {
-    return namesAfter(word) >= 0;
+    return nameArgumentCount(word) >= 0;
 }
 
 bool soundsSecret(const QString &name)
@@ -98,7 +98,7 @@ void UnusedWords::add(const ShellWord &word)
     const bool isFirst = m_count++ == 0;
     if (isFlagWord(word.text))
         return addFlag(word.text, m_isKnownProgram);
-    const int names = isFirst || m_isKnownProgram ? namesAfter(word.text) : -1;
+    const int names = isFirst || m_isKnownProgram ? nameArgumentCount(word.text) : -1;
     addValue(word.text, isFirst || names >= 0 || (m_names > 0 && !m_isAfterFlag));
     m_isKnownProgram = m_isKnownProgram || names >= 0;
     m_names =

@@ -8,7 +8,7 @@
 
 namespace etcdscope {
 
-bool CatalogSampler::chooses(QueriedValue &value)
+bool CatalogSampler::shouldSample(QueriedValue &value)
 {
     constexpr qsizetype maxBytes = 256 * 1024;
     if (value.bytes().size() > maxBytes && m_count > 0)
@@ -23,7 +23,7 @@ bool CatalogSampler::chooses(QueriedValue &value)
 /// Whether the key's first two folders, such as /registry/pods/, differ from those of the previous key.
 bool CatalogSampler::isNewFolder(QueriedValue &value)
 {
-    if (m_folders >= allowance())
+    if (m_folders >= maxExtraSamples())
         return false;
     const std::string_view key = asStdView(value.key().key);
     size_t end = 0;
@@ -40,7 +40,7 @@ bool CatalogSampler::isNewFolder(QueriedValue &value)
 bool CatalogSampler::isNewShape(QueriedValue &value)
 {
     constexpr int maxNames = 16;
-    if (m_shapes >= allowance() || !value.isRead() || value.obstacle())
+    if (m_shapes >= maxExtraSamples() || !value.isRead() || value.obstacle())
         return false;
     const FieldTree &tree = value.tree();
     if (tree[0].kind != FieldTree::Node::Kind::Map)

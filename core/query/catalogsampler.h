@@ -22,11 +22,11 @@ public:
     }
 
     /// Call it once for each key that has a value. It never decodes a value itself.
-    [[nodiscard]] bool chooses(QueriedValue &value);
+    [[nodiscard]] bool shouldSample(QueriedValue &value);
 
 private:
     /// Limits the samples for new folders, and those for new shapes. In some stores, every key has a new one.
-    [[nodiscard]] qint64 allowance() const { return 96 + m_count / 4'096; }
+    [[nodiscard]] qint64 maxExtraSamples() const { return 96 + m_count / 4'096; }
     [[nodiscard]] bool isNewFolder(QueriedValue &value);
     [[nodiscard]] bool isNewShape(QueriedValue &value);
 

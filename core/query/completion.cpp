@@ -91,7 +91,7 @@ Completions subjectCompletions(QStringView text, QStringView typed, qsizetype be
         if (parent.isEmpty())
             return {};
     }
-    for (const FieldCatalog::Field &field : catalog.below(parent)) {
+    for (const FieldCatalog::Field &field : catalog.fieldsBelow(parent)) {
         const FieldPath rest = field.path.mid(parent.size());
         const auto fits = [&part](const QByteArray &name) {
             return QString::fromUtf8(name).startsWith(part, Qt::CaseInsensitive);

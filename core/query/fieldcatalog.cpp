@@ -137,7 +137,7 @@ private:
         const qsizetype length = m_id.size();
         m_id.append(QByteArrayView(text)).append('\0');
         m_path += QByteArrayView(text).toByteArray();
-        if (Counted *const field = m_catalog.place(m_id, m_path)) {
+        if (Counted *const field = m_catalog.findOrAddField(m_id, m_path)) {
             if (std::exchange(field->lastSample, m_catalog.m_sampled) != m_catalog.m_sampled)
                 ++field->field.count;
             visit(m_tree[name].next, field, visits);
@@ -201,7 +201,7 @@ void FieldCatalog::merge(const FieldCatalog &other)
     }
     m_sampled += other.m_sampled;
     for (auto from = other.m_fields.cbegin(); from != other.m_fields.cend(); ++from) {
-        Counted *const to = place(from.key(), from->field.path);
+        Counted *const to = findOrAddField(from.key(), from->field.path);
         if (to == nullptr)
             continue;
         to->field.count += from->field.count;
@@ -212,7 +212,7 @@ void FieldCatalog::merge(const FieldCatalog &other)
     }
 }
 
-QList<FieldCatalog::Field> FieldCatalog::below(const FieldPath &parent) const
+QList<FieldCatalog::Field> FieldCatalog::fieldsBelow(const FieldPath &parent) const
 {
     const QByteArray prefix = foldedPathOf(parent);
     std::vector<const Counted *> inside;
@@ -221,7 +221,7 @@ QList<FieldCatalog::Field> FieldCatalog::below(const FieldPath &parent) const
             inside.push_back(&one);
     }
     if (const FieldPath names = withoutListIndexes(parent); inside.empty() && names != parent)
-        return below(names);
+        return fieldsBelow(names);
     std::ranges::sort(inside, {}, [](const Counted *one) {
         return std::tuple(one->field.path.size(), -one->field.count, one->order);
     });
@@ -244,7 +244,7 @@ FieldCatalog::Field FieldCatalog::find(const FieldPath &path) const
     return names != path ? find(names) : Field();
 }
 
-QList<FieldPath> FieldCatalog::nearest(const FieldPath &path) const
+QList<FieldPath> FieldCatalog::similarPaths(const FieldPath &path) const
 {
     constexpr qsizetype maxTypos = 3;
     const FieldPath names = withoutListIndexes(path);
@@ -278,7 +278,7 @@ QList<FieldPath> FieldCatalog::nearest(const FieldPath &path) const
     return paths;
 }
 
-FieldCatalog::Counted *FieldCatalog::place(const QByteArray &id, const FieldPath &path)
+FieldCatalog::Counted *FieldCatalog::findOrAddField(const QByteArray &id, const FieldPath &path)
 {
     // Deep paths have a lower limit, so that shallow fields of values that come later still fit.
     const qsizetype maxFields = path.size() <= 3 ? 3'000 : 2'000;

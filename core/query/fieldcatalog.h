@@ -31,7 +31,7 @@ public:
         bool hasFields = false;
     };
 
-    /// The caller must already have masked a Kubernetes Secret, see coveredSecret(). Other secrets are
+    /// The caller must already have masked a Kubernetes Secret, see maskedSecret(). Other secrets are
     /// recognised by `encoding.secrets`, and left out.
     void add(const Datum &value, const Encoding &encoding = {});
     void add(const FieldTree &value, const Encoding &encoding = {});
@@ -39,11 +39,11 @@ public:
 
     [[nodiscard]] qint64 sampled() const { return m_sampled; }
     /// The fields at any depth below `parent`, without regard to case: the shallow and frequent ones first.
-    [[nodiscard]] QList<Field> below(const FieldPath &parent) const;
+    [[nodiscard]] QList<Field> fieldsBelow(const FieldPath &parent) const;
     /// Returns an empty Field if no sampled value has the path.
     [[nodiscard]] Field find(const FieldPath &path) const;
     /// Up to three paths that the user may have meant.
-    [[nodiscard]] QList<FieldPath> nearest(const FieldPath &path) const;
+    [[nodiscard]] QList<FieldPath> similarPaths(const FieldPath &path) const;
 
 private:
     struct Counted
@@ -60,7 +60,7 @@ private:
     class Walk;
 
     /// Returns null if the field is new and the catalog is full. `id` has a zero byte after each name.
-    [[nodiscard]] Counted *place(const QByteArray &id, const FieldPath &path);
+    [[nodiscard]] Counted *findOrAddField(const QByteArray &id, const FieldPath &path);
 
     QMap<QByteArray, Counted> m_fields;
     qint64 m_sampled = 0;

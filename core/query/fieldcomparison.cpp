@@ -32,22 +32,23 @@ FieldComparison::FieldComparison(const QueryNode &node, bool matchCase, MatchBud
             m_number ? !node.isTime : !literal.isEmpty() && literal[0] >= '0' && literal[0] <= '9';
 }
 
-QueryVerdict FieldComparison::ofText(std::string_view text, bool isString)
+QueryVerdict FieldComparison::compareText(std::string_view text, bool isString)
 {
     if (!m_pattern)
         return verdictIf(holdsFor(text, isString));
     return isNegative() ? notVerdict(m_pattern->find(text)) : m_pattern->find(text);
 }
 
-QueryVerdict FieldComparison::ofField(const FieldTree &tree, quint32 at)
+QueryVerdict FieldComparison::compareField(const FieldTree &tree, quint32 at)
 {
     if (m_kind == QueryNode::Kind::Has)
         return QueryVerdict::Yes;
     if (tree[at].kind == FieldTree::Node::Kind::Scalar) {
-        QueryVerdict verdict = ofText(tree[at].text, tree[at].isString);
+        QueryVerdict verdict = compareText(tree[at].text, tree[at].isString);
         if (tree[at].isString && tree[at].datum != nullptr && !m_node->isOrder()) {
             for (const Datum &name : tree[at].datum->items) // the aliases of a protobuf enum value
-                verdict = (isNegative() ? bothVerdicts : eitherVerdict)(verdict, ofText(name.text, true));
+                verdict =
+                    (isNegative() ? bothVerdicts : eitherVerdict)(verdict, compareText(name.text, true));
         }
         return verdict;
     }
@@ -55,7 +56,7 @@ QueryVerdict FieldComparison::ofField(const FieldTree &tree, quint32 at)
         if (tree[at].kind == FieldTree::Node::Kind::Alias)
             return QueryVerdict::Undecodable;
         // Text beyond the literal's length cannot change the result. Times 3, as case folding can shrink it.
-        return ofText(asStdView(tree.notation(at, 3 * qsizetype(m_literal.size()) + 16)));
+        return compareText(asStdView(tree.notation(at, 3 * qsizetype(m_literal.size()) + 16)));
     }
     QueryVerdict found = QueryVerdict::No;
     for (quint32 inner = at; inner < tree[at].next && found != QueryVerdict::Yes; ++inner) {
@@ -82,11 +83,11 @@ void FieldComparison::moveRemarksTo(QueryTally &tally)
 {
     using enum QueryRemark::Kind;
     if (std::exchange(m_metOtherType, false))
-        tally.note({m_number ? TextsNotCompared : NumbersNotCompared, m_node->subject, m_node->literal});
+        tally.addRemark({m_number ? TextsNotCompared : NumbersNotCompared, m_node->subject, m_node->literal});
     // Warn that a field's "m" was read as 1/1000, unless the literal has "m" too or the field is about CPU.
     if (std::exchange(m_metThousandths, false) && !m_node->literal.endsWith(u'm') &&
         !m_node->subject.text().contains(u"cpu", Qt::CaseInsensitive))
-        tally.note({Thousandths, m_node->subject});
+        tally.addRemark({Thousandths, m_node->subject});
 }
 
 bool FieldComparison::holdsFor(std::string_view text, bool isString)

@@ -24,8 +24,8 @@ public:
     /// Borrows `node` and `budget`.
     FieldComparison(const QueryNode &node, bool matchCase, MatchBudget &budget);
 
-    [[nodiscard]] QueryVerdict ofText(std::string_view text, bool isString = false);
-    [[nodiscard]] QueryVerdict ofField(const FieldTree &tree, quint32 at);
+    [[nodiscard]] QueryVerdict compareText(std::string_view text, bool isString = false);
+    [[nodiscard]] QueryVerdict compareField(const FieldTree &tree, quint32 at);
 
     /// Whether the elements of a list are compared one by one, instead of the list as a whole.
     [[nodiscard]] bool opensLists() const;

@@ -40,13 +40,13 @@ const std::vector<quint32> &FieldFinder::find(const FieldTree &tree, bool opensL
     m_found.clear();
     m_opensLists = opensLists;
     m_metAlias = false;
-    follow(tree, 0, 0);
+    findInNode(tree, 0, 0);
     if (m_found.empty() && tree.rootElement() != 0)
-        follow(tree, tree.rootElement(), 0);
+        findInNode(tree, tree.rootElement(), 0);
     return m_found;
 }
 
-void FieldFinder::follow(const FieldTree &tree, quint32 at, size_t step)
+void FieldFinder::findInNode(const FieldTree &tree, quint32 at, size_t step)
 {
     using enum FieldTree::Node::Kind;
     const FieldTree::Node::Kind kind = tree[at].kind;
@@ -54,28 +54,28 @@ void FieldFinder::follow(const FieldTree &tree, quint32 at, size_t step)
     if (step == m_names.size() && (kind != List || !m_opensLists))
         m_found.push_back(at);
     else if (kind == List)
-        followList(tree, at, step);
+        findInList(tree, at, step);
     else if (kind == Map)
-        followMap(tree, at, step);
+        findInMap(tree, at, step);
     else if (kind == Alias)
         m_metAlias = true;
     else if (const quint32 nested = at == 0 ? 0 : tree.nestedJson(at)) // a root string has no fields
-        follow(tree, nested, step);
+        findInNode(tree, nested, step);
 }
 
-void FieldFinder::followList(const FieldTree &tree, quint32 list, size_t step)
+void FieldFinder::findInList(const FieldTree &tree, quint32 list, size_t step)
 {
     const qint64 wanted = step < m_names.size() ? m_names[step].index : -1;
     qint64 index = 0;
     for (quint32 at = list + 1; at < tree[list].next; at = tree[at].next) {
         if (wanted < 0)
-            follow(tree, at, step);
+            findInNode(tree, at, step);
         else if (index++ == wanted)
-            return follow(tree, at, step + 1);
+            return findInNode(tree, at, step + 1);
     }
 }
 
-void FieldFinder::followMap(const FieldTree &tree, quint32 map, size_t step)
+void FieldFinder::findInMap(const FieldTree &tree, quint32 map, size_t step)
 {
     const std::string_view wanted(m_joined.data() + m_names[step].begin,
                                   m_names[step].end - m_names[step].begin);
@@ -86,13 +86,13 @@ void FieldFinder::followMap(const FieldTree &tree, quint32 map, size_t step)
     }
     const size_t endsBefore = m_pathEnds;
     if (found != 0)
-        follow(tree, found, step + 1);
+        findInNode(tree, found, step + 1);
     // If the path led nowhere, try other cases and dotted names: a map may have both `a` and `a.b`.
     for (size_t next = found != 0 ? step + 1 : step; next < m_names.size() && m_pathEnds == endsBefore;)
-        next = followOtherSpellings(tree, map, step, next) + 1;
+        next = findByOtherSpellings(tree, map, step, next) + 1;
 }
 
-size_t FieldFinder::followOtherSpellings(const FieldTree &tree, quint32 map, size_t step, size_t minLast)
+size_t FieldFinder::findByOtherSpellings(const FieldTree &tree, quint32 map, size_t step, size_t minLast)
 {
     const auto forEachName = [&](const auto &visit) {
         for (quint32 name = map + 1; name < tree[map].next; name = tree[tree[name].next].next) {
@@ -118,7 +118,7 @@ size_t FieldFinder::followOtherSpellings(const FieldTree &tree, quint32 map, siz
     forEachName([&](std::string_view name, quint32 value) { exact = name == joined ? value : exact; });
     forEachName([&](std::string_view name, quint32 value) {
         if (exact != 0 ? value == exact : lastNameOf(name, step) == last)
-            follow(tree, value, last + 1);
+            findInNode(tree, value, last + 1);
     });
     return last;
 }

@@ -32,13 +32,13 @@ private:
         qint64 index = -1; ///< the name as a list index; -1 unless it has only digits
     };
 
-    void follow(const FieldTree &tree, quint32 at, size_t step);
-    void followList(const FieldTree &tree, quint32 list, size_t step);
-    void followMap(const FieldTree &tree, quint32 map, size_t step);
+    void findInNode(const FieldTree &tree, quint32 at, size_t step);
+    void findInList(const FieldTree &tree, quint32 list, size_t step);
+    void findInMap(const FieldTree &tree, quint32 map, size_t step);
     /// Continues in the members of `map` named like the path's names from `step` on, joined by dots, in any
     /// case. It uses the shortest run of names that reaches index `minLast`. Returns the index of the run's
     /// last name, or the path's size if no member fits.
-    size_t followOtherSpellings(const FieldTree &tree, quint32 map, size_t step, size_t minLast);
+    size_t findByOtherSpellings(const FieldTree &tree, quint32 map, size_t step, size_t minLast);
     /// Returns `i` if the names `step` to `i`, joined by dots, spell `member`. Otherwise the path's size.
     [[nodiscard]] size_t lastNameOf(std::string_view member, size_t step);
 

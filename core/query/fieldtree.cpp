@@ -79,16 +79,16 @@ void FieldTree::append(const Datum &datum)
         node = {.datum = &inside,
                 .kind = inside.kind == Datum::Kind::Map ? Node::Kind::Map : Node::Kind::List};
         if (&inside != &datum)
-            node.text = keep(restOfTags(datum, inside));
+            node.text = storeText(restOfTags(datum, inside));
         for (const Datum &item : inside.items)
             append(item);
     } else if (datum.kind == Datum::Kind::Null) {
         node.text = "null";
     } else if (datum.kind == Datum::Kind::Bytes && !QByteArrayView(datum.text).isValidUtf8()) {
-        node.text = keep(datum.bytes().toHex().toStdString());
+        node.text = storeText(datum.bytes().toHex().toStdString());
     } else if (datum.kind == Datum::Kind::Tagged) {
         const QString meaning = meaningOf(inside);
-        node.text = keep(meaning.isEmpty() ? notationLine(datum).toStdString() : meaning.toStdString());
+        node.text = storeText(meaning.isEmpty() ? notationLine(datum).toStdString() : meaning.toStdString());
         node.kind = datum.hasTag("alias") ? Node::Kind::Alias : Node::Kind::Scalar;
     }
     node.isString = datum.kind == Datum::Kind::Text || datum.kind == Datum::Kind::Bytes;
@@ -96,7 +96,7 @@ void FieldTree::append(const Datum &datum)
     m_nodes[at] = node;
 }
 
-std::string_view FieldTree::keep(std::string text) const
+std::string_view FieldTree::storeText(std::string text) const
 {
     return m_texts.emplace_back(std::move(text));
 }

@@ -54,7 +54,7 @@ public:
     /// one. The new nodes have indexes from size() on. References to nodes become invalid.
     [[nodiscard]] quint32 nestedJson(quint32 at) const;
     /// For a node from nestedJson(), returns the string in the main tree that contains it. Otherwise `at`.
-    [[nodiscard]] quint32 outermost(quint32 at) const;
+    [[nodiscard]] quint32 outermostString(quint32 at) const;
     /// The content of an XML document's root element; 0 in other formats.
     [[nodiscard]] quint32 rootElement() const { return m_rootElement; }
     /// The notation of a list or a map in one line. After `maxBytes` it is cut and ends with "…".
@@ -65,7 +65,7 @@ private:
 
     void clear();
     void append(const Datum &datum);
-    [[nodiscard]] std::string_view keep(std::string text) const;
+    [[nodiscard]] std::string_view storeText(std::string text) const;
     [[nodiscard]] bool appendJson(std::string_view json) const;
 
     // These are mutable because nestedJson() adds nodes only when a path leads into a string.

@@ -33,23 +33,23 @@ public:
         return at;
     }
 
-    const char *value(const char *at, int depth)
+    const char *readValue(const char *at, int depth)
     {
         switch (byteAt(at)) {
         case '"':
-            return string(at + 1);
+            return readString(at + 1);
         case '{':
-            return items(at, Node::Kind::Map, '}', depth);
+            return readItems(at, Node::Kind::Map, '}', depth);
         case '[':
-            return items(at, Node::Kind::List, ']', depth);
+            return readItems(at, Node::Kind::List, ']', depth);
         case 't':
-            return word(at, "true");
+            return readWord(at, "true");
         case 'f':
-            return word(at, "false");
+            return readWord(at, "false");
         case 'n':
-            return word(at, "null");
+            return readWord(at, "null");
         default:
-            return number(at);
+            return readNumber(at);
         }
     }
 
@@ -74,7 +74,7 @@ private:
         node.next = nodeCount();
     }
 
-    const char *items(const char *begin, Node::Kind kind, char closing, int depth)
+    const char *readItems(const char *begin, Node::Kind kind, char closing, int depth)
     {
         if (depth >= DecodingLimits::depth)
             return nullptr;
@@ -87,8 +87,8 @@ private:
             if (!isFirst)
                 at = afterSpace(at + 1);
             if (kind == Node::Kind::Map)
-                at = name(at);
-            at = at != nullptr ? value(at, depth + 1) : nullptr;
+                at = readName(at);
+            at = at != nullptr ? readValue(at, depth + 1) : nullptr;
             if (at == nullptr)
                 return nullptr;
             at = afterSpace(at);
@@ -97,16 +97,16 @@ private:
         return at + 1;
     }
 
-    const char *name(const char *at)
+    const char *readName(const char *at)
     {
-        at = byteAt(at) == '"' ? string(at + 1) : nullptr;
+        at = byteAt(at) == '"' ? readString(at + 1) : nullptr;
         if (at == nullptr)
             return nullptr;
         at = afterSpace(at);
         return byteAt(at) == ':' ? afterSpace(at + 1) : nullptr;
     }
 
-    const char *word(const char *at, std::string_view wanted)
+    const char *readWord(const char *at, std::string_view wanted)
     {
         if (!std::string_view(at, m_end).starts_with(wanted))
             return nullptr;
@@ -114,7 +114,7 @@ private:
         return at + wanted.size();
     }
 
-    [[nodiscard]] const char *digits(const char *begin) const
+    [[nodiscard]] const char *afterDigits(const char *begin) const
     {
         const char *at = begin;
         while (at != m_end && *at >= '0' && *at <= '9')
@@ -122,14 +122,14 @@ private:
         return at == begin ? nullptr : at;
     }
 
-    const char *number(const char *begin)
+    const char *readNumber(const char *begin)
     {
         const char *at = begin + int(byteAt(begin) == '-');
-        at = byteAt(at) == '0' ? at + 1 : digits(at);
+        at = byteAt(at) == '0' ? at + 1 : afterDigits(at);
         if (at != nullptr && byteAt(at) == '.')
-            at = digits(at + 1);
+            at = afterDigits(at + 1);
         if (at != nullptr && (byteAt(at) == 'e' || byteAt(at) == 'E'))
-            at = digits(at + 1 + int(byteAt(at + 1) == '+' || byteAt(at + 1) == '-'));
+            at = afterDigits(at + 1 + int(byteAt(at + 1) == '+' || byteAt(at + 1) == '-'));
         if (at != nullptr)
             addScalar({begin, at});
         return at;
@@ -149,20 +149,20 @@ private:
         }
     }
 
-    const char *string(const char *begin)
+    const char *readString(const char *begin)
     {
         const char *const at = afterCharacters(begin);
         if (byteAt(at) != '"')
-            return escapedString(begin, at);
+            return readEscapedString(begin, at);
         addScalar({begin, at}, true);
         return at + 1;
     }
 
-    const char *escapedString(const char *begin, const char *at)
+    const char *readEscapedString(const char *begin, const char *at)
     {
         std::string text(begin, at);
         while (byteAt(at) == '\\') {
-            const char *const plain = escapes(at, text);
+            const char *const plain = readEscapes(at, text);
             if (plain == nullptr)
                 return nullptr;
             at = afterCharacters(plain);
@@ -170,12 +170,12 @@ private:
         }
         if (byteAt(at) != '"')
             return nullptr;
-        addScalar(m_tree.keep(std::move(text)), true);
+        addScalar(m_tree.storeText(std::move(text)), true);
         return at + 1;
     }
 
     /// Reads one escape such as `\t`, or all consecutive `\u` escapes, which may form surrogate pairs.
-    const char *escapes(const char *at, std::string &text) const
+    const char *readEscapes(const char *at, std::string &text) const
     {
         if (const size_t simple = std::string_view("\"\\/bfnrt").find(byteAt(at + 1));
             simple != std::string_view::npos) {
@@ -211,7 +211,7 @@ bool FieldTree::appendJson(std::string_view json) const
         return false;
     const char *const end = json.data() + json.size();
     JsonReader reader(*this, end);
-    const char *const at = reader.value(json.data(), 0);
+    const char *const at = reader.readValue(json.data(), 0);
     return at != nullptr && reader.afterSpace(at) == end;
 }
 
@@ -224,11 +224,11 @@ quint32 FieldTree::nestedJson(quint32 at) const
         m_nodes.resize(first);
         return 0;
     }
-    m_strings.emplace(first, outermost(at));
+    m_strings.emplace(first, outermostString(at));
     return first;
 }
 
-quint32 FieldTree::outermost(quint32 at) const
+quint32 FieldTree::outermostString(quint32 at) const
 {
     return at < size() ? at : std::prev(m_strings.upper_bound(at))->second;
 }

@@ -32,7 +32,7 @@ void FilterOutcome::count(FilterVerdict verdict)
     byText.count(verdict.byText);
 }
 
-void FilterOutcome::noteFields(const QueryTally &tally)
+void FilterOutcome::mergeFields(const QueryTally &tally)
 {
     if (tally.searched > 0)
         byQuery.merge(onlyFieldsOf(tally));
@@ -43,7 +43,7 @@ FilterOutcome FilterOutcome::withoutCounts() const
     return {.query = query, .byQuery = onlyFieldsOf(byQuery)};
 }
 
-bool FilterOutcome::triesText() const
+bool FilterOutcome::fallsBackToText() const
 {
     if (!query.couldBeText())
         return false;
@@ -68,13 +68,13 @@ FilterMatcher::~FilterMatcher() = default;
 
 FilterVerdict FilterMatcher::match(const QueriedKey &key)
 {
-    return {m_query.match(key), m_text ? m_text->peek(key) : QueryVerdict::No};
+    return {m_query.match(key), m_text ? m_text->matchUncounted(key) : QueryVerdict::No};
 }
 
 FilterVerdict FilterMatcher::matchFolder(const QueriedKey &folder)
 {
     const auto judge = [&folder](QueryMatcher &matcher) {
-        return matcher.peek(folder) == QueryVerdict::Yes ? QueryVerdict::Yes : QueryVerdict::No;
+        return matcher.matchUncounted(folder) == QueryVerdict::Yes ? QueryVerdict::Yes : QueryVerdict::No;
     };
     return {judge(m_query), m_text ? judge(*m_text) : QueryVerdict::No};
 }
@@ -85,11 +85,11 @@ QueryText asPlainText(QueryText text)
     return text;
 }
 
-void addCoveredValue(FieldCatalog &catalog, const DecodedValue &value)
+void addMaskedValue(FieldCatalog &catalog, const DecodedValue &value)
 {
     if (value.error || value.layers.isEmpty())
         return;
-    const std::optional<Datum> secret = coveredSecret(value.layers.last(), {}, lineLimits());
+    const std::optional<Datum> secret = maskedSecret(value.layers.last(), {}, lineLimits());
     const std::optional<DecodedValue> expanded =
         secret ? std::nullopt : expandedFields(value, true, lineLimits());
     catalog.add(secret ? *secret : expanded ? expanded->datum : value.datum, value.encoding);

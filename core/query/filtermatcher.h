@@ -33,15 +33,15 @@ struct FilterOutcome
     void count(FilterVerdict verdict);
     /// Merges the fields, remarks and samples of `tally`. Its counts are ignored, because the matcher may
     /// have seen a row several times.
-    void noteFields(const QueryTally &tally);
+    void mergeFields(const QueryTally &tally);
     /// A copy with the counts reset to zero. It keeps the fields, remarks and samples.
     [[nodiscard]] FilterOutcome withoutCounts() const;
 
     /// Whether the query could be text, and cannot work as a condition: it has a mistake, or no value has
     /// any of its fields.
-    [[nodiscard]] bool triesText() const;
+    [[nodiscard]] bool fallsBackToText() const;
     /// Whether the plain-text matches are shown. If there are none, reporting the missing field helps more.
-    [[nodiscard]] bool showsText() const { return byText.matches > 0 && triesText(); }
+    [[nodiscard]] bool showsText() const { return byText.matches > 0 && fallsBackToText(); }
     /// The query whose matches are shown: `query`, or its plain-text form if showsText().
     [[nodiscard]] Query shownQuery() const;
 };
@@ -69,6 +69,6 @@ private:
 /// Returns `text` with QueryText::isLiteral set, so that it is not parsed as a condition.
 [[nodiscard]] QueryText asPlainText(QueryText text);
 /// Adds `value` to `catalog`. A Kubernetes Secret is masked first, in any format. Call it on a worker.
-void addCoveredValue(FieldCatalog &catalog, const DecodedValue &value);
+void addMaskedValue(FieldCatalog &catalog, const DecodedValue &value);
 
 } // namespace etcdscope

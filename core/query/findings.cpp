@@ -57,7 +57,7 @@ public:
     }
 
 private:
-    [[nodiscard]] bool goesOn(qsizetype i) const
+    [[nodiscard]] bool shouldContinue(qsizetype i) const
     {
         const bool checksTime = i != m_how.first && i % 4 == 0;
         return i < m_entries.size() && (!checksTime || (!m_turn.isCancelled && !m_end.hasExpired()));
@@ -83,17 +83,17 @@ private:
         return *verdict;
     }
 
-    [[nodiscard]] QueryVerdict peek(qsizetype i) const
+    [[nodiscard]] QueryVerdict matchUncounted(qsizetype i) const
     {
         const std::optional<QueryVerdict> verdict = verdictOfName(i);
-        return verdict ? *verdict : m_turn.matcher.peek(m_turn.batch.at(i));
+        return verdict ? *verdict : m_turn.matcher.matchUncounted(m_turn.batch.at(i));
     }
 
     qsizetype matchValues()
     {
         qsizetype i = m_how.first;
-        for (; goesOn(i); ++i)
-            note(i, m_turn.batch.isKey(i) && matchAndCount(i) == QueryVerdict::Yes);
+        for (; shouldContinue(i); ++i)
+            addFinding(i, m_turn.batch.isKey(i) && matchAndCount(i) == QueryVerdict::Yes);
         return i;
     }
 
@@ -104,9 +104,9 @@ private:
         std::vector<QueryVerdict> verdicts;
         std::vector<std::pair<qsizetype, qsizetype>> runs;
         qsizetype end = m_how.first;
-        for (; goesOn(end); ++end) {
+        for (; shouldContinue(end); ++end) {
             const bool isKey = m_turn.batch.isKey(end);
-            verdicts.push_back(isKey ? peek(end) : QueryVerdict::No);
+            verdicts.push_back(isKey ? matchUncounted(end) : QueryVerdict::No);
             if (!hasToBeRead(end, verdicts.back()))
                 continue;
             if (!m_how.isByName && !runs.empty() && end - runs.back().second <= maxBridgedKeys)
@@ -117,7 +117,7 @@ private:
         qsizetype i = m_how.first;
         const auto settleUpTo = [&](qsizetype until) {
             for (; i < until; ++i)
-                settle(i, verdicts[size_t(i - m_how.first)]);
+                countAndAddFinding(i, verdicts[size_t(i - m_how.first)]);
         };
         for (const auto &[first, last] : runs) {
             settleUpTo(first);
@@ -138,16 +138,16 @@ private:
         return m_how.mayReadMore && mayMatch && !needs.areMetBy(m_entries.at(i));
     }
 
-    void settle(qsizetype i, QueryVerdict verdict)
+    void countAndAddFinding(qsizetype i, QueryVerdict verdict)
     {
         if (m_turn.batch.isKey(i))
             m_made.tally.count(verdict);
         if (verdict == QueryVerdict::LacksFact)
-            m_turn.matcher.noteUnknown(m_turn.batch.at(i));
-        note(i, verdict == QueryVerdict::Yes);
+            m_turn.matcher.addUnknownFactRemarks(m_turn.batch.at(i));
+        addFinding(i, verdict == QueryVerdict::Yes);
     }
 
-    void note(qsizetype i, bool isMatch)
+    void addFinding(qsizetype i, bool isMatch)
     {
         const EntryBatch::Item &entry = m_entries.at(i);
         const bool dependsOnTime = m_followsTime && (isMatch || m_plan.ofQuery.timeToLive);
@@ -212,7 +212,7 @@ void Findings::append(Item item, QByteArrayView key, QByteArrayView order, QByte
     m_items.push_back(item);
 }
 
-Judged judgeSome(const MatcherPool::Turn &turn, const QueryPlan &plan, const Judging &how)
+Judged matchBatchSlice(const MatcherPool::Turn &turn, const QueryPlan &plan, const Judging &how)
 {
     return BatchJudge(turn, plan, how).run();
 }

@@ -76,6 +76,7 @@ struct Judged
 };
 
 /// Matches keys for about 30 ms and then returns, so that a slow regex does not block a worker for long.
-[[nodiscard]] Judged judgeSome(const MatcherPool::Turn &turn, const QueryPlan &plan, const Judging &how);
+[[nodiscard]] Judged matchBatchSlice(const MatcherPool::Turn &turn, const QueryPlan &plan,
+                                     const Judging &how);
 
 } // namespace etcdscope

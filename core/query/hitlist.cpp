@@ -29,11 +29,11 @@ HitList::HitList()
 
 HitList::~HitList()
 {
-    dispose(std::move(m_sorter));
-    dispose(std::move(m_table));
+    releaseOnWorker(std::move(m_sorter));
+    releaseOnWorker(std::move(m_table));
 }
 
-void HitList::dispose(std::shared_ptr<const void> owned)
+void HitList::releaseOnWorker(std::shared_ptr<const void> owned)
 {
     if (QThreadPool *const workers = QThreadPool::globalInstance(); workers && owned)
         workers->start([owned = std::move(owned)]() mutable { owned.reset(); });
@@ -43,8 +43,8 @@ void HitList::clear(const QueryLayout &layout)
 {
     m_sorting.cancel();
     m_pause.stop();
-    dispose(std::exchange(m_sorter, std::make_shared<HitSorter>()));
-    dispose(std::exchange(m_table, std::make_shared<HitTable>()));
+    releaseOnWorker(std::exchange(m_sorter, std::make_shared<HitSorter>()));
+    releaseOnWorker(std::exchange(m_table, std::make_shared<HitTable>()));
     m_changes = {.layout = layout};
     m_waiting = 0;
     m_hasChanges = false;
@@ -55,7 +55,7 @@ void HitList::sort(const QueryLayout &layout)
 {
     m_changes.layout = layout;
     m_hasChanges = true;
-    hurry();
+    sortWithoutPause();
 }
 
 void HitList::add(std::shared_ptr<const Findings> findings)
@@ -72,10 +72,10 @@ void HitList::endPass()
 {
     m_changes.oldestPass = m_pass;
     m_hasChanges = true;
-    hurry();
+    sortWithoutPause();
 }
 
-void HitList::hurry()
+void HitList::sortWithoutPause()
 {
     m_isUrgent = m_hasChanges;
     sortIfDue();
@@ -104,7 +104,7 @@ void HitList::sortIfDue()
             return Made(std::move(table), clock.elapsed());
         },
         [this](Made made) {
-            dispose(std::exchange(m_table, std::move(made.first)));
+            releaseOnWorker(std::exchange(m_table, std::move(made.first)));
             m_pause.start(int(std::clamp(4 * made.second, shortestSortPause, longestSortPause)));
             sortIfDue();
             emit sorted();

@@ -29,7 +29,7 @@ public:
     /// endPass() removes every hit that was not added again since beginPass().
     void beginPass() { ++m_pass; }
     void endPass();
-    void hurry();
+    void sortWithoutPause();
 
     [[nodiscard]] const std::shared_ptr<const HitTable> &table() const { return m_table; }
     /// Whether some findings or a new sort order have not reached table() yet.
@@ -38,7 +38,7 @@ public:
     [[nodiscard]] bool isFull() const;
 
     /// Drops the reference on a worker, because freeing a large table would stall the GUI thread.
-    static void dispose(std::shared_ptr<const void> owned);
+    static void releaseOnWorker(std::shared_ptr<const void> owned);
 
 signals:
     void sorted();

@@ -118,7 +118,7 @@ std::shared_ptr<const HitTable> HitSorter::apply(const Changes &changes)
 {
     const HitTable &old = *m_table;
     m_hasRemoved = false;
-    file(changes);
+    applyFindings(changes);
     if (changes.oldestPass != 0) {
         for (const Hit *const hit : old.byName) {
             if (hit->pass != 0 && hit->pass < changes.oldestPass)
@@ -157,7 +157,7 @@ std::shared_ptr<const HitTable> HitSorter::apply(const Changes &changes)
 }
 
 /// Stores the new and changed hits in m_added, and marks their old versions and non-matches as removed.
-void HitSorter::file(const Changes &changes)
+void HitSorter::applyFindings(const Changes &changes)
 {
     struct Finding
     {
@@ -186,8 +186,8 @@ void HitSorter::file(const Changes &changes)
         place = nearPartitionPoint(place, old.end(),
                                    [key](const Hit *hit) { return hit->key().compare(key) < 0; });
         const Hit *const before = place != old.end() && (*place)->key() == key ? *place : nullptr;
-        const quint16 group = item.hasGroup ? groupNamed(findings.group(item), item.isGroupNumber)
-                                            : groupWithout(item.groupObstacle);
+        const quint16 group = item.hasGroup ? findOrAddGroup(findings.group(item), item.isGroupNumber)
+                                            : unnamedGroupFor(item.groupObstacle);
         QByteArrayView order = findings.order(item);
         if (m_longOrderBytes > maxLongOrderBytes)
             order.truncate(std::min(order.size(), shortOrderSize));
@@ -197,19 +197,19 @@ void HitSorter::file(const Changes &changes)
             continue;
         }
         if (item.isMatch) {
-            m_added.push_back(store({.modRevision = item.modRevision,
-                                     .valueSize = item.valueSize,
-                                     .pass = all[i].part->pass,
-                                     .group = group},
-                                    key, order));
-            count(*m_added.back(), 1);
+            m_added.push_back(storeHit({.modRevision = item.modRevision,
+                                        .valueSize = item.valueSize,
+                                        .pass = all[i].part->pass,
+                                        .group = group},
+                                       key, order));
+            updateTotals(*m_added.back(), 1);
         }
         if (before)
             remove(*before);
     }
 }
 
-quint16 HitSorter::groupWithout(std::optional<QueryVerdict> obstacle)
+quint16 HitSorter::unnamedGroupFor(std::optional<QueryVerdict> obstacle)
 {
     if (!obstacle)
         return lackingGroup;
@@ -220,7 +220,7 @@ quint16 HitSorter::groupWithout(std::optional<QueryVerdict> obstacle)
     return number;
 }
 
-quint16 HitSorter::groupNamed(QByteArrayView name, bool isNumber)
+quint16 HitSorter::findOrAddGroup(QByteArrayView name, bool isNumber)
 {
     const auto known = m_groupNumbers.constFind(QByteArray::fromRawData(name.data(), name.size()));
     if (known != m_groupNumbers.constEnd())
@@ -244,7 +244,7 @@ quint16 HitSorter::groupNamed(QByteArrayView name, bool isNumber)
     return number;
 }
 
-const Hit *HitSorter::store(Hit hit, QByteArrayView key, QByteArrayView order)
+const Hit *HitSorter::storeHit(Hit hit, QByteArrayView key, QByteArrayView order)
 {
     hit.keySize = quint32(key.size());
     hit.orderSize = quint16(order.size());
@@ -262,7 +262,7 @@ const Hit *HitSorter::store(Hit hit, QByteArrayView key, QByteArrayView order)
     return stored;
 }
 
-void HitSorter::count(const Hit &hit, qint64 sign)
+void HitSorter::updateTotals(const Hit &hit, qint64 sign)
 {
     m_liveBytes += sign * qint64(wordsOf(hit) * sizeof(qint64));
     m_longOrderBytes += sign * std::max<qint64>(hit.orderSize - shortOrderSize, 0);
@@ -272,7 +272,7 @@ void HitSorter::count(const Hit &hit, qint64 sign)
 
 void HitSorter::remove(const Hit &hit)
 {
-    count(hit, -1);
+    updateTotals(hit, -1);
     hit.pass = 0;
     m_deadBytes += qint64(wordsOf(hit) * sizeof(qint64));
     m_hasRemoved = true;
@@ -283,7 +283,7 @@ void HitSorter::compact(std::vector<const Hit *> &hits)
 {
     const auto oldBlocks = std::exchange(m_blocks, {});
     for (const Hit *&hit : hits)
-        hit = store(*hit, hit->key(), hit->order());
+        hit = storeHit(*hit, hit->key(), hit->order());
     m_deadBytes = 0;
 }
 

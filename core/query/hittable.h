@@ -103,11 +103,11 @@ private:
     static constexpr quint16 restGroup = 4;
     static constexpr quint16 unnamedGroups = 5;
 
-    void file(const Changes &changes);
-    [[nodiscard]] quint16 groupWithout(std::optional<QueryVerdict> obstacle);
-    [[nodiscard]] quint16 groupNamed(QByteArrayView name, bool isNumber);
-    [[nodiscard]] const Hit *store(Hit hit, QByteArrayView key, QByteArrayView order);
-    void count(const Hit &hit, qint64 sign);
+    void applyFindings(const Changes &changes);
+    [[nodiscard]] quint16 unnamedGroupFor(std::optional<QueryVerdict> obstacle);
+    [[nodiscard]] quint16 findOrAddGroup(QByteArrayView name, bool isNumber);
+    [[nodiscard]] const Hit *storeHit(Hit hit, QByteArrayView key, QByteArrayView order);
+    void updateTotals(const Hit &hit, qint64 sign);
     void remove(const Hit &hit);
     void compact(std::vector<const Hit *> &hits);
     void rankGroups(HitTable &table, const QueryLayout &layout);

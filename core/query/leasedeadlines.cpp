@@ -31,11 +31,12 @@ LeaseDeadlines::LeaseDeadlines(Leases *leases)
 {
     if (!leases)
         return;
-    connect(leases, &Leases::renewed, this, [this](const LeaseState &state) { note(state.id, state); });
-    connect(leases, &QObject::destroyed, this, &LeaseDeadlines::askNext);
+    connect(leases, &Leases::renewed, this,
+            [this](const LeaseState &state) { storeDeadline(state.id, state); });
+    connect(leases, &QObject::destroyed, this, &LeaseDeadlines::startNextRequest);
 }
 
-Call<LeaseSeconds> LeaseDeadlines::ask(const EntryBatch &batch)
+Call<LeaseSeconds> LeaseDeadlines::requestSecondsLeft(const EntryBatch &batch)
 {
     std::vector<qint64> ids;
     for (qsizetype i = 0; m_hadLeases && i < batch.size(); ++i) {
@@ -49,11 +50,11 @@ Call<LeaseSeconds> LeaseDeadlines::ask(const EntryBatch &batch)
     const Promise<LeaseSeconds> promise;
     m_questions.push_back({std::move(ids), promise});
     if (!m_asking.isActive())
-        askNext();
+        startNextRequest();
     return promise.call();
 }
 
-void LeaseDeadlines::askNext()
+void LeaseDeadlines::startNextRequest()
 {
     m_asking.cancel();
     while (!m_questions.empty() && m_questions.front().promise.ended())
@@ -68,21 +69,21 @@ void LeaseDeadlines::askNext()
         if (m_questions.front().promise.ended())
             return answered<void>(leasesGone()); // the caller has cancelled, so nobody sees this error
         return withoutValue(m_leases->state(due[i], false),
-                            [this, id = due[i]](const LeaseState &state) { note(id, state); });
+                            [this, id = due[i]](const LeaseState &state) { storeDeadline(id, state); });
     };
     m_asking =
         m_leases ? forEachCall(due.size(), leaseQuestionsAtOnce, this, askOne) : answered<void>(leasesGone());
-    m_asking.then(this, [this](const Result<void> &asked) { answer(asked); });
+    m_asking.then(this, [this](const Result<void> &asked) { finishRequest(asked); });
 }
 
-void LeaseDeadlines::note(qint64 id, const LeaseState &state)
+void LeaseDeadlines::storeDeadline(qint64 id, const LeaseState &state)
 {
     m_deadlines[id] = LeaseCountdown::start(state, steadyNow());
     if (!m_countsDown)
         m_deadlines[id].due = std::numeric_limits<qint64>::max();
 }
 
-void LeaseDeadlines::answer(const Result<void> &asked)
+void LeaseDeadlines::finishRequest(const Result<void> &asked)
 {
     const Question question = std::move(m_questions.front());
     m_questions.pop_front();
@@ -95,7 +96,7 @@ void LeaseDeadlines::answer(const Result<void> &asked)
         else if (countdown.exists())
             seconds.insert(id, countdown.granted / 1'000);
     }
-    askNext();
+    startNextRequest();
     question.promise.finish(asked ? Result<LeaseSeconds>(seconds) : asked.error());
 }
 

@@ -30,7 +30,7 @@ public:
     explicit LeaseDeadlines(Leases *leases);
 
     /// Returns the remaining TTLs of the leases in `batch`. Overlapping calls are served one after another.
-    [[nodiscard]] Call<LeaseSeconds> ask(const EntryBatch &batch);
+    [[nodiscard]] Call<LeaseSeconds> requestSecondsLeft(const EntryBatch &batch);
     /// False for a snapshot, see Leases::countsDown().
     [[nodiscard]] bool countsDown() const { return m_countsDown; }
 
@@ -41,9 +41,9 @@ private:
         Promise<LeaseSeconds> promise;
     };
 
-    void askNext();
-    void note(qint64 id, const LeaseState &state);
-    void answer(const Result<void> &asked);
+    void startNextRequest();
+    void storeDeadline(qint64 id, const LeaseState &state);
+    void finishRequest(const Result<void> &asked);
 
     const QPointer<Leases> m_leases;
     const bool m_hadLeases;

@@ -47,8 +47,8 @@ MatcherPool::~MatcherPool()
     *m_shared->isCancelled = true;
 }
 
-void MatcherPool::lend(Shared &shared, const QueriedBatch &batch,
-                       const std::function<void(const Turn &)> &work)
+void MatcherPool::runWithMatcher(Shared &shared, const QueriedBatch &batch,
+                                 const std::function<void(const Turn &)> &work)
 {
     if (*shared.isCancelled)
         return;

@@ -60,23 +60,24 @@ public:
         const auto begin = [this, work](QueriedBatch known) {
             return onWorker<T>(this, [shared = m_shared, known = std::move(known), work] {
                 T made;
-                lend(*shared, known, [&](const Turn &turn) { made = work(turn); });
+                runWithMatcher(*shared, known, [&](const Turn &turn) { made = work(turn); });
                 return made;
             });
         };
         if (!m_deadlines)
             return begin(std::move(batch));
-        return chained<
-            T>(m_deadlines->ask(*batch.entries), this, [begin, batch](const Result<LeaseSeconds> &seconds) {
-            return seconds ? begin({batch.entries, batch.hasValues, *seconds}) : answered<T>(seconds.error());
-        });
+        return chained<T>(m_deadlines->requestSecondsLeft(*batch.entries), this,
+                          [begin, batch](const Result<LeaseSeconds> &seconds) {
+                              return seconds ? begin({batch.entries, batch.hasValues, *seconds})
+                                             : answered<T>(seconds.error());
+                          });
     }
 
 private:
     struct Shared;
 
-    static void lend(Shared &shared, const QueriedBatch &batch,
-                     const std::function<void(const Turn &)> &work);
+    static void runWithMatcher(Shared &shared, const QueriedBatch &batch,
+                               const std::function<void(const Turn &)> &work);
 
     const std::shared_ptr<Shared> m_shared;
     LeaseDeadlines *const m_deadlines;

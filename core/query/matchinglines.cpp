@@ -147,7 +147,7 @@ public:
     {
         const std::vector<ByteRange> marks = search.marks(asStdView(m_text));
         for (const ByteRange mark : marks)
-            add(mark);
+            addHighlight(mark);
         for (quint32 at = 0; at < m_tree.size() && !isFull(); ++at) {
             if (!m_tree[at].hasItems() && search.inText(m_tree[at].text) == QueryVerdict::Yes)
                 addScalar(at, search.marks(sourceOf(at)));
@@ -162,13 +162,13 @@ public:
         const std::vector<quint32> &found = finder.find(m_tree, comparison.opensLists());
         bool holds = false;
         for (size_t i = 0; i < found.size() && !isFull(); ++i) {
-            if (comparison.ofField(m_tree, found[i]) == QueryVerdict::Yes) {
+            if (comparison.compareField(m_tree, found[i]) == QueryVerdict::Yes) {
                 holds = true;
                 addField(found[i], comparison);
             }
         }
         for (size_t i = 0; i < found.size() && !holds && !isFull(); ++i)
-            addPlace(rangeOf(found[i]).begin);
+            addLineWithParents(rangeOf(found[i]).begin);
     }
 
     void addProblems(const Problems &problems)
@@ -176,7 +176,7 @@ public:
         for (const Problem &problem : problems) {
             const qsizetype begin = std::min(problem.begin, m_text.size() - 1);
             if (problem.line > 0)
-                add({begin, std::clamp(problem.end, begin + 1, m_text.size())});
+                addHighlight({begin, std::clamp(problem.end, begin + 1, m_text.size())});
         }
     }
 
@@ -203,7 +203,7 @@ private:
 
     [[nodiscard]] ByteRange rangeOf(quint32 at) const
     {
-        const Datum &datum = *m_tree[m_tree.outermost(at)].datum;
+        const Datum &datum = *m_tree[m_tree.outermostString(at)].datum;
         const qsizetype begin = std::min<qsizetype>(datum.begin, m_text.size());
         return {begin, std::clamp<qsizetype>(datum.end, begin, m_text.size())};
     }
@@ -238,7 +238,7 @@ private:
             const qsizetype end = m_starts[line] + textOf(line).size();
             if (search.inResolvedEscapes(asStdView(m_text).substr(size_t(begin), size_t(end - begin))) ==
                 QueryVerdict::Yes)
-                add({begin, end});
+                addHighlight({begin, end});
         }
     }
 
@@ -246,7 +246,8 @@ private:
     {
         TextPattern *const pattern = comparison.isNegative() ? nullptr : comparison.pattern();
         if (pattern == nullptr)
-            return m_tree[field].hasItems() ? addPlace(rangeOf(field).begin) : add(rangeOf(field));
+            return m_tree[field].hasItems() ? addLineWithParents(rangeOf(field).begin)
+                                            : addHighlight(rangeOf(field));
         for (quint32 at = field; at < m_tree[field].next && !isFull(); ++at) {
             if (!m_tree[at].hasItems() && pattern->find(m_tree[at].text) == QueryVerdict::Yes)
                 addScalar(at, pattern->marks(sourceOf(at)));
@@ -258,14 +259,14 @@ private:
     {
         const ByteRange range = rangeOf(at);
         if (marks.empty())
-            add(range);
+            addHighlight(range);
         for (const ByteRange mark : marks)
-            add({range.begin + mark.begin, range.begin + mark.end});
+            addHighlight({range.begin + mark.begin, range.begin + mark.end});
     }
 
-    void add(ByteRange mark)
+    void addHighlight(ByteRange mark)
     {
-        addPlace(mark.begin);
+        addLineWithParents(mark.begin);
         const size_t first = lineAt(mark.begin);
         for (size_t line = first; line < m_starts.size() && m_starts[line] < mark.end; ++line) {
             if (line > first && isFull())
@@ -276,7 +277,7 @@ private:
     }
 
     /// Adds the line that contains `offset`, and the lines with the names of all enclosing fields.
-    void addPlace(qsizetype offset)
+    void addLineWithParents(qsizetype offset)
     {
         ++m_places;
         m_marks[lineAt(offset)];
@@ -306,13 +307,14 @@ private:
 
 ValueText textWithMasks(QueriedValue &value)
 {
-    if (value.masked()) {
+    if (value.secretForDisplay()) {
         const Encoding &encoding = value.key().decoded != nullptr ? value.encoding() : value.chosenEncoding();
-        return coveredText(value.bytes().toByteArray(), withoutSecretRules(encoding)).value_or(ValueText());
+        return maskedValueText(value.bytes().toByteArray(), withoutSecretRules(encoding))
+            .value_or(ValueText());
     }
     if (!value.obstacle() && value.encoding().format == "binary")
         return {.text = value.datum().bytes()};
-    return value.shown();
+    return value.displayText();
 }
 
 std::optional<MatchingLine> excerptOfText(const QueriedValue &value, const QByteArray &stored,
@@ -371,7 +373,7 @@ std::vector<MatchingLine> matchingLines(QueriedValue &value, PlainTextSearch *se
 
 MatchingLine matchingExcerpt(QueriedValue &value, PlainTextSearch &search)
 {
-    const bool isSecret = value.masked().has_value();
+    const bool isSecret = value.secretForDisplay().has_value();
     const bool isText = !isSecret && decoderOf(value.encoding().format).isText;
     const QByteArray content = value.form() != QueriedValue::Form::Decoded || value.decoded().layers.isEmpty()
                                    ? value.bytes().toByteArray()
@@ -383,7 +385,7 @@ MatchingLine matchingExcerpt(QueriedValue &value, PlainTextSearch &search)
     if (std::optional<MatchingLine> line = excerptOfText(value, shown.text, search))
         return *line;
     if (isSecret) {
-        const QByteArray masked = coveredSearchText(content, {});
+        const QByteArray masked = maskedSearchText(content, {});
         return excerptOfText(value, masked, search).value_or(cutAroundMark(1, masked, {}, 0, 160));
     }
     LinePicker picker(value, shown.text, shown.syntax, 250);

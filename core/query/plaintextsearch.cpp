@@ -204,8 +204,8 @@ QueryVerdict PlainTextSearch::inDecoded(QueriedValue &value)
     if (has(inText(asStdView(line))))
         return found;
     return mayBeInLayoutOf(asStdView(line))
-               ? eitherVerdict(found,
-                               inText(asStdView(m_budget->exempt([&value] { return value.shown(); }).text)))
+               ? eitherVerdict(found, inText(asStdView(
+                                          m_budget->exempt([&value] { return value.displayText(); }).text)))
                : found;
 }
 

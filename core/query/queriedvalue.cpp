@@ -264,17 +264,17 @@ const Encoding &QueriedValue::encoding()
     return form() == Form::Json && !mayBeKubernetes ? json : decoded().encoding;
 }
 
-std::optional<Datum> QueriedValue::covered()
+std::optional<Datum> QueriedValue::secretWithMasks()
 {
     if (form() != Form::Decoded && !looksLikeSecret(bytes()))
         return std::nullopt;
     const Encoding &used = m_key->decoded != nullptr ? m_key->decoded->encoding : chosenEncoding();
-    return coveredSecret(bytes().toByteArray(), withoutSecretRules(used), m_limits);
+    return maskedSecret(bytes().toByteArray(), withoutSecretRules(used), m_limits);
 }
 
-std::optional<Datum> QueriedValue::masked()
+std::optional<Datum> QueriedValue::secretForDisplay()
 {
-    return m_rules.secrets() && m_rules.secrets()->revealsAll() ? std::nullopt : covered();
+    return m_rules.secrets() && m_rules.secrets()->revealsAll() ? std::nullopt : secretWithMasks();
 }
 
 const SecretRules *QueriedValue::secrets() const
@@ -282,7 +282,7 @@ const SecretRules *QueriedValue::secrets() const
     return m_rules.secrets() && !m_rules.secrets()->revealsAll() ? m_rules.secrets().get() : nullptr;
 }
 
-ValueText QueriedValue::shown()
+ValueText QueriedValue::displayText()
 {
     ValueText whole = textOfValue(bytes().toByteArray(), encoding(), m_limits);
     if (whole.value.error && whole.value.encoding.format == "kubernetes")

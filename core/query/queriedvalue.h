@@ -71,13 +71,13 @@ public:
     /// The format and the wrappers that the value turned out to have.
     [[nodiscard]] const Encoding &encoding();
     /// If the value is a Kubernetes Secret, returns the object with its data masked.
-    [[nodiscard]] std::optional<Datum> covered();
+    [[nodiscard]] std::optional<Datum> secretWithMasks();
     /// Like secretWithMasks(), but returns std::nullopt while the user has turned masking off.
-    [[nodiscard]] std::optional<Datum> masked();
+    [[nodiscard]] std::optional<Datum> secretForDisplay();
     /// The rules that find secrets outside Kubernetes Secrets. Null = nothing is masked.
     [[nodiscard]] const SecretRules *secrets() const;
     /// The value's text as the editor shows it, without masks.
-    [[nodiscard]] ValueText shown();
+    [[nodiscard]] ValueText displayText();
 
 private:
     struct Utf8Copy;

@@ -28,11 +28,12 @@ struct Query::Parsed
         if (text.pattern.kind == KeyPattern::Kind::RegularExpression)
             condition.mistake = querysyntax::expressionMistake(typed);
         else if (mayBeCondition() && querysyntax::readsAsCondition(typed))
-            condition = typed.toUtf8().size() > mostBytes ? tooLong() : querysyntax::parseCondition(text);
+            condition =
+                typed.toUtf8().size() > mostBytes ? tooLongMistake() : querysyntax::parseCondition(text);
         if (condition.root) {
             kind = Kind::Condition;
             condition.subjects.clear(); // collected again, without those of an unfinished last part
-            collect(*condition.root);
+            collectSubjects(*condition.root);
         } else if (condition.mistake) {
             kind = Kind::Mistaken;
         }
@@ -43,21 +44,21 @@ struct Query::Parsed
         return text.pattern.kind == KeyPattern::Kind::Substring && !text.isLiteral;
     }
 
-    [[nodiscard]] querysyntax::ParsedCondition tooLong() const
+    [[nodiscard]] querysyntax::ParsedCondition tooLongMistake() const
     {
         const qsizetype size = text.pattern.text.size();
         const qsizetype fits = QString::fromUtf8(text.pattern.text.toUtf8().first(mostBytes)).size();
         return {.mistake = QueryMistake{QueryMistake::Kind::TooLong, {std::min(fits, size - 1), size}}};
     }
 
-    void collect(const QueryNode &node)
+    void collectSubjects(const QueryNode &node)
     {
         if (node.kind == QueryNode::Kind::Text)
             hasStrings = true;
         else if (node.children.empty() && !condition.subjects.contains(node.subject))
             condition.subjects += node.subject;
         for (const QueryNode &child : node.children)
-            collect(child);
+            collectSubjects(child);
     }
 };
 
@@ -122,7 +123,7 @@ bool Query::couldBeText() const
     });
 }
 
-QString Query::wordByWord() const
+QString Query::asSeparateWords() const
 {
     using namespace querysyntax;
     const QString &typed = text().pattern.text;

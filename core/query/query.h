@@ -89,7 +89,7 @@ public:
     /// A Condition or a Mistaken query that may as well be meant as plain text, such as `env=prod`.
     [[nodiscard]] bool couldBeText() const;
     /// For plain text such as `foo and bar`, returns the condition `"foo" and "bar"`. Otherwise empty.
-    [[nodiscard]] QString wordByWord() const;
+    [[nodiscard]] QString asSeparateWords() const;
     /// Whether it can be necessary to read a value.
     [[nodiscard]] bool needsValues() const;
     [[nodiscard]] bool uses(QuerySubject::Kind kind) const;

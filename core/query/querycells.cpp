@@ -166,7 +166,7 @@ std::vector<QueryCell> cellsOfKey(QueriedValue &value, const QList<QuerySubject>
         return column.kind == QuerySubject::Kind::Field || column.kind == QuerySubject::Kind::Value;
     };
     const bool hasFields = std::ranges::any_of(columns, isField) && !value.obstacle();
-    const std::optional<Datum> secret = hasFields ? value.masked() : std::nullopt;
+    const std::optional<Datum> secret = hasFields ? value.secretForDisplay() : std::nullopt;
     std::optional<FieldTree> masked;
     if (secret)
         masked.emplace().read(*secret);

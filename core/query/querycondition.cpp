@@ -20,56 +20,56 @@ namespace etcdscope {
 
 namespace {
 
-QueryVerdict judgeNumber(std::optional<qint64> number, FieldComparison &comparison)
+QueryVerdict evaluateNumber(std::optional<qint64> number, FieldComparison &comparison)
 {
     if (!number)
         return QueryVerdict::LacksFact;
     std::array<char, 24> digits = {};
     const char *const end = std::to_chars(digits.data(), digits.data() + digits.size(), *number).ptr;
-    return comparison.ofText({digits.data(), size_t(end - digits.data())});
+    return comparison.compareText({digits.data(), size_t(end - digits.data())});
 }
 
-QueryVerdict judgeFormat(QueriedValue &value, FieldComparison &comparison, bool namesConfigFormat)
+QueryVerdict evaluateFormat(QueriedValue &value, FieldComparison &comparison, bool namesConfigFormat)
 {
     const auto join = comparison.isNegative() ? bothVerdicts : eitherVerdict;
     // An encrypted value has the format "encrypted". The formats inside it are unknown.
     if (const std::optional<QueryVerdict> obstacle = value.obstacle())
-        return *obstacle == QueryVerdict::Encrypted ? join(comparison.ofText("encrypted"), *obstacle)
+        return *obstacle == QueryVerdict::Encrypted ? join(comparison.compareText("encrypted"), *obstacle)
                                                     : *obstacle;
     const Encoding &encoding = value.encoding();
-    QueryVerdict verdict = join(comparison.ofText(asStdView(encoding.format)),
-                                comparison.ofText(decoderOf(encoding.format).name));
+    QueryVerdict verdict = join(comparison.compareText(asStdView(encoding.format)),
+                                comparison.compareText(decoderOf(encoding.format).name));
     if (namesConfigFormat)
-        verdict = join(verdict, comparison.ofText(asStdView(value.inUtf8().fieldFormat())));
+        verdict = join(verdict, comparison.compareText(asStdView(value.inUtf8().fieldFormat())));
     if (isEncrypted(value.bytes()))
-        verdict = join(verdict, comparison.ofText("encrypted"));
+        verdict = join(verdict, comparison.compareText("encrypted"));
     for (const QByteArray &id : encoding.wrappers) {
-        verdict = join(verdict, comparison.ofText(asStdView(id)));
+        verdict = join(verdict, comparison.compareText(asStdView(id)));
         for (const ValueWrapper &wrapper : valueWrappers())
-            verdict = id == wrapper.id ? join(verdict, comparison.ofText(wrapper.name)) : verdict;
+            verdict = id == wrapper.id ? join(verdict, comparison.compareText(wrapper.name)) : verdict;
     }
     return verdict;
 }
 
 /// Compares two texts of each problem: the ID of its check, such as "syntax", and its summary.
-QueryVerdict judgeProblems(QueriedValue &value, FieldComparison &comparison)
+QueryVerdict evaluateProblems(QueriedValue &value, FieldComparison &comparison)
 {
     if (const std::optional<QueryVerdict> obstacle = value.problemObstacle())
         return *obstacle;
     const auto join = comparison.isNegative() ? bothVerdicts : eitherVerdict;
     QueryVerdict verdict = value.isAppUnread() ? QueryVerdict::AppUnread : QueryVerdict::No;
     for (const Problem &problem : value.problems()) {
-        verdict = eitherVerdict(verdict, join(comparison.ofText(asStdView(checkId(problem.kind))),
-                                              comparison.ofText(problemSummary(problem).toStdString())));
+        verdict = eitherVerdict(verdict, join(comparison.compareText(asStdView(checkId(problem.kind))),
+                                              comparison.compareText(problemSummary(problem).toStdString())));
     }
     return verdict;
 }
 
-QueryVerdict judgeFields(const FieldTree &tree, FieldFinder &finder, FieldComparison &comparison)
+QueryVerdict evaluateFields(const FieldTree &tree, FieldFinder &finder, FieldComparison &comparison)
 {
     QueryVerdict verdict = QueryVerdict::No;
     for (const quint32 at : finder.find(tree, comparison.opensLists())) {
-        verdict = eitherVerdict(verdict, comparison.ofField(tree, at));
+        verdict = eitherVerdict(verdict, comparison.compareField(tree, at));
         if (verdict == QueryVerdict::Yes)
             break;
     }
@@ -106,16 +106,16 @@ QueryCondition::QueryCondition(const QueryNode &node, bool matchCase, MatchBudge
     }
 }
 
-QueryVerdict QueryCondition::judge(QueriedValue &value)
+QueryVerdict QueryCondition::evaluate(QueriedValue &value)
 {
     if (m_text) {
         const QueryVerdict name = m_node->literal.isEmpty() ? QueryVerdict::Yes : m_text->inName(value.key());
         return name == QueryVerdict::Yes ? name : eitherVerdict(name, m_text->inValue(value));
     }
     if (!m_comparison)
-        return judgeChildren(value);
+        return evaluateChildren(value);
     if (!m_finder)
-        return judgeFact(value, *m_comparison);
+        return evaluateFact(value, *m_comparison);
     QueriedValue &text = value.inUtf8();
     return &text == &value ? compareValue(value) : compareRecoded(value, text);
 }
@@ -141,13 +141,13 @@ QueryVerdict QueryCondition::compareValue(QueriedValue &value)
     const bool isField = m_node->subject.kind == QuerySubject::Kind::Field;
     if (const std::optional<QueryVerdict> obstacle = isField ? value.obstacleToFields() : value.obstacle())
         return *obstacle;
-    return judgeFields(isField ? value.fields() : value.tree(), *m_finder, *m_comparison);
+    return evaluateFields(isField ? value.fields() : value.tree(), *m_finder, *m_comparison);
 }
 
 void QueryCondition::collectReasons(QueriedValue &value, QueryVerdict wanted,
                                     std::vector<QueryCondition *> &reasons)
 {
-    if (judge(value) != wanted)
+    if (evaluate(value) != wanted)
         return;
     if (m_children.empty())
         reasons.push_back(this);
@@ -164,56 +164,56 @@ void QueryCondition::moveRemarksTo(QueryTally &tally)
         child.moveRemarksTo(tally);
 }
 
-QueryVerdict QueryCondition::judgeChildren(QueriedValue &value)
+QueryVerdict QueryCondition::evaluateChildren(QueriedValue &value)
 {
     if (m_node->kind == QueryNode::Kind::Not)
-        return notVerdict(m_children.front().judge(value));
+        return notVerdict(m_children.front().evaluate(value));
     const bool isAnd = m_node->kind == QueryNode::Kind::And;
     QueryVerdict verdict = verdictIf(isAnd);
     for (QueryCondition &child : m_children) {
         if (m_budget->isCancelled())
             return QueryVerdict::TooCostly;
-        verdict =
-            isAnd ? bothVerdicts(verdict, child.judge(value)) : eitherVerdict(verdict, child.judge(value));
+        verdict = isAnd ? bothVerdicts(verdict, child.evaluate(value))
+                        : eitherVerdict(verdict, child.evaluate(value));
         if (verdict == verdictIf(!isAnd))
             break;
     }
     return verdict;
 }
 
-QueryVerdict QueryCondition::judgeFact(QueriedValue &value, FieldComparison &comparison) const
+QueryVerdict QueryCondition::evaluateFact(QueriedValue &value, FieldComparison &comparison) const
 {
     using enum QuerySubject::Kind;
     if (m_node->subject.isOfObject()) {
         const QueryCell fact = objectFact(value, m_node->subject.kind);
-        return fact.text ? comparison.ofText(asStdView(*fact.text), true)
+        return fact.text ? comparison.compareText(asStdView(*fact.text), true)
                          : fact.obstacle.value_or(QueryVerdict::No);
     }
     const QueriedKey &key = value.key();
     switch (m_node->subject.kind) {
     case Size:
-        return value.isKnown() ? judgeNumber(value.bytes().size(), comparison) : QueryVerdict::LacksFact;
+        return value.isKnown() ? evaluateNumber(value.bytes().size(), comparison) : QueryVerdict::LacksFact;
     case Version:
-        return judgeNumber(key.version, comparison);
+        return evaluateNumber(key.version, comparison);
     case Created:
-        return judgeNumber(key.created, comparison);
+        return evaluateNumber(key.created, comparison);
     case Modified:
-        return judgeNumber(key.modified, comparison);
+        return evaluateNumber(key.modified, comparison);
     case Lease:
-        return judgeLease(key.lease, comparison);
+        return evaluateLease(key.lease, comparison);
     case TimeToLive:
         return key.secondsLeft == QueriedKey::never ? QueryVerdict::No
-                                                    : judgeNumber(key.secondsLeft, comparison);
+                                                    : evaluateNumber(key.secondsLeft, comparison);
     case Format:
-        return judgeFormat(value, comparison, m_namesConfigFormat);
+        return evaluateFormat(value, comparison, m_namesConfigFormat);
     case Problem:
-        return judgeProblems(value, comparison);
+        return evaluateProblems(value, comparison);
     default:
-        return comparison.ofText(asStdView(key.key), true);
+        return comparison.compareText(asStdView(key.key), true);
     }
 }
 
-QueryVerdict QueryCondition::judgeLease(KeyLease lease, FieldComparison &comparison) const
+QueryVerdict QueryCondition::evaluateLease(KeyLease lease, FieldComparison &comparison) const
 {
     if (!lease.isKnown())
         return QueryVerdict::LacksFact;
@@ -221,14 +221,14 @@ QueryVerdict QueryCondition::judgeLease(KeyLease lease, FieldComparison &compari
     if (id == 0)
         return verdictIf(m_node->kind == QueryNode::Kind::Equal && m_node->number == "0");
     if (comparison.pattern() != nullptr)
-        return comparison.ofText(asStdView(QByteArray::number(quint64(id), 16)));
+        return comparison.compareText(asStdView(QByteArray::number(quint64(id), 16)));
     // Compare as numbers only: the literal 10 may mean the ID 0x10, and as text it would equal the ID 10.
     if (m_node->kind == QueryNode::Kind::Equal || m_node->kind == QueryNode::Kind::NotEqual) {
         const bool isEqual =
             m_node->number == std::to_string(id) || (id < 0 && m_node->number == std::to_string(quint64(id)));
         return verdictIf(isEqual == (m_node->kind == QueryNode::Kind::Equal));
     }
-    return judgeNumber(id, comparison);
+    return evaluateNumber(id, comparison);
 }
 
 } // namespace etcdscope

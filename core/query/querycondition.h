@@ -22,7 +22,7 @@ public:
     /// Borrows `node` and `budget`.
     QueryCondition(const QueryNode &node, bool matchCase, MatchBudget &budget);
 
-    [[nodiscard]] QueryVerdict judge(QueriedValue &value);
+    [[nodiscard]] QueryVerdict evaluate(QueriedValue &value);
     /// If this condition's verdict is `wanted`, appends the leaf conditions that cause that verdict.
     void collectReasons(QueriedValue &value, QueryVerdict wanted, std::vector<QueryCondition *> &reasons);
     void moveRemarksTo(QueryTally &tally);
@@ -34,12 +34,12 @@ public:
     [[nodiscard]] FieldComparison *comparison() { return m_comparison ? &*m_comparison : nullptr; }
 
 private:
-    [[nodiscard]] QueryVerdict judgeChildren(QueriedValue &value);
+    [[nodiscard]] QueryVerdict evaluateChildren(QueriedValue &value);
     [[nodiscard]] QueryVerdict compareValue(QueriedValue &value);
     /// `text` is QueriedValue::inUtf8() of `stored`.
     [[nodiscard]] QueryVerdict compareRecoded(QueriedValue &stored, QueriedValue &text);
-    [[nodiscard]] QueryVerdict judgeFact(QueriedValue &value, FieldComparison &comparison) const;
-    [[nodiscard]] QueryVerdict judgeLease(KeyLease lease, FieldComparison &comparison) const;
+    [[nodiscard]] QueryVerdict evaluateFact(QueriedValue &value, FieldComparison &comparison) const;
+    [[nodiscard]] QueryVerdict evaluateLease(KeyLease lease, FieldComparison &comparison) const;
 
     const QueryNode *m_node;
     MatchBudget *m_budget;

@@ -28,7 +28,7 @@ QueryFollower::QueryFollower(const QuerySources &sources)
     , m_maxNames(sources.store.features().transactions ? maxNamesInTransactions : maxNamesOneByOne)
 {
     sources.index.addListener(*this);
-    connect(&sources.feed, &LiveFeed::stateChanged, this, &QueryFollower::feedChanged);
+    connect(&sources.feed, &LiveFeed::stateChanged, this, &QueryFollower::handleFeedState);
     connect(&sources.feed, &LiveFeed::historyReplaced, this, &QueryFollower::outdated);
     connect(&sources.feed, &QObject::destroyed, this, [this] { // the index is destroyed right after it
         reset();
@@ -38,7 +38,7 @@ QueryFollower::QueryFollower(const QuerySources &sources)
     m_due.setSingleShot(true);
     m_due.setTimerType(Qt::PreciseTimer);
     connect(&m_due, &QTimer::timeout, this, &QueryFollower::due);
-    feedChanged();
+    handleFeedState();
 }
 
 QueryFollower::~QueryFollower()
@@ -69,12 +69,12 @@ void QueryFollower::changeState(Event cause)
 
 void QueryFollower::reset()
 {
-    follow({});
+    beginFullRound({});
     m_since.reset();
     changeState(Event::Reset);
 }
 
-void QueryFollower::follow(Position since)
+void QueryFollower::beginFullRound(Position since)
 {
     m_since = since;
     m_changed.clear();
@@ -86,7 +86,7 @@ void QueryFollower::follow(Position since)
     m_round = Round::Full;
 }
 
-void QueryFollower::addTimed(const std::vector<QByteArray> &keys)
+void QueryFollower::addExpiringKeys(const std::vector<QByteArray> &keys)
 {
     m_hasMoreTimed = m_hasMoreTimed || m_timed.size() + qsizetype(keys.size()) > m_maxNames;
     if (m_hasMoreTimed)
@@ -95,7 +95,7 @@ void QueryFollower::addTimed(const std::vector<QByteArray> &keys)
         m_timed.insert(key);
 }
 
-std::optional<std::vector<QByteArray>> QueryFollower::takeRound()
+std::optional<std::vector<QByteArray>> QueryFollower::beginDueRound()
 {
     beginRound();
     if (steadyNow() + timerSlack >= m_nextTick)
@@ -135,16 +135,16 @@ void QueryFollower::endRound()
         m_nextTick = now + (wasFull && !m_hasMoreTimed ? shortestLongPause : longPause);
     const bool isLate = !wasFull && took > longestLiveRound && !m_changed.isEmpty();
     changeState(isLate ? Event::RoundEndedLate : Event::RoundEnded);
-    schedule();
+    scheduleNextRound();
 }
 
 void QueryFollower::abandonRound()
 {
-    miss();
+    markChangesMissed();
     endRound();
 }
 
-void QueryFollower::schedule()
+void QueryFollower::scheduleNextRound()
 {
     const bool hasTimed = m_hasMoreTimed || !m_timed.isEmpty();
     if (m_round != Round::None || (!hasChanges() && !hasTimed))
@@ -155,12 +155,12 @@ void QueryFollower::schedule()
     m_due.start(int(std::max<qint64>(next - steadyNow(), 0)));
 }
 
-void QueryFollower::miss()
+void QueryFollower::markChangesMissed()
 {
     const bool wasBehind = isBehind();
     changeState(Event::ChangesMissed);
     m_changed.clear();
-    schedule();
+    scheduleNextRound();
     if (!wasBehind)
         emit fellBehind();
 }
@@ -171,17 +171,17 @@ void QueryFollower::keyChanged(const Change &change)
         return;
     m_changedBytes += change.key.size();
     if (m_changed.size() >= m_maxNames || m_changedBytes > maxChangedBytes)
-        return miss();
+        return markChangesMissed();
     const bool isFirst = m_changed.isEmpty();
     m_changed.insert(change.key.toByteArray());
     if (isFirst)
-        schedule();
+        scheduleNextRound();
 }
 
 void QueryFollower::directoryDeleted(qint64 revision)
 {
     if (m_since && revision > m_since->value && m_sources.feed.mode() == LoadMode::OnDemand)
-        miss();
+        markChangesMissed();
 }
 
 void QueryFollower::keysForgotten()
@@ -191,7 +191,7 @@ void QueryFollower::keysForgotten()
 
 /// When the feed lists the keys again, it reports a deletion only if the index had that key, and the watch
 /// resumes after the listing. So deletions may be missed unless the index was complete throughout.
-void QueryFollower::feedChanged()
+void QueryFollower::handleFeedState()
 {
     const LiveFeed &feed = m_sources.feed;
     const bool isListing =
@@ -203,7 +203,7 @@ void QueryFollower::feedChanged()
     } else if (before != FeedListing::None) {
         const bool sawAllDeletions = before == FeedListing::WholeIndex && feed.isComplete();
         if (m_since && feed.position() > *m_since && !sawAllDeletions)
-            miss();
+            markChangesMissed();
     }
     const bool isReloaded = isListing && before == FeedListing::None && !feed.isPolling() && isStalled();
     if (std::exchange(m_ranges, feed.ranges()) != feed.ranges() || isReloaded)

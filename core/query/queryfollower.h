@@ -30,11 +30,11 @@ public:
     /// Forgets all collected keys, and ignores changes until beginFullRound().
     void reset();
     /// Call it when a pass over all keys begins. That pass covers all changes up to `since`.
-    void follow(Position since);
+    void beginFullRound(Position since);
     /// These keys have a TTL that counts down, so they are matched again about every second.
-    void addTimed(const std::vector<QByteArray> &keys);
+    void addExpiringKeys(const std::vector<QByteArray> &keys);
     /// Call it after due(). Returns the keys to match again; std::nullopt = all keys.
-    [[nodiscard]] std::optional<std::vector<QByteArray>> takeRound();
+    [[nodiscard]] std::optional<std::vector<QByteArray>> beginDueRound();
     /// Begins a round without taking the changed keys, such as one that reads the matches for a new layout.
     void beginRound();
     void endRound();
@@ -42,7 +42,7 @@ public:
     void abandonRound();
 
     /// Above this number of keys, a pass over all keys is used instead of reading them by name.
-    [[nodiscard]] qsizetype maxNames() const { return m_maxNames; }
+    [[nodiscard]] qsizetype maxKeysByName() const { return m_maxNames; }
     [[nodiscard]] bool hasChanges() const { return hasMissedChanges() || !m_changed.isEmpty(); }
     [[nodiscard]] bool isBehind() const { return m_state != State::Live; }
 
@@ -69,9 +69,9 @@ private:
     void keyChanged(const Change &change) override;
     void directoryDeleted(qint64 revision) override;
     void keysForgotten() override;
-    void feedChanged();
-    void miss();
-    void schedule();
+    void handleFeedState();
+    void markChangesMissed();
+    void scheduleNextRound();
     /// The only place that changes m_state.
     void changeState(Event cause);
     [[nodiscard]] bool hasMissedChanges() const { return m_state == State::MissedChanges; }

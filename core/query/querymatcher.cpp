@@ -83,16 +83,16 @@ public:
             condition.emplace(query.root(), query.text().pattern.matchCase, budget);
     }
 
-    void begin(const QueriedKey &key)
+    void beginKey(const QueriedKey &key)
     {
         budget.restart();
         value.reset(key);
     }
 
-    QueryVerdict judge()
+    QueryVerdict evaluateQuery()
     {
         if (condition)
-            return condition->judge(value);
+            return condition->evaluate(value);
         if (!plain)
             return verdictIf(query.kind() == Query::Kind::Empty);
         const QueryVerdict name = searchesNames ? plain->inName(value.key()) : QueryVerdict::No;
@@ -100,36 +100,36 @@ public:
                                                             : eitherVerdict(name, plain->inValue(value));
     }
 
-    void count(QueryVerdict verdict)
+    void countVerdict(QueryVerdict verdict)
     {
         tally.count(verdict);
         if (verdict == QueryVerdict::LacksFact)
-            noteUnknown(value.key());
+            addUnknownFactRemarks(value.key());
         if (verdict == QueryVerdict::NotChecked)
-            tally.note(
+            tally.addRemark(
                 {QueryRemark::Kind::NotChecked, {QuerySubject::Kind::Problem}, printable(value.key().key)});
         if (verdict == QueryVerdict::Undecodable && value.inUtf8().isCharsetGuessed())
-            tally.note({QueryRemark::Kind::UnknownCharset});
+            tally.addRemark({QueryRemark::Kind::UnknownCharset});
         if (verdict == QueryVerdict::No && namesFields && value.isRead()) {
             QueriedValue &readable = value.inUtf8();
             tally.withoutFields += int(!readable.obstacleToFields() && !readable.fields()[0].hasItems());
         }
     }
 
-    void noteUnknown(const QueriedKey &key)
+    void addUnknownFactRemarks(const QueriedKey &key)
     {
         for (const QuerySubject &subject : query.subjects()) {
             if (lacksFact(key, subject.kind))
-                tally.note({QueryRemark::Kind::NotKnown, subject});
+                tally.addRemark({QueryRemark::Kind::NotKnown, subject});
         }
         const bool lacksValue = !key.value && key.decoded == nullptr;
         if (lacksValue && (query.needsValues() || (plain && searchesValues)))
-            tally.note({QueryRemark::Kind::NotKnown, {QuerySubject::Kind::Value}});
+            tally.addRemark({QueryRemark::Kind::NotKnown, {QuerySubject::Kind::Value}});
     }
 
     /// Records which of the query's fields occur in any value. Matching skips fields, because `and` and `or`
     /// short-circuit, so each field is looked up here until it is found once.
-    void noteFields()
+    void updatePresentFields()
     {
         const QList<QuerySubject> &subjects = query.subjects();
         const bool areAllFound = !tally.isPresent.isEmpty() && absent.empty();
@@ -152,16 +152,16 @@ public:
         hasNewField = hasNews;
     }
 
-    void sample(bool isMatch)
+    void sampleValue(bool isMatch)
     {
-        const bool isSeen = seen.chooses(value) || hasNewField;
-        const bool isFound = isMatch && found.chooses(value);
+        const bool isSeen = seen.shouldSample(value) || hasNewField;
+        const bool isFound = isMatch && found.shouldSample(value);
         if ((!isSeen && !isFound) || value.obstacle())
             return;
         QueriedValue &readable = value.inUtf8();
         std::optional<FieldTree> masked;
         const std::optional<Datum> secret =
-            readable.fields()[0].hasItems() ? readable.covered() : std::nullopt;
+            readable.fields()[0].hasItems() ? readable.secretWithMasks() : std::nullopt;
         if (secret)
             masked.emplace().read(*secret);
         if (isSeen)
@@ -202,25 +202,25 @@ void QueryMatcher::ignoreNames()
 
 QueryVerdict QueryMatcher::match(const QueriedKey &key)
 {
-    const QueryVerdict verdict = peek(key);
-    d->count(verdict);
+    const QueryVerdict verdict = matchUncounted(key);
+    d->countVerdict(verdict);
     if (d->value.isKnown()) {
         d->hasNewField = false;
-        d->noteFields();
-        d->sample(verdict == QueryVerdict::Yes);
+        d->updatePresentFields();
+        d->sampleValue(verdict == QueryVerdict::Yes);
     }
     return verdict;
 }
 
-QueryVerdict QueryMatcher::peek(const QueriedKey &key)
+QueryVerdict QueryMatcher::matchUncounted(const QueriedKey &key)
 {
-    d->begin(key);
-    return d->judge();
+    d->beginKey(key);
+    return d->evaluateQuery();
 }
 
-void QueryMatcher::noteUnknown(const QueriedKey &key)
+void QueryMatcher::addUnknownFactRemarks(const QueriedKey &key)
 {
-    d->noteUnknown(key);
+    d->addUnknownFactRemarks(key);
 }
 
 QueryTally QueryMatcher::takeTally()
@@ -233,13 +233,13 @@ QueryTally QueryMatcher::takeTally()
 
 std::vector<QueryCell> QueryMatcher::cells(const QueriedKey &key, const QList<QuerySubject> &columns)
 {
-    d->begin(key);
+    d->beginKey(key);
     return cellsOfKey(d->value, columns);
 }
 
 std::vector<MatchingLine> QueryMatcher::lines(const QueriedKey &key, qsizetype most)
 {
-    d->begin(key);
+    d->beginKey(key);
     if (!d->value.isKnown())
         return {};
     std::vector<QueryCondition *> reasons;
@@ -253,7 +253,7 @@ std::vector<MatchingLine> QueryMatcher::lines(const QueriedKey &key, qsizetype m
 
 MatchingLine QueryMatcher::excerpt(const QueriedKey &key)
 {
-    d->begin(key);
+    d->beginKey(key);
     if (!d->plain || !d->searchesValues || d->plain->inValue(d->value) != QueryVerdict::Yes)
         return {};
     d->budget.restart();

@@ -95,10 +95,10 @@ public:
     /// Also counts the key for takeTally(). If the key has a value, call it on a worker.
     [[nodiscard]] QueryVerdict match(const QueriedKey &key);
     /// Like match(), but leaves the tally alone. Use it to check a key's metadata before reading its value.
-    [[nodiscard]] QueryVerdict peek(const QueriedKey &key);
+    [[nodiscard]] QueryVerdict matchUncounted(const QueriedKey &key);
     /// Adds a remark to the tally for each fact that the query needs and `key` lacks. Call it if you count a
     /// LacksFact from matchUncounted() yourself.
-    void noteUnknown(const QueriedKey &key);
+    void addUnknownFactRemarks(const QueriedKey &key);
     /// Returns the tally since the last call, and resets it. Later tallies sample fewer values.
     [[nodiscard]] QueryTally takeTally();
 

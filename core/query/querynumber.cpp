@@ -127,13 +127,13 @@ public:
     /// Reads a plain number, or a size such as "1.5 MiB".
     std::optional<TypedNumber> read()
     {
-        const bool isNegative = takeSign();
-        std::optional<Amount> number = amount();
+        const bool isNegative = consumeSign();
+        std::optional<Amount> number = readAmount();
         if (!number)
             return std::nullopt;
         if (m_at == m_text.size())
             return TypedNumber{number->text(isNegative), TypedNumber::Unit::None, m_english};
-        const NamedUnit *const named = unitNamed(takeUnit());
+        const NamedUnit *const named = unitNamed(consumeUnit());
         if (!named || m_at < m_text.size())
             return std::nullopt;
         number->multiply(named->factor);
@@ -143,14 +143,14 @@ public:
     std::optional<TypedNumber> readTime(bool expectsTime)
     {
         static const QStringList symbols = QStringLiteral("ms s min h d").split(u' ');
-        const bool isNegative = takeSign();
+        const bool isNegative = consumeSign();
         std::optional<Amount> sum;
         auto lastUnit = std::chrono::nanoseconds::max();
         for (const DurationPart &part : splitDuration(QStringView(m_text).sliced(m_at))) {
-            std::optional<Amount> seconds = amount();
+            std::optional<Amount> seconds = readAmount();
             const bool isKnown =
                 expectsTime ? !part.unit.isEmpty() : symbols.contains(part.unit, Qt::CaseInsensitive);
-            if (!seconds || !isKnown || takeUnit() != part.unit || part.unitLength >= lastUnit)
+            if (!seconds || !isKnown || consumeUnit() != part.unit || part.unitLength >= lastUnit)
                 return std::nullopt;
             seconds->multiply(quint64(part.unitLength.count()));
             seconds->exponent -= 9;
@@ -166,9 +166,9 @@ public:
 
 private:
     /// Consumes an optional sign, and returns true if it is a minus.
-    bool takeSign() { return !take(u'+') && take(u'-'); }
+    bool consumeSign() { return !consumeChar(u'+') && consumeChar(u'-'); }
 
-    bool take(char16_t c)
+    bool consumeChar(char16_t c)
     {
         if (!isAt(m_text, m_at, c))
             return false;
@@ -184,7 +184,7 @@ private:
         return end - at;
     }
 
-    std::string takeDigits()
+    std::string consumeDigits()
     {
         const QString digits = m_text.sliced(m_at, digitsAt(m_at));
         m_at += digits.size();
@@ -192,15 +192,15 @@ private:
         return digits.toStdString();
     }
 
-    std::optional<Amount> amount()
+    std::optional<Amount> readAmount()
     {
-        Amount result{takeDigits()};
+        Amount result{consumeDigits()};
         if (!result.digits.empty() && result.digits.size() <= 3 && result.digits.front() != '0') {
             qsizetype size = 3;
             while (isAt(m_text, m_at, m_group) &&
                    (digitsAt(m_at + 1) == 3 || (m_hasPairs && digitsAt(m_at + 1) == 2))) {
                 size = digitsAt(++m_at);
-                result.digits += takeDigits();
+                result.digits += consumeDigits();
             }
             if (size != 3)
                 return std::nullopt;
@@ -208,15 +208,15 @@ private:
         if (isAt(m_text, m_at, m_point)) {
             ++m_at;
             m_english += u'.';
-            const std::string fraction = takeDigits();
+            const std::string fraction = consumeDigits();
             result.digits += fraction;
             result.exponent = -qint64(fraction.size());
         }
         if (result.digits.empty())
             return std::nullopt;
-        if (take(u'e') || take(u'E')) {
-            const bool isNegative = takeSign();
-            const std::string power = takeDigits();
+        if (consumeChar(u'e') || consumeChar(u'E')) {
+            const bool isNegative = consumeSign();
+            const std::string power = consumeDigits();
             if (power.empty() || power.size() > 9)
                 return std::nullopt;
             result.exponent += isNegative ? -std::stoll(power) : std::stoll(power);
@@ -224,7 +224,7 @@ private:
         return result;
     }
 
-    QStringView takeUnit()
+    QStringView consumeUnit()
     {
         const qsizetype before = m_at;
         const qsizetype begin = skipBlanks(m_text, m_at);

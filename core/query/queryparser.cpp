@@ -58,7 +58,7 @@ public:
 
     ParsedCondition parse()
     {
-        m_result.root = joined(Keyword::Or);
+        m_result.root = parseJoined(Keyword::Or);
         if (!m_result.mistake && next() < m_text.size()) {
             failAtWord(m_text[next()] == u')' ? Mistake::StrayBracket : Mistake::ExpectedJoin);
             m_result.root.reset();
@@ -79,7 +79,7 @@ private:
         return m_text.sliced(span.begin, span.end - span.begin).toString();
     }
 
-    void take(Token kind, qsizetype end)
+    void consumeToken(Token kind, qsizetype end)
     {
         m_result.tokens.push_back({kind, {next(), end}});
         m_at = end;
@@ -100,12 +100,12 @@ private:
         return fail({kind, {next(), end}, detail}, isEnd(m_at));
     }
 
-    Node joined(Keyword join)
+    Node parseJoined(Keyword join)
     {
         QueryNode node{.kind = join == Keyword::Or ? QueryNode::Kind::Or : QueryNode::Kind::And,
                        .span = {next(), next()}};
         for (;;) {
-            Node child = join == Keyword::Or ? joined(Keyword::And) : one();
+            Node child = join == Keyword::Or ? parseJoined(Keyword::And) : parseOperand();
             if (!child && (!m_isUnfinished || m_depth > 0 || node.children.empty()))
                 return std::nullopt;
             if (!child)
@@ -115,27 +115,27 @@ private:
             const ScannedKeyword word = joinAt(m_text, next());
             if (m_result.mistake || word.keyword != join)
                 break;
-            take(Token::Keyword, word.end);
+            consumeToken(Token::Keyword, word.end);
         }
         return std::move(node.children.size() == 1 ? node.children.front() : node);
     }
 
-    Node one()
+    Node parseOperand()
     {
         const qsizetype begin = next();
-        noteSubject();
+        markSubjectStart();
         const bool isBracket = isAt(m_text, begin, u'(');
         if (!isBracket && !isNegationAt(m_text, begin))
-            return test();
+            return parseSimpleCondition();
         const qsizetype end = isBracket ? begin + 1 : keywordAt(m_text, begin).end;
-        take(isBracket ? Token::Bracket : Token::Keyword, end);
+        consumeToken(isBracket ? Token::Bracket : Token::Keyword, end);
         if (m_depth == Query::mostDepth) {
             fail({Mistake::TooDeep, {begin, end}});
             return std::nullopt;
         }
         ++m_depth;
         const bool wasNegated = std::exchange(m_isNegated, m_isNegated || !isBracket);
-        Node node = isBracket ? inBrackets(begin) : one();
+        Node node = isBracket ? parseInBrackets(begin) : parseOperand();
         m_isNegated = wasNegated;
         --m_depth;
         if (!node || isBracket)
@@ -145,15 +145,15 @@ private:
         return negation;
     }
 
-    Node inBrackets(qsizetype begin)
+    Node parseInBrackets(qsizetype begin)
     {
         ++m_brackets;
-        Node node = joined(Keyword::Or);
+        Node node = parseJoined(Keyword::Or);
         --m_brackets;
         if (!node)
             return node;
         if (isAt(m_text, next(), u')')) {
-            take(Token::Bracket, next() + 1);
+            consumeToken(Token::Bracket, next() + 1);
             return node;
         }
         if (isEnd(m_at))
@@ -164,23 +164,23 @@ private:
     }
 
     /// Parses `has subject`, a comparison, or a quoted string that is searched as text.
-    Node test()
+    Node parseSimpleCondition()
     {
         QueryNode node{.span = {next(), next()}};
         const ScannedSubject found = subjectAt(m_text, next());
         const ScannedKeyword word = keywordAt(m_text, next());
         const bool isCompared = isComparedAt(m_text, found.end);
         if (!isCompared && word.keyword == Keyword::Has) {
-            take(Token::Keyword, word.end);
-            noteSubject();
-            if (!subject(node, subjectAt(m_text, next())))
+            consumeToken(Token::Keyword, word.end);
+            markSubjectStart();
+            if (!parseSubject(node, subjectAt(m_text, next())))
                 return std::nullopt;
         } else if (!isCompared && found.state == ScannedSubject::State::Whole && isQuoteAt(m_text, next()) &&
                    found.subject.path.size() == 1) {
             node.kind = QueryNode::Kind::Text;
             node.literal = stringAt(m_text, next()).text;
-            take(Token::Literal, found.end);
-        } else if (!subject(node, found) || !comparison(node)) {
+            consumeToken(Token::Literal, found.end);
+        } else if (!parseSubject(node, found) || !parseComparison(node)) {
             return std::nullopt;
         }
         node.span.end = m_at;
@@ -188,13 +188,13 @@ private:
     }
 
     /// Records where completion starts. It skips a keyword that ends the text: `not` may become `notes`.
-    void noteSubject()
+    void markSubjectStart()
     {
         if (next() < m_text.size() || m_text.isEmpty() || m_text.back().isSpace() || m_text.back() == u'(')
             m_result.lastSubject = next();
     }
 
-    bool subject(QueryNode &node, const ScannedSubject &found)
+    bool parseSubject(QueryNode &node, const ScannedSubject &found)
     {
         const QuerySpan span{next(), found.end};
         switch (found.state) {
@@ -205,22 +205,22 @@ private:
                 return fail({Mistake::UnclosedQuote, {found.lastName, found.end}}, true);
             return fail({Mistake::ExpectedCondition, span}, isEnd(found.end));
         case ScannedSubject::State::UnknownFact:
-            take(Token::Fact, found.end);
+            consumeToken(Token::Fact, found.end);
             return fail({Mistake::UnknownFact, span, factNear(textOf(span).toLower())}, isEnd(found.end));
         case ScannedSubject::State::Whole:
             break;
         }
         node.subject = found.subject;
-        take(found.subject.kind == Subject::Field ? Token::Field : Token::Fact, found.end);
+        consumeToken(found.subject.kind == Subject::Field ? Token::Field : Token::Fact, found.end);
         if (!m_result.subjects.contains(found.subject))
             m_result.subjects += found.subject;
         return true;
     }
 
-    bool comparison(QueryNode &node)
+    bool parseComparison(QueryNode &node)
     {
         if (const std::optional<ScannedList> opening = listAt(m_text, next()))
-            return list(node, *opening);
+            return parseList(node, *opening);
         for (const auto &[foreign, ours] : foreignOperators) {
             if (m_text.sliced(next()).startsWith(foreign))
                 return fail({Mistake::UnknownOperator, {next(), next() + foreign.size()}, ours.toString()});
@@ -230,22 +230,22 @@ private:
             return failAtWord(Mistake::ExpectedOperator);
         node.kind = relation->kind;
         const QString symbol = textOf({next(), relation->end});
-        take(Token::Operator, relation->end);
-        return literal(node, symbol, false);
+        consumeToken(Token::Operator, relation->end);
+        return parseLiteral(node, symbol, false);
     }
 
     /// Parses `a in (x, y)` as `a = x or a = y`. The brackets become Operator tokens, because a Bracket token
     /// would rule out that the query is plain text, such as `logged in (admin)`.
-    bool list(QueryNode &node, ScannedList opening)
+    bool parseList(QueryNode &node, ScannedList opening)
     {
         using enum QueryNode::Kind;
         std::vector<QueryNode> values;
         for (qsizetype end = opening.end; values.empty() || isAt(m_text, next(), u','); end = next() + 1) {
             const QString symbol = textOf({next(), end});
-            take(Token::Operator, end);
+            consumeToken(Token::Operator, end);
             QueryNode &value = values.emplace_back(
                 QueryNode{.kind = Equal, .subject = node.subject, .span = {next(), next()}});
-            if (!literal(value, symbol, true))
+            if (!parseLiteral(value, symbol, true))
                 return false;
             value.span.end = m_at;
         }
@@ -253,7 +253,7 @@ private:
             return fail({Mistake::UnclosedBracket, {opening.end - 1, opening.end}}, true);
         if (!isAt(m_text, next(), u')'))
             return failAtWord(Mistake::ExpectedComma);
-        take(Token::Operator, next() + 1);
+        consumeToken(Token::Operator, next() + 1);
         const QuerySpan span{node.span.begin, m_at};
         const QueryNode isPresent{.kind = Has, .subject = node.subject, .span = span};
         node = values.size() == 1 ? values.front() : nodeAround(Or, values, span);
@@ -263,11 +263,11 @@ private:
         return true;
     }
 
-    bool literal(QueryNode &node, const QString &symbol, bool isListed)
+    bool parseLiteral(QueryNode &node, const QString &symbol, bool isListed)
     {
         const qsizetype begin = next();
         const bool isQuoted = isQuoteAt(m_text, begin);
-        const BareLiteral bare = isQuoted ? BareLiteral() : bareLiteral(node, isListed);
+        const BareLiteral bare = isQuoted ? BareLiteral() : scanBareLiteral(node, isListed);
         const ScannedString string = isQuoted ? stringAt(m_text, begin) : stringOf(bare.span);
         node.literal = string.text;
         if (!isListed && isEnd(string.end) && !(isQuoted && string.isClosed)) {
@@ -276,18 +276,18 @@ private:
         }
         if (string.end == begin)
             return failAtWord(Mistake::ExpectedValue, symbol);
-        take(Token::Literal, string.end);
+        consumeToken(Token::Literal, string.end);
         if (!string.isClosed)
             return fail({Mistake::UnclosedQuote, {begin, string.end}}, true);
         if (bare.condition)
             return fail({Mistake::ConditionInValue, *bare.condition});
-        if (!bare.joins.empty() && !joinedValue(node, bare))
+        if (!bare.joins.empty() && !checkJoinedValue(node, bare))
             return false;
 
         if (node.kind == QueryNode::Kind::Contains || node.kind == QueryNode::Kind::Lacks)
             return true;
         if (node.kind != QueryNode::Kind::Matches)
-            return number(node, {begin, string.end}, isQuoted, isListed);
+            return parseNumber(node, {begin, string.end}, isQuoted, isListed);
         std::optional<QueryMistake> mistake = expressionMistake(node.literal);
         if (!mistake)
             return true;
@@ -296,7 +296,7 @@ private:
         return fail(*mistake);
     }
 
-    BareLiteral bareLiteral(const QueryNode &node, bool isListed)
+    BareLiteral scanBareLiteral(const QueryNode &node, bool isListed)
     {
         const Subject kind = node.subject.kind;
         const bool mayHaveJoins = kind == Subject::Field || kind == Subject::Key || kind == Subject::Value;
@@ -321,7 +321,7 @@ private:
 
     /// Accepts `and` or `or` inside an unquoted value only where a misreading finds too few keys. Elsewhere
     /// it is an error, because the user might delete the extra matches.
-    bool joinedValue(const QueryNode &node, const BareLiteral &bare)
+    bool checkJoinedValue(const QueryNode &node, const BareLiteral &bare)
     {
         using enum QueryNode::Kind;
         const QString before = textOf({0, node.span.begin});
@@ -340,7 +340,7 @@ private:
         return true;
     }
 
-    bool number(QueryNode &node, QuerySpan whole, bool isQuoted, bool isListed)
+    bool parseNumber(QueryNode &node, QuerySpan whole, bool isQuoted, bool isListed)
     {
         const Subject kind = node.subject.kind;
         if (kind == Subject::Lease) {

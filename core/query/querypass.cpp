@@ -34,7 +34,7 @@ QueryPass::QueryPass(const QuerySources &sources, QueryPlan plan, bool isByName)
     connect(&m_scan, &RangeScan::received, this, [this](EntryBatch &batch) {
         const auto entries = std::make_shared<EntryBatch>();
         entries->swap(batch);
-        enqueue(entries, m_scansValues);
+        enqueueBatch(entries, m_scansValues);
         m_step.start();
     });
     connect(&m_scan, &RangeScan::finished, this, [this](const std::optional<Error> &error) {
@@ -46,7 +46,7 @@ QueryPass::QueryPass(const QuerySources &sources, QueryPlan plan, bool isByName)
         m_step.start();
     });
     m_step.setSingleShot(true);
-    connect(&m_step, &QTimer::timeout, this, &QueryPass::step);
+    connect(&m_step, &QTimer::timeout, this, &QueryPass::advanceStage);
     resume();
 }
 
@@ -104,21 +104,21 @@ void QueryPass::fail(const Error &error)
     m_step.start();
 }
 
-void QueryPass::step()
+void QueryPass::advanceStage()
 {
     if (const std::optional<Error> error = m_error) {
         stop();
         emit finished(error);
         return;
     }
-    submit();
+    startWaitingTasks();
     const bool isJudged = m_waiting.empty() && m_running.empty();
     switch (m_stage) {
     case Stage::Position:
         findPosition();
         break;
     case Stage::Index:
-        if (isFull())
+        if (isQueueFull())
             break;
         if (!(m_isByName ? walkNames() : walkRanges()))
             m_stage = Stage::Store;
@@ -129,7 +129,7 @@ void QueryPass::step()
             m_isByName ? readNames() : startScan();
         break;
     case Stage::Scanning:
-        m_scan.setPaused(isFull());
+        m_scan.setPaused(isQueueFull());
         break;
     case Stage::Read:
         if (isJudged)
@@ -144,13 +144,13 @@ bool QueryPass::usesIndex() const
 {
     const bool canNarrowRead = m_plan->hasIndexedFact() && m_sources.store.features().pages &&
                                m_sources.feed.state() == LiveFeed::State::Live;
-    return m_sources.hasWholeIndex() && (m_plan->needs().fitIndex() || canNarrowRead);
+    return m_sources.hasWholeIndex() && (m_plan->needs().areMetByIndex() || canNarrowRead);
 }
 
 void QueryPass::findPosition()
 {
     if (usesIndex() || m_sources.feed.state() == LiveFeed::State::Live || m_ranges.isEmpty())
-        return begin(m_sources.feed.position());
+        return beginMatching(m_sources.feed.position());
     if (m_asking.isActive())
         return;
     m_asking = m_sources.store.get(m_sources.feed.readableKey(), {.isAutomatic = true});
@@ -158,11 +158,11 @@ void QueryPass::findPosition()
         if (!result && result.error().mayPass())
             return fail(result.error());
         // If the index has become complete meanwhile, the pass uses it, and it may be older than `result`.
-        begin(result && !usesIndex() ? result->position : m_sources.feed.position());
+        beginMatching(result && !usesIndex() ? result->position : m_sources.feed.position());
     });
 }
 
-void QueryPass::begin(Position position)
+void QueryPass::beginMatching(Position position)
 {
     m_stage = usesIndex() ? Stage::Index : Stage::Store;
     if (m_stage == Stage::Store)
@@ -192,7 +192,7 @@ bool QueryPass::walkRanges()
     });
     if (m_nextKey.isEmpty())
         ++m_walked;
-    enqueue(entries, false);
+    enqueueBatch(entries, false);
     return true;
 }
 
@@ -208,7 +208,7 @@ bool QueryPass::walkNames()
         else
             m_namesToRead.push_back(key);
     }
-    enqueue(entries, false);
+    enqueueBatch(entries, false);
     return m_walked < m_names.size();
 }
 
@@ -232,13 +232,13 @@ void QueryPass::readNames()
             if (!batch)
                 return fail(batch.error());
             m_namesRead += size_t((*batch)->size());
-            enqueue(*batch, true);
+            enqueueBatch(*batch, true);
             m_step.start();
         });
     }
 }
 
-bool QueryPass::isFull() const
+bool QueryPass::isQueueFull() const
 {
     qsizetype bytes = 0;
     for (const Task &task : m_waiting)
@@ -246,16 +246,16 @@ bool QueryPass::isFull() const
     return bytes >= maxWaitingBytes;
 }
 
-void QueryPass::enqueue(std::shared_ptr<const EntryBatch> entries, bool hasValues)
+void QueryPass::enqueueBatch(std::shared_ptr<const EntryBatch> entries, bool hasValues)
 {
     if (entries->isEmpty())
         return;
     m_waiting.push_back({.batch = {.entries = std::move(entries), .hasValues = hasValues},
                          .how = {.mayReadMore = m_stage == Stage::Index, .isByName = m_isByName}});
-    submit();
+    startWaitingTasks();
 }
 
-void QueryPass::submit()
+void QueryPass::startWaitingTasks()
 {
     const auto atOnce = size_t(QThreadPool::globalInstance()->maxThreadCount()) + 1;
     const auto isRunning = [this] { return m_pool && !m_isPaused && !m_error; };
@@ -264,17 +264,17 @@ void QueryPass::submit()
         m_waiting.pop_front();
         running->call = m_pool->run<Judged>(
             running->task.batch, [plan = m_plan, how = running->task.how](const MatcherPool::Turn &turn) {
-                return judgeSome(turn, *plan, how);
+                return matchBatchSlice(turn, *plan, how);
             });
         running->call.then(this, [this, running](const Result<Judged> &result) {
             Task task = std::move(running->task);
             m_running.erase(running);
-            take(std::move(task), result);
+            finishTask(std::move(task), result);
         });
     }
 }
 
-void QueryPass::take(Task task, const Result<Judged> &result)
+void QueryPass::finishTask(Task task, const Result<Judged> &result)
 {
     if (result)
         task.how.first = result->next;
@@ -286,7 +286,7 @@ void QueryPass::take(Task task, const Result<Judged> &result)
         std::ranges::transform(result->toRead, std::back_inserter(m_namesToRead), &KeyRange::begin);
     else
         std::ranges::copy(result->toRead, std::back_inserter(m_rangesToRead));
-    submit();
+    startWaitingTasks();
     m_step.start();
     emit judged(*result);
 }

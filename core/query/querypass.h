@@ -64,19 +64,19 @@ private:
 
     QueryPass(const QuerySources &sources, QueryPlan plan, bool isByName);
 
-    void step();
+    void advanceStage();
     void findPosition();
-    void begin(Position position);
+    void beginMatching(Position position);
     [[nodiscard]] bool walkRanges();
     [[nodiscard]] bool walkNames();
     void startScan();
     void readNames();
-    void enqueue(std::shared_ptr<const EntryBatch> entries, bool hasValues);
-    void submit();
-    void take(Task task, const Result<Judged> &result);
+    void enqueueBatch(std::shared_ptr<const EntryBatch> entries, bool hasValues);
+    void startWaitingTasks();
+    void finishTask(Task task, const Result<Judged> &result);
     void fail(const Error &error);
     [[nodiscard]] bool usesIndex() const;
-    [[nodiscard]] bool isFull() const;
+    [[nodiscard]] bool isQueueFull() const;
 
     const QuerySources m_sources;
     const std::shared_ptr<const QueryPlan> m_plan;

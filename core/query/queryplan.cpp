@@ -55,7 +55,7 @@ bool QueryPlan::hasIndexedFact() const
            query.uses(QuerySubject::Kind::Modified);
 }
 
-bool QueryPlan::serves(const QueryLayout &layout) const
+bool QueryPlan::supportsLayout(const QueryLayout &layout) const
 {
     return layout.groupedBy == groupedBy &&
            (isKeptOfEveryMatch(layout.sortedBy) || layout.sortedBy == orderedBy);

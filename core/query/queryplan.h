@@ -23,7 +23,7 @@ struct KeyNeeds
     [[nodiscard]] static KeyNeeds of(const QList<QuerySubject> &subjects);
     [[nodiscard]] KeyNeeds with(const KeyNeeds &other) const;
     /// Whether the index has the needed data. It may still lack the lease of some keys, see KeyLease.
-    [[nodiscard]] bool fitIndex() const { return !value && !created; }
+    [[nodiscard]] bool areMetByIndex() const { return !value && !created; }
     /// Whether `item`, which was read without its value, has all the needed data.
     [[nodiscard]] bool areMetBy(const EntryBatch::Item &item) const
     {
@@ -52,7 +52,7 @@ struct QueryPlan
     /// Whether the query uses metadata that the index has, so that the index can rule keys out.
     [[nodiscard]] bool hasIndexedFact() const;
     /// Whether the matches of this plan can be put into `layout` without reading them again.
-    [[nodiscard]] bool serves(const QueryLayout &layout) const;
+    [[nodiscard]] bool supportsLayout(const QueryLayout &layout) const;
 };
 
 /// Where a search gets its keys from. All are borrowed.

@@ -37,27 +37,27 @@ public:
     enum class Purpose { First, Changes, Layout };
 
     Private(QuerySearch &search, KeyStore &store, KeyIndex &index, LiveFeed &feed, Leases *leases);
-    ~Private() { HitList::dispose(std::move(table)); }
+    ~Private() { HitList::releaseOnWorker(std::move(table)); }
     Q_DISABLE_COPY_MOVE(Private)
 
-    void forget();
-    void begin();
-    void beginSoon();
-    void judge(Purpose why, std::optional<std::vector<QByteArray>> keys);
-    void take(const Judged &part);
+    void cancelWork();
+    void restartSearch();
+    void scheduleRestart();
+    void startPass(Purpose why, std::optional<std::vector<QByteArray>> keys);
+    void addPassResults(const Judged &part);
     void endPass();
-    void fail(const Error &failure);
+    void handlePassError(const Error &failure);
     void publishSoon(qint64 interval = searchReportInterval);
     void publishProgress();
     void publishIfPaced();
     void publish();
-    void showCells();
-    [[nodiscard]] bool isSettled() const { return !pass && !hits.isBusy(); }
+    void loadShownCells();
+    [[nodiscard]] bool isWorkDone() const { return !pass && !hits.isBusy(); }
     /// Whether to publish without delay, because the first rows or the final result are ready.
-    [[nodiscard]] bool isAwaited() const
+    [[nodiscard]] bool mustPublishNow() const
     {
         return (table->byName.empty() && !hits.table()->byName.empty()) ||
-               (state == State::Reading && isSettled());
+               (state == State::Reading && isWorkDone());
     }
 
     QuerySearch &q;
@@ -105,14 +105,16 @@ QuerySearch::Private::Private(QuerySearch &search, KeyStore &store, KeyIndex &in
     connect(&publishing, &QTimer::timeout, &q, [this] { publishIfPaced(); });
     connect(&pacer, &BatchPacer::wake, &q, [this] { publishSoon(); });
     connect(&retrying, &QTimer::timeout, &q, [this] { pass->resume(); });
-    connect(&restarting, &QTimer::timeout, &q, [this] { begin(); });
-    connect(&follower, &QueryFollower::due, &q, [this] { judge(Purpose::Changes, follower.takeRound()); });
-    connect(&follower, &QueryFollower::outdated, &q, [this] { beginSoon(); });
+    connect(&restarting, &QTimer::timeout, &q, [this] { restartSearch(); });
+    connect(&follower, &QueryFollower::due, &q,
+            [this] { startPass(Purpose::Changes, follower.beginDueRound()); });
+    connect(&follower, &QueryFollower::outdated, &q, [this] { scheduleRestart(); });
     connect(&feed, &LiveFeed::stateChanged, &q, [this] {
         // A new listing means a reload or another user, so a search that failed or was denied starts again.
         const LiveFeed::State now = sources.feed.state();
         const bool isListing = now == LiveFeed::State::Loading || now == LiveFeed::State::Comparing;
-        isListing && !sources.feed.isPolling() && (error || !refused.isEmpty()) ? beginSoon() : publishSoon();
+        isListing && !sources.feed.isPolling() && (error || !refused.isEmpty()) ? scheduleRestart()
+                                                                                : publishSoon();
     });
     connect(&hits, &HitList::sorted, &q, [this] {
         if (pass)
@@ -125,7 +127,7 @@ QuerySearch::Private::Private(QuerySearch &search, KeyStore &store, KeyIndex &in
     connect(&feed, &LiveFeed::positionChanged, &q, report);
     connect(&feed, &LiveFeed::lagChanged, &q, report);
     connect(&feed, &QObject::destroyed, &q, [this] { // the index and the store are destroyed too
-        forget();
+        cancelWork();
         state = State::Idle;
         cells.reset({}, {});
     });
@@ -133,7 +135,7 @@ QuerySearch::Private::Private(QuerySearch &search, KeyStore &store, KeyIndex &in
 }
 
 /// Cancels all work. The old rows stay visible until publish().
-void QuerySearch::Private::forget()
+void QuerySearch::Private::cancelWork()
 {
     pass.reset();
     publishing.stop();
@@ -148,9 +150,9 @@ void QuerySearch::Private::forget()
         state = State::Reading;
 }
 
-void QuerySearch::Private::begin()
+void QuerySearch::Private::restartSearch()
 {
-    forget();
+    cancelWork();
     plan = QueryPlan::of(plan.query, plan.rules, layout, plan.names);
     cells.reset(plan, layout.columns);
     sinceBegan.start();
@@ -159,21 +161,21 @@ void QuerySearch::Private::begin()
     passPosition = {};
     tallyPosition = {};
     if (state != State::Idle)
-        judge(Purpose::First, std::nullopt);
+        startPass(Purpose::First, std::nullopt);
     publish();
 }
 
-void QuerySearch::Private::beginSoon()
+void QuerySearch::Private::scheduleRestart()
 {
     if (state == State::Idle)
         return;
-    forget();
+    cancelWork();
     refused = {};
     restarting.start();
 }
 
 /// `keys` is std::nullopt for a pass over all keys.
-void QuerySearch::Private::judge(Purpose why, std::optional<std::vector<QByteArray>> keys)
+void QuerySearch::Private::startPass(Purpose why, std::optional<std::vector<QByteArray>> keys)
 {
     purpose = why;
     if (keys) {
@@ -190,17 +192,17 @@ void QuerySearch::Private::judge(Purpose why, std::optional<std::vector<QByteArr
             sources, plan, prefix.isEmpty() ? ranges : ranges.within(KeyRange::prefix(prefix)));
     }
     connect(pass.get(), &QueryPass::began, &q, [this](Position since) {
-        follower.follow(since);
+        follower.beginFullRound(since);
         passPosition = since;
         if (purpose == Purpose::First)
             position = tallyPosition = since;
     });
-    connect(pass.get(), &QueryPass::judged, &q, [this](const Judged &part) { take(part); });
+    connect(pass.get(), &QueryPass::judged, &q, [this](const Judged &part) { addPassResults(part); });
     connect(pass.get(), &QueryPass::finished, &q,
-            [this](const std::optional<Error> &failure) { failure ? fail(*failure) : endPass(); });
+            [this](const std::optional<Error> &failure) { failure ? handlePassError(*failure) : endPass(); });
 }
 
-void QuerySearch::Private::take(const Judged &part)
+void QuerySearch::Private::addPassResults(const Judged &part)
 {
     if (purpose == Purpose::First)
         tally.merge(part.tally);
@@ -212,7 +214,7 @@ void QuerySearch::Private::take(const Judged &part)
         layoutProgress.first += part.tally.searched;
     tally.matches = qint64(table->byName.size());
     if (deadlines.countsDown())
-        follower.addTimed(part.timed);
+        follower.addExpiringKeys(part.timed);
     hits.add(part.findings);
     pass->setPaused(hits.isFull());
     if (state == State::Reading)
@@ -227,7 +229,7 @@ void QuerySearch::Private::endPass()
         tallyPosition = passPosition;
         hits.endPass();
     } else if (purpose != Purpose::Changes) {
-        hits.hurry();
+        hits.sortWithoutPause();
     }
     pass.reset();
     hasFailed = false;
@@ -235,14 +237,14 @@ void QuerySearch::Private::endPass()
     publishSoon();
 }
 
-void QuerySearch::Private::fail(const Error &failure)
+void QuerySearch::Private::handlePassError(const Error &failure)
 {
     const KeyRanges ranges = sources.feed.ranges().minus(refused);
     const bool isDenied = failure.kind == ErrorKind::PermissionDenied;
     const std::optional<QByteArray> key = pass->failedAt();
     if (const KeyRange *const range = isDenied && key && ranges.size() > 1 ? ranges.find(*key) : nullptr) {
         refused = refused.with(*range);
-        return begin();
+        return restartSearch();
     }
     // A pass by name does not say which range was denied, so fall back to a pass over all keys.
     if (isDenied && pass->isByName() && state == State::Complete) {
@@ -262,7 +264,7 @@ void QuerySearch::Private::publishSoon(qint64 interval)
 {
     if (state == State::Idle || restarting.isActive())
         return;
-    const int wait = isAwaited() ? 0 : int(std::max<qint64>(interval - sincePublished.elapsed(), 0));
+    const int wait = mustPublishNow() ? 0 : int(std::max<qint64>(interval - sincePublished.elapsed(), 0));
     if (!publishing.isActive() || publishing.remainingTime() > wait)
         publishing.start(wait);
 }
@@ -276,7 +278,7 @@ void QuerySearch::Private::publishProgress()
 
 void QuerySearch::Private::publishIfPaced()
 {
-    if (!isAwaited() && !pacer.ready())
+    if (!mustPublishNow() && !pacer.ready())
         return;
     pacer.batchStarted();
     // Called before publish(), whose slots may destroy the search. The pacer still measures publish(),
@@ -289,14 +291,14 @@ void QuerySearch::Private::publish()
 {
     publishing.stop();
     sincePublished.start();
-    holdsRows = holdsRows && !isSettled();
+    holdsRows = holdsRows && !isWorkDone();
     if (!holdsRows && table != hits.table()) {
         emit q.aboutToChangeRows();
-        HitList::dispose(std::exchange(table, hits.table()));
+        HitList::releaseOnWorker(std::exchange(table, hits.table()));
         tally.matches = qint64(table->byName.size());
-        showCells();
+        loadShownCells();
     }
-    if (isSettled() && (state == State::Reading || state == State::Complete)) {
+    if (isWorkDone() && (state == State::Reading || state == State::Complete)) {
         state = State::Complete;
         const bool isCurrent = !follower.hasChanges() && sources.feed.state() == LiveFeed::State::Live;
         position = std::max({position, passPosition, isCurrent ? sources.feed.position() : Position()});
@@ -304,7 +306,7 @@ void QuerySearch::Private::publish()
     emit q.progressed();
 }
 
-void QuerySearch::Private::showCells()
+void QuerySearch::Private::loadShownCells()
 {
     std::vector<QueryRow> rows;
     for (const qint64 row : shownRows) {
@@ -314,7 +316,7 @@ void QuerySearch::Private::showCells()
         rows.push_back({.key = hit.key().toByteArray(), .modRevision = hit.modRevision});
     }
     if (state != State::Idle)
-        cells.show(rows);
+        cells.setVisibleRows(rows);
 }
 
 QuerySearch::QuerySearch(KeyStore &store, KeyIndex &index, LiveFeed &feed, Leases *leases, QObject *parent)
@@ -334,7 +336,7 @@ void QuerySearch::start(const Query &query, const FormatRules &rules, const Quer
     d->layout = layout;
     d->refused = {};
     d->state = searches ? State::Reading : State::Idle;
-    d->begin();
+    d->restartSearch();
 }
 
 void QuerySearch::setLayout(const QueryLayout &layout)
@@ -344,15 +346,16 @@ void QuerySearch::setLayout(const QueryLayout &layout)
         return;
     if (layout.columns != before.columns) {
         d->cells.reset(d->plan, layout.columns);
-        d->showCells();
+        d->loadShownCells();
     }
-    if (d->plan.serves(layout)) {
+    if (d->plan.supportsLayout(layout)) {
         d->hits.sort(layout);
         return;
     }
     const std::vector<const Hit *> &matches = d->hits.table()->byName;
-    if (d->state != State::Complete || !d->isSettled() || qsizetype(matches.size()) > d->follower.maxNames())
-        return d->begin();
+    if (d->state != State::Complete || !d->isWorkDone() ||
+        qsizetype(matches.size()) > d->follower.maxKeysByName())
+        return d->restartSearch();
     std::vector<QByteArray> keys;
     keys.reserve(matches.size());
     for (const Hit *const hit : matches)
@@ -363,7 +366,7 @@ void QuerySearch::setLayout(const QueryLayout &layout)
     d->holdsRows = layout.groupedBy == before.groupedBy;
     d->state = State::Reading;
     d->follower.beginRound();
-    d->judge(Private::Purpose::Layout, std::move(keys));
+    d->startPass(Private::Purpose::Layout, std::move(keys));
     d->publish();
 }
 
@@ -396,7 +399,7 @@ void QuerySearch::showRows(qint64 first, qint64 last)
 void QuerySearch::showRows(const std::vector<qint64> &rows)
 {
     d->shownRows.assign(rows.begin(), rows.begin() + std::min(qint64(rows.size()), maxShownRows));
-    d->showCells();
+    d->loadShownCells();
 }
 
 bool QuerySearch::wouldRead(const Query &query) const
@@ -404,7 +407,7 @@ bool QuerySearch::wouldRead(const Query &query) const
     if (query.kind() != Query::Kind::Plain && query.kind() != Query::Kind::Condition)
         return false;
     const KeyNeeds needs = QueryPlan::of(query, {}, {}).needs();
-    return !needs.fitIndex() || !d->sources.hasWholeIndex() ||
+    return !needs.areMetByIndex() || !d->sources.hasWholeIndex() ||
            (needs.lease && d->sources.index.hasUnknownLeases());
 }
 
@@ -433,7 +436,7 @@ const QueryTally &QuerySearch::tally() const
     return d->tally;
 }
 
-qint64 QuerySearch::expected() const
+qint64 QuerySearch::expectedKeyCount() const
 {
     if (d->state == State::Idle)
         return 0;
@@ -446,10 +449,10 @@ qint64 QuerySearch::expected() const
 std::pair<qint64, qint64> QuerySearch::progress() const
 {
     return d->purpose == Private::Purpose::Layout ? d->layoutProgress
-                                                  : std::pair(d->tally.searched, expected());
+                                                  : std::pair(d->tally.searched, expectedKeyCount());
 }
 
-KeyRanges QuerySearch::denied() const
+KeyRanges QuerySearch::deniedRanges() const
 {
     return d->state == State::Idle ? KeyRanges() : d->sources.feed.refused().with(d->refused);
 }
@@ -482,7 +485,7 @@ QueryRow QuerySearch::row(qint64 row) const
         return {};
     const Hit &hit = *d->table->rows()[size_t(row)];
     QueryRow made{.key = hit.key().toByteArray(), .modRevision = hit.modRevision};
-    d->cells.fill(made);
+    d->cells.fillRow(made);
     return made;
 }
 

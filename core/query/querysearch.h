@@ -105,10 +105,10 @@ public:
     [[nodiscard]] const std::optional<Error> &error() const;
     /// `matches` is rowCount(). The other counts are those of the last pass over all keys.
     [[nodiscard]] const QueryTally &tally() const;
-    [[nodiscard]] qint64 expected() const;     ///< keys to search in total; 0 = unknown
-    [[nodiscard]] KeyRanges denied() const;    ///< the ranges that this user may not read
-    [[nodiscard]] Position position() const;   ///< the results include all changes up to this position
-    [[nodiscard]] Position searchedAt() const; ///< the position of the pass that tally() counts
+    [[nodiscard]] qint64 expectedKeyCount() const; ///< keys to search in total; 0 = unknown
+    [[nodiscard]] KeyRanges deniedRanges() const;  ///< the ranges that this user may not read
+    [[nodiscard]] Position position() const;       ///< the results include all changes up to this position
+    [[nodiscard]] Position searchedAt() const;     ///< the position of the pass that tally() counts
     /// How many keys the running pass has read, and how many it will; 0 = unknown. Unlike tally(), it also
     /// counts a pass for another layout.
     [[nodiscard]] std::pair<qint64, qint64> progress() const;

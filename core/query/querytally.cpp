@@ -22,7 +22,7 @@ void QueryTally::count(QueryVerdict verdict)
     lackingFacts += int(verdict == QueryVerdict::LacksFact);
 }
 
-void QueryTally::note(const QueryRemark &remark)
+void QueryTally::addRemark(const QueryRemark &remark)
 {
     constexpr qsizetype maxUncheckedKeys = 5;
     const bool isFull =
@@ -49,7 +49,7 @@ void QueryTally::merge(const QueryTally &other)
     for (qsizetype i = 0; i < other.isPresent.size(); ++i)
         isPresent[i] = isPresent.at(i) || other.isPresent.at(i);
     for (const QueryRemark &remark : other.remarks)
-        note(remark);
+        addRemark(remark);
     seen.merge(other.seen);
     found.merge(other.found);
 }

@@ -54,7 +54,7 @@ struct QueryTally
     FieldCatalog found = {};         ///< a sample of the matching values
 
     void count(QueryVerdict verdict);
-    void note(const QueryRemark &remark);
+    void addRemark(const QueryRemark &remark);
     void merge(const QueryTally &other);
     [[nodiscard]] qint64 skipped() const
     {

@@ -36,7 +36,7 @@ void RowCells::reset(const QueryPlan &plan, const QList<QuerySubject> &columns, 
                                            MatcherPool::PlainText::InValues);
 }
 
-void RowCells::show(const std::vector<QueryRow> &rows)
+void RowCells::setVisibleRows(const std::vector<QueryRow> &rows)
 {
     const QHash<QByteArray, Shown> before = std::exchange(m_rows, {});
     m_keys.clear();
@@ -50,7 +50,7 @@ void RowCells::show(const std::vector<QueryRow> &rows)
     readNext();
 }
 
-void RowCells::fill(QueryRow &row) const
+void RowCells::fillRow(QueryRow &row) const
 {
     if (const auto shown = m_rows.constFind(row.key); shown != m_rows.constEnd()) {
         row.cells = shown->row.cells;
@@ -71,23 +71,23 @@ void RowCells::readNext()
         if (!shown.isDue)
             continue;
         m_asked.insert(key, shown.row.modRevision);
-        const auto item = m_needs.fitIndex() ? indexedItem(m_sources.index, key) : std::nullopt;
+        const auto item = m_needs.areMetByIndex() ? indexedItem(m_sources.index, key) : std::nullopt;
         if (item && item->modRevision >= shown.row.modRevision && m_needs.areMetBy(*item))
             indexed->append(key, {}, *item);
         else
             unread.push_back(key);
     }
     if (!indexed->isEmpty())
-        return make(indexed, false);
+        return computeCells(indexed, false);
     if (unread.empty())
         return;
     m_reading = m_reader.readSome(unread);
     m_reading.then(this, [this](const Result<NamedKeyReader::Batch> &batch) {
-        batch ? make(*batch, true) : take(batch.error());
+        batch ? computeCells(*batch, true) : storeCells(batch.error());
     });
 }
 
-void RowCells::make(NamedKeyReader::Batch entries, bool hasValues)
+void RowCells::computeCells(NamedKeyReader::Batch entries, bool hasValues)
 {
     const auto work = [columns = m_columns, hasExcerpts = m_hasExcerpts, previewRules = m_previewRules,
                        hasTimes = m_needs.timeToLive](const MatcherPool::Turn &turn) {
@@ -111,10 +111,10 @@ void RowCells::make(NamedKeyReader::Batch entries, bool hasValues)
         return rows;
     };
     m_making = m_pool->run<Rows>({.entries = std::move(entries), .hasValues = hasValues}, work);
-    m_making.then(this, [this](const Result<Rows> &rows) { take(rows); });
+    m_making.then(this, [this](const Result<Rows> &rows) { storeCells(rows); });
 }
 
-void RowCells::take(const Result<Rows> &rows)
+void RowCells::storeCells(const Result<Rows> &rows)
 {
     if (!rows) {
         if (rows.error().mayPass())

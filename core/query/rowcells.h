@@ -29,9 +29,9 @@ public:
     /// Forgets all rows. With `hasPreviews`, a row without an excerpt gets a preview of its value.
     void reset(const QueryPlan &plan, const QList<QuerySubject> &columns, bool hasPreviews = false);
     /// Loads the cells of these rows, and forgets all others. It uses only their keys and revisions.
-    void show(const std::vector<QueryRow> &rows);
+    void setVisibleRows(const std::vector<QueryRow> &rows);
     /// Copies the loaded cells, excerpt and preview into `row`. Does nothing for a row that is not visible.
-    void fill(QueryRow &row) const;
+    void fillRow(QueryRow &row) const;
 
 signals:
     void changed();
@@ -46,8 +46,8 @@ private:
     using Rows = std::vector<Shown>;
 
     void readNext();
-    void make(NamedKeyReader::Batch entries, bool hasValues);
-    void take(const Result<Rows> &rows);
+    void computeCells(NamedKeyReader::Batch entries, bool hasValues);
+    void storeCells(const Result<Rows> &rows);
 
     const QuerySources m_sources;
     QList<QuerySubject> m_columns;

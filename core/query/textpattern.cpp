@@ -88,7 +88,7 @@ std::string_view caseFolded(std::string_view text, std::string &buffer)
                                               : foldedBeyondAscii(text, buffer);
 }
 
-bool MatchBudget::allows(qsizetype starts)
+bool MatchBudget::allowsAttempts(qsizetype starts)
 {
     m_starts += starts;
     return m_starts > 2 * shortSubject ? hasTimeLeft() : !m_isSpent && !isCancelled();
@@ -176,9 +176,9 @@ const QRegularExpression &TextPattern::compiled(bool isWindow)
     return known.emplace(text, options);
 }
 
-TextPattern::Found TextPattern::attempt(const QRegularExpression &compiled, qsizetype from, qsizetype starts)
+TextPattern::Found TextPattern::tryMatch(const QRegularExpression &compiled, qsizetype from, qsizetype starts)
 {
-    if (!m_budget->allows(starts) || !compiled.isValid())
+    if (!m_budget->allowsAttempts(starts) || !compiled.isValid())
         return {QueryVerdict::TooCostly};
     QRegularExpression::MatchOptions options = QRegularExpression::DontCheckSubjectStringMatchOption;
     options.setFlag(QRegularExpression::AnchorAtOffsetMatchOption, starts == 1);
@@ -193,7 +193,7 @@ TextPattern::Found TextPattern::attempt(const QRegularExpression &compiled, qsiz
 TextPattern::Found TextPattern::matchAt(qsizetype at)
 {
     m_level = levelForWork(m_subject.size(), 2'000'000'000);
-    return m_budget->hasTimeLeft() ? attempt(compiled(false), at, 1) : Found{QueryVerdict::TooCostly};
+    return m_budget->hasTimeLeft() ? tryMatch(compiled(false), at, 1) : Found{QueryVerdict::TooCostly};
 }
 
 TextPattern::Found TextPattern::searchEachPlace(qsizetype from)
@@ -203,7 +203,7 @@ TextPattern::Found TextPattern::searchEachPlace(qsizetype from)
     for (qsizetype at = from; at < end && found.verdict == QueryVerdict::No; ++at) {
         if (at == m_subject.size() || !m_subject.at(at).isLowSurrogate())
             found =
-                m_budget->hasTimeLeft() ? attempt(compiled(false), at, 1) : Found{QueryVerdict::TooCostly};
+                m_budget->hasTimeLeft() ? tryMatch(compiled(false), at, 1) : Found{QueryVerdict::TooCostly};
     }
     return found;
 }
@@ -212,7 +212,7 @@ TextPattern::Found TextPattern::search(qsizetype from)
 {
     m_level = levelForWork(m_subject.size(), 200'000'000);
     if (m_subject.size() <= shortSubject)
-        return attempt(compiled(false), from, m_subject.size() - from + 1);
+        return tryMatch(compiled(false), from, m_subject.size() - from + 1);
     // Recursion into the whole pattern would include the window's prefix, so such a regex gets no window.
     const QString given = m_expression.value_or(QString());
     const bool fitsWindow = !given.contains(QLatin1String("(?R")) && !given.contains(QLatin1String("(?0")) &&
@@ -223,7 +223,7 @@ TextPattern::Found TextPattern::search(qsizetype from)
     while (from <= m_subject.size()) {
         from -= int(from < m_subject.size() && m_subject.at(from).isLowSurrogate());
         const bool isWindow = fitsWindow && compiled(true).isValid();
-        Found found = isWindow ? attempt(compiled(true), from, windowStarts) : searchEachPlace(from);
+        Found found = isWindow ? tryMatch(compiled(true), from, windowStarts) : searchEachPlace(from);
         if (found.verdict == QueryVerdict::TooCostly && m_level > topLevel && m_budget->hasTimeLeft()) {
             --m_level; // the step limit was hit with time left, so retry with a higher limit
             continue;

@@ -48,7 +48,7 @@ public:
         return result;
     }
     /// Call it before a regex is tried at `starts` positions. Returns false if the time is used up.
-    [[nodiscard]] bool allows(qsizetype starts);
+    [[nodiscard]] bool allowsAttempts(qsizetype starts);
     /// Like allowsAttempts(), but always reads the clock, which costs a system call.
     [[nodiscard]] bool hasTimeLeft();
     [[nodiscard]] bool isCancelled() const { return m_isCancelled && *m_isCancelled; }
@@ -99,7 +99,7 @@ private:
     }
 
     [[nodiscard]] const QRegularExpression &compiled(bool isWindow);
-    [[nodiscard]] Found attempt(const QRegularExpression &compiled, qsizetype from, qsizetype starts);
+    [[nodiscard]] Found tryMatch(const QRegularExpression &compiled, qsizetype from, qsizetype starts);
     [[nodiscard]] Found searchEachPlace(qsizetype from);
 
     MatchBudget *m_budget;

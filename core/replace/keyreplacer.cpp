@@ -49,7 +49,7 @@ KeyReplacer::KeyReplacer(const ReplaceContext &context)
 {
 }
 
-std::optional<KeyMatches> KeyReplacer::examine(const EntryBatch &batch, qsizetype i)
+std::optional<KeyMatches> KeyReplacer::findMatches(const EntryBatch &batch, qsizetype i)
 {
     const QByteArray key = QByteArray::fromRawData(batch.key(i).data(), batch.key(i).size());
     const SharedChange staged = changeOf(m_context.staged, key);
@@ -68,12 +68,13 @@ std::optional<KeyMatches> KeyReplacer::examine(const EntryBatch &batch, qsizetyp
     found->write.value = stagedValue.value_or(entry.value);
     if (found->text == found->write.value)
         found->text = found->write.value; // shares the memory
-    if (const std::optional<ReplaceSkip> skip = found->skip ? found->skip : obstacle(*found, staged))
+    if (const std::optional<ReplaceSkip> skip = found->skip ? found->skip : reasonToSkip(*found, staged))
         return KeyMatches{.write = {.key = entry.key}, .encoding = found->encoding, .skip = skip};
     return found;
 }
 
-std::optional<ReplaceSkip> KeyReplacer::obstacle(const KeyMatches &found, const SharedChange &staged) const
+std::optional<ReplaceSkip> KeyReplacer::reasonToSkip(const KeyMatches &found,
+                                                     const SharedChange &staged) const
 {
     const Write &write = found.write;
     if (m_context.drafts.contains(write.key))
@@ -106,7 +107,7 @@ std::optional<KeyMatches> KeyReplacer::search(QByteArrayView key, QByteArrayView
         m_value.form() == QueriedValue::Form::Decoded ? searchDecoded() : searchText(value);
     if (!found)
         return std::nullopt;
-    if (found->skip != ReplaceSkip::Encrypted && m_value.covered())
+    if (found->skip != ReplaceSkip::Encrypted && m_value.secretWithMasks())
         found->skip = ReplaceSkip::Secret;
     found->encoding = m_value.encoding();
     return found;

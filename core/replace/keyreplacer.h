@@ -77,7 +77,7 @@ public:
     explicit KeyReplacer(const ReplaceContext &context);
 
     /// std::nullopt = the key has no match.
-    [[nodiscard]] std::optional<KeyMatches> examine(const EntryBatch &batch, qsizetype i);
+    [[nodiscard]] std::optional<KeyMatches> findMatches(const EntryBatch &batch, qsizetype i);
 
 private:
     [[nodiscard]] std::optional<KeyMatches> search(QByteArrayView key, QByteArrayView value);
@@ -86,8 +86,8 @@ private:
     [[nodiscard]] bool mayMatch(QByteArrayView text);
     [[nodiscard]] bool mayMatchResolved(QByteArrayView text);
     [[nodiscard]] bool mayMatchField();
-    [[nodiscard]] std::optional<ReplaceSkip> obstacle(const KeyMatches &found,
-                                                      const SharedChange &staged) const;
+    [[nodiscard]] std::optional<ReplaceSkip> reasonToSkip(const KeyMatches &found,
+                                                          const SharedChange &staged) const;
 
     const ReplaceContext &m_context;
     TextReplacer m_replacer;

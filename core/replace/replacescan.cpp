@@ -57,11 +57,11 @@ ReplaceScan::ReplaceScan(KeySpace &keys, const ReplaceScope &scope, const TextSe
         const auto batch = std::make_shared<EntryBatch>();
         batch->swap(received);
         m_waiting.push_back({batch});
-        submit();
+        startWaitingBatches();
     });
     connect(&m_scan, &RangeScan::finished, this, [this](const std::optional<Error> &error) {
         m_isRead = true;
-        error ? finish(State::Stopped, error) : submit();
+        error ? finish(State::Stopped, error) : startWaitingBatches();
     });
     const KeyRanges ranges = scope.ranges.within(keys.feed().ranges());
     inBackground(
@@ -78,7 +78,7 @@ ReplaceScan::~ReplaceScan()
     *m_context->isCancelled = true;
 }
 
-void ReplaceScan::submit()
+void ReplaceScan::startWaitingBatches()
 {
     if (m_state != State::Running)
         return;
@@ -88,12 +88,12 @@ void ReplaceScan::submit()
         m_waiting.pop_front();
         ++m_running;
         if (!m_filter) {
-            examine(task, {});
+            searchBatch(task, {});
             continue;
         }
         m_filtering.push_back(
             m_filter->match(task.batch).then(this, [this, task](const Result<MatchedBatch> &matched) {
-                matched ? examine(task, matched->verdicts) : finish(State::Stopped, matched.error());
+                matched ? searchBatch(task, matched->verdicts) : finish(State::Stopped, matched.error());
             }));
     }
     m_scan.setPaused(m_waiting.size() >= maxWaitingBatches);
@@ -101,7 +101,7 @@ void ReplaceScan::submit()
         finish(State::Complete);
 }
 
-void ReplaceScan::examine(const Task &task, const std::vector<QueryVerdict> &verdicts)
+void ReplaceScan::searchBatch(const Task &task, const std::vector<QueryVerdict> &verdicts)
 {
     const auto work = [context = m_context, task, verdicts] {
         const EntryBatch &batch = *task.batch;
@@ -115,7 +115,7 @@ void ReplaceScan::examine(const Task &task, const std::vector<QueryVerdict> &ver
                 createsKey(changeOf(context->staged, name)) != task.isStagedOnly)
                 continue;
             // If the query's verdict is unknown, the key is not replaced. It may still be listed as skipped.
-            std::optional<KeyMatches> key = replacer.examine(batch, i);
+            std::optional<KeyMatches> key = replacer.findMatches(batch, i);
             if (!key || (verdict != QueryVerdict::Yes && !key->skip))
                 continue;
             bytes += memoryOf(*key);
@@ -130,11 +130,11 @@ void ReplaceScan::examine(const Task &task, const std::vector<QueryVerdict> &ver
             return;
         --m_running;
         m_keysRead += count;
-        take(keys);
+        addResults(keys);
     });
 }
 
-void ReplaceScan::take(const QList<KeyMatches> &keys)
+void ReplaceScan::addResults(const QList<KeyMatches> &keys)
 {
     for (const KeyMatches &key : keys) {
         m_matches += key.matches.size();
@@ -147,7 +147,7 @@ void ReplaceScan::take(const QList<KeyMatches> &keys)
     else if (m_matches > TextReplacer::maxMatches || m_bytes >= maxBytes)
         finish(State::TooLarge);
     else
-        submit();
+        startWaitingBatches();
 }
 
 void ReplaceScan::finish(State state, const std::optional<Error> &error)

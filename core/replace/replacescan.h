@@ -61,9 +61,9 @@ private:
         bool isStagedOnly = false; ///< the batch has keys that exist only on the stage
     };
 
-    void submit();
-    void examine(const Task &task, const std::vector<QueryVerdict> &verdicts);
-    void take(const QList<KeyMatches> &keys);
+    void startWaitingBatches();
+    void searchBatch(const Task &task, const std::vector<QueryVerdict> &verdicts);
+    void addResults(const QList<KeyMatches> &keys);
     void finish(State state, const std::optional<Error> &error = {});
 
     const std::shared_ptr<ReplaceContext> m_context;

@@ -81,7 +81,7 @@ Call<bool> ClusterChannel::isServing(const QUrl &endpoint) const
             // A refusal is an answer too.
             if (!status && (status.error().grpcCode < 0 || status.error().kind == ErrorKind::Unavailable)) {
                 if (identity)
-                    identity->noteFailure(endpoint, status.error());
+                    identity->recordFailure(endpoint, status.error());
                 return status.error();
             }
             if (identity && !identity->verify(endpoint, status ? status->header().cluster_id() : 0))

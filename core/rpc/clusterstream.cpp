@@ -191,7 +191,7 @@ bool ClusterStream::goesOn(const Error &error)
     if (!error.isOfEndpoint() || !m_options.member.isEmpty())
         return false;
     if (identity())
-        identity()->noteFailure(m_endpoint, error);
+        identity()->recordFailure(m_endpoint, error);
     m_channel->fail(m_endpoint);
     return m_channel && mayGoElsewhere(error);
 }

@@ -14,8 +14,8 @@ ClockProbe::ClockProbe(KeyStore &store, LiveFeed &feed, const StorePulse &pulse,
     , m_feed(feed)
     , m_pulse(pulse)
 {
-    connect(&feed, &LiveFeed::stateChanged, this, &ClockProbe::followFeed);
-    connect(&pulse, &StorePulse::changed, this, &ClockProbe::followPulse);
+    connect(&feed, &LiveFeed::stateChanged, this, &ClockProbe::startOrCancelRead);
+    connect(&pulse, &StorePulse::changed, this, &ClockProbe::recordPolledRevision);
 }
 
 bool ClockProbe::isHistoryConfirmed() const
@@ -23,26 +23,26 @@ bool ClockProbe::isHistoryConfirmed() const
     return m_feed.state() == LiveFeed::State::Live || m_feed.isPolling();
 }
 
-void ClockProbe::followFeed()
+void ClockProbe::startOrCancelRead()
 {
     if (isHistoryConfirmed())
-        return askIfDue();
+        return readRevisionIfDue();
     m_read.cancel(); // the cluster may have been restored, so do not trust the response
     m_isRefused = false;
     if (m_feed.clock().marks().empty())
         m_asked.invalidate();
 }
 
-void ClockProbe::followPulse()
+void ClockProbe::recordPolledRevision()
 {
     if (!isHistoryConfirmed() || m_pulse.error())
         return;
     if (const std::optional<MemberStatus> &status = m_pulse.status())
-        m_feed.clock().note({.revision = status->position.value, .seenBy = m_feed.clock().now()});
-    askIfDue();
+        m_feed.clock().addMark({.revision = status->position.value, .seenBy = m_feed.clock().now()});
+    readRevisionIfDue();
 }
 
-void ClockProbe::askIfDue()
+void ClockProbe::readRevisionIfDue()
 {
     const qint64 pause = 3'000; // milliseconds; with a poll every 2 s, every other poll reads
     const std::optional<MemberStatus> &status = m_pulse.status();
@@ -65,9 +65,9 @@ void ClockProbe::askIfDue()
         m_feed.noteStorePosition(read->position);
         // std::min() guards against the system clock having been set back during the read.
         const qint64 now = m_feed.clock().now();
-        m_feed.clock().note({.revision = read->position.value,
-                             .seenBy = now,
-                             .notBeyondAt = std::min(askedAt, now - m_asked.elapsed())});
+        m_feed.clock().addMark({.revision = read->position.value,
+                                .seenBy = now,
+                                .notBeyondAt = std::min(askedAt, now - m_asked.elapsed())});
     });
 }
 

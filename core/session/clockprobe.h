@@ -27,9 +27,9 @@ public:
 
 private:
     [[nodiscard]] bool isHistoryConfirmed() const;
-    void followFeed();
-    void followPulse();
-    void askIfDue();
+    void startOrCancelRead();
+    void recordPolledRevision();
+    void readRevisionIfDue();
 
     KeyStore &m_store;
     LiveFeed &m_feed;

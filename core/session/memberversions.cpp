@@ -33,10 +33,10 @@ MemberVersions::MemberVersions(v2::Client &client, Members &members, const Store
     , m_service(members)
     , m_pulse(pulse)
 {
-    client.setPreparation([this] { return prepare(); });
+    client.setPreparation([this] { return awaitFreshVersions(); });
     connect(&pulse, &StorePulse::changed, this, [this] {
         if (!isOldCluster())
-            check();
+            refreshVersions();
     });
 }
 
@@ -48,7 +48,7 @@ MemberVersions::~MemberVersions()
 QStringList MemberVersions::unknownMembers() const
 {
     QStringList names;
-    for (const Member &member : unknown()) {
+    for (const Member &member : membersWithoutVersion()) {
         if (member.id != 0)
             names += member.name.isEmpty() ? QString::number(member.id, 16) : member.name;
     }
@@ -57,9 +57,9 @@ QStringList MemberVersions::unknownMembers() const
 
 void MemberVersions::acceptUnknown()
 {
-    for (const Member &member : unknown())
+    for (const Member &member : membersWithoutVersion())
         m_accepted.insert(member.id);
-    update();
+    updateHazard();
 }
 
 /// Whether etcd is older than 3.5. No version counts as old: etcd 2.1 or older, or a proxy that hides it.
@@ -70,36 +70,36 @@ bool MemberVersions::isOldCluster() const
            !isAtLeast(QVersionNumber::fromString(QString::fromLatin1(status->version)), 5);
 }
 
-Call<void> MemberVersions::prepare()
+Call<void> MemberVersions::awaitFreshVersions()
 {
     if (isOldCluster() || m_hazard == V2Hazard::NewerMember || (m_age.isValid() && !m_age.hasExpired(maxAge)))
         return {};
-    check();
+    refreshVersions();
     return m_waiting.emplace_back().call();
 }
 
-void MemberVersions::check()
+void MemberVersions::refreshVersions()
 {
     if (m_checking.isActive())
         return;
-    m_checking = chained<void>(askVersion({}), this, [this](const Result<QVersionNumber> &version) {
+    m_checking = chained<void>(requestVersion({}), this, [this](const Result<QVersionNumber> &version) {
         if (!version && version.error().mayPass())
             return answered<void>(version.error());
         if (version && !version->isNull())
             m_ofEndpoint = *version;
-        return isAtLeast(m_ofEndpoint, 5) ? askMembers(m_ofEndpoint) : answered<void>({});
+        return isAtLeast(m_ofEndpoint, 5) ? requestAllVersions(m_ofEndpoint) : answered<void>({});
     });
     m_checking.then(this, [this](const Result<void> &checked) {
         if (checked) {
             m_age.start();
-            update();
+            updateHazard();
         }
         for (const Promise<void> &waiting : std::exchange(m_waiting, {}))
             waiting.finish(checked);
     });
 }
 
-Call<QVersionNumber> MemberVersions::askVersion(const QUrl &endpoint)
+Call<QVersionNumber> MemberVersions::requestVersion(const QUrl &endpoint)
 {
     v2::Request request{
         .path = "/version", .isBelowVersion = false, .endpoint = endpoint, .isAutomatic = true};
@@ -112,7 +112,7 @@ Call<QVersionNumber> MemberVersions::askVersion(const QUrl &endpoint)
     });
 }
 
-Call<void> MemberVersions::askMembers(const QVersionNumber &ofEndpoint)
+Call<void> MemberVersions::requestAllVersions(const QVersionNumber &ofEndpoint)
 {
     return chained<void>(m_service.list(), this, [this, ofEndpoint](Result<std::vector<Member>> listed) {
         if (listed && !listed->empty())
@@ -126,15 +126,15 @@ Call<void> MemberVersions::askMembers(const QVersionNumber &ofEndpoint)
                                                                      : 0;
         return forEachCall(m_members.size(), m_members.size(), this, [this, inUse, ofEndpoint](size_t i) {
             if (inUse == 0 || m_members[i].id != inUse)
-                return askMember(m_members[i]);
-            note(inUse, ofEndpoint);
+                return requestVersionOf(m_members[i]);
+            recordVersion(inUse, ofEndpoint);
             return answered<void>({});
         });
     });
 }
 
 /// Skips an address that several members advertise. It is a load balancer, so any member could answer.
-Call<void> MemberVersions::askMember(const Member &member)
+Call<void> MemberVersions::requestVersionOf(const Member &member)
 {
     QList<QUrl> addresses;
     for (const QString &url : member.clientUrls.mid(0, maxUrls)) {
@@ -145,32 +145,33 @@ Call<void> MemberVersions::askMember(const Member &member)
     addresses.removeAll(QUrl());
     const auto newest = std::make_shared<QVersionNumber>();
     const auto ask = [this, addresses, newest](size_t i) {
-        return askVersion(addresses[qsizetype(i)]).transform([newest](const Result<QVersionNumber> &version) {
-            if (version)
-                *newest = std::max(*newest, *version);
-            return Result<void>();
-        });
+        return requestVersion(addresses[qsizetype(i)])
+            .transform([newest](const Result<QVersionNumber> &version) {
+                if (version)
+                    *newest = std::max(*newest, *version);
+                return Result<void>();
+            });
     };
     const auto count = size_t(addresses.size());
     return chained<void>(forEachCall(count, maxUrls, this, ask), this,
                          [this, id = member.id, newest](const Result<void> &) {
-                             note(id, *newest);
+                             recordVersion(id, *newest);
                              return answered<void>({});
                          });
 }
 
 /// A null `version` means no answer. A member last seen on 3.6 keeps that version, as it may have panicked.
-void MemberVersions::note(quint64 id, const QVersionNumber &version)
+void MemberVersions::recordVersion(quint64 id, const QVersionNumber &version)
 {
     if (!version.isNull())
         m_accepted.remove(id);
     if (!version.isNull() || !isAtLeast(m_versions.value(id), 6))
         m_versions.insert(id, version);
     if (m_age.isValid() || isAtLeast(version, 6)) // on the first check, wait for all members
-        update();
+        updateHazard();
 }
 
-std::vector<Member> MemberVersions::unknown() const
+std::vector<Member> MemberVersions::membersWithoutVersion() const
 {
     std::vector<Member> found = m_members;
     std::erase_if(found, [this](const Member &one) {
@@ -179,13 +180,13 @@ std::vector<Member> MemberVersions::unknown() const
     return found;
 }
 
-void MemberVersions::update()
+void MemberVersions::updateHazard()
 {
     const auto isNewer = [this](const Member &one) { return isAtLeast(m_versions.value(one.id), 6); };
     const V2Hazard hazard = isAtLeast(m_ofEndpoint, 6) || std::ranges::any_of(m_members, isNewer)
                                 ? V2Hazard::NewerMember
-                            : unknown().empty() ? V2Hazard::None
-                                                : V2Hazard::UnknownVersion;
+                            : membersWithoutVersion().empty() ? V2Hazard::None
+                                                              : V2Hazard::UnknownVersion;
     if (std::exchange(m_hazard, hazard) != hazard)
         emit hazardChanged();
 }

@@ -47,14 +47,14 @@ signals:
 
 private:
     [[nodiscard]] bool isOldCluster() const;
-    [[nodiscard]] Call<void> prepare();
-    void check();
-    [[nodiscard]] Call<QVersionNumber> askVersion(const QUrl &endpoint);
-    [[nodiscard]] Call<void> askMembers(const QVersionNumber &ofEndpoint);
-    [[nodiscard]] Call<void> askMember(const Member &member);
-    void note(quint64 id, const QVersionNumber &version);
-    [[nodiscard]] std::vector<Member> unknown() const;
-    void update();
+    [[nodiscard]] Call<void> awaitFreshVersions();
+    void refreshVersions();
+    [[nodiscard]] Call<QVersionNumber> requestVersion(const QUrl &endpoint);
+    [[nodiscard]] Call<void> requestAllVersions(const QVersionNumber &ofEndpoint);
+    [[nodiscard]] Call<void> requestVersionOf(const Member &member);
+    void recordVersion(quint64 id, const QVersionNumber &version);
+    [[nodiscard]] std::vector<Member> membersWithoutVersion() const;
+    void updateHazard();
 
     v2::Client &m_client;
     Members &m_service;

@@ -356,7 +356,7 @@ bool BoltSalvager::isFreeListValid(quint64 id)
     return true;
 }
 
-bool BoltSalvager::walkLoose(const Visitor &visit)
+bool BoltSalvager::walkUnreferencedLeaves(const Visitor &visit)
 {
     Leaf leaf;
     for (quint64 id = 2; qint64(id) * m_pageSize < m_file.size(); ++id) {

@@ -65,7 +65,7 @@ public:
     [[nodiscard]] bool walk(const BoltReader::Bucket &bucket, const Visitor &visit);
     /// Visits the unreferenced leaves, which walk() has not reached. They may be stale, and from any bucket.
     /// False if it was cancelled.
-    [[nodiscard]] bool walkLoose(const Visitor &visit);
+    [[nodiscard]] bool walkUnreferencedLeaves(const Visitor &visit);
     /// Whether page `id` is a valid free list that has no page twice and no page in use. Walk all buckets
     /// first.
     [[nodiscard]] bool isFreeListValid(quint64 id);

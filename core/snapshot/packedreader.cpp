@@ -105,10 +105,10 @@ void PackedReader::openArchive()
     if (m_format == Format::Zip) // libarchive needs the central directory at the end of a zip
         m_fault = {SnapshotFault::Kind::Truncated, QStringLiteral("zip: the list of files is missing")};
     else
-        noteArchiveFault();
+        setFaultFromLibarchive();
 }
 
-void PackedReader::noteArchiveFault()
+void PackedReader::setFaultFromLibarchive()
 {
     using enum SnapshotFault::Kind;
     const QString words = QString::fromUtf8(archive_error_string(m_archive));
@@ -141,7 +141,7 @@ std::optional<PackedReader::Entry> PackedReader::next()
             break;
         }
         if (status != ARCHIVE_OK && status != ARCHIVE_WARN) { // names in other character sets give warnings
-            noteArchiveFault();
+            setFaultFromLibarchive();
         } else if (archive_entry_filetype(entry) == AE_IFREG) {
             const qint64 size = std::max<qint64>(archive_entry_size(entry), 0);
             m_sparseRest = archive_entry_sparse_count(entry) > 0 ? size : -1;
@@ -163,7 +163,7 @@ QByteArrayView PackedReader::read()
         const qsizetype count = archive_read_data(m_archive, m_piece.data() + size,
                                                   size_t(std::min<qsizetype>(4'096, m_piece.size() - size)));
         if (count < 0) {
-            noteArchiveFault();
+            setFaultFromLibarchive();
             return {m_piece.constData(), size};
         }
         if (count == 0)

@@ -48,7 +48,7 @@ private:
     enum class Format { Single, Tar, Zip };
 
     void openArchive();
-    void noteArchiveFault();
+    void setFaultFromLibarchive();
 
     const RawFile &m_file;
     PackedStream m_stream;

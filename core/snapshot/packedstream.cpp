@@ -47,7 +47,7 @@ void PackedStream::readZstdHead()
 QByteArrayView PackedStream::peek()
 {
     if (!std::exchange(m_isPeeked, true))
-        produce();
+        fillOutput();
     return m_output;
 }
 
@@ -88,7 +88,7 @@ bool PackedStream::fillInput()
     return size > 0;
 }
 
-void PackedStream::produce()
+void PackedStream::fillOutput()
 {
     m_output.resize(0);
     while (m_output.size() < streamPieceSize && !m_isEnded && !m_fault) {
@@ -100,12 +100,13 @@ void PackedStream::produce()
         if (!m_unpacker) {
             m_output.append(std::exchange(m_unused, {}));
             m_isEnded = !hasInput;
-        } else if (m_unpacker->isWhole() && (!hasInput || m_unused.front() == '\0')) { // tar pads with zeros
+        } else if (m_unpacker->isAtStreamEnd() &&
+                   (!hasInput || m_unused.front() == '\0')) { // tar pads with zeros
             m_isEnded = true;
         } else if (!m_unpacker->unpack(m_unused, m_output)) {
             m_fault = {SnapshotFault::Kind::Damaged,
                        m_compression + QLatin1String(": wrong data or checksum")};
-        } else if (!hasInput && !m_unpacker->isWhole() && m_output.size() == outputBefore) {
+        } else if (!hasInput && !m_unpacker->isAtStreamEnd() && m_output.size() == outputBefore) {
             m_fault = {SnapshotFault::Kind::Truncated, m_compression + QLatin1String(": cut off")};
         }
         const qint64 handled = std::max(m_output.size() - outputBefore, unusedBefore - m_unused.size());

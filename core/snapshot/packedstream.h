@@ -51,7 +51,7 @@ public:
 private:
     void readZstdHead();
     bool fillInput();
-    void produce();
+    void fillOutput();
 
     const RawFile &m_file;
     const Progress m_progress;

@@ -25,7 +25,7 @@ namespace {
 constexpr size_t maxGaps = 1'000;
 constexpr qint64 salvagePieceSize = 256 * 1024;
 
-bool checksumFits(const RawFile &file, qint64 end, SnapshotProgress &progress)
+bool matchesStoredChecksum(const RawFile &file, qint64 end, SnapshotProgress &progress)
 {
     const std::unique_ptr<EVP_MD_CTX, decltype(&EVP_MD_CTX_free)> hash(EVP_MD_CTX_new(), EVP_MD_CTX_free);
     if (!hash || EVP_DigestInit_ex(hash.get(), EVP_sha256(), nullptr) != 1)
@@ -84,10 +84,11 @@ public:
         // Otherwise it is verified after opening. With lost pages it cannot match, so it is skipped.
         const bool isAsked = m_contents.facts.choice.keys != RecoveryChoice::Keys::Best;
         if (hasChecksum && !findings.hasLost && (looksDamaged() || isAsked)) {
-            m_contents.isChecksumVerified = checksumFits(m_file, m_contents.checksumOffset, m_progress);
+            m_contents.isChecksumVerified =
+                matchesStoredChecksum(m_file, m_contents.checksumOffset, m_progress);
             if (!m_contents.isChecksumVerified) {
                 if (!findings.hasAlignedZeros)
-                    noteGarbled(QStringLiteral("checksum mismatch"));
+                    markGarbled(QStringLiteral("checksum mismatch"));
             } else if (looksDamaged() && !findings.hasBadStructure &&
                        !readIntactDatabase(m_contents, m_progress)) {
                 m_contents.facts.loss.reset();
@@ -120,7 +121,7 @@ private:
         return isFileDamaged || findings.hasDamage() || findings.hasBadStructure || findings.hasAlignedZeros;
     }
 
-    void noteGarbled(const QString &detail)
+    void markGarbled(const QString &detail)
     {
         m_loss.isGarbled = true;
         if (m_survey->findings.detail.isEmpty())
@@ -150,7 +151,7 @@ private:
         if (auto fault = m_survey->read())
             return fault;
         if (!older.isIntact) {
-            noteBadMetas(window, newer);
+            recordBadMetaPages(window, newer);
             return std::nullopt;
         }
         const TreeSurvey::Findings &first = m_survey->findings;
@@ -160,7 +161,7 @@ private:
         // Try the older meta page: if the last commit only partly reached the disk, the previous tree may be
         // intact. If a later commit has reused that tree's pages, the survey reports them as misplaced.
         auto other = std::make_unique<TreeSurvey>(m_file, older, m_progress);
-        if (other->read() || !(rankOf(other->findings) < rankOf(first)))
+        if (other->read() || !(damageRankOf(other->findings) < damageRankOf(first)))
             return std::nullopt;
         TreeSurvey::Findings &second = other->findings;
         second.hasLost = true; // the older tree lacks at least the last commit
@@ -173,7 +174,7 @@ private:
     }
 
     /// Orders two trees by their damage. The tree with the smaller result has more certain data.
-    static std::tuple<qint64, bool, bool> rankOf(const TreeSurvey::Findings &findings)
+    static std::tuple<qint64, bool, bool> damageRankOf(const TreeSurvey::Findings &findings)
     {
         const bool hasNoCertain = findings.isEndLost() || findings.hasChanged || findings.hasMisplaced;
         return {hasNoCertain ? TreeSurvey::noEnd.first : findings.uncertainUpTo(), findings.isMetaDamaged(),
@@ -182,7 +183,7 @@ private:
 
     /// Records that one or both meta pages are invalid. `left` is the remaining one. If it is intact, it
     /// counts as the older one, because the lost page may have been newer.
-    void noteBadMetas(FileWindow &window, const bolt::Meta &left)
+    void recordBadMetaPages(FileWindow &window, const bolt::Meta &left)
     {
         using enum BoltSalvager::Damage::Kind;
         m_loss.usesOlderMeta = left.isIntact;
@@ -190,13 +191,13 @@ private:
         for (const qint64 offset : {qint64(0), left.pageSize}) {
             const QByteArrayView meta = window.bytes(offset, 80).value_or(QByteArrayView());
             if (std::ranges::all_of(meta, [](char byte) { return byte == '\0'; })) {
-                m_survey->findings.note({Lost, "a meta page is lost", offset});
+                m_survey->findings.addDamage({Lost, "a meta page is lost", offset});
                 ++lost;
             }
         }
         if (lost < (left.isIntact ? 1 : 2)) {
             ++m_survey->findings.badPages;
-            noteGarbled(QStringLiteral("a meta page has a wrong checksum"));
+            markGarbled(QStringLiteral("a meta page has a wrong checksum"));
         }
     }
 
@@ -230,8 +231,8 @@ private:
             const bool mustFollow =
                 former.modRevision > lastLost || (version.isDelete() && version.key.endsWith('\0'));
             if (version.modRevision > m_contents.facts.compacted.value && mustFollow &&
-                !follows(version, former))
-                noteGarbled(
+                !isValidSuccessor(version, former))
+                markGarbled(
                     QStringLiteral("the version of a key at revision %1 does not follow the former one")
                         .arg(version.modRevision));
             former = version;
@@ -239,7 +240,7 @@ private:
     }
 
     /// Whether `version` can directly follow `former`. For a key's first version, pass a default `former`.
-    static bool follows(const StoredVersion &version, const StoredVersion &former)
+    static bool isValidSuccessor(const StoredVersion &version, const StoredVersion &former)
     {
         if (version.isDelete())
             return !former.isDelete();
@@ -274,7 +275,7 @@ private:
 
     /// Marks the value in which the file's trailing zeros begin as uncertain. An interrupted download into a
     /// preallocated file leaves zeros from any byte on, not only from a sector boundary.
-    void doubtValueAtLastZeros()
+    void markValueAtTrailingZeros()
     {
         const PageUse &pages = m_contents.pages;
         const qint64 zeros = startOfLastZeros(m_file, pages.allBytes, m_progress);
@@ -291,7 +292,7 @@ private:
 
     DatabaseLoss finishLoss()
     {
-        doubtValueAtLastZeros();
+        markValueAtTrailingZeros();
         const TreeSurvey::Findings &findings = m_survey->findings;
         DatabaseLoss loss = m_loss;
         loss.isGarbled = loss.isGarbled || findings.hasChanged || findings.hasMisplaced;

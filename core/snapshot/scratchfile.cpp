@@ -164,14 +164,14 @@ std::optional<SnapshotFault> ScratchFile::create(qint64 size)
     if (m_descriptor < 0 || !m_writer.open(m_descriptor, QIODevice::WriteOnly | QIODevice::Unbuffered))
         return SnapshotFault{SnapshotFault::Kind::NotUnpacked, refusals.join(QLatin1String("; "))};
     if (size > 0 && size > freeBytesIn(m_folder) - m_reserve)
-        return noSpace();
+        return noSpaceFault();
     return std::nullopt;
 }
 
 std::optional<SnapshotFault> ScratchFile::append(QByteArrayView bytes)
 {
     if (bytes.size() > freeBytesIn(m_folder) - m_reserve)
-        return noSpace();
+        return noSpaceFault();
     if (m_writer.write(bytes.data(), bytes.size()) != bytes.size()) // such as a disk quota error
         return SnapshotFault{SnapshotFault::Kind::NotUnpacked, QDir::toNativeSeparators(m_folder) +
                                                                    QLatin1String(": ") +
@@ -196,7 +196,7 @@ qint64 ScratchFile::freeBytes() const
     return freeBytesIn(m_folder);
 }
 
-SnapshotFault ScratchFile::noSpace() const
+SnapshotFault ScratchFile::noSpaceFault() const
 {
     return {.kind = SnapshotFault::Kind::NoSpace,
             .detail = QDir::toNativeSeparators(m_folder),

@@ -45,7 +45,7 @@ public:
     [[nodiscard]] qint64 freeBytes() const; ///< The free space in folder(), including the reserve.
 
 private:
-    [[nodiscard]] SnapshotFault noSpace() const;
+    [[nodiscard]] SnapshotFault noSpaceFault() const;
 
     const qint64 m_reserve;
     QString m_folder;

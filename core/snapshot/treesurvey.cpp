@@ -46,7 +46,7 @@ bool hasZeroedFields(const BoltSalvager::Leaf &leaf, const BoltReader::Item &ite
 
 } // namespace
 
-void TreeSurvey::Findings::note(const BoltSalvager::Damage &damage)
+void TreeSurvey::Findings::addDamage(const BoltSalvager::Damage &damage)
 {
     (damage.kind == DamageKind::Lost      ? hasLost
      : damage.kind == DamageKind::Changed ? hasChanged
@@ -81,7 +81,7 @@ std::optional<SnapshotFault> TreeSurvey::read()
         const auto isThere = [&buckets](const char *name) { return buckets.contains(name); };
         if (std::ranges::count_if(stored::knownBuckets, isThere) < 4)
             return SnapshotFault{SnapshotFault::Kind::NotOfEtcd};
-        findings.note(
+        findings.addDamage(
             {DamageKind::Changed, "a bucket is missing", qint64(m_meta.rootPage) * m_meta.pageSize});
     }
     const bool isRootDamaged = !m_meta.isIntact || findings.hasDamage();
@@ -92,13 +92,13 @@ std::optional<SnapshotFault> TreeSurvey::read()
         const qint64 readBefore = m_salvager.bytesRead();
         bool goesFurther = true;
         if (found && hasKeys)
-            goesFurther = m_salvager.walk(found.mapped(), [this](const auto &leaf) { takeKeys(leaf); });
+            goesFurther = m_salvager.walk(found.mapped(), [this](const auto &leaf) { addKeyLeaf(leaf); });
         else if (found)
             goesFurther = readRecords(found.key(), found.mapped());
         else if (hasKeys)
             openHole();
         else if (isRootDamaged)
-            noteDamagedBucket(known);
+            markBucketDamaged(known);
         if (!goesFurther)
             return SnapshotFault{SnapshotFault::Kind::Cancelled};
         if (hasKeys)
@@ -137,7 +137,7 @@ void TreeSurvey::checkStructure(const BoltSalvager::Leaf &leaf, QByteArray &last
             continue;
         if (item.key <= QByteArrayView(std::exchange(lastKey, item.key.toByteArray()))) {
             findings.hasBadStructure = true;
-            findings.note({DamageKind::Changed, "the items of a bucket are out of order", leaf.offset});
+            findings.addDamage({DamageKind::Changed, "the items of a bucket are out of order", leaf.offset});
             return;
         }
     }
@@ -146,7 +146,7 @@ void TreeSurvey::checkStructure(const BoltSalvager::Leaf &leaf, QByteArray &last
 bool TreeSurvey::readRoot(Buckets &buckets)
 {
     if (m_meta.rootPage == 0) { // 0 would mean an inline bucket, which the root cannot be
-        findings.note({DamageKind::Changed, "a pointer leads to no page"});
+        findings.addDamage({DamageKind::Changed, "a pointer leads to no page"});
         return true;
     }
     QByteArray lastKey;
@@ -165,7 +165,7 @@ bool TreeSurvey::readRoot(Buckets &buckets)
                 buckets[item.key.toByteArray()] = *item.bucket;
         }
         if (damage)
-            findings.note(*damage);
+            findings.addDamage(*damage);
     });
 }
 
@@ -187,7 +187,7 @@ bool TreeSurvey::readRecords(const QByteArray &name, const BoltReader::Bucket &b
                 damage = damage.value_or(malformedItem(leaf, item));
         }
         if (damage)
-            findings.note(*damage);
+            findings.addDamage(*damage);
         isDamaged = isDamaged || (damage && damage->hidesItems);
     };
     for (std::vector<BoltReader::Bucket> waiting{bucket}; !waiting.empty(); isInner = true) {
@@ -202,11 +202,11 @@ bool TreeSurvey::readRecords(const QByteArray &name, const BoltReader::Bucket &b
             return false;
     }
     if (isDamaged)
-        noteDamagedBucket(name);
+        markBucketDamaged(name);
     return true;
 }
 
-void TreeSurvey::noteDamagedBucket(const QByteArray &name)
+void TreeSurvey::markBucketDamaged(const QByteArray &name)
 {
     m_read.areRecordsComplete = false;
     m_isMetaDamaged = m_isMetaDamaged || name == "meta";
@@ -239,17 +239,17 @@ std::optional<BoltSalvager::Damage> TreeSurvey::decodeKeys(const BoltSalvager::L
     return damage;
 }
 
-void TreeSurvey::takeKeys(const BoltSalvager::Leaf &leaf)
+void TreeSurvey::addKeyLeaf(const BoltSalvager::Leaf &leaf)
 {
     std::optional<BoltSalvager::Damage> damage = decodeKeys(leaf);
     if (!damage && m_decoded.size() + m_spares.size() + m_read.log.size() >= VersionLog::mostVersions)
         damage = {DamageKind::Changed, "there are too many versions", leaf.offset};
     if (damage) {
-        findings.note(*damage);
+        findings.addDamage(*damage);
         findings.hasBadStructure = true;
         if (damage->hidesItems)
             openHole(damage->kind == DamageKind::Lost ? leaf.firstKey : QByteArrayView());
-        keepSpares(leaf, false);
+        collectSpareVersions(leaf, false);
         return;
     }
     bool isFirst = true;
@@ -287,7 +287,7 @@ void TreeSurvey::checkSequence(Place place, qint64 offset)
         m_read.facts.compacted = {place.first};
         return;
     }
-    findings.note({DamageKind::Misplaced, "revisions are missing", offset});
+    findings.addDamage({DamageKind::Misplaced, "revisions are missing", offset});
     openHole();
 }
 
@@ -307,7 +307,7 @@ const TreeSurvey::Hole *TreeSurvey::holeAt(Place place) const
     return hole != findings.holes.end() && hole->begin <= place ? &*hole : nullptr;
 }
 
-void TreeSurvey::keepSpares(const BoltSalvager::Leaf &leaf, bool isLoose)
+void TreeSurvey::collectSpareVersions(const BoltSalvager::Leaf &leaf, bool isLoose)
 {
     for (const auto &[place, version] : m_decoded) {
         if (!version || !holeAt(place) || m_spares.size() + m_read.log.size() >= VersionLog::mostVersions)
@@ -320,9 +320,9 @@ void TreeSurvey::keepSpares(const BoltSalvager::Leaf &leaf, bool isLoose)
 
 bool TreeSurvey::readLoosePages()
 {
-    return m_salvager.walkLoose([this](const BoltSalvager::Leaf &leaf) {
+    return m_salvager.walkUnreferencedLeaves([this](const BoltSalvager::Leaf &leaf) {
         (void)decodeKeys(leaf);
-        keepSpares(leaf, true);
+        collectSpareVersions(leaf, true);
     });
 }
 

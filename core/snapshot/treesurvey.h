@@ -50,7 +50,7 @@ public:
         /// last version of each key, and no deleted keys.
         qint64 finishedCompaction = 0;
 
-        void note(const BoltSalvager::Damage &damage);
+        void addDamage(const BoltSalvager::Damage &damage);
         [[nodiscard]] bool hasDamage() const { return hasLost || hasMisplaced || hasChanged; }
         [[nodiscard]] bool isEndLost() const { return !holes.empty() && holes.back().end == noEnd; }
         [[nodiscard]] bool isMetaDamaged() const { return damagedBuckets.contains("meta"); }
@@ -85,12 +85,12 @@ private:
     [[nodiscard]] bool readRoot(Buckets &buckets);
     [[nodiscard]] bool readRecords(const QByteArray &name, const BoltReader::Bucket &bucket);
     void checkStructure(const BoltSalvager::Leaf &leaf, QByteArray &lastKey);
-    void noteDamagedBucket(const QByteArray &name);
-    void takeKeys(const BoltSalvager::Leaf &leaf);
+    void markBucketDamaged(const QByteArray &name);
+    void addKeyLeaf(const BoltSalvager::Leaf &leaf);
     [[nodiscard]] std::optional<BoltSalvager::Damage> decodeKeys(const BoltSalvager::Leaf &leaf);
     void checkSequence(Place place, qint64 offset);
     void openHole(QByteArrayView firstKey = {});
-    void keepSpares(const BoltSalvager::Leaf &leaf, bool isLoose);
+    void collectSpareVersions(const BoltSalvager::Leaf &leaf, bool isLoose);
     [[nodiscard]] const Hole *holeAt(Place place) const;
 
     struct Decoded

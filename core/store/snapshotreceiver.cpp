@@ -17,7 +17,7 @@ namespace etcdscope {
 
 struct SnapshotReceiver::Work
 {
-    bool take(qsizetype databaseBytes, qint64 databaseSize)
+    bool hashAndWritePiece(qsizetype databaseBytes, qint64 databaseSize)
     {
         if (!std::exchange(isStarted, true))
             isHashing = hash && EVP_DigestInit_ex(hash.get(), EVP_sha256(), nullptr) == 1;
@@ -26,7 +26,7 @@ struct SnapshotReceiver::Work
         return sink({.bytes = piece, .databaseBytes = databaseBytes, .databaseSize = databaseSize});
     }
 
-    [[nodiscard]] bool fitsChecksum() const
+    [[nodiscard]] bool matchesChecksum() const
     {
         QByteArray found(SnapshotStream::checksumSize, '\0');
         return isHashing &&
@@ -47,17 +47,17 @@ SnapshotReceiver::SnapshotReceiver(std::unique_ptr<SnapshotStream> stream, Sink 
     , m_work(std::make_shared<Work>())
 {
     m_work->sink = std::move(sink);
-    connect(m_stream.get(), &SnapshotStream::received, this, &SnapshotReceiver::pump);
+    connect(m_stream.get(), &SnapshotStream::received, this, &SnapshotReceiver::passPieceToWorker);
     connect(m_stream.get(), &SnapshotStream::finished, this, [this](const std::optional<Error> &error) {
         m_hasAll = true;
         m_error = error.value_or(Error());
-        error ? end(Outcome::NotReceived) : pump();
+        error ? finish(Outcome::NotReceived) : passPieceToWorker();
     });
 }
 
 SnapshotReceiver::~SnapshotReceiver()
 {
-    dropWork();
+    destroyWorkOnWorker();
 }
 
 void SnapshotReceiver::stop()
@@ -67,10 +67,10 @@ void SnapshotReceiver::stop()
     m_stream->disconnect(this);
     m_stream->setParent(this);
     m_stream.release()->deleteLater(); // stop() may run inside one of the stream's signals
-    dropWork();
+    destroyWorkOnWorker();
 }
 
-void SnapshotReceiver::pump()
+void SnapshotReceiver::passPieceToWorker()
 {
     constexpr qsizetype leastPiece = qsizetype(1024) * 1024; // smaller ones are not worth a worker task
     constexpr qsizetype largestPiece = 4 * leastPiece;
@@ -80,14 +80,14 @@ void SnapshotReceiver::pump()
     m_total = databaseSize + SnapshotStream::checksumSize;
     m_received = m_taken + pending.size();
     if (m_received > m_total) {
-        end(Outcome::Damaged);
+        finish(Outcome::Damaged);
         return;
     }
     m_stream->setPaused(m_isWorking && pending.size() >= largestPiece);
     if (m_isWorking || (!m_hasAll && pending.size() < leastPiece))
         return;
     if (pending.isEmpty()) {
-        end(m_work->fitsChecksum() ? Outcome::Whole : Outcome::Damaged);
+        finish(m_work->matchesChecksum() ? Outcome::Whole : Outcome::Damaged);
         return;
     }
 
@@ -98,22 +98,24 @@ void SnapshotReceiver::pump()
     m_isWorking = true;
     inBackground(
         this,
-        [work = m_work, databaseBytes, databaseSize] { return work->take(databaseBytes, databaseSize); },
+        [work = m_work, databaseBytes, databaseSize] {
+            return work->hashAndWritePiece(databaseBytes, databaseSize);
+        },
         [this](bool isTaken) {
             m_isWorking = false;
             if (m_stream)
-                isTaken ? pump() : end(Outcome::NotWritten);
+                isTaken ? passPieceToWorker() : finish(Outcome::NotWritten);
         });
 }
 
-void SnapshotReceiver::end(Outcome outcome)
+void SnapshotReceiver::finish(Outcome outcome)
 {
     stop();
     emit finished(outcome);
 }
 
 /// Destroys the sink on a worker thread, because it may delete a large file, which is slow.
-void SnapshotReceiver::dropWork()
+void SnapshotReceiver::destroyWorkOnWorker()
 {
     if (m_work)
         QThreadPool::globalInstance()->start([work = std::move(m_work)] {});

@@ -55,9 +55,9 @@ signals:
 private:
     struct Work;
 
-    void pump();
-    void end(Outcome outcome);
-    void dropWork();
+    void passPieceToWorker();
+    void finish(Outcome outcome);
+    void destroyWorkOnWorker();
 
     std::unique_ptr<SnapshotStream> m_stream; // null after the end
     std::shared_ptr<Work> m_work;             // only the worker may use it while m_isWorking

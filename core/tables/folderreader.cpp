@@ -126,7 +126,7 @@ void FolderReader::step()
         return;
     if (m_keys.store().features().explicitDirectories && !m_scope.isDeep)
         lookForDirectories();
-    if (!m_readsSubfolders && !m_scope.isDeep && hasLikeSubfolders(m_keys.index(), m_scope.prefix)) {
+    if (!m_readsSubfolders && !m_scope.isDeep && hasSimilarSubfolders(m_keys.index(), m_scope.prefix)) {
         m_readsSubfolders = true;
         m_needsPass |= m_read.rows > 0;
     }

@@ -38,7 +38,7 @@ struct TableScope
 };
 
 /// What a range of a table holds now. A subfolder is an entry of the kind Directory. Its keys follow it if
-/// the folder hasLikeSubfolders().
+/// the folder hasSimilarSubfolders().
 struct RangeContents
 {
     KeyRange range;

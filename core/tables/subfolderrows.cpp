@@ -38,7 +38,7 @@ std::vector<QByteArray> keysOfSubfolder(const KeyIndex &index, const QByteArray 
     return keys;
 }
 
-bool hasLikeSubfolders(const KeyIndex &index, const QByteArray &folder)
+bool hasSimilarSubfolders(const KeyIndex &index, const QByteArray &folder)
 {
     constexpr int maxRows = 200;
     const std::optional<DirectoryId> parent = index.findDirectory(folder);
@@ -71,7 +71,7 @@ DecodedValue subfolderRecord(const TableRow &row, const TableLayout &layout, Val
         DecodedValue value = ofKeys.decode(entry.key, entry.value);
         if (value.error)
             value.datum = Datum::ofTextOrBytes(entry.value);
-        (exit ? *exit : screen).pass(value, entry.value, ofKeys.encodingOf(entry.key));
+        (exit ? *exit : screen).maskOrCountSecrets(value, entry.value, ofKeys.encodingOf(entry.key));
         record.add(Datum::ofText(entry.key.sliced(row.entry.key.size())), std::move(value.datum));
     }
     return {.encoding = {"json"}, .layers = {QByteArray()}, .datum = std::move(record)};

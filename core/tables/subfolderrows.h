@@ -17,7 +17,7 @@ class ValueExit;
 [[nodiscard]] std::vector<QByteArray> keysOfSubfolder(const KeyIndex &index, const QByteArray &subfolder);
 /// Whether the subfolders look like records. In a sample, at least half of the keys must have a name that
 /// most subfolders share.
-[[nodiscard]] bool hasLikeSubfolders(const KeyIndex &index, const QByteArray &folder);
+[[nodiscard]] bool hasSimilarSubfolders(const KeyIndex &index, const QByteArray &folder);
 
 /// Returns the keys of a subfolder's row as a map from their names to their decoded values. `exit` masks or
 /// counts their secrets. If it is null, secrets are masked as on screen. Call it on a worker.

@@ -170,7 +170,7 @@ SharedRow decodedRow(TableRow row, const TableContents &table, FilterMatcher &ma
         addFieldCells(row, layout, value, saved);
         const bool isRevealed = layout.rules.secrets() && layout.rules.secrets()->revealsAll();
         const std::optional<Datum> secret =
-            isRevealed ? std::nullopt : coveredSecret(value.layers.last(), {}, lineLimits());
+            isRevealed ? std::nullopt : maskedSecret(value.layers.last(), {}, lineLimits());
         if (secret)
             coverCells(row, layout, value.datum, *secret);
         addKubectlCells(row, layout, secret ? *secret : value.datum, saved.datum);
@@ -236,7 +236,7 @@ void proposeLayout(TableContents &table, const StagedChanges &staged, const std:
     table.layout = TableLayout::propose(table.layout.scope, table.choices, samples, isCancelled);
     table.catalog = {};
     for (size_t i = 0; i < samples.size() && !isCancelled; ++i)
-        addCoveredValue(table.catalog, table.layout.decode(samples[i].key, samples[i].value));
+        addMaskedValue(table.catalog, table.layout.decode(samples[i].key, samples[i].value));
     addSubfolderColumns(table, !samples.empty());
 }
 
@@ -362,7 +362,7 @@ TableContents TableContents::updated(const Update &update,
         next.newest = std::max(next.newest, row->entry.modRevision);
         next.stagedRows += bool(staged);
     }
-    next.outcome.noteFields(matcher.takeTally());
+    next.outcome.mergeFields(matcher.takeTally());
     const auto reading = next.outcome.showsText() ? &FilterVerdict::byText : &FilterVerdict::byQuery;
     for (size_t i = 0; i < next.rows.size() && !*isCancelled; ++i) {
         if (next.rows[i]->verdict.*reading == QueryVerdict::Yes)

@@ -69,7 +69,7 @@ std::optional<TableText> tableText(const TableContents &table, const std::vector
         DecodedValue decoded =
             row.isFolder() ? subfolderRecord(row, layout, &written.exit) : decodedForCopy(layout, row);
         if (!row.isFolder())
-            written.exit.pass(decoded, row.value(), layout.encodingOf(row.entry.key));
+            written.exit.maskOrCountSecrets(decoded, row.value(), layout.encodingOf(row.entry.key));
         const std::optional<DecodedValue> expanded = layout.expand(decoded);
         QByteArrayList cells{layout.nameOf(row.entry.key).toUtf8()};
         Datum object{Datum::Kind::Map};
@@ -101,7 +101,7 @@ TableText cellText(const TableContents &table, int place, const FieldPath &path)
         ValueExit unmasked;
         const Datum record = subfolderRecord(row, table.layout, &unmasked).datum;
         TableText copied{.text = fieldText(*findField(record, path)), .rows = 1};
-        copied.exit.passExact(entry->value, table.layout.rules.ruleOf(entry->key).encoding);
+        copied.exit.countIfSecret(entry->value, table.layout.rules.ruleOf(entry->key).encoding);
         return copied;
     }
     const DecodedValue decoded = decodedForCopy(table.layout, row);
@@ -113,7 +113,7 @@ TableText cellText(const TableContents &table, int place, const FieldPath &path)
     Encoding encoding = table.layout.encodingOf(row.entry.key);
     if (!path.isEmpty()) // the field is judged by its own name
         encoding.key += '/' + path.last();
-    copied.exit.passExact(copied.text, encoding);
+    copied.exit.countIfSecret(copied.text, encoding);
     return copied;
 }
 

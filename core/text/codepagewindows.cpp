@@ -73,7 +73,7 @@ qsizetype codeSize(QByteArrayView bytes, Charset charset)
 
 /// Whether Windows returns this character only as a placeholder for an unassigned code. The private-use
 /// ranges that glibc also decodes are accepted, so that a value reads the same on Windows and Linux.
-bool fillsGap(char32_t character, Charset charset)
+bool isUnassignedCode(char32_t character, Charset charset)
 {
     const bool isShiftJisPrivate = charset == Charset::ShiftJis && character >= 0xe000 && character <= 0xe757;
     const bool isBig5Private = charset == Charset::Big5 && character >= 0xf6b1 && character <= 0xf848;
@@ -102,7 +102,7 @@ std::optional<char32_t> characterOfCode(QByteArrayView code, Charset charset)
     std::array<wchar_t, 2> units{};
     const int count = ::MultiByteToWideChar(codePageOf(charset), MB_ERR_INVALID_CHARS, code.data(),
                                             int(code.size()), units.data(), int(units.size()));
-    if (count == 0 || fillsGap(units[0], charset))
+    if (count == 0 || isUnassignedCode(units[0], charset))
         return std::nullopt;
     return characterOfUnits(units[0], count == 2 ? std::optional<char16_t>(units[1]) : std::nullopt);
 }

@@ -66,7 +66,7 @@ char removeOpeningFence(QByteArray &text)
 }
 
 /// Returns where the trailing run of whitespace and `fence` characters begins. It may be the closing fence.
-qsizetype fenceTail(const QByteArray &text, char fence)
+qsizetype startOfFenceTail(const QByteArray &text, char fence)
 {
     qsizetype at = text.size();
     while (at > 0 && text.size() - at < 4096 && (text[at - 1] == fence || isBlank(text[at - 1])))
@@ -77,7 +77,7 @@ qsizetype fenceTail(const QByteArray &text, char fence)
 void removeClosingFence(QByteArray &tail, char fence)
 {
     const qsizetype end = tail.lastIndexOf(fence) + 1;
-    if (end <= fenceTail(tail, fence))
+    if (end <= startOfFenceTail(tail, fence))
         return;
     qsizetype begin = end;
     while (begin > 0 && !isLineEnd(tail[begin - 1]))
@@ -95,7 +95,7 @@ struct TextInput::State
     using enum TextFault::Cause;
 
     /// Appends more text to `ready`. Returns false at the end of the input and after a fault.
-    bool fill()
+    bool fillReadyBuffer()
     {
         const qsizetype before = ready.size() - taken;
         ready.remove(0, std::exchange(taken, 0));
@@ -104,8 +104,8 @@ struct TextInput::State
                 unpackPiece();
             const bool isFirst = !std::exchange(hasBegun, true);
             if (isFirst)
-                recognise();
-            handOn(decodePiece(), isFirst);
+                detectArchiveAndCharset();
+            appendToReady(decodePiece(), isFirst);
         }
         if (ready.size() == before && !fault)
             fault = stop;
@@ -136,7 +136,7 @@ struct TextInput::State
             isExhausted = packed.isEmpty() && unpacked.size() == before;
             if (stop)
                 return;
-            if (!isSound || (isExhausted && unpacker && !unpacker->isWhole()))
+            if (!isSound || (isExhausted && unpacker && !unpacker->isAtStreamEnd()))
                 stop = {Damaged, facts.packing};
             else if (options.limit >= 0 && unpackedBytes > options.limit)
                 stop = {.cause = TooLarge, .limit = options.limit};
@@ -145,7 +145,7 @@ struct TextInput::State
         }
     }
 
-    void recognise()
+    void detectArchiveAndCharset()
     {
         if (const QString archive = packingOf(unpacked); !archive.isEmpty()) {
             stop = {Archive, archive};
@@ -164,14 +164,14 @@ struct TextInput::State
             decoder.emplace(charset == Charset::Utf16Le ? QStringDecoder::Utf16LE : QStringDecoder::Utf16BE);
     }
 
-    [[nodiscard]] bool isChecked() const
+    [[nodiscard]] bool refusesInvalidBytes() const
     {
         return !options.acceptsAnyBytes || (facts.charset != Charset::Utf8 && !decoder);
     }
 
     QByteArray decodePiece()
     {
-        if (!isChecked()) {
+        if (!refusesInvalidBytes()) {
             hasEnded = isExhausted || stop;
             const QByteArray bytes = std::exchange(unpacked, {});
             return decoder ? QString(decoder->decode(bytes)).toUtf8() : QByteArray(bytes);
@@ -179,7 +179,7 @@ struct TextInput::State
         const Recoded recoded = recodeToUtf8(unpacked, facts.charset);
         if (!recoded.ok() && (!recoded.isCutOff || isExhausted) && !stop) {
             const qint64 line = lineEnds + lineEndsIn(held + recoded.bytes) + 1;
-            const std::optional<Charset> proposed = proposalAt(recoded.failedAt);
+            const std::optional<Charset> proposed = proposeCharsetAt(recoded.failedAt);
             stop = {.cause = NotInCharset, .line = line, .charset = facts.charset, .proposed = proposed};
         }
         unpacked.remove(0, recoded.ok() ? unpacked.size() : recoded.failedAt);
@@ -187,7 +187,7 @@ struct TextInput::State
         return recoded.bytes;
     }
 
-    std::optional<Charset> proposalAt(qsizetype offset)
+    std::optional<Charset> proposeCharsetAt(qsizetype offset)
     {
         if (facts.charset == Charset::Utf16Le || facts.charset == Charset::Utf16Be)
             return std::nullopt;
@@ -200,7 +200,7 @@ struct TextInput::State
         return proposed != facts.charset ? proposed : std::nullopt;
     }
 
-    void handOn(const QByteArray &piece, bool isFirst)
+    void appendToReady(const QByteArray &piece, bool isFirst)
     {
         QByteArray text = std::exchange(held, {}) + piece;
         if (isFirst) {
@@ -211,7 +211,7 @@ struct TextInput::State
             facts.isFenced = fence != 0;
         }
         if (!hasEnded) {
-            qsizetype end = fence ? fenceTail(text, fence) : text.size();
+            qsizetype end = fence ? startOfFenceTail(text, fence) : text.size();
             end -= end > 0 && text[end - 1] == '\r' ? 1 : 0;
             held = text.sliced(end);
             text.truncate(end);
@@ -220,7 +220,7 @@ struct TextInput::State
         }
         if (!options.keepsLineEnds && text.contains('\r'))
             text.replace("\r\n", "\n").replace('\r', '\n');
-        if (isChecked())
+        if (refusesInvalidBytes())
             lineEnds += lineEndsIn(text);
         ready += text;
     }
@@ -297,7 +297,7 @@ TextInput::~TextInput() = default;
 QByteArray TextInput::read()
 {
     State &state = *m_state;
-    if (state.taken == state.ready.size() && !state.fill())
+    if (state.taken == state.ready.size() && !state.fillReadyBuffer())
         return {};
     return std::exchange(state.ready, {}).mid(std::exchange(state.taken, 0));
 }
@@ -306,7 +306,7 @@ QByteArray TextInput::peek(qsizetype size)
 {
     State &state = *m_state;
     for (bool hasMore = true; hasMore && state.ready.size() - state.taken < size;)
-        hasMore = state.fill();
+        hasMore = state.fillReadyBuffer();
     return state.ready.mid(state.taken, size);
 }
 
@@ -320,7 +320,7 @@ bool TextInput::readLine(QByteArray &line, qsizetype longest)
         const char *const end = state.ready.constData() + state.ready.size();
         length = std::find_if(begin + length, end, isLineEnd) - begin;
         hasEnd = begin + length != end;
-    } while (!hasEnd && length <= longest && state.fill());
+    } while (!hasEnd && length <= longest && state.fillReadyBuffer());
     if (length > longest) {
         state.fault = {.cause = TextFault::Cause::LongLine, .line = state.line + 1, .limit = longest};
         state.hasEnded = true;

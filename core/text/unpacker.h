@@ -26,7 +26,7 @@ public:
     /// give more output even if `input` is empty. Returns false if the data is damaged.
     [[nodiscard]] virtual bool unpack(QByteArrayView &input, QByteArray &output) = 0;
     /// Whether a compressed stream has just ended, so that the input may end here without being truncated.
-    [[nodiscard]] bool isWhole() const { return m_isAtStreamEnd; }
+    [[nodiscard]] bool isAtStreamEnd() const { return m_isAtStreamEnd; }
 
 protected:
     Unpacker() = default;

@@ -60,9 +60,9 @@ std::optional<YamlParser::Event> YamlParser::next()
              parsed.type == YAML_DOCUMENT_END_EVENT);
 
     Event event;
-    event.begin = advanceTo(parsed.start_mark.index);
+    event.begin = advanceToCharacter(parsed.start_mark.index);
     event.line = m_line;
-    event.end = advanceTo(parsed.end_mark.index);
+    event.end = advanceToCharacter(parsed.end_mark.index);
     const auto takeNode = [&event](Event::Type type, const auto &node, auto plainStyle) {
         event.type = type;
         event.isPlain = node.style == plainStyle;
@@ -89,7 +89,7 @@ std::optional<YamlParser::Event> YamlParser::next()
 }
 
 /// Converts libyaml's character index to a byte offset. Counts lines too, since libyaml also breaks at NEL.
-qsizetype YamlParser::advanceTo(size_t characters)
+qsizetype YamlParser::advanceToCharacter(size_t characters)
 {
     for (; m_characters < characters && m_offset < m_text.size(); ++m_characters) {
         m_line += m_text[m_offset] == '\n' ? 1 : 0;
@@ -110,9 +110,9 @@ YamlParser::Problem YamlParser::locateProblem()
         return problem;
     }
     const bool isLate = problem.words.endsWith("expected ':'") || problem.words.endsWith("end of stream");
-    advanceTo((isLate ? m_state->context_mark : m_state->problem_mark).index);
+    advanceToCharacter((isLate ? m_state->context_mark : m_state->problem_mark).index);
     problem.causeLine = m_line;
-    problem.offset = advanceTo(m_state->problem_mark.index);
+    problem.offset = advanceToCharacter(m_state->problem_mark.index);
     problem.line = qint64(m_state->problem_mark.line) + 1;
     if (isIndentingTab(m_text.sliced(m_start), problem.offset - m_start))
         problem.words = Problem::tabIndentation;

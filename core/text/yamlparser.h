@@ -58,7 +58,7 @@ public:
 private:
     struct State;
 
-    qsizetype advanceTo(size_t characters);
+    qsizetype advanceToCharacter(size_t characters);
     [[nodiscard]] Problem locateProblem();
 
     const QByteArrayView m_text;

@@ -43,7 +43,7 @@ AppObserver::AppObserver(KeySpace &keys, std::function<void(TimelineEvent &)> pu
     , m_apps(Apps::of(keys))
     , m_publish(std::move(publish))
 {
-    connect(&m_apps, &Apps::changed, this, &AppObserver::followApps);
+    connect(&m_apps, &Apps::changed, this, &AppObserver::updateInstallations);
     connect(&keys.feed(), &LiveFeed::stateChanged, this, [this] {
         // The feed skips changes while it lists the keys, so the known leaders may be out of date.
         if (const LiveFeed::State state = m_keys.feed().state();
@@ -51,12 +51,12 @@ AppObserver::AppObserver(KeySpace &keys, std::function<void(TimelineEvent &)> pu
             m_leaders.clear();
         readLeaders();
     });
-    followApps();
+    updateInstallations();
 }
 
 /// Adds the apps that are recognized now. An app whose folder has become empty stays here, although Apps
 /// forgets it, because a service that keeps crashing registers there again.
-void AppObserver::followApps()
+void AppObserver::updateInstallations()
 {
     if (m_installations.size() > Apps::maxFolders)
         m_installations.clear();
@@ -65,7 +65,7 @@ void AppObserver::followApps()
     for (const AppInstallation &one : m_apps.recognized())
         m_installations.insert(one.root, one);
     m_leaders.removeIf(
-        [this](const auto &one) { return !placeOf(one.key(), AppObjectType::Role::Leader).app; });
+        [this](const auto &one) { return !findAppObject(one.key(), AppObjectType::Role::Leader).app; });
     readLeaders();
 }
 
@@ -84,7 +84,7 @@ void AppObserver::readLeaders()
         m_keys.index().visit(one.root, [&](QByteArrayView key, const KeyIndex::Row &) {
             if (!key.startsWith(one.root))
                 return false;
-            if (const Place place = placeOf(key, role); place.app && !m_leaders.contains(place.subject))
+            if (const Place place = findAppObject(key, role); place.app && !m_leaders.contains(place.subject))
                 unknown += place.subject;
             return ++visited < maxVisitedAppKeys;
         });
@@ -105,7 +105,7 @@ void AppObserver::readLeaders()
     m_reading.then(this, [](const Result<void> &) {});
 }
 
-AppObserver::Place AppObserver::placeOf(QByteArrayView key, AppObjectType::Role role) const
+AppObserver::Place AppObserver::findAppObject(QByteArrayView key, AppObjectType::Role role) const
 {
     const AppInstallation *app = nullptr;
     for (qsizetype end = 0; (end = key.indexOf('/', end) + 1) > 0 && end <= longestPrefix;) {
@@ -120,7 +120,7 @@ AppObserver::Place AppObserver::placeOf(QByteArrayView key, AppObjectType::Role 
     return place->type->path.isFolder ? Place() : Place{app, place->type, place->path};
 }
 
-void AppObserver::take(const WatchedChanges &changes, qint64 now, bool isLate)
+void AppObserver::addChanges(const WatchedChanges &changes, qint64 now, bool isLate)
 {
     using Role = AppObjectType::Role;
     if (now < m_periodBegan || now - m_periodBegan >= period) {
@@ -141,26 +141,26 @@ void AppObserver::take(const WatchedChanges &changes, qint64 now, bool isLate)
             const QByteArrayList leaders = item.isDelete ? m_leaders.keys() : QByteArrayList();
             for (const QByteArray &leader : leaders) {
                 if (leader.startsWith(key))
-                    takeLeader(placeOf(leader, Role::Leader), item, {});
+                    detectLeaderChange(findAppObject(leader, Role::Leader), item, {});
             }
-        } else if (const Place leader = placeOf(key, Role::Leader); leader.app) {
-            takeLeader(leader, item, changes.batch->value(i));
+        } else if (const Place leader = findAppObject(key, Role::Leader); leader.app) {
+            detectLeaderChange(leader, item, changes.batch->value(i));
         } else if (item.isDelete || createsKey(item)) {
-            if (const Place instance = placeOf(key, Role::Instance); instance.app) {
+            if (const Place instance = findAppObject(key, Role::Instance); instance.app) {
                 services[instance.subject].first = instance;
                 services[instance.subject].second.push_back(&item);
             }
         }
     }
     for (const auto &[folder, service] : services)
-        takeService(service.first, service.second);
+        detectEmptiedService(service.first, service.second);
     for (size_t i = first; i < m_found.size(); ++i) {
         m_found[i].arrived = now;
         m_found[i].isLate = isLate || m_found[i].event.firstRevision <= changes.caughtUpTo.value;
     }
 }
 
-void AppObserver::takeLeader(const Place &place, const EntryBatch::Item &item, QByteArrayView value)
+void AppObserver::detectLeaderChange(const Place &place, const EntryBatch::Item &item, QByteArrayView value)
 {
     using enum TimelineEvent::Kind;
     const Leader before = m_leaders.take(place.subject);
@@ -171,17 +171,18 @@ void AppObserver::takeLeader(const Place &place, const EntryBatch::Item &item, Q
     const QByteArray former = isKnown && !createsKey(item) ? before.name : QByteArray();
     if (isKnown ? name == former : !item.isDelete)
         return;
-    note(place, item.modRevision,
-         {.kind = name.isEmpty()     ? AppLeaderLost
-                  : former.isEmpty() ? AppLeaderElected
-                                     : AppLeaderChanged,
-          .member = leaderName(name, *place.type),
-          .formerWords = leaderName(former, *place.type)});
+    queueEvent(place, item.modRevision,
+               {.kind = name.isEmpty()     ? AppLeaderLost
+                        : former.isEmpty() ? AppLeaderElected
+                                           : AppLeaderChanged,
+                .member = leaderName(name, *place.type),
+                .formerWords = leaderName(former, *place.type)});
 }
 
 /// Queues a ServiceEmptied event for each revision that left the service without instances. The index already
 /// includes all `changes`. So this counts the remaining instances, and derives the earlier counts from that.
-void AppObserver::takeService(const Place &place, const std::vector<const EntryBatch::Item *> &changes)
+void AppObserver::detectEmptiedService(const Place &place,
+                                       const std::vector<const EntryBatch::Item *> &changes)
 {
     const KeyIndex &index = m_keys.index();
     const QByteArray &folder = place.subject;
@@ -196,7 +197,7 @@ void AppObserver::takeService(const Place &place, const std::vector<const EntryB
     qint64 left = 0;
     int visited = 0;
     index.visit(folder, [&](QByteArrayView key, const KeyIndex::Row &) {
-        left += placeOf(key, AppObjectType::Role::Instance).subject == folder ? 1 : 0;
+        left += findAppObject(key, AppObjectType::Role::Instance).subject == folder ? 1 : 0;
         return key.startsWith(folder) && left <= created && ++visited < maxVisitedAppKeys;
     });
     if (visited == maxVisitedAppKeys)
@@ -208,11 +209,11 @@ void AppObserver::takeService(const Place &place, const std::vector<const EntryB
         const qint64 revision = changes[i]->modRevision;
         if (keys == 0 && changes[i]->isDelete &&
             (i + 1 == changes.size() || changes[i + 1]->modRevision != revision))
-            note(place, revision, {.kind = TimelineEvent::Kind::ServiceEmptied, .isFolder = true});
+            queueEvent(place, revision, {.kind = TimelineEvent::Kind::ServiceEmptied, .isFolder = true});
     }
 }
 
-void AppObserver::note(const Place &place, qint64 revision, TimelineEvent event)
+void AppObserver::queueEvent(const Place &place, qint64 revision, TimelineEvent event)
 {
     if (m_apps.isIgnored({}) || m_apps.isIgnored(place.app->root))
         return;
@@ -228,7 +229,7 @@ void AppObserver::flush()
     const qint64 omittedBefore = m_omitted.count;
     for (auto &[event, arrived, isLate] : std::exchange(m_found, {})) {
         RevisionChanges change{.revision = event.firstRevision, .arrived = arrived, .isLate = isLate};
-        change.dateBy(m_keys.feed().clock());
+        change.setTimesFrom(m_keys.feed().clock());
         event.earliest = change.times.earliest;
         event.latest = change.times.latest > 0 ? change.times.latest : arrived;
         if (m_eventsOfApp[event.words] < maxEventsOfApp && ++m_eventsOfKey[event.key] <= maxEventsOfKey) {
@@ -254,7 +255,7 @@ void AppObserver::flush()
         m_publish(m_omitted);
 }
 
-void AppObserver::forget()
+void AppObserver::forgetHistory()
 {
     flush();
     m_installations.clear();

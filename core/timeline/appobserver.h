@@ -33,11 +33,11 @@ public:
     AppObserver(KeySpace &keys, std::function<void(TimelineEvent &)> publish);
 
     /// Call this right after the index has applied `changes`. Times are milliseconds since 1970.
-    void take(const WatchedChanges &changes, qint64 now, bool isLate);
+    void addChanges(const WatchedChanges &changes, qint64 now, bool isLate);
     /// Publishes the events from addChanges(). Call it a moment later, when RevisionClock can date them.
     void flush();
     /// Publishes the queued events, and forgets all apps and leaders. Call it after the cluster was restored.
-    void forget();
+    void forgetHistory();
     /// Whether leader keys are being read.
     [[nodiscard]] bool isReading() const { return m_reading.isActive(); }
 
@@ -60,12 +60,12 @@ private:
         QByteArray subject = {}; ///< the leader key, or the folder of the service
     };
 
-    void followApps();
+    void updateInstallations();
     void readLeaders();
-    [[nodiscard]] Place placeOf(QByteArrayView key, AppObjectType::Role role) const;
-    void takeLeader(const Place &place, const EntryBatch::Item &item, QByteArrayView value);
-    void takeService(const Place &place, const std::vector<const EntryBatch::Item *> &changes);
-    void note(const Place &place, qint64 revision, TimelineEvent event);
+    [[nodiscard]] Place findAppObject(QByteArrayView key, AppObjectType::Role role) const;
+    void detectLeaderChange(const Place &place, const EntryBatch::Item &item, QByteArrayView value);
+    void detectEmptiedService(const Place &place, const std::vector<const EntryBatch::Item *> &changes);
+    void queueEvent(const Place &place, qint64 revision, TimelineEvent event);
 
     KeySpace &m_keys;
     Apps &m_apps;

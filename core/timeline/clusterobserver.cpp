@@ -36,14 +36,14 @@ ClusterObserver::ClusterObserver(Timeline &timeline)
 {
 }
 
-quint64 ClusterObserver::recall(KnownCluster known, TimelineContents contents)
+quint64 ClusterObserver::continueEarlierSession(KnownCluster known, TimelineContents contents)
 {
     using enum TimelineEvent::Kind;
     m_known = std::move(known);
     for (const KnownMember &member : m_known.members)
         m_tracks[member.id].wasUnseen = true;
     const quint64 count = contents.events.size();
-    const quint64 firstId = m_timeline.takeEarlier(std::move(contents));
+    const quint64 firstId = m_timeline.addEarlierContents(std::move(contents));
     // Alarms, lost leaders and stopped members stay ongoing until the next state shows whether they are over.
     // All other ongoing events have ended with the earlier session.
     m_timeline.changeEvents([&](TimelineEvent &event) {
@@ -64,27 +64,27 @@ quint64 ClusterObserver::recall(KnownCluster known, TimelineContents contents)
     return firstId;
 }
 
-void ClusterObserver::look(const ClusterState &state, Moment now, Connection connection)
+void ClusterObserver::addState(const ClusterState &state, Moment now, Connection connection)
 {
-    followClock(now);
+    advanceClock(now);
     m_isInDoubt = false;
     if (connection.revision > 0 && now.steady - m_restoreSeenAt > 10'000)
         m_restoreSeenAt = 0;
 
     qint64 answeredAt = 0;
     for (const MemberState &one : state.members)
-        answeredAt = isFresh(one) ? std::max(answeredAt, one.answeredAt) : answeredAt;
+        answeredAt = hasFreshAnswer(one) ? std::max(answeredAt, one.answeredAt) : answeredAt;
     if (answeredAt == 0) {
-        doubt(m_answersSince);
+        requestConfirmation(m_answersSince);
         if (std::ranges::none_of(state.members, &MemberState::isKnownToRun))
-            followSilence(state, connection.answers || (state.link.isRemote && state.link.isBusy));
+            detectLostConnection(state, connection.answers || (state.link.isRemote && state.link.isBusy));
         return;
     }
     m_silentSince = 0;
     const qint64 lastReached = m_known.reachedAt;
-    noteReached(answeredAt);
+    markClusterReached(answeredAt);
     if (hasOtherHistory(state)) {
-        tellRestore(m_known.revision, lastReached - ClusterMonitor::readingInterval);
+        addRestoreEvent(m_known.revision, lastReached - ClusterMonitor::readingInterval);
         m_restoreSeenAt = now.steady;
         return;
     }
@@ -92,7 +92,7 @@ void ClusterObserver::look(const ClusterState &state, Moment now, Connection con
     if (!isAheadOfKeys())
         m_known.revision = std::max(m_known.revision, connection.revision);
     for (const MemberState &one : state.members) {
-        if (!isFresh(one) || !one.answers())
+        if (!hasFreshAnswer(one) || !one.answers())
             continue;
         m_known.id = m_known.id == 0 ? one.status->clusterId : m_known.id;
         m_known.revision = std::max(m_known.revision, one.status->position.value);
@@ -101,33 +101,33 @@ void ClusterObserver::look(const ClusterState &state, Moment now, Connection con
         addRevisionToRestore(m_timeline, m_known.revision,
                              m_formerClusterId != 0 && m_formerClusterId != m_known.id);
 
-    followList(state);
+    detectMembershipChanges(state);
     for (const MemberState &one : state.members) {
         if (KnownMember *const known = findKnown(one.member.id))
-            followMember(state, one, *known);
+            updateKnownMember(state, one, *known);
     }
-    followLeader(state);
-    followAlarms(state);
-    followChecks(state);
-    addFigures(state);
+    detectLeaderChange(state);
+    detectAlarmChanges(state);
+    detectFailedChecks(state);
+    addChartPoints(state);
 }
 
 /// Adds, extends and ends CheckFailed events. Outages, alarms and the quota have their own kinds of event.
-void ClusterObserver::followChecks(const ClusterState &state)
+void ClusterObserver::detectFailedChecks(const ClusterState &state)
 {
     using enum ClusterFinding::Kind;
     auto ended = std::exchange(m_checkEvents, {});
     const auto record = [&](Health::Kind check, const QString &subject) {
         const std::pair key(Health::idOf(check), subject);
         if (auto known = ended.extract(key)) {
-            prolong(known.mapped());
+            extendOngoingEvent(known.mapped());
             m_checkEvents.insert(std::move(known));
             return;
         }
-        TimelineEvent failed = eventSince(TimelineEvent::Kind::CheckFailed, m_now.wall);
+        TimelineEvent failed = makeEventSince(TimelineEvent::Kind::CheckFailed, m_now.wall);
         std::tie(failed.words, failed.member) = key;
         failed.isOngoing = true;
-        m_checkEvents[key] = tell(failed);
+        m_checkEvents[key] = addEvent(failed);
     };
     const Health health = Health::of(state);
     for (const Health::Check &check : health.checks) {
@@ -144,17 +144,17 @@ void ClusterObserver::followChecks(const ClusterState &state)
                    nameOf(finding.link.first) + QStringLiteral(" ↔ ") + nameOf(finding.link.second));
     }
     for (auto &[key, id] : ended)
-        conclude(id, m_now.wall);
+        endOngoingEvent(id, m_now.wall);
 }
 
-qint64 ClusterObserver::askedAt(const MemberState &one) const
+qint64 ClusterObserver::statusRequestTime(const MemberState &one) const
 {
     const double roundTrip = one.now[Figure::RoundTrip];
-    return wallOf(one.answeredAt) -
+    return wallTimeOf(one.answeredAt) -
            (one.answers() && roundTrip > 0 ? qint64(std::ceil(roundTrip * 1'000)) : 0);
 }
 
-bool ClusterObserver::isFresh(const MemberState &one) const
+bool ClusterObserver::hasFreshAnswer(const MemberState &one) const
 {
     return one.isKnownToRun() && one.answeredAt > m_answersSince;
 }
@@ -177,12 +177,12 @@ QString ClusterObserver::nameOf(quint64 id)
     return known && !known->name.isEmpty() ? known->name : id == 0 ? QString() : QString::number(id, 16);
 }
 
-TimelineEvent ClusterObserver::eventSince(TimelineEvent::Kind kind, qint64 earliest, quint64 memberId)
+TimelineEvent ClusterObserver::makeEventSince(TimelineEvent::Kind kind, qint64 earliest, quint64 memberId)
 {
     return {.kind = kind, .earliest = earliest, .latest = m_now.wall, .member = nameOf(memberId)};
 }
 
-void ClusterObserver::expect(const Request &request)
+void ClusterObserver::expectOwnChange(const Request &request)
 {
     constexpr size_t maxRequests = 32;
     if (m_requests.size() == maxRequests)
@@ -196,7 +196,7 @@ void ClusterObserver::dropLastRequest()
         m_requests.pop_back();
 }
 
-void ClusterObserver::attribute(TimelineEvent &event, quint64 memberId, const QStringList &peerUrls)
+void ClusterObserver::markIfOwnChange(TimelineEvent &event, quint64 memberId, const QStringList &peerUrls)
 {
     const auto isCause = [&](const Request &request) {
         const bool isSameMember =
@@ -213,7 +213,7 @@ void ClusterObserver::attribute(TimelineEvent &event, quint64 memberId, const QS
     std::erase_if(m_requests, isCause);
 }
 
-quint64 ClusterObserver::tell(TimelineEvent event)
+quint64 ClusterObserver::addEvent(TimelineEvent event)
 {
     if (event.earliest > event.latest ||
         event.earliest < 0) // the clock was set back since an earlier session
@@ -225,7 +225,7 @@ quint64 ClusterObserver::tell(TimelineEvent event)
     return m_timeline.add(std::move(event));
 }
 
-void ClusterObserver::prolong(quint64 id)
+void ClusterObserver::extendOngoingEvent(quint64 id)
 {
     const TimelineEvent *const found = m_timeline.find(id);
     if (!found || found->end >= m_now.wall)
@@ -238,7 +238,7 @@ void ClusterObserver::prolong(quint64 id)
 
 /// Ends an ongoing event, and sets `id` to 0. `end` is when the event was first seen to be over. `end` is
 /// ignored if it is 0 or follows a gap in the recording, because the event may have ended long before.
-void ClusterObserver::conclude(quint64 &id, qint64 end)
+void ClusterObserver::endOngoingEvent(quint64 &id, qint64 end)
 {
     if (const TimelineEvent *const found = m_timeline.find(std::exchange(id, 0))) {
         TimelineEvent event = *found;
@@ -251,12 +251,12 @@ void ClusterObserver::conclude(quint64 &id, qint64 end)
     }
 }
 
-void ClusterObserver::doubt(qint64 since)
+void ClusterObserver::requestConfirmation(qint64 since)
 {
     m_isInDoubt |= since != 0 && m_now.steady - since < longestDoubt;
 }
 
-void ClusterObserver::followClock(Moment now)
+void ClusterObserver::advanceClock(Moment now)
 {
     const Moment before = std::exchange(m_now, now);
     if (before.steady == 0)
@@ -265,8 +265,8 @@ void ClusterObserver::followClock(Moment now)
     const qint64 leap = now.wall - before.wall - passed;
     if (passed <= ClusterMonitor::longestReadingInterval && std::abs(leap) < 1'000)
         return;
-    interrupt();
-    conclude(m_lostEvent);
+    interruptRecording();
+    endOngoingEvent(m_lostEvent);
     m_answersSince = now.steady;
     m_silentSince = 0;
     // Shift the stored times only if the clock was set back. A leap forward may just be sleep, during which
@@ -283,7 +283,7 @@ void ClusterObserver::followClock(Moment now)
             {&one.presenceAt, &one.versionAt, &one.processAt, &one.processSince, &one.sizeAt, &one.quotaAt});
 }
 
-void ClusterObserver::interrupt()
+void ClusterObserver::interruptRecording()
 {
     m_wasInterrupted = true;
     m_reachedSince = m_seenUntil = m_leaderlessSince = m_healthSince = 0;
@@ -294,24 +294,24 @@ void ClusterObserver::interrupt()
         track.silenceNoticedAt = track.backAt = 0;
         track.readingAt = {};
         if (track.comeback)
-            track.returnEvent = tell(*std::exchange(track.comeback, std::nullopt));
+            track.returnEvent = addEvent(*std::exchange(track.comeback, std::nullopt));
     }
 }
 
-void ClusterObserver::noteReached(qint64 answeredAt)
+void ClusterObserver::markClusterReached(qint64 answeredAt)
 {
     m_wasReached = true;
-    conclude(m_lostEvent, wallOf(answeredAt));
+    endOngoingEvent(m_lostEvent, wallTimeOf(answeredAt));
     if (m_reachedSince == 0)
         m_reachedSince = m_now.steady;
-    m_known.reachedAt = wallOf(answeredAt);
-    m_timeline.addSeen({m_seenUntil == 0 ? m_now.wall : m_seenUntil, m_now.wall});
+    m_known.reachedAt = wallTimeOf(answeredAt);
+    m_timeline.addObservedSpan({m_seenUntil == 0 ? m_now.wall : m_seenUntil, m_now.wall});
     m_seenUntil = m_now.wall;
 }
 
 /// Handles a state in which no member answers. That becomes a ConnectionLost event, unless the session's
 /// endpoint, such as a proxy, still answers.
-void ClusterObserver::followSilence(const ClusterState &state, bool isEndpointAnswering)
+void ClusterObserver::detectLostConnection(const ClusterState &state, bool isEndpointAnswering)
 {
     if (m_silentSince == 0) {
         m_silentSince = m_now.steady;
@@ -320,26 +320,27 @@ void ClusterObserver::followSilence(const ClusterState &state, bool isEndpointAn
             m_unansweredAt = std::max(m_unansweredAt, one.unansweredAt);
     }
     if (!state.members.empty())
-        doubt(m_silentSince);
+        requestConfirmation(m_silentSince);
     constexpr qint64 endpointDelay = 4'000; // the session takes up to 3 s to notice a silent endpoint
     if (isEndpointAnswering) {
         if (state.members.empty() || m_now.steady - m_silentSince > endpointDelay) {
             m_unansweredAt = 0;
-            noteReached(m_now.steady - endpointDelay);
+            markClusterReached(m_now.steady - endpointDelay);
         }
         return;
     }
     if (m_lostEvent != 0)
-        return prolong(m_lostEvent);
+        return extendOngoingEvent(m_lostEvent);
     // Wait before reporting a lost connection. After sleep, a computer needs a moment to find its network.
     if (!m_wasReached || m_now.steady - m_silentSince < 1'000 || m_now.steady - m_answersSince < 5'000)
         return;
-    TimelineEvent lost = eventSince(TimelineEvent::Kind::ConnectionLost, m_known.reachedAt);
+    TimelineEvent lost = makeEventSince(TimelineEvent::Kind::ConnectionLost, m_known.reachedAt);
     if (m_unansweredAt > m_answersSince)
-        lost.latest = std::clamp(wallOf(m_unansweredAt), std::min(lost.earliest, lost.latest), lost.latest);
+        lost.latest =
+            std::clamp(wallTimeOf(m_unansweredAt), std::min(lost.earliest, lost.latest), lost.latest);
     lost.isOngoing = true;
-    interrupt();
-    m_lostEvent = tell(lost);
+    interruptRecording();
+    m_lostEvent = addEvent(lost);
 }
 
 /// Whether the cluster was restored or replaced. A member's term and raft index never decrease, except that a
@@ -349,14 +350,15 @@ bool ClusterObserver::hasOtherHistory(const ClusterState &state)
     bool hasOtherId = false;
     bool hasSameId = false;
     for (const MemberState &one : state.members) {
-        if (!isFresh(one) || !one.answers())
+        if (!hasFreshAnswer(one) || !one.answers())
             continue;
         const MemberStatus &status = *one.status;
         if (m_known.id != 0 && status.clusterId != 0)
             (status.clusterId == m_known.id ? hasSameId : hasOtherId) = true;
         // Only a status that was requested after the previous one arrived is certain to be newer.
         const KnownMember *const known = findKnown(one.member.id);
-        if (!known || status.leaderId == 0 || askedAt(one) <= wallOf(m_tracks[known->id].answeredAt))
+        if (!known || status.leaderId == 0 ||
+            statusRequestTime(one) <= wallTimeOf(m_tracks[known->id].answeredAt))
             continue;
         const bool hasLowerTerm = status.term != 0 && status.term < known->term;
         const bool hasLowerIndex = status.raftIndex != 0 && status.raftIndex < known->raftIndex;
@@ -369,11 +371,11 @@ bool ClusterObserver::hasOtherHistory(const ClusterState &state)
            std::ranges::none_of(m_known.members, [&](const KnownMember &one) { return state.find(one.id); });
 }
 
-void ClusterObserver::noteOtherHistory(qint64 revision, qint64 seenAt, Moment now)
+void ClusterObserver::recordRestore(qint64 revision, qint64 seenAt, Moment now)
 {
-    followClock(now);
+    advanceClock(now);
     if (std::exchange(m_restoreSeenAt, 0) == 0)
-        tellRestore(revision, seenAt);
+        addRestoreEvent(revision, seenAt);
     else
         // The restore has its event already. But the watch may have added events with old revisions since.
         m_timeline.forgetRevisions();
@@ -381,14 +383,14 @@ void ClusterObserver::noteOtherHistory(qint64 revision, qint64 seenAt, Moment no
 
 /// Adds a Restored event, and forgets most of the known state, so that the next state is treated like the
 /// first. The members' process data stays, so that the restarts that come with a restore are detected.
-void ClusterObserver::tellRestore(qint64 revision, qint64 seenAt)
+void ClusterObserver::addRestoreEvent(qint64 revision, qint64 seenAt)
 {
-    TimelineEvent restored = eventSince(TimelineEvent::Kind::Restored, seenAt);
+    TimelineEvent restored = makeEventSince(TimelineEvent::Kind::Restored, seenAt);
     restored.count = revision;
     m_timeline.forgetRevisions();
-    tell(restored);
+    addEvent(restored);
     m_formerClusterId = m_known.id;
-    conclude(m_leaderlessEvent);
+    endOngoingEvent(m_leaderlessEvent);
     m_known = {
         .reachedAt = m_known.reachedAt, .members = std::move(m_known.members), .alarmsAt = m_known.alarmsAt};
     for (KnownMember &one : m_known.members) {
@@ -404,14 +406,14 @@ void ClusterObserver::tellRestore(qint64 revision, qint64 seenAt)
     m_isInDoubt = true;
 }
 
-void ClusterObserver::addFigures(const ClusterState &state)
+void ClusterObserver::addChartPoints(const ClusterState &state)
 {
     using Kind = TimelineChart::Kind;
     if (!state.isListed && !state.listError) // wait for the member list, which names the chart lines
         return;
     // Begin each span exactly where the previous one ended, even if the wall and steady clocks drift apart.
     const auto advance = [this](Moment &before, qint64 time) {
-        const Moment former = std::exchange(before, {wallOf(time), time});
+        const Moment former = std::exchange(before, {wallTimeOf(time), time});
         const bool follows =
             former.steady != 0 && time - former.steady <= ClusterMonitor::longestReadingInterval;
         return TimeSpan{follows ? former.wall : before.wall, before.wall};
@@ -433,7 +435,7 @@ void ClusterObserver::addFigures(const ClusterState &state)
         TimeSpan ofMetrics = span;
         if (!qIsNaN(reading[Figure::Streams])) {
             const qint64 last = std::exchange(m_tracks[one.member.id].metricsReadingAt, span.end);
-            if (last >= wallOf(m_reachedSince) && last < span.begin && one.history.size() > 1 &&
+            if (last >= wallTimeOf(m_reachedSince) && last < span.begin && one.history.size() > 1 &&
                 !qIsNaN(one.history[one.history.size() - 2][Figure::Streams]))
                 ofMetrics.begin = last;
         }

@@ -48,22 +48,22 @@ public:
 
     /// Continues the saved timeline of an earlier session. Passes `contents` to
     /// Timeline::addEarlierContents(), and returns the id of its first event. Call this before addState().
-    quint64 recall(KnownCluster known, TimelineContents contents);
+    quint64 continueEarlierSession(KnownCluster known, TimelineContents contents);
     [[nodiscard]] const KnownCluster &known() const { return m_known; }
 
     /// Call this with each new state. More than 8 s between two calls count as a gap in the recording.
-    void look(const ClusterState &state, Moment now, Connection connection);
+    void addState(const ClusterState &state, Moment now, Connection connection);
     /// Whether the last state was ambiguous, so the caller should poll again. This lasts only seconds.
-    [[nodiscard]] bool isInDoubt() const { return m_isInDoubt; }
+    [[nodiscard]] bool needsConfirmation() const { return m_isInDoubt; }
 
     /// Records a restore that was detected from the keys. The old history had reached `revision`, and was
     /// last seen at `seenAt`. Adds no second event if addState() has detected the same restore.
-    void noteOtherHistory(qint64 revision, qint64 seenAt, Moment now);
+    void recordRestore(qint64 revision, qint64 seenAt, Moment now);
     /// Whether addState() has detected a restore that the feed of the keys may not have noticed yet.
     [[nodiscard]] bool isAheadOfKeys() const { return m_restoreSeenAt != 0; }
 
     /// Announces a change by this tab. If the matching event occurs within a minute, it gets Source::You.
-    void expect(const Request &request);
+    void expectOwnChange(const Request &request);
     void dropLastRequest();
     /// This tab starts to defragment the member. Until the end, a smaller database creates no separate event.
     void beginDefragmentation(quint64 memberId, Moment now);
@@ -94,44 +94,45 @@ private:
     static constexpr qint64 longestDoubt = 6'000;
     static constexpr qint64 longestExactSpan = 20'000; // an event with a less exact time gets no revision
 
-    [[nodiscard]] qint64 wallOf(qint64 steady) const { return steady + m_now.wall - m_now.steady; }
-    [[nodiscard]] qint64 askedAt(const MemberState &one) const;
-    [[nodiscard]] bool isFresh(const MemberState &one) const;
+    [[nodiscard]] qint64 wallTimeOf(qint64 steady) const { return steady + m_now.wall - m_now.steady; }
+    [[nodiscard]] qint64 statusRequestTime(const MemberState &one) const;
+    [[nodiscard]] bool hasFreshAnswer(const MemberState &one) const;
     [[nodiscard]] const Metrics *freshMetrics(const MemberState &one) const;
     [[nodiscard]] KnownMember *findKnown(quint64 id);
     [[nodiscard]] QString nameOf(quint64 id);
-    [[nodiscard]] TimelineEvent eventSince(TimelineEvent::Kind kind, qint64 earliest, quint64 memberId = 0);
-    void attribute(TimelineEvent &event, quint64 memberId, const QStringList &peerUrls = {});
-    quint64 tell(TimelineEvent event);
-    void prolong(quint64 id);
-    void conclude(quint64 &id, qint64 end = 0);
-    void doubt(qint64 since);
+    [[nodiscard]] TimelineEvent makeEventSince(TimelineEvent::Kind kind, qint64 earliest,
+                                               quint64 memberId = 0);
+    void markIfOwnChange(TimelineEvent &event, quint64 memberId, const QStringList &peerUrls = {});
+    quint64 addEvent(TimelineEvent event);
+    void extendOngoingEvent(quint64 id);
+    void endOngoingEvent(quint64 &id, qint64 end = 0);
+    void requestConfirmation(qint64 since);
 
-    void followClock(Moment now);
-    void interrupt();
-    void noteReached(qint64 answeredAt);
-    void followSilence(const ClusterState &state, bool isEndpointAnswering);
+    void advanceClock(Moment now);
+    void interruptRecording();
+    void markClusterReached(qint64 answeredAt);
+    void detectLostConnection(const ClusterState &state, bool isEndpointAnswering);
     [[nodiscard]] bool hasOtherHistory(const ClusterState &state);
-    void tellRestore(qint64 revision, qint64 seenAt);
-    void followChecks(const ClusterState &state);
-    void addFigures(const ClusterState &state);
+    void addRestoreEvent(qint64 revision, qint64 seenAt);
+    void detectFailedChecks(const ClusterState &state);
+    void addChartPoints(const ClusterState &state);
 
     // Defined in clusterobserverraft.cpp.
-    void followLeader(const ClusterState &state);
-    void followLeaderless(qint64 saidAt);
-    void followAlarms(const ClusterState &state);
-    void takeAlarms(const std::vector<Alarm> &alarms, qint64 trueAt, bool isWhole);
+    void detectLeaderChange(const ClusterState &state);
+    void detectLostLeader(qint64 saidAt);
+    void detectAlarmChanges(const ClusterState &state);
+    void updateAlarmEvents(const std::vector<Alarm> &alarms, qint64 trueAt, bool isWhole);
 
     // Defined in clusterobservermembers.cpp.
-    void followList(const ClusterState &state);
-    void followRemovals(const ClusterState &state, qint64 earliest);
-    void followMember(const ClusterState &state, const MemberState &one, KnownMember &known);
-    void followAbsence(const ClusterState &state, const MemberState &one, KnownMember &known);
-    void notePresence(KnownMember &known, qint64 trueAt, qint64 seenAt);
-    void followProcess(const MemberState &one, KnownMember &known);
+    void detectMembershipChanges(const ClusterState &state);
+    void detectRemovedMembers(const ClusterState &state, qint64 earliest);
+    void updateKnownMember(const ClusterState &state, const MemberState &one, KnownMember &known);
+    void detectStoppedMember(const ClusterState &state, const MemberState &one, KnownMember &known);
+    void markMemberRunning(KnownMember &known, qint64 trueAt, qint64 seenAt);
+    void detectRestart(const MemberState &one, KnownMember &known);
     [[nodiscard]] bool isOtherProcess(const Metrics &metrics, const KnownMember &known, bool wasAway) const;
-    void followSize(const MemberState &one, KnownMember &known);
-    void followQuota(const MemberState &one, KnownMember &known);
+    void detectDefragmentation(const MemberState &one, KnownMember &known);
+    void detectNearQuota(const MemberState &one, KnownMember &known);
 
     Timeline &m_timeline;
     KnownCluster m_known;

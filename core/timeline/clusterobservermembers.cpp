@@ -22,18 +22,18 @@ constexpr qsizetype longestMemberText = 256;
 
 } // namespace
 
-void ClusterObserver::followList(const ClusterState &state)
+void ClusterObserver::detectMembershipChanges(const ClusterState &state)
 {
     using enum TimelineEvent::Kind;
     const bool isListNew = state.isListed && state.listedAt > m_restoredAt;
     if (!isListNew && state.isListed && !state.listError)
-        return doubt(m_restoredAt); // the list is from before the restore
+        return requestConfirmation(m_restoredAt); // the list is from before the restore
     // A member without a leader may have an outdated member list.
     const bool isCutOff = state.leaderId == 0 && std::ranges::any_of(state.members, &MemberState::answers);
     const qint64 earliest = m_known.listAt;
     const bool compares = isListNew && earliest != 0;
     if (isListNew && !(compares && isCutOff))
-        followRemovals(state, earliest);
+        detectRemovedMembers(state, earliest);
 
     for (const MemberState &one : state.members) {
         const Member &member = one.member;
@@ -50,10 +50,10 @@ void ClusterObserver::followList(const ClusterState &state)
 
         if (hasJoined) {
             known->presence = KnownMember::Presence::New;
-            TimelineEvent joined = eventSince(MemberJoined, earliest, member.id);
+            TimelineEvent joined = makeEventSince(MemberJoined, earliest, member.id);
             joined.words = member.isLearner ? QStringLiteral("learner") : QString();
-            attribute(joined, 0, member.peerUrls);
-            track.joinEvent = tell(joined);
+            markIfOwnChange(joined, 0, member.peerUrls);
+            track.joinEvent = addEvent(joined);
         }
         if (const TimelineEvent *const told =
                 known->name.isEmpty() ? nullptr : m_timeline.find(std::exchange(track.joinEvent, 0))) {
@@ -68,9 +68,9 @@ void ClusterObserver::followList(const ClusterState &state)
             known->isLearner = member.isLearner;
         } else if (known->isLearner && !member.isLearner) {
             known->isLearner = false;
-            TimelineEvent promoted = eventSince(MemberPromoted, earliest, member.id);
-            attribute(promoted, member.id);
-            tell(promoted);
+            TimelineEvent promoted = makeEventSince(MemberPromoted, earliest, member.id);
+            markIfOwnChange(promoted, member.id);
+            addEvent(promoted);
         }
     }
 
@@ -81,25 +81,25 @@ void ClusterObserver::followList(const ClusterState &state)
     const bool isFollowed = !state.listError && m_now.steady - m_reachedSince > memberListAge;
     m_known.listAt =
         std::max({m_known.listAt, isFollowed ? m_now.wall - memberListAge : 0,
-                  state.listedAt > m_answersSince || earliest == 0 ? wallOf(state.listedAt) : 0});
+                  state.listedAt > m_answersSince || earliest == 0 ? wallTimeOf(state.listedAt) : 0});
 }
 
 /// Forgets the members that are no longer listed. Each gets a MemberRemoved event, unless `earliest` is 0,
 /// which means that there is no earlier list to compare with.
-void ClusterObserver::followRemovals(const ClusterState &state, qint64 earliest)
+void ClusterObserver::detectRemovedMembers(const ClusterState &state, qint64 earliest)
 {
     constexpr size_t maxRemoved = 64;
     const auto isGone = [&state](const KnownMember &one) { return !state.find(one.id); };
     for (const KnownMember &known : m_known.members) {
         if (!isGone(known))
             continue;
-        conclude(m_tracks[known.id].stopEvent);
+        endOngoingEvent(m_tracks[known.id].stopEvent);
         m_tracks.erase(known.id);
         if (earliest == 0)
             continue;
-        TimelineEvent removed = eventSince(TimelineEvent::Kind::MemberRemoved, earliest, known.id);
-        attribute(removed, known.id);
-        tell(removed);
+        TimelineEvent removed = makeEventSince(TimelineEvent::Kind::MemberRemoved, earliest, known.id);
+        markIfOwnChange(removed, known.id);
+        addEvent(removed);
         if (m_removed.size() == maxRemoved)
             m_removed.erase(m_removed.begin());
         m_removed.push_back(known.id);
@@ -107,28 +107,28 @@ void ClusterObserver::followRemovals(const ClusterState &state, qint64 earliest)
     std::erase_if(m_known.members, isGone);
 }
 
-void ClusterObserver::followMember(const ClusterState &state, const MemberState &one, KnownMember &known)
+void ClusterObserver::updateKnownMember(const ClusterState &state, const MemberState &one, KnownMember &known)
 {
     using enum MemberState::Reach;
     Track &track = m_tracks[known.id];
     if (one.reach == NeverStarted)
         known.presence = KnownMember::Presence::New;
     if (one.isUnreachable())
-        followAbsence(state, one, known);
+        detectStoppedMember(state, one, known);
     else if ((one.reach == Hidden || one.reach == Busy) &&
              (!m_wasInterrupted || m_now.steady - m_reachedSince > longestDoubt))
-        notePresence(known, m_now.wall - peerReportAge, m_now.steady);
-    if (!isFresh(one)) {
+        markMemberRunning(known, m_now.wall - peerReportAge, m_now.steady);
+    if (!hasFreshAnswer(one)) {
         if (track.comeback)
-            track.returnEvent = tell(*std::exchange(track.comeback, std::nullopt));
+            track.returnEvent = addEvent(*std::exchange(track.comeback, std::nullopt));
         return;
     }
 
-    const qint64 asked = askedAt(one);
-    notePresence(known, asked, one.answeredAt);
-    followProcess(one, known);
-    followSize(one, known);
-    followQuota(one, known);
+    const qint64 asked = statusRequestTime(one);
+    markMemberRunning(known, asked, one.answeredAt);
+    detectRestart(one, known);
+    detectDefragmentation(one, known);
+    detectNearQuota(one, known);
     const bool isNewAnswer = std::exchange(track.answeredAt, one.answeredAt) != one.answeredAt;
     if (!one.answers())
         return;
@@ -140,10 +140,11 @@ void ClusterObserver::followMember(const ClusterState &state, const MemberState 
     if (version.isEmpty() || !isNewAnswer)
         return;
     if (!known.version.isEmpty() && known.version != version) {
-        TimelineEvent changed = eventSince(TimelineEvent::Kind::VersionChanged, known.versionAt, known.id);
+        TimelineEvent changed =
+            makeEventSince(TimelineEvent::Kind::VersionChanged, known.versionAt, known.id);
         changed.words = QString::fromUtf8(version);
         changed.formerWords = QString::fromUtf8(known.version);
-        tell(changed);
+        addEvent(changed);
     }
     known.version = version;
     known.versionAt = asked;
@@ -151,7 +152,8 @@ void ClusterObserver::followMember(const ClusterState &state, const MemberState 
 
 /// A silent member counts as stopped only after another member has answered. Until then, this computer's
 /// connection may be at fault.
-void ClusterObserver::followAbsence(const ClusterState &state, const MemberState &one, KnownMember &known)
+void ClusterObserver::detectStoppedMember(const ClusterState &state, const MemberState &one,
+                                          KnownMember &known)
 {
     using enum KnownMember::Presence;
     Track &track = m_tracks[known.id];
@@ -165,7 +167,7 @@ void ClusterObserver::followAbsence(const ClusterState &state, const MemberState
     // After a gap in the recording, such as sleep, each member gets 3 s to reconnect.
     const qint64 judgedFrom = m_wasInterrupted ? m_reachedSince + 3'000 : 0;
     if ((isAsked ? one.unansweredAt : m_now.steady) < judgedFrom)
-        return doubt(known.presence == Away ? 0 : m_reachedSince);
+        return requestConfirmation(known.presence == Away ? 0 : m_reachedSince);
 
     if (known.presence != Away) {
         if (track.silenceNoticedAt == 0) {
@@ -173,18 +175,18 @@ void ClusterObserver::followAbsence(const ClusterState &state, const MemberState
             track.silentSince = isAsked ? one.unansweredAt : m_now.steady;
         }
         const bool hasWitness = std::ranges::any_of(state.members, [&](const MemberState &other) {
-            return isFresh(other) && other.answeredAt > track.silenceNoticedAt;
+            return hasFreshAnswer(other) && other.answeredAt > track.silenceNoticedAt;
         });
         const qint64 patience = isAsked ? 500 : ClusterMonitor::readingInterval + 500;
         if (!hasWitness || m_now.steady - track.silenceNoticedAt < patience)
-            return doubt(isAsked && known.presence == Runs ? track.silenceNoticedAt : 0);
+            return requestConfirmation(isAsked && known.presence == Runs ? track.silenceNoticedAt : 0);
         if (known.presence == Runs) {
             TimelineEvent stopped =
-                eventSince(TimelineEvent::Kind::MemberStopped, known.presenceAt, known.id);
-            stopped.latest = std::clamp(wallOf(track.silentSince), std::min(stopped.earliest, stopped.latest),
-                                        stopped.latest);
+                makeEventSince(TimelineEvent::Kind::MemberStopped, known.presenceAt, known.id);
+            stopped.latest = std::clamp(wallTimeOf(track.silentSince),
+                                        std::min(stopped.earliest, stopped.latest), stopped.latest);
             stopped.isOngoing = true;
-            track.stopEvent = tell(stopped);
+            track.stopEvent = addEvent(stopped);
             track.isStopTimed = !track.wasUnseen;
         }
         known.presence = Away;
@@ -192,13 +194,13 @@ void ClusterObserver::followAbsence(const ClusterState &state, const MemberState
         track.returnEvent = 0;
     }
     known.presenceAt =
-        std::max(known.presenceAt, isAsked ? wallOf(one.unansweredAt) : m_now.wall - peerReportAge);
-    prolong(track.stopEvent);
+        std::max(known.presenceAt, isAsked ? wallTimeOf(one.unansweredAt) : m_now.wall - peerReportAge);
+    extendOngoingEvent(track.stopEvent);
 }
 
 /// Records that the member was running at the wall time `trueAt` or later. `seenAt` is when that became
 /// known, by the steady clock.
-void ClusterObserver::notePresence(KnownMember &known, qint64 trueAt, qint64 seenAt)
+void ClusterObserver::markMemberRunning(KnownMember &known, qint64 trueAt, qint64 seenAt)
 {
     Track &track = m_tracks[known.id];
     const bool wasAway = known.presence == KnownMember::Presence::Away;
@@ -206,12 +208,12 @@ void ClusterObserver::notePresence(KnownMember &known, qint64 trueAt, qint64 see
     if (std::exchange(track.silenceNoticedAt, 0) != 0 || wasUnseen || wasAway)
         track.backAt = seenAt;
     if (wasAway) {
-        TimelineEvent back = eventSince(TimelineEvent::Kind::MemberReturned, known.presenceAt, known.id);
-        back.latest = wallOf(seenAt);
+        TimelineEvent back = makeEventSince(TimelineEvent::Kind::MemberReturned, known.presenceAt, known.id);
+        back.latest = wallTimeOf(seenAt);
         const TimelineEvent *const stopped = m_timeline.find(track.stopEvent);
         if (stopped && std::exchange(track.isStopTimed, false))
             back.seconds = double(back.latest - stopped->latest) / 1'000;
-        conclude(track.stopEvent, wasUnseen ? 0 : back.latest);
+        endOngoingEvent(track.stopEvent, wasUnseen ? 0 : back.latest);
         track.comeback = back;
     }
     known.presence = KnownMember::Presence::Runs;
@@ -220,7 +222,7 @@ void ClusterObserver::notePresence(KnownMember &known, qint64 trueAt, qint64 see
 
 /// Only /metrics shows whether a returning member has restarted or just paused. The metrics arrive just after
 /// the status, so the MemberReturned event waits for them. If they are too late, the event is corrected.
-void ClusterObserver::followProcess(const MemberState &one, KnownMember &known)
+void ClusterObserver::detectRestart(const MemberState &one, KnownMember &known)
 {
     using enum TimelineEvent::Kind;
     Track &track = m_tracks[known.id];
@@ -229,8 +231,8 @@ void ClusterObserver::followProcess(const MemberState &one, KnownMember &known)
     if (metricsAt <= std::max(track.metricsAt, one.unansweredAt)) {
         const bool isDoneWaiting = known.processAt == 0 || m_now.steady - track.backAt >= metricsPatience;
         if (track.comeback && isDoneWaiting)
-            track.returnEvent = tell(*std::exchange(track.comeback, std::nullopt));
-        doubt(track.comeback ? track.backAt : 0);
+            track.returnEvent = addEvent(*std::exchange(track.comeback, std::nullopt));
+        requestConfirmation(track.comeback ? track.backAt : 0);
         if (track.backAt != 0 && one.metrics.empty() && !track.comeback && isDoneWaiting)
             track.backAt = known.size = 0; // it may have restarted with another database file
         return;
@@ -247,16 +249,16 @@ void ClusterObserver::followProcess(const MemberState &one, KnownMember &known)
         mended.kind = MemberRestarted;
         m_timeline.update(mended);
     } else if (hasRestarted && !back) {
-        back = eventSince(MemberRestarted, known.processAt, known.id);
+        back = makeEventSince(MemberRestarted, known.processAt, known.id);
         back->latest =
-            wallOf(backAt != 0 && metricsAt - backAt < 1'000 ? std::min(backAt, metricsAt) : metricsAt);
+            wallTimeOf(backAt != 0 && metricsAt - backAt < 1'000 ? std::min(backAt, metricsAt) : metricsAt);
     }
     if (back) {
         back->kind = hasRestarted ? MemberRestarted : MemberReturned;
-        tell(*back);
+        addEvent(*back);
     }
     if (hasRestarted || known.processAt == 0)
-        known.processSince = wallOf(metricsAt);
+        known.processSince = wallTimeOf(metricsAt);
     // A member that is this far behind gets the leader's database, which may be smaller. That must not look
     // like a defragmentation.
     constexpr qint64 catchUpEntries = 5'000;
@@ -265,7 +267,7 @@ void ClusterObserver::followProcess(const MemberState &one, KnownMember &known)
         known.size = 0;
     known.startTime = metrics->startTime;
     known.calls = metrics->calls;
-    known.processAt = wallOf(metricsAt);
+    known.processAt = wallTimeOf(metricsAt);
 }
 
 /// Whether the member has restarted. A new start time alone is no proof, because the start time also moves
@@ -286,31 +288,31 @@ bool ClusterObserver::isOtherProcess(const Metrics &metrics, const KnownMember &
 }
 
 /// The database file of a running member shrinks only when it is defragmented.
-void ClusterObserver::followSize(const MemberState &one, KnownMember &known)
+void ClusterObserver::detectDefragmentation(const MemberState &one, KnownMember &known)
 {
     const Track &track = m_tracks[known.id];
     const Metrics *const metrics = freshMetrics(one);
     const qint64 size = one.answers() ? one.status->databaseSize
                         : metrics     ? qint64(metrics->databaseSize)
                                       : 0;
-    const qint64 asked = one.answers() ? askedAt(one) : wallOf(track.metricsAt);
+    const qint64 asked = one.answers() ? statusRequestTime(one) : wallTimeOf(track.metricsAt);
     constexpr qint64 drift = 10; // milliseconds of tolerance between the wall clock and the steady clock
     const bool isOutdated =
         asked < known.sizeAt - drift || (one.answers() && one.status->raftIndex < known.raftIndex);
     if (size <= 0 || track.backAt != 0 || track.defragmentingSince != 0 || isOutdated)
         return;
     if (size < known.size) {
-        if (metrics && wallOf(track.metricsAt) < asked - 500) // wait: newer metrics may show a restart
+        if (metrics && wallTimeOf(track.metricsAt) < asked - 500) // wait: newer metrics may show a restart
             return;
-        TimelineEvent shrunk = eventSince(TimelineEvent::Kind::Defragmented, known.sizeAt, known.id);
+        TimelineEvent shrunk = makeEventSince(TimelineEvent::Kind::Defragmented, known.sizeAt, known.id);
         shrunk.bytes = known.size - size;
-        tell(shrunk);
+        addEvent(shrunk);
     }
     known.size = size;
     known.sizeAt = asked;
 }
 
-void ClusterObserver::followQuota(const MemberState &one, KnownMember &known)
+void ClusterObserver::detectNearQuota(const MemberState &one, KnownMember &known)
 {
     const double size = one.now[Figure::DatabaseSize];
     const double share = size / one.now[Figure::Quota];
@@ -319,13 +321,13 @@ void ClusterObserver::followQuota(const MemberState &one, KnownMember &known)
     const bool isNear = share >= notedQuotaShare - (known.isNearQuota ? 0.05 : 0);
     // All members' databases grow together, so only the first that passes the threshold gets an event.
     if (isNear && known.quotaAt != 0 && std::ranges::none_of(m_known.members, &KnownMember::isNearQuota)) {
-        TimelineEvent passed = eventSince(TimelineEvent::Kind::QuotaPassed, known.quotaAt, known.id);
+        TimelineEvent passed = makeEventSince(TimelineEvent::Kind::QuotaPassed, known.quotaAt, known.id);
         passed.count = std::lround(notedQuotaShare * 100);
         passed.bytes = qint64(size);
-        tell(passed);
+        addEvent(passed);
     }
     known.isNearQuota = isNear;
-    known.quotaAt = one.answers() ? askedAt(one) : wallOf(one.metrics.back().first);
+    known.quotaAt = one.answers() ? statusRequestTime(one) : wallTimeOf(one.metrics.back().first);
 }
 
 void ClusterObserver::beginDefragmentation(quint64 memberId, Moment now)
@@ -340,11 +342,11 @@ void ClusterObserver::endDefragmentation(quint64 memberId, std::optional<qint64>
     const qint64 since = track == m_tracks.end() ? 0 : std::exchange(track->second.defragmentingSince, 0);
     if (since == 0 || !freedBytes)
         return;
-    followClock(now);
-    TimelineEvent done = eventSince(TimelineEvent::Kind::Defragmented, since, memberId);
+    advanceClock(now);
+    TimelineEvent done = makeEventSince(TimelineEvent::Kind::Defragmented, since, memberId);
     done.source = TimelineEvent::Source::You;
     done.bytes = std::max<qint64>(*freedBytes, 0);
-    tell(done);
+    addEvent(done);
     if (KnownMember *const known = findKnown(memberId)) {
         known->size = 0;
         known->sizeAt = now.wall;

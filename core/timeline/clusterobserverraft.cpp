@@ -11,7 +11,7 @@ namespace etcdscope {
 
 /// A member reports a new leader a moment before it reports the new term. So a leader change counts only
 /// together with a higher term, unless the members report no terms.
-void ClusterObserver::followLeader(const ClusterState &state)
+void ClusterObserver::detectLeaderChange(const ClusterState &state)
 {
     const MemberState *witness = nullptr;
     qint64 trueAt = m_now.wall;
@@ -19,7 +19,7 @@ void ClusterObserver::followLeader(const ClusterState &state)
     bool isAgreed = true;
     bool hasUnnamedLeader = false;
     for (const MemberState &one : state.members) {
-        if (!isFresh(one) || one.member.isLearner) // a learner does not notice that its leader is gone
+        if (!hasFreshAnswer(one) || one.member.isLearner) // a learner does not notice that its leader is gone
             continue;
         if (!one.answers()) {
             const Metrics *const metrics = freshMetrics(one);
@@ -30,14 +30,14 @@ void ClusterObserver::followLeader(const ClusterState &state)
         } else {
             isAgreed &= !witness || witness->status->leaderId == one.status->leaderId;
             witness = !witness || one.status->term > witness->status->term ? &one : witness;
-            trueAt = std::min(trueAt, askedAt(one));
+            trueAt = std::min(trueAt, statusRequestTime(one));
         }
     }
     if (!witness && !hasUnnamedLeader)
-        return followLeaderless(leaderlessAt);
+        return detectLostLeader(leaderlessAt);
     m_leaderlessSince = 0;
     if (!witness) {
-        conclude(m_leaderlessEvent, m_now.wall);
+        endOngoingEvent(m_leaderlessEvent, m_now.wall);
         if (m_known.leaderId == 0)
             m_known.leaderAt = m_now.wall - 2 * ClusterMonitor::readingInterval;
         return;
@@ -61,15 +61,15 @@ void ClusterObserver::followLeader(const ClusterState &state)
 
     const bool isNew = term == 0 || m_known.term == 0 ? id != m_known.leaderId : term > m_known.term;
     if (isNew && (m_known.leaderId != 0 || m_wasLeaderless)) {
-        TimelineEvent changed = eventSince(TimelineEvent::Kind::LeaderChanged, m_known.leaderAt, id);
+        TimelineEvent changed = makeEventSince(TimelineEvent::Kind::LeaderChanged, m_known.leaderAt, id);
         changed.term = qint64(term);
         changed.words = nameOf(m_known.leaderId);
-        attribute(changed, id);
-        m_leaderEvent = tell(changed);
+        markIfOwnChange(changed, id);
+        m_leaderEvent = addEvent(changed);
     } else if (!isNew && term != 0) { // the leader was never lost; the members without one were cut off
         m_timeline.remove(std::exchange(m_leaderlessEvent, 0));
     }
-    conclude(m_leaderlessEvent, m_now.wall);
+    endOngoingEvent(m_leaderlessEvent, m_now.wall);
     m_wasLeaderless = false;
     m_known.leaderId = id;
     m_known.term = term;
@@ -78,31 +78,32 @@ void ClusterObserver::followLeader(const ClusterState &state)
 
 /// Adds a LeaderLost event once no member has named a leader for 1.5 s, which is longer than an ordinary
 /// election. `saidAt` is the time of the last answer that named no leader.
-void ClusterObserver::followLeaderless(qint64 saidAt)
+void ClusterObserver::detectLostLeader(qint64 saidAt)
 {
     if (saidAt == 0)
         return;
     if (m_leaderlessSince == 0)
         m_leaderlessSince = m_now.steady;
     if (!m_wasLeaderless && saidAt - m_leaderlessSince < 1'500)
-        return doubt(m_leaderlessSince);
+        return requestConfirmation(m_leaderlessSince);
     if (!std::exchange(m_wasLeaderless, true) && m_known.leaderAt != 0) {
-        TimelineEvent lost = eventSince(TimelineEvent::Kind::LeaderLost, m_known.leaderAt, m_known.leaderId);
-        lost.latest = wallOf(m_leaderlessSince);
+        TimelineEvent lost =
+            makeEventSince(TimelineEvent::Kind::LeaderLost, m_known.leaderAt, m_known.leaderId);
+        lost.latest = wallTimeOf(m_leaderlessSince);
         lost.isOngoing = true;
-        m_leaderlessEvent = tell(lost);
+        m_leaderlessEvent = addEvent(lost);
     }
-    prolong(m_leaderlessEvent);
-    m_known.leaderAt = std::max(m_known.leaderAt, wallOf(saidAt) - 1'000);
+    extendOngoingEvent(m_leaderlessEvent);
+    m_known.leaderAt = std::max(m_known.leaderAt, wallTimeOf(saidAt) - 1'000);
 }
 
 /// Uses the alarms of the member with the highest applied index. A lagging member may report a cleared alarm.
-void ClusterObserver::followAlarms(const ClusterState &state)
+void ClusterObserver::detectAlarmChanges(const ClusterState &state)
 {
     const MemberState *witness = nullptr;
     for (const MemberState &one : state.members) {
         // Before etcd 3.4 and in v2, a status has no alarms. Such a status also lacks `databaseInUse`.
-        const bool reportsAlarms = isFresh(one) && one.answers() && one.status->databaseInUse > 0;
+        const bool reportsAlarms = hasFreshAnswer(one) && one.answers() && one.status->databaseInUse > 0;
         if (reportsAlarms && (!witness || std::pair(one.status->appliedIndex, one.answeredAt) >
                                               std::pair(witness->status->appliedIndex, witness->answeredAt)))
             witness = &one;
@@ -111,7 +112,7 @@ void ClusterObserver::followAlarms(const ClusterState &state)
         m_healthSince = 0;
         if (witness && witness->status->appliedIndex >= m_alarmsIndex) {
             m_alarmsIndex = witness->status->appliedIndex;
-            takeAlarms(witness->status->alarms, askedAt(*witness), true);
+            updateAlarmEvents(witness->status->alarms, statusRequestTime(*witness), true);
         }
         return;
     }
@@ -120,36 +121,37 @@ void ClusterObserver::followAlarms(const ClusterState &state)
     if (m_healthSince == 0)
         m_healthSince = m_now.steady;
     if (m_now.steady - m_healthSince >= healthAge)
-        takeAlarms(state.alarms, m_now.wall - healthAge, false);
+        updateAlarmEvents(state.alarms, m_now.wall - healthAge, false);
 }
 
 /// Keeps one event per kind of alarm, however many members raise it. `isWhole` is false if `alarms` come from
 /// /health, which names at most one alarm and no member.
-void ClusterObserver::takeAlarms(const std::vector<Alarm> &alarms, qint64 trueAt, bool isWhole)
+void ClusterObserver::updateAlarmEvents(const std::vector<Alarm> &alarms, qint64 trueAt, bool isWhole)
 {
     constexpr size_t maxKinds = 4; // etcd has only NOSPACE and CORRUPT
     const auto kindOf = [](const Alarm &alarm) { return QString::fromLatin1(alarm.kind.left(32)); };
     for (auto &[kind, id] : m_alarmEvents) {
         const TimelineEvent *const raised = m_timeline.find(id);
         if (std::ranges::count(alarms, kind, kindOf) > 0) {
-            prolong(id);
+            extendOngoingEvent(id);
         } else if (isWhole || !raised || (alarms.empty() && raised->member.isEmpty())) {
-            TimelineEvent cleared = eventSince(TimelineEvent::Kind::AlarmCleared, m_known.alarmsAt);
+            TimelineEvent cleared = makeEventSince(TimelineEvent::Kind::AlarmCleared, m_known.alarmsAt);
             cleared.words = kind;
-            attribute(cleared, 0);
-            conclude(id, m_now.wall);
-            tell(cleared);
+            markIfOwnChange(cleared, 0);
+            endOngoingEvent(id, m_now.wall);
+            addEvent(cleared);
         }
     }
     std::erase_if(m_alarmEvents, [](const auto &one) { return one.second == 0; });
     for (const Alarm &alarm : alarms) {
         if (m_alarmEvents.contains(kindOf(alarm)) || m_alarmEvents.size() >= maxKinds)
             continue;
-        TimelineEvent raised = eventSince(TimelineEvent::Kind::AlarmRaised, m_known.alarmsAt, alarm.memberId);
+        TimelineEvent raised =
+            makeEventSince(TimelineEvent::Kind::AlarmRaised, m_known.alarmsAt, alarm.memberId);
         raised.words = kindOf(alarm);
         raised.isOngoing = true;
-        attribute(raised, 0);
-        m_alarmEvents[raised.words] = tell(raised);
+        markIfOwnChange(raised, 0);
+        m_alarmEvents[raised.words] = addEvent(raised);
     }
     m_known.alarmsAt = std::max(m_known.alarmsAt, trueAt);
 }

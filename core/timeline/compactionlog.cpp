@@ -11,7 +11,7 @@
 
 namespace etcdscope {
 
-void CompactionLog::take(const Reading &reading)
+void CompactionLog::addReading(const Reading &reading)
 {
     constexpr size_t maxApart = 24;
     if (reading.oldest < m_last.oldest) // the answer is from a lagging member
@@ -33,10 +33,10 @@ void CompactionLog::take(const Reading &reading)
         return;
     m_ofOthers.push_back(std::move(event));
     if (m_ofOthers.size() > maxApart + 1)
-        foldOldest();
+        mergeOldestEvents();
 }
 
-void CompactionLog::foldOldest()
+void CompactionLog::mergeOldestEvents()
 {
     TimelineEvent &first = m_ofOthers[0];
     const TimelineEvent &second = m_ofOthers[1];

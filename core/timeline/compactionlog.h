@@ -29,13 +29,13 @@ public:
     };
 
     /// Call this when the cluster has accepted this session's compaction. The next event gets Source::You.
-    void noteOwn(qint64 time) { m_ownTime = time; }
-    void take(const Reading &reading);
+    void markOwnCompaction(qint64 time) { m_ownTime = time; }
+    void addReading(const Reading &reading);
     /// Forgets the readings. Call it after the cluster was restored.
     void clear();
 
 private:
-    void foldOldest();
+    void mergeOldestEvents();
 
     Timeline &m_timeline;
     Reading m_last;

@@ -78,7 +78,7 @@ void sortByLikelyTimes(std::vector<TimelineEvent> &events)
     }
 }
 
-bool tellsTheEndOf(const TimelineEvent &event, const TimelineEvent &lasting)
+bool marksEndOfEvent(const TimelineEvent &event, const TimelineEvent &lasting)
 {
     using enum TimelineEvent::Kind;
     if (lasting.kind == LeaderLost)
@@ -88,7 +88,7 @@ bool tellsTheEndOf(const TimelineEvent &event, const TimelineEvent &lasting)
     return lasting.kind == AlarmRaised && event.kind == AlarmCleared && event.words == lasting.words;
 }
 
-void takeEndsFromLogs(std::vector<TimelineEvent> &events)
+void setEndsFromLogs(std::vector<TimelineEvent> &events)
 {
     for (TimelineEvent &lasting : events) {
         if (lasting.isOngoing || lasting.ending() != TimelineEvent::Ending::AtTheLatest)
@@ -98,7 +98,7 @@ void takeEndsFromLogs(std::vector<TimelineEvent> &events)
             --one;
             if (one->likely <= std::max(lasting.latest, lasting.end - TimelineEvent::closeSpan))
                 break;
-            if (one->isForeign || !tellsTheEndOf(*one, lasting))
+            if (one->isForeign || !marksEndOfEvent(*one, lasting))
                 continue;
             if (!one->file.isEmpty() && one->earliest == one->latest) {
                 lasting.end = one->latest;
@@ -109,7 +109,7 @@ void takeEndsFromLogs(std::vector<TimelineEvent> &events)
     }
 }
 
-void takeRevisionsFromClock(std::vector<TimelineEvent> &events, const RevisionClock &clock, qint64 restoredAt)
+void setRevisionsFromClock(std::vector<TimelineEvent> &events, const RevisionClock &clock, qint64 restoredAt)
 {
     const std::vector<RevisionClock::Mark> &marks = clock.marks();
     const auto lowestAt = [&](qint64 time, bool isWatched) -> qint64 {
@@ -136,10 +136,10 @@ void takeRevisionsFromClock(std::vector<TimelineEvent> &events, const RevisionCl
 
 } // namespace
 
-void settleEventTimes(std::vector<TimelineEvent> &events, const TimelineSources &sources)
+void assignEventTimes(std::vector<TimelineEvent> &events, const TimelineSources &sources)
 {
     sortByLikelyTimes(events);
-    takeEndsFromLogs(events);
+    setEndsFromLogs(events);
     if (!sources.clock)
         return;
     qint64 restoredAt = 0;
@@ -147,7 +147,7 @@ void settleEventTimes(std::vector<TimelineEvent> &events, const TimelineSources 
         for (const TimelineEvent &event : sources.timeline->events())
             restoredAt = event.kind == TimelineEvent::Kind::Restored ? event.latest : restoredAt;
     }
-    takeRevisionsFromClock(events, *sources.clock, restoredAt);
+    setRevisionsFromClock(events, *sources.clock, restoredAt);
 }
 
 } // namespace etcdscope

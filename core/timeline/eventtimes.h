@@ -11,6 +11,6 @@ struct TimelineSources;
 
 /// Finishes the events of an excerpt, after recorded events and log events are merged. Sets each event's
 /// `likely` time and sorts by it, gives outages their end times from logs, and looks up revisions.
-void settleEventTimes(std::vector<TimelineEvent> &events, const TimelineSources &sources);
+void assignEventTimes(std::vector<TimelineEvent> &events, const TimelineSources &sources);
 
 } // namespace etcdscope

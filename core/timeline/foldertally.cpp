@@ -71,7 +71,7 @@ void FolderTally::mergeDeepest()
             amount;
 }
 
-FolderTally::Share FolderTally::largest(qint64 ChangeAmount::*measure) const
+FolderTally::Share FolderTally::dominantFolder(qint64 ChangeAmount::*measure) const
 {
     std::map<QByteArray, ChangeAmount> sums;
     for (const auto &[folder, amount] : m_folders) {

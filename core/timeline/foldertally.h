@@ -48,7 +48,7 @@ public:
 
     [[nodiscard]] ChangeAmount total() const { return m_total; }
     /// The deepest folder that, with its subfolders, has at least two thirds of the total `measure`.
-    [[nodiscard]] Share largest(qint64 ChangeAmount::*measure) const;
+    [[nodiscard]] Share dominantFolder(qint64 ChangeAmount::*measure) const;
 
 private:
     void mergeDeepest();

@@ -53,37 +53,37 @@ KeysObserver::KeysObserver(KeySpace &keys, Timeline &timeline, bool isMain)
     , m_ownWrites(keys.index().separator())
     , m_rangeDeletions(keys.index().separator())
     , m_puts(
-          minBurst, keys.index().separator(), [this](const Surge &surge) { takeBurst(surge); },
+          minBurst, keys.index().separator(), [this](const Surge &surge) { publishBurst(surge); },
           minLastingBurst)
     , m_deletes({RangeDeletions::minKeys, minEndedLeases}, keys.index().separator(),
-                [this](const Surge &surge) { takeDeletions(surge); })
-    , m_apps(keys, [this](TimelineEvent &event) { publishOfApp(event); })
+                [this](const Surge &surge) { updateDeletionSurge(surge); })
+    , m_apps(keys, [this](TimelineEvent &event) { publishAppEvent(event); })
     , m_tickedAt(steadyNow())
     , m_wasWatched(keys.feed().state() == LiveFeed::State::Live)
     , m_countedAfter(keys.feed().position().value)
 {
     const LiveFeed &feed = keys.feed();
-    connect(&feed, &LiveFeed::changesTaken, this, &KeysObserver::takeWatched);
+    connect(&feed, &LiveFeed::changesTaken, this, &KeysObserver::queueChanges);
     connect(&feed, &LiveFeed::historyReplaced, this, &KeysObserver::forgetHistory);
     connect(&feed, &LiveFeed::stateChanged, this,
             [this] { m_wasWatched = m_wasWatched && m_keys.feed().state() == LiveFeed::State::Live; });
-    connect(&feed, &LiveFeed::stateChanged, this, &KeysObserver::noteMissed);
+    connect(&feed, &LiveFeed::stateChanged, this, &KeysObserver::updateMissedChangesEvent);
 
     const auto skipEarlierRuns = [this] {
         for (const auto &[id, run] : m_keys.journal().runs())
-            m_ownWrites.skip(run);
+            m_ownWrites.skipEarlierRun(run);
     };
     skipEarlierRuns();
     connect(&keys.journal(), &Journal::restored, this, skipEarlierRuns);
     connect(&keys.journal(), &Journal::added, this, [this](quint64 id) {
         if (const JournalRun *const run = m_keys.journal().find(id)) {
-            m_ownWrites.note(*run, run->time);
-            noteOwnRevision(run->summary().position.value);
+            m_ownWrites.markRunGrown(*run, run->time);
+            addOwnRevision(run->summary().position.value);
         }
     });
 }
 
-void KeysObserver::noteOwnRevision(qint64 revision)
+void KeysObserver::addOwnRevision(qint64 revision)
 {
     constexpr size_t maxOwnRevisions = 20'000;
     m_ownRevisions.insert(revision);
@@ -91,7 +91,7 @@ void KeysObserver::noteOwnRevision(qint64 revision)
         m_ownRevisions.erase(m_ownRevisions.begin());
 }
 
-void KeysObserver::takeWatched(const WatchedChanges &changes)
+void KeysObserver::queueChanges(const WatchedChanges &changes)
 {
     constexpr size_t maxWaiting = 4'000; // revisions; this also bounds the work of one tick()
     const qint64 steady = steadyNow();
@@ -99,12 +99,12 @@ void KeysObserver::takeWatched(const WatchedChanges &changes)
                         steady < m_lateUntil;
     const qint64 now = QDateTime::currentMSecsSinceEpoch();
     m_queue.add(changes, now, isLate);
-    m_apps.take(changes, now, isLate);
+    m_apps.addChanges(changes, now, isLate);
     while (m_queue.pending().size() > maxWaiting)
-        judgeOldest();
+        processOldestRevision();
 }
 
-void KeysObserver::noteMissed()
+void KeysObserver::updateMissedChangesEvent()
 {
     using enum LiveFeed::State;
     const LiveFeed &feed = m_keys.feed();
@@ -134,18 +134,18 @@ void KeysObserver::noteMissed()
         m_missed.reset();
 }
 
-void KeysObserver::judgeOldest()
+void KeysObserver::processOldestRevision()
 {
     RevisionChanges changes = std::move(m_queue.pending().front());
     m_queue.pending().pop_front();
-    changes.dateBy(m_keys.feed().clock());
+    changes.setTimesFrom(m_keys.feed().clock());
     if (m_written.size() >= maxUncountedRevisions)
-        countBytesAnew();
+        resetWrittenBytes();
     m_written.push_back({changes.revision, changes.bytes});
     if (!changes.deletedNamespaces.isEmpty() && m_keys.store().features().history)
-        publishNamespaces(changes);
+        publishDeletedNamespaces(changes);
     if (m_ownRevisions.contains(changes.revision)) {
-        m_ownWrites.noteWatched(changes);
+        m_ownWrites.addWatchedRevision(changes);
         return;
     }
     if (changes.puts > 0)
@@ -172,7 +172,7 @@ void KeysObserver::tick(qint64 now, qint64 undecidedSince)
     // An arrival time in the future means that the computer's clock was set back. Such changes do not wait.
     while (!m_queue.pending().empty() &&
            (m_queue.pending().front().arrived < undecidedSince || m_queue.pending().front().arrived > now))
-        judgeOldest();
+        processOldestRevision();
     m_ownWrites.flush(now, publishOwn);
     m_apps.flush();
     m_puts.tick(now, wasWatched);
@@ -182,12 +182,12 @@ void KeysObserver::tick(qint64 now, qint64 undecidedSince)
     const KeyRange everything =
         m_keys.store().features().explicitDirectories ? KeyRange::prefix("/") : KeyRange::all();
     if (!wasWatched || !m_isMain || !m_keys.feed().ranges().covers(everything))
-        return countBytesAnew();
-    noteCut();
+        return resetWrittenBytes();
+    addChartBoundary();
     addWrittenBytes();
 }
 
-void KeysObserver::countBytesAnew()
+void KeysObserver::resetWrittenBytes()
 {
     m_cuts.clear();
     m_written.clear();
@@ -196,7 +196,7 @@ void KeysObserver::countBytesAnew()
 
 /// Adds a boundary between two points of the WrittenBytes chart, at a linearizable read that has returned the
 /// store's revision. Counting bytes by arrival time would make a stalled watch look like an idle cluster.
-void KeysObserver::noteCut()
+void KeysObserver::addChartBoundary()
 {
     constexpr qint64 maxDoubt = 1'000;
     constexpr qint64 minSpan = 2'500;
@@ -230,15 +230,15 @@ void KeysObserver::addWrittenBytes()
     }
 }
 
-void KeysObserver::takeBurst(const Surge &surge)
+void KeysObserver::publishBurst(const Surge &surge)
 {
     constexpr qint64 minWrites = 10; // a few large values are no burst
     if (std::exchange(m_burstNumber, surge.number) != surge.number)
         m_burstId = 0;
     if (surge.changes.folders.total().count < minWrites)
         return;
-    const FolderTally::Share share =
-        surge.changes.folders.largest(surge.isHighCount ? &ChangeAmount::count : &ChangeAmount::weight);
+    const FolderTally::Share share = surge.changes.folders.dominantFolder(
+        surge.isHighCount ? &ChangeAmount::count : &ChangeAmount::weight);
     TimelineEvent event = eventOfSurge(TimelineEvent::Kind::Burst, surge, share);
     event.id = m_burstId;
     event.bytes = share.amount.weight;
@@ -246,7 +246,7 @@ void KeysObserver::takeBurst(const Surge &surge)
     m_burstId = event.id;
 }
 
-void KeysObserver::takeDeletions(const Surge &surge)
+void KeysObserver::updateDeletionSurge(const Surge &surge)
 {
     if (m_deletions.empty() || m_deletions.back().surge.number != surge.number)
         m_deletions.push_back({surge});
@@ -305,7 +305,7 @@ void KeysObserver::publishDeletions(Deletions &deletions)
         return;
     TimelineEvent event = eventOfSurge(
         isOfLeases ? LeasesEnded : LargeDeletion, surge,
-        surge.changes.folders.largest(isOfLeases ? &ChangeAmount::weight : &ChangeAmount::count));
+        surge.changes.folders.dominantFolder(isOfLeases ? &ChangeAmount::weight : &ChangeAmount::count));
     event.id = deletions.eventId;
     if (isOfLeases) {
         event.count = deletions.endedLeases;
@@ -316,7 +316,7 @@ void KeysObserver::publishDeletions(Deletions &deletions)
     deletions.eventId = event.id;
 }
 
-void KeysObserver::publishNamespaces(const RevisionChanges &changes)
+void KeysObserver::publishDeletedNamespaces(const RevisionChanges &changes)
 {
     // A start from the key cache replays old revisions, so the saved timeline may have this event already.
     if (std::ranges::any_of(m_timeline.events(), [&changes](const TimelineEvent &event) {
@@ -338,7 +338,7 @@ void KeysObserver::publishNamespaces(const RevisionChanges &changes)
 }
 
 /// Skips an event that the saved timeline already has: a start from the key cache replays old revisions.
-void KeysObserver::publishOfApp(TimelineEvent &event)
+void KeysObserver::publishAppEvent(TimelineEvent &event)
 {
     const auto isSame = [&event](const TimelineEvent &one) {
         return one.kind == event.kind && one.firstRevision == event.firstRevision && one.key == event.key;
@@ -365,8 +365,8 @@ void KeysObserver::forgetHistory()
     m_hasRevisions = false;
     m_ownWrites.flush(QDateTime::currentMSecsSinceEpoch(), [this](TimelineEvent &event) { publish(event); });
     while (!m_queue.pending().empty())
-        judgeOldest();
-    m_apps.forget();
+        processOldestRevision();
+    m_apps.forgetHistory();
     m_puts.finish();
     m_deletes.finish();
     m_hasRevisions = true;

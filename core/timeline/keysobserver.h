@@ -38,7 +38,7 @@ public:
 
     [[nodiscard]] const KeySpace &keys() const { return m_keys; }
     /// Marks `revision` as written by this session, so that it is not counted as another client's change.
-    void noteOwnRevision(qint64 revision);
+    void addOwnRevision(qint64 revision);
     /// Call this once a second. Changes that arrived at or after `undecidedSince` stay queued, because they
     /// may still turn out to be this session's own. Both times are milliseconds since 1970.
     void tick(qint64 now, qint64 undecidedSince);
@@ -65,18 +65,18 @@ private:
         qint64 bytes = 0;
     };
 
-    void takeWatched(const WatchedChanges &changes);
-    void noteMissed();
-    void judgeOldest();
-    void countBytesAnew();
-    void noteCut();
+    void queueChanges(const WatchedChanges &changes);
+    void updateMissedChangesEvent();
+    void processOldestRevision();
+    void resetWrittenBytes();
+    void addChartBoundary();
     void addWrittenBytes();
-    void takeBurst(const Surge &surge);
-    void takeDeletions(const Surge &surge);
+    void publishBurst(const Surge &surge);
+    void updateDeletionSurge(const Surge &surge);
     void checkLeases(qint64 now);
     void publishDeletions(Deletions &deletions);
-    void publishNamespaces(const RevisionChanges &changes);
-    void publishOfApp(TimelineEvent &event);
+    void publishDeletedNamespaces(const RevisionChanges &changes);
+    void publishAppEvent(TimelineEvent &event);
     void publish(TimelineEvent &event);
     void forgetHistory();
 

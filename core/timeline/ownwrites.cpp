@@ -24,20 +24,20 @@ QString ownWritesWord(qint64 puts, qint64 deletes, qint64 others)
 
 } // namespace
 
-void OwnWrites::setTold(quint64 run, qint64 keys)
+void OwnWrites::setReportedKeyCount(quint64 run, qint64 keys)
 {
     m_told[run] = keys;
     if (m_told.size() > Journal::mostRuns)
         m_told.erase(m_told.begin());
 }
 
-void OwnWrites::skip(const JournalRun &run)
+void OwnWrites::skipEarlierRun(const JournalRun &run)
 {
     if (!m_grown.contains(run.tag.id))
-        setTold(run.tag.id, run.summary().keys() + run.missing);
+        setReportedKeyCount(run.tag.id, run.summary().keys() + run.missing);
 }
 
-void OwnWrites::note(const JournalRun &run, qint64 now)
+void OwnWrites::markRunGrown(const JournalRun &run, qint64 now)
 {
     const auto [place, isNew] = m_grown.try_emplace(run.tag.id);
     Growth &growth = place->second;
@@ -51,7 +51,7 @@ void OwnWrites::note(const JournalRun &run, qint64 now)
     growth.time = now;
 }
 
-void OwnWrites::noteWatched(const RevisionChanges &changes)
+void OwnWrites::addWatchedRevision(const RevisionChanges &changes)
 {
     if (m_open.empty() || !m_open.back().lacksKeys)
         return;
@@ -68,7 +68,7 @@ void OwnWrites::noteWatched(const RevisionChanges &changes)
     open.hasChanged = true;
 }
 
-bool OwnWrites::joinSingle(const Growth &growth, const TimelineEvent &single)
+bool OwnWrites::mergeSingleKeyEdit(const Growth &growth, const TimelineEvent &single)
 {
     constexpr size_t maxSingleKeys = 1'000;
     if (m_open.empty())
@@ -93,7 +93,7 @@ bool OwnWrites::joinSingle(const Growth &growth, const TimelineEvent &single)
     return true;
 }
 
-void OwnWrites::take(const Growth &growth)
+void OwnWrites::updateEventOfRun(const Growth &growth)
 {
     const JournalRun::Summary &sum = growth.summary;
     const qint64 total = sum.keys() + growth.missing;
@@ -101,7 +101,7 @@ void OwnWrites::take(const Growth &growth)
     const qint64 added = total - (told == m_told.end() ? 0 : told->second);
     if (added <= 0)
         return;
-    setTold(growth.tag.id, total);
+    setReportedKeyCount(growth.tag.id, total);
 
     const bool isSingle = total == 1 && growth.missing == 0;
     TimelineEvent event{
@@ -129,7 +129,7 @@ void OwnWrites::take(const Growth &growth)
         event.end = growth.time;
         event.firstRevision = former.firstRevision;
         event.count += former.count;
-    } else if (isSingle && joinSingle(growth, event)) {
+    } else if (isSingle && mergeSingleKeyEdit(growth, event)) {
         return;
     } else {
         open = m_open.insert(m_open.end(), {.run = growth.tag.id});
@@ -146,7 +146,7 @@ void OwnWrites::flush(qint64 now, const std::function<void(TimelineEvent &)> &pu
     std::erase_if(m_open,
                   [now](const Open &open) { return !open.hasChanged && now - open.time > maxOwnPause; });
     for (const auto &[run, growth] : std::exchange(m_grown, {}))
-        take(growth);
+        updateEventOfRun(growth);
     for (Open &open : m_open) {
         if (!std::exchange(open.hasChanged, false))
             continue;

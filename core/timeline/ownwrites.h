@@ -23,12 +23,12 @@ public:
     }
 
     /// Excludes what an earlier session has written in `run`. Later writes of the run are reported.
-    void skip(const JournalRun &run);
+    void skipEarlierRun(const JournalRun &run);
     /// Call this whenever the run has grown. It is cheap.
-    void note(const JournalRun &run, qint64 now);
+    void markRunGrown(const JournalRun &run, qint64 now);
     /// Adds one of this session's revisions from the watch. It supplies the folder and the kind of change
     /// where the journal lacks the keys, because their previous values were not kept.
-    void noteWatched(const RevisionChanges &changes);
+    void addWatchedRevision(const RevisionChanges &changes);
     /// Calls `publish` for each event that is new or has grown. `publish` may set its id, which is 0 at
     /// first.
     void flush(qint64 now, const std::function<void(TimelineEvent &)> &publish);
@@ -56,9 +56,9 @@ private:
         bool hasChanged = false;
     };
 
-    void take(const Growth &growth);
-    [[nodiscard]] bool joinSingle(const Growth &growth, const TimelineEvent &single);
-    void setTold(quint64 run, qint64 keys);
+    void updateEventOfRun(const Growth &growth);
+    [[nodiscard]] bool mergeSingleKeyEdit(const Growth &growth, const TimelineEvent &single);
+    void setReportedKeyCount(quint64 run, qint64 keys);
 
     char m_separator;
     std::map<quint64, qint64> m_told; // by run id: how many of its keys are reported or skipped

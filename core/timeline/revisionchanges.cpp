@@ -29,7 +29,7 @@ bool isKubernetesNamespace(QByteArrayView key, const KeyIndex &index)
 
 } // namespace
 
-void RevisionChanges::dateBy(const RevisionClock &clock)
+void RevisionChanges::setTimesFrom(const RevisionClock &clock)
 {
     constexpr qint64 maxDelay = 3'000;
     constexpr qint64 maxUncertainty = 45'000; // with v2, RevisionClock gets a sample only twice a minute

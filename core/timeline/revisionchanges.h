@@ -30,7 +30,7 @@ struct RevisionChanges
     QByteArrayList deletedNamespaces = {}; ///< the keys of the first few Kubernetes Namespaces it deleted
 
     /// Sets `times` from the clock. Also sets `isLate` if the revision may be much older than its arrival.
-    void dateBy(const RevisionClock &clock);
+    void setTimesFrom(const RevisionClock &clock);
 };
 
 /// Sums the changes of a watch by revision. A delete event does not have the key's lease, or the number of

@@ -33,12 +33,12 @@ TimelineRecorder *SessionObservers::recorder()
         m_recorder = std::make_unique<TimelineRecorder>(m_session, usage(), m_timelineStore.get());
         if (VisitLog *const log = visits())
             QObject::connect(m_recorder.get(), &TimelineRecorder::otherHistoryFound, log,
-                             &VisitLog::noteOtherHistory);
+                             &VisitLog::markLastVisitRestored);
     }
     return m_recorder.get();
 }
 
-void SessionObservers::keepTimelineIn(std::unique_ptr<TimelineStore> store)
+void SessionObservers::setTimelineStore(std::unique_ptr<TimelineStore> store)
 {
     Q_ASSERT(!m_recorder && !m_timelineStore);
     m_timelineStore = std::move(store);

@@ -33,11 +33,11 @@ public:
     [[nodiscard]] TimelineRecorder *recorder();
     [[nodiscard]] bool isRecording() const { return m_recorder != nullptr; }
     /// Sets the store in which the timeline is saved. Call it at most once, before recorder().
-    void keepTimelineIn(std::unique_ptr<TimelineStore> store);
+    void setTimelineStore(std::unique_ptr<TimelineStore> store);
     /// Null unless the session is that of a saved connection, and has a v3 link.
     [[nodiscard]] VisitLog *visits();
     /// Sets the file for the visits. Call it before visits(). Without a file, visits are turned off.
-    void keepVisitsIn(const QString &path) { m_visitsPath = path; }
+    void setVisitsPath(const QString &path) { m_visitsPath = path; }
     /// `keys` belongs to a link of the session.
     [[nodiscard]] ApiServerPrefixes &apiServerPrefixes(KeySpace &keys);
     /// Null unless the session is that of a data directory.

@@ -97,8 +97,8 @@ void SurgeDetector::tick(qint64 now, bool wasWatched)
 {
     // While the watch lags, even a busy cluster looks quiet. Such seconds must not lower the usual rate.
     const bool isLagging = !m_late.isEmpty() || m_isLateHigh;
-    const bool tookLate = takeLate();
-    const bool hasGrown = takeSecond(wasWatched && !isLagging) || tookLate;
+    const bool tookLate = evaluateLateChanges();
+    const bool hasGrown = evaluateLastSecond(wasWatched && !isLagging) || tookLate;
     if (!m_surge)
         return;
     const ChangeStretch &changes = m_surge->changes;
@@ -114,13 +114,13 @@ void SurgeDetector::tick(qint64 now, bool wasWatched)
     }
 }
 
-bool SurgeDetector::takeLate()
+bool SurgeDetector::evaluateLateChanges()
 {
     const double seconds = std::max<double>(double(m_late.end - m_late.begin.earliest) / 1'000, surgeWindow);
     const Excess excess = excessOf(m_late.folders.total(), seconds, 1);
     const bool isTaken = !m_late.isEmpty() && (excess || m_isLateHigh);
     if (isTaken) {
-        extend(std::exchange(m_late, emptyStretch()), excess);
+        beginOrExtendSurge(std::exchange(m_late, emptyStretch()), excess);
         m_isLateHigh = true;
     }
     if (m_ticksSinceLate++ >= 2) {
@@ -131,7 +131,7 @@ bool SurgeDetector::takeLate()
     return isTaken;
 }
 
-bool SurgeDetector::takeSecond(bool wasWatched)
+bool SurgeDetector::evaluateLastSecond(bool wasWatched)
 {
     m_window.push_back({std::exchange(m_second, emptyStretch()), wasWatched && !m_surge});
     if (m_window.size() > surgeWindow) {
@@ -162,15 +162,15 @@ bool SurgeDetector::takeSecond(bool wasWatched)
         second->isUsual = false;
         m_pause.add(second->changes);
         if (isRaised) {
-            extend(std::exchange(m_pause, emptyStretch()), toBegin);
+            beginOrExtendSurge(std::exchange(m_pause, emptyStretch()), toBegin);
             hasGrown = true;
         }
     }
-    return takeRise(sum, wasWatched) || hasGrown;
+    return detectLastingRise(sum, wasWatched) || hasGrown;
 }
 
 /// Starts a surge if a smaller rise has lasted for 15 s, and then returns true. `sum` is the window's total.
-bool SurgeDetector::takeRise(ChangeAmount sum, bool wasWatched)
+bool SurgeDetector::detectLastingRise(ChangeAmount sum, bool wasWatched)
 {
     const Excess excess = lastingExcessOf(sum, surgeWindow, 1);
     if (m_surge || !wasWatched || !excess) {
@@ -194,13 +194,13 @@ bool SurgeDetector::takeRise(ChangeAmount sum, bool wasWatched)
     m_usualWeight = m_rise->usualWeight;
     for (Second &one : m_window)
         one.isUsual = false;
-    extend(m_rise->changes, excess);
+    beginOrExtendSurge(m_rise->changes, excess);
     m_isLasting = true;
     m_rise.reset();
     return true;
 }
 
-void SurgeDetector::extend(const ChangeStretch &changes, Excess excess)
+void SurgeDetector::beginOrExtendSurge(const ChangeStretch &changes, Excess excess)
 {
     if (m_surge && changes.begin.earliest - m_surge->changes.end > maxSurgePause) {
         m_surge->isOngoing = false;
@@ -227,8 +227,8 @@ void SurgeDetector::endSurge()
 
 void SurgeDetector::finish()
 {
-    (void)takeLate();
-    (void)takeSecond(false);
+    (void)evaluateLateChanges();
+    (void)evaluateLastSecond(false);
     if (m_surge)
         endSurge();
     m_window.clear();

@@ -90,10 +90,10 @@ private:
     /// Whether `amount` in `seconds` reaches the rate that begins a surge, scaled by `share` (0.5 = half).
     [[nodiscard]] Excess excessOf(ChangeAmount amount, double seconds, double share) const;
     [[nodiscard]] Excess lastingExcessOf(ChangeAmount amount, double seconds, double share) const;
-    [[nodiscard]] bool takeRise(ChangeAmount sum, bool wasWatched);
-    [[nodiscard]] bool takeLate();
-    [[nodiscard]] bool takeSecond(bool wasWatched);
-    void extend(const ChangeStretch &changes, Excess excess);
+    [[nodiscard]] bool detectLastingRise(ChangeAmount sum, bool wasWatched);
+    [[nodiscard]] bool evaluateLateChanges();
+    [[nodiscard]] bool evaluateLastSecond(bool wasWatched);
+    void beginOrExtendSurge(const ChangeStretch &changes, Excess excess);
     void endSurge();
 
     ChangeAmount m_minimum;

@@ -100,7 +100,7 @@ public:
         return &series.insert(placeOf(), {.kind = kind, .line = {.member = member}})->line.points;
     }
 
-    void addSeen(TimeSpan span)
+    void addObservedSpan(TimeSpan span)
     {
         auto &seen = contents.seen;
         const auto first = std::ranges::lower_bound(seen, span.begin, {}, &TimeSpan::end);
@@ -171,10 +171,10 @@ void Timeline::addFigure(TimelineChart::Kind kind, const QString &member, TimeSp
         coarsenFigures(points, span.end);
 }
 
-void Timeline::addSeen(TimeSpan span)
+void Timeline::addObservedSpan(TimeSpan span)
 {
     if (span.end >= span.begin)
-        d->addSeen(span);
+        d->addObservedSpan(span);
 }
 
 void Timeline::setQuota(double bytes)
@@ -193,7 +193,7 @@ void Timeline::forgetRevisions()
     changeEvents([](TimelineEvent &event) { event.firstRevision = event.lastRevision = 0; });
 }
 
-quint64 Timeline::takeEarlier(TimelineContents earlier)
+quint64 Timeline::addEarlierContents(TimelineContents earlier)
 {
     const quint64 firstId = d->nextId;
     for (TimelineEvent &event : earlier.events)
@@ -206,7 +206,7 @@ quint64 Timeline::takeEarlier(TimelineContents earlier)
     for (TimelineEvent &event : own.events)
         d->insert(std::move(event));
     for (const TimeSpan &span : own.seen)
-        d->addSeen(span);
+        d->addObservedSpan(span);
     for (const TimelineContents::Series &series : own.series) {
         for (const TimelineChart::Point &point : series.line.points)
             addFigure(series.kind, series.line.member, point.span, point.value);

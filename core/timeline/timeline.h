@@ -90,7 +90,7 @@ public:
     /// Adds a chart point. `member` is empty for a chart of the whole cluster.
     void addFigure(TimelineChart::Kind kind, const QString &member, TimeSpan span, double value);
     /// Records that a tab observed the cluster during `span`.
-    void addSeen(TimeSpan span);
+    void addObservedSpan(TimeSpan span);
     /// The lowest quota of the members, in bytes.
     void setQuota(double bytes);
     /// Calls `change` for each event. `change` must not modify `id` or `latest`.
@@ -98,7 +98,7 @@ public:
     /// Sets the revisions of all events to 0. Call it after a restore, which invalidates them.
     void forgetRevisions();
     /// Adds the timeline of an earlier session. Its events get consecutive ids. Returns the first id.
-    quint64 takeEarlier(TimelineContents earlier);
+    quint64 addEarlierContents(TimelineContents earlier);
 
     [[nodiscard]] const TimelineContents &contents() const;
     /// Null if there is no such event. Valid until the events change.

@@ -111,7 +111,7 @@ qint64 knownBeginOf(const TimelineEvent &event)
 }
 
 /// Whether a recorded event and a log event describe the same thing. Their times are not compared.
-bool tellTheSame(const TimelineEvent &seen, const LogEvent &logged, const KnownCluster *cluster)
+bool describeSameEvent(const TimelineEvent &seen, const LogEvent &logged, const KnownCluster *cluster)
 {
     using enum LogEvent::Kind;
     const auto isSameMember = [&] {
@@ -136,8 +136,8 @@ bool tellTheSame(const TimelineEvent &seen, const LogEvent &logged, const KnownC
 
 /// Returns the index of the nearest log event that matches `seen` and is not `taken`. The times must be close
 /// too, because terms and revisions repeat after a restore.
-std::optional<size_t> twinInLogs(const TimelineEvent &seen, const std::vector<LogEvent> &logged,
-                                 const std::vector<bool> &taken, const KnownCluster *cluster)
+std::optional<size_t> findMatchingLogEvent(const TimelineEvent &seen, const std::vector<LogEvent> &logged,
+                                           const std::vector<bool> &taken, const KnownCluster *cluster)
 {
     constexpr qint64 maxClockOffset = 30'000;
     if (seen.source == TimelineEvent::Source::Watch || seen.words == u"repeated")
@@ -149,7 +149,7 @@ std::optional<size_t> twinInLogs(const TimelineEvent &seen, const std::vector<Lo
          one != logged.end() && one->begin < seen.latest + bestDistance; ++one) {
         const auto place = size_t(one - logged.begin());
         const qint64 distance = std::max({earliest - one->begin, one->begin - seen.latest, qint64(0)});
-        if (distance < bestDistance && !taken[place] && tellTheSame(seen, *one, cluster)) {
+        if (distance < bestDistance && !taken[place] && describeSameEvent(seen, *one, cluster)) {
             best = place;
             bestDistance = distance;
         }
@@ -170,8 +170,8 @@ bool isStepToLeader(const LogEvent &step, const LogEvent &elected)
 
 /// Marks the candidacies and leader losses just before each election as `taken`, so that they are not listed
 /// separately. Returns the lost leaders, by the index of the LeaderElected event.
-std::map<size_t, QString> takeStepsToLeaders(const std::vector<LogEvent> &logged,
-                                             const std::vector<bool> &foreign, std::vector<bool> &taken)
+std::map<size_t, QString> absorbElectionSteps(const std::vector<LogEvent> &logged,
+                                              const std::vector<bool> &foreign, std::vector<bool> &taken)
 {
     constexpr qint64 maxBefore = 5'000;
     constexpr qint64 maxAfter = 1'000; // members learn of an election one by one, and their clocks differ
@@ -209,7 +209,7 @@ void addExcerptEvents(TimelineExcerpt &excerpt, const TimelineSources &sources)
     std::vector<bool> taken = foreign; // events of foreign logs start as taken, so that they match nothing
     if (sources.timeline) {
         for (const TimelineEvent &seen : sources.timeline->events()) {
-            const std::optional<size_t> twin = twinInLogs(seen, logged, taken, sources.cluster);
+            const std::optional<size_t> twin = findMatchingLogEvent(seen, logged, taken, sources.cluster);
             if (twin)
                 taken[*twin] = true;
             const qint64 end = seen.isOngoing ? std::max(seen.end, excerpt.span.begin) : seen.end;
@@ -225,7 +225,7 @@ void addExcerptEvents(TimelineExcerpt &excerpt, const TimelineSources &sources)
     }
     for (size_t place = 0; place < logged.size(); ++place)
         taken[place] = taken[place] && !foreign[place];
-    const std::map<size_t, QString> formerLeaders = takeStepsToLeaders(logged, foreign, taken);
+    const std::map<size_t, QString> formerLeaders = absorbElectionSteps(logged, foreign, taken);
     for (size_t place = 0; place < logged.size(); ++place) {
         const LogEvent &one = logged[place];
         if (taken[place] ||
@@ -237,7 +237,7 @@ void addExcerptEvents(TimelineExcerpt &excerpt, const TimelineSources &sources)
         if (const auto former = formerLeaders.find(place); former != formerLeaders.end())
             excerpt.events.back().words = nameOfLogged(former->second, sources.cluster);
     }
-    settleEventTimes(excerpt.events, sources);
+    assignEventTimes(excerpt.events, sources);
 }
 
 /// The sorted periods that the tab has observed or a log covers. `lag` extends the last observed period.

@@ -37,7 +37,7 @@ TimelineKeeper::TimelineKeeper(TimelineStore &store, Timeline &timeline, Cluster
     , m_keys(keys)
 {
     connect(&store, &TimelineStore::opened, this, &TimelineKeeper::load);
-    connect(&store, &TimelineStore::tookOver, this, &TimelineKeeper::takeOver);
+    connect(&store, &TimelineStore::tookOver, this, &TimelineKeeper::addPreviousWritersEvents);
     connect(&keys.feed(), &LiveFeed::stateChanged, this, &TimelineKeeper::checkHistory);
     connect(&m_timer, &QTimer::timeout, this, &TimelineKeeper::saveIfDue);
     m_timer.start(60'000);
@@ -67,7 +67,7 @@ void TimelineKeeper::load(SavedTimeline &saved)
         earlier.revisions.push_back(
             {std::exchange(event.firstRevision, 0), std::exchange(event.lastRevision, 0)});
     }
-    earlier.firstId = m_observer.recall(std::move(saved.cluster), std::move(saved.contents));
+    earlier.firstId = m_observer.continueEarlierSession(std::move(saved.cluster), std::move(saved.contents));
     if (earlier.witness.revision > 0)
         m_earlier = std::move(earlier);
     m_knownUntil = saved.savedAt;
@@ -79,7 +79,7 @@ void TimelineKeeper::load(SavedTimeline &saved)
 
 /// Called when this tab becomes the file's writer. Adds only what this tab cannot have seen itself: the
 /// previous writer's own writes and actions, and watch events from before this tab loaded the file.
-void TimelineKeeper::takeOver(const SavedTimeline &saved)
+void TimelineKeeper::addPreviousWritersEvents(const SavedTimeline &saved)
 {
     using enum TimelineEvent::Kind;
     for (TimelineEvent event : saved.contents.events) {
@@ -113,18 +113,18 @@ void TimelineKeeper::checkHistory()
                              : isSameHistory(m_keys.store(), witness, feed.readableKey(), this);
     m_check.then(this, [this](const Result<bool> &isSame) {
         if (isSame)
-            judge(*isSame);
+            applyHistoryCheck(*isSame);
         else if (!isSame.error().mayPass())
             m_earlier.reset();
     });
 }
 
-void TimelineKeeper::judge(bool isSame)
+void TimelineKeeper::applyHistoryCheck(bool isSame)
 {
     const Earlier earlier = *std::exchange(m_earlier, std::nullopt);
     if (!isSame)
         return emit otherHistoryFound(earlier.witness);
-    m_keys.feed().clock().takeEarlier(earlier.marks);
+    m_keys.feed().clock().addEarlierMarks(earlier.marks);
     m_timeline.changeEvents([&earlier](TimelineEvent &event) {
         if (const EventRevisions revisions = earlier.revisionsOf(event.id);
             revisions.first != 0 || revisions.last != 0) {

@@ -59,9 +59,9 @@ private:
     };
 
     void load(SavedTimeline &saved);
-    void takeOver(const SavedTimeline &saved);
+    void addPreviousWritersEvents(const SavedTimeline &saved);
     void checkHistory();
-    void judge(bool isSame);
+    void applyHistoryCheck(bool isSame);
     void scheduleSave();
     void saveIfDue();
     void save();

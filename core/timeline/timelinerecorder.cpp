@@ -59,34 +59,34 @@ public:
         , store(ofTimeline)
     {
         if (store)
-            followStore();
-        followMonitor();
-        followFeed();
-        followRequests();
-        connect(&session.jobs(), &JobList::changed, &q, [this] { followJobs(); });
+            connectStore();
+        connectMonitor();
+        connectFeed();
+        connectOwnRequests();
+        connect(&session.jobs(), &JobList::changed, &q, [this] { reportMaintenanceSteps(); });
         // Created last, so that the ClusterObserver handles a restore before the WriteObserver does.
         writes.emplace(session, timeline, usage);
     }
 
-    void followStore()
+    void connectStore()
     {
         keeper.emplace(*store, timeline, observer, link.keys());
         connect(store, &TimelineStore::keptChanged, &q, &TimelineRecorder::keptChanged);
-        connect(&*keeper, &TimelineKeeper::loaded, &q, [this] { look(); });
+        connect(&*keeper, &TimelineKeeper::loaded, &q, [this] { passStateToObserver(); });
         connect(&*keeper, &TimelineKeeper::otherHistoryFound, &q, [this](const HistoryWitness &witness) {
-            observer.noteOtherHistory(witness.revision, witness.seenAt, presentMoment());
+            observer.recordRestore(witness.revision, witness.seenAt, presentMoment());
             emit q.otherHistoryFound();
-            confirmSoon();
+            scheduleConfirmation();
         });
     }
 
-    void followMonitor()
+    void connectMonitor()
     {
-        connect(&monitor, &ClusterMonitor::changed, &q, [this] { look(); });
-        connect(&monitor, &ClusterMonitor::recorded, &q, [this] { look(); });
+        connect(&monitor, &ClusterMonitor::changed, &q, [this] { passStateToObserver(); });
+        connect(&monitor, &ClusterMonitor::recorded, &q, [this] { passStateToObserver(); });
         confirming.setSingleShot(true);
         connect(&confirming, &QTimer::timeout, &q, [this] {
-            if (session.state() != Session::State::Open || !observer.isInDoubt())
+            if (session.state() != Session::State::Open || !observer.needsConfirmation())
                 return;
             confirmedAt = steadyNow();
             monitor.confirm();
@@ -96,21 +96,21 @@ public:
         followSession();
     }
 
-    void followFeed()
+    void connectFeed()
     {
         // Remember the feed's position now. By the time of historyReplaced(), the feed has forgotten it.
-        connect(&feed, &LiveFeed::positionChanged, &q, [this] { noteFeed(); });
-        connect(&feed, &LiveFeed::stateChanged, &q, [this] { noteFeed(); });
+        connect(&feed, &LiveFeed::positionChanged, &q, [this] { rememberLivePosition(); });
+        connect(&feed, &LiveFeed::stateChanged, &q, [this] { rememberLivePosition(); });
         connect(&feed, &LiveFeed::historyReplaced, &q, [this] {
             if (keeper)
                 keeper->dropEarlierRevisions();
-            observer.noteOtherHistory(liveRevision, liveAt, presentMoment());
-            confirmSoon();
+            observer.recordRestore(liveRevision, liveAt, presentMoment());
+            scheduleConfirmation();
         });
-        noteFeed();
+        rememberLivePosition();
     }
 
-    void noteFeed()
+    void rememberLivePosition()
     {
         if (feed.state() != LiveFeed::State::Live && !feed.isPolling())
             return;
@@ -118,16 +118,16 @@ public:
         liveAt = QDateTime::currentMSecsSinceEpoch() - std::max(link.silence(), feed.staleFor());
     }
 
-    void followRequests()
+    void connectOwnRequests()
     {
         connect(&monitor, &ClusterMonitor::changeSent, &q, [this](const MemberChange &change) {
             const std::optional<TimelineEvent::Kind> kind = eventKindOf(change.kind);
             isRequestExpected = kind.has_value();
             if (kind) {
-                observer.expect({.kind = *kind,
-                                 .memberId = change.adds() ? 0 : change.id,
-                                 .peerUrls = change.adds() ? change.peerUrls : QStringList(),
-                                 .sentAt = presentMoment().wall});
+                observer.expectOwnChange({.kind = *kind,
+                                          .memberId = change.adds() ? 0 : change.id,
+                                          .peerUrls = change.adds() ? change.peerUrls : QStringList(),
+                                          .sentAt = presentMoment().wall});
             }
         });
         connect(&monitor, &ClusterMonitor::alarmSent, &q, [this](const Alarm &alarm, bool isRaised) {
@@ -142,13 +142,13 @@ public:
 
     void expectAlarm(const QString &kind, bool isRaised)
     {
-        observer.expect(
+        observer.expectOwnChange(
             {.kind = isRaised ? TimelineEvent::Kind::AlarmRaised : TimelineEvent::Kind::AlarmCleared,
              .alarm = kind,
              .sentAt = presentMoment().wall});
     }
 
-    void followJobs()
+    void reportMaintenanceSteps()
     {
         using enum MaintenanceStep::State;
         const MaintenanceStep *active = nullptr;
@@ -163,7 +163,7 @@ public:
                 else if (&step == workingStep && step.state == Done)
                     freed = step.sizeAfter > 0 ? step.sizeBefore - step.sizeAfter : 0;
                 else if (&step == workingStep && step.kind == MaintenanceStep::Kind::Disarm)
-                    dropDisarming(step);
+                    dropFailedDisarmRequest(step);
             }
         }
         if (std::exchange(workingStep, active) == active)
@@ -176,32 +176,32 @@ public:
             expectAlarm(QStringLiteral("NOSPACE"), false);
     }
 
-    void dropDisarming(const MaintenanceStep &step)
+    void dropFailedDisarmRequest(const MaintenanceStep &step)
     {
         if (step.error && !step.error->mayHaveHappened())
             observer.dropLastRequest();
     }
 
-    void look()
+    void passStateToObserver()
     {
         if (session.state() != Session::State::Open || (keeper && !keeper->isLoaded()))
             return;
-        noteFeed();
+        rememberLivePosition();
         const StorePulse &pulse = link.pulse();
         const bool answers = (pulse.status() || pulse.refusal()) && !pulse.error() &&
                              pulse.silence() <= StorePulse::longestSilence;
-        observer.look(
+        observer.addState(
             monitor.state(), presentMoment(),
             {.answers = answers, .revision = feed.state() == LiveFeed::State::Live ? liveRevision : 0});
         if (keeper && observer.isAheadOfKeys())
             keeper->dropEarlierRevisions();
-        confirmSoon();
+        scheduleConfirmation();
     }
 
-    void confirmSoon()
+    void scheduleConfirmation()
     {
         constexpr qint64 interval = 800; // milliseconds
-        if (observer.isInDoubt() && !confirming.isActive())
+        if (observer.needsConfirmation() && !confirming.isActive())
             confirming.start(int(std::max<qint64>(20, confirmedAt + interval - steadyNow())));
     }
 

@@ -27,7 +27,7 @@ TimelineStore::Attempt TimelineStore::load(StoredFile &file, bool readsAnyway)
     if (!file.hasConsent())
         return {};
     const QString &path = file.path();
-    const FileClaim::Outcome outcome = file.claim();
+    const FileClaim::Outcome outcome = file.acquireWriteLock();
     if (outcome == FileClaim::Outcome::Others && !readsAnyway)
         return {};
     Attempt attempt{.isOurs = outcome == FileClaim::Outcome::Ours};
@@ -53,7 +53,7 @@ TimelineStore::TimelineStore(const QString &path)
     : m_file(std::make_shared<StoredFile>(path))
 {
     m_retry.setSingleShot(true);
-    connect(&m_retry, &QTimer::timeout, this, &TimelineStore::claim);
+    connect(&m_retry, &QTimer::timeout, this, &TimelineStore::tryToBecomeWriter);
 }
 
 TimelineStore::~TimelineStore() = default;
@@ -62,12 +62,12 @@ void TimelineStore::open()
 {
     m_isOpen = m_isWriter = false;
     m_attempts = 0;
-    claim();
+    tryToBecomeWriter();
 }
 
 /// Tries to become the file's writer, and keeps retrying. A tab that was just closed may still be writing the
 /// file. So if another writer has the file, it is read only at the fourth attempt.
-void TimelineStore::claim()
+void TimelineStore::tryToBecomeWriter()
 {
     constexpr int quickAttempts = 4;
     const bool readsAnyway = !m_isOpen && ++m_attempts >= quickAttempts;
@@ -75,13 +75,13 @@ void TimelineStore::claim()
         this, [file = m_file, readsAnyway] { return std::make_shared<Attempt>(load(*file, readsAnyway)); },
         [this, readsAnyway](const std::shared_ptr<Attempt> &attempt) {
             if (attempt->isOurs || attempt->problem || readsAnyway)
-                take(*attempt);
+                applyLoadAttempt(*attempt);
             if (!m_isWriter && (!m_isOpen || m_file->hasConsent()))
                 m_retry.start(m_isOpen ? 3'000 : 150);
         });
 }
 
-void TimelineStore::take(Attempt &attempt)
+void TimelineStore::applyLoadAttempt(Attempt &attempt)
 {
     if (!std::exchange(m_isOpen, true))
         emit opened(attempt.saved);
@@ -93,12 +93,12 @@ void TimelineStore::take(Attempt &attempt)
         emit keptChanged();
     }
     if (attempt.problem == Problem::NotWritten)
-        noteFailure(attempt.detail);
+        reportWriteFailure(attempt.detail);
     else if (attempt.problem)
         emit problemFound(*attempt.problem, attempt.detail);
 }
 
-void TimelineStore::noteFailure(const QString &detail)
+void TimelineStore::reportWriteFailure(const QString &detail)
 {
     if (std::exchange(m_hasFailed, true))
         return;
@@ -121,7 +121,7 @@ void TimelineStore::save(SavedTimeline saved)
         this, [file = m_file, version = m_file->nextVersion(), write] { return file->save(version, write); },
         [this](const Result<void> &written) {
             if (!written)
-                noteFailure(m_file->path() + QLatin1String(": ") + written.error().detail);
+                reportWriteFailure(m_file->path() + QLatin1String(": ") + written.error().detail);
             else if (std::exchange(m_hasFailed, false))
                 emit keptChanged();
         });

@@ -51,9 +51,9 @@ private:
     struct Attempt;
 
     [[nodiscard]] static Attempt load(StoredFile &file, bool readsAnyway);
-    void claim();
-    void take(Attempt &attempt);
-    void noteFailure(const QString &detail);
+    void tryToBecomeWriter();
+    void applyLoadAttempt(Attempt &attempt);
+    void reportWriteFailure(const QString &detail);
 
     const std::shared_ptr<StoredFile> m_file; // shared with the workers
     QTimer m_retry;

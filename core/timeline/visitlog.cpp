@@ -51,20 +51,20 @@ VisitLog::VisitLog(Link &link, const QString &path)
     if (path.isEmpty())
         m_file->withdrawConsent();
     const LiveFeed &feed = link.keys().feed();
-    connect(&feed, &LiveFeed::stateChanged, this, &VisitLog::followFeed);
-    connect(&feed, &LiveFeed::positionChanged, this, &VisitLog::record);
-    connect(&feed, &LiveFeed::historyReplaced, this, &VisitLog::beginAnew);
-    connect(&link.pulse(), &StorePulse::changed, this, &VisitLog::followPulse);
-    connect(&m_timer, &QTimer::timeout, this, &VisitLog::synchronize);
+    connect(&feed, &LiveFeed::stateChanged, this, &VisitLog::applyFeedState);
+    connect(&feed, &LiveFeed::positionChanged, this, &VisitLog::updatePresentVisit);
+    connect(&feed, &LiveFeed::historyReplaced, this, &VisitLog::beginNewVisit);
+    connect(&link.pulse(), &StorePulse::changed, this, &VisitLog::applyMemberStatus);
+    connect(&m_timer, &QTimer::timeout, this, &VisitLog::synchronizeFile);
     m_timer.start(30'000);
-    synchronize();
-    followFeed();
-    followPulse();
+    synchronizeFile();
+    applyFeedState();
+    applyMemberStatus();
 }
 
 VisitLog::~VisitLog()
 {
-    synchronize();
+    synchronizeFile();
 }
 
 std::vector<Visit> VisitLog::earlier() const
@@ -83,10 +83,10 @@ bool VisitLog::isKept() const
     return m_file->hasConsent();
 }
 
-void VisitLog::noteOtherHistory()
+void VisitLog::markLastVisitRestored()
 {
     m_replacedScope = m_present.scope;
-    judge();
+    checkEarlierVisits();
 }
 
 void VisitLog::withdrawConsent()
@@ -116,7 +116,8 @@ bool VisitLog::advanceState(Trigger trigger)
 
 /// Reads the file, merges `own` into it, and writes it back. Every tab does this, so the file is locked only
 /// for that time. The lock is a QLockFile, because a FileClaim cannot wait for another holder.
-VisitLog::Exchange VisitLog::exchange(StoredFile &file, const SavedVisit &own, const QSet<QUuid> &restored)
+VisitLog::Exchange VisitLog::mergeIntoFile(StoredFile &file, const SavedVisit &own,
+                                           const QSet<QUuid> &restored)
 {
     const QString &path = file.path();
     (void)makeOwnerOnlyFolder(QFileInfo(path).path()); // an error shows below, when locking fails
@@ -146,9 +147,9 @@ VisitLog::Exchange VisitLog::exchange(StoredFile &file, const SavedVisit &own, c
     return written ? result : failure(written.error().detail);
 }
 
-void VisitLog::synchronize()
+void VisitLog::synchronizeFile()
 {
-    record();
+    updatePresentVisit();
     QSet<QUuid> restored;
     for (const SavedVisit &visit : m_earlier) {
         if (visit.history == Visit::History::Restored)
@@ -158,13 +159,13 @@ void VisitLog::synchronize()
         this,
         [file = m_file, own = m_present, restored] {
             const auto guard = file->lock();
-            return file->hasConsent() ? exchange(*file, own, restored) : Exchange();
+            return file->hasConsent() ? mergeIntoFile(*file, own, restored) : Exchange();
         },
-        [this](const Exchange &result) { take(result); });
+        [this](const Exchange &result) { applyFileResult(result); });
 }
 
 /// Only the first read of the file gives earlier visits. A tab that was opened later is no earlier visit.
-void VisitLog::take(const Exchange &result)
+void VisitLog::applyFileResult(const Exchange &result)
 {
     if (result.problem && (result.problem != Problem::NotWritten || !std::exchange(m_hasFailed, true)))
         emit problemFound(*result.problem, result.detail);
@@ -175,11 +176,11 @@ void VisitLog::take(const Exchange &result)
         if (isKept() && visit.id != m_present.id)
             m_earlier.push_back(visit);
     }
-    judge();
+    checkEarlierVisits();
     emit changed();
 }
 
-void VisitLog::followFeed()
+void VisitLog::applyFeedState()
 {
     const LiveFeed &feed = m_link.keys().feed();
     const QByteArray scope = scopeOfRanges(feed.ranges());
@@ -187,36 +188,37 @@ void VisitLog::followFeed()
     if (isOtherScope)
         m_present.keyCount.reset();
     else
-        record(); // m_isLive still has its old value, so this saves the state of a feed that just stopped
+        updatePresentVisit(); // m_isLive still has its old value, so this saves the state of a feed that just
+                              // stopped
     m_isLive = feed.state() == LiveFeed::State::Live ||
                (feed.isPolling() && feed.state() == LiveFeed::State::Reconnecting);
     if (m_isLive && m_present.revision == 0)
-        synchronize();
-    record();
-    judge();
+        synchronizeFile();
+    updatePresentVisit();
+    checkEarlierVisits();
     if (isOtherScope)
         emit changed();
 }
 
-void VisitLog::followPulse()
+void VisitLog::applyMemberStatus()
 {
     const StorePulse &pulse = m_link.pulse();
     if (pulse.error() || (!pulse.status() && !pulse.refusal()))
         return;
     ++m_answers;
     m_status = pulse.status();
-    record();
+    updatePresentVisit();
     if (!m_unpaired && m_status && LogMark::canUse(*m_status)) {
         m_unpaired = m_status;
         m_unpairedAt = QDateTime::currentMSecsSinceEpoch();
     }
-    judge();
+    checkEarlierVisits();
 }
 
 /// After a restore, the present visit becomes an earlier one, and a new visit begins.
-void VisitLog::beginAnew()
+void VisitLog::beginNewVisit()
 {
-    synchronize();
+    synchronizeFile();
     if (isKept() && m_present.revision > 0)
         m_earlier.insert(m_earlier.begin(), m_present);
     for (SavedVisit &visit : m_earlier) {
@@ -234,7 +236,7 @@ void VisitLog::beginAnew()
     emit changed();
 }
 
-void VisitLog::record()
+void VisitLog::updatePresentVisit()
 {
     const LiveFeed &feed = m_link.keys().feed();
     const qint64 revision = feed.position().value;
@@ -308,7 +310,7 @@ Visit::History VisitLog::historyOf(const SavedVisit &visit, quint64 clusterId) c
     return isLeader && hasCaughtUp ? Restored : Unchecked;
 }
 
-void VisitLog::judge()
+void VisitLog::checkEarlierVisits()
 {
     using enum Visit::History;
     constexpr int patience = 4; // status polls to wait for a member that is behind
@@ -340,23 +342,23 @@ void VisitLog::judge()
     }
     // Add the marks only when the feed is live. Until then, the feed may still clear its clock.
     if (m_isLive && std::exchange(m_isClockDue, false))
-        feedClock();
+        addVisitsToClock();
     if (isChanged && isRestored)
-        synchronize();
+        synchronizeFile();
     if (m_answers >= (isInDoubt ? patience : 1) && advanceState(Trigger::VisitsChecked))
         isChanged = true;
     if (isChanged)
         emit changed();
 }
 
-void VisitLog::feedClock()
+void VisitLog::addVisitsToClock()
 {
     std::vector<RevisionClock::Mark> marks;
     for (const SavedVisit &visit : m_earlier) {
         if (visit.history == Visit::History::Same)
             marks.insert(marks.begin(), {visit.first, visit.last});
     }
-    m_link.keys().feed().clock().takeEarlier(marks);
+    m_link.keys().feed().clock().addEarlierMarks(marks);
 }
 
 } // namespace etcdscope

@@ -41,7 +41,7 @@ public:
 
     /// Call this when the key cache or the saved timeline shows a restore. The newest earlier visit that had
     /// the same key ranges as the present one becomes Restored, and so do all older visits of that cluster.
-    void noteOtherHistory();
+    void markLastVisitRestored();
     /// Deletes the file, and writes no more.
     void withdrawConsent();
 
@@ -61,19 +61,19 @@ private:
     struct Exchange;
 
     bool advanceState(Trigger trigger);
-    [[nodiscard]] static Exchange exchange(StoredFile &file, const SavedVisit &own,
-                                           const QSet<QUuid> &restored);
-    void synchronize();
-    void take(const Exchange &result);
-    void followFeed();
-    void followPulse();
-    void beginAnew();
-    void record();
+    [[nodiscard]] static Exchange mergeIntoFile(StoredFile &file, const SavedVisit &own,
+                                                const QSet<QUuid> &restored);
+    void synchronizeFile();
+    void applyFileResult(const Exchange &result);
+    void applyFeedState();
+    void applyMemberStatus();
+    void beginNewVisit();
+    void updatePresentVisit();
     [[nodiscard]] std::optional<qint64> revisionAfter(qint64 time) const;
     [[nodiscard]] bool isBehind(const SavedVisit &visit) const;
     [[nodiscard]] Visit::History historyOf(const SavedVisit &visit, quint64 clusterId) const;
-    void judge();
-    void feedClock();
+    void checkEarlierVisits();
+    void addVisitsToClock();
 
     Link &m_link;
     const std::shared_ptr<StoredFile> m_file; // shared with the workers

@@ -59,8 +59,8 @@ public:
         , compactions(toTimeline)
     {
         for (Link *const link : session.links())
-            follow(link);
-        connect(&session, &Session::linkAdded, &q, [this](Link *link) { follow(link); });
+            addKeysObserver(link);
+        connect(&session, &Session::linkAdded, &q, [this](Link *link) { addKeysObserver(link); });
         connect(&session.network(), &NetworkAccess::operationStarted, &q, [this](const Operation &operation) {
             if (apiWrittenBy(operation))
                 writesUnderWay[operation.id] = operation.started.toMSecsSinceEpoch();
@@ -68,31 +68,31 @@ public:
                 ++compactionsUnderWay;
         });
         connect(&session.network(), &NetworkAccess::operationFinished, &q,
-                [this](const Operation &operation) { takeFinished(operation); });
-        connect(&session.jobs(), &JobList::changed, &q, [this] { takeSnapshots(); });
+                [this](const Operation &operation) { recordFinishedOperation(operation); });
+        connect(&session.jobs(), &JobList::changed, &q, [this] { recordFinishedSnapshots(); });
         if (usage)
-            followCompactions();
+            connectCompactions();
         connect(&timer, &QTimer::timeout, &q, [this] { tick(); });
         timer.start(1'000);
     }
 
-    void follow(Link *link)
+    void addKeysObserver(Link *link)
     {
         observers[link->api()] =
             std::make_unique<KeysObserver>(link->keys(), timeline, link == session.firstLink());
     }
 
-    void followCompactions()
+    void connectCompactions()
     {
-        usage->followCompactions();
+        usage->startPollingCompactions();
         const LiveFeed &feed = session.firstLink()->keys().feed();
         connect(&feed, &LiveFeed::historyReplaced, &q, [this] { compactions.clear(); });
-        connect(usage, &SessionUsage::historySpanRead, &q,
-                [this](qint64 oldest, qint64 newest, qint64 askedAt) {
-                    // Ignore readings during this tab's compaction, which would look like another client's.
-                    if (compactionsUnderWay == 0)
-                        compactions.take({oldest, newest, askedAt, QDateTime::currentMSecsSinceEpoch()});
-                });
+        connect(
+            usage, &SessionUsage::historySpanRead, &q, [this](qint64 oldest, qint64 newest, qint64 askedAt) {
+                // Ignore readings during this tab's compaction, which would look like another client's.
+                if (compactionsUnderWay == 0)
+                    compactions.addReading({oldest, newest, askedAt, QDateTime::currentMSecsSinceEpoch()});
+            });
     }
 
     void tick()
@@ -107,7 +107,7 @@ public:
             observer->tick(now, undecidedSince);
     }
 
-    void takeFinished(const Operation &operation)
+    void recordFinishedOperation(const Operation &operation)
     {
         const qint64 now = QDateTime::currentMSecsSinceEpoch();
         writesUnderWay.erase(operation.id);
@@ -118,18 +118,18 @@ public:
         if (const std::optional<Api> api = apiWrittenBy(operation)) {
             const auto found = observers.find(*api);
             if (found != observers.end() && !(operation.txn && operation.txn->compareFailed))
-                found->second->noteOwnRevision(operation.revision);
+                found->second->addOwnRevision(operation.revision);
         } else if (isCompactionCall(operation) && usage) {
-            compactions.noteOwn(now);
+            compactions.markOwnCompaction(now);
             usage->checkCompaction();
         } else if (operation.method.startsWith("etcdserverpb.Auth/") ||
                    operation.method.contains(" /v2/auth/")) {
-            noteAccessChange(now);
+            recordAccessChange(now);
         }
     }
 
     /// Merges user and role changes less than 30 s apart into one event: one action can take several calls.
-    void noteAccessChange(qint64 now)
+    void recordAccessChange(qint64 now)
     {
         constexpr qint64 maxPause = 30'000;
         if (access.id != 0 && now >= access.latest && now - std::max(access.latest, access.end) < maxPause) {
@@ -141,7 +141,7 @@ public:
         access.id = timeline.add(access);
     }
 
-    void takeSnapshots()
+    void recordFinishedSnapshots()
     {
         for (Job *const job : session.jobs().all()) {
             if (job->type() != Job::Type::Snapshot || job->state() != Job::State::Finished ||

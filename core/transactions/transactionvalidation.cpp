@@ -59,8 +59,8 @@ Call<AppProblems> checkBranches(KeySpace &keys, const Transaction &transaction,
 
 bool needsValidation(const KeySpace &keys, const Transaction &transaction)
 {
-    return !putsOf(transaction).empty() || appCheckOf(transaction.success).concerns(keys) ||
-           appCheckOf(transaction.failure).concerns(keys);
+    return !putsOf(transaction).empty() || appCheckOf(transaction.success).mayAffectKnownApp(keys) ||
+           appCheckOf(transaction.failure).mayAffectKnownApp(keys);
 }
 
 std::vector<Write> putsOf(const Transaction &transaction)

@@ -58,7 +58,7 @@ private:
     }
 
     /// Resolves escapes as a shell does in double quotes or a here document. Only `specials` can be escaped.
-    QString expanded(QStringView text, QStringView specials)
+    QString expandQuotedText(QStringView text, QStringView specials)
     {
         QString result;
         for (qsizetype at = 0; at < text.size(); ++at) {
@@ -88,7 +88,7 @@ private:
     }
 
     /// Reads one shell word of adjacent quoted parts, such as 'a'"b", and moves `at` past it.
-    QString word(qsizetype &at)
+    QString readQuotedWord(qsizetype &at)
     {
         static const QRegularExpression part(
             QStringLiteral(
@@ -97,7 +97,7 @@ private:
         m_inputAt = at;
         QString text;
         for (auto match = part.match(m_text, at); match.hasMatch(); match = part.match(m_text, at)) {
-            text += match.captured(1) + expanded(match.capturedView(2), u"$`\"\\\n") +
+            text += match.captured(1) + expandQuotedText(match.capturedView(2), u"$`\"\\\n") +
                     unescaped(match.capturedView(3), u"'\"") + match.captured(4);
             at = match.capturedEnd();
         }
@@ -107,7 +107,7 @@ private:
 
     void readHereString(qsizetype at)
     {
-        m_command.input = word(at) + u'\n';
+        m_command.input = readQuotedWord(at) + u'\n';
         requireEnd(at);
     }
 
@@ -122,7 +122,7 @@ private:
         QString body = m_text.sliced(m_inputAt, match.capturedStart() - m_inputAt);
         if (match.capturedLength(1) > 0) // copied from a terminal: each line begins with the prompt "> "
             body.remove(QRegularExpression(QStringLiteral("^> ?"), QRegularExpression::MultilineOption));
-        m_command.input = isQuoted ? body : expanded(body, u"$`\\\n");
+        m_command.input = isQuoted ? body : expandQuotedText(body, u"$`\\\n");
         requireEnd(match.capturedEnd());
     }
 
@@ -132,7 +132,7 @@ private:
         if (!printing.hasMatch())
             return require(false);
         qsizetype at = printing.capturedEnd();
-        QString text = word(at);
+        QString text = readQuotedWord(at);
         if (printing.capturedLength(2) > 0) {
             require(!QString(text).remove(QLatin1String("%%")).contains(u'%'));
             text = unescaped(text.replace(QLatin1String("%%"), QLatin1String("%")), u"\"");

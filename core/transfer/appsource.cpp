@@ -32,11 +32,11 @@ AppSource::AppSource(std::unique_ptr<KeySource> all, const SourceChoice &choice,
 Call<SharedPart> AppSource::next()
 {
     Call<SharedPart> call = m_asked.emplace().call();
-    m_analyzed > 0 || m_isRead ? answer() : read();
+    m_analyzed > 0 || m_isRead ? returnNextPart() : fillBuffer();
     return call;
 }
 
-void AppSource::read()
+void AppSource::fillBuffer()
 {
     m_reading = m_all->next();
     m_reading.then(this, [this](const Result<SharedPart> &part) {
@@ -49,11 +49,11 @@ void AppSource::read()
             m_parts.push_back(*part);
             m_room = {m_room.rows - (*part)->keys.size(), m_room.bytes - (*part)->keys.byteSize()};
         }
-        m_isRead || m_room.rows < 0 || m_room.bytes < 0 ? recognize() : read();
+        m_isRead || m_room.rows < 0 || m_room.bytes < 0 ? findInstallations() : fillBuffer();
     });
 }
 
-void AppSource::recognize()
+void AppSource::findInstallations()
 {
     const auto work = [parts = m_parts, definitions = m_rules.apps()] {
         const auto borrowed = [](QByteArrayView bytes) {
@@ -74,10 +74,11 @@ void AppSource::recognize()
             held->entries, definitions.isEmpty() ? builtInDefinitions() : definitions, Apps::maxFolders);
         return std::shared_ptr<const Held>(held);
     };
-    m_working = onWorker(this, work, [this](const std::shared_ptr<const Held> &held) { analyze(held); });
+    m_working =
+        onWorker(this, work, [this](const std::shared_ptr<const Held> &held) { analyzeInstallations(held); });
 }
 
-void AppSource::analyze(const std::shared_ptr<const Held> &held)
+void AppSource::analyzeInstallations(const std::shared_ptr<const Held> &held)
 {
     // Keep the analysis of an app only if some of its keys were already returned and others were not. That
     // analysis saw the earlier keys, which a new one would miss.
@@ -112,11 +113,11 @@ void AppSource::analyze(const std::shared_ptr<const Held> &held)
     m_working = onWorker(this, work, [this](const auto &made) {
         std::tie(m_analyses, m_problems) = made;
         m_analyzed = m_isRead ? m_parts.size() : (m_parts.size() + 1) / 2;
-        answer();
+        returnNextPart();
     });
 }
 
-void AppSource::answer()
+void AppSource::returnNextPart()
 {
     SharedPart part;
     if (!m_parts.empty()) {

@@ -33,10 +33,10 @@ public:
 private:
     struct Held;
 
-    void read();
-    void recognize();
-    void analyze(const std::shared_ptr<const Held> &held);
-    void answer();
+    void fillBuffer();
+    void findInstallations();
+    void analyzeInstallations(const std::shared_ptr<const Held> &held);
+    void returnNextPart();
 
     const std::unique_ptr<KeySource> m_all;
     const FormatRules m_rules;

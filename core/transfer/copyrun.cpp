@@ -261,7 +261,8 @@ void CopyRun::prepareWrites(const std::shared_ptr<std::vector<KeyPair>> &taken)
         if (!read && read.error().kind != ErrorKind::Compacted) // then the keys count as new
             return fail(read.error());
         const WriteReview review = reviewOf(*taken);
-        m_step = afterCheck<void>(review.pass(), this, [this, taken] { return grantLeases(*taken); });
+        m_step =
+            afterCheck<void>(review.checkAndConfirm(), this, [this, taken] { return grantLeases(*taken); });
         m_step.then(this, [this, review, taken, fail](const Result<void> &granted) {
             granted ? write(review, *taken) : fail(granted.error());
         });

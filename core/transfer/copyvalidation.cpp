@@ -30,7 +30,7 @@ ProblemReport validateAlone(const std::vector<Write> &writes, const FormatRules 
     ProblemReport report;
     AppProblems none;
     for (const Write &write : writes)
-        judgeWrite(write, rules.ruleOf(write.key).encoding, {}, none, report, mode);
+        addWriteToReport(write, rules.ruleOf(write.key).encoding, {}, none, report, mode);
     return report;
 }
 
@@ -61,13 +61,13 @@ void CopyValidation::add(KeySpace &destination, const std::vector<KeyPair> &pair
     const CheckMode mode = checkModeOf(m_origin);
     for (auto &[group, batch] : batches) {
         if (!batch.withSiblings.empty())
-            collect(m_reports[group], validateWrites(destination, std::move(batch.withSiblings),
-                                                     answered<AppProblems>(AppProblems()), {}, mode));
+            collectReport(m_reports[group], validateWrites(destination, std::move(batch.withSiblings),
+                                                           answered<AppProblems>(AppProblems()), {}, mode));
         if (!batch.alone.empty())
-            collect(m_reports[group],
-                    onWorker<ProblemReport>(this, [values = std::move(batch.alone), rules, mode] {
-                        return validateAlone(values, rules, mode);
-                    }));
+            collectReport(m_reports[group],
+                          onWorker<ProblemReport>(this, [values = std::move(batch.alone), rules, mode] {
+                              return validateAlone(values, rules, mode);
+                          }));
     }
 }
 
@@ -88,7 +88,7 @@ void CopyValidation::checkApps(KeySpace &destination, const QList<SharedPair> &r
 {
     const KeyRange bounds = KeyRange::span(m_firstKey, successorOf(m_lastKey));
     if (!hasAllRows)
-        return collect(
+        return collectReport(
             m_unchecked,
             validateWrites(destination, {}, AppCheck{bounds, {}, AppCheck::maxCount + 1}.run(destination)));
     std::set<Outcome> seen{{}};
@@ -107,22 +107,22 @@ void CopyValidation::checkApps(KeySpace &destination, const QList<SharedPair> &r
         letFinish(AppCheck{bounds, make}.run(destination), this,
                   [this, &destination, choices, changes](const Result<AppProblems> &apps) {
                       if (!apps->empty())
-                          collect(m_appReports[outcomeOf(choices)],
-                                  validateChanges(destination, *changes, answered<AppProblems>(apps), {},
-                                                  checkModeOf(m_origin)));
+                          collectReport(m_appReports[outcomeOf(choices)],
+                                        validateChanges(destination, *changes, answered<AppProblems>(apps),
+                                                        {}, checkModeOf(m_origin)));
                       --m_pending;
-                      proceed();
+                      callNextIfReady();
                   });
     }
 }
 
-void CopyValidation::collect(ProblemReport &into, Call<ProblemReport> validating)
+void CopyValidation::collectReport(ProblemReport &into, Call<ProblemReport> validating)
 {
     ++m_pending;
     letFinish(std::move(validating), this, [this, &into](const Result<ProblemReport> &report) {
         into.add(*report);
         --m_pending;
-        proceed();
+        callNextIfReady();
     });
 }
 
@@ -130,10 +130,10 @@ void CopyValidation::whenPending(int maxPending, std::function<void()> next)
 {
     m_maxPending = maxPending;
     m_next = std::move(next);
-    proceed();
+    callNextIfReady();
 }
 
-void CopyValidation::proceed()
+void CopyValidation::callNextIfReady()
 {
     if (m_next && m_pending <= m_maxPending)
         std::exchange(m_next, nullptr)();

@@ -62,8 +62,8 @@ private:
     using Outcome = std::pair<std::vector<Group>, bool>;
 
     [[nodiscard]] Outcome outcomeOf(const CopyChoices &choices) const;
-    void collect(ProblemReport &into, Call<ProblemReport> validating);
-    void proceed();
+    void collectReport(ProblemReport &into, Call<ProblemReport> validating);
+    void callNextIfReady();
 
     const ValueOrigin m_origin;
     std::map<Group, ProblemReport> m_reports;

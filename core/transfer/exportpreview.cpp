@@ -20,7 +20,7 @@ ExportPreview::ExportPreview(QObject *parent)
     m_follow.setSingleShot(true);
     m_follow.setInterval(1'000);
     connect(&m_pause, &QTimer::timeout, this,
-            [this] { m_choice.isFiltered() ? readMatches() : askServer(); });
+            [this] { m_choice.isFiltered() ? readMatches() : requestNextRange(); });
     connect(&m_walk, &Slicer::finished, this, &ExportPreview::finish);
     connect(&m_follow, &QTimer::timeout, this, [this] {
         if (isIndexCurrent() && m_keySet != m_keys->index().keySet())
@@ -93,10 +93,10 @@ void ExportPreview::count()
         if (directory && m_ranges == KeyRanges(KeyRange::prefix(prefix)))
             m_total = index.keyCount(*directory);
     }
-    m_walk.start([this] { return walkSome(); });
+    m_walk.start([this] { return countNextKeysInIndex(); });
 }
 
-bool ExportPreview::walkSome()
+bool ExportPreview::countNextKeysInIndex()
 {
     if (m_range == m_ranges.size() || (m_total && m_found.names.size() == maxNames))
         return false;
@@ -106,7 +106,7 @@ bool ExportPreview::walkSome()
     m_keys->index().visit(from, [&](QByteArrayView key, const KeyIndex::Row &) {
         if (!range.contains(key))
             return false;
-        take(key);
+        countKey(key);
         if (--left == 0)
             m_nextKey = successorOf(key.toByteArray());
         return left > 0;
@@ -116,7 +116,7 @@ bool ExportPreview::walkSome()
     return true;
 }
 
-void ExportPreview::askServer()
+void ExportPreview::requestNextRange()
 {
     constexpr std::size_t maxRequests = 20; // a selection can have thousands of ranges
     if (m_range < m_ranges.size() && m_range == maxRequests)
@@ -127,10 +127,10 @@ void ExportPreview::askServer()
     }
     m_listing = m_keys->store().list(
         {.range = m_ranges[m_range++], .limit = maxNames, .at = m_choice.at, .keysOnly = true});
-    connect(m_listing.get(), &Listing::finished, this, &ExportPreview::takeAnswer);
+    connect(m_listing.get(), &Listing::finished, this, &ExportPreview::countListedKeys);
 }
 
-void ExportPreview::takeAnswer(const std::optional<Error> &error)
+void ExportPreview::countListedKeys(const std::optional<Error> &error)
 {
     Listing *const listing = m_listing.release();
     // The listing is still emitting its signal, so it is deleted later, but at the latest with the store.
@@ -143,8 +143,8 @@ void ExportPreview::takeAnswer(const std::optional<Error> &error)
     }
     m_total = m_total.value_or(0) + listing->total();
     for (qsizetype i = 0; i < listing->pending().size(); ++i)
-        take(listing->pending().key(i));
-    askServer();
+        countKey(listing->pending().key(i));
+    requestNextRange();
 }
 
 void ExportPreview::readMatches()
@@ -155,7 +155,7 @@ void ExportPreview::readMatches()
     m_reading.then(this, [this](const Result<SharedPart> &part) {
         if (part && *part) {
             for (qsizetype i = 0; i < (*part)->keys.size(); ++i)
-                take((*part)->keys.key(i));
+                countKey((*part)->keys.key(i));
             return readMatches();
         }
         if (part)
@@ -166,7 +166,7 @@ void ExportPreview::readMatches()
     });
 }
 
-void ExportPreview::take(QByteArrayView key)
+void ExportPreview::countKey(QByteArrayView key)
 {
     ++m_found.keys;
     if (m_found.names.size() < maxNames)

@@ -70,11 +70,11 @@ signals:
 private:
     [[nodiscard]] bool isIndexCurrent() const;
     void count();
-    [[nodiscard]] bool walkSome();
-    void askServer();
-    void takeAnswer(const std::optional<Error> &error);
+    [[nodiscard]] bool countNextKeysInIndex();
+    void requestNextRange();
+    void countListedKeys(const std::optional<Error> &error);
     void readMatches();
-    void take(QByteArrayView key);
+    void countKey(QByteArrayView key);
     void finish();
 
     KeySpace *m_keys = nullptr; // null unless started

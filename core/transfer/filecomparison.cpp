@@ -36,10 +36,10 @@ void FileComparison::readNext()
         m_sources[1] =
             KeySource::open({.ranges = m_ranges.within(KeyRange::prefix(file().facts().prefix))}, &m_present);
     m_reading = m_sources[*side]->next();
-    m_reading.then(this, [this, side = *side](const Result<SharedPart> &part) { take(side, part); });
+    m_reading.then(this, [this, side = *side](const Result<SharedPart> &part) { comparePart(side, part); });
 }
 
-void FileComparison::take(size_t side, const Result<SharedPart> &part)
+void FileComparison::comparePart(size_t side, const Result<SharedPart> &part)
 {
     if (!part || file().facts().import.hasNoValues) {
         m_hasFileFailed = side == 0;

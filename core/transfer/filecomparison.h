@@ -41,7 +41,7 @@ signals:
 
 private:
     void readNext();
-    void take(size_t side, const Result<SharedPart> &part);
+    void comparePart(size_t side, const Result<SharedPart> &part);
     void add(const UnequalKey &key);
     [[nodiscard]] Entry entryOf(size_t side, const QByteArray &key) const;
 

@@ -38,7 +38,7 @@ struct FileSource::Reading
                 key = reader->next();
                 continue;
             }
-            const RepeatCheck::Verdict verdict = repeats->note(*key);
+            const RepeatCheck::Verdict verdict = repeats->checkKey(*key);
             if (verdict == RepeatCheck::Verdict::Conflicting)
                 return fail(
                     {TransferFailure::Cause::RepeatedKey, {}, key->line, repeats->firstLine(), key->key});

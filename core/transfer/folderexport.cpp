@@ -18,7 +18,7 @@ FolderExport::FolderExport(Step step, std::unique_ptr<KeySource> source, std::sh
     , m_writer(std::move(writer))
     , m_expectedKeys(expectedKeys)
 {
-    m_source ? readNext() : take(nullptr);
+    m_source ? readNext() : passPartToWriter(nullptr);
 }
 
 FolderExport::~FolderExport()
@@ -43,13 +43,13 @@ void FolderExport::readNext()
         if (facts().completeness != Completeness::Complete)
             m_writer->forbidDeleting();
         if (part)
-            return take(*part);
+            return passPartToWriter(*part);
         m_failure = m_source->failure();
         setState(State::Failed);
     });
 }
 
-void FolderExport::take(const SharedPart &part)
+void FolderExport::passPartToWriter(const SharedPart &part)
 {
     const auto work = [step = m_step, writer = m_writer, isStopped = m_isStopped,
                        part]() -> FolderWriter::Failure {

@@ -44,7 +44,7 @@ public:
 
 private:
     void readNext();
-    void take(const SharedPart &part);
+    void passPartToWriter(const SharedPart &part);
 
     const Step m_step;
     const std::unique_ptr<KeySource> m_source;

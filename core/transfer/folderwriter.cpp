@@ -51,7 +51,7 @@ FolderWriter::Failure FolderWriter::compare(const SourcePart *part, const std::a
     part->passThrough(m_plan.exit, m_order.rules);
     for (const QByteArray &key : part->leftOut) {
         if (key.startsWith(m_order.prefix))
-            noteKey(key.sliced(m_order.prefix.size()));
+            markKeyAsExisting(key.sliced(m_order.prefix.size()));
     }
     for (qsizetype i = 0; i < part->keys.size() && !isStopped; ++i) {
         if (Failure failure = compareKey(*part, i))
@@ -60,7 +60,7 @@ FolderWriter::Failure FolderWriter::compare(const SourcePart *part, const std::a
     return std::nullopt;
 }
 
-const FolderListing::Item *FolderWriter::noteKey(const QByteArray &key)
+const FolderListing::Item *FolderWriter::markKeyAsExisting(const QByteArray &key)
 {
     const auto file = std::ranges::lower_bound(m_listing->files, key, {}, &FolderListing::Item::key);
     if (file == m_listing->files.end() || file->key != key)
@@ -79,7 +79,7 @@ FolderWriter::Failure FolderWriter::compareKey(const SourcePart &part, qsizetype
         return std::nullopt;
     }
     const QByteArray key = part.keys.key(i).sliced(m_order.prefix.size()).toByteArray();
-    const FolderListing::Item *const file = noteKey(key);
+    const FolderListing::Item *const file = markKeyAsExisting(key);
     m_plan.expiring += part.seconds[size_t(i)] != 0;
     if (++m_plan.keys > FolderListing::maxEntries)
         return tooManyForFolder(-1);

@@ -79,7 +79,7 @@ private:
     };
 
     /// Records that the key exists, and returns its file, or null if it has none. `key` has no prefix.
-    const FolderListing::Item *noteKey(const QByteArray &key);
+    const FolderListing::Item *markKeyAsExisting(const QByteArray &key);
     [[nodiscard]] Failure compareKey(const SourcePart &part, qsizetype i);
     [[nodiscard]] Failure finishPlan();
 

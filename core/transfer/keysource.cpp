@@ -31,7 +31,7 @@ void SourcePart::passThrough(ValueExit &exit, const FormatRules &rules) const
     Encoding encoding{.encryptionKeys = rules.encryptionKeys(), .secrets = rules.secrets()};
     for (qsizetype i = 0; i < keys.size(); ++i) {
         encoding.key = QByteArray::fromRawData(keys.key(i).data(), keys.key(i).size());
-        exit.passExact(QByteArray::fromRawData(keys.value(i).data(), keys.value(i).size()), encoding);
+        exit.countIfSecret(QByteArray::fromRawData(keys.value(i).data(), keys.value(i).size()), encoding);
     }
 }
 

@@ -104,7 +104,7 @@ Call<SharedPart> MatchingSource::next()
 {
     Call<SharedPart> call = m_asked.emplace().call();
     readAhead();
-    answer();
+    returnNextPart();
     return call;
 }
 
@@ -124,22 +124,22 @@ void MatchingSource::readAhead()
         if (!part)
             return fail(m_all->failure());
         if (*part)
-            take(*part);
+            startMatching(*part);
         else
             m_isRead = true;
         if (m_choice.picks &&
             (m_isRead ? m_picked != m_choice.picks->size() : m_picked > m_choice.picks->size()))
             return fail({TransferFailure::Cause::Changed});
         readAhead();
-        answer();
+        returnNextPart();
     });
 }
 
-void MatchingSource::take(const SharedPart &part)
+void MatchingSource::startMatching(const SharedPart &part)
 {
     Waiting &one = m_waiting.emplace_back(Waiting{part});
     if (m_choice.picks || m_choice.names) {
-        one.judged = pick(*part);
+        one.judged = matchByPicksOrNames(*part);
         return;
     }
     const auto *const apps = qobject_cast<const AppSource *>(m_all.get());
@@ -163,11 +163,11 @@ void MatchingSource::take(const SharedPart &part)
         if (!judged)
             return fail({TransferFailure::Cause::Source, judged.error()});
         one.judged = std::move(*judged);
-        answer();
+        returnNextPart();
     });
 }
 
-MatchedBatch MatchingSource::pick(const SourcePart &part)
+MatchedBatch MatchingSource::matchByPicksOrNames(const SourcePart &part)
 {
     MatchedBatch picked;
     for (qsizetype i = 0; i < part.keys.size(); ++i, ++m_picked) {
@@ -180,7 +180,7 @@ MatchedBatch MatchingSource::pick(const SourcePart &part)
     return picked;
 }
 
-void MatchingSource::answer()
+void MatchingSource::returnNextPart()
 {
     if (!m_asked)
         return;
@@ -194,16 +194,16 @@ void MatchingSource::answer()
     if (m_waiting.empty() || !m_waiting.front().judged)
         return;
     if (m_pass != Pass::Values)
-        record(m_waiting.front());
+        recordVerdicts(m_waiting.front());
     if (m_pass == Pass::Names)
         extendStretches(m_waiting.front());
-    const SharedPart wanted = wantedOf(m_waiting.front());
+    const SharedPart wanted = matchingKeysOf(m_waiting.front());
     m_waiting.pop_front();
     readAhead();
     std::exchange(m_asked, std::nullopt)->finish(wanted);
 }
 
-void MatchingSource::record(const Waiting &one)
+void MatchingSource::recordVerdicts(const Waiting &one)
 {
     m_facts.tally.merge(one.judged->tally);
     QBitArray &picks = *m_facts.picks;
@@ -237,7 +237,7 @@ void MatchingSource::extendStretches(const Waiting &one)
     }
 }
 
-SharedPart MatchingSource::wantedOf(const Waiting &one) const
+SharedPart MatchingSource::matchingKeysOf(const Waiting &one) const
 {
     const SourcePart &all = *one.part;
     const std::vector<QueryVerdict> &verdicts = one.judged->verdicts;
@@ -281,7 +281,7 @@ void MatchingSource::fail(const TransferFailure &failure)
     m_failure = failure;
     m_reading.cancel();
     m_waiting.clear();
-    QMetaObject::invokeMethod(this, &MatchingSource::answer, Qt::QueuedConnection);
+    QMetaObject::invokeMethod(this, &MatchingSource::returnNextPart, Qt::QueuedConnection);
 }
 
 } // namespace etcdscope

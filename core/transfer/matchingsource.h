@@ -47,12 +47,12 @@ private:
 
     void readFrom(std::unique_ptr<KeySource> all);
     void readAhead();
-    void take(const SharedPart &part);
-    [[nodiscard]] MatchedBatch pick(const SourcePart &part);
-    void answer();
-    void record(const Waiting &one);
+    void startMatching(const SharedPart &part);
+    [[nodiscard]] MatchedBatch matchByPicksOrNames(const SourcePart &part);
+    void returnNextPart();
+    void recordVerdicts(const Waiting &one);
     void extendStretches(const Waiting &one);
-    [[nodiscard]] SharedPart wantedOf(const Waiting &one) const;
+    [[nodiscard]] SharedPart matchingKeysOf(const Waiting &one) const;
     void readStretches();
     void fail(const TransferFailure &failure);
 

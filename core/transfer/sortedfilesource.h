@@ -26,7 +26,7 @@ public:
     [[nodiscard]] const Counts &counts() const { return m_counts; } ///< valid after the last part
 
 private:
-    [[nodiscard]] SharedPart take(const SharedPart &part);
+    [[nodiscard]] SharedPart processPart(const SharedPart &part);
 
     const QString m_path;
     const QByteArray m_prefix;

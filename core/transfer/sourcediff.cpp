@@ -38,7 +38,7 @@ QByteArray byteOrderMarkOf(const QByteArray &text)
 
 /// Records differences in line ends and byte order marks. Decoding drops both from formats such as JSON, so
 /// this looks at the stored bytes if they are text.
-void noteInvisibleChanges(const ValuePair &pair, const Difference &decoded, UnifiedDiff &diff)
+void addInvisibleChanges(const ValuePair &pair, const Difference &decoded, UnifiedDiff &diff)
 {
     const auto &[left, right] = pair.values;
     if (byteOrderMarkOf(left) != byteOrderMarkOf(right) && !decoded.binary)
@@ -71,7 +71,7 @@ UnifiedDiff unifiedDiffOf(const ValuePair &pair, const Difference &plain, bool e
 {
     UnifiedDiff diff;
     if (existsOnBothSides)
-        noteInvisibleChanges(pair, plain, diff);
+        addInvisibleChanges(pair, plain, diff);
     if (plain.isEmpty()) {
         diff.isSameText = existsOnBothSides;
         return diff;

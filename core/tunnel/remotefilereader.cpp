@@ -54,7 +54,7 @@ QByteArray RemoteFileReader::script() const
     return text + '\n';
 }
 
-void RemoteFileReader::take(const QByteArray &bytes)
+void RemoteFileReader::addOutput(const QByteArray &bytes)
 {
     m_pending += bytes;
     while (!m_failure && !isComplete()) {
@@ -65,23 +65,23 @@ void RemoteFileReader::take(const QByteArray &bytes)
         } else if (end < 0) {
             return;
         } else {
-            takePart(m_pending.left(end));
+            parsePart(m_pending.left(end));
             m_pending.remove(0, end + m_mark.size());
         }
     }
     m_pending.clear();
 }
 
-void RemoteFileReader::takePart(const QByteArray &bytes)
+void RemoteFileReader::parsePart(const QByteArray &bytes)
 {
     if (m_part == Part::Contents)
         m_contents.insert(m_paths.at(m_next), bytes);
     else if (m_part == Part::Status)
-        takeStatus(bytes);
+        parseStatus(bytes);
     m_part = m_part == Part::Contents ? Part::Status : Part::Contents;
 }
 
-void RemoteFileReader::takeStatus(const QByteArray &status)
+void RemoteFileReader::parseStatus(const QByteArray &status)
 {
     using enum TunnelFailure::Cause;
     if (status.startsWith("0 ")) {

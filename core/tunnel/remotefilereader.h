@@ -26,7 +26,7 @@ public:
     /// Changes nothing on the host, and leaves `sh` waiting for more input.
     [[nodiscard]] QByteArray script() const;
     /// Parses the next bytes of the output. Ignores them once isComplete() or failure() is set.
-    void take(const QByteArray &bytes);
+    void addOutput(const QByteArray &bytes);
 
     [[nodiscard]] bool isComplete() const { return m_next == m_paths.size(); }
     /// The failure's message names the file, but never contains any of its contents.
@@ -37,8 +37,8 @@ public:
 private:
     enum class Part { Greeting, Contents, Status };
 
-    void takePart(const QByteArray &bytes);
-    void takeStatus(const QByteArray &status);
+    void parsePart(const QByteArray &bytes);
+    void parseStatus(const QByteArray &status);
     void fail(TunnelFailure::Cause cause, const QString &message = {});
 
     const QStringList m_paths;

@@ -32,7 +32,7 @@ constexpr qint64 maxPromptSize = 65'536; // bytes
 
 /// Reduces ssh's arguments to those that identify the route to the host. Removes what changes between runs:
 /// -o options, our socket, and the -D and -W that Tunnel adds with their values attached.
-QStringList wayIn(QStringList arguments, const QString &folder)
+QStringList routeArguments(QStringList arguments, const QString &folder)
 {
     const bool isOurs = arguments.contains(u"-oControlPath=none");
     if (const qsizetype shell = arguments.indexOf(sshShellOption); shell >= 0)
@@ -70,7 +70,7 @@ SshConversation::SshConversation(QString folder, std::shared_ptr<SshAnswerer> an
 {
     connect(&m_server, &QLocalServer::newConnection, this, [this] {
         while (QLocalSocket *const caller = m_server.nextPendingConnection())
-            admit(caller);
+            acceptCaller(caller);
     });
 }
 
@@ -95,7 +95,7 @@ void SshConversation::serve(TunnelProcess &ssh)
     m_ssh = &ssh;
 }
 
-void SshConversation::serveAgain(TunnelProcess &ssh)
+void SshConversation::serveLaterLogin(TunnelProcess &ssh)
 {
     m_laterLogins.removeIf([](const LaterLogin &login) { return !login.ssh; });
     m_laterLogins.append({.ssh = &ssh});
@@ -109,7 +109,7 @@ void SshConversation::finishLogin()
         m_answerer->finish(true);
 }
 
-void SshConversation::admit(QLocalSocket *caller)
+void SshConversation::acceptCaller(QLocalSocket *caller)
 {
     connect(caller, &QLocalSocket::disconnected, caller, &QObject::deleteLater);
     QPointer<TunnelProcess> ssh = m_ssh;
@@ -123,14 +123,15 @@ void SshConversation::admit(QLocalSocket *caller)
     if (!arguments)
         return caller->abort();
     caller->setReadBufferSize(maxPromptSize);
-    connect(caller, &QIODevice::readyRead, this, [this, caller, ssh, hop = wayIn(*arguments, m_folder)] {
-        if (!caller->peek(maxPromptSize).endsWith('\0')) {
-            if (caller->bytesAvailable() >= maxPromptSize)
-                emit failed(TunnelFailure::Cause::LoginRefused);
-        } else if (ssh) {
-            take(caller, *ssh, caller->readAll().chopped(1), hop);
-        }
-    });
+    connect(caller, &QIODevice::readyRead, this,
+            [this, caller, ssh, hop = routeArguments(*arguments, m_folder)] {
+                if (!caller->peek(maxPromptSize).endsWith('\0')) {
+                    if (caller->bytesAvailable() >= maxPromptSize)
+                        emit failed(TunnelFailure::Cause::LoginRefused);
+                } else if (ssh) {
+                    dispatchQuestion(caller, *ssh, caller->readAll().chopped(1), hop);
+                }
+            });
     connect(caller, &QLocalSocket::disconnected, this, [this, caller] {
         if (caller != m_waiting)
             return;
@@ -140,8 +141,8 @@ void SshConversation::admit(QLocalSocket *caller)
     });
 }
 
-void SshConversation::take(QLocalSocket *caller, const TunnelProcess &ssh, const QByteArray &request,
-                           const QStringList &hop)
+void SshConversation::dispatchQuestion(QLocalSocket *caller, const TunnelProcess &ssh,
+                                       const QByteArray &request, const QStringList &hop)
 {
     using Kind = SshQuestion::Kind;
     if (!m_ssh)
@@ -156,7 +157,7 @@ void SshConversation::take(QLocalSocket *caller, const TunnelProcess &ssh, const
     else if (question.kind == Kind::KeyUpdate)
         sendAnswer(caller, QStringLiteral("no"));
     else if (&ssh == m_ssh)
-        ask(caller, question);
+        forwardToAnswerer(caller, question);
     else
         repeatAnswer(caller, ssh, question);
 }
@@ -176,7 +177,7 @@ void SshConversation::repeatAnswer(QLocalSocket *caller, const TunnelProcess &ss
     }
 }
 
-void SshConversation::ask(QLocalSocket *caller, SshQuestion question)
+void SshConversation::forwardToAnswerer(QLocalSocket *caller, SshQuestion question)
 {
     using Kind = SshQuestion::Kind;
     if (question.kind == Kind::Notice && !m_mayAskUser)

@@ -46,10 +46,10 @@ public:
     [[nodiscard]] QString socketPath() const { return m_server.fullServerName(); }
     void serve(TunnelProcess &ssh);
     /// Keeps the passwords and passphrases of the first login in memory, for serveLaterLogin().
-    void keepAnswers() { m_keepsAnswers = true; }
+    void rememberAnswers() { m_keepsAnswers = true; }
     /// Serves another ssh process for the same route. It gets each remembered answer once. Any other prompt
     /// emits failed(), and the answerer is never asked.
-    void serveAgain(TunnelProcess &ssh);
+    void serveLaterLogin(TunnelProcess &ssh);
     void finishLogin();
 
 signals:
@@ -68,10 +68,10 @@ private:
 
     SshConversation(QString folder, std::shared_ptr<SshAnswerer> answerer, bool mayAskUser);
 
-    void admit(QLocalSocket *caller);
-    void take(QLocalSocket *caller, const TunnelProcess &ssh, const QByteArray &request,
-              const QStringList &hop);
-    void ask(QLocalSocket *caller, SshQuestion question);
+    void acceptCaller(QLocalSocket *caller);
+    void dispatchQuestion(QLocalSocket *caller, const TunnelProcess &ssh, const QByteArray &request,
+                          const QStringList &hop);
+    void forwardToAnswerer(QLocalSocket *caller, SshQuestion question);
     void repeatAnswer(QLocalSocket *caller, const TunnelProcess &ssh, const SshQuestion &question);
 
     const QString m_folder;

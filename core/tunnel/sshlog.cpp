@@ -24,7 +24,7 @@ bool isVerboseLine(const QByteArray &line)
 
 } // namespace
 
-QByteArray SshLog::take(const QByteArray &bytes)
+QByteArray SshLog::parseOutput(const QByteArray &bytes)
 {
     static const QRegularExpression debug(QStringLiteral("debug[123]: "));
     static const QRegularExpression taken(QStringLiteral(R"(cannot listen to port: (\d{1,5}))"));
@@ -35,7 +35,7 @@ QByteArray SshLog::take(const QByteArray &bytes)
         // Search the whole line: a server's banner may lack a final line feed and precede the message.
         const auto match = debug.match(QString::fromLatin1(line));
         if (match.hasMatch())
-            note(line.mid(match.capturedEnd()));
+            parseDebugMessage(line.mid(match.capturedEnd()));
         else if (const auto port = taken.match(QString::fromLatin1(line)); port.hasMatch())
             m_takenPorts.insert(port.captured(1).toInt());
         if (match.capturedStart() != 0 && !isVerboseLine(line))
@@ -44,7 +44,7 @@ QByteArray SshLog::take(const QByteArray &bytes)
     return plain;
 }
 
-void SshLog::note(const QByteArray &message)
+void SshLog::parseDebugMessage(const QByteArray &message)
 {
     static const QRegularExpression version(QStringLiteral(R"(OpenSSH_[A-Za-z_]*(\d{1,3})\.(\d{1,2}))"));
     static const QRegularExpression confirmed(QStringLiteral(R"(^channel \d+: open confirm)"));

@@ -13,7 +13,7 @@ class SshLog final
 {
 public:
     /// Parses the next bytes. Returns the complete lines that ssh would also print with LogLevel=INFO.
-    [[nodiscard]] QByteArray take(const QByteArray &bytes);
+    [[nodiscard]] QByteArray parseOutput(const QByteArray &bytes);
 
     /// The login is over, and ssh has tried to listen on the port of -D, if it has one.
     [[nodiscard]] bool isLoggedIn() const { return m_stage >= Stage::LoggedIn; }
@@ -29,7 +29,7 @@ public:
 private:
     enum class Stage { LoggingIn, LoggedIn, Forwarding, Drained };
 
-    void note(const QByteArray &message);
+    void parseDebugMessage(const QByteArray &message);
 
     QByteArray m_unfinished;
     int m_version = -1; // 806 for 8.6; 0 if it cannot be read; -1 until ssh names it

@@ -110,7 +110,7 @@ void Tunnel::followQuestions()
 {
     m_conversation->serve(*m_process);
     if (m_exit.carrierTo)
-        m_conversation->keepAnswers();
+        m_conversation->rememberAnswers();
     connect(m_conversation.get(), &SshConversation::paused, this, [this] { m_limit.stop(); });
     connect(m_conversation.get(), &SshConversation::resumed, this, [this] {
         if (m_state == State::Starting)
@@ -189,7 +189,7 @@ TunnelProcess::Pointer Tunnel::runCarrier(const QString &host, quint16 port)
     TunnelProcess::Pointer carrier = TunnelProcess::run(m_settings.kind, sshArguments({exit}), askpassPath(),
                                                         TunnelProcess::Mode::Carrier);
     if (m_conversation)
-        m_conversation->serveAgain(*carrier);
+        m_conversation->serveLaterLogin(*carrier);
     connect(carrier.get(), &TunnelProcess::ended, this,
             [this, process = carrier.get()] { takeEndOfCarrier(*process); });
     return carrier;
@@ -342,7 +342,7 @@ void Tunnel::readFiles()
 {
     if (!m_reader)
         return;
-    m_reader->take(m_process->readAllStandardOutput());
+    m_reader->addOutput(m_process->readAllStandardOutput());
     if (const std::optional<TunnelFailure> failure = m_reader->failure())
         goDown(*failure);
     else if (m_reader->isComplete())

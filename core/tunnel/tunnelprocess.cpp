@@ -89,7 +89,7 @@ void TunnelProcess::prepareQuestions(const QString &askpass)
 void TunnelProcess::readComplaints()
 {
     const bool wasReady = isReady();
-    const QByteArray news = m_log ? m_log->take(readAllStandardError()) : readAllStandardError();
+    const QByteArray news = m_log ? m_log->parseOutput(readAllStandardError()) : readAllStandardError();
     m_complaints = QByteArray(m_complaints + news).right(8 * 1024);
     if (!news.isEmpty())
         emit complained();

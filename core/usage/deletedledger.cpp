@@ -59,12 +59,12 @@ void DeletedLedger::add(QByteArrayView folder, const Sum &sum, qint64 time)
         name = parentOf(name);
     m_periods.back().add(name, sum);
     if (m_periods.back().folders.size() > ledgerFolders)
-        shorten(m_periods.back());
+        mergeSmallFolders(m_periods.back());
 }
 
 /// Merges the smaller half of the folders into their parents, until the period is at most three quarters
 /// full. Among folders of equal size, those with longer names are merged first.
-void DeletedLedger::shorten(Period &period) const
+void DeletedLedger::mergeSmallFolders(Period &period) const
 {
     using Place = decltype(period.folders)::iterator;
     const auto rank = [](Place place) {
@@ -102,11 +102,11 @@ void DeletedLedger::joinTwoPeriods(qint64 time)
     for (const auto &[folder, sum] : m_periods[best + 1].folders)
         m_periods[best].add(folder, sum);
     if (m_periods[best].folders.size() > ledgerFolders)
-        shorten(m_periods[best]);
+        mergeSmallFolders(m_periods[best]);
     m_periods.erase(m_periods.begin() + std::ptrdiff_t(best + 1));
 }
 
-std::vector<WriteRates::Deleted> DeletedLedger::after(Position oldest) const
+std::vector<WriteRates::Deleted> DeletedLedger::deletedAfter(Position oldest) const
 {
     Period all;
     for (const Period &period : m_periods) {

@@ -35,7 +35,7 @@ public:
     void add(QByteArrayView folder, const Sum &sum, qint64 time);
     /// Returns what was put after `oldest` and then deleted, by folder, with the most bytes first. A Sum
     /// whose revisions span `oldest` counts in proportion.
-    [[nodiscard]] std::vector<WriteRates::Deleted> after(Position oldest) const;
+    [[nodiscard]] std::vector<WriteRates::Deleted> deletedAfter(Position oldest) const;
     [[nodiscard]] size_t memoryUsage() const;
 
 private:
@@ -48,7 +48,7 @@ private:
     };
 
     [[nodiscard]] std::string_view parentOf(std::string_view folder) const;
-    void shorten(Period &period) const;
+    void mergeSmallFolders(Period &period) const;
     void joinTwoPeriods(qint64 time);
 
     char m_separator;

@@ -60,7 +60,7 @@ struct DeletedSearch : std::enable_shared_from_this<DeletedSearch>
     {
     }
 
-    template<class Next> Call<void> list(const ListQuery &query, const Next &next)
+    template<class Next> Call<void> listPageThen(const ListQuery &query, const Next &next)
     {
         return chained<void>(listPage(store, query, owner), owner,
                              [self = shared_from_this(), next](const Result<ListedPage> &page) {
@@ -68,7 +68,7 @@ struct DeletedSearch : std::enable_shared_from_this<DeletedSearch>
                              });
     }
 
-    [[nodiscard]] Position then() const { return {counts.probes()[best]}; }
+    [[nodiscard]] Position bestRevision() const { return {counts.probes()[best]}; }
 
     [[nodiscard]] KeyRange rangeOf(size_t first, size_t last) const
     {
@@ -85,13 +85,14 @@ struct DeletedSearch : std::enable_shared_from_this<DeletedSearch>
         return sum;
     }
 
-    Call<void> countAt(size_t probe)
+    Call<void> countDeletedFromProbe(size_t probe)
     {
         const size_t all = counts.sections().size();
         const auto &probes = counts.probes();
         if (probe >= probes.size())
-            return most > 0 ? narrow({0, all, most}) : answered<void>({});
-        return list({.at = {probes[probe]}, .countOnly = true}, [this, probe, all](const ListedPage &page) {
+            return most > 0 ? bisectSections({0, all, most}) : answered<void>({});
+        return listPageThen({.at = {probes[probe]}, .countOnly = true}, [this, probe,
+                                                                         all](const ListedPage &page) {
             const qint64 deleted = page.total - survivorsOf(0, all, probe);
             if (deleted > most) {
                 most = deleted;
@@ -101,86 +102,88 @@ struct DeletedSearch : std::enable_shared_from_this<DeletedSearch>
                 firstSeen = std::min(firstSeen, probe);
                 lastSeen = probe;
             }
-            return countAt(probe + (std::max(counts.keys(), page.total) > largeStore ? 3 : 1));
+            return countDeletedFromProbe(probe + (std::max(counts.keys(), page.total) > largeStore ? 3 : 1));
         });
     }
 
     /// Bisects `whole` by counting keys, and lists the deleted keys in the sections that have many of them.
-    Call<void> narrow(Stretch whole)
+    Call<void> bisectSections(Stretch whole)
     {
         if (whole.deleted * smallestShare < most)
             return answered<void>({});
         const KeyRange range = rangeOf(whole.first, whole.last);
         if (whole.last - whole.first == 1) {
-            return list({.range = range, .at = {counts.newest()}, .keysOnly = true},
-                        [this, range](const ListedPage &page) {
-                            survivors.clear();
-                            firstDeleted.clear();
-                            for (qsizetype i = 0; i < page.entries.size(); ++i) {
-                                if (page.entries.at(i).createRevision <= then().value)
-                                    survivors.insert(page.entries.key(i).toByteArray());
-                            }
-                            return readNames(range, pagesInSection);
-                        });
+            return listPageThen({.range = range, .at = {counts.newest()}, .keysOnly = true},
+                                [this, range](const ListedPage &page) {
+                                    survivors.clear();
+                                    firstDeleted.clear();
+                                    for (qsizetype i = 0; i < page.entries.size(); ++i) {
+                                        if (page.entries.at(i).createRevision <= bestRevision().value)
+                                            survivors.insert(page.entries.key(i).toByteArray());
+                                    }
+                                    return readDeletedNames(range, pagesInSection);
+                                });
         }
         const size_t middle = std::midpoint(whole.first, whole.last);
-        return list({.range = rangeOf(whole.first, middle), .at = then(), .countOnly = true},
-                    [this, whole, middle](const ListedPage &page) {
-                        const qint64 before = page.total - survivorsOf(whole.first, middle, best);
-                        const auto half = [self = shared_from_this()](Stretch part) {
-                            return [self, part] { return self->narrow(part); };
-                        };
-                        return inSequence(owner, {half({whole.first, middle, before}),
-                                                  half({middle, whole.last, whole.deleted - before})});
-                    });
+        return listPageThen({.range = rangeOf(whole.first, middle), .at = bestRevision(), .countOnly = true},
+                            [this, whole, middle](const ListedPage &page) {
+                                const qint64 before = page.total - survivorsOf(whole.first, middle, best);
+                                const auto half = [self = shared_from_this()](Stretch part) {
+                                    return [self, part] { return self->bisectSections(part); };
+                                };
+                                return inSequence(owner,
+                                                  {half({whole.first, middle, before}),
+                                                   half({middle, whole.last, whole.deleted - before})});
+                            });
     }
 
-    Call<void> readNames(const KeyRange &range, int pagesLeft)
+    Call<void> readDeletedNames(const KeyRange &range, int pagesLeft)
     {
         if (range.isEmpty() || pagesLeft == 0)
             return answered<void>({});
-        return list({.range = range, .limit = namesInPage, .at = then(), .keysOnly = true},
-                    [this, range, pagesLeft](const ListedPage &page) {
-                        std::vector<Entry> deleted;
-                        for (qsizetype i = 0; i < page.entries.size(); ++i) {
-                            if (Entry entry = page.entries.entry(i); !survivors.contains(entry.key))
-                                deleted.push_back(std::move(entry));
-                        }
-                        if (deleted.empty())
-                            return answered<void>({});
-                        if (firstDeleted.isEmpty())
-                            firstDeleted = deleted.front().key;
-                        const QByteArray &last = deleted.back().key;
-                        if (!page.more) {
-                            file(deleted, deleted.size());
-                            return answered<void>({});
-                        }
-                        // On the last page, use the folder common to all pages, so that counting its rest
-                        // also covers many medium-sized subfolders.
-                        const size_t folder = file(deleted, deleted.size(), pagesLeft == 1);
-                        return countRest(range.startingAt(successorOf(last)), folder, pagesLeft - 1);
-                    });
+        return listPageThen({.range = range, .limit = namesInPage, .at = bestRevision(), .keysOnly = true},
+                            [this, range, pagesLeft](const ListedPage &page) {
+                                std::vector<Entry> deleted;
+                                for (qsizetype i = 0; i < page.entries.size(); ++i) {
+                                    if (Entry entry = page.entries.entry(i); !survivors.contains(entry.key))
+                                        deleted.push_back(std::move(entry));
+                                }
+                                if (deleted.empty())
+                                    return answered<void>({});
+                                if (firstDeleted.isEmpty())
+                                    firstDeleted = deleted.front().key;
+                                const QByteArray &last = deleted.back().key;
+                                if (!page.more) {
+                                    groupByFolder(deleted, deleted.size());
+                                    return answered<void>({});
+                                }
+                                // On the last page, use the folder common to all pages, so that counting its
+                                // rest also covers many medium-sized subfolders.
+                                const size_t folder = groupByFolder(deleted, deleted.size(), pagesLeft == 1);
+                                return countRestOfFolder(range.startingAt(successorOf(last)), folder,
+                                                         pagesLeft - 1);
+                            });
     }
 
     /// Counts the deleted keys of `folder` beyond the page just read, then lists the keys after the folder.
-    Call<void> countRest(const KeyRange &rest, size_t folder, int pagesLeft)
+    Call<void> countRestOfFolder(const KeyRange &rest, size_t folder, int pagesLeft)
     {
         const KeyRange all = KeyRange::prefix(found[folder].prefix);
         const KeyRanges inside = KeyRanges(rest).within(all);
         if (inside.isEmpty())
-            return readNames(rest, pagesLeft);
-        return list(
-            {.range = inside.front(), .at = then(), .countOnly = true},
+            return readDeletedNames(rest, pagesLeft);
+        return listPageThen(
+            {.range = inside.front(), .at = bestRevision(), .countOnly = true},
             [this, rest, all, inside, folder, pagesLeft](const ListedPage &page) {
                 const auto isInside = [&inside](const QByteArray &key) { return inside.contains(key); };
                 found[folder].keys +=
                     double(page.total - std::count_if(survivors.cbegin(), survivors.cend(), isInside));
-                return readNames(KeyRanges(rest).minus(all).hull(), pagesLeft);
+                return readDeletedNames(KeyRanges(rest).minus(all).hull(), pagesLeft);
             });
     }
 
     /// Groups the sorted `keys` by folder into `found`. Returns the index of the last key's folder there.
-    size_t file(std::span<const Entry> keys, size_t inPage, bool asOne = false)
+    size_t groupByFolder(std::span<const Entry> keys, size_t inPage, bool asOne = false)
     {
         const QByteArray prefix =
             sharedFolder(asOne ? firstDeleted : keys.front().key, keys.back().key, separator);
@@ -196,7 +199,7 @@ struct DeletedSearch : std::enable_shared_from_this<DeletedSearch>
             if (isLastOwn)
                 own.insert(own.end(), part.begin(), part.end());
             else
-                last = file(part, inPage);
+                last = groupByFolder(part, inPage);
         }
         if (!own.empty())
             addFolder(prefix, own);
@@ -224,14 +227,15 @@ struct DeletedSearch : std::enable_shared_from_this<DeletedSearch>
         const size_t count = std::min(valuesSampled, keys.size());
         for (size_t i = 0; i < count; ++i)
             samples.push_back({keys[i * keys.size() / count].key, found.size(), 1 / double(count)});
-        folder.lifetime = double(then().value - std::max(keys.front().createRevision, probes.front()) + 1);
+        folder.lifetime =
+            double(bestRevision().value - std::max(keys.front().createRevision, probes.front()) + 1);
         witnesses.push_back(keys.front());
         found.push_back(folder);
     }
 
     /// Short-lived keys may each have their own folder, such as /jobs/17/state, while one probe sees only a
     /// few. So a small folder that is empty at another probe is replaced by its parent, here /jobs/.
-    Call<void> widen(size_t folder)
+    Call<void> widenToParentFolder(size_t folder)
     {
         const QByteArray &prefix = found[folder].prefix;
         const QByteArray parent =
@@ -239,50 +243,51 @@ struct DeletedSearch : std::enable_shared_from_this<DeletedSearch>
         if (parent.isEmpty() || firstSeen == lastSeen || found[folder].keys > fewKeys)
             return answered<void>({});
         const Position other{counts.probes()[best == lastSeen ? firstSeen : lastSeen]};
-        return list({.range = KeyRange::prefix(prefix), .at = other, .countOnly = true},
-                    [this, folder, parent](const ListedPage &page) {
-                        if (page.total > 0)
-                            return answered<void>({});
-                        found[folder].prefix = parent;
-                        return widen(folder);
-                    });
+        return listPageThen({.range = KeyRange::prefix(prefix), .at = other, .countOnly = true},
+                            [this, folder, parent](const ListedPage &page) {
+                                if (page.total > 0)
+                                    return answered<void>({});
+                                found[folder].prefix = parent;
+                                return widenToParentFolder(folder);
+                            });
     }
 
-    Call<void> widenAll()
+    Call<void> widenAllFolders()
     {
         return forEachCall(found.size(), 1, owner,
-                           [self = shared_from_this()](size_t i) { return self->widen(i); });
+                           [self = shared_from_this()](size_t i) { return self->widenToParentFolder(i); });
     }
 
     /// Estimates the lifetime of a folder's keys: checks whether its sample key still existed `distance`
     /// revisions after the best probe, and halves the distance until it did.
-    Call<void> measureLife(size_t folder, qint64 distance)
+    Call<void> measureLifetime(size_t folder, qint64 distance)
     {
         if (distance <= (counts.newest() - counts.probes().front()) / shortLife)
             return answered<void>({});
-        return list({.range = KeyRange::single(witnesses[folder].key),
-                     .at = {then().value + distance},
-                     .keysOnly = true},
-                    [this, folder, distance](const ListedPage &page) {
-                        if (page.entries.size() == 0 || page.entries.at(0).createRevision > then().value)
-                            return measureLife(folder, distance / 2);
-                        found[folder].lifetime += double(distance);
-                        return answered<void>({});
-                    });
+        return listPageThen({.range = KeyRange::single(witnesses[folder].key),
+                             .at = {bestRevision().value + distance},
+                             .keysOnly = true},
+                            [this, folder, distance](const ListedPage &page) {
+                                if (page.entries.size() == 0 ||
+                                    page.entries.at(0).createRevision > bestRevision().value)
+                                    return measureLifetime(folder, distance / 2);
+                                found[folder].lifetime += double(distance);
+                                return answered<void>({});
+                            });
     }
 
-    Call<void> measureLives()
+    Call<void> measureLifetimes()
     {
         return forEachCall(found.size(), 1, owner, [self = shared_from_this()](size_t i) {
-            return self->measureLife(i, (self->counts.newest() - self->then().value) / 2);
+            return self->measureLifetime(i, (self->counts.newest() - self->bestRevision().value) / 2);
         });
     }
 
-    Call<void> readValues()
+    Call<void> sampleValueSizes()
     {
         return forEachCall(samples.size(), 1, owner, [self = shared_from_this()](size_t i) {
             const Sample sample = self->samples[i];
-            return withoutValue(self->store.get(sample.key, {.at = self->then()}),
+            return withoutValue(self->store.get(sample.key, {.at = self->bestRevision()}),
                                 [self, sample](const ReadResult &read) {
                                     if (read.entry)
                                         self->found[sample.folder].valueSize +=
@@ -359,10 +364,10 @@ Call<std::vector<DeletedFolder>> findDeletedKeys(KeyStore &store, SurvivorCounts
                                                  QObject *owner)
 {
     const auto search = std::make_shared<DeletedSearch>(store, std::move(survivors), separator, owner);
-    return inSequence(owner,
-                      {[search] { return search->countAt(0); }, [search] { return search->widenAll(); },
-                       [search] { return search->readValues(); },
-                       [search] { return search->measureLives(); }})
+    return inSequence(owner, {[search] { return search->countDeletedFromProbe(0); },
+                              [search] { return search->widenAllFolders(); },
+                              [search] { return search->sampleValueSizes(); },
+                              [search] { return search->measureLifetimes(); }})
         .transform([search](const Result<void> &done) -> Result<std::vector<DeletedFolder>> {
             if (!done)
                 return done.error();

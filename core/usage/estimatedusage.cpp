@@ -42,13 +42,13 @@ public:
         , m_choice(std::move(choice))
         , m_span{m_choice.assumedOldest, 0}
     {
-        begin();
+        startAttempt();
     }
     ~Private() override { *m_isCancelled = true; }
     Q_DISABLE_COPY_MOVE(Private)
 
     /// Ends all reading and counting.
-    void halt()
+    void cancelWork()
     {
         *m_isCancelled = true;
         m_step.cancel();
@@ -69,42 +69,42 @@ private:
     [[nodiscard]] bool readsThePast() const { return m_freshStarts < maxFreshStarts; }
 
     /// Calls `next` when `call` succeeds. If `call` fails, the attempt is restarted or fails.
-    template<class Next> void await(Call<void> call, Next next)
+    template<class Next> void runStep(Call<void> call, Next next)
     {
         m_step = std::move(call).then(this, [this, next](const Result<void> &done) {
-            done ? next() : failed(done.error(), m_choice.ranges.hull().begin);
+            done ? next() : retryOrFail(done.error(), m_choice.ranges.hull().begin);
         });
     }
 
-    void begin()
+    void startAttempt()
     {
         m_keysRead = 0;
         if (m_choice.ranges.isEmpty()) {
-            await(answered<void>(Error{.kind = ErrorKind::PermissionDenied,
-                                       .detail = QStringLiteral("the user may read no key")}),
-                  [] {});
+            runStep(answered<void>(Error{.kind = ErrorKind::PermissionDenied,
+                                         .detail = QStringLiteral("the user may read no key")}),
+                    [] {});
             return;
         }
-        await(withoutValue(readHistorySpan(m_keys.store(), m_choice.ranges.front(), m_span.oldest),
-                           [this](const HistorySpan &span) { m_span = span; }),
-              [this] { requestMemberStatus(); });
+        runStep(withoutValue(readHistorySpan(m_keys.store(), m_choice.ranges.front(), m_span.oldest),
+                             [this](const HistorySpan &span) { m_span = span; }),
+                [this] { requestMemberStatus(); });
     }
 
     void requestMemberStatus()
     {
         if (!m_choice.askMember) {
-            scan();
+            startScan();
             return;
         }
-        await(m_choice.askMember().transform([this](const Result<MemberStatus> &status) {
+        runStep(m_choice.askMember().transform([this](const Result<MemberStatus> &status) {
             if (status)
                 m_choice.member = *status;
             return Result<void>();
         }),
-              [this] { scan(); });
+                [this] { startScan(); });
     }
 
-    void scan()
+    void startScan()
     {
         if (m_span.oldest > std::max<qint64>(m_choice.assumedOldest, 1))
             m_choice.deleted.clear();
@@ -118,15 +118,15 @@ private:
         m_scan = std::make_unique<RangeScan>(m_keys.store(), m_keys.index(),
                                              readsThePast() ? OnePosition : Newest);
         m_scan->setGentle(true);
-        connect(m_scan.get(), &RangeScan::received, this, &Private::take);
+        connect(m_scan.get(), &RangeScan::received, this, &Private::enqueueBatch);
         connect(m_scan.get(), &RangeScan::finished, this, [this](const std::optional<Error> &error) {
             m_isScanned = !error;
-            error ? failed(*error, m_scan->failedAt()) : pump();
+            error ? retryOrFail(*error, m_scan->failedAt()) : processBatches();
         });
         m_scan->start(m_choice.ranges, {readsThePast() ? m_span.newest : 0});
     }
 
-    void take(EntryBatch &entries)
+    void enqueueBatch(EntryBatch &entries)
     {
         const Batch batch = std::make_shared<VersionedBatch>();
         batch->entries.swap(entries);
@@ -138,26 +138,26 @@ private:
             m_uncounted.push_back(batch);
         if (m_heldBytes > maxUncountedBytes)
             m_scan->setPaused(true);
-        pump();
+        processBatches();
     }
 
     /// Moves the batches on: first their versions at the oldest revision are read, then a worker counts them.
-    void pump()
+    void processBatches()
     {
         if (!m_step.isActive() && !m_unversioned.empty()) {
-            await(readOldestVersions(m_keys.store(), m_unversioned.front(), m_span.oldest, this), [this] {
+            runStep(readOldestVersions(m_keys.store(), m_unversioned.front(), m_span.oldest, this), [this] {
                 m_uncounted.push_back(m_unversioned.front());
                 m_unversioned.pop_front();
-                pump();
+                processBatches();
             });
         }
         if (!m_counting.isActive() && !m_uncounted.empty())
-            count();
+            countBatchesOnWorker();
         if (m_heldBytes == 0 && std::exchange(m_isScanned, false))
             sampleHotKeys();
     }
 
-    void count()
+    void countBatchesOnWorker()
     {
         m_counting = onWorker(
             this,
@@ -171,7 +171,7 @@ private:
             },
             [this](qsizetype bytes) {
                 m_heldBytes -= bytes;
-                pump();
+                processBatches();
                 if (m_heldBytes < maxUncountedBytes / 2)
                     m_scan->setPaused(false);
             });
@@ -187,13 +187,13 @@ private:
                         estimate->hotKeys()[i].past = past;
                 });
         };
-        await(forEachCall(readsThePast() ? m_estimate->hotKeys().size() : 0, 2, this, sample), [this] {
-            await(onWorker<void>(this,
-                                 [estimate = m_estimate] {
-                                     estimate->addHotKeys();
-                                     return Result<void>();
-                                 }),
-                  [this] { countLeases(); });
+        runStep(forEachCall(readsThePast() ? m_estimate->hotKeys().size() : 0, 2, this, sample), [this] {
+            runStep(onWorker<void>(this,
+                                   [estimate = m_estimate] {
+                                       estimate->addHotKeys();
+                                       return Result<void>();
+                                   }),
+                    [this] { countLeases(); });
         });
     }
 
@@ -204,12 +204,12 @@ private:
             checkNamespace();
             return;
         }
-        await(m_choice.leases->list().transform([this](const Result<std::vector<qint64>> &ids) {
+        runStep(m_choice.leases->list().transform([this](const Result<std::vector<qint64>> &ids) {
             if (ids)
                 m_estimate->addLeases(std::ssize(*ids));
             return Result<void>();
         }),
-              [this] { checkNamespace(); });
+                [this] { checkNamespace(); });
     }
 
     /// Checks for a namespacing gRPC proxy. Keys of other namespaces would be mistaken for deleted keys.
@@ -219,37 +219,37 @@ private:
             findDeleted();
             return;
         }
-        await(withoutValue(mayBeNamespaced(m_keys.store(), *m_choice.members),
-                           [this](bool isNamespaced) {
-                               if (isNamespaced)
-                                   m_estimate->markNamespaced();
-                           }),
-              [this] { findDeleted(); });
+        runStep(withoutValue(mayBeNamespaced(m_keys.store(), *m_choice.members),
+                             [this](bool isNamespaced) {
+                                 if (isNamespaced)
+                                     m_estimate->markNamespaced();
+                             }),
+                [this] { findDeleted(); });
     }
 
     void findDeleted()
     {
         m_deleted.clear();
-        if (!readsThePast() || !m_estimate->lacksMuch()) {
-            checkSpan();
+        if (!readsThePast() || !m_estimate->hasMuchUnexplainedSpace()) {
+            checkForCompaction();
             return;
         }
-        await(withoutValue(
-                  findDeletedKeys(m_keys.store(), m_estimate->survivors(), m_keys.index().separator(), this),
-                  [this](const std::vector<DeletedFolder> &found) { m_deleted = found; }),
-              [this] { checkSpan(); });
+        runStep(withoutValue(findDeletedKeys(m_keys.store(), m_estimate->survivors(),
+                                             m_keys.index().separator(), this),
+                             [this](const std::vector<DeletedFolder> &found) { m_deleted = found; }),
+                [this] { checkForCompaction(); });
     }
 
     /// Reads at the oldest revision again, to detect a compaction that has removed history already counted.
-    void checkSpan()
+    void checkForCompaction()
     {
         if (!readsThePast()) {
             finish();
             return;
         }
-        await(withoutValue(m_keys.store().get(probeKey(m_keys.store(), m_choice.ranges.front()),
-                                              {.at = {m_span.oldest}, .isAutomatic = true})),
-              [this] { finish(); });
+        runStep(withoutValue(m_keys.store().get(probeKey(m_keys.store(), m_choice.ranges.front()),
+                                                {.at = {m_span.oldest}, .isAutomatic = true})),
+                [this] { finish(); });
     }
 
     void finish()
@@ -266,15 +266,15 @@ private:
     }
 
     /// `key` identifies the range whose read failed. If permission was denied, the next attempt skips it.
-    void failed(const Error &error, const QByteArray &key)
+    void retryOrFail(const Error &error, const QByteArray &key)
     {
         const KeyRange *const range = m_choice.ranges.find(key);
-        halt();
+        cancelWork();
         if (error.kind == ErrorKind::Compacted && m_freshStarts++ <= maxFreshStarts) {
-            begin();
+            startAttempt();
         } else if (error.kind == ErrorKind::PermissionDenied && range && m_choice.ranges.size() > 1) {
             m_choice.ranges = m_choice.ranges.without(*range);
-            begin();
+            startAttempt();
         } else {
             q.m_error = error;
             q.setState(State::Failed);
@@ -312,7 +312,7 @@ void EstimatedUsage::stop()
 {
     if (!isActive())
         return;
-    d->halt();
+    d->cancelWork();
     setState(State::Stopped);
 }
 

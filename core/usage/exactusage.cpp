@@ -72,7 +72,7 @@ public:
         work->choice = std::move(choice);
     }
 
-    void takeOutcome(SnapshotReceiver::Outcome outcome)
+    void measureReceivedOrFail(SnapshotReceiver::Outcome outcome)
     {
         switch (outcome) {
         case SnapshotReceiver::Outcome::Whole:
@@ -150,7 +150,7 @@ ExactUsage::ExactUsage(std::unique_ptr<SnapshotStream> stream, Choice choice)
         std::move(stream),
         [work = d->work](const SnapshotReceiver::Piece &piece) { return work->append(piece); });
     connect(d->receiver.get(), &SnapshotReceiver::finished, this,
-            [this](SnapshotReceiver::Outcome outcome) { d->takeOutcome(outcome); });
+            [this](SnapshotReceiver::Outcome outcome) { d->measureReceivedOrFail(outcome); });
 }
 
 ExactUsage::~ExactUsage()
@@ -164,7 +164,7 @@ std::shared_ptr<const SnapshotContents> ExactUsage::contentsOf(const SnapshotInf
     return file ? file->contents() : nullptr;
 }
 
-ExactUsage::Room ExactUsage::roomFor(qint64 bytes)
+ExactUsage::Room ExactUsage::checkDiskSpace(qint64 bytes)
 {
     ScratchFile scratch;
     const bool isEnough = !scratch.create(bytes);

@@ -46,7 +46,7 @@ public:
     /// Null unless SnapshotOpening has made `snapshot`.
     [[nodiscard]] static std::shared_ptr<const SnapshotContents> contentsOf(const SnapshotInfo &snapshot);
     /// Checks whether a snapshot of `bytes` fits on the disk. It blocks, so call it on a worker.
-    [[nodiscard]] static Room roomFor(qint64 bytes);
+    [[nodiscard]] static Room checkDiskSpace(qint64 bytes);
 
     /// Once Finished: the parsed file, for reuse by another survey. Holding it keeps a downloaded file alive.
     [[nodiscard]] std::shared_ptr<const SnapshotContents> contents() const;

@@ -51,7 +51,7 @@ public:
         for (size_t i = 0; i < lives.size(); ++i) {
             if (i % 1'024 == 0)
                 progress.done = qint64(i);
-            expect(lives, i);
+            prefetchVersions(lives, i);
             const auto [number, end] = lives[i];
             const StoredVersion version = m_log.at(number);
             figures.overheadBytes += m_footprints[number] - version.valueSize;
@@ -82,7 +82,7 @@ public:
     }
 
     /// Call it after addKeys().
-    void predict(UsageReport &report) const
+    void predictReclaimableSpace(UsageReport &report) const
     {
         // Since 3.4.34 and 3.5.16, a compaction keeps the tombstones of the compaction revision itself. A
         // file records only the minor version, so assume this from 3.5 on.
@@ -96,10 +96,10 @@ public:
         for (VersionNumber number = 0; number < m_log.size(); ++number) {
             const StoredVersion version = m_log.at(number);
             if (version.modRevision > gain.revision) {
-                noteGain(report.gains, gain);
+                appendGainSample(report.gains, gain);
                 gain.bytes += std::exchange(keptBytes, 0);
                 if (version.modRevision > gain.revision + 1)
-                    noteGain(report.gains, {gain.revision + 1, gain.bytes});
+                    appendGainSample(report.gains, {gain.revision + 1, gain.bytes});
                 gain.revision = version.modRevision;
             }
             gain.bytes += m_replacedBytes[number];
@@ -113,10 +113,10 @@ public:
                 compacted.add(record);
         }
         if (gain.revision < report.at.value) {
-            noteGain(report.gains, gain);
+            appendGainSample(report.gains, gain);
             gain = {report.at.value, gain.bytes + keptBytes};
         }
-        noteGain(report.gains, gain, true);
+        appendGainSample(report.gains, gain, true);
         report.defragmentedBytes = fileBytesWith(whole, report.fileBytes) - report.spareLeaseBytes();
         report.compactedBytes = std::min(
             fileBytesWith(compacted, report.fileBytes) - report.spareLeaseBytes(), report.defragmentedBytes);
@@ -124,7 +124,7 @@ public:
 
 private:
     /// Prefetches upcoming versions into the CPU cache, because in key order they are scattered in memory.
-    void expect(std::span<const KeyOrder::Life> lives, size_t i) const
+    void prefetchVersions(std::span<const KeyOrder::Life> lives, size_t i) const
     {
         constexpr size_t ahead = 16;
         if (i + 2 * ahead >= lives.size())
@@ -161,7 +161,8 @@ private:
 
     /// Appends `gain` only if it is over 1 % above the last one, so a few thousand samples cover all
     /// revisions. The preceding revision is appended too, so that a jump is not interpolated as a slope.
-    static void noteGain(std::vector<UsageReport::Gain> &gains, UsageReport::Gain gain, bool isLast = false)
+    static void appendGainSample(std::vector<UsageReport::Gain> &gains, UsageReport::Gain gain,
+                                 bool isLast = false)
     {
         const UsageReport::Gain last = gains.empty() ? gain : gains.back();
         if (!isLast && !gains.empty() && gain.bytes <= last.bytes + last.bytes / 100)
@@ -214,7 +215,7 @@ std::optional<SnapshotFault> measureFile(const SnapshotContents &contents, Usage
         return SnapshotFault{SnapshotFault::Kind::Changed};
     if (fault)
         return fault;
-    measuring.predict(report);
+    measuring.predictReclaimableSpace(report);
     collector.finish(report);
     return std::nullopt;
 }

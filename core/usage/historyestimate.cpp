@@ -130,13 +130,13 @@ void HistoryEstimate::add(const VersionedBatch &batch)
         if (!isSameTransaction)
             m_revisionsExplained +=
                 double(item.version - past.version + (item.createRevision > m_span.oldest));
-        if (!holdBack(entries, i, past))
+        if (!deferIfHotKey(entries, i, past))
             addKey(QueriedKey::of(entries, i), {&past, 1});
     }
     m_collector.endRun();
 }
 
-bool HistoryEstimate::holdBack(const EntryBatch &batch, qsizetype i, const PastVersion &past)
+bool HistoryEstimate::deferIfHotKey(const EntryBatch &batch, qsizetype i, const PastVersion &past)
 {
     const qint64 revisions = batch.at(i).version - past.version;
     if (revisions < hotRevisions)
@@ -170,7 +170,7 @@ void HistoryEstimate::addHotKeys()
 void HistoryEstimate::addLeases(qint64 count)
 {
     m_leases = count;
-    m_leaseBytes = std::clamp(unexplained(), 0.0, double(count * UsageReport::bytesPerLease));
+    m_leaseBytes = std::clamp(unexplainedBytes(), 0.0, double(count * UsageReport::bytesPerLease));
 }
 
 void HistoryEstimate::addKey(const QueriedKey &key, std::span<const PastVersion> past)
@@ -239,41 +239,41 @@ void HistoryEstimate::addDeleted(const DeletedFolder &folder)
                                            .deletedRevisions = qRound64(puts)});
 }
 
-double HistoryEstimate::unexplained() const
+double HistoryEstimate::unexplainedBytes() const
 {
     return double(m_usedBytes) - emptyFileBytes - m_current - m_history - m_leaseBytes;
 }
 
-double HistoryEstimate::spareRevisions() const
+double HistoryEstimate::unexplainedRevisions() const
 {
     return double(m_span.newest - m_span.oldest) - m_revisionsExplained;
 }
 
 /// Returns the unexplained bytes if they cannot be history, because every retained version was read; else 0.
 /// They are unfilled pages, and pages that etcd counts as used until its next write.
-double HistoryEstimate::slack() const
+double HistoryEstimate::slackBytes() const
 {
-    const bool isAllRead = !m_isPartial && m_unreadRevisions == 0 && spareRevisions() <= 0;
-    return isAllRead && m_usedBytes > 0 && unexplained() > m_current / 20 ? unexplained() : 0;
+    const bool isAllRead = !m_isPartial && m_unreadRevisions == 0 && unexplainedRevisions() <= 0;
+    return isAllRead && m_usedBytes > 0 && unexplainedBytes() > m_current / 20 ? unexplainedBytes() : 0;
 }
 
-bool HistoryEstimate::lacksMuch() const
+bool HistoryEstimate::hasMuchUnexplainedSpace() const
 {
     return !m_isPartial && m_span.oldest < m_span.newest &&
-           unexplained() - assumedSizeOfAll(m_watched) > double(m_usedBytes) / 5;
+           unexplainedBytes() - assumedSizeOfAll(m_watched) > double(m_usedBytes) / 5;
 }
 
 /// Scales up the deleted keys in `found`, because one revision shows only some of them. The factor is limited
 /// by the unexplained revisions and bytes, and by how many key lifetimes fit into the history.
-void HistoryEstimate::extrapolate(std::vector<DeletedFolder> &found) const
+void HistoryEstimate::extrapolateDeletedKeys(std::vector<DeletedFolder> &found) const
 {
     std::ranges::stable_sort(found, std::greater(), &DeletedFolder::lifetime);
     double foundRevisions = 0;
     for (const DeletedFolder &folder : found)
         foundRevisions += folder.keys * folder.revisions;
     double foundBytes = assumedSizeOfAll(found);
-    double revisions = spareRevisions();
-    double bytes = unexplained() - assumedSizeOfAll(m_watched);
+    double revisions = unexplainedRevisions();
+    double bytes = unexplainedBytes() - assumedSizeOfAll(m_watched);
     for (DeletedFolder &folder : found) {
         const double generations = std::floor(double(m_span.newest - m_span.oldest) / folder.lifetime);
         const double factor =
@@ -300,7 +300,7 @@ UsageReport HistoryEstimate::finish(std::vector<DeletedFolder> found)
             return one.prefix.startsWith(seen.prefix) || seen.prefix.startsWith(one.prefix);
         });
     });
-    extrapolate(found);
+    extrapolateDeletedKeys(found);
     found.insert(found.end(), m_watched.begin(), m_watched.end());
     for (const DeletedFolder &folder : found)
         addDeleted(folder);
@@ -315,7 +315,7 @@ UsageReport HistoryEstimate::finish(std::vector<DeletedFolder> found)
                        .fileBytes = m_member.databaseSize};
     m_collector.finish(report);
     if (m_usedBytes > 0) {
-        fit(report);
+        shrinkToUsedSize(report);
         // The counted values can exceed the reported size, as a member writes its file just after it answers.
         const qint64 used = std::max(m_usedBytes, report.total.storedBytes());
         report.fileBytes = std::max(report.fileBytes, used);
@@ -324,9 +324,9 @@ UsageReport HistoryEstimate::finish(std::vector<DeletedFolder> found)
     }
     report.leases = m_leases;
     report.leaseBytes = std::clamp<qint64>(report.unexplainedBytes(), 0, qint64(m_leaseBytes));
-    report.gains = gains(report);
-    if (slack() > 0 && report.freeBytes) {
-        report.defragmentedBytes = m_usedBytes - qint64(slack()) - report.spareLeaseBytes();
+    report.gains = compactionGains(report);
+    if (slackBytes() > 0 && report.freeBytes) {
+        report.defragmentedBytes = m_usedBytes - qint64(slackBytes()) - report.spareLeaseBytes();
         report.compactedBytes = report.defragmentedBytes - report.gains.back().bytes;
     }
     return report;
@@ -334,7 +334,7 @@ UsageReport HistoryEstimate::finish(std::vector<DeletedFolder> found)
 
 /// Scales the estimate down if it exceeds the DB size in use. The least certain parts shrink first: unfilled
 /// page space, then history, then record overhead.
-void HistoryEstimate::fit(UsageReport &report) const
+void HistoryEstimate::shrinkToUsedSize(UsageReport &report) const
 {
     const UsageFigures &total = report.total;
     if (total.storedBytes() <= m_usedBytes)
@@ -359,16 +359,16 @@ void HistoryEstimate::fit(UsageReport &report) const
     }
 }
 
-std::vector<UsageReport::Gain> HistoryEstimate::gains(const UsageReport &report) const
+std::vector<UsageReport::Gain> HistoryEstimate::compactionGains(const UsageReport &report) const
 {
     std::vector<UsageReport::Gain> all{{m_span.oldest, 0}};
     double known = m_history;
     double unknown = 0;
-    if (m_usedBytes > 0 && unexplained() < 0) {
+    if (m_usedBytes > 0 && unexplainedBytes() < 0) {
         // The estimate was too high. Reduce the gain, but not below the history that the report shows.
-        known = std::max(m_history + unexplained(), double(report.total.historyBytes()));
-    } else if (!m_isPartial && unexplained() > m_current / 20) { // under 5 % is within the model's error
-        unknown = unexplained() - slack();
+        known = std::max(m_history + unexplainedBytes(), double(report.total.historyBytes()));
+    } else if (!m_isPartial && unexplainedBytes() > m_current / 20) { // under 5 % is within the model's error
+        unknown = unexplainedBytes() - slackBytes();
     }
     for (size_t step = 0; step < gainSteps; ++step) {
         const qint64 revision = revisionOfStep(step);

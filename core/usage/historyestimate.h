@@ -44,23 +44,23 @@ public:
     /// Notes that a proxy hides keys of the file. Call it before hasMuchUnexplainedSpace() and finish().
     void markNamespaced() { m_isPartial = m_isNamespaced = true; }
     /// Whether over a fifth of the DB size in use is unexplained. Always false if only some ranges were read.
-    [[nodiscard]] bool lacksMuch() const;
+    [[nodiscard]] bool hasMuchUnexplainedSpace() const;
     [[nodiscard]] UsageReport finish(std::vector<DeletedFolder> found);
 
 private:
     static constexpr size_t gainSteps = 64;
 
     void addKey(const QueriedKey &key, std::span<const PastVersion> past);
-    [[nodiscard]] bool holdBack(const EntryBatch &batch, qsizetype i, const PastVersion &past);
+    [[nodiscard]] bool deferIfHotKey(const EntryBatch &batch, qsizetype i, const PastVersion &past);
     /// Adds old records that become compactable evenly from revision `from` to `to`. Returns their overhead.
     double addHistory(double records, double nameSize, double valueSize, qint64 from, qint64 to);
     void addDeleted(const DeletedFolder &folder);
-    void extrapolate(std::vector<DeletedFolder> &found) const;
-    void fit(UsageReport &report) const;
-    [[nodiscard]] std::vector<UsageReport::Gain> gains(const UsageReport &report) const;
-    [[nodiscard]] double unexplained() const;
-    [[nodiscard]] double spareRevisions() const; ///< revisions that wrote no existing key
-    [[nodiscard]] double slack() const;
+    void extrapolateDeletedKeys(std::vector<DeletedFolder> &found) const;
+    void shrinkToUsedSize(UsageReport &report) const;
+    [[nodiscard]] std::vector<UsageReport::Gain> compactionGains(const UsageReport &report) const;
+    [[nodiscard]] double unexplainedBytes() const;
+    [[nodiscard]] double unexplainedRevisions() const; ///< revisions that wrote no existing key
+    [[nodiscard]] double slackBytes() const;
     [[nodiscard]] qint64 revisionOfStep(size_t step) const;
 
     const HistorySpan m_span;

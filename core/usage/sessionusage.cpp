@@ -54,17 +54,17 @@ public:
         if (const SnapshotInfo *file = session.snapshot())
             contents = ExactUsage::contentsOf(*file);
         else
-            followCluster();
+            connectClusterSignals();
     }
 
-    void followCluster()
+    void connectClusterSignals()
     {
         rates.emplace(keys.index().separator());
         LiveFeed &feed = keys.feed();
         connect(&feed, &LiveFeed::changesTaken, &q,
                 [this](const WatchedChanges &changes) { rates->add(changes, steadyNow()); });
-        connect(&feed, &LiveFeed::stateChanged, &q, [this] { followFeed(); });
-        connect(&feed, &LiveFeed::lagChanged, &q, [this] { followWatching(); });
+        connect(&feed, &LiveFeed::stateChanged, &q, [this] { applyFeedState(); });
+        connect(&feed, &LiveFeed::lagChanged, &q, [this] { updateRateCounting(); });
         connect(&feed, &LiveFeed::historyReplaced, &q, [this] {
             rates->clear();
             spanCheck.cancel();
@@ -78,23 +78,23 @@ public:
         };
         connect(&session, &Session::stateChanged, &q, followSession);
         followSession();
-        followFeed();
-        connect(&timer, &QTimer::timeout, &q, [this] { tick(); });
+        applyFeedState();
+        connect(&timer, &QTimer::timeout, &q, [this] { runPeriodicChecks(); });
         timer.start(1'000);
     }
 
     /// Counts rates only while the watch is live and not lagging. A backlog would show the network's rate.
-    void followWatching()
+    void updateRateCounting()
     {
         const LiveFeed &feed = keys.feed();
         rates->setWatching(feed.state() == LiveFeed::State::Live && !feed.lag().isBehind(),
                            steadyNow() - feed.staleFor());
     }
 
-    void followFeed()
+    void applyFeedState()
     {
         const LiveFeed &feed = keys.feed();
-        followWatching();
+        updateRateCounting();
         if (!checkedAt.isValid() && feed.state() == LiveFeed::State::Live)
             checkedAt = feed.position();
         if (followsCompactions && oldest == 0)
@@ -109,12 +109,12 @@ public:
         const bool isEstimating = survey && survey->step() == UsageSurvey::Step::Estimating &&
                                   survey->state() != Job::State::Stopped;
         if (isEstimating && feed.ranges() != surveyedRanges && !feed.ranges().isEmpty())
-            start(surveyed);
+            startSurvey(surveyed);
     }
 
     /// Checks for compactions: every five seconds after startPollingCompactions(). Otherwise once a minute if
     /// keys have changed, and sooner if the DB size in use has shrunk.
-    void tick()
+    void runPeriodicChecks()
     {
         if (followsCompactions) {
             if (steadyNow() - probedTime >= compactionProbeInterval && !compactionProbe.isActive())
@@ -130,7 +130,7 @@ public:
         const bool isDue = hasShrunk ? waited >= leastSpanCheckInterval
                                      : waited >= spanCheckInterval && keys.feed().position() != checkedAt;
         if (isDue && !spanCheck.isActive() && keys.feed().state() == LiveFeed::State::Live)
-            checkSpan(false);
+            requestHistorySpan(false);
         emit q.ticked();
     }
 
@@ -147,7 +147,7 @@ public:
             return;
         probedTime = steadyNow();
         if (oldest == 0)
-            return checkSpan(false);
+            return requestHistorySpan(false);
         compactionProbe = keys.store().get(
             probeKey(keys.store(), keys.feed().ranges().front()),
             {.at = {oldest}, .serializable = true, .isAutomatic = true, .positionOnly = true});
@@ -158,11 +158,11 @@ public:
             if (read)
                 emit q.historySpanRead(probed, read->position.value, askedAt);
             else if (read.error().kind == ErrorKind::Compacted && !spanCheck.isActive())
-                checkSpan(false);
+                requestHistorySpan(false);
         });
     }
 
-    void checkSpan(bool refreshesIfMoved)
+    void requestHistorySpan(bool refreshesIfMoved)
     {
         if (keys.feed().ranges().isEmpty())
             return;
@@ -174,7 +174,7 @@ public:
                             askedAt = QDateTime::currentMSecsSinceEpoch()](const Result<HistorySpan> &span) {
             if (!span)
                 return;
-            noteOldest(span->oldest);
+            updateOldestRevision(span->oldest);
             if (isHistoryConfirmed())
                 emit q.historySpanRead(span->oldest, span->newest, askedAt);
             if (refreshesIfMoved && !isSurveying() && isStale())
@@ -182,7 +182,7 @@ public:
         });
     }
 
-    void noteOldest(qint64 revision)
+    void updateOldestRevision(qint64 revision)
     {
         if (revision <= oldest)
             return;
@@ -219,11 +219,12 @@ public:
         return {wanted, keys.index().separator(), keys.preferences().rules(), memberId};
     }
 
-    void start(const UsageRequest &wanted)
+    void startSurvey(const UsageRequest &wanted)
     {
         if (contents) {
-            follow(std::make_unique<ExactUsage>(contents, exactChoice(wanted, whole ? whole->memberId : 0)),
-                   wanted);
+            setSurvey(
+                std::make_unique<ExactUsage>(contents, exactChoice(wanted, whole ? whole->memberId : 0)),
+                wanted);
             return;
         }
         const MemberState *const member = q.fullestMember();
@@ -242,10 +243,10 @@ public:
                 return address.isEmpty() ? maintenance->status() : maintenance->probe(address);
             };
         }
-        follow(std::make_unique<EstimatedUsage>(keys, std::move(choice)), wanted);
+        setSurvey(std::make_unique<EstimatedUsage>(keys, std::move(choice)), wanted);
     }
 
-    void follow(std::unique_ptr<UsageSurvey> next, const UsageRequest &wanted)
+    void setSurvey(std::unique_ptr<UsageSurvey> next, const UsageRequest &wanted)
     {
         dropSurvey();
         survey = next.release();
@@ -253,7 +254,7 @@ public:
         surveyed = wanted;
         connect(survey, &Job::stateChanged, &q, [this] {
             if (survey->state() == Job::State::Finished)
-                takeReport();
+                storeFinishedReport();
             else
                 emit q.surveyChanged();
         });
@@ -271,7 +272,7 @@ public:
     }
 
     /// Sets the report's member to the connected one. Needed if the snapshot request failed over to it.
-    [[nodiscard]] std::shared_ptr<const UsageReport> ofMemberInUse(UsageReport report) const
+    [[nodiscard]] std::shared_ptr<const UsageReport> withConnectedMember(UsageReport report) const
     {
         const std::vector<MemberState> &members = monitor->state().members;
         const auto found = std::ranges::find(members, session.endpointInUse(), &MemberState::endpoint);
@@ -279,19 +280,19 @@ public:
         return std::make_shared<const UsageReport>(std::move(report));
     }
 
-    void takeReport()
+    void storeFinishedReport()
     {
         std::shared_ptr<const UsageReport> report = survey->report();
         if (const auto *const exact = dynamic_cast<const ExactUsage *>(survey); exact && !q.isFile()) {
             if (exact->contents().get() != contents.get()) {
                 contents = exact->contents();
                 if (session.endpointInUse() != measuredEndpoint)
-                    report = ofMemberInUse(*report);
+                    report = withConnectedMember(*report);
             }
         }
         dropSurvey();
         if (!q.isFile())
-            noteOldest(report->oldest.value);
+            updateOldestRevision(report->oldest.value);
         if (surveyed.isPlain()) {
             whole = report;
             culprit = culpritOf(*report);
@@ -302,7 +303,7 @@ public:
         }
         const bool goesOn = surveyed.isPlain() && !request.isPlain();
         if (goesOn)
-            start(request);
+            startSurvey(request);
         emit q.reportChanged();
         if (!goesOn)
             emit q.surveyChanged();
@@ -389,7 +390,7 @@ void SessionUsage::refresh()
 {
     if (!isFile())
         d->contents.reset();
-    d->start({});
+    d->startSurvey({});
 }
 
 qint64 SessionUsage::slowEstimateTime() const
@@ -422,7 +423,7 @@ void SessionUsage::refreshIfStale()
     if (d->isStale())
         refreshIfQuick();
     else if (!isFile() && !d->spanCheck.isActive())
-        d->checkSpan(true);
+        d->requestHistorySpan(true);
 }
 
 void SessionUsage::measure()
@@ -437,7 +438,7 @@ void SessionUsage::measure()
         std::make_unique<ExactUsage>(std::move(stream), d->exactChoice({}, status ? status->memberId : 0));
     d->measuredEndpoint = d->session.endpointInUse();
     d->session.jobs().add(*survey, nullptr);
-    d->follow(std::move(survey), {});
+    d->setSurvey(std::move(survey), {});
 }
 
 void SessionUsage::setRequest(const UsageRequest &request)
@@ -450,7 +451,7 @@ void SessionUsage::setRequest(const UsageRequest &request)
         // If a survey of all keys is running or due, storeFinishedReport() starts this one after it.
         const bool waits = !d->whole && !d->isSurveying() && slowEstimateTime() > 0;
         if (!waits && (!d->isSurveying() || !d->surveyed.isPlain()))
-            d->start(request);
+            d->startSurvey(request);
         return;
     }
     if (d->survey && !d->surveyed.isPlain()) {
@@ -471,12 +472,12 @@ UsageSurvey *SessionUsage::survey() const
     return d->survey;
 }
 
-std::shared_ptr<const UsageReport> SessionUsage::whole() const
+std::shared_ptr<const UsageReport> SessionUsage::wholeReport() const
 {
     return d->whole;
 }
 
-std::shared_ptr<const UsageReport> SessionUsage::shown() const
+std::shared_ptr<const UsageReport> SessionUsage::shownReport() const
 {
     return d->forRequest ? d->forRequest : d->whole;
 }
@@ -518,7 +519,7 @@ qint64 SessionUsage::lastCompaction() const
     return d->lastCompaction;
 }
 
-void SessionUsage::followCompactions()
+void SessionUsage::startPollingCompactions()
 {
     d->followsCompactions = !isFile();
     checkCompaction();

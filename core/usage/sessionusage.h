@@ -57,9 +57,9 @@ public:
     /// The survey that runs, or the last one if it was stopped or has failed; else null.
     [[nodiscard]] UsageSurvey *survey() const;
     /// The newest report without a filter or grouping; null until the first survey has finished.
-    [[nodiscard]] std::shared_ptr<const UsageReport> whole() const;
+    [[nodiscard]] std::shared_ptr<const UsageReport> wholeReport() const;
     /// The newest filtered or grouped report, or else wholeReport(). It may be for an earlier request().
-    [[nodiscard]] std::shared_ptr<const UsageReport> shown() const;
+    [[nodiscard]] std::shared_ptr<const UsageReport> shownReport() const;
     [[nodiscard]] UsageCulprit culprit() const; ///< the largest consumer in wholeReport()
 
     /// Whether wholeReport() is an exact report of a live cluster. It was costly, so do not auto-refresh it.
@@ -74,7 +74,7 @@ public:
     [[nodiscard]] qint64 lastCompaction() const;
     /// From now on, checks for a compaction every five seconds, with a serializable read of one key.
     /// historySpanRead() reports each result.
-    void followCompactions();
+    void startPollingCompactions();
     /// Checks for a compaction once, immediately.
     void checkCompaction();
     /// Returns usageNotes() for the current report and rates.

@@ -143,7 +143,7 @@ public:
         return ResourcePath::belowAny(prefixes.all(), key).has_value();
     }
 
-    void sample(const QueriedKey &key)
+    void inspectSample(const QueriedKey &key)
     {
         if (sampledFolder.isEmpty() || !key.key.startsWith(sampledFolder)) {
             const ResourcePath path =
@@ -216,10 +216,10 @@ void UsageCollector::add(const QueriedKey &key, const UsageFigures &figures)
 {
     d->whole.add(key.key, figures);
     if (figures.keys == 1)
-        d->largestValues.offer(figures.currentBytes, key.key, figures);
+        d->largestValues.addIfHighEnough(figures.currentBytes, key.key, figures);
     d->prefixes.add(key);
     if (key.value && d->isSample(key.key))
-        d->sample(key);
+        d->inspectSample(key);
     if (d->isFiltered && d->matcher.match(key) != QueryVerdict::Yes)
         return;
     if (d->matching)

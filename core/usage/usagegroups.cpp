@@ -25,7 +25,7 @@ std::array<size_t, 3> givenUpBitsOf(const QByteArray &name)
 
 } // namespace
 
-UsageGroups::Group &UsageGroups::count(const QueryCell &group, const UsageFigures &figures)
+UsageGroups::Group &UsageGroups::addToGroup(const QueryCell &group, const UsageFigures &figures)
 {
     Group &sums = group.text ? groupNamed(*group.text) : m_ungrouped[group.obstacle];
     if (sums.id == 0)
@@ -37,14 +37,14 @@ UsageGroups::Group &UsageGroups::count(const QueryCell &group, const UsageFigure
 
 void UsageGroups::addUnnamed(const QueryCell &group, const UsageFigures &figures)
 {
-    count(group, figures);
+    addToGroup(group, figures);
 }
 
 void UsageGroups::add(const QueryCell &group, QByteArrayView key, const UsageFigures &figures)
 {
-    Group &sums = count(group, figures);
-    sums.largest.offer(figures.storedBytes(), key, figures);
-    m_largestKeys.offer(figures.valueBytes(), key, figures, sums.id);
+    Group &sums = addToGroup(group, figures);
+    sums.largest.addIfHighEnough(figures.storedBytes(), key, figures);
+    m_largestKeys.addIfHighEnough(figures.valueBytes(), key, figures, sums.id);
 }
 
 UsageGroups::Group &UsageGroups::groupNamed(const QByteArray &name)
@@ -56,7 +56,7 @@ UsageGroups::Group &UsageGroups::groupNamed(const QByteArray &name)
         return m_rest;
     if (m_named.size() == maxCounted) {
         m_givenUp.resize(givenUpBits);
-        keepLargest(maxCounted / 2);
+        mergeSmallGroupsIntoRest(maxCounted / 2);
     }
     if (m_keysOfGroup > leastKeysOfGroup && m_named.size() * m_keysOfGroup > keysOfAllGroups) {
         m_keysOfGroup /= 2;
@@ -66,7 +66,7 @@ UsageGroups::Group &UsageGroups::groupNamed(const QByteArray &name)
     return m_named.emplace(name, Group{.largest = UsageRanking(m_keysOfGroup)}).first->second;
 }
 
-void UsageGroups::keepLargest(size_t kept)
+void UsageGroups::mergeSmallGroupsIntoRest(size_t kept)
 {
     if (m_named.size() <= kept)
         return;
@@ -80,7 +80,7 @@ void UsageGroups::keepLargest(size_t kept)
         m_rest.figures += small->second.figures;
         m_rest.keys += small->second.keys;
         for (const UsageRanking::Item &key : small->second.largest.sorted())
-            m_rest.largest.offer(key.score, key.name, key.figures);
+            m_rest.largest.addIfHighEnough(key.score, key.name, key.figures);
         if (!m_givenUp.empty()) {
             for (const size_t bit : givenUpBitsOf(small->first))
                 m_givenUp[bit] = true;
@@ -106,7 +106,7 @@ UsageRow UsageGroups::rowOf(UsageRow row, Group &group, std::map<qint64, std::ve
 UsageRow UsageGroups::finish()
 {
     const qint64 unlisted = m_givenUp.empty() ? qint64(m_named.size()) - qint64(maxListed) : 0;
-    keepLargest(maxListed);
+    mergeSmallGroupsIntoRest(maxListed);
     std::map<qint64, std::vector<UsageRow>> leaders;
     for (const UsageRanking::Item &key : m_largestKeys.sorted())
         leaders[key.tag].push_back(key.row(UsageRow::Kind::Key));

@@ -48,9 +48,9 @@ private:
         size_t operator()(const QByteArray &name) const { return qHash(name); }
     };
 
-    Group &count(const QueryCell &group, const UsageFigures &figures);
+    Group &addToGroup(const QueryCell &group, const UsageFigures &figures);
     [[nodiscard]] Group &groupNamed(const QByteArray &name);
-    void keepLargest(size_t kept);
+    void mergeSmallGroupsIntoRest(size_t kept);
     [[nodiscard]] static UsageRow rowOf(UsageRow row, Group &group,
                                         std::map<qint64, std::vector<UsageRow>> &leaders);
 

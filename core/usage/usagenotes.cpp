@@ -88,7 +88,7 @@ std::optional<ClusterFinding> busyWriterNote(const UsageEvidence &evidence)
     const WriteRate total = evidence.rates->total(evidence.now);
     if (total.now.bytes < leastBytes && total.now.writes < leastWrites)
         return std::nullopt;
-    const std::vector<WriteRate> leaders = evidence.rates->leaders(enoughLeaders, evidence.now);
+    const std::vector<WriteRate> leaders = evidence.rates->topWriters(enoughLeaders, evidence.now);
     const QByteArrayList &prefixes = evidence.report && evidence.report->isKubernetes
                                          ? evidence.report->apiServerPrefixes
                                          : usualApiServerPrefixes();

@@ -21,7 +21,7 @@ UsageRow UsageRanking::Item::row(UsageRow::Kind kind) const
     return {.kind = kind, .name = QByteArray::fromStdString(name), .figures = figures};
 }
 
-void UsageRanking::keep(qint64 score, QByteArrayView name, const UsageFigures &figures, qint64 tag)
+void UsageRanking::appendItem(qint64 score, QByteArrayView name, const UsageFigures &figures, qint64 tag)
 {
     if (m_size == m_items.size())
         m_items.emplace_back();

@@ -40,15 +40,15 @@ public:
     }
 
     /// Returns whether the name was added. Higher scores may still displace it. Scores are not negative.
-    bool offer(qint64 score, QByteArrayView name, const UsageFigures &figures, qint64 tag = 0)
+    bool addIfHighEnough(qint64 score, QByteArrayView name, const UsageFigures &figures, qint64 tag = 0)
     {
         if (score <= m_floor)
             return false;
-        keep(score, name, figures, tag);
+        appendItem(score, name, figures, tag);
         return true;
     }
     /// A new name needs a higher score than this to be added. No kept name has a lower score.
-    [[nodiscard]] qint64 floor() const { return m_floor; }
+    [[nodiscard]] qint64 cutoffScore() const { return m_floor; }
     void clear()
     {
         m_size = 0;
@@ -62,7 +62,7 @@ public:
     [[nodiscard]] std::vector<UsageRow> rows(UsageRow::Kind kind);
 
 private:
-    void keep(qint64 score, QByteArrayView name, const UsageFigures &figures, qint64 tag);
+    void appendItem(qint64 score, QByteArrayView name, const UsageFigures &figures, qint64 tag);
     void trim();
 
     size_t m_capacity;

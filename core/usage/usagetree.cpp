@@ -43,10 +43,10 @@ UsageTree::UsageTree(char separator)
 {
 }
 
-UsageTree::OpenFolder &UsageTree::enter(QByteArrayView key)
+UsageTree::OpenFolder &UsageTree::openFoldersOf(QByteArrayView key)
 {
     while (m_depth > 0 && !key.startsWith(QByteArrayView(m_path.data(), m_open[m_depth].nameSize)))
-        close();
+        closeDeepestFolder();
     while (const qsizetype size = nextFolderSize(key)) {
         const qsizetype known = m_open[m_depth].nameSize;
         std::memcpy(m_path.data() + known, key.data() + known, size_t(size - known));
@@ -61,7 +61,7 @@ UsageTree::OpenFolder &UsageTree::enter(QByteArrayView key)
 void UsageTree::addUnnamed(QByteArrayView folder, const UsageFigures &figures)
 {
     endRun();
-    Sums &sums = enter(folder).folder.sums;
+    Sums &sums = openFoldersOf(folder).folder.sums;
     sums.ofKeys += figures;
     sums.keys += keysCountedIn(figures);
     endRun();
@@ -69,14 +69,14 @@ void UsageTree::addUnnamed(QByteArrayView folder, const UsageFigures &figures)
 
 void UsageTree::add(QByteArrayView key, const UsageFigures &figures)
 {
-    OpenFolder &open = enter(key);
+    OpenFolder &open = openFoldersOf(key);
     Sums &sums = open.folder.sums;
     sums.ofKeys += figures;
     ++sums.keys;
-    if (m_largestKeys.offer(figures.valueBytes(), key, figures))
+    if (m_largestKeys.addIfHighEnough(figures.valueBytes(), key, figures))
         sums.leaderBytes = std::max(sums.leaderBytes, figures.valueBytes());
     if (figures.storedBytes() > m_floor)
-        open.keys.offer(figures.storedBytes(), key, figures);
+        open.keys.addIfHighEnough(figures.storedBytes(), key, figures);
 }
 
 /// Returns the name length of the next folder of `key` below the deepest open folder; 0 = there is none.
@@ -96,12 +96,12 @@ void UsageTree::endRun()
 {
     while (m_depth > 0) {
         m_open[m_depth].folder.sums.isAtRunEnd = true;
-        close();
+        closeDeepestFolder();
     }
     m_isInRun = false;
 }
 
-void UsageTree::close()
+void UsageTree::closeDeepestFolder()
 {
     OpenFolder &open = m_open[m_depth];
     Folder &parent = m_open[--m_depth].folder;
@@ -112,13 +112,13 @@ void UsageTree::close()
     ++parent.sums.folders;
     parent.sums.leaderBytes = std::max(parent.sums.leaderBytes, folder.sums.leaderBytes);
     if (!folder.sums.isAtRunEnd)
-        m_largestFolders.offer(figures.valueBytes(), name, figures);
+        m_largestFolders.addIfHighEnough(figures.valueBytes(), name, figures);
 
     if (figures.storedBytes() > std::max(m_floor, parent.floor) || isPinned(folder.sums)) {
-        takeKeys(open);
-        adopt(parent, name.toByteArray(), std::make_unique<Folder>(std::exchange(folder, {})));
+        storeLargestKeys(open);
+        attachOrMergeFolder(parent, name.toByteArray(), std::make_unique<Folder>(std::exchange(folder, {})));
         if (++m_rows >= m_pruneAt)
-            prune();
+            dropSmallestRows();
     } else {
         folder.sums = {};
         folder.folders.clear();
@@ -127,20 +127,20 @@ void UsageTree::close()
     open.keys.clear();
 }
 
-void UsageTree::takeKeys(OpenFolder &open)
+void UsageTree::storeLargestKeys(OpenFolder &open)
 {
     open.folder.keys = open.keys.rows(UsageRow::Kind::Key);
     m_rows += open.folder.keys.size();
 }
 
 /// Stores `child` in `parent`, merged with any folder of the same name. The parent's sums already include it.
-void UsageTree::adopt(Folder &parent, const QByteArray &name, std::unique_ptr<Folder> child)
+void UsageTree::attachOrMergeFolder(Folder &parent, const QByteArray &name, std::unique_ptr<Folder> child)
 {
     std::unique_ptr<Folder> &kept = parent.folders[name];
     if (!kept) {
         kept = std::move(child);
         if (parent.folders.size() >= parent.trimAt)
-            trim(parent);
+            dropSmallSubfolders(parent);
         return;
     }
     --parent.sums.folders;
@@ -157,16 +157,16 @@ void UsageTree::adopt(Folder &parent, const QByteArray &name, std::unique_ptr<Fo
         kept->keys.resize(maxChildren);
     }
     for (auto &[innerName, inner] : child->folders)
-        adopt(*kept, innerName, std::move(inner));
+        attachOrMergeFolder(*kept, innerName, std::move(inner));
 }
 
 bool UsageTree::isPinned(const Sums &sums) const
 {
-    return sums.isAtRunEnd || (sums.leaderBytes >= 0 && sums.leaderBytes >= m_largestKeys.floor());
+    return sums.isAtRunEnd || (sums.leaderBytes >= 0 && sums.leaderBytes >= m_largestKeys.cutoffScore());
 }
 
 /// Drops the subfolders of `folder` that are not among its maxChildren largest, unless they are pinned.
-void UsageTree::trim(Folder &folder) const
+void UsageTree::dropSmallSubfolders(Folder &folder) const
 {
     std::vector<qint64> sizes;
     sizes.reserve(folder.folders.size());
@@ -181,7 +181,7 @@ void UsageTree::trim(Folder &folder) const
 }
 
 /// Drops the smallest rows of the whole tree. No row is larger than its folder, so none loses its parent.
-void UsageTree::prune()
+void UsageTree::dropSmallestRows()
 {
     std::vector<qint64> sizes;
     for (size_t depth = 0; depth <= m_depth; ++depth)
@@ -189,7 +189,7 @@ void UsageTree::prune()
     Cutoff cutoff(std::move(sizes), maxRows);
     m_rows = 0;
     for (size_t depth = 0; depth <= m_depth; ++depth)
-        m_rows += cut(m_open[depth].folder, cutoff);
+        m_rows += dropRowsBelowCutoff(m_open[depth].folder, cutoff);
     m_floor = std::max(m_floor, cutoff.size());
     m_pruneAt = 2 * std::max(maxRows, m_rows);
 }
@@ -207,7 +207,7 @@ void UsageTree::collectSizes(const Folder &folder, std::vector<qint64> &sizes) c
 }
 
 /// Returns the number of rows that are left below `folder`.
-size_t UsageTree::cut(Folder &folder, Cutoff &cutoff) const
+size_t UsageTree::dropRowsBelowCutoff(Folder &folder, Cutoff &cutoff) const
 {
     std::erase_if(folder.folders, [&](const auto &inner) {
         return !isPinned(inner.second->sums) && !cutoff.passes(inner.second->sums.storedBytes());
@@ -217,29 +217,29 @@ size_t UsageTree::cut(Folder &folder, Cutoff &cutoff) const
     folder.keys.shrink_to_fit();
     size_t rows = folder.keys.size() + folder.folders.size();
     for (const auto &inner : folder.folders)
-        rows += cut(*inner.second, cutoff);
+        rows += dropRowsBelowCutoff(*inner.second, cutoff);
     return rows;
 }
 
 /// After the last run, ranks the folders that were kept because a run ended in them, and drops small ones.
-void UsageTree::settle(Folder &folder)
+void UsageTree::unpinRunEndFolders(Folder &folder)
 {
     for (const auto &[name, inner] : folder.folders) {
         if (std::exchange(inner->sums.isAtRunEnd, false))
-            m_largestFolders.offer(inner->sums.all().valueBytes(), name, inner->sums.all());
-        settle(*inner);
+            m_largestFolders.addIfHighEnough(inner->sums.all().valueBytes(), name, inner->sums.all());
+        unpinRunEndFolders(*inner);
     }
-    trim(folder);
+    dropSmallSubfolders(folder);
 }
 
 UsageTree::Rows UsageTree::finish()
 {
     endRun();
     Folder &root = m_open[0].folder;
-    takeKeys(m_open[0]);
+    storeLargestKeys(m_open[0]);
     Rows rows{.largestKeys = m_largestKeys.rows(UsageRow::Kind::Key)};
-    settle(root);
-    prune();
+    unpinRunEndFolders(root);
+    dropSmallestRows();
 
     for (const UsageRow &key : rows.largestKeys) {
         Folder *folder = &root;

@@ -79,16 +79,16 @@ private:
 
     [[nodiscard]] qsizetype nextFolderSize(QByteArrayView key) const;
     /// Opens the folders of `key`, and returns the deepest.
-    OpenFolder &enter(QByteArrayView key);
-    void close();
-    void takeKeys(OpenFolder &open);
-    void adopt(Folder &parent, const QByteArray &name, std::unique_ptr<Folder> child);
+    OpenFolder &openFoldersOf(QByteArrayView key);
+    void closeDeepestFolder();
+    void storeLargestKeys(OpenFolder &open);
+    void attachOrMergeFolder(Folder &parent, const QByteArray &name, std::unique_ptr<Folder> child);
     [[nodiscard]] bool isPinned(const Sums &sums) const;
-    void trim(Folder &folder) const;
-    void prune();
+    void dropSmallSubfolders(Folder &folder) const;
+    void dropSmallestRows();
     void collectSizes(const Folder &folder, std::vector<qint64> &sizes) const;
-    size_t cut(Folder &folder, Cutoff &cutoff) const;
-    void settle(Folder &folder);
+    size_t dropRowsBelowCutoff(Folder &folder, Cutoff &cutoff) const;
+    void unpinRunEndFolders(Folder &folder);
     [[nodiscard]] static UsageRow rowOf(const QByteArray &name, Folder &folder);
 
     char m_separator;

@@ -21,7 +21,7 @@ size_t WriteCounters::Set::wayOf(QByteArrayView name, quint64 hash) const
     return ways;
 }
 
-size_t WriteCounters::Set::adopt(QByteArrayView name, quint64 hash, qint64 time)
+size_t WriteCounters::Set::assignCounter(QByteArrayView name, quint64 hash, qint64 time)
 {
     size_t way = used;
     if (used < ways) {
@@ -45,7 +45,7 @@ size_t WriteCounters::Set::adopt(QByteArrayView name, quint64 hash, qint64 time)
 }
 
 /// Halves the weights for each elapsed minute, so that names that are no longer written lose their counters.
-void WriteCounters::Set::age(qint64 now)
+void WriteCounters::Set::decayWeights(qint64 now)
 {
     const float share = std::exp2(float(minute - now));
     for (float &weight : weights)
@@ -58,18 +58,19 @@ void WriteCounters::Set::age(qint64 now)
     minute = now;
 }
 
-WriteCounter *WriteCounters::take(QByteArrayView name, quint64 hash, float weight, bool isWrite, qint64 time)
+WriteCounter *WriteCounters::acquireCounter(QByteArrayView name, quint64 hash, float weight, bool isWrite,
+                                            qint64 time)
 {
     if (m_sets.empty())
         m_sets.resize(size_t(m_setCount));
-    Set &set = m_sets[placeOf(hash)];
+    Set &set = m_sets[setIndexOf(hash)];
     if (const qint64 minute = time / HourSums<WriteCount>::length; minute > set.minute)
-        set.age(minute);
+        set.decayWeights(minute);
     size_t way = set.wayOf(name, hash);
     if (way == ways) {
         if (weight == 0 && set.used == ways)
             return nullptr;
-        way = set.adopt(name, hash, time);
+        way = set.assignCounter(name, hash, time);
     }
     set.weights[way] += weight;
     set.mostWrites[way][0] += isWrite ? 1 : 0;
@@ -80,7 +81,7 @@ const WriteCounter *WriteCounters::find(QByteArrayView name, quint64 hash) const
 {
     if (m_sets.empty())
         return nullptr;
-    const Set &set = m_sets[placeOf(hash)];
+    const Set &set = m_sets[setIndexOf(hash)];
     const size_t way = set.wayOf(name, hash);
     return way == ways ? nullptr : set.counters[way].get();
 }
@@ -89,14 +90,14 @@ qint64 WriteCounters::uncertainWrites(quint64 hash, qint64 time) const
 {
     if (m_sets.empty())
         return 0;
-    const Set &set = m_sets[placeOf(hash)];
+    const Set &set = m_sets[setIndexOf(hash)];
     const qint64 hours = time / HourSums<WriteCount>::length / 60 - set.minute / 60;
     return qint64(hours <= 1 ? set.mostDropped[0] : 0) + (hours == 0 ? set.mostDropped[1] : 0);
 }
 
 bool WriteCounters::hasDropped(quint64 hash) const
 {
-    return !m_sets.empty() && m_sets[placeOf(hash)].hasDropped;
+    return !m_sets.empty() && m_sets[setIndexOf(hash)].hasDropped;
 }
 
 size_t WriteCounters::memoryUsage() const

@@ -118,7 +118,7 @@ public:
 
     /// Returns the counter of `name`, evicting another name if needed, and adds `weight` to it. A weight of 0
     /// never evicts, so the result may be null. `isWrite` counts the change for uncertainWrites().
-    WriteCounter *take(QByteArrayView name, quint64 hash, float weight, bool isWrite, qint64 time);
+    WriteCounter *acquireCounter(QByteArrayView name, quint64 hash, float weight, bool isWrite, qint64 time);
     [[nodiscard]] const WriteCounter *find(QByteArrayView name, quint64 hash) const;
     /// The most writes that a name without a counter can have had in the last hour.
     [[nodiscard]] qint64 uncertainWrites(quint64 hash, qint64 time) const;
@@ -150,11 +150,11 @@ private:
         std::array<std::unique_ptr<WriteCounter>, ways> counters = {};
 
         [[nodiscard]] size_t wayOf(QByteArrayView name, quint64 hash) const; ///< `ways` = not found
-        [[nodiscard]] size_t adopt(QByteArrayView name, quint64 hash, qint64 time);
-        void age(qint64 now);
+        [[nodiscard]] size_t assignCounter(QByteArrayView name, quint64 hash, qint64 time);
+        void decayWeights(qint64 now);
     };
 
-    [[nodiscard]] size_t placeOf(quint64 hash) const { return size_t(((hash >> 32) * m_setCount) >> 32); }
+    [[nodiscard]] size_t setIndexOf(quint64 hash) const { return size_t(((hash >> 32) * m_setCount) >> 32); }
 
     quint64 m_setCount;
     std::vector<Set> m_sets; // empty before the first name

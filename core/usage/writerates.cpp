@@ -48,8 +48,8 @@ struct RecentWrites
     bool isFolder = false;
     WriteCount count = {};
 
-    [[nodiscard]] auto byBytes() const { return std::tuple(count.bytes, count.changes(), nearness()); }
-    [[nodiscard]] auto byChanges() const { return std::tuple(count.changes(), count.bytes, nearness()); }
+    [[nodiscard]] auto byBytes() const { return std::tuple(count.bytes, count.changes(), specificity()); }
+    [[nodiscard]] auto byChanges() const { return std::tuple(count.changes(), count.bytes, specificity()); }
     [[nodiscard]] bool contains(const RecentWrites &other) const
     {
         return isFolder && other.counter != counter &&
@@ -58,7 +58,7 @@ struct RecentWrites
 
 private:
     /// Breaks ties: a key or a deep folder ranks above a parent folder with the same counts.
-    [[nodiscard]] size_t nearness() const { return 2 * counter->name.size() + (isFolder ? 0 : 1); }
+    [[nodiscard]] size_t specificity() const { return 2 * counter->name.size() + (isFolder ? 0 : 1); }
 };
 
 } // namespace
@@ -74,16 +74,16 @@ public:
     }
 
     /// Converts `now` to the time since `began`. The result is never before the last counted change.
-    [[nodiscard]] qint64 timeOf(qint64 now) const { return began ? std::max(now - *began, latest) : 0; }
-    qint64 advance(qint64 now)
+    [[nodiscard]] qint64 elapsedAt(qint64 now) const { return began ? std::max(now - *began, latest) : 0; }
+    qint64 advanceClock(qint64 now)
     {
         began = began.value_or(now);
-        return latest = timeOf(now);
+        return latest = elapsedAt(now);
     }
 
     /// Calls `visit` with the name and the hash of each folder of `key` that can have a counter, from the
     /// top. Returns the hash of the key.
-    template<class Visitor> quint64 walk(QByteArrayView key, const Visitor &visit) const
+    template<class Visitor> quint64 visitFolders(QByteArrayView key, const Visitor &visit) const
     {
         quint64 hash = 0;
         qsizetype from = 0;
@@ -98,29 +98,29 @@ public:
         return hashWithPiece(hash, key.sliced(from));
     }
 
-    static void count(WriteCounter &counter, const WriteCount &change, qint64 time);
-    void put(QByteArrayView key, const EntryBatch::Item &item, bool isNow, qint64 time);
-    void remove(QByteArrayView key, bool isNow, qint64 time);
+    static void addChange(WriteCounter &counter, const WriteCount &change, qint64 time);
+    void countPut(QByteArrayView key, const EntryBatch::Item &item, bool isNow, qint64 time);
+    void countDelete(QByteArrayView key, bool isNow, qint64 time);
 
     /// Returns how many milliseconds between `from` and `to` fall into the current interval of watching.
-    [[nodiscard]] qint64 openPart(qint64 from, qint64 to) const
+    [[nodiscard]] qint64 openIntervalOverlap(qint64 from, qint64 to) const
     {
         return isWatching ? std::max<qint64>(to - std::max(from, watchingSince), 0) : 0;
     }
-    template<class Sums> [[nodiscard]] qint64 watchedIn(const Sums &closed, qint64 time) const
+    template<class Sums> [[nodiscard]] qint64 watchedTimeIn(const Sums &closed, qint64 time) const
     {
-        return closed.sum(time) + openPart(Sums::firstAt(time) * Sums::length, time);
+        return closed.sum(time) + openIntervalOverlap(Sums::firstAt(time) * Sums::length, time);
     }
-    template<class Sums> void closeWatching(Sums &closed, qint64 time) const
+    template<class Sums> void addOpenInterval(Sums &closed, qint64 time) const
     {
         for (qint64 from = Sums::firstAt(time) * Sums::length; from <= time; from += Sums::length) {
-            if (const qint64 part = openPart(from, std::min(from + Sums::length, time)); part > 0)
+            if (const qint64 part = openIntervalOverlap(from, std::min(from + Sums::length, time)); part > 0)
                 closed.add(from, part);
         }
     }
 
     [[nodiscard]] WriteRate rateOf(const WriteCounter &counter, bool isFolder, qint64 time) const;
-    [[nodiscard]] std::vector<RecentWrites> recent(qint64 time) const;
+    [[nodiscard]] std::vector<RecentWrites> recentWrites(qint64 time) const;
 
     char separator;
     std::optional<qint64> began; // as steadyNow()
@@ -138,7 +138,7 @@ public:
     DeletedLedger ledger;
 };
 
-void WriteRates::Private::count(WriteCounter &counter, const WriteCount &change, qint64 time)
+void WriteRates::Private::addChange(WriteCounter &counter, const WriteCount &change, qint64 time)
 {
     if (counter.facts.since < 0 || time - counter.facts.last >= rateMinute)
         counter.facts.since = time;
@@ -147,7 +147,7 @@ void WriteRates::Private::count(WriteCounter &counter, const WriteCount &change,
     counter.hour.add(time, change);
 }
 
-void WriteRates::Private::put(QByteArrayView key, const EntryBatch::Item &item, bool isNow, qint64 time)
+void WriteRates::Private::countPut(QByteArrayView key, const EntryBatch::Item &item, bool isNow, qint64 time)
 {
     const WriteCount change{.writes = 1, .bytes = qint64(item.valueSize) + item.cutBytes};
     const bool isCreation = item.version == 1;
@@ -155,7 +155,7 @@ void WriteRates::Private::put(QByteArrayView key, const EntryBatch::Item &item, 
     const float weight = (isCreation ? 1.0F : 8.0F) + float(change.bytes) / 256;
     const auto note = [&](WriteCounter &counter, bool isKept) {
         if (isNow)
-            count(counter, change, time);
+            addChange(counter, change, time);
         if (!isKept)
             return;
         WriteCounter::Undeleted &undeleted = counter.facts.undeleted;
@@ -165,11 +165,11 @@ void WriteRates::Private::put(QByteArrayView key, const EntryBatch::Item &item, 
         undeleted.bytes += change.bytes;
     };
     note(all, isCreation);
-    const quint64 hash = walk(key, [&](QByteArrayView folder, quint64 folderHash) {
-        note(*folders.take(folder, folderHash, weight, isNow, time), isCreation);
+    const quint64 hash = visitFolders(key, [&](QByteArrayView folder, quint64 folderHash) {
+        note(*folders.acquireCounter(folder, folderHash, weight, isNow, time), isCreation);
     });
     if (key.size() <= longestCountedName) {
-        WriteCounter &counter = *keys.take(key, hash, weight, isNow, time);
+        WriteCounter &counter = *keys.acquireCounter(key, hash, weight, isNow, time);
         note(counter, true);
         counter.facts.lease = item.lease.idIfKnown();
     }
@@ -177,13 +177,13 @@ void WriteRates::Private::put(QByteArrayView key, const EntryBatch::Item &item, 
 
 /// A delete event has no value size. The size comes from the key's counter, or if that was evicted, from the
 /// average new key in its folder.
-void WriteRates::Private::remove(QByteArrayView key, bool isNow, qint64 time)
+void WriteRates::Private::countDelete(QByteArrayView key, bool isNow, qint64 time)
 {
     const WriteCount change{.deletes = 1};
     DeletedLedger::Sum usual;
     const auto note = [&](WriteCounter &counter) {
         if (isNow)
-            count(counter, change, time);
+            addChange(counter, change, time);
         if (WriteCounter::Undeleted &created = counter.facts.undeleted; created.puts > 0) {
             usual = {1, 1, created.bytes / created.puts, created.lastRevision, created.lastRevision};
             created.bytes -= usual.bytes;
@@ -192,21 +192,21 @@ void WriteRates::Private::remove(QByteArrayView key, bool isNow, qint64 time)
     };
     note(all);
     QByteArrayView parent;
-    const quint64 hash = walk(key, [&](QByteArrayView folder, quint64 folderHash) {
+    const quint64 hash = visitFolders(key, [&](QByteArrayView folder, quint64 folderHash) {
         parent = folder;
         if (!folders.hasDropped(folderHash))
             usual = {}; // this folder's counts are complete, so ignore the parent's average
-        note(*folders.take(folder, folderHash, 1, false, time));
+        note(*folders.acquireCounter(folder, folderHash, 1, false, time));
     });
     const bool isCounted = key.size() <= longestCountedName;
-    WriteCounter *const counter = isCounted ? keys.take(key, hash, 0, false, time) : nullptr;
+    WriteCounter *const counter = isCounted ? keys.acquireCounter(key, hash, 0, false, time) : nullptr;
     if (!counter) {
         if (usual.puts > 0 && (!isCounted || keys.hasDropped(hash)))
             ledger.add(parent, usual, time);
         return;
     }
     if (isNow)
-        count(*counter, change, time);
+        addChange(*counter, change, time);
     WriteCounter::Facts &facts = counter->facts;
     if (const WriteCounter::Undeleted &lost = facts.undeleted; lost.puts > 0) {
         ledger.add(parent,
@@ -224,11 +224,11 @@ WriteRate WriteRates::Private::rateOf(const WriteCounter &counter, bool isFolder
         return rate;
     const WriteCounter::Facts &facts = counter.facts;
     const WriteCount lastMinute = counter.minute.sum(time);
-    const qint64 minuteWatched = watchedIn(watchedInMinute, time);
+    const qint64 minuteWatched = watchedTimeIn(watchedInMinute, time);
     rate.now = rate.current = perSecond(lastMinute, minuteWatched);
     rate.missed = time - MinuteSums<qint64>::firstAt(time) * MinuteSums<qint64>::length - minuteWatched;
     rate.isUnknown = !isWatching && minuteWatched == 0;
-    rate.hour = perSecond(counter.hour.sum(time), watchedIn(watchedInHour, time));
+    rate.hour = perSecond(counter.hour.sum(time), watchedTimeIn(watchedInHour, time));
     if (lastMinute.changes() > 0) {
         rate.since = *began + facts.since;
         rate.last = *began + facts.last;
@@ -243,7 +243,7 @@ WriteRate WriteRates::Private::rateOf(const WriteCounter &counter, bool isFolder
     rate.history.reserve(WriteRate::minutes);
     for (qint64 minute = HourSums<qint64>::firstAt(time); minute < time / rateMinute; ++minute) {
         const qint64 part =
-            watchedInHour.of(minute) + openPart(minute * rateMinute, (minute + 1) * rateMinute);
+            watchedInHour.of(minute) + openIntervalOverlap(minute * rateMinute, (minute + 1) * rateMinute);
         rate.history.push_back(float(part > 0 ? perSecond(counter.hour.of(minute), part).bytes : qQNaN()));
     }
     // The current minute may have only just begun, so use the rate of the last 60 seconds for it.
@@ -252,7 +252,7 @@ WriteRate WriteRates::Private::rateOf(const WriteCounter &counter, bool isFolder
 }
 
 /// Returns the counters that changed in the last minute, except keys that were put once and deleted again.
-std::vector<RecentWrites> WriteRates::Private::recent(qint64 time) const
+std::vector<RecentWrites> WriteRates::Private::recentWrites(qint64 time) const
 {
     std::vector<RecentWrites> found;
     for (const bool isFolder : {true, false}) {
@@ -280,17 +280,17 @@ void WriteRates::setWatching(bool isWatching, qint64 now)
     }
     if (isWatching == d->isWatching && d->began)
         return;
-    const qint64 time = d->advance(now);
-    d->watched += d->openPart(0, time);
-    d->closeWatching(d->watchedInMinute, time);
-    d->closeWatching(d->watchedInHour, time);
+    const qint64 time = d->advanceClock(now);
+    d->watched += d->openIntervalOverlap(0, time);
+    d->addOpenInterval(d->watchedInMinute, time);
+    d->addOpenInterval(d->watchedInHour, time);
     d->isWatching = isWatching;
     d->watchingSince = time;
 }
 
 void WriteRates::add(const WatchedChanges &changes, qint64 now)
 {
-    const qint64 time = d->isWatching || d->began ? d->advance(now) : 0;
+    const qint64 time = d->isWatching || d->began ? d->advanceClock(now) : 0;
     for (qsizetype i = changes.begin; i < changes.end; ++i) {
         const EntryBatch::Item &item = changes.batch->at(i);
         if (item.isPrevious)
@@ -298,9 +298,9 @@ void WriteRates::add(const WatchedChanges &changes, qint64 now)
         const bool isNow =
             d->isWatching && (!changes.caughtUpTo.isValid() || item.modRevision > changes.caughtUpTo.value);
         if (item.isDelete)
-            d->remove(changes.batch->key(i), isNow, time);
+            d->countDelete(changes.batch->key(i), isNow, time);
         else
-            d->put(changes.batch->key(i), item, isNow, time);
+            d->countPut(changes.batch->key(i), item, isNow, time);
     }
 }
 
@@ -318,24 +318,24 @@ qint64 WriteRates::began() const
 
 qint64 WriteRates::watchedFor(qint64 now) const
 {
-    return d->watched + d->openPart(0, d->timeOf(now));
+    return d->watched + d->openIntervalOverlap(0, d->elapsedAt(now));
 }
 
 WriteRate WriteRates::total(qint64 now) const
 {
-    return d->rateOf(d->all, true, d->timeOf(now));
+    return d->rateOf(d->all, true, d->elapsedAt(now));
 }
 
 WriteRate WriteRates::of(const QByteArray &name, bool isFolder, qint64 now) const
 {
     if (name.isEmpty())
         return total(now);
-    const qint64 time = d->timeOf(now);
+    const qint64 time = d->elapsedAt(now);
     QByteArrayView folder;
     quint64 folderHash = 0;
     // A key or folder cannot have more writes than any folder above it, which bounds uncertainWrites.
     qint64 mostWrites = d->all.hour.sum(time).writes;
-    const quint64 keyHash = d->walk(name, [&](QByteArrayView one, quint64 hash) {
+    const quint64 keyHash = d->visitFolders(name, [&](QByteArrayView one, quint64 hash) {
         folder = one;
         folderHash = hash;
         if (const WriteCounter *const above = d->folders.find(one, hash))
@@ -357,9 +357,9 @@ WriteRate WriteRates::of(const QByteArray &name, bool isFolder, qint64 now) cons
     return rate;
 }
 
-std::vector<WriteRate> WriteRates::leaders(size_t most, qint64 now) const
+std::vector<WriteRate> WriteRates::topWriters(size_t most, qint64 now) const
 {
-    std::vector<RecentWrites> recent = d->recent(d->timeOf(now));
+    std::vector<RecentWrites> recent = d->recentWrites(d->elapsedAt(now));
     const auto end = recent.begin() + std::ptrdiff_t(std::min(most, recent.size()));
     std::ranges::partial_sort(recent, end, std::greater(), &RecentWrites::byBytes);
     std::vector<RecentWrites> best(recent.begin(), end);
@@ -378,9 +378,9 @@ std::vector<WriteRate> WriteRates::leaders(size_t most, qint64 now) const
 
 WriteRate WriteRates::busiest(qint64 now) const
 {
-    const qint64 time = d->timeOf(now);
+    const qint64 time = d->elapsedAt(now);
     const WriteCount whole = d->all.minute.sum(time);
-    const std::vector<RecentWrites> recent = d->recent(time);
+    const std::vector<RecentWrites> recent = d->recentWrites(time);
     for (const bool byBytes : {true, false}) {
         const auto amount = [byBytes](const WriteCount &count) {
             return byBytes ? count.bytes : count.changes();
@@ -405,7 +405,7 @@ WriteRate WriteRates::busiest(qint64 now) const
 
 std::vector<WriteRates::Deleted> WriteRates::deletedAfter(Position oldest) const
 {
-    return d->ledger.after(oldest);
+    return d->ledger.deletedAfter(oldest);
 }
 
 size_t WriteRates::memoryUsage() const

@@ -80,7 +80,7 @@ public:
     [[nodiscard]] WriteRate of(const QByteArray &name, bool isFolder, qint64 now) const;
     /// Returns the top `most` keys and folders of the last minute by bytes, plus the top `most` by number of
     /// changes. The result has no duplicates, and is sorted by bytes, the most first.
-    [[nodiscard]] std::vector<WriteRate> leaders(size_t most, qint64 now) const;
+    [[nodiscard]] std::vector<WriteRate> topWriters(size_t most, qint64 now) const;
     /// Returns the deepest key or folder with a third of the last minute's bytes, or else of its changes. If
     /// there is none, returns total().
     [[nodiscard]] WriteRate busiest(qint64 now) const;

@@ -54,7 +54,7 @@ Error ClientState::failed(const QUrl &endpoint, const Headers &headers, Error er
     if (!error.isOfEndpoint())
         return error;
     if (identity)
-        identity->noteFailure(endpoint, error);
+        identity->recordFailure(endpoint, error);
     route.endpoints.markFailed(endpoint);
     if (endpoint == route.endpoints.current() && route.endpoints.size() > 1 && !m_choice.isActive()) {
         (void)route.endpoints.next();

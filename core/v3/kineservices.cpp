@@ -118,7 +118,7 @@ public:
                                 query.minCreateRevision != 0 || query.maxCreateRevision != 0;
         const bool isPlain = query.sort == ListQuery::Sort::None && !isFiltered;
         if (isPlain && (query.at.isValid() || m_request.extent == KeyRange::Extent::Single)) {
-            ask();
+            requestPage();
             return;
         }
         const Error unsupported{.kind = ErrorKind::Unsupported,
@@ -129,7 +129,7 @@ public:
             if (!now)
                 return emit finished(now.error());
             m_position = m_query.at = now->position;
-            ask();
+            requestPage();
         });
     }
 
@@ -140,7 +140,7 @@ public:
     {
         m_isPaused = paused;
         if (!paused && std::exchange(m_owesPage, false))
-            ask();
+            requestPage();
     }
 
 private:
@@ -151,7 +151,7 @@ private:
             m_request.begin = std::max(m_request.begin, kineStartBefore(key));
     }
 
-    void ask()
+    void requestPage()
     {
         m_owesPage = m_isPaused;
         if (m_isPaused)
@@ -176,14 +176,14 @@ private:
                                            .detail = QStringLiteral("kine listed keys out of byte order")});
             if (!m_position.isValid())
                 m_position = page->position;
-            const bool isDone = take(*page);
+            const bool isDone = addPage(*page);
             const QPointer<KineListing> alive(this);
             if (!m_pending.isEmpty())
                 emit received();
             if (alive && isDone)
                 emit finished(std::nullopt);
             else if (alive)
-                ask();
+                requestPage();
         });
     }
 
@@ -200,7 +200,7 @@ private:
     }
 
     /// Returns whether the listing is complete.
-    bool take(const ListedPage &page)
+    bool addPage(const ListedPage &page)
     {
         const EntryBatch &entries = page.entries;
         for (qsizetype i = 0; i < entries.size(); ++i) {
@@ -258,7 +258,7 @@ public:
     {
         m_query.range = kineRange(query.range);
         m_recheck.setSingleShot(true);
-        connect(&m_recheck, &QTimer::timeout, this, &KineChanges::holdBack);
+        connect(&m_recheck, &QTimer::timeout, this, &KineChanges::updateBackPressure);
         m_opening = store.readPosition(query.openDeadline);
         m_opening.then(this, [this, &store](const Result<ReadResult> &now) {
             now ? open(store.channel(), now->position) : emit finished(now.error());
@@ -269,7 +269,7 @@ public:
     void setPaused(bool paused) override
     {
         m_isPaused = paused;
-        holdBack();
+        updateBackPressure();
     }
     void requestProgress() override
     {
@@ -288,9 +288,9 @@ private:
         request.startsExactly = true;
         m_watch = std::make_unique<v3::Watch>(channel, request, static_cast<v3::WatchSink &>(*this));
         connect(m_watch.get(), &v3::Watch::created, this, [this, now] { emit opened(now); });
-        connect(m_watch.get(), &v3::Watch::received, this, &KineChanges::burstEnded);
+        connect(m_watch.get(), &v3::Watch::received, this, &KineChanges::deliverChanges);
         connect(m_watch.get(), &v3::Watch::finished, this, &ChangeStream::finished);
-        holdBack();
+        updateBackPressure();
     }
 
     void keyEvent(bool isDelete, const KeyValueView &keyValue, const KeyValueView *previous) override
@@ -322,11 +322,11 @@ private:
             m_progress = {revision};
     }
 
-    void burstEnded()
+    void deliverChanges()
     {
         const Position progress = std::exchange(m_progress, {});
         const QPointer<KineChanges> alive(this);
-        holdBack();
+        updateBackPressure();
         if (!m_pending.isEmpty())
             emit received();
         if (alive && m_isSatisfied) {
@@ -339,7 +339,7 @@ private:
     }
 
     /// Pauses the watch while too much is pending. Polls, as the consumer does not signal that it has read.
-    void holdBack()
+    void updateBackPressure()
     {
         constexpr qsizetype maxPendingBytes = 8 << 20;
         const bool isFull = m_pending.memorySize() > maxPendingBytes;

@@ -168,7 +168,8 @@ std::optional<Problem> characterBehindError(const Document &document)
     const auto solves = [&document](const std::optional<Problem> &problem) {
         if (!problem)
             return false;
-        const std::optional<DecodingError> next = document.errorOf(problem->fix->appliedTo(document.text));
+        const std::optional<DecodingError> next =
+            document.parseErrorOf(problem->fix->appliedTo(document.text));
         return !next || next->line > document.error->line;
     };
     char32_t character = 0;

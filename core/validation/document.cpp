@@ -178,7 +178,7 @@ void Document::parse(const Expectation &expected)
     if (error && syntax == TextSyntax::Json)
         parseTolerantJson(expected);
     if (error)
-        findExcuse(!(previous && previous->isStructured()));
+        classifyParseError(!(previous && previous->isStructured()));
 }
 
 void Document::parseTolerantJson(const Expectation &expected)
@@ -246,13 +246,13 @@ void Document::findErrorInCharset(Charset charset)
 
 /// Sets `isUnsupported` or `isTemplate` if `error` comes from syntax that our parser lacks, or from a
 /// placeholder. If a real error follows later in the text, that one replaces `error`.
-void Document::findExcuse(bool mayBeTemplate)
+void Document::classifyParseError(bool mayBeTemplate)
 {
     QByteArray tried = text;
     const auto solves = [this, &tried](const QByteArray &other) {
         if (other == tried)
             return false;
-        const std::optional<DecodingError> next = errorOf(other);
+        const std::optional<DecodingError> next = parseErrorOf(other);
         if (next && next->offset > error->offset) {
             const DecodingError place = errorInText(next->problem, next->offset, text);
             error = next;
@@ -272,7 +272,7 @@ void Document::findExcuse(bool mayBeTemplate)
                   solves(withoutPlaceholders(tried)) || mayFailAsTemplate(text, syntax, error->offset));
 }
 
-std::optional<DecodingError> Document::errorOf(const QByteArray &other) const
+std::optional<DecodingError> Document::parseErrorOf(const QByteArray &other) const
 {
     std::optional<DecodingError> found;
     (void)parsedAs(syntax, hasComments ? withoutJsonComments(other) : other, found);

@@ -49,7 +49,7 @@ struct Document
     /// Returns Unknown for null, for a placeholder, and where parsers disagree, as on YAML's `0644`.
     [[nodiscard]] Problem::Type typeOf(const Datum &part) const;
     /// Parses the text `other` in this document's syntax, and returns its error, if any.
-    [[nodiscard]] std::optional<DecodingError> errorOf(const QByteArray &other) const;
+    [[nodiscard]] std::optional<DecodingError> parseErrorOf(const QByteArray &other) const;
     /// Returns a problem at these bytes of `text`, with its line and column.
     [[nodiscard]] Problem problemAt(Problem::Kind kind, qsizetype begin, qsizetype end) const;
 
@@ -59,7 +59,7 @@ private:
     void parseTolerantJson(const Expectation &expected);
     [[nodiscard]] bool failsOnBadByte(const Expectation &expected);
     void findErrorInCharset(Charset charset);
-    void findExcuse(bool mayBeTemplate);
+    void classifyParseError(bool mayBeTemplate);
 };
 
 } // namespace etcdscope

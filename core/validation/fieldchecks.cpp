@@ -37,34 +37,34 @@ public:
     {
     }
 
-    void check(const Datum &part, std::string_view name, const KnownShapes &known)
+    void checkPart(const Datum &part, std::string_view name, const KnownShapes &known)
     {
         if (problems.size() >= maxFieldProblems)
             return;
         if (isRepetition(m_document, part)) {
             for (const Datum &item : part.items)
-                check(item, name, known);
+                checkPart(item, name, known);
             return;
         }
         const Shape *const shape = known.previous ? known.previous : known.siblings;
         if (auto problem = checkType(m_document, part, shape ? shape->type() : Problem::Type::Unknown)) {
             problem->isFromSiblings = !known.previous;
-            add({*problem}, name);
+            addForField({*problem}, name);
         }
         if (part.kind == Datum::Kind::Text) {
-            add(checkString(m_document, part), name);
+            addForField(checkString(m_document, part), name);
         } else if (part.kind == Datum::Kind::Map) {
             checkMembers(part, known);
         } else if (part.kind == Datum::Kind::List) {
             for (const Datum &item : part.items)
-                check(item, name, {elementOf(known.previous), elementOf(known.siblings)});
+                checkPart(item, name, {elementOf(known.previous), elementOf(known.siblings)});
         } else if (m_document.syntax == TextSyntax::Yaml && part.hasTag("alias")) {
             checkAlias(part);
         }
     }
 
     /// Runs the checks that need the whole file. Adds NotChecked for a template or an ambiguous INI section.
-    void finish()
+    void checkWholeDocument()
     {
         if (const Datum *const name = m_isCommonIni ? findLoneSwitch(m_document) : nullptr)
             addSyntaxError(DecodingProblem::ExpectedEquals, *name);
@@ -81,7 +81,7 @@ public:
     Problems problems;
 
 private:
-    void add(const Problems &found, std::string_view name)
+    void addForField(const Problems &found, std::string_view name)
     {
         for (const Problem &problem : found) {
             problems += problem;
@@ -108,15 +108,15 @@ private:
             if (!isFirst && first->second->kind == name.kind && !mayRepeat(name, value)) {
                 Problem problem = m_document.problemAt(Problem::Kind::DuplicateKey, name.begin, name.end);
                 problem.firstLine = m_document.problemAt({}, first->second->begin, 0).line;
-                add({problem}, name.text);
+                addForField({problem}, name.text);
             }
             const qsizetype before = problems.size();
             if (name.kind == Datum::Kind::Text)
-                add(checkString(m_document, name), name.text);
+                addForField(checkString(m_document, name), name.text);
             KnownShapes inner{memberOf(known.previous, name.text), memberOf(known.siblings, name.text)};
             if (!inner.previous && !inner.siblings && problems.size() == before)
                 inner.siblings = checkNewName(name, map, known);
-            check(value, name.text, inner);
+            checkPart(value, name.text, inner);
         }
     }
 
@@ -151,7 +151,7 @@ private:
     const Shape *checkNewName(const Datum &name, const Datum &map, const KnownShapes &known)
     {
         for (const Shape *const shape : {known.previous, known.siblings}) {
-            const std::string *const meant = shape ? shape->nearMiss(name.text, map) : nullptr;
+            const std::string *const meant = shape ? shape->findNearMiss(name.text, map) : nullptr;
             if (!meant || shownFieldName(name.text).isEmpty() || shownFieldName(*meant).isEmpty())
                 continue;
             Problem problem = m_document.problemAt(Problem::Kind::NearMissName, name.begin, name.end);
@@ -164,14 +164,14 @@ private:
                 problem.fix = ProblemFix{ProblemFix::Action::Rename, name.begin + at,
                                          name.begin + at + qsizetype(name.text.size()),
                                          QByteArray::fromStdString(*meant)};
-            add({problem}, name.text);
+            addForField({problem}, name.text);
             return nullptr;
         }
-        return known.previous ? commonRecord(*known.previous) : nullptr;
+        return known.previous ? sharedRecordShape(*known.previous) : nullptr;
     }
 
     /// Returns the first member of `map` if it has the same field names as the last member. Otherwise null.
-    [[nodiscard]] static const Shape *commonRecord(const Shape &map)
+    [[nodiscard]] static const Shape *sharedRecordShape(const Shape &map)
     {
         if (map.members.size() < 2)
             return nullptr;
@@ -283,8 +283,8 @@ std::optional<Problem> checkType(const Document &document, const Datum &part, Pr
 Problems checkFields(const Document &document, const KnownShapes &known)
 {
     FieldChecker checker(document);
-    checker.check(document.tree, {}, known);
-    checker.finish();
+    checker.checkPart(document.tree, {}, known);
+    checker.checkWholeDocument();
     return checker.problems;
 }
 

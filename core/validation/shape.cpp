@@ -116,7 +116,7 @@ const Shape *Shape::member(const std::string &name) const
     return found == members.end() ? nullptr : &found->second;
 }
 
-const std::string *Shape::nearMiss(const std::string &name, const Datum &map) const
+const std::string *Shape::findNearMiss(const std::string &name, const Datum &map) const
 {
     if (members.size() > maxComparedNames || map.items.size() > 2 * maxComparedNames)
         return nullptr;

@@ -22,7 +22,7 @@ struct Shape
     [[nodiscard]] Problem::Type type() const;
     [[nodiscard]] const Shape *member(const std::string &name) const;
     /// Returns a member that `map` lacks and that `name` may be a typo of; null if there is none.
-    [[nodiscard]] const std::string *nearMiss(const std::string &name, const Datum &map) const;
+    [[nodiscard]] const std::string *findNearMiss(const std::string &name, const Datum &map) const;
 };
 
 /// Whether `part` only groups items that are checked one by one: YAML documents, or same-named XML elements.

@@ -111,7 +111,7 @@ const Shape *shapeIfAlike(const Siblings &siblings, const Document &document)
         return nullptr;
     size_t known = 0;
     for (size_t i = 0; i < map.items.size(); i += 2)
-        known += shape->member(map.items[i].text) || shape->nearMiss(map.items[i].text, map) ? 1 : 0;
+        known += shape->member(map.items[i].text) || shape->findNearMiss(map.items[i].text, map) ? 1 : 0;
     return 4 * known >= map.items.size() ? shape : nullptr;
 }
 

@@ -74,25 +74,25 @@ public:
 
     void mask(Datum &datum) const
     {
-        if (datum.isScalar() && overlaps(datum))
+        if (datum.isScalar() && overlapsSecret(datum))
             datum = Datum::ofText(secretMask);
         for (Datum &item : datum.items)
             mask(item);
     }
 
     /// Whether a field name is part of a secret, as when a private key's lines are parsed as properties.
-    [[nodiscard]] bool includeName(const Datum &datum) const
+    [[nodiscard]] bool hasNameInSecret(const Datum &datum) const
     {
         for (size_t i = 0; i < datum.items.size() && !m_spans.empty(); ++i) {
             const bool isName = datum.kind == Datum::Kind::Map && i % 2 == 0;
-            if (isName ? overlaps(datum.items[i]) : includeName(datum.items[i]))
+            if (isName ? overlapsSecret(datum.items[i]) : hasNameInSecret(datum.items[i]))
                 return true;
         }
         return false;
     }
 
 private:
-    [[nodiscard]] bool overlaps(const Datum &datum) const
+    [[nodiscard]] bool overlapsSecret(const Datum &datum) const
     {
         const auto span = std::ranges::upper_bound(m_spans, qsizetype(datum.begin), {}, &SecretSpan::end);
         return span != m_spans.end() && span->begin < qsizetype(datum.end);
@@ -118,7 +118,7 @@ public:
     {
         const Datum &before = m_result.sides[0].datum;
         const Datum &after = m_result.sides[1].datum;
-        if (after.isScalar() || m_secrets[0].includeName(before) || m_secrets[1].includeName(after))
+        if (after.isScalar() || m_secrets[0].hasNameInSecret(before) || m_secrets[1].hasNameInSecret(after))
             return;
         compare(&before, &after, {});
         const std::vector<Found> &found = m_fields.empty() ? m_bookkeeping : m_fields;
@@ -129,7 +129,7 @@ public:
         m_result.omitsBookkeeping = !m_fields.empty() && !m_bookkeeping.empty();
         collectRenamedSecrets(found);
         for (int i = 0; i < std::min(m_result.count, maxListed); ++i)
-            m_result.first += describe(found[size_t(i)]);
+            m_result.first += describeChange(found[size_t(i)]);
     }
 
 private:
@@ -149,23 +149,23 @@ private:
             const size_t side = found.sides[0] == nullptr ? 1 : 0;
             if (found.sides[1 - side] != nullptr)
                 continue;
-            if (const std::optional<Datum> hidden = masked(found, side))
+            if (const std::optional<Datum> hidden = maskedSide(found, side))
                 collectSecrets(*found.sides[side], *hidden, secrets);
         }
         m_renamedSecrets = std::move(secrets);
     }
 
-    [[nodiscard]] FieldChange describe(const Found &found) const
+    [[nodiscard]] FieldChange describeChange(const Found &found) const
     {
-        const std::optional<Datum> before = masked(found, 0);
-        const std::optional<Datum> after = masked(found, 1);
+        const std::optional<Datum> before = maskedSide(found, 0);
+        const std::optional<Datum> after = maskedSide(found, 1);
         return {.field = textLine(QByteArray::fromStdString(found.path)),
                 .before = lineOf(before, after),
                 .after = lineOf(after, before),
                 .secret = secretChangeOf(before, after)};
     }
 
-    [[nodiscard]] std::optional<Datum> masked(const Found &found, size_t side) const
+    [[nodiscard]] std::optional<Datum> maskedSide(const Found &found, size_t side) const
     {
         if (found.sides[side] == nullptr)
             return std::nullopt;
@@ -200,7 +200,7 @@ private:
                 path == "metadata.resourceVersion" || path.ends_with("/last-applied-configuration"));
     }
 
-    void addCommon(const Datum &before, const Datum &after)
+    void addCommonToken(const Datum &before, const Datum &after)
     {
         m_result.common.push_back({{before.begin, after.begin}, {before.end, after.end}, before == after});
     }
@@ -217,7 +217,7 @@ private:
         if (isAlike && !before->isScalar())
             return compareItems(before->items, after->items, path);
         if (isInBoth && before->isScalar() && after->isScalar())
-            addCommon(*before, *after);
+            addCommonToken(*before, *after);
         if (!isAlike || masksDiffer(*before, *after))
             (isBookkeeping(path) ? m_bookkeeping : m_fields).push_back({path, {before, after}, m_secretPath});
     }
@@ -245,7 +245,7 @@ private:
             const size_t place = former.extract(match).mapped();
             if (std::exchange(previous, place) > place)
                 m_result.isReordered = true;
-            addCommon(before.items[place], after.items[i]);
+            addCommonToken(before.items[place], after.items[i]);
             compare(&before.items[place + 1], &after.items[i + 1], path);
         }
         for (const auto &[path, removed] : former) {
@@ -301,7 +301,7 @@ ChangedFields changedFields(const QByteArray &before, const QByteArray &after, c
                             int maxListed, DecodingLimits limits)
 {
     ChangedFields result;
-    if (auto secrets = coveredVersions({before, after}, encoding, limits)) {
+    if (auto secrets = maskedSecretVersions({before, after}, encoding, limits)) {
         result.isSecretObject = true;
         for (const size_t side : {0, 1})
             result.sides[side].datum = std::move(secrets->at(side));

@@ -24,9 +24,9 @@ public:
         if (m_state.open == Open::Value)
             scanValue();
         else if (m_state.open != Open::Nothing)
-            scanSpan(m_state.open, 0);
+            scanStringOrComment(m_state.open, 0);
         else if (kind == Kind::Comment)
-            take(Type::Comma, m_text.size());
+            addToken(Type::Comma, m_text.size());
         else if (kind == Kind::Section)
             scanSection();
         else if (m_syntax != TextSyntax::Xml && m_syntax != TextSyntax::Toml)
@@ -35,7 +35,7 @@ public:
             if (m_syntax == TextSyntax::Toml)
                 scanToml();
             else if (m_syntax != TextSyntax::Xml)
-                take(startsComment(m_at) ? Type::Comma : Type::String, m_text.size());
+                addToken(startsComment(m_at) ? Type::Comma : Type::String, m_text.size());
             else if (m_state.isInTag)
                 scanInTag();
             else
@@ -50,7 +50,7 @@ private:
     using Type = JsonTokenType;
 
     QStringView rest() const { return m_text.sliced(m_at); }
-    bool sees(QStringView text) const { return rest().startsWith(text); }
+    bool isAt(QStringView text) const { return rest().startsWith(text); }
 
     void skipBlanks()
     {
@@ -58,7 +58,7 @@ private:
             ++m_at;
     }
 
-    void take(Type type, qsizetype end)
+    void addToken(Type type, qsizetype end)
     {
         end = std::min(end, m_text.size());
         if (end > m_at)
@@ -89,7 +89,7 @@ private:
         if (startsComment(m_at))
             return Kind::Comment;
         const bool hasSections = m_syntax == TextSyntax::Toml || m_syntax == TextSyntax::Ini;
-        return hasSections && sees(u"[") ? Kind::Section : Kind::Other;
+        return hasSections && isAt(u"[") ? Kind::Section : Kind::Other;
     }
 
     static Type typeOfWord(QStringView word)
@@ -104,7 +104,7 @@ private:
     }
 
     /// Adds a token for a string or comment. If it continues in the next line, m_state records that.
-    void scanSpan(Open open, qsizetype openingLength)
+    void scanStringOrComment(Open open, qsizetype openingLength)
     {
         static constexpr QStringView closings[] = {u"", u"-->", u"]]>", u"\"", u"'", u"\"\"\"", u"'''"};
         const QStringView closing = closings[int(open)];
@@ -117,15 +117,15 @@ private:
         m_state.open = end >= m_text.size() && spansLines ? open : Open::Nothing;
         while (isTriple && m_text.mid(end + 1).startsWith(closing)) // the content may end with quotes
             ++end;
-        take(open == Open::Comment ? Type::Comma : Type::String, end + closing.size());
+        addToken(open == Open::Comment ? Type::Comma : Type::String, end + closing.size());
     }
 
     bool scanString()
     {
-        if (m_syntax == TextSyntax::Toml && (sees(u"\"\"\"") || sees(u"'''")))
-            scanSpan(sees(u"'") ? Open::TripleSingle : Open::TripleDouble, 3);
-        else if (sees(u"\"") || sees(u"'"))
-            scanSpan(sees(u"'") ? Open::Single : Open::Double, 1);
+        if (m_syntax == TextSyntax::Toml && (isAt(u"\"\"\"") || isAt(u"'''")))
+            scanStringOrComment(isAt(u"'") ? Open::TripleSingle : Open::TripleDouble, 3);
+        else if (isAt(u"\"") || isAt(u"'"))
+            scanStringOrComment(isAt(u"'") ? Open::Single : Open::Double, 1);
         else
             return false;
         return true;
@@ -136,20 +136,20 @@ private:
         qsizetype end = findAny(u"]\"", m_at);
         while (m_text.mid(end).startsWith(u'"'))
             end = findAny(u"]\"", findAny(u"\"", end + 1) + 1);
-        take(Type::Literal, end + (m_text.mid(end).startsWith(u"]]") ? 2 : 1));
+        addToken(Type::Literal, end + (m_text.mid(end).startsWith(u"]]") ? 2 : 1));
     }
 
     void scanAssignment()
     {
-        if (m_syntax == TextSyntax::Env && sees(u"export ")) {
-            take(Type::Literal, findAny(u" ", m_at));
+        if (m_syntax == TextSyntax::Env && isAt(u"export ")) {
+            addToken(Type::Literal, findAny(u" ", m_at));
             skipBlanks();
         }
         const qsizetype end = findAny(m_syntax == TextSyntax::Properties ? u"=: \t" : u"=:", m_at);
-        take(Type::Name, m_at + rest().first(end - m_at).trimmed().size());
+        addToken(Type::Name, m_at + rest().first(end - m_at).trimmed().size());
         skipBlanks();
-        if (sees(u"=") || sees(u":"))
-            take(Type::Colon, m_at + 1);
+        if (isAt(u"=") || isAt(u":"))
+            addToken(Type::Colon, m_at + 1);
         skipBlanks();
         if (m_syntax == TextSyntax::Properties || !scanString())
             scanValue();
@@ -167,63 +167,63 @@ private:
         while (end < m_text.size() && !(end > 0 && m_text[end - 1].isSpace() && startsComment(end)))
             ++end;
         const QStringView value = rest().first(end - m_at).trimmed();
-        take(typeOfWord(value), m_at + value.size());
+        addToken(typeOfWord(value), m_at + value.size());
     }
 
     void scanToml()
     {
-        if (sees(u"#"))
-            return take(Type::Comma, m_text.size());
+        if (isAt(u"#"))
+            return addToken(Type::Comma, m_text.size());
         if (scanString())
             return;
-        if (sees(u"[") || sees(u"{")) {
+        if (isAt(u"[") || isAt(u"{")) {
             ++m_state.depth;
-        } else if (sees(u"]") || sees(u"}")) {
+        } else if (isAt(u"]") || isAt(u"}")) {
             m_state.depth = std::max(0, m_state.depth - 1);
-        } else if (sees(u"=")) {
+        } else if (isAt(u"=")) {
             for (auto token = m_tokens.rbegin(); token != m_tokens.rend() && token->type != Type::Colon;
                  ++token)
                 token->type = Type::Name;
-        } else if (!sees(u",")) {
+        } else if (!isAt(u",")) {
             const qsizetype end = findAny(u" \t=,[]{}#\"'", m_at + 1);
-            const bool isNumber = rest().front().isDigit() || sees(u"+") || sees(u"-"); // dates count too
-            return take(isNumber ? Type::Number : typeOfWord(rest().first(end - m_at)), end);
+            const bool isNumber = rest().front().isDigit() || isAt(u"+") || isAt(u"-"); // dates count too
+            return addToken(isNumber ? Type::Number : typeOfWord(rest().first(end - m_at)), end);
         }
-        take(Type::Colon, m_at + 1);
+        addToken(Type::Colon, m_at + 1);
     }
 
     void scanXml()
     {
-        if (sees(u"<!--"))
-            return scanSpan(Open::Comment, 4);
-        if (sees(u"<![CDATA["))
-            return scanSpan(Open::CData, 9);
-        if (sees(u"<")) {
-            const bool isStartTag = !sees(u"</") && !sees(u"<?") && !sees(u"<!");
-            m_state.depth = std::max(0, m_state.depth + int(isStartTag) - int(sees(u"</")));
+        if (isAt(u"<!--"))
+            return scanStringOrComment(Open::Comment, 4);
+        if (isAt(u"<![CDATA["))
+            return scanStringOrComment(Open::CData, 9);
+        if (isAt(u"<")) {
+            const bool isStartTag = !isAt(u"</") && !isAt(u"<?") && !isAt(u"<!");
+            m_state.depth = std::max(0, m_state.depth + int(isStartTag) - int(isAt(u"</")));
             m_state.isInTag = true;
-            take(Type::Colon, m_at + (isStartTag ? 1 : 2));
-            return take(Type::Name, findAny(u" \t/<>?", m_at));
+            addToken(Type::Colon, m_at + (isStartTag ? 1 : 2));
+            return addToken(Type::Name, findAny(u" \t/<>?", m_at));
         }
         const qsizetype end = findAny(u"<&; ", m_at + 1);
-        if (sees(u"&") && m_text.sliced(end).startsWith(u';'))
-            take(Type::Number, end + 1);
+        if (isAt(u"&") && m_text.sliced(end).startsWith(u';'))
+            addToken(Type::Number, end + 1);
         else
             m_at = end;
     }
 
     void scanInTag()
     {
-        if (sees(u"<")) { // the previous tag is unfinished: a DOCTYPE, or a tag that is being typed
+        if (isAt(u"<")) { // the previous tag is unfinished: a DOCTYPE, or a tag that is being typed
             m_state.isInTag = false;
-        } else if (sees(u">") || sees(u"/>") || sees(u"?>")) {
-            m_state.depth = std::max(0, m_state.depth - int(sees(u"/")));
+        } else if (isAt(u">") || isAt(u"/>") || isAt(u"?>")) {
+            m_state.depth = std::max(0, m_state.depth - int(isAt(u"/")));
             m_state.isInTag = false;
-            take(Type::Colon, findAny(u">", m_at) + 1);
-        } else if (sees(u"=")) {
-            take(Type::Colon, m_at + 1);
+            addToken(Type::Colon, findAny(u">", m_at) + 1);
+        } else if (isAt(u"=")) {
+            addToken(Type::Colon, m_at + 1);
         } else if (!scanString()) {
-            take(Type::Literal, findAny(u" \t=/<>?\"'", m_at + 1));
+            addToken(Type::Literal, findAny(u" \t=/<>?\"'", m_at + 1));
         }
     }
 

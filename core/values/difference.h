@@ -34,7 +34,7 @@ struct Difference
     qsizetype removed = 0; ///< lines; bytes if binary
     qsizetype added = 0;
     QString decodedAs; ///< the encoding whose texts `left` and `right` are; empty = they are the values
-    qsizetype changedSecrets = 0; ///< behind the masks of coveredDifference()
+    qsizetype changedSecrets = 0; ///< behind the masks of maskedValueDifference()
 
     [[nodiscard]] bool isEmpty() const { return removed == 0 && added == 0; }
 };

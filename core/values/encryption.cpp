@@ -57,7 +57,7 @@ KeyTrial tryEncryptionKeys(const std::vector<EncryptionEntry> &entries, QByteArr
 
 /// Returns how many bytes at the start of `rest` still belong to the key's `name`. A name normally ends at a
 /// colon, but k3s and RKE2 put a timestamp with colons into it: "aescbckey-2026-01-31T12:00:00Z".
-qsizetype restOfTime(QByteArrayView name, QByteArrayView rest)
+qsizetype timestampBytesAfter(QByteArrayView name, QByteArrayView rest)
 {
     const auto beginsAs = [](QByteArrayView text, QByteArrayView form) {
         return text.size() >= form.size() &&
@@ -99,7 +99,8 @@ std::optional<EncryptedBy> encryptedBy(QByteArrayView value)
     const QByteArrayView provider = takePart();
     takePart(); // the version
     const QByteArrayView name = takePart();
-    return EncryptedBy{provider.toByteArray(), QByteArray(name.data(), name.size() + restOfTime(name, rest))};
+    return EncryptedBy{provider.toByteArray(),
+                       QByteArray(name.data(), name.size() + timestampBytesAfter(name, rest))};
 }
 
 EncryptionKeys::EncryptionKeys(std::vector<EncryptionEntry> entries, std::optional<EncryptionFileFlaw> flaw)
@@ -131,13 +132,13 @@ QList<EncryptedBy> EncryptionKeys::names() const
     return names;
 }
 
-std::optional<EncryptedBy> EncryptionKeys::writesWith(const QByteArray &resource) const
+std::optional<EncryptedBy> EncryptionKeys::keyForWriting(const QByteArray &resource) const
 {
     const std::vector<const EncryptionKey *> keys = keysOfResource(m_entries, resource);
     return keys.empty() ? std::nullopt : keys.front()->by;
 }
 
-bool EncryptionKeys::reads(const QByteArray &resource, const std::optional<EncryptedBy> &by) const
+bool EncryptionKeys::canRead(const QByteArray &resource, const std::optional<EncryptedBy> &by) const
 {
     const std::vector<const EncryptionKey *> keys = keysOfResource(m_entries, resource);
     return keys.empty()
@@ -145,7 +146,7 @@ bool EncryptionKeys::reads(const QByteArray &resource, const std::optional<Encry
                : std::ranges::any_of(keys, [&by](const EncryptionKey *key) { return key->by == by; });
 }
 
-bool EncryptionKeys::isWritten(const EncryptedBy &by) const
+bool EncryptionKeys::isUsedForWriting(const EncryptedBy &by) const
 {
     return std::ranges::any_of(m_entries, [&by](const EncryptionEntry &entry) {
         return !entry.keys.empty() && entry.keys.front().by == by;

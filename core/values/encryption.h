@@ -106,12 +106,12 @@ public:
     /// The provider and name of each key and KMS plugin, in the order of the file and without duplicates.
     [[nodiscard]] QList<EncryptedBy> names() const;
     /// The key with which an API server encrypts `resource`; std::nullopt if it stores it unencrypted.
-    [[nodiscard]] std::optional<EncryptedBy> writesWith(const QByteArray &resource) const;
+    [[nodiscard]] std::optional<EncryptedBy> keyForWriting(const QByteArray &resource) const;
     /// Whether an API server with this file can read an object of `resource` that is encrypted `by` this key.
     /// An empty `by` means unencrypted, which needs the provider `identity` if the file lists the resource.
-    [[nodiscard]] bool reads(const QByteArray &resource, const std::optional<EncryptedBy> &by) const;
+    [[nodiscard]] bool canRead(const QByteArray &resource, const std::optional<EncryptedBy> &by) const;
     /// Whether this is the first key of some entry, which the API server uses to encrypt new objects.
-    [[nodiscard]] bool isWritten(const EncryptedBy &by) const;
+    [[nodiscard]] bool isUsedForWriting(const EncryptedBy &by) const;
 
     /// Decrypts `value`, which is stored under the etcd key `key`. Tries every encryption key of that
     /// provider and name, for any resource. aescbc cannot detect a wrong key, so its result must also look

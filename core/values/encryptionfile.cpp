@@ -117,10 +117,10 @@ public:
 
     EncryptionKeys::Reading read(const std::vector<const Node *> &documents)
     {
-        const Node *const configuration = configurationAmong(documents);
+        const Node *const configuration = findConfiguration(documents);
         std::vector<EncryptionEntry> entries;
         if (configuration != nullptr) {
-            for (const Node *const item : list(*configuration, "resources"))
+            for (const Node *const item : requiredList(*configuration, "resources"))
                 entries.push_back(readEntry(*item));
         }
         // Create the keys even after an error, because their destructor wipes the secrets.
@@ -137,14 +137,14 @@ private:
             m_error = {cause, line, QString::fromLatin1(detail)};
     }
 
-    void noteFlaw(FlawCause cause, const Node &node)
+    void recordFirstFlaw(FlawCause cause, const Node &node)
     {
         if (!m_flaw)
             m_flaw = {cause, node.line};
     }
 
     /// Counts work, and returns false beyond the limit. YAML aliases can make a small file expand enormously.
-    bool spend(size_t steps)
+    bool countSteps(size_t steps)
     {
         constexpr size_t maxSteps = 200'000;
         m_steps += steps;
@@ -154,9 +154,10 @@ private:
     }
 
     /// Returns the value of `name` in `map`, or null. It also searches the maps that YAML's `<<` merges in.
-    const Node *member(const Node &map, const char *name, int depth = 0)
+    const Node *findMember(const Node &map, const char *name, int depth = 0)
     {
-        if (map.type != YamlType::Mapping || depth >= DecodingLimits::depth || !spend(map.items.size() + 1))
+        if (map.type != YamlType::Mapping || depth >= DecodingLimits::depth ||
+            !countSteps(map.items.size() + 1))
             return nullptr;
         const Node *found = nullptr;
         const Node *merged = nullptr;
@@ -169,46 +170,46 @@ private:
         if (found != nullptr || merged == nullptr)
             return found;
         if (merged->type != YamlType::List)
-            return member(*merged, name, depth + 1);
-        for (size_t i = 0; found == nullptr && i < merged->items.size() && spend(1); ++i)
-            found = member(*merged->items[i], name, depth + 1);
+            return findMember(*merged, name, depth + 1);
+        for (size_t i = 0; found == nullptr && i < merged->items.size() && countSteps(1); ++i)
+            found = findMember(*merged->items[i], name, depth + 1);
         return found;
     }
 
-    std::vector<const Node *> list(const Node &map, const char *name)
+    std::vector<const Node *> requiredList(const Node &map, const char *name)
     {
-        const Node *const found = member(map, name);
+        const Node *const found = findMember(map, name);
         if (found == nullptr || found->type != YamlType::List) {
             fail(EncryptionCause::Misshapen, (found != nullptr ? *found : map).line, name);
             return {};
         }
         if (found->items.empty())
-            noteFlaw(FlawCause::EmptyList, *found);
-        return spend(found->items.size()) ? found->items : std::vector<const Node *>();
+            recordFirstFlaw(FlawCause::EmptyList, *found);
+        return countSteps(found->items.size()) ? found->items : std::vector<const Node *>();
     }
 
-    QByteArray text(const Node &map, const char *name)
+    QByteArray requiredText(const Node &map, const char *name)
     {
         constexpr qsizetype maxBytes = 253;
-        const Node *const found = member(map, name);
+        const Node *const found = findMember(map, name);
         if (found != nullptr && !found->text.isEmpty() && found->text.size() <= maxBytes)
             return found->text;
         fail(EncryptionCause::Misshapen, (found != nullptr ? *found : map).line, name);
         return {};
     }
 
-    const Node *configurationAmong(const std::vector<const Node *> &documents)
+    const Node *findConfiguration(const std::vector<const Node *> &documents)
     {
         // The error only quotes a `kind` like this, which is too short for a Base64 key or lacks padding.
         static const QRegularExpression word(QStringLiteral("\\A[A-Z][A-Za-z]{0,30}\\z"));
         QByteArray other;
         for (const Node *const document : documents) {
-            const Node *const kind = member(*document, "kind");
+            const Node *const kind = findMember(*document, "kind");
             const QByteArray name = kind != nullptr ? kind->text : QByteArray();
-            const Node *const version = member(*document, "apiVersion");
+            const Node *const version = findMember(*document, "apiVersion");
             if (name == "EncryptionConfiguration" &&
                 (version == nullptr || version->text != "apiserver.config.k8s.io/v1"))
-                noteFlaw(FlawCause::ApiVersion, version != nullptr ? *version : *document);
+                recordFirstFlaw(FlawCause::ApiVersion, version != nullptr ? *version : *document);
             // The kind was "EncryptionConfig" before Kubernetes 1.13.
             if (name == "EncryptionConfiguration" || name == "EncryptionConfig")
                 return document;
@@ -223,7 +224,7 @@ private:
     {
         EncryptionEntry entry;
         constexpr qsizetype maxNameBytes = 512; // bounds memory, since aliases can repeat a huge name
-        const std::vector<const Node *> resources = list(item, "resources");
+        const std::vector<const Node *> resources = requiredList(item, "resources");
         for (const Node *const resource : resources) {
             const QByteArray name = resource->text.left(maxNameBytes);
             if (name.isEmpty())
@@ -231,7 +232,7 @@ private:
             entry.resources += name.endsWith('.') && name != "*." ? name.chopped(1) : name;
         }
         checkResources(entry.resources, resources);
-        for (const Node *const provider : list(item, "providers"))
+        for (const Node *const provider : requiredList(item, "providers"))
             readProvider(*provider, entry.keys);
         return entry;
     }
@@ -247,9 +248,9 @@ private:
                        (wildcard != name && listed.contains(wildcard));
             };
             if (!isEncryptableResource(name))
-                noteFlaw(FlawCause::ResourceName, *nodes[i]);
+                recordFirstFlaw(FlawCause::ResourceName, *nodes[i]);
             else if (seen.contains(name) || isCoveredBy(groupWildcardOf(name)) || isCoveredBy("*.*"))
-                noteFlaw(FlawCause::Overlap, *nodes[i]);
+                recordFirstFlaw(FlawCause::Overlap, *nodes[i]);
             seen += name;
         }
         m_earlierResources += listed;
@@ -259,38 +260,38 @@ private:
     {
         // Only a mapping counts as a provider, because a generated file may list unused providers as null.
         const auto settings = [&](const char *name) {
-            const Node *const found = member(item, name);
+            const Node *const found = findMember(item, name);
             return found != nullptr && found->type == YamlType::Mapping ? found : nullptr;
         };
         if (std::ranges::count_if(std::array{"aescbc", "aesgcm", "secretbox", "kms", "identity"}, settings) !=
             1)
-            noteFlaw(FlawCause::ProviderCount, item);
+            recordFirstFlaw(FlawCause::ProviderCount, item);
         const size_t before = keys.size();
         for (const char *const name : {"aescbc", "aesgcm", "secretbox"}) {
             if (const Node *const provider = settings(name)) {
-                for (const Node *const key : list(*provider, "keys"))
+                for (const Node *const key : requiredList(*provider, "keys"))
                     keys.push_back(readKey(*key, name));
             }
         }
         if (const Node *const kms = settings("kms"))
-            keys.push_back({encryptedBy(encryptionHeader("kms", "v2", text(*kms, "name")))});
+            keys.push_back({encryptedBy(encryptionHeader("kms", "v2", requiredText(*kms, "name")))});
         if (keys.size() > before)
             return;
-        if (member(item, "identity") == nullptr)
+        if (findMember(item, "identity") == nullptr)
             fail(EncryptionCause::Misshapen, item.line, "providers");
         keys.emplace_back();
     }
 
     EncryptionKey readKey(const Node &item, const QByteArray &provider)
     {
-        EncryptionKey key{.prefix = encryptionHeader(provider, "v1", text(item, "name"))};
+        EncryptionKey key{.prefix = encryptionHeader(provider, "v1", requiredText(item, "name"))};
         key.by = encryptedBy(key.prefix);
-        QByteArray base64 = text(item, "secret");
+        QByteArray base64 = requiredText(item, "secret");
         base64.replace("\n", ""); // a YAML block scalar has line breaks
         auto decoded = QByteArray::fromBase64Encoding(base64, QByteArray::AbortOnBase64DecodingErrors);
         wipe(base64);
         key.secret = std::move(decoded.decoded);
-        if (const Node *const secret = member(item, "secret"); secret != nullptr && !key.isUsable())
+        if (const Node *const secret = findMember(item, "secret"); secret != nullptr && !key.isUsable())
             fail(EncryptionCause::InvalidKey, secret->line, provider);
         return key;
     }

@@ -76,7 +76,7 @@ EscapeStyle::EscapeStyle(QByteArrayView json)
     });
 }
 
-QByteArray EscapeStyle::spell(const JsonCharacter &character) const
+QByteArray EscapeStyle::spellInStyle(const JsonCharacter &character) const
 {
     qsizetype votes = 0;
     for (const char32_t key : voteKeysOf(character.codePoint)) {
@@ -115,7 +115,7 @@ QByteArray EscapeStyle::respelled(QByteArrayView stored, QByteArrayView edited, 
         if (character.codePoint == JsonCharacter::invalid || isTypedEscape)
             result.append(character.spelling);
         else
-            result.append(kept[i].isEmpty() ? spell(character) : kept[i].toByteArray());
+            result.append(kept[i].isEmpty() ? spellInStyle(character) : kept[i].toByteArray());
     }
     return result;
 }

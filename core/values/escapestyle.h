@@ -25,7 +25,7 @@ public:
                                        bool beginsInString = false) const;
 
 private:
-    [[nodiscard]] QByteArray spell(const JsonCharacter &character) const;
+    [[nodiscard]] QByteArray spellInStyle(const JsonCharacter &character) const;
 
     std::unordered_map<char32_t, qsizetype> m_votes; // per character or group; > 0 = mostly escaped
     qsizetype m_upperCaseVotes = 0;

@@ -24,7 +24,7 @@ struct LineMask
     SecretSpan secret = {};
     bool isChanged = false;
 
-    [[nodiscard]] QByteArrayView in(const QByteArray &text) const
+    [[nodiscard]] QByteArrayView bytesIn(const QByteArray &text) const
     {
         return QByteArrayView(text).sliced(begin, end - begin);
     }
@@ -90,12 +90,12 @@ std::vector<SecretSpan> findRenamedSecrets(const QByteArray &from, std::span<con
     };
     QSet<QByteArrayView> known;
     for (const LineMask &mask : masksOfTo)
-        known.insert(mask.in(to));
+        known.insert(mask.bytesIn(to));
     const QByteArrayView searched = QByteArrayView(to).first(block.end);
     std::vector<SecretSpan> found;
     int searches = 0;
     for (const LineMask &mask : masksOfFrom) {
-        const QByteArrayView secret = mask.in(from);
+        const QByteArrayView secret = mask.bytesIn(from);
         if (known.contains(secret))
             continue;
         if (++searches > maxSearches)
@@ -115,11 +115,11 @@ void markChangedMasks(const Difference &difference, std::span<const LineMask> le
 {
     QSet<QByteArrayView> former;
     for (const LineMask &mask : left)
-        former.insert(mask.in(difference.left));
+        former.insert(mask.bytesIn(difference.left));
     for (size_t i = 0; i < right.size() && !left.empty(); ++i) {
-        const QByteArrayView now = right[i].in(difference.right);
+        const QByteArrayView now = right[i].bytesIn(difference.right);
         right[i].isChanged =
-            left.size() == right.size() ? left[i].in(difference.left) != now : !former.contains(now);
+            left.size() == right.size() ? left[i].bytesIn(difference.left) != now : !former.contains(now);
     }
 }
 

@@ -90,7 +90,7 @@ void Resolution::accept(qsizetype index, Choice choice)
     }
 }
 
-Resolution Resolution::edited(const QByteArray &text) const
+Resolution Resolution::afterEdit(const QByteArray &text) const
 {
     // Replace NULs, because differenceOf() would treat the texts as binary.
     const Difference edit =

@@ -37,7 +37,7 @@ public:
     void accept(qsizetype index, Choice choice);
     /// Returns the resolution after the user has changed text() to `text`. An edit of a conflict's lines
     /// resolves it, unless only white space has changed.
-    [[nodiscard]] Resolution edited(const QByteArray &text) const;
+    [[nodiscard]] Resolution afterEdit(const QByteArray &text) const;
 
 private:
     [[nodiscard]] QByteArray linesOf(const Conflict &conflict) const;

@@ -87,7 +87,7 @@ QString richSummary(QByteArrayView bytes)
                    ? QStringLiteral("%1, exp %2").arg(line, token->expires.toUTC().toString(Qt::ISODate))
                    : line;
     }
-    return WebToken::beginsIn(bytes) ? QStringLiteral("JWT") : QString();
+    return WebToken::startsWithHeader(bytes) ? QStringLiteral("JWT") : QString();
 }
 
 } // namespace etcdscope

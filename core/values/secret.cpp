@@ -119,12 +119,12 @@ public:
         datum = {.kind = Datum::Kind::Text, .text = secretMask, .begin = quint32(number)};
     }
 
-    void coverAll(Datum &datum, const std::string &place)
+    void maskAllSecrets(Datum &datum, const std::string &place)
     {
         if (isSecretObject(datum))
-            return coverObject(datum, place);
+            return maskSecretObject(datum, place);
         for (size_t i = 0; i < datum.items.size(); ++i)
-            coverAll(datum.items[i], place + '/' + std::to_string(i));
+            maskAllSecrets(datum.items[i], place + '/' + std::to_string(i));
     }
 
     /// The byte ranges that the masked parts have in the source text.
@@ -139,7 +139,7 @@ private:
     }
 
     /// Masks all members of a Secret, except those that are known to hold no secrets.
-    void coverObject(Datum &object, const std::string &above)
+    void maskSecretObject(Datum &object, const std::string &above)
     {
         for (size_t i = 0; i + 1 < object.items.size(); i += 2) {
             const std::string name = object.items[i].text;
@@ -147,9 +147,9 @@ private:
             Datum &member = object.items[i + 1];
             if (name == "apiVersion" || name == "kind" || name == "metadata" || name == "type" ||
                 name == "immutable")
-                coverCopies(member, place);
+                maskCopiesOfData(member, place);
             else if ((name == "data" || name == "stringData") && member.kind == Datum::Kind::Map)
-                coverMembers(member, place);
+                maskDataMembers(member, place);
             else
                 mask(member, place);
             if (isGarbled(object.items[i]))
@@ -157,7 +157,7 @@ private:
         }
     }
 
-    void coverMembers(Datum &map, const std::string &above)
+    void maskDataMembers(Datum &map, const std::string &above)
     {
         for (size_t i = 0; i + 1 < map.items.size(); i += 2) {
             const std::string place = above + '/' + map.items[i].text;
@@ -168,7 +168,7 @@ private:
     }
 
     /// Masks the copies of a Secret's data that kubectl, kapp, Rancher and OpenShift keep in annotations.
-    void coverCopies(Datum &datum, const std::string &place)
+    void maskCopiesOfData(Datum &datum, const std::string &place)
     {
         if (isGarbled(datum) || datum.text.starts_with('{'))
             return mask(datum, place);
@@ -182,7 +182,7 @@ private:
             if (name != nullptr && (name->kind != Datum::Kind::Text || isCopy))
                 mask(datum.items[i], inner);
             else
-                coverCopies(datum.items[i], inner);
+                maskCopiesOfData(datum.items[i], inner);
         }
     }
 
@@ -264,7 +264,7 @@ std::vector<SecretSpan> spansToMask(const QByteArray &text, const QByteArray &va
     if (secret->datum.kind == Datum::Kind::Null)
         return {{0, text.size()}};
     SecretMasker masker;
-    masker.coverAll(secret->datum, {});
+    masker.maskAllSecrets(secret->datum, {});
     for (const SecretSpan span : masker.spans())
         spans.push_back({std::min(span.begin, text.size()), std::min(span.end, text.size())});
     return spans;
@@ -281,7 +281,7 @@ std::vector<Datum> maskedVersions(std::vector<std::optional<DecodedSecret>> deco
         if (object.kind != Datum::Kind::Null) {
             // Omit a Secret's etcd key: a rule for keys like /secrets/ would mask its kind and metadata too.
             const QByteArray key = isSecretObject(object) ? QByteArray() : encoding.key;
-            masker.coverAll(object, {});
+            masker.maskAllSecrets(object, {});
             if (encoding.secrets && !encoding.secrets->isExempt(encoding.key))
                 maskFields(object, {.key = key, .secrets = encoding.secrets});
         } else if (const QByteArray &bytes = versions[qsizetype(i)]; !bytes.isEmpty()) {
@@ -372,7 +372,7 @@ std::optional<std::vector<SecretSpan>> secretsOfObjectText(const QByteArray &tex
     std::vector<SecretSpan> spans =
         encoding.secrets ? secretsInText(text, encoding) : std::vector<SecretSpan>();
     SecretMasker masker;
-    masker.coverAll(object, {});
+    masker.maskAllSecrets(object, {});
     for (const SecretSpan span : masker.spans()) {
         if (span.begin == 0 || span.end > text.size())
             return std::nullopt;
@@ -496,8 +496,8 @@ std::optional<Difference> maskedDifference(Difference difference, const ValuePai
     return differenceWithMaskedParts(std::move(difference), pair);
 }
 
-std::optional<std::vector<Datum>> coveredVersions(const QByteArrayList &versions, const Encoding &encoding,
-                                                  const DecodingLimits &limits)
+std::optional<std::vector<Datum>> maskedSecretVersions(const QByteArrayList &versions,
+                                                       const Encoding &encoding, const DecodingLimits &limits)
 {
     std::vector<std::optional<DecodedSecret>> decoded;
     for (const QByteArray &version : versions)
@@ -507,10 +507,10 @@ std::optional<std::vector<Datum>> coveredVersions(const QByteArrayList &versions
     return maskedVersions(std::move(decoded), versions, encoding);
 }
 
-std::optional<Datum> coveredSecret(const QByteArray &value, const Encoding &encoding,
-                                   const DecodingLimits &limits)
+std::optional<Datum> maskedSecret(const QByteArray &value, const Encoding &encoding,
+                                  const DecodingLimits &limits)
 {
-    std::optional<std::vector<Datum>> objects = coveredVersions({value}, encoding, limits);
+    std::optional<std::vector<Datum>> objects = maskedSecretVersions({value}, encoding, limits);
     return objects ? std::optional(std::move(objects->front())) : std::nullopt;
 }
 
@@ -524,7 +524,7 @@ bool masksDiffer(const Datum &one, const Datum &other)
     return isMask(one) && isMask(other) && one.begin != other.begin;
 }
 
-std::optional<ValueText> coveredText(const QByteArray &value, const Encoding &encoding)
+std::optional<ValueText> maskedValueText(const QByteArray &value, const Encoding &encoding)
 {
     const std::optional<DecodedSecret> secret = readSecret(value, encoding, {});
     if (secret && !secret->isInText) {
@@ -555,8 +555,8 @@ std::optional<ValueText> coveredText(const QByteArray &value, const Encoding &en
     return shown;
 }
 
-std::optional<Difference> coveredDifference(const QByteArray &left, const QByteArray &right,
-                                            const Encoding &encoding)
+std::optional<Difference> maskedValueDifference(const QByteArray &left, const QByteArray &right,
+                                                const Encoding &encoding)
 {
     const ValuePair pair{{left, right}, {encoding, encoding}};
     if (!mayBeSecret(left, encoding) && !mayBeSecret(right, encoding))
@@ -570,7 +570,7 @@ qsizetype countChangedSecrets(const QByteArray &before, const QByteArray &after,
 {
     if (before == after || !mayBeSecret(before, encoding) || !mayBeSecret(after, encoding))
         return 0;
-    const std::optional<Difference> difference = coveredDifference(before, after, encoding);
+    const std::optional<Difference> difference = maskedValueDifference(before, after, encoding);
     return difference ? difference->changedSecrets : 0;
 }
 

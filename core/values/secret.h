@@ -39,22 +39,24 @@ inline constexpr char changedSecretMark[] = "‹changed›";
 [[nodiscard]] bool mayBeSecret(const QByteArray &value, const Encoding &encoding = {});
 
 /// Returns the object with masks, if the value is a Kubernetes Secret.
-[[nodiscard]] std::optional<Datum> coveredSecret(const QByteArray &value, const Encoding &encoding = {},
-                                                 const DecodingLimits &limits = {});
+[[nodiscard]] std::optional<Datum> maskedSecret(const QByteArray &value, const Encoding &encoding = {},
+                                                const DecodingLimits &limits = {});
 /// Masks several versions of a value, if at least one is a Kubernetes Secret. An empty version becomes Null.
 /// A version that is no Secret becomes a single mask, because it may be a damaged Secret.
-[[nodiscard]] std::optional<std::vector<Datum>>
-coveredVersions(const QByteArrayList &versions, const Encoding &encoding, const DecodingLimits &limits = {});
+[[nodiscard]] std::optional<std::vector<Datum>> maskedSecretVersions(const QByteArrayList &versions,
+                                                                     const Encoding &encoding,
+                                                                     const DecodingLimits &limits = {});
 [[nodiscard]] bool isMask(const Datum &datum);
 /// Whether two masks for the same field in maskedSecretVersions() hide different values.
 [[nodiscard]] bool masksDiffer(const Datum &one, const Datum &other);
 
 /// Returns textOfValue() with masks. A Kubernetes Secret is shown as YAML. The text is not editable.
-[[nodiscard]] std::optional<ValueText> coveredText(const QByteArray &value, const Encoding &encoding = {});
+[[nodiscard]] std::optional<ValueText> maskedValueText(const QByteArray &value,
+                                                       const Encoding &encoding = {});
 /// Returns readableDifference() with masks. A line whose hidden value differs counts as changed, and has the
 /// changedSecretMark.
-[[nodiscard]] std::optional<Difference> coveredDifference(const QByteArray &left, const QByteArray &right,
-                                                          const Encoding &encoding = {});
+[[nodiscard]] std::optional<Difference> maskedValueDifference(const QByteArray &left, const QByteArray &right,
+                                                              const Encoding &encoding = {});
 /// Masks an existing diff of the pair's values. Its blocks stay, unless a side is a Kubernetes Secret.
 [[nodiscard]] std::optional<Difference> maskedDifference(Difference difference, const ValuePair &pair);
 /// Counts the masked secrets that differ between two versions of a value.

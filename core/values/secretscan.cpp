@@ -142,15 +142,15 @@ public:
     std::vector<SecretSpan> run()
     {
         if (m_scan.role == NameRole::PasswordLines)
-            return takePasswordLines();
-        add(m_scan.role, 0, m_text.size());
+            return scanPasswordLines();
+        addSecret(m_scan.role, 0, m_text.size());
         if (!m_found.empty() || m_scan.role == NameRole::Exempt)
             return m_found;
         for (size_t at = 0; at < m_text.size();)
-            at = isNameByte(m_text[at]) ? takeWord(at) : takeSign(at);
+            at = isNameByte(m_text[at]) ? scanWord(at) : scanPunctuation(at);
         const auto named = std::ptrdiff_t(m_found.size());
         for (size_t at = 0; at < m_text.size();)
-            at = formStarts[uchar(m_text[at])] ? takeForm(at) : at + 1;
+            at = formStarts[uchar(m_text[at])] ? scanSecretByForm(at) : at + 1;
         std::ranges::inplace_merge(m_found, m_found.begin() + named, {}, &SecretSpan::begin);
         std::vector<SecretSpan> merged;
         for (const SecretSpan span : m_found) {
@@ -185,13 +185,13 @@ private:
     };
 
     [[nodiscard]] char byte(size_t at) const { return at < m_text.size() ? m_text[at] : '\0'; }
-    [[nodiscard]] std::string_view from(size_t at) const
+    [[nodiscard]] std::string_view textFrom(size_t at) const
     {
         return m_text.substr(std::min(at, m_text.size()));
     }
-    [[nodiscard]] std::string_view part(size_t begin, size_t end) const
+    [[nodiscard]] std::string_view textBetween(size_t begin, size_t end) const
     {
-        return from(begin).substr(0, end - begin);
+        return textFrom(begin).substr(0, end - begin);
     }
     // These three return the end of the text if they find nothing.
     [[nodiscard]] size_t skip(size_t at, std::string_view bytes) const
@@ -200,7 +200,7 @@ private:
             ++at;
         return std::min(at, m_text.size());
     }
-    [[nodiscard]] size_t until(size_t at, std::string_view bytes) const
+    [[nodiscard]] size_t findAny(size_t at, std::string_view bytes) const
     {
         while (at < m_text.size() && std::ranges::find(bytes, m_text[at]) == bytes.end())
             ++at;
@@ -212,7 +212,7 @@ private:
     }
     [[nodiscard]] bool beginsUrl(size_t at) const
     {
-        return byte(at) == ':' && startsWithOneOf(from(at), {"://", R"(:\/\/)"});
+        return byte(at) == ':' && startsWithOneOf(textFrom(at), {"://", R"(:\/\/)"});
     }
     [[nodiscard]] size_t endOfName(size_t at) const
     {
@@ -221,11 +221,11 @@ private:
         return at;
     }
 
-    void add(NameRole role, size_t begin, size_t end)
+    void addSecret(NameRole role, size_t begin, size_t end)
     {
         if (role == NameRole::None)
             return;
-        std::string_view value = part(begin, end);
+        std::string_view value = textBetween(begin, end);
         value = value.substr(0, value.find_last_not_of(whitespace) + 1);
         end = begin + value.size();
         value.remove_prefix(std::min(value.find_first_not_of(whitespace), value.size()));
@@ -238,14 +238,14 @@ private:
                 .push_back({qsizetype(end - value.size()), qsizetype(end)});
     }
 
-    std::vector<SecretSpan> takePasswordLines()
+    std::vector<SecretSpan> scanPasswordLines()
     {
-        for (size_t at = 0; at < m_text.size(); at = until(at, "\n") + 1) {
-            const size_t end = until(at, "\n");
+        for (size_t at = 0; at < m_text.size(); at = findAny(at, "\n") + 1) {
+            const size_t end = findAny(at, "\n");
             size_t begin = at;
-            for (int field = 0; field < 4 && until(begin, ":\n") < end; ++field)
-                begin = until(begin, ":") + 1;
-            add(byte(at) == '#' ? NameRole::None : NameRole::Secret, begin, end);
+            for (int field = 0; field < 4 && findAny(begin, ":\n") < end; ++field)
+                begin = findAny(begin, ":") + 1;
+            addSecret(byte(at) == '#' ? NameRole::None : NameRole::Secret, begin, end);
         }
         return m_found;
     }
@@ -280,20 +280,20 @@ private:
         const NameRole announced = std::exchange(m_announced, NameRole::None);
         if (name == "name" || name == "key") {
             at = skip(at, "\\\"'>");
-            m_announced = roleOf(part(at, endOfName(at)));
+            m_announced = roleOf(textBetween(at, endOfName(at)));
             if (m_isInTag)
                 m_element = std::max(m_element, m_announced);
         }
         return std::max(roleOf(name), name == "value" ? announced : NameRole::None);
     }
 
-    void open(std::string_view name)
+    void openLevel(std::string_view name)
     {
         m_levels.push_back({name, nowhere});
         ++m_brackets;
     }
 
-    void close()
+    void closeLevel()
     {
         if (m_brackets == 0)
             return;
@@ -303,7 +303,7 @@ private:
         --m_brackets;
     }
 
-    size_t takeSign(size_t at)
+    size_t scanPunctuation(size_t at)
     {
         const char c = m_text[at];
         if (c == '\n' || (c == '\\' && byte(at + 1) == 'n')) {
@@ -322,37 +322,37 @@ private:
         if (std::exchange(m_isFirstWord, false) && c == '[' && m_brackets == 0) {
             const size_t name = at + (byte(at + 1) == '[' ? 2 : 1);
             if (const size_t end = endOfName(name); byte(end) == ']') {
-                m_section = part(name, end);
+                m_section = textBetween(name, end);
                 m_levels.clear();
                 return end;
             }
         }
         const bool endsElement = c == '/' && (byte(at - 1) == '<' || byte(at + 1) == '>');
         if (c == '{' || c == '[')
-            open({});
+            openLevel({});
         else if (c == '}' || c == ']' || endsElement)
-            close();
+            closeLevel();
         else if (c == '>' && std::exchange(m_isInTag, false) && byte(at - 1) != '/')
-            return takeElementText(at + 1);
+            return scanElementText(at + 1);
         return at + 1;
     }
 
-    size_t takeElementText(size_t at)
+    size_t scanElementText(size_t at)
     {
         constexpr std::string_view data = "<![CDATA[";
         if (m_element == NameRole::None)
             return at;
         at = skip(at, whitespace);
-        const bool isData = from(at).starts_with(data);
+        const bool isData = textFrom(at).starts_with(data);
         const size_t end = find(at, isData ? "]]>" : "<");
-        add(m_element, isData ? at + data.size() : at, end);
+        addSecret(m_element, isData ? at + data.size() : at, end);
         return isData ? end + 2 : end;
     }
 
-    size_t takeWord(size_t begin)
+    size_t scanWord(size_t begin)
     {
         size_t end = endOfName(begin);
-        std::string_view name = part(begin, end);
+        std::string_view name = textBetween(begin, end);
         if (name == "-" || name == "export")
             return end;
         const bool isFirst = std::exchange(m_isFirstWord, false);
@@ -360,12 +360,12 @@ private:
             if (byte(end) == ':') { // skip an XML namespace prefix
                 begin = end + 1;
                 end = endOfName(begin);
-                name = part(begin, end);
+                name = textBetween(begin, end);
             }
             m_isInTag = false;
             m_element = roleInPair(name, end);
             m_isInTag = true;
-            open(name);
+            openLevel(name);
             return end;
         }
         const size_t quote = skip(end, "\\");
@@ -375,9 +375,9 @@ private:
         if (separator == ':' || separator == '=') {
             // The colon is no assignment in a URL, in host:port, or in image:tag.
             const bool isBareColon = separator == ':' && !isQuoted;
-            if (isBareColon && (from(at).starts_with("://") || (!isFirst && byte(at + 1) != ' ')))
+            if (isBareColon && (textFrom(at).starts_with("://") || (!isFirst && byte(at + 1) != ' ')))
                 return end;
-            at = skip(at + (startsWithOneOf(from(at), {"=> ", ":= "}) ? 2 : 1), " \t");
+            at = skip(at + (startsWithOneOf(textFrom(at), {"=> ", ":= "}) ? 2 : 1), " \t");
         } else {
             const bool isOption = name.starts_with("--") && separator != '-';
             const bool isSetting = isFirst && (name.find_first_of("._") != nowhere ||
@@ -395,18 +395,18 @@ private:
         const bool isMember = isQuoted && m_brackets > 0;
         if (isMember)
             at = skip(at, whitespace);
-        return takeValue(
+        return scanValue(
             {name, roleInPair(name, at), byte(begin - 1), separator, column, isFirst && !isMember}, at);
     }
 
-    size_t takeValue(const Assignment &field, size_t at)
+    size_t scanValue(const Assignment &field, size_t at)
     {
         // A bracket need not open a map or list: `{noop}text` and `[text` are passwords in properties.
         const bool isMap = byte(at) == '{' && (byte(endOfName(at + 1)) != '}' || byte(at + 1) == '}');
         const bool isList = byte(at) == '[' && (field.separator == ':' || !isNameByte(byte(at + 1)));
         if (isMap || isList) {
-            open(field.name);
-            return isList && field.role != NameRole::None ? takeItems(field, at + 1) : at + 1;
+            openLevel(field.name);
+            return isList && field.role != NameRole::None ? scanListItems(field, at + 1) : at + 1;
         }
         const bool hasRealLine = field.ownsLine && !m_isInString && byte(m_lineStart - 1) != 'n';
         const bool isYamlComment = byte(at) == '#' && field.separator == ':';
@@ -416,32 +416,32 @@ private:
         if (field.role == NameRole::None)
             return at;
         if (isBelow) {
-            const size_t next = skip(until(at, "\n"), whitespace);
-            const std::string_view line = part(next, until(next, "\r\n"));
+            const size_t next = skip(findAny(at, "\n"), whitespace);
+            const std::string_view line = textBetween(next, findAny(next, "\r\n"));
             if (line.starts_with('#') || line.ends_with(':') || line.find(": ") != nowhere)
                 return at; // a nested map follows, whose members are checked by their own names
         }
-        if (const size_t end = takeQuoted(field.role, at); end != at)
+        if (const size_t end = scanQuotedValue(field.role, at); end != at)
             return end;
-        return hasRealLine ? takeLines(field, at, isBelow) : takeBare(field, at);
+        return hasRealLine ? scanLineValue(field, at, isBelow) : scanUnquotedValue(field, at);
     }
 
-    size_t takeItems(Assignment list, size_t at)
+    size_t scanListItems(Assignment list, size_t at)
     {
         list.separator = ':';
         list.ownsLine = false;
         for (size_t last = nowhere; at != last;) {
             last = at = skip(at, ", \t\r\n");
             if (byte(at) != '{' && byte(at) != '[')
-                at = takeQuoted(list.role, at);
+                at = scanQuotedValue(list.role, at);
             if (at == last && byte(at) != '{' && byte(at) != '[')
-                at = takeBare(list, at);
+                at = scanUnquotedValue(list, at);
         }
         return at;
     }
 
     /// Returns the end of the quoted string at `at`, or `at` if there is none. Nested quotes are escaped.
-    size_t takeQuoted(NameRole role, size_t at)
+    size_t scanQuotedValue(NameRole role, size_t at)
     {
         const size_t opening = skip(at, "\\");
         const size_t escapes = opening - at;
@@ -450,8 +450,8 @@ private:
         if ((quote != '"' && quote != '\'') || endsOuterString)
             return at;
         if (byte(opening + 1) == quote && byte(opening + 2) == quote) {
-            const size_t end = find(opening + 3, part(opening, opening + 3));
-            add(role, opening + 3, end);
+            const size_t end = find(opening + 3, textBetween(opening, opening + 3));
+            addSecret(role, opening + 3, end);
             return end + 3;
         }
         size_t end = opening + 1;
@@ -462,12 +462,12 @@ private:
                 break;
             run = m_text[end] == '\\' ? run + 1 : 0;
         }
-        add(role, opening + 1, end < m_text.size() ? end - escapes : end);
+        addSecret(role, opening + 1, end < m_text.size() ? end - escapes : end);
         return end + 1;
     }
 
     /// Scans an unquoted value that is embedded in other text, such as a URL parameter or a command option.
-    size_t takeBare(const Assignment &field, size_t at)
+    size_t scanUnquotedValue(const Assignment &field, size_t at)
     {
         std::string_view stops = " \t";
         if (field.separator == ':' || field.ownsLine)
@@ -476,30 +476,30 @@ private:
             stops = ";";
         else if (field.before == '?' || field.before == '&')
             stops = "& \t";
-        size_t end = from(at).starts_with("${") ? until(at, "} \n\"") : at; // skip the "}" of "${VAR}"
+        size_t end = textFrom(at).starts_with("${") ? findAny(at, "} \n\"") : at; // skip the "}" of "${VAR}"
         end += end > at && byte(end) == '}' ? 1 : 0;
         const auto endsInString = [this](size_t offset) {
-            return m_isInString && (m_text[offset] == '"' || from(offset).starts_with("\\n"));
+            return m_isInString && (m_text[offset] == '"' || textFrom(offset).starts_with("\\n"));
         };
         while (end < m_text.size() && m_text[end] != '\n' && stops.find(m_text[end]) == nowhere &&
                !endsInString(end))
             end += m_text[end] == '\\' && end + 1 < m_text.size() ? 2 : 1;
-        add(field.role, at, end);
+        addSecret(field.role, at, end);
         return end;
     }
 
     /// Scans a value that fills the rest of its line and any continuation lines.
-    size_t takeLines(const Assignment &field, size_t at, bool isBelow)
+    size_t scanLineValue(const Assignment &field, size_t at, bool isBelow)
     {
-        size_t end = until(at, "\r\n");
-        std::string_view line = part(at, end);
+        size_t end = findAny(at, "\r\n");
+        std::string_view line = textBetween(at, end);
         // In `PGPASSWORD=x /bin/backup`, the command is no secret.
         const size_t space = line.find(' ');
         const bool isShellVariable =
             field.separator == '=' && byte(at - 1) == '=' && std::ranges::none_of(field.name, isLower);
         if (isShellVariable && space != nowhere &&
             (line.find_first_of("/%=", space) != nowhere || line.find(" -") != nowhere)) {
-            add(field.role, at, at + space);
+            addSecret(field.role, at, at + space);
             return at + space;
         }
         // A YAML comment is not part of the secret. After `=`, or without spaces around it, `#` is text.
@@ -509,67 +509,67 @@ private:
                         line.find_first_not_of("|>+-123456789 ") == nowhere)) {
             at = end;
         } else if (comment != nowhere) {
-            add(field.role, at, at + comment);
+            addSecret(field.role, at, at + comment);
             at = end;
         }
         for (size_t next = skip(end, whitespace); next < m_text.size(); next = skip(end, whitespace)) {
-            const size_t column = part(end, next).size() - (part(end, next).rfind('\n') + 1);
-            const bool isItem = isBelow && column == field.column && from(next).starts_with("- ");
+            const size_t column = textBetween(end, next).size() - (textBetween(end, next).rfind('\n') + 1);
+            const bool isItem = isBelow && column == field.column && textFrom(next).starts_with("- ");
             if (column <= field.column && !isItem && byte(end - 1) != '\\')
                 break;
-            end = until(next, "\r\n");
+            end = findAny(next, "\r\n");
         }
-        add(field.role, at, end);
+        addSecret(field.role, at, end);
         return end;
     }
 
     /// Scans a secret that is recognized by its form: URL credentials, a private key, a hash or a token.
-    size_t takeForm(size_t at)
+    size_t scanSecretByForm(size_t at)
     {
         constexpr std::string_view ends = " \t\r\n\"'`<>\\";
         const char c = m_text[at];
         if (beginsUrl(at))
-            return takeUrl(at + (byte(at + 1) == '/' ? 3 : 5));
-        if (c == '@' &&
-            startsWithOneOf(from(at), {"@tcp(", "@unix("})) { // a Go MySQL address: user:password@tcp(host)
+            return scanUrl(at + (byte(at + 1) == '/' ? 3 : 5));
+        if (c == '@' && startsWithOneOf(textFrom(at),
+                                        {"@tcp(", "@unix("})) { // a Go MySQL address: user:password@tcp(host)
             const size_t user = m_text.substr(0, at).find_last_of(" \t\n\"'(") + 1;
-            const size_t colon = part(user, at).find(':');
+            const size_t colon = textBetween(user, at).find(':');
             if (colon != nowhere)
-                add(NameRole::Secret, user + colon + 1, at);
-        } else if (c == '-' && from(at).starts_with("-----BEGIN ")) {
-            const std::string_view label = from(at + 11).substr(0, 48);
+                addSecret(NameRole::Secret, user + colon + 1, at);
+        } else if (c == '-' && textFrom(at).starts_with("-----BEGIN ")) {
+            const std::string_view label = textFrom(at + 11).substr(0, 48);
             if (label.substr(0, label.find('-')).find("PRIVATE KEY") != nowhere) {
-                const size_t begin = skip(until(at + 11, "-\r\n"), "-");
+                const size_t begin = skip(findAny(at + 11, "-\r\n"), "-");
                 const size_t end = find(begin, "-----END");
-                add(NameRole::Secret, begin, end);
+                addSecret(NameRole::Secret, begin, end);
                 return end;
             }
         } else if ((c == '$' || c == '{') &&
-                   startsWithOneOf(from(at), {"$apr1$", "$1$", "$2a$", "$2b$", "$2y$", "$5$", "$6$", "$y$",
-                                              "$argon2", "{SHA}"})) {
-            const size_t end = until(at, ends);
-            add(end - at >= 20 ? NameRole::Secret : NameRole::None, at, end);
+                   startsWithOneOf(textFrom(at), {"$apr1$", "$1$", "$2a$", "$2b$", "$2y$", "$5$", "$6$",
+                                                  "$y$", "$argon2", "{SHA}"})) {
+            const size_t end = findAny(at, ends);
+            addSecret(end - at >= 20 ? NameRole::Secret : NameRole::None, at, end);
             return end;
-        } else if (c == 'A' && from(at).starts_with("Authorization")) { // a header, as in nginx
+        } else if (c == 'A' && textFrom(at).starts_with("Authorization")) { // a header, as in nginx
             const size_t scheme = skip(at + 13, " \t\"'\\");
-            if (startsWithOneOf(from(scheme), {"Bearer ", "Basic "}))
-                add(NameRole::Secret, scheme, until(until(scheme, " ") + 1, " ;\r\n\"'\\"));
+            if (startsWithOneOf(textFrom(scheme), {"Bearer ", "Basic "}))
+                addSecret(NameRole::Secret, scheme, findAny(findAny(scheme, " ") + 1, " ;\r\n\"'\\"));
         } else if (c == 'e' && byte(at + 1) == 'y' && byte(at + 2) == 'J') { // a JWT
             const size_t end = endOfName(at);
-            const bool isToken = end - at >= 40 && std::ranges::count(part(at, end), '.') >= 2;
-            add(isToken ? NameRole::Secret : NameRole::None, at, end);
+            const bool isToken = end - at >= 40 && std::ranges::count(textBetween(at, end), '.') >= 2;
+            addSecret(isToken ? NameRole::Secret : NameRole::None, at, end);
             return end;
         }
         return at + 1;
     }
 
     /// Scans a URL's password or webhook path. `begin` follows "//". A password may have a raw `/` or `@`.
-    size_t takeUrl(size_t begin)
+    size_t scanUrl(size_t begin)
     {
-        const size_t colon = until(begin, ":/[ \t\r\n\"'`<>\\");
-        if (byte(colon) == '/' && isWebhook(part(begin, colon), from(colon))) {
-            const size_t end = until(colon, " \t\r\n\"'`<>\\");
-            add(NameRole::Secret, colon + 1, end);
+        const size_t colon = findAny(begin, ":/[ \t\r\n\"'`<>\\");
+        if (byte(colon) == '/' && isWebhook(textBetween(begin, colon), textFrom(colon))) {
+            const size_t end = findAny(colon, " \t\r\n\"'`<>\\");
+            addSecret(NameRole::Secret, colon + 1, end);
             return end;
         }
         const size_t afterDigits = skip(colon + 1, digits);
@@ -585,9 +585,9 @@ private:
                 sign = end;
         }
         if (sign != nowhere)
-            add(NameRole::Secret, colon + 1, sign);
+            addSecret(NameRole::Secret, colon + 1, sign);
         else if (m_scan.mayBeCut && end == m_text.size() && afterDigits < end)
-            add(NameRole::Secret, colon + 1, end);
+            addSecret(NameRole::Secret, colon + 1, end);
         return sign != nowhere ? sign + 1 : colon + 1;
     }
 

@@ -28,16 +28,16 @@ SettingsText::SettingsText(QByteArrayView text, Use use)
 {
 }
 
-std::optional<SettingsText::Setting> SettingsText::nextOfEnv()
+std::optional<SettingsText::Setting> SettingsText::nextEnvSetting()
 {
     using enum Fault::Cause;
     Setting setting;
     for (;; nextLine()) {
-        if (!findSetting("#"))
+        if (!skipToNextSetting("#"))
             return std::nullopt;
         const bool isExported = skipExport();
         setting = {.line = m_line, .nameBegin = m_at};
-        while (m_at < m_text.size() && !isAt("=\r\n\"'") && blankAt(m_at) == 0)
+        while (m_at < m_text.size() && !isAt("=\r\n\"'") && blankSizeAt(m_at) == 0)
             ++m_at;
         setting.nameEnd = m_at;
         setting.name = m_text.sliced(setting.nameBegin, m_at - setting.nameBegin).toByteArray();
@@ -59,11 +59,11 @@ std::optional<SettingsText::Setting> SettingsText::nextOfEnv()
     skipBlanks();
     setting.valueBegin = m_at;
     setting.isQuoted = isAt("\"'");
-    if (m_use == Use::Decoding && takeDotenvQuoted(setting)) {
+    if (m_use == Use::Decoding && readDotenvQuotedValue(setting)) {
         setting.isQuoted = true;
     } else if (!setting.isQuoted) {
-        takeBare(setting);
-    } else if (takeQuoted(setting.value)) {
+        readUnquotedValue(setting);
+    } else if (readQuotedValue(setting.value)) {
         setting.valueEnd = m_at;
         skipBlanks();
         // Text after a closing quote in a later line means that the first quote was never closed.
@@ -77,12 +77,12 @@ std::optional<SettingsText::Setting> SettingsText::nextOfEnv()
     return setting;
 }
 
-std::optional<SettingsText::Setting> SettingsText::nextOfProperties()
+std::optional<SettingsText::Setting> SettingsText::nextProperty()
 {
-    if (!findSetting("#!"))
+    if (!skipToNextSetting("#!"))
         return std::nullopt;
     Setting setting{.line = m_line, .nameBegin = m_at};
-    setting.name = takePropertyText(true, setting.line);
+    setting.name = readPropertyText(true, setting.line);
     setting.nameEnd = m_at;
     const auto skipSpace = [this] {
         for (skipBlanks(); isAt("\\") && m_at + 1 == lineEnd(); skipBlanks())
@@ -92,7 +92,7 @@ std::optional<SettingsText::Setting> SettingsText::nextOfProperties()
     m_at += isAt("=:") ? 1 : 0;
     skipSpace();
     setting.valueBegin = m_at;
-    setting.value = takePropertyText(false, setting.line);
+    setting.value = readPropertyText(false, setting.line);
     setting.valueEnd = m_at;
     nextLine();
     if (!m_fault && setting.name.isEmpty() && m_use != Use::Decoding)
@@ -106,7 +106,7 @@ bool SettingsText::isAt(QByteArrayView signs) const
 }
 
 /// Returns the size of the blank at `at`, or 0. An import also skips no-break spaces and byte order marks.
-qsizetype SettingsText::blankAt(qsizetype at) const
+qsizetype SettingsText::blankSizeAt(qsizetype at) const
 {
     const QByteArrayView text = m_text.sliced(at);
     if (text.startsWith(' ') || text.startsWith('\t') || text.startsWith('\f'))
@@ -118,7 +118,7 @@ qsizetype SettingsText::blankAt(qsizetype at) const
 
 void SettingsText::skipBlanks()
 {
-    while (const qsizetype blank = blankAt(m_at))
+    while (const qsizetype blank = blankSizeAt(m_at))
         m_at += blank;
 }
 
@@ -138,7 +138,7 @@ void SettingsText::nextLine()
 }
 
 /// Skips empty lines, comments, and the blanks before a name.
-bool SettingsText::findSetting(QByteArrayView commentSigns)
+bool SettingsText::skipToNextSetting(QByteArrayView commentSigns)
 {
     for (; !m_fault && m_at < m_text.size(); nextLine()) {
         skipBlanks();
@@ -152,7 +152,7 @@ bool SettingsText::skipExport()
 {
     const qsizetype start = m_at;
     for (const QByteArrayView word : {"export", "declare -x"}) {
-        if (!rest().startsWith(word) || blankAt(m_at + word.size()) == 0)
+        if (!rest().startsWith(word) || blankSizeAt(m_at + word.size()) == 0)
             continue;
         m_at += word.size();
         skipBlanks();
@@ -163,7 +163,7 @@ bool SettingsText::skipExport()
 
 /// Reads the quoted values that dotenv accepts and a shell does not: 'it\'s' on one line, and several lines
 /// between backticks. For any other value, it returns false and consumes nothing.
-bool SettingsText::takeDotenvQuoted(Setting &setting)
+bool SettingsText::readDotenvQuotedValue(Setting &setting)
 {
     if (!isAt("'`"))
         return false;
@@ -187,11 +187,11 @@ bool SettingsText::takeDotenvQuoted(Setting &setting)
     return true;
 }
 
-void SettingsText::takeBare(Setting &setting)
+void SettingsText::readUnquotedValue(Setting &setting)
 {
     qsizetype end = lineEnd();
     for (qsizetype at = m_at; at < end; ++at) {
-        if (m_text[at] == '#' && (m_text[at - 1] == ' ' || m_text[at - 1] == '\t') && takesAsSyntax())
+        if (m_text[at] == '#' && (m_text[at - 1] == ' ' || m_text[at - 1] == '\t') && acceptAmbiguousSyntax())
             end = at;
     }
     while (end > m_at && std::isspace(uchar(m_text[end - 1])) != 0)
@@ -203,7 +203,7 @@ void SettingsText::takeBare(Setting &setting)
 }
 
 /// Reads a quoted value, and joins adjacent quoted parts as a shell does: 'it'\''s' or 'it'"'"'s'.
-bool SettingsText::takeQuoted(QByteArray &value)
+bool SettingsText::readQuotedValue(QByteArray &value)
 {
     constexpr QByteArrayView escapes = "nrt\"\\$`";
     constexpr QByteArrayView meanings = "\n\r\t\"\\$`";
@@ -228,7 +228,7 @@ bool SettingsText::takeQuoted(QByteArray &value)
         } else if (quote == '"' && next == '\n') {
             ++m_at;
         } else if (quote == '"' && escapes.contains(next) &&
-                   (!escapes.first(3).contains(next) || takesAsSyntax())) {
+                   (!escapes.first(3).contains(next) || acceptAmbiguousSyntax())) {
             value += meanings[escapes.indexOf(m_text[++m_at])];
         } else {
             value += c;
@@ -239,7 +239,7 @@ bool SettingsText::takeQuoted(QByteArray &value)
 }
 
 /// Reads a name or a value as java.util.Properties does.
-QByteArray SettingsText::takePropertyText(bool isName, qint64 line)
+QByteArray SettingsText::readPropertyText(bool isName, qint64 line)
 {
     QByteArray text;
     QString escaped; // collects consecutive \u escapes, because a surrogate pair needs two
@@ -248,7 +248,7 @@ QByteArray SettingsText::takePropertyText(bool isName, qint64 line)
             fail(Fault::Cause::BadUnicodeEscape, line, m_at);
         text += std::exchange(escaped, {}).toUtf8();
     };
-    const auto isAtNameEnd = [&] { return isName && (isAt("=:") || blankAt(m_at) > 0); };
+    const auto isAtNameEnd = [&] { return isName && (isAt("=:") || blankSizeAt(m_at) > 0); };
     while (!m_fault && m_at < m_text.size() && !isAt("\r\n") && !isAtNameEnd()) {
         const QByteArrayView from = rest();
         if (from.startsWith("\\u")) {
@@ -279,7 +279,7 @@ QByteArray SettingsText::takePropertyText(bool isName, qint64 line)
     return text;
 }
 
-bool SettingsText::takesAsSyntax()
+bool SettingsText::acceptAmbiguousSyntax()
 {
     m_ambiguousLine = m_ambiguousLine == 0 ? m_line : m_ambiguousLine;
     return m_use != Use::LiteralImport;

@@ -46,30 +46,30 @@ public:
     SettingsText(QByteArrayView text, Use use);
 
     // These two read the next setting. They return std::nullopt at the end and after a fault.
-    [[nodiscard]] std::optional<Setting> nextOfEnv();
-    [[nodiscard]] std::optional<Setting> nextOfProperties();
+    [[nodiscard]] std::optional<Setting> nextEnvSetting();
+    [[nodiscard]] std::optional<Setting> nextProperty();
 
     [[nodiscard]] const std::optional<Fault> &fault() const { return m_fault; }
     [[nodiscard]] qsizetype bytesRead() const { return m_at; }
     /// The first line whose meaning depends on LiteralImport, and the first with an unquoted backtick.
-    [[nodiscard]] qint64 doubtfulLine() const { return m_ambiguousLine; }
+    [[nodiscard]] qint64 ambiguousLine() const { return m_ambiguousLine; }
     [[nodiscard]] qint64 backtickLine() const { return m_backtickLine; }
 
 private:
     [[nodiscard]] QByteArrayView rest() const { return m_text.sliced(m_at); }
     [[nodiscard]] bool isAt(QByteArrayView signs) const;
-    [[nodiscard]] qsizetype blankAt(qsizetype at) const;
+    [[nodiscard]] qsizetype blankSizeAt(qsizetype at) const;
     void skipBlanks();
     [[nodiscard]] qsizetype lineEnd() const;
     void nextLine();
-    [[nodiscard]] bool findSetting(QByteArrayView commentSigns);
+    [[nodiscard]] bool skipToNextSetting(QByteArrayView commentSigns);
     [[nodiscard]] bool skipExport();
-    [[nodiscard]] bool takeQuoted(QByteArray &value);
-    [[nodiscard]] bool takeDotenvQuoted(Setting &setting);
-    void takeBare(Setting &setting);
-    [[nodiscard]] QByteArray takePropertyText(bool isName, qint64 line);
+    [[nodiscard]] bool readQuotedValue(QByteArray &value);
+    [[nodiscard]] bool readDotenvQuotedValue(Setting &setting);
+    void readUnquotedValue(Setting &setting);
+    [[nodiscard]] QByteArray readPropertyText(bool isName, qint64 line);
     /// Records that this line has an ambiguous ` #` or escape. Returns false if it is to be read literally.
-    [[nodiscard]] bool takesAsSyntax();
+    [[nodiscard]] bool acceptAmbiguousSyntax();
     std::nullopt_t fail(Fault::Cause cause, qint64 line, qsizetype at);
 
     const QByteArrayView m_text;

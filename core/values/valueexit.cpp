@@ -6,7 +6,7 @@
 
 namespace etcdscope {
 
-void ValueExit::passExact(const QByteArray &value, const Encoding &encoding)
+void ValueExit::countIfSecret(const QByteArray &value, const Encoding &encoding)
 {
     const bool hasSecret =
         isEncrypted(value)
@@ -15,11 +15,11 @@ void ValueExit::passExact(const QByteArray &value, const Encoding &encoding)
     m_exposed += hasSecret ? 1 : 0;
 }
 
-void ValueExit::pass(DecodedValue &value, const QByteArray &bytes, const Encoding &encoding)
+void ValueExit::maskOrCountSecrets(DecodedValue &value, const QByteArray &bytes, const Encoding &encoding)
 {
     if (m_purpose == Purpose::Data || (encoding.secrets && maskingRules(encoding) == nullptr))
-        return passExact(bytes, encoding);
-    Datum shown = coveredSecret(bytes, encoding).value_or(Datum());
+        return countIfSecret(bytes, encoding);
+    Datum shown = maskedSecret(bytes, encoding).value_or(Datum());
     if (shown.kind == Datum::Kind::Null) {
         shown = value.datum;
         maskFields(shown, encoding);

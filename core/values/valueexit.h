@@ -20,14 +20,14 @@ public:
     }
 
     /// Counts an unmasked value as exposed if it has a secret. `encoding` has the key and the rules.
-    void passExact(const QByteArray &value, const Encoding &encoding);
+    void countIfSecret(const QByteArray &value, const Encoding &encoding);
     /// Masks `value` for Purpose::Reading, unless the user has revealed all secrets. Otherwise counts it.
-    void pass(DecodedValue &value, const QByteArray &bytes, const Encoding &encoding);
+    void maskOrCountSecrets(DecodedValue &value, const QByteArray &bytes, const Encoding &encoding);
 
     /// The number of values that were copied or saved with unmasked secrets.
-    [[nodiscard]] qint64 exposed() const { return m_exposed; }
+    [[nodiscard]] qint64 exposedCount() const { return m_exposed; }
     /// The number of values in which secrets were masked.
-    [[nodiscard]] qint64 masked() const { return m_masked; }
+    [[nodiscard]] qint64 maskedCount() const { return m_masked; }
 
 private:
     Purpose m_purpose = Purpose::Data;

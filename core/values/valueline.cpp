@@ -131,7 +131,7 @@ ValueLine lineOfContent(const DecodedValue &value, const Encoding &chosen, const
         return {};
     if (const std::optional<EncryptedBy> by = encryptedBy(content); by && !by->keyName.isEmpty())
         return {Encrypted, textLine(by->keyName + " (" + by->provider + ')'), size};
-    if (const std::optional<Datum> secret = coveredSecret(content, {.secrets = chosen.secrets}, limits))
+    if (const std::optional<Datum> secret = maskedSecret(content, {.secrets = chosen.secrets}, limits))
         return {Text, datumLine(*secret), size};
     if (const QString summary = chosen.isAutomatic() ? richSummary(content) : QString(); !summary.isEmpty())
         return {Text, textLine(summary.toUtf8()), size};
@@ -161,7 +161,7 @@ ValueLine lineOfDecoded(const DecodedValue &value, const Encoding &chosen, const
     ValueLine line = lineOfContent(value, chosen, limits);
     if (const auto object = identifiedObject(chosen.key, value.layers.value(value.isDecrypted() ? 1 : 0))) {
         line.objectKind = textLine(object->kind);
-        line.object = textLine(object->subject());
+        line.object = textLine(object->kindAndName());
     }
     return line;
 }
@@ -238,9 +238,9 @@ std::optional<ValueLine> quickValueLine(const QByteArray &begin, qint64 size, co
     return ValueLine{.text = markedText(QString(wholeText(start) + u'…')), .size = size};
 }
 
-QByteArray coveredSearchText(const QByteArray &value, const Encoding &encoding)
+QByteArray maskedSearchText(const QByteArray &value, const Encoding &encoding)
 {
-    const std::optional<Datum> secret = coveredSecret(value, encoding, lineLimits());
+    const std::optional<Datum> secret = maskedSecret(value, encoding, lineLimits());
     if (!secret)
         return {};
     return isMask(*secret) ? secret->bytes()

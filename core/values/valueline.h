@@ -62,6 +62,6 @@ struct ValueLine
 
 /// For a search hit: returns the line of a Secret and then all its fields, with masks. Empty for any other
 /// value. Call it on a worker.
-[[nodiscard]] QByteArray coveredSearchText(const QByteArray &value, const Encoding &encoding);
+[[nodiscard]] QByteArray maskedSearchText(const QByteArray &value, const Encoding &encoding);
 
 } // namespace etcdscope

@@ -41,7 +41,7 @@ Difference ValuePair::difference() const
     return differenceOfPair(*this, textsOfPair(*this));
 }
 
-std::optional<EncodedValue> ValuePair::take(size_t target, LineRange changes) const
+std::optional<EncodedValue> ValuePair::copyChangesTo(size_t target, LineRange changes) const
 {
     const TextPair texts = textsOfPair(*this);
     const Difference diff = differenceOfPair(*this, texts);

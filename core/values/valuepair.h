@@ -19,7 +19,7 @@ struct ValuePair
     /// Copies changes from the other side to the side `target`, and returns its new value in its own format.
     /// `changes` indexes the unequal blocks of difference(). The result has an error if it is invalid.
     /// Returns std::nullopt if the target's format is read-only, or if ciphertext would be copied.
-    [[nodiscard]] std::optional<EncodedValue> take(size_t target, LineRange changes) const;
+    [[nodiscard]] std::optional<EncodedValue> copyChangesTo(size_t target, LineRange changes) const;
 };
 
 } // namespace etcdscope

@@ -21,9 +21,10 @@ struct ValueText
     QString subject = {};              ///< of a Kubernetes object: "Pod default/web"
     QByteArrayList unknownFields = {}; ///< of a Kubernetes object, see ApiObject
     bool isKindUnknown = false;
-    QByteArrayList hidden = {}; ///< of coveredText(): what each mask stands for; an empty one is not known
-    bool isUnescaped = false;   ///< `text` is JSON without its optional escapes, see formattedText()
-    bool isExpanded = false;    ///< `text` has the JSON of strings laid out, and is not editable
+    QByteArrayList hidden =
+        {};                   ///< of maskedValueText(): what each mask stands for; an empty one is not known
+    bool isUnescaped = false; ///< `text` is JSON without its optional escapes, see formattedText()
+    bool isExpanded = false;  ///< `text` has the JSON of strings laid out, and is not editable
 };
 
 /// Decodes a value and lays it out. Call it on a worker.

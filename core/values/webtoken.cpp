@@ -74,7 +74,7 @@ std::optional<WebToken> WebToken::read(QByteArrayView bytes)
     return token;
 }
 
-bool WebToken::beginsIn(QByteArrayView bytes)
+bool WebToken::startsWithHeader(QByteArrayView bytes)
 {
     const QByteArrayList parts = tokenParts(bytes);
     return parts.size() > 1 && isTokenHeader(decodedPart(parts[0]));

@@ -28,7 +28,7 @@ struct WebToken
     /// before it.
     [[nodiscard]] static std::optional<WebToken> read(QByteArrayView bytes);
     /// Whether the bytes begin with a JWT header and its dot. The rest of the token may be cut off.
-    [[nodiscard]] static bool beginsIn(QByteArrayView bytes);
+    [[nodiscard]] static bool startsWithHeader(QByteArrayView bytes);
 };
 
 } // namespace etcdscope

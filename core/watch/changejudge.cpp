@@ -39,7 +39,7 @@ ChangeJudge::ChangeJudge(const Query &query, KeySpace *keys)
 {
     m_again.setSingleShot(true);
     m_again.setInterval(1'000);
-    connect(&m_again, &QTimer::timeout, this, &ChangeJudge::ask);
+    connect(&m_again, &QTimer::timeout, this, &ChangeJudge::matchBatch);
 }
 
 ChangeJudge::~ChangeJudge() = default;
@@ -48,11 +48,11 @@ void ChangeJudge::start(std::shared_ptr<const EntryBatch> batch)
 {
     m_batch = std::move(batch);
     m_isBusy = true;
-    ask();
+    matchBatch();
 }
 
 /// Each batch gets a new matcher, because formats and lease TTLs change while a watch runs for days.
-void ChangeJudge::ask()
+void ChangeJudge::matchBatch()
 {
     m_matcher = std::make_unique<BatchMatcher>(
         m_query, m_keys ? m_keys->preferences().rules().withAppProblems({}) : FormatRules(),
@@ -62,7 +62,7 @@ void ChangeJudge::ask()
     m_matching.then(this, [this](Result<MatchedBatch> matched) {
         if (!matched) {
             m_again.start();
-            emit troubled(matched.error());
+            emit matchingFailed(matched.error());
             return;
         }
         m_verdicts = std::move(matched->verdicts);
@@ -75,7 +75,7 @@ QueryVerdict ChangeJudge::verdictOf(qsizetype i)
 {
     const EntryBatch::Item &item = m_batch->at(i);
     if (item.kind == Entry::Kind::Directory) {
-        if (m_names.peek({.key = m_batch->key(i)}) == QueryVerdict::Yes)
+        if (m_names.matchUncounted({.key = m_batch->key(i)}) == QueryVerdict::Yes)
             return QueryVerdict::Yes;
         return verdictIf(item.isDelete && mayMatchInDirectory(m_query, m_batch->key(i), item.modRevision));
     }
@@ -88,8 +88,8 @@ QueryVerdict ChangeJudge::verdictOf(qsizetype i)
     if (!item.isDelete && item.version <= 1)
         return after;
     // The previous value is unknown, because it was compacted. Match the earlier state by name alone.
-    const QueryVerdict before = m_names.peek({.key = m_batch->key(i), .isValueLost = true});
-    return eitherVerdict(item.isDelete ? m_names.peek(QueriedKey::of(*m_batch, i)) : after, before);
+    const QueryVerdict before = m_names.matchUncounted({.key = m_batch->key(i), .isValueLost = true});
+    return eitherVerdict(item.isDelete ? m_names.matchUncounted(QueriedKey::of(*m_batch, i)) : after, before);
 }
 
 } // namespace etcdscope

@@ -38,10 +38,10 @@ public:
 
 signals:
     void finished();
-    void troubled(const etcdscope::Error &error);
+    void matchingFailed(const etcdscope::Error &error);
 
 private:
-    void ask();
+    void matchBatch();
 
     const Query m_query;
     KeySpace *const m_keys;

@@ -129,7 +129,8 @@ bool EventMatcher::rowHasText(const WatchEvent &event)
                            after.value_or(event.previous.value_or(QByteArray())).startsWith("{\"");
     const ChangeLine line = skipsLine ? ChangeLine() : changeLine(event.previous, after, encoding);
     return std::ranges::any_of(m_rowTexts(event, line), [this](const QString &text) {
-        return !text.isEmpty() && m_inRow && m_inRow->peek({.shownName = text}) == QueryVerdict::Yes;
+        return !text.isEmpty() && m_inRow &&
+               m_inRow->matchUncounted({.shownName = text}) == QueryVerdict::Yes;
     });
 }
 
@@ -177,7 +178,7 @@ FieldCatalog catalogOfEvents(const std::vector<WatchEvent> &events, const EventR
     for (const WatchEvent &event : events) {
         const QByteArray value = event.isDeletion() ? event.previous.value_or(QByteArray()) : event.value;
         if (!value.isEmpty())
-            addCoveredValue(catalog, decodeValue(value, rules.of(event).ruleOf(event.key).encoding, limits));
+            addMaskedValue(catalog, decodeValue(value, rules.of(event).ruleOf(event.key).encoding, limits));
     }
     return catalog;
 }

@@ -46,7 +46,7 @@ Watcher::~Watcher() = default;
 void Watcher::connectJudge()
 {
     m_judge = std::make_unique<ChangeJudge>(Query(m_options.query), m_options.keys);
-    connect(m_judge.get(), &ChangeJudge::troubled, this, [this](const Error &error) {
+    connect(m_judge.get(), &ChangeJudge::matchingFailed, this, [this](const Error &error) {
         if (state() == State::Running)
             setState(State::Running, error);
     });
@@ -315,7 +315,7 @@ bool Watcher::mayBeReceiving() const
 void Watcher::noteLag(ChangeSpan changes)
 {
     if (m_options.keys && changes.first.isValid())
-        m_lag.note(m_options.keys->feed().lag().ageOf(changes.first), changes.last, steadyNow());
+        m_lag.addChangeAge(m_options.keys->feed().lag().ageOf(changes.first), changes.last, steadyNow());
 }
 
 void Watcher::checkLag()
@@ -323,7 +323,7 @@ void Watcher::checkLag()
     noteLag(waitingIn(*m_stream));
     if (m_options.keys && m_position >= m_options.keys->feed().lag().storePosition())
         m_lag.clear();
-    m_lag.expire(steadyNow(), mayBeReceiving());
+    m_lag.clearIfExpired(steadyNow(), mayBeReceiving());
 }
 
 void Watcher::probe()

@@ -31,7 +31,7 @@ void measureWeek(QJsonObject &figures)
             cluster.elect(cluster.leaderId % 3 + 1);
         cluster.run();
         const qint64 now = cluster.now.wall;
-        revisions.note({.revision = cluster.revision, .seenBy = now, .notBeyondAt = now});
+        revisions.addMark({.revision = cluster.revision, .seenBy = now, .notBeyondAt = now});
         cluster.timeline->addFigure(TimelineChart::Kind::WrittenBytes, {}, {now - 5'000, now}, round % 1'000);
         if (round % 12 == 0) {
             cluster.timeline->add({.kind = TimelineEvent::Kind::Burst,

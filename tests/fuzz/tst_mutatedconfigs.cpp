@@ -58,7 +58,7 @@ private slots:
                                     SecretPatterns{.fields = {QStringLiteral("c"), QStringLiteral("t")}})};
         parseMutations(seed, [&](const QByteArray &text) {
             const RuledValue value(text, encoding, encoding, rules);
-            (void)rules.words.neutral(value.outline({}));
+            (void)rules.words.withNeutralWords(value.outline({}));
             const RuledValue whole(seed, encoding, encoding, rules);
             for (const RuledValue::Part &part : whole.parts())
                 (void)textsWithMember(value, whole, part.id, rules.words);

@@ -31,7 +31,7 @@ private slots:
                                        QByteArray("tls.crt: " + pem.toBase64()), m_files.read("x.p12")}) {
             parseMutations(seed, [](const QByteArray &bytes) {
                 const TlsFile file = parseTlsFile(bytes, u"p"_s);
-                return !file.lackOfCertificate();
+                return !file.noCertificateError();
             });
         }
     }

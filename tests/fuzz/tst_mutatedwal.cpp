@@ -135,7 +135,8 @@ private slots:
             const std::atomic<bool> isCancelled = false;
             const bool isFitting = written.open(QIODevice::WriteOnly) &&
                                    written.write(bytes) == bytes.size() && written.flush() &&
-                                   !file.open(written.fileName()) && snapFileFits(file, isCancelled);
+                                   !file.open(written.fileName()) &&
+                                   snapFileMatchesChecksum(file, isCancelled);
             written.remove();
             return isFitting;
         };

@@ -275,8 +275,8 @@ private slots:
 
         constexpr qint64 petabyte = qint64(1) << 50;
         QVERIFY(faultAfter({}, petabyte) == NoSpace);
-        QVERIFY(!ExactUsage::roomFor(petabyte).isEnough);
-        const ExactUsage::Room room = ExactUsage::roomFor(mebibyte);
+        QVERIFY(!ExactUsage::checkDiskSpace(petabyte).isEnough);
+        const ExactUsage::Room room = ExactUsage::checkDiskSpace(mebibyte);
         QVERIFY(room.isEnough && room.freeBytes > mebibyte && QFileInfo(room.folder).isDir());
 
         const FullDisk disk(mebibyte);

@@ -101,7 +101,7 @@ private slots:
         QCOMPARE(apps.valuesRead(), Apps::maxValues);
         QCOMPARE(appAt(apps, "svc100/"), u"go-zero"_s);
         QCOMPARE(appAt(apps, "svc399/"), QString());
-        QVERIFY(awaited(apps.lookAt("svc399/")));
+        QVERIFY(awaited(apps.recognizeAppsOnPath("svc399/")));
         QCOMPARE(appAt(apps, "svc399/"), u"go-zero"_s);
         QCOMPARE(checked({.removed = KeyRange::single("svc398/1")}), u"svc398/1 Warning"_s);
     }
@@ -110,9 +110,9 @@ private slots:
     {
         QVERIFY(put(appdumps::dump("invented-endpoints")));
         Apps &apps = searchedWith("grpc/pay/192.0.2.3:9000");
-        QVERIFY(awaited(apps.lookAt("grpc/")));
+        QVERIFY(awaited(apps.recognizeAppsOnPath("grpc/")));
         QCOMPARE(appAt(apps, "grpc/pay/"), QString());
-        QVERIFY(awaited(apps.lookAt("grpc/pay/")));
+        QVERIFY(awaited(apps.recognizeAppsOnPath("grpc/pay/")));
         QCOMPARE(appAt(apps, "grpc/pay/"), u"etcd naming"_s);
     }
 
@@ -166,7 +166,7 @@ private slots:
         check.then(this, [&isAnswered](const Result<AppProblems> &) { isAnswered = true; });
         const QPointer<AppReader> reader =
             &apps->reader(apps->at("/service/orders/").value_or(AppInstallation()));
-        const Result<SharedAnalysis> unread = awaited(reader->current(100));
+        const Result<SharedAnalysis> unread = awaited(reader->requestCurrentAnalysis(100));
         m_session.reset();
         m_server.thaw();
         QVERIFY(unread && !(*unread)->keys.unread.isEmpty());

@@ -104,7 +104,7 @@ class TestLiveUsage final : public QObject
         const auto hasEnded = [this] { return !m_usage->survey() || !m_usage->survey()->isActive(); };
         if (QTest::qWaitFor(hasEnded, 60'000) && m_usage->survey() && m_usage->survey()->error())
             qWarning() << m_usage->survey()->error()->toString();
-        return !m_usage->survey() && m_usage->whole();
+        return !m_usage->survey() && m_usage->wholeReport();
     }
 
     [[nodiscard]] bool estimated()
@@ -189,7 +189,7 @@ private slots:
         QVERIFY(look());
         m_calls.clear();
         QVERIFY(estimated());
-        const UsageReport report = *m_usage->whole();
+        const UsageReport report = *m_usage->wholeReport();
         QCOMPARE(int(m_usage->culprit().kind), kind);
         QCOMPARE(m_usage->culprit().name, name);
         QCOMPARE(m_usage->culprit().isFolder, name.endsWith('/'));
@@ -229,7 +229,7 @@ private slots:
         const qint64 before = settled().databaseSize;
         QVERIFY(look() && estimated() && awaited(maintenance().defragment({m_server->url()})));
         const qint64 freed = before - settled().databaseSize;
-        const qint64 predicted = before - m_usage->whole()->sizeAfterDefragmenting().value_or(before);
+        const qint64 predicted = before - m_usage->wholeReport()->sizeAfterDefragmenting().value_or(before);
         QVERIFY2(std::abs(predicted - freed) <= freed / 10,
                  qPrintable(u"%1 predicted, %2 freed"_s.arg(predicted).arg(freed)));
     }
@@ -244,7 +244,7 @@ private slots:
         for (int i = 0; i < 3; ++i) // etcd counts the freed pages as used until it writes again
             QVERIFY(rewrite("/late", 1, 100) && settled().databaseInUse > 0);
         const qint64 freed = before - settled().databaseInUse;
-        const qint64 predicted = m_usage->whole()->compactionGain(between.value + 8);
+        const qint64 predicted = m_usage->wholeReport()->compactionGain(between.value + 8);
         QVERIFY2(std::abs(predicted - freed) <= freed / 10,
                  qPrintable(u"%1 predicted, %2 freed"_s.arg(predicted).arg(freed)));
     }
@@ -287,7 +287,7 @@ private slots:
             QVERIFY(fill("/grown/", 1, round < 19 ? 1 : 10'000));
         const MemberStatus status = settled();
         QVERIFY(look() && estimated());
-        const UsageReport &report = *m_usage->whole();
+        const UsageReport &report = *m_usage->wholeReport();
         QVERIFY(fits(report));
         QCOMPARE(report.fileBytes, status.databaseSize);
         QCOMPARE(report.total.currentBytes, 1'000'000);
@@ -339,8 +339,8 @@ private slots:
             m_usage->refresh(); // before the rights are known
         });
         m_session->open();
-        ETCDSCOPE_SOON(m_usage && m_usage->whole());
-        const UsageReport &report = *m_usage->whole();
+        ETCDSCOPE_SOON(m_usage && m_usage->wholeReport());
+        const UsageReport &report = *m_usage->wholeReport();
         QCOMPARE(m_usage->culprit().kind, Kind::Uncounted);
         QVERIFY(report.isPartial && report.ranges == KeyRanges(KeyRange::prefix("/app/")));
         QCOMPARE(report.total.currentBytes, 1'000);
@@ -365,25 +365,25 @@ private slots:
         m_usage->refresh();
         m_usage->setRequest(byLevel);
         QVERIFY(surveyed());
-        QVERIFY(m_usage->whole()->request.isPlain() && m_usage->shown()->request == byLevel);
-        QCOMPARE(m_usage->shown()->root.children.size(), 2U);
+        QVERIFY(m_usage->wholeReport()->request.isPlain() && m_usage->shownReport()->request == byLevel);
+        QCOMPARE(m_usage->shownReport()->root.children.size(), 2U);
 
         m_usage->measure();
         QVERIFY(m_session->jobs().isRunning(Job::Type::Usage));
-        QVERIFY(surveyed() && m_usage->whole()->isExact && m_usage->shown()->isExact);
+        QVERIFY(surveyed() && m_usage->wholeReport()->isExact && m_usage->shownReport()->isExact);
         m_calls.clear();
         m_usage->setRequest({.grouping = {.kind = UsageGrouping::Kind::Level, .level = 2}});
-        QVERIFY(surveyed() && m_usage->shown()->isExact);
-        QCOMPARE(m_usage->shown()->request.grouping.level, 2);
+        QVERIFY(surveyed() && m_usage->shownReport()->isExact);
+        QCOMPARE(m_usage->shownReport()->request.grouping.level, 2);
         QVERIFY(!m_calls.contains("etcdserverpb.KV/Range") &&
                 !m_calls.contains("etcdserverpb.Maintenance/Snapshot"));
 
         m_usage->setRequest({});
-        QVERIFY(!m_usage->survey() && m_usage->shown() == m_usage->whole());
+        QVERIFY(!m_usage->survey() && m_usage->shownReport() == m_usage->wholeReport());
         m_usage->refresh();
         m_usage->survey()->stop();
-        QVERIFY(m_usage->survey()->state() == Job::State::Stopped && m_usage->whole()->isExact);
-        QVERIFY(estimated() && !m_usage->whole()->isExact);
+        QVERIFY(m_usage->survey()->state() == Job::State::Stopped && m_usage->wholeReport()->isExact);
+        QVERIFY(estimated() && !m_usage->wholeReport()->isExact);
     }
 
     void itCountsWritesButReadsOnlyWhenAsked()
@@ -395,18 +395,18 @@ private slots:
         ETCDSCOPE_SOON(ticks.size() >= 2 && m_usage->fullestMember());
         QVERIFY(m_usage->rates()->of("/app/hot", false, steadyNow()).now.writes > 0);
         QCOMPARE(m_usage->rates()->of("/before", false, steadyNow()).now.writes, 0.0);
-        QVERIFY(!m_usage->whole() && !m_calls.contains("etcdserverpb.KV/Range"));
+        QVERIFY(!m_usage->wholeReport() && !m_calls.contains("etcdserverpb.KV/Range"));
 
         (void)settled();
         m_usage->refreshIfStale();
         QVERIFY(surveyed());
-        const auto first = m_usage->whole();
+        const auto first = m_usage->wholeReport();
         QCOMPARE(m_usage->lastCompaction(), 0);
         QVERIFY(compact(newest()));
         m_usage->refreshIfStale();
-        ETCDSCOPE_SOON(m_usage->whole() != first);
+        ETCDSCOPE_SOON(m_usage->wholeReport() != first);
         QVERIFY(m_usage->lastCompaction() > 0);
-        QCOMPARE(m_usage->whole()->total.oldRevisions, 0);
+        QCOMPARE(m_usage->wholeReport()->total.oldRevisions, 0);
     }
 
 private:

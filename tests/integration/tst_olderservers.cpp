@@ -207,7 +207,7 @@ private slots:
         SessionUsage usage(session);
         usage.measure();
         ETCDSCOPE_SOON(usage.isMeasured());
-        QCOMPARE(usage.whole()->total.keys, count + 1);
+        QCOMPARE(usage.wholeReport()->total.keys, count + 1);
         const ClusterState &state = session.monitor()->state();
         ETCDSCOPE_SOON(state.members.size() == 1 && state.members.front().answers() && state.leaderId != 0);
     }

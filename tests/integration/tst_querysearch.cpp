@@ -382,7 +382,7 @@ private slots:
         QCOMPARE(search.state(), State::Stopped);
         QVERIFY(!search.error() && !search.isLive());
         QVERIFY(search.tally().searched < many);
-        QCOMPARE(search.expected(), many);
+        QCOMPARE(search.expectedKeyCount(), many);
         search.resume();
         QVERIFY(m_keys->completes());
         QCOMPARE(search.tally().searched, many);
@@ -468,12 +468,12 @@ private slots:
         SearchedKeys keys(session.firstLink()->keys().store(), nullptr);
         QVERIFY(keys.load(KeyRanges::prefixes({"/a/", "/b/", "/c/"})));
         QCOMPARE(keys.find(u"n = 1"_s), "/a/1 /c/1"_ba);
-        QCOMPARE(keys.search.denied(), KeyRanges::prefixes({"/b/"}));
+        QCOMPARE(keys.search.deniedRanges(), KeyRanges::prefixes({"/b/"}));
 
         // A watch that stands does not notice this.
         QVERIFY(accounts.run({"role", "revoke-permission", "some", "--prefix=true", "/c/"}, true));
         QCOMPARE(keys.find(u"n = 1"_s), "/a/1"_ba);
-        QCOMPARE(keys.search.denied(), KeyRanges::prefixes({"/b/", "/c/"}));
+        QCOMPARE(keys.search.deniedRanges(), KeyRanges::prefixes({"/b/", "/c/"}));
     }
 
     void v2HasNoVersionsAndItsDirectoriesAreNoResults()

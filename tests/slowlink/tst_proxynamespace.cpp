@@ -48,8 +48,8 @@ private slots:
 
         SessionUsage usage(session);
         usage.refresh();
-        ETCDSCOPE_SOON(usage.whole());
-        const std::shared_ptr<const UsageReport> report = usage.whole();
+        ETCDSCOPE_SOON(usage.wholeReport());
+        const std::shared_ptr<const UsageReport> report = usage.wholeReport();
         QCOMPARE(report->total.keys, hasNamespace ? 1 : 6);
         QCOMPARE(report->isNamespaced, hasNamespace);
         QCOMPARE(report->isPartial, hasNamespace);

@@ -30,7 +30,7 @@ qint64 settledTime(UploadWindow &window, qint64 baseTime, qint64 bytesPerSecond)
     qint64 time = 0;
     for (int round = 0; round < 30; ++round) {
         time = std::max(baseTime, window.bytes() * 1'000 / bytesPerSecond);
-        window.noteAnswer(window.bytes(), time);
+        window.recordResponseTime(window.bytes(), time);
     }
     return time;
 }
@@ -79,7 +79,7 @@ void TestSlowBulk::uploadWindowFollowsTheLink()
     QCOMPARE(window.bytes(), 1'500'000);
     QCOMPARE(settledTime(window, 300, 100'000), 600);
     QCOMPARE(window.bytes(), 60'000);
-    window.noteAnswer(100, 300);
+    window.recordResponseTime(100, 300);
     QCOMPARE(window.bytes(), 60'000);
 
     UploadWindow slowDisk({.roundTrip = 20, .isRemote = true});
@@ -92,10 +92,10 @@ void TestSlowBulk::onlyRemoteReadsWithProgressAreRetried()
     const Error broken{.kind = ErrorKind::Network};
     ReadRetry retry;
     QVERIFY(!retry.pauseAfter(broken));
-    retry.noteProgress({});
+    retry.recordReceivedKeys({});
     QVERIFY(!retry.pauseAfter(broken));
     for (int progress = 0; progress < 2; ++progress) {
-        retry.noteProgress({.roundTrip = 100, .isRemote = true});
+        retry.recordReceivedKeys({.roundTrip = 100, .isRemote = true});
         QVERIFY(!retry.pauseAfter({.kind = ErrorKind::Compacted}));
         QVERIFY(!retry.pauseAfter({.kind = ErrorKind::Protocol, .fate = RequestFate::MaybeSent}));
         for (int attempt = 0; attempt < 6; ++attempt)

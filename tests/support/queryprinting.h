@@ -67,7 +67,7 @@ namespace etcdscope {
         mistake &&
         (mistake->span.begin < 0 || mistake->span.end < mistake->span.begin || mistake->span.end > size))
         return "the mistake is out of place";
-    if (const QString words = query.wordByWord(); !words.isEmpty() && query.kind() != Query::Kind::Plain)
+    if (const QString words = query.asSeparateWords(); !words.isEmpty() && query.kind() != Query::Kind::Plain)
         return "words are proposed for a condition";
     if (query.kind() != Query::Kind::Condition)
         return nullptr;

@@ -61,7 +61,7 @@ public:
         for (int i = 0; i < rounds; ++i) {
             const qint64 end = now.steady + ClusterMonitor::readingInterval;
             ask(true);
-            while (observer->isInDoubt() && now.steady + 800 < end)
+            while (observer->needsConfirmation() && now.steady + 800 < end)
                 ask(false);
             pass(end - now.steady);
         }
@@ -91,7 +91,7 @@ public:
                    one.history.front().time < now.steady - ClusterMonitor::historySpan)
                 one.history.pop_front();
         }
-        observer->look(state, now, {.answers = isReached, .revision = 0});
+        observer->addState(state, now, {.answers = isReached, .revision = 0});
         pass(200);
     }
 

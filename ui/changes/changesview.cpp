@@ -248,7 +248,7 @@ void ChangesView::refresh()
         bytes += Journal::bytesFor(write.key.size(), before,
                                    write.wanted == Write::Wanted::Unchanged ? before : write.value.size());
     }
-    m_undoNote->expect(bytes); // first, since it may resize the list
+    m_undoNote->setWriteSize(bytes); // first, since it may resize the list
     if (m_stage->list().isEmpty() && !m_keys.stage().changes().isEmpty()) // also a stage restored from disk
         m_journal->list().selectionModel()->clear();
     m_stage->refresh();

@@ -69,7 +69,7 @@ ChangesWorkspace::ChangesWorkspace(Session &session, ActionRegistry &registry, Q
     connect(&m_quiet, &QTimer::timeout, this, &ChangesWorkspace::offerUndo);
     connect(m_spaces, &ApiSwitch::currentIndexChanged, this, [this](int index) { turnTo(*m_views[index]); });
     connect(&session, &Session::linkAdded, this, &ChangesWorkspace::addViews);
-    m_spaces->followAlways();
+    m_spaces->syncWhileHidden();
 }
 
 QIcon ChangesWorkspace::icon() const

@@ -212,7 +212,7 @@ void StagePanel::addConflict(ReviewItem &item, const SharedChange &change)
     const Entry base = write.expected.value_or(Entry{.key = write.key});
     const Author author = authorOf(m_keys, base, change->theirs);
     item.alert = author == Author::You || author == Author::Expiry
-                     ? PendingText::overtaken(author, base, change->theirs, features)
+                     ? PendingText::keyChangedSentence(author, base, change->theirs, features)
                      : ChangeText::conflict(*change, features);
     if (write.isDirectory() || (!change->theirs && write.wanted != Write::Wanted::Value))
         return; // it can only be left out
@@ -244,7 +244,7 @@ void StagePanel::settle(const SharedChange &change, const QByteArray &value)
             return m_sheets.message().showMessage(Severity::Critical, ObjectText::refusal(*damage));
     }
     m_list->setFocus(Qt::OtherFocusReason); // the button is about to go
-    m_keys.pending().settle(change, value);
+    m_keys.pending().resolveStagedConflict(change, value);
 }
 
 /// The change is resolved as an edit with the same base. Staging or saving the result settles the conflict.

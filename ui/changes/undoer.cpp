@@ -64,7 +64,7 @@ void Undoer::undo(quint64 id)
     if (!isQuick(id) || !objection(id).isEmpty())
         return stage(id);
     const AppCheck apps = AppCheck::of(oppositeOf(m_keys.journal().find(id)->at(0)));
-    if (!apps.concerns(m_keys))
+    if (!apps.mayAffectKnownApp(m_keys))
         return writeUndo(id);
     m_checking = validateWrites(m_keys, {}, apps.run(m_keys));
     m_checking.then(this, [this, id](const Result<ProblemReport> &report) {
@@ -84,7 +84,7 @@ void Undoer::writeUndo(quint64 id)
             return emit declined(errorSentence(*outcome->error));
         const bool isUnknown = outcome->kind == WriteOutcome::Kind::Unknown;
         if (m_keys.pending().add({sharedChange({write, id, isUnknown})}) > 0)
-            return emit reviewRequested(PendingText::skipped(1));
+            return emit reviewRequested(PendingText::skippedKeysSentence(1));
         emit reviewRequested(
             isUnknown ? tr("No response, so the outcome is unknown. The undo is staged and safe to apply.")
                       : tr("Nothing was written, and the undo is staged. %1")
@@ -114,7 +114,7 @@ void Undoer::stage(quint64 id, const QByteArray &key)
             if (added > 0 && before > 0)
                 sentences += tr("Apply also writes the changes that you staged earlier.");
             if (leftOut > 0)
-                sentences += PendingText::skipped(leftOut);
+                sentences += PendingText::skippedKeysSentence(leftOut);
             if (run.summary().hasUnknownLease)
                 sentences += tr(
                     "The lease set by this change is not known, so existing keys keep their current lease.");

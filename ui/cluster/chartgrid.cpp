@@ -185,9 +185,9 @@ ChartScale ChartGrid::scaleOf(const Chart &chart) const
             highest = std::fmax(highest, std::fmax(reading[chart.figure], reading[second]));
     }
     const MemberState *const selected = m_state.find(m_selected);
-    return ChartScale::fit(chart.figure, highest,
-                           chart.figure == Figure::DatabaseSize && selected ? selected->now[Figure::Quota]
-                                                                            : chart.limit);
+    return ChartScale::fitToData(
+        chart.figure, highest,
+        chart.figure == Figure::DatabaseSize && selected ? selected->now[Figure::Quota] : chart.limit);
 }
 
 // --- the cursor ---

@@ -44,7 +44,7 @@ void ClusterMapView::setMap(ClusterMap map)
     m_map = std::move(map);
     if (accessibleDescription() != m_map.description)
         setAccessibleDescription(m_map.description);
-    arrangeMap();
+    updateMapGeometry();
     setSelected(m_selected);
 }
 
@@ -59,11 +59,12 @@ void ClusterMapView::setSelected(quint64 member)
     update();
 }
 
-void ClusterMapView::arrangeMap()
+void ClusterMapView::updateMapGeometry()
 {
     const QFontMetricsF metrics(font());
-    m_map.arrange(width(), {double(fontMetrics().height()),
-                            [&metrics](const QString &text) { return metrics.horizontalAdvance(text); }});
+    m_map.computeGeometry(width(), {double(fontMetrics().height()), [&metrics](const QString &text) {
+                                        return metrics.horizontalAdvance(text);
+                                    }});
     setFixedHeight(int(m_map.size.height()));
 }
 
@@ -89,7 +90,7 @@ QString ClusterMapView::toolTipAt(QPointF point) const
 bool ClusterMapView::event(QEvent *event)
 {
     if (event->type() == QEvent::Resize || event->type() == QEvent::FontChange)
-        arrangeMap();
+        updateMapGeometry();
     if (event->type() != QEvent::ToolTip)
         return QWidget::event(event);
     const auto *const help = static_cast<QHelpEvent *>(event);

@@ -38,7 +38,7 @@ protected:
     void mouseDoubleClickEvent(QMouseEvent *event) override;
 
 private:
-    void arrangeMap();
+    void updateMapGeometry();
     [[nodiscard]] const ClusterMap::Node *nodeAt(QPointF point) const;
     [[nodiscard]] QString toolTipAt(QPointF point) const;
     [[nodiscard]] QColor colourOf(const ClusterMap::Link &link) const;

@@ -62,11 +62,11 @@ QWidget *ClusterTimeline::newSwitch(bool isOnTimeline, QWidget *parent)
     return control;
 }
 
-void ClusterTimeline::reportTo(HealthPane &pane)
+void ClusterTimeline::setRecentEventsPane(HealthPane &pane)
 {
     m_pane = &pane;
     connect(m_pane, &HealthPane::timelineRequested, this, [this] {
-        m_page->reachBackTo(m_recentSince);
+        m_page->extendSpanBackTo(m_recentSince);
         m_show->trigger();
     });
 }

@@ -38,7 +38,7 @@ public:
     /// Creates the Members | Timeline switch for the Members view.
     [[nodiscard]] QWidget *newSwitch(QWidget *parent) { return newSwitch(false, parent); }
     /// Makes refresh() show the recent events in `pane`, which is borrowed.
-    void reportTo(HealthPane &pane);
+    void setRecentEventsPane(HealthPane &pane);
 
     /// Brings the recent events and the notice up to date. `findings` are those of the cluster, worst first.
     void refresh(const Health &health, const std::vector<FindingText> &findings);

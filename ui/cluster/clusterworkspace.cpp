@@ -223,7 +223,7 @@ ClusterBoard &ClusterWorkspace::board()
     if (!m_board) {
         m_board = new ClusterBoard(m_session, m_monitor, m_actions);
         m_board->pane().addNote(m_objectCheck->newOffer(m_board));
-        m_timeline->reportTo(m_board->pane());
+        m_timeline->setRecentEventsPane(m_board->pane());
         m_board->addToHead(m_timeline->newSwitch(m_board));
         m_sheets->setPage(m_board);
         if (m_front)

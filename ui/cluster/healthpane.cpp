@@ -211,7 +211,7 @@ void HealthPane::showHealth(const Health &health, std::vector<FindingText> probl
         emit rowsAdded();
     showChecks(health);
     showEvidence(health);
-    foldChecks();
+    autoExpandChecks();
 }
 
 void HealthPane::showRecent(const QString &events, const QString &latest)
@@ -228,10 +228,10 @@ void HealthPane::setTall(bool isTall, int mapWidth)
     m_mapPanel->setMinimumWidth(isTall ? 0 : mapWidth);
     m_mapLine->setMinimumSize(1, 1);
     m_mapLine->setMaximumSize(isTall ? QSize(QWIDGETSIZE_MAX, 1) : QSize(1, QWIDGETSIZE_MAX));
-    foldChecks();
+    autoExpandChecks();
 }
 
-void HealthPane::foldChecks()
+void HealthPane::autoExpandChecks()
 {
     if (!m_hasUserChosen && !m_checkSection->isAncestorOf(QApplication::focusWidget()))
         m_checkSection->button()->setChecked(m_isTall && problems().empty());
@@ -240,7 +240,7 @@ void HealthPane::foldChecks()
 void HealthPane::showChecks(const Health &health)
 {
     using enum Health::Outcome;
-    m_checkSection->setSummary(HealthText::tally(health));
+    m_checkSection->setSummary(HealthText::outcomeCounts(health));
     for (const Health::Check &check : health.checks) {
         QToolButton *const button = m_buttons[size_t(check.kind)];
         const QString text = HealthText::label(check, m_state);

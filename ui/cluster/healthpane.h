@@ -60,7 +60,7 @@ private:
     [[nodiscard]] QWidget *newMapPanel();
     void showChecks(const Health &health);
     void showEvidence(const Health &health);
-    void foldChecks();
+    void autoExpandChecks();
 
     const ClusterState &m_state;
     QLabel *m_title;

@@ -146,7 +146,8 @@ EffectSheet::Effect MemberSheet::effect() const
                                              !changed->member.isLearner);
     QStringList warnings;
     if (predictWrites(state.graph(), scenario) == Prediction::Unknown && wanted.kind != AddLearner)
-        warnings += tr("Whether writes work afterwards is unknown. %1").arg(QuorumText::unseen(state));
+        warnings += tr("Whether writes work afterwards is unknown. %1")
+                        .arg(QuorumText::whyPredictionIsUnknown(state));
     if (isChecked)
         warnings += QuorumText::obstacles(state, 0);
     return {lines.join(u'\n'), problem(), danger(), warnings.join(u'\n').trimmed()};

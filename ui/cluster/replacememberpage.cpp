@@ -28,10 +28,10 @@ ReplaceMemberPage::ReplaceMemberPage(const ClusterMonitor &monitor, const Cluste
     const auto cell = [this](const QByteArray &id, int column) -> ListCell {
         const auto row = Step(id.toInt());
         if (column == 0)
-            return {.text = stepName(row), .isBold = row == step()};
-        if (row < step())
+            return {.text = stepName(row), .isBold = row == currentStep()};
+        if (row < currentStep())
             return {.text = tr("Done"), .tone = Tone::Good, .glyph = Glyph::Check};
-        return {.text = row == step() ? tr("Current step") : QString()};
+        return {.text = row == currentStep() ? tr("Current step") : QString()};
     };
     m_steps = new GroupedList({{tr("Step")}, {tr("State"), 26}}, GroupedList::Lines::One, cell, this);
     m_steps->setObjectName(QStringLiteral("replaceMemberSteps"));
@@ -48,7 +48,7 @@ ReplaceMemberPage::ReplaceMemberPage(const ClusterMonitor &monitor, const Cluste
         m_oldId = 0;
         m_actions.showBoard->trigger();
     });
-    m_next = addButton({}, "replaceMemberNext", [this] { takeStep(); });
+    m_next = addButton({}, "replaceMemberNext", [this] { runCurrentStep(); });
     setButtonRole(*m_next, ButtonRole::Main);
     orderTabsByLayout(*this);
     connect(&monitor, &ClusterMonitor::changed, this, &ReplaceMemberPage::refresh);
@@ -73,7 +73,7 @@ void ReplaceMemberPage::setSuccessor(const QString &name, const QStringList &pee
 
 bool ReplaceMemberPage::isUnfinished() const
 {
-    return m_oldId != 0 && step() != Step::Remove && step() != Step::Verify;
+    return m_oldId != 0 && currentStep() != Step::Remove && currentStep() != Step::Verify;
 }
 
 const MemberState *ReplaceMemberPage::successor() const
@@ -85,7 +85,7 @@ const MemberState *ReplaceMemberPage::successor() const
     return found == members.end() ? nullptr : &*found;
 }
 
-ReplaceMemberPage::Step ReplaceMemberPage::step() const
+ReplaceMemberPage::Step ReplaceMemberPage::currentStep() const
 {
     if (m_monitor.state().find(m_oldId))
         return Step::Remove;
@@ -108,7 +108,7 @@ QString ReplaceMemberPage::stepName(Step step) const
 
 QString ReplaceMemberPage::instructions() const
 {
-    switch (step()) {
+    switch (currentStep()) {
     case Step::Remove:
         return tr("The old member is removed first. The new one then copies all data from the leader. You "
                   "confirm each change before it is sent.");
@@ -139,7 +139,7 @@ QString ReplaceMemberPage::instructions() const
 
 /// Why the current step cannot be done now; empty = it can. A removal cannot be undone, so it is also blocked
 /// if the later steps would fail.
-QString ReplaceMemberPage::obstacle() const
+QString ReplaceMemberPage::whyStepIsBlocked() const
 {
     const ClusterState &state = m_monitor.state();
     if (state.leaderId == 0)
@@ -178,26 +178,26 @@ void ReplaceMemberPage::refresh()
 {
     if (m_oldId == 0)
         return;
-    if (step() > Step::Add)
+    if (currentStep() > Step::Add)
         m_newId = successor()->member.id; // remember the ID, because the peer URLs may change
-    const QString problem = obstacle();
-    say(tr("Replace %1: step %2 of 5").arg(m_oldName, QString::number(int(step()) + 1)),
+    const QString problem = whyStepIsBlocked();
+    say(tr("Replace %1: step %2 of 5").arg(m_oldName, QString::number(int(currentStep()) + 1)),
         problem.isEmpty() ? instructions() : problem);
     m_steps->refresh();
-    const QString flags = step() == Step::Start ? joinFlags() : QString();
+    const QString flags = currentStep() == Step::Start ? joinFlags() : QString();
     if (m_flags->toPlainText() != flags)
         m_flags->setPlainText(flags);
     m_flags->setVisible(!flags.isEmpty());
     m_next->setText(QStringList{tr("Remove Member…"), tr("Add Learner…"), tr("Copy Flags"), tr("Promote…"),
                                 tr("Compare Hashes")}
-                        .value(int(step())));
+                        .value(int(currentStep())));
     m_next->setEnabled(problem.isEmpty());
 }
 
-void ReplaceMemberPage::takeStep()
+void ReplaceMemberPage::runCurrentStep()
 {
     using Kind = MemberChange::Kind;
-    switch (step()) {
+    switch (currentStep()) {
     case Step::Remove:
         return emit changeRequested({.kind = Kind::Remove, .id = m_oldId}, m_name);
     case Step::Add:

@@ -41,13 +41,13 @@ private:
     enum class Step { Remove, Add, Start, Promote, Verify };
 
     [[nodiscard]] const MemberState *successor() const;
-    [[nodiscard]] Step step() const;
+    [[nodiscard]] Step currentStep() const;
     [[nodiscard]] QString stepName(Step step) const;
     [[nodiscard]] QString instructions() const;
-    [[nodiscard]] QString obstacle() const;
+    [[nodiscard]] QString whyStepIsBlocked() const;
     [[nodiscard]] QString joinFlags() const;
     void refresh();
-    void takeStep();
+    void runCurrentStep();
 
     const ClusterMonitor &m_monitor;
     const ClusterActions &m_actions;

@@ -71,7 +71,7 @@ CertificateFields::CertificateFields(FormLayout &layout, const QByteArray &prefi
     m_folder->setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Fixed);
     m_rest.setSingleShot(true);
     m_rest.setInterval(typingPause);
-    connect(&m_rest, &QTimer::timeout, this, &CertificateFields::showFacts);
+    connect(&m_rest, &QTimer::timeout, this, &CertificateFields::describeFiles);
     connect(m_passphrase, &QLineEdit::textChanged, &m_rest, qOverload<>(&QTimer::start));
     connect(m_passphrase, &QLineEdit::textChanged, this, &CertificateFields::changed);
     connect(m_folder, &QPushButton::clicked, this, &CertificateFields::chooseFolder);
@@ -96,7 +96,7 @@ void CertificateFields::setFiles(const TlsSettings &files)
                                     {ClientRow, files.certificateFile},
                                     {KeyRow, files.keyFile}})
         m_rows[row].field->line()->setText(m_isRemote ? path : QDir::toNativeSeparators(path));
-    showFacts();
+    describeFiles();
 }
 
 std::optional<QString> CertificateFields::passphrase() const
@@ -116,7 +116,7 @@ void CertificateFields::setRemote(bool isRemote)
     m_folder->setVisible(!isRemote);
     for (const Row &row : m_rows)
         row.field->findChild<QToolButton *>(QString(), Qt::FindDirectChildrenOnly)->setEnabled(!isRemote);
-    showFacts();
+    describeFiles();
 }
 
 void CertificateFields::hideUnneededPassphrase()
@@ -126,7 +126,7 @@ void CertificateFields::hideUnneededPassphrase()
     m_passphrase->hide();
 }
 
-void CertificateFields::takeDropsOn(QWidget &area)
+void CertificateFields::acceptDropsOn(QWidget &area)
 {
     area.setAcceptDrops(true);
     area.installEventFilter(this);
@@ -182,14 +182,14 @@ void CertificateFields::search(const QStringList &paths)
 {
     m_searchNote->explain(tr("Reading files…"));
     inBackground(
-        this, [paths, chain = m_serverChain] { return CertificateSearch::in(paths, chain); },
+        this, [paths, chain = m_serverChain] { return CertificateSearch::searchPaths(paths, chain); },
         [this, search = ++m_searches](const CertificateSearch &found) {
             if (search == m_searches)
-                showFound(found);
+                showSearchResult(found);
         });
 }
 
-void CertificateFields::showFound(const CertificateSearch &found)
+void CertificateFields::showSearchResult(const CertificateSearch &found)
 {
     m_clients = found.clients;
     m_choice->clear();
@@ -233,10 +233,10 @@ void CertificateFields::useClient(const CertificateSearch::Client &client)
 }
 
 /// Reads the files on a worker, because trying a passphrase is slow by design.
-void CertificateFields::showFacts()
+void CertificateFields::describeFiles()
 {
     m_rest.stop();
-    emit settled();
+    emit readingStarted();
     TlsSettings typed = files();
     typed.isOnSshHost = m_isRemote && !typed.files().isEmpty();
     if (!typed.certificateFile.isEmpty() || !typed.keyFile.isEmpty())

@@ -43,14 +43,14 @@ public:
     /// The certificates that the server has sent. They decide which of several dropped CAs is proposed.
     void setServerChain(const QList<QSslCertificate> &chain) { m_serverChain = chain; }
     /// Files that are dropped anywhere on `area` are sorted into the fields too.
-    void takeDropsOn(QWidget &area);
-    void showFacts();
+    void acceptDropsOn(QWidget &area);
+    void describeFiles();
     void focusFirst();
 
 signals:
     void changed();
     /// The user has stopped typing, and the files are being read.
-    void settled();
+    void readingStarted();
     void dropped();
 
 protected:
@@ -59,7 +59,7 @@ protected:
 private:
     void chooseFolder();
     void search(const QStringList &paths);
-    void showFound(const CertificateSearch &found);
+    void showSearchResult(const CertificateSearch &found);
     void useClient(const CertificateSearch::Client &client);
 
     struct Row

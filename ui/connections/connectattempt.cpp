@@ -79,14 +79,14 @@ ConnectAttempt::ConnectAttempt(Session &session, QObject *parent)
     m_patience.setSingleShot(true);
     connect(&m_patience, &QTimer::timeout, this, [this] {
         if (m_session.lastError() && !m_session.firstLink())
-            fail(resultOfError(m_session, *m_session.lastError()));
+            reportFailure(resultOfError(m_session, *m_session.lastError()));
     });
-    connect(&session, &Session::stateChanged, this, &ConnectAttempt::followSession);
-    connect(&session, &Session::rightsChanged, this, &ConnectAttempt::followFeed);
+    connect(&session, &Session::stateChanged, this, &ConnectAttempt::updateFromSession);
+    connect(&session, &Session::rightsChanged, this, &ConnectAttempt::updateAdmission);
     connect(&session, &Session::opened, this, [this] {
         const LiveFeed &feed = m_session.firstLink()->keys().feed();
-        connect(&feed, &LiveFeed::stateChanged, this, &ConnectAttempt::followFeed);
-        connect(&feed, &LiveFeed::firstRows, this, &ConnectAttempt::followFeed);
+        connect(&feed, &LiveFeed::stateChanged, this, &ConnectAttempt::updateAdmission);
+        connect(&feed, &LiveFeed::firstRows, this, &ConnectAttempt::updateAdmission);
         if (!usesInput())
             m_test.reset();
     });
@@ -102,7 +102,7 @@ ConnectAttempt::~ConnectAttempt()
 void ConnectAttempt::setAutomatic(bool isAutomatic)
 {
     if (std::exchange(m_isAutomatic, isAutomatic) != isAutomatic && isAutomatic)
-        followSession();
+        updateFromSession();
 }
 
 Result<void> ConnectAttempt::start(const Profile &profile, const ProfileSecrets &typed)
@@ -163,12 +163,12 @@ void ConnectAttempt::stop()
     emit changed();
 }
 
-void ConnectAttempt::letIn(bool isForGood)
+void ConnectAttempt::endLockout(bool isForGood)
 {
     changeState(isForGood ? Event::Admitted : Event::LoginChanged);
 }
 
-bool ConnectAttempt::takeRefusal(const Error &error)
+bool ConnectAttempt::lockOutIfNoKeys(const Error &error)
 {
     // Without a login, only the second API (v2 or v3) may have refused. So require that the first has failed.
     Link *const link = m_session.firstLink();
@@ -180,7 +180,7 @@ bool ConnectAttempt::takeRefusal(const Error &error)
         m_tried = m_session.settings();
         changeState(Event::LoginRefused);
         // No test is run, because a server may ban a client that repeats a refused login.
-        fail(resultOfError(m_session, error));
+        reportFailure(resultOfError(m_session, error));
     }
     return true;
 }
@@ -193,12 +193,12 @@ QString ConnectAttempt::details() const
     return failed ? m_result.stage(*failed).error.value_or(Error()).toString() : QString();
 }
 
-void ConnectAttempt::followSession()
+void ConnectAttempt::updateFromSession()
 {
     if (m_session.firstLink())
         return;
     if (m_session.state() == Session::State::Retrying && !usesInput() && (m_isAutomatic || awaitsResult())) {
-        explain(m_session.lastError().value_or(Error()));
+        diagnoseError(m_session.lastError().value_or(Error()));
     } else if (m_session.state() == Session::State::Connecting && m_explained.isEmpty() && !usesInput()) {
         const bool awaitsTunnel = m_session.tunnel() && m_session.tunnel()->state() != Tunnel::State::Up;
         m_result = blankResult(m_session.endpointInUse());
@@ -209,7 +209,7 @@ void ConnectAttempt::followSession()
     emit changed();
 }
 
-void ConnectAttempt::followFeed()
+void ConnectAttempt::updateAdmission()
 {
     Link *const link = m_session.firstLink();
     if (m_admission == Admission::Granted || !link)
@@ -228,11 +228,11 @@ void ConnectAttempt::followFeed()
         const bool isNoUser = error.kind == ErrorKind::PermissionDenied && usesCertificate &&
                               link->rights().error() && link->rights().error()->kind == ErrorKind::NotFound;
         if (error.kind == ErrorKind::Unauthenticated || isNoUser)
-            (void)takeRefusal(error);
+            (void)lockOutIfNoKeys(error);
     }
 }
 
-void ConnectAttempt::explain(const Error &error)
+void ConnectAttempt::diagnoseError(const Error &error)
 {
     const TunnelFailure *const tunnel = tunnelFailure(m_session);
     const QString kind = tunnel ? tunnelSentence(*tunnel)
@@ -245,7 +245,7 @@ void ConnectAttempt::explain(const Error &error)
         known.stage(known.failedStage().value_or(ConnectionTest::Stage::Tcp)).cause;
     if (tunnel || cause == ConnectionTest::Cause::BadTlsFile || cause == ConnectionTest::Cause::ProxyFailed) {
         m_test.reset();
-        fail(known);
+        reportFailure(known);
         return;
     }
     m_patience.start(verdictPatience);
@@ -261,11 +261,12 @@ void ConnectAttempt::startTest()
     else if (m_tried.tunnel.isSet() && awaitsResult() && m_makeAnswerer)
         m_test->setSshAnswerer(m_makeAnswerer(m_tried));
     // Queued, because the slot may delete this test or start the next one.
-    connect(m_test.get(), &ConnectionTest::changed, this, &ConnectAttempt::followTest, Qt::QueuedConnection);
+    connect(m_test.get(), &ConnectionTest::changed, this, &ConnectAttempt::updateFromTest,
+            Qt::QueuedConnection);
     m_test->start();
 }
 
-void ConnectAttempt::followTest()
+void ConnectAttempt::updateFromTest()
 {
     const ConnectionTest::EndpointResult *const furthest = m_test ? furthestOf(*m_test) : nullptr;
     if (!furthest)
@@ -284,13 +285,13 @@ void ConnectAttempt::followTest()
                                                              .cause = ConnectionTest::Cause::BadTlsFile,
                                                              .error = error,
                                                              .tunnel = {}};
-        fail(result);
+        reportFailure(result);
     } else if (const auto failed = furthest->failedStage();
                failed && (!m_test->isRunning() || (*failed > ConnectionTest::Stage::Tcp && !usesInput()))) {
         const bool isReported = m_result.failedStage() == failed && m_result.chain == furthest->chain &&
                                 m_result.stage(*failed).cause == furthest->stage(*failed).cause;
         if (!isReported || awaitsResult() || m_patience.isActive())
-            fail(*furthest);
+            reportFailure(*furthest);
     } else if (!failed && (usesInput() || m_patience.isActive())) {
         m_result = *furthest;
     }
@@ -302,7 +303,7 @@ void ConnectAttempt::followTest()
     emit changed();
 }
 
-void ConnectAttempt::fail(const ConnectionTest::EndpointResult &result)
+void ConnectAttempt::reportFailure(const ConnectionTest::EndpointResult &result)
 {
     m_patience.stop();
     m_result = result;

@@ -39,9 +39,9 @@ public:
     /// Stops the test. Also closes the session, unless it is already open.
     void stop();
     /// Call this when the login has changed. With `isForGood`, later refusals cause no lockout either.
-    void letIn(bool isForGood);
+    void endLockout(bool isForGood);
     /// Call this for Session::loginRefused(). Returns false if the session still has keys to show.
-    bool takeRefusal(const Error &error);
+    bool lockOutIfNoKeys(const Error &error);
 
     /// The session is open, but has shown no keys because its login was refused.
     [[nodiscard]] bool isLockedOut() const { return m_admission == Admission::LockedOut; }
@@ -83,12 +83,12 @@ private:
     {
         return m_phase == Phase::TestingInput || m_phase == Phase::InputTested;
     }
-    void followSession();
-    void followFeed();
-    void explain(const Error &error);
+    void updateFromSession();
+    void updateAdmission();
+    void diagnoseError(const Error &error);
     void startTest();
-    void followTest();
-    void fail(const ConnectionTest::EndpointResult &result);
+    void updateFromTest();
+    void reportFailure(const ConnectionTest::EndpointResult &result);
 
     Session &m_session;
     MakeAnswerer m_makeAnswerer;

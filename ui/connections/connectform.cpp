@@ -16,7 +16,7 @@ namespace etcdscope {
 namespace {
 
 /// Gives each part's label column the same width, so that the fields of all parts line up.
-void lineUp(QWidget &part)
+void alignFields(QWidget &part)
 {
     constexpr int labelDigits = 18;
     auto *const form = qobject_cast<QGridLayout *>(part.layout());
@@ -38,7 +38,7 @@ ConnectForm::ConnectForm(const Profile &profile, QWidget &page)
     m_serverName = addLine(addPart(Part::ServerName), "connect.serverName", tr("Server &name"));
     m_certificates = new CertificateFields(addPart(Part::Certificates), "connect");
     m_certificates->hideUnneededPassphrase();
-    m_certificates->takeDropsOn(page);
+    m_certificates->acceptDropsOn(page);
 
     FormLayout &login = addPart(Part::Login);
     m_method = named(new QComboBox(this), "connect.method", tr("Sign in with"));
@@ -56,12 +56,12 @@ ConnectForm::ConnectForm(const Profile &profile, QWidget &page)
         secret->setEchoMode(QLineEdit::Password);
 
     setProfile(profile);
-    connect(m_method, &QComboBox::currentIndexChanged, this, &ConnectForm::showMethod);
-    connect(m_token, &QLineEdit::textChanged, this, &ConnectForm::showMethod);
+    connect(m_method, &QComboBox::currentIndexChanged, this, &ConnectForm::updateLoginFields);
+    connect(m_token, &QLineEdit::textChanged, this, &ConnectForm::updateLoginFields);
     connect(m_certificates, &CertificateFields::changed, this, &ConnectForm::edited);
     connect(m_certificates, &CertificateFields::dropped, this, [this] {
         if (!m_asked.contains(Part::Certificates))
-            ask(m_asked + QList{Part::Certificates});
+            showParts(m_asked + QList{Part::Certificates});
     });
 }
 
@@ -69,7 +69,7 @@ FormLayout &ConnectForm::addPart(Part part)
 {
     auto *const rows = new QWidget(this);
     auto *const form = new FormLayout(rows);
-    lineUp(*rows);
+    alignFields(*rows);
     rows->hide();
     layout()->addWidget(rows);
     m_parts.insert(part, rows);
@@ -115,7 +115,7 @@ void ConnectForm::setProfile(const Profile &profile)
     m_serverName->setText(profile.tls.serverName);
     m_method->setCurrentIndex(profile.usesToken ? 1 : 0);
     m_user->setText(profile.user);
-    showMethod();
+    updateLoginFields();
 }
 
 ProfileSecrets ConnectForm::secrets() const
@@ -129,7 +129,7 @@ ProfileSecrets ConnectForm::secrets() const
             .token = usesToken() ? typed(cleanToken(m_token->text())) : std::nullopt};
 }
 
-void ConnectForm::offerLogin(const Login &login, const QString &note)
+void ConnectForm::prefillLogin(const Login &login, const QString &note)
 {
     if (!login.isSet() || !m_user->text().isEmpty() || !m_token->text().isEmpty())
         return;
@@ -153,18 +153,18 @@ QString ConnectForm::problem() const
     return ofTunnel.isEmpty() && usesToken() ? tokenProblem(cleanToken(m_token->text())) : ofTunnel;
 }
 
-void ConnectForm::ask(const QList<Part> &parts)
+void ConnectForm::showParts(const QList<Part> &parts)
 {
     m_asked = parts;
     if (parts.contains(Part::Tunnel) && !m_tunnel) {
         m_tunnel = new TunnelGroup(this);
-        lineUp(*m_tunnel);
+        alignFields(*m_tunnel);
         m_tunnel->present(m_profile);
         qobject_cast<QGridLayout *>(m_parts[Part::Tunnel]->layout())->addWidget(m_tunnel, 0, 0, 1, 2);
         connect(m_tunnel, &FormGroup::changed, this, &ConnectForm::edited);
     }
     if (parts.contains(Part::Certificates))
-        m_certificates->showFacts(); // the files may have changed
+        m_certificates->describeFiles(); // the files may have changed
     for (const auto &[part, rows] : m_parts.asKeyValueRange())
         rows->setVisible(parts.contains(part));
     setVisible(!parts.isEmpty());
@@ -201,7 +201,7 @@ void ConnectForm::focusFirst()
     }
 }
 
-void ConnectForm::showMethod()
+void ConnectForm::updateLoginFields()
 {
     m_user->setVisible(!usesToken());
     m_password->setVisible(!usesToken());

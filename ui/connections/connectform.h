@@ -33,13 +33,13 @@ public:
     void setProfile(const Profile &profile);
     [[nodiscard]] ProfileSecrets secrets() const;
     /// Fills the login fields, unless a user or token is entered. `note` says where the login comes from.
-    void offerLogin(const Login &login, const QString &note);
+    void prefillLogin(const Login &login, const QString &note);
     void forgetLoginSecrets();
     /// One sentence that says why the fields cannot be tried; empty when they can.
     [[nodiscard]] QString problem() const;
 
-    void ask(const QList<Part> &parts);
-    [[nodiscard]] const QList<Part> &asked() const { return m_asked; }
+    void showParts(const QList<Part> &parts);
+    [[nodiscard]] const QList<Part> &shownParts() const { return m_asked; }
     void focusFirst();
     [[nodiscard]] CertificateFields &certificates() { return *m_certificates; }
 
@@ -49,7 +49,7 @@ signals:
 private:
     FormLayout &addPart(Part part);
     QLineEdit *addLine(FormLayout &layout, const char *name, const QString &label);
-    void showMethod();
+    void updateLoginFields();
     [[nodiscard]] bool usesToken() const;
 
     Profile m_profile; // supplies the settings that have no field

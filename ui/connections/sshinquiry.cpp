@@ -41,20 +41,20 @@ Call<QString> SshInquiry::answer(const SshQuestion &question, bool mayAskUser)
     if (question.kind == SshQuestion::Kind::Notice && !mayAskUser)
         return Promise<QString>().call(); // never answer: ssh may just await a security key touch
     if (!m_saved || question.id.isEmpty())
-        return ask(question, mayAskUser, false);
+        return promptUser(question, mayAskUser, false);
     if (m_sent.contains(question.id))
         m_refused.insert(question.id);
     return chained<QString>(m_saved->find(question.id, mayAskUser ? Prompting::Allowed : Prompting::Never),
                             this, [this, question, mayAskUser](const Result<std::optional<QString>> &saved) {
                                 if (!saved || !*saved || question.isRepeated ||
                                     m_refused.contains(question.id))
-                                    return ask(question, mayAskUser, bool(saved));
+                                    return promptUser(question, mayAskUser, bool(saved));
                                 m_sent.insert(question.id, *saved);
                                 return answered(Result<QString>(**saved));
                             });
 }
 
-Call<QString> SshInquiry::ask(const SshQuestion &question, bool mayAskUser, bool canSave)
+Call<QString> SshInquiry::promptUser(const SshQuestion &question, bool mayAskUser, bool canSave)
 {
     if (!mayAskUser || !m_window)
         return answered(Result<QString>(Error{.kind = ErrorKind::Unauthenticated}));

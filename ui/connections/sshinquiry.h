@@ -46,7 +46,7 @@ signals:
     void loggedIn(const etcdscope::SshAnswerStore::Changes &remembered);
 
 private:
-    [[nodiscard]] Call<QString> ask(const SshQuestion &question, bool mayAskUser, bool canSave);
+    [[nodiscard]] Call<QString> promptUser(const SshQuestion &question, bool mayAskUser, bool canSave);
 
     const QString m_connection;
     const std::unique_ptr<SshAnswerStore> m_saved;

@@ -22,7 +22,7 @@ struct TestReport
 
 /// Removes the accepted fingerprints that no endpoint presents any more. Keeps all of them if an endpoint has
 /// shown no certificate, because it may still use one.
-QByteArrayList stillShown(const ConnectionTest &test, QByteArrayList accepted)
+QByteArrayList fingerprintsInUse(const ConnectionTest &test, QByteArrayList accepted)
 {
     QByteArrayList shown;
     for (const ConnectionTest::EndpointResult &result : test.results()) {
@@ -122,7 +122,7 @@ void showServerCertificate(const ConnectionTest &test, const ConnectionTest::End
                  "could read and change everything.\n\n%2\n\nThe certificate claims, without proof: %3")
                  .arg(fingerprintText(fingerprint), causeText(stage), certificateText(certificate) + names),
          .answers = {{TestReport::tr("&Accept"), "test.accepts",
-                      [accept, all = stillShown(test, accepted) << fingerprint] { accept(all); }}},
+                      [accept, all = fingerprintsInUse(test, accepted) << fingerprint] { accept(all); }}},
          .cancel = {TestReport::tr("&Do Not Accept")}});
 }
 

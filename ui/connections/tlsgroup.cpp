@@ -63,7 +63,7 @@ TlsGroup::TlsGroup(QWidget *parent)
     layout->addRow(QString(), m_knownNote);
     layout->addRow(QString(), m_useKnown);
     m_files = new CertificateFields(*layout, "form");
-    m_files->takeDropsOn(*this);
+    m_files->acceptDropsOn(*this);
     layout->addRow(tr("Server &name:"), m_serverName);
     layout->addRow(QString(), m_serverNameNote);
     auto *pinLabel = new QLabel(tr("Accepted certificates:"), this);
@@ -72,7 +72,7 @@ TlsGroup::TlsGroup(QWidget *parent)
     layout->addRow(QString(), m_pinNote);
 
     connect(m_files, &CertificateFields::changed, this, &TlsGroup::changed);
-    connect(m_files, &CertificateFields::settled, this, [this] {
+    connect(m_files, &CertificateFields::readingStarted, this, [this] {
         showPlace();
         offerKnownFiles();
     });

@@ -23,14 +23,14 @@ LiveSurvivors::LiveSurvivors(Session &session, SurvivorList &list, QObject *pare
     , m_session(session)
     , m_list(list)
 {
-    connect(session.monitor(), &ClusterMonitor::changed, this, &LiveSurvivors::follow);
+    connect(session.monitor(), &ClusterMonitor::changed, this, &LiveSurvivors::updateSurvivors);
     session.monitor()->confirm();
-    follow();
+    updateSurvivors();
 }
 
 LiveSurvivors::~LiveSurvivors() = default;
 
-void LiveSurvivors::follow()
+void LiveSurvivors::updateSurvivors()
 {
     const ClusterState &state = m_session.monitor()->state();
     for (const MemberState &one : state.members) {
@@ -60,7 +60,7 @@ bool LiveSurvivors::hasLeader() const
     return m_session.monitor()->state().leaderId != 0;
 }
 
-QString LiveSurvivors::note() const
+QString LiveSurvivors::warningText() const
 {
     const ClusterState &state = m_session.monitor()->state();
     QStringList sentences;
@@ -102,13 +102,13 @@ void LiveSurvivors::findKeys()
     emit changed();
 }
 
-void LiveSurvivors::stopFinding()
+void LiveSurvivors::stopKeySearch()
 {
     if (m_diff)
         m_diff->stop();
 }
 
-const Job *LiveSurvivors::finding() const
+const Job *LiveSurvivors::keySearchJob() const
 {
     return m_diff.get();
 }

@@ -28,14 +28,14 @@ public:
     ~LiveSurvivors() override;
 
     /// Warns about unreachable members with newer data, and that signing in needs a quorum. May be empty.
-    [[nodiscard]] QString note() const;
+    [[nodiscard]] QString warningText() const;
     [[nodiscard]] bool hasLeader() const;
 
     /// Reads all keys of each member that answers. changed() follows.
     void findKeys();
-    void stopFinding();
+    void stopKeySearch();
     /// The job that findKeys() started. Null before that, and after a member's revision has changed.
-    [[nodiscard]] const Job *finding() const;
+    [[nodiscard]] const Job *keySearchJob() const;
     /// Fills `loss.keys` from the result of findKeys(), if both survivors are running members.
     void addKeys(SurvivorLoss &loss, const Survivor &source, const Survivor &chosen) const;
 
@@ -44,7 +44,7 @@ signals:
     void failed(const QString &sentence);
 
 private:
-    void follow();
+    void updateSurvivors();
 
     Session &m_session;
     SurvivorList &m_list;

@@ -99,7 +99,7 @@ MemberCards::MemberCards(OpenTabs &openTabs, std::shared_ptr<const MemberFiles> 
                         : tr("Apply in Memory"));
     apply->setToolTip(
         tr("Selects which WAL requests this tab applies on top of the database. The files do not change."));
-    apply->setVisible(m_files->replay->reachOf(RecoveryChoice::Apply::All).requests > 0);
+    apply->setVisible(m_files->replay->resultOfApplying(RecoveryChoice::Apply::All).requests > 0);
     m_buttons->setSpacing(2);
     m_buttons->addWidget(newActionButton(saveSnapshot, saved));
     m_buttons->addWidget(apply, 0, Qt::AlignHCenter);
@@ -126,7 +126,7 @@ void MemberCards::fillChoices(QMenu &menu)
     using Apply = RecoveryChoice::Apply;
     const RecoveryChoice chosen = m_files->facts().choice;
     const auto add = [&](Apply apply, const QString &words) {
-        const LogReplay::Reach reach = m_files->replay->reachOf(apply);
+        const LogReplay::Reach reach = m_files->replay->resultOfApplying(apply);
         QString text =
             tr("%1: %2 at revision %3").arg(words, keysText(reach.keys), formatNumber(reach.revision));
         if (const std::optional<DatabaseLoss> &loss = m_files->facts().loss; loss && loss->uncertainKeys > 0)
@@ -138,15 +138,15 @@ void MemberCards::fillChoices(QMenu &menu)
                 m_openTabs.reopenFiles(*this, choice);
         });
     };
-    const qint64 agreed = m_files->replay->reachOf(Apply::Agreed).requests;
-    const qint64 all = m_files->replay->reachOf(Apply::All).requests;
+    const qint64 agreed = m_files->replay->resultOfApplying(Apply::Agreed).requests;
+    const qint64 all = m_files->replay->resultOfApplying(Apply::All).requests;
     if (!chosen.ignoresDatabase)
         add(Apply::None, tr("Database only"));
     if (agreed > 0 || chosen.apply == Apply::Agreed)
         add(Apply::Agreed, tr("With %Ln committed request(s)", nullptr, int(agreed)));
     if (all > agreed || chosen.apply == Apply::All)
         add(Apply::All, tr("Also with %Ln possibly uncommitted request(s)", nullptr, int(all - agreed)));
-    if (const LogReplay::Reach reach = m_files->replay->reachOf(Apply::All); reach.isCutShort)
+    if (const LogReplay::Reach reach = m_files->replay->resultOfApplying(Apply::All); reach.isCutShort)
         menu.addAction(tr("The entries after %1 cannot be applied").arg(formatNumber(reach.lastIndex)))
             ->setEnabled(false);
 }

@@ -183,7 +183,7 @@ void MemberFilesPage::resizeEvent(QResizeEvent *event)
     const bool isNarrow =
         width() < minRequestListWidth + m_parts->splitter().handleWidth() + minRequestPaneWidth;
     m_cards->setNarrow(isNarrow);
-    m_pane->setAlone(isNarrow);
+    m_pane->setBackButtonVisible(isNarrow);
     QWidget::resizeEvent(event);
 }
 

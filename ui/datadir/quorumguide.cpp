@@ -73,16 +73,16 @@ QuorumGuide::QuorumGuide(OpenTabs &openTabs, Session &session, QWidget *parent)
     layout->addLayout(buttons);
 
     connect(close, &QPushButton::clicked, this, &QDialog::reject);
-    connect(m_back, &QPushButton::clicked, this, [this] { turnTo(m_pages->currentIndex() - 1); });
+    connect(m_back, &QPushButton::clicked, this, [this] { showPage(m_pages->currentIndex() - 1); });
     connect(m_next, &QPushButton::clicked, this, [this] {
         if (m_pages->currentIndex() == CommandsPage)
             findFiles();
         else
-            turnTo(m_pages->currentIndex() + 1);
+            showPage(m_pages->currentIndex() + 1);
     });
     connect(m_survivors, &SurvivorsPage::changed, this, &QuorumGuide::refresh);
     resize(940, 660);
-    turnTo(SafeWayPage);
+    showPage(SafeWayPage);
 }
 
 QuorumGuide::~QuorumGuide()
@@ -134,7 +134,7 @@ QWidget *QuorumGuide::newCommandsPage()
 }
 
 /// Generates the commands only on entering their page, so they do not change while the user runs them.
-void QuorumGuide::turnTo(int page)
+void QuorumGuide::showPage(int page)
 {
     m_opening.reset();
     if (page == CommandsPage) {

@@ -37,7 +37,7 @@ public:
 private:
     [[nodiscard]] QWidget *newSafeWayPage();
     [[nodiscard]] QWidget *newCommandsPage();
-    void turnTo(int page);
+    void showPage(int page);
     void refresh();
     void findFiles();
     void readFiles(const QString &path);

@@ -66,12 +66,12 @@ RequestList::RequestList(std::shared_ptr<const MemberFiles> files, Preferences &
         emit m_table->revisionRequested(m_model->linkedRevision(m_table->currentIndex().row()));
     });
     connect(m_table->selectionModel(), &QItemSelectionModel::currentRowChanged, this,
-            [this](const QModelIndex &current) { choose(current.row()); });
+            [this](const QModelIndex &current) { applyCurrentPosition(current.row()); });
     buildLayout();
     connectFilter();
-    choose(-1);
+    applyCurrentPosition(-1);
     search({});
-    lookForUsers();
+    detectUserNames();
 }
 
 RequestList::~RequestList()
@@ -169,7 +169,7 @@ void RequestList::connectFilter()
 
 /// Shows the User column if any request in the WAL has a user name. The database's auth status is not enough,
 /// because authentication may have been on for only a part of the WAL.
-void RequestList::lookForUsers()
+void RequestList::detectUserNames()
 {
     m_lookingForUsers = onWorker(
         this,
@@ -315,10 +315,10 @@ void RequestList::showRows(const std::shared_ptr<const RequestRows> &rows)
     if (rows->size() > 0)
         m_table->showPosition(position.value_or(rows->size() - 1));
     else
-        choose(-1);
+        applyCurrentPosition(-1);
 }
 
-void RequestList::choose(int position)
+void RequestList::applyCurrentPosition(int position)
 {
     m_chosenRow = rows().rowAt(position);
     ActionRegistry::setUnavailableIf(m_showKeys, {{m_model->linkedRevision(position) == 0,

@@ -64,14 +64,14 @@ protected:
 private:
     void buildLayout();
     void connectFilter();
-    void lookForUsers();
+    void detectUserNames();
     [[nodiscard]] RequestFilter typedFilter() const;
     void search(const RequestFilter &filter);
     void stop();
     void showProgress();
     void showRows(const std::shared_ptr<const RequestRows> &rows);
     void showFound(const RequestFilter &filter, const FilteredRequests &found, qint64 matches);
-    void choose(int position);
+    void applyCurrentPosition(int position);
     void copy();
 
     const std::shared_ptr<const MemberFiles> m_files;

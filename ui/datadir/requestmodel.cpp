@@ -19,7 +19,7 @@ RequestModel::RequestModel(std::shared_ptr<const MemberFiles> files, QObject *pa
     , m_gathering(new QTimer(this))
 {
     m_gathering->setSingleShot(true);
-    connect(m_gathering, &QTimer::timeout, this, &RequestModel::readWanted);
+    connect(m_gathering, &QTimer::timeout, this, &RequestModel::readMissingRows);
 }
 
 void RequestModel::setRows(std::shared_ptr<const RequestRows> rows)
@@ -47,10 +47,10 @@ void RequestModel::reloadTransactions()
     m_reading.cancel();
     m_lines.removeIf(
         [](QHash<qsizetype, Line>::iterator line) { return line->kind == LoggedRequest::Kind::Txn; });
-    showAgain();
+    emitAllDataChanged();
 }
 
-void RequestModel::showAgain()
+void RequestModel::emitAllDataChanged()
 {
     if (rowCount() > 0)
         emit dataChanged(index(0, 0), index(rowCount() - 1, ColumnCount - 1));
@@ -70,7 +70,7 @@ RequestModel::Line RequestModel::lineOf(const MemberFiles &files, qsizetype row,
             .size = request.size};
 }
 
-void RequestModel::readWanted()
+void RequestModel::readMissingRows()
 {
     constexpr int reach = 100; // rows to read before and after m_wanted; a taller view triggers another read
     constexpr qsizetype maxLines = 4'000;
@@ -97,7 +97,7 @@ void RequestModel::readWanted()
         [this](const QHash<qsizetype, Line> &lines) {
             m_lines.insert(lines);
             if (!lines.isEmpty())
-                showAgain();
+                emitAllDataChanged();
             m_gathering->start();
         });
 }

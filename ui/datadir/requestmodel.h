@@ -68,9 +68,9 @@ private:
                                      const RequestStepTest &matches);
     [[nodiscard]] static ListCell revisionCell(const MemberFiles &files, const RequestOutcomes *outcomes,
                                                qsizetype row, const Line &line);
-    void readWanted();
+    void readMissingRows();
     void reloadTransactions();
-    void showAgain();
+    void emitAllDataChanged();
 
     const std::shared_ptr<const MemberFiles> m_files;
     std::shared_ptr<const RequestRows> m_rows = std::make_shared<RequestRows>();

@@ -44,8 +44,8 @@ namespace {
 
 /// The index of the first key that matches `filter`, or else of the first key. Keys that the request may have
 /// changed are preferred.
-int placeOfWantedKey(const RowKeys &found, const RequestFilter &filter,
-                     const std::shared_ptr<std::atomic<bool>> &isCancelled)
+int indexOfKeyToSelect(const RowKeys &found, const RequestFilter &filter,
+                       const std::shared_ptr<std::atomic<bool>> &isCancelled)
 {
     std::vector<size_t> places(found.keys.size());
     std::iota(places.begin(), places.end(), size_t(0));
@@ -179,8 +179,8 @@ void RequestPane::connectParts()
     connect(m_table->selectionModel(), &QItemSelectionModel::currentRowChanged, this,
             &RequestPane::showCurrentKey);
     connect(m_keys, &QAbstractItemModel::dataChanged, this,
-            [this] { m_bar->setKeys(m_keys->recovered(!m_table->isHidden())); });
-    connect(m_editor, &ValueEditor::saveToFileRequested, m_bar, &RecoveredKeysBar::askToSave);
+            [this] { m_bar->setKeys(m_keys->recoveredKeys(!m_table->isHidden())); });
+    connect(m_editor, &ValueEditor::saveToFileRequested, m_bar, &RecoveredKeysBar::startSaving);
     connect(&m_preferences, &Preferences::changed, this, [this] {
         if (!m_key || !m_value)
             return;
@@ -208,7 +208,7 @@ void RequestPane::setFilter(const RequestFilter &filter)
     }
 }
 
-void RequestPane::setAlone(bool isAlone)
+void RequestPane::setBackButtonVisible(bool isAlone)
 {
     m_back->setVisible(isAlone);
 }
@@ -299,7 +299,7 @@ void RequestPane::showRequest(const LoggedRequest &request)
     if (namesKey && listsKeys)
         facts += Fact{requestSubjectText(request).note, {}};
     m_facts->setFacts(facts);
-    m_doubt->setText(m_outcomes ? RequestPaneText::doubt(request, status, outcome) : QString());
+    m_doubt->setText(m_outcomes ? RequestPaneText::outcomeCaveat(request, status, outcome) : QString());
     m_conditions->setText(RequestPaneText::conditions(request, outcome));
     m_conditions->setVisible(request.kind == Kind::Txn);
     m_lack->hide();
@@ -326,7 +326,7 @@ void RequestPane::showRequest(const LoggedRequest &request)
          isCancelled = m_isCancelled] {
             const LongWork reading;
             RowKeys found = keysOfRow(*files, *outcomes, row, *isCancelled).value_or(RowKeys());
-            const int current = placeOfWantedKey(found, filter, isCancelled);
+            const int current = indexOfKeyToSelect(found, filter, isCancelled);
             return std::pair(std::move(found), current);
         },
         [this, listsKeys](std::pair<RowKeys, int> found) {
@@ -361,7 +361,7 @@ void RequestPane::showKeys(RowKeys found, int current, bool listsKeys)
     m_table->setVisible(showsTable);
     for (QAction *action : {m_tickAll, m_tickNone})
         ActionRegistry::setUnavailableIf(action, {{!showsTable, tr("There is no list of keys.")}});
-    m_bar->setKeys(m_keys->recovered(showsTable));
+    m_bar->setKeys(m_keys->recoveredKeys(showsTable));
     if (count > 0)
         return m_table->setCurrentIndex(m_keys->index(current, 0));
     m_banner->hide();
@@ -386,10 +386,10 @@ void RequestPane::showCurrentKey()
         return showValue(key.touch.key, *found.value);
     showMessage(found.isUnread ? tr("Reading WAL and database…") : tr("No value"));
     if (found.isUnread)
-        readFormer(current);
+        readPreviousValue(current);
 }
 
-void RequestPane::readFormer(int key)
+void RequestPane::readPreviousValue(int key)
 {
     m_readingKeys = onWorker(
         this,

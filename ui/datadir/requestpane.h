@@ -54,7 +54,7 @@ public:
     /// Shows the request or mark at this position of `rows`; -1 = nothing.
     void showPosition(const RequestRows &rows, int position);
     /// Shows the Back button. A narrow window needs it, because there the pane replaces the list.
-    void setAlone(bool isAlone);
+    void setBackButtonVisible(bool isAlone);
     void focusFirst();
 
 signals:
@@ -73,7 +73,7 @@ private:
     void showRequest(const LoggedRequest &request);
     void showKeys(RowKeys found, int current, bool listsKeys);
     void showCurrentKey();
-    void readFormer(int key);
+    void readPreviousValue(int key);
     void showValue(const QByteArray &key, const QByteArray &value);
     void setKey(const std::optional<QByteArray> &key);
 

@@ -164,8 +164,8 @@ QList<Fact> RequestPaneText::facts(const MemberFiles &files, qsizetype row, cons
     return facts;
 }
 
-QString RequestPaneText::doubt(const LoggedRequest &request, RequestStatus status,
-                               const RequestOutcome &outcome)
+QString RequestPaneText::outcomeCaveat(const LoggedRequest &request, RequestStatus status,
+                                       const RequestOutcome &outcome)
 {
     if (status == RequestStatus::Overwritten)
         return tr("A later leader overwrote this request, so it was never applied.");
@@ -236,7 +236,7 @@ QString RequestPaneText::conditions(const LoggedRequest &request, const RequestO
     return lines.join(u'\n');
 }
 
-QString RequestPaneText::change(const KeyTouch &touch)
+QString RequestPaneText::operationText(const KeyTouch &touch)
 {
     QString verb = touch.isDelete ? tr("delete") : tr("put");
     if (touch.branch == RequestOutcome::Branch::Unknown)
@@ -244,7 +244,7 @@ QString RequestPaneText::change(const KeyTouch &touch)
     return (touch.branch == RequestOutcome::Branch::Success ? tr("then: %1") : tr("else: %1")).arg(verb);
 }
 
-QString RequestPaneText::fate(KeyTouch::Fate fate)
+QString RequestPaneText::uncertaintyReason(KeyTouch::Fate fate)
 {
     switch (fate) {
     case KeyTouch::Fate::Done: // the operation took effect, so the uncertainty has another cause
@@ -268,7 +268,7 @@ QString RequestPaneText::fate(KeyTouch::Fate fate)
 ListCell RequestPaneText::keyStatus(const RowKeys::Key &key, const FoundValue &found)
 {
     if (!key.touch.isPossible())
-        return {.text = tr("not applied"), .toolTip = fate(key.touch.fate), .tone = Tone::Muted};
+        return {.text = tr("not applied"), .toolTip = uncertaintyReason(key.touch.fate), .tone = Tone::Muted};
     if (found.isUnread)
         return {.text = tr("select to load"), .tone = Tone::Muted};
     if (!found.value)
@@ -279,7 +279,7 @@ ListCell RequestPaneText::keyStatus(const RowKeys::Key &key, const FoundValue &f
                            : ListCell{.text = tr("value uncertain"), .tone = Tone::Warning};
 }
 
-QString RequestPaneText::formerNote(const FormerValue &former, bool isCertain)
+QString RequestPaneText::previousValueNote(const FormerValue &former, bool isCertain)
 {
     switch (former.doubt) {
     case FormerValue::Doubt::MayBeRefused:
@@ -310,7 +310,7 @@ StatusPanel::Content RequestPaneText::banner(const RowKeys::Key &key, const Foun
                         : key.touch.isPossible() ? tr("It is uncertain whether this value was written.")
                                                  : tr("This value was not written.");
         content.sentence = key.touch.keepsValue ? tr("The request keeps the previous value.") : QString();
-        content.note = found.isCertain ? QString() : fate(key.touch.fate);
+        content.note = found.isCertain ? QString() : uncertaintyReason(key.touch.fate);
         return content;
     }
     if (former.source == FormerValue::Source::OlderThanLog)
@@ -318,7 +318,7 @@ StatusPanel::Content RequestPaneText::banner(const RowKeys::Key &key, const Foun
                 .note = tr("The database does not have it either. The key may also not have existed.")};
 
     const bool isAbsent = former.source == FormerValue::Source::Absent;
-    content.note = formerNote(former, found.isCertain);
+    content.note = previousValueNote(former, found.isCertain);
     if (isAbsent && found.isCertain)
         content = {.title = tr("The key did not exist before.")};
     else if (isAbsent)

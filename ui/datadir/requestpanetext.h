@@ -47,13 +47,13 @@ public:
     [[nodiscard]] static QList<Fact> facts(const MemberFiles &files, qsizetype row,
                                            const RequestOutcome &outcome);
     /// Explains why the request had no effect, or may have had none. Empty if there is nothing to explain.
-    [[nodiscard]] static QString doubt(const LoggedRequest &request, RequestStatus status,
-                                       const RequestOutcome &outcome);
+    [[nodiscard]] static QString outcomeCaveat(const LoggedRequest &request, RequestStatus status,
+                                               const RequestOutcome &outcome);
     /// The conditions of a transaction, one in a line, and the branch that it took.
     [[nodiscard]] static QString conditions(const LoggedRequest &request, const RequestOutcome &outcome);
 
     /// "put", "else: delete".
-    [[nodiscard]] static QString change(const KeyTouch &touch);
+    [[nodiscard]] static QString operationText(const KeyTouch &touch);
     /// A few words for the Status column: "not applied", "value found", "value uncertain".
     [[nodiscard]] static ListCell keyStatus(const RowKeys::Key &key, const FoundValue &found);
     /// Says how certain the shown value is. The link leads to the WAL entry FormerValue::row.
@@ -61,8 +61,8 @@ public:
 
 private:
     [[nodiscard]] static QString comparison(const LoggedRequest::Comparison &one);
-    [[nodiscard]] static QString fate(KeyTouch::Fate fate);
-    [[nodiscard]] static QString formerNote(const FormerValue &former, bool isCertain);
+    [[nodiscard]] static QString uncertaintyReason(KeyTouch::Fate fate);
+    [[nodiscard]] static QString previousValueNote(const FormerValue &former, bool isCertain);
 };
 
 } // namespace etcdscope

@@ -122,7 +122,7 @@ void RestoreCommandsView::chooseMembers(QAction &toggled)
 void RestoreCommandsView::showSteps()
 {
     const auto installation = Installation(m_installation->currentIndex());
-    m_note->setText(RestoreStepText::note(installation));
+    m_note->setText(RestoreStepText::generalAdvice(installation));
     std::vector<Member> restored = distinctMembers(m_task);
     std::erase_if(restored, [this](const Member &member) { return !getsSnapshot(member, m_task); });
     for (const Session *const session : m_openTabs.sessions())

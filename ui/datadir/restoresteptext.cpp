@@ -12,7 +12,7 @@
 
 namespace etcdscope {
 
-QString RestoreStepText::note(Installation installation)
+QString RestoreStepText::generalAdvice(Installation installation)
 {
     return joinSentences(
         {tr("Etcdscope runs none of these commands. None of them deletes data: old data is moved aside."),

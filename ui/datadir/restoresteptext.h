@@ -17,7 +17,7 @@ public:
     [[nodiscard]] static RestoreStepText of(const RestoreStep &step, const RestoreTask &task,
                                             Installation installation);
     /// The note above the steps, which applies to all of them.
-    [[nodiscard]] static QString note(Installation installation);
+    [[nodiscard]] static QString generalAdvice(Installation installation);
 
     QString title = {};
     QString advice = {};

@@ -152,8 +152,8 @@ void SaveSnapshotDialog::addKeyChoices(QWidget &choices)
 qint64 SaveSnapshotDialog::salvagedKeyCount(RecoveryChoice::Keys keys) const
 {
     const DatabaseLoss &loss = *m_source.facts().loss;
-    const qint64 all =
-        m_member ? m_member->replay->reachOf(choice().apply).keys : loss.certainKeys + loss.uncertainKeys;
+    const qint64 all = m_member ? m_member->replay->resultOfApplying(choice().apply).keys
+                                : loss.certainKeys + loss.uncertainKeys;
     return keys == RecoveryChoice::Keys::Certain ? all - loss.uncertainKeys : all;
 }
 
@@ -161,7 +161,7 @@ void SaveSnapshotDialog::addRequestChoices(QWidget &choices)
 {
     using enum RecoveryChoice::Apply;
     const auto add = [&](RecoveryChoice::Apply apply, const QString &text, const QString &name) {
-        const LogReplay::Reach reach = m_member->replay->reachOf(apply);
+        const LogReplay::Reach reach = m_member->replay->resultOfApplying(apply);
         auto *const button = new QRadioButton(text, &choices);
         button->setObjectName(name);
         QLabel *const gives = makeSentences(name + u"Gives"_s, &choices);
@@ -179,13 +179,13 @@ void SaveSnapshotDialog::addRequestChoices(QWidget &choices)
     };
     if (!m_source.facts().choice.ignoresDatabase)
         add(None, tr("&Database only"), u"saveSnapshotDatabase"_s);
-    const qint64 agreed = m_member->replay->reachOf(Agreed).requests;
+    const qint64 agreed = m_member->replay->resultOfApplying(Agreed).requests;
     if (agreed > 0)
         add(Agreed,
             m_source.facts().choice.ignoresDatabase ? tr("Rebuilt from the co&mmitted WAL requests")
                                                     : tr("With the missing co&mmitted requests"),
             u"saveSnapshotAgreed"_s);
-    if (m_member->replay->reachOf(All).requests > agreed)
+    if (m_member->replay->resultOfApplying(All).requests > agreed)
         add(All, tr("Also with possibly u&ncommitted requests"), u"saveSnapshotAll"_s);
     connect(m_requests, &QButtonGroup::idClicked, this, &SaveSnapshotDialog::showWarning);
 }
@@ -242,13 +242,14 @@ void SaveSnapshotDialog::showWarning()
             sentences += tr("This member may have v2 keys. They are not saved in a snapshot, so keep the "
                             "data directory.");
         const LogReplay &replay = *m_member->replay;
-        if (chosen.apply != All && replay.reachOf(All).requests > replay.reachOf(chosen.apply).requests)
+        if (chosen.apply != All &&
+            replay.resultOfApplying(All).requests > replay.resultOfApplying(chosen.apply).requests)
             sentences += tr("The omitted requests may have been acknowledged to clients.");
         if (chosen.apply == All)
             sentences += tr("The cluster may have dropped the possibly uncommitted requests.");
-        if (replay.reachOf(All).isCutShort)
+        if (replay.resultOfApplying(All).isCutShort)
             sentences += tr("Entries after %1 cannot be applied, so later changes are missing.")
-                             .arg(formatNumber(replay.reachOf(All).lastIndex));
+                             .arg(formatNumber(replay.resultOfApplying(All).lastIndex));
     }
     if (sentences.isEmpty() || m_commands->isVisible())
         m_warning->dismiss();
@@ -266,7 +267,7 @@ void SaveSnapshotDialog::chooseFile()
     const RecoveryChoice chosen = choice();
     const SnapshotFacts &facts = m_source.facts();
     const qint64 revision =
-        m_member ? m_member->replay->reachOf(chosen.apply).revision : facts.position.value;
+        m_member ? m_member->replay->resultOfApplying(chosen.apply).revision : facts.position.value;
     const QString kind = !facts.loss ? u"snapshot"_s
                          : m_keys->checkedId() == int(RecoveryChoice::Keys::Both)
                              ? u"salvaged-with-uncertain"_s
@@ -295,7 +296,7 @@ void SaveSnapshotDialog::save(const QString &path)
     m_path = QFileInfo(path).absoluteFilePath();
     if (m_saving)
         m_saving->deleteLater();
-    m_saving = m_jobs.adopt(std::make_unique<SnapshotSaving>(facts.path, choice(), m_path));
+    m_saving = m_jobs.addOwned(std::make_unique<SnapshotSaving>(facts.path, choice(), m_path));
     connect(m_saving.get(), &Job::finished, this, &SaveSnapshotDialog::showOutcome);
     m_progress->setJob(m_saving.get());
     m_close->setFocus();

@@ -35,22 +35,22 @@ StatusPanel::StatusPanel(const QString &name, Form form, QWidget *parent)
     m_parts->addSpacing(24);
     m_parts->addLayout(lines, 1);
     connect(m_text, &LinkLabel::linkClicked, this, &StatusPanel::linkClicked);
-    arrange();
+    updateLabels();
 }
 
 void StatusPanel::setContent(const Content &content)
 {
     m_content = content;
-    arrange();
+    updateLabels();
 }
 
 void StatusPanel::setForm(Form form)
 {
     if (std::exchange(m_form, form) != form)
-        arrange();
+        updateLabels();
 }
 
-void StatusPanel::arrange()
+void StatusPanel::updateLabels()
 {
     const bool isCard = m_form == Form::Card;
     const int edge = isCard ? 12 : m_form == Form::Banner ? 8 : 4;

@@ -53,7 +53,7 @@ protected:
     void paintEvent(QPaintEvent *event) override;
 
 private:
-    void arrange();
+    void updateLabels();
 
     Content m_content;
     Form m_form;

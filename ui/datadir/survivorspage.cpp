@@ -79,7 +79,7 @@ SurvivorsPage::SurvivorsPage(OpenTabs &openTabs, Session &session, QWidget *pare
         connect(m_live, &LiveSurvivors::changed, this, &SurvivorsPage::showSurvivors);
         connect(m_live, &LiveSurvivors::failed, this, complain);
         connect(m_keysOffer, &NoteLine::linkClicked, m_live, &LiveSurvivors::findKeys);
-        connect(m_stop, &QPushButton::clicked, m_live, &LiveSurvivors::stopFinding);
+        connect(m_stop, &QPushButton::clicked, m_live, &LiveSurvivors::stopKeySearch);
     }
     connect(m_list, &SurvivorList::changed, this, &SurvivorsPage::showSurvivors);
     connect(m_list, &SurvivorList::refused, this,
@@ -115,8 +115,8 @@ void SurvivorsPage::layOut()
     auto *const archive = new QPushButton(tr("Add &Archive…"), this);
     auto *const tab = new QPushButton(tr("Add Open &Tab"), this);
     tab->setMenu(m_tabs);
-    connect(folder, &QPushButton::clicked, this, [this] { askForFiles(true); });
-    connect(archive, &QPushButton::clicked, this, [this] { askForFiles(false); });
+    connect(folder, &QPushButton::clicked, this, [this] { chooseFilesToAdd(true); });
+    connect(archive, &QPushButton::clicked, this, [this] { chooseFilesToAdd(false); });
     auto *const buttons = new QHBoxLayout;
     for (const auto &[button, name] : {std::pair{folder, "survivorsAddFolder"},
                                        {archive, "survivorsAddArchive"},
@@ -176,7 +176,7 @@ std::optional<size_t> SurvivorsPage::rowOf(const QByteArray &id) const
     return found == all.end() ? std::nullopt : std::optional(size_t(found - all.begin()));
 }
 
-void SurvivorsPage::askForFiles(bool isFolder)
+void SurvivorsPage::chooseFilesToAdd(bool isFolder)
 {
     auto *const dialog =
         new QFileDialog(this, isFolder ? tr("Add Data Directory") : tr("Add Data Directory Archive"));
@@ -211,9 +211,9 @@ void SurvivorsPage::showSurvivors()
     m_headline->setText(!m_list->reading().isEmpty() ? tr("Reading %1…").arg(m_list->reading())
                         : m_list->isBusy()           ? tr("Comparing members…")
                                                      : SurvivorText::headline(now));
-    QStringList doubts = SurvivorText::doubts(now);
+    QStringList doubts = SurvivorText::caveats(now);
     if (m_live)
-        doubts += m_live->note();
+        doubts += m_live->warningText();
     m_doubts->setText(doubts.join(u'\n').trimmed());
 
     const QScopedValueRollback selecting(m_isSelecting, true);
@@ -230,7 +230,7 @@ void SurvivorsPage::showSurvivors()
 
 void SurvivorsPage::showProgress()
 {
-    const Job *const finding = m_live ? m_live->finding() : nullptr;
+    const Job *const finding = m_live ? m_live->keySearchJob() : nullptr;
     const bool isReading = !m_list->reading().isEmpty();
     const bool isFinding = finding && finding->isActive();
     m_progress->setValue(isReading   ? int(100 * m_list->progress())
@@ -279,7 +279,7 @@ void SurvivorsPage::showLoss()
     }
     m_lossTitle->setText(title);
     m_loss->setText(sentences.join(u'\n'));
-    m_keysOffer->setText(canFindKeys && !(m_live->finding() && m_live->finding()->isActive())
+    m_keysOffer->setText(canFindKeys && !(m_live->keySearchJob() && m_live->keySearchJob()->isActive())
                              ? tr("Finding the keys reads all keys and values of each running member once.")
                              : QString(),
                          tr("Find Keys"));

@@ -49,7 +49,7 @@ signals:
 
 private:
     void layOut();
-    void askForFiles(bool isFolder);
+    void chooseFilesToAdd(bool isFolder);
     void listOpenTabs();
     void showSurvivors();
     void showLoss();

@@ -34,7 +34,7 @@ QString SurvivorText::headline(const SurvivorComparison &comparison)
                : tr("%1 keeps the most data of the survivors that can run alone.").arg(best);
 }
 
-QStringList SurvivorText::doubts(const SurvivorComparison &comparison)
+QStringList SurvivorText::caveats(const SurvivorComparison &comparison)
 {
     const std::vector<Survivor> &all = comparison.survivors;
     QStringList doubts;

@@ -21,7 +21,7 @@ public:
     /// Says which survivor to recover from.
     [[nodiscard]] static QString headline(const SurvivorComparison &comparison);
     /// Caveats to headline(), such as members that were not compared and may be newer.
-    [[nodiscard]] static QStringList doubts(const SurvivorComparison &comparison);
+    [[nodiscard]] static QStringList caveats(const SurvivorComparison &comparison);
     /// A few words on one survivor, for its row.
     [[nodiscard]] static ListCell verdict(const SurvivorComparison &comparison, size_t survivor);
     /// Why not to recover the cluster from this survivor. Empty if it is as good as the recommended one.

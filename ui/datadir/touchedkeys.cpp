@@ -29,7 +29,7 @@ void TouchedKeys::setWantsFormer(bool wantsFormer)
 {
     m_wantsFormer = wantsFormer;
     resetTicks();
-    showAgain();
+    emitAllDataChanged();
 }
 
 void TouchedKeys::setFormer(int row, const FormerValue &former)
@@ -51,10 +51,10 @@ void TouchedKeys::tickAll(bool isTicked)
 {
     for (size_t i = 0; i < m_keys.size(); ++i)
         m_ticks[i] = isTicked && m_keys[i].touch.isPossible() && valueAt(int(i)).value;
-    showAgain();
+    emitAllDataChanged();
 }
 
-void TouchedKeys::showAgain()
+void TouchedKeys::emitAllDataChanged()
 {
     if (!m_keys.empty())
         emit dataChanged(index(0, 0), index(rowCount() - 1, columnCount() - 1));
@@ -65,7 +65,7 @@ FoundValue TouchedKeys::valueAt(int row) const
     return FoundValue::of(*m_files, m_logRow, m_keys[size_t(row)], m_wantsFormer);
 }
 
-QList<RecoveredKey> TouchedKeys::recovered(bool needsTick) const
+QList<RecoveredKey> TouchedKeys::recoveredKeys(bool needsTick) const
 {
     QList<RecoveredKey> keys;
     for (size_t i = 0; i < m_keys.size(); ++i) {
@@ -101,7 +101,7 @@ QVariant TouchedKeys::data(const QModelIndex &index, int role) const
         return monospaceFont();
     const RowKeys::Key &key = m_keys[size_t(index.row())];
     const ListCell cell = index.column() == 0   ? ListCell{.text = shortName(key.touch.key)}
-                          : index.column() == 1 ? ListCell{.text = RequestPaneText::change(key.touch)}
+                          : index.column() == 1 ? ListCell{.text = RequestPaneText::operationText(key.touch)}
                                                 : RequestPaneText::keyStatus(key, valueAt(index.row()));
     if (role == Qt::DisplayRole || role == Qt::AccessibleTextRole)
         return cell.text;

@@ -32,7 +32,7 @@ public:
     [[nodiscard]] const std::vector<RowKeys::Key> &keys() const { return m_keys; }
     [[nodiscard]] FoundValue valueAt(int row) const;
     /// The checked keys with their values. If `needsTick` is false, all keys that have a value.
-    [[nodiscard]] QList<RecoveredKey> recovered(bool needsTick) const;
+    [[nodiscard]] QList<RecoveredKey> recoveredKeys(bool needsTick) const;
 
     [[nodiscard]] int rowCount(const QModelIndex &parent = {}) const override;
     [[nodiscard]] int columnCount(const QModelIndex &parent = {}) const override;
@@ -43,7 +43,7 @@ public:
 
 private:
     void resetTicks();
-    void showAgain();
+    void emitAllDataChanged();
 
     const std::shared_ptr<const MemberFiles> m_files;
     qsizetype m_logRow = 0;

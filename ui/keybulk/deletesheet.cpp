@@ -130,7 +130,7 @@ void DeleteSheet::reset(const std::optional<SingleKey> &single)
     m_message->dismiss();
     showKeySample(*m_sample, {});
     m_facts->clear();
-    m_undoNote->expect(0);
+    m_undoNote->setWriteSize(0);
     m_whole->hide();
     m_whole->setChecked(false);
     m_confirmation->clear();
@@ -151,7 +151,7 @@ void DeleteSheet::showKeyFacts(const std::optional<Entry> &entry)
     if (m_keys.drafts().contains(key) || hasStagedEdit)
         facts += tr("Your unsaved edit is kept.");
     m_facts->setText(facts.join(QLatin1Char('\n')));
-    m_undoNote->expect(entry ? Journal::bytesFor(key.size(), entry->value.size(), 0) : 0);
+    m_undoNote->setWriteSize(entry ? Journal::bytesFor(key.size(), entry->value.size(), 0) : 0);
     nameButton();
 }
 
@@ -299,7 +299,7 @@ void DeleteSheet::showPlan()
     }
     showKeySample(*m_sample, rows);
     m_facts->setText(factsText());
-    m_undoNote->expect(m_preview->bytesInJournal());
+    m_undoNote->setWriteSize(m_preview->bytesInJournal());
     m_whole->setVisible(!m_runner.features().transactions && plan->directories() > 0 && !plan->isFiltered());
     m_confirmation->ask(plan->size(),
                         m_selection.only.isDirectory() ? printable(m_selection.only.bytes) : QString());

@@ -405,7 +405,7 @@ void RenameSheet::showFacts()
             facts += tr("Checking new names…");
     }
     m_facts->setText(facts.join(QLatin1Char('\n')));
-    m_undoNote->expect(isReady() ? m_preview->bytesInJournal() : 0);
+    m_undoNote->setWriteSize(isReady() ? m_preview->bytesInJournal() : 0);
     const qint64 occupied = m_lookedUp ? qint64(m_targets->occupied().size()) : 0;
     const int steps = m_lookedUp ? m_targets->steps() : 0;
     m_skip->setText(tr("&Skip %Ln key(s) whose new name is taken", nullptr, int(occupied)));

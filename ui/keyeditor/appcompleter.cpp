@@ -23,7 +23,7 @@ AppCompleter::AppCompleter(KeySpace &keys, QWidget &page, std::function<QByteArr
     , m_nameField(nameField)
 {
     page.installEventFilter(this);
-    connect(this, qOverload<const QString &>(&QCompleter::activated), this, &AppCompleter::choose);
+    connect(this, qOverload<const QString &>(&QCompleter::activated), this, &AppCompleter::insertCompletion);
 }
 
 bool AppCompleter::eventFilter(QObject *watched, QEvent *event)
@@ -42,14 +42,14 @@ bool AppCompleter::eventFilter(QObject *watched, QEvent *event)
         QList{Qt::Key_Return, Qt::Key_Enter, Qt::Key_Tab, Qt::Key_Escape}.contains(key.key())) {
         popup()->hide();
         if (key.key() != Qt::Key_Escape)
-            choose(popup()->currentIndex().data().toString());
+            insertCompletion(popup()->currentIndex().data().toString());
         return true;
     }
     const bool isTaken = QCompleter::eventFilter(watched, event);
     if (watched == popup() && popup()->isVisible() &&
         !QList{Qt::Key_unknown, Qt::Key_Up, Qt::Key_Down, Qt::Key_PageUp, Qt::Key_PageDown}.contains(
             key.key()))
-        offer();
+        showCompletions();
     return isTaken;
 }
 
@@ -64,18 +64,19 @@ void AppCompleter::start(QWidget *field)
                                  : !field || field != m_nameField))
         return;
     const QPointer reader(&apps->reader(*installation));
-    m_reading = reader->current(timeout).then(field, [this, field, reader](const Result<SharedAnalysis> &) {
-        if (!reader || field != field->window()->focusWidget())
-            return;
-        setWidget(field);
-        popup()->setObjectName(QStringLiteral("appCompletions"));
-        popup()->setAccessibleName(tr("Completions"));
-        m_analysis = reader->staged();
-        offer();
-    });
+    m_reading = reader->requestCurrentAnalysis(timeout).then(
+        field, [this, field, reader](const Result<SharedAnalysis> &) {
+            if (!reader || field != field->window()->focusWidget())
+                return;
+            setWidget(field);
+            popup()->setObjectName(QStringLiteral("appCompletions"));
+            popup()->setAccessibleName(tr("Completions"));
+            m_analysis = reader->staged();
+            showCompletions();
+        });
 }
 
-void AppCompleter::offer()
+void AppCompleter::showCompletions()
 {
     AppCompletions found;
     QRect place;
@@ -98,7 +99,7 @@ void AppCompleter::offer()
     popup()->setCurrentIndex(completionModel()->index(0, 0));
 }
 
-void AppCompleter::choose(const QString &choice)
+void AppCompleter::insertCompletion(const QString &choice)
 {
     if (auto *const editor = qobject_cast<CodeEditor *>(widget())) {
         QTextCursor cursor = editor->textCursor();

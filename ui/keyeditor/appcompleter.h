@@ -28,8 +28,8 @@ protected:
 
 private:
     void start(QWidget *field);
-    void offer();
-    void choose(const QString &choice);
+    void showCompletions();
+    void insertCompletion(const QString &choice);
 
     KeySpace &m_keys;
     const std::function<QByteArray()> m_key;

@@ -56,12 +56,12 @@ void AppLinks::setKey(const QByteArray &key)
     Apps *const apps = Apps::find(m_keys);
     if (!apps || std::exchange(m_key, key) == key)
         return;
-    connect(apps, &Apps::changed, this, &AppLinks::followApp, Qt::UniqueConnection);
+    connect(apps, &Apps::changed, this, &AppLinks::connectToReader, Qt::UniqueConnection);
     connect(apps, &Apps::changed, this, &AppLinks::appChanged, Qt::UniqueConnection);
-    followApp();
+    connectToReader();
 }
 
-void AppLinks::followApp()
+void AppLinks::connectToReader()
 {
     Apps &apps = Apps::of(m_keys);
     const auto installation = apps.at(m_key);

@@ -42,7 +42,7 @@ private:
         qsizetype count = 0;
     };
 
-    void followApp();
+    void connectToReader();
     void refresh();
     void openLink(const QByteArray &key);
 

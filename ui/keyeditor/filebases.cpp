@@ -17,12 +17,12 @@ FileBases::FileBases(OpenKey &key, ValueFiles &files)
         m_files[m_key.key()][QFileInfo(path).absoluteFilePath()] = {m_key.base(), m_key.value()};
     });
     connect(&files, &ValueFiles::fileLoaded, this, &FileBases::rebaseDraft);
-    connect(&key, &OpenKey::factsChanged, this, &FileBases::followKey);
-    connect(&key, &OpenKey::opened, this, &FileBases::followKey);
+    connect(&key, &OpenKey::factsChanged, this, &FileBases::updateBases);
+    connect(&key, &OpenKey::opened, this, &FileBases::updateBases);
 }
 
 /// If the key now has the value of a saved file, that file's base becomes the key's current revision.
-void FileBases::followKey()
+void FileBases::updateBases()
 {
     const auto files = m_files.find(m_key.key());
     if (files == m_files.end() || !m_key.current())

@@ -32,7 +32,7 @@ private:
     };
 
     void rebaseDraft(const QString &path);
-    void followKey();
+    void updateBases();
 
     OpenKey &m_key;
     std::map<QByteArray, std::map<QString, File>> m_files; // by key, then by path

@@ -56,7 +56,7 @@ QString KeyMessages::at(qint64 position) const
 
 QString KeyMessages::cause() const
 {
-    return PendingText::overtaken(m_key.author(), m_key.base(), m_key.current(), m_key.features());
+    return PendingText::keyChangedSentence(m_key.author(), m_key.base(), m_key.current(), m_key.features());
 }
 
 void KeyMessages::reset()
@@ -187,8 +187,8 @@ void KeyMessages::sayNotDeleted()
 {
     m_shown = {Topic::Passing, 0};
     m_bar.showMessage(Severity::Warning, tr("Nothing was deleted. %1")
-                                             .arg(PendingText::overtaken(m_key.author(), {}, m_key.current(),
-                                                                         m_key.features())));
+                                             .arg(PendingText::keyChangedSentence(
+                                                 m_key.author(), {}, m_key.current(), m_key.features())));
 }
 
 void KeyMessages::offer(const QString &text, const char *name, void (KeyMessages::*request)())

@@ -68,7 +68,7 @@ void KeyPage::openEditor()
         m_editor->setEncoding(m_format->encoding());
     else
         m_editor->openValue(m_key.value(), m_viewers.value(m_key.key()), m_format->encoding());
-    if (isKnown && AppCheck{KeyRange::single(m_key.key())}.concerns(m_key.keys()))
+    if (isKnown && AppCheck{KeyRange::single(m_key.key())}.mayAffectKnownApp(m_key.keys()))
         m_editor->problems().recheckApps();
     m_body->setCurrentIndex(EditorPage);
     showDraft();

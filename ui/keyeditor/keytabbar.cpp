@@ -48,7 +48,7 @@ KeyTabBar::KeyTabBar(KeySpace &keys, QWidget *parent)
         if (key == m_preview && m_keys.drafts().contains(key))
             pin(key);
         else if (const int index = indexOf(key); index >= 0)
-            describe(index);
+            updateTabDescription(index);
     });
 }
 
@@ -90,7 +90,7 @@ void KeyTabBar::pin(const QByteArray &key)
     if (key == m_preview)
         m_preview.clear();
     if (const int index = indexOf(key); index >= 0)
-        describe(index);
+        updateTabDescription(index);
     else if (!key.isEmpty())
         append(key);
 }
@@ -151,11 +151,11 @@ void KeyTabBar::updateTitles()
         title.replace(u'&', QLatin1String("&&"));
         if (title != tabText(index))
             setTabText(index, title);
-        describe(index);
+        updateTabDescription(index);
     }
 }
 
-void KeyTabBar::describe(int index)
+void KeyTabBar::updateTabDescription(int index)
 {
     const QByteArray key = keyAt(index);
     QString name = printable(key);

@@ -59,7 +59,7 @@ private:
     [[nodiscard]] QString titleOf(const QByteArray &key, const QByteArrayList &all) const;
     void append(const QByteArray &key);
     void updateTitles();
-    void describe(int index);
+    void updateTabDescription(int index);
     void paintTab(QPainter &painter, int index) const;
 
     KeySpace &m_keys;

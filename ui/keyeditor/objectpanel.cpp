@@ -57,9 +57,9 @@ ObjectPanel::ObjectPanel(OpenKey &key, QWidget *parent)
         if (m_object)
             Workspace::lead(this, ToResults{ownedObjectsQuery(*m_object), m_key.keys().store().api()});
     });
-    connect(&key, &OpenKey::opened, this, &ObjectPanel::followKey);
-    connect(&key, &OpenKey::factsChanged, this, &ObjectPanel::followKey);
-    connect(&key.keys().preferences(), &Preferences::changed, this, &ObjectPanel::followKey);
+    connect(&key, &OpenKey::opened, this, &ObjectPanel::updateFromOpenKey);
+    connect(&key, &OpenKey::factsChanged, this, &ObjectPanel::updateFromOpenKey);
+    connect(&key.keys().preferences(), &Preferences::changed, this, &ObjectPanel::updateFromOpenKey);
 
     m_recheck.setSingleShot(true);
     m_recheck.setInterval(ownerRecheckInterval);
@@ -80,7 +80,7 @@ MessageBar *ObjectPanel::defect() const
     return m_defect->bar();
 }
 
-void ObjectPanel::followKey()
+void ObjectPanel::updateFromOpenKey()
 {
     if (m_key.key() != m_shownKey) {
         m_shownKey = m_key.key();
@@ -104,14 +104,14 @@ void ObjectPanel::followKey()
     m_encryptionKeys = keys;
     if (value.isEmpty()) {
         m_examining.cancel();
-        return present({});
+        return showObject({});
     }
     m_examining = onWorker(
         this, [key = m_shownKey, value, keys] { return placedObject(key, value, keys.get()); },
-        [this](const std::optional<PlacedObject> &object) { present(object); });
+        [this](const std::optional<PlacedObject> &object) { showObject(object); });
 }
 
-void ObjectPanel::present(const std::optional<PlacedObject> &object)
+void ObjectPanel::showObject(const std::optional<PlacedObject> &object)
 {
     m_object = object;
     m_reading.cancel();

@@ -36,8 +36,8 @@ public:
     [[nodiscard]] MessageBar *defect() const;
 
 private:
-    void followKey();
-    void present(const std::optional<PlacedObject> &object);
+    void updateFromOpenKey();
+    void showObject(const std::optional<PlacedObject> &object);
     [[nodiscard]] QList<qint64> ownerRevisions() const;
     void readOwners();
     void showOwners();

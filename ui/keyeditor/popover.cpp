@@ -30,7 +30,7 @@ void Popover::open()
         m_formerFocus = window()->focusWidget();
     show();
     raise();
-    place();
+    updatePosition();
     setFocus(Qt::OtherFocusReason);
 }
 
@@ -42,7 +42,7 @@ void Popover::dismiss()
     hide();
 }
 
-void Popover::place()
+void Popover::updatePosition()
 {
     constexpr int gap = 4;
     constexpr int digits = 56;
@@ -70,7 +70,7 @@ bool Popover::event(QEvent *event)
     else if (type == QEvent::Hide)
         QCoreApplication::instance()->removeEventFilter(this);
     else if (type == QEvent::LayoutRequest && isVisible())
-        place();
+        updatePosition();
     return QWidget::event(event);
 }
 
@@ -78,7 +78,7 @@ bool Popover::eventFilter(QObject *watched, QEvent *event)
 {
     const QEvent::Type type = event->type();
     if ((type == QEvent::Move || type == QEvent::Resize) && (watched == &m_anchor || watched == parent())) {
-        place();
+        updatePosition();
     } else if ((type == QEvent::MouseButtonPress || type == QEvent::FocusIn) && watched->isWidgetType()) {
         const auto *const other = static_cast<QWidget *>(watched);
         if (other->window() == window() && other != &m_opener && !isAncestorOf(other))

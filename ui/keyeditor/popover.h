@@ -25,7 +25,7 @@ private:
     bool event(QEvent *event) override;
     bool eventFilter(QObject *watched, QEvent *event) override;
     void paintEvent(QPaintEvent *event) override;
-    void place();
+    void updatePosition();
 
     QWidget &m_anchor;
     QWidget &m_opener;

@@ -87,7 +87,7 @@ SaveSheet::SaveSheet(WriteTarget &target, KeySpace &keys, QWidget *parent)
     add(m_apiServer);
     m_apiServer->setObjectName(QStringLiteral("saveApiServer"));
     m_apiServer->setClosable(false);
-    m_secret->follow(m_encoding);
+    m_secret->trackEncoding(m_encoding);
     connect(m_secret, &SecretButton::switched, this, &SaveSheet::compare);
     addWide(m_stack);
     m_difference->rows()->setAccessibleDescription(tr("Alt+Down and Alt+Up move between changes."));
@@ -112,7 +112,7 @@ void SaveSheet::buildHeader()
     head.addWidget(copyButton);
     head.addLayout(newSegments(
         *m_layout, {{tr("Unified"), "saveUnified"}, {tr("Side by Side"), "saveSideBySide"}}, this));
-    QAction *const copy = DiffCopier::offerIn({this, m_difference, m_difference->rows()}, [this] {
+    QAction *const copy = DiffCopier::addCopyActionsTo({this, m_difference, m_difference->rows()}, [this] {
         return ComparedValues::of(m_write.expected ? std::optional(m_write.expected->value) : std::nullopt,
                                   m_write.value, m_encoding);
     });
@@ -155,7 +155,7 @@ void SaveSheet::showWrite(const Write &write, const QString &cause)
     m_write = write;
     m_overwrites = !cause.isEmpty();
     setKind(m_overwrites ? Kind::Question : Kind::Form);
-    m_undoNote->expect(Journal::bytesFor(write.key.size(), base.value.size(), write.value.size()));
+    m_undoNote->setWriteSize(Journal::bytesFor(write.key.size(), base.value.size(), write.value.size()));
     QStringList sentences{cause};
     if (m_overwrites)
         sentences += write.expected ? tr("Saving overwrites that change.") : tr("Saving recreates the key.");
@@ -195,7 +195,7 @@ void SaveSheet::present(const Write &write, const Encoding &encoding, const Sibl
     setFocus(); // Enter must not go back because it came too soon
     m_encoding = encoding;
     m_siblings = siblings;
-    m_secret->cover();
+    m_secret->hideValues();
     compare();
 }
 
@@ -260,7 +260,7 @@ void SaveSheet::showReviewIfComplete()
     const ReviewRows rows = std::move(*m_rows);
     const ProblemReport report = std::move(m_validation->report);
     if (m_validation->mendsObject)
-        m_apiServer->showMessage(Severity::Warning, ObjectText::mendingWarning());
+        m_apiServer->showMessage(Severity::Warning, ObjectText::repairWarning());
     m_secret->setVisible(rows.hasSecret);
     m_changedSecrets = rows.changedSecrets;
     showProblems(report, std::ranges::any_of(report.rows,

@@ -35,7 +35,7 @@ bool TypingGuard::eventFilter(QObject *watched, QEvent *event)
     if (watched != focus || !m_sheet.isVisible())
         return false;
     if (event->type() == QEvent::KeyPress)
-        return takes(static_cast<const QKeyEvent &>(*event), *focus);
+        return interceptKeyPress(static_cast<const QKeyEvent &>(*event), *focus);
     const Qt::FocusReason reason = static_cast<const QFocusEvent *>(event)->reason();
     const bool isByTab = reason == Qt::TabFocusReason || reason == Qt::BacktabFocusReason;
     if (reason == Qt::MouseFocusReason ||
@@ -44,7 +44,7 @@ bool TypingGuard::eventFilter(QObject *watched, QEvent *event)
     return false;
 }
 
-bool TypingGuard::takes(const QKeyEvent &key, const QWidget &receiver)
+bool TypingGuard::interceptKeyPress(const QKeyEvent &key, const QWidget &receiver)
 {
     constexpr int maxTabs = 4; // more Tab presses are navigation, not indentation
     if (key.modifiers().testAnyFlags(Qt::ControlModifier | Qt::AltModifier))

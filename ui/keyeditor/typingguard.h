@@ -30,7 +30,7 @@ protected:
     bool eventFilter(QObject *watched, QEvent *event) override;
 
 private:
-    [[nodiscard]] bool takes(const QKeyEvent &key, const QWidget &receiver);
+    [[nodiscard]] bool interceptKeyPress(const QKeyEvent &key, const QWidget &receiver);
 
     QWidget &m_sheet;
     QString m_pending;          // tabs and spaces since the sheet appeared

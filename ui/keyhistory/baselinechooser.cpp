@@ -52,19 +52,19 @@ BaselineChooser::BaselineChooser(KeySpace &keys, const VisitLog *visits, OpenTab
         row->addWidget(part);
 
     connect(m_visit, &QComboBox::activated, this, [this](int i) { choose({.visit = m_visits[size_t(i)]}); });
-    connect(m_revision, &QLineEdit::returnPressed, this, &BaselineChooser::takeTyped);
-    connect(file, &QPushButton::clicked, this, &BaselineChooser::askForFile);
+    connect(m_revision, &QLineEdit::returnPressed, this, &BaselineChooser::chooseTypedRevision);
+    connect(file, &QPushButton::clicked, this, &BaselineChooser::openFileDialog);
     connect(&keys.feed(), &LiveFeed::historyReplaced, this, [this] {
-        if (m_baseline.visit.applies())
+        if (m_baseline.visit.isComparable())
             m_baseline.visit.history = Visit::History::Restored;
         emit changed();
     });
     if (m_log)
-        connect(m_log, &VisitLog::changed, this, &BaselineChooser::takeVisits);
-    takeVisits();
+        connect(m_log, &VisitLog::changed, this, &BaselineChooser::updateVisits);
+    updateVisits();
 }
 
-void BaselineChooser::takeVisits()
+void BaselineChooser::updateVisits()
 {
     const std::vector<Visit> visits = m_log && m_log->isSettled() ? m_log->earlier() : std::vector<Visit>();
     if (!std::ranges::equal(visits, m_visits, {}, &Visit::time, &Visit::time)) {
@@ -82,11 +82,11 @@ void BaselineChooser::takeVisits()
     m_visit->setCurrentIndex(same == visits.end() ? -1 : int(same - visits.begin()));
     if (!isWaiting() && !std::exchange(m_wasSettled, true) && m_baseline.isEmpty())
         choose(visits.empty() ? Baseline() : Baseline{.visit = visits.front()});
-    else if (same != visits.end() && !same->applies() && same->history != m_baseline.visit.history)
+    else if (same != visits.end() && !same->isComparable() && same->history != m_baseline.visit.history)
         choose({.visit = *same});
 }
 
-void BaselineChooser::takeTyped()
+void BaselineChooser::chooseTypedRevision()
 {
     const QDateTime now = QDateTime::currentDateTime();
     const TypedRevision typed = readRevision(m_revision->text(), m_keys, now);
@@ -103,9 +103,9 @@ void BaselineChooser::takeTyped()
     if (typed.revision > 0)
         choose({.visit = {.revision = typed.revision, .history = Visit::History::Same}});
     if (typed.isTime)
-        emit noted(typed.note, typed.isRefusedTime());
+        emit messageRequested(typed.note, typed.isRefusedTime());
     else if (typed.revision == 0)
-        emit noted(tr("Enter a revision, or a time such as “14:00”, “yesterday” or “2 h”."), true);
+        emit messageRequested(tr("Enter a revision, or a time such as “14:00”, “yesterday” or “2 h”."), true);
 }
 
 QString BaselineChooser::nearestRevisionText(qint64 revision) const
@@ -121,7 +121,7 @@ QString BaselineChooser::nearestRevisionText(qint64 revision) const
         .arg(revisionText(revision));
 }
 
-void BaselineChooser::askForFile()
+void BaselineChooser::openFileDialog()
 {
     askForValueFile(m_openTabs, this, tr("Compare with a Snapshot or an Export"), {},
                     [this](const QString &path) { choose({.file = path}); });

@@ -45,16 +45,16 @@ public:
     [[nodiscard]] bool isWaiting() const;
     /// Explains to the user why no visit is offered. For a baseline that isEmpty().
     [[nodiscard]] QString whyNoVisit() const;
-    void askForFile();
+    void openFileDialog();
 
 signals:
     /// The user has chosen, or more is known about the baseline.
     void changed();
-    void noted(const QString &text, bool isProblem);
+    void messageRequested(const QString &text, bool isProblem);
 
 private:
-    void takeVisits();
-    void takeTyped();
+    void updateVisits();
+    void chooseTypedRevision();
     [[nodiscard]] QString nearestRevisionText(qint64 revision) const;
     void choose(const Baseline &baseline);
 

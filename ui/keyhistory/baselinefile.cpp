@@ -25,7 +25,7 @@ BaselineFile::BaselineFile(QString path, KeySpace &present, QByteArray folder)
     , m_ranges(present.feed().ranges().within(KeyRange::prefix(m_folder)))
     , m_opening(std::make_unique<SnapshotOpening>(m_path))
 {
-    connect(m_opening.get(), &SnapshotOpening::finished, this, &BaselineFile::takeOpening);
+    connect(m_opening.get(), &SnapshotOpening::finished, this, &BaselineFile::readOpenedFile);
 }
 
 BaselineFile::~BaselineFile() = default;
@@ -40,7 +40,7 @@ QString BaselineFile::name() const
     return QFileInfo(m_path).fileName();
 }
 
-void BaselineFile::takeOpening()
+void BaselineFile::readOpenedFile()
 {
     if (const std::optional<SnapshotFault> &fault = m_opening->fault()) {
         if (fault->kind == SnapshotFault::Kind::NoDatabase)

@@ -40,7 +40,7 @@ signals:
     void unreadable(const QString &reason);
 
 private:
-    void takeOpening();
+    void readOpenedFile();
     void readSnapshot();
     void compare(std::unique_ptr<KeySource> file);
     [[nodiscard]] QString failureText() const;

@@ -59,7 +59,7 @@ ChangesSincePage::ChangesSincePage(const Sources &sources, QByteArray folder, QW
     addControls();
     buildLayout();
     connect(m_chooser, &BaselineChooser::changed, this, &ChangesSincePage::compare);
-    connect(m_chooser, &BaselineChooser::noted, this, [this](const QString &text, bool isProblem) {
+    connect(m_chooser, &BaselineChooser::messageRequested, this, [this](const QString &text, bool isProblem) {
         m_message->showMessage(isProblem ? Severity::Warning : Severity::Note, text);
     });
     connect(m_panel, &RestorePanel::noted, this,
@@ -73,7 +73,7 @@ ChangesSincePage::ChangesSincePage(const Sources &sources, QByteArray folder, QW
     });
     connect(m_outdated, &NoteLine::linkClicked, this, &ChangesSincePage::compare);
     connect(&m_progress, &QTimer::timeout, this, &ChangesSincePage::showProgress);
-    connect(&sources.keys.feed(), &LiveFeed::applied, this, &ChangesSincePage::noteLaterChanges);
+    connect(&sources.keys.feed(), &LiveFeed::applied, this, &ChangesSincePage::warnIfOutdated);
     connect(&sources.keys.feed(), &LiveFeed::stateChanged, this, [this] {
         if (m_awaitsCluster && m_sources.keys.feed().state() == LiveFeed::State::Live)
             compare();
@@ -175,7 +175,7 @@ void ChangesSincePage::compare()
     const Baseline &since = m_chooser->baseline();
     const QString what = m_folder.isEmpty() ? tr("Changes") : tr("Changes in %1").arg(shortName(m_folder));
     m_title->setText(since.isEmpty() ? what : tr("%1 since %2").arg(what, m_chooser->baselineText()));
-    const auto askForFile = [this] { m_chooser->askForFile(); };
+    const auto askForFile = [this] { m_chooser->openFileDialog(); };
     if (since.isEmpty() && m_chooser->isWaiting())
         return showEmpty(tr("Looking for your last visit…"), {});
     if (since.isEmpty())
@@ -192,7 +192,7 @@ void ChangesSincePage::compare()
                     m_progress.stop();
                     showEmpty(tr("Not compared"), reason, tr("Choose File…"), askForFile);
                 });
-    } else if (since.visit.applies()) {
+    } else if (since.visit.isComparable()) {
         m_sinceRevision =
             std::make_unique<RevisionComparison>(m_sources.keys, m_folder, since.visit, m_sources.namesFile);
         connect(m_sinceRevision.get(), &RevisionComparison::finished, this, &ChangesSincePage::showResult);
@@ -247,9 +247,9 @@ void ChangesSincePage::showResult(const Result<PastChanges> &changes)
     m_result = *changes;
     m_panel->showChanges(changes);
     reportMatches();
-    m_unknown->setText(unknownText());
+    m_unknown->setText(caveatsText());
     m_missingTimes->setText(missingTimesText());
-    noteLaterChanges();
+    warnIfOutdated();
     if (changes->keys.isEmpty()) {
         const std::optional<qint64> deleted = changes->unnamedDeletions;
         const QString title = !deleted        ? tr("No changes are known")
@@ -267,7 +267,7 @@ void ChangesSincePage::showResult(const Result<PastChanges> &changes)
 }
 
 /// Explains what the comparison could not find out. Its counts cover only the rows that pass the filter.
-QString ChangesSincePage::unknownText() const
+QString ChangesSincePage::caveatsText() const
 {
     const PastChanges &changes = m_result;
     const QList<PastChange> &rows = m_panel->model().changes();
@@ -325,7 +325,7 @@ void ChangesSincePage::filter()
     m_panel->model().setFilter(m_reading->filter(), m_leased->isChecked());
     m_panel->showKey(m_panel->key());
     if (m_result.now.isValid()) {
-        m_unknown->setText(unknownText());
+        m_unknown->setText(caveatsText());
         m_missingTimes->setText(missingTimesText());
     }
     reportMatches();
@@ -336,7 +336,7 @@ void ChangesSincePage::reportMatches()
     m_reading->reportMatches(m_panel->model().rowCount() > 0);
 }
 
-void ChangesSincePage::noteLaterChanges()
+void ChangesSincePage::warnIfOutdated()
 {
     const auto isLater = [this](const SeenChanges::Change &change) {
         return change.revision > m_result.now.value && change.key.startsWith(m_folder);
@@ -352,7 +352,7 @@ void ChangesSincePage::copyDiff()
 {
     const RestoreModel &model = m_panel->model();
     std::vector<ComparedValues> keys;
-    QStringList remarks{unknownText().replace(u'\n', u' ')};
+    QStringList remarks{caveatsText().replace(u'\n', u' ')};
     remarks.removeAll(QString());
     for (const PastChange &change : model.changes()) {
         if (!change.isOldValueKnown())

@@ -65,11 +65,11 @@ private:
     void showResult(const Result<PastChanges> &changes);
     void showEmpty(const QString &title, const QString &explanation, const QString &button = {},
                    std::function<void()> pressed = {});
-    [[nodiscard]] QString unknownText() const;
+    [[nodiscard]] QString caveatsText() const;
     [[nodiscard]] QString missingTimesText() const;
     void filter();
     void reportMatches();
-    void noteLaterChanges();
+    void warnIfOutdated();
     void copyDiff();
 
     const Sources m_sources;

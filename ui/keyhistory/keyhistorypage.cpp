@@ -502,7 +502,7 @@ void KeyHistoryPage::updateButtons()
 void KeyHistoryPage::showRequest()
 {
     const KeyVersion *const one = chosen();
-    m_request->setText(one ? m_log->sentencesOf(*one) : QString(),
+    m_request->setText(one ? m_log->describeVersion(*one) : QString(),
                        one && m_log->stepOf(*one) ? tr("Show in WAL") : QString());
     QList<RecoveredKey> keys;
     if (const KeyVersion *const version = offered(); version && version->value)
@@ -536,7 +536,7 @@ void KeyHistoryPage::copyValue()
 {
     const KeyVersion &version = *offered();
     ValueExit exit;
-    exit.passExact(*version.value, m_key.keys().preferences().rules().ruleOf(m_key.key()).encoding);
+    exit.countIfSecret(*version.value, m_key.keys().preferences().rules().ruleOf(m_key.key()).encoding);
     const QString which = version.source == KeyVersion::Source::Log
                               ? tr("entry %1").arg(formatNumber(m_log->stepOf(version)->index))
                               : positionText(m_key.features(), version.revision);

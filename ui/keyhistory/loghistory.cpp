@@ -37,7 +37,7 @@ QString requestSentence(const TrailStep &step)
         .arg(entry, printable(step.user));
 }
 
-QString fateSentence(const KeyTouch &touch)
+QString requestOutcomeSentence(const KeyTouch &touch)
 {
     switch (touch.fate) {
     case KeyTouch::Fate::Done:
@@ -60,7 +60,7 @@ QString fateSentence(const KeyTouch &touch)
 }
 
 /// A Gone row counts compacted versions. Subtracts those found in the WAL, and moves the row before them.
-void takeFromGone(std::vector<KeyVersion> &versions)
+void adjustCompactedCount(std::vector<KeyVersion> &versions)
 {
     auto gone = std::ranges::find(versions, KeyVersion::Source::Gone, &KeyVersion::source);
     if (gone == versions.end())
@@ -148,7 +148,7 @@ std::vector<KeyVersion> LogHistory::joinedWith(std::vector<KeyVersion> stored) c
         }
     }
     all.insert(all.end(), next, stored.end());
-    takeFromGone(all);
+    adjustCompactedCount(all);
     return all;
 }
 
@@ -171,14 +171,14 @@ bool LogHistory::isCertain(const KeyVersion &version) const
            (version.source == KeyVersion::Source::Log || !loss || loss->isCertain(version.revision));
 }
 
-QString LogHistory::sentencesOf(const KeyVersion &version) const
+QString LogHistory::describeVersion(const KeyVersion &version) const
 {
     const TrailStep *const step = stepOf(version);
     if (!step)
         return m_isFinished && version.source == KeyVersion::Source::Store && !m_trail.steps.empty()
                    ? tr("No WAL entry is known to have written this version.")
                    : QString();
-    QStringList sentences{requestSentence(*step), fateSentence(step->touch)};
+    QStringList sentences{requestSentence(*step), requestOutcomeSentence(step->touch)};
     if (step->status == RequestStatus::NotKnown)
         sentences += tr("The entry is not known to be committed.");
     else if (step->status == RequestStatus::Agreed)

@@ -40,7 +40,7 @@ public:
     [[nodiscard]] bool isCertain(const KeyVersion &version) const;
 
     /// Who made the version, and what is not known about it.
-    [[nodiscard]] QString sentencesOf(const KeyVersion &version) const;
+    [[nodiscard]] QString describeVersion(const KeyVersion &version) const;
     /// Sentences about the WAL as a whole, such as missing entries.
     [[nodiscard]] QStringList notes() const;
 

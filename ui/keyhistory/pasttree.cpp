@@ -36,7 +36,7 @@ PastTree::PastTree(KeySpace &present, Position at, const RestoreModel &marks, Pl
                               tr("Revision %1").arg(formatNumber(at.value)), Qt::DisplayRole);
     for (const FormatRule &rule : present.preferences().rules().all()) // the search asks m_keys for them
         m_keys.preferences().setRule(rule);
-    AppRules::of(m_keys).follow(present);
+    AppRules::of(m_keys).mirrorRulesOf(present);
     const auto takeKeys = [&own = m_keys.preferences(), &chosen = present.preferences()] {
         if (own.rules().encryptionKeys() != chosen.rules().encryptionKeys())
             own.setEncryptionKeys(chosen.rules().encryptionKeys());

@@ -312,7 +312,8 @@ void RestorePanel::stage()
     const qint64 leftOut = m_present.pending().addUnstaged(changes);
     if (leftOut == 0)
         return Workspace::lead(this, ToStage{.api = m_present.store().api()});
-    QString text = tr("Staged %1.").arg(keysText(changes.size())) + u' ' + PendingText::skipped(leftOut);
+    QString text =
+        tr("Staged %1.").arg(keysText(changes.size())) + u' ' + PendingText::skippedKeysSentence(leftOut);
     if (const auto skipped = std::ranges::mismatch(ticked, changes).in1; skipped != ticked.end()) {
         showKey((*skipped)->write.key);
         text += u' ' + tr("The first is selected.");

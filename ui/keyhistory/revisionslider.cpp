@@ -61,7 +61,7 @@ void RevisionSlider::describe()
 
 bool RevisionSlider::isShown(const Visit &visit) const
 {
-    return visit.applies() && visit.revision >= m_span.oldest && visit.revision <= m_span.newest;
+    return visit.isComparable() && visit.revision >= m_span.oldest && visit.revision <= m_span.newest;
 }
 
 const Visit *RevisionSlider::visitNear(int x) const

@@ -194,7 +194,7 @@ void KeyBrowser::connectApps(KeySpace *present)
     rest->setSingleShot(true);
     connect(this, &KeyBrowser::targetChanged, rest, [rest] { rest->start(250); });
     connect(rest, &QTimer::timeout, &apps,
-            [this, &apps] { m_lookingForApp = apps.lookAt(currentTarget().bytes); });
+            [this, &apps] { m_lookingForApp = apps.recognizeAppsOnPath(currentTarget().bytes); });
 }
 
 void KeyBrowser::connectFeed()
@@ -342,7 +342,7 @@ void KeyBrowser::setWritable(bool writable)
 void KeyBrowser::setHasOthers()
 {
     m_notice->setHasOthers();
-    m_status->setHasOthers();
+    m_status->setHasOtherApi();
     updatePage();
 }
 

@@ -61,7 +61,7 @@ void KeyBrowser::connectResults()
     });
     connect(m_status, &QueryStatus::outdated, this, &KeyBrowser::updateResults);
     auto *const copier = new NameCopier(m_keys.index(), this);
-    connect(copier, &NameCopier::noted, this, &KeyBrowser::noted);
+    connect(copier, &NameCopier::statusMessageRequested, this, &KeyBrowser::noted);
     connect(m_bar, &ResultBar::requested, this, [this, copier](ResultAction action) {
         action == ResultAction::CopyNames ? copyNames(*copier) : emit resultsRequested(action);
     });
@@ -105,7 +105,7 @@ void KeyBrowser::updateResults()
     else // the status line's hints refer to the text exactly as typed
         m_status->showText(m_search->exactQuery(), m_found->fullSearch(), m_found->search().matches());
     if (isWide())
-        m_queryPage->follow();
+        m_queryPage->showSearchState();
     m_layoutButtons->setVisible(isWide());
     m_layoutButtons->setEnabled(m_conditions->isCurrent());
     if (m_listButtons)

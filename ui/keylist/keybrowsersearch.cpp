@@ -191,7 +191,7 @@ void KeyBrowser::searchChanged()
             enter(false);
     }
     if (m_stepAfter && !m_found->isSearching())
-        m_matches->step(*std::exchange(m_stepAfter, std::nullopt), m_lastFound);
+        m_matches->selectAdjacentKey(*std::exchange(m_stepAfter, std::nullopt), m_lastFound);
 }
 
 /// F3 and Shift+F3 step through the matches, even after a match was opened and the search has closed.
@@ -221,9 +221,9 @@ void KeyBrowser::step(bool forward)
 {
     if (isWide()) {
         if (m_queryPage->hasResults())
-            m_queryPage->table().step(forward);
+            m_queryPage->table().selectAdjacentKey(forward);
     } else if (m_search->isActive()) {
-        m_matches->step(forward);
+        m_matches->selectAdjacentKey(forward);
     } else if (!m_lastFound.isEmpty() && m_search->focusLastText()) {
         m_stepAfter = forward;
     }

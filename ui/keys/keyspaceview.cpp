@@ -126,10 +126,10 @@ void KeySpaceView::makeHelpers(OpenTabs &openTabs)
         new KeyPlaces(m_keys.preferences(), *m_commands->actionAt(CommandPlace::Favorite), *this);
     new KeyDrag(*m_navigator);
     new ValueHit(*m_browser, *m_openKey, page, this);
-    connect(m_navigator, &KeyNavigator::noted, this, &KeySpaceView::messageRequested);
-    connect(m_external, &ExternalEditor::noted, this, &KeySpaceView::messageRequested);
+    connect(m_navigator, &KeyNavigator::statusMessageRequested, this, &KeySpaceView::messageRequested);
+    connect(m_external, &ExternalEditor::statusMessageRequested, this, &KeySpaceView::messageRequested);
     connect(copier, &KeyCopier::noted, this, &KeySpaceView::messageRequested);
-    connect(m_navigator, &KeyNavigator::announced, places, &KeyPlaces::setTarget);
+    connect(m_navigator, &KeyNavigator::targetChanged, places, &KeyPlaces::setTarget);
     connect(places, &KeyPlaces::chosen, this,
             [this](const QByteArray &key) { m_navigator->openTyped(key, false); });
     m_commands->bind({.session = m_session,
@@ -162,7 +162,7 @@ void KeySpaceView::placeCommands()
     connect(backspace, &QShortcut::activated, m_commands->actionAt(CommandPlace::ParentFolder),
             &QAction::trigger);
     connect(m_browser, &KeyBrowser::menuRequested, this, [this](const QPoint &position) {
-        m_navigator->announceCurrent();
+        m_navigator->emitTargetChanged();
         m_commands->makeKeyMenu(this)->popup(position);
     });
     connect(&tree(), &KeyTreeView::emptySpaceMenuRequested, this,
@@ -269,7 +269,7 @@ void KeySpaceView::takeLayout(const KeySpaceView &other)
 int KeySpaceView::unsavedCount() const
 {
     m_panel->flush();
-    const int unapplied = m_external->collect();
+    const int unapplied = m_external->countEditsAtRisk();
     return unapplied + int(m_keys.draftsInMemoryOnly());
 }
 

@@ -63,7 +63,7 @@ KeysWorkspace::KeysWorkspace(const TabContext &tab, QWidget *parent)
     connect(&tab.session, &Session::linkAdded, this, &KeysWorkspace::addJoined);
     connect(m_api, &ApiSwitch::currentIndexChanged, this, &KeysWorkspace::open);
     connect(m_api, &ApiSwitch::activated, this, &KeysWorkspace::focusFirst);
-    m_api->followAlways();
+    m_api->syncWhileHidden();
     openWhereKeysAre();
 }
 
@@ -121,7 +121,7 @@ void KeysWorkspace::showItem(const Destination &destination)
     else if (const auto *const results = std::get_if<ToResults>(&destination))
         openApi(results->api).showQuery(results->query);
     else if (const auto *const originals = std::get_if<ToOriginals>(&destination))
-        KeyPaste::askToDeleteOriginals(openApi(originals->api).navigator(), *originals->request);
+        KeyPaste::showDeleteOriginals(openApi(originals->api).navigator(), *originals->request);
     else if (const auto *const folder = std::get_if<ToFolder>(&destination))
         folder->prefix.isEmpty() ? showKey({.api = folder->api})
                                  : openApi(folder->api).navigator().openTyped(folder->prefix, false);

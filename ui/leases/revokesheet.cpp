@@ -84,7 +84,7 @@ void RevokeSheet::showKeys(const LeaseContents &contents)
     qsizetype bytes = 0;
     for (const Entry &entry : contents.entries)
         bytes += Journal::bytesFor(entry.key.size(), entry.value.size(), 0);
-    m_undoNote->expect(bytes);
+    m_undoNote->setWriteSize(bytes);
     m_confirmation->ask(std::max(count, 1), {});
     std::vector<KeyRange> ranges;
     std::ranges::transform(contents.keys, std::back_inserter(ranges), &KeyRange::single);

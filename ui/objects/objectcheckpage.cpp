@@ -60,7 +60,8 @@ ObjectCheckPage::ObjectCheckPage(Session &session, const ApiServerPrefixes &pref
     connect(m_gaps, &NoteLine::linkClicked, m_chooser, &EncryptionChooser::chooseFile);
     connect(m_view, &ObjectReportView::fileRequested, m_chooser, &EncryptionChooser::chooseFile);
     connect(m_view, &ObjectReportView::messageRequested, this, &ObjectCheckPage::messageRequested);
-    connect(&m_link.keys().preferences(), &Preferences::changed, this, &ObjectCheckPage::followKeys);
+    connect(&m_link.keys().preferences(), &Preferences::changed, this,
+            &ObjectCheckPage::recheckIfConfigurationChanged);
     connect(&m_link.keys().preferences(), &Preferences::encryptionFileChanged, this, [this] {
         if (m_check && !m_check->isActive())
             showNotes(m_check->report());
@@ -112,12 +113,12 @@ void ObjectCheckPage::buildLayout(QAction *back)
 
 void ObjectCheckPage::check()
 {
-    if (m_check ? !m_check->isActive() : !asksFirst())
+    if (m_check ? !m_check->isActive() : !showConfirmationIfLarge())
         start();
 }
 
 /// If the cluster is large, asks the user to confirm the check and returns true.
-bool ObjectCheckPage::asksFirst()
+bool ObjectCheckPage::showConfirmationIfLarge()
 {
     KeySpace &keys = m_link.keys();
     qint64 count = 0;
@@ -150,7 +151,7 @@ void ObjectCheckPage::start()
                                        .encryptionKeys = keys.preferences().rules().encryptionKeys()};
     m_keys = options.encryptionKeys;
     m_hasKeys = options.encryptionKeys != nullptr;
-    m_check = m_session.jobs().adopt(std::make_unique<ObjectCheck>(keys, options));
+    m_check = m_session.jobs().addOwned(std::make_unique<ObjectCheck>(keys, options));
     connect(m_check, &Job::finished, this, &ObjectCheckPage::showOutcome);
     m_progress->setJob(m_check);
 
@@ -166,7 +167,7 @@ void ObjectCheckPage::start()
 
 /// Restarts the check if the user has chosen another EncryptionConfiguration. A hidden page waits until it is
 /// shown, because a choice on another page should not read the whole cluster.
-void ObjectCheckPage::followKeys()
+void ObjectCheckPage::recheckIfConfigurationChanged()
 {
     const auto &chosen = m_link.keys().preferences().rules().encryptionKeys();
     if (m_check && isVisible() && (chosen != m_keys.lock() || m_hasKeys != (chosen != nullptr)))
@@ -176,7 +177,7 @@ void ObjectCheckPage::followKeys()
 void ObjectCheckPage::showEvent(QShowEvent *event)
 {
     QWidget::showEvent(event);
-    followKeys();
+    recheckIfConfigurationChanged();
 }
 
 void ObjectCheckPage::focusInEvent(QFocusEvent *)

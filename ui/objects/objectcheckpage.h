@@ -56,9 +56,9 @@ protected:
 
 private:
     void buildLayout(QAction *back);
-    [[nodiscard]] bool asksFirst();
+    [[nodiscard]] bool showConfirmationIfLarge();
     void start();
-    void followKeys();
+    void recheckIfConfigurationChanged();
     void showProgress();
     void showOutcome();
     void showNotes(const ObjectReport &report);

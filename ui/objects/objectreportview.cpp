@@ -40,7 +40,7 @@ ObjectReportView::ObjectReportView(Api api, QWidget *parent)
     const AdvicePage::Actions actions{
         .open = add("adviceOpen", tr("Open Key"), [this] { open(m_page->advice().key); }),
         .history = add("adviceHistory", tr("Show History"), [this] { open(m_page->advice().key, true); }),
-        .chooseFile = add("adviceFile", EncryptionText::chooseFile(), [this] { emit fileRequested(); }),
+        .chooseFile = add("adviceFile", EncryptionText::chooseFileLabel(), [this] { emit fileRequested(); }),
         .copy = add("adviceCopy", tr("Copy Command"), copy)};
     actions.open->setIcon(glyphIcon(Glyph::Keys));
     m_page = new AdvicePage(actions);

@@ -21,7 +21,7 @@ CatalogSample::CatalogSample(KeySpace &keys, QObject *parent)
 {
 }
 
-void CatalogSample::forget()
+void CatalogSample::markOutdated()
 {
     m_isRead = false;
 }
@@ -37,7 +37,7 @@ void CatalogSample::read()
 }
 
 /// Descends until a level of the tree has enough folders. Returns its largest folders, and then the root.
-QByteArrayList CatalogSample::folders() const
+QByteArrayList CatalogSample::foldersToSample() const
 {
     constexpr int maxRows = 500; // the most rows that are examined in one folder
     const KeyIndex &index = m_keys.index();
@@ -73,7 +73,7 @@ std::vector<KeyRange> CatalogSample::rangesToRead() const
 {
     const bool hasPages = m_keys.store().features().pages;
     std::vector<KeyRange> ranges;
-    const QByteArrayList prefixes = folders();
+    const QByteArrayList prefixes = foldersToSample();
     for (const QByteArray &prefix : prefixes) {
         const KeyRanges readable =
             m_keys.feed().ranges().within(KeyRange::prefix(prefix)).minus(KeyRanges(ranges));
@@ -109,12 +109,12 @@ void CatalogSample::readNext()
         done->deleteLater();
         if (error) // only costs some completions; a real search reports the error
             return;
-        take(done->pending());
+        addToCatalog(done->pending());
         readNext();
     });
 }
 
-void CatalogSample::take(EntryBatch &batch)
+void CatalogSample::addToCatalog(EntryBatch &batch)
 {
     m_bytes += batch.byteSize();
     const auto values = std::make_shared<EntryBatch>();
@@ -126,7 +126,7 @@ void CatalogSample::take(EntryBatch &batch)
             for (qsizetype i = 0; i < values->size(); ++i) {
                 const QByteArray value = values->value(i).toByteArray();
                 const Encoding encoding = rules.ruleOf(values->key(i)).encoding;
-                if (const std::optional<Datum> covered = coveredSecret(value, withoutSecretRules(encoding))) {
+                if (const std::optional<Datum> covered = maskedSecret(value, withoutSecretRules(encoding))) {
                     catalog.add(*covered, encoding);
                 } else if (const DecodedValue decoded = decodeValue(value, encoding); !decoded.error) {
                     const auto expanded = expandedFields(decoded, encoding.format.isEmpty(), {});

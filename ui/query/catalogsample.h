@@ -27,20 +27,20 @@ public:
     /// `keys` is borrowed.
     CatalogSample(KeySpace &keys, QObject *parent);
 
-    /// Reads the sample. Does nothing the second time, until forget().
+    /// Reads the sample. Does nothing the second time, until markOutdated().
     void read();
     /// Lets the next read() take a new sample. The catalog stays until then.
-    void forget();
+    void markOutdated();
     [[nodiscard]] const FieldCatalog &catalog() const { return m_catalog; }
 
 signals:
     void changed();
 
 private:
-    [[nodiscard]] QByteArrayList folders() const;
+    [[nodiscard]] QByteArrayList foldersToSample() const;
     [[nodiscard]] std::vector<KeyRange> rangesToRead() const;
     void readNext();
-    void take(EntryBatch &batch);
+    void addToCatalog(EntryBatch &batch);
 
     KeySpace &m_keys;
     std::vector<KeyRange> m_ranges; // the last is read next

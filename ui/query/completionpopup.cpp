@@ -173,7 +173,8 @@ CompletionPopup::CompletionPopup(QLineEdit &field)
     m_list->setFrameShape(QFrame::NoFrame);
     m_list->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_list->setItemDelegate(new CompletionDelegate(m_list));
-    connect(m_list, &QListWidget::clicked, this, [this](const QModelIndex &index) { choose(index.row()); });
+    connect(m_list, &QListWidget::clicked, this,
+            [this](const QModelIndex &index) { chooseRow(index.row()); });
 
     auto *const help = new QPushButton(tr("Query Syntax"), m_foot);
     help->setObjectName(QStringLiteral("queryHelp"));
@@ -181,7 +182,7 @@ CompletionPopup::CompletionPopup(QLineEdit &field)
     help->setFocusPolicy(Qt::NoFocus); // keyboard users press F1 instead
     help->setAutoDefault(false);
     setButtonRole(*help, ButtonRole::Link);
-    connect(help, &QPushButton::clicked, this, [this] { press(Qt::Key_F1); });
+    connect(help, &QPushButton::clicked, this, [this] { handleKey(Qt::Key_F1); });
     auto *const foot = new QHBoxLayout(m_foot);
     foot->setContentsMargins(completionGap, 3, 4, 3);
     foot->addWidget(new KeyHint(QKeySequence(Qt::Key_Tab).toString(QKeySequence::NativeText), m_foot));
@@ -198,8 +199,8 @@ CompletionPopup::CompletionPopup(QLineEdit &field)
     hide();
 }
 
-void CompletionPopup::offer(const QList<QueryCompletion> &completions, qint64 sampled, int x,
-                            bool keepsChoice)
+void CompletionPopup::showCompletions(const QList<QueryCompletion> &completions, qint64 sampled, int x,
+                                      bool keepsChoice)
 {
     const QString choice = isVisible() && m_isEntered && keepsChoice
                                ? m_completions.value(m_list->currentRow()).text
@@ -229,14 +230,14 @@ void CompletionPopup::offer(const QList<QueryCompletion> &completions, qint64 sa
             m_isEntered = true;
         }
     }
-    place(x, static_cast<CompletionDelegate *>(m_list->itemDelegate())->measure(*m_list));
+    moveNextToField(x, static_cast<CompletionDelegate *>(m_list->itemDelegate())->measure(*m_list));
     raise();
     show();
     m_list->setCurrentRow(current);
     announce(*this, tr("Tab completes %1").arg(completions[current].text));
 }
 
-void CompletionPopup::place(int x, int wantedWidth)
+void CompletionPopup::moveNextToField(int x, int wantedWidth)
 {
     const QRect room = parentWidget()->rect().adjusted(4, 4, -4, -4);
     const QRect field(m_field.mapTo(parentWidget(), QPoint()), m_field.size());
@@ -272,11 +273,11 @@ bool CompletionPopup::eventFilter(QObject *watched, QEvent *event)
     if (watched == &m_field &&
         (event->type() == QEvent::KeyPress || event->type() == QEvent::ShortcutOverride)) {
         const auto &key = *static_cast<QKeyEvent *>(event);
-        if (!takes(key))
+        if (!handlesKey(key))
             return false;
         event->accept();
         if (event->type() == QEvent::KeyPress)
-            press(key.key());
+            handleKey(key.key());
         return true;
     }
     if (event->type() == QEvent::MouseButtonPress && watched->isWidgetType()) {
@@ -288,7 +289,7 @@ bool CompletionPopup::eventFilter(QObject *watched, QEvent *event)
     return false;
 }
 
-bool CompletionPopup::takes(const QKeyEvent &key) const
+bool CompletionPopup::handlesKey(const QKeyEvent &key) const
 {
     if (key.modifiers() != Qt::NoModifier && key.modifiers() != Qt::KeypadModifier)
         return false;
@@ -297,7 +298,7 @@ bool CompletionPopup::takes(const QKeyEvent &key) const
     return QList<int>{Qt::Key_Tab, Qt::Key_Up, Qt::Key_Down, Qt::Key_Escape, Qt::Key_F1}.contains(key.key());
 }
 
-void CompletionPopup::press(int key)
+void CompletionPopup::handleKey(int key)
 {
     if (key == Qt::Key_Up || key == Qt::Key_Down) {
         const int count = m_list->count();
@@ -311,11 +312,11 @@ void CompletionPopup::press(int key)
         QWhatsThisClickedEvent link(QStringLiteral("finding-keys.md"));
         QCoreApplication::sendEvent(window(), &link);
     } else {
-        choose(m_list->currentRow());
+        chooseRow(m_list->currentRow());
     }
 }
 
-void CompletionPopup::choose(int row)
+void CompletionPopup::chooseRow(int row)
 {
     if (row < 0 || row >= m_completions.size())
         return;

@@ -26,7 +26,7 @@ public:
     /// Shows `completions`, which is not empty, with its left edge near `x` of the field. `sampled` is the
     /// number of values in which the fields were counted. With `keepsChoice`, a row that the user has moved
     /// to stays chosen.
-    void offer(const QList<QueryCompletion> &completions, qint64 sampled, int x, bool keepsChoice);
+    void showCompletions(const QList<QueryCompletion> &completions, qint64 sampled, int x, bool keepsChoice);
 
 signals:
     void chosen(const etcdscope::QueryCompletion &completion);
@@ -39,10 +39,10 @@ protected:
     void paintEvent(QPaintEvent *event) override;
 
 private:
-    [[nodiscard]] bool takes(const QKeyEvent &key) const;
-    void press(int key);
-    void choose(int row);
-    void place(int x, int wantedWidth);
+    [[nodiscard]] bool handlesKey(const QKeyEvent &key) const;
+    void handleKey(int key);
+    void chooseRow(int row);
+    void moveNextToField(int x, int wantedWidth);
 
     QLineEdit &m_field;
     QListWidget *m_list;

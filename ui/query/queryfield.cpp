@@ -112,7 +112,7 @@ void QueryField::setOptions(const QueryText &options)
     if (text == m_query.text())
         return;
     stopCompleting();
-    take(text);
+    applyQueryText(text);
 }
 
 void QueryField::readText()
@@ -126,11 +126,11 @@ void QueryField::readText()
     if (typed.pattern.kind == KeyPattern::Kind::Wildcard || typed.pattern.kind == KeyPattern::Kind::Words)
         typed.pattern.kind = KeyPattern::Kind::Substring; // no button could turn these two modes off
     typed.numbers = QLocale();
-    take(typed);
+    applyQueryText(typed);
     m_hasAskedForCatalog = m_hasAskedForCatalog && isParsed(m_query);
 }
 
-void QueryField::take(const QueryText &text)
+void QueryField::applyQueryText(const QueryText &text)
 {
     m_query = Query(text);
     restartReading();
@@ -163,12 +163,12 @@ QWidget *QueryField::makeStar(Preferences &preferences, QWidget *parent)
     connect(m_star, &QueryStar::chosen, this, [this](const QueryText &text) {
         setFocus(Qt::OtherFocusReason);
         setQuery(text);
-        emit keptChosen();
+        emit savedQueryChosen();
     });
     return m_star;
 }
 
-std::optional<QuerySpan> QueryField::underlined() const
+std::optional<QuerySpan> QueryField::underlinedSpan() const
 {
     const auto &mistake = m_query.mistake();
     if (!mistake || (m_isTyping && cursorPosition() == text().size() && isUnfinished(m_query)))
@@ -195,7 +195,7 @@ QFont QueryField::conditionFont() const
 
 /// QLineEdit accepts text formats only through input method events. Their positions are relative to the
 /// cursor, where the input method shows `composed` characters that are not in text() yet.
-QList<QInputMethodEvent::Attribute> QueryField::formats(qsizetype composed) const
+QList<QInputMethodEvent::Attribute> QueryField::textFormats(qsizetype composed) const
 {
     QList<QInputMethodEvent::Attribute> attributes;
     const auto add = [&](QuerySpan span, const QTextCharFormat &format) {
@@ -214,7 +214,7 @@ QList<QInputMethodEvent::Attribute> QueryField::formats(qsizetype composed) cons
         coloured.setForeground(syntaxText(palette(), syntaxOfToken(token.kind)));
         add(token.span, coloured);
     }
-    if (const auto span = underlined()) {
+    if (const auto span = underlinedSpan()) {
         QTextCharFormat wave;
         wave.setUnderlineStyle(QTextCharFormat::WaveUnderline);
         wave.setUnderlineColor(syntaxText(palette(), Syntax::Invalid));
@@ -230,7 +230,7 @@ void QueryField::recolour()
     if (m_isComposing || (!isParsed(m_query) && !m_isColoured))
         return;
     m_isColoured = isParsed(m_query);
-    QInputMethodEvent event({}, formats(0));
+    QInputMethodEvent event({}, textFormats(0));
     FilterField::inputMethodEvent(&event);
 }
 
@@ -242,7 +242,7 @@ void QueryField::inputMethodEvent(QInputMethodEvent *event)
     const bool changesText = !event->commitString().isEmpty() || event->replacementLength() != 0;
     if (m_isComposing && isParsed(m_query) && !changesText && !hasSelectedText()) {
         QInputMethodEvent coloured(event->preeditString(),
-                                   formats(event->preeditString().size()) + event->attributes());
+                                   textFormats(event->preeditString().size()) + event->attributes());
         FilterField::inputMethodEvent(&coloured);
         return;
     }
@@ -254,7 +254,7 @@ void QueryField::setCatalog(const FieldCatalog &catalog)
 {
     m_catalog = catalog;
     if (m_completing != Completing::No)
-        complete(true);
+        updateCompletions(true);
 }
 
 void QueryField::startCompleting(Completing how)
@@ -272,12 +272,12 @@ void QueryField::startCompleting(Completing how)
     if (m_catalog.sampled() == 0 &&
         (how == Completing::OnRequest || (isParsed(m_query) && !std::exchange(m_hasAskedForCatalog, true))))
         emit catalogWanted();
-    complete(false);
+    updateCompletions(false);
     if (how == Completing::ByItself && (!m_popup || !m_popup->isVisible()))
         m_completing = isCondition ? Completing::ByItself : Completing::No;
 }
 
-void QueryField::complete(bool keepsChoice)
+void QueryField::updateCompletions(bool keepsChoice)
 {
     QList<QueryCompletion> completions = completionsAt(m_query.text(), cursorPosition(), m_catalog);
     const auto isTyped = [this](const QueryCompletion &one) {
@@ -304,7 +304,7 @@ void QueryField::complete(bool keepsChoice)
     const QString typed = text().left(cursorPosition()).mid(completions.first().replaces.begin);
     const int begin = cursorRect().center().x() -
                       QFontMetrics(isParsed(m_query) ? conditionFont() : font()).horizontalAdvance(typed);
-    m_popup->offer(completions, m_catalog.sampled(), std::min(begin, width()), keepsChoice);
+    m_popup->showCompletions(completions, m_catalog.sampled(), std::min(begin, width()), keepsChoice);
 }
 
 void QueryField::stopCompleting()

@@ -43,7 +43,7 @@ public:
     /// For an owner that chooses the reading without a ReadingLine.
     void setReading(const std::optional<Query> &reading) { m_reading = reading; }
     /// The span of the mistake to underline. None while the user is typing an unfinished query at its end.
-    [[nodiscard]] std::optional<QuerySpan> underlined() const;
+    [[nodiscard]] std::optional<QuerySpan> underlinedSpan() const;
     /// Sets the text and the options. QueryText::isLiteral and the Wildcard and Words modes last until the
     /// user edits the text. Numbers that the UI's locale would misread are rewritten.
     void setQuery(const QueryText &text);
@@ -57,7 +57,7 @@ public:
 signals:
     void queryChanged();
     /// The user has chosen a saved query, which is now in the field. Treat it like Enter.
-    void keptChosen();
+    void savedQueryChosen();
     /// Completion needs fields, but the catalog is empty. The receiver should call setCatalog().
     void catalogWanted();
 
@@ -69,14 +69,14 @@ private:
     enum class Completing { No, ByItself, OnRequest };
 
     void readText();
-    void take(const QueryText &text);
+    void applyQueryText(const QueryText &text);
     void restartReading();
     void endTyping();
     [[nodiscard]] QFont conditionFont() const;
-    [[nodiscard]] QList<QInputMethodEvent::Attribute> formats(qsizetype composed) const;
+    [[nodiscard]] QList<QInputMethodEvent::Attribute> textFormats(qsizetype composed) const;
     void recolour();
     void startCompleting(Completing how);
-    void complete(bool keepsChoice);
+    void updateCompletions(bool keepsChoice);
     void stopCompleting();
 
     Query m_query;

@@ -71,7 +71,7 @@ QueryLine::QueryLine(QWidget *parent)
 void QueryLine::setFacts(const Facts &facts)
 {
     m_facts = facts;
-    rewrite();
+    updateLabel();
 }
 
 QString QueryLine::text() const
@@ -83,10 +83,10 @@ void QueryLine::changeEvent(QEvent *event)
 {
     QWidget::changeEvent(event);
     if (event->type() == QEvent::PaletteChange && !m_markup.isEmpty())
-        rewrite();
+        updateLabel();
 }
 
-void QueryLine::rewrite()
+void QueryLine::updateLabel()
 {
     const Query &query = m_facts.query;
     m_links.clear();
@@ -96,14 +96,14 @@ void QueryLine::rewrite()
         parts += tallyMarkup(*m_facts.tally);
     const bool skipsEncrypted = m_facts.skipsEncrypted || (m_facts.tally && m_facts.tally->encrypted > 0);
     if (skipsEncrypted && query.kind() != Query::Kind::Mistaken && decryptionActionAround(*this) != nullptr)
-        parts += linkMarkup(QStringLiteral("decrypt"), EncryptionText::chooseFile(), query.text());
+        parts += linkMarkup(QStringLiteral("decrypt"), EncryptionText::chooseFileLabel(), query.text());
     if (!m_facts.asText.isEmpty()) {
         QueryText literal = query.text();
         literal.isLiteral = true;
         parts += linkMarkup(QStringLiteral("text"), m_facts.asText, literal);
     }
-    if (QueryText words = query.text(); !query.wordByWord().isEmpty()) {
-        words.pattern.text = query.wordByWord();
+    if (QueryText words = query.text(); !query.asSeparateWords().isEmpty()) {
+        words.pattern.text = query.asSeparateWords();
         words.isLiteral = false;
         parts += linkMarkup(QStringLiteral("words"), tr("Search as separate words"), words);
     }

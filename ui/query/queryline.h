@@ -51,7 +51,7 @@ protected:
     void changeEvent(QEvent *event) override;
 
 private:
-    void rewrite();
+    void updateLabel();
     [[nodiscard]] QString openingMarkup() const;
     [[nodiscard]] QStringList tallyMarkup(const QueryTally &tally);
     [[nodiscard]] QString linkMarkup(const QString &name, const QString &words, const QueryText &target);

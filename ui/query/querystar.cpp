@@ -43,16 +43,16 @@ QueryStar::QueryStar(QueryField &field, Preferences &preferences, QWidget *paren
     setFocusPolicy(Qt::TabFocus);
     setIconSize({14, 14});
     setCursor(Qt::ArrowCursor);
-    connect(this, &QToolButton::clicked, this, &QueryStar::showChoices);
-    connect(&field, &QueryField::queryChanged, this, &QueryStar::updateLook);
-    connect(&preferences, &Preferences::changed, this, &QueryStar::readKept);
-    readKept();
+    connect(this, &QToolButton::clicked, this, &QueryStar::showQueryMenu);
+    connect(&field, &QueryField::queryChanged, this, &QueryStar::updateIconAndToolTip);
+    connect(&preferences, &Preferences::changed, this, &QueryStar::readSavedQueries);
+    readSavedQueries();
 }
 
-void QueryStar::readKept()
+void QueryStar::readSavedQueries()
 {
     m_kept = keptQueries(*m_preferences);
-    updateLook();
+    updateIconAndToolTip();
 }
 
 /// The name under which the field's query is saved. Empty if it is not saved.
@@ -68,7 +68,7 @@ QString QueryStar::currentName() const
     return {};
 }
 
-void QueryStar::updateLook()
+void QueryStar::updateIconAndToolTip()
 {
     const QString name = currentName();
     const QString state = name.isEmpty() ? QString() : tr("Saved as “%1”").arg(name);
@@ -80,7 +80,7 @@ void QueryStar::updateLook()
                               QKeySequence(Qt::ALT | Qt::Key_Down).toString(QKeySequence::NativeText))));
 }
 
-void QueryStar::showChoices()
+void QueryStar::showQueryMenu()
 {
     if (!m_preferences)
         return;
@@ -93,7 +93,7 @@ void QueryStar::showChoices()
     const QString current = currentName();
     if (current.isEmpty()) {
         QAction *const keep = menu->addAction(tr("&Save Query…"), this, [this, query] {
-            askForName(query.text().toJson(), {}, query.text().pattern.text.simplified());
+            promptForName(query.text().toJson(), {}, query.text().pattern.text.simplified());
         });
         keep->setObjectName(QStringLiteral("keepQuery"));
         keep->setEnabled(query.kind() != Query::Kind::Empty && !query.mistake());
@@ -109,12 +109,12 @@ void QueryStar::showChoices()
         run->setChecked(kept.name == current);
     }
     menu->addSeparator();
-    addEditing(*menu);
+    addEditActions(*menu);
     const QWidget &anchor = isVisible() ? static_cast<QWidget &>(*this) : m_field;
     menu->popup(anchor.mapToGlobal(QPoint(0, anchor.height())));
 }
 
-void QueryStar::addEditing(QMenu &menu)
+void QueryStar::addEditActions(QMenu &menu)
 {
     if (!m_kept.isEmpty()) {
         QMenu *const rename = menu.addMenu(tr("Re&name"));
@@ -125,7 +125,7 @@ void QueryStar::addEditing(QMenu &menu)
             // Use the stored JSON, so that members added by a newer release survive a rename or an undo.
             const QJsonObject stored = m_preferences->query(kept.name);
             rename->addAction(withPlainAmpersands(kept.name), this,
-                              [this, stored, name = kept.name] { askForName(stored, name, name); });
+                              [this, stored, name = kept.name] { promptForName(stored, name, name); });
             remove->addAction(withPlainAmpersands(kept.name), m_preferences.data(),
                               [this, stored, name = kept.name] {
                                   m_removedName = name;
@@ -143,7 +143,7 @@ void QueryStar::addEditing(QMenu &menu)
 }
 
 /// `oldName` is empty for a query that is not saved yet.
-void QueryStar::askForName(const QJsonObject &query, const QString &oldName, const QString &proposal)
+void QueryStar::promptForName(const QJsonObject &query, const QString &oldName, const QString &proposal)
 {
     auto *const name = new QLineEdit;
     name->setObjectName(QStringLiteral("queryName"));

@@ -31,12 +31,12 @@ signals:
     void chosen(const etcdscope::QueryText &text);
 
 private:
-    void readKept();
-    void updateLook();
+    void readSavedQueries();
+    void updateIconAndToolTip();
     [[nodiscard]] QString currentName() const;
-    void showChoices();
-    void addEditing(QMenu &menu);
-    void askForName(const QJsonObject &query, const QString &oldName, const QString &proposal);
+    void showQueryMenu();
+    void addEditActions(QMenu &menu);
+    void promptForName(const QJsonObject &query, const QString &oldName, const QString &proposal);
 
     QueryField &m_field;
     QPointer<Preferences> m_preferences;

@@ -202,7 +202,7 @@ ReportPreview::ReportPreview(QWidget *parent)
     setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
     setTabChangesFocus(true);
     document()->setDocumentMargin(12);
-    connect(&m_adding, &QTimer::timeout, this, &ReportPreview::addPiece);
+    connect(&m_adding, &QTimer::timeout, this, &ReportPreview::appendNextChunk);
 }
 
 void ReportPreview::showDocument(const ReportDocument &report)
@@ -228,12 +228,12 @@ void ReportPreview::showSource(const QString &text)
     setCurrentCharFormat({});
     document()->setDefaultFont(monospaceFont());
     m_rest = text;
-    addPiece();
+    appendNextChunk();
     moveCursor(QTextCursor::Start);
     verticalScrollBar()->setValue(place);
 }
 
-void ReportPreview::addPiece()
+void ReportPreview::appendNextChunk()
 {
     constexpr qsizetype pieceSize = 16'000;
     const qsizetype lineEnd = m_rest.indexOf(u'\n', pieceSize);

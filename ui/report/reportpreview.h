@@ -23,7 +23,7 @@ public:
     void showSource(const QString &text);
 
 private:
-    void addPiece();
+    void appendNextChunk();
 
     bool m_showsSource = false;
     QString m_rest; // the part of the source that is not yet appended

@@ -32,11 +32,11 @@ QDialog *saveReport(OpenTabs &openTabs, Session &session, SessionObservers &obse
                     QWidget *parent)
 {
     ReportFacts facts;
-    facts.takeSession(session);
+    facts.captureSession(session);
     if (facts.cluster) {
         TimelineRecorder *const recorder = observers.recorder();
-        facts.takeLogs(recorder->logs());
-        facts.takeTimeline(recorder->sources(), span);
+        facts.captureLogs(recorder->logs());
+        facts.captureTimeline(recorder->sources(), span);
     }
     SessionUsage *usage = facts.isV3 ? observers.usage() : nullptr;
     if (facts.snapshot)
@@ -47,8 +47,8 @@ QDialog *saveReport(OpenTabs &openTabs, Session &session, SessionObservers &obse
 QDialog *saveReport(OpenTabs &openTabs, const LogSet &logs, TimeSpan span, QWidget *parent)
 {
     ReportFacts facts;
-    facts.takeLogs(logs);
-    facts.takeTimeline({.logs = facts.logs.get()}, span);
+    facts.captureLogs(logs);
+    facts.captureTimeline({.logs = facts.logs.get()}, span);
     return openReportDialog(openTabs, std::move(facts), nullptr, parent);
 }
 

@@ -64,7 +64,7 @@ SaveReportDialog::SaveReportDialog(OpenTabs &openTabs, ReportFacts facts, Sessio
                      "of members, and the addresses of slow clients."));
 
     auto *const layout = new QVBoxLayout(this);
-    layout->addLayout(buildChoices());
+    layout->addLayout(buildOptionsRow());
     layout->addWidget(note);
     layout->addWidget(m_usageBar);
     layout->addWidget(m_progress);
@@ -74,13 +74,13 @@ SaveReportDialog::SaveReportDialog(OpenTabs &openTabs, ReportFacts facts, Sessio
     resize(QSize(1'040, 660).boundedTo(screen()->availableSize() - QSize(32, 64)));
 
     if (m_usage) {
-        connect(m_usage, &SessionUsage::surveyChanged, this, &SaveReportDialog::followUsage);
-        connect(m_usage, &SessionUsage::reportChanged, this, &SaveReportDialog::followUsage);
+        connect(m_usage, &SessionUsage::surveyChanged, this, &SaveReportDialog::updateUsage);
+        connect(m_usage, &SessionUsage::reportChanged, this, &SaveReportDialog::updateUsage);
     }
-    m_usage ? followUsage() : preview();
+    m_usage ? updateUsage() : updatePreview();
 }
 
-QLayout *SaveReportDialog::buildChoices()
+QLayout *SaveReportDialog::buildOptionsRow()
 {
     constexpr int maxLevel = 6;
     m_format->addItems({u"HTML"_s, u"Markdown"_s});
@@ -100,7 +100,7 @@ QLayout *SaveReportDialog::buildChoices()
         row->addWidget(label);
         row->addWidget(box);
         row->addSpacing(16);
-        connect(box, &QComboBox::currentIndexChanged, this, &SaveReportDialog::preview);
+        connect(box, &QComboBox::currentIndexChanged, this, &SaveReportDialog::updatePreview);
     };
     add(tr("&Format"), m_format, u"reportFormat"_s);
     add(tr("&Key names"), m_level, u"reportLevel"_s);
@@ -113,10 +113,10 @@ bool SaveReportDialog::isHtml() const
     return m_format->currentIndex() == 0;
 }
 
-void SaveReportDialog::followUsage()
+void SaveReportDialog::updateUsage()
 {
     using enum Severity;
-    m_facts.takeUsage(*m_usage);
+    m_facts.captureUsage(*m_usage);
     const UsageSurvey *const survey = m_usage->survey();
     const bool isSurveying = survey && survey->isActive();
     m_progress->setJob(survey);
@@ -144,10 +144,10 @@ void SaveReportDialog::followUsage()
             },
             Qt::QueuedConnection);
     }
-    preview();
+    updatePreview();
 }
 
-void SaveReportDialog::preview()
+void SaveReportDialog::updatePreview()
 {
     struct Made
     {

@@ -35,10 +35,10 @@ public:
     void done(int result) override;
 
 private:
-    [[nodiscard]] QLayout *buildChoices();
+    [[nodiscard]] QLayout *buildOptionsRow();
     [[nodiscard]] bool isHtml() const;
-    void followUsage();
-    void preview();
+    void updateUsage();
+    void updatePreview();
     void chooseFile();
     void save(const QString &path);
 

@@ -127,7 +127,7 @@ ComparePage::ComparePage(QWidget *parent)
     for (const size_t i : {0, 1})
         connect(m_sides[i].rows->verticalScrollBar(), &QScrollBar::valueChanged,
                 m_sides[1 - i].rows->verticalScrollBar(), &QScrollBar::setValue);
-    DiffCopier::offerIn({this, m_sides[0].rows, m_sides[1].rows}, [this] {
+    DiffCopier::addCopyActionsTo({this, m_sides[0].rows, m_sides[1].rows}, [this] {
         const size_t older = isRightOlder() ? 1 : 0;
         return ComparedValues{{m_sides[older].value(), m_sides[1 - older].value()},
                               {m_pair.encodings[older], m_pair.encodings[1 - older]}};
@@ -218,7 +218,7 @@ void ComparePage::read(Side &side)
         side.isRead = isRead;
         compare();
     };
-    m_secret->cover();
+    m_secret->hideValues();
     side.reading.cancel();
     side.indexed = indexedRevision(side);
     KeySpace *const keys = keysOf(side);

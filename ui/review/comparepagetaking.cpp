@@ -165,9 +165,9 @@ void ComparePage::takeTo(size_t target)
         this,
         [pair = m_pair, target, chosen = m_chosen] {
             const auto isSecret = [&pair](size_t side) {
-                return coveredSecret(pair.values[side], withoutSecretRules(pair.encodings[side])).has_value();
+                return maskedSecret(pair.values[side], withoutSecretRules(pair.encodings[side])).has_value();
             };
-            return std::pair(pair.take(target, chosen), isSecret(0) || isSecret(1));
+            return std::pair(pair.copyChangesTo(target, chosen), isSecret(0) || isSecret(1));
         },
         [this, target](const std::pair<std::optional<EncodedValue>, bool> &result) {
             const auto &[taken, hasSecretObject] = result;
@@ -203,7 +203,7 @@ void ComparePage::stageIn(const Side &side, const std::optional<QByteArray> &val
         pending.discardStaged([&side](const StagedChange &change) { return &change == side.staged.get(); });
     }
     if (!put.blockedKey.isEmpty() || put.leftOut > 0)
-        return m_message->showMessage(Severity::Warning, PendingText::blocked(keyOf(side)));
+        return m_message->showMessage(Severity::Warning, PendingText::stagingBlockedSentence(keyOf(side)));
     m_message->showMessage(Severity::Note, tr("Staged in %1: %2").arg(source.name, shortName(keyOf(side))));
     connect(m_message->addButton(tr("Review and Apply"), QStringLiteral("compareReview")),
             &QPushButton::clicked, source.keys, source.showStage);

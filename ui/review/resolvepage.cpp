@@ -92,8 +92,8 @@ std::optional<Merge> withMaskedSides(Merge merge, const SecretFinder &finder)
 ResolvePage::Found ResolvePage::find(const Draft &mine, const Entry &theirs, const Encoding &encoding)
 {
     Found found{findConflicts(mine.base.value, mine.value, theirs.value, encoding),
-                coveredDifference(mine.base.value, mine.value, encoding) ||
-                    coveredText(theirs.value, encoding)};
+                maskedValueDifference(mine.base.value, mine.value, encoding) ||
+                    maskedValueText(theirs.value, encoding)};
     if (found.hasSecret && !found.conflicts.isOpaque && !found.conflicts.merge.binary)
         found.masked = withMaskedSides(found.conflicts.merge, finderForMerge(encoding));
     return found;
@@ -154,7 +154,7 @@ ResolvePage::ResolvePage(const StoreFeatures &features, QWidget *parent)
         const QByteArray text = m_result->resolution().draftText();
         m_encoding = onWorker(
             this, [conflicts = m_conflicts, text] { return conflicts.encode(text); },
-            [this, text](const EncodedValue &encoded) { takeDraft(text, encoded); });
+            [this, text](const EncodedValue &encoded) { updateDraft(text, encoded); });
     });
 }
 
@@ -185,7 +185,7 @@ QWidget *ResolvePage::buildPanes()
     m_sides[0]->setObjectName(QStringLiteral("resolveMineRows"));
     m_sides[1]->setObjectName(QStringLiteral("resolveTheirRows"));
     for (RowTextView *const side : m_sides) {
-        DiffCopier::offerIn({side}, [this, isMine = side == m_sides[0]] {
+        DiffCopier::addCopyActionsTo({side}, [this, isMine = side == m_sides[0]] {
             return ComparedValues::of(m_draft.base.value, isMine ? m_draft.value : m_theirs.value,
                                       m_valueEncoding);
         });
@@ -248,7 +248,7 @@ void ResolvePage::buildLayout()
     orderTabsByLayout(*this);
 }
 
-void ResolvePage::present(const Draft &mine, const Entry &theirs, const Encoding &encoding)
+void ResolvePage::showMerge(const Draft &mine, const Entry &theirs, const Encoding &encoding)
 {
     const bool isSameDraft =
         mine.key == m_draft.key && mine.base == m_draft.base && mine.value == m_draft.value;
@@ -268,7 +268,7 @@ void ResolvePage::present(const Draft &mine, const Entry &theirs, const Encoding
         m_isMerging = true;
         m_theirs = theirs;
         m_result->setMerge({});
-        updateCover();
+        showPanesOrNotice();
     }
     m_merging = onWorker(
         this, [mine, theirs, encoding] { return find(mine, theirs, encoding); },
@@ -288,7 +288,7 @@ void ResolvePage::setCause(const QString &cause)
 void ResolvePage::setFocusesBack(bool focusesBack)
 {
     if (std::exchange(m_focusesBack, focusesBack) != focusesBack)
-        updateCover();
+        showPanesOrNotice();
 }
 
 std::optional<Draft> ResolvePage::result()
@@ -318,7 +318,7 @@ void ResolvePage::showConflicts(const Found &found)
     updateSecretFinder();
     m_result->setMerge(conflicts.merge);
     m_sides[0]->parentWidget()->parentWidget()->setVisible(conflicts.merge.conflicts > 0);
-    updateCover();
+    showPanesOrNotice();
 }
 
 void ResolvePage::updateSecretFinder()
@@ -331,10 +331,10 @@ void ResolvePage::updateMasks()
 {
     updateSecretFinder();
     m_result->masks().update();
-    updateCover();
+    showPanesOrNotice();
 }
 
-void ResolvePage::updateCover()
+void ResolvePage::showPanesOrNotice()
 {
     const bool isMasked = !m_secret->isHidden() && !m_secret->showsValues() && !m_maskedMerge;
     const bool wasShown = m_stack->currentIndex() == 1;
@@ -438,10 +438,10 @@ void ResolvePage::flush()
     m_pause.stop();
     m_encoding.cancel();
     const QByteArray text = result.draftText();
-    takeDraft(text, m_conflicts.encode(text));
+    updateDraft(text, m_conflicts.encode(text));
 }
 
-void ResolvePage::takeDraft(const QByteArray &text, const EncodedValue &encoded)
+void ResolvePage::updateDraft(const QByteArray &text, const EncodedValue &encoded)
 {
     m_draft.unencodedText = encoded.error ? std::optional(text) : std::nullopt;
     if (!encoded.error)
@@ -469,7 +469,7 @@ bool ResolvePage::event(QEvent *event)
 {
     if (event->type() == QEvent::Hide) {
         flush();
-        if (m_secret->cover() || (!m_secret->isHidden() && m_result->masks().mayShowSecrets()))
+        if (m_secret->hideValues() || (!m_secret->isHidden() && m_result->masks().mayShowSecrets()))
             updateMasks();
     } else if (event->type() == QEvent::HideToParent) {
         emit replaced();

@@ -39,7 +39,7 @@ public:
 
     /// Merges on a worker, and goes to the first conflict. If the user has begun resolving this same draft,
     /// the page keeps the previous `theirs`, and only says that the key has changed again.
-    void present(const Draft &mine, const Entry &theirs, const Encoding &encoding);
+    void showMerge(const Draft &mine, const Entry &theirs, const Encoding &encoding);
     /// Shows `cause`, a sentence about who has changed the key.
     void setCause(const QString &cause);
     /// If true, the Back button gets the focus instead of the result, because the user may still be typing.
@@ -88,12 +88,12 @@ private:
     void showConflicts(const Found &found);
     void updateSecretFinder();
     void updateMasks();
-    void updateCover();
+    void showPanesOrNotice();
     void showSides(qsizetype conflict);
     void goTo(qsizetype conflict);
     void accept(Resolution::Choice choice);
     void updateState();
-    void takeDraft(const QByteArray &text, const EncodedValue &encoded);
+    void updateDraft(const QByteArray &text, const EncodedValue &encoded);
     void finish(bool stages);
 
     const StoreFeatures m_features;

@@ -19,14 +19,14 @@ ResultEditor::ResultEditor(QWidget *parent)
     setFrameShape(QFrame::NoFrame);
     m_pause.setSingleShot(true);
     m_pause.setInterval(200);
-    connect(&m_pause, &QTimer::timeout, this, &ResultEditor::takeTyped);
+    connect(&m_pause, &QTimer::timeout, this, &ResultEditor::updateResolution);
     connect(this, &CodeEditor::edited, this, [this] {
         constexpr int largeText = 64 * 1024;
         m_redo.clear();
-        document()->characterCount() > largeText ? m_pause.start() : takeTyped();
+        document()->characterCount() > largeText ? m_pause.start() : updateResolution();
     });
-    connect(this, &CodeEditor::undoExhausted, this, [this] { step(m_undo, m_redo); });
-    connect(this, &CodeEditor::redoExhausted, this, [this] { step(m_redo, m_undo); });
+    connect(this, &CodeEditor::undoExhausted, this, [this] { undoOrRedo(m_undo, m_redo); });
+    connect(this, &CodeEditor::redoExhausted, this, [this] { undoOrRedo(m_redo, m_undo); });
 }
 
 void ResultEditor::setMerge(const Merge &merge)
@@ -41,15 +41,15 @@ void ResultEditor::setMerge(const Merge &merge)
 const Resolution &ResultEditor::resolution()
 {
     if (m_pause.isActive())
-        takeTyped();
+        updateResolution();
     return m_current;
 }
 
-void ResultEditor::takeTyped()
+void ResultEditor::updateResolution()
 {
     m_pause.stop();
-    m_current = m_loaded.edited(bytes());
-    findLines();
+    m_current = m_loaded.afterEdit(bytes());
+    findConflictLines();
     emit changed();
 }
 
@@ -60,10 +60,10 @@ void ResultEditor::accept(qsizetype conflict, Resolution::Choice choice)
         m_undo += m_loaded;
     next.accept(conflict, choice);
     m_redo = {next};
-    step(m_redo, m_undo);
+    undoOrRedo(m_redo, m_undo);
 }
 
-void ResultEditor::step(QList<Resolution> &from, QList<Resolution> &to)
+void ResultEditor::undoOrRedo(QList<Resolution> &from, QList<Resolution> &to)
 {
     if (from.isEmpty())
         return;
@@ -78,10 +78,10 @@ void ResultEditor::load(const Resolution &loaded)
     m_loaded = m_current = loaded;
     m_conflictLines.clear(); // replacing the text moves the cursor, which must not select a conflict
     updateBytes(m_isBinary ? QByteArray() : loaded.text());
-    findLines();
+    findConflictLines();
 }
 
-void ResultEditor::findLines()
+void ResultEditor::findConflictLines()
 {
     m_conflictLines.clear();
     const QByteArrayView text = m_current.text();

@@ -34,10 +34,10 @@ protected:
     void paintEvent(QPaintEvent *event) override;
 
 private:
-    void takeTyped();
-    void step(QList<Resolution> &from, QList<Resolution> &to);
+    void updateResolution();
+    void undoOrRedo(QList<Resolution> &from, QList<Resolution> &to);
     void load(const Resolution &loaded);
-    void findLines();
+    void findConflictLines();
     [[nodiscard]] int lineOfBlock(const QTextBlock &block) const;
 
     Resolution m_loaded; // the state last loaded into the editor; typing is diffed against it

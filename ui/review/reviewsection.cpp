@@ -51,10 +51,10 @@ ReviewSection::ReviewSection(QWidget *parent)
     layout->addWidget(newLine(this));
     connect(m_act, &QPushButton::clicked, this, [this] { std::function(m_item.headAct.run)(); });
     m_act->installEventFilter(this);
-    m_secret->follow(m_source.encoding);
+    m_secret->trackEncoding(m_source.encoding);
     connect(m_secret, &SecretButton::switched, this, [this] { compare(false); });
     connect(m_diff, &DiffView::compared, this, &ReviewSection::onCompared);
-    DiffCopier::offerIn({m_diff, m_diff->rows()}, [this] {
+    DiffCopier::addCopyActionsTo({m_diff, m_diff->rows()}, [this] {
         ReviewItem shown = m_item;
         shown.encoding = m_source.encoding; // it has the present rules for secrets
         return shown.values();
@@ -66,7 +66,7 @@ void ReviewSection::present(const ReviewItem &item, bool isSideBySide)
 {
     const bool isOtherKey = m_item.key != item.key;
     if (isOtherKey || m_item.before != item.before || m_item.after != item.after)
-        m_secret->cover();
+        m_secret->hideValues();
     m_item = item;
     m_title->setAccessibleName(item.title().text);
     m_title->setToolTip(plainToolTip(m_title->accessibleName()));
@@ -89,7 +89,7 @@ void ReviewSection::present(const ReviewItem &item, bool isSideBySide)
 
 void ReviewSection::cover()
 {
-    if (m_secret->cover())
+    if (m_secret->hideValues())
         compare(true);
 }
 

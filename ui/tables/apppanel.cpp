@@ -81,7 +81,7 @@ AppPanel::AppPanel(KeySpace &keys, bool isPast, QWidget *parent)
         m_isEditing = isEditing;
         isEditing ? cancelBuild() : rebuild();
     });
-    connect(m_view, &TableView::linkClicked, this, &AppPanel::follow, Qt::QueuedConnection);
+    connect(m_view, &TableView::linkClicked, this, &AppPanel::goToLinkTarget, Qt::QueuedConnection);
     connect(m_view->horizontalHeader(), &QHeaderView::sectionClicked, this, &AppPanel::sortBy);
     connect(m_model, &RowModel::typed, this, &AppPanel::stageCells);
     connect(&m_stager, &RowStager::refused, this,
@@ -146,7 +146,7 @@ void AppPanel::buildLayout()
                       .notes = {m_message, m_note, problems, m_staged, m_stagedProblems}});
 }
 
-void AppPanel::lendControls()
+void AppPanel::hideHeader()
 {
     m_header->hide();
 }
@@ -169,7 +169,8 @@ void AppPanel::addCommands()
     };
     const auto openRow = [this] { request(m_model->keyAt(m_view->currentIndex().row())); };
     add(tr("&Open Key"), {Qt::Key_Return, Qt::Key_Enter}, openRow);
-    add(tr("&Follow Link"), {Qt::CTRL | Qt::Key_Return, Qt::CTRL | Qt::Key_Enter}, [this] { followLink(); });
+    add(tr("&Follow Link"), {Qt::CTRL | Qt::Key_Return, Qt::CTRL | Qt::Key_Enter},
+        [this] { openCurrentLink(); });
     if (m_isEditable) {
         add(tr("&Edit Cell"), {Qt::Key_F2}, [this] {
             const QModelIndex cell = m_view->currentIndex();
@@ -196,7 +197,7 @@ void AppPanel::addCommands()
             this, [table = m_model->table(), places] { return table->text(places); },
             [this, count = int(places.size())](const QString &text) {
                 copyShownText(text);
-                emit noted(tr("%Ln row(s) copied", nullptr, count));
+                emit statusMessageRequested(tr("%Ln row(s) copied", nullptr, count));
             });
     });
     add(tr("&Sort by This Column"), {}, [this] { sortBy(m_view->currentIndex().column()); });
@@ -240,10 +241,10 @@ void AppPanel::chooseTable()
         showFacts(true);
         emit titleChanged();
     }
-    followReader();
+    connectToReader();
 }
 
-void AppPanel::followReader()
+void AppPanel::connectToReader()
 {
     if (m_reader)
         m_reader->disconnect(this);
@@ -255,7 +256,7 @@ void AppPanel::followReader()
 
 void AppPanel::showEvent(QShowEvent *)
 {
-    followReader();
+    connectToReader();
 }
 
 void AppPanel::hideEvent(QHideEvent *)
@@ -362,7 +363,7 @@ void AppPanel::request(const QByteArray &path)
 }
 
 /// Opens the target. If it is a folder that is an app object, selects its row in the parent's table instead.
-void AppPanel::follow(const QByteArray &target)
+void AppPanel::goToLinkTarget(const QByteArray &target)
 {
     const auto place = m_app ? m_app->placeOf(target) : std::nullopt;
     if (!place || !place->type->path.isFolder || place->type->columns.empty())
@@ -373,7 +374,7 @@ void AppPanel::follow(const QByteArray &target)
     rebuild();
 }
 
-void AppPanel::followLink()
+void AppPanel::openCurrentLink()
 {
     QByteArrayList targets;
     for (const CellSpan &span : m_model->spansAt(m_view->currentIndex())) {
@@ -381,18 +382,20 @@ void AppPanel::followLink()
             targets += span.target;
     }
     if (targets.size() < 2)
-        return targets.isEmpty() ? warn(tr("This cell has no link.")) : follow(targets[0]);
+        return targets.isEmpty() ? warn(tr("This cell has no link.")) : goToLinkTarget(targets[0]);
     auto *const menu = new QMenu(this);
     menu->setAttribute(Qt::WA_DeleteOnClose);
     for (const QByteArray &target : std::as_const(targets))
-        menu->addAction(withPlainAmpersands(printable(target)), this, [this, target] { follow(target); });
+        menu->addAction(withPlainAmpersands(printable(target)), this,
+                        [this, target] { goToLinkTarget(target); });
     menu->popup(m_view->viewport()->mapToGlobal(m_view->visualRect(m_view->currentIndex()).bottomLeft()));
 }
 
 void AppPanel::sortBy(int column)
 {
     if (m_model->headerData(column, Qt::Horizontal, RowModel::countdownRole).toBool())
-        return emit noted(tr("TTLs are only loaded for visible rows, so they cannot be sorted"));
+        return emit statusMessageRequested(
+            tr("TTLs are only loaded for visible rows, so they cannot be sorted"));
     m_source.isDescending = std::exchange(m_source.sortedColumn, column) == column && !m_source.isDescending;
     rebuild();
 }

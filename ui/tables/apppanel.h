@@ -39,7 +39,7 @@ public:
     /// "Traefik Routers"; empty if the folder has no table.
     [[nodiscard]] QString title() const;
     /// Call it if the caller puts filter() and facts() into its own layout.
-    void lendControls();
+    void hideHeader();
     [[nodiscard]] QueryField &filter() const { return *m_filter; }
     [[nodiscard]] QWidget &facts() const;
     void focusFilter();
@@ -50,7 +50,7 @@ signals:
     void titleChanged();
     void keyRequested(const QByteArray &key);
     void folderRequested(const QByteArray &prefix);
-    void noted(const QString &text);
+    void statusMessageRequested(const QString &text);
 
 protected:
     void showEvent(QShowEvent *event) override;
@@ -60,13 +60,13 @@ private:
     void buildLayout();
     void addCommands();
     void chooseTable();
-    void followReader();
+    void connectToReader();
     void rebuild();
     void cancelBuild();
     void showFacts(bool isLoading);
     void request(const QByteArray &path);
-    void follow(const QByteArray &target);
-    void followLink();
+    void goToLinkTarget(const QByteArray &target);
+    void openCurrentLink();
     void sortBy(int column);
     void stageCells(const QModelIndex &cell, const QString &text);
     void warn(const QString &text);

@@ -65,7 +65,7 @@ void RowModel::updateRows(int count, bool keepsPlaces, const std::function<void(
     emit headerDataChanged(Qt::Horizontal, 0, columnCount() - 1);
 }
 
-void RowModel::followLeases(int first, int last)
+void RowModel::requestLeaseTimes(int first, int last)
 {
     std::set<qint64> leases;
     for (int i = first; i <= last; ++i) {

@@ -37,7 +37,7 @@ public:
     [[nodiscard]] virtual bool hasTypes() const { return false; }
     [[nodiscard]] virtual std::span<const CellSpan> spansAt(const QModelIndex &) const { return {}; }
     /// Requests the remaining time of the leases in these rows, instead of those from the last call.
-    void followLeases(int first, int last);
+    void requestLeaseTimes(int first, int last);
 
     [[nodiscard]] int rowCount(const QModelIndex &parent = {}) const override
     {

@@ -315,7 +315,7 @@ QString TableActions::refusalText(const RowStager::Refusal &refusal, const Table
     if (refusal.breaksObject && refusal.encoding)
         return tr("Nothing was staged for row %1. %2").arg(name, ObjectText::refusal(*refusal.encoding));
     if (refusal.isPending)
-        return PendingText::blocked(refusal.key);
+        return PendingText::stagingBlockedSentence(refusal.key);
     if (refusal.isRenamed)
         return tr("Nothing was staged. Apply the staged rename of %1 first.").arg(name);
     if (refusal.encoding && refusal.encoding->problem == DecodingProblem::NotANumber)

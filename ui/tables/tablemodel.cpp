@@ -131,7 +131,7 @@ QVariant TableModel::data(const QModelIndex &index, int role) const
         if (const auto object =
                 index.column() == 0 ? identifiedObject(row->entry.key, row->value()) : std::nullopt;
             object && !object->kind.isEmpty())
-            return plainToolTip(textLine(object->subject()));
+            return plainToolTip(textLine(object->kindAndName()));
         if (m_columns[index.column()].kind == TableColumn::Kind::Revision && !row->staged)
             return plainToolTip(
                 withRevisionTime(text(*row, index), &m_keys.feed().clock(), row->entry.modRevision));

@@ -162,7 +162,8 @@ void TablePanel::connectParts()
     for (const auto signal : {&FilterField::listRequested, &FilterField::left})
         connect(&m_tools->filter(), signal, this, focusRows);
     connect(&m_tools->filter(), &QueryField::queryChanged, this, [this] {
-        AppRules::wantProblems(m_keys, this, m_tools->filter().query().uses(QuerySubject::Kind::Problem));
+        AppRules::setProblemsWanted(m_keys, this,
+                                    m_tools->filter().query().uses(QuerySubject::Kind::Problem));
     });
     connect(&m_tools->filter(), &QLineEdit::returnPressed, this, focusRows);
     connect(m_line, &TableQueryLine::allKeysRequested, this, [this] {
@@ -387,7 +388,7 @@ void TablePanel::showCurrent()
     const QByteArray key = row ? row->entry.key : QByteArray();
     const bool isOtherKey = std::exchange(m_previewedKey, key) != key;
     if (isOtherKey)
-        m_secret->cover();
+        m_secret->hideValues();
     if (std::exchange(m_previewed, previewed) != previewed || isOtherKey)
         showValue();
 }
@@ -406,7 +407,7 @@ void TablePanel::showValue()
         return;
     }
     m_covering = onWorker(
-        this, [previewed = *m_previewed] { return coveredText(previewed.first, previewed.second); },
+        this, [previewed = *m_previewed] { return maskedValueText(previewed.first, previewed.second); },
         [this](const std::optional<ValueText> &covered) {
             m_secret->setVisible(covered.has_value());
             covered ? m_value->present(*covered) : m_value->decode(m_previewed->first, m_previewed->second);

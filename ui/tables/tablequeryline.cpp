@@ -112,7 +112,7 @@ void TableQueryLine::showOutcome()
     const bool mayMisunderstandKey = query.uses(QuerySubject::Kind::Key) &&
                                      !m_table.scope().prefix.isEmpty() &&
                                      (contents.shown.empty() || contents.layout.keyType != KeyType());
-    if (mayMisunderstandKey && !queryMissingSentence(query, contents.outcome.byQuery).contains(u"@key"))
+    if (mayMisunderstandKey && !queryHintsText(query, contents.outcome.byQuery).contains(u"@key"))
         scope += tr("@key is the whole name as it is stored, and begins with “%1”.")
                      .arg(shortName(m_table.scope().prefix));
     QueryLine::Facts facts = FilterFacts::of(contents.outcome, scope.join(u' '), m_table.isComplete());

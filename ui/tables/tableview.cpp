@@ -268,9 +268,9 @@ QModelIndex TableView::selectedCell() const
 void TableView::tick()
 {
     const int first = rowAt(0);
-    m_model.followLeases(first, isVisible()
-                                    ? first + viewport()->height() / verticalHeader()->defaultSectionSize()
-                                    : first - 1);
+    m_model.requestLeaseTimes(first, isVisible() ? first + viewport()->height() /
+                                                               verticalHeader()->defaultSectionSize()
+                                                 : first - 1);
     viewport()->update();
 }
 

@@ -42,7 +42,7 @@ QString EncryptionText::problem(DecryptionProblem problem, const EncryptedBy &by
         .arg(name(by));
 }
 
-QString EncryptionText::cause(const EncryptionFileError &error)
+QString EncryptionText::fileErrorCause(const EncryptionFileError &error)
 {
     using enum EncryptionFileError::Cause;
     const QString line = formatNumber(error.line);
@@ -80,10 +80,11 @@ QString EncryptionText::cause(const EncryptionFileError &error)
 
 QString EncryptionText::fileError(const QString &path, const EncryptionFileError &error)
 {
-    return tr("%1 cannot be used for decrypting. %2").arg(QDir::toNativeSeparators(path), cause(error));
+    return tr("%1 cannot be used for decrypting. %2")
+        .arg(QDir::toNativeSeparators(path), fileErrorCause(error));
 }
 
-QString EncryptionText::chooseFile()
+QString EncryptionText::chooseFileLabel()
 {
     return tr("Choose EncryptionConfiguration…");
 }

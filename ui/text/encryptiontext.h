@@ -21,10 +21,10 @@ public:
     /// Explains why the EncryptionConfiguration at `path` cannot be used. The sentences name the file.
     [[nodiscard]] static QString fileError(const QString &path, const EncryptionFileError &error);
     /// The label of the button or link that selects an EncryptionConfiguration file.
-    [[nodiscard]] static QString chooseFile();
+    [[nodiscard]] static QString chooseFileLabel();
 
 private:
-    [[nodiscard]] static QString cause(const EncryptionFileError &error);
+    [[nodiscard]] static QString fileErrorCause(const EncryptionFileError &error);
 };
 
 } // namespace etcdscope

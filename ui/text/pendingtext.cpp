@@ -6,8 +6,8 @@
 
 namespace etcdscope {
 
-QString PendingText::overtaken(Author author, const Entry &before, const std::optional<Entry> &now,
-                               const StoreFeatures &features)
+QString PendingText::keyChangedSentence(Author author, const Entry &before, const std::optional<Entry> &now,
+                                        const StoreFeatures &features)
 {
     if (now && now->modRevision <= before.modRevision)
         return tr("This key has another value now, probably from a restored backup.");
@@ -26,13 +26,13 @@ QString PendingText::overtaken(Author author, const Entry &before, const std::op
     return now ? tr("This key was changed at %1.").arg(at) : tr("This key was deleted.");
 }
 
-QString PendingText::skipped(qint64 keys)
+QString PendingText::skippedKeysSentence(qint64 keys)
 {
     return tr("Skipped %Ln key(s) with a staged change or an unsaved edit. Apply or discard those first.",
               nullptr, int(keys));
 }
 
-QString PendingText::blocked(const QByteArray &key)
+QString PendingText::stagingBlockedSentence(const QByteArray &key)
 {
     return tr("Nothing was staged: this conflicts with your unsaved edit or staged change of %1. Save, apply "
               "or "

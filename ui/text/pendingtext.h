@@ -15,12 +15,13 @@ struct PendingText
 
 public:
     /// Says who changed a key from `before` to `now`. An empty `now` means that the key was deleted.
-    [[nodiscard]] static QString overtaken(Author author, const Entry &before,
-                                           const std::optional<Entry> &now, const StoreFeatures &features);
+    [[nodiscard]] static QString keyChangedSentence(Author author, const Entry &before,
+                                                    const std::optional<Entry> &now,
+                                                    const StoreFeatures &features);
     /// Says that `keys` keys were not staged, because each already has a staged change or an unsaved edit.
-    [[nodiscard]] static QString skipped(qint64 keys);
+    [[nodiscard]] static QString skippedKeysSentence(qint64 keys);
     /// Says that nothing was staged, because `key` has a conflicting staged change or unsaved edit.
-    [[nodiscard]] static QString blocked(const QByteArray &key);
+    [[nodiscard]] static QString stagingBlockedSentence(const QByteArray &key);
 };
 
 } // namespace etcdscope

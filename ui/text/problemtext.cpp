@@ -28,7 +28,7 @@ QString ProblemText::typeName(Problem::Type type)
     }
 }
 
-QString ProblemText::changedType(const Problem &problem)
+QString ProblemText::changedTypeSentence(const Problem &problem)
 {
     const QString expected = typeName(problem.expectedType);
     if (problem.field.isEmpty())
@@ -42,7 +42,7 @@ QString ProblemText::changedType(const Problem &problem)
                : tr("“%1” was %2 and is now %3.").arg(problem.field, expected, typeName(problem.type));
 }
 
-QString ProblemText::whitespace(const Problem &problem)
+QString ProblemText::whitespaceSentence(const Problem &problem)
 {
     if (!problem.field.isEmpty())
         return (problem.isLeading ? tr("“%1” begins with whitespace.") : tr("“%1” ends with whitespace."))
@@ -53,7 +53,7 @@ QString ProblemText::whitespace(const Problem &problem)
                                       : tr("The value ends with whitespace.");
 }
 
-QString ProblemText::notChecked(const Problem &problem)
+QString ProblemText::notCheckedSentence(const Problem &problem)
 {
     if (problem.isTemplate)
         return tr("Not checked: the value looks like a template.");
@@ -80,7 +80,7 @@ QString ProblemText::appText(const QString &text)
     return text.isEmpty() ? text : QCoreApplication::translate("AppText", text.toUtf8().constData());
 }
 
-QString ProblemText::appTypes(const QString &names)
+QString ProblemText::expectedTypesText(const QString &names)
 {
     const QHash<QString, QString> words = {
         {QStringLiteral("integer"), tr("an integer")},
@@ -97,7 +97,7 @@ QString ProblemText::appTypes(const QString &names)
     return all;
 }
 
-QString ProblemText::appCause(const Problem &problem)
+QString ProblemText::appCauseSentence(const Problem &problem)
 {
     using Cause = AppFinding::Cause;
     const AppFinding &app = problem.app;
@@ -109,7 +109,7 @@ QString ProblemText::appCause(const Problem &problem)
     };
     switch (app.cause) {
     case Cause::WrongType:
-        return tr("%1 must be %2.").arg(field, appTypes(app.detail));
+        return tr("%1 must be %2.").arg(field, expectedTypesText(app.detail));
     case Cause::MissingField:
         return tr("%1 is missing.").arg(field);
     case Cause::UnknownField:
@@ -147,10 +147,10 @@ QString ProblemText::appCause(const Problem &problem)
 QString ProblemText::sentence(const Problem &problem)
 {
     const QString effect = appText(problem.app.effect);
-    return effect.isEmpty() ? cause(problem) : cause(problem) + u' ' + effect;
+    return effect.isEmpty() ? causeSentence(problem) : causeSentence(problem) + u' ' + effect;
 }
 
-QString ProblemText::cause(const Problem &problem)
+QString ProblemText::causeSentence(const Problem &problem)
 {
     switch (problem.kind) {
     case Problem::Kind::Syntax:
@@ -171,11 +171,11 @@ QString ProblemText::cause(const Problem &problem)
                    : tr("Duplicate key “%1”, first set on line %2.")
                          .arg(problem.field, formatNumber(problem.firstLine));
     case Problem::Kind::ChangedType:
-        return changedType(problem);
+        return changedTypeSentence(problem);
     case Problem::Kind::NearMissName:
         return tr("“%1” may be a typo of “%2”.").arg(problem.field, problem.expectedName);
     case Problem::Kind::Whitespace:
-        return whitespace(problem);
+        return whitespaceSentence(problem);
     case Problem::Kind::InvisibleCharacter:
         return tr("Invisible character U+%1.")
             .arg(QString::number(problem.character, 16).toUpper().rightJustified(4, u'0'));
@@ -183,23 +183,24 @@ QString ProblemText::cause(const Problem &problem)
         return tr("Smart quotes in place of straight quotes.");
     case Problem::Kind::AppRule:
     case Problem::Kind::AppReference:
-        return appCause(problem);
+        return appCauseSentence(problem);
     case Problem::Kind::LostLease:
         return tr("This key had a lease or a TTL. Without one it will never expire.");
     case Problem::Kind::NotChecked:
-        return problem.app.cause == AppFinding::Cause::Unread ? appCause(problem) : notChecked(problem);
+        return problem.app.cause == AppFinding::Cause::Unread ? appCauseSentence(problem)
+                                                              : notCheckedSentence(problem);
     }
     return {};
 }
 
-QString ProblemText::place(const Problem &problem)
+QString ProblemText::locationText(const Problem &problem)
 {
     if (problem.line > 0 && problem.kind == Problem::Kind::Syntax)
         return DecodingText::place(problem.error);
     return problem.line > 0 ? tr("line %1").arg(formatNumber(problem.line)) : QString();
 }
 
-QString ProblemText::fix(const Problem &problem)
+QString ProblemText::fixLabel(const Problem &problem)
 {
     if (!problem.fix)
         return {};

@@ -16,9 +16,9 @@ public:
     /// "“port” was a number and is now a string." For a broken app rule, the effect on the app is appended.
     [[nodiscard]] static QString sentence(const Problem &problem);
     /// "line 218"; empty for a problem without a line.
-    [[nodiscard]] static QString place(const Problem &problem);
+    [[nodiscard]] static QString locationText(const Problem &problem);
     /// The label of the quick-fix button, such as "Remove Quotes". Empty if the problem has no fix.
-    [[nodiscard]] static QString fix(const Problem &problem);
+    [[nodiscard]] static QString fixLabel(const Problem &problem);
     /// The display name of a kind of check, such as "Duplicate keys".
     [[nodiscard]] static QString checkName(Problem::Kind kind);
     /// Counts the keys with new problems and the keys that were not checked. Empty if there are neither.
@@ -30,13 +30,13 @@ public:
     [[nodiscard]] static QString appText(const QString &text);
 
 private:
-    [[nodiscard]] static QString cause(const Problem &problem);
-    [[nodiscard]] static QString appCause(const Problem &problem);
-    [[nodiscard]] static QString appTypes(const QString &names);
+    [[nodiscard]] static QString causeSentence(const Problem &problem);
+    [[nodiscard]] static QString appCauseSentence(const Problem &problem);
+    [[nodiscard]] static QString expectedTypesText(const QString &names);
     [[nodiscard]] static QString typeName(Problem::Type type);
-    [[nodiscard]] static QString changedType(const Problem &problem);
-    [[nodiscard]] static QString whitespace(const Problem &problem);
-    [[nodiscard]] static QString notChecked(const Problem &problem);
+    [[nodiscard]] static QString changedTypeSentence(const Problem &problem);
+    [[nodiscard]] static QString whitespaceSentence(const Problem &problem);
+    [[nodiscard]] static QString notCheckedSentence(const Problem &problem);
 };
 
 } // namespace etcdscope

@@ -155,10 +155,11 @@ void EventList::buildTable(const QList<QAction *> &menu)
         emit activated();
     });
     connect(m_table, &QAbstractItemView::entered, this, [this](const QModelIndex &index) {
-        m_table->viewport()->setCursor(linkAt(index) != 0 ? Qt::PointingHandCursor : Qt::ArrowCursor);
+        m_table->viewport()->setCursor(linkedRevisionAt(index) != 0 ? Qt::PointingHandCursor
+                                                                    : Qt::ArrowCursor);
     });
     connect(m_table, &QAbstractItemView::clicked, this, [this](const QModelIndex &index) {
-        if (const qint64 revision = linkAt(index))
+        if (const qint64 revision = linkedRevisionAt(index))
             emit revisionClicked(revision);
     });
 }
@@ -192,7 +193,7 @@ void EventList::setShowsSource(bool showsSource)
 }
 
 /// Fills the cache of searchable texts, m_words, for up to 8 ms. Returns whether all events are cached.
-bool EventList::makeSomeWords()
+bool EventList::cacheSearchTexts()
 {
     constexpr int maxMilliseconds = 8;
     QElapsedTimer clock;
@@ -216,7 +217,7 @@ bool EventList::makeSomeWords()
 }
 
 /// Whether the event passes the filter. A search for a key also matches events about its parent folders.
-bool EventList::matches(const TimelineEvent &event) const
+bool EventList::matchesFilter(const TimelineEvent &event) const
 {
     const TextFilter &filter = m_reading->filter();
     if (filter.matchesRow(m_words.value(event.id).texts))
@@ -234,11 +235,11 @@ void EventList::showRows()
 {
     const QScopedValueRollback updating(m_isUpdating, true);
     const bool isFiltered = !m_reading->filter().isEmpty();
-    if (isFiltered && !makeSomeWords())
+    if (isFiltered && !cacheSearchTexts())
         return m_search.start();
     std::vector<QByteArray> ids;
     for (auto event = m_excerpt->events.rbegin(); event != m_excerpt->events.rend(); ++event) {
-        if (!isFiltered || matches(*event))
+        if (!isFiltered || matchesFilter(*event))
             ids.push_back(QByteArray::number(event->id));
     }
     const bool hasRows = !ids.empty();
@@ -314,7 +315,7 @@ ListCell EventList::cellOf(const QByteArray &id, int column) const
     if (column == Revision) {
         if (event->firstRevision == 0)
             return {};
-        const QString whyNot = m_past.whyNot(event->firstRevision, event->latest);
+        const QString whyNot = m_past.unavailableReason(event->firstRevision, event->latest);
         return {.text = formatNumber(event->firstRevision),
                 .toolTip = whyNot.isEmpty() ? tr("Shows the keys at this revision") : whyNot,
                 .tone = whyNot.isEmpty() ? Tone::Information : Tone::Muted,
@@ -337,11 +338,13 @@ ListCell EventList::cellOf(const QByteArray &id, int column) const
             .isBold = isCritical};
 }
 
-qint64 EventList::linkAt(const QModelIndex &index) const
+qint64 EventList::linkedRevisionAt(const QModelIndex &index) const
 {
     const TimelineEvent *const event =
         index.column() == Revision ? eventOf(m_model->idAt(index.row())) : nullptr;
-    return event && m_past.whyNot(event->firstRevision, event->latest).isEmpty() ? event->firstRevision : 0;
+    return event && m_past.unavailableReason(event->firstRevision, event->latest).isEmpty()
+               ? event->firstRevision
+               : 0;
 }
 
 const TimelineEvent *EventList::selected() const
@@ -362,7 +365,7 @@ void EventList::select(quint64 id)
     m_table->scrollTo(index);
 }
 
-void EventList::focusField()
+void EventList::focusFilterField()
 {
     m_field->setFocus(Qt::ShortcutFocusReason);
     m_field->selectAll();

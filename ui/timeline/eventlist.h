@@ -49,7 +49,7 @@ public:
     [[nodiscard]] const TimelineEvent *selected() const;
     /// Selects the event, and clears the filter if the filter hides it. 0 clears the selection.
     void select(quint64 id);
-    void focusField();
+    void focusFilterField();
     /// False if there are no rows to take the focus.
     bool focusRows();
 
@@ -65,11 +65,11 @@ private:
     void showRows();
     void showCount();
     void fitTimeColumn();
-    [[nodiscard]] bool makeSomeWords();
-    [[nodiscard]] bool matches(const TimelineEvent &event) const;
+    [[nodiscard]] bool cacheSearchTexts();
+    [[nodiscard]] bool matchesFilter(const TimelineEvent &event) const;
     [[nodiscard]] const TimelineEvent *eventOf(const QByteArray &id) const;
     [[nodiscard]] ListCell cellOf(const QByteArray &id, int column) const;
-    [[nodiscard]] qint64 linkAt(const QModelIndex &index) const;
+    [[nodiscard]] qint64 linkedRevisionAt(const QModelIndex &index) const;
 
     /// The texts of one event that the filter searches. `hash` detects that the event has changed.
     struct Words

@@ -52,8 +52,8 @@ QToolButton *newLogButton(const QString &name, QWidget *parent)
 /// Returns the icon for the worst state among the logs: error, warning, or a plain file.
 QIcon iconOfLogs(const std::vector<LogFileFacts> &files)
 {
-    return glyphIcon(!std::ranges::all_of(files, &QString::isEmpty, &LogDialog::problemOf)    ? Glyph::Error
-                     : !std::ranges::all_of(files, &QString::isEmpty, &LogDialog::questionOf) ? Glyph::Warning
+    return glyphIcon(!std::ranges::all_of(files, &QString::isEmpty, &LogDialog::readErrorOf)  ? Glyph::Error
+                     : !std::ranges::all_of(files, &QString::isEmpty, &LogDialog::warningsOf) ? Glyph::Warning
                                                                                               : Glyph::File);
 }
 
@@ -161,7 +161,7 @@ void LogBar::refresh()
         m_oldProblems.clear();
         if (const std::shared_ptr<const LogDigest> digest = m_logs.digest()) {
             for (const LogFileFacts &file : digest->files)
-                m_oldProblems.insert(LogDialog::problemOf(file));
+                m_oldProblems.insert(LogDialog::readErrorOf(file));
         }
         return;
     }
@@ -230,7 +230,7 @@ void LogBar::addChip(size_t index)
     open->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
     open->setMinimumWidth(7 * fontMetrics().averageCharWidth());
     open->setAccessibleName(name);
-    open->setAccessibleDescription(LogDialog::factsOf(file));
+    open->setAccessibleDescription(LogDialog::descriptionOf(file));
     open->setToolTip(plainToolTip(open->accessibleDescription()));
     connect(open, &QToolButton::clicked, this, [this, path = file.path] { showDetails(path); });
 
@@ -267,7 +267,7 @@ void LogBar::showNextMessage()
     };
     const auto tellProblem = [&](bool isOld) {
         for (const LogFileFacts &file : digest->files) {
-            const QString problem = LogDialog::problemOf(file);
+            const QString problem = LogDialog::readErrorOf(file);
             if (m_oldProblems.contains(problem) == isOld && tell(Severity::Critical, problem)) {
                 offerRemoval(file.path);
                 return true;
@@ -278,7 +278,7 @@ void LogBar::showNextMessage()
     const auto ask = [&](bool hasOverlap) {
         for (const LogFileFacts &file : digest->files) {
             if (file.overlaps.isEmpty() != hasOverlap &&
-                tell(Severity::Warning, LogDialog::questionOf(file))) {
+                tell(Severity::Warning, LogDialog::warningsOf(file))) {
                 connect(m_message->addButton(tr("Specify…"), u"logMessageSpecify"_s), &QPushButton::clicked,
                         this, [this, path = file.path] { showDetails(path); });
                 return true;

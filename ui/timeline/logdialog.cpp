@@ -55,7 +55,7 @@ LogDialog::LogDialog(LogSet &logs, size_t index, QWidget *parent)
     setWindowTitle(nameOf(source.path));
     auto *const layout = new QVBoxLayout(this);
     QLabel *const facts = makeSentences(u"logFacts"_s, this);
-    facts->setText(factsOf(file));
+    facts->setText(descriptionOf(file));
     facts->setMinimumWidth(64 * fontMetrics().averageCharWidth());
     layout->addWidget(facts);
     auto *const form = new FormLayout;
@@ -120,7 +120,7 @@ QString LogDialog::nameOf(const QString &path)
     return printable(QFileInfo(path).fileName().toUtf8());
 }
 
-QString LogDialog::factsOf(const LogFileFacts &file)
+QString LogDialog::descriptionOf(const LogFileFacts &file)
 {
     QStringList lines{
         QDir::toNativeSeparators(printable(file.path.toUtf8())),
@@ -131,14 +131,15 @@ QString LogDialog::factsOf(const LogFileFacts &file)
         lines += tr("From %1 to %2", "two times")
                      .arg(formatExactTime(QDateTime::fromMSecsSinceEpoch(file.begin)),
                           formatExactTime(QDateTime::fromMSecsSinceEpoch(file.end)));
-    lines << problemOf(file) << EventText::damagedLinesOf(nameOf(file.path), file.cutLines, file.wrappedLines)
-          << questionOf(file);
+    lines << readErrorOf(file)
+          << EventText::damagedLinesOf(nameOf(file.path), file.cutLines, file.wrappedLines)
+          << warningsOf(file);
     lines.removeDuplicates();
     lines.removeAll(QString());
     return lines.join(u'\n');
 }
 
-QString LogDialog::problemOf(const LogFileFacts &file)
+QString LogDialog::readErrorOf(const LogFileFacts &file)
 {
     const QString name = nameOf(file.path);
     if (file.fault)
@@ -150,7 +151,7 @@ QString LogDialog::problemOf(const LogFileFacts &file)
     return file.lines == file.notUnderstood ? tr("%1 contains no etcd log lines.").arg(name) : QString();
 }
 
-QString LogDialog::questionOf(const LogFileFacts &file)
+QString LogDialog::warningsOf(const LogFileFacts &file)
 {
     const QString name = nameOf(file.path);
     QStringList sentences;

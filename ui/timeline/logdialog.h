@@ -23,11 +23,11 @@ public:
     /// The name of a file, or of pasted text, in printable form.
     [[nodiscard]] static QString nameOf(const QString &path);
     /// Describes the log on several lines: its path, line counts, members, time range and problems.
-    [[nodiscard]] static QString factsOf(const LogFileFacts &file);
+    [[nodiscard]] static QString descriptionOf(const LogFileFacts &file);
     /// Says why the log could not be read, or only in part. Empty if nothing is wrong.
-    [[nodiscard]] static QString problemOf(const LogFileFacts &file);
+    [[nodiscard]] static QString readErrorOf(const LogFileFacts &file);
     /// Says what is unclear about the log, such as its member, year or time zone. Empty if nothing is.
-    [[nodiscard]] static QString questionOf(const LogFileFacts &file);
+    [[nodiscard]] static QString warningsOf(const LogFileFacts &file);
 };
 
 } // namespace etcdscope

@@ -91,7 +91,7 @@ LogLinesDialog::LogLinesDialog(const LogSet &logs, const LogFilter &filter, bool
         this,
         [sources = logs.sources(), digest = logs.digest(), filter, wantsOnlyRequests, options = m_options] {
             const LogQuote quote = quoteOfLogs(sources, *digest, filter, wantsOnlyRequests, options);
-            return Texts{.note = noteOf(quote),
+            return Texts{.note = statusTextOf(quote),
                          .covered = textOfQuote(quote, &LogQuote::Line::covered),
                          .whole = textOfQuote(quote, &LogQuote::Line::text)};
         },
@@ -109,7 +109,7 @@ LogLinesDialog::~LogLinesDialog()
     *m_options.isCancelled = true;
 }
 
-QString LogLinesDialog::noteOf(const LogQuote &quote)
+QString LogLinesDialog::statusTextOf(const LogQuote &quote)
 {
     const QString count = formatNumber(qint64(quote.lines.size()));
     QStringList sentences;

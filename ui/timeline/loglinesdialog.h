@@ -36,7 +36,7 @@ private:
         QString whole = {};
     };
 
-    [[nodiscard]] static QString noteOf(const LogQuote &quote);
+    [[nodiscard]] static QString statusTextOf(const LogQuote &quote);
     void showLines();
 
     const LogOptions m_options;

@@ -89,10 +89,11 @@ void MomentPage::setTexts(const QString &title, const QString &text, bool showsR
     m_ranking->setVisible(showsRequests);
 }
 
-void MomentPage::presentEvent(const TimelineEvent &event, const TimelineEvent *next)
+void MomentPage::displayEvent(const TimelineEvent &event, const TimelineEvent *next)
 {
     const auto revision = [&](const QString &words, qint64 number) {
-        return Fact{words, revisionText(number), m_past.whyNot(number, event.latest).isEmpty() ? number : 0};
+        return Fact{words, revisionText(number),
+                    m_past.unavailableReason(number, event.latest).isEmpty() ? number : 0};
     };
     const QString alone = QStringLiteral("%1");
     const bool lasts = event.isOngoing || event.end / 1'000 > event.latest / 1'000;
@@ -139,9 +140,9 @@ void MomentPage::presentEvent(const TimelineEvent &event, const TimelineEvent *n
     setTexts(text.title, lines.join(QStringLiteral("\n\n")), !event.file.isEmpty());
 }
 
-void MomentPage::presentTime(qint64 time, qint64 lowest, qint64 highest)
+void MomentPage::displayTime(qint64 time, qint64 lowest, qint64 highest)
 {
-    const qint64 link = m_past.whyNot(lowest, time).isEmpty() ? lowest : 0;
+    const qint64 link = m_past.unavailableReason(lowest, time).isEmpty() ? lowest : 0;
     QList<Fact> facts;
     if (lowest != 0)
         facts += Fact{lowest == highest ? QStringLiteral("%1") : tr("about %1"), revisionText(lowest), link};
@@ -155,7 +156,7 @@ void MomentPage::presentTime(qint64 time, qint64 lowest, qint64 highest)
              false);
 }
 
-void MomentPage::presentSpan(TimeSpan requests, bool hasCharts)
+void MomentPage::displaySpan(TimeSpan requests, bool hasCharts)
 {
     if (requests.end == 0) {
         m_facts->setFacts({});
@@ -174,12 +175,12 @@ void MomentPage::presentSpan(TimeSpan requests, bool hasCharts)
     setTexts(tr("Slow requests in this time range"), {}, true);
 }
 
-void MomentPage::setWhyNoKeys(const QString &reason)
+void MomentPage::setKeysUnavailableReason(const QString &reason)
 {
     m_whyNot->setText(m_keys ? reason : QString());
 }
 
-void MomentPage::setCoversList(bool coversList)
+void MomentPage::setReplacesList(bool coversList)
 {
     m_back->setVisible(coversList);
     setFocusProxy(coversList ? m_back : nullptr);

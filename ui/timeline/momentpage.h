@@ -32,15 +32,15 @@ public:
     MomentPage(LogSet &logs, const PastKeys &past, QAction *keys, QWidget *parent);
 
     /// `next` is the event that follows `event` in time, or null.
-    void presentEvent(const TimelineEvent &event, const TimelineEvent *next);
+    void displayEvent(const TimelineEvent &event, const TimelineEvent *next);
     /// At `time`, the cluster's revision was between `lowest` and `highest`; 0 = not known.
-    void presentTime(qint64 time, qint64 lowest, qint64 highest);
+    void displayTime(qint64 time, qint64 lowest, qint64 highest);
     /// Ranks the slow requests in the span `requests`. An empty span means that no log covers the range.
-    void presentSpan(TimeSpan requests, bool hasCharts);
+    void displaySpan(TimeSpan requests, bool hasCharts);
     /// Shows why the "Keys at This Time" button is disabled. An empty `reason` hides the note.
-    void setWhyNoKeys(const QString &reason);
+    void setKeysUnavailableReason(const QString &reason);
     /// Pass true if this pane replaces the event list, as in a narrow window. It then has a Back button.
-    void setCoversList(bool coversList);
+    void setReplacesList(bool coversList);
 
 signals:
     void revisionClicked(qint64 revision);

@@ -20,7 +20,7 @@ PastKeys::PastKeys(KeySpace *keys, const Timeline *timeline, QObject *parent)
 {
 }
 
-void PastKeys::check()
+void PastKeys::refreshOldestRevision()
 {
     constexpr qint64 interval = 30'000;
     if (!m_keys || !m_keys->store().features().history || m_keys->feed().ranges().isEmpty())
@@ -49,7 +49,7 @@ void PastKeys::check()
     });
 }
 
-QString PastKeys::whyNot(qint64 revision, qint64 time) const
+QString PastKeys::unavailableReason(qint64 revision, qint64 time) const
 {
     if (!m_keys)
         return tr("A log has no keys. Add it to the tab of its cluster.");

@@ -24,10 +24,10 @@ public:
 
     /// Requests the oldest available revision, which takes two small reads if it has not changed. Does so at
     /// most every 30 s, unless the timeline has a new compaction or restore.
-    void check();
+    void refreshOldestRevision();
     /// Says why the keys at `revision` cannot be shown; empty if they can. `revision` is the cluster's
     /// revision at `time`, or 0 if that is not known.
-    [[nodiscard]] QString whyNot(qint64 revision, qint64 time) const;
+    [[nodiscard]] QString unavailableReason(qint64 revision, qint64 time) const;
 
 signals:
     void changed();

@@ -31,7 +31,7 @@ constexpr qint64 timeAroundLogEvent = 2'000;
 
 QString requestTimeText(double seconds)
 {
-    return EventText::figureOf(TimelineChart::Kind::SlowestRequest, seconds);
+    return EventText::chartValueText(TimelineChart::Kind::SlowestRequest, seconds);
 }
 
 QString requestText(const SlowRequestGroup &group)
@@ -98,12 +98,13 @@ SlowRequestView::SlowRequestView(LogSet &logs, QWidget *parent)
     connect(m_lines, &QPushButton::clicked, this, [this] {
         (new LogLinesDialog(m_logs, m_filter.value_or(LogFilter()), m_isOfRequests, this))->open();
     });
-    connect(m_incomplete, &NoteLine::linkClicked, this, [this] { m_isCancelled ? rank() : rankAll(); });
+    connect(m_incomplete, &NoteLine::linkClicked, this,
+            [this] { m_isCancelled ? startRanking() : rereadAndRank(); });
     connect(&logs, &LogSet::changed, this, [this] {
         if (m_logs.digest() != m_digest)
-            rank();
+            startRanking();
     });
-    rank();
+    startRanking();
 }
 
 SlowRequestView::~SlowRequestView()
@@ -130,15 +131,15 @@ void SlowRequestView::setEvent(const TimelineEvent &event)
         filter.begin -= timeAroundLogEvent;
         filter.end += timeAroundLogEvent;
     }
-    choose(filter, isOfRequests);
+    setFilter(filter, isOfRequests);
 }
 
 void SlowRequestView::setSpan(TimeSpan span)
 {
-    choose({.begin = span.begin, .end = span.end}, true);
+    setFilter({.begin = span.begin, .end = span.end}, true);
 }
 
-void SlowRequestView::choose(const LogFilter &filter, bool isOfRequests)
+void SlowRequestView::setFilter(const LogFilter &filter, bool isOfRequests)
 {
     if (m_filter == filter && m_isOfRequests == isOfRequests)
         return;
@@ -151,11 +152,11 @@ void SlowRequestView::choose(const LogFilter &filter, bool isOfRequests)
     if (isSame)
         return;
     if (!isMoved)
-        present({});
-    rank();
+        showRanking({});
+    startRanking();
 }
 
-void SlowRequestView::rank()
+void SlowRequestView::startRanking()
 {
     cancel();
     m_digest = m_logs.digest();
@@ -166,15 +167,15 @@ void SlowRequestView::rank()
     m_note->setVisible(hasTable);
     m_lines->setVisible(hasLogs);
     if (!hasTable)
-        return present({});
+        return showRanking({});
     if (m_count == 0)
         m_summary->clear(); // do not say "No slow requests" before the ranking is ready
     m_call = onWorker(
         this, [digest = m_digest, filter = *m_filter] { return rankSlowRequests(*digest, filter); },
-        [this](SlowRequestRanking ranking) { present(std::move(ranking)); });
+        [this](SlowRequestRanking ranking) { showRanking(std::move(ranking)); });
 }
 
-void SlowRequestView::rankAll()
+void SlowRequestView::rereadAndRank()
 {
     cancel();
     m_isCancelled = std::make_shared<std::atomic<bool>>();
@@ -193,7 +194,7 @@ void SlowRequestView::rankAll()
         },
         [this](std::optional<SlowRequestRanking> ranking) {
             m_isCancelled.reset();
-            present(ranking ? std::move(*ranking) : m_ranking);
+            showRanking(ranking ? std::move(*ranking) : m_ranking);
             if (!ranking)
                 m_incomplete->setText(
                     tr("This ranking is incomplete, and a log has changed since it was added."));
@@ -207,7 +208,7 @@ void SlowRequestView::cancel()
     m_call.cancel();
 }
 
-void SlowRequestView::present(SlowRequestRanking ranking)
+void SlowRequestView::showRanking(SlowRequestRanking ranking)
 {
     m_ranking = std::move(ranking);
     m_count = m_ranking.others.count;

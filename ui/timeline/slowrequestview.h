@@ -39,11 +39,11 @@ public:
     void setSpan(TimeSpan span);
 
 private:
-    void choose(const LogFilter &filter, bool isOfRequests);
-    void rank();
-    void rankAll();
+    void setFilter(const LogFilter &filter, bool isOfRequests);
+    void startRanking();
+    void rereadAndRank();
     void cancel();
-    void present(SlowRequestRanking ranking);
+    void showRanking(SlowRequestRanking ranking);
     [[nodiscard]] QString summary() const;
     [[nodiscard]] ListCell cellOf(const QByteArray &id, int column) const;
 

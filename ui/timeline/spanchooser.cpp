@@ -30,11 +30,11 @@ SpanChooser::SpanChooser(bool isLive, QWidget *parent)
     : QObject(parent)
     , m_isLive(isLive)
     , m_button(new MenuButton(
-          QStringLiteral("timelineSpan"), [this](QMenu &menu) { fill(menu); }, parent))
+          QStringLiteral("timelineSpan"), [this](QMenu &menu) { fillMenu(menu); }, parent))
     , m_minutes(isLive ? spanMinutes[1] : 0)
 {
     m_button->setToolTip(tr("Time range. Drag in the charts to zoom in."));
-    showChoice();
+    updateButtonText();
 }
 
 QWidget *SpanChooser::button() const
@@ -44,12 +44,12 @@ QWidget *SpanChooser::button() const
 
 bool SpanChooser::endsNow() const
 {
-    return m_isLive && !m_showsLogs && !isDragged();
+    return m_isLive && !m_showsLogs && !isZoomedIn();
 }
 
 TimeSpan SpanChooser::spanOf(const TimelineSources &sources) const
 {
-    if (isDragged())
+    if (isZoomedIn())
         return m_dragged.back();
     if (m_showsLogs)
         return withSpanMargins(m_logs);
@@ -67,24 +67,24 @@ TimeSpan SpanChooser::spanOf(const TimelineSources &sources) const
         end};
 }
 
-void SpanChooser::choose(TimeSpan span)
+void SpanChooser::zoomTo(TimeSpan span)
 {
     constexpr qint64 shortest = 2'000;
     const qint64 more = std::max<qint64>(shortest - (span.end - span.begin), 0) / 2;
     m_dragged.push_back({span.begin - more, span.end + more});
-    showChoice();
+    updateButtonText();
     emit changed();
 }
 
-void SpanChooser::goBack()
+void SpanChooser::zoomOut()
 {
-    if (isDragged())
+    if (isZoomedIn())
         m_dragged.pop_back();
-    showChoice();
+    updateButtonText();
     emit changed();
 }
 
-void SpanChooser::reachBackTo(qint64 time)
+void SpanChooser::extendSpanBackTo(qint64 time)
 {
     const auto reaches = [age = QDateTime::currentMSecsSinceEpoch() - time](int minutes) {
         return minutes == 0 || minutes * spanMinute > age;
@@ -92,7 +92,7 @@ void SpanChooser::reachBackTo(qint64 time)
     setMinutes(reaches(m_minutes) ? m_minutes : *std::ranges::find_if(spanMinutes, reaches));
 }
 
-void SpanChooser::followLogs(const TimelineSources &sources)
+void SpanChooser::adjustToLogs(const TimelineSources &sources)
 {
     m_logs = wholeSpanOf({.logs = sources.logs});
     m_showsLogs = false;
@@ -103,7 +103,7 @@ void SpanChooser::followLogs(const TimelineSources &sources)
         if (!m_showsLogs && (m_logs.begin < shown.begin || m_logs.end > shown.end + spanMinute))
             m_minutes = 0;
     }
-    showChoice();
+    updateButtonText();
 }
 
 void SpanChooser::setMinutes(int minutes)
@@ -113,11 +113,11 @@ void SpanChooser::setMinutes(int minutes)
     m_minutes = minutes;
     m_showsLogs = false;
     m_dragged.clear();
-    showChoice();
+    updateButtonText();
     emit changed();
 }
 
-QString SpanChooser::wordsFor(int minutes)
+QString SpanChooser::durationLabel(int minutes)
 {
     constexpr int day = 24 * 60;
     return minutes == 0     ? tr("All time")
@@ -126,28 +126,28 @@ QString SpanChooser::wordsFor(int minutes)
                             : tr("Last %1 days").arg(minutes / day);
 }
 
-void SpanChooser::fill(QMenu &menu)
+void SpanChooser::fillMenu(QMenu &menu)
 {
     for (const int minutes : spanMinutes) {
         if (m_isLive || minutes == 0)
-            addChoice(menu, wordsFor(minutes), minutes == m_minutes && !m_showsLogs && !isDragged(),
+            addChoice(menu, durationLabel(minutes), minutes == m_minutes && !m_showsLogs && !isZoomedIn(),
                       [this, minutes] { setMinutes(minutes); });
     }
     if (!m_isLive || m_logs.end == 0)
         return;
-    addChoice(menu, tr("Log time range"), m_showsLogs && !isDragged(), [this] {
+    addChoice(menu, tr("Log time range"), m_showsLogs && !isZoomedIn(), [this] {
         m_dragged.clear();
         m_showsLogs = true;
-        showChoice();
+        updateButtonText();
         emit changed();
     });
 }
 
-void SpanChooser::showChoice()
+void SpanChooser::updateButtonText()
 {
-    m_button->setWords(isDragged()   ? shortTimesText({m_dragged.back().begin, m_dragged.back().end})
+    m_button->setWords(isZoomedIn()  ? shortTimesText({m_dragged.back().begin, m_dragged.back().end})
                        : m_showsLogs ? tr("Log time range")
-                                     : wordsFor(m_minutes));
+                                     : durationLabel(m_minutes));
 }
 
 } // namespace etcdscope

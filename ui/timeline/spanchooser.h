@@ -31,15 +31,15 @@ public:
     /// data, so that a short recording fills the axis.
     [[nodiscard]] TimeSpan spanOf(const TimelineSources &sources) const;
     [[nodiscard]] bool endsNow() const;
-    [[nodiscard]] bool isDragged() const { return !m_dragged.empty(); }
+    [[nodiscard]] bool isZoomedIn() const { return !m_dragged.empty(); }
 
-    void choose(TimeSpan span);
+    void zoomTo(TimeSpan span);
     /// Returns to the range before the last zoomTo().
-    void goBack();
+    void zoomOut();
     /// Keeps the chosen duration if it includes `time`, or else picks the shortest that does. Ends any zoom.
-    void reachBackTo(qint64 time);
+    void extendSpanBackTo(qint64 time);
     /// Widens or moves the range so that the logs are visible. Call it after the set of logs has changed.
-    void followLogs(const TimelineSources &sources);
+    void adjustToLogs(const TimelineSources &sources);
 
     /// The chosen duration in minutes; 0 = all time.
     [[nodiscard]] int minutes() const { return m_minutes; }
@@ -51,9 +51,9 @@ signals:
     void changed();
 
 private:
-    void fill(QMenu &menu);
-    void showChoice();
-    [[nodiscard]] static QString wordsFor(int minutes);
+    void fillMenu(QMenu &menu);
+    void updateButtonText();
+    [[nodiscard]] static QString durationLabel(int minutes);
 
     const bool m_isLive;
     MenuButton *m_button;

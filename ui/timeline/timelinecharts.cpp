@@ -99,7 +99,7 @@ void TimelineCharts::setSelection(quint64 event, qint64 time)
         m_hoverTime = 0;
     m_selected = event;
     m_chosenTime = time;
-    describe();
+    updateDescription();
 }
 
 void TimelineCharts::setMaxCharts(int count)
@@ -129,7 +129,7 @@ void TimelineCharts::setOrder(const QStringList &names)
     rebuild();
 }
 
-int TimelineCharts::points() const
+int TimelineCharts::maxPointsPerLine() const
 {
     constexpr int pixelsInStep = 4;
     return std::max(int(axis().right - axis().left) / pixelsInStep, 50);
@@ -151,7 +151,7 @@ void TimelineCharts::rebuild()
                 row.highest = &line;
             }
         }
-        row.scale = ChartScale::fit(*chart, highest);
+        row.scale = ChartScale::fitToData(*chart, highest);
         if (row.highest)
             m_rows.push_back(row);
     }
@@ -169,7 +169,7 @@ void TimelineCharts::rebuild()
     }
     setFixedHeight(marksArea().bottom() + fontMetrics().height() + 11);
     placeMarks();
-    describe();
+    updateDescription();
 }
 
 void TimelineCharts::placeMarks()
@@ -237,7 +237,7 @@ TimelineCharts::Readout TimelineCharts::readoutOf(const Row &row) const
     constexpr qint64 stillCurrent = 30'000;
     const bool hasBars = row.chart->kind == TimelineChart::Kind::SlowestRequest;
     const qint64 time = cursorTime();
-    const qint64 reach = (m_excerpt->span.end - m_excerpt->span.begin) / points() / 2;
+    const qint64 reach = (m_excerpt->span.end - m_excerpt->span.begin) / maxPointsPerLine() / 2;
     const TimelineEvent *const event = selectedEvent();
     const bool showsPeak = time == 0 && (hasBars || !m_isLive);
     const auto pointOf = [&](const TimelineChart::Line &line) {
@@ -263,8 +263,8 @@ TimelineCharts::Readout TimelineCharts::readoutOf(const Row &row) const
             }
         }
     }
-    readout.value =
-        readout.point ? EventText::figureOf(row.chart->kind, readout.point->value) : QStringLiteral("–");
+    readout.value = readout.point ? EventText::chartValueText(row.chart->kind, readout.point->value)
+                                  : QStringLiteral("–");
     const QString member = readout.point || isOfEvent ? readout.line->member : QString();
     if (showsPeak)
         readout.note = member.isEmpty() ? tr("highest") : tr("highest, of %1").arg(member);
@@ -277,7 +277,7 @@ TimelineCharts::Readout TimelineCharts::readoutOf(const Row &row) const
     return readout;
 }
 
-void TimelineCharts::describe()
+void TimelineCharts::updateDescription()
 {
     const TimeSpan span =
         m_drag ? TimeSpan{std::min(m_drag->begin, m_drag->end), std::max(m_drag->begin, m_drag->end)}
@@ -332,7 +332,7 @@ QString TimelineCharts::tipAt(const QPoint &place) const
         for (const TimelineChart::Line &line : chart.lines) {
             if (const auto *const point = chartPointAt(line, axis().timeAt(place.x()), 0);
                 point && chart.lines.size() > 1)
-                lines += tr("%1: %2").arg(line.member, EventText::figureOf(chart.kind, point->value));
+                lines += tr("%1: %2").arg(line.member, EventText::chartValueText(chart.kind, point->value));
         }
     }
     return lines.join(u'\n');
@@ -344,7 +344,7 @@ bool TimelineCharts::event(QEvent *event)
         rebuild();
     if (event->type() == QEvent::FocusOut && m_drag && !m_pressX) {
         m_drag.reset();
-        describe();
+        updateDescription();
     }
     if (event->type() != QEvent::ToolTip)
         return QWidget::event(event);
@@ -374,7 +374,7 @@ void TimelineCharts::mouseMoveEvent(QMouseEvent *event)
     if (m_pressX && (m_drag || std::abs(x - *m_pressX) >= QApplication::startDragDistance()))
         m_drag = TimeSpan{m_drag ? m_drag->begin : axis().timeAt(*m_pressX), axis().timeAt(x)};
     m_hoverTime = x < axis().left ? 0 : axis().timeAt(x);
-    describe();
+    updateDescription();
 }
 
 void TimelineCharts::mouseReleaseEvent(QMouseEvent *event)
@@ -398,7 +398,7 @@ void TimelineCharts::mouseReleaseEvent(QMouseEvent *event)
 void TimelineCharts::leaveEvent(QEvent *)
 {
     m_hoverTime = 0;
-    describe();
+    updateDescription();
 }
 
 void TimelineCharts::moveCursor(qint64 time, bool extends)
@@ -409,7 +409,7 @@ void TimelineCharts::moveCursor(qint64 time, bool extends)
                           : cursorTime() != 0 ? cursorTime()
                                               : m_excerpt->span.end,
                           time};
-        describe();
+        updateDescription();
     } else {
         m_drag.reset();
         emit timeChosen(time);
@@ -462,7 +462,7 @@ void TimelineCharts::keyPressEvent(QKeyEvent *event)
     case Qt::Key_Escape:
         m_pressX.reset();
         if (std::exchange(m_drag, {}))
-            return describe();
+            return updateDescription();
         [[fallthrough]];
     default:
         QWidget::keyPressEvent(event);

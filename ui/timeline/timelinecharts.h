@@ -45,7 +45,7 @@ public:
     [[nodiscard]] QStringList order() const;
     void setOrder(const QStringList &names);
     /// How many points per line the current width can usefully show.
-    [[nodiscard]] int points() const;
+    [[nodiscard]] int maxPointsPerLine() const;
     [[nodiscard]] TimeAxis axis() const;
 
 signals:
@@ -92,7 +92,7 @@ private:
     void rebuild();
     void placeMarks();
     void fillChartMenu(QMenu &menu, size_t row);
-    void describe();
+    void updateDescription();
     void stepToEvent(bool isForward);
     void moveCursor(qint64 time, bool extends);
     [[nodiscard]] qint64 cursorTime() const;

@@ -158,9 +158,9 @@ void TimelineCharts::paintScale(QPainter &painter, const Row &row, const QRectF 
     for (const double value : {0.0, row.scale.top / 2, row.scale.top}) {
         const double y = qRound(row.scale.yOf(value, plot));
         painter.fillRect(QRectF(plot.left(), y, plot.width(), 1), grid);
-        painter.drawText(QRectF(QPointF(0, y - 20), QPointF(plot.left() - 6, y + 20)),
-                         Qt::AlignRight | Qt::AlignVCenter,
-                         value == 0 ? QStringLiteral("0") : EventText::figureOf(row.chart->kind, value));
+        painter.drawText(
+            QRectF(QPointF(0, y - 20), QPointF(plot.left() - 6, y + 20)), Qt::AlignRight | Qt::AlignVCenter,
+            value == 0 ? QStringLiteral("0") : EventText::chartValueText(row.chart->kind, value));
     }
     if (!row.scale.showsLimit())
         return;
@@ -168,7 +168,7 @@ void TimelineCharts::paintScale(QPainter &painter, const Row &row, const QRectF 
     painter.setPen(QPen(toneText(palette(), Tone::Error), 0, Qt::DashLine));
     painter.drawLine(QLineF(plot.left(), y, plot.right(), y));
     painter.drawText(QRectF(plot.left() + 4, y + 1, plot.width(), rowHeight()), Qt::AlignLeft | Qt::AlignTop,
-                     tr("quota %1").arg(EventText::figureOf(row.chart->kind, row.scale.limit)));
+                     tr("quota %1").arg(EventText::chartValueText(row.chart->kind, row.scale.limit)));
 }
 
 void TimelineCharts::paintChart(QPainter &painter, const Row &row, int top) const

@@ -167,31 +167,32 @@ void TimelinePage::connectParts()
 
     connect(m_find, &QAction::triggered, this, [this] {
         m_parts->turnToList();
-        m_list->focusField();
+        m_list->focusFilterField();
     });
     connect(m_requests, &QAction::triggered, this, [this] {
         chooseTime(0);
-        openPage();
+        openDetailsPane();
     });
-    connect(m_back, &QAction::triggered, m_span, &SpanChooser::goBack);
+    connect(m_back, &QAction::triggered, m_span, &SpanChooser::zoomOut);
     connect(m_report, &QAction::triggered, this, [this] {
         const TimeSpan shown = isVisible() ? span() : TimeSpan();
         m_session ? saveReport(m_openTabs, *m_session, *m_observers, shown, this)
                   : saveReport(m_openTabs, m_logs, shown, this);
     });
 
-    connect(m_charts, &TimelineCharts::spanChosen, m_span, &SpanChooser::choose);
+    connect(m_charts, &TimelineCharts::spanChosen, m_span, &SpanChooser::zoomTo);
     connect(m_charts, &TimelineCharts::timeChosen, this, &TimelinePage::chooseTime);
     connect(m_charts, &TimelineCharts::eventChosen, m_list, &EventList::select);
-    connect(m_charts, &TimelineCharts::activated, this,
-            [this] { m_keys && m_keys->isEnabled() && m_chosenTime != 0 ? m_keys->trigger() : openPage(); });
+    connect(m_charts, &TimelineCharts::activated, this, [this] {
+        m_keys && m_keys->isEnabled() && m_chosenTime != 0 ? m_keys->trigger() : openDetailsPane();
+    });
     connect(m_list, &EventList::selectionChanged, this, &TimelinePage::showSelection);
-    connect(m_list, &EventList::activated, this, &TimelinePage::openPage);
+    connect(m_list, &EventList::activated, this, &TimelinePage::openDetailsPane);
     connect(m_list, &EventList::revisionClicked, this, &TimelinePage::showKeysAt);
     connect(m_list, &EventList::emptyButtonClicked, this,
-            [this] { m_span->isDragged() ? m_span->goBack() : m_logBar->addFileAction()->trigger(); });
+            [this] { m_span->isZoomedIn() ? m_span->zoomOut() : m_logBar->addFileAction()->trigger(); });
     connect(m_page, &MomentPage::revisionClicked, this, &TimelinePage::showKeysAt);
-    connect(m_page, &MomentPage::backRequested, this, &TimelinePage::closePage);
+    connect(m_page, &MomentPage::backRequested, this, &TimelinePage::closeDetailsPane);
 }
 
 void TimelinePage::addToHead(QWidget *control)
@@ -200,9 +201,9 @@ void TimelinePage::addToHead(QWidget *control)
     m_head->parts().insertSpacing(1, 8);
 }
 
-void TimelinePage::reachBackTo(qint64 time)
+void TimelinePage::extendSpanBackTo(qint64 time)
 {
-    m_span->reachBackTo(time);
+    m_span->extendSpanBackTo(time);
 }
 
 QJsonObject TimelinePage::saveState() const
@@ -239,13 +240,14 @@ void TimelinePage::refresh()
         m_timer.start(interval);
     if (m_digest != m_logs.digest()) {
         m_digest = m_logs.digest();
-        m_span->followLogs(sources());
+        m_span->adjustToLogs(sources());
         if (m_list->selected() && m_list->selected()->source == TimelineEvent::Source::Log)
             m_list->select(0); // event IDs can change when the logs are read again
     }
-    m_past->check();
+    m_past->refreshOldestRevision();
     const TimelineSources from = sources();
-    m_excerpt = std::make_shared<TimelineExcerpt>(excerptOf(from, m_span->spanOf(from), m_charts->points()));
+    m_excerpt = std::make_shared<TimelineExcerpt>(
+        excerptOf(from, m_span->spanOf(from), m_charts->maxPointsPerLine()));
     if (m_chosenTime < span().begin || m_chosenTime > span().end)
         m_chosenTime = 0;
     m_charts->setExcerpt(m_excerpt, m_span->endsNow());
@@ -253,17 +255,17 @@ void TimelinePage::refresh()
     m_list->setExcerpt(m_excerpt);
     m_logBar->setForeignLogs(m_excerpt->foreignLogs);
     ActionRegistry::setUnavailableIf(m_back,
-                                     {{!m_span->isDragged(), tr("Drag in the charts to zoom in first.")}});
+                                     {{!m_span->isZoomedIn(), tr("Drag in the charts to zoom in first.")}});
     ActionRegistry::setUnavailableIf(m_requests,
                                      {{spanOfRequests().end == 0, tr("The timeline shows no log.")}});
     if (!m_session)
         ActionRegistry::setUnavailableIf(m_report, {{!m_digest, tr("The timeline shows no log.")}});
-    showRecording();
+    updateRecordingTexts();
     showSelection();
 }
 
 /// Updates "recorded since" and the empty list's text, which says "No events since" only for observed time.
-void TimelinePage::showRecording()
+void TimelinePage::updateRecordingTexts()
 {
     const std::vector<TimeSpan> none;
     const std::vector<TimeSpan> &seen = m_recorder ? m_recorder->timeline().seen() : none;
@@ -279,7 +281,7 @@ void TimelinePage::showRecording()
     const qint64 lookedSince = seen.empty() ? 0 : std::max(seen.back().begin, span().begin);
     if (m_logs.isReading())
         m_list->setEmptyText(tr("Reading logs…"), {});
-    else if (m_span->isDragged())
+    else if (m_span->isZoomedIn())
         m_list->setEmptyText(tr("No events in this time range"), {}, ActionRegistry::plainTextOf(m_back));
     else if (m_span->endsNow() && !seen.empty() && seen.back().end >= span().end - 30'000 &&
              m_excerpt->droppedEvents == 0)
@@ -326,7 +328,7 @@ void TimelinePage::showSelection()
                         : isBefore    ? tr("&Keys Before Event")
                                       : tr("&Keys at This Time"));
     const QString whyNot = event && event->isForeign ? tr("This event's log may be from another cluster.")
-                           : event || time != 0      ? m_past->whyNot(m_revision, time)
+                           : event || time != 0      ? m_past->unavailableReason(m_revision, time)
                                                      : QString();
     if (m_keys)
         ActionRegistry::setUnavailable(m_keys, offersRestore ? QString()
@@ -334,15 +336,15 @@ void TimelinePage::showSelection()
                                                    ? whyNot
                                                    : tr("Select an event or a time in the timeline first."));
     m_charts->setSelection(event ? event->id : 0, time);
-    m_page->setWhyNoKeys(whyNot);
+    m_page->setKeysUnavailableReason(whyNot);
     if (event) {
         const std::vector<TimelineEvent> &events = m_excerpt->events;
         const auto next = std::ranges::upper_bound(events, event->latest, {}, &TimelineEvent::time);
-        m_page->presentEvent(*event, next == events.end() ? nullptr : &*next);
+        m_page->displayEvent(*event, next == events.end() ? nullptr : &*next);
     } else if (time != 0) {
-        m_page->presentTime(time, then.lowest, then.highest);
+        m_page->displayTime(time, then.lowest, then.highest);
     } else {
-        m_page->presentSpan(spanOfRequests(), !m_excerpt->charts.empty());
+        m_page->displaySpan(spanOfRequests(), !m_excerpt->charts.empty());
     }
 }
 
@@ -353,7 +355,7 @@ void TimelinePage::chooseTime(qint64 time)
     showSelection();
 }
 
-void TimelinePage::openPage()
+void TimelinePage::openDetailsPane()
 {
     if (!m_parts->isNarrow())
         return;
@@ -361,7 +363,7 @@ void TimelinePage::openPage()
     m_page->setFocus(Qt::OtherFocusReason);
 }
 
-void TimelinePage::closePage()
+void TimelinePage::closeDetailsPane()
 {
     m_parts->turnToList();
     setFocus(Qt::OtherFocusReason);
@@ -413,7 +415,7 @@ void TimelinePage::resizeEvent(QResizeEvent *)
         this,
         [this] {
             m_list->setShowsSource(!m_parts->isNarrow());
-            m_page->setCoversList(m_parts->isNarrow());
+            m_page->setReplacesList(m_parts->isNarrow());
         },
         Qt::QueuedConnection);
     refreshSoon();
@@ -424,7 +426,7 @@ void TimelinePage::focusInEvent(QFocusEvent *)
     if (m_list->isHidden())
         m_page->setFocus(Qt::OtherFocusReason);
     else if (!m_list->focusRows())
-        m_charts->isHidden() ? m_list->focusField() : m_charts->setFocus(Qt::OtherFocusReason);
+        m_charts->isHidden() ? m_list->focusFilterField() : m_charts->setFocus(Qt::OtherFocusReason);
 }
 
 void TimelinePage::keyPressEvent(QKeyEvent *event)
@@ -434,9 +436,9 @@ void TimelinePage::keyPressEvent(QKeyEvent *event)
     else if (event->key() != Qt::Key_Escape)
         QWidget::keyPressEvent(event);
     else if (m_list->isHidden())
-        closePage();
-    else if (m_span->isDragged())
-        m_span->goBack();
+        closeDetailsPane();
+    else if (m_span->isZoomedIn())
+        m_span->zoomOut();
     else
         chooseTime(0);
 }

@@ -51,7 +51,7 @@ public:
     /// The time range that the charts and the list show now.
     [[nodiscard]] TimeSpan span() const { return m_excerpt->span; }
     /// Widens the time range if necessary, so that it covers `time` to now.
-    void reachBackTo(qint64 time);
+    void extendSpanBackTo(qint64 time);
     /// "Save Report…". The report covers span(), or all time if the page is hidden.
     [[nodiscard]] QAction *reportAction() const { return m_report; }
 
@@ -79,11 +79,11 @@ private:
     [[nodiscard]] TimeSpan spanOfRequests() const;
     void refreshSoon();
     void refresh();
-    void showRecording();
+    void updateRecordingTexts();
     void showSelection();
     void chooseTime(qint64 time);
-    void openPage();
-    void closePage();
+    void openDetailsPane();
+    void closeDetailsPane();
     void openSelection();
     void showKeysAt(qint64 revision);
 

@@ -36,7 +36,7 @@ RunSheet::RunSheet(WriteTarget &target, KeySpace &keys, const Transaction &trans
     words->setAccessibleName(tr("Summary"));
     words->setFixedHeight(int(std::min(lines.size() + 1, maxLines)) * fontMetrics().lineSpacing() + 4);
     add(words);
-    expectProblems().offerIgnoring(keys.preferences(), keys.index().separator());
+    expectProblems().enableIgnoreMenu(keys.preferences(), keys.index().separator());
     showEffect([this] { return effect(); });
 
     const auto show = [this](const Result<ProblemReport> &found) { setProblems(*found, tr("Run Anyway")); };

@@ -50,11 +50,11 @@ namespace {
 void passValues(const Transaction &transaction, const FormatRules &rules, ValueExit &exit)
 {
     for (const Condition &condition : transaction.conditions)
-        exit.passExact(condition.value, rules.ruleOf(condition.key).encoding);
+        exit.countIfSecret(condition.value, rules.ruleOf(condition.key).encoding);
     for (const std::vector<Step> *const steps : {&transaction.success, &transaction.failure}) {
         for (const Step &step : *steps) {
             if (const auto *const put = std::get_if<PutStep>(&step))
-                exit.passExact(put->value, rules.ruleOf(put->key).encoding);
+                exit.countIfSecret(put->value, rules.ruleOf(put->key).encoding);
             else if (const auto *const nested = std::get_if<NestedStep>(&step))
                 passValues(*nested->transaction, rules, exit);
         }
@@ -250,8 +250,9 @@ void TransactionPage::follow()
         problem = tr("Waiting for the cluster…");
     m_state->setText(problem.isEmpty() ? words.size(transaction) : problem);
     const TransactionFacts facts = factsOf(transaction);
-    m_undoNote->expect(problem.isEmpty() && transaction.mutates() ? Journal::bytesFor(0, 0, facts.bytes) : 0,
-                       !facts.deletedRanges.empty());
+    m_undoNote->setWriteSize(problem.isEmpty() && transaction.mutates() ? Journal::bytesFor(0, 0, facts.bytes)
+                                                                        : 0,
+                             !facts.deletedRanges.empty());
     QFont look = font();
     look.setBold(!problem.isEmpty());
     m_state->setFont(look);

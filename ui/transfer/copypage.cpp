@@ -262,14 +262,14 @@ void CopyPage::refresh()
     setObjection(*m_preview, problem());
     m_stage->setVisible(taken > 0 && !m_isMove);
     m_copy->setVisible(taken > 0);
-    const QString reading = found ? ImportText::reading(found->sourceFacts().import) : QString();
+    const QString reading = found ? ImportText::readingSummary(found->sourceFacts().import) : QString();
     m_effect->setText(found && !found->rows().isEmpty() ? QString(reading + u' ' + effect()).trimmed()
                                                         : reading);
     m_warning->setText(
         found ? TransferText::warnings(*found, choices(), m_destination->keys()->journal().byteLimit())
               : QString());
     if (KeySpace *const keys = m_destination->keys())
-        m_problems->offerIgnoring(keys->preferences(), keys->index().separator());
+        m_problems->enableIgnoreMenu(keys->preferences(), keys->index().separator());
     m_problems->setReport(found ? found->problems(choices()) : ProblemReport());
     if (!isWorking())
         status().setText(found   ? TransferText::counts(*found)
@@ -404,9 +404,9 @@ void CopyPage::ask()
     sheet->setProblems(survey()->problems(choices()), isImport ? tr("Import Anyway") : tr("Copy Anyway"));
     auto *const undoNote = new UndoNote(m_destination->keys()->journal(), QStringLiteral("copying"), sheet);
     sheet->addRow({}, "copyingUndo", undoNote);
-    undoNote->expect(survey()->journalBytes() /
-                     std::max<qint64>(counts.all() - counts.of(KeyPair::Standing::Same), 1) *
-                     counts.taken(choices()));
+    undoNote->setWriteSize(survey()->journalBytes() /
+                           std::max<qint64>(counts.all() - counts.of(KeyPair::Standing::Same), 1) *
+                           counts.taken(choices()));
     sheet->showEffect([said] { return said; });
 
     connect(sheet, &EffectSheet::confirmed, this, [this, sheet] {

@@ -58,7 +58,7 @@ void CopyPage::start(bool isConfirmed)
 void CopyPage::adopt(KeySpace &to, std::unique_ptr<CopyRun> run)
 {
     forgetSurvey();
-    m_run = to.jobs().adopt(std::move(run), &to);
+    m_run = to.jobs().addOwned(std::move(run), &to);
     connect(m_run, &CopyRun::stateChanged, this, &CopyPage::followRun, Qt::QueuedConnection);
     setFormsLocked(true);
     refresh();

@@ -158,7 +158,7 @@ void DifferenceModel::listRows()
     countChecks();
 }
 
-int DifferenceModel::rowOfPlace(size_t place) const
+int DifferenceModel::rowOfKeyIndex(size_t place) const
 {
     const auto found = std::find(m_shown.begin(), m_shown.end(), place);
     return found == m_shown.end() ? -1 : int(found - m_shown.begin());
@@ -167,10 +167,10 @@ int DifferenceModel::rowOfPlace(size_t place) const
 void DifferenceModel::toggleChecks(const std::vector<int> &rows)
 {
     const bool checks = std::ranges::any_of(rows, [this](int row) {
-        return canStage(placeOfRow(row)) && !m_comparison.states[placeOfRow(row)].isChecked;
+        return canStage(keyIndexOfRow(row)) && !m_comparison.states[keyIndexOfRow(row)].isChecked;
     });
     for (const int row : rows) {
-        if (const size_t place = placeOfRow(row); canStage(place))
+        if (const size_t place = keyIndexOfRow(row); canStage(place))
             m_comparison.states[place].isChecked = checks;
     }
     countChecks();
@@ -257,7 +257,7 @@ QString DifferenceModel::differenceText(const ComparedKey &key) const
 ListCell DifferenceModel::changeCell(int row) const
 {
     using enum PendingInTarget::State;
-    const PendingInTarget::State state = m_pending.states[placeOfRow(row)];
+    const PendingInTarget::State state = m_pending.states[keyIndexOfRow(row)];
     if (state == None)
         return comparedCell(row);
     const ComparedKey &key = keyAt(row);
@@ -283,9 +283,9 @@ ListCell DifferenceModel::comparedCell(int row) const
     case ComparedKey::Kind::OnlyInSource:
         return {.text = tr("new"), .tone = Tone::Added, .glyph = Glyph::Add};
     case ComparedKey::Kind::OnlyInTarget:
-        if (m_comparison.states[placeOfRow(row)].isChecked)
+        if (m_comparison.states[keyIndexOfRow(row)].isChecked)
             return {.text = tr("will be deleted"), .tone = Tone::Removed, .glyph = Glyph::Remove};
-        return {.text = (canStage(placeOfRow(row)) ? tr("only in %1; check to delete") : tr("only in %1"))
+        return {.text = (canStage(keyIndexOfRow(row)) ? tr("only in %1; check to delete") : tr("only in %1"))
                             .arg(m_look.target),
                 .tone = Tone::Muted};
     case ComparedKey::Kind::Same:
@@ -352,7 +352,7 @@ QVariant DifferenceModel::data(const QModelIndex &index, int role) const
     if (!index.isValid())
         return {};
     const ComparedKey &key = keyAt(index.row());
-    const size_t place = placeOfRow(index.row());
+    const size_t place = keyIndexOfRow(index.row());
     const bool isKey = index.column() == KeyColumn;
     const auto text = [&] { return isKey ? shortName(key.name) : changeCell(index.row()).text; };
     switch (role) {
@@ -374,7 +374,7 @@ QVariant DifferenceModel::data(const QModelIndex &index, int role) const
 
 Qt::ItemFlags DifferenceModel::flags(const QModelIndex &index) const
 {
-    const bool isCheckable = index.column() == KeyColumn && canStage(placeOfRow(index.row()));
+    const bool isCheckable = index.column() == KeyColumn && canStage(keyIndexOfRow(index.row()));
     return QAbstractTableModel::flags(index).setFlag(Qt::ItemIsUserCheckable, isCheckable);
 }
 

@@ -89,11 +89,11 @@ public:
     void setShownKinds(const Kinds &kinds);
 
     /// The index of a row's key in RuledComparison::keys(), which filtering and sorting do not change.
-    [[nodiscard]] size_t placeOfRow(int row) const { return m_shown[size_t(row)]; }
-    [[nodiscard]] int rowOfPlace(size_t place) const; ///< -1 if the key is filtered out
+    [[nodiscard]] size_t keyIndexOfRow(int row) const { return m_shown[size_t(row)]; }
+    [[nodiscard]] int rowOfKeyIndex(size_t place) const; ///< -1 if the key is filtered out
     [[nodiscard]] const ComparedKey &keyAt(int row) const
     {
-        return m_comparison.result->keys()[placeOfRow(row)];
+        return m_comparison.result->keys()[keyIndexOfRow(row)];
     }
     [[nodiscard]] ListCell changeCell(int row) const;
     /// The text of the key's edit link, such as "Edit for production…"; empty if the key cannot be edited.
@@ -104,7 +104,7 @@ public:
     /// Checks the stageable rows among `rows`, or unchecks them if all are checked. `rows` must be ascending.
     void toggleChecks(const std::vector<int> &rows);
     void toggleAllChecks();
-    [[nodiscard]] Tally tally() const { return m_tally; } ///< counts only the shown rows
+    [[nodiscard]] Tally checkCounts() const { return m_tally; } ///< counts only the shown rows
     /// The changes of the rows that are shown and checked, in no particular order.
     [[nodiscard]] StagedChanges checkedChanges() const;
 

@@ -477,7 +477,7 @@ void DifferencesPage::updateButtons()
     setButtonRole(*m_compare, survey() ? ButtonRole::Ordinary : ButtonRole::Main);
     setObjection(*m_compare, problem());
 
-    const qint64 checked = model.tally().checked;
+    const qint64 checked = model.checkCounts().checked;
     m_stage->setText(
         tr("Stage %1 in %2").arg(formatNumber(checked), withPlainAmpersands(model.look().target)));
     m_stage->setVisible(hasRows && isWritable);

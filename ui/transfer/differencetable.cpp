@@ -186,7 +186,7 @@ DifferenceTable::DifferenceTable(DifferenceModel &model, QWidget *parent)
     all->setFocusPolicy(Qt::TabFocus);
     connect(all, &QCheckBox::clicked, &model, &DifferenceModel::toggleAllChecks);
     const auto showChecks = [all, &model] {
-        const DifferenceModel::Tally tally = model.tally();
+        const DifferenceModel::Tally tally = model.checkCounts();
         all->setEnabled(tally.stageable > 0);
         all->setCheckState(tally.checked == 0                 ? Qt::Unchecked
                            : tally.checked == tally.stageable ? Qt::Checked
@@ -198,7 +198,7 @@ DifferenceTable::DifferenceTable(DifferenceModel &model, QWidget *parent)
         m_listed = m_model.comparison().result.get();
         m_currentPlace.reset();
         if (currentIndex().isValid())
-            m_currentPlace = m_model.placeOfRow(currentIndex().row());
+            m_currentPlace = m_model.keyIndexOfRow(currentIndex().row());
     });
     connect(&model, &DifferenceModel::modelReset, this, &DifferenceTable::restoreCurrentRow);
 }
@@ -206,7 +206,7 @@ DifferenceTable::DifferenceTable(DifferenceModel &model, QWidget *parent)
 void DifferenceTable::restoreCurrentRow()
 {
     const bool isKnown = m_currentPlace && m_listed == m_model.comparison().result.get();
-    setCurrentIndex(m_model.index(isKnown ? std::max(m_model.rowOfPlace(*m_currentPlace), 0) : 0, 0));
+    setCurrentIndex(m_model.index(isKnown ? std::max(m_model.rowOfKeyIndex(*m_currentPlace), 0) : 0, 0));
 }
 
 std::vector<int> DifferenceTable::selectedRowNumbers() const

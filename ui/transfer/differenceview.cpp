@@ -51,7 +51,7 @@ DifferenceView::DifferenceView(QWidget *parent)
     setFirstFocus(*this, m_table);
 
     connect(m_filters, &QButtonGroup::idToggled, this, &DifferenceView::applyFilters);
-    connect(m_model, &DifferenceModel::modelReset, this, &DifferenceView::arrangeParts);
+    connect(m_model, &DifferenceModel::modelReset, this, &DifferenceView::updateVisibleParts);
     connect(m_model, &DifferenceModel::checksChanged, this, &DifferenceView::changed);
     connect(m_table->selectionModel(), &QItemSelectionModel::selectionChanged, this,
             &DifferenceView::reviewSelection);
@@ -59,7 +59,7 @@ DifferenceView::DifferenceView(QWidget *parent)
             &DifferenceView::changed);
     connect(m_table, &DifferenceTable::editRequested, this,
             [this](int row) { emit editRequested(m_model->keyAt(row)); });
-    arrangeParts();
+    updateVisibleParts();
 }
 
 void DifferenceView::showNothing(const QString &title, const QString &explanation)
@@ -118,7 +118,7 @@ void DifferenceView::applyFilters()
     m_model->setShownKinds(kinds);
 }
 
-void DifferenceView::arrangeParts()
+void DifferenceView::updateVisibleParts()
 {
     const bool hasRows = m_model->rowCount() > 0;
     const bool hasKeys = !m_model->comparison().states.empty();

@@ -49,7 +49,7 @@ protected:
 private:
     void labelFilters();
     void applyFilters();
-    void arrangeParts();
+    void updateVisibleParts();
     void chooseOrientation();
     void reviewSelection();
 

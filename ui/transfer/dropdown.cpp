@@ -45,7 +45,7 @@ DropDown::DropDown(const QString &name, const QWidgetList &parts, QWidget &page,
     page.installEventFilter(this);
     connect(this, &QPushButton::clicked, this, [this] { setOpen(!isOpen()); });
     connect(qApp, &QApplication::focusChanged, this, [this](const QWidget *, const QWidget *focus) {
-        if (isOpen() && isElsewhere(focus))
+        if (isOpen() && isOutsideForm(focus))
             setOpen(false);
     });
 }
@@ -90,7 +90,7 @@ void DropDown::setOpen(bool opens)
 
 /// Whether `widget` is in this window, but outside the button and its form. The form's own popups and dialogs
 /// are other windows, so they do not count as outside.
-bool DropDown::isElsewhere(const QWidget *widget) const
+bool DropDown::isOutsideForm(const QWidget *widget) const
 {
     return widget && widget->window() == window() && widget != this && !m_panel->isAncestorOf(widget);
 }
@@ -98,7 +98,7 @@ bool DropDown::isElsewhere(const QWidget *widget) const
 bool DropDown::eventFilter(QObject *watched, QEvent *event)
 {
     const QEvent::Type type = event->type();
-    if (type == QEvent::MouseButtonPress && isElsewhere(qobject_cast<QWidget *>(watched))) {
+    if (type == QEvent::MouseButtonPress && isOutsideForm(qobject_cast<QWidget *>(watched))) {
         setOpen(false);
     } else if (watched == m_panel && type == QEvent::Paint) {
         QPainter painter(m_panel);

@@ -43,7 +43,7 @@ protected:
 private:
     [[nodiscard]] QFont titleFont() const;
     [[nodiscard]] int badgeWidth() const;
-    [[nodiscard]] bool isElsewhere(const QWidget *widget) const;
+    [[nodiscard]] bool isOutsideForm(const QWidget *widget) const;
     void placeBadge();
     void placePanel();
 

@@ -149,7 +149,7 @@ ExportPage::ExportPage(OpenTabs &openTabs, OpenPlaces &places, Session &session,
     for (const OfferedFormat &format : offeredFormats())
         m_format->addItem(format.name);
     m_source->addRow(tr("F&ormat"), m_format);
-    m_source->queryRows()->keepQueriesIn(session.firstLink()->keys().preferences());
+    m_source->queryRows()->enableSavedQueries(session.firstLink()->keys().preferences());
     addForm(m_source);
     m_about->setForegroundRole(QPalette::PlaceholderText);
     m_names->setObjectName(QStringLiteral("exportKeys"));
@@ -368,7 +368,7 @@ void ExportPage::start(const QString &path)
     order.rules = rules;
     m_path = path;
     ExportRun *const run =
-        keys.jobs().adopt(std::make_unique<ExportRun>(KeySource::open(choice, &keys), std::move(order)));
+        keys.jobs().addOwned(std::make_unique<ExportRun>(KeySource::open(choice, &keys), std::move(order)));
     connect(run, &Job::finished, this, [this, run, format] { finish(*run, *format); });
     connect(run, &Job::finished, run, &QObject::deleteLater);
     message().dismiss();

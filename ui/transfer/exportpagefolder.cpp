@@ -53,7 +53,7 @@ void ExportPage::runFolder(FolderExport::Step step)
         choice.at = m_compared.position;
         choice.picks = m_compared.picks;
     }
-    FolderExport *const run = keys.jobs().adopt(std::make_unique<FolderExport>(
+    FolderExport *const run = keys.jobs().addOwned(std::make_unique<FolderExport>(
         step, compares || m_folder->plan().writes() > 0 ? KeySource::open(choice, &keys) : nullptr, m_folder,
         expectedKeys()));
     connect(run, &Job::finished, this, [this, run, step] { finishFolder(*run, step); });
@@ -70,7 +70,7 @@ void ExportPage::finishFolder(const FolderExport &run, FolderExport::Step step)
         m_source->queryRows()->showTally(m_compared.tally);
         if (plan.replaced.isEmpty() && plan.unmatched.isEmpty())
             return runFolder(FolderExport::Step::Write);
-        m_plan->present(plan, path);
+        m_plan->showPlan(plan, path);
         endWork();
         setFormsLocked(true);
         if (isVisible()) // check visibility, not focus, which may not be back from the file dialog yet
@@ -80,7 +80,7 @@ void ExportPage::finishFolder(const FolderExport &run, FolderExport::Step step)
     if (run.state() == Job::State::Stopped) {
         message().showMessage(
             plan.written + plan.deleted > 0 ? Severity::Warning : Severity::Note,
-            tr("The export to %1 was stopped. %2").arg(path, FolderPlanView::unfinished(plan)));
+            tr("The export to %1 was stopped. %2").arg(path, FolderPlanView::unfinishedText(plan)));
     } else if (run.state() == Job::State::Failed) {
         const TransferFailure &failure = run.failure();
         const QString cause = failure.import.cause == ImportFault::Cause::TooManyFiles
@@ -89,7 +89,7 @@ void ExportPage::finishFolder(const FolderExport &run, FolderExport::Step step)
                                   : TransferText::failure(failure);
         message().showMessage(
             Severity::Critical,
-            tr("The export to %1 failed. %2 %3").arg(path, cause, FolderPlanView::unfinished(plan)));
+            tr("The export to %1 failed. %2 %3").arg(path, cause, FolderPlanView::unfinishedText(plan)));
     } else {
         QString missing = TransferText::leftOut(m_compared);
         if (m_compared.completeness != Completeness::Complete)
@@ -106,7 +106,7 @@ void ExportPage::finishFolder(const FolderExport &run, FolderExport::Step step)
             tr("Exported %1 at %2 to %3. %4 %5")
                 .arg(keysText(plan.keys - plan.writes() + plan.written),
                      TransferText::position(m_source->keys()->store().features(), m_compared), path,
-                     FolderPlanView::outcome(plan), missing)
+                     FolderPlanView::outcomeText(plan), missing)
                 .trimmed());
     }
     m_folder.reset(); // the job holds another reference, and frees the writer on a worker

@@ -51,7 +51,7 @@ FolderPlanView::FolderPlanView(QWidget *parent)
     connect(m_deletes, &QCheckBox::toggled, this, &FolderPlanView::changed);
 }
 
-void FolderPlanView::present(const FolderPlan &plan, const QString &folder)
+void FolderPlanView::showPlan(const FolderPlan &plan, const QString &folder)
 {
     constexpr int maxShownRows = 5;
     m_plan = plan;
@@ -70,7 +70,7 @@ void FolderPlanView::present(const FolderPlan &plan, const QString &folder)
     if (!plan.mayDelete)
         sentences += tr("The keys come from a damaged database. No file is deleted, and the folder will not "
                         "tell the salvaged keys from the others.");
-    if (plan.exit.exposed() > 0)
+    if (plan.exit.exposedCount() > 0)
         sentences += exitText(plan.exit);
     sentences += tr("Changes to files cannot be undone here.");
     m_note->setText(sentences.join(u' '));
@@ -100,7 +100,7 @@ ListCell FolderPlanView::cell(const QByteArray &row, int column) const
                      : ListCell{.text = tr("no key, will be kept"), .tone = Tone::Muted};
 }
 
-QString FolderPlanView::outcome(const FolderPlan &plan)
+QString FolderPlanView::outcomeText(const FolderPlan &plan)
 {
     QStringList sentences{plan.written > 0 ? tr("Wrote %Ln file(s).", nullptr, int(plan.written))
                                            : tr("No file needed to be written.")};
@@ -120,7 +120,7 @@ QString FolderPlanView::outcome(const FolderPlan &plan)
     return sentences.join(u' ');
 }
 
-QString FolderPlanView::unfinished(const FolderPlan &plan)
+QString FolderPlanView::unfinishedText(const FolderPlan &plan)
 {
     if (plan.written + plan.deleted == 0)
         return tr("No file was changed.");

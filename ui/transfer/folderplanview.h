@@ -25,14 +25,14 @@ public:
     explicit FolderPlanView(QWidget *parent);
 
     /// Shows the plan, and unchecks the box for deleting files.
-    void present(const FolderPlan &plan, const QString &folder);
+    void showPlan(const FolderPlan &plan, const QString &folder);
     [[nodiscard]] bool deletes() const;
     [[nodiscard]] bool changesFiles() const { return m_plan.writes() > 0 || deletes(); }
 
     /// Describes what a finished export has written, deleted and left out.
-    [[nodiscard]] static QString outcome(const FolderPlan &plan);
+    [[nodiscard]] static QString outcomeText(const FolderPlan &plan);
     /// Describes the state of the folder after an export that was stopped or has failed.
-    [[nodiscard]] static QString unfinished(const FolderPlan &plan);
+    [[nodiscard]] static QString unfinishedText(const FolderPlan &plan);
 
 signals:
     /// The user has toggled the box for deleting files.

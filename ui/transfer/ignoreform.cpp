@@ -192,7 +192,7 @@ void IgnoreForm::load()
         m_askedPair = 0;
     else if (hasFirstWords(1))
         m_lists[Words]->setText(withSwappedWords(m_lists[Words]->text()));
-    announce();
+    reportChangedRules();
 }
 
 /// While the user has not said which side each word belongs to, the rules are saved as version 1, without
@@ -215,10 +215,10 @@ void IgnoreForm::save()
         if (KeySpace *const keys = m_sides[side]->keys())
             keys->preferences().setTableChoice(idOfSide(1 - side), ignoreRulesGroup, text);
     }
-    announce();
+    reportChangedRules();
 }
 
-void IgnoreForm::askForDirection()
+void IgnoreForm::showDirectionQuestion()
 {
     const WordPairs::Pair pair = rules().words.all()[*m_askedPair];
     m_question->showMessage(Severity::Warning,
@@ -245,12 +245,12 @@ void IgnoreForm::assignWord(size_t side)
     save();
 }
 
-void IgnoreForm::announce()
+void IgnoreForm::reportChangedRules()
 {
     m_wordOrder->explain(
         tr("The first word belongs to %1, and the second to %2.").arg(nameOfSide(0), nameOfSide(1)));
     if (needsDirection())
-        askForDirection();
+        showDirectionQuestion();
     else
         m_question->dismiss();
     emit changed();

@@ -72,9 +72,9 @@ private:
     [[nodiscard]] bool needsDirection() const;
     void load();
     void save();
-    void askForDirection();
+    void showDirectionQuestion();
     void assignWord(size_t side);
-    void announce();
+    void reportChangedRules();
 
     std::array<const PlaceForm *, 2> m_sides;
     std::array<QLineEdit *, 3> m_lists = {};

@@ -36,7 +36,7 @@ ImportOptions::ImportOptions(const QString &name, QWidget *parent)
         (this->*addFields)(*line, name);
         line->addStretch();
     }
-    arrange();
+    updateFields();
 }
 
 template<class Field>
@@ -70,7 +70,7 @@ void ImportOptions::addGeneralFields(QBoxLayout &line, const QString &name)
             if (m_isArranging)
                 return;
             take();
-            accept();
+            applyChoice();
         });
     };
     m_format = addField<QComboBox>(line, name + QLatin1String("Format"), tr("Format"));
@@ -105,7 +105,7 @@ void ImportOptions::addCheckBoxes(QBoxLayout &line, const QString &name)
             if (m_isArranging)
                 return;
             m_choice.*option = isChecked;
-            accept();
+            applyChoice();
         });
         return box;
     };
@@ -125,7 +125,7 @@ void ImportOptions::addTableFields(QBoxLayout &line, const QString &name)
     // Another separator or header row changes the columns, so the chosen columns are reset.
     const auto reshape = [this] {
         m_choice.keyColumn = m_choice.valueColumn = -1;
-        accept();
+        applyChoice();
     };
     m_separator = addField<QComboBox>(line, name + QLatin1String("Separator"), tr("Separator"));
     for (const char separator : {',', ';', '\t', '|'})
@@ -163,13 +163,13 @@ void ImportOptions::reset(const ImportChoice &choice)
     m_choice = choice;
     m_facts = {};
     m_needsCharset = false;
-    arrange();
+    updateFields();
 }
 
 void ImportOptions::choose(const ImportChoice &choice)
 {
     m_choice = choice;
-    accept();
+    applyChoice();
 }
 
 /// Resets all options that depend on the format. The character set and the pasted text stay.
@@ -191,12 +191,12 @@ void ImportOptions::chooseColumn(int ImportChoice::*chosen, int ImportChoice::*o
     if (m_choice.*other == column)
         m_choice.*other = m_choice.*chosen;
     m_choice.*chosen = column;
-    accept();
+    applyChoice();
 }
 
-void ImportOptions::accept()
+void ImportOptions::applyChoice()
 {
-    arrange();
+    updateFields();
     emit changed();
 }
 
@@ -211,7 +211,7 @@ void ImportOptions::showFacts(const ImportFacts &facts, bool isComplete)
         m_facts.guardedCells = std::max(facts.guardedCells, before.guardedCells);
         m_facts.doubtfulLine = std::max(facts.doubtfulLine, before.doubtfulLine);
     }
-    arrange();
+    updateFields();
 }
 
 void ImportOptions::showFault(const ImportFault &fault)
@@ -223,58 +223,60 @@ void ImportOptions::showFault(const ImportFault &fault)
         m_facts.used.separator = 0;
     if (fault.cause == ImportFault::Cause::UnclearColumns)
         m_facts.used.keyColumn = m_facts.used.valueColumn = -1;
-    arrange();
+    updateFields();
 }
 
-void ImportOptions::offer(QWidget *field, bool applies)
+void ImportOptions::setFieldVisible(QWidget *field, bool applies)
 {
     field->setVisible(applies);
     if (QLabel *const label = m_labels.value(field))
         label->setVisible(applies);
 }
 
-void ImportOptions::arrange()
+void ImportOptions::updateFields()
 {
     const QScopedValueRollback arranging(m_isArranging, true);
     const std::optional<ImportFormat> format = m_choice.format ? m_choice.format : m_facts.used.format;
     m_format->setPlaceholderText(format ? ImportText::formatName(*format) : tr("not recognized"));
     m_format->setCurrentIndex(format ? m_format->findData(int(*format)) : -1);
 
-    offer(m_charset, m_needsCharset || m_choice.charset);
+    setFieldVisible(m_charset, m_needsCharset || m_choice.charset);
     m_charset->setCharset(m_choice.charset.value_or(m_facts.text.charset));
 
     const bool isNested = m_facts.hasNested || !m_choice.splitsNested;
-    offer(m_nesting, isNested);
+    setFieldVisible(m_nesting, isNested);
     m_nesting->setCurrentIndex(m_choice.splitsNested ? 0 : 1);
-    offer(m_joiner, isNested && m_choice.splitsNested);
+    setFieldVisible(m_joiner, isNested && m_choice.splitsNested);
     m_joiner->setCurrentIndex(m_joiner->findData(int(m_choice.joiner)));
 
-    offer(m_guards, m_facts.guardedCells > 0 || m_choice.removesGuards.has_value());
+    setFieldVisible(m_guards, m_facts.guardedCells > 0 || m_choice.removesGuards.has_value());
     m_guards->setChecked(m_choice.removesGuards.value_or(m_facts.used.removesGuards == true));
-    offer(m_escapes, format == ImportFormat::Csv && (m_facts.doubtfulLine > 0 || m_choice.unescapes));
+    setFieldVisible(m_escapes,
+                    format == ImportFormat::Csv && (m_facts.doubtfulLine > 0 || m_choice.unescapes));
     m_escapes->setChecked(m_choice.unescapes);
-    offer(m_literal, format == ImportFormat::Env && (m_facts.doubtfulLine > 0 || m_choice.isLiteral));
+    setFieldVisible(m_literal,
+                    format == ImportFormat::Env && (m_facts.doubtfulLine > 0 || m_choice.isLiteral));
     m_literal->setChecked(m_choice.isLiteral);
-    offer(m_ttl, m_facts.hasTtlColumn || m_choice.takesTtl);
+    setFieldVisible(m_ttl, m_facts.hasTtlColumn || m_choice.takesTtl);
     m_ttl->setChecked(m_choice.takesTtl);
-    offer(m_lastWins, m_choice.lastWins); // only the button in the duplicate-key error enables it
+    setFieldVisible(m_lastWins, m_choice.lastWins); // only the button in the duplicate-key error enables it
     m_lastWins->setChecked(m_choice.lastWins);
-    offer(m_empties, m_facts.hasNoValues || m_choice.emptiesKeys);
+    setFieldVisible(m_empties, m_facts.hasNoValues || m_choice.emptiesKeys);
     m_empties->setChecked(m_choice.emptiesKeys);
     const bool isUnread = m_needsCharset && !m_choice.charset && m_facts.columns.isEmpty();
-    arrangeTable(format == ImportFormat::Csv && !isUnread);
+    updateTableFields(format == ImportFormat::Csv && !isUnread);
 }
 
-void ImportOptions::arrangeTable(bool isTable)
+void ImportOptions::updateTableFields(bool isTable)
 {
     const ImportChoice &used = m_facts.used;
-    offer(m_separator, isTable);
+    setFieldVisible(m_separator, isTable);
     const char separator = m_choice.separator != 0 ? m_choice.separator : used.separator;
     if (separator != 0 && m_separator->findData(int(separator)) < 0)
         m_separator->addItem(separatorName(separator), int(separator));
     m_separator->setCurrentIndex(m_separator->findData(int(separator)));
 
-    offer(m_headerRow, isTable);
+    setFieldVisible(m_headerRow, isTable);
     const qint64 headerRow = m_choice.headerRow >= 0 ? m_choice.headerRow : used.headerRow;
     if (const int shown = int(std::max<qint64>(headerRow, 0)); shown != m_headerRow->value())
         m_headerRow->setValue(shown); // only if it differs, because setValue() disturbs typing
@@ -284,7 +286,7 @@ void ImportOptions::arrangeTable(bool isTable)
         names += ImportText::columnName(names.size(), name);
     for (const auto &[box, column] :
          {std::pair{m_keyColumn, &ImportChoice::keyColumn}, {m_valueColumn, &ImportChoice::valueColumn}}) {
-        offer(box, isTable && !names.isEmpty());
+        setFieldVisible(box, isTable && !names.isEmpty());
         if (box->property("names").toStringList() != names) { // refilling would close an open list
             box->setProperty("names", names);
             box->clear();

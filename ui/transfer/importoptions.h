@@ -53,10 +53,10 @@ private:
     void addCheckBoxes(QBoxLayout &line, const QString &name);
     void chooseFormat(ImportFormat format);
     void chooseColumn(int ImportChoice::*chosen, int ImportChoice::*other, int column);
-    void accept();
-    void offer(QWidget *field, bool applies);
-    void arrange();
-    void arrangeTable(bool isTable);
+    void applyChoice();
+    void setFieldVisible(QWidget *field, bool applies);
+    void updateFields();
+    void updateTableFields(bool isTable);
 
     ImportChoice m_choice;
     ImportFacts m_facts;

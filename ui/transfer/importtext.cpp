@@ -62,7 +62,7 @@ QString ImportText::columnName(qsizetype column, const QString &name)
     return shown.isEmpty() ? text : QStringLiteral("%1: %2").arg(text, shown);
 }
 
-QString ImportText::reading(const ImportFacts &facts)
+QString ImportText::readingSummary(const ImportFacts &facts)
 {
     if (!facts.used.format || facts.used.format == ImportFormat::Folder)
         return {};

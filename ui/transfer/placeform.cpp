@@ -165,7 +165,7 @@ void PlaceForm::addQuery(const QString &name)
     connect(m_query, &QueryRows::changed, this, &PlaceForm::changed);
     connect(m_query, &QueryRows::sampleWanted, this, [this] {
         if (problemOfPlace().isEmpty())
-            m_query->sample(choiceOfPlace(), keys());
+            m_query->loadCompletionSample(choiceOfPlace(), keys());
     });
     connect(m_prefix, &QLineEdit::textChanged, m_query, &QueryRows::forgetSample);
 }

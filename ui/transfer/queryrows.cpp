@@ -48,9 +48,9 @@ QueryRows::QueryRows(const QString &name, FormLayout &form, QWidget *parent)
     form.addRow(QString(), m_reading);
     form.addRow(QString(), m_options);
     form.addRow(QString(), m_line);
-    connect(m_field, &QueryField::queryChanged, this, &QueryRows::takeQuery);
+    connect(m_field, &QueryField::queryChanged, this, &QueryRows::applyChangedQuery);
     connect(m_field, &QueryField::returnPressed, this, &QueryRows::entered);
-    connect(m_field, &QueryField::keptChosen, this, &QueryRows::entered);
+    connect(m_field, &QueryField::savedQueryChosen, this, &QueryRows::entered);
     connect(m_reading, &ReadingLine::changed, this, &QueryRows::entered);
     connect(m_field, &QueryField::catalogWanted, this, [this] {
         if (!m_hasSample)
@@ -65,7 +65,7 @@ QueryRows::QueryRows(const QString &name, FormLayout &form, QWidget *parent)
 
 QueryRows::~QueryRows() = default;
 
-void QueryRows::keepQueriesIn(Preferences &preferences)
+void QueryRows::enableSavedQueries(Preferences &preferences)
 {
     m_field->setControls(m_field->makeStar(preferences, m_field));
 }
@@ -97,7 +97,7 @@ bool QueryRows::eventFilter(QObject *, QEvent *event)
     return true;
 }
 
-void QueryRows::takeQuery()
+void QueryRows::applyChangedQuery()
 {
     const bool isEmpty = query().text().isEmpty();
     if (std::exchange(m_hadText, !isEmpty) && isEmpty) // clearing the text also resets the options
@@ -167,7 +167,7 @@ void QueryRows::reportMatches(const QueryText &searched, bool hasMatches)
         m_reading->reportMatches(hasMatches, m_field->isVisible() && !isInUse);
 }
 
-void QueryRows::sample(SourceChoice choice, KeySpace *keys)
+void QueryRows::loadCompletionSample(SourceChoice choice, KeySpace *keys)
 {
     // Any condition on a field makes the source decode the values, which collects their field names.
     choice.query = {.pattern = {QStringLiteral("has name")}};

@@ -38,7 +38,7 @@ public:
     ~QueryRows() override;
 
     /// Adds the star button for saved queries, which are stored in `preferences`. `preferences` is borrowed.
-    void keepQueriesIn(Preferences &preferences);
+    void enableSavedQueries(Preferences &preferences);
     /// Sets a sentence that is shown below the field whenever there is a query.
     void setRemark(const QString &remark) { m_remark = remark; }
 
@@ -52,7 +52,7 @@ public:
 
     /// Reads the first values of this source, and offers their field names as completions. `keys` is as for
     /// KeySource::open().
-    void sample(SourceChoice choice, KeySpace *keys);
+    void loadCompletionSample(SourceChoice choice, KeySpace *keys);
     /// Discards the completions. Call this when the source changes.
     void forgetSample();
 
@@ -68,7 +68,7 @@ protected:
     bool eventFilter(QObject *watched, QEvent *event) override;
 
 private:
-    void takeQuery();
+    void applyChangedQuery();
     void showOptions();
     void changeOptions();
     void reportMatches(const QueryText &searched, bool hasMatches);

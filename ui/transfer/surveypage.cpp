@@ -51,7 +51,7 @@ void SurveyPage::connectSides(PlaceForm *source, PlaceForm *destination, Session
 {
     m_source = source;
     m_destination = destination;
-    source->queryRows()->keepQueriesIn(session.firstLink()->keys().preferences());
+    source->queryRows()->enableSavedQueries(session.firstLink()->keys().preferences());
     connect(source->queryRows(), &QueryRows::entered, source, &PlaceForm::enter);
     connect(source, &PlaceForm::changed, this, [this] {
         if (sharesPrefix())
@@ -256,7 +256,7 @@ void SurveyPage::stage(const Place &place, const std::function<StagedChanges()> 
         const qint64 leftOut = keys->pending().addUnstaged(fresh);
         QStringList staged{tr("Staged %Ln key(s).", nullptr, int(fresh.size()))};
         if (leftOut > 0)
-            staged += PendingText::skipped(leftOut);
+            staged += PendingText::skippedKeysSentence(leftOut);
         if (made.isEmpty())
             return message().showMessage(
                 Severity::Note, tr("Nothing was staged. These keys cannot be copied in this direction, and "

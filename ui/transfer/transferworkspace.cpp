@@ -193,7 +193,7 @@ void TransferWorkspace::showItem(const Destination &destination)
     else if (page == m_differences)
         m_differences->present(request);
     else if (page == m_namespace)
-        m_namespace->present(request);
+        m_namespace->showRequest(request);
     else
         m_copy->present(request, (m_tab.session.firstLink()->api() == to->api ? m_tab.session.firstLink()
                                                                               : m_tab.session.links().back())

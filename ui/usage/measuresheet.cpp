@@ -23,7 +23,7 @@ MeasureSheet::MeasureSheet(Session &session, WriteTarget &target)
     setWords(tr("Measure the database of %1 exactly?").arg(target.text()), tr("Measure"));
     showEffect([this] { return describe(); });
     inBackground(
-        this, [bytes = m_bytes] { return ExactUsage::roomFor(bytes); },
+        this, [bytes = m_bytes] { return ExactUsage::checkDiskSpace(bytes); },
         [this](const ExactUsage::Room &room) {
             m_room = room;
             follow();
@@ -57,7 +57,7 @@ EffectSheet::Effect MeasureSheet::describe() const
     const QString free = formatSize(m_room->freeBytes);
     if (!m_room->isEnough)
         return {.text = parts.join(u"\n\n"),
-                .problem = lackOfRoomSentence(m_bytes, m_room->freeBytes, folder)};
+                .problem = lackOfDiskSpaceSentence(m_bytes, m_room->freeBytes, folder)};
     parts += tr("The snapshot is stored as an unnamed temporary file in %1 (%2 free). It contains every "
                 "value, including secrets, and is deleted with the next estimate or when this tab closes.")
                  .arg(folder, free);

@@ -65,14 +65,14 @@ void UsageBar::setReport(const UsageReport &report)
     update();
 }
 
-QRect UsageBar::barPlace() const
+QRect UsageBar::barRect() const
 {
     return {usageBarMargin, 12, width() - 2 * usageBarMargin, fontMetrics().height()};
 }
 
-QList<QRect> UsageBar::partPlaces() const
+QList<QRect> UsageBar::partRects() const
 {
-    const QRect bar = barPlace();
+    const QRect bar = barRect();
     const auto whole = double(std::max<qint64>(m_sum, 1));
     QList<QRect> places;
     qint64 before = 0;
@@ -85,12 +85,12 @@ QList<QRect> UsageBar::partPlaces() const
     return places;
 }
 
-QList<QRect> UsageBar::legendPlaces(int width) const
+QList<QRect> UsageBar::legendRects(int width) const
 {
     const QFontMetrics metrics = fontMetrics();
     const int line = metrics.height() + 4;
     QList<QRect> places;
-    QPoint next(usageBarMargin, barPlace().bottom() + 8);
+    QPoint next(usageBarMargin, barRect().bottom() + 8);
     for (const Part &part : m_parts) {
         const int needed = legendSwatch + 2 * legendWordGap + metrics.horizontalAdvance(part.name) +
                            metrics.horizontalAdvance(part.size) + 1;
@@ -105,8 +105,8 @@ QList<QRect> UsageBar::legendPlaces(int width) const
 int UsageBar::heightForWidth(int width) const
 {
     // Reserve a legend line even without a report, so that the table does not move when the report arrives.
-    const QList<QRect> legend = legendPlaces(width);
-    return (legend.isEmpty() ? barPlace().bottom() + 8 : legend.last().top()) + fontMetrics().height() + 14;
+    const QList<QRect> legend = legendRects(width);
+    return (legend.isEmpty() ? barRect().bottom() + 8 : legend.last().top()) + fontMetrics().height() + 14;
 }
 
 QRect UsageBar::mirrored(const QRect &place) const
@@ -119,8 +119,8 @@ bool UsageBar::event(QEvent *event)
     if (event->type() != QEvent::ToolTip)
         return QWidget::event(event);
     const auto *const help = static_cast<QHelpEvent *>(event);
-    const QList<QRect> bars = partPlaces();
-    const QList<QRect> legend = legendPlaces(width());
+    const QList<QRect> bars = partRects();
+    const QList<QRect> legend = legendRects(width());
     QString text;
     for (qsizetype i = 0; i < bars.size(); ++i) {
         const Part &part = m_parts[size_t(i)];
@@ -162,9 +162,9 @@ void UsageBar::paintEvent(QPaintEvent *)
     painter.fillRect(rect(), palette().base());
     painter.fillRect(0, height() - 1, width(), 1, palette().mid());
     if (m_parts.empty())
-        painter.fillRect(barPlace(), palette().window());
-    const QList<QRect> bars = partPlaces();
-    const QList<QRect> legend = legendPlaces(width());
+        painter.fillRect(barRect(), palette().window());
+    const QList<QRect> bars = partRects();
+    const QList<QRect> legend = legendRects(width());
     const QColor muted = toneText(palette(), Tone::Muted);
     const auto write = [&](const QRect &place, Qt::Alignment side, const QColor &colour,
                            const QString &text) {

@@ -44,9 +44,9 @@ private:
         friend bool operator==(const Part &, const Part &) = default;
     };
 
-    [[nodiscard]] QRect barPlace() const;
-    [[nodiscard]] QList<QRect> partPlaces() const;
-    [[nodiscard]] QList<QRect> legendPlaces(int width) const;
+    [[nodiscard]] QRect barRect() const;
+    [[nodiscard]] QList<QRect> partRects() const;
+    [[nodiscard]] QList<QRect> legendRects(int width) const;
     [[nodiscard]] QRect mirrored(const QRect &place) const;
     void paintPart(QPainter &painter, const QRect &place, UsagePart part) const;
 

@@ -71,9 +71,9 @@ public:
     Private(UsageBreakdown &owner, KeySpace &keys, SessionUsage &sessionUsage, ActionRegistry &registry);
 
     void startFilter();
-    void request();
-    void followReport();
-    void selectWanted(bool scrolls);
+    void submitRequest();
+    void showLatestReport();
+    void restoreSelection(bool scrolls);
     void fillMenu(QMenu &menu);
 
     UsageBreakdown &q;
@@ -90,9 +90,9 @@ private:
     QWidget *makeTablePane();
     QWidget *makeMapPane();
     void connectFilter(ActionRegistry &registry);
-    void explain();
-    void followSelection();
-    void showHeader();
+    void updateFilterStatus();
+    void updateSelectedRow();
+    void updateHeaderVisibility();
     void showMenu(const QPoint &place, bool isOfRow);
     bool eventFilter(QObject *watched, QEvent *event) override;
 
@@ -135,23 +135,23 @@ UsageBreakdown::Private::Private(UsageBreakdown &owner, KeySpace &keys, SessionU
 
     connectFilter(registry);
     connect(groups, &UsageGroupBar::chosen, this, &Private::startFilter);
-    connect(groups, &UsageGroupBar::neededChanged, this, &Private::showHeader);
+    connect(groups, &UsageGroupBar::neededChanged, this, &Private::updateHeaderVisibility);
     connect(groups, &UsageGroupBar::left, table, qOverload<>(&QWidget::setFocus));
     connect(table, &UsageTable::menuRequested, this, [this](const QPoint &place) { showMenu(place, false); });
-    connect(table->selectionModel(), &QItemSelectionModel::currentChanged, this, &Private::followSelection);
-    connect(table, &UsageTable::clicked, this, &Private::followSelection);
+    connect(table->selectionModel(), &QItemSelectionModel::currentChanged, this, &Private::updateSelectedRow);
+    connect(table, &UsageTable::clicked, this, &Private::updateSelectedRow);
     connect(table, &UsageTable::openRequested, m_actions, &UsageRowActions::open);
     connect(m_map, &UsageTreemap::openRequested, m_actions, &UsageRowActions::open);
     connect(m_map, &UsageTreemap::chosen, table, &UsageTable::showRow);
-    connect(&usage, &SessionUsage::reportChanged, this, &Private::followReport);
-    connect(&usage, &SessionUsage::surveyChanged, this, &Private::explain);
+    connect(&usage, &SessionUsage::reportChanged, this, &Private::showLatestReport);
+    connect(&usage, &SessionUsage::surveyChanged, this, &Private::updateFilterStatus);
     connect(&usage, &SessionUsage::ticked, this, [this] {
         if (!q.isVisible() || !model->hasRates())
             return;
-        table->tick();
+        table->updateRates();
         if (!table->currentIndex().isValid()) {
-            selectWanted(true);
-            explain();
+            restoreSelection(true);
+            updateFilterStatus();
         }
     });
 }
@@ -213,7 +213,7 @@ QWidget *UsageBreakdown::Private::makeMapPane()
 }
 
 /// Shows the row above the table only while the filter field or the Group By field is in use.
-void UsageBreakdown::Private::showHeader()
+void UsageBreakdown::Private::updateHeaderVisibility()
 {
     m_tableHead->setVisible(m_isFiltering || !field->text().isEmpty() || !groups->isHidden());
 }
@@ -257,8 +257,8 @@ bool UsageBreakdown::Private::eventFilter(QObject *watched, QEvent *event)
         m_mapPane->setVisible(q.width() >= minForMap);
     }
     if (event->type() == QEvent::Show && watched == &q) {
-        request();
-        table->tick();
+        submitRequest();
+        table->updateRates();
     }
     return false;
 }
@@ -274,7 +274,7 @@ void UsageBreakdown::Private::connectFilter(ActionRegistry &registry)
                                   .shortcuts = {QKeySequence::Find}});
     connect(m_find, &QAction::triggered, this, [this] {
         m_isFiltering = true;
-        showHeader();
+        updateHeaderVisibility();
         field->setFocus(Qt::ShortcutFocusReason);
         field->selectAll();
     });
@@ -284,17 +284,17 @@ void UsageBreakdown::Private::connectFilter(ActionRegistry &registry)
     connect(m_reading, &ReadingLine::changed, this, &Private::startFilter, Qt::QueuedConnection);
     connect(field, &QueryField::queryChanged, this, [this] {
         m_isFiltering = field->hasFocus();
-        showHeader();
+        updateHeaderVisibility();
         if (field->text().isEmpty())
             startFilter();
         else
-            explain();
+            updateFilterStatus();
     });
     for (const auto signal : {&QueryField::listRequested, &QueryField::left})
         connect(field, signal, table, qOverload<>(&QWidget::setFocus));
     connect(field, &QueryField::left, this, [this] {
         m_isFiltering = false;
-        showHeader();
+        updateHeaderVisibility();
     });
     connect(m_line, &QueryLine::queryProposed, this, [this](const QueryText &text) {
         field->setFocus(Qt::OtherFocusReason);
@@ -308,20 +308,20 @@ void UsageBreakdown::Private::startFilter()
     const Query query = field->reading();
     if (!query.mistake())
         filter = query.kind() == Query::Kind::Empty ? QueryText() : query.text();
-    showHeader();
-    request();
+    updateHeaderVisibility();
+    submitRequest();
 }
 
 /// Passes filter and grouping to SessionUsage, but only while visible, because that reads all keys.
-void UsageBreakdown::Private::request()
+void UsageBreakdown::Private::submitRequest()
 {
     const UsageRequest wanted{.filter = filter, .grouping = groups->grouping()};
     if (q.isVisible() && wanted != usage.request())
         usage.setRequest(wanted);
-    followReport();
+    showLatestReport();
 }
 
-void UsageBreakdown::Private::explain()
+void UsageBreakdown::Private::updateFilterStatus()
 {
     if (!q.isVisible())
         return;
@@ -360,53 +360,53 @@ void UsageBreakdown::Private::explain()
                 &QPushButton::clicked, this, [this] { usage.setRequest(UsageRequest(usage.request())); });
 }
 
-void UsageBreakdown::Private::followReport()
+void UsageBreakdown::Private::showLatestReport()
 {
     if (!q.isVisible())
         return;
-    if (const auto whole = usage.whole()) {
+    if (const auto whole = usage.wholeReport()) {
         groups->setReport(whole);
     }
-    if (const auto shown = usage.shown(); shown && shown != m_shown) {
+    if (const auto shown = usage.shownReport(); shown && shown != m_shown) {
         const bool isOtherRequest = !m_shown || m_shown->request != shown->request;
         m_shown = shown;
         if (!isOtherRequest)
-            m_sample->forget();
+            m_sample->markOutdated();
         const QScopedValueRollback selecting(m_isSelecting, true);
         model->setReport(shown, usage.rates());
-        table->tick();
-        selectWanted(isOtherRequest);
+        table->updateRates();
+        restoreSelection(isOtherRequest);
     } else if (revealed) {
-        selectWanted(true);
+        restoreSelection(true);
     }
-    explain();
+    updateFilterStatus();
 }
 
-void UsageBreakdown::Private::selectWanted(bool scrolls)
+void UsageBreakdown::Private::restoreSelection(bool scrolls)
 {
     const QScopedValueRollback selecting(m_isSelecting, true);
     const bool isPlain = m_shown && m_shown->request.isPlain();
     const UsageCulprit culprit = isPlain ? usage.culprit() : UsageCulprit();
     if (revealed && isPlain) {
         const auto [name, isFolder] = *std::exchange(revealed, std::nullopt);
-        table->tick();
+        table->updateRates();
         chosenPath =
-            name == culprit.name ? QByteArrayList() : UsageModel::pathOf(model->nearest(name, isFolder));
+            name == culprit.name ? QByteArrayList() : UsageModel::pathOf(model->nearestNode(name, isFolder));
         scrolls = true;
     }
-    const UsageNode *node = &model->nodeOn(chosenPath);
+    const UsageNode *node = &model->nodeAtPath(chosenPath);
     if (!node->parent && !culprit.name.isEmpty())
-        node = &model->nearest(culprit.name, culprit.isFolder);
+        node = &model->nearestNode(culprit.name, culprit.isFolder);
     if (!node->parent)
         node = &model->nodeAt(model->index(0, 0));
     const int scrolledTo = table->verticalScrollBar()->value();
     table->showRow(*node);
     if (!scrolls && !chosenPath.isEmpty())
         table->verticalScrollBar()->setValue(scrolledTo);
-    followSelection();
+    updateSelectedRow();
 }
 
-void UsageBreakdown::Private::followSelection()
+void UsageBreakdown::Private::updateSelectedRow()
 {
     const UsageNode &node = model->nodeAt(table->currentIndex());
     m_title->setText(node.parent ? usageRowName(*node.row, node.prefix()) : QString());
@@ -445,7 +445,7 @@ void UsageBreakdown::reveal(const QByteArray &name, bool isFolder)
     d->groups->setGrouping({});
     d->filter = {};
     d->field->setQuery({});
-    d->request();
+    d->submitRequest();
 }
 
 QJsonObject UsageBreakdown::saveState() const

@@ -62,7 +62,7 @@ QList<Fact> writeFacts(SessionUsage &usage, const WriteRates &rates)
         facts += Fact{rate.since - rates.began() < 60'000 ? UsageFacts::tr("since %1 or earlier")
                                                           : UsageFacts::tr("since %1"),
                       momentText(rate.since, TimeDetail::Minutes)};
-    const bool mayHaveManager = isKey && usage.whole()->isKubernetes;
+    const bool mayHaveManager = isKey && usage.wholeReport()->isKubernetes;
     if (const QByteArray manager = mayHaveManager ? usage.managerOf(culprit.name) : QByteArray();
         !manager.isEmpty())
         facts += Fact{UsageFacts::tr("writer %1"), shortName(manager)};
@@ -74,7 +74,7 @@ QList<Fact> writeFacts(SessionUsage &usage, const WriteRates &rates)
 QList<Fact> compactionFacts(const SessionUsage &usage)
 {
     using namespace std::chrono;
-    const std::shared_ptr<const UsageReport> report = usage.whole();
+    const std::shared_ptr<const UsageReport> report = usage.wholeReport();
     if (usage.lastCompaction() > 0) {
         const milliseconds age(
             std::max<qint64>(1'000, QDateTime::currentMSecsSinceEpoch() - usage.lastCompaction()));
@@ -95,7 +95,7 @@ QList<Fact> usageFacts(SessionUsage &usage)
 {
     QList<Fact> facts = usage.rates() ? writeFacts(usage, *usage.rates()) : QList<Fact>();
     facts += compactionFacts(usage);
-    if (const std::shared_ptr<const UsageReport> report = usage.whole(); report && report->leases > 0)
+    if (const std::shared_ptr<const UsageReport> report = usage.wholeReport(); report && report->leases > 0)
         facts += Fact{UsageFacts::tr("leases: %1"), formatNumber(report->leases.value_or(0))};
     if (!usage.cluster())
         return facts;

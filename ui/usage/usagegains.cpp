@@ -51,7 +51,7 @@ UsageGains::UsageGains(const SessionUsage &usage, const WriteTarget &target, QWi
     connect(m_revision, &QLineEdit::textChanged, this, &UsageGains::refresh);
     connect(&target, &WriteTarget::changed, this, &UsageGains::refresh);
     connect(m_compact, &QAction::triggered, this, [this] {
-        const std::shared_ptr<const UsageReport> report = m_usage.whole();
+        const std::shared_ptr<const UsageReport> report = m_usage.wholeReport();
         Workspace::lead(this, ToCluster{.task = ToCluster::Task::Compact,
                                         .keepSince = report ? chosenRevision(*report).value_or(0) : 0});
     });
@@ -83,7 +83,7 @@ QString UsageGains::refillWarning(const UsageReport &report, qint64 revision) co
 
 void UsageGains::refresh()
 {
-    const std::shared_ptr<const UsageReport> report = m_usage.whole();
+    const std::shared_ptr<const UsageReport> report = m_usage.wholeReport();
     const QString refusal = m_target.refusal();
     const auto offer = [&refusal](QAction *task, bool isPossible, const QString &gain) {
         task->setEnabled(refusal.isEmpty() && isPossible);

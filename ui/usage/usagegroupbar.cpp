@@ -79,11 +79,11 @@ void UsageGroupBar::makeField()
     row->addWidget(m_field, 2);
     row->addWidget(m_fieldNote, 3);
     hide();
-    connect(m_field, &QLineEdit::returnPressed, this, &UsageGroupBar::takeField);
+    connect(m_field, &QLineEdit::returnPressed, this, &UsageGroupBar::groupByTypedField);
     connect(m_field, &QLineEdit::textEdited, m_fieldNote, &QLabel::clear);
     connect(completer, qOverload<const QString &>(&QCompleter::activated), this, [this](const QString &text) {
         m_field->setText(text);
-        takeField();
+        groupByTypedField();
     });
 }
 
@@ -156,7 +156,7 @@ void UsageGroupBar::listFields()
 {
     m_sample.read();
     QStringList names;
-    for (const FieldCatalog::Field &field : m_sample.catalog().below({})) {
+    for (const FieldCatalog::Field &field : m_sample.catalog().fieldsBelow({})) {
         if (!field.hasFields)
             names += QuerySubject{.path = field.path}.text();
     }
@@ -168,7 +168,7 @@ void UsageGroupBar::listFields()
     list->setAccessibleName(m_field->accessibleName());
 }
 
-void UsageGroupBar::takeField()
+void UsageGroupBar::groupByTypedField()
 {
     const QString typed = m_field->text().trimmed();
     const std::optional<QuerySubject> subject = QuerySubject::read(typed);
@@ -181,7 +181,7 @@ void UsageGroupBar::takeField()
     if (subject->kind != QuerySubject::Kind::Field || catalog.find(subject->path).count > 0)
         return;
     QStringList proposals;
-    for (const auto &path : catalog.nearest(subject->path))
+    for (const auto &path : catalog.similarPaths(subject->path))
         proposals += QuerySubject{.path = path}.text();
     if (!proposals.isEmpty())
         m_fieldNote->setText(didYouMeanSentence(proposals));

@@ -48,7 +48,7 @@ private:
     void makeField();
     void choose(const UsageGrouping &grouping);
     void listFields();
-    void takeField();
+    void groupByTypedField();
 
     CatalogSample &m_sample;
     UsageGrouping m_grouping;

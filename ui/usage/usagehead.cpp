@@ -75,7 +75,7 @@ UsageHead::UsageHead(SessionUsage &usage, const UsageActions &actions, const QLi
 
 bool UsageHead::isOutdated(const SessionUsage &usage)
 {
-    return usage.whole() && (usage.changedSizes() || usage.isCompactedSince());
+    return usage.wholeReport() && (usage.changedSizes() || usage.isCompactedSince());
 }
 
 void UsageHead::resizeEvent(QResizeEvent *event)
@@ -97,7 +97,7 @@ void UsageHead::refresh()
 
 void UsageHead::showSize()
 {
-    const std::shared_ptr<const UsageReport> report = m_usage.whole();
+    const std::shared_ptr<const UsageReport> report = m_usage.wholeReport();
     const ClusterState *const cluster = m_usage.cluster();
     const MemberState *const member =
         report && cluster ? cluster->find(report->memberId) : m_usage.fullestMember();
@@ -122,7 +122,7 @@ void UsageHead::showSize()
 
 void UsageHead::showAge()
 {
-    const std::shared_ptr<const UsageReport> report = m_usage.whole();
+    const std::shared_ptr<const UsageReport> report = m_usage.wholeReport();
     const UsageSurvey *const survey = m_usage.survey();
     const bool isReading = survey && survey->isActive();
     for (QWidget *const part : QList<QWidget *>{m_step, m_bar, m_stop})

@@ -102,12 +102,12 @@ const std::vector<std::unique_ptr<UsageNode>> &UsageModel::childrenOf(UsageNode 
     if (!std::exchange(node.isFilled, true)) {
         for (const UsageRow &row : node.row->children)
             node.children.push_back(std::make_unique<UsageNode>(UsageNode{.row = &row, .parent = &node}));
-        order(node);
+        sortChildren(node);
     }
     return node.children;
 }
 
-UsageNode &UsageModel::nearest(const QByteArray &name, bool isFolder) const
+UsageNode &UsageModel::nearestNode(const QByteArray &name, bool isFolder) const
 {
     for (UsageNode *node = m_root.get();;) {
         UsageNode *deeper = nullptr;
@@ -128,7 +128,7 @@ QByteArrayList UsageModel::pathOf(const UsageNode &node)
     return node.parent ? pathOf(*node.parent) << node.id() : QByteArrayList();
 }
 
-UsageNode &UsageModel::nodeOn(const QByteArrayList &path) const
+UsageNode &UsageModel::nodeAtPath(const QByteArrayList &path) const
 {
     // The rows above the target can differ between reports, so also enter any folder that contains it.
     const QByteArray last = path.value(path.size() - 1).mid(1);
@@ -188,7 +188,7 @@ std::optional<WriteRate> UsageModel::rateOfRest(UsageNode &rest) const
     return left;
 }
 
-void UsageModel::tick(const QModelIndexList &onScreen, const QModelIndex &kept)
+void UsageModel::updateRates(const QModelIndexList &onScreen, const QModelIndex &kept)
 {
     if (!m_rates)
         return;
@@ -203,14 +203,14 @@ void UsageModel::tick(const QModelIndexList &onScreen, const QModelIndex &kept)
     const UsageNode *const keptNode = &nodeAt(kept);
     if (!m_isHeld)
         reorder(parents);
-    followLeaders(keptNode);
+    updateUnlistedRows(keptNode);
 }
 
-void UsageModel::followLeaders(const UsageNode *kept)
+void UsageModel::updateUnlistedRows(const UsageNode *kept)
 {
     constexpr size_t maxLeaders = 20;
     constexpr qsizetype maxUnlisted = 60;
-    std::vector<WriteRate> leaders = m_rates->leaders(maxLeaders, m_now);
+    std::vector<WriteRate> leaders = m_rates->topWriters(maxLeaders, m_now);
     const double seconds = std::min(60.0, double(m_rates->watchedFor(m_now)) / 1'000);
     std::erase_if(leaders, [&](const WriteRate &rate) { return !deservesRow(rate, m_total, seconds); });
     std::ranges::sort(leaders, {}, &WriteRate::name);
@@ -240,7 +240,7 @@ void UsageModel::addUnlisted(const QByteArray &name, bool isFolder, bool signals
 {
     if (!m_report->request.isPlain())
         return;
-    UsageNode &parent = nearest(name, isFolder);
+    UsageNode &parent = nearestNode(name, isFolder);
     if (parent.parent && parent.row->name == name && parent.isFolder() == isFolder)
         return;
     const auto &siblings = childrenOf(parent);
@@ -290,7 +290,7 @@ bool UsageModel::isBefore(UsageNode &one, UsageNode &other) const
     return size != otherSize ? size > otherSize : compareNames() < 0;
 }
 
-void UsageModel::order(UsageNode &parent) const
+void UsageModel::sortChildren(UsageNode &parent) const
 {
     std::ranges::sort(parent.children, [this](const auto &a, const auto &b) { return isBefore(*a, *b); });
     renumberRows(parent);
@@ -307,7 +307,7 @@ void UsageModel::reorder(const QList<UsageNode *> &parents)
         return;
     emit layoutAboutToBeChanged({}, VerticalSortHint);
     for (UsageNode *parent : std::as_const(unsorted))
-        order(*parent);
+        sortChildren(*parent);
     const QModelIndexList before = persistentIndexList();
     QModelIndexList after;
     for (const QModelIndex &index : before)

@@ -33,7 +33,7 @@ public:
     [[nodiscard]] bool hasRates() const { return m_rates != nullptr; }
     /// Updates the rates without emitting dataChanged(), so the view must repaint. Only the siblings and
     /// ancestors of `onScreen` are re-sorted. The row `kept` is not removed, even if its writes have stopped.
-    void tick(const QModelIndexList &onScreen, const QModelIndex &kept);
+    void updateRates(const QModelIndexList &onScreen, const QModelIndex &kept);
     /// While `isHeld` is true, rows are neither moved nor removed, except by sort().
     void holdOrder(bool isHeld);
 
@@ -45,10 +45,10 @@ public:
     [[nodiscard]] const std::optional<WriteRate> &rateOf(UsageNode &node) const;
     [[nodiscard]] const WriteRate &totalRate() const { return m_total; }
     /// The row of a key or folder, or else the deepest folder that contains it.
-    [[nodiscard]] UsageNode &nearest(const QByteArray &name, bool isFolder) const;
+    [[nodiscard]] UsageNode &nearestNode(const QByteArray &name, bool isFolder) const;
     /// Returns the row ids from the top down to `node`. With them, nodeAtPath() finds it in another report.
     [[nodiscard]] static QByteArrayList pathOf(const UsageNode &node);
-    [[nodiscard]] UsageNode &nodeOn(const QByteArrayList &path) const;
+    [[nodiscard]] UsageNode &nodeAtPath(const QByteArrayList &path) const;
 
     [[nodiscard]] QModelIndex index(int row, int column, const QModelIndex &parent = {}) const override;
     [[nodiscard]] QModelIndex parent(const QModelIndex &index) const override;
@@ -64,10 +64,10 @@ public:
 private:
     [[nodiscard]] std::optional<WriteRate> rateOfRest(UsageNode &rest) const;
     [[nodiscard]] bool isBefore(UsageNode &one, UsageNode &other) const;
-    void order(UsageNode &parent) const;
+    void sortChildren(UsageNode &parent) const;
     void reorder(const QList<UsageNode *> &parents);
     [[nodiscard]] QList<UsageNode *> filledNodes() const;
-    void followLeaders(const UsageNode *kept);
+    void updateUnlistedRows(const UsageNode *kept);
     void addUnlisted(const QByteArray &name, bool isFolder, bool signalsIt);
 
     std::shared_ptr<const UsageReport> m_report;

@@ -105,7 +105,7 @@ void UsagePage::refresh()
     m_head->refresh();
     m_facts->setFacts(usageFacts(m_usage));
     m_gains->refresh();
-    if (const std::shared_ptr<const UsageReport> report = m_usage.whole())
+    if (const std::shared_ptr<const UsageReport> report = m_usage.wholeReport())
         m_bar->setReport(*report);
     const QList<Notice> notices = findings();
     // Among equally severe notices, the one shown last is in front. So show the headline, at index 0, last.
@@ -136,7 +136,7 @@ QList<UsagePage::Notice> UsagePage::findings() const
             notices += noticeOf(note);
     }
     const bool isFull = !notices.first().text.isEmpty();
-    if (const std::shared_ptr<const UsageReport> report = m_usage.whole()) {
+    if (const std::shared_ptr<const UsageReport> report = m_usage.wholeReport()) {
         const UsageCulprit culprit = m_usage.culprit();
         if (culprit.kind != UsageCulprit::Kind::Nothing || report->isDamaged) {
             CulpritSentence sentence = culpritSentence(*report, culprit, 0);
@@ -166,7 +166,7 @@ QList<UsagePage::Notice> UsagePage::findings() const
 
 UsagePage::Notice UsagePage::readingNotice() const
 {
-    const bool hasReport = m_usage.whole() != nullptr;
+    const bool hasReport = m_usage.wholeReport() != nullptr;
     const UsageSurvey *const survey = m_usage.survey();
     Notice notice{.button = tr("Refresh")};
     if (survey && survey->isActive())

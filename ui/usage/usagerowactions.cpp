@@ -39,7 +39,7 @@ UsageRowActions::UsageRowActions(UsageModel &model, QItemSelectionModel &selecti
         QAction *const action = registry.add(
             scope, {.id = id, .text = text, .group = tr("Usage"), .effect = ActionRegistry::Effect::Reads});
         action->setIcon(glyphIcon(glyph));
-        connect(action, &QAction::triggered, this, [this, target] { lead(target); });
+        connect(action, &QAction::triggered, this, [this, target] { navigateTo(target); });
         return action;
     };
     m_open = add("usage.open", tr("Show Keys"), Glyph::GoTo, Target::Keys);
@@ -113,7 +113,7 @@ std::optional<Destination> UsageRowActions::destination(Target target) const
     return query->isEmpty() ? Destination(ToFolder{folder}) : ToResults{*query};
 }
 
-void UsageRowActions::lead(Target target)
+void UsageRowActions::navigateTo(Target target)
 {
     if (const std::optional<Destination> to = destination(target))
         Workspace::lead(this, *to);

@@ -39,7 +39,7 @@ private:
     [[nodiscard]] UsageNode &row() const;
     /// std::nullopt if no query can name the keys of the row.
     [[nodiscard]] std::optional<Destination> destination(Target target) const;
-    void lead(Target target);
+    void navigateTo(Target target);
 
     UsageModel &m_model;
     QItemSelectionModel &m_selection;

@@ -176,31 +176,31 @@ UsageTable::UsageTable(UsageModel &model, QWidget *parent)
     connect(&model, &UsageModel::modelAboutToBeReset, this,
             [this] { m_scrolledTo = verticalScrollBar()->value(); });
     connect(&model, &UsageModel::modelReset, this, [this] {
-        reopen(m_model.nodeAt({}));
+        restoreExpandedRows(m_model.nodeAt({}));
         chooseColumns();
         doItemsLayout();
         verticalScrollBar()->setValue(m_scrolledTo);
     });
 }
 
-void UsageTable::reopen(UsageNode &parent)
+void UsageTable::restoreExpandedRows(UsageNode &parent)
 {
     const auto &children = m_model.childrenOf(parent);
     for (const auto &child : children) {
         if (m_open.contains(child->id()) || (children.size() == 1 && !parent.parent)) {
             expand(m_model.indexOf(*child));
-            reopen(*child);
+            restoreExpandedRows(*child);
         }
     }
 }
 
-void UsageTable::tick()
+void UsageTable::updateRates()
 {
     QModelIndexList onScreen;
     for (QModelIndex row = indexAt({1, 1}); row.isValid() && visualRect(row).top() < viewport()->height();
          row = indexBelow(row))
         onScreen += row;
-    m_model.tick(onScreen, currentIndex());
+    m_model.updateRates(onScreen, currentIndex());
     viewport()->update();
 }
 

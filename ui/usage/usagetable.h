@@ -23,7 +23,7 @@ class UsageTable final : public QTreeView
 public:
     UsageTable(UsageModel &model, QWidget *parent);
 
-    void tick();
+    void updateRates();
     /// Opens the tree down to the row, and selects it.
     void showRow(const UsageNode &node);
     /// Adds the Sort By and Columns submenus. Sort By also lists the columns that are hidden.
@@ -45,7 +45,7 @@ protected:
     void hideEvent(QHideEvent *event) override;
 
 private:
-    void reopen(UsageNode &parent);
+    void restoreExpandedRows(UsageNode &parent);
     [[nodiscard]] bool hasFigures(UsageColumn column) const;
     void chooseColumns();
 

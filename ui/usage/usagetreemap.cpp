@@ -51,11 +51,11 @@ UsageTreemap::UsageTreemap(UsageModel &model, QItemSelectionModel &selection, QW
     setFocusPolicy(Qt::StrongFocus);
     connect(&model, &UsageModel::modelAboutToBeReset, this, [this] { m_tiles.clear(); });
     connect(&model, &UsageModel::modelReset, this, [this] {
-        while (canGoBack() && m_model.nodeOn(m_trail.last()).id() != m_trail.last().last())
+        while (canGoBack() && m_model.nodeAtPath(m_trail.last()).id() != m_trail.last().last())
             m_trail.removeLast();
         layOut();
     });
-    connect(&selection, &QItemSelectionModel::currentChanged, this, &UsageTreemap::followSelection);
+    connect(&selection, &QItemSelectionModel::currentChanged, this, &UsageTreemap::showSelectedRow);
 }
 
 QColor UsageTreemap::colourOf(UsagePart part, const QPalette &palette)
@@ -65,7 +65,7 @@ QColor UsageTreemap::colourOf(UsagePart part, const QPalette &palette)
 
 UsageNode &UsageTreemap::folder() const
 {
-    UsageNode *node = &m_model.nodeOn(m_trail.value(m_trail.size() - 1));
+    UsageNode *node = &m_model.nodeAtPath(m_trail.value(m_trail.size() - 1));
     while (node->row->children.size() == 1 && !node->row->children.front().children.empty()) {
         const UsageRow *const only = &node->row->children.front();
         node = std::ranges::find_if(m_model.childrenOf(*node), [only](const auto &child) {
@@ -79,12 +79,12 @@ void UsageTreemap::layOut()
 {
     m_tiles.clear();
     if (isVisible())
-        divide(folder(), QRectF(rect()).adjusted(7, 7, -7, -7));
+        layOutChildren(folder(), QRectF(rect()).adjusted(7, 7, -7, -7));
     update();
     emit folderChanged();
 }
 
-void UsageTreemap::divide(UsageNode &parent, const QRectF &place)
+void UsageTreemap::layOutChildren(UsageNode &parent, const QRectF &place)
 {
     std::vector<UsageNode *> nodes;
     for (const auto &child : m_model.childrenOf(parent)) {
@@ -104,7 +104,7 @@ void UsageTreemap::divide(UsageNode &parent, const QRectF &place)
         if (!pixels.isEmpty())
             m_tiles.push_back({nodes[i], pixels, isDivided});
         if (isDivided)
-            divide(*nodes[i], its);
+            layOutChildren(*nodes[i], its);
     }
 }
 
@@ -130,13 +130,13 @@ const UsageTreemap::Tile *UsageTreemap::selectedTile() const
     return nullptr;
 }
 
-void UsageTreemap::followSelection()
+void UsageTreemap::showSelectedRow()
 {
     const UsageNode &node = m_model.nodeAt(m_selection.currentIndex());
     if (!node.parent)
         return;
     const qsizetype depth = m_trail.size();
-    while (canGoBack() && !isAtOrBelow(node, m_model.nodeOn(m_trail.last())))
+    while (canGoBack() && !isAtOrBelow(node, m_model.nodeAtPath(m_trail.last())))
         m_trail.removeLast();
     if (m_trail.size() != depth)
         layOut();
@@ -162,14 +162,14 @@ void UsageTreemap::goBack()
 {
     if (!canGoBack())
         return;
-    const UsageNode &left = m_model.nodeOn(m_trail.takeLast());
+    const UsageNode &left = m_model.nodeAtPath(m_trail.takeLast());
     layOut();
     if (placeOf(m_model.nodeAt(m_selection.currentIndex())).isEmpty())
         emit chosen(left);
 }
 
 /// Selects the nearest tile in `direction` from the selected tile, for the arrow keys.
-void UsageTreemap::step(const QPoint &direction)
+void UsageTreemap::selectAdjacentTile(const QPoint &direction)
 {
     const Tile *const from = selectedTile();
     const Tile *best = nullptr;
@@ -241,13 +241,13 @@ void UsageTreemap::keyPressEvent(QKeyEvent *event)
 {
     switch (event->key()) {
     case Qt::Key_Left:
-        return step({-1, 0});
+        return selectAdjacentTile({-1, 0});
     case Qt::Key_Right:
-        return step({1, 0});
+        return selectAdjacentTile({1, 0});
     case Qt::Key_Up:
-        return step({0, -1});
+        return selectAdjacentTile({0, -1});
     case Qt::Key_Down:
-        return step({0, 1});
+        return selectAdjacentTile({0, 1});
     case Qt::Key_Return:
     case Qt::Key_Enter:
         return goInto(m_model.nodeAt(m_selection.currentIndex()));

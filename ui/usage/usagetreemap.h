@@ -60,13 +60,13 @@ private:
     };
 
     void layOut();
-    void divide(UsageNode &parent, const QRectF &place);
-    void followSelection();
+    void layOutChildren(UsageNode &parent, const QRectF &place);
+    void showSelectedRow();
     [[nodiscard]] const Tile *tileAt(const QPoint &point) const;
     /// The tile of the selected row, or else of its nearest ancestor that has a tile.
     [[nodiscard]] const Tile *selectedTile() const;
     void goInto(UsageNode &node);
-    void step(const QPoint &direction);
+    void selectAdjacentTile(const QPoint &direction);
     void paintTile(QPainter &painter, const Tile &tile, const QByteArray &prefix) const;
 
     UsageModel &m_model;

@@ -41,7 +41,7 @@ UsageWorkspace::UsageWorkspace(Session &session, SessionObservers &observers, Ac
     framePage(*this, {.content = m_sheets});
     buildActions();
     connect(m_sheets, &SheetStack::sheetLeft, this, &UsageWorkspace::focusFirst);
-    connect(m_usage, &SessionUsage::surveyChanged, this, &UsageWorkspace::followSurvey);
+    connect(m_usage, &SessionUsage::surveyChanged, this, &UsageWorkspace::showSurveyState);
     connect(m_usage, &SessionUsage::reportChanged, this, &UsageWorkspace::updateActions);
     connect(m_usage, &SessionUsage::ticked, this, &UsageWorkspace::refreshAfterMaintenance);
     connect(&session, &Session::rightsChanged, this, &UsageWorkspace::updateActions);
@@ -172,7 +172,7 @@ bool UsageWorkspace::isSurveying() const
     return m_usage->survey() && m_usage->survey()->isActive();
 }
 
-void UsageWorkspace::followSurvey()
+void UsageWorkspace::showSurveyState()
 {
     updateActions();
     const UsageSurvey *const survey = m_usage->survey();
@@ -209,11 +209,11 @@ void UsageWorkspace::refreshIfQuick()
 /// a compaction frees its pages only some time after it was requested.
 void UsageWorkspace::refreshAfterMaintenance()
 {
-    if (isVisible() && !m_usage->survey() && !m_usage->whole())
+    if (isVisible() && !m_usage->survey() && !m_usage->wholeReport())
         refreshIfQuick(); // the cluster could not be reached when the page was shown
     const MemberState *const member = m_usage->fullestMember();
     // survey() stays set after a failure or a stop, so such a survey is not restarted automatically.
-    const bool hasFinishedEstimate = !m_usage->survey() && m_usage->whole() && !m_usage->isMeasured();
+    const bool hasFinishedEstimate = !m_usage->survey() && m_usage->wholeReport() && !m_usage->isMeasured();
     if (!isVisible() || !hasFinishedEstimate || !member || !member->status)
         return;
     const MemberStatus &status = *member->status;
@@ -222,7 +222,7 @@ void UsageWorkspace::refreshAfterMaintenance()
     m_peak.file = std::max(m_peak.file, status.databaseSize);
     m_peak.inUse = std::max(m_peak.inUse, status.databaseInUse);
     const qint64 compaction = m_usage->lastCompaction();
-    const bool isCompacted = compaction > m_knownCompaction && compaction > m_usage->whole()->time;
+    const bool isCompacted = compaction > m_knownCompaction && compaction > m_usage->wholeReport()->time;
     const qint64 freed = std::max(m_peak.file - status.databaseSize, m_peak.inUse - status.databaseInUse);
     constexpr qint64 noise = 64 * 1'024; // the size varies by a few pages with each write
     if (isCompacted || freed > std::max(noise, m_peak.file / 10))
@@ -232,20 +232,20 @@ void UsageWorkspace::refreshAfterMaintenance()
 void UsageWorkspace::measure()
 {
     if (!m_hasAgreedToMeasure || m_target->environment().isProduction()) {
-        askToMeasure();
+        showMeasureSheet();
         return;
     }
     inBackground(
-        this, [bytes = MeasureSheet::snapshotBytes(m_session)] { return ExactUsage::roomFor(bytes); },
+        this, [bytes = MeasureSheet::snapshotBytes(m_session)] { return ExactUsage::checkDiskSpace(bytes); },
         [this](const ExactUsage::Room &room) {
             if (!room.isEnough)
-                askToMeasure();
+                showMeasureSheet();
             else if (m_actions.measure->isEnabled())
                 m_usage->measure();
         });
 }
 
-void UsageWorkspace::askToMeasure()
+void UsageWorkspace::showMeasureSheet()
 {
     buildPage();
     auto *const sheet = new MeasureSheet(m_session, *m_target);

@@ -55,12 +55,12 @@ private:
     /// An empty name selects the largest consumer.
     void selectRow(const QByteArray &name, bool isFolder);
     void updateActions();
-    void followSurvey();
+    void showSurveyState();
     void refresh();
     void refreshIfQuick();
     void refreshAfterMaintenance();
     void measure();
-    void askToMeasure();
+    void showMeasureSheet();
     [[nodiscard]] bool isSurveying() const;
 
     Session &m_session;

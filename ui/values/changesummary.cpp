@@ -108,7 +108,7 @@ void ChangeSummary::addSecrets(const Difference &masked)
         remarks.prepend(tr("%Ln secret(s) deleted", nullptr, int(-added)));
 }
 
-QString ChangeSummary::noteOn(const FieldChange &change)
+QString ChangeSummary::changeLabel(const FieldChange &change)
 {
     switch (change.secret) {
     case SecretChange::Added:

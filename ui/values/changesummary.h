@@ -30,7 +30,7 @@ public:
     /// Adds remarks on the secrets that differ in a masked diff, unless `fields` already name them.
     void addSecrets(const Difference &masked);
     /// "removed", "secret changed"; empty for an ordinary change of the value.
-    [[nodiscard]] static QString noteOn(const FieldChange &change);
+    [[nodiscard]] static QString changeLabel(const FieldChange &change);
 };
 
 } // namespace etcdscope

@@ -28,7 +28,7 @@ QString spokenChange(const FieldChange &change)
     const QString arrow = change.before && change.after ? QStringLiteral(" → ") : QString();
     const QString text =
         change.field + QLatin1String(": ") + chipText(change.before) + arrow + chipText(change.after);
-    const QString note = ChangeSummary::noteOn(change);
+    const QString note = ChangeSummary::changeLabel(change);
     return note.isEmpty() ? text : QStringLiteral("%1 (%2)").arg(text, note);
 }
 
@@ -122,7 +122,7 @@ void ChangeSummaryLabel::paintFields(QPainter &painter, const QList<FieldChange>
         nameWidth = std::max(nameWidth, metrics.horizontalAdvance(change.field) + 1);
         oldWidth = std::max(oldWidth, metrics.horizontalAdvance(chipText(change.before)) + 2 * chipPadding);
         noteWidth =
-            std::max(noteWidth, QFontMetrics(italic).horizontalAdvance(ChangeSummary::noteOn(change)));
+            std::max(noteWidth, QFontMetrics(italic).horizontalAdvance(ChangeSummary::changeLabel(change)));
     }
     nameWidth = std::min(nameWidth, row.width() * 2 / 5);
     const int valuesWidth = row.width() - nameWidth - 2 * gap - (noteWidth > 0 ? noteWidth + gap / 2 : 0);
@@ -153,7 +153,7 @@ void ChangeSummaryLabel::paintFields(QPainter &painter, const QList<FieldChange>
         painter.setFont(italic);
         painter.setPen(change.secret == SecretChange::None ? muted : toneText(palette(), Tone::Warning));
         painter.drawText(QRect(last.right() + gap / 2, row.top(), noteWidth + gap, row.height()),
-                         Qt::AlignVCenter, ChangeSummary::noteOn(change));
+                         Qt::AlignVCenter, ChangeSummary::changeLabel(change));
         row.translate(0, row.height());
     }
 }

@@ -20,7 +20,7 @@ CredentialView::CredentialView(QWidget *parent)
     setAccessibleDescription({});
 }
 
-void CredentialView::present(const QByteArray &value, RichContent content)
+void CredentialView::showValue(const QByteArray &value, RichContent content)
 {
     const bool isToken = content == RichContent::Token;
     setAccessibleName(isToken ? tr("Value as JWT") : tr("Value as certificate"));

@@ -20,7 +20,7 @@ public:
     explicit CredentialView(QWidget *parent = nullptr);
 
     /// Drops the former text at once. loaded() comes when the new one is shown.
-    void present(const QByteArray &value, RichContent content);
+    void showValue(const QByteArray &value, RichContent content);
     [[nodiscard]] const CredentialText &shown() const { return m_shown; }
 
 private:

@@ -35,7 +35,7 @@ CopiedDiff copiedDiffOf(const std::vector<ComparedValues> &keys, bool reveals)
             encoding.secrets = std::make_shared<const SecretRules>(
                 encoding.secrets ? encoding.secrets->patterns() : SecretPatterns(), reveals);
         for (size_t side = 0; reveals && side < values.size(); ++side)
-            copied.exit.passExact(pair.values[side], pair.encodings[side]);
+            copied.exit.countIfSecret(pair.values[side], pair.encodings[side]);
         const UnifiedDiff diff = UnifiedDiff::patchOf(pair, values[0] && values[1]);
         copied.text +=
             QString::fromUtf8(unifiedText(diff, values[0] ? encodings[0].key : QByteArray(),
@@ -53,7 +53,8 @@ DiffCopier::DiffCopier(QWidget *parent)
 {
 }
 
-QAction *DiffCopier::offerIn(const QWidgetList &widgets, const std::function<ComparedValues()> &shown)
+QAction *DiffCopier::addCopyActionsTo(const QWidgetList &widgets,
+                                      const std::function<ComparedValues()> &shown)
 {
     auto *const copier = new DiffCopier(widgets.first());
     const auto add = [&](const QString &text, const char *name, Secrets secrets, const QKeySequence &keys) {

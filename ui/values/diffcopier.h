@@ -27,7 +27,8 @@ public:
 
     /// Adds the two Copy Diff actions to `widgets`, and returns the one that masks secrets. The first widget
     /// owns them. The shortcut works in each widget and its children; a RowTextView also has a menu entry.
-    static QAction *offerIn(const QWidgetList &widgets, const std::function<ComparedValues()> &shown);
+    static QAction *addCopyActionsTo(const QWidgetList &widgets,
+                                     const std::function<ComparedValues()> &shown);
     /// Makes a review's Copy Diff button, named `name` + "CopyDiff". The caller connects it.
     [[nodiscard]] static QToolButton *newButton(const QString &name, QWidget *parent);
 

@@ -100,11 +100,11 @@ void askForEncryptionFile(Preferences &preferences, QWidget &parent)
     dialog->open();
 }
 
-QPushButton *offerEncryptionFile(MessageBar &bar, DecryptionProblem problem)
+QPushButton *addEncryptionFileButton(MessageBar &bar, DecryptionProblem problem)
 {
     return problem == DecryptionProblem::Kms
                ? nullptr
-               : bar.addButton(EncryptionText::chooseFile(), QStringLiteral("noteChooseEncryption"));
+               : bar.addButton(EncryptionText::chooseFileLabel(), QStringLiteral("noteChooseEncryption"));
 }
 
 } // namespace etcdscope

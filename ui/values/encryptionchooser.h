@@ -40,6 +40,6 @@ private:
 void askForEncryptionFile(Preferences &preferences, QWidget &parent);
 
 /// Adds a "Choose EncryptionConfiguration…" button to `bar`, for the caller to connect. Null for KMS.
-[[nodiscard]] QPushButton *offerEncryptionFile(MessageBar &bar, DecryptionProblem problem);
+[[nodiscard]] QPushButton *addEncryptionFileButton(MessageBar &bar, DecryptionProblem problem);
 
 } // namespace etcdscope

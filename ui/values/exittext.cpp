@@ -18,10 +18,10 @@ struct ExitText
 
 QString exitText(const ValueExit &exit)
 {
-    if (exit.exposed() > 0)
-        return ExitText::tr("Secrets are in the clear in %Ln value(s).", nullptr, int(exit.exposed()));
-    return exit.masked() > 0
-               ? ExitText::tr("Secrets are masked in %Ln value(s).", nullptr, int(exit.masked()))
+    if (exit.exposedCount() > 0)
+        return ExitText::tr("Secrets are in the clear in %Ln value(s).", nullptr, int(exit.exposedCount()));
+    return exit.maskedCount() > 0
+               ? ExitText::tr("Secrets are masked in %Ln value(s).", nullptr, int(exit.maskedCount()))
                : QString();
 }
 

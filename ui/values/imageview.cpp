@@ -105,7 +105,7 @@ ImageView::ImageView(QWidget *parent)
     setAutoFillBackground(true);
 }
 
-void ImageView::present(const QByteArray &bytes)
+void ImageView::decodeAndShow(const QByteArray &bytes)
 {
     showImage({}, {});
     m_decoding = onWorker(

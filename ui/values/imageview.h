@@ -26,7 +26,7 @@ public:
     explicit ImageView(QWidget *parent = nullptr);
 
     /// Drops the former image at once. If the new one cannot be shown, the caption says why.
-    void present(const QByteArray &bytes);
+    void decodeAndShow(const QByteArray &bytes);
     /// Null until it is decoded. Its longer side is at most 2,048 pixels.
     [[nodiscard]] const QImage &image() const { return m_image; }
 

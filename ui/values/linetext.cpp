@@ -21,7 +21,7 @@ QString LineText::value(const ValueLine &line)
     return line.objectKind.isEmpty() ? text : QStringLiteral("%1 · %2").arg(line.objectKind, text);
 }
 
-QString LineText::named(const ChangeLine &line, const QString &values)
+QString LineText::withFieldName(const ChangeLine &line, const QString &values)
 {
     // Drop the leading parts of a long field path, so that the values stay in view.
     constexpr qsizetype maxPath = 24;
@@ -35,7 +35,7 @@ QString LineText::named(const ChangeLine &line, const QString &values)
 
 QString LineText::side(const ChangeLine &line, const std::optional<ValueLine> &one)
 {
-    return named(line, one ? value(*one) : QStringLiteral("–"));
+    return withFieldName(line, one ? value(*one) : QStringLiteral("–"));
 }
 
 QString LineText::change(const ChangeLine &line)
@@ -52,8 +52,8 @@ QString LineText::change(const ChangeLine &line)
             return text;
         return text.first(text[length - 1].isHighSurrogate() ? length - 1 : length) + u'…';
     };
-    return named(line,
-                 QStringLiteral("%1 → %2").arg(shortened(*line.before, 24), shortened(*line.after, 60)));
+    return withFieldName(
+        line, QStringLiteral("%1 → %2").arg(shortened(*line.before, 24), shortened(*line.after, 60)));
 }
 
 } // namespace etcdscope

@@ -28,7 +28,7 @@ public:
 
 private:
     [[nodiscard]] static QString side(const ChangeLine &line, const std::optional<ValueLine> &one);
-    [[nodiscard]] static QString named(const ChangeLine &line, const QString &values);
+    [[nodiscard]] static QString withFieldName(const ChangeLine &line, const QString &values);
 };
 
 } // namespace etcdscope

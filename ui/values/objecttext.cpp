@@ -65,7 +65,7 @@ QString ObjectText::notDecrypted(const DecodedValue &value, const QByteArray &ke
     const QByteArray path =
         named->nameSpace.isEmpty() ? named->name : QByteArray(named->nameSpace + '/' + named->name);
     return tr("%1: %2", "a Kubernetes object, and sentences about it")
-        .arg(briefObjectName(named->kind.isEmpty() ? path : named->subject()), why);
+        .arg(briefObjectName(named->kind.isEmpty() ? path : named->kindAndName()), why);
 }
 
 QString ObjectText::defect(const ObjectDefect &defect)
@@ -90,7 +90,7 @@ QString ObjectText::bypassWarning()
               "it. Prefer kubectl.");
 }
 
-QString ObjectText::mendingWarning()
+QString ObjectText::repairWarning()
 {
     return tr("This write repairs an object that the Kubernetes API server cannot read. It bypasses that "
               "server, so nothing validates it, and controllers act on it.");

@@ -30,7 +30,7 @@ public:
     /// The warning beside the button that writes an object.
     [[nodiscard]] static QString bypassWarning();
     /// Replaces bypassWarning() if the write makes an unreadable object readable.
-    [[nodiscard]] static QString mendingWarning();
+    [[nodiscard]] static QString repairWarning();
 };
 
 } // namespace etcdscope

@@ -26,7 +26,8 @@ Difference shownDifference(const ReviewRows::Source &source, const QByteArray &a
 
 ReviewRows ReviewRows::of(const Source &source)
 {
-    const std::optional<Difference> masked = coveredDifference(source.before, source.after, source.encoding);
+    const std::optional<Difference> masked =
+        maskedValueDifference(source.before, source.after, source.encoding);
     const Difference difference = shownDifference(source, source.after, masked);
     Encoding encoding = source.encoding;
     if (source.showsSecret)
@@ -58,7 +59,7 @@ void ReviewRows::addTheirs(const Source &source, const QByteArray &theirs)
     if (const ValueMerge merge = mergeValues(source.before, source.after, theirs, source.encoding);
         merge.isWhole)
         merged = merge.bytes;
-    const std::optional<Difference> masked = coveredDifference(source.before, theirs, source.encoding);
+    const std::optional<Difference> masked = maskedValueDifference(source.before, theirs, source.encoding);
     hasSecret = hasSecret || masked.has_value();
     const ShownLines none;
     QList<TextRow> rows = unifiedRows(shownDifference(source, theirs, masked), 0, source.maxRows, &none);

@@ -19,7 +19,7 @@ SecretButton::SecretButton(const QString &name, QWidget *parent)
     });
 }
 
-bool SecretButton::cover()
+bool SecretButton::hideValues()
 {
     const bool wasShown = m_showsValues;
     setShowsValues(false);

@@ -22,9 +22,9 @@ public:
 
     [[nodiscard]] bool showsValues() const { return m_showsValues; }
     /// Call this when the selection moves. Returns whether the values were shown before.
-    bool cover();
+    bool hideValues();
     /// Lets replaceRules() update the secret rules in `encoding`, which the owning view keeps.
-    void follow(Encoding &encoding) { m_followed = &encoding; }
+    void trackEncoding(Encoding &encoding) { m_followed = &encoding; }
     /// Call it when the secret rules change. If the view uses the `former` rules, or is visible and has no
     /// tracked encoding, this hides the values and emits switched().
     void replaceRules(const std::shared_ptr<const SecretRules> &former,

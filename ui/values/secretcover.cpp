@@ -7,11 +7,11 @@
 
 namespace etcdscope {
 
-QList<TextRow> coveredRows(const QByteArray &value, const Encoding &encoding)
+QList<TextRow> maskedValueRows(const QByteArray &value, const Encoding &encoding)
 {
     constexpr qsizetype maxRows = 2'000;
     QList<TextRow> rows;
-    if (const std::optional<ValueText> covered = coveredText(value, encoding)) {
+    if (const std::optional<ValueText> covered = maskedValueText(value, encoding)) {
         bool isFolded = false;
         qsizetype masks = 0;
         for (const QByteArray &line : covered->text.trimmed().split('\n').mid(0, maxRows)) {

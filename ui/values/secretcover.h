@@ -11,6 +11,6 @@ namespace etcdscope {
 
 /// Returns the lines of a value with its secrets masked and managedFields folded. Empty if it has no secret.
 /// Call it on a worker.
-[[nodiscard]] QList<TextRow> coveredRows(const QByteArray &value, const Encoding &encoding);
+[[nodiscard]] QList<TextRow> maskedValueRows(const QByteArray &value, const Encoding &encoding);
 
 } // namespace etcdscope

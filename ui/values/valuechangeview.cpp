@@ -57,7 +57,7 @@ ValueChangeView::ValueChangeView(const QString &name, QWidget *parent)
         m_wantsValue = id == 1;
         arrange();
     });
-    m_secret->follow(m_encoding);
+    m_secret->trackEncoding(m_encoding);
     connect(m_secret, &SecretButton::switched, this, &ValueChangeView::arrange);
     connect(m_diff, &DiffView::compared, this, [this](const ReviewRows &rows) {
         // In a low view, the lines before the first change would be all that is seen.
@@ -67,7 +67,7 @@ ValueChangeView::ValueChangeView(const QString &name, QWidget *parent)
             m_diff->rows()->goToRow(int(change - rows.left.begin()));
         m_secret->setVisible(rows.hasSecret);
     });
-    QAction *const copy = DiffCopier::offerIn({this, m_diff->rows()}, [this] {
+    QAction *const copy = DiffCopier::addCopyActionsTo({this, m_diff->rows()}, [this] {
         return ComparedValues::of(m_isReversed ? m_after : m_before, m_isReversed ? m_before : m_after,
                                   m_encoding);
     });
@@ -96,7 +96,7 @@ void ValueChangeView::present(const QString &title, const std::optional<QByteArr
                                encoding.key == m_encoding.key && encoding.secrets == m_encoding.secrets &&
                                isReversed == m_isReversed;
     const bool hasMoved = std::exchange(m_subject, title) != title || !hasSameValues;
-    const bool isCoveredAgain = hasMoved && m_secret->cover();
+    const bool isCoveredAgain = hasMoved && m_secret->hideValues();
     if (hasSameValues && !isCoveredAgain)
         return;
     m_encoding = encoding;
@@ -149,7 +149,7 @@ void ValueChangeView::showValue()
     }
     m_stack->setCurrentWidget(m_diff);
     m_comparing = onWorker(
-        this, [value, encoding = m_encoding] { return coveredRows(value, encoding); },
+        this, [value, encoding = m_encoding] { return maskedValueRows(value, encoding); },
         [this](const QList<TextRow> &rows) {
             m_secret->setVisible(!rows.isEmpty());
             rows.isEmpty() ? openEditor() : m_diff->rows()->setRows(rows);

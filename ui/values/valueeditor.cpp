@@ -476,7 +476,7 @@ void ValueEditor::fill()
         m_reader->decode(m_value, readerEncoding(),
                          m_expandsStrings ? NestedJson::Expanded : NestedJson::AsStrings);
     } else if (m_viewer.isRich()) {
-        showsImage() ? m_image->present(m_value) : m_credential->present(m_value, m_content);
+        showsImage() ? m_image->decodeAndShow(m_value) : m_credential->showValue(m_value, m_content);
     } else if (m_viewer.id == hexViewer) {
         const qsizetype cursor = m_hex->cursorOffset();
         m_hex->setData(m_value);

@@ -42,7 +42,7 @@ void ValueEditor::connectProblems()
 void ValueEditor::setKeySpace(KeySpace &keys)
 {
     m_problems->setKeySpace(keys);
-    m_problemList->offerIgnoring(keys.preferences(), keys.index().separator());
+    m_problemList->enableIgnoreMenu(keys.preferences(), keys.index().separator());
 }
 
 void ValueEditor::setNewKey(const Encoding &ofRule)

@@ -189,7 +189,7 @@ void ValueFiles::save(const QString &path)
         this,
         [path, bytes, encoding = m_editor->chosenEncoding()] {
             ValueExit exit;
-            exit.passExact(bytes, encoding);
+            exit.countIfSecret(bytes, encoding);
             return std::pair(WholeFile(path, WholeFile::Rights::Usual).write(bytes), exit);
         },
         [this, path, size = bytes.size()](const std::pair<Result<void>, ValueExit> &saved) {

@@ -119,7 +119,7 @@ void ValueNote::sayNotDecrypted(DecryptionProblem problem, const QByteArray &key
 {
     if (!say(ObjectText::notDecrypted(m_reader.decoded().value, key)) || !m_offersEncryptionFile)
         return;
-    if (const QPushButton *const choose = offerEncryptionFile(m_bar, problem))
+    if (const QPushButton *const choose = addEncryptionFileButton(m_bar, problem))
         connect(choose, &QPushButton::clicked, this, &ValueNote::encryptionFileRequested);
 }
 

@@ -42,7 +42,7 @@ void ValueProblems::setKeySpace(KeySpace &keys)
 void ValueProblems::setLease(qint64 lease)
 {
     if (std::exchange(m_lease, lease) != lease && m_keys &&
-        AppCheck{KeyRange::single(m_source().encoding.key)}.concerns(*m_keys))
+        AppCheck{KeyRange::single(m_source().encoding.key)}.mayAffectKnownApp(*m_keys))
         checkSoon();
 }
 
@@ -105,7 +105,7 @@ void ValueProblems::check()
         m_result.syntax = result.syntax;
         const AppCheck apps{KeyRange::single(input.encoding.key)};
         // A new key may create an app, so check it even if no known app owns it.
-        if (m_keys && (input.previous ? apps.concerns(*m_keys) : apps.isWorthRunning(*m_keys))) {
+        if (m_keys && (input.previous ? apps.mayAffectKnownApp(*m_keys) : apps.isWorthRunning(*m_keys))) {
             checkApps(input, result); // the old problems stay listed meanwhile, to avoid flicker
         } else {
             m_result = result;

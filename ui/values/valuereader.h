@@ -50,7 +50,7 @@ public:
     [[nodiscard]] std::function<Edit()> encoder() const;
 
 protected:
-    /// The masks of coveredText() are not copied.
+    /// The masks of maskedValueText() are not copied.
     [[nodiscard]] QMimeData *createMimeDataFromSelection() const override;
 
 private:

@@ -169,7 +169,7 @@ void EventModel::matchNext()
 void EventModel::take(const std::vector<qint64> &numbers, const Judged &judged)
 {
     const bool showedText = m_outcome.showsText();
-    m_outcome.noteFields(judged.tally);
+    m_outcome.mergeFields(judged.tally);
     for (const std::optional<FilterVerdict> &verdict : judged.verdicts) {
         if (verdict)
             m_outcome.count(*verdict);
@@ -259,7 +259,7 @@ QString EventModel::objectText(const WatchEvent &event)
                                                          : std::nullopt;
     if (!object || object->kind.isEmpty())
         return {};
-    const QString name = shortName(object->subject());
+    const QString name = shortName(object->kindAndName());
     return isUsual ? name : QStringLiteral("%1 · %2").arg(name, shortName(path->prefix.toByteArray()));
 }
 

@@ -330,8 +330,8 @@ void EventPanel::copy()
             for (const WatchEvent &event : events) {
                 lines += event.toLine();
                 const Encoding encoding = rules.of(event).ruleOf(event.key).encoding;
-                exit.passExact(event.value, encoding);
-                exit.passExact(event.previous.value_or(QByteArray()), encoding);
+                exit.countIfSecret(event.value, encoding);
+                exit.countIfSecret(event.previous.value_or(QByteArray()), encoding);
             }
             return std::pair(QString::fromUtf8(lines), exit);
         },

@@ -84,7 +84,7 @@ void ReplayBar::stage()
         QStringList sentences{tr("Staged %1. Unchanged keys, lock keys and empty directories were skipped.")
                                   .arg(keysText(changes->size()))};
         if (leftOut > 0)
-            sentences += PendingText::skipped(leftOut);
+            sentences += PendingText::skippedKeysSentence(leftOut);
         if (hasGaps)
             sentences += tr("The recording has gaps, so changes may be missing.");
         m_message.showMessage(sentences.size() > 1 ? Warning : Note, sentences.join(u' '));

@@ -329,7 +329,7 @@ void WatchWorkspace::startSaved()
 void WatchWorkspace::record(const QString &path)
 {
     delete m_recorder; // a second file dialog may have been open
-    m_recorder = m_session.jobs().adopt(std::make_unique<Recorder>(m_log, m_events->firstShown(), path));
+    m_recorder = m_session.jobs().addOwned(std::make_unique<Recorder>(m_log, m_events->firstShown(), path));
     connect(m_recorder, &Job::finished, this, [this, path] {
         const QString problem = m_recorder->problem();
         const QString text = tr("Recorded %Ln event(s) in %1.", nullptr, int(m_recorder->progress()))

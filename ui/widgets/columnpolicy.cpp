@@ -40,9 +40,10 @@ ColumnPolicy::ColumnPolicy(QAbstractItemView &view, QHeaderView &head, const QLi
     head.setStretchLastSection(false);
     head.setSectionResizeMode(QHeaderView::Interactive);
     view.viewport()->installEventFilter(this);
-    connect(&head, &QHeaderView::sectionResized, this, &ColumnPolicy::followResize);
-    connect(&head, &QHeaderView::sectionCountChanged, this, &ColumnPolicy::arrange, Qt::QueuedConnection);
-    connect(view.model(), &QAbstractItemModel::headerDataChanged, this, &ColumnPolicy::arrange,
+    connect(&head, &QHeaderView::sectionResized, this, &ColumnPolicy::recordUserResize);
+    connect(&head, &QHeaderView::sectionCountChanged, this, &ColumnPolicy::layOutColumns,
+            Qt::QueuedConnection);
+    connect(view.model(), &QAbstractItemModel::headerDataChanged, this, &ColumnPolicy::layOutColumns,
             Qt::QueuedConnection);
     setRules(rules);
 }
@@ -55,14 +56,14 @@ ColumnPolicy *ColumnPolicy::of(const QWidget &list)
 void ColumnPolicy::setRules(const QList<ColumnRule> &rules)
 {
     m_rules = rules;
-    arrange();
+    layOutColumns();
 }
 
 void ColumnPolicy::setRule(int column, const ColumnRule &rule)
 {
     m_rules.resize(std::max<qsizetype>(m_rules.size(), column + 1));
     m_rules[column] = rule;
-    arrange();
+    layOutColumns();
 }
 
 void ColumnPolicy::setWanted(int column, bool isWanted)
@@ -75,13 +76,13 @@ void ColumnPolicy::setWanted(int column, bool isWanted)
 void ColumnPolicy::setScrolls(bool scrolls)
 {
     m_scrolls = scrolls;
-    arrange();
+    layOutColumns();
 }
 
 void ColumnPolicy::setUserWidth(int column, int pixels)
 {
     if (std::exchange(m_userWidths[column], pixels) != pixels)
-        arrange();
+        layOutColumns();
 }
 
 void ColumnPolicy::forgetWidths()
@@ -90,14 +91,14 @@ void ColumnPolicy::forgetWidths()
     m_numberWidths.clear();
 }
 
-int ColumnPolicy::digit() const
+int ColumnPolicy::digitWidth() const
 {
     return std::max(1, m_view.fontMetrics().horizontalAdvance(u'0'));
 }
 
 int ColumnPolicy::digitsIn(int pixels) const
 {
-    return (pixels + digit() - 1) / digit();
+    return (pixels + digitWidth() - 1) / digitWidth();
 }
 
 /// The number of columns. After restoreState(), the header can have more sections than the model.
@@ -117,10 +118,10 @@ QList<ColumnPolicy::Column> ColumnPolicy::columnsThatFit(int room) const
         const QString title =
             m_head.isHidden() ? QString() : m_view.model()->headerData(i, Qt::Horizontal).toString();
         const int floor = std::max(
-            {std::min(m_head.fontMetrics().horizontalAdvance(title) + columnPadding, maxTitle * digit()),
-             m_numberWidths.value(i), m_head.minimumSectionSize(), rule.min * digit() / 2});
-        const int width = std::max(floor, rule.min * digit());
-        columns += Column{i, floor, width, std::max(width, rule.max * digit())};
+            {std::min(m_head.fontMetrics().horizontalAdvance(title) + columnPadding, maxTitle * digitWidth()),
+             m_numberWidths.value(i), m_head.minimumSectionSize(), rule.min * digitWidth() / 2});
+        const int width = std::max(floor, rule.min * digitWidth());
+        columns += Column{i, floor, width, std::max(width, rule.max * digitWidth())};
     }
     const auto priority = [this](const Column &one) { return m_rules.value(one.index).priority; };
     while (Column::sum(columns, &Column::width) > std::max(room, 0)) {
@@ -132,7 +133,7 @@ QList<ColumnPolicy::Column> ColumnPolicy::columnsThatFit(int room) const
     return columns;
 }
 
-void ColumnPolicy::arrange()
+void ColumnPolicy::layOutColumns()
 {
     if (m_isArranging)
         return;
@@ -173,7 +174,7 @@ void ColumnPolicy::arrange()
     }
     if (content) {
         const int width = m_scrolls || content != &columns.last() ? userWidth(*content) : 0;
-        const int least = m_scrolls ? m_rules.value(content->index).min * digit() : 0;
+        const int least = m_scrolls ? m_rules.value(content->index).min * digitWidth() : 0;
         const int available = std::max({rest(), content->floor, least});
         content->width = width == 0 ? available : m_scrolls ? width : std::min(width, available);
     }
@@ -186,19 +187,19 @@ void ColumnPolicy::arrange()
     }
 }
 
-void ColumnPolicy::followResize(int column, int before, int now)
+void ColumnPolicy::recordUserResize(int column, int before, int now)
 {
     if (m_isArranging)
         return;
     if (before == 0 || now == 0) { // the header is hiding or showing the column
         m_rules.resize(std::max<qsizetype>(m_rules.size(), column + 1));
         m_rules[column].isWanted = now > 0;
-        QMetaObject::invokeMethod(this, &ColumnPolicy::arrange, Qt::QueuedConnection);
+        QMetaObject::invokeMethod(this, &ColumnPolicy::layOutColumns, Qt::QueuedConnection);
         return;
     }
     m_userWidths[column] = now;
     emit dragged(column);
-    arrange();
+    layOutColumns();
 }
 
 void ColumnPolicy::measureNumbers()
@@ -228,13 +229,13 @@ void ColumnPolicy::measureNumbers()
         isCut = isCut || widest > m_head.sectionSize(column);
     }
     if (isCut)
-        arrange();
+        layOutColumns();
 }
 
 bool ColumnPolicy::eventFilter(QObject *, QEvent *event)
 {
     if (event->type() == QEvent::Resize || event->type() == QEvent::Show)
-        arrange();
+        layOutColumns();
     // Measure later, because a column must not be resized while it is painted.
     if (event->type() == QEvent::Paint && !std::exchange(m_isMeasureDue, true))
         QMetaObject::invokeMethod(this, &ColumnPolicy::measureNumbers, Qt::QueuedConnection);
@@ -253,7 +254,7 @@ QByteArray ColumnPolicy::saveState()
     const QByteArray state = m_head.saveState();
     m_head.setSectionResizeMode(QHeaderView::Interactive);
     m_isArranging = false;
-    arrange();
+    layOutColumns();
     return state;
 }
 
@@ -274,7 +275,7 @@ void ColumnPolicy::restoreState(const QByteArray &state)
     }
     m_head.setSectionResizeMode(QHeaderView::Interactive);
     m_isArranging = false;
-    arrange();
+    layOutColumns();
 }
 
 } // namespace etcdscope

@@ -71,11 +71,11 @@ protected:
 private:
     struct Column;
 
-    [[nodiscard]] int digit() const;
+    [[nodiscard]] int digitWidth() const;
     [[nodiscard]] int count() const;
     [[nodiscard]] QList<Column> columnsThatFit(int room) const;
-    void arrange();
-    void followResize(int column, int before, int now);
+    void layOutColumns();
+    void recordUserResize(int column, int before, int now);
     void measureNumbers();
 
     QAbstractItemView &m_view;

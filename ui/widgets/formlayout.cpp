@@ -57,20 +57,20 @@ FieldNote::FieldNote(QWidget *field)
 
 void FieldNote::explain(const QString &text)
 {
-    say(text, Look::Muted);
+    showText(text, Look::Muted);
 }
 
 void FieldNote::complain(const QString &text)
 {
-    say(text, Look::Error);
+    showText(text, Look::Error);
 }
 
 void FieldNote::warn(const QString &text)
 {
-    say(text, Look::Warning);
+    showText(text, Look::Warning);
 }
 
-void FieldNote::say(const QString &text, Look look)
+void FieldNote::showText(const QString &text, Look look)
 {
     setText(text);
     m_field->setAccessibleDescription(text);
@@ -118,10 +118,10 @@ void FormLayout::addRow(const QString &label, QWidget *field, QWidget *beside)
     both->addStretch();
     QLabel *const words = labelOf(label, field);
     addRow(words, both);
-    tie(words, field);
+    bindLabelToField(words, field);
 }
 
-void FormLayout::tie(QLabel *label, QWidget *field)
+void FormLayout::bindLabelToField(QLabel *label, QWidget *field)
 {
     m_labels.insert(field, label);
     field->installEventFilter(this);
@@ -141,7 +141,7 @@ bool FormLayout::eventFilter(QObject *field, QEvent *event)
 void FormLayout::addRow(QLabel *label, QWidget *field)
 {
     addWidget(field, nextRow(label), 1);
-    tie(label, field);
+    bindLabelToField(label, field);
     const bool hasLines = qobject_cast<QLabel *>(field) || qobject_cast<QAbstractScrollArea *>(field);
     if (label && hasLines) // align the label with the field's first line
         setAlignment(label, Qt::AlignLeft | Qt::AlignTop);

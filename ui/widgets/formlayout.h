@@ -28,7 +28,7 @@ protected:
 private:
     enum class Look { Muted, Warning, Error };
 
-    void say(const QString &text, Look look);
+    void showText(const QString &text, Look look);
     void updateLook();
 
     QWidget *m_field;
@@ -58,7 +58,7 @@ public:
 
 private:
     int nextRow(QLabel *label);
-    void tie(QLabel *label, QWidget *field);
+    void bindLabelToField(QLabel *label, QWidget *field);
 
     QHash<const QObject *, QPointer<QLabel>> m_labels;
     int m_rows = 0;

@@ -33,7 +33,7 @@ void GroupedListModel::setGroups(std::vector<ListGroup> groups)
 
 void GroupedListModel::sort(int column, Qt::SortOrder order)
 {
-    std::vector<ListGroup> groups = m_sorter ? m_sorter->given() : shownGroups();
+    std::vector<ListGroup> groups = m_sorter ? m_sorter->unsortedGroups() : shownGroups();
     m_sortColumn = column;
     m_sortOrder = order;
     m_sorter.reset();

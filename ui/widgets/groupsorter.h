@@ -30,7 +30,7 @@ public:
     /// Passes the sorted groups to the receiver. Of the calls during a long sort, only the last is sorted.
     void sort(std::vector<ListGroup> groups);
     /// The argument of the last sort().
-    [[nodiscard]] const std::vector<ListGroup> &given() const { return m_given; }
+    [[nodiscard]] const std::vector<ListGroup> &unsortedGroups() const { return m_given; }
 
 private:
     struct Rows;

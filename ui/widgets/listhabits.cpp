@@ -44,7 +44,7 @@ public:
             return false;
         const QScopedValueRollback painting(m_isPainting, true);
         QCoreApplication::sendEvent(viewport, event);
-        QPainter(m_view.viewport()).fillRect(place(), flat::focusColour(m_view.palette()));
+        QPainter(m_view.viewport()).fillRect(edgeRect(), flat::focusColour(m_view.palette()));
         return true;
     }
 
@@ -53,12 +53,12 @@ private:
 
     void redraw()
     {
-        const QRect edge = place();
+        const QRect edge = edgeRect();
         m_view.viewport()->update(edge.left(), 0, thickness, m_view.viewport()->height());
     }
 
     /// Without a current row, the edge is at the top. If that row is scrolled out of view, 6 pixels remain.
-    [[nodiscard]] QRect place() const
+    [[nodiscard]] QRect edgeRect() const
     {
         const QModelIndex current = m_view.currentIndex();
         QRect row = current.isValid() ? m_view.visualRect(current)

@@ -83,7 +83,7 @@ QRectF SpacedTextEdit::withLineSpace(const QRectF &characters) const
 }
 
 /// Moves a point between two lines onto the nearer line. Qt would ignore its x, and use the start or end.
-QPointF SpacedTextEdit::onCharacters(const QPointF &point) const
+QPointF SpacedTextEdit::snapToNearestLine(const QPointF &point) const
 {
     const QTextBlock block = cursorForPosition(point.toPoint()).block();
     const QPointF origin = linesRect(block).topLeft();
@@ -110,7 +110,7 @@ bool SpacedTextEdit::viewportEvent(QEvent *event)
     case QEvent::MouseButtonRelease:
     case QEvent::MouseMove: {
         const auto *const mouse = static_cast<QMouseEvent *>(event);
-        QMouseEvent moved(mouse->type(), onCharacters(mouse->position()), mouse->scenePosition(),
+        QMouseEvent moved(mouse->type(), snapToNearestLine(mouse->position()), mouse->scenePosition(),
                           mouse->globalPosition(), mouse->button(), mouse->buttons(), mouse->modifiers(),
                           mouse->source(), mouse->pointingDevice());
         moved.setTimestamp(mouse->timestamp());
@@ -119,7 +119,7 @@ bool SpacedTextEdit::viewportEvent(QEvent *event)
     case QEvent::DragMove:
     case QEvent::Drop: {
         auto *const drop = static_cast<QDropEvent *>(event);
-        QDragMoveEvent moved(onCharacters(drop->position()).toPoint(), drop->possibleActions(),
+        QDragMoveEvent moved(snapToNearestLine(drop->position()).toPoint(), drop->possibleActions(),
                              drop->mimeData(), drop->buttons(), drop->modifiers(), drop->type());
         moved.setDropAction(drop->dropAction());
         const bool isHandled = deliver(moved);

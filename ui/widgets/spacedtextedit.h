@@ -32,7 +32,7 @@ protected:
     [[nodiscard]] QRectF withLineSpace(const QRectF &characters) const;
 
 private:
-    [[nodiscard]] QPointF onCharacters(const QPointF &point) const;
+    [[nodiscard]] QPointF snapToNearestLine(const QPointF &point) const;
     void paintSelectionGaps();
 };
 

@@ -38,14 +38,14 @@ public:
             m_isReleased = false;
         if (event->type() != QEvent::KeyPress)
             return false;
-        if (!handle(*static_cast<QKeyEvent *>(event)))
+        if (!handleKey(*static_cast<QKeyEvent *>(event)))
             return false;
         event->accept();
         return true;
     }
 
 private:
-    bool handle(QKeyEvent &event)
+    bool handleKey(QKeyEvent &event)
     {
         if (event.keyCombination() == systemkeys::releaseTab) {
             m_isReleased = !m_isReleased;
@@ -69,7 +69,7 @@ private:
             parent()->event(&event);
             return true;
         case Qt::Key_Escape:
-            return escape();
+            return moveFocusOnEscape();
         default:
             return false;
         }
@@ -84,7 +84,7 @@ private:
             text->insertPlainText(QStringLiteral("\t"));
     }
 
-    bool escape()
+    bool moveFocusOnEscape()
     {
         for (const QWidget *form = &m_field; form; form = form->parentWidget()) {
             if (form->property(escapeToNextProperty).toBool()) {

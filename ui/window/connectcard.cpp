@@ -85,7 +85,7 @@ ConnectCard::ConnectCard(QWidget *parent)
         if (const std::function<void()> open = m_submit)
             open();
     };
-    connect(m_field, &QLineEdit::textChanged, this, &ConnectCard::understand);
+    connect(m_field, &QLineEdit::textChanged, this, &ConnectCard::parseFieldText);
     connect(m_field, &QLineEdit::returnPressed, this, [this, submit] {
         if (m_list && !m_list->selectedTitle().isEmpty())
             m_list->openSelected();
@@ -93,7 +93,7 @@ ConnectCard::ConnectCard(QWidget *parent)
             submit();
     });
     connect(m_connect, &QPushButton::clicked, this, submit);
-    understand();
+    parseFieldText();
 }
 
 void ConnectCard::setList(ConnectionsPage *list)
@@ -107,7 +107,7 @@ void ConnectCard::setList(ConnectionsPage *list)
         if (!typed.isEmpty())
             m_field->setText(m_field->text() + typed);
     });
-    understand();
+    parseFieldText();
 }
 
 void ConnectCard::focusField()
@@ -128,27 +128,27 @@ void ConnectCard::resizeEvent(QResizeEvent *event)
     }
 }
 
-void ConnectCard::understand()
+void ConnectCard::parseFieldText()
 {
     const QString typed = pastedText(m_field->text()).trimmed();
     const QStringList listed = addressesOf(typed.isEmpty() ? m_field->placeholderText() : typed);
     m_parsing.cancel();
     if (!isCommandText(typed, listed))
-        return present(typed, listed, {});
+        return applyParsedText(typed, listed, {});
     if (typed.size() <= maxReadAtOnce || typed.size() > ProfileImport::maxTextSize)
-        return present(typed, listed, ProfileImport::fromText(typed));
+        return applyParsedText(typed, listed, ProfileImport::fromText(typed));
     m_field->setEchoMode(QLineEdit::Password); // masked until the worker has searched it for a password
     m_submit = {};
     m_note.clear();
     filterList({}, {});
     m_parsing = onWorker(
         this, [typed] { return ProfileImport::fromText(typed); },
-        [this, typed, listed](const ProfileImport &read) { present(typed, listed, read); });
+        [this, typed, listed](const ProfileImport &read) { applyParsedText(typed, listed, read); });
 }
 
-void ConnectCard::present(const QString &typed, const QStringList &listed, const ProfileImport &read)
+void ConnectCard::applyParsedText(const QString &typed, const QStringList &listed, const ProfileImport &read)
 {
-    cover(typed, read.secret.isEmpty() ? passwordInAddress(typed) : read.secret);
+    maskPassword(typed, read.secret.isEmpty() ? passwordInAddress(typed) : read.secret);
     setToolTip(plainToolTip(allUnusedText(read, maxUnusedOnCard)));
     if (m_field->text().size() == m_field->maxLength())
         refuse(importNoteText({ProfileImport::Note::Kind::TooLarge, QStringLiteral("-1")}));
@@ -196,7 +196,7 @@ void ConnectCard::showNote()
 }
 
 /// Masks the field while it contains a password, even one that the parser no longer finds after an edit.
-void ConnectCard::cover(const QString &text, const QString &password)
+void ConnectCard::maskPassword(const QString &text, const QString &password)
 {
     if (!password.isEmpty())
         m_password = password;
@@ -214,8 +214,9 @@ void ConnectCard::readAddresses(const QStringList &texts)
     }
     Profile way;
     way.endpoints = texts;
-    offer(tr("Enter connects to %1.").arg(profilePlace(way)),
-          [this, endpoints = *endpoints, texts] { emit addressEntered(endpoints, olderEndpoints(texts)); });
+    setSubmitAction(
+        tr("Enter connects to %1.").arg(profilePlace(way)),
+        [this, endpoints = *endpoints, texts] { emit addressEntered(endpoints, olderEndpoints(texts)); });
 }
 
 void ConnectCard::readLink(const QString &text)
@@ -228,10 +229,11 @@ void ConnectCard::readLink(const QString &text)
     const QByteArray key = link->key.value_or(link->prefix);
     const QString shown = printable(key.left(longestShownKey)) +
                           (key.size() > longestShownKey ? QStringLiteral("…") : QString());
-    offer(key.isEmpty()
-              ? tr("A link to %1. Enter asks before opening it.").arg(host)
-              : tr("A link to %1 on %2. Enter asks before opening it.", "a key, an address").arg(shown, host),
-          [this, text] { emit linkEntered(text); });
+    setSubmitAction(
+        key.isEmpty()
+            ? tr("A link to %1. Enter asks before opening it.").arg(host)
+            : tr("A link to %1 on %2. Enter asks before opening it.", "a key, an address").arg(shown, host),
+        [this, text] { emit linkEntered(text); });
 }
 
 /// Refuses a line with a setting that was not understood, since it might connect to the wrong cluster.
@@ -263,10 +265,10 @@ void ConnectCard::readCommand(ProfileImport read)
     QStringList remarks = importLines(read, maxUnusedOnCard);
     if (!m_password.isEmpty())
         remarks += tr("The text is masked because it contains a password or token.");
-    offer(remarks.join(u'\n'), [this, read] { emit commandEntered(read); });
+    setSubmitAction(remarks.join(u'\n'), [this, read] { emit commandEntered(read); });
 }
 
-void ConnectCard::offer(const QString &note, std::function<void()> submit)
+void ConnectCard::setSubmitAction(const QString &note, std::function<void()> submit)
 {
     m_submit = std::move(submit);
     m_note = note;

@@ -47,13 +47,13 @@ protected:
     void resizeEvent(QResizeEvent *event) override;
 
 private:
-    void understand();
-    void present(const QString &typed, const QStringList &listed, const ProfileImport &read);
+    void parseFieldText();
+    void applyParsedText(const QString &typed, const QStringList &listed, const ProfileImport &read);
     void readAddresses(const QStringList &texts);
     void readLink(const QString &text);
     void readCommand(ProfileImport read);
-    void cover(const QString &text, const QString &password);
-    void offer(const QString &note, std::function<void()> submit);
+    void maskPassword(const QString &text, const QString &password);
+    void setSubmitAction(const QString &note, std::function<void()> submit);
     void refuse(const QString &why);
     void filterList(const QString &typed, const QStringList &listed);
     void showNote();

@@ -111,14 +111,14 @@ QLayout *ConnectingPage::makeLinks()
         return link;
     };
     m_tunnel = add("connect.useTunnel", tr("Use a Tunnel"), [this] {
-        m_form->ask({ConnectForm::Part::Tunnel, ConnectForm::Part::Address});
+        m_form->showParts({ConnectForm::Part::Tunnel, ConnectForm::Part::Address});
         orderTabsByLayout(*this);
         m_form->focusFirst();
         m_tunnel->hide();
     });
     m_certificate = add("connect.showCertificate", tr("Show Certificate"), &ConnectingPage::showCertificate);
     m_continue =
-        add("connect.continue", tr("Continue Without Signing In"), [this] { m_attempt->letIn(true); });
+        add("connect.continue", tr("Continue Without Signing In"), [this] { m_attempt->endLockout(true); });
     m_recover =
         add("session.recoverQuorum", tr("Recover from Lost Quorum…"), &ConnectingPage::recoveryRequested);
     add("connect.details", tr("Details"), [this](bool isShown) {
@@ -210,13 +210,13 @@ void ConnectingPage::showFailure(bool isAsked)
     if (m_advice.mayNeedTunnel && m_attempt->tried().tunnel.isSet())
         parts += ConnectForm::Part::Tunnel;
     if (m_isEdited && !isAsked) // a late verdict takes no field from under the user's hands
-        parts += m_form->asked();
-    const bool movesFocus = hadFocus && (isAsked || (!m_isEdited && parts != m_form->asked()));
+        parts += m_form->shownParts();
+    const bool movesFocus = hadFocus && (isAsked || (!m_isEdited && parts != m_form->shownParts()));
     m_form->certificates().setServerChain(result.chain);
-    m_form->ask(parts);
+    m_form->showParts(parts);
     if (m_connections && parts.contains(ConnectForm::Part::Login)) {
         const auto [login, note] = m_connections->offeredLogin(m_attempt->tried());
-        m_form->offerLogin(login, note);
+        m_form->prefillLogin(login, note);
     }
     const auto failed = result.failedStage().value_or(ConnectionTest::Stage::Tcp);
     m_tunnel->setVisible(m_advice.mayNeedTunnel && !parts.contains(ConnectForm::Part::Tunnel));
@@ -271,7 +271,7 @@ void ConnectingPage::submit()
 
 void ConnectingPage::focusFirst()
 {
-    if (m_form && !m_form->asked().isEmpty())
+    if (m_form && !m_form->shownParts().isEmpty())
         m_form->focusFirst();
     else
         (m_connect->isHidden() ? m_stop : m_connect)->setFocus();

@@ -58,10 +58,10 @@ DecryptionAction::DecryptionAction(SessionView &view, ActionRegistry &actions)
         if (Preferences *const preferences = preferencesToDecrypt(m_view.session()))
             askForEncryptionFile(*preferences, m_view);
     });
-    connect(&view.session(), &Session::opened, this, &DecryptionAction::followLinks);
-    connect(&view.session(), &Session::linkAdded, this, &DecryptionAction::followLinks);
+    connect(&view.session(), &Session::opened, this, &DecryptionAction::connectLinks);
+    connect(&view.session(), &Session::linkAdded, this, &DecryptionAction::connectLinks);
     connect(&actions, &ActionRegistry::aboutToBeListed, this, &DecryptionAction::updateApplicability);
-    followLinks();
+    connectLinks();
     updateApplicability();
 }
 
@@ -84,7 +84,7 @@ bool DecryptionAction::useFile(const QString &path)
     return true;
 }
 
-void DecryptionAction::followLinks()
+void DecryptionAction::connectLinks()
 {
     const std::vector<Link *> links = m_view.session().links();
     ActionRegistry::setUnavailable(m_action, links.empty() ? tr("The cluster is not open yet.") : QString());
@@ -92,11 +92,11 @@ void DecryptionAction::followLinks()
         Preferences &preferences = link->keys().preferences();
         preferences.disconnect(this);
         connect(&preferences, &Preferences::encryptionFileChanged, this,
-                [this, &preferences] { tell(preferences); });
+                [this, &preferences] { showEncryptionFileStatus(preferences); });
     }
 }
 
-void DecryptionAction::tell(Preferences &preferences)
+void DecryptionAction::showEncryptionFileStatus(Preferences &preferences)
 {
     const Preferences::EncryptionFile &file = preferences.encryptionFile();
     ActionRegistry::setUnavailableIf(m_stop,
@@ -109,7 +109,7 @@ void DecryptionAction::tell(Preferences &preferences)
                                     .objectName = QStringLiteral("session.stopDecrypting"),
                                     .clicked = [&preferences] { preferences.chooseEncryptionFile({}); }};
     if (file.error) {
-        std::vector<MessageStack::Button> buttons{{.text = EncryptionText::chooseFile(),
+        std::vector<MessageStack::Button> buttons{{.text = EncryptionText::chooseFileLabel(),
                                                    .objectName = QStringLiteral("session.chooseEncryption"),
                                                    .clicked = [this] { m_action->trigger(); }}};
         if (file.attempt == file.path) // offer to drop the saved path, which would fail at each start

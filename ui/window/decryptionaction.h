@@ -26,9 +26,9 @@ public:
     [[nodiscard]] bool useFile(const QString &path);
 
 private:
-    void followLinks();
+    void connectLinks();
     void updateApplicability();
-    void tell(Preferences &preferences);
+    void showEncryptionFileStatus(Preferences &preferences);
 
     SessionView &m_view;
     QAction *m_action;

@@ -79,7 +79,7 @@ void EditorActions::updateChecks()
 
 void EditorActions::updateAvailability()
 {
-    const ValueEditor *const editor = target();
+    const ValueEditor *const editor = targetEditor();
     for (auto entry = m_actions.cbegin(); entry != m_actions.cend(); ++entry) {
         if (!changesOptions(entry.key()))
             ActionRegistry::setUnavailable(entry.value(), editor ? editor->whyUnavailable(entry.key())
@@ -87,7 +87,7 @@ void EditorActions::updateAvailability()
     }
 }
 
-ValueEditor *EditorActions::target() const
+ValueEditor *EditorActions::targetEditor() const
 {
     ValueEditor *found = nullptr;
     const auto editors = m_window.findChildren<ValueEditor *>();
@@ -105,7 +105,7 @@ void EditorActions::run(EditorCommand command)
         m_focusAtZoom = m_window.focusWidget();
     if (changesOptions(command))
         EditorOptions::shared().run(command);
-    else if (ValueEditor *const editor = target())
+    else if (ValueEditor *const editor = targetEditor())
         editor->run(command);
 }
 
@@ -116,7 +116,7 @@ bool EditorActions::resetsZoom(const QKeyEvent &event) const
         (event.modifiers() & ~Qt::KeypadModifier) != resetZoomKeys.keyboardModifiers())
         return false;
     const QWidget *const focus = m_window.focusWidget();
-    const ValueEditor *const editor = target();
+    const ValueEditor *const editor = targetEditor();
     const bool isAtValue = qobject_cast<const CodeEditor *>(focus) ||
                            (editor && (editor->isAncestorOf(focus) || focus == m_focusAtZoom));
     return isAtValue && EditorOptions::shared().font() != monospaceFont();
@@ -136,7 +136,7 @@ bool EditorActions::eventFilter(QObject *, QEvent *event)
     if (!isPress)
         return false;
     const std::optional<EditorCommand> command = editorCommandFor(*static_cast<QKeyEvent *>(event));
-    if (!command || !(needsValueEditor(*command) || changesOptions(*command)) || !target())
+    if (!command || !(needsValueEditor(*command) || changesOptions(*command)) || !targetEditor())
         return false;
     run(*command);
     return true;

@@ -32,7 +32,7 @@ protected:
     bool eventFilter(QObject *watched, QEvent *event) override;
 
 private:
-    [[nodiscard]] ValueEditor *target() const;
+    [[nodiscard]] ValueEditor *targetEditor() const;
     [[nodiscard]] bool resetsZoom(const QKeyEvent &event) const;
     void run(EditorCommand command);
     void updateChecks();

@@ -306,7 +306,7 @@ void MainWindow::followOpenTabs()
             open += &view->session();
         m_openTabs->setSessions(open);
     });
-    connect(m_openTabs, &OpenTabs::leadRequested, this,
+    connect(m_openTabs, &OpenTabs::navigationRequested, this,
             [this](const Session &session, const Destination &to) {
                 for (SessionView *const view : sessions()) {
                     if (&view->session() != &session)

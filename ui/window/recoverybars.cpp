@@ -64,25 +64,25 @@ RecoveryBars::RecoveryBars(OpenTabs &openTabs, const SnapshotInfo &files, QWidge
     const SnapshotFacts &facts = files.facts();
     const std::shared_ptr<const MemberFiles> member = memberFilesOf(&files);
     if (facts.loss)
-        addLoss(facts, member.get());
+        addSalvageBar(facts, member.get());
     if (hasCutChecksum(files))
         addBar("session.cutChecksum", Severity::Warning, LossText::cutChecksum());
     if (const qint64 extra = bytesAfterChecksum(files); extra > 0)
         addBar("session.extraBytes", Severity::Warning, LossText::extraBytes(extra));
     if (member) {
-        addRequests(facts, *member);
+        addWalBars(facts, *member);
         if (member->isInUse)
-            offer(addBar("session.inUse", Severity::Warning, MemberFilesText::inUse(*member)), tr("Reload"),
-                  "session.readAgain", facts.choice);
+            addReopenButton(addBar("session.inUse", Severity::Warning, MemberFilesText::inUse(*member)),
+                            tr("Reload"), "session.readAgain", facts.choice);
         if (member->hasV2Keys)
             addBar("session.v2Keys", Severity::Note, MemberFilesText::v2Keys(*member));
     } else {
-        lookForLog(facts.path);
+        addBarIfWalExists(facts.path);
     }
     addProgress();
 }
 
-void RecoveryBars::lookForLog(const QString &database)
+void RecoveryBars::addBarIfWalExists(const QString &database)
 {
     inBackground(
         this, [database] { return dataDirectoryOfDatabase(database); },
@@ -95,7 +95,7 @@ void RecoveryBars::lookForLog(const QString &database)
         });
 }
 
-void RecoveryBars::addLoss(const SnapshotFacts &facts, const MemberFiles *member)
+void RecoveryBars::addSalvageBar(const SnapshotFacts &facts, const MemberFiles *member)
 {
     const DatabaseLoss &loss = *facts.loss;
     const bool hasPages = !member || !member->databaseName.isEmpty();
@@ -110,24 +110,25 @@ void RecoveryBars::addLoss(const SnapshotFacts &facts, const MemberFiles *member
     if ((isUncertain ? loss.certainKeys : loss.uncertainKeys) > 0) {
         RecoveryChoice other = facts.choice;
         other.keys = isUncertain ? RecoveryChoice::Keys::Certain : RecoveryChoice::Keys::Uncertain;
-        offer(bar, isUncertain ? tr("Show Certain Keys") : tr("Show Uncertain Keys"), "session.otherKeys",
-              other);
+        addReopenButton(bar, isUncertain ? tr("Show Certain Keys") : tr("Show Uncertain Keys"),
+                        "session.otherKeys", other);
     }
     RecoveryChoice searching = facts.choice;
     searching.readsLoosePages = !facts.choice.readsLoosePages;
-    offer(bar, searching.readsLoosePages ? tr("Search Unused Pages") : tr("Exclude Unused Pages"),
-          "session.unusedPages", searching);
+    addReopenButton(bar, searching.readsLoosePages ? tr("Search Unused Pages") : tr("Exclude Unused Pages"),
+                    "session.unusedPages", searching);
 }
 
-void RecoveryBars::addRequests(const SnapshotFacts &facts, const MemberFiles &member)
+void RecoveryBars::addWalBars(const SnapshotFacts &facts, const MemberFiles &member)
 {
     using Apply = RecoveryChoice::Apply;
-    const LogReplay::Reach agreed = member.replay->reachOf(Apply::Agreed);
+    const LogReplay::Reach agreed = member.replay->resultOfApplying(Apply::Agreed);
     if (member.canBeRebuilt && !facts.choice.ignoresDatabase)
-        offer(addBar("session.rebuildable", Severity::Note,
-                     tr("The WAL starts at its first entry, so the keys can be rebuilt from it as far as it "
-                        "can be replayed.")),
-              tr("Rebuild from WAL"), "session.rebuild", {.apply = Apply::Agreed, .ignoresDatabase = true});
+        addReopenButton(
+            addBar("session.rebuildable", Severity::Note,
+                   tr("The WAL starts at its first entry, so the keys can be rebuilt from it as far as it "
+                      "can be replayed.")),
+            tr("Rebuild from WAL"), "session.rebuild", {.apply = Apply::Agreed, .ignoresDatabase = true});
     RecoveryChoice other = facts.choice;
     if (facts.appliedRequests > 0) {
         const bool hasUnagreed = facts.appliedRequests > agreed.requests;
@@ -136,14 +137,14 @@ void RecoveryBars::addRequests(const SnapshotFacts &facts, const MemberFiles &me
         bar.setClosable(false);
         other.apply = Apply::None;
         other.ignoresDatabase = false;
-        offer(bar, tr("Show Database Only"), "session.databaseAlone", other);
+        addReopenButton(bar, tr("Show Database Only"), "session.databaseAlone", other);
     } else if (agreed.revision > facts.position.value && member.faults.empty()) {
         // If the files have a fault, the tab opens on the Cluster page, which reports these requests itself.
         other.apply = Apply::Agreed;
-        offer(addBar("session.lacking", Severity::Note,
-                     tr("The WAL has %Ln committed request(s) that the database lacks.", nullptr,
-                        int(agreed.requests))),
-              tr("Apply in Memory"), "session.applyAgreed", other);
+        addReopenButton(addBar("session.lacking", Severity::Note,
+                               tr("The WAL has %Ln committed request(s) that the database lacks.", nullptr,
+                                  int(agreed.requests))),
+                        tr("Apply in Memory"), "session.applyAgreed", other);
     }
 }
 
@@ -184,7 +185,8 @@ MessageBar &RecoveryBars::addBar(const char *name, Severity severity, const QStr
     return *bar;
 }
 
-void RecoveryBars::offer(MessageBar &bar, const QString &text, const char *name, const RecoveryChoice &choice)
+void RecoveryBars::addReopenButton(MessageBar &bar, const QString &text, const char *name,
+                                   const RecoveryChoice &choice)
 {
     connect(bar.addButton(text, QLatin1String(name)), &QPushButton::clicked, this,
             [this, choice] { m_openTabs.reopenFiles(*this, choice); });

@@ -39,12 +39,13 @@ signals:
     void cancelRequested();
 
 private:
-    void addLoss(const SnapshotFacts &facts, const MemberFiles *member);
-    void lookForLog(const QString &database);
-    void addRequests(const SnapshotFacts &facts, const MemberFiles &member);
+    void addSalvageBar(const SnapshotFacts &facts, const MemberFiles *member);
+    void addBarIfWalExists(const QString &database);
+    void addWalBars(const SnapshotFacts &facts, const MemberFiles &member);
     void addProgress();
     MessageBar &addBar(const char *name, Severity severity, const QString &text, const QString &details = {});
-    void offer(MessageBar &bar, const QString &text, const char *name, const RecoveryChoice &choice);
+    void addReopenButton(MessageBar &bar, const QString &text, const char *name,
+                         const RecoveryChoice &choice);
 
     OpenTabs &m_openTabs;
     QWidget *m_reading;

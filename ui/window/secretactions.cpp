@@ -37,14 +37,14 @@ SecretActions::SecretActions(SessionView &view, ActionRegistry &actions)
                                      .section = MenuSection::Secrets}))
 {
     m_reveal->setCheckable(true);
-    connect(m_reveal, &QAction::toggled, this, &SecretActions::followLinks);
+    connect(m_reveal, &QAction::toggled, this, &SecretActions::applyMaskingToLinks);
     connect(m_patterns, &QAction::triggered, this, &SecretActions::editPatterns);
-    connect(&view.session(), &Session::opened, this, &SecretActions::followLinks);
-    connect(&view.session(), &Session::linkAdded, this, &SecretActions::followLinks);
-    followLinks();
+    connect(&view.session(), &Session::opened, this, &SecretActions::applyMaskingToLinks);
+    connect(&view.session(), &Session::linkAdded, this, &SecretActions::applyMaskingToLinks);
+    applyMaskingToLinks();
 }
 
-void SecretActions::followLinks()
+void SecretActions::applyMaskingToLinks()
 {
     const std::vector<Link *> links = m_view.session().links();
     ActionRegistry::setUnavailable(m_patterns,

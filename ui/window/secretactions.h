@@ -21,7 +21,7 @@ public:
     SecretActions(SessionView &view, ActionRegistry &actions);
 
 private:
-    void followLinks();
+    void applyMaskingToLinks();
     void editPatterns();
 
     SessionView &m_view;

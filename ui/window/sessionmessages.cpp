@@ -61,7 +61,7 @@ void SessionMessages::update()
 
 void SessionMessages::showRefusedLogin(const Error &error)
 {
-    if (m_view.connecting().attempt().takeRefusal(error))
+    if (m_view.connecting().attempt().lockOutIfNoKeys(error))
         return;
     const ConnectAdvice advice = adviceFor(resultOfError(m_session, error), m_session.settings());
     m_messages.show(loginTopic,

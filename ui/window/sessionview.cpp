@@ -253,7 +253,7 @@ void SessionView::setLogin(const Login &login)
 {
     m_messages->dismiss(SessionMessages::loginTopic);
     m_session->setLogin(login);
-    m_connecting->attempt().letIn(false);
+    m_connecting->attempt().endLockout(false);
     m_status->scheduleUpdate();
 }
 
@@ -422,7 +422,7 @@ void SessionView::followSession()
         makeEntries();
         m_status->scheduleUpdate();
     });
-    connect(m_unsaved, &UnsavedEdits::noted, m_statusLine, &StatusLine::showNote);
+    connect(m_unsaved, &UnsavedEdits::statusReported, m_statusLine, &StatusLine::showNote);
     connect(m_unsaved, &UnsavedEdits::editChosen, this, [this](const Destination &destination) {
         Workspace::lead(workspace(pageOf(destination)), destination);
     });
@@ -452,8 +452,9 @@ void SessionView::adopt(Entry &entry, Workspace *workspace)
     m_settings.beginGroup(QStringLiteral("layout"));
     restoreLayout(*workspace, m_settings);
     m_settings.endGroup();
-    connect(workspace, &Workspace::unlockRequested, this,
-            [this] { m_session->isReadOnly() ? m_readOnly->requestUnlock() : m_v2->askToAllowWrites(); });
+    connect(workspace, &Workspace::unlockRequested, this, [this] {
+        m_session->isReadOnly() ? m_readOnly->requestUnlock() : m_v2->confirmAllowingWrites();
+    });
     connect(workspace, &Workspace::signInRequested, this, &SessionView::loginRequested);
     connect(workspace, &Workspace::snapshotRequested, this, &SessionView::snapshotRequested);
     connect(workspace, &Workspace::messageRequested, m_statusLine, &StatusLine::showNote);

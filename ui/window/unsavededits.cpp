@@ -121,7 +121,7 @@ void UnsavedEdits::stageAll(KeySpace &keys)
         }
         if (const qsizetype staged = unchanged.size() - keys.pending().stageEdits(unchanged).size();
             staged > 0)
-            emit noted(tr("Staged %Ln edit(s).", nullptr, int(staged)));
+            emit statusReported(tr("Staged %Ln edit(s).", nullptr, int(staged)));
         if (const QByteArrayList left = keys.drafts().keys(); !left.isEmpty())
             m_view.showInformation(
                 tr("%Ln edit(s) not staged. Open %1 to see why.", nullptr, int(left.size()))

@@ -29,7 +29,7 @@ public:
 signals:
     void editChosen(const etcdscope::Destination &destination);
     /// `text` is a result to show in the status bar.
-    void noted(const QString &text);
+    void statusReported(const QString &text);
 
 private:
     void showList();

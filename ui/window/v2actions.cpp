@@ -27,7 +27,7 @@ V2Actions::V2Actions(Session &session, QWidget &view, ActionRegistry &actions)
 {
     m_quorumReads->setCheckable(true);
     connect(m_quorumReads, &QAction::triggered, this, &V2Actions::chooseQuorumReads);
-    connect(m_allowWrites, &QAction::triggered, this, &V2Actions::askToAllowWrites);
+    connect(m_allowWrites, &QAction::triggered, this, &V2Actions::confirmAllowingWrites);
     for (const auto signal : {&Session::stateChanged, &Session::statusChanged, &Session::v2HazardChanged})
         connect(&session, signal, this, &V2Actions::update);
     update();
@@ -42,13 +42,14 @@ void V2Actions::chooseQuorumReads(bool isChosen)
     if (!isChosen)
         return choose();
     m_quorumReads->setChecked(false); // until the user has confirmed
-    ask(tr("Read v2 keys through the quorum in this tab?"),
+    showConfirmation(
+        tr("Read v2 keys through the quorum in this tab?"),
         tr("Such reads are never stale, but each one adds an entry to the raft log of every member. etcd 3.6 "
            "panics on these entries, so they can stop a later upgrade."),
         tr("Use Quorum Reads"), choose);
 }
 
-void V2Actions::askToAllowWrites()
+void V2Actions::confirmAllowingWrites()
 {
     if (m_session.v2Hazard() != V2Hazard::UnknownVersion)
         return;
@@ -57,15 +58,16 @@ void V2Actions::askToAllowWrites()
         names.isEmpty()
             ? tr("The members cannot be listed.")
             : tr("The version of these members is unknown: %1.").arg(QLocale().createSeparatedList(names));
-    ask(tr("Do all members run etcd 3.5?"),
+    showConfirmation(
+        tr("Do all members run etcd 3.5?"),
         cause + u' ' +
             tr("A v2 write or quorum read crashes every member that runs etcd 3.6, or is upgraded to it "
                "next, and can cost the quorum."),
         tr("Allow v2 Writes"), [this] { m_session.memberVersions()->acceptUnknown(); });
 }
 
-void V2Actions::ask(const QString &question, const QString &cost, const QString &button,
-                    const std::function<void()> &confirm)
+void V2Actions::showConfirmation(const QString &question, const QString &cost, const QString &button,
+                                 const std::function<void()> &confirm)
 {
     etcdscope::ask(m_view, {.name = "v2Question",
                             .title = question,

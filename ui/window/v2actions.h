@@ -25,12 +25,12 @@ public:
     V2Actions(Session &session, QWidget &view, ActionRegistry &actions);
 
     /// Asks whether to allow v2 writes although a member's version is unknown. Otherwise does nothing.
-    void askToAllowWrites();
+    void confirmAllowingWrites();
 
 private:
     void chooseQuorumReads(bool isChosen);
-    void ask(const QString &question, const QString &cost, const QString &button,
-             const std::function<void()> &confirm);
+    void showConfirmation(const QString &question, const QString &cost, const QString &button,
+                          const std::function<void()> &confirm);
     void update();
 
     Session &m_session;

@@ -27,7 +27,7 @@ struct EffectText
 public:
     static QString keys(const WriteEffects::Finding &finding)
     {
-        const QByteArray what = finding.object.subject();
+        const QByteArray what = finding.object.kindAndName();
         QString first = shortName(finding.key);
         if (!finding.object.provider.isEmpty())
             first = tr("%1 (encrypted with %2)").arg(first, shortName(finding.object.provider));

@@ -41,10 +41,10 @@ ApiSwitch::ApiSwitch(Session &session, const QString &name, QWidget *parent)
     session.installEventFilter(this);
 }
 
-void ApiSwitch::followAlways()
+void ApiSwitch::syncWhileHidden()
 {
     m_followsAlways = true;
-    follow();
+    adoptSessionChoice();
 }
 
 bool ApiSwitch::isChosen() const
@@ -52,7 +52,7 @@ bool ApiSwitch::isChosen() const
     return m_session.property(chosenApiProperty).isValid();
 }
 
-void ApiSwitch::follow()
+void ApiSwitch::adoptSessionChoice()
 {
     if (isChosen() && (m_followsAlways || isEnabled()))
         setCurrentIndex(m_session.property(chosenApiProperty).toInt());
@@ -60,13 +60,13 @@ void ApiSwitch::follow()
 
 void ApiSwitch::showEvent(QShowEvent *)
 {
-    follow();
+    adoptSessionChoice();
 }
 
 bool ApiSwitch::eventFilter(QObject *, QEvent *event)
 {
     if (event->type() == QEvent::DynamicPropertyChange && (m_followsAlways || isVisible()))
-        follow();
+        adoptSessionChoice();
     return false;
 }
 

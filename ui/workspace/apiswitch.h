@@ -28,7 +28,7 @@ public:
     [[nodiscard]] int currentIndex() const;
     void setCurrentIndex(int index);
     /// Adopts the session's choice even while hidden. For pages whose commands work from other pages.
-    void followAlways();
+    void syncWhileHidden();
     /// Whether the user or the program has chosen an API for this session yet.
     [[nodiscard]] bool isChosen() const;
     /// Shows a count on a button, such as "v3 (4)" for staged changes. 0 shows no number.
@@ -45,7 +45,7 @@ protected:
 
 private:
     void addButtons();
-    void follow();
+    void adoptSessionChoice();
 
     Session &m_session;
     QButtonGroup *m_buttons;

@@ -29,7 +29,10 @@ public:
     /// Only the window calls this.
     void setSessions(const QList<Session *> &sessions);
 
-    void lead(Session &session, const Destination &destination) { emit leadRequested(session, destination); }
+    void navigateTo(Session &session, const Destination &destination)
+    {
+        emit navigationRequested(session, destination);
+    }
 
     /// Reads the files of the tab that contains `part` again. Build `choice` from SnapshotFacts::choice. The
     /// new session later replaces the tab, on the same page and key, and `part` is then destroyed. If
@@ -44,7 +47,7 @@ signals:
     void changed();
 
     // Only the window and the application connect to these.
-    void leadRequested(etcdscope::Session &session, const etcdscope::Destination &destination);
+    void navigationRequested(etcdscope::Session &session, const etcdscope::Destination &destination);
     void reopenRequested(QWidget &part, const etcdscope::RecoveryChoice &choice);
     void pathRequested(const QString &path);
     void problemFound(const QString &text); ///< shown in the current tab

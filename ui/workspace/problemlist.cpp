@@ -62,21 +62,21 @@ void ProblemList::setProblems(const QByteArray &key, const Problems &problems, b
         row.problem.fix.reset();
         report.rows += row;
     }
-    present(report, offersFixes ? Mode::Editor : Mode::ReadOnlyEditor);
+    showReport(report, offersFixes ? Mode::Editor : Mode::ReadOnlyEditor);
 }
 
 void ProblemList::setReport(const ProblemReport &report, bool namesKeys)
 {
-    present(report, namesKeys ? Mode::ManyKeys : Mode::OneKey);
+    showReport(report, namesKeys ? Mode::ManyKeys : Mode::OneKey);
 }
 
 void ProblemList::setStoredProblems(const ProblemReport &report, const QByteArray &folder, bool offersFixes)
 {
     m_folder = folder;
-    present(report, offersFixes ? Mode::Stored : Mode::ReadOnlyStored);
+    showReport(report, offersFixes ? Mode::Stored : Mode::ReadOnlyStored);
 }
 
-void ProblemList::offerIgnoring(Preferences &preferences, char separator)
+void ProblemList::enableIgnoreMenu(Preferences &preferences, char separator)
 {
     m_preferences = &preferences;
     m_separator = separator;
@@ -94,11 +94,11 @@ QString ProblemList::text() const
 {
     QStringList lines;
     for (const ProblemReport::Row &row : m_report.rows)
-        lines += (rowText(row) + u' ' + ProblemText::place(row.problem)).trimmed();
+        lines += (rowText(row) + u' ' + ProblemText::locationText(row.problem)).trimmed();
     return lines.join(u'\n');
 }
 
-void ProblemList::present(const ProblemReport &report, Mode mode)
+void ProblemList::showReport(const ProblemReport &report, Mode mode)
 {
     const bool isSameMode = std::exchange(m_mode, mode) == mode;
     m_report = report;
@@ -111,7 +111,7 @@ void ProblemList::present(const ProblemReport &report, Mode mode)
     m_report.rows.resize(std::min(report.rows.size(), maxProblemRows));
     QString shown = summary + text();
     for (const ProblemReport::Row &row : std::as_const(m_report.rows))
-        shown += ProblemText::fix(row.problem);
+        shown += ProblemText::fixLabel(row.problem);
     if (std::exchange(m_shown, shown) == shown && isSameMode)
         return;
 
@@ -162,14 +162,14 @@ QWidget *ProblemList::makeRow(qsizetype index)
         layout->addWidget(link);
     };
     if (problem.fix && m_mode == Mode::Editor)
-        addLink("ProblemFix", ProblemText::fix(problem),
+        addLink("ProblemFix", ProblemText::fixLabel(problem),
                 [this](const auto &one) { emit fixRequested(one.problem); });
     if (problem.fix && m_mode == Mode::Stored)
         addLink("ProblemStage", tr("Stage Fix"),
                 [this](const auto &one) { emit stageRequested(one.key, *one.problem.fix); });
     if (m_mode >= Mode::Stored)
         addLink("ProblemOpen", tr("Open Key"), [this](const auto &one) { emit keyRequested(one.key); });
-    const QString place = m_mode >= Mode::Stored ? QString() : ProblemText::place(problem);
+    const QString place = m_mode >= Mode::Stored ? QString() : ProblemText::locationText(problem);
     if (!place.isEmpty() && m_mode <= Mode::ReadOnlyEditor)
         addLink("ProblemPlace", place, [this](const auto &one) { emit activated(one.problem); });
     else if (!place.isEmpty())

@@ -34,7 +34,7 @@ public:
     /// button ("ProblemOpen"), and may have Stage Fix ("ProblemStage").
     void setStoredProblems(const ProblemReport &report, const QByteArray &folder, bool offersFixes);
     /// Gives each row a menu that turns its check off. The owner must revalidate on Preferences::changed().
-    void offerIgnoring(Preferences &preferences, char separator);
+    void enableIgnoreMenu(Preferences &preferences, char separator);
 
     /// Whether a problem needs the user's confirmation.
     [[nodiscard]] bool interrupts() const { return m_report.interrupts(); }
@@ -54,7 +54,7 @@ protected:
 private:
     enum class Mode { Editor, ReadOnlyEditor, OneKey, ManyKeys, Stored, ReadOnlyStored };
 
-    void present(const ProblemReport &report, Mode mode);
+    void showReport(const ProblemReport &report, Mode mode);
     [[nodiscard]] QString rowText(const ProblemReport::Row &row) const;
     [[nodiscard]] QWidget *makeRow(qsizetype index);
     void fitHeight();

@@ -19,7 +19,7 @@ std::vector<SearchReading> readingsOfFilter(const Query &typed)
 {
     const KeyPattern &pattern = typed.text().pattern;
     const std::optional<NamedKey> pasted = readPastedKey(pattern.text);
-    if (!pasted && (typed.kind() != Query::Kind::Plain || !typed.wordByWord().isEmpty()))
+    if (!pasted && (typed.kind() != Query::Kind::Plain || !typed.asSeparateWords().isEmpty()))
         return {{.pattern = pattern}};
     std::vector<SearchReading> readings = readingsOf(pattern, pasted);
     // If nothing matches, the last reading stays active and filters the rows that arrive later. For "/my

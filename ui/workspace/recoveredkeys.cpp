@@ -138,8 +138,8 @@ RecoveredKeysBar::RecoveredKeysBar(OpenTabs &openTabs, const QString &name, quin
     column->addLayout(row);
     m_refresh.setInterval(std::chrono::seconds(1));
     connect(&m_refresh, &QTimer::timeout, this, &RecoveredKeysBar::showState);
-    connect(m_save, &QPushButton::clicked, this, &RecoveredKeysBar::askToSave);
-    connect(m_stage, &QPushButton::clicked, this, &RecoveredKeysBar::askToStage);
+    connect(m_save, &QPushButton::clicked, this, &RecoveredKeysBar::startSaving);
+    connect(m_stage, &QPushButton::clicked, this, &RecoveredKeysBar::showStageMenu);
     showState();
 }
 
@@ -193,11 +193,11 @@ void RecoveredKeysBar::showState()
     m_save->setEnabled(!m_keys.isEmpty());
     m_stage->setEnabled(!m_keys.isEmpty());
     const QList<Session *> open = clusters();
-    m_state->setText(open.isEmpty() || m_keys.isEmpty() ? QString() : stateIn(*open.first()));
+    m_state->setText(open.isEmpty() || m_keys.isEmpty() ? QString() : keyPresenceText(*open.first()));
 }
 
 /// Uses only the local index, so that no key name is sent to a cluster before the user has chosen it.
-QString RecoveredKeysBar::stateIn(Session &cluster) const
+QString RecoveredKeysBar::keyPresenceText(Session &cluster) const
 {
     constexpr qsizetype maxLookUps = 10'000;
     KeySpace &space = cluster.firstLink()->keys();
@@ -213,20 +213,20 @@ QString RecoveredKeysBar::stateIn(Session &cluster) const
                         : tr("%1 is missing %2 of these keys.").arg(cluster.name(), formatNumber(lacking));
 }
 
-void RecoveredKeysBar::askToSave()
+void RecoveredKeysBar::startSaving()
 {
     const QList<RecoveredKeys> kinds = byCertainty(m_keys);
     if (kinds.size() == 1)
-        askForPath(kinds.first(), m_keys.size() > 1);
+        chooseSavePath(kinds.first(), m_keys.size() > 1);
     if (kinds.size() < 2)
         return;
     QMenu *const menu = newChoiceMenu(*m_save);
     for (const RecoveredKeys &kind : kinds)
-        menu->addAction(certaintyTitle(kind), this, [this, kind] { askForPath(kind, true); });
+        menu->addAction(certaintyTitle(kind), this, [this, kind] { chooseSavePath(kind, true); });
     menu->popup(m_save->mapToGlobal(m_save->rect().bottomLeft()));
 }
 
-void RecoveredKeysBar::askForPath(const QList<RecoveredKey> &keys, bool isExport)
+void RecoveredKeysBar::chooseSavePath(const QList<RecoveredKey> &keys, bool isExport)
 {
     const QString name = isExport ? QStringLiteral("recovered.jsonl") : safeFileName(keys.first().key, '/');
     const auto ask = isExport ? askForFile : askForValueFile;
@@ -265,7 +265,7 @@ QString RecoveredKeysBar::cautionsOf(const QList<RecoveredKey> &keys)
     return sentences.join(u' ');
 }
 
-void RecoveredKeysBar::askToStage()
+void RecoveredKeysBar::showStageMenu()
 {
     const QList<Session *> open = clusters();
     if (open.isEmpty())
@@ -281,14 +281,14 @@ void RecoveredKeysBar::askToStage()
             menu->addAction(withPlainAmpersands(words.join(QStringLiteral(" · "))), this,
                             [this, kind, chosen = QPointer<Session>(cluster)] {
                                 if (chosen)
-                                    readPresent(kind, *chosen);
+                                    readCurrentEntries(kind, *chosen);
                             });
         }
     }
     menu->popup(m_stage->mapToGlobal(m_stage->rect().bottomLeft()));
 }
 
-void RecoveredKeysBar::readPresent(const QList<RecoveredKey> &keys, Session &cluster)
+void RecoveredKeysBar::readCurrentEntries(const QList<RecoveredKey> &keys, Session &cluster)
 {
     KeySpace &space = cluster.firstLink()->keys();
     if (!showsAllOf(space.feed(), keys))
@@ -324,12 +324,12 @@ void RecoveredKeysBar::stage(const QList<RecoveredKey> &keys, Session &cluster, 
     taken.removeIf([&changes](const RecoveredKey &one) { return !changeOf(changes, one.key); });
     QString cautions = cautionsOf(taken);
     if (leftOut > 0)
-        cautions += u' ' + PendingText::skipped(leftOut);
+        cautions += u' ' + PendingText::skippedKeysSentence(leftOut);
     const QString said = QString(staged + u' ' + cautions).simplified();
     m_message->showMessage(cautions.isEmpty() ? Severity::Note : Severity::Warning, said);
     if (changes.isEmpty())
         return;
-    m_openTabs.lead(cluster, ToStage{changes.first()->write.key});
+    m_openTabs.navigateTo(cluster, ToStage{changes.first()->write.key});
     if (!cautions.isEmpty())
         emit m_openTabs.warningFound(said);
 }

@@ -52,8 +52,8 @@ public:
     void setKeys(QList<RecoveredKey> keys);
 
     /// Menu entries can call these, as the two buttons do. The bar must be visible, as it shows the results.
-    void askToSave();
-    void askToStage();
+    void startSaving();
+    void showStageMenu();
 
 protected:
     void showEvent(QShowEvent *event) override;
@@ -63,11 +63,11 @@ private:
     [[nodiscard]] QList<Session *> clusters() const;
     [[nodiscard]] bool isSameCluster(const Session &cluster) const;
     void showState();
-    [[nodiscard]] QString stateIn(Session &cluster) const;
-    void askForPath(const QList<RecoveredKey> &keys, bool isExport);
+    [[nodiscard]] QString keyPresenceText(Session &cluster) const;
+    void chooseSavePath(const QList<RecoveredKey> &keys, bool isExport);
     void write(const QList<RecoveredKey> &keys, bool isExport, const QString &path);
     [[nodiscard]] static QString cautionsOf(const QList<RecoveredKey> &keys);
-    void readPresent(const QList<RecoveredKey> &keys, Session &cluster);
+    void readCurrentEntries(const QList<RecoveredKey> &keys, Session &cluster);
     void stage(const QList<RecoveredKey> &keys, Session &cluster, StagedChanges changes);
 
     OpenTabs &m_openTabs;

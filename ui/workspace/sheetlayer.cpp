@@ -59,7 +59,7 @@ void SheetLayer::setSheet(QWidget *sheet)
     }
     if (former)
         former->hide();
-    follow();
+    updatePlacement();
 }
 
 Sheet *SheetLayer::sheet() const
@@ -67,7 +67,7 @@ Sheet *SheetLayer::sheet() const
     return qobject_cast<Sheet *>(m_sheet);
 }
 
-void SheetLayer::follow()
+void SheetLayer::updatePlacement()
 {
     setGeometry(parentWidget()->rect());
     setVisible(m_sheet && (parentWidget() == &m_owner || m_owner.isVisibleTo(parentWidget())));
@@ -79,7 +79,7 @@ bool SheetLayer::eventFilter(QObject *watched, QEvent *event)
     const QEvent::Type type = event->type();
     const bool isOwnerShownOrHidden = watched == &m_owner && (type == QEvent::Show || type == QEvent::Hide);
     if ((watched == parentWidget() && type == QEvent::Resize) || isOwnerShownOrHidden)
-        follow();
+        updatePlacement();
     if (type != QEvent::FocusIn || !m_sheet || !isVisible())
         return false;
     auto *const covered = qobject_cast<QWidget *>(watched);
@@ -87,7 +87,7 @@ bool SheetLayer::eventFilter(QObject *watched, QEvent *event)
         return false;
     const Qt::FocusReason reason = dynamic_cast<QFocusEvent &>(*event).reason();
     if (reason == Qt::TabFocusReason || reason == Qt::BacktabFocusReason) {
-        focusPast(*covered, reason);
+        focusNextUncovered(*covered, reason);
         return true;
     }
     if (reason == Qt::ShortcutFocusReason && sheet()) {
@@ -97,7 +97,7 @@ bool SheetLayer::eventFilter(QObject *watched, QEvent *event)
     return false;
 }
 
-void SheetLayer::focusPast(QWidget &covered, Qt::FocusReason reason)
+void SheetLayer::focusNextUncovered(QWidget &covered, Qt::FocusReason reason)
 {
     const auto next = [reason](QWidget *part) {
         return reason == Qt::TabFocusReason ? part->nextInFocusChain() : part->previousInFocusChain();

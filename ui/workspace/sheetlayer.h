@@ -28,8 +28,8 @@ protected:
     void paintEvent(QPaintEvent *event) override;
 
 private:
-    void follow();
-    void focusPast(QWidget &covered, Qt::FocusReason reason);
+    void updatePlacement();
+    void focusNextUncovered(QWidget &covered, Qt::FocusReason reason);
 
     QWidget &m_owner;
     QWidget *m_covered;

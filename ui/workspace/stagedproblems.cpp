@@ -18,7 +18,7 @@ StagedProblems::StagedProblems(KeySpace &keys, const QString &name, QWidget *par
     , m_keys(keys)
     , m_list(new ProblemList(name, this))
 {
-    m_list->offerIgnoring(keys.preferences(), keys.index().separator());
+    m_list->enableIgnoreMenu(keys.preferences(), keys.index().separator());
     m_list->setContentsMargins(16, 6, 12, 6);
     newColumn(this)->addWidget(m_list);
 
@@ -65,7 +65,7 @@ void StagedProblems::invalidate()
 
 void StagedProblems::recheckApps()
 {
-    if (AppCheck::of(m_keys.stage().changes()).concerns(m_keys))
+    if (AppCheck::of(m_keys.stage().changes()).mayAffectKnownApp(m_keys))
         invalidate();
 }
 

@@ -43,7 +43,8 @@ QString unknownTimeText(qint64 time, const RevisionClock &clock, const QDateTime
 TypedRevision readRevision(const QString &text, const RevisionClock &clock, const StoreFeatures &features,
                            const QDateTime &now)
 {
-    // In milliseconds. It must exceed the gaps that RevisionClock::thinOut() leaves between old marks.
+    // In milliseconds. It must exceed the gaps that RevisionClock::thinOutOldMarks() leaves between old
+    // marks.
     constexpr qint64 longestGap = 5 * 60'000;
     if (const qint64 number = readPosition(text); number > 0)
         return {.revision = number};

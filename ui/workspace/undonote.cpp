@@ -17,7 +17,7 @@ UndoNote::UndoNote(Journal &journal, const QString &name, QWidget *parent)
 {
 }
 
-void UndoNote::expect(qsizetype bytes, bool mayBeLarger)
+void UndoNote::setWriteSize(qsizetype bytes, bool mayBeLarger)
 {
     m_mayBeLarger = mayBeLarger && bytes > 0;
     const bool isSame = std::exchange(m_bytes, bytes) == bytes;
@@ -25,7 +25,7 @@ void UndoNote::expect(qsizetype bytes, bool mayBeLarger)
         m_check.cancel();
         m_diskProblem.clear();
     } else if (!isSame || !m_check.isActive()) {
-        m_check = m_journal.log()->checkRoom(std::min(bytes, m_journal.byteLimit()));
+        m_check = m_journal.log()->checkDiskSpace(std::min(bytes, m_journal.byteLimit()));
         m_check.then(this, [this](const Result<void> &room) {
             m_diskProblem = room ? QString() : room.error().detail;
             setText(text());

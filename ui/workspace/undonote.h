@@ -21,7 +21,7 @@ public:
 
     /// `bytes` is the write's size from Journal::bytesFor(); 0 = no write. A worker checks the free disk
     /// space. `mayBeLarger` means that the write also deletes ranges of unknown size.
-    void expect(qsizetype bytes, bool mayBeLarger = false);
+    void setWriteSize(qsizetype bytes, bool mayBeLarger = false);
 
 private:
     [[nodiscard]] QString text() const;

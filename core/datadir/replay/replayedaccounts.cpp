@@ -93,8 +93,8 @@ ReplayVerdict ReplayedAccounts::apply(const StoredMessage &entry)
     return ReplayVerdict::Allowed; // the other auth requests change nothing
 }
 
-std::optional<StoredMessage> ReplayedAccounts::storedAs(const QByteArray &bucket,
-                                                        const QByteArray &name) const
+std::optional<StoredMessage> ReplayedAccounts::readRecord(const QByteArray &bucket,
+                                                          const QByteArray &name) const
 {
     const QByteArray *const record = recordIn(m_records, bucket, name);
     return record ? StoredMessage::read(*record) : std::nullopt;
@@ -112,7 +112,7 @@ void ReplayedAccounts::storeRole(const StoredMessage &role)
     m_accounts.roles[role.bytes(authpb::name)] = stored::permissionsOfRole(record).value_or(PermissionList());
 }
 
-ReplayVerdict ReplayedAccounts::nextRevision()
+ReplayVerdict ReplayedAccounts::incrementAuthRevision()
 {
     m_records["auth"]["authRevision"] = storedNumber(qint64(++m_revision));
     m_rights.clear();
@@ -133,7 +133,7 @@ ReplayVerdict ReplayedAccounts::disable(const StoredMessage &)
     if (!std::exchange(m_accounts.isEnabled, false))
         return ReplayVerdict::Allowed;
     m_records["auth"]["authEnabled"] = QByteArray(1, '\0');
-    return nextRevision();
+    return incrementAuthRevision();
 }
 
 ReplayVerdict ReplayedAccounts::storeWithPassword(StoredMessage user, const QByteArray &clear,
@@ -151,7 +151,7 @@ ReplayVerdict ReplayedAccounts::storeWithPassword(StoredMessage user, const QByt
     if (wantsPassword && hashed.isEmpty())
         m_usersWithoutPassword += user.bytes(authpb::name);
     storeUser(user.setBytes(authpb::password, wantsPassword ? *hash : QByteArray()));
-    return nextRevision();
+    return incrementAuthRevision();
 }
 
 ReplayVerdict ReplayedAccounts::addUser(const StoredMessage &request)
@@ -171,18 +171,18 @@ ReplayVerdict ReplayedAccounts::deleteUser(const StoredMessage &request)
         return ReplayVerdict::Refused;
     m_records["authUsers"].erase(name);
     m_usersWithoutPassword.removeOne(name);
-    return nextRevision();
+    return incrementAuthRevision();
 }
 
 ReplayVerdict ReplayedAccounts::changePassword(const StoredMessage &request)
 {
-    const std::optional<StoredMessage> user = storedAs("authUsers", request.bytes(1));
+    const std::optional<StoredMessage> user = readRecord("authUsers", request.bytes(1));
     return user ? storeWithPassword(*user, request.bytes(2), request.bytes(3)) : ReplayVerdict::Refused;
 }
 
 ReplayVerdict ReplayedAccounts::grantRole(const StoredMessage &request)
 {
-    std::optional<StoredMessage> user = storedAs("authUsers", request.bytes(1));
+    std::optional<StoredMessage> user = readRecord("authUsers", request.bytes(1));
     const QByteArray role = request.bytes(2);
     if (!user || !m_accounts.roles.contains(role))
         return ReplayVerdict::Refused;
@@ -192,19 +192,19 @@ ReplayVerdict ReplayedAccounts::grantRole(const StoredMessage &request)
     roles += role;
     std::sort(roles.begin(), roles.end());
     storeUser(user->setItems(authpb::roles, roles));
-    return nextRevision();
+    return incrementAuthRevision();
 }
 
 ReplayVerdict ReplayedAccounts::revokeRole(const StoredMessage &request)
 {
-    std::optional<StoredMessage> user = storedAs("authUsers", request.bytes(1));
+    std::optional<StoredMessage> user = readRecord("authUsers", request.bytes(1));
     const QByteArray role = request.bytes(2);
     QByteArrayList roles = user ? user->items(authpb::roles) : QByteArrayList();
     if ((m_accounts.isEnabled && request.bytes(1) == rootName && role == rootName) ||
         roles.removeAll(role) == 0)
         return ReplayVerdict::Refused;
     storeUser(user->setItems(authpb::roles, roles));
-    return nextRevision();
+    return incrementAuthRevision();
 }
 
 ReplayVerdict ReplayedAccounts::addRole(const StoredMessage &request)
@@ -213,7 +213,7 @@ ReplayVerdict ReplayedAccounts::addRole(const StoredMessage &request)
     if (name.isEmpty() || recordIn(m_records, "authRoles", name))
         return ReplayVerdict::Refused;
     storeRole(StoredMessage().setBytes(authpb::name, name));
-    return nextRevision();
+    return incrementAuthRevision();
 }
 
 ReplayVerdict ReplayedAccounts::deleteRole(const StoredMessage &request)
@@ -224,18 +224,18 @@ ReplayVerdict ReplayedAccounts::deleteRole(const StoredMessage &request)
     m_accounts.roles.erase(role);
     m_accounts.roles.try_emplace(rootName);
     for (const QByteArray &name : m_accounts.usersOf(role)) {
-        if (std::optional<StoredMessage> user = storedAs("authUsers", name)) {
+        if (std::optional<StoredMessage> user = readRecord("authUsers", name)) {
             QByteArrayList roles = user->items(authpb::roles);
             roles.removeAll(role);
             storeUser(user->setItems(authpb::roles, roles));
         }
     }
-    return nextRevision();
+    return incrementAuthRevision();
 }
 
 ReplayVerdict ReplayedAccounts::grantPermission(const StoredMessage &request)
 {
-    std::optional<StoredMessage> role = storedAs("authRoles", request.bytes(1));
+    std::optional<StoredMessage> role = readRecord("authRoles", request.bytes(1));
     const std::optional<StoredMessage> permission = StoredMessage::read(request.bytes(2));
     if (!role || !permission || !request.hasItems(2))
         return ReplayVerdict::Refused;
@@ -258,18 +258,18 @@ ReplayVerdict ReplayedAccounts::grantPermission(const StoredMessage &request)
         all.insert(at, granted);
     }
     storeRole(role->setItems(authpb::permissions, all));
-    return nextRevision();
+    return incrementAuthRevision();
 }
 
 ReplayVerdict ReplayedAccounts::revokePermission(const StoredMessage &request)
 {
-    std::optional<StoredMessage> role = storedAs("authRoles", request.bytes(1));
+    std::optional<StoredMessage> role = readRecord("authRoles", request.bytes(1));
     QByteArrayList all = role ? role->items(authpb::permissions) : QByteArrayList();
     const std::pair range(request.bytes(2), request.bytes(3));
     if (all.removeIf([&range](const QByteArray &one) { return rangeOfPermission(one) == range; }) == 0)
         return ReplayVerdict::Refused;
     storeRole(role->setItems(authpb::permissions, all));
-    return nextRevision();
+    return incrementAuthRevision();
 }
 
 } // namespace etcdscope

@@ -50,13 +50,13 @@ private:
     ReplayVerdict grantPermission(const StoredMessage &request);
     ReplayVerdict revokePermission(const StoredMessage &request);
 
-    [[nodiscard]] std::optional<StoredMessage> storedAs(const QByteArray &bucket,
-                                                        const QByteArray &name) const;
+    [[nodiscard]] std::optional<StoredMessage> readRecord(const QByteArray &bucket,
+                                                          const QByteArray &name) const;
     ReplayVerdict storeWithPassword(StoredMessage user, const QByteArray &clear, const QByteArray &hashed);
     void storeUser(const StoredMessage &user);
     void storeRole(const StoredMessage &role);
     /// Increments the auth revision, and returns Allowed.
-    ReplayVerdict nextRevision();
+    ReplayVerdict incrementAuthRevision();
 
     BucketRecords &m_records;
     const ReplayedCluster &m_cluster;

@@ -39,7 +39,7 @@ std::optional<StoredVersion> ReplayedKeys::storedVersion(const QByteArray &key) 
     return lives.empty() ? std::nullopt : std::optional(m_database.log.at(lives.back().number));
 }
 
-bool ReplayedKeys::knows(const KeyRange &range) const
+bool ReplayedKeys::isRangeCertain(const KeyRange &range) const
 {
     if (!m_hasDoubts || range.isEmpty())
         return true;
@@ -81,7 +81,7 @@ std::vector<StoredVersion> ReplayedKeys::within(const KeyRange &range) const
     return found;
 }
 
-std::optional<std::vector<StoredVersion>> ReplayedKeys::ofLease(qint64 lease) const
+std::optional<std::vector<StoredVersion>> ReplayedKeys::keysOfLease(qint64 lease) const
 {
     std::vector<StoredVersion> found;
     if (const auto stored = m_database.leases.find(lease); stored != m_database.leases.end()) {

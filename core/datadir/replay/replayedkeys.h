@@ -32,12 +32,12 @@ public:
 
     /// False if a damaged database may have lost a change in the range. The results of find() and within()
     /// are reliable only if this is true.
-    [[nodiscard]] bool knows(const KeyRange &range) const;
+    [[nodiscard]] bool isRangeCertain(const KeyRange &range) const;
     [[nodiscard]] std::optional<StoredVersion> find(const QByteArray &key) const;
     /// The existing keys in the range, sorted by key.
     [[nodiscard]] std::vector<StoredVersion> within(const KeyRange &range) const;
     /// The keys attached to the lease, sorted by key. Empty if a damaged database leaves them uncertain.
-    [[nodiscard]] std::optional<std::vector<StoredVersion>> ofLease(qint64 lease) const;
+    [[nodiscard]] std::optional<std::vector<StoredVersion>> keysOfLease(qint64 lease) const;
     /// Reads at most `maxBytes` of the version's value. Empty if it cannot be read.
     [[nodiscard]] std::optional<QByteArray> valueOf(const StoredVersion &version, qint64 maxBytes) const;
 

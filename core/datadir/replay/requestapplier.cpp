@@ -112,14 +112,14 @@ bool RequestApplier::hasLease(qint64 id) const
     return recordIn(m_records, "lease", storedNumber(id)) != nullptr;
 }
 
-ReplayVerdict RequestApplier::denial() const
+ReplayVerdict RequestApplier::verdictIfDenied() const
 {
     return m_cluster.maySkipPermissions() ? ReplayVerdict::DependsOnServer : ReplayVerdict::Refused;
 }
 
 /// Before 3.7, only the member that answers the client checks a transaction's top-level ranges, so members
 /// can disagree. The stricter permission checks were added in patch releases.
-ReplayVerdict RequestApplier::refusalOfNewest() const
+ReplayVerdict RequestApplier::verdictOfStricterCheck() const
 {
     return m_cluster.isAtLeast(7) ? ReplayVerdict::Refused : ReplayVerdict::DependsOnServer;
 }
@@ -129,7 +129,7 @@ std::optional<bool> RequestApplier::permitsLease(const LoggedRequest &request, q
     const AccessRights &rights = m_accounts.rightsOf(request);
     if (rights.everything || !hasLease(lease))
         return true;
-    const std::optional<std::vector<StoredVersion>> keys = m_keys.ofLease(lease);
+    const std::optional<std::vector<StoredVersion>> keys = m_keys.keysOfLease(lease);
     if (!keys)
         return std::nullopt;
     return std::ranges::all_of(*keys,
@@ -179,15 +179,15 @@ std::optional<ReplayVerdict> RequestApplier::permissionVerdict(const LoggedReque
         if (!isPermitted)
             return std::nullopt;
         if (!*isPermitted)
-            return checks == Checks::OfAllServers ? denial() : refusalOfNewest();
+            return checks == Checks::OfAllServers ? verdictIfDenied() : verdictOfStricterCheck();
     }
     return ReplayVerdict::Allowed;
 }
 
-std::optional<bool> RequestApplier::holds(const LoggedRequest::Comparison &comparison) const
+std::optional<bool> RequestApplier::evaluateComparison(const LoggedRequest::Comparison &comparison) const
 {
     const KeyRange range = requestedRange(comparison.key, comparison.rangeEnd);
-    if (!m_keys.knows(range))
+    if (!m_keys.isRangeCertain(range))
         return std::nullopt;
     const bool isOfValue = comparison.target == LoggedRequest::Comparison::Target::Value;
     const std::vector<StoredVersion> versions = m_keys.within(range);
@@ -212,7 +212,7 @@ std::optional<bool> RequestApplier::chooseSteps(const Step &transaction,
     std::optional<bool> succeeds = true;
     for (auto next = transaction.comparisons.begin();
          succeeds == true && next != transaction.comparisons.end(); ++next)
-        succeeds = holds(*next);
+        succeeds = evaluateComparison(*next);
     if (!succeeds)
         return std::nullopt;
     for (const Step &step : *succeeds ? transaction.success : transaction.failure) {
@@ -274,10 +274,10 @@ RequestApplier::Result RequestApplier::changeKeys(const LoggedRequest &request)
                 continue;
             const bool isOwn =
                 std::ranges::any_of(ownSteps, [step](const Step &own) { return &own == step; });
-            verdict = std::max(verdict, isOwn ? refusalOfNewest() : ReplayVerdict::Refused);
+            verdict = std::max(verdict, isOwn ? verdictOfStricterCheck() : ReplayVerdict::Refused);
         } else if (step->lease != 0 && !hasLease(step->lease)) {
             verdict = ReplayVerdict::Refused;
-        } else if (!m_keys.knows(requestedRange(step->key, step->rangeEnd))) {
+        } else if (!m_keys.isRangeCertain(requestedRange(step->key, step->rangeEnd))) {
             return needsLostData; // even for a put, whose version and create revision depend on the old key
         } else if ((step->keepsValue || step->keepsLease) && !m_keys.find(step->key)) {
             return refusedByEtcd;
@@ -329,7 +329,7 @@ RequestApplier::Result RequestApplier::revokeLease(const LoggedRequest &request)
 {
     if (!hasLease(request.lease) || m_cluster.alarmVerdict(request) == ReplayVerdict::Refused)
         return refusedByEtcd;
-    const std::optional<std::vector<StoredVersion>> keys = m_keys.ofLease(request.lease);
+    const std::optional<std::vector<StoredVersion>> keys = m_keys.keysOfLease(request.lease);
     if (!keys)
         return needsLostData;
     ReplayVerdict verdict = m_cluster.alarmVerdict(request);
@@ -337,7 +337,7 @@ RequestApplier::Result RequestApplier::revokeLease(const LoggedRequest &request)
     const ReplayVerdict rootVerdict =
         m_cluster.isAtLeast(6) ? ReplayVerdict::Allowed : ReplayVerdict::DependsOnServer;
     if (permitsLease(request, request.lease) != true)
-        verdict = std::max(verdict, m_accounts.isFromRoot(request) ? rootVerdict : denial());
+        verdict = std::max(verdict, m_accounts.isFromRoot(request) ? rootVerdict : verdictIfDenied());
     if (verdict != ReplayVerdict::Allowed)
         return resultOfVerdict(verdict);
     for (const StoredVersion &version : *keys)
@@ -361,7 +361,7 @@ RequestApplier::Result RequestApplier::changeAccounts(const LoggedRequest &reque
     if (request.name.endsWith("-get") || request.name.endsWith("-list") || request.name == "auth-status")
         return {};
     if (!m_accounts.isFromRoot(request))
-        return resultOfVerdict(denial());
+        return resultOfVerdict(verdictIfDenied());
     const std::optional<StoredMessage> entry = StoredMessage::read(data);
     return entry ? resultOfVerdict(m_accounts.apply(*entry))
                  : Result{.stop = LogReplay::Stop::UnknownRequest};

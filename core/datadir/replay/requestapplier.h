@@ -59,7 +59,7 @@ private:
     [[nodiscard]] std::optional<ReplayVerdict> permissionVerdict(const LoggedRequest &request);
     [[nodiscard]] std::optional<bool> permits(const LoggedRequest &request, const Step &step, Checks checks);
     [[nodiscard]] std::optional<bool> permitsLease(const LoggedRequest &request, qint64 lease);
-    [[nodiscard]] std::optional<bool> holds(const LoggedRequest::Comparison &comparison) const;
+    [[nodiscard]] std::optional<bool> evaluateComparison(const LoggedRequest::Comparison &comparison) const;
     /// Appends the ranges, puts and deletes of the branches taken to `chosen`. Returns whether the
     /// comparisons hold.
     [[nodiscard]] std::optional<bool> chooseSteps(const Step &transaction,
@@ -67,9 +67,9 @@ private:
 
     [[nodiscard]] bool hasLease(qint64 id) const;
     /// The verdict for a request that lacks a permission.
-    [[nodiscard]] ReplayVerdict denial() const;
+    [[nodiscard]] ReplayVerdict verdictIfDenied() const;
     /// The verdict for a transaction that 3.7 rejects, but that only some older servers reject.
-    [[nodiscard]] ReplayVerdict refusalOfNewest() const;
+    [[nodiscard]] ReplayVerdict verdictOfStricterCheck() const;
     [[nodiscard]] bool write(const Step &step);
 
     const RaftLog &m_log;

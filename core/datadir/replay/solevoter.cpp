@@ -58,7 +58,7 @@ SoleVoter::SoleVoter(const RaftLog &log, const SnapshotContents &database)
         const std::optional<QByteArray> data = log.dataOf(row);
         const LoggedRequest request = data ? decodeRequest(*data, true) : LoggedRequest();
         const bool isKnown = request.kind == LoggedRequest::Kind::Member &&
-                             (!entry.mayBeOverwritten || wasAt(entry.index)) &&
+                             (!entry.mayBeOverwritten || wasOnlyVoterAt(entry.index)) &&
                              cluster.applyToMembers(request) != ReplayVerdict::DependsOnServer;
         m_after[entry.index] = isKnown && cluster.isOnlyVoter(self);
         if (!isKnown)
@@ -66,15 +66,15 @@ SoleVoter::SoleVoter(const RaftLog &log, const SnapshotContents &database)
     }
 }
 
-bool SoleVoter::wasAt(qint64 index) const
+bool SoleVoter::wasOnlyVoterAt(qint64 index) const
 {
     const auto next = m_after.lower_bound(index);
     return index <= m_lastIndex && next != m_after.begin() && std::prev(next)->second;
 }
 
-qint64 SoleVoter::lastAgreedAfter(qint64 agreed) const
+qint64 SoleVoter::extendCommitIndex(qint64 agreed) const
 {
-    while (agreed < m_lastIndex && wasAt(agreed + 1)) {
+    while (agreed < m_lastIndex && wasOnlyVoterAt(agreed + 1)) {
         const auto change = m_after.upper_bound(agreed);
         agreed = change == m_after.end() ? m_lastIndex : change->first;
     }

@@ -18,9 +18,9 @@ public:
     SoleVoter(const RaftLog &log, const SnapshotContents &database);
 
     /// Whether the member was the only voter at this unapplied index. False if that is not known.
-    [[nodiscard]] bool wasAt(qint64 index) const;
+    [[nodiscard]] bool wasOnlyVoterAt(qint64 index) const;
     /// Extends the commit index `agreed` over the following entries at which the member was the only voter.
-    [[nodiscard]] qint64 lastAgreedAfter(qint64 agreed) const;
+    [[nodiscard]] qint64 extendCommitIndex(qint64 agreed) const;
 
 private:
     // Index of a membership change -> whether it left this member as the only voter.

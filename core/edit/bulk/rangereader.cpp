@@ -83,7 +83,7 @@ void RangeReader::take()
     m_last = batch.key(batch.size() - 1).toByteArray();
     m_keys += batch.size();
     m_bytes += batch.byteSize();
-    m_retry.noteProgress(m_store.linkSpeed());
+    m_retry.recordReceivedKeys(m_store.linkSpeed());
     const QPointer<RangeReader> alive(this);
     emit received(m_part, batch);
     if (alive)

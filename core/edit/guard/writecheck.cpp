@@ -36,7 +36,7 @@ WriteEffects::Expiry expiryOf(const Write &write)
 }
 
 /// For a failed read of the check: marks the error to say that the write itself was never sent.
-Error unsent(Error error)
+Error markedNotSent(Error error)
 {
     error.fate = RequestFate::NotSent;
     return error;
@@ -121,12 +121,12 @@ public:
                 self->stop();
         });
         connect(&m_slicer, &Slicer::finished, this, &WriteCheck::readSamples);
-        m_slicer.start([this] { return examineNext(); });
+        m_slicer.start([this] { return checkNextWrite(); });
         return m_promise.call();
     }
 
 private:
-    bool examineNext()
+    bool checkNextWrite()
     {
         if (m_inGroup < m_group.size()) {
             m_examiner.add(m_group[m_inGroup++]);
@@ -156,19 +156,19 @@ private:
                     readKeys(m_store, keys), [this, byKey](const std::vector<Entry> &entries) {
                         for (const Entry &entry : entries) {
                             if (const auto group = byKey.find(entry.key); group != byKey.end())
-                                examineSample(m_writes->at(group->second), entry);
+                                addSampledGroup(m_writes->at(group->second), entry);
                         }
                     });
             });
         m_step.then(this, [this](const Result<void> &read) {
             if (!read)
-                return end(unsent(read.error()));
+                return end(markedNotSent(read.error()));
             m_step = m_examiner.finish(m_store, m_known);
             m_step.then(this, [this](const Result<void> &confirmed) { end(confirmed); });
         });
     }
 
-    void examineSample(std::vector<Write> group, const Entry &first)
+    void addSampledGroup(std::vector<Write> group, const Entry &first)
     {
         group.front().expected = first;
         for (Write &write : group) {
@@ -232,7 +232,7 @@ void WriteExaminer::add(const Write &write)
             strangers.key = write.key;
     } else if (const auto path = ResourcePath::belowAny(m_effects.foundPrefixes, write.key);
                path && (path->builtIn || !path->group().isEmpty())) {
-        m_effects.addStrangers(write.key, 1);
+        m_effects.addNonObjectValues(write.key, 1);
     }
 }
 
@@ -254,7 +254,7 @@ Call<void> WriteExaminer::finish(KeyStore &store, const WriteGuard::Case &known)
     return chained<void>(readSteps(store, std::move(steps)), &m_guard,
                          [known, examined = *this](const Result<std::vector<Entry>> &neighbours) {
                              if (!neighbours)
-                                 return answered<void>(unsent(neighbours.error()));
+                                 return answered<void>(markedNotSent(neighbours.error()));
                              WriteExaminer all = examined;
                              std::set<QByteArray> owned; // folders and prefixes that hold Kubernetes objects
                              for (const Entry &entry : *neighbours) {
@@ -264,7 +264,7 @@ Call<void> WriteExaminer::finish(KeyStore &store, const WriteGuard::Case &known)
                              for (const auto &[folder, strangers] : all.m_strangers) {
                                  if (owned.contains(folder) ||
                                      (owned.contains(prefixOf(folder)) && isBuiltInResourceFolder(folder)))
-                                     all.m_effects.addStrangers(strangers.key, strangers.count);
+                                     all.m_effects.addNonObjectValues(strangers.key, strangers.count);
                              }
                              Call<void> asking = all.m_guard.confirm(all.m_effects, known);
                              return asking.isActive() ? std::move(asking) : answered<void>({});

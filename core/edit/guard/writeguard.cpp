@@ -25,7 +25,7 @@ Call<ProblemReport> WriteGuard::validate(std::shared_ptr<const Writes> writes) c
 Call<void> WriteGuard::confirm(const WriteEffects &effects, const Case &known)
 {
     const Answer before = m_answers.value(known.run);
-    const Answer now{std::max(before.harm, effects.harm()),
+    const Answer now{std::max(before.harm, effects.harmRank()),
                      before.acceptsProblems || known.problems.interrupts(),
                      before.acceptsSecrets || known.problems.changedSecrets > 0};
     const bool isRiskier =

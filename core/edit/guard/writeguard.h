@@ -54,7 +54,7 @@ public:
 
     /// Succeeds if the user confirms, and otherwise fails with an isDeclined() error. The call is inactive if
     /// there is nothing to ask. The same run prompts again only for a new kind of finding, or a greater
-    /// WriteEffects::harm().
+    /// WriteEffects::harmRank().
     [[nodiscard]] Call<void> confirm(const WriteEffects &effects, const Case &known);
 
     [[nodiscard]] const ObjectReader &reader() const { return m_reader; } ///< may be null

@@ -47,7 +47,7 @@ WriteReview::WriteReview(KeyStore &store, WriteGuard &guard, const RunTag &tag,
 {
 }
 
-Call<void> WriteReview::pass() const
+Call<void> WriteReview::checkAndConfirm() const
 {
     if (*m_hasPassed || !m_guard->hasQuestion() || m_writes->size() == 0 || onlyRenews())
         return {};

@@ -27,7 +27,7 @@ public:
 
     /// Asks the user about whatever the Consent does not cover, and succeeds if the writes may be sent. The
     /// call is inactive if that is clear at once, or was confirmed before. Cancelling withdraws the question.
-    [[nodiscard]] Call<void> pass() const;
+    [[nodiscard]] Call<void> checkAndConfirm() const;
     /// Call it after checkAndConfirm(). A lease that is granted earlier could expire while the user decides.
     void assignLeases(LeaseAssignment assign);
 

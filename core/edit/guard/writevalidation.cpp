@@ -125,7 +125,7 @@ AppCheck AppCheck::ofRemoval(const KeyRanges &keys)
     return {keys, [keys] { return AppChanges{.removed = keys}; }, 1, true};
 }
 
-bool AppCheck::concerns(const KeySpace &keys) const
+bool AppCheck::mayAffectKnownApp(const KeySpace &keys) const
 {
     const AppChecker *const checker = keys.appChecker();
     return checker && checker->mayOwn(bounds);
@@ -135,7 +135,7 @@ bool AppCheck::isWorthRunning(const KeySpace &keys) const
 {
     constexpr qsizetype few = 1'000;
     const bool writesFewKeys = !onlyRemoves && !bounds.isEmpty() && count <= few;
-    return concerns(keys) || (keys.appChecker() && writesFewKeys);
+    return mayAffectKnownApp(keys) || (keys.appChecker() && writesFewKeys);
 }
 
 Call<AppProblems> AppCheck::run(KeySpace &keys) const
@@ -146,7 +146,7 @@ Call<AppProblems> AppCheck::run(KeySpace &keys) const
             onWorker<AppChanges>(checker, changes), checker,
             [checker](Result<AppChanges> made) { return checker->check(std::move(*made)); });
     AppProblems problems;
-    if (concerns(keys))
+    if (mayAffectKnownApp(keys))
         problems[bounds.front().begin] +=
             {.kind = Problem::Kind::NotChecked, .app = {AppFinding::Cause::Unread}};
     return answered<AppProblems>(problems);
@@ -172,8 +172,8 @@ void addWriteProblems(const Write &write, const Encoding &encoding, const Siblin
     report.add(write.key, problems);
 }
 
-void judgeWrite(const Write &write, const Encoding &encoding, const Siblings &siblings, AppProblems &apps,
-                ProblemReport &report, CheckMode mode)
+void addWriteToReport(const Write &write, const Encoding &encoding, const Siblings &siblings,
+                      AppProblems &apps, ProblemReport &report, CheckMode mode)
 {
     addWriteProblems(write, encoding, siblings, apps, report, mode);
     if (write.expected)
@@ -250,8 +250,9 @@ Call<ProblemReport> validateWrites(KeySpace &keys, std::vector<Write> writes, Ca
                     if (isWanted.expired())
                         break;
                     if (isChecked(write))
-                        judgeWrite(write, rules.ruleOf(write.key).encoding,
-                                   siblings.value(folderOfKey(write.key, separator)), ofApps, report, mode);
+                        addWriteToReport(write, rules.ruleOf(write.key).encoding,
+                                         siblings.value(folderOfKey(write.key, separator)), ofApps, report,
+                                         mode);
                 }
                 for (const auto &[key, problems] : ofApps)
                     report.add(key, key.startsWith(prefix) ? problems : Problems());

@@ -35,7 +35,7 @@ struct AppCheck
     [[nodiscard]] static AppCheck ofRemoval(const KeyRanges &keys);
 
     /// If false, run() can find problems only in an app that the changes create, so a caller need not wait.
-    [[nodiscard]] bool concerns(const KeySpace &keys) const;
+    [[nodiscard]] bool mayAffectKnownApp(const KeySpace &keys) const;
     /// True if mayAffectKnownApp(), or if the changes are few and may create an app.
     [[nodiscard]] bool isWorthRunning(const KeySpace &keys) const;
     /// See AppChecker::check(). Finds nothing if the key space has no AppChecker.
@@ -50,8 +50,8 @@ struct AppCheck
 
 /// Adds the findings for one write to `report`: validation problems, the key's problems in `apps`, a lost
 /// lease, and the number of changed secrets. Removes the key from `apps`. Call it on a worker.
-void judgeWrite(const Write &write, const Encoding &encoding, const Siblings &siblings, AppProblems &apps,
-                ProblemReport &report, CheckMode mode = {});
+void addWriteToReport(const Write &write, const Encoding &encoding, const Siblings &siblings,
+                      AppProblems &apps, ProblemReport &report, CheckMode mode = {});
 /// As addWriteToReport(), without counting changed secrets. For a caller that compares the values anyway.
 void addWriteProblems(const Write &write, const Encoding &encoding, const Siblings &siblings,
                       AppProblems &apps, ProblemReport &report, CheckMode mode = {});

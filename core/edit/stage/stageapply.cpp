@@ -236,7 +236,8 @@ void StageApply::grantLeases()
             });
     }
     const WriteReview review = reviewOfParts();
-    m_granting = afterCheck<void>(review.pass(), this, [this, grants] { return inSequence(this, grants); });
+    m_granting =
+        afterCheck<void>(review.checkAndConfirm(), this, [this, grants] { return inSequence(this, grants); });
     m_granting.then(this, [this, review](const Result<void> &granted) {
         if (granted)
             return write(review);
@@ -283,7 +284,7 @@ void StageApply::updateStage()
                 replacements.push_back(std::move(*successor));
             if (m_run->outcomeOf(part) == KeyOutcome::Done) {
                 replacements.emplace_back(change, nullptr);
-                m_keys.pending().settleEdit(change->write, m_run->position());
+                m_keys.pending().updateEditAfterWrite(change->write, m_run->position());
                 m_report.written += !change->isNewName();
                 ++takenBack[change->undoes];
             } else if (m_run->outcomeOf(part) == KeyOutcome::Unknown) {

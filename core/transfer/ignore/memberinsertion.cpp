@@ -138,7 +138,7 @@ QByteArrayList textsWithMember(const RuledValue &source, const RuledValue &targe
     std::optional<SecretSpan> first;
     SpansById siblings;
     for (const RuledValue::Member &member : source.members()) {
-        const QByteArray ownId = words.neutral(member.id);
+        const QByteArray ownId = words.withNeutralWords(member.id);
         if (ownId == parent) {
             map = member.span;
         } else if (member.hasName && parentOfMember(ownId) == parent) {
@@ -150,7 +150,7 @@ QByteArrayList textsWithMember(const RuledValue &source, const RuledValue &targe
     std::optional<SecretSpan> previous;
     std::optional<SecretSpan> next;
     for (const RuledValue::Member &member : target.members()) {
-        const QByteArray ownId = words.neutral(member.id);
+        const QByteArray ownId = words.withNeutralWords(member.id);
         if (ownId == id && member.hasName)
             copied = wholeMember(target, member.span);
         else if (siblings.contains(ownId) && !next)

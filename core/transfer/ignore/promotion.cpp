@@ -21,7 +21,7 @@ bool addsOnlyMember(const RuledValue &source, const RuledValue &extended, const 
     const QByteArray below = id + '\n';
     std::vector<RuledValue::Member> others = extended.members();
     std::erase_if(others, [&](const RuledValue::Member &member) {
-        return words.neutral(member.id + '\n').startsWith(below);
+        return words.withNeutralWords(member.id + '\n').startsWith(below);
     });
     const auto areEqual = [](const RuledValue::Member &one, const RuledValue::Member &other) {
         return one.id == other.id && one.scalar == other.scalar;

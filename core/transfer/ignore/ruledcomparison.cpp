@@ -42,7 +42,7 @@ RuledComparison::RuledComparison(Input input, const std::atomic<bool> &isCancell
         if (isCancelled)
             return;
         --m_counts.corrections[size_t(kindOf(*found))];
-        if (const SharedPair row = renamed(found, byName)) {
+        if (const SharedPair row = matchByPairedName(found, byName)) {
             m_keys.push_back(applyRules(row));
             ++m_counts.corrections[size_t(m_keys.back().kind)];
         }
@@ -98,12 +98,13 @@ RuledSides RuledComparison::sidesOf(const KeyPair &row) const
 /// Matches keys whose names differ only in paired words, such as `stg/db` and `prod/db`. For a key that only
 /// one side has, this returns a copy of the row with the translated name, merged with the row of that name if
 /// it exists. It returns null for the second row of such a merged pair.
-SharedPair RuledComparison::renamed(const SharedPair &row, const QHash<QByteArray, SharedPair> &byName)
+SharedPair RuledComparison::matchByPairedName(const SharedPair &row,
+                                              const QHash<QByteArray, SharedPair> &byName)
 {
     const WordPairs &words = m_input.rules.words;
     const size_t side = row->isReversed;
     const QByteArray name = nameOf(*row);
-    if (row->there || words.neutral(name) == name)
+    if (row->there || words.withNeutralWords(name) == name)
         return row;
     const auto pair = std::make_shared<KeyPair>(*row);
     const QByteArray otherName = words.translated(name, 1 - side);
@@ -197,7 +198,8 @@ bool RuledComparison::differsOnlyInIgnoredParts(const KeyPair &row, const RuledS
     const bool hasOwnWords = words.hasOnlyOwnWords(0, texts[0]) && words.hasOnlyOwnWords(1, texts[1]);
     const bool inFields = sides.differIn(false);
     const bool inSecrets = sides.differIn(true);
-    const bool inWords = areAlike ? texts[0] != texts[1] : hasOwnWords && words.neutral(texts[0]) != texts[0];
+    const bool inWords =
+        areAlike ? texts[0] != texts[1] : hasOwnWords && words.withNeutralWords(texts[0]) != texts[0];
     m_counts.inFields += inFields;
     m_counts.inSecrets += inSecrets;
     m_counts.inWords += inWords || nameOf(row) != row.name.sliced(m_input.prefixes[1].size());

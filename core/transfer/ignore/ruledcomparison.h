@@ -80,7 +80,8 @@ private:
     [[nodiscard]] ComparedKey::Kind kindOf(const KeyPair &row) const;
     [[nodiscard]] Encoding encodingOf(size_t side, const std::array<QByteArray, 2> &keys) const;
     [[nodiscard]] RuledSides sidesOf(const KeyPair &row) const;
-    [[nodiscard]] SharedPair renamed(const SharedPair &row, const QHash<QByteArray, SharedPair> &byName);
+    [[nodiscard]] SharedPair matchByPairedName(const SharedPair &row,
+                                               const QHash<QByteArray, SharedPair> &byName);
     [[nodiscard]] ComparedKey applyRules(const SharedPair &row);
     [[nodiscard]] bool matchesPattern(const KeyPair &row);
     void markMatchedRules(const KeyPair &row, const RuledSides &sides);

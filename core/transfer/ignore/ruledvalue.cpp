@@ -95,7 +95,7 @@ public:
 
     /// Adds a secret that is only a piece of a string or comment. Its id includes the word before it, such as
     /// `password=`, to find the same secret on the other side.
-    void addPiece(SecretSpan span, const Part &place)
+    void addEmbeddedSecret(SecretSpan span, const Part &place)
     {
         const QByteArray &text = shown.text;
         qsizetype begin = span.begin;
@@ -138,7 +138,7 @@ private:
             // a place with the same quoting and indentation.
             const bool hasLines = shown.text.sliced(span.begin, span.end - span.begin).contains('\n');
             const qsizetype indent = hasLines ? span.begin - shown.text.lastIndexOf('\n', span.begin) : 0;
-            addPiece(span, {place.span, place.field, place.id + QByteArray(quotes + indent, first)});
+            addEmbeddedSecret(span, {place.span, place.field, place.id + QByteArray(quotes + indent, first)});
         }
     }
 
@@ -199,7 +199,7 @@ RuledValue::RuledValue(const QByteArray &value, const Encoding &encoding, const 
         finder.walk(decoded.datum, {}, false);
     // Also add the secrets that are in no field: those in comments, and those in unstructured text.
     for (const SecretSpan span : finder.secrets)
-        finder.addPiece(span, {});
+        finder.addEmbeddedSecret(span, {});
 
     m_members = std::move(finder.members);
     std::ranges::stable_sort(finder.parts, {},
@@ -209,7 +209,7 @@ RuledValue::RuledValue(const QByteArray &value, const Encoding &encoding, const 
             m_isUnderstood = m_isUnderstood && part.span.end <= m_parts.back().span.end;
             continue;
         }
-        part.id = rules.words.neutral(part.id);
+        part.id = rules.words.withNeutralWords(part.id);
         const auto secret = std::ranges::upper_bound(secrets, part.span.begin, {}, &SecretSpan::end);
         const bool isMasked = part.isSecret || (secret != secrets.end() && secret->begin < part.span.end);
         part.canBeNamed =

@@ -55,7 +55,7 @@ std::vector<WordPairs::Match> WordPairs::find(const QByteArray &text) const
     return matches;
 }
 
-template<class Spell> QByteArray WordPairs::respelled(const QByteArray &text, Spell spell) const
+template<class Spell> QByteArray WordPairs::withReplacedWords(const QByteArray &text, Spell spell) const
 {
     QByteArray result;
     qsizetype done = 0;
@@ -68,12 +68,12 @@ template<class Spell> QByteArray WordPairs::respelled(const QByteArray &text, Sp
 
 QByteArray WordPairs::translated(const QByteArray &text, size_t toSide) const
 {
-    return respelled(text, [toSide](const Match &match) { return (*match.pair)[toSide]; });
+    return withReplacedWords(text, [toSide](const Match &match) { return (*match.pair)[toSide]; });
 }
 
-QByteArray WordPairs::neutral(const QByteArray &text) const
+QByteArray WordPairs::withNeutralWords(const QByteArray &text) const
 {
-    return respelled(
+    return withReplacedWords(
         text, [](const Match &match) -> QByteArray { return (*match.pair)[0] + "↔" + (*match.pair)[1]; });
 }
 
@@ -82,7 +82,8 @@ bool WordPairs::areAlike(const std::array<QByteArray, 2> &texts) const
     const auto fit = [](const Match &one, const Match &other) {
         return one.side == other.side || one.side == 0;
     };
-    return neutral(texts[0]) == neutral(texts[1]) && std::ranges::equal(find(texts[0]), find(texts[1]), fit);
+    return withNeutralWords(texts[0]) == withNeutralWords(texts[1]) &&
+           std::ranges::equal(find(texts[0]), find(texts[1]), fit);
 }
 
 bool WordPairs::hasOnlyOwnWords(size_t side, const QByteArray &text) const

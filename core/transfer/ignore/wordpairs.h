@@ -36,7 +36,7 @@ public:
     [[nodiscard]] std::vector<Match> find(const QByteArray &text) const;
     [[nodiscard]] QByteArray translated(const QByteArray &text, size_t toSide) const;
     /// Replaces both words of each pair with one token: "stg" and "prod" each become "stg↔prod".
-    [[nodiscard]] QByteArray neutral(const QByteArray &text) const;
+    [[nodiscard]] QByteArray withNeutralWords(const QByteArray &text) const;
     /// Whether the texts are equal, except where texts[0] has a word of side 0 and texts[1] its paired word.
     [[nodiscard]] bool areAlike(const std::array<QByteArray, 2> &texts) const;
     [[nodiscard]] bool hasOnlyOwnWords(size_t side, const QByteArray &text) const;
@@ -45,7 +45,8 @@ public:
     [[nodiscard]] QByteArray ambiguousWord(const std::array<QByteArray, 2> &texts, size_t from) const;
 
 private:
-    template<class Spell> [[nodiscard]] QByteArray respelled(const QByteArray &text, Spell spell) const;
+    template<class Spell>
+    [[nodiscard]] QByteArray withReplacedWords(const QByteArray &text, Spell spell) const;
 
     std::vector<Pair> m_pairs;
 };

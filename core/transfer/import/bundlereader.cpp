@@ -57,9 +57,9 @@ private:
         } else if (m_json.name() == "namespace" && m_hasNamespaces) {
             m_namespace = bytesOf(m_json).value_or(QByteArray());
         } else if (m_json.name() == "prefix" && m_json.kind() == JsonStream::Kind::String) {
-            proposePrefix(m_json.take());
+            proposePrefix(m_json.readValue());
         } else if (m_json.name() == "version") {
-            if (const QByteArray version = m_json.take(); wholeJsonNumber(version) != 1)
+            if (const QByteArray version = m_json.readValue(); wholeJsonNumber(version) != 1)
                 m_json.fail(ImportFault::Cause::UnknownVersion, shownMember(version));
         }
     }
@@ -89,7 +89,7 @@ private:
         ImportedKey key{
             .key = m_namespace.value_or(QByteArray()) + *name, .value = *value, .line = m_entry.line()};
         setLease(key, lease);
-        noteUnused(m_entry.unused());
+        recordUnusedMembers(m_entry.unused());
         return key;
     }
 
@@ -99,7 +99,7 @@ private:
         if (json.kind() == JsonStream::Kind::Null)
             return std::nullopt;
         if (json.kind() == JsonStream::Kind::String)
-            return json.take();
+            return json.readValue();
         JsonRecord record(json, {"encoding", "data"});
         record.read();
         if (!record.find("encoding") || !record.find("data"))

@@ -77,9 +77,9 @@ private:
         const qint64 firstLine = used.headerRow < 0 ? layout.firstLine : used.headerRow;
         for (; readRow() && m_row.line < firstLine; ++m_facts.titleRows) {
             if (m_row.flaw == CsvRow::Flaw::OpenQuote)
-                return isSoundRow();
+                return checkRow();
         }
-        if (m_fault || m_row.count == 0 || !isSoundRow())
+        if (m_fault || m_row.count == 0 || !checkRow())
             return false;
         m_facts.columns = columnNames(m_row);
         if (used.headerRow < 0 && !layout.hasNames && !layout.hasPaths && layout.firstLine > 0)
@@ -150,7 +150,7 @@ private:
         return isRead;
     }
 
-    bool isSoundRow()
+    bool checkRow()
     {
         if (m_row.flaw != CsvRow::Flaw::None)
             return refuse({m_row.flaw == CsvRow::Flaw::OpenQuote ? Cause::OpenQuote : Cause::TextAfterQuote,
@@ -195,7 +195,7 @@ private:
     std::optional<ImportedKey> keyOfRow()
     {
         const qint64 line = m_row.line;
-        if (!isSoundRow())
+        if (!checkRow())
             return std::nullopt;
         // Text beyond the named columns is an error only if the row also has more cells than the first row. A
         // spreadsheet writes the same number of cells in each row, even for a column without a name.
@@ -220,11 +220,11 @@ private:
         const bool hasTtl = !ttl.isEmpty() && (m_isExport || ttl != QByteArrayView("0"));
         if (hasTtl && (!restoreTtl(key, ttl, m_facts.unknownTtls) || (!m_isExport && key.seconds < 0)))
             return fail({causeOfBadTtl(ttl.toByteArray(), Cause::BadTtl), line, m_header[m_ttlColumn]});
-        noteUnusedColumns();
+        recordUnusedColumns();
         return key;
     }
 
-    void noteUnusedColumns()
+    void recordUnusedColumns()
     {
         QList<int> &unused = m_facts.unusedColumns;
         for (int column = 0; column < std::ssize(m_row.cells) && unused.size() < 10; ++column) {

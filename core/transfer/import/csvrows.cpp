@@ -35,7 +35,7 @@ bool CsvRows::next(CsvRow &row)
     row.count = 0;
     row.flaw = CsvRow::Flaw::None;
     row.line = m_line;
-    if (!fill(row))
+    if (!refillBuffer(row))
         return false;
     do
         readCell(row);
@@ -48,7 +48,7 @@ bool CsvRows::next(CsvRow &row)
     return true;
 }
 
-bool CsvRows::fill(CsvRow &row)
+bool CsvRows::refillBuffer(CsvRow &row)
 {
     if (m_at != m_end || m_atEnd)
         return !m_atEnd;
@@ -61,7 +61,7 @@ bool CsvRows::fill(CsvRow &row)
 
 bool CsvRows::skip(CsvRow &row, char c)
 {
-    const bool isNext = fill(row) && *m_at == c;
+    const bool isNext = refillBuffer(row) && *m_at == c;
     if (isNext)
         ++m_at;
     return isNext;
@@ -81,7 +81,7 @@ void CsvRows::readCell(CsvRow &row)
         }
     }
     const size_t closed = row.bytes.size();
-    while (fill(row)) {
+    while (refillBuffer(row)) {
         const char *const stop =
             std::find_if(m_at, m_end, [this](char c) { return c == m_separator || c == '\n' || c == '\r'; });
         row.bytes.append(m_at, size_t(stop - m_at));
@@ -102,7 +102,7 @@ void CsvRows::readCell(CsvRow &row)
 void CsvRows::readQuoted(CsvRow &row)
 {
     const qint64 line = m_line;
-    for (char last = '"'; fill(row);) {
+    for (char last = '"'; refillBuffer(row);) {
         const char *const begin = m_at;
         for (; m_at != m_end && *m_at != '"'; last = *m_at++)
             m_line += *m_at == '\r' || (*m_at == '\n' && last != '\r') ? 1 : 0;

@@ -56,7 +56,7 @@ public:
     [[nodiscard]] bool atEnd() const { return m_atEnd; }
 
 private:
-    [[nodiscard]] bool fill(CsvRow &row);
+    [[nodiscard]] bool refillBuffer(CsvRow &row);
     [[nodiscard]] bool skip(CsvRow &row, char c);
     void readCell(CsvRow &row);
     void readQuoted(CsvRow &row);

@@ -39,7 +39,7 @@ private:
                 m_place = Place::Outside;
                 if (!m_isAnswer)
                     return keyOf(m_top);
-                endAnswer();
+                finishResponse();
             }
         }
         m_facts.isPartial = m_facts.isPartial || m_owed > 0;
@@ -67,12 +67,12 @@ private:
 
     /// Detects missing pages of a paged dump. A response's `count` includes the keys beyond its limit. So the
     /// next response must count the keys that were left out (m_owed), or one more if it repeats the last key.
-    void endAnswer()
+    void finishResponse()
     {
         const qint64 count = std::max<qint64>(wholeJsonNumber(m_top.text("count")).value_or(0), 0);
         m_facts.isPartial = m_facts.isPartial || (m_owed > 0 && count != m_owed && count - 1 != m_owed);
         m_owed = m_top.text("more") == "true" ? std::max<qint64>(count - m_keysOfAnswer, 1) : 0;
-        noteUnused(m_top.unused());
+        recordUnusedMembers(m_top.unused());
         ++m_answer;
     }
 
@@ -86,9 +86,9 @@ private:
         const QStringList unused = record.unused();
         if (!record.find("value") && !unused.isEmpty())
             return record.failWithout("value");
-        noteUnused(unused);
+        recordUnusedMembers(unused);
         if (!key.value.isEmpty() && canBeHalfDecoded())
-            noteHalfDecoded(key.value.size() % 3 == 0 && key.value.size() <= 24, !key.value.isValidUtf8());
+            updateHalfDecoded(key.value.size() % 3 == 0 && key.value.size() <= 24, !key.value.isValidUtf8());
         ++m_keysOfAnswer;
         if (!key.value.isEmpty())
             m_answerWithValue = m_answer;

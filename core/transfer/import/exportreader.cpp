@@ -74,11 +74,11 @@ private:
             return m_record.fail(BadMember, "directory");
         if (!key.value.isEmpty() && canBeHalfDecoded()) {
             const std::optional<QByteArray> decoded = m_hasHead ? std::nullopt : fromPaddedBase64(key.value);
-            noteHalfDecoded(decoded.has_value(),
-                            decoded && (key.value.endsWith('=') || decoded->isValidUtf8()));
+            updateHalfDecoded(decoded.has_value(),
+                              decoded && (key.value.endsWith('=') || decoded->isValidUtf8()));
         }
         readExpiry(key);
-        noteUnused(m_record.unused());
+        recordUnusedMembers(m_record.unused());
         return key;
     }
 
@@ -149,11 +149,11 @@ private:
         if (name->kind != JsonStream::Kind::String)
             return m_record.fail(ImportFault::Cause::BadMember, "key");
         if (const QByteArray flags = m_record.text("flags"); !flags.isEmpty() && flags != "0")
-            noteUnused({QStringLiteral("flags")});
+            recordUnusedMembers({QStringLiteral("flags")});
         // Consul's API writes an empty value as null, so only fail if an unknown member suggests a typo.
         if (!m_record.find("value") && !m_record.unused().isEmpty())
             return m_record.failWithout("value");
-        noteUnused(m_record.unused());
+        recordUnusedMembers(m_record.unused());
         return ImportedKey{.key = name->text, .value = m_record.decoded("value"), .line = m_record.line()};
     }
 
@@ -193,7 +193,7 @@ private:
             } else if (m_json.name() == "list") {
                 m_hasList = true;
                 // APISIX, which is written in Lua, encodes an empty list as `{}`.
-                const bool isEmpty = m_json.kind() == JsonStream::Kind::Object && m_json.take() == "{}";
+                const bool isEmpty = m_json.kind() == JsonStream::Kind::Object && m_json.readValue() == "{}";
                 m_place = !isEmpty && enterList() ? Place::InList : Place::InAnswer;
             } else {
                 m_answer.add();
@@ -210,7 +210,7 @@ private:
             return item.failWithout(name ? "value" : "key");
         if (name->kind != JsonStream::Kind::String)
             return item.fail(ImportFault::Cause::BadMember, "key");
-        noteUnused(item.unused());
+        recordUnusedMembers(item.unused());
         ++m_keys;
         return ImportedKey{.key = name->text, .value = item.text("value"), .line = item.line()};
     }

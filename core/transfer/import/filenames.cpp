@@ -141,7 +141,7 @@ QByteArrayList FileNames::assign(const QByteArrayList &keys)
     QByteArrayList paths;
     for (qsizetype i = 0; i < keys.size(); ++i) {
         const std::optional<QByteArray> path =
-            folders[i] ? takePath(*folders[i], keys[i].mid(keys[i].lastIndexOf('/') + 1)) : std::nullopt;
+            folders[i] ? allocatePath(*folders[i], keys[i].mid(keys[i].lastIndexOf('/') + 1)) : std::nullopt;
         paths += path ? *path : hashedNameOf(keys[i]);
     }
     return paths;
@@ -158,7 +158,7 @@ std::optional<QByteArray> FileNames::folderOf(const QByteArray &key)
          begin = end + 1, end = key.indexOf('/', begin)) {
         const QByteArray prefix = key.left(end + 1);
         if (!m_folders.contains(prefix)) {
-            const std::optional<QByteArray> path = takePath(folder, key.mid(begin, end - begin));
+            const std::optional<QByteArray> path = allocatePath(folder, key.mid(begin, end - begin));
             if (!path)
                 return std::nullopt;
             m_folders.insert(prefix, *path + '/');
@@ -168,7 +168,7 @@ std::optional<QByteArray> FileNames::folderOf(const QByteArray &key)
     return folder;
 }
 
-std::optional<QByteArray> FileNames::takePath(const QByteArray &folder, const QByteArray &segment)
+std::optional<QByteArray> FileNames::allocatePath(const QByteArray &folder, const QByteArray &segment)
 {
     QByteArray name = segment;
     const bool isSpecialName = segment.isEmpty() || isReservedName(segment) ||

@@ -50,7 +50,7 @@ public:
 
 private:
     [[nodiscard]] std::optional<QByteArray> folderOf(const QByteArray &key);
-    [[nodiscard]] std::optional<QByteArray> takePath(const QByteArray &folder, const QByteArray &segment);
+    [[nodiscard]] std::optional<QByteArray> allocatePath(const QByteArray &folder, const QByteArray &segment);
 
     PathRules m_rules;
     QHash<QByteArray, QByteArray> m_folders; // the folder's path for each key prefix; both end with '/'

@@ -72,13 +72,13 @@ void JsonKeyReader::proposePrefix(const QByteArray &prefix)
         m_facts.head.prefix = prefix;
 }
 
-void JsonKeyReader::noteHalfDecoded(bool fits, bool isTelling)
+void JsonKeyReader::updateHalfDecoded(bool fits, bool isTelling)
 {
     m_canBeHalfDecoded = m_canBeHalfDecoded && fits;
     m_facts.mayBeHalfDecoded = m_canBeHalfDecoded && (m_facts.mayBeHalfDecoded || isTelling);
 }
 
-void JsonKeyReader::noteUnused(const QStringList &names)
+void JsonKeyReader::recordUnusedMembers(const QStringList &names)
 {
     for (const QString &name : names) {
         if (m_facts.unusedMembers.size() < 10 && !m_facts.unusedMembers.contains(name))

@@ -32,13 +32,13 @@ protected:
 
     /// Sets FileHead::prefix. Only the first call has an effect, and only before the first key is returned.
     void proposePrefix(const QByteArray &prefix);
-    void noteUnused(const QStringList &names);
+    void recordUnusedMembers(const QStringList &names);
     /// Sets the lease for a format that stores its decimal id but not its TTL. The TTL counts as unknown.
     void setLease(ImportedKey &key, const QByteArray &id);
 
     /// Updates ImportFacts::mayBeHalfDecoded; call it for each non-empty value. The flag is set if `fits` was
     /// true for all values and `isTelling` for at least one.
-    void noteHalfDecoded(bool fits, bool isTelling);
+    void updateHalfDecoded(bool fits, bool isTelling);
     [[nodiscard]] bool canBeHalfDecoded() const { return m_canBeHalfDecoded; }
 
     const JsonOrigin m_origin;

@@ -54,7 +54,7 @@ private:
             const bool isNested = kind == JsonStream::Kind::Object || kind == JsonStream::Kind::Array;
             if (isObject && path.isEmpty())
                 m_names += name;
-            const QByteArray text = isNested ? QByteArray() : json.take();
+            const QByteArray text = isNested ? QByteArray() : json.readValue();
             // Store no text after a fault, because the string may be cut off.
             m_members.insert({inner, {kind, json.fault() ? QByteArray() : text}});
             if (isNested && levels > 1)

@@ -53,7 +53,7 @@ void JsonRecord::add()
         fail(ImportFault::Cause::MemberTwice, member->name);
     } else {
         member->kind = m_json.kind();
-        member->text = m_json.take();
+        member->text = m_json.readValue();
     }
 }
 

@@ -85,7 +85,7 @@ bool JsonStream::failAt(int character)
 }
 
 /// Appends the bytes from `from` up to the read position to `text`, unless `text` is null.
-bool JsonStream::keep(QByteArray *text, const char *from)
+bool JsonStream::appendReadBytes(QByteArray *text, const char *from)
 {
     if (text && text->size() + (m_at - from) > maxValueBytes)
         return fail(ImportFault::Cause::LongValue, {}, 0, maxValueBytes);
@@ -96,7 +96,7 @@ bool JsonStream::keep(QByteArray *text, const char *from)
 
 bool JsonStream::refill()
 {
-    if (m_fault || !keep(m_copy, m_copyFrom))
+    if (m_fault || !appendReadBytes(m_copy, m_copyFrom))
         return false;
     if (!m_input)
         m_input = m_openInput();
@@ -195,7 +195,7 @@ bool JsonStream::readWord()
         const char *const from = m_at;
         while (m_at != m_end && isJsonWordByte(*m_at))
             ++m_at;
-        if (!keep(&m_word, from))
+        if (!appendReadBytes(&m_word, from))
             return false;
         if (m_at != m_end)
             break;
@@ -219,7 +219,7 @@ bool JsonStream::readString(QByteArray *text)
         while (at != m_end && *at != '"' && *at != '\\' && uchar(*at) >= ' ')
             ++at;
         m_at = at;
-        if (!keep(text, from))
+        if (!appendReadBytes(text, from))
             return false;
         if (m_at == m_end)
             continue;
@@ -315,7 +315,7 @@ void JsonStream::skip()
     m_kind = kind;
 }
 
-QByteArray JsonStream::take()
+QByteArray JsonStream::readValue()
 {
     QByteArray text;
     if (m_fault)
@@ -330,7 +330,7 @@ QByteArray JsonStream::take()
         m_copyFrom = m_at;
         skip();
         m_copy = nullptr;
-        if (!keep(&text, m_copyFrom))
+        if (!appendReadBytes(&text, m_copyFrom))
             text.clear();
     }
     return text;

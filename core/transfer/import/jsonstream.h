@@ -42,7 +42,7 @@ public:
     /// Enters the current value, which must be an object or an array that has not been read yet.
     void enter();
     /// Reads the current value: a string's unescaped text, or the exact source bytes of any other value.
-    [[nodiscard]] QByteArray take();
+    [[nodiscard]] QByteArray readValue();
 
     [[nodiscard]] Kind kind() const { return m_kind; }
     [[nodiscard]] const QByteArray &name() const { return m_name; } ///< the name of the current member
@@ -73,7 +73,7 @@ private:
     bool readString(QByteArray *text);
     [[nodiscard]] bool readEscape(QByteArray *text);
     [[nodiscard]] std::optional<char16_t> readHex();
-    [[nodiscard]] bool keep(QByteArray *text, const char *from);
+    [[nodiscard]] bool appendReadBytes(QByteArray *text, const char *from);
     void skip();
     bool failAt(int character);
 

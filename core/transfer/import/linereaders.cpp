@@ -34,12 +34,12 @@ public:
             return std::nullopt;
         const bool isEnv = m_facts.used.format == ImportFormat::Env;
         const std::optional<Setting> setting =
-            isEnv ? m_settings->nextOfEnv() : m_settings->nextOfProperties();
+            isEnv ? m_settings->nextEnvSetting() : m_settings->nextProperty();
         m_facts.bytesRead = m_settings->bytesRead();
-        m_facts.doubtfulLine = m_settings->doubtfulLine();
+        m_facts.doubtfulLine = m_settings->ambiguousLine();
         m_facts.backtickLine = m_settings->backtickLine();
         if (m_other) {
-            const std::optional<Setting> other = isEnv ? m_other->nextOfProperties() : m_other->nextOfEnv();
+            const std::optional<Setting> other = isEnv ? m_other->nextProperty() : m_other->nextEnvSetting();
             if (setting ? !other || other->name != setting->name || other->value != setting->value
                         : other.has_value())
                 return fail({ImportFault::Cause::EnvOrProperties,

@@ -45,7 +45,7 @@ private:
             const qint64 line = m_json.line();
             const bool isObject = m_json.kind() == JsonStream::Kind::Object;
             if (!isObject || !m_facts.used.splitsNested) {
-                const QByteArray value = m_json.take();
+                const QByteArray value = m_json.readValue();
                 m_facts.hasNested = m_facts.hasNested || (isObject && value.contains(':'));
                 return {.key = m_path, .value = value, .line = line};
             }

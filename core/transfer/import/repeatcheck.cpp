@@ -13,7 +13,7 @@ RepeatCheck::RepeatCheck(std::function<std::unique_ptr<KeyReader>()> reopen)
 {
 }
 
-RepeatCheck::Verdict RepeatCheck::note(const ImportedKey &key)
+RepeatCheck::Verdict RepeatCheck::checkKey(const ImportedKey &key)
 {
     const qint64 earlier = m_noted++;
     if (m_slots.empty()) {

@@ -29,7 +29,7 @@ public:
     explicit RepeatCheck(std::function<std::unique_ptr<KeyReader>()> reopen);
 
     /// Call this for each key, in the order of the file.
-    [[nodiscard]] Verdict note(const ImportedKey &key);
+    [[nodiscard]] Verdict checkKey(const ImportedKey &key);
     [[nodiscard]] qint64 firstLine() const { return m_firstLine; }
 
 private:

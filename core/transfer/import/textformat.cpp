@@ -103,7 +103,7 @@ bool isWorkbenchText(const FirstLines &lines)
 
 /// Whether every other line is a single word. That is how etcdctl prints keys without a slash, if each value
 /// has one line.
-bool hasWordsInTurn(const FirstLines &lines)
+bool hasAlternatingKeyLines(const FirstLines &lines)
 {
     for (qsizetype i = 0; i < lines.all.size(); i += 2) {
         if (!linePatterns().word.match(lines.all[i]).hasMatch())
@@ -225,7 +225,7 @@ std::optional<ImportFormat> recogniseTextFormat(QByteArrayView start, const QStr
     if (named == Properties && !lines.content.value(0).startsWith(u'/'))
         return named; // trust the extension, because nearly any text is valid .properties
     const bool isTable = table.isRegular && (table.hasPaths || named == Csv);
-    if (!isTable && (lines.begins(linePatterns().path) || (!named && hasWordsInTurn(lines))))
+    if (!isTable && (lines.begins(linePatterns().path) || (!named && hasAlternatingKeyLines(lines))))
         return EtcdctlPlain;
     // If the content fits no format, go by the extension. That format's reader then reports the bad line.
     return isTable || (table.isRegular && !table.hasTitle && !named) ? Csv : named;

@@ -72,7 +72,8 @@ private:
         } else if (m_json.name() == "nodes") {
             node.isInNodes = enterList();
             const bool isLate = node.record.find("expiration") && !node.record.find("ttl");
-            node.secondsBelow = isLate ? shorter(node.inherited, lateSeconds(node.number)) : secondsOf(node);
+            node.secondsBelow =
+                isLate ? shorterTtl(node.inherited, findLateTtl(node.number)) : secondsOf(node);
             proposePrefix(node.record.find("key") ? directoryKey(node) : QByteArray());
         } else {
             node.record.add();
@@ -88,7 +89,7 @@ private:
                         .seconds = secondsOf(node),
                         .line = record.line()};
         static_cast<void>(record.find("expiration"));
-        noteUnused(record.unused());
+        recordUnusedMembers(record.unused());
         if (node.hasChildren && key.seconds != node.secondsBelow) {
             if (!m_isScout)
                 return record.fail(ImportFault::Cause::BadMember, "ttl");
@@ -111,7 +112,7 @@ private:
         return key.endsWith('/') ? key : key + '/';
     }
 
-    static qint64 shorter(qint64 one, qint64 other)
+    static qint64 shorterTtl(qint64 one, qint64 other)
     {
         return one == 0 ? other : other == 0 ? one : std::min(one, other);
     }
@@ -124,12 +125,12 @@ private:
         const std::optional<qint64> seconds = wholeJsonNumber(ttl->text);
         if (!seconds || *seconds > maxTtl)
             node.record.fail(causeOfBadTtl(ttl->text, ImportFault::Cause::BadMember), "ttl");
-        return shorter(node.inherited, seconds > 0 ? *seconds : ended);
+        return shorterTtl(node.inherited, seconds > 0 ? *seconds : ended);
     }
 
     /// Returns the TTL of a directory whose "ttl" member comes after its "nodes", as `jq -S` sorts them. The
     /// children inherit that TTL, so the first call reads the whole file with a second reader.
-    qint64 lateSeconds(qint64 node)
+    qint64 findLateTtl(qint64 node)
     {
         if (!m_hasScouted) {
             V2DumpReader scout(m_origin, m_facts.used, true);

@@ -26,7 +26,7 @@ std::optional<YamlEvent> YamlEvents::next()
         --replay.depth;
     if (replay.depth == 0)
         m_replays.pop_back();
-    return admit(event) ? std::optional(event) : std::nullopt;
+    return countAliasBytes(event) ? std::optional(event) : std::nullopt;
 }
 
 void YamlEvents::replay(const YamlEvent &alias)
@@ -39,7 +39,7 @@ std::optional<YamlEvent> YamlEvents::parse()
     using enum YamlEvent::Type;
     std::optional<YamlParser::Event> parsed = m_parser.next();
     if (const auto &problem = m_parser.problem())
-        failOfSyntax(*problem);
+        reportSyntaxError(*problem);
     if (!parsed)
         return std::nullopt;
 
@@ -74,7 +74,7 @@ std::optional<YamlEvent> YamlEvents::parse()
     if (!node.anchor.isEmpty() && event.type != End)
         ++m_openAnchors;
     if (m_openAnchors > 0) {
-        if (!admit(event))
+        if (!countAliasBytes(event))
             return std::nullopt;
         m_kept.push_back(event);
     }
@@ -85,7 +85,7 @@ std::optional<YamlEvent> YamlEvents::parse()
     return event;
 }
 
-bool YamlEvents::admit(const YamlEvent &event)
+bool YamlEvents::countAliasBytes(const YamlEvent &event)
 {
     m_aliasBytes += 64 + event.text.size() + event.tag.size();
     if (m_aliasBytes > maxAliasBytes)
@@ -96,7 +96,7 @@ bool YamlEvents::admit(const YamlEvent &event)
     return !m_fault;
 }
 
-void YamlEvents::failOfSyntax(const YamlParser::Problem &problem)
+void YamlEvents::reportSyntaxError(const YamlParser::Problem &problem)
 {
     const bool isTab =
         problem.words.endsWith("cannot start any token") && m_text.constData()[problem.offset] == '\t';

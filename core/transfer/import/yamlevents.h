@@ -56,8 +56,8 @@ private:
     };
 
     [[nodiscard]] std::optional<YamlEvent> parse();
-    [[nodiscard]] bool admit(const YamlEvent &event);
-    void failOfSyntax(const YamlParser::Problem &problem);
+    [[nodiscard]] bool countAliasBytes(const YamlEvent &event);
+    void reportSyntaxError(const YamlParser::Problem &problem);
 
     const QByteArray m_text;
     YamlParser m_parser;

@@ -37,7 +37,7 @@ public:
         while (!m_fault && !m_isAtEnd && !m_key) {
             if (m_isCancelled && *m_isCancelled)
                 return fail({.cause = Cause::Text, .text = {TextFault::Cause::Cancelled}});
-            step();
+            readNextItem();
             if (m_events->fault())
                 fail(*m_events->fault());
             if (m_fault && (m_fault->cause == Cause::YamlSyntax || m_fault->cause == Cause::NoMapping))
@@ -130,7 +130,7 @@ private:
     }
 
     /// Reads the start of a document, one entry of a mapping, or the end of a mapping.
-    void step()
+    void readNextItem()
     {
         if (m_levels.empty())
             return beginDocument();
@@ -212,7 +212,7 @@ private:
         }
         firstLine = name.line;
         const std::optional<YamlEvent> value = resolved(m_events->next());
-        if (!value || !admitRepeated(level.path.size(), name.line))
+        if (!value || !countRepeatedBytes(level.path.size(), name.line))
             return;
 
         if (name.isPlain && name.text.startsWith("\u00a0"))
@@ -224,14 +224,14 @@ private:
         ImportedKey key{.key = isExported ? fromPrintable(QString::fromUtf8(name.text))
                                           : joined(level.path, name.text),
                         .line = name.line};
-        const std::optional<YamlNote> note = isExported ? noteAbove(name, *value) : std::nullopt;
+        const std::optional<YamlNote> note = isExported ? readExportNote(name, *value) : std::nullopt;
         // Tools that nest keys by splitting them at '/' write the name "" for the leading slash.
         if (key.key.isEmpty() && value->type == Type::Mapping && m_facts.used.splitsNested)
             key.key += m_facts.used.joiner;
         if (key.key.isEmpty())
             fail({Cause::RowWithoutKey, name.line});
         else if (note)
-            readNoted(std::move(key), *value, *note);
+            readValueWithNote(std::move(key), *value, *note);
         else if (value->type == Type::Scalar)
             readScalar(std::move(key), *value);
         else
@@ -245,7 +245,7 @@ private:
                                                                                   : path + joiner + name;
     }
 
-    [[nodiscard]] std::optional<YamlNote> noteAbove(const YamlEvent &name, const YamlEvent &value) const
+    [[nodiscard]] std::optional<YamlNote> readExportNote(const YamlEvent &name, const YamlEvent &value) const
     {
         if (m_origin == Origin::ExportWithoutNotes) {
             const bool isBinary = value.text.startsWith("h'") && value.text.endsWith('\'');
@@ -256,7 +256,7 @@ private:
         return YamlNote::fromLine(QByteArrayView(m_text).sliced(begin, std::max<qsizetype>(end - begin, 0)));
     }
 
-    void readNoted(ImportedKey key, const YamlEvent &value, const YamlNote &note)
+    void readValueWithNote(ImportedKey key, const YamlEvent &value, const YamlNote &note)
     {
         key.value = value.text;
         const bool isJson = note.format == "JSON" || (note.format.isEmpty() && value.type != Type::Scalar);
@@ -270,11 +270,11 @@ private:
         else if (!note.ttl.isEmpty() && !restoreTtl(key, note.ttl, m_facts.unknownTtls))
             fail({causeOfBadTtl(note.ttl, Cause::BadTtl), key.line, QStringLiteral("ttl")});
         else
-            give(std::move(key));
+            setNextKey(std::move(key));
     }
 
     /// Fails and returns false if the node has an application-specific tag, such as `!include`.
-    bool admitTag(const YamlEvent &node)
+    bool checkTag(const YamlEvent &node)
     {
         static const QByteArrayList types{"str",       "int",    "float", "bool", "null",
                                           "timestamp", "binary", "map",   "set"};
@@ -290,7 +290,7 @@ private:
 
     void readScalar(ImportedKey key, const YamlEvent &scalar)
     {
-        if (!admitTag(scalar))
+        if (!checkTag(scalar))
             return;
         key.value = scalar.text;
         if (scalar.tag.endsWith(":binary")) {
@@ -302,7 +302,7 @@ private:
             }
             key.value = *bytes;
         }
-        give(std::move(key));
+        setNextKey(std::move(key));
     }
 
     void readCollection(ImportedKey key, const YamlEvent &start)
@@ -312,7 +312,7 @@ private:
         const bool isNested = start.type == Type::Mapping && !isEmpty;
         m_facts.hasNested = m_facts.hasNested || isNested;
         if (isNested && m_facts.used.splitsNested) {
-            if (admitTag(start))
+            if (checkTag(start))
                 m_levels.push_back({key.key});
             return;
         }
@@ -320,15 +320,15 @@ private:
         const std::optional<QByteArray> text = writtenYaml(*m_events, start, m_text, alias);
         if (alias)
             fail({Cause::AliasOutside, alias->line, printable(alias->text.left(80))});
-        if (text && admitRepeated(text->size(), key.line)) {
+        if (text && countRepeatedBytes(text->size(), key.line)) {
             key.value = *text;
-            give(std::move(key));
+            setNextKey(std::move(key));
         }
     }
 
     /// Counts bytes that the import repeats, and fails beyond the limit. A small file can expand hugely
     /// through a long prefix above many leaves, or through aliases of large collections.
-    bool admitRepeated(qsizetype bytes, qint64 line)
+    bool countRepeatedBytes(qsizetype bytes, qint64 line)
     {
         m_repeatedBytes += bytes;
         if (m_repeatedBytes > maxRepeatedBytes)
@@ -339,7 +339,7 @@ private:
         return !m_fault;
     }
 
-    void give(ImportedKey key)
+    void setNextKey(ImportedKey key)
     {
         QByteArray &prefix = m_facts.head.prefix;
         prefix.truncate(std::ranges::mismatch(std::as_const(prefix), std::as_const(key.key)).in1 -

@@ -47,9 +47,9 @@ public:
     {
     }
 
-    std::optional<DecodingError> problem(Datum &object, const Datum *former, const KubernetesType &type)
+    std::optional<DecodingError> findProblem(Datum &object, const Datum *former, const KubernetesType &type)
     {
-        if (!members(object, former, &type, nullptr) && m_error)
+        if (!checkMembers(object, former, &type, nullptr) && m_error)
             m_error->field.remove(0, 1);
         return std::move(m_error);
     }
@@ -62,7 +62,8 @@ private:
                                  problem == DecodingProblem::NotABoolean || !datum.isScalar();
         QByteArray written = datum.bytes();
         if (showsQuotes)
-            written = isInYaml && datum.isScalar() ? token(datum).toByteArray() : notationLine(datum, 40);
+            written =
+                isInYaml && datum.isScalar() ? yamlTokenOf(datum).toByteArray() : notationLine(datum, 40);
         // The four problems below may concern the data of a Secret, so their messages do not quote the value.
         const bool isQuoted =
             problem != DecodingProblem::InvalidBase64 && problem != DecodingProblem::ExpectedText &&
@@ -73,20 +74,20 @@ private:
         return false;
     }
 
-    bool failedIn(const QString &place)
+    bool prependToErrorPath(const QString &place)
     {
         if (m_error && !m_isEdit)
             m_error->field.prepend(place);
         return false;
     }
 
-    [[nodiscard]] QByteArrayView token(const Datum &datum) const
+    [[nodiscard]] QByteArrayView yamlTokenOf(const Datum &datum) const
     {
         return m_yaml.sliced(datum.begin, datum.end - datum.begin);
     }
 
     /// `type` is set if `map` is a message. Otherwise `values` gives the type of all its values; null = any.
-    bool members(Datum &map, const Datum *former, const KubernetesType *type, const MessageField *values)
+    bool checkMembers(Datum &map, const Datum *former, const KubernetesType *type, const MessageField *values)
     {
         if (map.kind != Datum::Kind::Map)
             return fail(DecodingProblem::ExpectedMap, map);
@@ -96,7 +97,7 @@ private:
             Datum &name = map.items[i];
             Datum &value = map.items[i + 1];
             const Datum *const origin = origins[i + 1];
-            if (!text(name))
+            if (!checkText(name))
                 return false;
             if (m_isEdit && !names.insert(name.text).second)
                 return fail(DecodingProblem::DuplicateField, name);
@@ -104,35 +105,35 @@ private:
             const bool isNewUnknownName = m_isEdit && type && !field && !origin;
             if (isNewUnknownName && type != &typeOfOtherKinds() && !isImpliedMember(*type, name, value))
                 return fail(DecodingProblem::UnknownField, name);
-            if (!(field ? fieldValue(value, origin, *field) : element(value, origin, values)))
-                return failedIn(u'.' + QString::fromStdString(name.text).left(253));
+            if (!(field ? checkField(value, origin, *field) : checkElement(value, origin, values)))
+                return prependToErrorPath(u'.' + QString::fromStdString(name.text).left(253));
         }
         return true;
     }
 
-    bool items(Datum &list, const Datum *former, const MessageField *field)
+    bool checkItems(Datum &list, const Datum *former, const MessageField *field)
     {
         if (list.kind != Datum::Kind::List)
             return fail(DecodingProblem::ExpectedList, list);
         const std::vector<const Datum *> origins = formerItemsOf(list, former);
         for (size_t i = 0; i < list.items.size(); ++i) {
-            if (!element(list.items[i], origins[i], field))
-                return failedIn(u'[' + QString::number(i) + u']');
+            if (!checkElement(list.items[i], origins[i], field))
+                return prependToErrorPath(u'[' + QString::number(i) + u']');
         }
         return true;
     }
 
-    bool fieldValue(Datum &value, const Datum *former, const MessageField &field)
+    bool checkField(Datum &value, const Datum *former, const MessageField &field)
     {
         if (value.kind == Datum::Kind::Null || (former && value == *former))
             return true;
         if (field.isMap)
-            return members(value, former, nullptr, &valueFieldOf(field));
-        return field.isRepeated ? items(value, former, &field) : element(value, former, &field);
+            return checkMembers(value, former, nullptr, &valueFieldOf(field));
+        return field.isRepeated ? checkItems(value, former, &field) : checkElement(value, former, &field);
     }
 
     /// Checks a single value, such as one list item, against `field`. `field` is null if the type is unknown.
-    bool element(Datum &value, const Datum *former, const MessageField *field)
+    bool checkElement(Datum &value, const Datum *former, const MessageField *field)
     {
         using enum MessageField::Type;
         if (m_isEdit ? former && value == *former : !field || value.kind == Datum::Kind::Null)
@@ -141,45 +142,45 @@ private:
             return !m_isEdit || fail(DecodingProblem::CannotStore, value);
         switch (field ? field->type : Unknown) {
         case Unknown:
-            return untyped(value, former);
+            return checkUntyped(value, former);
         case Message:
-            return message(value, former, *kubernetesTypeOf(*field));
+            return checkMessage(value, former, *kubernetesTypeOf(*field));
         case String:
-            return text(value);
+            return checkText(value);
         case Bytes:
-            return text(value) &&
+            return checkText(value) &&
                    (parseKubernetesBytes(value.bytes()) || fail(DecodingProblem::InvalidBase64, value));
         case Bool:
             return value.kind == Datum::Kind::Boolean || fail(DecodingProblem::NotABoolean, value);
         case Double:
             return value.toDouble() || fail(DecodingProblem::NotANumber, value);
         default:
-            return integer(value, field->type == Int32 ? 4 : 8);
+            return checkInteger(value, field->type == Int32 ? 4 : 8);
         }
     }
 
-    bool message(Datum &value, const Datum *former, const KubernetesType &type)
+    bool checkMessage(Datum &value, const Datum *former, const KubernetesType &type)
     {
         using enum KubernetesType::Shape;
         switch (type.shape) {
         case Time:
         case MicroTime:
-            return time(value, type.shape == MicroTime);
+            return checkTime(value, type.shape == MicroTime);
         case Quantity:
-            return quantity(value);
+            return checkQuantity(value);
         case IntOrString:
-            return value.kind == Datum::Kind::Text || integer(value, 4);
+            return value.kind == Datum::Kind::Text || checkInteger(value, 4);
         case Json:
-            return element(value, former, nullptr);
+            return checkElement(value, former, nullptr);
         case Strings:
-            return fieldValue(value, former, fieldOf(&type, 1));
+            return checkField(value, former, fieldOf(&type, 1));
         default:
-            return members(value, former, &type, nullptr);
+            return checkMembers(value, former, &type, nullptr);
         }
     }
 
     /// Checks a string field. In an edit, an unquoted `1.10` or `true` is converted to the string as typed.
-    bool text(Datum &value)
+    bool checkText(Datum &value)
     {
         if (m_isEdit && (value.isNumber() || value.kind == Datum::Kind::Boolean))
             value.kind = Datum::Kind::Text;
@@ -187,10 +188,10 @@ private:
                fail(DecodingProblem::ExpectedText, value);
     }
 
-    bool integer(Datum &value, int size)
+    bool checkInteger(Datum &value, int size)
     {
         // kubectl reads a file mode such as 0644 as octal.
-        if (isBare(value) && value.text.starts_with('0')) {
+        if (isUnquotedText(value) && value.text.starts_with('0')) {
             bool isOctal = false;
             if (const qint64 number = value.bytes().toLongLong(&isOctal, 8); isOctal)
                 value = placed(Datum::ofSigned(quint64(number)), value.begin, value.end);
@@ -201,7 +202,7 @@ private:
                     value);
     }
 
-    bool time(Datum &value, bool hasMicroseconds)
+    bool checkTime(Datum &value, bool hasMicroseconds)
     {
         const std::optional<KubernetesTime> read = parseKubernetesTime(value.text);
         const QByteArray usual = read ? kubernetesTimeText(*read, hasMicroseconds) : QByteArray();
@@ -211,7 +212,7 @@ private:
         return true;
     }
 
-    bool quantity(Datum &value)
+    bool checkQuantity(Datum &value)
     {
         const QByteArray written = m_isEdit ? value.bytes() : value.bytes().trimmed();
         if (!value.isScalar() || !isKubernetesQuantity(written.toStdString()))
@@ -220,21 +221,21 @@ private:
         return true;
     }
 
-    bool untyped(Datum &value, const Datum *former)
+    bool checkUntyped(Datum &value, const Datum *former)
     {
         if (value.kind == Datum::Kind::Map)
-            return members(value, former, nullptr, nullptr);
+            return checkMembers(value, former, nullptr, nullptr);
         if (value.kind == Datum::Kind::List)
-            return items(value, former, nullptr);
+            return checkItems(value, former, nullptr);
         if (value.kind == Datum::Kind::Integer ? !value.toSigned() : value.isNumber() && !value.toDouble())
             return fail(DecodingProblem::CannotStore, value);
         return m_yaml.isEmpty() || !isAmbiguous(value, former) || fail(DecodingProblem::NeedsQuotes, value);
     }
 
-    [[nodiscard]] bool isBare(const Datum &value) const
+    [[nodiscard]] bool isUnquotedText(const Datum &value) const
     {
         return value.kind == Datum::Kind::Text && !m_yaml.isEmpty() &&
-               token(value) == QByteArrayView(value.text);
+               yamlTokenOf(value) == QByteArrayView(value.text);
     }
 
     /// Whether an unquoted scalar of unknown type may be meant as a string. A `former` string may only become
@@ -242,7 +243,7 @@ private:
     [[nodiscard]] bool isAmbiguous(const Datum &value, const Datum *former) const
     {
         if (value.kind == Datum::Kind::Text || value.kind == Datum::Kind::Null)
-            return isBare(value) && isTypedInOldYaml(value.text);
+            return isUnquotedText(value) && isTypedInOldYaml(value.text);
         if (former && former->kind == Datum::Kind::Text)
             return former->text != value.text && !former->text.ends_with('%');
         const bool looksLikeVersion = value.kind == Datum::Kind::Float && value.text.ends_with('0') &&
@@ -276,7 +277,8 @@ std::optional<DecodingError> storedDocumentProblem(Datum object)
     // not checked at all, because the API server just drops their invalid metadata.
     if (apiVersion.startsWith("apiextensions.k8s.io/") || apiVersion.startsWith("apiregistration.k8s.io/"))
         type = &typeOfOtherKinds();
-    return type ? DocumentCheck(DocumentCheck::Mode::Stored).problem(object, nullptr, *type) : std::nullopt;
+    return type ? DocumentCheck(DocumentCheck::Mode::Stored).findProblem(object, nullptr, *type)
+                : std::nullopt;
 }
 
 std::optional<DecodingError> conformEditedObject(Datum &wanted, const Datum &former, QByteArrayView yaml)
@@ -292,7 +294,7 @@ std::optional<DecodingError> conformEditedObject(Datum &wanted, const Datum &for
     const KubernetesType *const type =
         typeOfKind(textOfMember(&former, "apiVersion"), textOfMember(&former, "kind"));
     return DocumentCheck(DocumentCheck::Mode::Edited, yaml)
-        .problem(wanted, &former, type ? *type : typeOfOtherKinds());
+        .findProblem(wanted, &former, type ? *type : typeOfOtherKinds());
 }
 
 std::vector<const Datum *> formerItemsOf(const Datum &wanted, const Datum *former)

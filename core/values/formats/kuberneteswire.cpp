@@ -29,7 +29,7 @@ struct StoredField
     {
         return head.field == number && head.type == wire::Type::Length;
     }
-    [[nodiscard]] bool isText(quint32 number) const { return hasContent(number) && isWhole; }
+    [[nodiscard]] bool hasWholeContent(quint32 number) const { return hasContent(number) && isWhole; }
 };
 
 /// Visits each field up to the first invalid byte, even a truncated one. Returns where the complete ones end.
@@ -56,13 +56,13 @@ OwnerReference wireOwner(QByteArrayView message)
 {
     OwnerReference owner;
     visitStoredFields(message, [&owner](const StoredField &field) {
-        if (field.isText(1))
+        if (field.hasWholeContent(1))
             owner.kind = field.content.toByteArray();
-        else if (field.isText(3))
+        else if (field.hasWholeContent(3))
             owner.name = field.content.toByteArray();
-        else if (field.isText(4))
+        else if (field.hasWholeContent(4))
             owner.uid = field.content.toByteArray();
-        else if (field.isText(5))
+        else if (field.hasWholeContent(5))
             owner.apiVersion = field.content.toByteArray();
         else if (field.head.field == 6 && field.head.type == wire::Type::Varint)
             owner.isController = field.head.value != 0;
@@ -75,17 +75,17 @@ bool readWireMetadata(QByteArrayView message, ObjectHead &head)
 {
     bool isBroken = false;
     const char *const reached = visitStoredFields(message, [&](const StoredField &field) {
-        if (field.isText(1))
+        if (field.hasWholeContent(1))
             head.name = field.content.toByteArray();
-        else if (field.isText(3))
+        else if (field.hasWholeContent(3))
             head.nameSpace = field.content.toByteArray();
-        else if (field.isText(5))
+        else if (field.hasWholeContent(5))
             head.uid = field.content.toByteArray();
-        else if (field.isText(9) && !field.content.isEmpty())
+        else if (field.hasWholeContent(9) && !field.content.isEmpty())
             head.deletedAt = qint64(ProtobufFields{field.content, 0, isBroken}[1].number);
-        else if (field.isText(13))
+        else if (field.hasWholeContent(13))
             head.owners.push_back(wireOwner(field.content));
-        else if (field.isText(14))
+        else if (field.hasWholeContent(14))
             head.finalizers += field.content.toByteArray();
     });
     return reached == message.end() && !isBroken;
@@ -143,13 +143,13 @@ public:
     {
     }
 
-    std::optional<DecodingError> problem(const KubernetesType &object)
+    std::optional<DecodingError> findProblem(const KubernetesType &object)
     {
         const QByteArrayView envelope = m_value.sliced(kubernetesProtobufMagic.size());
-        if (hasSoundEnd(envelope) && message(envelope, plainEnvelopeType(), 0)) {
+        if (checkEnvelopeEnd(envelope) && checkMessage(envelope, plainEnvelopeType(), 0)) {
             visitStoredFields(envelope, [&](const StoredField &field) {
                 if (field.hasContent(2) && !m_error)
-                    message(field.content, object, 0);
+                    checkMessage(field.content, object, 0);
             });
         }
         if (m_error && m_error->field.startsWith(u'.'))
@@ -165,7 +165,7 @@ private:
     }
 
     /// Fails if bytes follow the last complete field. Recognizes an appended newline and a truncated value.
-    bool hasSoundEnd(QByteArrayView envelope)
+    bool checkEnvelopeEnd(QByteArrayView envelope)
     {
         quint32 last = 0;
         const char *const reached = visitStoredFields(
@@ -180,7 +180,7 @@ private:
                            : fail(DecodingProblem::Malformed, reached);
     }
 
-    bool message(QByteArrayView bytes, const KubernetesType &type, int depth)
+    bool checkMessage(QByteArrayView bytes, const KubernetesType &type, int depth)
     {
         if (depth > DecodingLimits::depth)
             return fail(DecodingProblem::TooDeep, bytes.begin());
@@ -195,28 +195,28 @@ private:
                 head.field < type.byNumber.size() ? type.byNumber[head.field] : nullptr;
             if (size > quint64(end - at))
                 fail(DecodingProblem::InvalidLength, begin);
-            else if (!field || content({head, {at, at + size}}, begin, *field, type, depth))
+            else if (!field || checkField({head, {at, at + size}}, begin, *field, type, depth))
                 at += size;
             if (m_error) {
                 if (field)
-                    prependPlace({bytes.begin(), begin}, head.field, *field, type);
+                    prependToErrorPath({bytes.begin(), begin}, head.field, *field, type);
                 return false;
             }
         }
         return true;
     }
 
-    bool content(const StoredField &stored, const char *begin, const MessageField &field,
-                 const KubernetesType &parent, int depth)
+    bool checkField(const StoredField &stored, const char *begin, const MessageField &field,
+                    const KubernetesType &parent, int depth)
     {
         const WireType expected = wireTypeOf(field.type);
         if (int(stored.head.type) != int(expected)) {
             const bool isPacked =
                 field.isRepeated && expected == WireType::Varint && stored.head.type == wire::Type::Length;
-            return isPacked ? packed(stored.content) : fail(DecodingProblem::WrongType, begin);
+            return isPacked ? checkPackedNumbers(stored.content) : fail(DecodingProblem::WrongType, begin);
         }
         if (field.message)
-            return message(stored.content, *kubernetesTypeOf(field), depth + 1);
+            return checkMessage(stored.content, *kubernetesTypeOf(field), depth + 1);
         if (m_check == WireCheck::Structure)
             return true;
         const QByteArrayView text = stored.content;
@@ -231,7 +231,7 @@ private:
         return true;
     }
 
-    bool packed(QByteArrayView numbers)
+    bool checkPackedNumbers(QByteArrayView numbers)
     {
         quint64 number = 0;
         for (const char *at = numbers.begin(); at != numbers.end();) {
@@ -243,14 +243,15 @@ private:
 
     /// Prepends this field's name to the error's path. Only an error builds a path, so valid objects cost
     /// nothing. `before` is the part of the message that precedes the field.
-    void prependPlace(QByteArrayView before, quint32 number, const MessageField &field,
-                      const KubernetesType &parent)
+    void prependToErrorPath(QByteArrayView before, quint32 number, const MessageField &field,
+                            const KubernetesType &parent)
     {
         QString place;
         if (parent.shape == KubernetesType::Shape::MapEntry && number == 2) {
             // Do not show a map key with control characters: a wrong length may have put secrets in it.
             visitStoredFields(before, [&place](const StoredField &key) {
-                if (key.isText(1) && std::ranges::none_of(key.content, [](uchar c) { return c < ' '; }))
+                if (key.hasWholeContent(1) &&
+                    std::ranges::none_of(key.content, [](uchar c) { return c < ' '; }))
                     place = u'.' + QString::fromUtf8(key.content).left(253);
             });
         } else if (parent.shape == KubernetesType::Shape::Fields && !field.isInline) {
@@ -279,9 +280,9 @@ bool readWireHead(QByteArrayView value, ObjectHead &head)
         if (!part.hasContent(1))
             return;
         visitStoredFields(part.content, [&head](const StoredField &field) {
-            if (field.isText(1))
+            if (field.hasWholeContent(1))
                 head.apiVersion = field.content.toByteArray();
-            else if (field.isText(2))
+            else if (field.hasWholeContent(2))
                 head.kind = field.content.toByteArray();
         });
     });
@@ -293,7 +294,7 @@ bool readWireHead(QByteArrayView value, ObjectHead &head)
         if (!isNamespace || !part.hasContent(2))
             return;
         visitStoredFields(part.content, [&head](const StoredField &field) {
-            if (field.isText(1))
+            if (field.hasWholeContent(1))
                 head.finalizers += field.content.toByteArray();
         });
     });
@@ -303,7 +304,7 @@ bool readWireHead(QByteArrayView value, ObjectHead &head)
 std::optional<DecodingError> wireProblemOf(QByteArrayView value, const ObjectHead &head, WireCheck check)
 {
     const KubernetesType *const type = typeOfKind(head.apiVersion, head.kind);
-    return WireWalk(value, check).problem(type ? *type : typeOfOtherKinds());
+    return WireWalk(value, check).findProblem(type ? *type : typeOfOtherKinds());
 }
 
 } // namespace etcdscope

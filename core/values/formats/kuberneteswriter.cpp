@@ -31,10 +31,10 @@ struct FormerPart
     const Datum *shown = nullptr;
     const Datum *stored = nullptr;
 
-    [[nodiscard]] bool shows(const Datum &wanted) const { return shown && stored && wanted == *shown; }
+    [[nodiscard]] bool isShownAs(const Datum &wanted) const { return shown && stored && wanted == *shown; }
 
     /// Returns the former part of each item of `wanted`. `shown` and `stored` have their items in one order.
-    [[nodiscard]] std::vector<FormerPart> partsFor(const Datum &wanted) const
+    [[nodiscard]] std::vector<FormerPart> partsOfItems(const Datum &wanted) const
     {
         const bool isAlike = shown && stored && shown->items.size() == stored->items.size();
         std::vector<FormerPart> parts;
@@ -59,7 +59,7 @@ public:
     {
     }
 
-    Datum message(const Datum &wanted, const FormerPart &former, const MessageType &type)
+    Datum convertMessage(const Datum &wanted, const FormerPart &former, const MessageType &type)
     {
         if (wanted.kind != Datum::Kind::Map)
             return fail(DecodingProblem::ExpectedMap, wanted);
@@ -72,7 +72,7 @@ public:
             if (!before || *before != wanted.items[i + 1])
                 return fail(before ? DecodingProblem::NumberedField : DecodingProblem::UnknownField, name);
         }
-        return fields(wanted, former, type);
+        return convertFields(wanted, former, type);
     }
 
 private:
@@ -86,15 +86,15 @@ private:
     }
 
     /// For an inline message, `wanted` and `former.shown` are the maps of its parent.
-    Datum fields(const Datum &wanted, const FormerPart &former, const MessageType &type)
+    Datum convertFields(const Datum &wanted, const FormerPart &former, const MessageType &type)
     {
         Datum all{Datum::Kind::Map};
         for (const auto &[number, field] : type.fields) {
             const Datum *const stored = memberOrNull(former.stored, field.name);
             std::optional<Datum> value =
-                field.isInline ? inlineFields(wanted, {former.shown, stored}, field)
-                               : fieldValue(wanted.find(field.name),
-                                            {memberOrNull(former.shown, field.name), stored}, field);
+                field.isInline ? convertInline(wanted, {former.shown, stored}, field)
+                               : convertField(wanted.find(field.name),
+                                              {memberOrNull(former.shown, field.name), stored}, field);
             if (value)
                 all.add(Datum::ofText(field.name), std::move(*value));
         }
@@ -107,37 +107,38 @@ private:
         return all;
     }
 
-    std::optional<Datum> inlineFields(const Datum &wanted, const FormerPart &former,
-                                      const MessageField &field)
+    std::optional<Datum> convertInline(const Datum &wanted, const FormerPart &former,
+                                       const MessageField &field)
     {
         if (former.stored && former.stored->kind != Datum::Kind::Map) // a list: the field appears twice
             return fail(DecodingProblem::DuplicateField, Datum::ofText(field.name));
-        Datum inner = fields(wanted, former, *field.message);
+        Datum inner = convertFields(wanted, former, *field.message);
         return former.stored || !inner.items.empty() ? std::optional(std::move(inner)) : std::nullopt;
     }
 
     /// Returns the field's value as protobuf stores it, or std::nullopt to omit the field.
-    std::optional<Datum> fieldValue(const Datum *wanted, const FormerPart &former, const MessageField &field)
+    std::optional<Datum> convertField(const Datum *wanted, const FormerPart &former,
+                                      const MessageField &field)
     {
-        if (wanted && former.shows(*wanted))
+        if (wanted && former.isShownAs(*wanted))
             return *former.stored;
         if (!wanted || wanted->kind == Datum::Kind::Null) // keep a stored zero that the API form hides
             return former.stored && !former.shown ? std::optional(*former.stored) : std::nullopt;
         if (!field.isRepeated)
-            return element(*wanted, former, field);
+            return convertElement(*wanted, former, field);
         Datum all = placed({wanted->kind}, wanted->begin, wanted->end);
-        const std::vector<FormerPart> parts = former.partsFor(*wanted);
+        const std::vector<FormerPart> parts = former.partsOfItems(*wanted);
         for (size_t i = 0; i < parts.size(); ++i)
-            all.items.push_back(element(wanted->items[i], parts[i], fieldOfItem(field, i)));
+            all.items.push_back(convertElement(wanted->items[i], parts[i], fieldOfItem(field, i)));
         return all;
     }
 
-    Datum element(const Datum &wanted, const FormerPart &former, const MessageField &field)
+    Datum convertElement(const Datum &wanted, const FormerPart &former, const MessageField &field)
     {
-        if (former.shows(wanted))
+        if (former.isShownAs(wanted))
             return *former.stored;
         if (field.message)
-            return shaped(wanted, former, *kubernetesTypeOf(field));
+            return convertByShape(wanted, former, *kubernetesTypeOf(field));
         if (field.type != MessageField::Type::Bytes)
             return wanted;
         const std::optional<QByteArray> bytes = parseKubernetesBytes(wanted.bytes());
@@ -145,7 +146,7 @@ private:
     }
 
     /// Converts a message. If the API shows it as one value, such as a time, all its fields are rebuilt.
-    Datum shaped(const Datum &wanted, const FormerPart &former, const KubernetesType &type)
+    Datum convertByShape(const Datum &wanted, const FormerPart &former, const KubernetesType &type)
     {
         using enum KubernetesType::Shape;
         const auto withFields = [&type](std::initializer_list<Datum> values) {
@@ -168,13 +169,13 @@ private:
             return wanted.kind == Datum::Kind::Text ? withFields({number(1), number(0), wanted})
                                                     : withFields({number(0), wanted, Datum::ofText("")});
         case Json:
-            return withFields({embeddedJson(wanted, memberOrNull(former.stored, fieldOf(&type, 1).name))});
+            return withFields({encodeJson(wanted, memberOrNull(former.stored, fieldOf(&type, 1).name))});
         default:
-            return message(wanted, former, type);
+            return convertMessage(wanted, former, type);
         }
     }
 
-    Datum embeddedJson(const Datum &wanted, const Datum *raw)
+    Datum encodeJson(const Datum &wanted, const Datum *raw)
     {
         Coding before(raw ? raw->bytes() : QByteArray());
         const Datum former = jsonDecoder.decode(before);
@@ -194,7 +195,7 @@ Datum storedCbor(const Datum &wanted, const FormerPart &former, const MessageTyp
                  const MessageField *field)
 {
     using enum Datum::Kind;
-    if (former.shows(wanted))
+    if (former.isShownAs(wanted))
         return *former.stored;
     if (former.stored && former.stored->hasTag("55799"))
         return Datum::tagged("55799",
@@ -210,7 +211,7 @@ Datum storedCbor(const Datum &wanted, const FormerPart &former, const MessageTyp
         return {former.stored && former.stored->kind == Text ? Text : Bytes, wanted.text};
     }
     Datum all{wanted.kind, wanted.text};
-    const std::vector<FormerPart> parts = former.partsFor(wanted);
+    const std::vector<FormerPart> parts = former.partsOfItems(wanted);
     for (size_t i = 0; i < parts.size(); ++i) {
         const MessageField *inner = field;
         if (wanted.kind == Map && i % 2 == 0)
@@ -238,8 +239,8 @@ QByteArray writeKubernetesObject(Coding &coding, const Datum &wanted, const Datu
         return coding.source;
     if (coding.source.startsWith(kubernetesProtobufMagic)) {
         const Datum stored = readKubernetesEnvelope(coding);
-        const Datum fields =
-            StoredFields(coding).message(object, {&shown, &stored}, envelopeTypeOfValue(coding.source));
+        const Datum fields = StoredFields(coding).convertMessage(object, {&shown, &stored},
+                                                                 envelopeTypeOfValue(coding.source));
         return coding.ok() ? writeKubernetesEnvelope(coding, fields, &stored) : QByteArray();
     }
     if (!coding.source.startsWith(kubernetesCborMagic))
@@ -272,7 +273,7 @@ QByteArray writeNewKubernetesObject(Coding &coding, const Datum &wanted)
         return bytes;
     }
     const MessageType type = envelopeTypeOf(apiVersion, kind);
-    Datum fields = StoredFields(coding).message(object, {}, type);
+    Datum fields = StoredFields(coding).convertMessage(object, {}, type);
     for (const char *const name : {"contentEncoding", "contentType"})
         fields.add(Datum::ofText(name), Datum::ofText(""));
     return kubernetesProtobufMagic.toByteArray() + encodeMessage(coding, &type, fields, nullptr);

@@ -56,7 +56,7 @@ public:
         at = feed < 0 ? text.size() : feed + 1;
     }
     /// The text up to `end`, without blanks at its end.
-    [[nodiscard]] QByteArrayView upTo(qsizetype end) const
+    [[nodiscard]] QByteArrayView textUpTo(qsizetype end) const
     {
         while (end > at && (text[end - 1] == ' ' || text[end - 1] == '\t'))
             --end;
@@ -87,12 +87,12 @@ Datum iniValue(SettingsCursor &in)
         const qsizetype close = in.text.first(in.lineEnd()).indexOf('"', begin + 1);
         if (close > 0) {
             in.at = close + 1;
-            if (in.upTo(in.valueEnd(";#")).isEmpty())
+            if (in.textUpTo(in.valueEnd(";#")).isEmpty())
                 return placed(Datum::ofText(in.text.sliced(begin + 1, close - begin - 1)), begin, close + 1);
             in.at = begin;
         }
     }
-    const QByteArrayView token = in.upTo(in.valueEnd(";#"));
+    const QByteArrayView token = in.textUpTo(in.valueEnd(";#"));
     return placed(inferredScalar(token), begin, begin + token.size());
 }
 
@@ -106,7 +106,7 @@ void continueIniValue(SettingsCursor &in, Datum &value)
         const bool isEscaped = value.text.ends_with('\\');
         if (!in.findStatement(";#"))
             return;
-        const QByteArrayView line = in.upTo(in.lineEnd());
+        const QByteArrayView line = in.textUpTo(in.lineEnd());
         const bool isStatement = line.startsWith('[') || (!isBlock && line.contains('='));
         if (!isEscaped && (in.indent <= indent || isStatement)) {
             in.at = start;
@@ -125,10 +125,10 @@ Datum decodeIni(Coding &coding)
     Datum *section = &root;
     while (in.findStatement(";#!")) { // "!" skips MySQL's "!include" lines like comments
         const qsizetype begin = in.at;
-        const QByteArrayView line = in.upTo(in.valueEnd(";#"));
+        const QByteArrayView line = in.textUpTo(in.valueEnd(";#"));
         const qsizetype end = begin + line.size();
         if (line.startsWith('[')) {
-            const qsizetype close = in.upTo(in.lineEnd()).lastIndexOf(']');
+            const qsizetype close = in.textUpTo(in.lineEnd()).lastIndexOf(']');
             if (close < 2)
                 return failInText(
                     coding, close < 0 ? DecodingProblem::UnclosedSection : DecodingProblem::ExpectedText,
@@ -146,7 +146,7 @@ Datum decodeIni(Coding &coding)
         const qsizetype colon = line.indexOf(':');
         const bool usesColon = colon > 0 && (equals < 0 || (colon < equals && line[colon + 1] == ' '));
         const qsizetype sign = usesColon ? colon : equals;
-        const QByteArrayView name = in.upTo(sign < 0 ? end : begin + sign);
+        const QByteArrayView name = in.textUpTo(sign < 0 ? end : begin + sign);
         if (name.isEmpty())
             return failInText(coding, DecodingProblem::ExpectedText, begin);
         if (sign < 0 && (name.contains(' ') || name.endsWith(']'))) // MySQL allows one word without "="
@@ -183,12 +183,12 @@ Datum decodeSettings(Coding &coding, std::optional<SettingsText::Setting> (Setti
 
 Datum decodeProperties(Coding &coding)
 {
-    return decodeSettings(coding, &SettingsText::nextOfProperties);
+    return decodeSettings(coding, &SettingsText::nextProperty);
 }
 
 Datum decodeEnv(Coding &coding)
 {
-    return decodeSettings(coding, &SettingsText::nextOfEnv);
+    return decodeSettings(coding, &SettingsText::nextEnvSetting);
 }
 
 QByteArray encodeIni(Coding &coding, const Datum &wanted, const Datum *former)

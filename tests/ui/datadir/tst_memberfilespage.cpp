@@ -68,7 +68,7 @@ class TestMemberFilesPage : public QObject
     static QByteArrayList tickedKeys(const FilesPageRun &run)
     {
         QByteArrayList keys;
-        for (const RecoveredKey &key : run.window().findChild<TouchedKeys *>()->recovered(true))
+        for (const RecoveredKey &key : run.window().findChild<TouchedKeys *>()->recoveredKeys(true))
             keys += key.key + '=' + key.value;
         return keys;
     }

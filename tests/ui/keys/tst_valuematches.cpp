@@ -80,7 +80,7 @@ private slots:
                 [&] { mostRows = std::max(mostRows, m_model->rowCount()); });
         find(u"needle"_s);
         QCOMPARE(mostRows, 3);
-        m_search->showRows(0, 2);
+        m_search->setVisibleRows(0, 2);
         QTRY_COMPARE(m_model->index(2, MatchModel::ValueColumn).data().toString(), u"hay"_s);
         QVERIFY(m_search->matchesByValue("/both/needle") && m_search->matchesByValue("/c"));
         QVERIFY(!m_search->matchesByValue("/name/needle"));
@@ -114,7 +114,7 @@ private slots:
         m_store->put("/one", value);
         QTRY_VERIFY(m_keys->index().find("/one"));
         find(u"needle=1"_s);
-        m_search->showRows(0, 0);
+        m_search->setVisibleRows(0, 0);
         const QModelIndex cell = m_model->index(0, MatchModel::ValueColumn);
         QTRY_VERIFY(!cell.data().toString().isEmpty());
         const QString text = cell.data().toString();

@@ -311,7 +311,7 @@ private slots:
             const QueryTally tally =
                 tallyOf(queryOf(text), {R"({"band":"rock and roll","cpu":"5m","none":null})"});
             QCOMPARE(tally.matches, 1);
-            QCOMPARE(queryMissingSentence(queryOf(text), tally), QString());
+            QCOMPARE(queryHintsText(queryOf(text), tally), QString());
             QCOMPARE(querySkippedSentence(tally), QString());
         }
     }
@@ -380,12 +380,12 @@ private slots:
     void aMistakeIsCalmWhileTheUserTypesAtTheEnd()
     {
         type(u"status ="_s);
-        QVERIFY(field().query().mistake() && !field().underlined());
+        QVERIFY(field().query().mistake() && !field().underlinedSpan());
         press(Qt::Key_Return);
-        QVERIFY(field().underlined() == (QuerySpan{7, 8}));
+        QVERIFY(field().underlinedSpan() == (QuerySpan{7, 8}));
         field().clear();
         type(u"@size > big and a = 1"_s);
-        QVERIFY(field().underlined() == (QuerySpan{8, 11}));
+        QVERIFY(field().underlinedSpan() == (QuerySpan{8, 11}));
     }
 
     void anOrdinaryWordLeavesTheKeysToThePage()
@@ -500,7 +500,7 @@ private slots:
         QCOMPARE(giveName(u"R&D/pods"_s), u"Save"_s);
         QCOMPARE(m_page->star->accessibleDescription(), u"Saved as “R&D/pods”"_s);
         field().clear();
-        const QSignalSpy chosen(&field(), &QueryField::keptChosen);
+        const QSignalSpy chosen(&field(), &QueryField::savedQueryChosen);
         QVERIFY(choose(u"R&&D/pods"_s));
         QVERIFY(field().text() == u"kind = Pod" && chosen.size() == 1);
 

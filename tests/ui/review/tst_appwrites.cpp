@@ -300,7 +300,7 @@ private slots:
     {
         const auto analysisOf = [this](const QByteArray &key) {
             Apps &apps = Apps::of(keys());
-            return *awaited(apps.reader(*apps.at(key)).current(30'000));
+            return *awaited(apps.reader(*apps.at(key)).requestCurrentAnalysis(30'000));
         };
         const auto choices = [&](const QByteArray &key, const QByteArray &text) {
             return AppCompletions::ofValue(*analysisOf(key), key, text).choices.join(' ');

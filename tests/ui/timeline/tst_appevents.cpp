@@ -121,7 +121,7 @@ private slots:
         QVERIFY(std::ranges::any_of(saved->contents.events,
                                     [&](const TimelineEvent &event) { return line(event) == expected[8]; }));
         QVERIFY(events().back().member.isEmpty());
-        QCOMPARE(line(ReportFacts().shown(events()[8])), u"Patroni leader changed: below /pg/a/"_s);
+        QCOMPARE(line(ReportFacts().redactedEvent(events()[8])), u"Patroni leader changed: below /pg/a/"_s);
     }
 
     void theFirstLeaderIsReadAndChurnIsCounted()
@@ -131,7 +131,7 @@ private slots:
         Timeline &timeline = m_timeline.emplace();
         AppObserver observer(keys(), [&timeline](TimelineEvent &event) { event.id = timeline.add(event); });
         connect(&keys().feed(), &LiveFeed::changesTaken, &observer,
-                [&observer](const WatchedChanges &changes) { observer.take(changes, 1, false); });
+                [&observer](const WatchedChanges &changes) { observer.addChanges(changes, 1, false); });
         ETCDSCOPE_SOON(!observer.isReading());
         for (int i = 2; i < AppObserver::maxEventsOfKey + 7; ++i)
             QVERIFY(put("/pg/b/leader", "pg" + QByteArray::number(i)));

@@ -313,7 +313,7 @@ private:
         auto session = std::make_unique<Session>(saved);
         session->cacheKeysIn(m_folder->filePath(u"a.names"_s));
         w->view = w->window.addSession(std::move(session));
-        w->view->observers().keepVisitsIn(m_folder->filePath(u"a.visits"_s));
+        w->view->observers().setVisitsPath(m_folder->filePath(u"a.visits"_s));
         ETCDSCOPE_SOON(w->view->workspace("changes") && w->view->observers().visits()->isSettled() &&
                        keys().feed().isCurrent());
     }

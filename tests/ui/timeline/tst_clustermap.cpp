@@ -83,7 +83,7 @@ class TestClusterMap : public QObject
     static ClusterMap arranged(const ClusterState &state, quint64 entrance = 1)
     {
         ClusterMap map = ClusterMap::of(state, addressOf(entrance), Tunnel::Kubectl);
-        map.arrange(320, {15, [](const QString &text) { return 6.0 * double(text.size()); }});
+        map.computeGeometry(320, {15, [](const QString &text) { return 6.0 * double(text.size()); }});
         return map;
     }
 

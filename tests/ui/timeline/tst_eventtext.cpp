@@ -92,9 +92,9 @@ private slots:
     void figuresHaveUnits()
     {
         using enum TimelineChart::Kind;
-        QCOMPARE(EventText::figureOf(SlowestRequest, 4.8), u"4.8 s"_s);
-        QCOMPARE(EventText::figureOf(LogSync, 0.012), u"12 ms"_s);
-        QCOMPARE(EventText::figureOf(WrittenBytes, 540 * 1024), u"540 KiB"_s);
+        QCOMPARE(EventText::chartValueText(SlowestRequest, 4.8), u"4.8 s"_s);
+        QCOMPARE(EventText::chartValueText(LogSync, 0.012), u"12 ms"_s);
+        QCOMPARE(EventText::chartValueText(WrittenBytes, 540 * 1024), u"540 KiB"_s);
     }
 };
 

@@ -224,7 +224,7 @@ private slots:
         facts.logs = std::make_shared<const LogDigest>(LogDigest{
             .files = {{.path = u"a.log"_s, .lines = 1, .begin = noon, .end = noon, .members = {u"2"_s}}},
             .events = {{.kind = LogEvent::Kind::LeaderElected, .begin = noon, .member = u"1"_s}}});
-        facts.takeTimeline({.logs = facts.logs.get()}, {});
+        facts.captureTimeline({.logs = facts.logs.get()}, {});
         const QString text = markdownOf(documentOf(facts));
         QVERIFY(text.contains(u"etcd-1 became the leader"));
         QVERIFY(text.simplified().contains(u"| a.log | etcd-2 |"));

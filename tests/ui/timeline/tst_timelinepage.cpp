@@ -368,7 +368,7 @@ private:
         const qint64 begin = QDateTime::currentMSecsSinceEpoch() - 60 * minute;
         for (const TimeSpan seen :
              {TimeSpan{begin, begin + 20 * minute}, TimeSpan{begin + 40 * minute, begin + 59 * minute}}) {
-            timeline().addSeen(seen);
+            timeline().addObservedSpan(seen);
             for (const TimelineChart::Kind kind : {DatabaseSize, Memory, LogSync, Commit, Calls}) {
                 for (qint64 time = seen.begin; time < seen.end; time += 5'000)
                     timeline().addFigure(kind, u"old"_s, {time, time + 5'000},

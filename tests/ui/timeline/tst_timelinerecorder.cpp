@@ -39,7 +39,7 @@ class TestTimelineRecorder : public QObject
             : session({.name = {}, .endpoints = *EndpointSet::parse(QUrl::toStringList(urls)), .api = api})
         {
             if (!path.isEmpty())
-                observers.keepTimelineIn(std::make_unique<TimelineStore>(path));
+                observers.setTimelineStore(std::make_unique<TimelineStore>(path));
             session.open();
             if (!QTest::qWaitFor([this] { return session.firstLink() != nullptr; }, patience))
                 qFatal("the session has not opened");
@@ -112,7 +112,7 @@ private slots:
         Link &link = *tab.session.firstLink();
         MaintenancePlan plan = MaintenancePlan::defragmentation(monitor.state(), next.id);
         plan.steps.push_back({.kind = MaintenanceStep::Kind::Disarm});
-        tab.session.jobs().adopt(
+        tab.session.jobs().addOwned(
             std::make_unique<MaintenanceRun>(plan, monitor.state(), *link.maintenance(), *link.leases()));
         expected += u", alarm %1 (you), defragmented %1 (you), cleared (you)"_s.arg(next.name);
         QTRY_COMPARE_WITH_TIMEOUT(tab.told(), expected, patience);

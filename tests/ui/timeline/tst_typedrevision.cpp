@@ -124,9 +124,9 @@ private slots:
         QCOMPARE(read(u"14:00"_s),
                  u"0 etcd stores no timestamps, and this tab has not recorded any yet. Enter a number.");
         QCOMPARE(read(u"14:00"_s, {.changes = false}), u"0 A snapshot has no timestamps. Enter a number.");
-        clock.note({100, at(u"12:00:00"_s), at(u"12:10:00"_s)});
-        clock.note({400, at(u"13:05:00"_s), at(u"13:59:58"_s)});
-        clock.note({420, at(u"14:00:02"_s), at(u"14:59:57"_s)});
+        clock.addMark({100, at(u"12:00:00"_s), at(u"12:10:00"_s)});
+        clock.addMark({400, at(u"13:05:00"_s), at(u"13:59:58"_s)});
+        clock.addMark({420, at(u"14:00:02"_s), at(u"14:59:57"_s)});
         QCOMPARE(read(u"revision 57"_s), u"57 ");
         QCOMPARE(read(u"soon"_s), u"0 ");
         QCOMPARE(read(u"10 min ago"_s), u"420 At 14:50:00 the cluster was at revision 420.");

@@ -43,7 +43,7 @@ class TestVisits : public QObject
                        .prefixes = prefixes,
                        .profile = QUuid::createUuid()})
         {
-            observers.keepVisitsIn(path);
+            observers.setVisitsPath(path);
             connect(&session, &Session::opened, &session, [this] { log = observers.visits(); });
             connect(&session.network(), &NetworkAccess::operationStarted, &session,
                     [this](const Operation &operation) { calls += operation.method; });

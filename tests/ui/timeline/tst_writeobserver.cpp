@@ -110,7 +110,7 @@ private slots:
     void snapshotsAndAccountsAreOwnActions()
     {
         const QTemporaryDir folder;
-        m_own->jobs().adopt(
+        m_own->jobs().addOwned(
             std::make_unique<SnapshotSave>(own().maintenance()->snapshot(), folder.filePath(u"a.db"_s)));
         ETCDSCOPE_SOON(all(Kind::OwnAction).size() == 1);
         QVERIFY(all(Kind::OwnAction)[0].words == u"snapshot" && all(Kind::OwnAction)[0].bytes > 0);
@@ -177,7 +177,7 @@ private slots:
         const auto last = [&timeline] { return timeline.contents().series[0].line.points.back(); };
         while (feed.clock().now() < hungAt + 6'500) {
             const qint64 now = feed.clock().now();
-            feed.clock().note({.revision = revision, .seenBy = now, .notBeyondAt = now});
+            feed.clock().addMark({.revision = revision, .seenBy = now, .notBeyondAt = now});
             QTest::qWait(100);
         }
         QVERIFY(last().span.end <= hungAt);

@@ -207,7 +207,7 @@ void TestRemoteFiles::aFailureHasNoPartOfTheFile()
     shell.closeWriteChannel();
     QVERIFY(shell.waitForFinished());
     for (const char byte : shell.readAllStandardOutput())
-        reader.take(QByteArray(1, byte));
+        reader.addOutput(QByteArray(1, byte));
     QCOMPARE(reader.failure().value_or(TunnelFailure()).words, u"/key: Input/output error"_s);
     QVERIFY(reader.contents().isEmpty() && !reader.isComplete());
 }

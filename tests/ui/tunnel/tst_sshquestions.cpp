@@ -277,7 +277,7 @@ void TestSshQuestions::theStartPageNamesAChangedHostKey()
     HealthChecks checks(store, m_saved->connections);
     DrivenWindow w({keysWorkspace(), clusterWorkspace()}, settings);
     settings.tunnel.host = m_server->at("changed");
-    checks.follow(*w.window.addSession(std::make_unique<Session>(settings)));
+    checks.addTab(*w.window.addSession(std::make_unique<Session>(settings)));
     const auto health = [&] { return store.record(shelfName(settings)).health; };
     QTRY_COMPARE_WITH_TIMEOUT(health().verdict, KnownHealth::Verdict::Refused, 20'000);
     QVERIFY(health().words.startsWith(u"The host key"));
@@ -291,8 +291,8 @@ void TestSshQuestions::theStartPageNamesAChangedHostKey()
     // A tab that is live counts, in whatever order the tabs are read.
     HealthStore later({});
     HealthChecks both(later, m_saved->connections);
-    both.follow(*w.view);
-    both.follow(*w.window.sessions().last());
+    both.addTab(*w.view);
+    both.addTab(*w.window.sessions().last());
     QTRY_COMPARE_WITH_TIMEOUT(later.record(shelfName(settings)).health.verdict, KnownHealth::Verdict::Well,
                               20'000);
 }

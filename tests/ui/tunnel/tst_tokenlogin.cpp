@@ -162,7 +162,7 @@ void TestTokenLogin::anExpiredTokenSignsTheTabOut()
     HealthStore store({});
     HealthChecks checks(store, saved.connections);
     const DrivenWindow w({keysWorkspace(), clusterWorkspace()}, settings);
-    checks.follow(*w.view);
+    checks.addTab(*w.view);
     const auto health = [&] { return store.record(shelfName(w.view->session().settings())).health; };
     const SessionSummary &summary = w.view->summary();
     QVERIFY(w.trigger("keys.goto"));

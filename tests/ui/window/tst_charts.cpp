@@ -36,18 +36,18 @@ private slots:
     void scalesAreRoundAndFitTheData()
     {
         constexpr double mebibyte = 1'024 * 1'024;
-        QCOMPARE(ChartScale::fit(Figure::Calls, 1'840, 0).top, 2'000);
-        QCOMPARE(ChartScale::fit(Figure::LeaderChanges, 0, 0).top, 1);
-        QCOMPARE(ChartScale::fit(Figure::Memory, 33 * mebibyte, 0).top, 40 * mebibyte);
-        QCOMPARE(ChartScale::fit(Figure::Sent, 900, 0).top, 1'024);
-        QVERIFY(std::isfinite(ChartScale::fit(Figure::Memory, qInf(), 0).top));
-        QVERIFY(!ChartScale::fit(Figure::LogSync, qQNaN(), 0.5).hasData);
+        QCOMPARE(ChartScale::fitToData(Figure::Calls, 1'840, 0).top, 2'000);
+        QCOMPARE(ChartScale::fitToData(Figure::LeaderChanges, 0, 0).top, 1);
+        QCOMPARE(ChartScale::fitToData(Figure::Memory, 33 * mebibyte, 0).top, 40 * mebibyte);
+        QCOMPARE(ChartScale::fitToData(Figure::Sent, 900, 0).top, 1'024);
+        QVERIFY(std::isfinite(ChartScale::fitToData(Figure::Memory, qInf(), 0).top));
+        QVERIFY(!ChartScale::fitToData(Figure::LogSync, qQNaN(), 0.5).hasData);
 
-        const ChartScale far = ChartScale::fit(Figure::LogSync, 0.009, 0.5);
+        const ChartScale far = ChartScale::fitToData(Figure::LogSync, 0.009, 0.5);
         QCOMPARE(far.top, 0.01);
         QVERIFY(far.limit > 0 && !far.showsLimit());
-        QVERIFY(ChartScale::fit(Figure::LogSync, 0.3, 0.5).showsLimit());
-        QCOMPARE(ChartScale::fit(Figure::LogSync, 0.9, 0.5).top, 1);
+        QVERIFY(ChartScale::fitToData(Figure::LogSync, 0.3, 0.5).showsLimit());
+        QCOMPARE(ChartScale::fitToData(Figure::LogSync, 0.9, 0.5).top, 1);
     }
 
     void theFirstSecondsFillTheWidth() { QVERIFY(shareWithLine({0, 5, 10, 15}) > 0.7); }

@@ -67,9 +67,9 @@ private slots:
         RevisionClock &clock = keys().feed().clock();
         ETCDSCOPE_SOON(!clock.marks().empty());
         const auto minutesAgo = [now = clock.now()](int minutes) { return now - minutes * 60'000; };
-        clock.takeEarlier({{1, minutesAgo(60), minutesAgo(50)},
-                           {2, minutesAgo(30), minutesAgo(11)},
-                           {4, minutesAgo(8), minutesAgo(7)}});
+        clock.addEarlierMarks({{1, minutesAgo(60), minutesAgo(50)},
+                               {2, minutesAgo(30), minutesAgo(11)},
+                               {4, minutesAgo(8), minutesAgo(7)}});
         const auto since = [this](const char *text) {
             QVERIFY(w->type("sinceRevision", text));
             QTest::keyClick(w->part("sinceRevision"), Qt::Key_Return);

@@ -383,7 +383,7 @@ private slots:
         const SavedVisit &newer = saved->visits[0];
         const SavedVisit &older = saved->visits[1];
         QVERIFY(older.revision == 5 && older.keyCount == 3 && newer.revision == 6 && newer.keyCount == 4);
-        QVERIFY(older.time > 0 && newer.time > older.time && newer.applies());
+        QVERIFY(older.time > 0 && newer.time > older.time && newer.isComparable());
         QCOMPARE(newer.clusterId, 0xa258262114317988ULL);
     }
 

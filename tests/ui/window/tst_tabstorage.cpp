@@ -204,7 +204,7 @@ private slots:
             const Result<SavedTimeline> saved = StoredFile::read(path, &SavedTimeline::fromBytes);
             RevisionClock stored;
             if (saved)
-                stored.takeEarlier(saved->marks);
+                stored.addEarlierMarks(saved->marks);
             return stored.timeOf(revision).has_value();
         };
         ETCDSCOPE_SOON(isOnDisk(before));

@@ -54,7 +54,7 @@ class TestUsageBreakdown : public QObject
     [[nodiscard]] QByteArray selected() const { return model().nodeAt(table()->currentIndex()).row->name; }
     [[nodiscard]] UsageNode &node(const QByteArray &name) const
     {
-        return model().nearest(name, name.endsWith('/'));
+        return model().nearestNode(name, name.endsWith('/'));
     }
     [[nodiscard]] bool has(const QByteArray &name) const { return node(name).row->name == name; }
     [[nodiscard]] QString cell(const QByteArray &name, UsageColumn column, int role = Qt::DisplayRole) const

@@ -90,7 +90,8 @@ private slots:
         ETCDSCOPE_SOON(usage()->rates()->began() > 0);
         writeHotKey(1);
         ETCDSCOPE_SOON(w->view->session().firstLink()->keys().feed().position().value == 44);
-        QVERIFY(!usage()->survey() && !usage()->whole() && !w->view->findChild<QWidget *>(u"usagePage"_s));
+        QVERIFY(!usage()->survey() && !usage()->wholeReport() &&
+                !w->view->findChild<QWidget *>(u"usagePage"_s));
         QCOMPARE(action("view.usage")->shortcut(), QKeySequence(u"Ctrl+0"_s));
         QCOMPARE(action("view.log")->shortcut(), QKeySequence(u"Ctrl+3"_s));
 
@@ -161,7 +162,8 @@ private slots:
         // By another client, while the page is shown.
         m_server->etcdctl({"compact", "--physical", "43"});
         m_server->etcdctl({"defrag"});
-        ETCDSCOPE_SOON(legendHas(u"Old revisions 0 B"_s) && usage()->whole()->fileBytes < 10 * valueSize);
+        ETCDSCOPE_SOON(legendHas(u"Old revisions 0 B"_s) &&
+                       usage()->wholeReport()->fileBytes < 10 * valueSize);
         QVERIFY(w->click("usageDefragment"));
         ETCDSCOPE_SOON(w->part("planConfirm"));
     }
@@ -248,7 +250,7 @@ private slots:
         open(settings);
         show();
         ETCDSCOPE_SOON(w->says("usageSentence", "Only keys that ada may read") && isHotKeySelected());
-        QCOMPARE(usage()->whole()->total.keys, 2);
+        QCOMPARE(usage()->wholeReport()->total.keys, 2);
         QVERIFY(w->says("usageCompactGain", "unknown amount") &&
                 !w->says("usageDefragmentGain", "Compact first"));
         QVERIFY(ActionRegistry::reasonOf(action("usage.measure")).contains(u"root"));

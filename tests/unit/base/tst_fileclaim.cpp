@@ -86,7 +86,7 @@ void TestFileClaim::aStoredFileTakesNewerSavesWhileItHasConsent()
 
     QVERIFY(file.remove());
     QVERIFY(!QFile::exists(file.path()));
-    QCOMPARE(other.claim(), Outcome::Ours);
+    QCOMPARE(other.acquireWriteLock(), Outcome::Ours);
 }
 
 void TestFileClaim::itGoesOnWithTheNextOne()

@@ -138,7 +138,7 @@ QByteArray differingKeysText(const DifferingKeys &result)
     for (const DifferingKey &key : result.keys) {
         words += key.key + ':';
         for (size_t i = 0; i < key.members.size(); ++i)
-            words.back() += key.isOdd(i) ? QByteArray::number(i) : QByteArray();
+            words.back() += key.isOutlier(i) ? QByteArray::number(i) : QByteArray();
     }
     return words.join(' ');
 }

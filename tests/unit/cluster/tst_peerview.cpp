@@ -172,7 +172,7 @@ private slots:
                 metrics.startTime = id == 2 ? 100 + 8 * turn : 100;
                 metrics.peers[3].losses = turn;
                 member(id).takeMetrics(metrics, 2'000 + 8'000 * turn + qint64(id));
-                notePeerLosses(m_state, member(id));
+                recordPeerOutages(m_state, member(id));
             }
         }
         QCOMPARE(blamedFor(CrashLoop), (Ids{2, 3}));

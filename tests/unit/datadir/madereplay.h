@@ -113,7 +113,10 @@ struct Replay
             replay = LogReplay::run(*log.read(), *contents, apply, progress);
         return *this;
     }
-    [[nodiscard]] LogReplay::Reach all() const { return replay->reachOf(RecoveryChoice::Apply::All); }
+    [[nodiscard]] LogReplay::Reach all() const
+    {
+        return replay->resultOfApplying(RecoveryChoice::Apply::All);
+    }
 
     std::shared_ptr<SnapshotContents> contents = std::make_shared<SnapshotContents>();
     std::shared_ptr<const LogReplay> replay;

@@ -149,8 +149,8 @@ class TestKilledMembers : public QObject
                 members.emplace_back(Opened{open(folder, Apply::Agreed), open(folder, Apply::All)});
             QCOMPARE(checksumOfFolder(folder), checksum);
             QVERIFY(!files.agreed.fault && !files.all.fault);
-            const LogReplay::Reach agreed = files.all.member->replay->reachOf(Apply::Agreed);
-            const LogReplay::Reach all = files.all.member->replay->reachOf(Apply::All);
+            const LogReplay::Reach agreed = files.all.member->replay->resultOfApplying(Apply::Agreed);
+            const LogReplay::Reach all = files.all.member->replay->resultOfApplying(Apply::All);
             QCOMPARE(int(all.stop), int(LogReplay::Stop::None));
             QCOMPARE(agreed.revision, files.agreed.contents->facts.position.value);
             QCOMPARE(agreed.keys, keyLines(*files.agreed.contents).size());
@@ -251,7 +251,7 @@ private slots:
         const StoredFiles real = open(dataDirectoryOf(server), Apply::None);
         const StoredFiles made = open(copy.path(), Apply::Agreed);
         QVERIFY(!real.fault && !made.fault);
-        QCOMPARE(int(made.member->replay->reachOf(Apply::Agreed).stop), int(LogReplay::Stop::None));
+        QCOMPARE(int(made.member->replay->resultOfApplying(Apply::Agreed).stop), int(LogReplay::Stop::None));
         const SnapshotContents &stored = *real.contents;
         const SnapshotContents &replayed = *made.contents;
         QVERIFY(stored.facts.position.value > 100 && load.refusals() > 50);
@@ -325,7 +325,8 @@ private slots:
         QVERIFY(QFile::remove(bare.databasePath()));
         const StoredFiles logAlone = open(bare.path(), Apply::All);
         QVERIFY(!logAlone.fault);
-        QCOMPARE(int(logAlone.member->replay->reachOf(Apply::All).stop), int(LogReplay::Stop::UnknownStart));
+        QCOMPARE(int(logAlone.member->replay->resultOfApplying(Apply::All).stop),
+                 int(LogReplay::Stop::UnknownStart));
         QCOMPARE(keyLines(*logAlone.contents), QByteArrayList());
     }
 };

@@ -124,7 +124,7 @@ private slots:
         const Replay none = Replay().run(log, Apply::None);
         QCOMPARE(none.contents->log.size(), 0);
         QVERIFY(none.contents->records.empty());
-        QCOMPARE(none.replay->reachOf(Apply::Agreed).requests, 2);
+        QCOMPARE(none.replay->resultOfApplying(Apply::Agreed).requests, 2);
         QCOMPARE(none.all().keys, 2);
         QCOMPARE(none.replay->outcomeOf(3)->revision, 3);
 
@@ -177,7 +177,7 @@ private slots:
         const Replay run = Replay().run(logOf(entries, 1, commit), Apply::Agreed);
         QCOMPARE(run.replay->agreedIndex(), agreed);
         QCOMPARE(run.contents->facts.appliedIndex, agreed);
-        QVERIFY(!run.replay->reachOf(Apply::Agreed).isCutShort);
+        QVERIFY(!run.replay->resultOfApplying(Apply::Agreed).isCutShort);
     }
 
     void databaseNamesTheVotersOfAShortLog()
@@ -202,8 +202,8 @@ private slots:
     void stopsWhereTheLogDoes()
     {
         const Replay late = Replay().run(logOf({made::put("a", "1")}, 5));
-        QCOMPARE(late.replay->reachOf(Apply::Agreed).requests, 0);
-        QCOMPARE(int(late.replay->reachOf(Apply::Agreed).stop), int(Stop::MissingEntries));
+        QCOMPARE(late.replay->resultOfApplying(Apply::Agreed).requests, 0);
+        QCOMPARE(int(late.replay->resultOfApplying(Apply::Agreed).stop), int(Stop::MissingEntries));
 
         made::Log log = logOf({made::put("a", "1"), made::put("b", "flipped"), made::put("c", "1")});
         log.segments.last().replace("flipped", "flapped");

@@ -382,7 +382,7 @@ private slots:
         QCOMPARE(bare->version, whole->version);
         QCOMPARE(bare->clusterId, whole->clusterId);
         QVERIFY(bare->facts().loss); // its empty store proves nothing
-        QCOMPARE(bare->replay->reachOf(RecoveryChoice::Apply::Agreed).keys, 45);
+        QCOMPARE(bare->replay->resultOfApplying(RecoveryChoice::Apply::Agreed).keys, 45);
     }
 
     void followerWithTheLeadersSnapshotIsWell()

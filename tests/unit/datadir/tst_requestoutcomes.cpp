@@ -269,7 +269,7 @@ private slots:
         const MatchedMember rebuilt(dataDirectoryOf(server), {.ignoresDatabase = true});
         QVERIFY(!rebuilt.files->facts().loss && rebuilt.files->has(MemberFault::Kind::DatabaseDamaged));
         QCOMPARE(checkedShare(rebuilt, client).revisions, share.writes);
-        QCOMPARE(rebuilt.files->replay->reachOf(RecoveryChoice::Apply::Agreed).keys,
+        QCOMPARE(rebuilt.files->replay->resultOfApplying(RecoveryChoice::Apply::Agreed).keys,
                  qint64(client.truths.back().after.size()));
     }
 

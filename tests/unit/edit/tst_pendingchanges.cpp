@@ -46,7 +46,7 @@ private slots:
     void theEditGetsTheResolutionOfAStagedConflict()
     {
         const SharedChange staged = m_pending->stage().find(m_stored.key);
-        QVERIFY(m_pending->settle(staged, m_both));
+        QVERIFY(m_pending->resolveStagedConflict(staged, m_both));
         QCOMPARE(editedValue(), m_both);
     }
 

@@ -162,9 +162,9 @@ private slots:
             const FullDisk disk(contentsOf(log.path()).size() + 10);
             if (!disk.isFull())
                 QSKIP("there is no limit on the size of files here");
-            isRefused = !log.checkRoom(1'000) && !log.append(intent(2, "/b"));
+            isRefused = !log.checkDiskSpace(1'000) && !log.append(intent(2, "/b"));
         }
-        QVERIFY(isRefused && log.checkRoom(1'000) && log.append(intent(3, "/c")));
+        QVERIFY(isRefused && log.checkDiskSpace(1'000) && log.append(intent(3, "/c")));
         QCOMPARE(log.read()->size(), size_t(2));
         log.removeUpTo(2);
         QVERIFY(QFile::exists(log.path()));

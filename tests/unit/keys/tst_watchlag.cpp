@@ -65,14 +65,14 @@ private slots:
     void agesCountFromTheFirstReport()
     {
         PositionAges ages;
-        ages.note({10}, 1'000);
-        ages.note({10}, 3'000);
-        ages.note({20}, 5'000);
+        ages.addReport({10}, 1'000);
+        ages.addReport({10}, 3'000);
+        ages.addReport({20}, 5'000);
         QCOMPARE(ages.ageOf({7}, 6'000), 5'000);
         QCOMPARE(ages.ageOf({10}, 6'000), 5'000);
         QCOMPARE(ages.ageOf({11}, 6'000), 1'000);
         QCOMPARE(ages.ageOf({21}, 6'000), 0);
-        ages.note({15}, 7'000); // of a restored backup
+        ages.addReport({15}, 7'000); // of a restored backup
         QCOMPARE(ages.ageOf({20}, 8'000), 0);
     }
 
@@ -80,29 +80,29 @@ private slots:
     {
         WatchLag lag;
         for (qint64 i = 0; i < 100; ++i)
-            lag.note(30'000, {i}, 50'000 + i);
-        lag.note(10, {100}, 51'500);
+            lag.addChangeAge(30'000, {i}, 50'000 + i);
+        lag.addChangeAge(10, {100}, 51'500);
         QCOMPARE(lag.milliseconds(), 0);
-        lag.expire(52'500, false);
-        lag.note(30'000, {101}, 90'000);
+        lag.clearIfExpired(52'500, false);
+        lag.addChangeAge(30'000, {101}, 90'000);
         QCOMPARE(lag.milliseconds(), 0);
     }
 
     void lateChangesAreALagUntilTheyEnd()
     {
         WatchLag lag;
-        lag.note(4'500, {100}, 10'000);
-        lag.note(5'000, {105}, 11'000);
+        lag.addChangeAge(4'500, {100}, 10'000);
+        lag.addChangeAge(5'000, {105}, 11'000);
         QCOMPARE(lag.milliseconds(), 5'000);
-        QCOMPARE(lag.pace(), 5.0);
+        QCOMPARE(lag.revisionsPerSecond(), 5.0);
         QCOMPARE(lag.timeToReach({155}), 10'000);
-        lag.note(3'000, {106}, 12'000);
-        lag.note(0, {155}, 12'100); // of another range
-        lag.expire(13'000, false);
+        lag.addChangeAge(3'000, {106}, 12'000);
+        lag.addChangeAge(0, {155}, 12'100); // of another range
+        lag.clearIfExpired(13'000, false);
         QCOMPARE(lag.milliseconds(), 3'000);
-        lag.expire(18'000, true);
+        lag.clearIfExpired(18'000, true);
         QCOMPARE(lag.milliseconds(), 3'000);
-        lag.expire(18'000, false);
+        lag.clearIfExpired(18'000, false);
         QCOMPARE(lag.milliseconds(), 0);
     }
 

@@ -104,7 +104,7 @@ private slots:
     void theKeyOnlyNamesWhatTheValueCannot()
     {
         const auto subject = [](const QByteArray &value) {
-            return identifiedObject("/a/secrets/shop/db", value).value_or(StoredObject()).subject();
+            return identifiedObject("/a/secrets/shop/db", value).value_or(StoredObject()).kindAndName();
         };
         QCOMPARE(subject(testing::protobufObject("Pod", "lab", "web")), QByteArray("Pod lab/web"));
         QCOMPARE(subject(testing::protobufObject("Pod", "lab", "web") + '\n'), QByteArray("Secret shop/db"));

@@ -76,7 +76,7 @@ private slots:
         const std::optional<StoredObject> object = storedObject(value);
         QCOMPARE(!object             ? "not owned"_ba
                  : object->isDamaged ? "damaged"_ba
-                                     : QByteArray(object->subject() + object->provider),
+                                     : QByteArray(object->kindAndName() + object->provider),
                  expected);
     }
 

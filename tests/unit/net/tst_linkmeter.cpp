@@ -14,7 +14,7 @@ class TestLinkMeter : public QObject
 
     void respond(int milliseconds)
     {
-        m_meter.noteResponse({.total = milliseconds, .waiting = milliseconds}, m_now);
+        m_meter.addResponseTime({.total = milliseconds, .waiting = milliseconds}, m_now);
     }
 
     /// Plays a server that sends as much as the link and the window allow.
@@ -23,7 +23,7 @@ class TestLinkMeter : public QObject
         for (int step = 0; step < seconds * 100; ++step) {
             const qint64 window = m_meter.window().value_or(qint64(1) << 30);
             m_now += 10;
-            m_meter.noteReceived(std::min(capacity, window * 1000 / roundTrip) / 100, m_now);
+            m_meter.addReceivedBytes(std::min(capacity, window * 1000 / roundTrip) / 100, m_now);
             if (step % 100 == 0)
                 respond(int(std::max<qint64>(roundTrip, window * 1000 / capacity)));
         }
@@ -49,7 +49,7 @@ private slots:
 
     void aBusyThreadIsNoSlowLink()
     {
-        m_meter.noteResponse({.total = 120, .waiting = 3}, m_now);
+        m_meter.addResponseTime({.total = 120, .waiting = 3}, m_now);
         QVERIFY(!m_meter.speed(m_now).isRemote);
         QVERIFY(m_meter.window()); // credit cannot be taken back
     }
@@ -83,7 +83,7 @@ private slots:
     {
         respond(150);
         for (int event = 0; event < 1'000; ++event)
-            m_meter.noteReceived(500, m_now += 50);
+            m_meter.addReceivedBytes(500, m_now += 50);
         QCOMPARE(m_meter.speed(m_now).bytesPerSecond, 0);
     }
 
@@ -103,7 +103,7 @@ private slots:
     void anUploadKeepsTheLinkBusy()
     {
         respond(300);
-        m_meter.noteSent(1'000'000, m_now);
+        m_meter.addSentBytes(1'000'000, m_now);
         QVERIFY(m_meter.speed(m_now + 4'000).isBusy);
         QVERIFY(!m_meter.speed(m_now + 5'000).isBusy);
     }

@@ -263,7 +263,7 @@ private slots:
             {QByteArray(TlsFile::maxSize + 1, 'x'), u"16777217 bytes; the limit is 16777216"_s}};
         for (const auto &[bytes, words] : rows) {
             const TlsFile read = readTlsFile(m_files.write("wrong", bytes), {});
-            for (const std::optional<Error> &error : {read.lackOfCertificate(), read.lackOfKey()})
+            for (const std::optional<Error> &error : {read.noCertificateError(), read.noKeyError()})
                 QVERIFY2(error && error->detail.contains(words),
                          qPrintable(words + u'|' + error.value_or(Error()).detail));
         }

@@ -132,8 +132,10 @@ private slots:
             Query(QueryText{.pattern = {.text = u"spec.size = 1 and @format = encrypted"_s}}), rules());
         for (const QByteArray &name : {"/a"_ba, "/b"_ba}) {
             const QByteArray value = encrypted(widget("shop", 1), name);
-            QCOMPARE(matcher.peek({.key = name, .value = QByteArrayView(value)}), QueryVerdict::Yes);
-            QCOMPARE(matcher.peek({.key = "/c", .value = QByteArrayView(value)}), QueryVerdict::Encrypted);
+            QCOMPARE(matcher.matchUncounted({.key = name, .value = QByteArrayView(value)}),
+                     QueryVerdict::Yes);
+            QCOMPARE(matcher.matchUncounted({.key = "/c", .value = QByteArrayView(value)}),
+                     QueryVerdict::Encrypted);
         }
     }
 

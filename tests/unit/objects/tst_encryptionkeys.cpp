@@ -162,15 +162,15 @@ private slots:
                    entry("'*.'", with("core") + ", {identity: {}}") +
                    entry("'*.*'", "{kms: {apiVersion: v2, name: vault, endpoint: 'unix:///a'}}"));
         const auto writer = [&keys](const char *resource) {
-            return keys->writesWith(resource).value_or(EncryptedBy{"", "-"}).keyName + ' ';
+            return keys->keyForWriting(resource).value_or(EncryptedBy{"", "-"}).keyName + ' ';
         };
         QCOMPARE(writer("events") + writer("secrets") + writer("deployments.apps") + writer("pods") +
                      writer("widgets.example.com"),
                  "- a apps core vault ");
-        QVERIFY(keys->reads("secrets", EncryptedBy{"aesgcm", "c"}) && !keys->reads("secrets", {}));
-        QVERIFY(keys->reads("pods", {}) && !keys->reads("pods", EncryptedBy{"aesgcm", "a"}));
-        QVERIFY(keys->isWritten({"aesgcm", "a"}) && !keys->isWritten({"aesgcm", "b"}));
-        QVERIFY(encryptionKeys()->reads("pods", {}) && !encryptionKeys()->writesWith("pods"));
+        QVERIFY(keys->canRead("secrets", EncryptedBy{"aesgcm", "c"}) && !keys->canRead("secrets", {}));
+        QVERIFY(keys->canRead("pods", {}) && !keys->canRead("pods", EncryptedBy{"aesgcm", "a"}));
+        QVERIFY(keys->isUsedForWriting({"aesgcm", "a"}) && !keys->isUsedForWriting({"aesgcm", "b"}));
+        QVERIFY(encryptionKeys()->canRead("pods", {}) && !encryptionKeys()->keyForWriting("pods"));
     }
 
     void aFileThatAnApiServerRefusesHasAFlaw()

@@ -112,7 +112,7 @@ private slots:
             m_folder->write(QByteArray::number(i).constData(), "x");
         QElapsedTimer clock;
         clock.start();
-        QVERIFY(CertificateSearch::in({m_folder->path("")}, {}).hasTooManyFiles);
+        QVERIFY(CertificateSearch::searchPaths({m_folder->path("")}, {}).hasTooManyFiles);
         qInfo() << "refused in" << clock.elapsed() << "ms";
     }
 
@@ -137,7 +137,7 @@ private:
         QStringList paths;
         for (const QByteArray &name : names)
             paths += m_folder->path(name.constData());
-        const CertificateSearch search = CertificateSearch::in(
+        const CertificateSearch search = CertificateSearch::searchPaths(
             paths, server ? QSslCertificate::fromData(m_folder->read(server)) : QList<QSslCertificate>());
         QStringList parts{search.authorityFile};
         for (const CertificateSearch::Client &client : search.clients)

@@ -90,7 +90,7 @@ private slots:
         const QueryTally tally = matcher.takeTally();
         QCOMPARE(tally.matches, 1);
         QCOMPARE(tally.skipped(), 0);
-        QCOMPARE(matcher.peek({.key = "/registry/secrets/shop/db"}), QueryVerdict::LacksFact);
+        QCOMPARE(matcher.matchUncounted({.key = "/registry/secrets/shop/db"}), QueryVerdict::LacksFact);
     }
 
     void theNewestManagerCounts()
@@ -99,9 +99,9 @@ private slots:
             "{\"metadata\":{\"managedFields\":[{\"manager\":\"new\",\"time\":\"2026-02\"},"
             "{\"manager\":\"old\",\"time\":\"2026-01\"}]}}";
         QueryMatcher isNew(queryOf("@manager = new and not @manager = old"), {});
-        QCOMPARE(isNew.peek({.value = QByteArrayView(managed)}), QueryVerdict::Yes);
-        QCOMPARE(isNew.peek({.value = QByteArrayView(m_pod)}), QueryVerdict::No);
-        QCOMPARE(isNew.peek({.value = QByteArrayView(m_encrypted)}), QueryVerdict::Encrypted);
+        QCOMPARE(isNew.matchUncounted({.value = QByteArrayView(managed)}), QueryVerdict::Yes);
+        QCOMPARE(isNew.matchUncounted({.value = QByteArrayView(m_pod)}), QueryVerdict::No);
+        QCOMPARE(isNew.matchUncounted({.value = QByteArrayView(m_encrypted)}), QueryVerdict::Encrypted);
     }
 
     void aDeletionIsJudgedByItsFormerValueOrItsKey()

@@ -158,7 +158,9 @@ private slots:
     void judgesFactsWithoutTheValue()
     {
         QueriedKey key{.key = "/a/\x01", .version = 3, .created = 5, .modified = 9, .lease = 0};
-        const auto of = [&key](const char *text) { return QueryMatcher(query(text), {}).peek(key); };
+        const auto of = [&key](const char *text) {
+            return QueryMatcher(query(text), {}).matchUncounted(key);
+        };
         QCOMPARE(of("@version = 3 and @created < 6 and @modified >= 9 and @key = /A/\\x01"), Yes);
         QCOMPARE(of("@lease = 0 and not has @lease"), Yes);
         QCOMPARE(of("a = 1 and @version = 4"), No);
@@ -176,7 +178,7 @@ private slots:
 
         EntryBatch batch;
         batch.appendCut("/cut", json("{'a': 1}"), {}, 3);
-        QCOMPARE(QueryMatcher(query("not has a"), {}).peek(QueriedKey::of(batch, 0)), LacksFact);
+        QCOMPARE(QueryMatcher(query("not has a"), {}).matchUncounted(QueriedKey::of(batch, 0)), LacksFact);
     }
 
     void leavesOpenWhatCannotBeRead()
@@ -229,8 +231,8 @@ private slots:
     void aKeysExtensionGivesOneLineFields()
     {
         QueryMatcher matcher(query("db.port = 5432"), {});
-        QCOMPARE(matcher.peek({.key = "/app.properties", .value = "db.port=5432"}), Yes);
-        QCOMPARE(matcher.peek({.key = "/app", .value = "db.port=5432"}), No);
+        QCOMPARE(matcher.matchUncounted({.key = "/app.properties", .value = "db.port=5432"}), Yes);
+        QCOMPARE(matcher.matchUncounted({.key = "/app", .value = "db.port=5432"}), No);
         QCOMPARE(verdict(typed("db.port = 5432"), "[db]\nport = 5432\n", {"text"}), No);
         QCOMPARE(lines("db.port = 5432", "[db]\nhost = 'a'\nport = 5432\n").split('|').last(),
                  "3 port = <5432>");
@@ -253,9 +255,9 @@ private slots:
         FormatRules rules;
         rules.setIgnored({QStringLiteral("/old/*"), "duplicate-key"}, true);
         QueryMatcher matcher(query("has @problem"), rules);
-        QCOMPARE(matcher.peek({.key = "/old/a", .value = twice}), No);
-        QCOMPARE(matcher.peek({.key = "/new/a", .value = twice}), Yes);
-        QCOMPARE(matcher.peek({.key = "/new/a"}), LacksFact);
+        QCOMPARE(matcher.matchUncounted({.key = "/old/a", .value = twice}), No);
+        QCOMPARE(matcher.matchUncounted({.key = "/new/a", .value = twice}), Yes);
+        QCOMPARE(matcher.matchUncounted({.key = "/new/a"}), LacksFact);
     }
 
     void namesWhatWasNotChecked()
@@ -345,9 +347,10 @@ private slots:
         QCOMPARE(verdict(typed("\"nginx\" and not \"envoy\""), pod()), Yes);
 
         QueryMatcher matcher(query("/key"), {});
-        QCOMPARE(matcher.peek({.key = "/key", .value = "x", .shownName = QStringLiteral("other")}), No);
+        QCOMPARE(matcher.matchUncounted({.key = "/key", .value = "x", .shownName = QStringLiteral("other")}),
+                 No);
         matcher.ignoreNames();
-        QCOMPARE(matcher.peek({.key = "/key", .value = "x"}), No);
+        QCOMPARE(matcher.matchUncounted({.key = "/key", .value = "x"}), No);
     }
 
     void findsAndShowsEscapedJsonAsText()
@@ -403,8 +406,9 @@ private slots:
         QCOMPARE(of("^a", letters), No);
 
         const auto isCancelled = std::make_shared<std::atomic<bool>>(true);
-        QCOMPARE(QueryMatcher(query("@value matches end"), {}, isCancelled).peek({.value = "the end"}),
-                 TooCostly);
+        QCOMPARE(
+            QueryMatcher(query("@value matches end"), {}, isCancelled).matchUncounted({.value = "the end"}),
+            TooCostly);
     }
 
     void allFormatsGiveTheSameVerdicts()
@@ -455,8 +459,8 @@ private slots:
             const QString plain = QString::fromUtf8(pick(random, {"\"a\": 1", "Aé", "up", "1,", "[\n"}));
             for (const QString &text : {randomCondition(random, 0), plain}) {
                 QueryMatcher matcher(Query({.pattern = {text}, .inValues = true}), {});
-                QVERIFY2(matcher.peek({.value = value}) ==
-                             matcher.peek({.value = value, .decoded = &decoded}),
+                QVERIFY2(matcher.matchUncounted({.value = value}) ==
+                             matcher.matchUncounted({.value = value, .decoded = &decoded}),
                          qPrintable(text + u' ' + QString::fromUtf8(value)));
             }
         }
@@ -481,9 +485,9 @@ private slots:
         const FieldPath mistyped{"metadata", "label", "team"};
         const QList<FieldPath> meant{FieldPath{"metadata", "labels", "team"}};
         QCOMPARE(tally.missingFields(asked), (QList<QuerySubject>{{.path = mistyped}}));
-        QCOMPARE(tally.seen.nearest(mistyped), meant);
-        QCOMPARE(tally.seen.nearest({"team"}), meant);
-        QVERIFY(tally.seen.nearest({"nothing"}).isEmpty());
+        QCOMPARE(tally.seen.similarPaths(mistyped), meant);
+        QCOMPARE(tally.seen.similarPaths({"team"}), meant);
+        QVERIFY(tally.seen.similarPaths({"nothing"}).isEmpty());
         QVERIFY(tally.seen.sampled() < 400);
         QCOMPARE(tally.found.find({"A"}).values, (QStringList{QStringLiteral("1"), QStringLiteral("2")}));
     }
@@ -492,15 +496,16 @@ private slots:
     {
         FieldCatalog catalog;
         catalog.add(decodeValue(json("{'maxReplicas': 1, 'disableLogging': 1}")).datum, {});
-        QVERIFY(catalog.nearest({"minReplicas"}).isEmpty() && catalog.nearest({"enableLogging"}).isEmpty());
-        QCOMPARE(catalog.nearest({"maxReplcas"}).size(), 1);
+        QVERIFY(catalog.similarPaths({"minReplicas"}).isEmpty() &&
+                catalog.similarPaths({"enableLogging"}).isEmpty());
+        QCOMPARE(catalog.similarPaths({"maxReplcas"}).size(), 1);
     }
 
     void theCatalogLooksThroughListsAndStaysSmall()
     {
         FieldCatalog catalog;
         catalog.add(decodeValue(json("{'c': [{'i': 'x', 'r': {'m': 1}}, {'i': 'y'}, {'i': 'y'}]}")).datum);
-        const QList<FieldCatalog::Field> fields = catalog.below({"C", "0"});
+        const QList<FieldCatalog::Field> fields = catalog.fieldsBelow({"C", "0"});
         QCOMPARE(fields.size(), 3);
         QCOMPARE(fields[0].path, (FieldPath{"c", "i"}));
         QCOMPARE(fields[0].count, 1);
@@ -510,7 +515,7 @@ private slots:
             const QByteArray number = QByteArray::number(i);
             catalog.add(decodeValue(json("{'id': " + number + ", 'n" + number + "': 1}")).datum);
         }
-        QVERIFY(catalog.below({}).size() <= 3'000);
+        QVERIFY(catalog.fieldsBelow({}).size() <= 3'000);
         QVERIFY(catalog.find({"id"}).hasMoreValues);
     }
 

@@ -442,7 +442,7 @@ void TestQueryParser::textIsOffered()
                                                    {"a b", ""},
                                                    {"a and", ""},
                                                    {"a = 1 and b", ""}})
-        QCOMPARE(parsedQuery(text).wordByWord(), QString::fromUtf8(proposal));
+        QCOMPARE(parsedQuery(text).asSeparateWords(), QString::fromUtf8(proposal));
 }
 
 void TestQueryParser::otherLanguages()

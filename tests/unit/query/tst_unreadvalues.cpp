@@ -192,7 +192,7 @@ private slots:
                                           {"<a>M&#252;nchen</a>", ReplaceSkip::Escaped}}) {
             EntryBatch batch;
             batch.append("/k", value, {});
-            const std::optional<KeyMatches> found = KeyReplacer(context).examine(batch, 0);
+            const std::optional<KeyMatches> found = KeyReplacer(context).findMatches(batch, 0);
             QVERIFY2(found && found->skip == skip, value);
         }
     }

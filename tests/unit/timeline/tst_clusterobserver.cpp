@@ -41,7 +41,7 @@ class TestClusterObserver : public QObject
         c->state = {};
         c->timeline = std::make_unique<Timeline>();
         c->observer = std::make_unique<ClusterObserver>(*c->timeline);
-        c->observer->recall(saved->cluster, saved->contents);
+        c->observer->continueEarlierSession(saved->cluster, saved->contents);
     }
 
     std::unique_ptr<SimulatedCluster> c;
@@ -143,7 +143,7 @@ private slots:
         c->servers[1].answers = false;
         c->leaderId = 0;
         c->ask(true);
-        QVERIFY(c->observer->isInDoubt());
+        QVERIFY(c->observer->needsConfirmation());
         c->servers[1].answers = true;
         c->elect(1);
         c->run(3);
@@ -272,11 +272,12 @@ private slots:
         c->servers[1].size = 30'000;
         c->run();
         c->observer->endDefragmentation(2, 70'000, c->now);
-        c->observer->expect({.kind = Kind::AlarmCleared, .alarm = u"NOSPACE"_s, .sentAt = c->now.wall});
-        c->observer->expect({.kind = Kind::LeaderChanged, .memberId = 3, .sentAt = c->now.wall});
-        c->observer->expect(
+        c->observer->expectOwnChange(
+            {.kind = Kind::AlarmCleared, .alarm = u"NOSPACE"_s, .sentAt = c->now.wall});
+        c->observer->expectOwnChange({.kind = Kind::LeaderChanged, .memberId = 3, .sentAt = c->now.wall});
+        c->observer->expectOwnChange(
             {.kind = Kind::MemberJoined, .peerUrls = {u"http://m4"_s}, .sentAt = c->now.wall});
-        c->observer->expect({.kind = Kind::MemberRemoved, .memberId = 1, .sentAt = c->now.wall});
+        c->observer->expectOwnChange({.kind = Kind::MemberRemoved, .memberId = 1, .sentAt = c->now.wall});
         c->observer->dropLastRequest();
         c->alarms.clear();
         c->elect(3);
@@ -320,7 +321,7 @@ private slots:
         c->term = 2;
         c->revision = c->raftIndex = 10;
         c->run(areKeysFirst ? 0 : 1);
-        c->observer->noteOtherHistory(100, seenAt, c->now);
+        c->observer->recordRestore(100, seenAt, c->now);
         c->run(4);
         QCOMPARE(told(), u"leader m2, lost, restored"_s +
                              (isOtherCluster ? u""_s : u", restarted m1, restarted m2, restarted m3"_s));
@@ -349,7 +350,7 @@ private slots:
             reopenAfter(3'600'000);
         } else {
             c->pass(3'600'000);
-            c->observer->look(c->state, c->now, {}); // with the answers of an hour ago
+            c->observer->addState(c->state, c->now, {}); // with the answers of an hour ago
         }
         c->restart(c->servers[0]);
         c->servers[1].size /= 2;

@@ -32,7 +32,7 @@ class TestEventTimes final : public QObject
     {
         RevisionClock clock;
         for (qint64 second = 1; second <= last; ++second)
-            clock.note({second, at(second), at(second)});
+            clock.addMark({second, at(second), at(second)});
         return clock;
     }
 
@@ -119,7 +119,7 @@ private slots:
         QCOMPARE(eventsOf({&timeline, nullptr, &clock}).at(0).firstRevision, 0);
         QCOMPARE(eventsOf({&timeline, nullptr, &clock}).at(4).firstRevision, 0);
         clock.clear();
-        clock.note({5, at(41), at(60)});
+        clock.addMark({5, at(41), at(60)});
         QCOMPARE(eventsOf({&timeline, nullptr, &clock}).at(4).firstRevision, 5);
     }
 };

@@ -53,11 +53,11 @@ private slots:
     {
         RevisionClock clock;
         QCOMPARE(timeOf(clock, 5), u"?");
-        clock.note({8, 500});
-        clock.note({10, 1'010, 1'000});
-        clock.note({10, 5'010, 5'000});
-        clock.note({12, 7'000});
-        clock.note({9, 7'500}); // a member that lags
+        clock.addMark({8, 500});
+        clock.addMark({10, 1'010, 1'000});
+        clock.addMark({10, 5'010, 5'000});
+        clock.addMark({12, 7'000});
+        clock.addMark({9, 7'500}); // a member that lags
         QCOMPARE(timeOf(clock, 8), u"?");
         QCOMPARE(timeOf(clock, 10), u"?");
         QCOMPARE(timeOf(clock, 11), u"5000-7000");
@@ -65,12 +65,12 @@ private slots:
         QCOMPARE(revisionAt(clock, 499), u"?");
         QCOMPARE(revisionAt(clock, 3'000), u"10-10");
         QCOMPARE(revisionAt(clock, 6'000), u"?");
-        clock.note({15, 9'020});
-        clock.note({14, 9'030, 9'000}); // the watch was quicker than the answer
+        clock.addMark({15, 9'020});
+        clock.addMark({14, 9'030, 9'000}); // the watch was quicker than the answer
         QCOMPARE(revisionAt(clock, 6'000), u"10-14");
         QCOMPARE(timeOf(clock, 14), u"5000-9020");
         QCOMPARE(timeOf(clock, 15), u"9000-9020");
-        clock.note({11, 20'010, 20'000}); // cannot be true
+        clock.addMark({11, 20'010, 20'000}); // cannot be true
         QCOMPARE(timeOf(clock, 15), u"9000-9020");
         clock.clear();
         QCOMPARE(timeOf(clock, 15), u"?");
@@ -102,8 +102,8 @@ private slots:
             RevisionClock earlier;
             RevisionClock clock;
             for (size_t i = 0; i < marks.size(); ++i)
-                (i < marks.size() / 2 ? earlier : clock).note(marks[i]);
-            clock.takeEarlier(earlier.marks());
+                (i < marks.size() / 2 ? earlier : clock).addMark(marks[i]);
+            clock.addEarlierMarks(earlier.marks());
             QVERIFY(isOrdered(clock));
 
             int known = 0;
@@ -127,7 +127,8 @@ private slots:
         RevisionClock clock;
         const auto noteUntil = [&clock](qint64 from, qint64 until) {
             for (qint64 passed = from; passed < until; passed += 500)
-                clock.note({1 + passed / pace, start + passed + 3, passed % 4'000 == 0 ? start + passed : 0});
+                clock.addMark(
+                    {1 + passed / pace, start + passed + 3, passed % 4'000 == 0 ? start + passed : 0});
         };
         noteUntil(0, week);
         QVERIFY(clock.marks().capacity() * sizeof(Mark) <= 1 << 20);
@@ -143,7 +144,7 @@ private slots:
     {
         RevisionClock clock;
         for (qint64 i = 1; i <= 40'000; ++i)
-            clock.note({i, start + i * 600'000, start + i * 600'000});
+            clock.addMark({i, start + i * 600'000, start + i * 600'000});
         QVERIFY(clock.marks().size() <= RevisionClock::maxMarks);
         QVERIFY(!clock.timeOf(2) && clock.timeOf(20'000));
     }
@@ -151,18 +152,18 @@ private slots:
     void aClockThatIsSetBackWidensTheBounds()
     {
         RevisionClock clock;
-        clock.note({10, 100'000, 100'000});
-        clock.note({20, 104'000, 104'000});
-        clock.setBack(30'000);
-        clock.note({30, 78'000, 78'000});
+        clock.addMark({10, 100'000, 100'000});
+        clock.addMark({20, 104'000, 104'000});
+        clock.applyClockSetback(30'000);
+        clock.addMark({30, 78'000, 78'000});
         QCOMPARE(timeOf(clock, 15), u"70000-78000");
         QCOMPARE(timeOf(clock, 25), u"74000-78000");
 
         // Between two sessions, nobody knows by how much.
         RevisionClock next;
-        next.note({40, 50'000, 50'000});
-        next.note({50, 54'000, 54'000});
-        next.takeEarlier(clock.marks());
+        next.addMark({40, 50'000, 50'000});
+        next.addMark({50, 54'000, 54'000});
+        next.addEarlierMarks(clock.marks());
         QCOMPARE(timeOf(next, 25), u"?");
         QCOMPARE(timeOf(next, 45), u"50000-54000");
     }
@@ -170,7 +171,7 @@ private slots:
     void aClockThatIsLeftAloneLosesNothing()
     {
         RevisionClock clock;
-        clock.note({10, 1'000, 1'000});
+        clock.addMark({10, 1'000, 1'000});
         const qint64 before = QDateTime::currentMSecsSinceEpoch();
         while (clock.now() < before + 50) {
         }

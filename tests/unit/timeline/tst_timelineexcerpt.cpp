@@ -122,7 +122,7 @@ private slots:
         Timeline timeline;
         timeline.add({.earliest = at(1), .latest = at(5), .member = u"a"_s, .term = 3});
         RevisionClock clock;
-        clock.note({7, at(0), at(20)});
+        clock.addMark({7, at(0), at(20)});
         LogDigest logs;
         logs.files = {{.path = u"own"_s, .memberIds = {0xb1, 0xa1}},
                       {.path = u"other"_s, .begin = at(0), .end = at(20), .memberIds = {0xb1}},
@@ -173,8 +173,8 @@ private slots:
     void logsFillUnseenTimes()
     {
         Timeline timeline;
-        timeline.addSeen({at(100), at(200)});
-        timeline.addSeen({at(400), at(497)});
+        timeline.addObservedSpan({at(100), at(200)});
+        timeline.addObservedSpan({at(400), at(497)});
         LogDigest logs;
         logs.files = {{.begin = at(150), .end = at(300)}, {}};
         const std::vector<TimeSpan> unseen = excerptOf({&timeline, &logs}, {at(0), at(500)}, 10).unseen;
@@ -197,8 +197,8 @@ private slots:
         for (qint64 second = 0; second < 1'000; ++second)
             logs.slowest[0].points.push_back({at(second), at(second), second == 500 ? 4.8 : 0.2});
         RevisionClock clock;
-        clock.note({7, at(0), at(6)});
-        clock.note({9, at(10), at(20)});
+        clock.addMark({7, at(0), at(6)});
+        clock.addMark({9, at(10), at(20)});
         const TimelineExcerpt excerpt = excerptOf({nullptr, &logs, &clock}, {at(0), at(1'000)}, 50);
         QCOMPARE(excerpt.charts.size(), 1U);
         const std::vector<TimelineChart::Point> &points = excerpt.charts[0].lines.at(0).points;

@@ -61,7 +61,7 @@ class TestWriteEvents final : public QObject
         JournalRun run;
         run.tag.id = quint64(++m_revision);
         run.append({.key = key, .after = "value", .position = {m_revision}});
-        own.note(run, m_now += 2'000);
+        own.markRunGrown(run, m_now += 2'000);
         flush(own);
     }
 
@@ -99,7 +99,7 @@ private slots:
         QVERIFY(m_surges.size() == 1 && !surge().isOngoing);
         QCOMPARE(surge().changes.begin.latest, begin);
         QCOMPARE(surge().changes.end, end);
-        const FolderTally::Share share = surge().changes.folders.largest(&ChangeAmount::count);
+        const FolderTally::Share share = surge().changes.folders.dominantFolder(&ChangeAmount::count);
         QCOMPARE(share.folder, "/app/jobs/");
         QCOMPARE(share.amount.count, 18'000);
 
@@ -115,7 +115,7 @@ private slots:
             run(1, 20);
         }
         QVERIFY(m_surges.size() == 1 && !surge().isHighCount);
-        QCOMPARE(surge().changes.folders.largest(&ChangeAmount::weight).folder, "/large/");
+        QCOMPARE(surge().changes.folders.dominantFolder(&ChangeAmount::weight).folder, "/large/");
     }
 
     void aLastingRiseIsABurst()
@@ -136,7 +136,7 @@ private slots:
         QVERIFY(m_surges.size() == 1 && !surge().isOngoing);
         QCOMPARE(surge().changes.begin.latest, begin);
         QCOMPARE(surge().changes.end, begin + 119'000);
-        const FolderTally::Share share = surge().changes.folders.largest(&ChangeAmount::weight);
+        const FolderTally::Share share = surge().changes.folders.dominantFolder(&ChangeAmount::weight);
         QCOMPARE(share.folder, "/runaway/");
         QCOMPARE(share.amount.count, 480);
     }
@@ -199,18 +199,18 @@ private slots:
     void theClockTellsWhatIsLate()
     {
         RevisionClock clock;
-        clock.note({10, m_now, m_now});
-        clock.note({20, m_now + 1'000, m_now + 1'000});
-        clock.note({30, m_now + 60'000, m_now + 60'000});
+        clock.addMark({10, m_now, m_now});
+        clock.addMark({20, m_now + 1'000, m_now + 1'000});
+        clock.addMark({30, m_now + 60'000, m_now + 60'000});
         const auto isLate = [&](qint64 revision, qint64 after) {
             RevisionChanges changes{.revision = revision, .arrived = m_now + after};
-            changes.dateBy(clock);
+            changes.setTimesFrom(clock);
             return changes.isLate;
         };
         QVERIFY(!isLate(15, 1'000) && isLate(15, 9'000) && isLate(25, 60'000));
 
         RevisionChanges cached{.revision = 5, .arrived = m_now, .isLate = true};
-        cached.dateBy(clock);
+        cached.setTimesFrom(clock);
         QCOMPARE(cached.times.latest, 0);
     }
 
@@ -222,7 +222,7 @@ private slots:
             if (i % 10 == 0)
                 tally.add("/other" + QByteArray::number(i) + '/', {1, 0});
         }
-        const FolderTally::Share share = tally.largest(&ChangeAmount::count);
+        const FolderTally::Share share = tally.dominantFolder(&ChangeAmount::count);
         QCOMPARE(share.folder, "/a/b/");
         QCOMPARE(share.amount.count, 5'000);
         QCOMPARE(tally.total().count, 5'500);
@@ -297,10 +297,10 @@ private slots:
         JournalRun run;
         run.tag.id = 1;
         run.append({.key = "/app/earlier", .after = "value"});
-        own.skip(run);
+        own.skipEarlierRun(run);
         for (const char *key : {"/app/a", "/app/b", "/app/c"}) {
             run.append({.key = key, .after = "value", .position = {++m_revision}});
-            own.note(run, m_now += 1'000);
+            own.markRunGrown(run, m_now += 1'000);
             flush(own);
         }
         QCOMPARE(m_events.size(), 1U);
@@ -308,7 +308,7 @@ private slots:
         QVERIFY(m_events[1].firstRevision == 2 && m_events[1].lastRevision == 4);
 
         run.append({.key = "/app/d", .after = "value", .outcome = JournalEntry::Outcome::Unknown});
-        own.note(run, m_now);
+        own.markRunGrown(run, m_now);
         flush(own);
         QCOMPARE(m_events[1].formerWords, u"unknown"_s);
     }
@@ -319,10 +319,10 @@ private slots:
         JournalRun run;
         run.tag.id = 1;
         run.missing = 500;
-        own.note(run, m_now);
+        own.markRunGrown(run, m_now);
         flush(own);
         QVERIFY(m_events[1].words == u"mixed" && m_events[1].key.isEmpty());
-        own.noteWatched({.revision = 9, .folder = "/big/", .deletes = 500});
+        own.addWatchedRevision({.revision = 9, .folder = "/big/", .deletes = 500});
         flush(own);
         QVERIFY(m_events[1].words == u"delete" && m_events[1].key == "/big/" &&
                 m_events[1].lastRevision == 9);
@@ -334,12 +334,12 @@ private slots:
         CompactionLog log(timeline);
         const auto read = [&](qint64 oldest) {
             m_now += 300'000;
-            log.take({oldest, oldest + 50, m_now, m_now + 5});
+            log.addReading({oldest, oldest + 50, m_now, m_now + 5});
         };
         read(100);
         read(100);
         QVERIFY(timeline.events().empty());
-        log.noteOwn(m_now + 1'000);
+        log.markOwnCompaction(m_now + 1'000);
         read(200);
         for (qint64 oldest = 201; oldest <= 2'200; ++oldest)
             read(oldest);

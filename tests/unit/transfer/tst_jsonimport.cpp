@@ -486,7 +486,7 @@ private slots:
         for (int run = 0; run < 5'000; ++run) {
             const QByteArray text = '[' + mutatedBytes(seed, random).replace('\r', ' ') + ']';
             JsonStream stream([&] { return std::make_unique<TextInput>(text); });
-            const QByteArray taken = stream.next() ? stream.take() : QByteArray();
+            const QByteArray taken = stream.next() ? stream.readValue() : QByteArray();
             QVERIFY2((!stream.fault() && taken == text) == !checkJson(text), text.toHex().constData());
         }
     }

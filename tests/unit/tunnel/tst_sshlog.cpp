@@ -27,10 +27,10 @@ private slots:
             QByteArray plain;
             for (qsizetype at = 0; at < login.size(); at += size) {
                 QVERIFY(!log.isLoggedIn());
-                plain += log.take(login.mid(at, size));
+                plain += log.parseOutput(login.mid(at, size));
             }
             QVERIFY(log.isLoggedIn() && !log.isForwarding());
-            plain += log.take(forward);
+            plain += log.parseOutput(forward);
             QVERIFY(log.isForwarding());
             QCOMPARE(plain, "Welcome\nto node\nTimeout, server node not responding.\r\n");
         }
@@ -52,8 +52,8 @@ private slots:
         QFETCH(bool, marks);
         SshLog log;
         QVERIFY(!log.marksServerPrompts());
-        QCOMPARE(log.take("debug1: Local version string SSH-2.0-" + version +
-                          "\r\ndebug1: Local version string SSH-2.0-OpenSSH_9.9\n"),
+        QCOMPARE(log.parseOutput("debug1: Local version string SSH-2.0-" + version +
+                                 "\r\ndebug1: Local version string SSH-2.0-OpenSSH_9.9\n"),
                  QByteArray());
         QCOMPARE(log.marksServerPrompts(), marks);
     }

@@ -64,7 +64,7 @@ private slots:
         QCOMPARE(key("/late").now.writes, 0.0);
         QCOMPARE(key("/late").since, 0);
         QVERIFY(key("/late").hour.writes > 0);
-        QVERIFY(m_rates->leaders(10, m_now).empty() && m_rates->busiest(m_now).name.isEmpty());
+        QVERIFY(m_rates->topWriters(10, m_now).empty() && m_rates->busiest(m_now).name.isEmpty());
     }
 
     void timeWithoutAWatchCountsForNothing()
@@ -127,7 +127,7 @@ private slots:
             uncertain += rate.uncertainWrites > 0 ? 1 : 0;
         }
         QCOMPARE(uncertain > 0, names > 1'000);
-        QCOMPARE(m_rates->leaders(1, m_now).front().name, "/t1/");
+        QCOMPARE(m_rates->topWriters(1, m_now).front().name, "/t1/");
     }
 
     void shortLivedKeysShowAsTheirFolder()

@@ -110,7 +110,7 @@ private slots:
                                 R"({"apiVersion":"v1","kind":"Secret","stringData":{"a":"hunter2"}})";
         const QByteArray secret = stored(text, Charset::Utf16Le);
         QVERIFY(!valueLine(secret).text.contains(QLatin1String("hunter2")));
-        QVERIFY(coveredDifference({}, secret, {}));
+        QVERIFY(maskedValueDifference({}, secret, {}));
     }
 
     void aValueOutsideItsSetIsAnError()

@@ -109,7 +109,7 @@ private slots:
               "'x':'%u003cpassword%u003eLEAK%u003c%/password%u003e'"}) {
             const QByteArray value = json("{'c':'%u5317'," + QByteArray(member) + '}');
             for (const QByteArray &shown : {valueLine(value, masking).text.toUtf8(),
-                                            coveredText(value, masking).value_or(ValueText()).text})
+                                            maskedValueText(value, masking).value_or(ValueText()).text})
                 QVERIFY2(shown.contains("北") && shown.contains(secretMask) && !shown.contains("EAK"),
                          shown.constData());
         }

@@ -165,7 +165,7 @@ private slots:
                      ".data.more=\"eA==\" .data.user=\"AP8=\"");
             for (const char *data : {"user: hunter2", "user: YXB", "user: Y=Bw", "user: ••••••••"})
                 QCOMPARE(problemOf(withData(stored, data).error), DecodingProblem::InvalidBase64);
-            QVERIFY(!coveredText(stored).value_or(ValueText{.isEditable = true}).isEditable);
+            QVERIFY(!maskedValueText(stored).value_or(ValueText{.isEditable = true}).isEditable);
         }
         QVERIFY(withData(cbor, "more: eA==").bytes.contains("Dmore\xd6\x41x"));
     }

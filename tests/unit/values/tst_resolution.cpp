@@ -109,14 +109,14 @@ private slots:
     {
         const Resolution start(mergeOf("a\nb\nc\n", "a\nM\nc\n", "a\nT\nc\n"));
         QCOMPARE(start.text(), "a\nb\nc\n");
-        QCOMPARE(start.edited("a\nb2\nc\n").openCount(), 0);
-        QCOMPARE(start.edited("a\nb2\nc\n").draftText(), "a\nb2\nc\n");
-        QCOMPARE(start.edited("a\nc\n").openCount(), 0);
-        QCOMPARE(start.edited(" a\n new\n b\n c\n").draftText(), " a\n new\nM\n c\n");
+        QCOMPARE(start.afterEdit("a\nb2\nc\n").openCount(), 0);
+        QCOMPARE(start.afterEdit("a\nb2\nc\n").draftText(), "a\nb2\nc\n");
+        QCOMPARE(start.afterEdit("a\nc\n").openCount(), 0);
+        QCOMPARE(start.afterEdit(" a\n new\n b\n c\n").draftText(), " a\n new\nM\n c\n");
         const Resolution added(mergeOf("a\nc\n", "a\nM\nc\n", "a\nT\nc\n"));
-        QCOMPARE(added.edited("a\nx\nc\n").openCount(), 0);
-        QCOMPARE(added.edited("A\nC\n").draftText(), "A\nM\nC\n");
-        QCOMPARE(added.edited("A\nB\nC\n").openCount(), 1);
+        QCOMPARE(added.afterEdit("a\nx\nc\n").openCount(), 0);
+        QCOMPARE(added.afterEdit("A\nC\n").draftText(), "A\nM\nC\n");
+        QCOMPARE(added.afterEdit("A\nB\nC\n").openCount(), 1);
     }
 
     void conflictsFollowRandomEditsAroundThem()
@@ -132,7 +132,7 @@ private slots:
                 if (line.startsWith('?') || random.bounded(2) == 0)
                     typed += line + '\n';
             }
-            Resolution result = start.edited(typed);
+            Resolution result = start.afterEdit(typed);
             QCOMPARE(result.openCount(), 2);
             result.accept(0, Choice::Both);
             QCOMPARE(result.draftText(), typed.replace("?a", "Ma\nTa").replace('?', "M"));
@@ -144,13 +144,13 @@ private slots:
         const auto cbor = [](const char *json) { return encodeValue({{"cbor"}}, datumOf(json)).bytes; };
         const ValuePair pair{{R"({ "a":1, "b":0, "c":1 })", cbor(R"({"a":2,"b":0,"c":2})")},
                              {Encoding(), {"cbor"}}};
-        QCOMPARE(pair.take(0, {1, 1})->bytes, R"({ "a":1, "b":0, "c":2 })");
-        QCOMPARE(pair.take(1, {0, 1})->bytes, cbor(R"({"a":1,"b":0,"c":2})"));
+        QCOMPARE(pair.copyChangesTo(0, {1, 1})->bytes, R"({ "a":1, "b":0, "c":2 })");
+        QCOMPARE(pair.copyChangesTo(1, {0, 1})->bytes, cbor(R"({"a":1,"b":0,"c":2})"));
         const ValuePair text{{"a\r\nb\nc", "A\r\nb\nC\n"}};
-        QCOMPARE(text.take(1, {1, 1})->bytes, "A\r\nb\nc");
-        QCOMPARE(text.take(0, {0, 2})->bytes, text.values[1]);
-        QVERIFY((ValuePair{{"[1]", "some text"}}.take(0, {0, 1})->error));
-        QVERIFY(!(ValuePair{{"", "k8s:enc:aescbc:v1:key1:\xff\xfe"}}.take(0, {0, 1})));
+        QCOMPARE(text.copyChangesTo(1, {1, 1})->bytes, "A\r\nb\nc");
+        QCOMPARE(text.copyChangesTo(0, {0, 2})->bytes, text.values[1]);
+        QVERIFY((ValuePair{{"[1]", "some text"}}.copyChangesTo(0, {0, 1})->error));
+        QVERIFY(!(ValuePair{{"", "k8s:enc:aescbc:v1:key1:\xff\xfe"}}.copyChangesTo(0, {0, 1})));
     }
 };
 

@@ -134,11 +134,11 @@ private slots:
             QVERIFY(file.open(QIODevice::ReadOnly));
             const QByteArray value = file.readAll();
             const Encoding encoding = rulesOf("/x/" + folder.relativeFilePath(file.fileName()).toUtf8());
-            const std::optional<ValueText> text = coveredText(value, encoding);
+            const std::optional<ValueText> text = maskedValueText(value, encoding);
             QCOMPARE(text.has_value(), value.contains("LEAK"));
             if (!text)
                 continue;
-            for (const QByteArray &shown : {text->text, coveredDifference({}, value, encoding)->right}) {
+            for (const QByteArray &shown : {text->text, maskedValueDifference({}, value, encoding)->right}) {
                 QVERIFY2(!shown.contains("LEAK"), shown.constData());
                 QCOMPARE(shown.count('\n'), value.count('\n'));
             }
@@ -153,11 +153,11 @@ private slots:
         const Encoding encoding = rulesOf("/url");
         const QByteArray before = "postgres://app:production@db/shop?pool=5";
         const Difference other =
-            *coveredDifference(before, "postgres://app:staging@db/shop?pool=9", encoding);
+            *maskedValueDifference(before, "postgres://app:staging@db/shop?pool=9", encoding);
         QCOMPARE(other.right, "postgres://app:••••••••‹changed›@db/shop?pool=9");
         QCOMPARE(other.changedSecrets, 1);
         const Difference same =
-            *coveredDifference(before, "postgres://app:production@db/shop?pool=9", encoding);
+            *maskedValueDifference(before, "postgres://app:production@db/shop?pool=9", encoding);
         QCOMPARE(same.right, "postgres://app:••••••••@db/shop?pool=9");
         QCOMPARE(same.changedSecrets, 0);
     }
@@ -168,12 +168,12 @@ private slots:
         for (const auto purpose : {ValueExit::Purpose::Data, ValueExit::Purpose::Reading}) {
             ValueExit exit(purpose);
             DecodedValue decoded = decodeValue(value, {});
-            exit.pass(decoded, value, rulesOf("/a"));
-            exit.passExact("{\"port\":1}", rulesOf("/b"));
+            exit.maskOrCountSecrets(decoded, value, rulesOf("/a"));
+            exit.countIfSecret("{\"port\":1}", rulesOf("/b"));
             const bool isData = purpose == ValueExit::Purpose::Data;
             QCOMPARE(decoded.datum == decodeValue(value, {}).datum, isData);
-            QCOMPARE(exit.exposed(), isData ? 1 : 0);
-            QCOMPARE(exit.masked(), isData ? 0 : 1);
+            QCOMPARE(exit.exposedCount(), isData ? 1 : 0);
+            QCOMPARE(exit.maskedCount(), isData ? 0 : 1);
         }
     }
 
@@ -225,7 +225,7 @@ private slots:
         const QByteArray theirs = "password: Zq1\na: 1\nb: 2\n";
         QCOMPARE(mergeValues(base, mine, theirs, rulesOf("/k")).bytes, "password: Zq2\na: 1\nb: 2\n");
         const ValuePair pair{{mine, base}, {rulesOf("/k"), rulesOf("/k")}};
-        QCOMPARE(pair.take(1, {0, 1}).value_or(EncodedValue()).bytes, mine);
+        QCOMPARE(pair.copyChangesTo(1, {0, 1}).value_or(EncodedValue()).bytes, mine);
     }
 
     void withoutRulesOrRevealedNothingIsMasked()
@@ -233,8 +233,8 @@ private slots:
         QCOMPARE(valueLine("password=x", {.key = "/password"}).text, u"password=x"_s);
         const Encoding revealed{.secrets = std::make_shared<const SecretRules>(SecretPatterns(), true)};
         QCOMPARE(valueLine("password=x", revealed).text, u"password=x"_s);
-        QVERIFY(!coveredDifference("password=x", "password=y", revealed));
-        QVERIFY(!coveredText(yamlSecret("hunter2"), revealed) && hasSecretParts("password=x", revealed));
+        QVERIFY(!maskedValueDifference("password=x", "password=y", revealed));
+        QVERIFY(!maskedValueText(yamlSecret("hunter2"), revealed) && hasSecretParts("password=x", revealed));
     }
 
     void patternsAreSavedAndTheSwitchIsNot()
@@ -304,8 +304,8 @@ private:
     {
         QVERIFY(mayBeSecret(after, encoding) && hasSecretParts(after, encoding));
         const ChangeLine change = changeLine(before, after, encoding);
-        const Difference difference = coveredDifference(before, after, encoding).value_or(Difference());
-        const QByteArray text = coveredText(after, encoding).value_or(ValueText()).text;
+        const Difference difference = maskedValueDifference(before, after, encoding).value_or(Difference());
+        const QByteArray text = maskedValueText(after, encoding).value_or(ValueText()).text;
         QVERIFY(!difference.isEmpty() && text.contains(secretMask));
         QVERIFY(difference.changedSecrets > 0 && difference.right.contains(changedSecretMark));
         QCOMPARE(difference.left, QByteArray(difference.right).replace(changedSecretMark, ""));

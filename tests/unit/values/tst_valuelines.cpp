@@ -90,7 +90,7 @@ private slots:
         QFETCH(const QByteArray, after);
         QCOMPARE(valueLine(after).text, u"Secret · password: ••••••••, user: ••••••••"_s);
         QVERIFY(said(changeLine(before, after)).endsWith("ata.password|••••••••|••••••••|0"));
-        const Difference difference = coveredDifference(before, after).value_or(Difference());
+        const Difference difference = maskedValueDifference(before, after).value_or(Difference());
         QCOMPARE(difference.left, QByteArray(difference.right).replace(changedSecretMark, ""));
         QByteArray added;
         for (const DifferenceHunk &hunk : hunksOf(difference, 0)) {
@@ -124,7 +124,7 @@ private slots:
     {
         QVERIFY(!mayBeSecret("three") && !mayBeSecret(R"({"port":8080})"));
         const QByteArray snappy = wrapValue({.encoding = {"text", {"snappy"}}}, jsonSecret("hunter2"));
-        QVERIFY(coveredSecret(snappy).has_value());
+        QVERIFY(maskedSecret(snappy).has_value());
     }
 
     void secretsInAListAreCovered()
@@ -141,7 +141,7 @@ private slots:
             QFile file(QDir(folder).filePath(name));
             QVERIFY(file.open(QIODevice::ReadOnly));
             const QByteArray value = file.readAll();
-            QVERIFY2(coveredSecret(value).has_value() == name.startsWith(u"Secret."), qPrintable(name));
+            QVERIFY2(maskedSecret(value).has_value() == name.startsWith(u"Secret."), qPrintable(name));
             QVERIFY2(valueLine(value).kind == ValueLine::Kind::Text, qPrintable(name));
             if (name.startsWith(u"Secret."))
                 QVERIFY(!revealsPassword(allShown(value, {}), "made-up-old-shop-db"));
@@ -168,9 +168,9 @@ private:
                                const Encoding &encoding = {})
     {
         const Difference difference =
-            coveredDifference(before, after, encoding).value_or(differenceOf(before, after));
+            maskedValueDifference(before, after, encoding).value_or(differenceOf(before, after));
         return valueLine(before, encoding).text.toUtf8() + said(changeLine(before, after, encoding)) +
-               coveredSearchText(before, encoding) + difference.left + difference.right;
+               maskedSearchText(before, encoding) + difference.left + difference.right;
     }
 };
 

@@ -58,7 +58,7 @@ DiffList::DiffList(MemberDiff &job, const Preferences &preferences, QWidget *par
     halves->setSizes({3'000, 2'000});
     newColumn(this)->addWidget(halves);
     setFocusProxy(m_list);
-    connect(m_list, &GroupedList::chosen, this, &DiffList::offerPairs);
+    connect(m_list, &GroupedList::chosen, this, &DiffList::fillMemberPairs);
     connect(m_pairs, &QComboBox::activated, this, &DiffList::showValues);
     m_list->select("0");
 }
@@ -82,7 +82,7 @@ ListCell DiffList::cell(const QByteArray &id, int column) const
     const auto member = size_t(column - FirstDiffMemberColumn);
     ListCell shown{.text = DiffText::summary(key->members[member]),
                    .second = DiffText::details(key->members[member])};
-    if (key->isOdd(member)) {
+    if (key->isOutlier(member)) {
         shown.tone = Tone::Warning;
         shown.glyph = Glyph::Warning;
     }
@@ -91,7 +91,7 @@ ListCell DiffList::cell(const QByteArray &id, int column) const
 
 /// Lists the pairs of members whose values can be compared. Of members that agree, only the first is listed.
 /// The majority is the left side of its pairs.
-void DiffList::offerPairs()
+void DiffList::fillMemberPairs()
 {
     m_pairs->clear();
     if (const DifferingKey *const key = keyOf(m_list->current())) {
@@ -158,7 +158,7 @@ QByteArray differingKeysAsCsv(const DifferingKeys &result, char separator)
                 cells += "unknown";
             } else {
                 cells += one.state == KeyOnMember::State::Missing ? "missing" : "present";
-                cells += key.majority() < 0 ? "none" : key.isOdd(member) ? "differs" : "agrees";
+                cells += key.majority() < 0 ? "none" : key.isOutlier(member) ? "differs" : "agrees";
                 cells += QByteArray::number(one.at.value);
             }
             if (one.state == KeyOnMember::State::Present) {

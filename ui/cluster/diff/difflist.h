@@ -32,7 +32,7 @@ public:
 private:
     [[nodiscard]] ListCell cell(const QByteArray &id, int column) const;
     [[nodiscard]] const DifferingKey *keyOf(const QByteArray &id) const;
-    void offerPairs();
+    void fillMemberPairs();
     void showValues();
 
     QPointer<MemberDiff> m_job;

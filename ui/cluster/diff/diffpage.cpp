@@ -64,7 +64,7 @@ DiffPage::DiffPage(OpenTabs &openTabs, Session &session, QAction *back)
     connect(m_progress, &JobBar::ticked, this, &DiffPage::showProgress);
     connect(m_copy, &QPushButton::clicked, this, &DiffPage::copy);
     connect(m_export, &QPushButton::clicked, this, &DiffPage::exportList);
-    ask();
+    showIntroduction();
 }
 
 DiffPage::~DiffPage()
@@ -107,7 +107,7 @@ void DiffPage::buildLayout(QAction *back)
                       .footer = m_buttons});
 }
 
-void DiffPage::ask()
+void DiffPage::showIntroduction()
 {
     qint64 bytes = 0;
     for (const MemberState *one : m_session.monitor()->state().runningVoters()) {
@@ -142,7 +142,7 @@ void DiffPage::start(bool usesOwnRevisions)
     plan.usesOwnRevisions |= usesOwnRevisions;
     if (const std::optional<AccessRights> &rights = link.rights().rights(); rights && !rights->everything)
         plan.readable = rights->readable;
-    m_job = m_session.jobs().adopt(std::make_unique<MemberDiff>(link.keys().store(), std::move(plan)));
+    m_job = m_session.jobs().addOwned(std::make_unique<MemberDiff>(link.keys().store(), std::move(plan)));
     connect(m_job, &Job::finished, this, &DiffPage::showOutcome);
     m_progress->setJob(m_job);
 
@@ -182,7 +182,7 @@ void DiffPage::showOutcome()
         m_gaps->showMessage(Severity::Warning, gaps.join(u'\n'));
     if (!gaps.isEmpty() && !link.isEmpty())
         connect(m_gaps->addButton(link, QStringLiteral("memberDiffGapsLink")), &QPushButton::clicked, this,
-                &DiffPage::followLink);
+                &DiffPage::restartWithSuggestedFix);
 
     const QString conclusions = DiffText::conclusions(result).join(u' ');
     if (result.keys.empty()) {
@@ -234,7 +234,7 @@ QList<QUrl> DiffPage::untrustedAddresses() const
     return addresses;
 }
 
-void DiffPage::followLink()
+void DiffPage::restartWithSuggestedFix()
 {
     if (!m_job)
         return;

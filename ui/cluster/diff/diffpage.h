@@ -47,14 +47,14 @@ protected:
 
 private:
     void buildLayout(QAction *back);
-    void ask();
+    void showIntroduction();
     void start(bool usesOwnRevisions);
     void showProgress();
     void showOutcome();
     void showBody();
     /// Member addresses that demand a login, but that the user has not trusted with the credentials.
     [[nodiscard]] QList<QUrl> untrustedAddresses() const;
-    void followLink();
+    void restartWithSuggestedFix();
     void copy();
     void exportList();
 

@@ -174,7 +174,7 @@ void MaintenanceTools::run(const PlanSheet &sheet)
         m_run->deleteLater();
         m_run->run().deleteLater();
     }
-    MaintenanceRun *const job = m_session.jobs().adopt(std::make_unique<MaintenanceRun>(
+    MaintenanceRun *const job = m_session.jobs().addOwned(std::make_unique<MaintenanceRun>(
         sheet.plan(), m_state, maintenance(), *m_session.firstLink()->leases()));
     m_run = new RunPage(*job, m_state, m_actions);
     connect(job, &Job::finished, this, [this] {
@@ -215,7 +215,8 @@ void MaintenanceTools::saveSnapshot(const QString &path)
         m_snapshot->save().deleteLater();
     }
     m_snapshot = new SnapshotPage(
-        m_openTabs, *m_session.jobs().adopt(std::make_unique<SnapshotSave>(maintenance().snapshot(), path)),
+        m_openTabs,
+        *m_session.jobs().addOwned(std::make_unique<SnapshotSave>(maintenance().snapshot(), path)),
         source.arg(m_target.fullText()), task, m_actions);
     if (Link *const v2 = m_session.linkOf(Api::V2))
         m_snapshot->tellOfV2(v2->keys());

@@ -115,7 +115,7 @@ void PlanSheet::showEvent(QShowEvent *event)
     EffectSheet::showEvent(event);
     if (m_purpose != Purpose::Recover || isSurveying(m_usage))
         return;
-    const std::shared_ptr<const UsageReport> report = m_usage.whole();
+    const std::shared_ptr<const UsageReport> report = m_usage.wholeReport();
     if (report && !report->isExact && report->at.value < newestRevision(m_state))
         m_usage.refreshIfQuick();
     else
@@ -125,7 +125,7 @@ void PlanSheet::showEvent(QShowEvent *event)
 
 void PlanSheet::showCulprit()
 {
-    const std::shared_ptr<const UsageReport> report = m_usage.whole();
+    const std::shared_ptr<const UsageReport> report = m_usage.wholeReport();
     const UsageSurvey *const survey = m_usage.survey();
     QString text = tr("Database usage is unknown.");
     if (isSurveying(m_usage))
@@ -139,7 +139,7 @@ void PlanSheet::showCulprit()
 
 void PlanSheet::sayGain(Effect &effect, Position position) const
 {
-    std::shared_ptr<const UsageReport> report = m_usage.whole();
+    std::shared_ptr<const UsageReport> report = m_usage.wholeReport();
     if (report && (m_usage.isCompactedSince() || (m_culprit && isSurveying(m_usage))))
         report.reset(); // it no longer fits
     GainText gain;
@@ -256,7 +256,7 @@ void PlanSheet::addStallWarning(Effect &effect) const
         line = QString(line + u'\n' + stall).trimmed();
     } else if (members.contains(Prediction::Unknown)) {
         effect.text += u'\n' + tr("Whether the cluster keeps its quorum meanwhile is unknown. %1")
-                                   .arg(QuorumText::unseen(m_state));
+                                   .arg(QuorumText::whyPredictionIsUnknown(m_state));
     }
 }
 

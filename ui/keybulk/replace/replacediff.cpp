@@ -30,10 +30,10 @@ ReplaceDiff::ReplaceDiff(char separator, QWidget *parent)
     head->parts().addWidget(m_open);
     framePage(*this, {.header = head, .content = m_change});
     connect(m_open, &QToolButton::clicked, this, [this] { emit openRequested(QByteArray(m_key->key())); });
-    present(nullptr);
+    showKey(nullptr);
 }
 
-void ReplaceDiff::present(const KeyMatches *key, const std::shared_ptr<const SecretRules> &secrets)
+void ReplaceDiff::showKey(const KeyMatches *key, const std::shared_ptr<const SecretRules> &secrets)
 {
     m_replacing.cancel();
     m_key->setVisible(key != nullptr);

@@ -25,7 +25,7 @@ public:
     ReplaceDiff(char separator, QWidget *parent);
 
     /// Null = no key is selected.
-    void present(const KeyMatches *key, const std::shared_ptr<const SecretRules> &secrets = {});
+    void showKey(const KeyMatches *key, const std::shared_ptr<const SecretRules> &secrets = {});
 
 signals:
     void openRequested(const QByteArray &key);

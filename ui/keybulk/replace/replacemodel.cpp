@@ -108,7 +108,7 @@ void ReplaceModel::countChecked(const KeyMatches &key, int sign)
     m_counts.checkedKeys += checked > 0 ? sign : 0;
 }
 
-void ReplaceModel::check(const Row &row, bool isChecked)
+void ReplaceModel::setRowChecked(const Row &row, bool isChecked)
 {
     countChecked(*row.key, -1);
     for (int match = 0; match < row.key->matches.size(); ++match) {
@@ -121,7 +121,7 @@ void ReplaceModel::check(const Row &row, bool isChecked)
 void ReplaceModel::setAllChecked(bool isChecked)
 {
     for (KeyMatches &key : m_keys)
-        check({&key}, isChecked);
+        setRowChecked({&key}, isChecked);
     if (!m_rows.empty())
         emit dataChanged(index(0), index(rowCount() - 1), {Qt::CheckStateRole});
 }
@@ -275,7 +275,7 @@ bool ReplaceModel::setData(const QModelIndex &index, const QVariant &value, int 
     if (role != Qt::CheckStateRole || !flags(index).testFlag(Qt::ItemIsUserCheckable))
         return false;
     const Row &row = m_rows[size_t(index.row())];
-    check(row, value.toInt() == Qt::Checked);
+    setRowChecked(row, value.toInt() == Qt::Checked);
     const int first = index.row() - row.match - 1;
     emit dataChanged(this->index(first),
                      this->index(first + (isExpanded(first) ? int(row.key->matches.size()) : 0)), {role});

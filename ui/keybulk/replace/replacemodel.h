@@ -77,7 +77,7 @@ private:
 
     [[nodiscard]] QByteArray maskedPart(const KeyMatches &key, qsizetype begin, qsizetype end) const;
     void restoreChecks(KeyMatches &key);
-    void check(const Row &row, bool isChecked);
+    void setRowChecked(const Row &row, bool isChecked);
     void countChecked(const KeyMatches &key, int sign);
     void insert(int position, const std::vector<Row> &rows);
 

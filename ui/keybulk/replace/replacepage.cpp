@@ -204,7 +204,7 @@ void ReplacePage::search()
                                        ? ReplaceScope{m_limit.ranges.within(range), m_limit.query}
                                        : ReplaceScope{range};
         m_scan = std::make_unique<ReplaceScan>(m_keys, scope, wanted, m_link.rights().rights());
-        connect(m_scan.get(), &ReplaceScan::found, this, &ReplacePage::take);
+        connect(m_scan.get(), &ReplaceScan::found, this, &ReplacePage::addFoundKeys);
         connect(m_scan.get(), &ReplaceScan::finished, this, &ReplacePage::updateStatus);
         connect(m_scan.get(), &ReplaceScan::finished, this, &ReplacePage::validate);
         m_progress.start();
@@ -214,7 +214,7 @@ void ReplacePage::search()
     updateStatus();
 }
 
-void ReplacePage::take(const QList<KeyMatches> &keys)
+void ReplacePage::addFoundKeys(const QList<KeyMatches> &keys)
 {
     for (ReplaceList *const list : {m_matches, m_skipped}) {
         list->keys().add(keys, list == m_skipped);
@@ -231,7 +231,7 @@ ReplaceList &ReplacePage::shownList() const
 void ReplacePage::showCurrent()
 {
     const QModelIndex current = shownList().currentIndex();
-    m_diff->present(current.isValid() ? &shownList().keys().keyAt(current.row()) : nullptr,
+    m_diff->showKey(current.isValid() ? &shownList().keys().keyAt(current.row()) : nullptr,
                     m_keys.preferences().rules().secrets());
 }
 
@@ -325,7 +325,7 @@ void ReplacePage::validate()
             onWorker<StagedChanges>(this, replace), this, [this](const Result<StagedChanges> &changes) {
                 const AppCheck apps = AppCheck::of(*changes, m_keys.stage().changes());
                 return validateChanges(m_keys, *changes,
-                                       (apps.concerns(m_keys) ? apps : AppCheck()).run(m_keys));
+                                       (apps.mayAffectKnownApp(m_keys) ? apps : AppCheck()).run(m_keys));
             });
         m_validating.then(this,
                           [this](const Result<ProblemReport> &report) { m_problems->setReport(*report); });
@@ -367,7 +367,7 @@ void ReplacePage::finishStaging(const StagedChanges &changes, const QString &ref
             writes.push_back(change->write);
         if (const QByteArray key = pending.put(writes, pending.stage().changes()).blockedKey;
             !key.isEmpty()) {
-            m_problem = PendingText::blocked(key);
+            m_problem = PendingText::stagingBlockedSentence(key);
             return updateStatus();
         }
     }

@@ -59,7 +59,7 @@ private:
     void connectParts();
     void invalidate();
     void search();
-    void take(const QList<KeyMatches> &keys);
+    void addFoundKeys(const QList<KeyMatches> &keys);
     [[nodiscard]] ReplaceList &shownList() const;
     void showCurrent();
     [[nodiscard]] QString problem() const;

@@ -55,7 +55,7 @@ ReplacePage::ReplacePage(Link &link, QWidget *parent)
     m_all->setObjectName(QStringLiteral("replaceSelectAll"));
     m_cancel->setObjectName(QStringLiteral("replaceCancel"));
     m_stage->setObjectName(QStringLiteral("replaceStage"));
-    m_problems->offerIgnoring(m_keys.preferences(), m_keys.index().separator());
+    m_problems->enableIgnoreMenu(m_keys.preferences(), m_keys.index().separator());
     m_problems->setContentsMargins(8, 6, 8, 6);
     setButtonRole(*m_stage, ButtonRole::Main);
     new StageKey(*this, *m_stage);

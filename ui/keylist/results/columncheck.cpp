@@ -24,8 +24,8 @@ ColumnCheck::ColumnCheck(KeySpace &keys, ConditionSearch &search, QObject *paren
     , m_cells({keys.store(), keys.index(), keys.feed(), m_noDeadlines})
 {
     connect(&search, &ConditionSearch::restarted, this, [this] { m_present.clear(); });
-    connect(&search, &ConditionSearch::changed, this, &ColumnCheck::follow);
-    connect(&m_cells, &RowCells::changed, this, &ColumnCheck::follow);
+    connect(&search, &ConditionSearch::changed, this, &ColumnCheck::checkColumns);
+    connect(&m_cells, &RowCells::changed, this, &ColumnCheck::checkColumns);
     connect(&keys.feed(), &QObject::destroyed, this, [this] { // the index and store die with the feed
         m_search.disconnect(this);
         m_cells.reset({}, {});
@@ -34,7 +34,7 @@ ColumnCheck::ColumnCheck(KeySpace &keys, ConditionSearch &search, QObject *paren
 
 /// Returns the columns that the user has added and that no result is known to have. Fields that the query
 /// uses are left out, because the status line already warns if those are missing.
-QList<QuerySubject> ColumnCheck::doubtfulColumns() const
+QList<QuerySubject> ColumnCheck::unconfirmedColumns() const
 {
     const QuerySearch &search = m_search.search();
     if (!m_search.hasChosenColumns() || search.state() != QuerySearch::State::Complete)
@@ -49,19 +49,20 @@ QList<QuerySubject> ColumnCheck::doubtfulColumns() const
     return columns;
 }
 
-void ColumnCheck::follow()
+void ColumnCheck::checkColumns()
 {
     const QuerySearch &search = m_search.search();
-    if (const QList<QuerySubject> columns = doubtfulColumns(); std::exchange(m_columns, columns) != columns)
+    if (const QList<QuerySubject> columns = unconfirmedColumns();
+        std::exchange(m_columns, columns) != columns)
         m_cells.reset(QueryPlan::of(search.query(), m_keys.preferences().rules(), {}), columns);
     std::vector<QueryRow> rows;
     for (qint64 row = 0; !m_columns.isEmpty() && row < std::min(search.rowCount(), maxRows); ++row) {
         const QueryRow result = search.row(row);
         rows.push_back({.key = result.key, .modRevision = result.modRevision});
     }
-    m_cells.show(rows);
+    m_cells.setVisibleRows(rows);
     for (QueryRow &row : rows)
-        m_cells.fill(row);
+        m_cells.fillRow(row);
 
     QStringList sentences;
     for (qsizetype i = 0; i < m_columns.size(); ++i) {
@@ -69,7 +70,7 @@ void ColumnCheck::follow()
         for (const QueryRow &row : rows) {
             if (row.cells && (*row.cells)[size_t(i)].text) {
                 m_present += m_columns[i];
-                return follow();
+                return checkColumns();
             }
             lacking += row.cells && !(*row.cells)[size_t(i)].obstacle ? 1 : 0;
         }
@@ -90,7 +91,7 @@ QString ColumnCheck::missingSentences(const QuerySubject &column, qint64 checked
             : tr("The field %1 is not in the %Ln result(s) checked for it.", nullptr, int(checked))
                   .arg(column.text());
     QStringList names;
-    const QList<FieldPath> nearest = m_search.catalog().nearest(column.path);
+    const QList<FieldPath> nearest = m_search.catalog().similarPaths(column.path);
     for (const FieldPath &path : nearest) {
         if (path != column.path)
             names += QuerySubject{QuerySubject::Kind::Field, path}.text();

@@ -33,8 +33,8 @@ signals:
     void changed();
 
 private:
-    void follow();
-    [[nodiscard]] QList<QuerySubject> doubtfulColumns() const;
+    void checkColumns();
+    [[nodiscard]] QList<QuerySubject> unconfirmedColumns() const;
     [[nodiscard]] QString missingSentences(const QuerySubject &column, qint64 checked) const;
 
     KeySpace &m_keys;

@@ -54,15 +54,15 @@ ConditionModel::ConditionModel(KeySpace &keys, ConditionSearch &search, QObject 
     , m_search(search.search())
 {
     connect(&m_search, &QuerySearch::aboutToChangeRows, this, &ConditionModel::aboutToChange);
-    connect(&m_search, &QuerySearch::progressed, this, &ConditionModel::update);
+    connect(&m_search, &QuerySearch::progressed, this, &ConditionModel::updateRows);
     connect(&search, &ConditionSearch::layoutChanged, this, [this] {
         emit aboutToChange();
-        update();
+        updateRows();
     });
-    connect(&search, &ConditionSearch::restarted, this, &ConditionModel::restart);
+    connect(&search, &ConditionSearch::restarted, this, &ConditionModel::resetForNewSearch);
 }
 
-void ConditionModel::restart()
+void ConditionModel::resetForNewSearch()
 {
     emit restarted();
     setRowCount(0);
@@ -74,7 +74,7 @@ void ConditionModel::restart()
     if (m_search.query().kind() == Query::Kind::Condition)
         collectMarkers(m_search.query().root());
     endResetModel();
-    update();
+    updateRows();
 }
 
 /// Collects the patterns to highlight in cells: substring and regex tests, unless they are negated.
@@ -94,12 +94,12 @@ void ConditionModel::collectMarkers(const QueryNode &node)
     }
 }
 
-void ConditionModel::update()
+void ConditionModel::updateRows()
 {
     updateColumns();
     if (std::exchange(m_groupedBy, m_search.layout().groupedBy) != m_search.layout().groupedBy)
         resetFolding();
-    chooseFolding();
+    chooseInitialFolding();
     m_heads.clear();
     qint64 rows = m_search.groups().empty() ? m_search.rowCount() : 0;
     for (const QueryGroup &group : m_search.groups()) {
@@ -120,7 +120,7 @@ void ConditionModel::resetFolding()
 }
 
 /// Decides whether groups start folded. The choice is final once the search completes or the user folds one.
-void ConditionModel::chooseFolding()
+void ConditionModel::chooseInitialFolding()
 {
     if (std::exchange(m_isFoldingChosen,
                       m_isFoldingChosen || m_search.state() == QuerySearch::State::Complete))
@@ -251,10 +251,10 @@ void ConditionModel::setFolded(int head, bool isFolded)
         m_toggled.insert(markOf(head).id);
     else
         m_toggled.remove(markOf(head).id);
-    update();
+    updateRows();
 }
 
-void ConditionModel::showRows(int first, int last)
+void ConditionModel::setVisibleRows(int first, int last)
 {
     std::vector<qint64> results;
     for (int row = first; row <= last; ++row) {
@@ -277,7 +277,7 @@ void ConditionModel::sortBy(int column)
 }
 
 /// In a narrow table, default columns are hidden from the right. Columns that the user chose scroll instead.
-void ConditionModel::arrangeColumns(ColumnPolicy &columns, int) const
+void ConditionModel::setColumnRules(ColumnPolicy &columns, int) const
 {
     const bool areChosen = m_conditions.hasChosenColumns();
     QList<ColumnRule> rules{{.min = 34, .max = ColumnRule::unlimited}};

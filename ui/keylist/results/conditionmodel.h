@@ -32,7 +32,7 @@ public:
     [[nodiscard]] qint64 revisionAt(int row) const;
     [[nodiscard]] Mark markOf(int row) const override;
     [[nodiscard]] int rowOf(const Mark &mark) const override;
-    void showRows(int first, int last) override;
+    void setVisibleRows(int first, int last) override;
 
     [[nodiscard]] bool isHead(int row) const override;
     [[nodiscard]] int headsIn(int first, int last) const override;
@@ -41,17 +41,17 @@ public:
 
     [[nodiscard]] Order order() const override;
     void sortBy(int column) override;
-    void arrangeColumns(ColumnPolicy &columns, int width) const override;
+    void setColumnRules(ColumnPolicy &columns, int width) const override;
 
     [[nodiscard]] int columnCount(const QModelIndex &parent = {}) const override;
     [[nodiscard]] QVariant data(const QModelIndex &index, int role = Qt::DisplayRole) const override;
     [[nodiscard]] QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
 
 private:
-    void restart();
-    void update();
+    void resetForNewSearch();
+    void updateRows();
     void resetFolding();
-    void chooseFolding();
+    void chooseInitialFolding();
     void updateColumns();
     void findCommonFolder();
     void findNumberColumns();

@@ -28,14 +28,14 @@ LayoutButtons::LayoutButtons(ConditionSearch &search, ResultModel &results, cons
     , m_results(results)
     , m_facts(factsOfStore(features))
     , m_group(new MenuButton(
-          QStringLiteral("resultGroup"), [this](QMenu &menu) { fillGroups(menu); }, this))
+          QStringLiteral("resultGroup"), [this](QMenu &menu) { fillGroupMenu(menu); }, this))
     , m_columns(new MenuButton(
-          QStringLiteral("resultColumns"), [this](QMenu &menu) { fillColumns(menu); }, this))
+          QStringLiteral("resultColumns"), [this](QMenu &menu) { fillColumnMenu(menu); }, this))
 {
     m_columns->setWords(tr("Columns"));
     m_columns->setIcon(glyphIcon(Glyph::Columns));
     auto *const more = new MenuButton(
-        QStringLiteral("resultLayout"), [this](QMenu &menu) { fillMore(menu); }, this);
+        QStringLiteral("resultLayout"), [this](QMenu &menu) { fillMoreMenu(menu); }, this);
     more->setIcon(glyphIcon(Glyph::More));
     more->setToolButtonStyle(Qt::ToolButtonIconOnly);
     more->setToolTip(tr("Sorting, grouping and columns"));
@@ -62,7 +62,7 @@ void LayoutButtons::showGrouping()
     m_group->setWords(subject ? tr("Group by %1").arg(subjectTitle(*subject).right(30)) : tr("Group by"));
 }
 
-void LayoutButtons::fillGroups(QMenu &menu)
+void LayoutButtons::fillGroupMenu(QMenu &menu)
 {
     const std::optional<QuerySubject> &subject = m_search.layout().groupedBy;
     addChoice(menu, tr("No Groups"), !subject, [this] { m_search.groupBy(std::nullopt); });
@@ -71,17 +71,17 @@ void LayoutButtons::fillGroups(QMenu &menu)
                 [this](const QuerySubject &chosen, bool) { m_search.groupBy(chosen); });
 }
 
-void LayoutButtons::fillColumns(QMenu &menu)
+void LayoutButtons::fillColumnMenu(QMenu &menu)
 {
     addSubjects(menu, m_search.layout().columns,
                 [this](const QuerySubject &chosen, bool isOn) { m_search.setColumnShown(chosen, isOn); });
 }
 
-void LayoutButtons::fillMore(QMenu &menu)
+void LayoutButtons::fillMoreMenu(QMenu &menu)
 {
     if (m_group->isHidden()) {
-        fillGroups(*menu.addMenu(tr("Group by")));
-        fillColumns(*menu.addMenu(tr("Columns")));
+        fillGroupMenu(*menu.addMenu(tr("Group by")));
+        fillColumnMenu(*menu.addMenu(tr("Columns")));
     }
     m_results.addSortMenu(menu);
 }
@@ -122,7 +122,7 @@ void LayoutButtons::addSubjects(QMenu &menu, const QList<QuerySubject> &checked,
     other->setPlaceholderText(tr("Other field"));
     other->setAccessibleName(other->placeholderText());
     QStringList paths;
-    const QList<FieldCatalog::Field> known = catalog.below({});
+    const QList<FieldCatalog::Field> known = catalog.fieldsBelow({});
     for (const FieldCatalog::Field &field : known)
         paths.append(QuerySubject{QuerySubject::Kind::Field, field.path}.text());
     auto *const completer = new QCompleter(paths, other);

@@ -31,9 +31,9 @@ public:
     void setNarrow(bool isNarrow);
 
 private:
-    void fillGroups(QMenu &menu);
-    void fillColumns(QMenu &menu);
-    void fillMore(QMenu &menu);
+    void fillGroupMenu(QMenu &menu);
+    void fillColumnMenu(QMenu &menu);
+    void fillMoreMenu(QMenu &menu);
     void addSubjects(QMenu &menu, const QList<QuerySubject> &checked,
                      const std::function<void(const QuerySubject &, bool isOn)> &chosen);
     void showGrouping();

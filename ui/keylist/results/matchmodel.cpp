@@ -30,14 +30,14 @@ MatchModel::MatchModel(KeySpace &keys, SearchResults &results, QObject *parent)
     , m_results(results)
 {
     connect(&results, &SearchResults::aboutToChangeRows, this, &MatchModel::aboutToChange);
-    connect(&results, &SearchResults::rowsChanged, this, &MatchModel::update);
+    connect(&results, &SearchResults::rowsChanged, this, &MatchModel::updateRows);
     connect(&results, &SearchResults::restarted, this, [this] {
         m_longestName = 0;
         emit restarted();
     });
 }
 
-void MatchModel::update()
+void MatchModel::updateRows()
 {
     constexpr int measuredRows = 50;
     setRowCount(m_results.rowCount());
@@ -56,9 +56,9 @@ int MatchModel::rowOf(const Mark &mark) const
     return m_results.rowOf(mark.id);
 }
 
-void MatchModel::showRows(int first, int last)
+void MatchModel::setVisibleRows(int first, int last)
 {
-    m_results.showRows(first, last);
+    m_results.setVisibleRows(first, last);
 }
 
 ResultModel::Order MatchModel::order() const
@@ -75,7 +75,7 @@ void MatchModel::sortBy(int column)
 }
 
 /// The key column gets half of the width. Long names get more, but the value column keeps a minimum.
-void MatchModel::arrangeColumns(ColumnPolicy &columns, int width) const
+void MatchModel::setColumnRules(ColumnPolicy &columns, int width) const
 {
     constexpr int minValueWidth = 12;
     constexpr int roomyWidth = 60; // from this width on, the values keep at least a third

@@ -22,18 +22,18 @@ public:
 
     [[nodiscard]] QByteArray keyAt(int row) const override;
     [[nodiscard]] int rowOf(const Mark &mark) const override;
-    void showRows(int first, int last) override;
+    void setVisibleRows(int first, int last) override;
 
     [[nodiscard]] Order order() const override;
     void sortBy(int column) override;
-    void arrangeColumns(ColumnPolicy &columns, int width) const override;
+    void setColumnRules(ColumnPolicy &columns, int width) const override;
 
     [[nodiscard]] int columnCount(const QModelIndex &parent = {}) const override;
     [[nodiscard]] QVariant data(const QModelIndex &index, int role = Qt::DisplayRole) const override;
     [[nodiscard]] QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
 
 private:
-    void update();
+    void updateRows();
     [[nodiscard]] MarkedText textOf(const QModelIndex &index) const;
 
     SearchResults &m_results;

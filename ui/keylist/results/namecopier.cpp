@@ -16,7 +16,7 @@ NameCopier::NameCopier(const KeyIndex &index, QObject *parent)
     : QObject(parent)
     , m_index(index)
 {
-    connect(&m_slicer, &Slicer::finished, this, &NameCopier::finish);
+    connect(&m_slicer, &Slicer::finished, this, &NameCopier::copyToClipboard);
 }
 
 void NameCopier::copy(QByteArrayList keys, const KeyPattern &pattern)
@@ -27,10 +27,10 @@ void NameCopier::copy(QByteArrayList keys, const KeyPattern &pattern)
     m_next.clear();
     m_text.clear();
     m_count = m_keys.size() > maxNames ? m_keys.size() : 0;
-    m_slicer.start([this] { return m_count <= maxNames && step(); });
+    m_slicer.start([this] { return m_count <= maxNames && collectNextNames(); });
 }
 
-bool NameCopier::step()
+bool NameCopier::collectNextNames()
 {
     const auto add = [this](QByteArrayView key) {
         m_text += printable(key) + u'\n';
@@ -56,15 +56,16 @@ bool NameCopier::step()
     return true;
 }
 
-void NameCopier::finish()
+void NameCopier::copyToClipboard()
 {
     m_keys.clear();
     const QString text = std::exchange(m_text, {});
     if (m_count > maxNames)
-        return emit noted(tr("Nothing was copied: the limit is %1 names. Export the results instead.")
-                              .arg(formatNumber(maxNames)));
+        return emit statusMessageRequested(
+            tr("Nothing was copied: the limit is %1 names. Export the results instead.")
+                .arg(formatNumber(maxNames)));
     QGuiApplication::clipboard()->setText(text.left(text.size() - 1));
-    emit noted(tr("Copied %Ln name(s)", nullptr, int(m_count)));
+    emit statusMessageRequested(tr("Copied %Ln name(s)", nullptr, int(m_count)));
 }
 
 } // namespace etcdscope

@@ -26,11 +26,11 @@ public:
     void copy(QByteArrayList keys, const KeyPattern &pattern = {});
 
 signals:
-    void noted(const QString &text);
+    void statusMessageRequested(const QString &text);
 
 private:
-    [[nodiscard]] bool step();
-    void finish();
+    [[nodiscard]] bool collectNextNames();
+    void copyToClipboard();
 
     const KeyIndex &m_index;
     Slicer m_slicer;

@@ -39,7 +39,7 @@ QueryPage::QueryPage(KeySpace &keys, ConditionSearch &search, QWidget *parent)
     framePage(*this, {.content = m_stack});
     connect(m_empty, &EmptyView::activated, &search, &ConditionSearch::run);
     connect(m_preview, &ResultPreview::openRequested, m_table, &ResultTable::chooseCurrent);
-    connect(m_table, &ResultTable::placeChanged, this, &QueryPage::followPlace);
+    connect(m_table, &ResultTable::placeChanged, this, &QueryPage::updateCurrentKey);
 }
 
 bool QueryPage::hasResults() const
@@ -47,7 +47,7 @@ bool QueryPage::hasResults() const
     return m_search.isCurrent() && m_table->model()->rowCount() > 0;
 }
 
-void QueryPage::follow()
+void QueryPage::showSearchState()
 {
     const bool isCurrent = m_search.isCurrent();
     const QuerySearch::State state = m_search.search().state();
@@ -65,19 +65,19 @@ void QueryPage::follow()
 }
 
 /// Does nothing while an open key covers this page, so that changing results do not replace that key.
-void QueryPage::followPlace()
+void QueryPage::updateCurrentKey()
 {
     if (!isVisible())
         return;
     const QByteArray key = m_table->currentKey();
-    m_preview->present(key, m_model->revisionAt(m_table->currentIndex().row()), m_search.search().query());
+    m_preview->showKey(key, m_model->revisionAt(m_table->currentIndex().row()), m_search.search().query());
     if (std::exchange(m_key, key) != key)
         emit currentKeyChanged(key);
 }
 
 void QueryPage::showEvent(QShowEvent *)
 {
-    followPlace();
+    updateCurrentKey();
 }
 
 } // namespace etcdscope

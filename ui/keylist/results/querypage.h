@@ -29,7 +29,7 @@ public:
     /// Whether the table has rows, and they belong to the typed condition.
     [[nodiscard]] bool hasResults() const;
     /// Call this when the typed condition has changed.
-    void follow();
+    void showSearchState();
 
 signals:
     /// The table's current row has moved to `key`. An empty key means that no key is current.
@@ -39,7 +39,7 @@ protected:
     void showEvent(QShowEvent *event) override;
 
 private:
-    void followPlace();
+    void updateCurrentKey();
 
     ConditionSearch &m_search;
     QStackedWidget *m_stack;

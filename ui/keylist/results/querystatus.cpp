@@ -58,7 +58,7 @@ QueryStatus::QueryStatus(KeySpace &keys, ConditionSearch &search, QWidget *paren
 void QueryStatus::showText(const Query &query, const QuerySearch &values, qint64 names)
 {
     if (query.kind() != Query::Kind::Plain)
-        return present({}, false);
+        return showFacts({}, false);
     QueryLine::Facts facts{.query = query,
                            .scope = querySkippedSentence(values.tally()),
                            .warning = rightsText({}),
@@ -68,7 +68,7 @@ void QueryStatus::showText(const Query &query, const QuerySearch &values, qint64
         facts.tally = values.tally(); // with a tally, the line reports the skipped keys itself
         facts.scope = completeText(values);
     }
-    present(facts, false);
+    showFacts(facts, false);
 }
 
 void QueryStatus::showCondition(qint64 names, bool listsText)
@@ -81,19 +81,19 @@ void QueryStatus::showCondition(qint64 names, bool listsText)
         facts.asText = tr("Search as text");
     if (!m_search.isCurrent()) {
         facts.scope = waitingText(listsText);
-        return present(facts, false);
+        return showFacts(facts, false);
     }
     facts.tally = search.tally();
     facts.isComplete = search.state() == QuerySearch::State::Complete;
     facts.count =
         facts.isComplete ? keysText(search.rowCount()) : tr("%1 so far").arg(formatNumber(search.rowCount()));
     facts.scope = searchedText();
-    QStringList warnings{rightsText(search.denied()), m_columns->sentences()};
+    QStringList warnings{rightsText(search.deniedRanges()), m_columns->sentences()};
     if (m_keys.leases() && !m_keys.store().features().changes) // a snapshot at its last revision
         warnings += snapshotTimeText(search.query());
     warnings.removeAll(QString());
     facts.warning = warnings.join(u' ');
-    present(facts, !facts.isComplete);
+    showFacts(facts, !facts.isComplete);
 }
 
 QString QueryStatus::waitingText(bool listsText) const
@@ -131,15 +131,17 @@ QString QueryStatus::searchedText() const
     QStringList sentences;
     if (search.state() == QuerySearch::State::Complete)
         sentences += completeText(search);
-    else if (search.expected() >= searched && search.expected() > 0)
-        sentences += tr("%1 of %2 loaded.").arg(formatNumber(searched), formatNumber(search.expected()));
+    else if (search.expectedKeyCount() >= searched && search.expectedKeyCount() > 0)
+        sentences +=
+            tr("%1 of %2 loaded.").arg(formatNumber(searched), formatNumber(search.expectedKeyCount()));
     else
         sentences += tr("%1 loaded.").arg(formatNumber(searched));
     if (search.state() == QuerySearch::State::Stopped)
         sentences += search.error() ? errorSentence(*search.error()) : tr("Stopped.");
     if (search.state() == QuerySearch::State::Complete && features.changes && !search.isLive())
         sentences += tr("Later changes are not shown yet.");
-    if (const QString scope = scopeNames(m_keys.feed().ranges().minus(search.denied())); !scope.isEmpty())
+    if (const QString scope = scopeNames(m_keys.feed().ranges().minus(search.deniedRanges()));
+        !scope.isEmpty())
         sentences += tr("Only %1 was searched.").arg(scope);
     if (features.hiddenKeys)
         sentences += hiddenKeysText();
@@ -159,14 +161,14 @@ QString QueryStatus::rightsText(const KeyRanges &denied) const
     return sentences.join(u' ');
 }
 
-void QueryStatus::present(const QueryLine::Facts &facts, bool hasProgress)
+void QueryStatus::showFacts(const QueryLine::Facts &facts, bool hasProgress)
 {
     const QuerySearch &search = m_search.search();
     const bool isReading = search.state() == QuerySearch::State::Reading;
     m_line->setFacts(facts);
-    m_progress->setVisible(hasProgress && isReading && search.expected() > 0);
-    if (search.expected() > 0)
-        m_progress->setValue(int(1'000 * search.tally().searched / search.expected()));
+    m_progress->setVisible(hasProgress && isReading && search.expectedKeyCount() > 0);
+    if (search.expectedKeyCount() > 0)
+        m_progress->setValue(int(1'000 * search.tally().searched / search.expectedKeyCount()));
     m_stop->setText(isReading ? tr("Stop") : tr("Continue"));
     m_stop->setVisible(hasProgress);
     setVisible(!m_line->isHidden());

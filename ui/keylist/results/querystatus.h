@@ -33,7 +33,7 @@ public:
     /// `listsText` is true if those keys are listed instead of the condition's results.
     void showCondition(qint64 names, bool listsText);
     /// The cluster serves another API too, whose keys are not searched.
-    void setHasOthers() { m_hasOthers = true; }
+    void setHasOtherApi() { m_hasOthers = true; }
     /// Sets whether the user may read only some keys. The next showText() or showCondition() warns of that.
     void setLimitedByRights(bool isLimited) { m_isLimitedByRights = isLimited; }
     [[nodiscard]] bool isLimitedByRights() const { return m_isLimitedByRights; }
@@ -51,7 +51,7 @@ private:
     [[nodiscard]] QString completeText(const QuerySearch &search) const;
     [[nodiscard]] QString searchedText() const;
     [[nodiscard]] QString rightsText(const KeyRanges &denied) const;
-    void present(const QueryLine::Facts &facts, bool hasProgress);
+    void showFacts(const QueryLine::Facts &facts, bool hasProgress);
 
     KeySpace &m_keys;
     ConditionSearch &m_search;

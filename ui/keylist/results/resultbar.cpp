@@ -49,26 +49,26 @@ ResultBar::ResultBar(Source source, QWidget *parent)
     if (source == Source::Cluster)
         add(ResultAction::Delete, "resultDelete", glyphIcon(Glyph::Remove, Tone::Error));
     auto *const more = new MenuButton(
-        QStringLiteral("resultMore"), [this](QMenu &menu) { fillMore(menu); }, this);
+        QStringLiteral("resultMore"), [this](QMenu &menu) { fillMoreMenu(menu); }, this);
     more->setIcon(glyphIcon(Glyph::More));
     more->setToolButtonStyle(Qt::ToolButtonIconOnly);
     more->setToolTip(tr("Result actions"));
     more->setAccessibleName(more->toolTip());
     parts().addWidget(more);
     m_more = more;
-    present();
+    updateButtons();
 }
 
 void ResultBar::setScope(const ResultScope &scope)
 {
     if (std::exchange(m_scope, scope) != scope)
-        present();
+        updateButtons();
 }
 
 void ResultBar::setWriteRefusal(const QString &refusal)
 {
     m_writeRefusal = refusal;
-    present();
+    updateButtons();
 }
 
 QString ResultBar::refusalOf(ResultAction action) const
@@ -123,7 +123,7 @@ QString ResultBar::scopeTitle() const
     return m_scope.count == 1 ? tr("1 result") : tr("All %1 results").arg(formatNumber(*m_scope.count));
 }
 
-void ResultBar::fillMore(QMenu &menu)
+void ResultBar::fillMoreMenu(QMenu &menu)
 {
     QList<ResultAction> actions;
     for (const auto &[action, button] : std::as_const(m_buttons)) {
@@ -148,7 +148,7 @@ void ResultBar::fillMore(QMenu &menu)
     emit menuFilled(menu);
 }
 
-void ResultBar::present()
+void ResultBar::updateButtons()
 {
     m_label->setText(scopeTitle());
     m_selectAll->setVisible(m_scope.isSelection);
@@ -157,11 +157,11 @@ void ResultBar::present()
         button->setEnabled(refusal.isEmpty());
         button->setToolTip(plainToolTip(refusal));
     }
-    fit();
+    hideOverflowingButtons();
     emit refusalsChanged();
 }
 
-void ResultBar::fit()
+void ResultBar::hideOverflowingButtons()
 {
     const QMargins margins = parts().contentsMargins();
     int room = width() - margins.left() - margins.right() - m_label->sizeHint().width() -
@@ -176,7 +176,7 @@ void ResultBar::fit()
 
 void ResultBar::resizeEvent(QResizeEvent *event)
 {
-    fit();
+    hideOverflowingButtons();
     FrameRow::resizeEvent(event);
 }
 

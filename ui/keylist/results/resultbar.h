@@ -47,9 +47,9 @@ protected:
 private:
     [[nodiscard]] QString titleOf(ResultAction action) const;
     [[nodiscard]] QString scopeTitle() const;
-    void fillMore(QMenu &menu);
-    void present();
-    void fit();
+    void fillMoreMenu(QMenu &menu);
+    void updateButtons();
+    void hideOverflowingButtons();
 
     const Source m_source;
     ResultScope m_scope;

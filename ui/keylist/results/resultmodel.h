@@ -47,7 +47,7 @@ public:
     [[nodiscard]] virtual Mark markOf(int row) const { return {keyAt(row)}; }
     [[nodiscard]] virtual int rowOf(const Mark &mark) const = 0; ///< -1 = gone, or in a folded group
     /// Tells the model which rows are on screen, so that it reads their cells.
-    virtual void showRows(int first, int last) = 0;
+    virtual void setVisibleRows(int first, int last) = 0;
 
     [[nodiscard]] virtual bool isHead(int /*row*/) const { return false; }
     [[nodiscard]] virtual int headsIn(int /*first*/, int /*last*/) const { return 0; }
@@ -60,7 +60,7 @@ public:
     /// Adds "Sort By", which does by keyboard what a click on a header does.
     void addSortMenu(QMenu &menu);
     /// Sets the widths and priorities of the columns. `width` is the table's width, measured in digits.
-    virtual void arrangeColumns(ColumnPolicy &columns, int width) const = 0;
+    virtual void setColumnRules(ColumnPolicy &columns, int width) const = 0;
 
     [[nodiscard]] int rowCount(const QModelIndex &parent = {}) const override;
 

@@ -58,10 +58,10 @@ ResultPreview::ResultPreview(KeySpace &keys, QWidget *parent)
                 if (std::exchange(secrets, current) != current) {
                     m_isOutdated = false;
                     showLines({}, {});
-                    read();
+                    readValue();
                 }
             });
-    read();
+    readValue();
 }
 
 ResultPreview::~ResultPreview()
@@ -69,7 +69,7 @@ ResultPreview::~ResultPreview()
     *m_isCancelled = true;
 }
 
-void ResultPreview::present(const QByteArray &key, qint64 modRevision, const Query &query)
+void ResultPreview::showKey(const QByteArray &key, qint64 modRevision, const Query &query)
 {
     const bool isSame = key == m_title->key() && (key.isEmpty() || query.text() == m_query.text());
     if (std::exchange(m_revision, modRevision) == modRevision && isSame)
@@ -86,10 +86,10 @@ void ResultPreview::present(const QByteArray &key, qint64 modRevision, const Que
     m_isOutdated = false;
     if (!isSame)
         showLines({}, {});
-    read();
+    readValue();
 }
 
-void ResultPreview::read()
+void ResultPreview::readValue()
 {
     *std::exchange(m_isCancelled, std::make_shared<std::atomic<bool>>(false)) = true;
     m_reading.cancel();
@@ -144,7 +144,7 @@ void ResultPreview::showLines(Lines lines, const QString &note)
     colourLines();
     m_isBusy = false;
     if (std::exchange(m_isOutdated, false))
-        read();
+        readValue();
 }
 
 void ResultPreview::colourLines()

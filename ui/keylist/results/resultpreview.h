@@ -32,7 +32,7 @@ public:
     ~ResultPreview() override;
 
     /// Reads and shows the value, unless all arguments are unchanged. An empty key clears the pane.
-    void present(const QByteArray &key, qint64 modRevision, const Query &query);
+    void showKey(const QByteArray &key, qint64 modRevision, const Query &query);
 
 signals:
     void openRequested();
@@ -47,7 +47,7 @@ private:
         TextSyntax syntax = TextSyntax::Plain;
     };
 
-    void read();
+    void readValue();
     void findLines(Entry entry);
     void showLines(Lines lines, const QString &note);
     void colourLines();

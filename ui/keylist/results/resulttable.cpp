@@ -19,14 +19,14 @@ namespace etcdscope {
 ResultTable::ResultTable(ResultModel &model, int indent, QWidget *parent)
     : RowTable(model, {}, parent)
     , m_model(model)
-    , m_shown(new ShownRows(*this, [&model](int first, int last) { model.showRows(first, last); }))
+    , m_shown(new ShownRows(*this, [&model](int first, int last) { model.setVisibleRows(first, last); }))
 {
     setAccessibleName(tr("Results"));
     setItemDelegate(new ResultDelegate(indent, this));
     setVerticalScrollMode(ScrollPerItem);
     setHorizontalScrollMode(ScrollPerPixel);
     connect(&model, &ResultModel::modelReset, ColumnPolicy::of(*this), &ColumnPolicy::forgetWidths);
-    connect(&model, &ResultModel::changed, this, &ResultTable::arrangeColumns);
+    connect(&model, &ResultModel::changed, this, &ResultTable::updateColumnRules);
     QHeaderView *const head = horizontalHeader();
     head->setSectionsClickable(true);
     head->setHighlightSections(false);
@@ -37,8 +37,8 @@ ResultTable::ResultTable(ResultModel &model, int indent, QWidget *parent)
         scrollToTop();
         m_model.sortBy(column);
     });
-    connect(&model, &ResultModel::aboutToChange, this, &ResultTable::rememberPlace);
-    connect(&model, &ResultModel::changed, this, &ResultTable::restorePlace);
+    connect(&model, &ResultModel::aboutToChange, this, &ResultTable::rememberSelection);
+    connect(&model, &ResultModel::changed, this, &ResultTable::restoreSelection);
     connect(&model, &ResultModel::restarted, this, [this] {
         m_place.reset();
         selectionModel()->clear();
@@ -51,21 +51,21 @@ ResultTable::ResultTable(ResultModel &model, int indent, QWidget *parent)
     connect(this, &QAbstractItemView::doubleClicked, this, &ResultTable::chooseCurrent);
 }
 
-void ResultTable::arrangeColumns()
+void ResultTable::updateColumnRules()
 {
     ColumnPolicy &columns = *ColumnPolicy::of(*this);
-    m_model.arrangeColumns(columns, columns.digitsIn(maximumViewportSize().width()));
+    m_model.setColumnRules(columns, columns.digitsIn(maximumViewportSize().width()));
 }
 
 void ResultTable::resizeEvent(QResizeEvent *event)
 {
     RowTable::resizeEvent(event);
-    arrangeColumns();
+    updateColumnRules();
 }
 
 void ResultTable::refresh()
 {
-    m_shown->forget();
+    m_shown->forgetReportedRows();
     viewport()->update();
 }
 
@@ -120,7 +120,7 @@ QByteArrayList ResultTable::selectedKeys(qsizetype limit) const
     return keys;
 }
 
-void ResultTable::step(bool forward, const QByteArray &from)
+void ResultTable::selectAdjacentKey(bool forward, const QByteArray &from)
 {
     const int rows = m_model.rowCount();
     int row = currentIndex().isValid() ? currentIndex().row() : m_model.rowOf({from});
@@ -141,13 +141,13 @@ void ResultTable::step(bool forward, const QByteArray &from)
 void ResultTable::highlightRow()
 {
     if (!selectionModel()->hasSelection())
-        step(true);
+        selectAdjacentKey(true);
 }
 
 void ResultTable::chooseCurrent()
 {
     if (!currentIndex().isValid())
-        step(true);
+        selectAdjacentKey(true);
     const QByteArray key = currentKey();
     if (key.isEmpty())
         return;
@@ -155,9 +155,9 @@ void ResultTable::chooseCurrent()
     emit chosen(key);
 }
 
-void ResultTable::rememberPlace()
+void ResultTable::rememberSelection()
 {
-    m_shown->forget();
+    m_shown->forgetReportedRows();
     if (m_place)
         return;
     const int top = verticalScrollBar()->value();
@@ -200,7 +200,7 @@ QItemSelection ResultTable::selectionAt(const Place &place) const
     return selection;
 }
 
-void ResultTable::restorePlace()
+void ResultTable::restoreSelection()
 {
     horizontalHeader()->viewport()->update(); // the sort arrow may have changed
     if (m_place) {

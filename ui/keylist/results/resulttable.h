@@ -41,7 +41,7 @@ public:
     [[nodiscard]] QByteArrayList selectedKeys(qsizetype limit) const;
     /// Selects the next or previous key, and wraps around at the ends. If all groups are folded, it moves
     /// between their headers. Without a current row, it starts at the key `from`.
-    void step(bool forward, const QByteArray &from = {});
+    void selectAdjacentKey(bool forward, const QByteArray &from = {});
     /// Selects the current or the first row, unless the user has selected one.
     void highlightRow();
     /// Paints the rows again, and reads the cells of those that have changed.
@@ -79,10 +79,10 @@ private:
         std::vector<std::pair<ResultModel::Mark, ResultModel::Mark>> selected = {};
     };
 
-    void arrangeColumns();
+    void updateColumnRules();
     void reportMove();
-    void rememberPlace();
-    void restorePlace();
+    void rememberSelection();
+    void restoreSelection();
     [[nodiscard]] QItemSelection selectionAt(const Place &place) const;
 
     ResultModel &m_model;

@@ -25,12 +25,13 @@ ConditionSearch::ConditionSearch(KeySpace &keys, QObject *parent)
     , m_keys(keys)
     , m_search(keys.store(), keys.index(), keys.feed(), keys.leases(), this)
 {
-    connect(&m_search, &QuerySearch::progressed, this, &ConditionSearch::followSearch);
-    connect(&keys.feed(), &LiveFeed::stateChanged, this, &ConditionSearch::runIfFree, Qt::QueuedConnection);
-    connect(&keys.preferences(), &Preferences::changed, this, &ConditionSearch::followRules);
+    connect(&m_search, &QuerySearch::progressed, this, &ConditionSearch::updateDefaultColumns);
+    connect(&keys.feed(), &LiveFeed::stateChanged, this, &ConditionSearch::runIfNoReadIsNeeded,
+            Qt::QueuedConnection);
+    connect(&keys.preferences(), &Preferences::changed, this, &ConditionSearch::restartIfRulesChanged);
 }
 
-void ConditionSearch::followRules()
+void ConditionSearch::restartIfRulesChanged()
 {
     // Even a query that reads no values restarts for new secret rules, because its columns mask secrets.
     const FormatRules &rules = m_keys.preferences().rules();
@@ -61,11 +62,11 @@ void ConditionSearch::setTyped(const Query &query)
         m_hasChosenColumns = false;
         start();
     }
-    followRules();
-    runIfFree();
+    restartIfRulesChanged();
+    runIfNoReadIsNeeded();
 }
 
-void ConditionSearch::runIfFree()
+void ConditionSearch::runIfNoReadIsNeeded()
 {
     if (m_typed.kind() == Query::Kind::Condition && !isCurrent() && !m_search.wouldRead(m_typed))
         start();
@@ -96,7 +97,7 @@ bool ConditionSearch::showsProblems() const
 
 void ConditionSearch::start()
 {
-    AppRules::wantProblems(m_keys, this, showsProblems());
+    AppRules::setProblemsWanted(m_keys, this, showsProblems());
     m_started = m_typed;
     m_rules = m_keys.preferences().rules();
     m_hasUsualColumns = false;
@@ -112,7 +113,7 @@ void ConditionSearch::start()
 }
 
 /// Adds the results' common fields as columns, but only once per search, so that the columns do not jump.
-void ConditionSearch::followSearch()
+void ConditionSearch::updateDefaultColumns()
 {
     constexpr qint64 enoughSamples = 20;
     const qint64 sampled = m_search.tally().found.sampled();
@@ -156,7 +157,7 @@ void ConditionSearch::sortBy(const QuerySubject &subject)
 void ConditionSearch::applyLayout()
 {
     if (isCurrent())
-        AppRules::wantProblems(m_keys, this, showsProblems());
+        AppRules::setProblemsWanted(m_keys, this, showsProblems());
     m_search.setLayout(m_layout);
     emit layoutChanged();
     emit changed();

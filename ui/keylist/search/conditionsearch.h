@@ -55,10 +55,10 @@ signals:
 
 private:
     [[nodiscard]] bool showsProblems() const;
-    void followRules();
+    void restartIfRulesChanged();
     void start();
-    void runIfFree();
-    void followSearch();
+    void runIfNoReadIsNeeded();
+    void updateDefaultColumns();
     void applyLayout();
 
     KeySpace &m_keys;

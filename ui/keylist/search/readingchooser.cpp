@@ -30,7 +30,7 @@ void ReadingChooser::setTyped(const QueryText &typed)
     m_choice.pasted = readPastedKey(typed.pattern.text);
     const Query query(typed);
     // Text like `a or b` is only taken literally, because the status line offers it as a condition instead.
-    if (m_choice.pasted || (query.kind() == Query::Kind::Plain && query.wordByWord().isEmpty()))
+    if (m_choice.pasted || (query.kind() == Query::Kind::Plain && query.asSeparateWords().isEmpty()))
         m_choice.readings = readingsOf(typed.pattern, m_choice.pasted);
 }
 
@@ -43,10 +43,10 @@ QueryText ReadingChooser::restore(const QueryText &reading)
     return m_choice.typed;
 }
 
-bool ReadingChooser::advance(const SearchResults &results)
+bool ReadingChooser::tryNextReading(const SearchResults &results)
 {
     constexpr size_t maxHistory = 500; // each keystroke adds up to three
-    if (!isOpen() || results.isSearching() || results.source() == SearchResults::Source::Server)
+    if (!canTryNextReading() || results.isSearching() || results.source() == SearchResults::Source::Server)
         return false;
     m_isSettled = results.hasMatches();
     if (m_isSettled ||

@@ -24,14 +24,14 @@ public:
     [[nodiscard]] QueryText restore(const QueryText &reading);
     /// Moves on to the next reading if the search for this one has ended without a match. Returns whether it
     /// did, so that text() has to be searched.
-    [[nodiscard]] bool advance(const SearchResults &results);
+    [[nodiscard]] bool tryNextReading(const SearchResults &results);
 
     /// The query in its current reading.
     [[nodiscard]] QueryText text() const { return m_choice.text(); }
     [[nodiscard]] SearchReading::Kind kind() const { return m_choice.readings.at(m_choice.index).kind; }
     [[nodiscard]] const QueryText &typed() const { return m_choice.typed; }
     [[nodiscard]] const std::optional<NamedKey> &pasted() const { return m_choice.pasted; }
-    [[nodiscard]] bool isOpen() const
+    [[nodiscard]] bool canTryNextReading() const
     {
         return !m_isSettled && m_choice.index + 1 < m_choice.readings.size();
     }

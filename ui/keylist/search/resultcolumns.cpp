@@ -37,7 +37,7 @@ QList<QuerySubject> kubectlSubjects(const FieldCatalog &catalog)
 QList<QuerySubject> usualFields(const FieldCatalog &catalog, qsizetype limit)
 {
     QList<QuerySubject> fields = kubectlSubjects(catalog);
-    const QList<FieldCatalog::Field> all = catalog.below({});
+    const QList<FieldCatalog::Field> all = catalog.fieldsBelow({});
     for (const FieldCatalog::Field &field : all) {
         const QuerySubject subject{QuerySubject::Kind::Field, field.path};
         if (fields.size() < limit && !field.hasFields && !fields.contains(subject))

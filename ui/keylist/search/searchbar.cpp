@@ -41,7 +41,7 @@ KeyPattern withDnsRecords(const KeyPattern &typed, KeySpace &keys)
     QStringList choices{QRegularExpression::escape(typed.text)};
     for (const AppInstallation &app : Apps::of(keys).installations()) {
         for (const AppObjectType &type : app.definition->types) {
-            const QByteArray key = app.root + type.path.head() + path;
+            const QByteArray key = app.root + type.path.literalPrefix() + path;
             if (type.hasDnsNames &&
                 (keys.index().find(key) || keys.index().findDirectory(QByteArray(key + '/'))))
                 choices +=
@@ -89,7 +89,7 @@ SearchBar::SearchBar(KeySpace &keys, SearchResults &results, ConditionSearch &co
         if (isActive() && !isCondition())
             startSearch();
     });
-    connect(m_field, &QueryField::keptChosen, this,
+    connect(m_field, &QueryField::savedQueryChosen, this,
             [this] { setQuery(QueryText(m_field->query().text()), true); });
     connect(m_field, &QueryField::catalogWanted, m_sample, &CatalogSample::read);
     connect(m_sample, &CatalogSample::changed, this, &SearchBar::updateCatalog);
@@ -211,8 +211,9 @@ bool SearchBar::isChoosingReading() const
     if (m_results.hasMatches())
         return false;
     if (m_results.isSearching())
-        return m_reading.isOpen() || reading() != SearchReading::Kind::Exact;
-    return isAddress() && m_reading.isOpen() && m_results.fullSearch().state() == QuerySearch::State::Reading;
+        return m_reading.canTryNextReading() || reading() != SearchReading::Kind::Exact;
+    return isAddress() && m_reading.canTryNextReading() &&
+           m_results.fullSearch().state() == QuerySearch::State::Reading;
 }
 
 bool SearchBar::isCondition() const
@@ -355,7 +356,7 @@ void SearchBar::startSearch()
     if (!isActive())
         text.pattern.text.clear();
     if (m_field->text().isEmpty())
-        m_sample->forget();
+        m_sample->markOutdated();
     m_reading.setTyped(text);
     searchReading();
     tryNextReading(); // after a change of mode, the names may be searched already
@@ -363,7 +364,7 @@ void SearchBar::startSearch()
 
 void SearchBar::tryNextReading()
 {
-    if (m_reading.advance(m_results))
+    if (m_reading.tryNextReading(m_results))
         searchReading();
 }
 

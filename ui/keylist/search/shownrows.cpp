@@ -12,8 +12,8 @@ ShownRows::ShownRows(QAbstractItemView &view, std::function<void(int first, int 
     , m_show(std::move(show))
 {
     m_soon.setSingleShot(true);
-    connect(&m_soon, &QTimer::timeout, this, &ShownRows::look);
-    connect(view.model(), &QAbstractItemModel::modelReset, this, &ShownRows::forget);
+    connect(&m_soon, &QTimer::timeout, this, &ShownRows::reportVisibleRows);
+    connect(view.model(), &QAbstractItemModel::modelReset, this, &ShownRows::forgetReportedRows);
     view.viewport()->installEventFilter(this);
 }
 
@@ -24,7 +24,7 @@ bool ShownRows::eventFilter(QObject *, QEvent *event)
     return false;
 }
 
-void ShownRows::look()
+void ShownRows::reportVisibleRows()
 {
     const int x = m_view.isRightToLeft() ? m_view.viewport()->width() - 1 : 0;
     const int first = m_view.indexAt({x, 0}).row();

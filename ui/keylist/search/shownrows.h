@@ -21,13 +21,13 @@ public:
     ShownRows(QAbstractItemView &view, std::function<void(int first, int last)> show);
 
     /// Call this when the model's contents have changed, so that the next repaint calls `show` again.
-    void forget() { m_rows = {-1, -1}; }
+    void forgetReportedRows() { m_rows = {-1, -1}; }
 
 protected:
     bool eventFilter(QObject *watched, QEvent *event) override;
 
 private:
-    void look();
+    void reportVisibleRows();
 
     QAbstractItemView &m_view;
     const std::function<void(int first, int last)> m_show;

@@ -341,7 +341,7 @@ void KeyCopier::countSecrets()
         [entries = m_read, rules = m_link.keys().preferences().rules()] {
             ValueExit exit;
             for (const Entry &entry : entries)
-                exit.passExact(entry.value, rules.ruleOf(entry.key).encoding);
+                exit.countIfSecret(entry.value, rules.ruleOf(entry.key).encoding);
             return exit;
         },
         [this](const ValueExit &exit) {

@@ -26,7 +26,7 @@ KeyDrag::KeyDrag(KeyNavigator &navigator)
     navigator.browser().lists()->setAcceptDrops(true);
     navigator.browser().lists()->installEventFilter(this);
     // Queued, because the tab may be closed during the drag's event loop.
-    connect(&m_tree, &KeyTreeView::dragRequested, this, &KeyDrag::start, Qt::QueuedConnection);
+    connect(&m_tree, &KeyTreeView::dragRequested, this, &KeyDrag::startDrag, Qt::QueuedConnection);
     m_expand.setSingleShot(true);
     m_expand.setInterval(700);
     connect(&m_expand, &QTimer::timeout, this, [this] {
@@ -37,7 +37,7 @@ KeyDrag::KeyDrag(KeyNavigator &navigator)
     connect(&m_scroll, &QTimer::timeout, this, &KeyDrag::scrollAtEdge);
 }
 
-void KeyDrag::start()
+void KeyDrag::startDrag()
 {
     std::unique_ptr<KeyMimeData> data = KeyMimeData::fromSelection(m_navigator);
     if (!data || !QGuiApplication::mouseButtons().testFlag(Qt::LeftButton))
@@ -51,7 +51,7 @@ void KeyDrag::start()
 bool KeyDrag::eventFilter(QObject *watched, QEvent *event)
 {
     if (event->type() == QEvent::DragLeave)
-        leave();
+        clearDragFeedback();
     if (event->type() != QEvent::DragEnter && event->type() != QEvent::DragMove &&
         event->type() != QEvent::Drop)
         return QObject::eventFilter(watched, event);
@@ -83,11 +83,11 @@ void KeyDrag::handleDrag(QDropEvent &event)
     // Always accept DragEnter, because Qt sends no DragMove or Drop after a rejected one.
     event.setAccepted(isPossible || event.type() == QEvent::DragEnter);
     if (event.type() == QEvent::Drop) {
-        leave();
+        clearDragFeedback();
         paste.preview();
         return;
     }
-    highlight(paste.folder());
+    highlightFolder(paste.folder());
     m_highlight->setVisible(isPossible);
     if (m_hovered != row)
         m_expand.start();
@@ -96,7 +96,7 @@ void KeyDrag::handleDrag(QDropEvent &event)
         m_scroll.start();
 }
 
-void KeyDrag::highlight(const QByteArray &folder)
+void KeyDrag::highlightFolder(const QByteArray &folder)
 {
     if (!m_highlight) {
         m_highlight = new QWidget(m_tree.viewport());
@@ -124,7 +124,7 @@ void KeyDrag::scrollAtEdge()
     }
 }
 
-void KeyDrag::leave()
+void KeyDrag::clearDragFeedback()
 {
     m_expand.stop();
     m_scroll.stop();

@@ -29,11 +29,11 @@ protected:
     bool eventFilter(QObject *watched, QEvent *event) override;
 
 private:
-    void start();
+    void startDrag();
     void handleDrag(QDropEvent &event);
-    void highlight(const QByteArray &folder);
+    void highlightFolder(const QByteArray &folder);
     void scrollAtEdge();
-    void leave();
+    void clearDragFeedback();
 
     KeyNavigator &m_navigator;
     KeyTreeView &m_tree;

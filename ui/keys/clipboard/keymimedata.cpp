@@ -23,7 +23,7 @@ std::unique_ptr<KeyMimeData> KeyMimeData::fromSelection(KeyNavigator &navigator,
             : within(selectionOf(tableRow, navigator.keys().index().separator()),
                      navigator.keys().feed().ranges());
     if (selected.rows > KeyCopier::maxRows) {
-        emit navigator.noted(KeyCopier::limitText());
+        emit navigator.statusMessageRequested(KeyCopier::limitText());
         return nullptr;
     }
     QList<KeyTarget> rows = navigator.browser().selectedRows(KeyCopier::maxRows);

@@ -62,7 +62,7 @@ QString KeyPaste::refusal() const
 void KeyPaste::preview() const
 {
     if (const QString reason = refusal(); !reason.isEmpty())
-        return emit m_navigator.noted(reason);
+        return emit m_navigator.statusMessageRequested(reason);
     QByteArray from = m_parent;
     QByteArray to = m_folder;
     if (m_selection.isOne()) {
@@ -86,7 +86,7 @@ void KeyPaste::preview() const
                     ToTransfer{std::make_shared<TransferRequest>(request), m_navigator.keys().store().api()});
 }
 
-bool KeyPaste::previewText(const QByteArray &text, KeyNavigator &navigator, const KeyTarget &target)
+bool KeyPaste::previewPastedText(const QByteArray &text, KeyNavigator &navigator, const KeyTarget &target)
 {
     const std::optional<ImportFormat> format = formatOfPastedKeys(text);
     if (!format)
@@ -102,7 +102,7 @@ bool KeyPaste::previewText(const QByteArray &text, KeyNavigator &navigator, cons
     return true;
 }
 
-void KeyPaste::askToDeleteOriginals(KeyNavigator &source, const TransferRequest &request)
+void KeyPaste::showDeleteOriginals(KeyNavigator &source, const TransferRequest &request)
 {
     SelectedKeys originals;
     originals.copied = request.copied;

@@ -33,10 +33,10 @@ public:
     /// Opens the import preview for pasted `etcdctl put` commands or .env lines; returns false for other
     /// text. Commands keep their key names. Lines of .env go into the folder `target`, or beside the key
     /// `target`.
-    [[nodiscard]] static bool previewText(const QByteArray &text, KeyNavigator &navigator,
-                                          const KeyTarget &target);
+    [[nodiscard]] static bool previewPastedText(const QByteArray &text, KeyNavigator &navigator,
+                                                const KeyTarget &target);
     /// Opens the delete sheet for TransferRequest::Kind::DeleteOriginals.
-    static void askToDeleteOriginals(KeyNavigator &source, const TransferRequest &request);
+    static void showDeleteOriginals(KeyNavigator &source, const TransferRequest &request);
 
 private:
     [[nodiscard]] bool staysInPlace() const;

@@ -27,12 +27,12 @@ namespace {
 QByteArrayList keysToCopy(const KeyContext &context, bool alsoFolders)
 {
     const bool isInTable = !context.tableRows.isEmpty();
-    if (!isInTable && (context.navigator.isOffList() || context.browser.selectedRows(2).size() <= 1)) {
+    if (!isInTable && (context.navigator.usesShownTarget() || context.browser.selectedRows(2).size() <= 1)) {
         const SelectedKeys selected = context.selection();
         return {selected.isOne() ? selected.only.bytes : context.target.bytes};
     }
     if ((isInTable ? context.tableRows.size() : context.browser.selection().rows) > KeyCopier::maxRows) {
-        context.say(KeyCopier::limitText());
+        context.showStatus(KeyCopier::limitText());
         return {};
     }
     QByteArrayList keys;
@@ -43,7 +43,7 @@ QByteArrayList keysToCopy(const KeyContext &context, bool alsoFolders)
             keys += row.bytes;
     }
     if (keys.isEmpty())
-        context.say(KeyCommands::tr("Nothing was copied: only folders are selected"));
+        context.showStatus(KeyCommands::tr("Nothing was copied: only folders are selected"));
     return keys;
 }
 
@@ -84,8 +84,9 @@ void copyRows(const KeyContext &context, bool isCut)
     if (!data)
         return;
     data->isCut = isCut;
-    context.say(isCut ? KeyCommands::tr("%Ln row(s) cut. Paste to move.", nullptr, int(data->names.size()))
-                      : KeyCopier::namesNote(data->names));
+    context.showStatus(
+        isCut ? KeyCommands::tr("%Ln row(s) cut. Paste to move.", nullptr, int(data->names.size()))
+              : KeyCopier::namesNote(data->names));
     QGuiApplication::clipboard()->setMimeData(data.release());
 }
 
@@ -93,9 +94,10 @@ void pasteRows(const KeyContext &context)
 {
     if (const auto *const data = qobject_cast<const KeyMimeData *>(QGuiApplication::clipboard()->mimeData()))
         KeyPaste(*data, context.navigator, context.target, data->isCut).preview();
-    else if (!KeyPaste::previewText(QGuiApplication::clipboard()->text().toUtf8(), context.navigator,
-                                    context.target))
-        context.say(KeyCommands::tr("Copy or cut keys first, or copy etcdctl put commands or .env lines."));
+    else if (!KeyPaste::previewPastedText(QGuiApplication::clipboard()->text().toUtf8(), context.navigator,
+                                          context.target))
+        context.showStatus(
+            KeyCommands::tr("Copy or cut keys first, or copy etcdctl put commands or .env lines."));
 }
 
 QString whyNoLink(const KeyContext &context)
@@ -118,14 +120,14 @@ void copyLink(const KeyContext &context)
     (context.target.isKey() ? link.key.emplace() : link.prefix) = context.target.bytes;
     const QString text = link.toString();
     if (!EtcdLink::parse(text))
-        return context.say(KeyCommands::tr("Nothing was copied: the key is too long for a link"));
+        return context.showStatus(KeyCommands::tr("Nothing was copied: the key is too long for a link"));
     QGuiApplication::clipboard()->setText(text);
-    context.say(KeyCommands::tr("Copied the link"));
+    context.showStatus(KeyCommands::tr("Copied the link"));
 }
 
 } // namespace
 
-QList<KeyCommand> KeyCommands::copying(const StoreFeatures &features)
+QList<KeyCommand> KeyCommands::copyCommands(const StoreFeatures &features)
 {
     const auto needsServer = [](const KeyContext &c) {
         return c.features().changes ? needsStoredKey(c) : tr("Commands are not available for a snapshot.");

@@ -60,7 +60,7 @@ void startRename(const KeyContext &context, BulkKind kind)
 {
     const SelectedKeys selected = focusedKeys(context);
     if (!selected.isEmpty() && selected.parts.empty())
-        return context.say(KeyCommands::tr("Too many rows selected"));
+        return context.showStatus(KeyCommands::tr("Too many rows selected"));
     KeyPanel &panel = context.navigator.turnToPanel();
     if (!selected.isEmpty())
         panel.showRename(selected, kind);
@@ -68,7 +68,7 @@ void startRename(const KeyContext &context, BulkKind kind)
 
 } // namespace
 
-QList<KeyCommand> KeyCommands::editing(const StoreFeatures &features)
+QList<KeyCommand> KeyCommands::editCommands(const StoreFeatures &features)
 {
     const auto needsTransaction = [](const KeyContext &c) {
         if (QString reason = needsStoredRow(c); !reason.isEmpty() || c.features().transactions)
@@ -76,7 +76,7 @@ QList<KeyCommand> KeyCommands::editing(const StoreFeatures &features)
         return tr("The v2 API cannot do this atomically. Create a new key and delete this one.");
     };
     const auto needsOneKey = [](const KeyContext &c) {
-        if (c.hasSeveral && !c.navigator.isOffList())
+        if (c.hasSeveral && !c.navigator.usesShownTarget())
             return tr("Select one row.");
         return c.target.isDirectory() ? tr("This is a folder, not a key.") : needsRow(c);
     };
@@ -180,8 +180,8 @@ QList<KeyCommand> KeyCommands::editing(const StoreFeatures &features)
          .inTable = InTable::OpensKey,
          .whyNot =
              [](const KeyContext &c) {
-                 return c.hasSeveral && !c.navigator.isOffList() ? tr("Select one key to set its TTL.")
-                                                                 : c.page.refusals().timeToLive;
+                 return c.hasSeveral && !c.navigator.usesShownTarget() ? tr("Select one key to set its TTL.")
+                                                                       : c.page.refusals().timeToLive;
              },
          .run = [](const KeyContext &c) { turnToKey(c).editTimeToLive(); }},
         {.id = "keys.favourite",
@@ -200,11 +200,11 @@ QList<KeyCommand> KeyCommands::editing(const StoreFeatures &features)
                  // Ctrl+D duplicates in many programs, so point users of the shortcut to Duplicate.
                  const bool isShortcut = QGuiApplication::keyboardModifiers().testFlag(Qt::ControlModifier);
                  if (!c.isChecked)
-                     c.say(tr("Removed from favorites."));
+                     c.showStatus(tr("Removed from favorites."));
                  else if (isShortcut && needsTransaction(c).isEmpty())
-                     c.say(tr("Added to favorites. For a copy, choose Key → Duplicate."));
+                     c.showStatus(tr("Added to favorites. For a copy, choose Key → Duplicate."));
                  else
-                     c.say(tr("Added to favorites."));
+                     c.showStatus(tr("Added to favorites."));
              }},
         alsoForResults(ResultAction::Delete, {.id = "keys.delete",
                                               .text = tr("&Delete…"),

@@ -13,7 +13,7 @@
 
 namespace etcdscope {
 
-QList<KeyCommand> KeyCommands::finding()
+QList<KeyCommand> KeyCommands::findCommands()
 {
     const QList<KeyCommand> commands{
         {.id = "keys.filter",
@@ -43,7 +43,9 @@ QList<KeyCommand> KeyCommands::finding()
          .section = MenuSection::GoToKey,
          .places = {MenuBar, GoToKey},
          .run =
-             [](const KeyContext &c) { c.navigator.turnToList().focusAddress(c.navigator.shown().bytes); }},
+             [](const KeyContext &c) {
+                 c.navigator.turnToList().focusAddress(c.navigator.shownTarget().bytes);
+             }},
         {.id = "keys.places",
          .text = tr("Favorites and Recent &Keys…"),
          .terms = tr("Favourites and Recent Keys"),

@@ -30,7 +30,7 @@ QString whyNotInHistory(const KeyContext &context, bool hasLocation, const QStri
 
 } // namespace
 
-QList<KeyCommand> KeyCommands::going()
+QList<KeyCommand> KeyCommands::goCommands()
 {
     const QList<KeyCommand> commands{
         {.id = "keys.back",

@@ -33,7 +33,7 @@ QList<ComparePage::Source> comparableKeys(const KeyContext &context)
         for (Link *const link : session->links()) {
             QList<ComparePage::Source> &list = link->api() == context.link.api() ? sources : ofOtherApi;
             const auto showStage = [&tabs = context.openTabs, session, link] {
-                tabs.lead(*session, ToStage{.api = link->api()});
+                tabs.navigateTo(*session, ToStage{.api = link->api()});
             };
             list.insert(link == &context.link ? 0 : list.size(),
                         {WriteTarget(*session, nullptr, link->api()).text(), &link->keys(), showStage});
@@ -45,7 +45,7 @@ QList<ComparePage::Source> comparableKeys(const KeyContext &context)
 void startComparison(const KeyContext &context)
 {
     QList<KeyTarget> rows = context.browser.selectedRows(2);
-    if (rows.size() < 2 || !context.tableRows.isEmpty() || context.navigator.isOffList())
+    if (rows.size() < 2 || !context.tableRows.isEmpty() || context.navigator.usesShownTarget())
         rows = {context.target};
     context.panel.showComparison(comparableKeys(context), rows.first().bytes, rows.last().bytes);
     context.navigator.focusValue();
@@ -53,7 +53,7 @@ void startComparison(const KeyContext &context)
 
 void startWatch(const KeyContext &context)
 {
-    context.lead(ToWatch{
+    context.navigateTo(ToWatch{
         .item = context.target.bytes, .api = context.link.api(), .isFolder = context.target.isDirectory()});
 }
 
@@ -66,12 +66,12 @@ void showAsTable(const KeyContext &context)
     else if (!folder.isEmpty())
         context.navigator.showTable(folder, false);
     else
-        context.say(KeyCommands::tr("This key is not in a folder"));
+        context.showStatus(KeyCommands::tr("This key is not in a folder"));
 }
 
 } // namespace
 
-QList<KeyCommand> KeyCommands::inspecting()
+QList<KeyCommand> KeyCommands::inspectCommands()
 {
     const auto needsWatchableRow = [](const KeyContext &c) {
         return c.features().changes ? needsRow(c) : tr("A snapshot cannot be watched.");
@@ -96,7 +96,7 @@ QList<KeyCommand> KeyCommands::inspecting()
                  if (c.target.isKey())
                      c.navigator.showHistory(c.target.bytes);
                  else
-                     c.lead(ToPast{.item = c.target.bytes, .isFolder = true});
+                     c.navigateTo(ToPast{.item = c.target.bytes, .isFolder = true});
              }},
         {.id = "keys.travel",
          .text = tr("Ti&me Travel"),
@@ -104,13 +104,13 @@ QList<KeyCommand> KeyCommands::inspecting()
          .shortcut = Qt::CTRL | Qt::SHIFT | Qt::Key_H,
          .places = {MenuBar, ListMenu},
          .whyNot = needsPast,
-         .run = [](const KeyContext &c) { c.lead(ToPast{.item = c.key.key()}); }},
+         .run = [](const KeyContext &c) { c.navigateTo(ToPast{.item = c.key.key()}); }},
         {.id = "keys.changesSince",
          .text = tr("Changes Since…"),
          .terms = tr("what changed, last visit, yesterday, roll back a deploy"),
          .places = {MenuBar, ListMenu},
          .whyNot = needsPast,
-         .run = [](const KeyContext &c) { c.lead(ToChangesSince()); }},
+         .run = [](const KeyContext &c) { c.navigateTo(ToChangesSince()); }},
         {.id = "keys.folderChangesSince",
          .text = tr("Changes in Folder Since…"),
          .places = {KeyMenu, FolderMenu},
@@ -119,7 +119,7 @@ QList<KeyCommand> KeyCommands::inspecting()
              [](const KeyContext &c) {
                  return c.target.isDirectory() ? needsPast(c) : tr("Select a folder first.");
              },
-         .run = [](const KeyContext &c) { c.lead(ToChangesSince{c.target.bytes}); }},
+         .run = [](const KeyContext &c) { c.navigateTo(ToChangesSince{c.target.bytes}); }},
         alsoForResults(ResultAction::Watch, {.id = "keys.watch",
                                              .text = tr("&Watch"),
                                              .terms = tr("Watch This"),

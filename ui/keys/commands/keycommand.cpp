@@ -10,8 +10,8 @@ namespace etcdscope {
 
 QList<KeyCommand> KeyCommands::all(const StoreFeatures &features)
 {
-    return finding() + viewing(features) + editing(features) + copying(features) + inspecting() +
-           transferring() + tabbing() + going();
+    return findCommands() + viewCommands(features) + editCommands(features) + copyCommands(features) +
+           inspectCommands() + transferCommands() + tabCommands() + goCommands();
 }
 
 QString KeyCommands::needsRow(const KeyContext &context)
@@ -54,12 +54,12 @@ QList<KeyCommand> KeyCommands::withDefaults(QList<KeyCommand> commands, MenuSect
 KeyCommand KeyCommands::alsoForResults(ResultAction action, KeyCommand command)
 {
     command.whyNot = [action, otherwise = command.whyNot](const KeyContext &context) {
-        if (context.meansResults(action))
+        if (context.targetsResults(action))
             return context.browser.resultBar().refusalOf(action);
         return otherwise ? otherwise(context) : QString();
     };
     command.run = [action, otherwise = command.run](const KeyContext &context) {
-        context.meansResults(action) ? context.navigator.actOnResults(action) : otherwise(context);
+        context.targetsResults(action) ? context.navigator.actOnResults(action) : otherwise(context);
     };
     return command;
 }

@@ -68,14 +68,14 @@ private:
     using Scope = KeyCommand::Scope;
     using Toggle = KeyCommand::Toggle;
 
-    static QList<KeyCommand> finding();
-    static QList<KeyCommand> viewing(const StoreFeatures &features);
-    static QList<KeyCommand> editing(const StoreFeatures &features);
-    static QList<KeyCommand> copying(const StoreFeatures &features);
-    static QList<KeyCommand> inspecting();
-    static QList<KeyCommand> transferring();
-    static QList<KeyCommand> tabbing();
-    static QList<KeyCommand> going();
+    static QList<KeyCommand> findCommands();
+    static QList<KeyCommand> viewCommands(const StoreFeatures &features);
+    static QList<KeyCommand> editCommands(const StoreFeatures &features);
+    static QList<KeyCommand> copyCommands(const StoreFeatures &features);
+    static QList<KeyCommand> inspectCommands();
+    static QList<KeyCommand> transferCommands();
+    static QList<KeyCommand> tabCommands();
+    static QList<KeyCommand> goCommands();
 
     // Common values of KeyCommand::whyNot.
     static QString needsRow(const KeyContext &context);

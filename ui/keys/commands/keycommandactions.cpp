@@ -36,7 +36,7 @@ void openKeyAndTrigger(const KeyContext &context, QAction &action)
         context.key.disconnect(waiting);
         waiting->deleteLater();
         if (isStillOpen)
-            action.isEnabled() ? action.trigger() : context.say(ActionRegistry::reasonOf(&action));
+            action.isEnabled() ? action.trigger() : context.showStatus(ActionRegistry::reasonOf(&action));
     };
     QObject::connect(&context.key, &OpenKey::opened, waiting, triggerIfRead);
     triggerIfRead();
@@ -83,24 +83,25 @@ KeyCommandActions::KeyCommandActions(QWidget &view, QWidget &lists, const StoreF
         });
         m_items.push_back({command, action});
     }
-    connect(&registry, &ActionRegistry::aboutToBeListed, this, &KeyCommandActions::update);
+    connect(&registry, &ActionRegistry::aboutToBeListed, this, &KeyCommandActions::updateActions);
 }
 
 void KeyCommandActions::bind(const KeyContext &context)
 {
     m_context.emplace(context);
-    connect(&context.navigator, &KeyNavigator::announced, this, &KeyCommandActions::update);
-    connect(&context.navigator, &KeyNavigator::directionsChanged, this, &KeyCommandActions::update);
-    connect(&context.key, &OpenKey::opened, this, &KeyCommandActions::update);
-    connect(&context.key, &OpenKey::factsChanged, this, &KeyCommandActions::update);
-    connect(&context.page, &KeyPage::refusalsChanged, this, &KeyCommandActions::update);
-    connect(&context.tabs, &KeyTabs::changed, this, &KeyCommandActions::update);
-    connect(&context.browser.resultBar(), &ResultBar::refusalsChanged, this, &KeyCommandActions::update);
-    connect(&context.keys().feed(), &LiveFeed::stateChanged, this, &KeyCommandActions::update);
-    update();
+    connect(&context.navigator, &KeyNavigator::targetChanged, this, &KeyCommandActions::updateActions);
+    connect(&context.navigator, &KeyNavigator::historyChanged, this, &KeyCommandActions::updateActions);
+    connect(&context.key, &OpenKey::opened, this, &KeyCommandActions::updateActions);
+    connect(&context.key, &OpenKey::factsChanged, this, &KeyCommandActions::updateActions);
+    connect(&context.page, &KeyPage::refusalsChanged, this, &KeyCommandActions::updateActions);
+    connect(&context.tabs, &KeyTabs::changed, this, &KeyCommandActions::updateActions);
+    connect(&context.browser.resultBar(), &ResultBar::refusalsChanged, this,
+            &KeyCommandActions::updateActions);
+    connect(&context.keys().feed(), &LiveFeed::stateChanged, this, &KeyCommandActions::updateActions);
+    updateActions();
 }
 
-void KeyCommandActions::update()
+void KeyCommandActions::updateActions()
 {
     if (!m_context)
         return;

@@ -50,7 +50,7 @@ public:
 
 private:
     [[nodiscard]] QAction *makeTableAction(const Item &item, const KeyContext &context, QMenu &menu) const;
-    void update();
+    void updateActions();
 
     std::vector<Item> m_items;
     std::vector<Item> m_pageItems; // see addToKeyMenu()

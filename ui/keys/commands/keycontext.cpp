@@ -55,17 +55,17 @@ SelectedKeys KeyContext::selection() const
                                : within(selectionOf(target, separator()), keys().feed().ranges());
 }
 
-bool KeyContext::meansResults(ResultAction action) const
+bool KeyContext::targetsResults(ResultAction action) const
 {
-    return tableRows.isEmpty() && navigator.meansResults(action);
+    return tableRows.isEmpty() && navigator.targetsResults(action);
 }
 
-void KeyContext::say(const QString &text) const
+void KeyContext::showStatus(const QString &text) const
 {
-    emit navigator.noted(text);
+    emit navigator.statusMessageRequested(text);
 }
 
-void KeyContext::lead(const Destination &destination) const
+void KeyContext::navigateTo(const Destination &destination) const
 {
     Workspace::lead(&page, destination);
 }

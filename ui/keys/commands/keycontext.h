@@ -62,9 +62,9 @@ struct KeyContext
     [[nodiscard]] StoreFeatures features() const;
     [[nodiscard]] char separator() const;
     [[nodiscard]] SelectedKeys selection() const;
-    [[nodiscard]] bool meansResults(ResultAction action) const;
-    void say(const QString &text) const;
-    void lead(const Destination &destination) const;
+    [[nodiscard]] bool targetsResults(ResultAction action) const;
+    void showStatus(const QString &text) const;
+    void navigateTo(const Destination &destination) const;
 };
 
 } // namespace etcdscope

@@ -38,7 +38,7 @@ void closeOtherTabs(const KeyContext &context)
 
 } // namespace
 
-QList<KeyCommand> KeyCommands::tabbing()
+QList<KeyCommand> KeyCommands::tabCommands()
 {
     const QList<KeyCommand> commands{
         {.id = "keys.nextTab",
@@ -47,14 +47,14 @@ QList<KeyCommand> KeyCommands::tabbing()
          .section = MenuSection::GoToKey,
          .places = {MenuBar},
          .whyNot = needsTab,
-         .run = [](const KeyContext &c) { c.tabs.step(1); }},
+         .run = [](const KeyContext &c) { c.tabs.showAdjacentTab(1); }},
         {.id = "keys.previousTab",
          .text = tr("&Previous Key"),
          .shortcut = Qt::CTRL | Qt::Key_PageUp,
          .section = MenuSection::GoToKey,
          .places = {MenuBar},
          .whyNot = needsTab,
-         .run = [](const KeyContext &c) { c.tabs.step(-1); }},
+         .run = [](const KeyContext &c) { c.tabs.showAdjacentTab(-1); }},
         {.id = "keys.pinTab",
          .text = tr("&Keep Key Open"),
          .places = {TabMenu},

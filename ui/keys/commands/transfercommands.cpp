@@ -24,12 +24,12 @@ void startTransfer(const KeyContext &context, TransferRequest::Kind kind)
         request->prefix = selected.commonParent(context.separator());
         request->selection = selected.ranges();
     }
-    context.lead(ToTransfer{request, context.link.api()});
+    context.navigateTo(ToTransfer{request, context.link.api()});
 }
 
 } // namespace
 
-QList<KeyCommand> KeyCommands::transferring()
+QList<KeyCommand> KeyCommands::transferCommands()
 {
     using Kind = TransferRequest::Kind;
     return {

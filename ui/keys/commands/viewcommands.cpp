@@ -60,7 +60,7 @@ QString needsLoading(const KeyContext &context)
 
 } // namespace
 
-QList<KeyCommand> KeyCommands::viewing(const StoreFeatures &features)
+QList<KeyCommand> KeyCommands::viewCommands(const StoreFeatures &features)
 {
     QList<KeyCommand> commands{
         {.id = "keys.typedTables",
@@ -112,7 +112,7 @@ QList<KeyCommand> KeyCommands::viewing(const StoreFeatures &features)
          .run =
              [](const KeyContext &c) {
                  if (!c.browser.tree().expandAllBelow())
-                     c.say(tr("Too many keys to expand all"));
+                     c.showStatus(tr("Too many keys to expand all"));
              }},
         {.id = "keys.collapseBelow",
          .text = tr("C&ollapse All Below"),

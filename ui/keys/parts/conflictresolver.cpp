@@ -24,9 +24,9 @@ ConflictResolver::ConflictResolver(const OpenKey &key, KeyNavigator &navigator, 
 {
     connect(&m_panel.page(), &KeyPage::resolveRequested, this,
             [this](bool isBySave) { open(m_key.key(), isBySave); });
-    connect(&key, &OpenKey::opened, this, &ConflictResolver::followKey);
-    connect(&key, &OpenKey::factsChanged, this, &ConflictResolver::followKey);
-    connect(&key.keys().drafts(), &DraftStore::changed, this, &ConflictResolver::followDraft);
+    connect(&key, &OpenKey::opened, this, &ConflictResolver::updateShownConflict);
+    connect(&key, &OpenKey::factsChanged, this, &ConflictResolver::updateShownConflict);
+    connect(&key.keys().drafts(), &DraftStore::changed, this, &ConflictResolver::removePageIfDraftIsGone);
 }
 
 bool ConflictResolver::hasConflict() const
@@ -47,12 +47,12 @@ void ConflictResolver::open(const QByteArray &key, bool isBySave)
     KeyPage &keyPage = m_panel.page();
     ResolvePage &page = pageOf(key);
     if (const auto &text = m_key.draft()->unencodedText; text && text != page.draft().unencodedText) {
-        leave(); // the editor's text has a syntax error, and the merge would lose that text
+        returnToEditor(); // the editor's text has a syntax error, and the merge would lose that text
         return keyPage.editor().goToProblem();
     }
     keyPage.setResolving(true);
     page.setFocusesBack(isBySave);
-    present(page);
+    showConflict(page);
     m_navigator.turnToPanel().showPage(&page);
     ListAndPage::setFullWidth(page);
     page.setFocus(Qt::OtherFocusReason);
@@ -79,31 +79,32 @@ ResolvePage &ConflictResolver::pageOf(const QByteArray &key)
         if (std::exchange(m_edited, nullptr) == page && pending.drafts().contains(key))
             pending.replaceEdit(Draft(*pending.drafts().find(key)));
     });
-    connect(page, &ResolvePage::left, this, [this, page] { goBack(*page); });
+    connect(page, &ResolvePage::left, this, [this, page] { leaveWithResult(*page); });
     connect(new TypingGuard(*page), &TypingGuard::typed, this, [this, page](const QString &text) {
-        goBack(*page);
+        leaveWithResult(*page);
         m_panel.page().resumeTyping(text);
     });
     connect(page, &ResolvePage::overwriteRequested, this, [this] {
-        leave();
+        returnToEditor();
         m_panel.page().startOverwrite();
     });
     connect(page, &ResolvePage::discardRequested, this, [this] {
-        leave();
+        returnToEditor();
         m_panel.page().revert();
     });
-    connect(page, &ResolvePage::resolved, this, &ConflictResolver::finish);
+    connect(page, &ResolvePage::resolved, this, &ConflictResolver::saveOrStageResult);
     return *page;
 }
 
-void ConflictResolver::present(ResolvePage &page)
+void ConflictResolver::showConflict(ResolvePage &page)
 {
-    page.setCause(PendingText::overtaken(m_key.author(), m_key.base(), m_key.current(), m_key.features()));
-    page.present(*m_key.draft(), *m_key.current(),
-                 m_key.keys().preferences().rules().ruleOf(m_key.key()).encoding);
+    page.setCause(
+        PendingText::keyChangedSentence(m_key.author(), m_key.base(), m_key.current(), m_key.features()));
+    page.showMerge(*m_key.draft(), *m_key.current(),
+                   m_key.keys().preferences().rules().ruleOf(m_key.key()).encoding);
 }
 
-void ConflictResolver::followKey()
+void ConflictResolver::updateShownConflict()
 {
     const QByteArray key = m_key.key();
     if (m_awaited != key || !m_key.draft())
@@ -113,10 +114,10 @@ void ConflictResolver::followKey()
     if (!m_awaited.isEmpty())
         open(key);
     else if (ResolvePage *const page = m_pages.value(key); page && !page->isHidden())
-        present(*page);
+        showConflict(*page);
 }
 
-void ConflictResolver::followDraft(const QByteArray &key)
+void ConflictResolver::removePageIfDraftIsGone(const QByteArray &key)
 {
     if (m_key.keys().drafts().contains(key) || !m_pages.contains(key))
         return;
@@ -124,13 +125,13 @@ void ConflictResolver::followDraft(const QByteArray &key)
     page->disconnect(this);
     page->deleteLater();
     if (!page->isHidden())
-        leave();
+        returnToEditor();
 }
 
-void ConflictResolver::finish(const Draft &result, bool stages)
+void ConflictResolver::saveOrStageResult(const Draft &result, bool stages)
 {
     m_edited = nullptr;
-    leave();
+    returnToEditor();
     m_key.keys().pending().replaceEdit(result);
     if (hasConflict()) // another client has changed the key again meanwhile
         return open(result.key);
@@ -138,18 +139,18 @@ void ConflictResolver::finish(const Draft &result, bool stages)
     stages ? page.stage() : page.startSave();
 }
 
-void ConflictResolver::goBack(ResolvePage &page)
+void ConflictResolver::leaveWithResult(ResolvePage &page)
 {
     page.flush();
     const std::optional<Draft> result = page.result();
     if (result)
         m_edited = nullptr;
-    leave();
+    returnToEditor();
     if (result)
         m_key.keys().pending().replaceEdit(*result);
 }
 
-void ConflictResolver::leave()
+void ConflictResolver::returnToEditor()
 {
     m_panel.page().setResolving(false);
     m_panel.showKey();

@@ -31,12 +31,12 @@ public:
 
 private:
     [[nodiscard]] ResolvePage &pageOf(const QByteArray &key);
-    void present(ResolvePage &page);
-    void followKey();
-    void followDraft(const QByteArray &key);
-    void finish(const Draft &result, bool stages);
-    void goBack(ResolvePage &page);
-    void leave();
+    void showConflict(ResolvePage &page);
+    void updateShownConflict();
+    void removePageIfDraftIsGone(const QByteArray &key);
+    void saveOrStageResult(const Draft &result, bool stages);
+    void leaveWithResult(ResolvePage &page);
+    void returnToEditor();
 
     const OpenKey &m_key;
     KeyNavigator &m_navigator;

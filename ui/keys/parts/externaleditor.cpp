@@ -38,7 +38,7 @@ struct ExternalEditor::Prepared
     bool isSecret = false;
 
     /// Converts the value to the file's text and checks it for secrets. Call it on a worker.
-    void complete(const QString &command)
+    void prepareFileText(const QString &command)
     {
         const QByteArray &key = record.draft.key;
         const QByteArray &value = record.draft.value;
@@ -63,7 +63,7 @@ struct ExternalEditor::Prepared
         const bool isKnownSecret = hasSecretParts(value, record.encoding) || isEncrypted(value) ||
                                    isAnySecret(record.draft.key, value) ||
                                    richContentOf(value) == RichContent::Token;
-        return isKnownSecret || coveredSecret(value, withoutSecretRules(record.encoding)) ||
+        return isKnownSecret || maskedSecret(value, withoutSecretRules(record.encoding)) ||
                SecretFilter{.rules = record.encoding.secrets}.withholds(record.draft.key, value);
     }
 };
@@ -81,23 +81,23 @@ ExternalEditor::ExternalEditor(Session &session, Link &link, OpenKey &key, KeyPa
 {
     m_status->setClosable(false);
     connect(&key, &OpenKey::opened, m_failure, &MessageBar::dismiss);
-    connect(&key, &OpenKey::opened, this, &ExternalEditor::update);
+    connect(&key, &OpenKey::opened, this, &ExternalEditor::updateStatusBar);
     // Queued, because a rename releases the old name's tab before the ExternalEdit has the new name.
-    connect(&page, &KeyPage::released, this, &ExternalEditor::release, Qt::QueuedConnection);
-    connect(&key.keys().pending(), &PendingChanges::renamed, this, &ExternalEditor::update,
+    connect(&page, &KeyPage::released, this, &ExternalEditor::endEditOfClosedTab, Qt::QueuedConnection);
+    connect(&key.keys().pending(), &PendingChanges::renamed, this, &ExternalEditor::updateStatusBar,
             Qt::QueuedConnection);
     // Queued, so that the stored drafts are restored first.
-    connect(&session, &Session::statusChanged, this, &ExternalEditor::recover, Qt::QueuedConnection);
-    connect(&key.keys().feed(), &LiveFeed::stateChanged, this, &ExternalEditor::recover,
+    connect(&session, &Session::statusChanged, this, &ExternalEditor::recoverEdits, Qt::QueuedConnection);
+    connect(&key.keys().feed(), &LiveFeed::stateChanged, this, &ExternalEditor::recoverEdits,
             Qt::QueuedConnection);
-    connect(&key.keys().drafts(), &DraftStore::keptChanged, this, &ExternalEditor::recover,
+    connect(&key.keys().drafts(), &DraftStore::keptChanged, this, &ExternalEditor::recoverEdits,
             Qt::QueuedConnection);
-    QTimer::singleShot(0, this, &ExternalEditor::recover);
-    update();
+    QTimer::singleShot(0, this, &ExternalEditor::recoverEdits);
+    updateStatusBar();
 }
 
 /// Identifies this cluster and user in recovery files. The addresses count too, as cluster IDs can repeat.
-QString ExternalEditor::owner() const
+QString ExternalEditor::recoveryOwnerId() const
 {
     const SessionSettings &settings = m_session.settings();
     const auto &status = m_link.pulse().status();
@@ -133,7 +133,7 @@ void ExternalEditor::open()
     Prepared prepared =
         edit ? Prepared{edit->file(), edit->record()}
              : Prepared{std::make_shared<ExternalFile>(ExternalFile::newFolderIn(settings.folder)),
-                        {.owner = owner(),
+                        {.owner = recoveryOwnerId(),
                          .draft = m_key.draft() ? *m_key.draft() : fresh,
                          .encoding = m_key.keys().preferences().rules().ruleOf(m_key.key()).encoding}};
     if (!m_key.draft())
@@ -142,20 +142,20 @@ void ExternalEditor::open()
     m_opening = onWorker(
         this,
         [prepared, settings]() mutable {
-            prepared.complete(settings.command);
+            prepared.prepareFileText(settings.command);
             return prepared;
         },
-        [this](const Prepared &completed) { confirm(completed); });
+        [this](const Prepared &completed) { confirmAndLaunch(completed); });
 }
 
-void ExternalEditor::confirm(Prepared prepared)
+void ExternalEditor::confirmAndLaunch(Prepared prepared)
 {
     if (!prepared.isEditable)
         return m_failure->showMessage(
             Severity::Critical,
             tr("This value cannot be edited as text. Choose its format, or use Save Value to File."));
     if (prepared.commandLine.isEmpty())
-        return sayNotStarted();
+        return showStartFailure();
     const bool needsConsent = prepared.isSecret || m_session.settings().environment.isProduction();
     if (!needsConsent || std::exchange(prepared.record.isSensitive, true))
         return launch(prepared);
@@ -193,21 +193,21 @@ void ExternalEditor::launch(const Prepared &prepared)
     if (!startEditor(prepared.commandLine) && !former)
         return;
     if (former)
-        end(former);
+        endEdit(former);
     // Create the draft now. It records the base revision, and enables Save and Discard at once.
     m_key.keys().pending().beginEdit(record.draft);
-    follow(prepared.file, record);
+    addEdit(prepared.file, record);
 }
 
 bool ExternalEditor::startEditor(const QStringList &commandLine)
 {
     const bool isStarted = QProcess::startDetached(commandLine.first(), commandLine.mid(1));
     if (!isStarted)
-        sayNotStarted();
+        showStartFailure();
     return isStarted;
 }
 
-void ExternalEditor::sayNotStarted()
+void ExternalEditor::showStartFailure()
 {
     const QString &command = externalEditorSettings().command;
     m_failure->showMessage(Severity::Critical,
@@ -218,53 +218,54 @@ void ExternalEditor::sayNotStarted()
                                      .arg(command));
 }
 
-ExternalEdit *ExternalEditor::follow(const std::shared_ptr<ExternalFile> &file, const ExternalRecord &record)
+ExternalEdit *ExternalEditor::addEdit(const std::shared_ptr<ExternalFile> &file, const ExternalRecord &record)
 {
     auto *const edit = new ExternalEdit(m_key.keys(), file, record, this);
     m_edits += edit;
     connect(edit, &ExternalEdit::aboutToApply, &m_page, &KeyPage::flush);
-    connect(edit, &ExternalEdit::finished, this, [this, edit] { end(edit); });
+    connect(edit, &ExternalEdit::finished, this, [this, edit] { endEdit(edit); });
     connect(edit, &ExternalEdit::problemChanged, this, [this, edit] {
-        update();
+        updateStatusBar();
         if (edit->problem() != ExternalEdit::Problem::None && edit != m_shown)
-            emit noted(tr("The external edit of %1 was not applied. Open the key for details.")
-                           .arg(printable(edit->key().left(200))));
+            emit statusMessageRequested(
+                tr("The external edit of %1 was not applied. Open the key for details.")
+                    .arg(printable(edit->key().left(200))));
     });
-    update();
+    updateStatusBar();
     return edit;
 }
 
-void ExternalEditor::end(ExternalEdit *edit)
+void ExternalEditor::endEdit(ExternalEdit *edit)
 {
     m_edits.removeOne(edit);
     edit->stop();
     edit->deleteLater();
-    update();
+    updateStatusBar();
 }
 
-void ExternalEditor::release(const QByteArray &key)
+void ExternalEditor::endEditOfClosedTab(const QByteArray &key)
 {
     ExternalEdit *const edit = editOf(key);
     if (edit && !edit->readNow() && !m_key.keys().drafts().contains(key))
-        end(edit);
+        endEdit(edit);
 }
 
-void ExternalEditor::recover()
+void ExternalEditor::recoverEdits()
 {
     KeySpace &keys = m_key.keys();
     const QString root = externalEditorSettings().folder;
     const bool awaitsDrafts = m_session.settings().keepWork && keys.workKeeper() && !keys.drafts().isKept();
     if (root.isEmpty() || awaitsDrafts || keys.feed().state() != LiveFeed::State::Live ||
-        owner() == m_recoveredOwner)
+        recoveryOwnerId() == m_recoveredOwner)
         return;
-    m_recoveredOwner = owner();
+    m_recoveredOwner = recoveryOwnerId();
     inBackground(
         this, [root, name = m_recoveredOwner] { return ExternalFile::recover(root, name); },
         [this](const QList<ExternalFile::Recovered> &found) {
             for (const ExternalFile::Recovered &one : found) {
-                emit noted(
+                emit statusMessageRequested(
                     tr("Recovered the external edit of %1").arg(printable(one.record.draft.key.left(200))));
-                follow(one.file, one.record)->recover();
+                addEdit(one.file, one.record)->recover();
             }
         });
 }
@@ -276,7 +277,7 @@ bool ExternalEditor::outlivesTab(const ExternalEdit &edit) const
            !edit.record().isSensitive;
 }
 
-int ExternalEditor::collect()
+int ExternalEditor::countEditsAtRisk()
 {
     int endangered = 0;
     for (ExternalEdit *edit : QList(m_edits)) {
@@ -319,7 +320,7 @@ QString ExternalEditor::statusOf(const ExternalEdit &edit)
     return tr("Open in an external editor. Saving there updates this edit.");
 }
 
-void ExternalEditor::update()
+void ExternalEditor::updateStatusBar()
 {
     ExternalEdit *const edit = editOf(m_key.key());
     const bool isSame = std::exchange(m_shown, edit) == edit;
@@ -343,7 +344,7 @@ void ExternalEditor::addButtons(ExternalEdit *edit)
             edit->readNow();
             if (edit->problem() != ExternalEdit::Problem::None)
                 return;
-            end(edit);
+            endEdit(edit);
             if (!m_page.editor().isBlocked())
                 m_key.edit(m_key.value()); // drops a draft without changes
         });
@@ -354,7 +355,7 @@ void ExternalEditor::addButtons(ExternalEdit *edit)
             [edit] { edit->readNow(ExternalEdit::Prefer::Draft); });
     } else {
         add(tr("Open File"), "externalReopen", [this] { open(); });
-        add(tr("Discard File"), "externalDiscard", [this, edit] { end(edit); });
+        add(tr("Discard File"), "externalDiscard", [this, edit] { endEdit(edit); });
     }
 }
 

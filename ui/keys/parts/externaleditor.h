@@ -34,30 +34,30 @@ public:
     /// Opens the value of the open key in the external editor.
     void open();
     /// Reads all files. Returns how many have text that cannot be applied, and that close() would remove.
-    [[nodiscard]] int collect();
+    [[nodiscard]] int countEditsAtRisk();
     /// Reads all files once more and removes them, unless outlivesTab(). Call it before the view is
     /// destroyed.
     void close();
 
 signals:
-    void noted(const QString &text);
+    void statusMessageRequested(const QString &text);
 
 private:
     struct Prepared;
 
-    void confirm(Prepared prepared);
+    void confirmAndLaunch(Prepared prepared);
     void launch(const Prepared &prepared);
     bool startEditor(const QStringList &commandLine);
-    void sayNotStarted();
-    ExternalEdit *follow(const std::shared_ptr<ExternalFile> &file, const ExternalRecord &record);
-    void end(ExternalEdit *edit);
-    void release(const QByteArray &key);
-    void recover();
-    void update();
+    void showStartFailure();
+    ExternalEdit *addEdit(const std::shared_ptr<ExternalFile> &file, const ExternalRecord &record);
+    void endEdit(ExternalEdit *edit);
+    void endEditOfClosedTab(const QByteArray &key);
+    void recoverEdits();
+    void updateStatusBar();
     void addButtons(ExternalEdit *edit);
     [[nodiscard]] ExternalEdit *editOf(const QByteArray &key) const;
     [[nodiscard]] bool outlivesTab(const ExternalEdit &edit) const;
-    [[nodiscard]] QString owner() const;
+    [[nodiscard]] QString recoveryOwnerId() const;
     [[nodiscard]] static QString statusOf(const ExternalEdit &edit);
 
     Session &m_session;

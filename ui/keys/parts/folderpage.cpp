@@ -97,7 +97,7 @@ void FolderPage::buildLayout(const CommandPlaces &actions, QAction *recognizeApp
                                   .bytes = row->entry.key};
                 actions.fillKeyMenu(menu, targets);
             });
-    m_app->lendControls();
+    m_app->hideHeader();
     QHBoxLayout &head = m_head->parts();
     head.addWidget(&m_table->tools(), 1);
     head.addWidget(&m_app->filter(), 1);

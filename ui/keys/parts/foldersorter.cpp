@@ -67,25 +67,25 @@ QString FolderSorter::titleOf(int treeColumn) const
 
 void FolderSorter::sortBy(int treeColumn)
 {
-    const KeyTarget shown = m_navigator.shown();
+    const KeyTarget shown = m_navigator.shownTarget();
     const QByteArray slot = slotOf(shown.bytes);
     const qsizetype folderSize = directorySize(shown.bytes, m_navigator.keys().index().separator());
     const QByteArray prefix = slot.isEmpty() ? shown.bytes.first(folderSize) : slot;
     if (prefix.isEmpty())
-        return emit m_navigator.noted(
+        return emit m_navigator.statusMessageRequested(
             tr("The tree is always in byte order. Select a folder to sort its keys."));
     m_navigator.showTable(prefix, !slot.isEmpty());
     const auto column = std::ranges::find(sortableColumns, treeColumn, &SortableColumn::inTree);
     const QString title = titleOf(treeColumn);
     if (column == sortableColumns.end())
-        return emit m_navigator.noted(
+        return emit m_navigator.statusMessageRequested(
             tr("A folder cannot be sorted by “%1”. Choose another column.").arg(title));
     FolderPage &page = m_navigator.panel().folderPage();
     page.sortBy({column->inTable}, shown.isDirectory());
     // Report the order in the status line, because the sort arrow may be scrolled out of view.
-    emit m_navigator.noted(page.table().table().query().isDescending
-                               ? tr("Sorted by “%1”, descending").arg(title)
-                               : tr("Sorted by “%1”, ascending").arg(title));
+    emit m_navigator.statusMessageRequested(page.table().table().query().isDescending
+                                                ? tr("Sorted by “%1”, descending").arg(title)
+                                                : tr("Sorted by “%1”, ascending").arg(title));
 }
 
 } // namespace etcdscope

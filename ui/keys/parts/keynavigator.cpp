@@ -53,10 +53,10 @@ KeyNavigator::KeyNavigator(OpenKey &key, KeyBrowser &browser, KeyPanel &panel, K
 
 void KeyNavigator::connectList()
 {
-    connect(&m_browser, &KeyBrowser::targetChanged, this, &KeyNavigator::onRowChanged);
+    connect(&m_browser, &KeyBrowser::targetChanged, this, &KeyNavigator::goToRow);
     connect(&m_browser, &KeyBrowser::selectionSettled, this, &KeyNavigator::updateSelection);
     for (const QAbstractItemView *const list : m_browser.lists()->findChildren<QAbstractItemView *>())
-        connect(list, &QAbstractItemView::clicked, this, &KeyNavigator::onRowClicked);
+        connect(list, &QAbstractItemView::clicked, this, &KeyNavigator::openClickedRow);
     connect(&m_browser, &KeyBrowser::keyActivated, this, [this](const QByteArray &key) {
         goToListedKey(key, arrivalInList(false));
         focusValue();
@@ -67,9 +67,9 @@ void KeyNavigator::connectList()
     connect(&m_browser, &KeyBrowser::resultsRequested, this, &KeyNavigator::actOnResults);
     connect(&m_browser.search(), &SearchBar::changed, this, [this] {
         if (m_browser.search().isActive())
-            onSearchChanged();
+            addSearchToHistory();
         else // the search has ended; queued, so that the list first reports the tree row that it returns to
-            QMetaObject::invokeMethod(this, &KeyNavigator::onSearchChanged, Qt::QueuedConnection);
+            QMetaObject::invokeMethod(this, &KeyNavigator::addSearchToHistory, Qt::QueuedConnection);
     });
 }
 
@@ -131,8 +131,8 @@ void KeyNavigator::connectKeys()
         if (location().origin == Location::Origin::TypedName)
             redirectToFolder();
         goToRenamed();
-        announceCurrent();
-        if (const KeyTarget folder = shown(); folder.isDirectory())
+        emitTargetChanged();
+        if (const KeyTarget folder = shownTarget(); folder.isDirectory())
             m_panel.updateDirectory(folder);
     });
     const auto scheduleUpdate = [this] {
@@ -149,7 +149,7 @@ void KeyNavigator::connectKeys()
     });
 }
 
-KeyTarget KeyNavigator::shown() const
+KeyTarget KeyNavigator::shownTarget() const
 {
     const Location &at = location();
     if (KeyTarget row = m_browser.currentTarget(); at.isRow(row))
@@ -163,7 +163,7 @@ KeyTarget KeyNavigator::shown() const
     return {};
 }
 
-bool KeyNavigator::isOffList() const
+bool KeyNavigator::usesShownTarget() const
 {
     if (m_parts.coversList())
         return !m_panel.showsSeveral();
@@ -175,20 +175,20 @@ bool KeyNavigator::isOffList() const
 
 KeyTarget KeyNavigator::currentTarget() const
 {
-    return isOffList() ? shown() : m_browser.currentTarget();
+    return usesShownTarget() ? shownTarget() : m_browser.currentTarget();
 }
 
 SelectedKeys KeyNavigator::selection() const
 {
     const SelectedKeys rows =
-        isOffList() ? selectionOf(shown(), m_keys.index().separator()) : m_browser.selection();
+        usesShownTarget() ? selectionOf(shownTarget(), m_keys.index().separator()) : m_browser.selection();
     return within(rows, m_keys.feed().ranges());
 }
 
 /// While a search is active, commands act on its results, with two exceptions. A key whose page covers the
 /// results gets all commands. A key or folder that is open beside text matches gets Watch and Delete, because
 /// its page offers those too.
-bool KeyNavigator::meansResults(ResultAction action) const
+bool KeyNavigator::targetsResults(ResultAction action) const
 {
     if (!m_browser.search().isActive() || m_parts.coversList())
         return false;
@@ -201,7 +201,7 @@ void KeyNavigator::actOnResults(ResultAction action)
 {
     const ResultScope scope = m_browser.resultBar().scope();
     if (const QString refusal = m_browser.resultBar().refusalOf(action); !refusal.isEmpty())
-        emit noted(refusal);
+        emit statusMessageRequested(refusal);
     else if (action == ResultAction::Delete)
         turnToPanel().showDelete(searchedKeys(scope, m_keys), scope.query);
     else
@@ -252,7 +252,7 @@ void KeyNavigator::showInPanel()
     } else {
         m_key.close();
         if (at.kind == Location::Kind::Folder)
-            m_panel.showDirectory(shown());
+            m_panel.showDirectory(shownTarget());
         else if (at.kind == Location::Kind::Slot)
             m_panel.showSlot(at.name);
         else
@@ -269,7 +269,7 @@ void KeyNavigator::showFromHistory()
     const bool wasInPanel = m_parts.coversList() || m_panel.isAncestorOf(m_panel.window()->focusWidget());
     showInList();
     showInPanel();
-    const bool hasRow = shown().isKey() && location().isRow(m_browser.currentTarget());
+    const bool hasRow = shownTarget().isKey() && location().isRow(m_browser.currentTarget());
     if (!location().query.isEmpty() && !hasRow)
         turnToList().search().focusEnd();
     else if (!wasInPanel || m_parts.showsOnlyList())
@@ -285,7 +285,7 @@ void KeyNavigator::updateSelection()
 {
     if (m_isMovingList)
         return;
-    const qint64 rows = isOffList() ? 1 : m_browser.selection().rows;
+    const qint64 rows = usesShownTarget() ? 1 : m_browser.selection().rows;
     m_hasSeveral = rows > 1;
     if (m_hasSeveral) {
         m_panel.page().flush();
@@ -295,7 +295,7 @@ void KeyNavigator::updateSelection()
             m_history.visit(Location::ofRow(row, listedQuery()), Arrival::Step);
         return showInPanel();
     }
-    announceCurrent();
+    emitTargetChanged();
 }
 
 /// Returns the search whose results are listed. A key name that is typed after Ctrl+L is not a search.
@@ -313,13 +313,13 @@ KeyNavigator::Arrival KeyNavigator::arrivalInList(bool isStep) const
     return isStep ? Arrival::Step : Arrival::Choice;
 }
 
-void KeyNavigator::onRowChanged(const KeyTarget &row)
+void KeyNavigator::goToRow(const KeyTarget &row)
 {
     if (m_isMovingList)
         return;
     const bool isResult = m_browser.search().isActive();
     if (isResult && row.kind == KeyTarget::Kind::None) // keep showing the open key
-        return announceCurrent();
+        return emitTargetChanged();
     const bool isStep =
         isResult ? QGuiApplication::mouseButtons() == Qt::NoButton : m_browser.tree().isStepping();
     const bool isShown = location().isRow(row); // if so, keep the panel: it may show a form by now
@@ -327,12 +327,12 @@ void KeyNavigator::onRowChanged(const KeyTarget &row)
     isShown ? updateSelection() : showInPanel();
 }
 
-void KeyNavigator::onRowClicked()
+void KeyNavigator::openClickedRow()
 {
     const KeyTarget row = m_browser.currentTarget();
     if (!row.isKey() || QGuiApplication::keyboardModifiers() != Qt::NoModifier)
         return;
-    onRowChanged(row); // a click on the current row emits no targetChanged()
+    goToRow(row); // a click on the current row emits no targetChanged()
     if (!m_parts.isNarrow())
         return;
     turnToPanel().showKey();
@@ -340,14 +340,14 @@ void KeyNavigator::onRowClicked()
     m_panel.page().focusValue();
 }
 
-void KeyNavigator::onSearchChanged()
+void KeyNavigator::addSearchToHistory()
 {
     const QueryText query = listedQuery();
     if (m_isMovingList || query == location().query)
         return;
     m_history.visit({.kind = location().kind, .name = location().name, .query = query},
                     query.isEmpty() ? Arrival::Choice : Arrival::Typing);
-    emit directionsChanged();
+    emit historyChanged();
 }
 
 bool KeyNavigator::isDirectory(const QByteArray &key) const

@@ -38,16 +38,16 @@ public:
     [[nodiscard]] const LocationHistory &history() const { return m_history; }
     [[nodiscard]] const Location &location() const { return m_history.current(); }
     /// Returns the key or folder of location(), with the details of its row if that row is current.
-    [[nodiscard]] KeyTarget shown() const;
+    [[nodiscard]] KeyTarget shownTarget() const;
     /// Whether commands act on shownTarget(), because the list is covered or its current row is another one.
-    [[nodiscard]] bool isOffList() const;
+    [[nodiscard]] bool usesShownTarget() const;
     [[nodiscard]] KeyTarget currentTarget() const;
     [[nodiscard]] SelectedKeys selection() const;
     [[nodiscard]] bool hasSeveral() const { return m_hasSeveral; }
-    void announceCurrent() { emit announced(currentTarget()); }
+    void emitTargetChanged() { emit targetChanged(currentTarget()); }
 
     /// Whether the command for `action` now applies to the search results instead of currentTarget().
-    [[nodiscard]] bool meansResults(ResultAction action) const;
+    [[nodiscard]] bool targetsResults(ResultAction action) const;
     void actOnResults(ResultAction action);
 
     /// Opens exactly this key with a request of its own. The tree selects the key once its row is loaded.
@@ -74,10 +74,10 @@ public:
 
 signals:
     /// currentTarget(), hasSeveral() or history() may have changed.
-    void announced(const etcdscope::KeyTarget &target);
-    void noted(const QString &text);
+    void targetChanged(const etcdscope::KeyTarget &target);
+    void statusMessageRequested(const QString &text);
     /// The user has changed the search, which has changed history().
-    void directionsChanged();
+    void historyChanged();
 
 private:
     using Arrival = LocationHistory::Arrival;
@@ -99,9 +99,9 @@ private:
     void showFromHistory();
     void updateSelection();
 
-    void onRowChanged(const KeyTarget &row);
-    void onRowClicked();
-    void onSearchChanged();
+    void goToRow(const KeyTarget &row);
+    void openClickedRow();
+    void addSearchToHistory();
     void redirectToFolder();
     void goToRenamed();
 

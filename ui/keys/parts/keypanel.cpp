@@ -208,7 +208,7 @@ FolderPage &KeyPanel::folderPage()
     connect(m_folder, &FolderPage::folderRequested, this, &KeyPanel::folderRequested);
     connect(m_folder, &FolderPage::slotChosen, this, &KeyPanel::slotChosen);
     connect(&table->rowActions(), &TableActions::noted, this, &KeyPanel::noted);
-    connect(&m_folder->app(), &AppPanel::noted, this, &KeyPanel::noted);
+    connect(&m_folder->app(), &AppPanel::statusMessageRequested, this, &KeyPanel::noted);
     const auto openFolder = [this](const QByteArray &prefix) {
         emit tableRowOpened({.kind = KeyTarget::Kind::Directory, .bytes = prefix});
     };
@@ -393,7 +393,7 @@ void KeyPanel::stage(const std::function<StagedChanges()> &changes)
 {
     inBackground(this, changes, [this](const StagedChanges &made) {
         if (const qint64 leftOut = m_keys.pending().add(made); leftOut > 0)
-            m_kept->showMessage(Severity::Warning, PendingText::skipped(leftOut));
+            m_kept->showMessage(Severity::Warning, PendingText::skippedKeysSentence(leftOut));
         emit noted(tr("%Ln change(s) staged. Keys created from now on are not included.", nullptr,
                       int(m_keys.stage().counts().changes)));
     });

@@ -35,7 +35,7 @@ KeyTabs::KeyTabs(KeyPanel &panel, OpenKey &key, const CommandPlaces &actions, QO
     });
     connect(&m_bar, &KeyTabBar::chosen, this, &KeyTabs::showRequested);
     connect(&m_bar, &KeyTabBar::closeRequested, this, [this](const QByteArray &name) { close({name}); });
-    connect(&m_bar, &KeyTabBar::countChanged, this, &KeyTabs::update);
+    connect(&m_bar, &KeyTabBar::countChanged, this, &KeyTabs::updateUndoState);
     connect(&m_bar, &KeyTabBar::released, this, [this, &page = panel.page()](const QByteArray &name) {
         page.releaseEditor(name);
         m_entries.remove(name);
@@ -46,13 +46,13 @@ KeyTabs::KeyTabs(KeyPanel &panel, OpenKey &key, const CommandPlaces &actions, QO
     };
     connect(&key, &OpenKey::opened, this, remember);
     connect(&key, &OpenKey::factsChanged, this, remember);
-    connect(&key, &OpenKey::opened, this, &KeyTabs::update);
+    connect(&key, &OpenKey::opened, this, &KeyTabs::updateUndoState);
     connect(&key.keys().feed(), &LiveFeed::stateChanged, this, [this] {
         for (std::optional<Entry> &entry : m_entries)
             entry.reset(); // drop the cached value: a restored backup may reuse its revision
     });
 
-    connect(&key.keys().pending(), &PendingChanges::renamed, this, &KeyTabs::followRenames);
+    connect(&key.keys().pending(), &PendingChanges::renamed, this, &KeyTabs::renameTabs);
 
     const DraftStore *const drafts = &key.keys().drafts();
     const auto addTab = [this](const QByteArray &name) {
@@ -61,14 +61,14 @@ KeyTabs::KeyTabs(KeyPanel &panel, OpenKey &key, const CommandPlaces &actions, QO
     };
     connect(drafts, &DraftStore::restored, this, addTab);
     connect(drafts, &DraftStore::replaced, this, addTab);
-    connect(drafts, &DraftStore::replaced, this, &KeyTabs::update);
+    connect(drafts, &DraftStore::replaced, this, &KeyTabs::updateUndoState);
     connect(drafts, &DraftStore::discarded, this, [this](const QByteArray &name) {
         m_discarded += name;
-        update();
+        updateUndoState();
     });
 }
 
-void KeyTabs::update()
+void KeyTabs::updateUndoState()
 {
     m_discarded.removeIf(
         [this](const QByteArray &key) { return !m_key.keys().drafts().canUndoDiscard(key); });
@@ -80,7 +80,7 @@ void KeyTabs::reopen()
     const QByteArray key = m_closed.takeLast().key;
     m_bar.pin(key);
     emit showRequested(key, true);
-    update();
+    updateUndoState();
 }
 
 QByteArrayList KeyTabs::closedKeys() const
@@ -95,7 +95,7 @@ void KeyTabs::addClosedKeys(const QByteArrayList &keys)
 {
     for (const QByteArray &key : keys)
         m_closed += ClosedKey{key, Clock::now()};
-    update();
+    updateUndoState();
 }
 
 void KeyTabs::open(const QByteArray &key, const std::optional<Entry> &listed)
@@ -106,7 +106,7 @@ void KeyTabs::open(const QByteArray &key, const std::optional<Entry> &listed)
     m_key.open(key, known && (!listed || known->modRevision >= listed->modRevision) ? known : listed);
 }
 
-void KeyTabs::step(int offset)
+void KeyTabs::showAdjacentTab(int offset)
 {
     const int index = m_bar.currentIndex() + (m_bar.isActive() ? offset : 0);
     emit showRequested(m_bar.keyAt((index + m_bar.count()) % m_bar.count()), true);
@@ -126,7 +126,7 @@ void KeyTabs::close(const QByteArrayList &keys)
         emit lastClosed();
 }
 
-void KeyTabs::followRenames(const Stage::Renames &renames)
+void KeyTabs::renameTabs(const Stage::Renames &renames)
 {
     const QByteArrayList pinned = m_bar.pinnedKeys();
     for (const QByteArray &key : pinned) {

@@ -33,7 +33,7 @@ public:
     /// see OpenKey::open().
     void open(const QByteArray &key, const std::optional<Entry> &listed = {});
     /// Shows the tab `offset` places to the right, wrapping around. At least one tab must exist.
-    void step(int offset);
+    void showAdjacentTab(int offset);
     void close(const QByteArrayList &keys);
     [[nodiscard]] bool canReopen() const { return !m_closed.isEmpty(); }
     /// When the key that reopen() brings back was closed. Requires canReopen().
@@ -62,8 +62,8 @@ private:
         Clock::time_point time;
     };
 
-    void update();
-    void followRenames(const Stage::Renames &renames);
+    void updateUndoState();
+    void renameTabs(const Stage::Renames &renames);
 
     OpenKey &m_key;
     KeyTabBar &m_bar;

@@ -41,7 +41,7 @@ void ReplaceLauncher::replaceInKeys()
     const QByteArray opened = std::exchange(m_opened, {});
     const bool returns = !opened.isEmpty() && !m_navigator.browser().search().isActive() &&
                          m_navigator.selection().only.bytes == opened;
-    if (!m_page->isVisible() && !returns && !takeScope())
+    if (!m_page->isVisible() && !returns && !setScopeFromSelection())
         return;
     m_navigator.turnToPanel().showPage(m_page);
     ListAndPage::setFullWidth(*m_page);
@@ -66,12 +66,12 @@ void ReplaceLauncher::createPage()
 
 /// Limits Replace in Keys to the search results, the selected rows or the selected folder. A single key sets
 /// no limit. Returns false, with a status message, if the search results cannot be used.
-bool ReplaceLauncher::takeScope()
+bool ReplaceLauncher::setScopeFromSelection()
 {
     const ResultScope results =
         m_navigator.browser().search().isActive() ? m_navigator.browser().resultBar().scope() : ResultScope();
     if (!results.refusal.isEmpty()) {
-        emit m_navigator.noted(results.refusal);
+        emit m_navigator.statusMessageRequested(results.refusal);
         return false;
     }
     const SelectedKeys selected =

@@ -23,7 +23,7 @@ public:
 
 private:
     void createPage();
-    [[nodiscard]] bool takeScope();
+    [[nodiscard]] bool setScopeFromSelection();
 
     Link &m_link;
     KeyNavigator &m_navigator;

@@ -18,19 +18,19 @@ ValueHit::ValueHit(KeyBrowser &browser, const OpenKey &key, KeyPage &page, QObje
     , m_page(page)
 {
     // Queued, so that the key's page has created its editor and shows the value first.
-    connect(&browser, &KeyBrowser::targetChanged, this, &ValueHit::restart, Qt::QueuedConnection);
-    connect(&browser, &KeyBrowser::keyActivated, this, &ValueHit::restart, Qt::QueuedConnection);
-    connect(&key, &OpenKey::opened, this, &ValueHit::update, Qt::QueuedConnection);
+    connect(&browser, &KeyBrowser::targetChanged, this, &ValueHit::requestHit, Qt::QueuedConnection);
+    connect(&browser, &KeyBrowser::keyActivated, this, &ValueHit::requestHit, Qt::QueuedConnection);
+    connect(&key, &OpenKey::opened, this, &ValueHit::showPendingHit, Qt::QueuedConnection);
 }
 
-void ValueHit::restart()
+void ValueHit::requestHit()
 {
     m_key.clear();
     m_isPending = true;
-    update();
+    showPendingHit();
 }
 
-void ValueHit::update()
+void ValueHit::showPendingHit()
 {
     if (!m_key.isEmpty() && m_key == m_open.key()) // a reload must not move the cursor
         return;

@@ -22,8 +22,8 @@ public:
     ValueHit(KeyBrowser &browser, const OpenKey &key, KeyPage &page, QObject *parent);
 
 private:
-    void restart();
-    void update();
+    void requestHit();
+    void showPendingHit();
 
     KeyBrowser &m_browser;
     const OpenKey &m_open;

@@ -49,7 +49,7 @@ double roundTopOf(Figure figure, double value)
 
 } // namespace
 
-ChartScale ChartScale::fit(Figure figure, double highest, double limit)
+ChartScale ChartScale::fitToData(Figure figure, double highest, double limit)
 {
     constexpr double headroom = 1.05;
     constexpr double largest = 1e14; // a server can report any number
@@ -61,14 +61,14 @@ ChartScale ChartScale::fit(Figure figure, double highest, double limit)
     return scale;
 }
 
-ChartScale ChartScale::fit(const TimelineChart &chart, double highest)
+ChartScale ChartScale::fitToData(const TimelineChart &chart, double highest)
 {
     using enum TimelineChart::Kind;
     // Pick any Figure with the same unit as the chart: bytes, a rate or seconds.
     if (chart.kind == DatabaseSize || chart.kind == WrittenBytes || chart.kind == Memory)
-        return fit(Figure::DatabaseSize, highest, chart.limit);
-    return fit(chart.kind == Writes || chart.kind == Calls ? Figure::Calls : Figure::RoundTrip, highest,
-               chart.limit);
+        return fitToData(Figure::DatabaseSize, highest, chart.limit);
+    return fitToData(chart.kind == Writes || chart.kind == Calls ? Figure::Calls : Figure::RoundTrip, highest,
+                     chart.limit);
 }
 
 double ChartScale::yOf(double value, const QRectF &plot) const

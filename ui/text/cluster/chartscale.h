@@ -18,8 +18,8 @@ struct ChartScale
 
     /// `highest` is NaN without data, and `limit` is 0 or NaN without a limit. The scale reaches the limit
     /// only when the data has reached half of it. A limit further away would flatten the lines.
-    [[nodiscard]] static ChartScale fit(Figure figure, double highest, double limit);
-    [[nodiscard]] static ChartScale fit(const TimelineChart &chart, double highest);
+    [[nodiscard]] static ChartScale fitToData(Figure figure, double highest, double limit);
+    [[nodiscard]] static ChartScale fitToData(const TimelineChart &chart, double highest);
     /// Returns the y coordinate of `value` in `plot`. A value outside the scale is at the nearest edge.
     [[nodiscard]] double yOf(double value, const QRectF &plot) const;
     [[nodiscard]] bool showsLimit() const { return hasData && limit > 0 && limit <= top; }

@@ -19,7 +19,7 @@
 namespace etcdscope {
 
 /// The picture of a cluster's members and links, which the window and the HTML report both draw. A plain
-/// value. of() fills in the texts, and arrange() the geometry. All texts are plain text.
+/// value. of() fills in the texts, and computeGeometry() the geometry. All texts are plain text.
 struct ClusterMap
 {
     Q_DECLARE_TR_FUNCTIONS(ClusterMap)
@@ -77,7 +77,7 @@ public:
                                        TunnelSettings::Kind tunnel);
     /// Places everything within `width`, and sets `size`. The height depends only on the number of nodes and
     /// on the font.
-    void arrange(double width, const Font &font);
+    void computeGeometry(double width, const Font &font);
     /// The three points of an arrowhead at the end of `line`.
     [[nodiscard]] static QList<QPointF> arrowhead(const QLineF &line);
 

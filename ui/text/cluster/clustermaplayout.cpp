@@ -85,10 +85,10 @@ public:
             m_taken.push_back(node.box);
     }
 
-    void keepClear(const QRectF &place) { m_taken.push_back(place); }
+    void reserveArea(const QRectF &place) { m_taken.push_back(place); }
 
     /// Returns false, and leaves the label without a place, if `place` is not free.
-    bool put(ClusterMap::Label &label, const QRectF &place)
+    bool tryPlace(ClusterMap::Label &label, const QRectF &place)
     {
         const bool isFree =
             m_bounds.contains(place) &&
@@ -98,14 +98,14 @@ public:
     }
 
     /// Places the label on the line, as near to its middle as possible.
-    bool putOn(ClusterMap::Label &label, QSizeF size, const QLineF &line)
+    bool tryPlaceOnLine(ClusterMap::Label &label, QSizeF size, const QLineF &line)
     {
         return std::ranges::any_of(
-            shares, [&](double share) { return put(label, rectAround(line.pointAt(share), size)); });
+            shares, [&](double share) { return tryPlace(label, rectAround(line.pointAt(share), size)); });
     }
 
     /// Places the label beside the line, if possible on the side away from the map's vertical centre.
-    bool putBeside(ClusterMap::Label &label, QSizeF size, const QLineF &line)
+    bool tryPlaceBesideLine(ClusterMap::Label &label, QSizeF size, const QLineF &line)
     {
         const QLineF normal = line.normalVector().unitVector();
         const double distance =
@@ -113,8 +113,8 @@ public:
         const bool pointsInwards = normal.dy() * (line.center().y() - m_bounds.center().y()) < 0;
         const QPointF outwards = QPointF(normal.dx(), normal.dy()) * (pointsInwards ? -distance : distance);
         return std::ranges::any_of(shares, [&](double share) {
-            return put(label, rectAround(line.pointAt(share) + outwards, size)) ||
-                   put(label, rectAround(line.pointAt(share) - outwards, size));
+            return tryPlace(label, rectAround(line.pointAt(share) + outwards, size)) ||
+                   tryPlace(label, rectAround(line.pointAt(share) - outwards, size));
         });
     }
 
@@ -134,23 +134,24 @@ void placeMapLinks(ClusterMap &map, MapLabelPlacer &placer, const ClusterMap::Fo
         const QRectF &to = map.nodes[link.to].box;
         link.line = {edgeTowards(from, to.center()), edgeTowards(to, from.center())};
         if (link.state == ClusterMap::Link::State::Unknown && hasLabels) {
-            placer.putOn(link.sign, signSize, link.line);
+            placer.tryPlaceOnLine(link.sign, signSize, link.line);
         } else if (link.state == ClusterMap::Link::State::Down ||
                    link.state == ClusterMap::Link::State::OneWay) {
             // A broken link keeps its sign, even if that covers something.
-            if (!placer.putOn(link.sign, signSize, link.line))
+            if (!placer.tryPlaceOnLine(link.sign, signSize, link.line))
                 link.sign.place = rectAround(link.line.center(), signSize);
         }
     }
     for (ClusterMap::Link &link : map.links) {
         if (hasLabels && !link.roundTrip.text.isEmpty())
-            placer.putBeside(link.roundTrip, {font.widthOf(link.roundTrip.text), font.height}, link.line);
+            placer.tryPlaceBesideLine(link.roundTrip, {font.widthOf(link.roundTrip.text), font.height},
+                                      link.line);
     }
 }
 
 } // namespace
 
-void ClusterMap::arrange(double width, const Font &font)
+void ClusterMap::computeGeometry(double width, const Font &font)
 {
     size = {width, 0};
     if (nodes.empty())
@@ -162,14 +163,14 @@ void ClusterMap::arrange(double width, const Font &font)
         const double y = target.center().y();
         const QRectF you(mapMargin, y - font.height / 2 - 3, font.widthOf(entrance->you.text) + 12,
                          font.height + 6);
-        placer.put(entrance->you, you);
+        placer.tryPlace(entrance->you, you);
         entrance->line = {you.right(), y, target.left(), y};
         const QSizeF way(font.widthOf(entrance->way.text), font.height);
         const QRectF above = rectAround(entrance->line.center() - QPointF(0, font.height / 2 + 2), way);
-        if (!entrance->way.text.isEmpty() && !placer.put(entrance->way, above))
-            placer.put(entrance->way, QRectF(QPointF(mapMargin, target.bottom() + 1), way));
+        if (!entrance->way.text.isEmpty() && !placer.tryPlace(entrance->way, above))
+            placer.tryPlace(entrance->way, QRectF(QPointF(mapMargin, target.bottom() + 1), way));
         // Keep round trip labels away from the arrow, because they would seem to belong to it.
-        placer.keepClear(rectAround(entrance->line.center(), {entrance->line.length(), 2 * font.height}));
+        placer.reserveArea(rectAround(entrance->line.center(), {entrance->line.length(), 2 * font.height}));
     }
     placeMapLinks(*this, placer, font);
 }

@@ -104,7 +104,7 @@ QString DiffText::oddMembers(const DifferingKeys &result, const DifferingKey &ke
 {
     QStringList names;
     for (size_t i = 0; i < key.members.size(); ++i) {
-        if (key.isOdd(i))
+        if (key.isOutlier(i))
             names += comparedName(result.members[i]);
     }
     return names.isEmpty() ? tr("No majority") : names.join(tr(", "));

@@ -86,7 +86,7 @@ QString HealthText::label(const Health::Check &check, const ClusterState &state)
                : tr("%1: %2").arg(name(check.kind), outcome(check.outcome));
 }
 
-QString HealthText::tally(const Health &health)
+QString HealthText::outcomeCounts(const Health &health)
 {
     using enum Health::Outcome;
     const auto incomplete = std::ranges::count_if(health.checks, [](const Health::Check &check) {
@@ -143,11 +143,11 @@ QString HealthText::evidence(Health::Kind kind, const Health::MemberResult &resu
     const MemberState *const one = state.find(result.memberId);
     if (!one || result.outcome == Health::Outcome::NotApplicable)
         return {};
-    return result.outcome == Health::Outcome::Passed ? proof(kind, *one, state)
+    return result.outcome == Health::Outcome::Passed ? evidenceOfPass(kind, *one, state)
                                                      : whyNotChecked(kind, *one, state);
 }
 
-QString HealthText::proof(Health::Kind kind, const MemberState &one, const ClusterState &state)
+QString HealthText::evidenceOfPass(Health::Kind kind, const MemberState &one, const ClusterState &state)
 {
     using enum Health::Kind;
     const MemberStatus status = one.status.value_or(MemberStatus());

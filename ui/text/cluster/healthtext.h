@@ -20,7 +20,7 @@ public:
     /// The name of a check that has passed. A failed one is named by what is wrong, such as "1 unreachable".
     [[nodiscard]] static QString label(const Health::Check &check, const ClusterState &state);
     /// "6 passed, 3 failed". It leaves out the checks that have no result at all.
-    [[nodiscard]] static QString tally(const Health &health);
+    [[nodiscard]] static QString outcomeCounts(const Health &health);
     /// One sentence on what the check requires.
     [[nodiscard]] static QString purpose(Health::Kind kind);
     [[nodiscard]] static QString outcome(Health::Outcome outcome);
@@ -33,7 +33,8 @@ public:
     [[nodiscard]] static QString age(qint64 time);
 
 private:
-    [[nodiscard]] static QString proof(Health::Kind kind, const MemberState &one, const ClusterState &state);
+    [[nodiscard]] static QString evidenceOfPass(Health::Kind kind, const MemberState &one,
+                                                const ClusterState &state);
     [[nodiscard]] static QString whyNotChecked(Health::Kind kind, const MemberState &one,
                                                const ClusterState &state);
 };

@@ -258,7 +258,7 @@ ListCell MemberText::ifItStops(const ClusterState &state, const ClusterGraph &gr
     const Prediction prediction = predictWrites(graph, {Scenario::Kind::Stop, id});
     const QString text = QuorumText::stopOutcome(prediction);
     if (prediction == Prediction::Unknown)
-        return {.text = text, .toolTip = QuorumText::unseen(state), .tone = Tone::Muted};
+        return {.text = text, .toolTip = QuorumText::whyPredictionIsUnknown(state), .tone = Tone::Muted};
     if (prediction == Prediction::Yes)
         return {.text = text, .toolTip = tr("The cluster keeps its quorum without %1.").arg(name(state, id))};
     return {.text = text,

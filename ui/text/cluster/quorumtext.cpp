@@ -62,7 +62,7 @@ QString QuorumText::criticalMembers(const ClusterState &state)
         .arg(critical.join(tr(" or ", "between the names of members")));
 }
 
-QString QuorumText::unseen(const ClusterState &state)
+QString QuorumText::whyPredictionIsUnknown(const ClusterState &state)
 {
     const ClusterGraph graph = state.graph();
     if (!graph.isComplete())

@@ -23,7 +23,7 @@ public:
     /// "If etcd-1 stops, the cluster stops." Empty if that is not known of any member.
     [[nodiscard]] static QString criticalMembers(const ClusterState &state);
     /// Says what cannot be seen from here, to explain Prediction::Unknown.
-    [[nodiscard]] static QString unseen(const ClusterState &state);
+    [[nodiscard]] static QString whyPredictionIsUnknown(const ClusterState &state);
     /// "OK", "Quorum lost" or "Unknown": what happens if a member stops.
     [[nodiscard]] static QString stopOutcome(Prediction prediction);
     /// "etcd-2 and etcd-3 are not connected."

@@ -37,25 +37,25 @@ public:
         using enum MemberFault::Kind;
         switch (m_fault.kind) {
         case Log:
-            sayLog(m_fault.log.value_or(RaftLogFault()));
+            describeLogFault(m_fault.log.value_or(RaftLogFault()));
             break;
         case NoLog:
-            sayNoLog();
+            describeMissingLog();
             break;
         case LogNotRead:
-            sayNotRead(u"wal-unreadable"_s, tr("The WAL of %1 cannot be read."));
+            describeUnreadableFile(u"wal-unreadable"_s, tr("The WAL of %1 cannot be read."));
             break;
         case NoDatabase:
-            sayNoDatabase();
+            describeMissingDatabase();
             break;
         case DatabaseNotRead:
-            sayNotRead(u"db-unreadable"_s, tr("The database of %1 cannot be read."));
+            describeUnreadableFile(u"db-unreadable"_s, tr("The database of %1 cannot be read."));
             break;
         case DatabaseDamaged:
-            sayDamagedDatabase();
+            describeDamagedDatabase();
             break;
         case DiskFull:
-            say(u"disk-full"_s, tr("Disk full"), tr("The disk with the files of %1 is full."));
+            setHeadline(u"disk-full"_s, tr("Disk full"), tr("The disk with the files of %1 is full."));
             m_text.detail =
                 tr("It has %1 free, and etcd needs 64 MB for its next WAL segment. Without that, it "
                    "stops with “no space left on device”.")
@@ -65,37 +65,37 @@ public:
                    "files in “wal” or “snap”.");
             break;
         case DatabaseBehind:
-            say(u"db-behind"_s, tr("Outdated database"),
-                tr("%1 does not start because its database is behind its WAL."));
+            setHeadline(u"db-behind"_s, tr("Outdated database"),
+                        tr("%1 does not start because its database is behind its WAL."));
             m_text.detail =
                 tr("The database ends at entry %1, but etcd needs one that has reached its last snapshot. "
                    "That happens when a file is put back from a backup, or a disk loses writes.")
                     .arg(formatNumber(m_fault.index));
-            addReplacement();
+            addReplaceMemberSteps();
             break;
         case DatabaseAhead:
-            say(u"db-ahead"_s, tr("Truncated WAL"),
-                tr("%1 may not start because its WAL ends before its database."));
+            setHeadline(u"db-ahead"_s, tr("Truncated WAL"),
+                        tr("%1 may not start because its WAL ends before its database."));
             m_text.detail =
                 tr("The database has applied entry %1, but the WAL ends at %2. With a leader, etcd may stop "
                    "with “tocommit is out of range”. Alone, it skips new requests.")
                     .arg(formatNumber(m_fault.index), formatNumber(m_files.log->facts().lastIndex));
-            addReplacement();
+            addReplaceMemberSteps();
             break;
         case MissingSnapshotFile:
-            sayMissingSnapshotFile();
+            describeMissingSnapshotFile();
             break;
         case Alarm:
-            sayAlarm();
+            describeAlarm();
             break;
         case Removed:
-            say(u"member-removed"_s, tr("Removed"),
-                tr("%1 does not start because it was removed from its cluster."));
+            setHeadline(u"member-removed"_s, tr("Removed"),
+                        tr("%1 does not start because it was removed from its cluster."));
             m_text.steps += tr("To bring it back, move its data directory away, and add it as a new member.");
             break;
         case V2Entries:
-            say(u"wal-v2-entries"_s, tr("v2 entries"),
-                tr("%1 does not start with etcd 3.6, because its WAL has v2 entries."));
+            setHeadline(u"wal-v2-entries"_s, tr("v2 entries"),
+                        tr("%1 does not start with etcd 3.6, because its WAL has v2 entries."));
             m_text.detail = tr("etcd 3.5 still starts on these files. 3.6 replays the WAL since the last "
                                "snapshot, and panics with “detected disallowed v2 WAL”. The last v2 entry is "
                                "%1.")
@@ -103,8 +103,8 @@ public:
             m_text.steps = m_text.numbered = v2UpgradeSteps();
             break;
         case ArchiveDamaged:
-            say(u"archive-damaged"_s, tr("Damaged archive"),
-                tr("The archive with the files of %1 is damaged or incomplete."));
+            setHeadline(u"archive-damaged"_s, tr("Damaged archive"),
+                        tr("The archive with the files of %1 is damaged or incomplete."));
             m_text.detail =
                 tr("What could be unpacked is shown. It does not tell whether the member starts.");
             m_text.steps += tr("Copy the archive again, or make a new one.");
@@ -114,14 +114,14 @@ public:
     }
 
 private:
-    void say(const QString &id, const QString &word, const QString &headline)
+    void setHeadline(const QString &id, const QString &word, const QString &headline)
     {
         m_text.id = id;
         m_text.word = word;
         m_text.headline = headline.arg(m_name);
     }
 
-    void addReplacement()
+    void addReplaceMemberSteps()
     {
         const bool isAlone = m_files.isOnlyVoter();
         m_text.numbered = QStringList{
@@ -138,14 +138,15 @@ private:
                    "backup, or a snapshot that you save from these files.");
     }
 
-    void sayLog(const RaftLogFault &fault)
+    void describeLogFault(const RaftLogFault &fault)
     {
         using enum RaftLogFault::Kind;
         const QString segment = printable(fault.segment.toUtf8());
         const QString place = tr("The damage is in %1 at byte %2, after entry %3.")
                                   .arg(segment, formatNumber(fault.offset), formatNumber(fault.lastIndex));
         if (fault.kind == TornTail) {
-            say(u"wal-torn"_s, tr("Torn record"), tr("The last record in the WAL of %1 is incomplete."));
+            setHeadline(u"wal-torn"_s, tr("Torn record"),
+                        tr("The last record in the WAL of %1 is incomplete."));
             m_text.detail = place;
             m_text.steps += tr(
                 "This is normal after a power failure. Start the member: etcd drops the record by itself.");
@@ -157,14 +158,14 @@ private:
             return;
         }
         if (fault.kind == Unreadable) {
-            sayNotRead(u"wal-unreadable"_s, tr("The WAL of %1 cannot be read."));
+            describeUnreadableFile(u"wal-unreadable"_s, tr("The WAL of %1 cannot be read."));
             m_text.detail = place;
             return;
         }
         if (fault.kind == MissingSegment) {
-            say(u"wal-segment-missing"_s, tr("Incomplete WAL"),
-                m_stops ? tr("%1 does not start because a segment of its WAL is missing.")
-                        : tr("%1 may not start because a segment of its WAL is missing."));
+            setHeadline(u"wal-segment-missing"_s, tr("Incomplete WAL"),
+                        m_stops ? tr("%1 does not start because a segment of its WAL is missing.")
+                                : tr("%1 may not start because a segment of its WAL is missing."));
             m_text.detail = tr("The gap is before %1.").arg(segment);
         } else {
             const QString id = fault.kind == WrongChecksum    ? u"wal-checksum"_s
@@ -172,9 +173,9 @@ private:
                                : fault.kind == MissingEntries ? u"wal-entries-missing"_s
                                : fault.kind == OtherMember    ? u"wal-other-member"_s
                                                               : u"wal-malformed"_s;
-            say(id, tr("Damaged WAL"),
-                m_stops ? tr("%1 does not start because its WAL is damaged.")
-                        : tr("%1 may not start because its WAL is damaged."));
+            setHeadline(id, tr("Damaged WAL"),
+                        m_stops ? tr("%1 does not start because its WAL is damaged.")
+                                : tr("%1 may not start because its WAL is damaged."));
             m_text.detail = (fault.kind == WrongChecksum    ? tr("Checksum mismatch.")
                              : fault.kind == CutShort       ? tr("A segment is truncated.")
                              : fault.kind == MissingEntries ? tr("Entries are missing.")
@@ -184,26 +185,26 @@ private:
         }
         if (fault.looksTorn)
             m_text.detail += u' ' + tr("etcd treats this as the end of the WAL, and drops all that follows.");
-        addReplacement();
+        addReplaceMemberSteps();
     }
 
-    void sayNoLog()
+    void describeMissingLog()
     {
-        say(u"wal-missing"_s, tr("No WAL"),
-            m_stops ? tr("%1 does not start because its WAL is empty.")
-                    : tr("The WAL of %1 is not among these files."));
+        setHeadline(u"wal-missing"_s, tr("No WAL"),
+                    m_stops ? tr("%1 does not start because its WAL is empty.")
+                            : tr("The WAL of %1 is not among these files."));
         if (!m_stops) {
             m_text.severity = Severity::Warning;
             m_text.detail = tr("The newest writes may be only in the WAL.");
             m_text.steps += tr("If the member runs with --wal-dir, its WAL is there, and nothing is wrong. "
                                "To see both, open one archive with both folders. Otherwise the WAL is lost.");
         }
-        addReplacement();
+        addReplaceMemberSteps();
     }
 
-    void sayNotRead(const QString &id, const QString &headline)
+    void describeUnreadableFile(const QString &id, const QString &headline)
     {
-        say(id, tr("Not readable"), headline);
+        setHeadline(id, tr("Not readable"), headline);
         m_text.severity = Severity::Warning;
         if (m_fault.kind == MemberFault::Kind::DatabaseNotRead && m_fault.words.isEmpty()) {
             m_text.detail = tr("The running member changes it faster than it can be copied.");
@@ -214,11 +215,11 @@ private:
         m_text.steps += tr("Check the permissions and the disk, or open a copy that you may read.");
     }
 
-    void sayNoDatabase()
+    void describeMissingDatabase()
     {
-        say(u"db-missing"_s, tr("No database"),
-            m_stops ? tr("%1 does not start because its database is missing or empty.")
-                    : tr("The database of %1 is not among these files, or is empty."));
+        setHeadline(u"db-missing"_s, tr("No database"),
+                    m_stops ? tr("%1 does not start because its database is missing or empty.")
+                            : tr("The database of %1 is not among these files, or is empty."));
         if (m_fault.effect == Effect::Starts) {
             m_text.steps +=
                 tr("The WAL begins with the first entry, so etcd rebuilds the database when it starts.");
@@ -230,53 +231,55 @@ private:
         else if (!m_stops)
             m_text.steps +=
                 tr("If this is the folder of --wal-dir, open one archive that has the data directory too.");
-        addReplacement();
+        addReplaceMemberSteps();
     }
 
-    void sayDamagedDatabase()
+    void describeDamagedDatabase()
     {
-        say(u"db-damaged"_s, tr("Damaged"),
-            m_stops ? tr("%1 does not start because its database is damaged.")
-            : m_fault.effect == Effect::Starts
-                ? tr("The database of %1 may be damaged, but that does not stop etcd.")
-                : tr("%1 may not start because its database is damaged."));
+        setHeadline(u"db-damaged"_s, tr("Damaged"),
+                    m_stops ? tr("%1 does not start because its database is damaged.")
+                    : m_fault.effect == Effect::Starts
+                        ? tr("The database of %1 may be damaged, but that does not stop etcd.")
+                        : tr("%1 may not start because its database is damaged."));
         const std::optional<DatabaseLoss> &loss = m_files.facts().loss;
         m_text.detail = m_files.facts().choice.ignoresDatabase
                             ? tr("This tab ignores it, and shows the keys rebuilt from the WAL.")
                         : loss && !m_files.databaseName.isEmpty()
                             ? LossText::details(*loss).join(u' ')
                             : tr("The file snap/db is not an etcd database.");
-        addReplacement();
+        addReplaceMemberSteps();
     }
 
-    void sayMissingSnapshotFile()
+    void describeMissingSnapshotFile()
     {
         const bool starts = m_fault.effect == Effect::Starts;
-        say(u"snap-file-missing"_s, tr("No snapshot file"),
-            m_stops  ? tr("%1 does not start because a snapshot file is missing.")
-            : starts ? tr("A snapshot file of %1 is missing, but etcd does not need it.")
-                     : tr("%1 may not start because a snapshot file is missing."));
+        setHeadline(u"snap-file-missing"_s, tr("No snapshot file"),
+                    m_stops  ? tr("%1 does not start because a snapshot file is missing.")
+                    : starts ? tr("A snapshot file of %1 is missing, but etcd does not need it.")
+                             : tr("%1 may not start because a snapshot file is missing."));
         m_text.detail =
             tr("The WAL refers to snap/%1, which is missing or damaged. That file has no v3 keys.")
                 .arg(m_fault.words);
         if (!starts)
-            return addReplacement();
+            return addReplaceMemberSteps();
         m_text.severity = Severity::Note;
         m_text.steps += tr("Start the member. It reads its WAL from an earlier point.");
     }
 
-    void sayAlarm()
+    void describeAlarm()
     {
         m_text.severity = Severity::Critical;
         m_text.detail = tr("The alarm does not prevent startup, but /health fails, so a liveness probe may "
                            "keep restarting the member.");
         if (m_fault.words == u"NOSPACE") {
-            say(u"no-space"_s, tr("Full"), tr("%1 refuses writes because the NOSPACE alarm is active."));
+            setHeadline(u"no-space"_s, tr("Full"),
+                        tr("%1 refuses writes because the NOSPACE alarm is active."));
             m_text.steps += tr("Start the member. Then compact the history, defragment each member, and "
                                "disarm the alarm. If the keys need more space, raise --quota-backend-bytes.");
             return;
         }
-        say(u"corrupt"_s, tr("Corrupt"), tr("%1 refuses writes because the CORRUPT alarm is active."));
+        setHeadline(u"corrupt"_s, tr("Corrupt"),
+                    tr("%1 refuses writes because the CORRUPT alarm is active."));
         m_text.steps +=
             tr("The members' data differed. Find the member that is wrong, remove it and add it again, "
                "and only then disarm the alarm.");

@@ -121,7 +121,7 @@ MemberFilesText::Card MemberFilesText::databaseCard(const MemberFiles &files)
                                                              : QString(),
                 .note = u"snap/db"_s};
     }
-    const LogReplay::Reach stored = files.replay->reachOf(RecoveryChoice::Apply::None);
+    const LogReplay::Reach stored = files.replay->resultOfApplying(RecoveryChoice::Apply::None);
     const QStringList file{u"snap/"_s + files.databaseName, formatSize(files.databaseBytes)};
     Card card{.line = tr("%1 at %2", "keys, a revision")
                           .arg(keysText(stored.keys), sharedRevisionText(stored.revision)),
@@ -184,7 +184,7 @@ MemberFilesText::Card MemberFilesText::logCard(const MemberFiles &files)
 
 MemberFilesText::Card MemberFilesText::savedCard(const MemberFiles &files)
 {
-    const LogReplay::Reach agreed = files.replay->reachOf(RecoveryChoice::Apply::Agreed);
+    const LogReplay::Reach agreed = files.replay->resultOfApplying(RecoveryChoice::Apply::Agreed);
     const bool hasDatabase = !files.databaseName.isEmpty();
     Card card{.title = tr("Recoverable data"),
               .line = tr("%1 at %2", "keys, a revision")
@@ -201,7 +201,7 @@ MemberFilesText::Card MemberFilesText::savedCard(const MemberFiles &files)
     if (!loss || !hasDatabase)
         return card;
     // The key counts in `loss` include only the requests that the tab has applied, so use that revision.
-    const LogReplay::Reach shown = files.replay->reachOf(files.facts().choice.apply);
+    const LogReplay::Reach shown = files.replay->resultOfApplying(files.facts().choice.apply);
     QString keys = keysText(agreed.keys);
     if (loss->uncertainKeys > 0 || shown.requests > agreed.requests) {
         keys = tr("%Ln certain key(s)", nullptr, int(loss->certainKeys));

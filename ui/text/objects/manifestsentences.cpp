@@ -46,13 +46,13 @@ public:
                    : remarkText(object);
     }
 
-    static QString helm()
+    static QString helmNote()
     {
         return tr("Helm manages some of the objects. Use kubectl apply --server-side --field-manager=helm, "
                   "so that Helm 4 can upgrade them.");
     }
 
-    static QStringList use(qint64 secrets, bool needsServerSide)
+    static QStringList usageNotes(qint64 secrets, bool needsServerSide)
     {
         QStringList sentences;
         if (needsServerSide)
@@ -130,8 +130,8 @@ QStringList manifestFileLines(const NamespacePlan &plan, const ManifestFile &fil
             ManifestSentences::tr("Apply the file twice: kubectl finds a new kind only the second time. Its "
                                   "CustomResourceDefinitions replace those of the whole cluster.");
     if (file.hasHelmObjects)
-        lines += ManifestSentences::helm();
-    lines += ManifestSentences::use(file.secrets, file.needsServerSide);
+        lines += ManifestSentences::helmNote();
+    lines += ManifestSentences::usageNotes(file.secrets, file.needsServerSide);
 
     const auto obstacle = [&](size_t i) {
         return isImpossible(i) ? remarkAdvice(plan.objects[i]) : QString();
@@ -184,9 +184,9 @@ QString exportLossSentences(const ManifestTally &tally)
 
 QString exportUseSentences(const ManifestTally &tally)
 {
-    QStringList sentences = ManifestSentences::use(tally.secrets, tally.needsServerSide);
+    QStringList sentences = ManifestSentences::usageNotes(tally.secrets, tally.needsServerSide);
     if (tally.hasHelmObjects)
-        sentences.prepend(ManifestSentences::helm());
+        sentences.prepend(ManifestSentences::helmNote());
     if (tally.hasDefinitions && tally.manifests > 1)
         sentences.prepend(
             ManifestSentences::tr("Apply the file twice: objects may come before their namespace or CRD."));

@@ -59,7 +59,7 @@ QueryHint hintWithQuery(const QString &sentence, const Query &query, const QStri
 }
 
 /// Maps a column title, English or translated, to its metadata field: "Size" gives @size. Empty if unknown.
-QList<QuerySubject> factsTitled(const QString &title)
+QList<QuerySubject> metadataFieldsForTitle(const QString &title)
 {
     using enum QuerySubject::Kind;
     static constexpr std::array<std::pair<const char *, QuerySubject::Kind>, 6> columns{
@@ -79,8 +79,8 @@ QList<QuerySubject> factsTitled(const QString &title)
 
 QueryHint missingFieldHint(const Query &query, const QueryTally &tally, const QuerySubject &field)
 {
-    QList<QuerySubject> others = factsTitled(field.text());
-    for (const FieldPath &path : tally.seen.nearest(field.path))
+    QList<QuerySubject> others = metadataFieldsForTitle(field.text());
+    for (const FieldPath &path : tally.seen.similarPaths(field.path))
         others += QuerySubject{QuerySubject::Kind::Field, path};
     QueryHint hint{HintWords::tr("No value has the field %1.").arg(shownQueryText(field.text()))};
     for (const QuerySubject &other : others.mid(0, maxHintProposals)) {
@@ -181,7 +181,7 @@ QList<QueryHint> queryHints(const Query &query, const QueryTally &tally)
            unknownKindHints(query, query.root(), tally.seen).mid(0, maxHintProposals);
 }
 
-QString queryMissingSentence(const Query &query, const QueryTally &tally)
+QString queryHintsText(const Query &query, const QueryTally &tally)
 {
     QStringList sentences;
     for (const QueryHint &hint : queryHints(query, tally))

@@ -32,7 +32,7 @@ struct QueryHint
 
 [[nodiscard]] QList<QueryHint> queryHints(const Query &query, const QueryTally &tally);
 /// Joins all queryHints(): "No value has the field metadata.label.team. Did you mean metadata.labels.team?"
-[[nodiscard]] QString queryMissingSentence(const Query &query, const QueryTally &tally);
+[[nodiscard]] QString queryHintsText(const Query &query, const QueryTally &tally);
 
 /// Prepares query text for use in a sentence: shortens a long text, and escapes control characters.
 [[nodiscard]] QString shownQueryText(const QString &text);

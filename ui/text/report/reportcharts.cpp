@@ -167,7 +167,7 @@ private:
 
     void addChart(const TimelineChart &chart)
     {
-        const auto figure = [&chart](double value) { return EventText::figureOf(chart.kind, value); };
+        const auto figure = [&chart](double value) { return EventText::chartValueText(chart.kind, value); };
         double highest = 0;
         for (const TimelineChart::Line &line : chart.lines) {
             const auto peak = std::ranges::max_element(line.points, {}, &TimelineChart::Point::value);
@@ -179,7 +179,7 @@ private:
                  line.member.isEmpty() ? u"–"_s : shortName(line.member.toUtf8()), figure(peak->value),
                  m_facts.timesText(peak->span.begin, peak->span.end), figure(line.points.back().value)};
         }
-        const ChartScale scale = ChartScale::fit(chart, highest);
+        const ChartScale scale = ChartScale::fitToData(chart, highest);
         const double top = m_y + 32;
         m_y = top + plotHeight;
         addText(Kind::BoldText, Ink::Text, {left, top - 7}, EventText::titleOf(chart.kind));
@@ -241,7 +241,8 @@ private:
                 point += QPointF(mark.x, top + 13);
             const bool isOne = mark.first == mark.last;
             add(Kind::Area, mark.ink, shape,
-                isOne ? EventText::of(m_facts.shown(m_timeline.events[mark.first - 1])).title : QString());
+                isOne ? EventText::of(m_facts.redactedEvent(m_timeline.events[mark.first - 1])).title
+                      : QString());
             addText(Kind::CentredText, Ink::Text, {mark.x, top + 34},
                     isOne ? QString::number(mark.first) : u"%1–%2"_s.arg(mark.first).arg(mark.last));
         }

@@ -59,7 +59,7 @@ void removeSecrets(ClusterState &state, bool hasTunnel)
 
 } // namespace
 
-void ReportFacts::takeSession(Session &session)
+void ReportFacts::captureSession(Session &session)
 {
     time = QDateTime::currentDateTimeUtc();
     name = session.settings().name;
@@ -92,7 +92,7 @@ void ReportFacts::takeSession(Session &session)
     }
 }
 
-void ReportFacts::takeLogs(const LogSet &set)
+void ReportFacts::captureLogs(const LogSet &set)
 {
     logs = set.digest();
     logCopies = set.copies();
@@ -101,7 +101,7 @@ void ReportFacts::takeLogs(const LogSet &set)
         logZones.insert(source.path, source.utcOffset.value_or(0));
 }
 
-void ReportFacts::takeTimeline(const TimelineSources &sources, TimeSpan span)
+void ReportFacts::captureTimeline(const TimelineSources &sources, TimeSpan span)
 {
     constexpr int points = 300;
     KnownCluster known;
@@ -115,9 +115,9 @@ void ReportFacts::takeTimeline(const TimelineSources &sources, TimeSpan span)
     timeline = excerptOf(named, span.end > span.begin ? span : wholeSpanOf(sources), points);
 }
 
-void ReportFacts::takeUsage(const SessionUsage &of)
+void ReportFacts::captureUsage(const SessionUsage &of)
 {
-    usage = of.whole();
+    usage = of.wholeReport();
     usageNotes = of.notes();
     isUsageOld = of.isCompactedSince() || of.changedSizes();
     usageFailure = of.survey() ? surveyFailureSentence(*of.survey()) : QString();
@@ -162,7 +162,7 @@ QString ReportFacts::memberName(const QString &logged) const
     return found == cluster->members.end() || found->member.name.isEmpty() ? logged : found->member.name;
 }
 
-TimelineEvent ReportFacts::shown(TimelineEvent event) const
+TimelineEvent ReportFacts::redactedEvent(TimelineEvent event) const
 {
     event.isFolder = event.isFolder || !keyLevel.allows(event.key);
     event.key = keyLevel.cut(event.key);

@@ -44,12 +44,12 @@ struct ReportFacts
     };
 
     /// Copies the connection's name and the current state of its cluster or snapshot. `session` must be open.
-    void takeSession(Session &session);
-    void takeLogs(const LogSet &set);
+    void captureSession(Session &session);
+    void captureLogs(const LogSet &set);
     /// Copies the events and charts of `sources` that lie in `span`, or all of them if `span` is empty.
-    void takeTimeline(const TimelineSources &sources, TimeSpan span);
+    void captureTimeline(const TimelineSources &sources, TimeSpan span);
     /// Copies the newest analysis of database usage, and the error text if the last analysis failed.
-    void takeUsage(const SessionUsage &of);
+    void captureUsage(const SessionUsage &of);
 
     /// Formats milliseconds since 1970 as "2026-03-01 14:02:07". Returns "unknown" for 0.
     [[nodiscard]] QString timeText(qint64 moment) const;
@@ -58,7 +58,7 @@ struct ReportFacts
     /// Maps a member ID from a log to the member's name. Returns `logged` if the cluster has no such member.
     [[nodiscard]] QString memberName(const QString &logged) const;
     /// Makes an event safe to publish: cuts its key to `keyLevel`, and removes values and logins.
-    [[nodiscard]] TimelineEvent shown(TimelineEvent event) const;
+    [[nodiscard]] TimelineEvent redactedEvent(TimelineEvent event) const;
 
     QDateTime time = QDateTime::currentDateTimeUtc();
     int utcOffset = 0; ///< in seconds; one offset keeps all times in order across a DST change

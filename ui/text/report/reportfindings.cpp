@@ -39,7 +39,7 @@ std::vector<std::pair<const LogEvent *, EventText>> newestFailures(const ReportF
             !seen.emplace(one->member, arePanics ? QString() : one->words).second)
             continue;
         failures.emplace_back(
-            &*one, EventText::of(facts.shown(
+            &*one, EventText::of(facts.redactedEvent(
                        {.kind = arePanics ? TimelineEvent::Kind::Panic : TimelineEvent::Kind::LoggedProblem,
                         .member = facts.memberName(one->member),
                         .words = one->words,

@@ -30,7 +30,8 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-std::vector<SlowRequestGroup> groupsDownTo(const std::vector<SlowRequestGroup> &groups, KeyLevel level)
+std::vector<SlowRequestGroup> mergeGroupsByKeyLevel(const std::vector<SlowRequestGroup> &groups,
+                                                    KeyLevel level)
 {
     std::vector<SlowRequestGroup> merged;
     std::map<std::tuple<QByteArray, QByteArray, QByteArray>, size_t> places;
@@ -174,7 +175,7 @@ public:
     }
 
     /// Uses the exact totals if the report covers the whole logs. Only some single requests are stored.
-    static SlowRequestRanking ranking(const ReportFacts &facts)
+    static SlowRequestRanking slowRequestRanking(const ReportFacts &facts)
     {
         const LogDigest &logs = *facts.logs;
         const TimeSpan span = facts.timeline.span;
@@ -190,7 +191,7 @@ public:
     static void addSlowRequests(ReportDocument &document, const ReportFacts &facts)
     {
         constexpr qsizetype maxGroups = 10;
-        const SlowRequestRanking ranked = ranking(facts);
+        const SlowRequestRanking ranked = slowRequestRanking(facts);
         const int keyLevels = facts.keyLevel.levels;
         document.addHeading(3, tr("Slow requests"));
         ReportDocument::Table table{{{tr("Client")},
@@ -203,7 +204,7 @@ public:
             table.columns.insert(table.columns.begin() + 2, {tr("Folder")});
         SlowRequestGroup rest = ranked.others;
         bool listsUnknownClient = false;
-        for (const SlowRequestGroup &group : groupsDownTo(ranked.groups, facts.keyLevel)) {
+        for (const SlowRequestGroup &group : mergeGroupsByKeyLevel(ranked.groups, facts.keyLevel)) {
             if (table.rows.size() == maxGroups) {
                 rest.count += group.count;
                 rest.seconds += group.seconds;

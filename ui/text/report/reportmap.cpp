@@ -23,7 +23,7 @@ public:
 
     void addLine(const ClusterMap::Link &link)
     {
-        const auto [kind, ink] = lookOf(link);
+        const auto [kind, ink] = lineStyleOf(link);
         m_shapes.push_back({kind, ink, {link.line.p1(), link.line.p2()}, link.toolTip});
         if (link.state == ClusterMap::Link::State::OneWay)
             m_shapes.push_back({Kind::Line, ink, ClusterMap::arrowhead(link.line)});
@@ -32,8 +32,8 @@ public:
     void addLabels(const ClusterMap::Link &link)
     {
         addLabel(link.roundTrip, Ink::Muted);
-        addBox(link.sign.place, Kind::Line, lookOf(link).second, link.toolTip);
-        addLabel(link.sign, lookOf(link).second);
+        addBox(link.sign.place, Kind::Line, lineStyleOf(link).second, link.toolTip);
+        addLabel(link.sign, lineStyleOf(link).second);
     }
 
     void addNode(const ClusterMap::Node &node)
@@ -48,7 +48,7 @@ public:
         addLabel({node.caption, node.box.translated(0, shift)}, ink);
     }
 
-    void addEntrance(const ClusterMap::Entrance &entrance)
+    void addClientConnection(const ClusterMap::Entrance &entrance)
     {
         addBox(entrance.you.place, Kind::Line, Ink::Grid, {});
         addLabel(entrance.you, Ink::Text);
@@ -61,7 +61,7 @@ private:
     using Kind = ReportDocument::Shape::Kind;
     using Ink = ReportDocument::Ink;
 
-    static std::pair<Kind, Ink> lookOf(const ClusterMap::Link &link)
+    static std::pair<Kind, Ink> lineStyleOf(const ClusterMap::Link &link)
     {
         // Indexed by ClusterMap::Link::State.
         constexpr std::array looks{std::pair{Kind::Line, Ink::Muted}, std::pair{Kind::DottedLine, Ink::Muted},
@@ -96,15 +96,15 @@ ReportDocument::Drawing mapDrawing(ClusterMap map)
 {
     constexpr double width = 520;
     constexpr double columnWidth = 7.2; // pixels per character; generous, as the reader's font is unknown
-    map.arrange(width, {MapShapeWriter::lineHeight,
-                        [](const QString &text) { return double(columnsOf(text)) * columnWidth; }});
+    map.computeGeometry(width, {MapShapeWriter::lineHeight,
+                                [](const QString &text) { return double(columnsOf(text)) * columnWidth; }});
     ReportDocument::Drawing drawing{
         .size = map.size.toSize(), .description = map.description, .keepsSize = true};
     MapShapeWriter writer(drawing);
     for (const ClusterMap::Link &link : map.links)
         writer.addLine(link);
     if (map.entrance)
-        writer.addEntrance(*map.entrance);
+        writer.addClientConnection(*map.entrance);
     for (const ClusterMap::Node &node : map.nodes)
         writer.addNode(node);
     for (const ClusterMap::Link &link : map.links)

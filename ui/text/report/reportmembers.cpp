@@ -31,7 +31,7 @@ struct ReportMemberText
     Q_DECLARE_TR_FUNCTIONS(ReportMemberText)
 
 public:
-    static QString role(const ClusterState &state, const MemberState &one)
+    static QString roleText(const ClusterState &state, const MemberState &one)
     {
         if (one.member.isLearner)
             return tr("Learner");
@@ -42,7 +42,7 @@ public:
         return one.answers() ? tr("Voter") : tr("unknown");
     }
 
-    static QString reach(const MemberState &one)
+    static QString reachabilityText(const MemberState &one)
     {
         using enum MemberState::Reach;
         switch (one.reach) {
@@ -76,13 +76,13 @@ public:
         const ClusterGraph graph = state.graph();
         for (const MemberState &one : state.members) {
             QStringList row{MemberText::name(state, one.member.id), QString::number(one.member.id, 16),
-                            role(state, one),
+                            roleText(state, one),
                             one.status && !one.status->version.isEmpty() ? shortName(one.status->version)
                                                                          : tr("unknown")};
             for (const Figure figure : {DatabaseSize, DatabaseInUse, Quota})
                 row += qIsNaN(one.now[figure]) ? tr("unknown") : MemberText::figure(figure, one.now[figure]);
             row += one.endpoint.isEmpty() ? tr("unknown") : shortName(endpointText(one.endpoint).toUtf8());
-            row += state.strayOf(one.member.id) ? tr("different cluster") : reach(one);
+            row += state.strayOf(one.member.id) ? tr("different cluster") : reachabilityText(one);
             table.rows += row << MemberText::ifItStops(state, graph, one).text;
         }
         document.addTable(table);

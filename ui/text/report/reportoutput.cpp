@@ -31,7 +31,7 @@ struct ReportText
 
 public:
     /// Returns one sentence for each thing that the report could not determine.
-    static QStringList unknowns(const ReportFacts &facts)
+    static QStringList missingDataSentences(const ReportFacts &facts)
     {
         if (facts.snapshot && facts.snapshot->member)
             return {
@@ -90,7 +90,8 @@ public:
         if (const Health health = reportHealth(facts);
             health.verdict == Health::Verdict::Healthy && !health.gaps.empty())
             return HealthText::verdict(health);
-        return unknowns(facts).isEmpty() ? tr("All is well") : tr("Not all members can be checked");
+        return missingDataSentences(facts).isEmpty() ? tr("All is well")
+                                                     : tr("Not all members can be checked");
     }
 
     static QString severity(Severity level)
@@ -106,7 +107,7 @@ public:
         return level == Critical ? Ink::Critical : level == Warning ? Ink::Warning : Ink::Text;
     }
 
-    static QString keyNames(KeyLevel level)
+    static QString keyLevelSentence(KeyLevel level)
     {
         if (level.levels == 0)
             return tr("The report has no values, and names no keys.");
@@ -119,7 +120,7 @@ public:
                         const std::vector<ReportFinding> &findings)
     {
         using Ink = ReportDocument::Ink;
-        const QStringList gaps = unknowns(facts);
+        const QStringList gaps = missingDataSentences(facts);
         document.addHeading(1, tr("etcd report: %1").arg(verdict(facts, findings)),
                             seriousCount(findings) > 0        ? ink(findings.front().severity)
                             : facts.cluster && gaps.isEmpty() ? Ink::Good
@@ -135,7 +136,7 @@ public:
                          : tr("The cluster was reached at %1.").arg(facts.endpoint);
         if (facts.cluster && facts.isOfVerb)
             about += tr("This is a short reading, so rates, network latencies and growth were not checked.");
-        about += keyNames(facts.keyLevel);
+        about += keyLevelSentence(facts.keyLevel);
         document.addParagraph(about.join(u' '));
         if (!gaps.isEmpty())
             document.addParagraph(gaps.join(u' '));
@@ -205,7 +206,7 @@ QByteArray reportAsJson(const ReportFacts &facts, const std::vector<ReportFindin
         list += QJsonObject{{u"id"_s, one.id}, {u"severity"_s, severity}, {u"text"_s, one.text}};
     }
     QJsonObject report{{u"verdict"_s, ReportText::verdict(facts, findings)},
-                       {u"complete"_s, ReportText::unknowns(facts).isEmpty()},
+                       {u"complete"_s, ReportText::missingDataSentences(facts).isEmpty()},
                        {u"findings"_s, list}};
     if (facts.cluster)
         addChecksToJson(report, reportHealth(facts), *facts.cluster);

@@ -13,7 +13,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-qsizetype namedSize(const QByteArray &key, KeyLevel level)
+qsizetype allowedPrefixLength(const QByteArray &key, KeyLevel level)
 {
     if (level.levels == 0)
         return 0;
@@ -34,7 +34,7 @@ QByteArray nameWithoutLogins(const QByteArray &key)
 QByteArray KeyLevel::cut(const QByteArray &key) const
 {
     const QByteArray name = nameWithoutLogins(key);
-    return name.left(namedSize(name, *this));
+    return name.left(allowedPrefixLength(name, *this));
 }
 
 bool KeyLevel::allows(const QByteArray &key) const

@@ -34,7 +34,7 @@ public:
                    : formatNumber(event.firstRevision);
     }
 
-    static QString until(const ReportFacts &facts, const TimelineEvent &event)
+    static QString endTimeText(const ReportFacts &facts, const TimelineEvent &event)
     {
         QString time = facts.timeText(event.end);
         if (event.ending() == TimelineEvent::Ending::Exact)
@@ -46,12 +46,12 @@ public:
 
     static QStringList row(const ReportFacts &facts, const TimelineEvent &event, qint64 number)
     {
-        const EventText text = EventText::of(facts.shown(event));
+        const EventText text = EventText::of(facts.redactedEvent(event));
         const bool lasts = event.end != 0 && facts.timeText(event.end) != facts.timeText(event.latest);
         return {QString::number(number),
                 facts.timesText(event.earliest, event.latest),
                 event.isOngoing ? tr("ongoing")
-                : lasts         ? until(facts, event)
+                : lasts         ? endTimeText(facts, event)
                                 : QString(),
                 text.detail.isEmpty() ? text.title
                                       : tr("%1 (%2)", "an event, its detail").arg(text.title, text.detail),

@@ -31,7 +31,7 @@ struct ReportUsageText
 public:
     /// Finds the main consumer of space among the names that `level` allows. Shortening a deeper name
     /// afterwards would attribute its figures to the parent folder.
-    static UsageCulprit culpritDownTo(UsageReport report, KeyLevel level)
+    static UsageCulprit culpritWithinKeyLevel(UsageReport report, KeyLevel level)
     {
         UsageRow *row = &report.root;
         while (!row->children.empty() && level.allows(row->children.front().name))
@@ -42,7 +42,7 @@ public:
         return culprit;
     }
 
-    static QString origin(const ReportFacts &facts)
+    static QString measurementText(const ReportFacts &facts)
     {
         const UsageReport &report = *facts.usage;
         QStringList sentences;
@@ -100,7 +100,7 @@ public:
         document.addTable(table);
     }
 
-    static QString absence(const ReportFacts &facts)
+    static QString missingUsageText(const ReportFacts &facts)
     {
         if (!facts.isV3)
             return tr("The v2 API does not report database usage.");
@@ -160,11 +160,12 @@ void addUsageSection(ReportDocument &document, const ReportFacts &facts)
         return;
     document.addHeading(2, ReportUsageText::tr("Usage"));
     if (!facts.usage)
-        return document.addParagraph(ReportUsageText::absence(facts));
+        return document.addParagraph(ReportUsageText::missingUsageText(facts));
     const UsageReport &report = *facts.usage;
     document.addParagraph(
-        QString(culpritSentence(report, ReportUsageText::culpritDownTo(report, facts.keyLevel), 0).text() +
-                u' ' + ReportUsageText::origin(facts))
+        QString(culpritSentence(report, ReportUsageText::culpritWithinKeyLevel(report, facts.keyLevel), 0)
+                    .text() +
+                u' ' + ReportUsageText::measurementText(facts))
             .trimmed());
     ReportUsageText::addParts(document, report);
     document.addParagraph(compactionSentence(report, report.at.value) + u' ' +

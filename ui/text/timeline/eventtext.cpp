@@ -65,9 +65,9 @@ public:
                     .sentence = tr("It may be down, hung, or cut off from this computer."),
                     .severity = Warning};
         case MemberReturned:
-            return {tr("%1 is reachable again").arg(m_member), absence(), tr("No restart was seen.")};
+            return {tr("%1 is reachable again").arg(m_member), downtimeText(), tr("No restart was seen.")};
         case MemberRestarted:
-            return {tr("%1 restarted").arg(m_member), absence()};
+            return {tr("%1 restarted").arg(m_member), downtimeText()};
         case MemberJoined:
             return {tr("%1 was added to the cluster").arg(m_member),
                     m_event.words == u"learner" ? tr("as a learner") : QString()};
@@ -119,41 +119,45 @@ public:
                            "Revisions of earlier events no longer apply."),
                     .severity = Warning};
         case Burst:
-            return {tr("Burst of writes"),
-                    joined({m_event.count > 0
-                                ? tr("%1 write(s)", nullptr, plural()).arg(formatNumber(m_event.count))
-                                : QString(),
-                            place()}),
-                    withNote(tr("Their values total %1.").arg(formatSize(m_event.bytes)))};
+            return {
+                tr("Burst of writes"),
+                joined({m_event.count > 0
+                            ? tr("%1 write(s)", nullptr, countForPlural()).arg(formatNumber(m_event.count))
+                            : QString(),
+                        keyOrFolderText()}),
+                withNormalRateNote(tr("Their values total %1.").arg(formatSize(m_event.bytes)))};
         case LargeDeletion:
-            return {tr("%1 deleted").arg(keysText(m_event.count)), place(),
-                    withNote(tr("They were deleted by a client, or have expired."))};
+            return {tr("%1 deleted").arg(keysText(m_event.count)), keyOrFolderText(),
+                    withNormalRateNote(tr("They were deleted by a client, or have expired."))};
         case NamespaceDeleted: // in a report, the key may have been shortened to a parent folder
             return {tr("Namespace deleted"),
-                    m_event.isFolder ? place() : shortName(m_event.key.mid(m_event.key.lastIndexOf('/') + 1)),
+                    m_event.isFolder ? keyOrFolderText()
+                                     : shortName(m_event.key.mid(m_event.key.lastIndexOf('/') + 1)),
                     tr("Its objects can be restored from the history until that is compacted, by default "
                        "within ten minutes. After that, you need a snapshot.")};
         case ChangesMissed:
-            return {.title = tr("Changes not recorded"),
-                    .detail = tr("%1 revision(s)", nullptr, plural()).arg(formatNumber(m_event.count)),
-                    .sentence =
-                        tr("More was written than the connection could carry. Bursts and deletions of "
-                           "this time are missing from the timeline.")};
+            return {
+                .title = tr("Changes not recorded"),
+                .detail = tr("%1 revision(s)", nullptr, countForPlural()).arg(formatNumber(m_event.count)),
+                .sentence = tr("More was written than the connection could carry. Bursts and deletions of "
+                               "this time are missing from the timeline.")};
         case AppLeaderElected:
-            return {tr("%1 leader elected").arg(m_words), joined({name(m_event.member), place()})};
+            return {tr("%1 leader elected").arg(m_words), joined({name(m_event.member), keyOrFolderText()})};
         case AppLeaderChanged:
         case AppLeaderLost:
             return appLeaderGone();
         case ServiceEmptied:
             return {.title = tr("%1 service lost its last instance").arg(m_words),
-                    .detail = place(),
+                    .detail = keyOrFolderText(),
                     .sentence = tr("The instance's key was deleted or has expired."),
                     .severity = Warning};
         case AppEventsOmitted:
-            return {.title = tr("%1 more app event(s)", nullptr, plural()).arg(formatNumber(m_event.count)),
-                    .detail = place(),
-                    .sentence = tr("Leaders or services changed too often to list each change."),
-                    .severity = Warning};
+            return {
+                .title =
+                    tr("%1 more app event(s)", nullptr, countForPlural()).arg(formatNumber(m_event.count)),
+                .detail = keyOrFolderText(),
+                .sentence = tr("Leaders or services changed too often to list each change."),
+                .severity = Warning};
         case LeasesEnded:
             return leasesEnded();
         case OwnWrites:
@@ -171,15 +175,15 @@ public:
         case Election:
             return election();
         case SlowSyncs:
-            return slow(tr("%1 slow fsync(s) on %2", nullptr, plural()), Warning);
+            return slowOperationsText(tr("%1 slow fsync(s) on %2", nullptr, countForPlural()), Warning);
         case SlowRequests:
-            return slow(tr("%1 slow request(s) on %2", nullptr, plural()), Note);
+            return slowOperationsText(tr("%1 slow request(s) on %2", nullptr, countForPlural()), Note);
         case Panic:
             return {.title = tr("Panic or fatal error on %1").arg(m_member),
                     .detail = printable(messageWithCause().toUtf8()),
                     .severity = Critical};
         case LoggedProblem: {
-            const auto [title, remedy] = problem();
+            const auto [title, remedy] = problemTitleAndRemedy();
             return {.title = title.arg(m_member),
                     .detail = printable(m_event.formerWords.toUtf8()),
                     .sentence = remedy,
@@ -205,7 +209,7 @@ private:
     }
 
     /// Returns the title of a logged problem, with %1 for the member, and the advice on how to fix it.
-    [[nodiscard]] std::pair<QString, QString> problem() const
+    [[nodiscard]] std::pair<QString, QString> problemTitleAndRemedy() const
     {
         if (m_event.words == u"member-removed")
             return {tr("%1 was removed from its cluster"),
@@ -233,27 +237,27 @@ private:
                    "flags of the installed version.")};
     }
 
-    [[nodiscard]] int plural() const { return int(std::clamp<qint64>(m_event.count, 0, INT_MAX)); }
+    [[nodiscard]] int countForPlural() const { return int(std::clamp<qint64>(m_event.count, 0, INT_MAX)); }
 
     [[nodiscard]] QString term() const
     {
         return m_event.term > 0 ? tr("term %1").arg(m_event.term) : QString();
     }
 
-    [[nodiscard]] QString absence() const
+    [[nodiscard]] QString downtimeText() const
     {
         const std::chrono::seconds whole(qRound64(std::fmin(std::fmax(m_event.seconds, 1), 1e12)));
         return m_event.seconds > 0 ? tr("unreachable for about %1").arg(formatDuration(whole)) : QString();
     }
 
-    [[nodiscard]] QString place() const
+    [[nodiscard]] QString keyOrFolderText() const
     {
         if (m_event.key.isEmpty())
             return {};
         return m_event.isFolder ? tr("below %1").arg(shortName(m_event.key)) : shortName(m_event.key);
     }
 
-    [[nodiscard]] QString withNote(const QString &sentence) const
+    [[nodiscard]] QString withNormalRateNote(const QString &sentence) const
     {
         return m_event.formerWords == u"usual"
                    ? tr("%1 It lasted over an hour, and is now treated as normal.").arg(sentence)
@@ -306,13 +310,15 @@ private:
         const QString former = name(m_event.formerWords);
         if (m_event.kind == TimelineEvent::Kind::AppLeaderLost) {
             return {.title = tr("%1 leader lost").arg(m_words),
-                    .detail = joined({former.isEmpty() ? QString() : tr("it was %1").arg(former), place()}),
+                    .detail = joined(
+                        {former.isEmpty() ? QString() : tr("it was %1").arg(former), keyOrFolderText()}),
                     .sentence = tr("The leader key was deleted or emptied, or has expired."),
                     .severity = Warning};
         }
         const bool hasNames = !former.isEmpty() && !m_event.member.isEmpty();
-        return {tr("%1 leader changed").arg(m_words),
-                joined({hasNames ? tr("from %1 to %2").arg(former, m_member) : QString(), place()})};
+        return {
+            tr("%1 leader changed").arg(m_words),
+            joined({hasNames ? tr("from %1 to %2").arg(former, m_member) : QString(), keyOrFolderText()})};
     }
 
     [[nodiscard]] EventText alarmRaised() const
@@ -344,9 +350,9 @@ private:
         return {.title = title.arg(formatNumber(m_event.count)),
                 .detail =
                     m_event.key.isEmpty() ? QString() : tr("with keys below %1").arg(shortName(m_event.key)),
-                .sentence =
-                    withNote(tr("Their keys were deleted, and the leases no longer exist. etcd does not "
-                                "tell whether they expired or were revoked.")),
+                .sentence = withNormalRateNote(
+                    tr("Their keys were deleted, and the leases no longer exist. etcd does not "
+                       "tell whether they expired or were revoked.")),
                 .severity = Warning};
     }
 
@@ -355,7 +361,7 @@ private:
         const QString keys = keysText(m_event.count);
         if (m_event.formerWords == u"unknown") {
             return {.title = tr("You may have changed %1").arg(keys),
-                    .detail = place(),
+                    .detail = keyOrFolderText(),
                     .sentence = tr("A response was lost, so some outcomes are unknown."),
                     .severity = Warning};
         }
@@ -363,7 +369,7 @@ private:
                               : m_event.words == u"put"      ? tr("You wrote %1")
                               : m_event.words == u"delete"   ? tr("You deleted %1")
                                                              : tr("You changed %1");
-        return {title.arg(keys), place()};
+        return {title.arg(keys), keyOrFolderText()};
     }
 
     [[nodiscard]] EventText election() const
@@ -376,7 +382,7 @@ private:
                              .arg(quint64(m_event.term) + quint64(m_event.count - 1))};
     }
 
-    [[nodiscard]] EventText slow(const QString &title, Severity severity) const
+    [[nodiscard]] EventText slowOperationsText(const QString &title, Severity severity) const
     {
         return {.title = title.arg(formatNumber(m_event.count), m_member),
                 .detail = tr("the slowest took %1").arg(duration(m_event.seconds)),
@@ -451,7 +457,7 @@ QString EventText::titleOf(TimelineChart::Kind kind)
     return MemberText::title(Figure::RoundTrip);
 }
 
-QString EventText::figureOf(TimelineChart::Kind kind, double value)
+QString EventText::chartValueText(TimelineChart::Kind kind, double value)
 {
     using enum TimelineChart::Kind;
     switch (kind) {

@@ -25,7 +25,7 @@ public:
 
     [[nodiscard]] static QString titleOf(TimelineChart::Kind kind);
     /// Formats a value of this kind of chart with its unit, such as "46 MiB".
-    [[nodiscard]] static QString figureOf(TimelineChart::Kind kind, double value);
+    [[nodiscard]] static QString chartValueText(TimelineChart::Kind kind, double value);
 
     QString title = {};    ///< "Leader changed"
     QString detail = {};   ///< "from etcd-2 to etcd-1, term 15"

@@ -115,7 +115,7 @@ CulpritSentence culpritSentence(const UsageReport &report, const UsageCulprit &c
     if (place < 0)
         return {.before = text};
     return {.before = text.first(place),
-            .name = printable(object ? object->subject().sliced(object->kind.size() + 1) : culprit.name),
+            .name = printable(object ? object->kindAndName().sliced(object->kind.size() + 1) : culprit.name),
             .after = text.sliced(place + 2)};
 }
 

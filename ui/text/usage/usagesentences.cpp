@@ -37,7 +37,7 @@ QString overheadExplanation(const UsageReport &report)
 
 /// The bytes that an estimate cannot explain, or 0 if they are at most a tenth of the file. They may be old
 /// revisions, which a compaction frees, or unfilled pages, which a defragmentation frees.
-qint64 bytesInDoubt(const UsageReport &report)
+qint64 significantUnexplainedBytes(const UsageReport &report)
 {
     if (report.isExact || report.isPartial || report.defragmentedBytes > 0 || report.at <= report.oldest)
         return 0;
@@ -161,7 +161,7 @@ QString compactionSentence(const UsageReport &report, qint64 revision)
                    "A compaction to revision %1 frees about %2 of the counted keys, and an unknown "
                    "amount of the others.")
             .arg(formatNumber(revision), formatSize(gain));
-    if (const qint64 doubt = bytesInDoubt(report); doubt > 0 && gain > 0) {
+    if (const qint64 doubt = significantUnexplainedBytes(report); doubt > 0 && gain > 0) {
         const double share = std::min(1.0, double(revision - report.oldest.value) /
                                                double(report.at.value - report.oldest.value));
         return UsageSentences::tr("A compaction to revision %1 frees between %2 and %3 inside the file.")
@@ -190,7 +190,7 @@ QString defragmentationSentence(const UsageReport &report, qint64 revision)
     if (!alone)
         return UsageSentences::tr("What a defragmentation frees is unknown.");
     const qint64 gain = report.fileBytes - *alone;
-    const qint64 doubt = bytesInDoubt(report);
+    const qint64 doubt = significantUnexplainedBytes(report);
     QString text = doubt > 0 ? UsageSentences::tr("A defragmentation shrinks the file by between %1 and %2.")
                                    .arg(formatSize(gain), formatSize(gain + doubt))
                              : defragmentationSentence(gain);
@@ -236,7 +236,7 @@ QString surveyFailureSentence(const UsageSurvey &survey)
         return {};
     using enum SnapshotFault::Kind;
     if (fault->kind == NoSpace)
-        return lackOfRoomSentence(fault->neededBytes, fault->freeBytes, fault->detail);
+        return lackOfDiskSpaceSentence(fault->neededBytes, fault->freeBytes, fault->detail);
     if (fault->kind == NotUnpacked)
         return UsageSentences::tr("The snapshot cannot be written to %1. Set TMPDIR to another folder.",
                                   "a folder and why")
@@ -248,7 +248,7 @@ QString surveyFailureSentence(const UsageSurvey &survey)
     return UsageSentences::tr("The snapshot is damaged or incomplete, so it cannot be measured.");
 }
 
-QString lackOfRoomSentence(qint64 neededBytes, qint64 freeBytes, const QString &folder)
+QString lackOfDiskSpaceSentence(qint64 neededBytes, qint64 freeBytes, const QString &folder)
 {
     const QString lack =
         neededBytes > 0

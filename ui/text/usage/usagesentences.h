@@ -54,7 +54,7 @@ enum class UsagePart { Current, Old, Deleted, Overhead, Free };
 /// Says why a usage analysis failed, and what the user can do. Empty if it did not fail.
 [[nodiscard]] QString surveyFailureSentence(const UsageSurvey &survey);
 /// Says that `folder` has too little free space for a snapshot. `neededBytes` <= 0 means an unknown size.
-[[nodiscard]] QString lackOfRoomSentence(qint64 neededBytes, qint64 freeBytes, const QString &folder);
+[[nodiscard]] QString lackOfDiskSpaceSentence(qint64 neededBytes, qint64 freeBytes, const QString &folder);
 /// "74 %", or "less than 1 %". `share` is from 0 to 1.
 [[nodiscard]] QString percentText(double share);
 

@@ -62,8 +62,8 @@ PreviewedObject previewOfStored(const NamespacePlan &plan, qsizetype index, bool
     const Decrypted clear = clearValue(object.value, object.key, plan.encryptionKeys.get());
     if (clear.problem)
         return {.alone = std::make_shared<IndexedLines>(QByteArray())};
-    const std::optional<ValueText> covered = coveredText(clear.bytes);
-    // Also check the planned kind, because coveredText() may not recognize a damaged Secret.
+    const std::optional<ValueText> covered = maskedValueText(clear.bytes);
+    // Also check the planned kind, because maskedValueText() may not recognize a damaged Secret.
     const bool isSecret = covered || (object.kind == "Secret" && object.group.isEmpty());
     const QByteArray text = showsValues || !isSecret ? textOfValue(clear.bytes).text
                             : covered                ? covered->text
@@ -153,7 +153,7 @@ void ManifestPreview::setFile(const SharedPlan &plan, const QBitArray &ticked)
         m_makingFile.cancel();
         m_file.reset();
         m_selected = {};
-        m_showValues->cover();
+        m_showValues->hideValues();
     }
     if (m_plan && !m_makingFile.isActive())
         makeFile();
@@ -179,7 +179,7 @@ void ManifestPreview::select(PlanRange objects)
 {
     if (objects.first + objects.count > m_ticked.size() || std::exchange(m_selected, objects) == objects)
         return;
-    m_showValues->cover();
+    m_showValues->hideValues();
     refresh();
 }
 

@@ -89,7 +89,7 @@ ManifestSaveBar::ManifestSaveBar(OpenTabs &openTabs, MessageBar &message, QWidge
         QGuiApplication::clipboard()->setText(m_command->text());
         announce(*m_copy, tr("The command was copied."));
     });
-    connect(m_save, &QPushButton::clicked, this, &ManifestSaveBar::askForFile);
+    connect(m_save, &QPushButton::clicked, this, &ManifestSaveBar::openSaveDialog);
     setNarrow(false);
     refresh();
 }
@@ -107,14 +107,14 @@ void ManifestSaveBar::setNarrow(bool isNarrow)
 void ManifestSaveBar::setFile(const SharedPlan &plan, const QBitArray &ticked, Missing missing)
 {
     if (std::exchange(m_plan, plan) != plan)
-        describe({});
+        showFileFacts({});
     m_ticked = ticked;
     m_missing = missing;
     m_savedPath.clear();
     refresh();
 }
 
-void ManifestSaveBar::describe(const ManifestFile &file)
+void ManifestSaveBar::showFileFacts(const ManifestFile &file)
 {
     m_secrets = file.secrets;
     m_hasDefinitions = file.hasDefinitions;
@@ -162,7 +162,7 @@ void ManifestSaveBar::refresh()
     m_save->setToolTip(plainToolTip(hasObjects ? QString() : tr("No object is checked.")));
 }
 
-void ManifestSaveBar::askForFile()
+void ManifestSaveBar::openSaveDialog()
 {
     if (m_saving.isActive())
         return;

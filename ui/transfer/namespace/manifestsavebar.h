@@ -44,11 +44,11 @@ public:
     /// A null `plan` means that there is nothing to save.
     void setFile(const SharedPlan &plan, const QBitArray &ticked, Missing missing);
     /// Updates the warning and the kubectl command for the content of `file`, such as its Secrets and CRDs.
-    void describe(const ManifestFile &file);
+    void showFileFacts(const ManifestFile &file);
     void setNarrow(bool isNarrow);
 
 private:
-    void askForFile();
+    void openSaveDialog();
     void save(const QString &path, const SharedPlan &plan, const QBitArray &ticked, Missing missing);
     void refresh();
     [[nodiscard]] QString proposedName() const;

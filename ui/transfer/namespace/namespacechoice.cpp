@@ -59,11 +59,11 @@ NamespaceChoice::NamespaceChoice(NamespaceReader &reader, bool isLive, MessageBa
     buildNameRow();
     connect(m_prefix, &QComboBox::currentIndexChanged, this,
             [this](int index) { m_reader.start(m_clusters.value(index), m_reader.revision(), {}); });
-    connect(m_revision, &QLineEdit::editingFinished, this, &NamespaceChoice::takeRevision);
+    connect(m_revision, &QLineEdit::editingFinished, this, &NamespaceChoice::applyTypedRevision);
     connect(m_name, &QComboBox::currentIndexChanged, this,
             [this] { m_reader.chooseName(m_name->currentData().toByteArray()); });
-    connect(&reader, &NamespaceReader::changed, this, &NamespaceChoice::follow);
-    follow();
+    connect(&reader, &NamespaceReader::changed, this, &NamespaceChoice::showReaderState);
+    showReaderState();
 }
 
 void NamespaceChoice::buildSourceRow()
@@ -125,7 +125,7 @@ void NamespaceChoice::setClusters(const QList<QByteArrayList> &clusters)
     m_prefix->clear();
     for (const QByteArrayList &prefixes : clusters)
         m_prefix->addItem(printable(prefixes.join(' ')));
-    follow();
+    showReaderState();
 }
 
 void NamespaceChoice::setCount(qsizetype ticked, qsizetype all)
@@ -134,7 +134,7 @@ void NamespaceChoice::setCount(qsizetype ticked, qsizetype all)
                               : tr("%1 of %Ln object(s)", nullptr, int(all)).arg(formatNumber(ticked)));
 }
 
-void NamespaceChoice::takeRevision()
+void NamespaceChoice::applyTypedRevision()
 {
     if (!m_revision->isModified() || m_reader.prefixes().isEmpty())
         return;
@@ -150,7 +150,7 @@ void NamespaceChoice::takeRevision()
     m_reader.chooseRevision(typed.revision);
 }
 
-void NamespaceChoice::follow()
+void NamespaceChoice::showReaderState()
 {
     const QSignalBlocker quiet(m_prefix);
     const bool hasSeveral = m_clusters.size() > 1;
@@ -168,7 +168,8 @@ void NamespaceChoice::follow()
         m_hint->setText(revisionTimeText(&m_reader.keys().feed().clock(), m_reader.revision()));
     fillNames();
     const QString fates[] = {{}, tr("still in %1"), tr("terminating in %1"), tr("no longer in %1")};
-    const QString &fate = fates[m_reader.name().isEmpty() ? 0 : int(m_reader.fateOf(m_reader.name()))];
+    const QString &fate =
+        fates[m_reader.name().isEmpty() ? 0 : int(m_reader.statusInCluster(m_reader.name()))];
     m_fate->setText(fate.isEmpty() ? fate : fate.arg(m_reader.clusterName()));
 }
 

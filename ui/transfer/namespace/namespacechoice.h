@@ -47,8 +47,8 @@ signals:
 private:
     void buildSourceRow();
     void buildNameRow();
-    void takeRevision();
-    void follow();
+    void applyTypedRevision();
+    void showReaderState();
     void fillNames();
 
     NamespaceReader &m_reader;

@@ -63,12 +63,12 @@ NamespacePage::NamespacePage(OpenTabs &openTabs, KeySpace &keys, const ApiServer
     m_preview->setClock(&keys.feed().clock());
     m_progress.setInterval(100);
     connect(&m_progress, &QTimer::timeout, this, &NamespacePage::explainEmptyList);
-    connect(m_reader, &NamespaceReader::changed, this, &NamespacePage::followReader);
-    connect(m_model, &PlanModel::tickedChanged, this, &NamespacePage::followTicks);
+    connect(m_reader, &NamespaceReader::changed, this, &NamespacePage::showReaderState);
+    connect(m_model, &PlanModel::tickedChanged, this, &NamespacePage::showCheckedObjects);
     connect(m_list, &PlanView::chosen, m_preview, &ManifestPreview::select);
-    connect(m_empty, &EmptyView::activated, this, &NamespacePage::takeNextStep);
-    connect(m_choice, &NamespaceChoice::snapshotWanted, this, &NamespacePage::askForSnapshot);
-    connect(m_preview, &ManifestPreview::fileMade, m_saveBar, &ManifestSaveBar::describe);
+    connect(m_empty, &EmptyView::activated, this, &NamespacePage::runNextStep);
+    connect(m_choice, &NamespaceChoice::snapshotWanted, this, &NamespacePage::openSnapshotDialog);
+    connect(m_preview, &ManifestPreview::fileMade, m_saveBar, &ManifestSaveBar::showFileFacts);
     connect(m_preview, &ManifestPreview::encryptionFileRequested, m_encryption,
             &EncryptionChooser::chooseFile);
     connect(m_preview, &ManifestPreview::masksCopied, this, [this] {
@@ -78,13 +78,13 @@ NamespacePage::NamespacePage(OpenTabs &openTabs, KeySpace &keys, const ApiServer
     connect(m_preview, &ManifestPreview::revisionRequested, this, [this](const QByteArray &key, qint64 at) {
         Workspace::lead(this, ToPast{.item = key, .revision = at});
     });
-    connect(&prefixes, &ApiServerPrefixes::changed, this, &NamespacePage::takePrefixes);
-    connect(&keys.preferences(), &Preferences::changed, this, &NamespacePage::takeEncryptionKeys);
-    connect(&keys.preferences(), &Preferences::encryptionFileChanged, this, &NamespacePage::arrange);
-    connect(&keys.feed(), &LiveFeed::historyReplaced, this, [this] { present({}); });
+    connect(&prefixes, &ApiServerPrefixes::changed, this, &NamespacePage::applyPrefixes);
+    connect(&keys.preferences(), &Preferences::changed, this, &NamespacePage::reloadIfEncryptionChanged);
+    connect(&keys.preferences(), &Preferences::encryptionFileChanged, this, &NamespacePage::updateLayout);
+    connect(&keys.feed(), &LiveFeed::historyReplaced, this, [this] { showRequest({}); });
     // Queued, because OpenPlaces emits this while the new tab's page is still being constructed.
-    connect(&places, &OpenPlaces::changed, this, &NamespacePage::leadToSnapshot, Qt::QueuedConnection);
-    takePrefixes();
+    connect(&places, &OpenPlaces::changed, this, &NamespacePage::continueInSnapshotTab, Qt::QueuedConnection);
+    applyPrefixes();
 }
 
 NamespacePage::~NamespacePage()
@@ -124,7 +124,7 @@ void NamespacePage::buildLayout()
     setFirstFocus(*this, m_choice->firstField());
 }
 
-void NamespacePage::arrange()
+void NamespacePage::updateLayout()
 {
     constexpr int leastWide = 1'040; // a window of 1,100 pixels minus the rail of page buttons
     const bool isNarrow = width() < leastWide;
@@ -146,18 +146,18 @@ void NamespacePage::arrange()
         focus->setFocus(Qt::OtherFocusReason);
 }
 
-void NamespacePage::present(const TransferRequest &request)
+void NamespacePage::showRequest(const TransferRequest &request)
 {
     m_request = request;
-    takePrefixes();
+    applyPrefixes();
 }
 
-void NamespacePage::takePrefixes()
+void NamespacePage::applyPrefixes()
 {
     const QList<QByteArrayList> clusters = clustersOf(m_apiServerPrefixes.prefixes());
     m_choice->setClusters(clusters);
     if (clusters.isEmpty() || (!m_request && clusters.contains(m_reader->prefixes())))
-        return followReader();
+        return showReaderState();
     const TransferRequest request = std::exchange(m_request, std::nullopt).value_or(TransferRequest());
     const auto asked = std::ranges::find_if(clusters, [&request](const QByteArrayList &prefixes) {
         return std::ranges::any_of(prefixes,
@@ -168,14 +168,14 @@ void NamespacePage::takePrefixes()
                     request.isBeforeDeletion);
 }
 
-void NamespacePage::takeEncryptionKeys()
+void NamespacePage::reloadIfEncryptionChanged()
 {
     const std::shared_ptr<const EncryptionKeys> &keys = m_keys.preferences().rules().encryptionKeys();
     if (std::exchange(m_encryptionKeys, keys) != keys && !m_reader->prefixes().isEmpty())
         m_reader->refresh();
 }
 
-void NamespacePage::followReader()
+void NamespacePage::showReaderState()
 {
     const bool hadFocus = m_lists->isAncestorOf(QApplication::focusWidget());
     const SharedPlan plan = m_reader->plan();
@@ -201,7 +201,7 @@ void NamespacePage::followReader()
         setFocus(Qt::OtherFocusReason);
 }
 
-void NamespacePage::followTicks()
+void NamespacePage::showCheckedObjects()
 {
     const SharedPlan &plan = m_model->plan();
     const QBitArray &ticked = m_model->ticked();
@@ -235,7 +235,7 @@ void NamespacePage::warnOfPlan()
         m_message->showMessage(Severity::Warning, warning.arg(shortName(plan->name)));
         if (m_keys.store().features().history && plan->at.value > m_reader->history().oldest)
             connect(m_message->addButton(tr("Use Older Revision"), QStringLiteral("namespaceGoBack")),
-                    &QPushButton::clicked, m_reader, &NamespaceReader::goBeforeDeletion,
+                    &QPushButton::clicked, m_reader, &NamespaceReader::readBeforeDeletion,
                     Qt::QueuedConnection);
     } else if (const std::optional<Error> &error = m_reader->comparisonError()) {
         m_message->showMessage(Severity::Warning, tr("The current objects in %1 could not be checked. %2")
@@ -243,7 +243,7 @@ void NamespacePage::warnOfPlan()
     }
 }
 
-void NamespacePage::explain(const QString &title, const QString &explanation, NextStep step)
+void NamespacePage::showEmptyMessage(const QString &title, const QString &explanation, NextStep step)
 {
     const QString buttons[] = {{}, tr("Stop"), tr("Reload"), tr("Open Snapshot…")};
     m_nextStep = step;
@@ -255,30 +255,34 @@ void NamespacePage::explainEmptyList()
     using enum NamespaceReader::State;
     const QString name = shortName(m_reader->name());
     if (m_reader->prefixes().isEmpty()) {
-        explain(m_apiServerPrefixes.isKnown() ? tr("No Kubernetes objects found")
-                                              : tr("Looking for Kubernetes objects…"),
-                m_apiServerPrefixes.error() ? errorText(*m_apiServerPrefixes.error()) : QString());
+        showEmptyMessage(m_apiServerPrefixes.isKnown() ? tr("No Kubernetes objects found")
+                                                       : tr("Looking for Kubernetes objects…"),
+                         m_apiServerPrefixes.error() ? errorText(*m_apiServerPrefixes.error()) : QString());
     } else if (m_reader->state() == Reading) {
         const qint64 objects = m_reader->objectsRead();
-        explain(name.isEmpty() ? tr("Loading namespaces…") : tr("Reading %1…").arg(name),
-                objects > 0 ? tr("%Ln object(s) so far", nullptr, int(objects)) : QString(), NextStep::Stop);
+        showEmptyMessage(name.isEmpty() ? tr("Loading namespaces…") : tr("Reading %1…").arg(name),
+                         objects > 0 ? tr("%Ln object(s) so far", nullptr, int(objects)) : QString(),
+                         NextStep::Stop);
     } else if (m_reader->state() == Stopped) {
-        explain(tr("Loading stopped"), {}, NextStep::ReadAgain);
+        showEmptyMessage(tr("Loading stopped"), {}, NextStep::ReadAgain);
     } else if (m_reader->state() == Failed) {
         explainFailure();
     } else if (const QString absence = absenceText(m_keys.store().features().completeness);
                !name.isEmpty() && !absence.isEmpty()) {
-        explain(tr("Namespace %1 not found").arg(name), absence, NextStep::OpenSnapshot);
+        showEmptyMessage(tr("Namespace %1 not found").arg(name), absence, NextStep::OpenSnapshot);
     } else if (!name.isEmpty()) {
-        explain(tr("Namespace %1 not found").arg(name),
-                tr("Choose a revision or a snapshot from before its deletion."), NextStep::OpenSnapshot);
+        showEmptyMessage(tr("Namespace %1 not found").arg(name),
+                         tr("Choose a revision or a snapshot from before its deletion."),
+                         NextStep::OpenSnapshot);
     } else if (const QByteArrayList lost = m_reader->lostNames(); !lost.isEmpty()) {
-        explain(tr("No namespace selected"),
-                tr("The history still has %Ln deleted namespace(s), at the top of the list. Save the file "
-                   "soon: an API server compacts the history every five minutes.",
-                   nullptr, int(lost.size())));
+        showEmptyMessage(
+            tr("No namespace selected"),
+            tr("The history still has %Ln deleted namespace(s), at the top of the list. Save the file "
+               "soon: an API server compacts the history every five minutes.",
+               nullptr, int(lost.size())));
     } else {
-        explain(tr("No namespace selected"), tr("Its objects are saved as manifests for kubectl apply."));
+        showEmptyMessage(tr("No namespace selected"),
+                         tr("Its objects are saved as manifests for kubectl apply."));
     }
 }
 
@@ -287,32 +291,34 @@ void NamespacePage::explainFailure()
     const HistorySpan history = m_reader->history();
     const qint64 revision = m_reader->revision();
     if (history.newest > 0 && revision > history.newest)
-        explain(tr("Revision %1 does not exist yet").arg(formatNumber(revision)),
-                tr("The latest is %1.").arg(formatNumber(history.newest)));
+        showEmptyMessage(tr("Revision %1 does not exist yet").arg(formatNumber(revision)),
+                         tr("The latest is %1.").arg(formatNumber(history.newest)));
     else if (revision > 0 && revision < history.oldest)
-        explain(tr("Revision %1 has been compacted").arg(formatNumber(revision)),
-                tr("The oldest available revision is %1. Anything older needs a snapshot.")
-                    .arg(formatNumber(history.oldest)),
-                NextStep::OpenSnapshot);
+        showEmptyMessage(tr("Revision %1 has been compacted").arg(formatNumber(revision)),
+                         tr("The oldest available revision is %1. Anything older needs a snapshot.")
+                             .arg(formatNumber(history.oldest)),
+                         NextStep::OpenSnapshot);
     else if (m_reader->error().kind == ErrorKind::Compacted && !m_reader->name().isEmpty() &&
-             m_reader->fateOf(m_reader->name()) == NamespaceReader::Fate::Lost)
-        explain(tr("The history has been compacted"),
-                tr("Choose a revision or a snapshot from before its deletion."), NextStep::OpenSnapshot);
+             m_reader->statusInCluster(m_reader->name()) == NamespaceReader::Fate::Lost)
+        showEmptyMessage(tr("The history has been compacted"),
+                         tr("Choose a revision or a snapshot from before its deletion."),
+                         NextStep::OpenSnapshot);
     else
-        explain(tr("The objects could not be read"), errorText(m_reader->error()), NextStep::ReadAgain);
+        showEmptyMessage(tr("The objects could not be read"), errorText(m_reader->error()),
+                         NextStep::ReadAgain);
 }
 
-void NamespacePage::takeNextStep()
+void NamespacePage::runNextStep()
 {
     if (m_nextStep == NextStep::Stop)
         m_reader->stop();
     else if (m_nextStep == NextStep::ReadAgain)
         m_reader->refresh();
     else
-        askForSnapshot();
+        openSnapshotDialog();
 }
 
-void NamespacePage::askForSnapshot()
+void NamespacePage::openSnapshotDialog()
 {
     auto *const dialog = new QFileDialog(this, tr("Open Snapshot"));
     dialog->setAttribute(Qt::WA_DeleteOnClose);
@@ -326,7 +332,7 @@ void NamespacePage::askForSnapshot()
 
 /// Once the snapshot that the user chose here has opened in a new tab, opens this page there, with the same
 /// namespace and EncryptionConfiguration.
-void NamespacePage::leadToSnapshot()
+void NamespacePage::continueInSnapshotTab()
 {
     const Place place = m_places.all().value(m_places.all().size() - 1);
     if (!m_awaitsSnapshot || place.keys == &m_keys || place.keys->store().features().changes)
@@ -348,7 +354,7 @@ void NamespacePage::showEvent(QShowEvent *event)
     if (event->spontaneous())
         return;
     m_awaitsSnapshot = false;
-    arrange();
+    updateLayout();
     if (m_reader->hasNewClusters())
         m_reader->refresh();
 }
@@ -361,7 +367,7 @@ void NamespacePage::hideEvent(QHideEvent *event)
 
 void NamespacePage::resizeEvent(QResizeEvent *)
 {
-    arrange();
+    updateLayout();
 }
 
 void NamespacePage::keyPressEvent(QKeyEvent *event)

@@ -46,7 +46,7 @@ public:
     ~NamespacePage() override;
 
     /// Shows the namespace that `request.prefix` belongs to, at `request.revision`.
-    void present(const TransferRequest &request);
+    void showRequest(const TransferRequest &request);
 
 signals:
     void snapshotRequested(const QString &path);
@@ -60,21 +60,21 @@ protected:
 
 private:
     void buildLayout();
-    void arrange();
-    void takePrefixes();
-    void takeEncryptionKeys();
-    void followReader();
-    void followTicks();
+    void updateLayout();
+    void applyPrefixes();
+    void reloadIfEncryptionChanged();
+    void showReaderState();
+    void showCheckedObjects();
     void warnOfPlan();
     void explainEmptyList();
     void explainFailure();
-    void takeNextStep();
-    void askForSnapshot();
-    void leadToSnapshot();
+    void runNextStep();
+    void openSnapshotDialog();
+    void continueInSnapshotTab();
     [[nodiscard]] bool isLive() const;
 
     enum class NextStep { None, Stop, ReadAgain, OpenSnapshot };
-    void explain(const QString &title, const QString &explanation, NextStep step = NextStep::None);
+    void showEmptyMessage(const QString &title, const QString &explanation, NextStep step = NextStep::None);
 
     const ApiServerPrefixes &m_apiServerPrefixes;
     KeySpace &m_keys;

@@ -79,7 +79,7 @@ void NamespaceReader::chooseRevision(qint64 revision, bool isBeforeDeletion)
     read();
 }
 
-void NamespaceReader::goBeforeDeletion()
+void NamespaceReader::readBeforeDeletion()
 {
     if (!plan())
         return;
@@ -275,7 +275,7 @@ Call<void> NamespaceReader::compareObjects()
     m_comparisonError.reset();
     const auto take = [this](const QBitArray &existing) {
         m_existing = existing;
-        if (fateOf(m_name) != Fate::Terminating)
+        if (statusInCluster(m_name) != Fate::Terminating)
             return;
         // The objects of a terminating namespace are about to be deleted, so they do not count as existing.
         for (qsizetype i = 0; i < existing.size(); ++i) {
@@ -287,7 +287,7 @@ Call<void> NamespaceReader::compareObjects()
     return optionalStep(withoutValue(findExisting(m_cluster->store(), m_plan), take), &m_comparisonError);
 }
 
-NamespaceReader::Fate NamespaceReader::fateOf(const QByteArray &name) const
+NamespaceReader::Fate NamespaceReader::statusInCluster(const QByteArray &name) const
 {
     if (!m_phases)
         return m_deleted && m_deleted->contains(name) ? Fate::Lost : Fate::Unknown;
@@ -299,7 +299,7 @@ NamespaceReader::Fate NamespaceReader::fateOf(const QByteArray &name) const
 QByteArrayList NamespaceReader::lostNames() const
 {
     QByteArrayList names = m_names + (m_deleted ? m_deleted->keys() : QByteArrayList());
-    names.removeIf([this](const QByteArray &name) { return fateOf(name) < Fate::Terminating; });
+    names.removeIf([this](const QByteArray &name) { return statusInCluster(name) < Fate::Terminating; });
     std::ranges::sort(names);
     names.erase(std::unique(names.begin(), names.end()), names.end());
     return names;
@@ -308,7 +308,7 @@ QByteArrayList NamespaceReader::lostNames() const
 QByteArrayList NamespaceReader::otherNames() const
 {
     QByteArrayList names = m_names;
-    names.removeIf([this](const QByteArray &name) { return fateOf(name) >= Fate::Terminating; });
+    names.removeIf([this](const QByteArray &name) { return statusInCluster(name) >= Fate::Terminating; });
     return names;
 }
 

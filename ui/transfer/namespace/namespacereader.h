@@ -50,7 +50,7 @@ public:
     void chooseName(const QByteArray &name);
     void chooseRevision(qint64 revision, bool isBeforeDeletion = false);
     /// Reads the namespace again at the last revision before its deletion began. Needs a plan().
-    void goBeforeDeletion();
+    void readBeforeDeletion();
 
     void stop();
     /// Whether this snapshot has no matching live cluster yet, and a newly opened tab might match.
@@ -70,7 +70,7 @@ public:
     /// are the rest. Both are in byte order.
     [[nodiscard]] QByteArrayList lostNames() const;
     [[nodiscard]] QByteArrayList otherNames() const;
-    [[nodiscard]] Fate fateOf(const QByteArray &name) const;
+    [[nodiscard]] Fate statusInCluster(const QByteArray &name) const;
     /// The tab name of the live cluster that is compared with; empty if none is open.
     [[nodiscard]] const QString &clusterName() const { return m_clusterName; }
     /// Why the comparison with the live cluster failed. plan() is still available.

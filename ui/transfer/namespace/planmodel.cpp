@@ -54,9 +54,9 @@ void PlanModel::addKinds()
         for (; end < m_ticked.size() && object(end).kind == kind.kind && object(end).group == kind.group;
              ++end) {
             const bool usual = choices.ofAll.value_or(isPreselected(end) && !m_existing.testBit(end));
-            m_ticked.setBit(end, isPossible(end) && choices.byKey.value(object(end).key, usual));
+            m_ticked.setBit(end, canRestore(end) && choices.byKey.value(object(end).key, usual));
             isNeeded |= isPreselected(end) || object(end).advice != PlannedObject::Advice::NotNeeded;
-            row.possible += isPossible(end) ? 1 : 0;
+            row.possible += canRestore(end) ? 1 : 0;
             row.ticked += m_ticked.testBit(end) ? 1 : 0;
         }
         row.objects = {first, end - first};
@@ -69,7 +69,7 @@ void PlanModel::addKinds()
     }
 }
 
-bool PlanModel::isPossible(qsizetype index) const
+bool PlanModel::canRestore(qsizetype index) const
 {
     return object(index).advice != PlannedObject::Advice::Impossible;
 }
@@ -120,7 +120,7 @@ ListCell PlanModel::remarkOf(PlanRange kind) const
         const PlannedObject &one = object(i);
         if (m_existing.testBit(i))
             return Existing;
-        if (!isPossible(i))
+        if (!canRestore(i))
             return Impossible;
         if (one.remark == PlannedObject::Remark::ClaimOnly)
             return EmptyVolume;
@@ -241,7 +241,7 @@ Qt::ItemFlags PlanModel::flags(const QModelIndex &index) const
     Qt::ItemFlags flags = Qt::ItemIsEnabled | Qt::ItemIsSelectable;
     flags.setFlag(Qt::ItemNeverHasChildren, isObject);
     flags.setFlag(Qt::ItemIsUserCheckable,
-                  index.column() == NameColumn && (isObject ? isPossible(objectsAt(index).first)
+                  index.column() == NameColumn && (isObject ? canRestore(objectsAt(index).first)
                                                             : m_rows[size_t(index.row())].possible > 0));
     return flags;
 }
@@ -292,7 +292,7 @@ bool PlanModel::setData(const QModelIndex &index, const QVariant &value, int rol
     else
         choices.byKey.insert(one.key, ticks);
     for (qsizetype i = objects.first; i < objects.first + objects.count; ++i) {
-        if (!isPossible(i) || m_ticked.testBit(i) == ticks)
+        if (!canRestore(i) || m_ticked.testBit(i) == ticks)
             continue;
         m_ticked.setBit(i, ticks);
         row.ticked += ticks ? 1 : -1;

@@ -87,7 +87,7 @@ private:
     {
         return m_plan->objects[size_t(index)];
     }
-    [[nodiscard]] bool isPossible(qsizetype index) const;
+    [[nodiscard]] bool canRestore(qsizetype index) const;
     [[nodiscard]] bool isPreselected(qsizetype index) const;
     [[nodiscard]] ListCell remarkOf(qsizetype index) const;
     [[nodiscard]] ListCell remarkOf(PlanRange kind) const;

@@ -76,10 +76,10 @@ PlanView::PlanView(PlanModel &model, QWidget *parent)
     explainFixedOrder(*header(), tr("The objects are always grouped as the plan has them."));
     new ColumnPolicy(*this, *header(),
                      {{.min = 24, .max = 50}, {.min = 14}, {.min = 34, .max = ColumnRule::unlimited}});
-    connect(&model, &QAbstractItemModel::modelReset, this, &PlanView::takePlan);
+    connect(&model, &QAbstractItemModel::modelReset, this, &PlanView::restoreSelection);
 }
 
-void PlanView::takePlan()
+void PlanView::restoreSelection()
 {
     const QModelIndex former = m_model.indexOf(m_selectedKey);
     QModelIndex ticked = m_model.index(1, PlanModel::NameColumn);

@@ -29,7 +29,7 @@ protected:
     void keyPressEvent(QKeyEvent *event) override;
 
 private:
-    void takePlan();
+    void restoreSelection();
 
     PlanModel &m_model;
     QByteArray m_selectedKey;
