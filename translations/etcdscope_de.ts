@@ -7564,18 +7564,6 @@ Lease %2, dezimal %3</translation>
         <translation>Sichere Schlüssel (%1) und unsichere (%2) werden zusammen gezeigt.</translation>
     </message>
     <message>
-        <source>Certain keys</source>
-        <translation>Sichere Schlüssel</translation>
-    </message>
-    <message>
-        <source>Uncertain keys</source>
-        <translation>Unsichere Schlüssel</translation>
-    </message>
-    <message>
-        <source>Certain and uncertain keys</source>
-        <translation>Sichere und unsichere Schlüssel</translation>
-    </message>
-    <message>
         <source>A certain key had this value at the revision shown.</source>
         <translation>Ein sicherer Schlüssel hatte bei der gezeigten Revision diesen Wert.</translation>
     </message>
@@ -17000,41 +16988,12 @@ Nicht verfügbar: %2</translation>
 <context>
     <name>etcdscope::Application</name>
     <message>
-        <source>No screenshot: the window was not ready within 30 seconds.</source>
-        <translation>Kein Screenshot: Das Fenster war nach 30 Sekunden nicht bereit.</translation>
-    </message>
-    <message>
-        <source>This address belongs to the production connection “%1”. This session is treated as production, too.</source>
-        <translation>Diese Adresse gehört zur Produktionsverbindung „%1“. Auch diese Sitzung gilt als Produktion.</translation>
-    </message>
-    <message>
         <source>There is no connection named %1.</source>
         <translation>Es gibt keine Verbindung namens %1.</translation>
     </message>
     <message>
         <source>The open tabs could not be saved or restored.</source>
         <translation>Die offenen Tabs ließen sich nicht speichern oder wiederherstellen.</translation>
-    </message>
-    <message>
-        <source>%1 %2</source>
-        <translation>%1 %2</translation>
-    </message>
-    <message>
-        <source>No screenshot: %1 cannot be written.</source>
-        <translation>Kein Screenshot: %1 lässt sich nicht schreiben.</translation>
-    </message>
-    <message>
-        <source>%1 could not be reopened because its saved address is damaged. Enter the address again.</source>
-        <comment>a tab of an earlier run</comment>
-        <translation>%1 ließ sich nicht wieder öffnen, weil die gespeicherte Adresse beschädigt ist. Geben Sie die Adresse erneut ein.</translation>
-    </message>
-    <message>
-        <source>There is no page “%1”.</source>
-        <translation>Es gibt keine Seite „%1“.</translation>
-    </message>
-    <message>
-        <source>T&amp;our</source>
-        <translation>T&amp;our</translation>
     </message>
     <message>
         <source>--screenshot and --measure do not read saved connections. Use --endpoint.</source>
@@ -18558,6 +18517,25 @@ Nicht verfügbar: %2</translation>
             <numerusform>Das Feld %1 fehlt in %Ln geprüften Treffer.</numerusform>
             <numerusform>Das Feld %1 fehlt in allen %Ln geprüften Treffern.</numerusform>
         </translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::CommandLineTask</name>
+    <message>
+        <source>There is no page “%1”.</source>
+        <translation>Es gibt keine Seite „%1“.</translation>
+    </message>
+    <message>
+        <source>No screenshot: the window was not ready within 30 seconds.</source>
+        <translation>Kein Screenshot: Das Fenster war nach 30 Sekunden nicht bereit.</translation>
+    </message>
+    <message>
+        <source>No screenshot: %1 cannot be written.</source>
+        <translation>Kein Screenshot: %1 lässt sich nicht schreiben.</translation>
+    </message>
+    <message>
+        <source>%1 %2</source>
+        <translation>%1 %2</translation>
     </message>
 </context>
 <context>
@@ -20136,45 +20114,6 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
-    <name>etcdscope::DeleteKeySheet</name>
-    <message>
-        <source>Delete</source>
-        <translation>Löschen</translation>
-    </message>
-    <message>
-        <source>Loading…</source>
-        <translation>Lädt…</translation>
-    </message>
-    <message>
-        <source>This key does not exist.</source>
-        <translation>Dieser Schlüssel existiert nicht.</translation>
-    </message>
-    <message>
-        <source>Delete 1 key from %1?
-
-%2</source>
-        <translation>1 Schlüssel aus %1 löschen?
-
-%2</translation>
-    </message>
-    <message>
-        <source>Your unsaved edit is kept.</source>
-        <translation>Ihre ungespeicherte Änderung bleibt erhalten.</translation>
-    </message>
-    <message>
-        <source>Not staged: a staged rename gives this name to another key. Unstage it in Changes, or delete this key now.</source>
-        <translation>Nicht vorgemerkt: Eine vorgemerkte Umbenennung gibt diesen Namen einem anderen Schlüssel. Entfernen Sie sie in „Änderungen“, oder löschen Sie diesen Schlüssel jetzt.</translation>
-    </message>
-    <message>
-        <source>Delete Anyway</source>
-        <translation>Trotzdem löschen</translation>
-    </message>
-    <message>
-        <source>%2, last modified at %1. If the key changes in the meantime, it is not deleted.</source>
-        <translation>%2, zuletzt geändert bei %1. Ändert sich der Schlüssel inzwischen, wird er nicht gelöscht.</translation>
-    </message>
-</context>
-<context>
     <name>etcdscope::DeleteSheet</name>
     <message>
         <source>Keys loaded</source>
@@ -20316,6 +20255,34 @@ Nicht verfügbar: %2</translation>
             <numerusform>%Ln Schlüssel hat eine Lease, die nicht widerrufen wird.</numerusform>
             <numerusform>%Ln Schlüssel haben Leases, die nicht widerrufen werden.</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Loading…</source>
+        <translation>Lädt…</translation>
+    </message>
+    <message>
+        <source>This key does not exist.</source>
+        <translation>Dieser Schlüssel existiert nicht.</translation>
+    </message>
+    <message>
+        <source>%2, last modified at %1. If the key changes in the meantime, it is not deleted.</source>
+        <translation>%2, zuletzt geändert bei %1. Ändert sich der Schlüssel inzwischen, wird er nicht gelöscht.</translation>
+    </message>
+    <message>
+        <source>Your unsaved edit is kept.</source>
+        <translation>Ihre ungespeicherte Änderung bleibt erhalten.</translation>
+    </message>
+    <message>
+        <source>Not staged: a staged rename gives this name to another key. Unstage it in Changes, or delete this key now.</source>
+        <translation>Nicht vorgemerkt: Eine vorgemerkte Umbenennung gibt diesen Namen einem anderen Schlüssel. Entfernen Sie sie in „Änderungen“, oder löschen Sie diesen Schlüssel jetzt.</translation>
+    </message>
+    <message>
+        <source>Delete 1 key from %1?
+
+%2</source>
+        <translation>1 Schlüssel aus %1 löschen?
+
+%2</translation>
     </message>
 </context>
 <context>
@@ -20833,6 +20800,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>“%1” is staged, but still needs a value.</source>
         <translation>„%1“ ist vorgemerkt, braucht aber noch einen Wert.</translation>
+    </message>
+    <message>
+        <source>The source and the target are the same keys. Choose another target, or change its prefix.</source>
+        <translation>Quelle und Ziel sind dieselben Schlüssel. Wählen Sie ein anderes Ziel, oder ändern Sie dessen Präfix.</translation>
     </message>
 </context>
 <context>
@@ -29519,6 +29490,13 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
+    <name>etcdscope::PlaygroundOpener</name>
+    <message>
+        <source>T&amp;our</source>
+        <translation>T&amp;our</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::PrefixRow</name>
     <message>
         <source>Add Prefix…</source>
@@ -32843,7 +32821,7 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
-    <name>etcdscope::SessionView</name>
+    <name>etcdscope::SessionMessages</name>
     <message>
         <source>Sign In…</source>
         <translation>Anmelden…</translation>
@@ -32854,9 +32832,38 @@ Nicht verfügbar: %2</translation>
         <translation>Das Client-Zertifikat %1 ist nicht mehr verwendbar. %2 Ersetzen Sie die Datei. Etcdscope verbindet sich dann neu.</translation>
     </message>
     <message>
+        <source>The cluster of your restore plan answers at %1. Switch to use it.</source>
+        <translation>Unter %1 antwortet der Cluster Ihres Wiederherstellungsplans. Wechseln Sie, um ihn zu verwenden.</translation>
+    </message>
+    <message>
+        <source>A different cluster answers at %1. This tab neither reads nor writes there unless you switch.</source>
+        <translation>Unter %1 antwortet ein anderer Cluster. Dieser Tab liest und schreibt dort nur, wenn Sie wechseln.</translation>
+    </message>
+    <message>
+        <source>It has the same cluster ID, but other members or data.</source>
+        <translation>Er hat dieselbe Cluster-ID, aber andere Member oder Daten.</translation>
+    </message>
+    <message>
+        <source>Its cluster ID is %1. This tab was opened on %2.</source>
+        <translation>Seine Cluster-ID ist %1. Dieser Tab wurde mit %2 geöffnet.</translation>
+    </message>
+    <message>
+        <source>Switch as Read-Only</source>
+        <translation>Schreibgeschützt wechseln</translation>
+    </message>
+    <message>
+        <source>The tunnel is down and is being restarted. %1</source>
+        <comment>why</comment>
+        <translation>Der Tunnel ist unterbrochen und wird neu gestartet. %1</translation>
+    </message>
+    <message>
         <source>The tunnel is down. %1</source>
         <comment>why</comment>
         <translation>Der Tunnel ist unterbrochen. %1</translation>
+    </message>
+    <message>
+        <source>Retry</source>
+        <translation>Erneut versuchen</translation>
     </message>
     <message>
         <source>The member at %1 rejects every sign-in, so this session uses the other members. Compare its clock and --auth-token with theirs.</source>
@@ -32871,9 +32878,47 @@ Nicht verfügbar: %2</translation>
         <translation>Der Verlauf von Revision %1 bis %2 wurde kompaktiert, während diese Sitzung getrennt war. Die Schlüssel wurden neu geladen, die Änderungen dazwischen lassen sich aber nicht anzeigen.</translation>
     </message>
     <message>
+        <source>A jump of this size can come from a backup that was restored with --bump-revision.</source>
+        <translation>Ein so großer Sprung kann von einem Backup kommen, das mit --bump-revision wiederhergestellt wurde.</translation>
+    </message>
+    <message>
+        <source>Loading all %1 keys needs more than %2 of memory and keeps the server busy.</source>
+        <translation>Alle %1 Schlüssel zu laden braucht mehr als %2 Arbeitsspeicher und belastet den Server.</translation>
+    </message>
+    <message>
+        <source>Load Folders on Demand</source>
+        <translation>Ordner bei Bedarf laden</translation>
+    </message>
+    <message>
         <source>This endpoint now has different data, for example because the cluster was restored from a backup. The keys were reloaded. Compare your unsaved edits before you save them.</source>
         <translation>Dieser Endpunkt hat jetzt andere Daten, etwa weil der Cluster aus einem Backup wiederhergestellt wurde. Die Schlüssel wurden neu geladen. Vergleichen Sie Ihre ungespeicherten Änderungen vor dem Speichern.</translation>
     </message>
+</context>
+<context>
+    <name>etcdscope::SessionStatus</name>
+    <message>
+        <source>Recover from Lost Quorum…</source>
+        <translation>Nach Quorumverlust wiederherstellen…</translation>
+    </message>
+    <message>
+        <source>The cluster refuses writes because of the alarm %1.</source>
+        <translation>Der Cluster lehnt Schreibvorgänge wegen des Alarms %1 ab.</translation>
+    </message>
+    <message>
+        <source>How to Fix</source>
+        <translation>So beheben</translation>
+    </message>
+    <message>
+        <source>This snapshot is damaged (SHA-256 checksum mismatch): keys and values may be wrong, and etcd will refuse to restore it.</source>
+        <translation>Dieser Snapshot ist beschädigt (falsche SHA-256-Prüfsumme): Schlüssel und Werte können falsch sein, und etcd verweigert die Wiederherstellung.</translation>
+    </message>
+    <message>
+        <source>The checksum of this snapshot was not verified, because the file has changed or cannot be read to its end.</source>
+        <translation>Die Prüfsumme dieses Snapshots ist ungeprüft, da sich die Datei geändert hat oder nicht bis zum Ende lesbar ist.</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::SessionView</name>
     <message>
         <source>This connection is already saved.</source>
         <translation>Diese Verbindung ist bereits gespeichert.</translation>
@@ -32903,77 +32948,8 @@ Nicht verfügbar: %2</translation>
         <translation>Ein Snapshot braucht keine Anmeldung.</translation>
     </message>
     <message>
-        <source>The cluster refuses writes because of the alarm %1.</source>
-        <translation>Der Cluster lehnt Schreibvorgänge wegen des Alarms %1 ab.</translation>
-    </message>
-    <message>
         <source>A snapshot cannot be saved as a connection.</source>
         <translation>Ein Snapshot lässt sich nicht als Verbindung speichern.</translation>
-    </message>
-    <message>
-        <source>Recover from Lost Quorum…</source>
-        <translation>Nach Quorumverlust wiederherstellen…</translation>
-    </message>
-    <message>
-        <source>A different cluster answers at %1. This tab neither reads nor writes there unless you switch.</source>
-        <translation>Unter %1 antwortet ein anderer Cluster. Dieser Tab liest und schreibt dort nur, wenn Sie wechseln.</translation>
-    </message>
-    <message>
-        <source>Its cluster ID is %1. This tab was opened on %2.</source>
-        <translation>Seine Cluster-ID ist %1. Dieser Tab wurde mit %2 geöffnet.</translation>
-    </message>
-    <message>
-        <source>It has the same cluster ID, but other members or data.</source>
-        <translation>Er hat dieselbe Cluster-ID, aber andere Member oder Daten.</translation>
-    </message>
-    <message>
-        <source>Switch as Read-Only</source>
-        <translation>Schreibgeschützt wechseln</translation>
-    </message>
-    <message>
-        <source>The tunnel is down and is being restarted. %1</source>
-        <comment>why</comment>
-        <translation>Der Tunnel ist unterbrochen und wird neu gestartet. %1</translation>
-    </message>
-    <message>
-        <source>Retry</source>
-        <translation>Erneut versuchen</translation>
-    </message>
-    <message>
-        <source>How to Fix</source>
-        <translation>So beheben</translation>
-    </message>
-    <message>
-        <source>This snapshot is damaged (SHA-256 checksum mismatch): keys and values may be wrong, and etcd will refuse to restore it.</source>
-        <translation>Dieser Snapshot ist beschädigt (falsche SHA-256-Prüfsumme): Schlüssel und Werte können falsch sein, und etcd verweigert die Wiederherstellung.</translation>
-    </message>
-    <message>
-        <source>The checksum of this snapshot was not verified, because the file has changed or cannot be read to its end.</source>
-        <translation>Die Prüfsumme dieses Snapshots ist ungeprüft, da sich die Datei geändert hat oder nicht bis zum Ende lesbar ist.</translation>
-    </message>
-    <message>
-        <source>The connection “%1” was changed. Reopen it to use the new settings.</source>
-        <translation>Die Verbindung „%1“ wurde geändert. Öffnen Sie sie erneut, um die neuen Einstellungen zu nutzen.</translation>
-    </message>
-    <message>
-        <source>Saved as “%1”. This tab keeps its settings until you reopen it.</source>
-        <translation>Als „%1“ gespeichert. Dieser Tab behält seine Einstellungen, bis Sie ihn erneut öffnen.</translation>
-    </message>
-    <message>
-        <source>Reopen</source>
-        <translation>Neu öffnen</translation>
-    </message>
-    <message>
-        <source>A jump of this size can come from a backup that was restored with --bump-revision.</source>
-        <translation>Ein so großer Sprung kann von einem Backup kommen, das mit --bump-revision wiederhergestellt wurde.</translation>
-    </message>
-    <message>
-        <source>Loading all %1 keys needs more than %2 of memory and keeps the server busy.</source>
-        <translation>Alle %1 Schlüssel zu laden braucht mehr als %2 Arbeitsspeicher und belastet den Server.</translation>
-    </message>
-    <message>
-        <source>Load Folders on Demand</source>
-        <translation>Ordner bei Bedarf laden</translation>
     </message>
     <message>
         <source>The playground is deleted when its tab is closed.</source>
@@ -32982,10 +32958,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Show Log &amp;Below</source>
         <translation>Log &amp;unten zeigen</translation>
-    </message>
-    <message>
-        <source>The cluster of your restore plan answers at %1. Switch to use it.</source>
-        <translation>Unter %1 antwortet der Cluster Ihres Wiederherstellungsplans. Wechseln Sie, um ihn zu verwenden.</translation>
     </message>
     <message>
         <source>&amp;Save This Connection…</source>
@@ -34257,6 +34229,33 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Comparing members…</source>
         <translation>Member werden verglichen…</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::TabConnections</name>
+    <message>
+        <source>The connection “%1” was changed. Reopen it to use the new settings.</source>
+        <translation>Die Verbindung „%1“ wurde geändert. Öffnen Sie sie erneut, um die neuen Einstellungen zu nutzen.</translation>
+    </message>
+    <message>
+        <source>Saved as “%1”. This tab keeps its settings until you reopen it.</source>
+        <translation>Als „%1“ gespeichert. Dieser Tab behält seine Einstellungen, bis Sie ihn erneut öffnen.</translation>
+    </message>
+    <message>
+        <source>Reopen</source>
+        <translation>Neu öffnen</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::TabOpener</name>
+    <message>
+        <source>This address belongs to the production connection “%1”. This session is treated as production, too.</source>
+        <translation>Diese Adresse gehört zur Produktionsverbindung „%1“. Auch diese Sitzung gilt als Produktion.</translation>
+    </message>
+    <message>
+        <source>%1 could not be reopened because its saved address is damaged. Enter the address again.</source>
+        <comment>a tab of an earlier run</comment>
+        <translation>%1 ließ sich nicht wieder öffnen, weil die gespeicherte Adresse beschädigt ist. Geben Sie die Adresse erneut ein.</translation>
     </message>
 </context>
 <context>
@@ -37071,8 +37070,8 @@ Nicht verfügbar: %2</translation>
         <translation>Secret zeigen</translation>
     </message>
     <message>
-        <source>After this edit, a masked secret is no longer recognized. The review and other views will show it.</source>
-        <translation>Nach dieser Änderung wird ein maskiertes Secret nicht mehr erkannt. Der Diff und andere Ansichten werden es zeigen.</translation>
+        <source>After this edit, a masked secret is no longer recognized. Once the edit is saved, it is shown in the clear.</source>
+        <translation>Nach dieser Änderung wird ein maskiertes Secret nicht mehr erkannt. Sobald sie gespeichert ist, wird es im Klartext angezeigt.</translation>
     </message>
 </context>
 <context>
@@ -37621,6 +37620,147 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
+    <name>etcdscope::WorkCleanup</name>
+    <message numerus="yes">
+        <source>%n unsaved edit(s) from an earlier session: %1. This session does not keep edits on disk.</source>
+        <translation>
+            <numerusform>%n ungespeicherte Änderung aus einer früheren Sitzung: %1. Diese Sitzung sichert keine Änderungen auf der Festplatte.</numerusform>
+            <numerusform>%n ungespeicherte Änderungen aus einer früheren Sitzung: %1. Diese Sitzung sichert keine Änderungen auf der Festplatte.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Continue Editing</source>
+        <translation>Weiter bearbeiten</translation>
+    </message>
+    <message>
+        <source>Discard</source>
+        <translation>Verwerfen</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::WorkMessages</name>
+    <message>
+        <source>This connection is already open in another tab or window. Unsaved edits in this tab are not kept on disk.</source>
+        <translation>Diese Verbindung ist schon in einem anderen Tab oder Fenster offen. Ungespeicherte Änderungen dieses Tabs werden nicht auf der Festplatte gesichert.</translation>
+    </message>
+    <message>
+        <source>Unsaved edits in this tab are now kept on disk.</source>
+        <translation>Ungespeicherte Änderungen dieses Tabs werden jetzt auf der Festplatte gesichert.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n unsaved edit(s) from last time: %1</source>
+        <translation>
+            <numerusform>%n ungespeicherte Änderung vom letzten Mal: %1</numerusform>
+            <numerusform>%n ungespeicherte Änderungen vom letzten Mal: %1</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Unsaved edits cannot be kept on disk or read from there. Save them to the cluster before you close this window.</source>
+        <translation>Ungespeicherte Änderungen lassen sich nicht auf der Festplatte ablegen oder von dort lesen. Speichern Sie sie im Cluster, bevor Sie dieses Fenster schließen.</translation>
+    </message>
+    <message>
+        <source>This connection is already open in another tab or window. The change history of this tab is saved once that one is closed.</source>
+        <translation>Diese Verbindung ist schon in einem anderen Tab oder Fenster offen. Der Änderungsverlauf dieses Tabs wird gespeichert, sobald sie dort geschlossen ist.</translation>
+    </message>
+    <message>
+        <source>The change history cannot be kept on disk or read from there.</source>
+        <translation>Der Änderungsverlauf kann nicht auf der Festplatte gespeichert oder von dort gelesen werden.</translation>
+    </message>
+    <message>
+        <source>The change went ahead, but its previous values could not be saved to disk. Undo may only work until you close this tab.</source>
+        <translation>Die Änderung lief weiter, aber die vorherigen Werte ließen sich nicht speichern. „Rückgängig“ geht vielleicht nur, bis Sie diesen Tab schließen.</translation>
+    </message>
+    <message>
+        <source>The change history lasts until this tab is closed, because no keychain is available to encrypt it.</source>
+        <translation>Der Änderungsverlauf bleibt nur, bis Sie den Tab schließen, weil kein Schlüsselbund zum Verschlüsseln verfügbar ist.</translation>
+    </message>
+    <message>
+        <source>A change was interrupted last time, and left nothing to undo.</source>
+        <translation>Eine Änderung wurde zuletzt unterbrochen. Es gibt nichts rückgängig zu machen.</translation>
+    </message>
+    <message>
+        <source>A change was interrupted last time, and some keys may have been written. Their previous values are in Change History.</source>
+        <translation>Eine Änderung wurde zuletzt unterbrochen, einige Schlüssel wurden vielleicht geschrieben. Ihre vorherigen Werte stehen im Änderungsverlauf.</translation>
+    </message>
+    <message>
+        <source>A change was interrupted last time. You can undo what it wrote in Change History.</source>
+        <translation>Eine Änderung wurde zuletzt unterbrochen. Was sie geschrieben hat, lässt sich im Änderungsverlauf rückgängig machen.</translation>
+    </message>
+    <message>
+        <source>a new key without a name</source>
+        <translation>ein neuer Schlüssel ohne Namen</translation>
+    </message>
+    <message numerus="yes">
+        <source>Your edits to %n key(s) with secrets were not kept on disk and are lost: %1.</source>
+        <translation>
+            <numerusform>Ihre Änderungen an %n Schlüssel mit Secrets wurden nicht lokal gespeichert und sind verloren: %1.</numerusform>
+            <numerusform>Ihre Änderungen an %n Schlüsseln mit Secrets wurden nicht lokal gespeichert und sind verloren: %1.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n staged change(s) with secrets could not be restored. Review the rest before you apply it.</source>
+        <translation>
+            <numerusform>%Ln vorgemerkte Änderung mit Secrets ließ sich nicht wiederherstellen. Prüfen Sie den Rest vor dem Anwenden.</numerusform>
+            <numerusform>%Ln vorgemerkte Änderungen mit Secrets ließen sich nicht wiederherstellen. Prüfen Sie den Rest vor dem Anwenden.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Staged changes are among them, so review the Changes page before you apply.</source>
+        <translation>Darunter sind vorgemerkte Änderungen. Prüfen Sie deshalb vor dem Anwenden die Seite „Änderungen“.</translation>
+    </message>
+    <message>
+        <source>Local data cannot be decrypted, because the Credential Manager does not provide its key. The file stays unchanged, and opens once the key is back.</source>
+        <translation>Die lokalen Daten lassen sich nicht entschlüsseln, weil die Anmeldeinformationsverwaltung ihren Schlüssel nicht liefert. Die Datei bleibt unverändert und öffnet sich, sobald der Schlüssel wieder da ist.</translation>
+    </message>
+    <message>
+        <source>Local data cannot be decrypted, because the keychain is locked or does not have its key. The file stays unchanged, and opens once the key is back.</source>
+        <translation>Die lokalen Daten lassen sich nicht entschlüsseln, weil der Schlüsselbund gesperrt ist oder ihren Schlüssel nicht enthält. Die Datei bleibt unverändert und öffnet sich, sobald der Schlüssel wieder da ist.</translation>
+    </message>
+    <message>
+        <source>If the key is lost, use Clear Local Data in Settings. The file is %1</source>
+        <translation>Ist der Schlüssel verloren, wählen Sie in den Einstellungen „Lokale Daten löschen“. Die Datei ist %1</translation>
+    </message>
+    <message>
+        <source>Retry</source>
+        <translation>Erneut versuchen</translation>
+    </message>
+    <message>
+        <source>Until then, edits and undo in this tab are not kept on disk.</source>
+        <translation>Bis dahin werden Änderungen und Rückgängig-Verlauf dieses Tabs nicht auf der Festplatte behalten.</translation>
+    </message>
+    <message>
+        <source>Local data opens once its key is unlocked.</source>
+        <translation>Die lokalen Daten öffnen sich, sobald ihr Schlüssel entsperrt ist.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n stored edit(s) conflict with new ones: %1. Until you resolve this, only the stored version is kept on disk.</source>
+        <translation>
+            <numerusform>%n gesicherte Änderung steht im Konflikt mit einer neuen: %1. Bis Sie das lösen, liegt nur die gesicherte Version auf der Festplatte.</numerusform>
+            <numerusform>%n gesicherte Änderungen stehen im Konflikt mit neuen: %1. Bis Sie das lösen, liegt nur die gesicherte Version auf der Festplatte.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Resolve Conflicts…</source>
+        <translation>Konflikte lösen…</translation>
+    </message>
+    <message>
+        <source>Unencrypted Secrets are not kept on disk, so their staged changes and undo last until this tab is closed. Encrypted Secrets are kept as ciphertext.</source>
+        <translation>Unverschlüsselte Secrets werden nicht gespeichert: Ihre vorgemerkten Änderungen und „Rückgängig“ bleiben nur, bis Sie diesen Tab schließen. Verschlüsselte Secrets werden verschlüsselt gespeichert.</translation>
+    </message>
+    <message>
+        <source>Without an unlocked keychain, values with a secret are not kept on disk. Their staged changes and their undo last until this tab is closed. The options of a saved connection can allow storing them.</source>
+        <translation>Ohne entsperrten Schlüsselbund werden Werte mit einem Geheimnis nicht auf der Festplatte behalten. Ihre vorgemerkten Änderungen und ihr Rückgängig-Verlauf bleiben, bis Sie diesen Tab schließen. In den Optionen einer gespeicherten Verbindung können Sie das Speichern erlauben.</translation>
+    </message>
+    <message>
+        <source>Local data contains secret values. If you remove them, those edits and their undo last until this tab is closed.</source>
+        <translation>Die lokalen Daten enthalten Secrets. Wenn Sie sie entfernen, bleiben diese Änderungen und „Rückgängig“ nur, bis Sie diesen Tab schließen.</translation>
+    </message>
+    <message>
+        <source>Remove from Disk</source>
+        <translation>Von der Festplatte entfernen</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::WorkOffer</name>
     <message>
         <source>Other local data for a cluster with this ID cannot be decrypted, because its key is not available.</source>
@@ -37670,143 +37810,8 @@ Nicht verfügbar: %2</translation>
 <context>
     <name>etcdscope::WorkShelf</name>
     <message>
-        <source>This connection is already open in another tab or window. Unsaved edits in this tab are not kept on disk.</source>
-        <translation>Diese Verbindung ist schon in einem anderen Tab oder Fenster offen. Ungespeicherte Änderungen dieses Tabs werden nicht auf der Festplatte gesichert.</translation>
-    </message>
-    <message>
-        <source>Unsaved edits in this tab are now kept on disk.</source>
-        <translation>Ungespeicherte Änderungen dieses Tabs werden jetzt auf der Festplatte gesichert.</translation>
-    </message>
-    <message>
         <source>Your choice could not be saved to disk. It lasts until this tab is closed.</source>
         <translation>Ihre Wahl ließ sich nicht auf der Festplatte speichern. Sie gilt, bis dieser Tab geschlossen wird.</translation>
-    </message>
-    <message>
-        <source>Continue Editing</source>
-        <translation>Weiter bearbeiten</translation>
-    </message>
-    <message>
-        <source>Discard</source>
-        <translation>Verwerfen</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n unsaved edit(s) from last time: %1</source>
-        <translation>
-            <numerusform>%n ungespeicherte Änderung vom letzten Mal: %1</numerusform>
-            <numerusform>%n ungespeicherte Änderungen vom letzten Mal: %1</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Unsaved edits cannot be kept on disk or read from there. Save them to the cluster before you close this window.</source>
-        <translation>Ungespeicherte Änderungen lassen sich nicht auf der Festplatte ablegen oder von dort lesen. Speichern Sie sie im Cluster, bevor Sie dieses Fenster schließen.</translation>
-    </message>
-    <message>
-        <source>Remove from Disk</source>
-        <translation>Von der Festplatte entfernen</translation>
-    </message>
-    <message>
-        <source>Local data cannot be decrypted, because the Credential Manager does not provide its key. The file stays unchanged, and opens once the key is back.</source>
-        <translation>Die lokalen Daten lassen sich nicht entschlüsseln, weil die Anmeldeinformationsverwaltung ihren Schlüssel nicht liefert. Die Datei bleibt unverändert und öffnet sich, sobald der Schlüssel wieder da ist.</translation>
-    </message>
-    <message>
-        <source>Local data cannot be decrypted, because the keychain is locked or does not have its key. The file stays unchanged, and opens once the key is back.</source>
-        <translation>Die lokalen Daten lassen sich nicht entschlüsseln, weil der Schlüsselbund gesperrt ist oder ihren Schlüssel nicht enthält. Die Datei bleibt unverändert und öffnet sich, sobald der Schlüssel wieder da ist.</translation>
-    </message>
-    <message>
-        <source>Until then, edits and undo in this tab are not kept on disk.</source>
-        <translation>Bis dahin werden Änderungen und Rückgängig-Verlauf dieses Tabs nicht auf der Festplatte behalten.</translation>
-    </message>
-    <message>
-        <source>Local data opens once its key is unlocked.</source>
-        <translation>Die lokalen Daten öffnen sich, sobald ihr Schlüssel entsperrt ist.</translation>
-    </message>
-    <message>
-        <source>Without an unlocked keychain, values with a secret are not kept on disk. Their staged changes and their undo last until this tab is closed. The options of a saved connection can allow storing them.</source>
-        <translation>Ohne entsperrten Schlüsselbund werden Werte mit einem Geheimnis nicht auf der Festplatte behalten. Ihre vorgemerkten Änderungen und ihr Rückgängig-Verlauf bleiben, bis Sie diesen Tab schließen. In den Optionen einer gespeicherten Verbindung können Sie das Speichern erlauben.</translation>
-    </message>
-    <message>
-        <source>A change was interrupted last time, and left nothing to undo.</source>
-        <translation>Eine Änderung wurde zuletzt unterbrochen. Es gibt nichts rückgängig zu machen.</translation>
-    </message>
-    <message>
-        <source>A change was interrupted last time, and some keys may have been written. Their previous values are in Change History.</source>
-        <translation>Eine Änderung wurde zuletzt unterbrochen, einige Schlüssel wurden vielleicht geschrieben. Ihre vorherigen Werte stehen im Änderungsverlauf.</translation>
-    </message>
-    <message>
-        <source>A change was interrupted last time. You can undo what it wrote in Change History.</source>
-        <translation>Eine Änderung wurde zuletzt unterbrochen. Was sie geschrieben hat, lässt sich im Änderungsverlauf rückgängig machen.</translation>
-    </message>
-    <message>
-        <source>The change went ahead, but its previous values could not be saved to disk. Undo may only work until you close this tab.</source>
-        <translation>Die Änderung lief weiter, aber die vorherigen Werte ließen sich nicht speichern. „Rückgängig“ geht vielleicht nur, bis Sie diesen Tab schließen.</translation>
-    </message>
-    <message>
-        <source>If the key is lost, use Clear Local Data in Settings. The file is %1</source>
-        <translation>Ist der Schlüssel verloren, wählen Sie in den Einstellungen „Lokale Daten löschen“. Die Datei ist %1</translation>
-    </message>
-    <message>
-        <source>Retry</source>
-        <translation>Erneut versuchen</translation>
-    </message>
-    <message>
-        <source>Unencrypted Secrets are not kept on disk, so their staged changes and undo last until this tab is closed. Encrypted Secrets are kept as ciphertext.</source>
-        <translation>Unverschlüsselte Secrets werden nicht gespeichert: Ihre vorgemerkten Änderungen und „Rückgängig“ bleiben nur, bis Sie diesen Tab schließen. Verschlüsselte Secrets werden verschlüsselt gespeichert.</translation>
-    </message>
-    <message>
-        <source>Local data contains secret values. If you remove them, those edits and their undo last until this tab is closed.</source>
-        <translation>Die lokalen Daten enthalten Secrets. Wenn Sie sie entfernen, bleiben diese Änderungen und „Rückgängig“ nur, bis Sie diesen Tab schließen.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n staged change(s) with secrets could not be restored. Review the rest before you apply it.</source>
-        <translation>
-            <numerusform>%Ln vorgemerkte Änderung mit Secrets ließ sich nicht wiederherstellen. Prüfen Sie den Rest vor dem Anwenden.</numerusform>
-            <numerusform>%Ln vorgemerkte Änderungen mit Secrets ließen sich nicht wiederherstellen. Prüfen Sie den Rest vor dem Anwenden.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n unsaved edit(s) from an earlier session: %1. This session does not keep edits on disk.</source>
-        <translation>
-            <numerusform>%n ungespeicherte Änderung aus einer früheren Sitzung: %1. Diese Sitzung sichert keine Änderungen auf der Festplatte.</numerusform>
-            <numerusform>%n ungespeicherte Änderungen aus einer früheren Sitzung: %1. Diese Sitzung sichert keine Änderungen auf der Festplatte.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n stored edit(s) conflict with new ones: %1. Until you resolve this, only the stored version is kept on disk.</source>
-        <translation>
-            <numerusform>%n gesicherte Änderung steht im Konflikt mit einer neuen: %1. Bis Sie das lösen, liegt nur die gesicherte Version auf der Festplatte.</numerusform>
-            <numerusform>%n gesicherte Änderungen stehen im Konflikt mit neuen: %1. Bis Sie das lösen, liegt nur die gesicherte Version auf der Festplatte.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Resolve Conflicts…</source>
-        <translation>Konflikte lösen…</translation>
-    </message>
-    <message>
-        <source>This connection is already open in another tab or window. The change history of this tab is saved once that one is closed.</source>
-        <translation>Diese Verbindung ist schon in einem anderen Tab oder Fenster offen. Der Änderungsverlauf dieses Tabs wird gespeichert, sobald sie dort geschlossen ist.</translation>
-    </message>
-    <message>
-        <source>The change history cannot be kept on disk or read from there.</source>
-        <translation>Der Änderungsverlauf kann nicht auf der Festplatte gespeichert oder von dort gelesen werden.</translation>
-    </message>
-    <message>
-        <source>The change history lasts until this tab is closed, because no keychain is available to encrypt it.</source>
-        <translation>Der Änderungsverlauf bleibt nur, bis Sie den Tab schließen, weil kein Schlüsselbund zum Verschlüsseln verfügbar ist.</translation>
-    </message>
-    <message>
-        <source>a new key without a name</source>
-        <translation>ein neuer Schlüssel ohne Namen</translation>
-    </message>
-    <message numerus="yes">
-        <source>Your edits to %n key(s) with secrets were not kept on disk and are lost: %1.</source>
-        <translation>
-            <numerusform>Ihre Änderungen an %n Schlüssel mit Secrets wurden nicht lokal gespeichert und sind verloren: %1.</numerusform>
-            <numerusform>Ihre Änderungen an %n Schlüsseln mit Secrets wurden nicht lokal gespeichert und sind verloren: %1.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Staged changes are among them, so review the Changes page before you apply.</source>
-        <translation>Darunter sind vorgemerkte Änderungen. Prüfen Sie deshalb vor dem Anwenden die Seite „Änderungen“.</translation>
     </message>
 </context>
 <context>

@@ -2507,12 +2507,29 @@
     </message>
 </context>
 <context>
-    <name>etcdscope::WorkShelf</name>
+    <name>etcdscope::WorkCleanup</name>
+    <message numerus="yes">
+        <source>%n unsaved edit(s) from an earlier session: %1. This session does not keep edits on disk.</source>
+        <translation>
+            <numerusform>%n unsaved edit from an earlier session: %1. This session does not keep edits on disk.</numerusform>
+            <numerusform>%n unsaved edits from an earlier session: %1. This session does not keep edits on disk.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::WorkMessages</name>
     <message numerus="yes">
         <source>%n unsaved edit(s) from last time: %1</source>
         <translation>
             <numerusform>%n unsaved edit from last time: %1</numerusform>
             <numerusform>%n unsaved edits from last time: %1</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Your edits to %n key(s) with secrets were not kept on disk and are lost: %1.</source>
+        <translation>
+            <numerusform>Your edits to %n key with a secret were not kept on disk and are lost: %1.</numerusform>
+            <numerusform>Your edits to %n keys with secrets were not kept on disk and are lost: %1.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -2523,24 +2540,10 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n unsaved edit(s) from an earlier session: %1. This session does not keep edits on disk.</source>
-        <translation>
-            <numerusform>%n unsaved edit from an earlier session: %1. This session does not keep edits on disk.</numerusform>
-            <numerusform>%n unsaved edits from an earlier session: %1. This session does not keep edits on disk.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%n stored edit(s) conflict with new ones: %1. Until you resolve this, only the stored version is kept on disk.</source>
         <translation>
             <numerusform>%n stored edit conflicts with a new one: %1. Until you resolve this, only the stored version is kept on disk.</numerusform>
             <numerusform>%n stored edits conflict with new ones: %1. Until you resolve this, only the stored version is kept on disk.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Your edits to %n key(s) with secrets were not kept on disk and are lost: %1.</source>
-        <translation>
-            <numerusform>Your edits to %n key with a secret were not kept on disk and are lost: %1.</numerusform>
-            <numerusform>Your edits to %n keys with secrets were not kept on disk and are lost: %1.</numerusform>
         </translation>
     </message>
 </context>

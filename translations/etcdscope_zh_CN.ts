@@ -7519,18 +7519,6 @@ Lease %2, in decimal %3</source>
         <translation>确定的键（%1）与不确定的键（%2）一起显示。</translation>
     </message>
     <message>
-        <source>Certain keys</source>
-        <translation>确定的键</translation>
-    </message>
-    <message>
-        <source>Uncertain keys</source>
-        <translation>不确定的键</translation>
-    </message>
-    <message>
-        <source>Certain and uncertain keys</source>
-        <translation>确定的和不确定的键</translation>
-    </message>
-    <message>
         <source>A certain key had this value at the revision shown.</source>
         <translation>确定的键在所示修订版本时就是此值。</translation>
     </message>
@@ -16849,41 +16837,12 @@ Not available: %2</source>
 <context>
     <name>etcdscope::Application</name>
     <message>
-        <source>No screenshot: the window was not ready within 30 seconds.</source>
-        <translation>未截图：窗口在 30 秒内未就绪。</translation>
-    </message>
-    <message>
-        <source>This address belongs to the production connection “%1”. This session is treated as production, too.</source>
-        <translation>此地址属于生产连接“%1”，本会话也按生产环境对待。</translation>
-    </message>
-    <message>
         <source>There is no connection named %1.</source>
         <translation>没有名为 %1 的连接。</translation>
     </message>
     <message>
         <source>The open tabs could not be saved or restored.</source>
         <translation>无法保存或恢复已打开的标签页。</translation>
-    </message>
-    <message>
-        <source>%1 %2</source>
-        <translation>%1 %2</translation>
-    </message>
-    <message>
-        <source>No screenshot: %1 cannot be written.</source>
-        <translation>未截图：无法写入 %1。</translation>
-    </message>
-    <message>
-        <source>%1 could not be reopened because its saved address is damaged. Enter the address again.</source>
-        <comment>a tab of an earlier run</comment>
-        <translation>无法重新打开 %1，因为保存的地址已损坏。请重新输入地址。</translation>
-    </message>
-    <message>
-        <source>There is no page “%1”.</source>
-        <translation>没有“%1”页面。</translation>
-    </message>
-    <message>
-        <source>T&amp;our</source>
-        <translation>导览(&amp;O)</translation>
     </message>
     <message>
         <source>--screenshot and --measure do not read saved connections. Use --endpoint.</source>
@@ -18381,6 +18340,25 @@ Not available: %2</source>
         <translation>
             <numerusform>已检查的 %Ln 个结果中都没有字段 %1。</numerusform>
         </translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::CommandLineTask</name>
+    <message>
+        <source>There is no page “%1”.</source>
+        <translation>没有“%1”页面。</translation>
+    </message>
+    <message>
+        <source>No screenshot: the window was not ready within 30 seconds.</source>
+        <translation>未截图：窗口在 30 秒内未就绪。</translation>
+    </message>
+    <message>
+        <source>No screenshot: %1 cannot be written.</source>
+        <translation>未截图：无法写入 %1。</translation>
+    </message>
+    <message>
+        <source>%1 %2</source>
+        <translation>%1 %2</translation>
     </message>
 </context>
 <context>
@@ -19946,45 +19924,6 @@ Not available: %2</source>
     </message>
 </context>
 <context>
-    <name>etcdscope::DeleteKeySheet</name>
-    <message>
-        <source>Delete</source>
-        <translation>删除</translation>
-    </message>
-    <message>
-        <source>Loading…</source>
-        <translation>正在加载…</translation>
-    </message>
-    <message>
-        <source>This key does not exist.</source>
-        <translation>此键不存在。</translation>
-    </message>
-    <message>
-        <source>Delete 1 key from %1?
-
-%2</source>
-        <translation>从 %1 删除 1 个键？
-
-%2</translation>
-    </message>
-    <message>
-        <source>Your unsaved edit is kept.</source>
-        <translation>你未保存的编辑会保留。</translation>
-    </message>
-    <message>
-        <source>Not staged: a staged rename gives this name to another key. Unstage it in Changes, or delete this key now.</source>
-        <translation>未暂存：一个已暂存的重命名会把此名称给另一个键。请在“变更”中取消暂存，或立即删除此键。</translation>
-    </message>
-    <message>
-        <source>Delete Anyway</source>
-        <translation>仍然删除</translation>
-    </message>
-    <message>
-        <source>%2, last modified at %1. If the key changes in the meantime, it is not deleted.</source>
-        <translation>%2，最后修改于%1。如果该键在此期间发生变化，则不会被删除。</translation>
-    </message>
-</context>
-<context>
     <name>etcdscope::DeleteSheet</name>
     <message>
         <source>Keys loaded</source>
@@ -20125,6 +20064,34 @@ Not available: %2</source>
         <translation>
             <numerusform>%Ln 个键带有租约，租约不会被吊销。</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Loading…</source>
+        <translation>正在加载…</translation>
+    </message>
+    <message>
+        <source>This key does not exist.</source>
+        <translation>此键不存在。</translation>
+    </message>
+    <message>
+        <source>%2, last modified at %1. If the key changes in the meantime, it is not deleted.</source>
+        <translation>%2，最后修改于%1。如果该键在此期间发生变化，则不会被删除。</translation>
+    </message>
+    <message>
+        <source>Your unsaved edit is kept.</source>
+        <translation>你未保存的编辑会保留。</translation>
+    </message>
+    <message>
+        <source>Not staged: a staged rename gives this name to another key. Unstage it in Changes, or delete this key now.</source>
+        <translation>未暂存：一个已暂存的重命名会把此名称给另一个键。请在“变更”中取消暂存，或立即删除此键。</translation>
+    </message>
+    <message>
+        <source>Delete 1 key from %1?
+
+%2</source>
+        <translation>从 %1 删除 1 个键？
+
+%2</translation>
     </message>
 </context>
 <context>
@@ -20637,6 +20604,10 @@ Not available: %2</source>
     <message>
         <source>“%1” is staged, but still needs a value.</source>
         <translation>“%1”已暂存，但仍需要填写值。</translation>
+    </message>
+    <message>
+        <source>The source and the target are the same keys. Choose another target, or change its prefix.</source>
+        <translation>来源和目标是相同的键。请选择其他目标，或更改其前缀。</translation>
     </message>
 </context>
 <context>
@@ -29269,6 +29240,13 @@ Not available: %2</source>
     </message>
 </context>
 <context>
+    <name>etcdscope::PlaygroundOpener</name>
+    <message>
+        <source>T&amp;our</source>
+        <translation>导览(&amp;O)</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::PrefixRow</name>
     <message>
         <source>Add Prefix…</source>
@@ -32563,7 +32541,7 @@ Not available: %2</source>
     </message>
 </context>
 <context>
-    <name>etcdscope::SessionView</name>
+    <name>etcdscope::SessionMessages</name>
     <message>
         <source>Sign In…</source>
         <translation>登录…</translation>
@@ -32574,9 +32552,38 @@ Not available: %2</source>
         <translation>客户端证书 %1 已无法使用。%2请替换该文件，之后 Etcdscope 会重新连接。</translation>
     </message>
     <message>
+        <source>The cluster of your restore plan answers at %1. Switch to use it.</source>
+        <translation>恢复计划中的集群已在 %1 应答。切换后即可使用。</translation>
+    </message>
+    <message>
+        <source>A different cluster answers at %1. This tab neither reads nor writes there unless you switch.</source>
+        <translation>%1 上响应的是另一个集群。除非切换，否则此标签页不会在那里读写。</translation>
+    </message>
+    <message>
+        <source>It has the same cluster ID, but other members or data.</source>
+        <translation>它的集群 ID 相同，但成员或数据不同。</translation>
+    </message>
+    <message>
+        <source>Its cluster ID is %1. This tab was opened on %2.</source>
+        <translation>它的集群 ID 为 %1。此标签页打开的是 %2。</translation>
+    </message>
+    <message>
+        <source>Switch as Read-Only</source>
+        <translation>以只读方式切换</translation>
+    </message>
+    <message>
+        <source>The tunnel is down and is being restarted. %1</source>
+        <comment>why</comment>
+        <translation>隧道已断开，正在重启。%1</translation>
+    </message>
+    <message>
         <source>The tunnel is down. %1</source>
         <comment>why</comment>
         <translation>隧道已断开。%1</translation>
+    </message>
+    <message>
+        <source>Retry</source>
+        <translation>重试</translation>
     </message>
     <message>
         <source>The member at %1 rejects every sign-in, so this session uses the other members. Compare its clock and --auth-token with theirs.</source>
@@ -32591,9 +32598,47 @@ Not available: %2</source>
         <translation>本会话断开期间，修订版本 %1 到 %2 的历史已被压缩。已重新加载键，但无法显示其间的变更。</translation>
     </message>
     <message>
+        <source>A jump of this size can come from a backup that was restored with --bump-revision.</source>
+        <translation>如此大的跳跃可能来自使用 --bump-revision 恢复的备份。</translation>
+    </message>
+    <message>
+        <source>Loading all %1 keys needs more than %2 of memory and keeps the server busy.</source>
+        <translation>加载全部 %1 个键需要超过 %2 内存，还会加重服务器负担。</translation>
+    </message>
+    <message>
+        <source>Load Folders on Demand</source>
+        <translation>按需加载文件夹</translation>
+    </message>
+    <message>
         <source>This endpoint now has different data, for example because the cluster was restored from a backup. The keys were reloaded. Compare your unsaved edits before you save them.</source>
         <translation>此端点的数据已经不同，例如集群从备份恢复过。已重新加载键。保存未保存的编辑之前，请先比较。</translation>
     </message>
+</context>
+<context>
+    <name>etcdscope::SessionStatus</name>
+    <message>
+        <source>Recover from Lost Quorum…</source>
+        <translation>从法定人数丢失中恢复…</translation>
+    </message>
+    <message>
+        <source>The cluster refuses writes because of the alarm %1.</source>
+        <translation>集群因 %1 告警而拒绝写入。</translation>
+    </message>
+    <message>
+        <source>How to Fix</source>
+        <translation>如何修复</translation>
+    </message>
+    <message>
+        <source>This snapshot is damaged (SHA-256 checksum mismatch): keys and values may be wrong, and etcd will refuse to restore it.</source>
+        <translation>此快照已损坏：SHA-256 校验和不匹配。键和值可能有误，etcd 也会拒绝用它恢复。</translation>
+    </message>
+    <message>
+        <source>The checksum of this snapshot was not verified, because the file has changed or cannot be read to its end.</source>
+        <translation>此快照的校验和未经验证，因为文件已变化或无法读完。</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::SessionView</name>
     <message>
         <source>This connection is already saved.</source>
         <translation>此连接已保存。</translation>
@@ -32623,77 +32668,8 @@ Not available: %2</source>
         <translation>快照无需登录。</translation>
     </message>
     <message>
-        <source>The cluster refuses writes because of the alarm %1.</source>
-        <translation>集群因 %1 告警而拒绝写入。</translation>
-    </message>
-    <message>
         <source>A snapshot cannot be saved as a connection.</source>
         <translation>快照不能保存为连接。</translation>
-    </message>
-    <message>
-        <source>Recover from Lost Quorum…</source>
-        <translation>从法定人数丢失中恢复…</translation>
-    </message>
-    <message>
-        <source>A different cluster answers at %1. This tab neither reads nor writes there unless you switch.</source>
-        <translation>%1 上响应的是另一个集群。除非切换，否则此标签页不会在那里读写。</translation>
-    </message>
-    <message>
-        <source>Its cluster ID is %1. This tab was opened on %2.</source>
-        <translation>它的集群 ID 为 %1。此标签页打开的是 %2。</translation>
-    </message>
-    <message>
-        <source>It has the same cluster ID, but other members or data.</source>
-        <translation>它的集群 ID 相同，但成员或数据不同。</translation>
-    </message>
-    <message>
-        <source>Switch as Read-Only</source>
-        <translation>以只读方式切换</translation>
-    </message>
-    <message>
-        <source>The tunnel is down and is being restarted. %1</source>
-        <comment>why</comment>
-        <translation>隧道已断开，正在重启。%1</translation>
-    </message>
-    <message>
-        <source>Retry</source>
-        <translation>重试</translation>
-    </message>
-    <message>
-        <source>How to Fix</source>
-        <translation>如何修复</translation>
-    </message>
-    <message>
-        <source>This snapshot is damaged (SHA-256 checksum mismatch): keys and values may be wrong, and etcd will refuse to restore it.</source>
-        <translation>此快照已损坏：SHA-256 校验和不匹配。键和值可能有误，etcd 也会拒绝用它恢复。</translation>
-    </message>
-    <message>
-        <source>The checksum of this snapshot was not verified, because the file has changed or cannot be read to its end.</source>
-        <translation>此快照的校验和未经验证，因为文件已变化或无法读完。</translation>
-    </message>
-    <message>
-        <source>The connection “%1” was changed. Reopen it to use the new settings.</source>
-        <translation>连接“%1”已修改。重新打开后新设置才会生效。</translation>
-    </message>
-    <message>
-        <source>Saved as “%1”. This tab keeps its settings until you reopen it.</source>
-        <translation>已保存为“%1”。重新打开之前，此标签页保持原有设置。</translation>
-    </message>
-    <message>
-        <source>Reopen</source>
-        <translation>重新打开</translation>
-    </message>
-    <message>
-        <source>A jump of this size can come from a backup that was restored with --bump-revision.</source>
-        <translation>如此大的跳跃可能来自使用 --bump-revision 恢复的备份。</translation>
-    </message>
-    <message>
-        <source>Loading all %1 keys needs more than %2 of memory and keeps the server busy.</source>
-        <translation>加载全部 %1 个键需要超过 %2 内存，还会加重服务器负担。</translation>
-    </message>
-    <message>
-        <source>Load Folders on Demand</source>
-        <translation>按需加载文件夹</translation>
     </message>
     <message>
         <source>The playground is deleted when its tab is closed.</source>
@@ -32702,10 +32678,6 @@ Not available: %2</source>
     <message>
         <source>Show Log &amp;Below</source>
         <translation>在下方显示日志(&amp;B)</translation>
-    </message>
-    <message>
-        <source>The cluster of your restore plan answers at %1. Switch to use it.</source>
-        <translation>恢复计划中的集群已在 %1 应答。切换后即可使用。</translation>
     </message>
     <message>
         <source>&amp;Save This Connection…</source>
@@ -33970,6 +33942,33 @@ Not available: %2</source>
     <message>
         <source>Comparing members…</source>
         <translation>正在比较成员…</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::TabConnections</name>
+    <message>
+        <source>The connection “%1” was changed. Reopen it to use the new settings.</source>
+        <translation>连接“%1”已修改。重新打开后新设置才会生效。</translation>
+    </message>
+    <message>
+        <source>Saved as “%1”. This tab keeps its settings until you reopen it.</source>
+        <translation>已保存为“%1”。重新打开之前，此标签页保持原有设置。</translation>
+    </message>
+    <message>
+        <source>Reopen</source>
+        <translation>重新打开</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::TabOpener</name>
+    <message>
+        <source>This address belongs to the production connection “%1”. This session is treated as production, too.</source>
+        <translation>此地址属于生产连接“%1”，本会话也按生产环境对待。</translation>
+    </message>
+    <message>
+        <source>%1 could not be reopened because its saved address is damaged. Enter the address again.</source>
+        <comment>a tab of an earlier run</comment>
+        <translation>无法重新打开 %1，因为保存的地址已损坏。请重新输入地址。</translation>
     </message>
 </context>
 <context>
@@ -36769,8 +36768,8 @@ Not available: %2</source>
         <translation>显示机密</translation>
     </message>
     <message>
-        <source>After this edit, a masked secret is no longer recognized. The review and other views will show it.</source>
-        <translation>此次编辑后，一个已遮盖的机密不再被识别。差异和其他视图将会显示它。</translation>
+        <source>After this edit, a masked secret is no longer recognized. Once the edit is saved, it is shown in the clear.</source>
+        <translation>此次编辑后，某个已遮盖的机密不再被识别。保存后，它将以明文显示。</translation>
     </message>
 </context>
 <context>
@@ -37316,6 +37315,142 @@ Not available: %2</source>
     </message>
 </context>
 <context>
+    <name>etcdscope::WorkCleanup</name>
+    <message numerus="yes">
+        <source>%n unsaved edit(s) from an earlier session: %1. This session does not keep edits on disk.</source>
+        <translation>
+            <numerusform>之前的会话留有 %n 处未保存的编辑：%1。本会话不会将编辑保留到磁盘。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Continue Editing</source>
+        <translation>继续编辑</translation>
+    </message>
+    <message>
+        <source>Discard</source>
+        <translation>放弃</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::WorkMessages</name>
+    <message>
+        <source>This connection is already open in another tab or window. Unsaved edits in this tab are not kept on disk.</source>
+        <translation>此连接已在其他标签页或窗口中打开。本标签页未保存的编辑不会保留到磁盘。</translation>
+    </message>
+    <message>
+        <source>Unsaved edits in this tab are now kept on disk.</source>
+        <translation>本标签页未保存的编辑现在会保留到磁盘。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n unsaved edit(s) from last time: %1</source>
+        <translation>
+            <numerusform>上次留下的 %n 处未保存的编辑：%1</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Unsaved edits cannot be kept on disk or read from there. Save them to the cluster before you close this window.</source>
+        <translation>无法在磁盘上保留或读取未保存的编辑。请在关闭此窗口前将其保存到集群。</translation>
+    </message>
+    <message>
+        <source>This connection is already open in another tab or window. The change history of this tab is saved once that one is closed.</source>
+        <translation>此连接已在其他标签页或窗口中打开。在那里关闭后，才会保存本标签页的变更历史。</translation>
+    </message>
+    <message>
+        <source>The change history cannot be kept on disk or read from there.</source>
+        <translation>无法将变更历史保存到磁盘或从磁盘读取。</translation>
+    </message>
+    <message>
+        <source>The change went ahead, but its previous values could not be saved to disk. Undo may only work until you close this tab.</source>
+        <translation>旧值无法保留在磁盘上。更改已继续执行，但可能只能在关闭此标签页之前撤销。</translation>
+    </message>
+    <message>
+        <source>The change history lasts until this tab is closed, because no keychain is available to encrypt it.</source>
+        <translation>没有可用于加密的密钥环，因此变更历史仅保留到本标签页关闭。</translation>
+    </message>
+    <message>
+        <source>A change was interrupted last time, and left nothing to undo.</source>
+        <translation>上次有一项更改被中断，没有需要撤销的内容。</translation>
+    </message>
+    <message>
+        <source>A change was interrupted last time, and some keys may have been written. Their previous values are in Change History.</source>
+        <translation>上次有一项更改被中断，部分键可能已写入。它们的旧值在“变更历史”中。</translation>
+    </message>
+    <message>
+        <source>A change was interrupted last time. You can undo what it wrote in Change History.</source>
+        <translation>上次有一项更改被中断。已写入的内容可在“变更历史”中撤销。</translation>
+    </message>
+    <message>
+        <source>a new key without a name</source>
+        <translation>未命名的新键</translation>
+    </message>
+    <message numerus="yes">
+        <source>Your edits to %n key(s) with secrets were not kept on disk and are lost: %1.</source>
+        <translation>
+            <numerusform>对 %n 个含机密的键所做的编辑未保留到磁盘，已丢失：%1。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n staged change(s) with secrets could not be restored. Review the rest before you apply it.</source>
+        <translation>
+            <numerusform>%Ln 项含机密的暂存变更无法恢复。应用前请检查其余变更。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Staged changes are among them, so review the Changes page before you apply.</source>
+        <translation>其中包含暂存变更，因此应用前请检查“变更”页面。</translation>
+    </message>
+    <message>
+        <source>Local data cannot be decrypted, because the Credential Manager does not provide its key. The file stays unchanged, and opens once the key is back.</source>
+        <translation>无法解密本地数据，因为凭据管理器未提供其密钥。文件保持不变，密钥恢复后即可打开。</translation>
+    </message>
+    <message>
+        <source>Local data cannot be decrypted, because the keychain is locked or does not have its key. The file stays unchanged, and opens once the key is back.</source>
+        <translation>无法解密本地数据，因为密钥环已锁定或其中没有对应的密钥。文件保持不变，密钥恢复后即可打开。</translation>
+    </message>
+    <message>
+        <source>If the key is lost, use Clear Local Data in Settings. The file is %1</source>
+        <translation>如果密钥已丢失，请在设置中使用“清除本地数据”。文件为 %1</translation>
+    </message>
+    <message>
+        <source>Retry</source>
+        <translation>重试</translation>
+    </message>
+    <message>
+        <source>Until then, edits and undo in this tab are not kept on disk.</source>
+        <translation>在此之前，本标签页中的编辑和撤销记录不会保留在磁盘上。</translation>
+    </message>
+    <message>
+        <source>Local data opens once its key is unlocked.</source>
+        <translation>密钥解锁后将打开本地数据。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n stored edit(s) conflict with new ones: %1. Until you resolve this, only the stored version is kept on disk.</source>
+        <translation>
+            <numerusform>%n 处已存储的编辑与新的编辑冲突：%1。解决之前，磁盘上只保留已存储的版本。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Resolve Conflicts…</source>
+        <translation>解决冲突…</translation>
+    </message>
+    <message>
+        <source>Unencrypted Secrets are not kept on disk, so their staged changes and undo last until this tab is closed. Encrypted Secrets are kept as ciphertext.</source>
+        <translation>未加密 Secret 的值不会保留在磁盘上。它们的暂存变更和撤销仅保留到本标签页关闭。已加密的 Secret 以密文形式保留。</translation>
+    </message>
+    <message>
+        <source>Without an unlocked keychain, values with a secret are not kept on disk. Their staged changes and their undo last until this tab is closed. The options of a saved connection can allow storing them.</source>
+        <translation>没有已解锁的密钥环时，含机密的值不会保留在磁盘上。它们的暂存变更和撤销仅保留到本标签页关闭。可在已保存连接的选项中允许存储它们。</translation>
+    </message>
+    <message>
+        <source>Local data contains secret values. If you remove them, those edits and their undo last until this tab is closed.</source>
+        <translation>本地数据包含机密值。如果将其移除，这些编辑及其撤销仅保留到本标签页关闭。</translation>
+    </message>
+    <message>
+        <source>Remove from Disk</source>
+        <translation>从磁盘移除</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::WorkOffer</name>
     <message>
         <source>Other local data for a cluster with this ID cannot be decrypted, because its key is not available.</source>
@@ -37365,138 +37500,8 @@ Not available: %2</source>
 <context>
     <name>etcdscope::WorkShelf</name>
     <message>
-        <source>This connection is already open in another tab or window. Unsaved edits in this tab are not kept on disk.</source>
-        <translation>此连接已在其他标签页或窗口中打开。本标签页未保存的编辑不会保留到磁盘。</translation>
-    </message>
-    <message>
-        <source>Unsaved edits in this tab are now kept on disk.</source>
-        <translation>本标签页未保存的编辑现在会保留到磁盘。</translation>
-    </message>
-    <message>
         <source>Your choice could not be saved to disk. It lasts until this tab is closed.</source>
         <translation>你的选择无法保存到磁盘，仅在此标签页关闭前有效。</translation>
-    </message>
-    <message>
-        <source>Continue Editing</source>
-        <translation>继续编辑</translation>
-    </message>
-    <message>
-        <source>Discard</source>
-        <translation>放弃</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n unsaved edit(s) from last time: %1</source>
-        <translation>
-            <numerusform>上次留下的 %n 处未保存的编辑：%1</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Unsaved edits cannot be kept on disk or read from there. Save them to the cluster before you close this window.</source>
-        <translation>无法在磁盘上保留或读取未保存的编辑。请在关闭此窗口前将其保存到集群。</translation>
-    </message>
-    <message>
-        <source>Remove from Disk</source>
-        <translation>从磁盘移除</translation>
-    </message>
-    <message>
-        <source>Local data cannot be decrypted, because the Credential Manager does not provide its key. The file stays unchanged, and opens once the key is back.</source>
-        <translation>无法解密本地数据，因为凭据管理器未提供其密钥。文件保持不变，密钥恢复后即可打开。</translation>
-    </message>
-    <message>
-        <source>Local data cannot be decrypted, because the keychain is locked or does not have its key. The file stays unchanged, and opens once the key is back.</source>
-        <translation>无法解密本地数据，因为密钥环已锁定或其中没有对应的密钥。文件保持不变，密钥恢复后即可打开。</translation>
-    </message>
-    <message>
-        <source>Until then, edits and undo in this tab are not kept on disk.</source>
-        <translation>在此之前，本标签页中的编辑和撤销记录不会保留在磁盘上。</translation>
-    </message>
-    <message>
-        <source>Local data opens once its key is unlocked.</source>
-        <translation>密钥解锁后将打开本地数据。</translation>
-    </message>
-    <message>
-        <source>Without an unlocked keychain, values with a secret are not kept on disk. Their staged changes and their undo last until this tab is closed. The options of a saved connection can allow storing them.</source>
-        <translation>没有已解锁的密钥环时，含机密的值不会保留在磁盘上。它们的暂存变更和撤销仅保留到本标签页关闭。可在已保存连接的选项中允许存储它们。</translation>
-    </message>
-    <message>
-        <source>A change was interrupted last time, and left nothing to undo.</source>
-        <translation>上次有一项更改被中断，没有需要撤销的内容。</translation>
-    </message>
-    <message>
-        <source>A change was interrupted last time, and some keys may have been written. Their previous values are in Change History.</source>
-        <translation>上次有一项更改被中断，部分键可能已写入。它们的旧值在“变更历史”中。</translation>
-    </message>
-    <message>
-        <source>A change was interrupted last time. You can undo what it wrote in Change History.</source>
-        <translation>上次有一项更改被中断。已写入的内容可在“变更历史”中撤销。</translation>
-    </message>
-    <message>
-        <source>The change went ahead, but its previous values could not be saved to disk. Undo may only work until you close this tab.</source>
-        <translation>旧值无法保留在磁盘上。更改已继续执行，但可能只能在关闭此标签页之前撤销。</translation>
-    </message>
-    <message>
-        <source>If the key is lost, use Clear Local Data in Settings. The file is %1</source>
-        <translation>如果密钥已丢失，请在设置中使用“清除本地数据”。文件为 %1</translation>
-    </message>
-    <message>
-        <source>Retry</source>
-        <translation>重试</translation>
-    </message>
-    <message>
-        <source>Unencrypted Secrets are not kept on disk, so their staged changes and undo last until this tab is closed. Encrypted Secrets are kept as ciphertext.</source>
-        <translation>未加密 Secret 的值不会保留在磁盘上。它们的暂存变更和撤销仅保留到本标签页关闭。已加密的 Secret 以密文形式保留。</translation>
-    </message>
-    <message>
-        <source>Local data contains secret values. If you remove them, those edits and their undo last until this tab is closed.</source>
-        <translation>本地数据包含机密值。如果将其移除，这些编辑及其撤销仅保留到本标签页关闭。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n staged change(s) with secrets could not be restored. Review the rest before you apply it.</source>
-        <translation>
-            <numerusform>%Ln 项含机密的暂存变更无法恢复。应用前请检查其余变更。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n unsaved edit(s) from an earlier session: %1. This session does not keep edits on disk.</source>
-        <translation>
-            <numerusform>之前的会话留有 %n 处未保存的编辑：%1。本会话不会将编辑保留到磁盘。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n stored edit(s) conflict with new ones: %1. Until you resolve this, only the stored version is kept on disk.</source>
-        <translation>
-            <numerusform>%n 处已存储的编辑与新的编辑冲突：%1。解决之前，磁盘上只保留已存储的版本。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Resolve Conflicts…</source>
-        <translation>解决冲突…</translation>
-    </message>
-    <message>
-        <source>This connection is already open in another tab or window. The change history of this tab is saved once that one is closed.</source>
-        <translation>此连接已在其他标签页或窗口中打开。在那里关闭后，才会保存本标签页的变更历史。</translation>
-    </message>
-    <message>
-        <source>The change history cannot be kept on disk or read from there.</source>
-        <translation>无法将变更历史保存到磁盘或从磁盘读取。</translation>
-    </message>
-    <message>
-        <source>The change history lasts until this tab is closed, because no keychain is available to encrypt it.</source>
-        <translation>没有可用于加密的密钥环，因此变更历史仅保留到本标签页关闭。</translation>
-    </message>
-    <message>
-        <source>a new key without a name</source>
-        <translation>未命名的新键</translation>
-    </message>
-    <message numerus="yes">
-        <source>Your edits to %n key(s) with secrets were not kept on disk and are lost: %1.</source>
-        <translation>
-            <numerusform>对 %n 个含机密的键所做的编辑未保留到磁盘，已丢失：%1。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Staged changes are among them, so review the Changes page before you apply.</source>
-        <translation>其中包含暂存变更，因此应用前请检查“变更”页面。</translation>
     </message>
 </context>
 <context>

@@ -7,6 +7,8 @@
 #include "core/values/changeline.h"
 #include "ui/review/reviewitem.h"
 
+#include <QCoreApplication>
+
 namespace etcdscope {
 
 /// Staged changes and the runs of the journal in words.
