@@ -394,9 +394,11 @@ void PendingChanges::replaceWithStored(const NewKeyDraft &stored)
 
 void PendingChanges::replaceWithStored(const StagedChanges &stored)
 {
+    const StagedChanges before = m_stage.changes();
     m_stage.dropIf(
         [&stored](const StagedChange &present) { return bool(changeOf(stored, present.write.key)); });
     m_stage.add(stored);
+    mergeStageIntoEdits(before);
 }
 
 void PendingChanges::updateEditAfterWrite(const Write &written, Position at)

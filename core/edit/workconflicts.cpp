@@ -98,6 +98,7 @@ void WorkConflicts::insertStoredSides(SavedWork &work) const
 void WorkConflicts::resolve(const QSet<qsizetype> &ids, Side kept)
 {
     StagedChanges staged;
+    QList<Draft> drafts;
     for (const Conflict &conflict : std::exchange(m_conflicts, {})) {
         const auto *const draft = std::get_if<Draft>(&conflict.stored);
         if (!ids.contains(conflict.id)) {
@@ -106,7 +107,7 @@ void WorkConflicts::resolve(const QSet<qsizetype> &ids, Side kept)
             if (draft)
                 m_pending.rememberEdit(*draft);
         } else if (draft) {
-            m_pending.replaceWithStored(*draft);
+            drafts += *draft;
         } else if (const auto *const form = std::get_if<NewKeyDraft>(&conflict.stored)) {
             m_pending.replaceWithStored(*form);
         } else {
@@ -115,6 +116,8 @@ void WorkConflicts::resolve(const QSet<qsizetype> &ids, Side kept)
     }
     if (!staged.isEmpty())
         m_pending.replaceWithStored(inOrder(staged));
+    for (const Draft &draft : std::as_const(drafts)) // last, because they already contain the stored stage
+        m_pending.replaceWithStored(draft);
     emit resolved();
 }
 

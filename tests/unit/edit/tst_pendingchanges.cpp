@@ -50,6 +50,12 @@ private slots:
         QCOMPARE(editedValue(), m_both);
     }
 
+    void theEditGetsAStoredChangeThatTheUserHasChosen()
+    {
+        m_pending->replaceWithStored(StagedChanges{sharedChange({Write::save(m_stored, m_both)})});
+        QCOMPARE(editedValue(), m_both);
+    }
+
     void onlyTypedValuesReturnAsEditsAfterARestart()
     {
         const auto stored = [](const QByteArray &key) {
