@@ -31320,8 +31320,8 @@ Nicht verfügbar: %2</translation>
         <translation>WAL und Datenbank werden gelesen…</translation>
     </message>
     <message>
-        <source>These keys are always in the order of the request.</source>
-        <translation>Diese Schlüssel stehen immer in der Reihenfolge der Anfrage.</translation>
+        <source>These keys are always sorted by name.</source>
+        <translation>Diese Schlüssel sind immer nach Namen sortiert.</translation>
     </message>
 </context>
 <context>

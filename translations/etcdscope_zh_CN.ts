@@ -31048,8 +31048,8 @@ Not available: %2</source>
         <translation>正在读取 WAL 和数据库…</translation>
     </message>
     <message>
-        <source>These keys are always in the order of the request.</source>
-        <translation>这些键始终按请求中的顺序排列。</translation>
+        <source>These keys are always sorted by name.</source>
+        <translation>这些键始终按名称排序。</translation>
     </message>
 </context>
 <context>

@@ -142,7 +142,7 @@ void RequestPane::buildLayout()
     m_table->setAccessibleName(tr("Affected keys"));
     m_table->setSelectionMode(QAbstractItemView::SingleSelection);
     m_table->setTextElideMode(Qt::ElideMiddle);
-    explainFixedOrder(*m_table->horizontalHeader(), tr("These keys are always in the order of the request."));
+    explainFixedOrder(*m_table->horizontalHeader(), tr("These keys are always sorted by name."));
     m_table->setContextMenuPolicy(Qt::ActionsContextMenu);
     m_tools->parts().addLayout(newSegments(
         *m_side, {{tr("Written Value"), "requestWritten"}, {tr("Previous Value"), "requestFormer"}},
