@@ -34,7 +34,6 @@ ProcessHandle openProcess(qint64 id, DWORD furtherRights = 0)
     return ProcessHandle(::OpenProcess(PROCESS_QUERY_INFORMATION | furtherRights, FALSE, DWORD(id)));
 }
 
-/// Returns a zeroed struct if the query fails.
 PROCESS_BASIC_INFORMATION basicsOf(HANDLE process)
 {
     static const auto query =
@@ -111,7 +110,8 @@ public:
     {
         arguments.flags |= CREATE_NO_WINDOW;
         if (!m_isReady) {
-            arguments.applicationName = L""; // makes the start fail: the child could not be killed later
+            // Without a job, nothing could kill the child later. An empty name makes the start fail.
+            arguments.applicationName = L"";
             return;
         }
         m_startup.StartupInfo = *arguments.startupInfo;
@@ -126,8 +126,8 @@ public:
         return m_job && process && ::IsProcessInJob(process, m_job, &isInside) && isInside;
     }
 
-    /// Kills all in the job except GUI programs and their descendants, and repeats this in case one has just
-    /// started another. If that fails, it terminates the whole job and returns false.
+    /// Kills every process in the job except GUI programs and their descendants, and repeats while new ones
+    /// appear. If they keep appearing or cannot be listed, it terminates the whole job and returns false.
     bool killConsolePrograms()
     {
         QSet<qint64> killed;
@@ -173,7 +173,7 @@ private:
             DWORD assigned = 0;
             DWORD listed = 0;
             std::array<ULONG_PTR, 1'024> ids{};
-        } found; // JOBOBJECT_BASIC_PROCESS_ID_LIST
+        } found; // the layout of JOBOBJECT_BASIC_PROCESS_ID_LIST, with space for 1,024 IDs
         if (!m_job ||
             !::QueryInformationJobObject(m_job, JobObjectBasicProcessIdList, &found, sizeof found, nullptr))
             return false;

@@ -52,7 +52,7 @@ private:
 ///     logState(LogCategory::Feed, this, {state, "at", position().value});
 void logState(LogCategory category, const void *subject, std::initializer_list<LogWord> words);
 
-/// The last 1,000 lines of this process, oldest first. They are kept also while their category is off.
+/// The last 1,000 lines that logState() wrote, oldest first, including those of disabled categories.
 [[nodiscard]] QByteArrayList diagnosticLog();
 
 } // namespace etcdscope

@@ -7,8 +7,8 @@
 
 namespace etcdscope {
 
-/// The frame of a binary file of local data, which released versions depend on: a line with the name and
-/// version of the format (`etcdscope timeline 6\n`), the 32 bytes of the body's SHA-256, and the body.
+/// The wrapper around a binary file of local data, which released versions depend on: a line with the
+/// format's name and version (`etcdscope timeline 6\n`), the body's SHA-256 (32 bytes), and the body.
 struct Envelope
 {
     /// For a format that has its version in the body. Its first line has no number: `etcdscope work\n`.

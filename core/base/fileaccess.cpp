@@ -40,7 +40,8 @@ Result<void> synchronizeFile(QFileDevice &file)
     if (::fcntl(file.handle(), F_FULLFSYNC) == 0)
         return {};
 #endif
-    if (::fsync(file.handle()) != 0 && errno != EINVAL && errno != ENOSYS) // these two: fsync is unsupported
+    // EINVAL and ENOSYS mean that the file system has no fsync, which is not an error here.
+    if (::fsync(file.handle()) != 0 && errno != EINVAL && errno != ENOSYS)
         return Error::local(qt_error_string(errno));
     return {};
 }

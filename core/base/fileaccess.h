@@ -11,10 +11,9 @@
 class QFile;
 class QFileDevice;
 
-// Windows refuses to remove, rename and sometimes to open a file while another program has it open, as virus
-// scanners and the search index do with every new file. So on Windows these functions retry for up to two
-// seconds. Elsewhere they try once. Errors are of kind Local, and their detail is the reason, without the
-// path.
+// Windows refuses to remove, rename and sometimes to open a file that another program, such as a virus
+// scanner, has open. So on Windows these functions retry for up to two seconds. Elsewhere they try once.
+// Errors are of kind Local, and their detail is the reason, without the path.
 
 namespace etcdscope {
 

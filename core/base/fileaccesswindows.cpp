@@ -21,7 +21,7 @@ namespace etcdscope {
 
 namespace {
 
-constexpr int inUsePatience = 2'000; // milliseconds
+constexpr int inUsePatience = 2'000; // milliseconds to keep retrying while another program has the file open
 
 bool repeatUntilTrue(int milliseconds, const std::function<bool()> &attempt)
 {
@@ -46,7 +46,7 @@ std::wstring widePath(const QString &path)
     if (length == 0 || length >= full.size())
         return given;
     full.resize(length);
-    if (full.starts_with(L"\\\\.\\")) // a device
+    if (full.starts_with(L"\\\\.\\")) // a device path takes no long-path prefix
         return full;
     return full.starts_with(L"\\\\") ? L"\\\\?\\UNC" + full.substr(1) : L"\\\\?\\" + full;
 }
@@ -75,7 +75,7 @@ Result<void> flushToDisk(void *handle)
 {
     const DWORD code = ::FlushFileBuffers(handle) ? ERROR_SUCCESS : ::GetLastError();
     if (code == ERROR_SUCCESS || code == ERROR_INVALID_FUNCTION || code == ERROR_NOT_SUPPORTED)
-        return {}; // the file system does not support flushing
+        return {}; // flushed, or the file system does not support flushing
     return Error::local(qt_error_string(int(code)));
 }
 
@@ -98,7 +98,7 @@ bool removeFile(const QString &path)
     return isRemoved;
 }
 
-/// QFile::rename() would copy a file that is in use, and give the copy the rights of its folder.
+/// Avoids QFile::rename(), which would copy a file that is in use, and give the copy its folder's rights.
 Result<void> renameFile(const QString &path, const QString &newPath)
 {
     const std::wstring from = widePath(path);
@@ -130,7 +130,7 @@ void synchronizeFolderOf(const QString &path)
 
 bool meansFullDisk(const Error &error)
 {
-    constexpr int quotaExceeded = 1295; // MinGW-w64 10 lacks the names of these two
+    constexpr int quotaExceeded = 1295; // MinGW-w64 10 has no names for these two Windows error codes
     constexpr int fileSystemLimitation = 665;
     constexpr std::array<int, 5> codes{ERROR_DISK_FULL, ERROR_HANDLE_DISK_FULL, quotaExceeded,
                                        ERROR_FILE_TOO_LARGE, fileSystemLimitation};

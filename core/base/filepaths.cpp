@@ -33,7 +33,7 @@ QString withForwardSlashes(QString path)
 
 QString comparablePath(const QString &path, PathRules rules)
 {
-    // Folding keeps the number of characters, as Windows does. toUpper() would make "SS" of "ß".
+    // Use toCaseFolded(), which keeps the length, as Windows does. toUpper() would turn "ß" into "SS".
     return rules == PathRules::Windows ? withForwardSlashes(path).toCaseFolded() : path;
 }
 
@@ -108,7 +108,8 @@ QString realPath(const QString &path)
         std::wstring name(32'768, L'\0');
         const DWORD size = ::GetFinalPathNameByHandleW(file, name.data(), DWORD(name.size()), 0);
         ::CloseHandle(file);
-        if (size > 0 && size < name.size()) // the drivers of some RAM disks cannot answer
+        // The lookup fails on some RAM disks. Then fall back to Qt's canonical path.
+        if (size > 0 && size < name.size())
             return withForwardSlashes(QString::fromWCharArray(name.data(), size));
     }
 #endif
@@ -129,7 +130,7 @@ unsigned long listWindowsFolder(const std::wstring &folder, qsizetype maxNames, 
             return code == ERROR_FILE_NOT_FOUND ? ERROR_PATH_NOT_FOUND : code;
         if (!(attributes & FILE_ATTRIBUTE_DIRECTORY))
             return ERROR_DIRECTORY;
-        return code == ERROR_FILE_NOT_FOUND ? 0 : code; // an empty drive has not even "."
+        return code == ERROR_FILE_NOT_FOUND ? 0 : code; // an empty drive has no entries, not even "."
     }
     DWORD code = 0;
     while (code == 0 && names.size() < maxNames) {

@@ -31,10 +31,10 @@ public:
         MemberDiff,
     };
     enum class State {
-        Ready, ///< not started
+        Ready,
         Running,
         Waiting,  ///< the cluster does not answer; the job will try again
-        Stopping, ///< the job waits for the work that is under way
+        Stopping, ///< asked to stop, and waiting for the work that is under way
         Stopped,
         Failed, ///< the subclass provides the error
         Finished,
@@ -47,7 +47,7 @@ public:
     [[nodiscard]] bool isActive() const { return m_state > State::Ready && m_state < State::Stopped; }
     /// How much of total() is done, in the job's own unit. No signal announces a change.
     [[nodiscard]] virtual qint64 progress() const { return 0; }
-    /// 0 = unknown. It may be an estimate that progress() exceeds.
+    /// The total amount of work, in the job's own unit; 0 = unknown. progress() may exceed an estimate.
     [[nodiscard]] virtual qint64 total() const { return 0; }
     /// The key space that the job writes to, as given to JobList::add(); else null.
     [[nodiscard]] const QObject *target() const { return m_target; }

@@ -17,7 +17,8 @@ struct LinkSpeed
     /// Whether the link, and not the server or this program, limits a large transfer.
     [[nodiscard]] bool isSlow() const
     {
-        constexpr qint64 fast = 12'000'000; // about 100 Mbit/s
+        // A remote link below this many bytes per second (about 100 Mbit/s) is slow.
+        constexpr qint64 fast = 12'000'000;
         return isRemote && bytesPerSecond < fast;
     }
 

@@ -26,8 +26,8 @@ namespace etcdscope {
 /// already open stay usable, and the contents of a folder keep their permissions.
 bool restrictToOwner(const QString &path);
 
-/// Whether the rights of a file or folder keep all other users from reading it. The system and its
-/// administrators do not count. False for a missing file, and on a drive of Windows that has no rights.
+/// Whether the permissions of a file or folder keep all other users from reading it. The system and its
+/// administrators do not count. False for a missing file, and on a Windows drive without permissions.
 [[nodiscard]] bool isOwnerOnly(const QString &path);
 
 /// Whether a file that was saved as owner-only is readable by others, because its drive ignores permissions.

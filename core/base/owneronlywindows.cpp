@@ -131,7 +131,7 @@ bool makeOwnerOnlyFolder(const QString &path)
         return true;
     QDir().mkpath(QFileInfo(QDir::cleanPath(path)).absolutePath());
     return ::CreateDirectoryW(widePath(path).c_str(), ownerOnlyFolderAttributes(path)) ||
-           QFileInfo(path).isDir(); // another thread or program was faster
+           QFileInfo(path).isDir(); // another thread or program may have created the folder meanwhile
 }
 
 Result<void> openOwnerOnly(QFile &file, QIODevice::OpenMode mode)

@@ -38,7 +38,8 @@ private:
         m_steps.pop_front();
         if (context)
             step();
-        m_steps.empty() ? m_pause.stop() : m_pause.start(); // the pause counts from the end of the step
+        // Start the pause only now, so that the event loop gets all of it between two steps.
+        m_steps.empty() ? m_pause.stop() : m_pause.start();
     }
 
     std::deque<std::pair<QPointer<QObject>, std::function<void()>>> m_steps;

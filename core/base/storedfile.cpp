@@ -34,7 +34,7 @@ Result<void> StoredFile::write(const QString &path, const QByteArray &bytes)
 FileClaim::Outcome StoredFile::acquireWriteLock()
 {
     const auto guard = lock();
-    (void)makeOwnerOnlyFolder(QFileInfo(m_path).path()); // if this fails, the result is Impossible
+    (void)makeOwnerOnlyFolder(QFileInfo(m_path).path()); // if this fails, take() returns Impossible
     return m_claim.take();
 }
 

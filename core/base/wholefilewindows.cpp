@@ -32,7 +32,8 @@ constexpr DWORD shareEverything = FILE_SHARE_READ | FILE_SHARE_WRITE | FILE_SHAR
 QString endOfLinks(const QString &path)
 {
     QFileInfo file(path);
-    for (int depth = 0; depth < 64 && file.isSymbolicLink(); ++depth) // a shortcut (.lnk) is a plain file
+    // Follow symbolic links only. A Windows shortcut (.lnk) counts as an ordinary file.
+    for (int depth = 0; depth < 64 && file.isSymbolicLink(); ++depth)
         file.setFile(file.symLinkTarget());
     return file.filePath();
 }
@@ -137,7 +138,8 @@ struct WholeFile::Writer::File
             fail(::GetLastError());
         } else {
             path = name;
-            // Delete the file after a crash. commit() must undo this, which some file servers do not allow.
+            // Have Windows delete the temporary file on close, so that a crash does not leave it behind. Skip
+            // network drives: commit() must clear that flag, which some file servers do not allow.
             vanishes = !isOnNetworkDrive(name) && setDeletedOnClose(handle, true);
         }
         ::LocalFree(former.lpSecurityDescriptor);

@@ -14,7 +14,7 @@ struct _SECURITY_ATTRIBUTES;
 
 namespace etcdscope {
 
-/// Larger reads and writes can fail with ERROR_NO_SYSTEM_RESOURCES.
+/// The limit for one ReadFile() or WriteFile(). Larger ones can fail with ERROR_NO_SYSTEM_RESOURCES.
 constexpr qint64 maxBytesPerCall = qint64(16) * 1024 * 1024;
 
 /// Makes a path absolute and prefixes `\\?\`, so that Win32 functions accept more than 260 characters.

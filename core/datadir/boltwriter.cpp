@@ -104,7 +104,8 @@ bool BoltWriter::isFullFor(qsizetype bytes) const
 void BoltWriter::writeNode()
 {
     const bool isBranch = m_node == Node::Branch;
-    qsizetype toData = qsizetype(m_elements.size()) * boltElementSize; // from the current element to the data
+    // The distance from the element header that is being written to the keys and values after the headers.
+    qsizetype toData = qsizetype(m_elements.size()) * boltElementSize;
     const qsizetype pages = wholeBoltPages(boltHeaderSize + toData + m_data.size());
     QByteArray bytes = boltPageHeader(m_nextPage, isBranch ? BoltPageKind::Branch : BoltPageKind::Leaf,
                                       m_elements.size(), pages);
@@ -137,7 +138,7 @@ quint64 BoltWriter::endTree()
     while (m_children.size() > 1) {
         const std::vector<Child> below = std::exchange(m_children, {});
         for (const Child &child : below) {
-            // The last child joins the current node: bbolt panics if it rebalances below a one-child branch.
+            // Never start a new node for the last child: bbolt can panic on a branch that has only one child.
             if (&child != &below.back() && isFullFor(child.key.size()))
                 writeNode();
             addElement(child.key, {}, child.page);

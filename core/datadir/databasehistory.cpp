@@ -211,8 +211,8 @@ bool DatabaseHistory::wouldWrite(const RequestWrites &row, Branch branch, const 
 {
     if (row.writes.size() == 1 && !row.writes.front().isDelete())
         return row.writes.front().branch == branch && !row.writes.front().isNested;
-    // For a range delete or a lease revocation, test the first key that the next revision changed. If the
-    // request covers that key and the key existed, the request would delete it.
+    // To see whether a range delete or a lease revocation would delete anything, try one candidate: the first
+    // key that the next revision changed. It would be deleted if it existed and the request covers it.
     const auto [first, end] = before.isExact() && hasAllVersionsOf(before.low + 1)
                                   ? versionsOf(before.low + 1)
                                   : std::pair<VersionNumber, VersionNumber>();

@@ -31,7 +31,6 @@ public:
     /// False if bytes of the database were corrupted, not just lost. Such a database proves nothing.
     [[nodiscard]] bool isTrusted() const { return !m_isGarbled; }
     [[nodiscard]] bool isIntact() const { return m_isIntact; }
-    /// Whether the database has all versions that were written at this revision.
     [[nodiscard]] bool hasAllVersionsOf(qint64 revision) const;
     /// The numbers of the stored versions of this revision, as a half-open range.
     [[nodiscard]] std::pair<VersionNumber, VersionNumber> versionsOf(qint64 revision) const;
@@ -62,7 +61,7 @@ private:
     const qint64 m_compacted;
     const qint64 m_newest;
     bool m_isIntact = true;
-    mutable VersionNumber m_lastFound = 0; // speeds up versionsOf() for consecutive revisions
+    mutable VersionNumber m_lastFound = 0; // the start of versionsOf()'s last result, which it tries first
     bool m_isGarbled = false;
 };
 

@@ -22,7 +22,7 @@ namespace {
 struct GapAnchor
 {
     qint64 index = 1;
-    qint64 revision = 1; ///< RevisionBounds::unbounded = unknown
+    qint64 revision = 1; ///< RevisionBounds::unbounded if the revision is not known
 };
 
 /// The WAL entries to replay, from `begin` up to but not including `end`.
@@ -81,7 +81,7 @@ public:
     {
     }
 
-    /// Copies stored versions up to `revision` into the keys. False if they contradict the replay.
+    /// Copies the surviving versions up to `revision` into m_keys. False if they contradict the replay.
     [[nodiscard]] bool copyUpTo(qint64 revision)
     {
         while (m_keys.revision() < revision) {
@@ -113,9 +113,9 @@ public:
         return end.revision == RevisionBounds::unbounded || end.revision == m_keys.revision();
     }
 
-    /// Replays the span without knowing the users, leases and alarms of that time. It assumes that they
-    /// rejected nothing. Reaching the final revision proves that, if every request after the first doubtful
-    /// one writes. Otherwise another request could have created the revision of a rejected one.
+    /// Replays the span, assuming that no missing permission, missing lease or alarm rejected a request.
+    /// Reaching the expected final revision proves that only if all requests write, from the first one that
+    /// could have been rejected. Otherwise a later request could have created a rejected one's revision.
     [[nodiscard]] bool replay(const GapSpan &span, const RequestOutcomes &outcomes)
     {
         bool isDoubtful = false;
@@ -190,7 +190,8 @@ bool replaceHistoryAfter(qint64 revision, const RaftLog &log, SnapshotContents &
     const VersionNumber kept = stored.countUpTo(revision);
     for (VersionNumber number = 0; number < kept; ++number) {
         const StoredVersion version = stored.at(number);
-        if (version.lease != 0) // a lost revision may have revoked the lease and removed its record
+        // Keep the key's lease. Its record may be missing only because a lost revision revoked it.
+        if (version.lease != 0)
             contents.leases.try_emplace(version.lease);
         contents.append(version);
     }

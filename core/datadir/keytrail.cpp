@@ -127,7 +127,7 @@ private:
         if (touch.isDelete)
             return applyDeletion(isDone || fate.wasRun(&write));
         if (write.step->keepsLease)
-            return; // the possible leases stay the same
+            return; // this put keeps the key's current lease, so m_leases does not change
         if (isDone) {
             setLeases({touch.lease});
             m_presence = Presence::Present;

@@ -32,11 +32,12 @@ struct KeyTouch
     QByteArray key = {};
     bool isDelete = false;
     Fate fate = Fate::MayBeRefused;
-    RequestOutcome::Branch branch = RequestOutcome::Branch::Unknown; ///< Unknown = not in a transaction
+    /// The branch of the transaction that contains this write. Unknown if the request is not a transaction.
+    RequestOutcome::Branch branch = RequestOutcome::Branch::Unknown;
     /// The value that a put writes. Empty for a deletion, for a put with ignore_value, and in a KeyTrail.
     std::optional<QByteArray> value = {};
     bool keepsValue = false;
-    qint64 lease = 0; ///< the lease ID in a put
+    qint64 lease = 0;
 
     [[nodiscard]] bool isPossible() const { return fate <= Fate::BranchUnknown; }
 };
@@ -84,7 +85,7 @@ struct FormerValue
         None,
         MayBeRefused,  ///< etcd may have rejected the request that wrote the value, or a later one
         BranchUnknown, ///< the write, or a later one, is in a transaction whose branch is unknown
-        Damage,        ///< the database has lost versions, or the version is from an unreferenced page
+        Damage,        ///< the database is damaged, so a later change of the key may be lost
         GapInLog,
     };
 
@@ -104,7 +105,8 @@ struct FormerValue
 struct RowKeys
 {
     static constexpr size_t maxKeys = 100'000;
-    static constexpr qint64 maxValueBytes = 64 * 1024 * 1024; ///< for all former values together
+    /// The limit for the total size of the previous values that keysOfRow() loads.
+    static constexpr qint64 maxValueBytes = 64 * 1024 * 1024;
 
     struct Key
     {

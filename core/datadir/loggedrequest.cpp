@@ -21,8 +21,10 @@ namespace etcdscope {
 
 namespace {
 
-constexpr int maxTxnDepth = 128;     // etcd's default --max-txn-ops also limits nesting
-constexpr int maxTxnParts = 200'000; // a decoded part needs 100 times the memory of its shortest encoding
+constexpr int maxTxnDepth = 128; // deeper transactions are rejected; 128 is etcd's default --max-txn-ops
+// A request with more comparisons and operations than this is not decoded. That bounds the memory, because a
+// decoded one can need 100 times its encoded size.
+constexpr int maxTxnParts = 200'000;
 
 /// Reads fields 1 to 8 of a protobuf message. A field that is absent or has another type reads as 0 or empty.
 class LoggedMessage final
@@ -67,7 +69,7 @@ bool readLoggedComparison(QByteArrayView bytes, LoggedRequest::Comparison &compa
     comparison.test = Comparison::Test(message.id(1));
     comparison.target = Comparison::Target(message.id(2));
     comparison.key = message.bytes(3);
-    // Each target has its own operand field, 4 to 8. If another one is set, etcd compares with 0 or "".
+    // Each comparison target has its own operand field, 4 to 8. If it is unset, etcd compares with 0 or "".
     comparison.number = message.number(4 + message.id(2));
     if (comparison.target == Comparison::Target::Value)
         comparison.value = message.bytes(7);
@@ -141,7 +143,7 @@ QJsonObject readMemberJson(QByteArrayView json, QStringView urlsName, LoggedRequ
 
 bool readConfChange(QByteArrayView data, LoggedRequest &request)
 {
-    // Raft has two formats. Field 2 is a number in ConfChange (the first form), and a list in ConfChangeV2.
+    // Detect the format: field 2 is a number in raft's ConfChange ("first form"), a list in ConfChangeV2.
     int changes = 0;
     bool isFirstForm = false;
     const bool isValid = readLoggedFields(data, [&](const wire::Head &head, QByteArrayView) {
@@ -363,8 +365,8 @@ bool readNormalEntry(QByteArrayView data, LoggedRequest &request)
     return true;
 }
 
-/// etcd 3.4 logs passwords in plaintext. An entry does not show which release wrote it, so these kinds of
-/// request always count.
+/// Whether this kind of request may contain a password. etcd 3.4 logs passwords in plaintext, and an entry
+/// does not show which release wrote it, so the answer does not depend on the version.
 bool mayHavePassword(const LoggedRequest &request)
 {
     using enum LoggedRequest::Kind;

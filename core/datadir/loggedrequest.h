@@ -67,7 +67,7 @@ struct LoggedRequest
     };
 
     Kind kind = Kind::Unknown;
-    /// For scripts: "put", "delete", "txn", "lease-grant", "user-add", … See docs/command-line/wal.md.
+    /// The request's name in command-line output, such as "put" or "txn". See docs/command-line/wal.md.
     QByteArray name = {};
     QByteArray user = {}; ///< empty = authentication was off, or etcd itself made the request
     qint64 authRevision = 0;

@@ -12,7 +12,8 @@ namespace etcdscope {
 namespace {
 
 constexpr qint64 maxRecordHead = 24;
-constexpr qint64 maxRecordBytes = 256 << 20; // etcd advises against requests above 10 MiB
+// A longer record counts as malformed. etcd advises against requests above 10 MiB.
+constexpr qint64 maxRecordBytes = 256 << 20;
 
 } // namespace
 

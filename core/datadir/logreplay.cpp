@@ -121,8 +121,8 @@ std::shared_ptr<const LogReplay> LogReplay::run(const RaftLog &log, SnapshotCont
     if (reach.stop == Stop::None)
         reach.stop = reasonForEnd(log, reach.lastIndex);
     reach.isCutShort = reach.stop != Stop::None;
-    // The committed part gets the same stop reason if the replay stopped inside it. It also does if it ends
-    // with the WAL, because damage at the end may hide a later commit index.
+    // m_agreed is the result for the committed entries only. Give it the replay's stop reason if the replay
+    // stopped among them, or if they reach the WAL's end, where damage may hide a later commit index.
     const bool endsWithLog = reach.lastIndex >= log.facts().lastIndex;
     if (reach.lastIndex < replay->m_agreedIndex ||
         (endsWithLog && reach.lastIndex == replay->m_agreed.lastIndex))

@@ -31,7 +31,7 @@ public:
         /// The database does not say how far it has applied the log. Or there is no database, and the member
         /// began with the keys of a snapshot.
         UnknownStart,
-        DependsOnServer, ///< the outcome depends on the patch release, a flag, or the member asked
+        DependsOnServer, ///< the outcome depends on etcd's patch release, a flag, or who served the client
     };
     /// How far a replay gets, and the state of the store at that point.
     struct Reach
@@ -54,7 +54,7 @@ public:
     [[nodiscard]] Reach resultOfApplying(RecoveryChoice::Apply apply) const;
     /// Entries up to this index are committed.
     [[nodiscard]] qint64 agreedIndex() const { return m_agreedIndex; }
-    /// Empty for an index that the database has applied, and past reachOf(Apply::All).
+    /// Empty for an index that the database has already applied, or that the replay did not reach.
     [[nodiscard]] std::optional<RequestOutcome> outcomeOf(qint64 index) const;
     /// The users whose password was set by a replayed request of etcd 3.4. That release logs passwords in
     /// plaintext, and the replay discards them. These users cannot sign in until they get a new password.

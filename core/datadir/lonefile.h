@@ -14,8 +14,7 @@ class SnapshotInfo;
 /// The number of extra bytes after a snapshot's SHA-256. Such bytes hide the checksum from etcd.
 [[nodiscard]] qint64 bytesAfterChecksum(const SnapshotInfo &snapshot);
 
-/// The number of keys at the newest revision. For a damaged database, it counts either the certain or the
-/// uncertain keys, whichever are shown.
+/// The number of keys at the newest revision. For a damaged database, only the keys that are shown count.
 [[nodiscard]] qint64 storedKeyCount(const SnapshotInfo &snapshot);
 
 /// If `path` is the file snap/db of a member that also has a WAL, returns the member's data directory.

@@ -92,7 +92,7 @@ public:
         std::set<QByteArray> kinds;
         for (const Alarm &alarm : m_alarms) {
             if ((alarm.kind == "NOSPACE" || alarm.kind == "CORRUPT") &&
-                kinds.insert(alarm.kind).second) // with an alarm, etcd starts but rejects writes
+                kinds.insert(alarm.kind).second) // report each alarm type once; etcd still starts
                 addFault({.kind = Kind::Alarm,
                           .effect = Effect::Starts,
                           .words = QString::fromLatin1(alarm.kind)});
@@ -254,16 +254,16 @@ private:
         }
     }
 
-    /// Part of the message with which etcd exits on this fault, or "" if that is not known. Null unless the
-    /// fault is certain to stop etcd. etcd verifies all segments, even those that it does not need.
+    /// Returns null unless this fault is certain to make etcd exit at startup. Then returns part of etcd's
+    /// error message, or "" if that is not known. etcd verifies all segments, even those it does not need.
     [[nodiscard]] const char *fatalMessageFor(const RaftLogFault &fault) const
     {
         using enum RaftLogFault::Kind;
         if (fault.kind == WrongChecksum || fault.kind == MissingSegment)
             return fault.row > 0 || fault.kind == WrongChecksum ? "crc mismatch" : nullptr;
-        if (fault.kind == CutShort) // etcd skips an empty first segment
+        if (fault.kind == CutShort) // a truncated segment stops etcd, except for an empty first one
             return fault.row > 0 ? "" : nullptr;
-        // etcd skips a record of an unknown type in an older segment. It also skips an empty segment.
+        // A malformed record is certain to stop etcd only in the newest segment, if that is not empty.
         return fault.kind == Malformed && fault.bytes > 0 && fault.segment == m_folder.wal.rbegin()->first
                    ? ""
                    : nullptr;
@@ -301,7 +301,7 @@ private:
                      !row || m_files.log->at(*row).term != mark->term)
                 isWhole = false;
         }
-        // If the newest .snap file is missing, etcd's starting point is known only if its version is.
+        // If the newest .snap file is missing, where etcd starts depends on its version, which must be known.
         const bool isStartKnown = start == newest || isAtLeast(0);
 
         checkDatabaseAgainst(start, isStartKnown && m_folder.hasSnapFolder, logBegin <= start && isWhole);
@@ -327,13 +327,14 @@ private:
         } else if (m_database.state == State::Missing || m_database.state == State::Empty) {
             if (start > 0 && isStartKnown)
                 addFatalFault({.kind = Kind::NoDatabase}, noSnapshotFile);
-            else // etcd rebuilds the database if the WAL begins with the first entry
+            else // with no snapshot to start from, etcd rebuilds the database if it has the whole WAL
                 addFault({.kind = Kind::NoDatabase,
                           .effect = isStartKnown && hasEntries ? Effect::Starts : Effect::MayStopStart});
         } else if (m_database.state == State::Read && m_isIndexKnown) {
             if (applied < start)
                 addFatalFault({.kind = Kind::DatabaseBehind, .index = applied}, noSnapshotFile);
-            else if (applied > m_log.lastIndex) // a sole member skips new requests; a follower panics
+            // With a database ahead of its WAL, a sole member skips new requests, and a follower panics.
+            else if (applied > m_log.lastIndex)
                 addFault({.kind = Kind::DatabaseAhead, .index = applied});
         }
     }
@@ -344,7 +345,8 @@ private:
     const StoredDatabase &m_database;
     const std::atomic<bool> &m_isCancelled;
     std::vector<Alarm> m_alarms;
-    std::map<QString, std::unique_ptr<RawFile>> m_snapFiles; // an archived file can be opened only once
+    // The open .snap files by name. A file unpacked from an archive can be opened only once.
+    std::map<QString, std::unique_ptr<RawFile>> m_snapFiles;
     bool m_isRemoved = false;
     bool m_isLogWhole = true; // the WAL has no fault other than a torn tail
     bool m_isIndexKnown = true;
@@ -359,7 +361,7 @@ std::vector<RaftLog::SnapshotMark> agreedSnapshotsOf(const RaftLog &log)
         return one.index <= 0 || one.index > log.facts().commit;
     });
     std::ranges::sort(marks, std::greater(), &RaftLog::SnapshotMark::index);
-    // The WAL has the same snapshot record twice if the member was killed at the wrong moment.
+    // Remove duplicates: a member that was killed may have written the same snapshot record twice.
     marks.erase(std::unique(marks.begin(), marks.end(),
                             [](const auto &one, const auto &other) { return one.index == other.index; }),
                 marks.end());

@@ -21,7 +21,7 @@ struct StoredDatabase
         Read, ///< the database was read, possibly with salvage
         Missing,
         Empty,    ///< the file has no bytes
-        NotRead,  ///< `refusal` says why; if that is empty, a running member changes the file too fast
+        NotRead,  ///< `refusal` says why; if that is empty, a running member changed it during every copy
         Unusable, ///< the file contains no etcd data
     };
 
@@ -29,8 +29,7 @@ struct StoredDatabase
     QString refusal = {};
     bool hasMetaPage = true;
     bool isArchiveDamaged = false;
-    /// A newer INDEX.snap.db from the leader was read instead of "db". `alarms` and `removedMembers` are from
-    /// it.
+    /// A newer INDEX.snap.db from the leader was read instead of "db", also for the fields below.
     bool isReplaced = false;
     std::vector<Alarm> alarms = {};
     std::vector<quint64> removedMembers = {};

@@ -18,15 +18,14 @@ class SnapshotInfo;
 struct SnapshotFacts;
 struct SnapshotContents;
 
-/// A problem that the diagnosis found in a member's files.
 struct MemberFault
 {
     enum class Kind {
         Log,        ///< the WAL is damaged; `log` has the details
-        NoLog,      ///< no WAL, or it is elsewhere (--wal-dir); with StopsStart, all segments are empty
+        NoLog,      ///< no WAL was found (it may be in a --wal-dir), or all its segments are empty
         LogNotRead, ///< the WAL cannot be read; `words` is the system's error message
         NoDatabase,
-        DatabaseNotRead, ///< `words` is the system's error; empty = a running member changes it too fast
+        DatabaseNotRead, ///< `words` is the system's error; empty = a running member wrote during each copy
         DatabaseDamaged,
         DatabaseBehind,      ///< the applied index (`index`) is below the snapshot that etcd starts from
         DatabaseAhead,       ///< the applied index (`index`) is beyond the end of the WAL
@@ -80,10 +79,9 @@ struct MemberFiles
     /// The file in "snap" that was read: "db", or a newer INDEX.snap.db from the leader. Empty = none.
     QString databaseName = {};
 
-    /// Returns `contents->facts`, for callers that may not include SnapshotContents.
+    /// Returns `contents->facts`, so that callers do not need the header of SnapshotContents.
     [[nodiscard]] const SnapshotFacts &facts() const;
     [[nodiscard]] bool has(MemberFault::Kind kind) const;
-    /// Whether this member is the cluster's only voting member.
     [[nodiscard]] bool isOnlyVoter() const;
     [[nodiscard]] RequestStatus statusOf(const RaftLog::Entry &entry) const;
 };

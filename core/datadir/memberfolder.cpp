@@ -202,7 +202,8 @@ ScratchFile *MemberArchive::scratchFileFor(const QString &name)
         ++(isSegment ? m_withWal : m_withSnap);
     MemberFile &file = files[fileName];
     file.path = name;
-    if (m_withWal <= 1 && m_withSnap <= 1) // several members are an error, which needs only their paths
+    // Unpack nothing more once the archive has a second member: that error needs only the paths.
+    if (m_withWal <= 1 && m_withSnap <= 1)
         file.unpacked = std::make_shared<ScratchFile>();
     return m_withWal <= 1 && m_withSnap <= 1 ? file.unpacked.get() : nullptr;
 }

@@ -20,8 +20,8 @@ struct MemberFile
     QString path = {}; ///< on disk, or as the archive names it
     std::shared_ptr<ScratchFile> unpacked = {};
 
-    /// Call it once. Keep `ifLocked` at Ignore for a WAL segment, because testing a lock holds it briefly. A
-    /// starting etcd waits for a locked database, but gives up on a locked segment.
+    /// Opens the file; call it only once. For a WAL segment, keep `ifLocked` at Ignore: testing a lock takes
+    /// it briefly, and a starting etcd gives up on a locked segment. (It waits for a locked database.)
     [[nodiscard]] std::optional<SnapshotFault>
     openInto(RawFile &file, RawFile::IfLocked ifLocked = RawFile::IfLocked::Ignore) const;
 };
@@ -30,7 +30,7 @@ struct MemberFile
 /// *.broken, wal.tmp) are left out.
 struct MemberFolder
 {
-    /// Every file stays open, and a process may have about 1,000 open files. etcd keeps five of each kind.
+    /// More files are an error: all stay open, and a process may have only about 1,000 open files.
     static constexpr size_t maxFiles = 500;
 
     /// Lists the folders "wal" and "snap" in `path`. Without "wal", `path` itself may be a --wal-dir.
@@ -44,7 +44,6 @@ struct MemberFolder
     bool hasSnapFolder = false;
 };
 
-/// The outcome of looking for one member's files.
 struct FoundMember
 {
     std::optional<SnapshotFault> fault = {};

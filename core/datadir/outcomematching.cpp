@@ -24,8 +24,8 @@ OutcomeMatching::OutcomeMatching(std::shared_ptr<const MemberFiles> files)
                 emit finished();
             });
     };
-    // For a long WAL, wait a moment: the tab is still being built and is listing its rows. On two cores, a
-    // third long task would stall the window.
+    // For a long WAL, delay the start, because two other long tasks are running: building the tab and listing
+    // the requests. On two cores, a third would stall the window.
     isLong ? QTimer::singleShot(std::chrono::milliseconds(200), this, start) : start();
 }
 

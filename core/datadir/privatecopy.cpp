@@ -63,8 +63,7 @@ std::optional<SnapshotFault> copyFirstBytes(const RawFile &file, qint64 size, Wh
 std::optional<SnapshotFault> copyRunningDatabase(const QString &path, RawFile &copy,
                                                  SnapshotProgress &progress)
 {
-    // An attempt fails as soon as etcd commits. The next one starts at once, so it has the whole interval
-    // until the next commit.
+    // A commit by etcd spoils the copy. Retry at once, which leaves the most time until the next commit.
     const QDeadlineTimer patience(3'000);
     while (true) {
         RawFile file;

@@ -22,7 +22,7 @@ namespace {
 std::vector<SegmentScan> scanLogSegments(const std::vector<LogSegment> &segments, SnapshotProgress &progress)
 {
     constexpr qint64 bytesForThread = 4 << 20;
-    constexpr qint64 maxThreads = 5; // etcd keeps five segments by default
+    constexpr qint64 maxThreads = 5; // one thread per segment; etcd keeps five segments by default
     qint64 bytes = 0;
     for (const LogSegment &segment : segments)
         bytes += segment.file ? segment.file->size() : 0;
@@ -34,7 +34,7 @@ std::vector<SegmentScan> scanLogSegments(const std::vector<LogSegment> &segments
         for (size_t i = next++; i < segments.size() && !progress.isCancelled; i = next++)
             scans[i] = SegmentScan::read(segments[i].file.get(), i + 1 == segments.size(), progress);
     };
-    // Use own threads, not the thread pool. The caller runs in the pool, and could wait for a full pool.
+    // Avoid the thread pool: the caller runs in it, and could wait forever if the pool is full.
     std::vector<std::thread> threads;
     const qint64 wanted = std::min({maxThreads, qint64(segments.size()), bytes / bytesForThread});
     while (qint64(threads.size()) + 1 < wanted && int(threads.size()) + 1 < QThread::idealThreadCount())
@@ -129,7 +129,7 @@ std::optional<QByteArrayView> RaftLog::Reader::dataOf(qsizetype row)
     if (!data)
         return std::nullopt;
     m_offset = record.dataOffset + (data->bytes.isEmpty() ? 0 : data->bytes.data() - bytes->data());
-    // Check that this is still the same entry. A member that restarts after a torn tail overwrites the tail.
+    // Check that this is still the same entry: a restarting member overwrites a partly written WAL end.
     const Entry entry = m_log.at(row);
     const bool isSame = data->numbers[1] == quint64(entry.term) && data->numbers[2] == quint64(entry.index);
     return isSame ? std::optional(data->bytes) : std::nullopt;

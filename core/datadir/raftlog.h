@@ -51,11 +51,11 @@ struct RaftLogFault
     qsizetype row = 0;       ///< the number of rows before the fault
     qint64 commit = 0;       ///< the commit index of the last hard state before the fault
     qint64 damagedBytes = 0; ///< from `offset` to the next record that verifies; at most `bytes`
-    /// etcd would mistake this damage for a torn tail, and drop everything after it. But later records prove
-    /// that the data had reached the disk.
+    /// etcd would mistake this damage for an interrupted last write, and drop everything after it. But later
+    /// records prove that the data had reached the disk.
     bool looksTorn = false;
-    /// The record is longer than the rest of the file. Some releases do not repair such a torn tail, and exit
-    /// with "max entry size limit exceeded".
+    /// The record is longer than the rest of the file. Some etcd releases do not repair that, and exit with
+    /// "max entry size limit exceeded".
     bool passesFileEnd = false;
 
     // The damaged bytes and the record's header are not kept: they could reveal a password or its length.
@@ -99,7 +99,6 @@ public:
         std::vector<RaftLogFault> faults = {}; ///< only the first 100
     };
 
-    /// The file and offset at which a row's data begins.
     struct Place
     {
         std::shared_ptr<const RawFile> file = {}; ///< null = the file no longer has the row's data

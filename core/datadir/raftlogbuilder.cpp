@@ -109,8 +109,8 @@ void RaftLogBuilder::addEntries(const SegmentScan::Event &event, qint64 offset, 
                      .row = m_log.m_size,
                      .count = event.count};
     m_log.m_size += event.count;
-    // A leader never overwrites committed entries. So an already committed index after damage comes from
-    // stale sectors, or from a value that looks like a WAL.
+    // After WAL damage, ignore an entry whose index was already committed. A leader never rewrites such an
+    // entry, so it comes from stale sectors, or from a stored value that looks like a WAL.
     if (event.index <= m_agreedBeforeFault.value_or(0)) {
         run.first.isOverwritten = true;
         m_log.m_runs.push_back(run);
@@ -154,7 +154,7 @@ void RaftLogBuilder::addDamage(const SegmentScan::Event &event, bool isSynced,
     fault->segment = m_segment;
     const bool wasInGap = m_agreedBeforeGap.has_value();
     addFault(std::move(*fault));
-    // The member never acted on a torn write, so earlier entries stay certain.
+    // The damage is only an interrupted last write, so no leader can have overwritten the entries before it.
     if (m_isBehindTornTail && !wasInGap)
         m_agreedBeforeGap = lastIndex();
 }
@@ -175,7 +175,6 @@ void RaftLogBuilder::beginGap()
     m_agreedBeforeGap = m_agreedBeforeGap.value_or(m_agreed);
 }
 
-/// Splits the run that contains `index`, if there is one, so that a run begins at `index`.
 void RaftLogBuilder::splitAt(qint64 index)
 {
     std::vector<RaftLog::Run> &runs = m_log.m_current;
@@ -201,8 +200,8 @@ void RaftLogBuilder::overwriteFrom(qint64 index)
     }
 }
 
-/// Sets mayBeOverwritten on the entries after `index`. `nextTerm` is the term of the entry or snapshot after
-/// the gap. If the last entry has the same term, one leader wrote both, so nothing was overwritten.
+/// Sets mayBeOverwritten on the entries after `index`, because a gap in the WAL follows them. Does nothing if
+/// the last of them has `nextTerm`, the term after the gap: a leader never overwrites its own entries.
 void RaftLogBuilder::markUncertainAfter(qint64 index, qint64 nextTerm)
 {
     std::vector<RaftLog::Run> &runs = m_log.m_current;

@@ -10,8 +10,8 @@
 
 namespace etcdscope {
 
-/// Joins scanned segments into one RaftLog. Raft's rules decide which entries were overwritten, and which may
-/// have been overwritten in a gap.
+/// Joins scanned segments into one RaftLog. Raft's rules decide which entries a later leader overwrote, and
+/// which it may have overwritten in a damaged or missing part of the WAL.
 class RaftLogBuilder final
 {
 public:
@@ -46,9 +46,10 @@ private:
     qint64 m_segmentBytes = 0;
     bool m_hasIds = false;
     RaftLog::SnapshotMark m_newestSnapshot;
-    qint64 m_agreed = 0;                       // the last commit index that was not beyond the entries read
+    qint64 m_agreed = 0;                       // the newest commit index that lies within the entries read
     std::optional<qint64> m_agreedBeforeFault; // m_agreed at the first fault; empty = no fault so far
-    std::optional<qint64> m_agreedBeforeGap; // the last certain index; set from a fault until the next entry
+    // Set from a fault until the next entry: the last index that the unreadable part cannot have overwritten.
+    std::optional<qint64> m_agreedBeforeGap;
     bool m_isBehindEtcdsEnd = false;
     bool m_isBehindTornTail = false;
 };

@@ -61,8 +61,8 @@ public:
             addQueryLiterals(filter.query.root());
     }
 
-    /// Remembers the matching keys that the request puts, so that a later range delete can match. Also call
-    /// it for requests outside the filter's group.
+    /// Remembers the keys that the request puts and the query matches, so that a later range delete of them
+    /// matches too. Call it even for a request whose type the filter hides.
     void addPutNames(const LoggedRequest &request)
     {
         if (m_filter.query.kind() == Query::Kind::Empty || m_nameBytes > maxNameBytes)
@@ -73,8 +73,8 @@ public:
         }
     }
 
-    /// Remembers the leases with which matching keys are put, so that a later revocation can match. Also call
-    /// it for requests outside the filter's group.
+    /// Remembers the leases of the put keys that the query matches, so that a later revocation matches too.
+    /// Call it even for a request whose type the filter hides.
     void trackLeases(const LoggedRequest &request)
     {
         using enum LoggedRequest::Kind;
@@ -120,7 +120,7 @@ public:
     }
 
 private:
-    // Limits the memory of m_names. A query that matches more keys is not a search for one key anyway.
+    // m_names stops growing beyond this size. Later range deletes may then fail to match.
     static constexpr qsizetype maxNameBytes = 16 << 20;
 
     void addQueryLiterals(const QueryNode &node)
@@ -138,8 +138,8 @@ private:
             m_nameBytes += key.size() + overhead;
     }
 
-    /// Matches a key without a value. A condition on the value then gives No, not LacksFact, so the search
-    /// does not count as incomplete.
+    /// Matches the query against a key's name alone. A condition on the value then gives No rather than
+    /// LacksFact, so that the search is not reported as incomplete.
     QueryVerdict matchName(QByteArrayView key)
     {
         const QueryVerdict verdict = m_matcher.matchUncounted({.key = key, .lease = 0, .isValueLost = true});

@@ -26,7 +26,7 @@ enum class RequestGroup {
     Writes,  ///< puts, and transactions that contain one
     Leases,
     Members, ///< membership changes, new leaders, alarms and the cluster version
-    Access,  ///< changes of users and roles, and sign-ins
+    Access,  ///< requests about authentication, users and roles, and sign-ins
 };
 
 /// Selects requests of a WAL.
@@ -45,7 +45,6 @@ struct RequestFilter
     qint64 firstIndex = 0;
     qint64 lastIndex = std::numeric_limits<qint64>::max();
 
-    /// Whether every request from `firstIndex` to `lastIndex` matches.
     [[nodiscard]] bool takesAll() const
     {
         return query.kind() == Query::Kind::Empty && group == RequestGroup::All;
@@ -55,7 +54,7 @@ struct RequestFilter
 struct FilteredRequests
 {
     std::vector<quint32> rows = {}; ///< ascending
-    QueryTally tally = {};          ///< counts the requests of the group, not keys
+    QueryTally tally = {};          ///< counts the requests that the query was tested on, not their keys
     qint64 unreadable = 0; ///< rows that were skipped because their file changed or they cannot be decoded
 };
 

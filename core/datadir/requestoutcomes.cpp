@@ -57,7 +57,7 @@ private:
     using Branch = RequestOutcome::Branch;
     using Effect = RequestOutcome::Effect;
 
-    /// A request whose put matches a stored version. `hash` is of the request's keys and values.
+    /// A put in the WAL that matches the stored version at `revision`. `hash` covers its keys and values.
     struct Witness
     {
         quint32 hash = 0;
@@ -100,7 +100,7 @@ private:
         const std::optional<DatabaseLoss> &loss = m_files.facts().loss;
         if (loss && (loss->isGarbled || (loss->isEndLost && loss->looseVersions > 0)))
             return {};
-        // The current revision may be recorded only as the compaction revision, in the bucket "meta".
+        // If the bucket "meta" is damaged, a lost compaction record may have had a higher revision.
         const bool mayBeHigher = (loss && loss->isEndLost) || isDamaged("meta");
         return {m_outcomes.m_base, mayBeHigher ? RevisionBounds::unbounded : m_outcomes.m_base};
     }
@@ -134,7 +134,7 @@ private:
         bounds.low = std::max<qint64>(bounds.low - std::max<qint64>(entries, 0), 1);
     }
 
-    /// Intersects `before` with the row's stored bounds, and updates both. False if empty, or if cancelled.
+    /// Narrows `before` and the row's stored bounds to their overlap. False if none is left, or if cancelled.
     [[nodiscard]] bool narrowBounds(qsizetype row, RevisionBounds &before)
     {
         const RevisionBounds known = m_outcomes.boundsBefore(row);
@@ -143,8 +143,8 @@ private:
         return before.low <= before.high && !m_isCancelled;
     }
 
-    /// The first pass. It also visits the unapplied entries, because etcd 3.4 stores changes of alarms and
-    /// users without updating its applied index.
+    /// The first pass: narrows the revision bounds from the newest entry to the oldest. It also visits
+    /// unapplied entries, as etcd 3.4 stores alarm and user changes without raising its applied index.
     [[nodiscard]] bool narrowBackwards()
     {
         const Accounts &accounts = m_files.contents->accounts;
@@ -196,8 +196,8 @@ private:
         for (const RequestWrites::Write &write : one.writes)
             hash = qHashMulti(hash, write.step->key, write.step->value);
         m_hashes[size_t(row)] = quint32(hash);
-        // A conditional write is a witness only if it compares with a specific version or mod revision.
-        // Clients do repeat whole series of "create the key unless it exists".
+        // A conditional write is evidence for its revision only if it compares with a specific version or mod
+        // revision. Others, such as "create the key unless it exists", are often repeated by clients.
         const auto &comparisons = one.request.step.comparisons;
         const auto namesVersion = [](const Comparison &test) {
             return test.test == Comparison::Test::Equal && test.number > 0 &&
@@ -214,10 +214,10 @@ private:
             m_witnesses.pop_back();
     }
 
-    /// The bounds before the WAL's first entry. After older segments were purged, nothing records that
-    /// revision, and any request could be a failed repeat of an older one. So the matcher makes its only
-    /// assumption: among 16 writes that appear once in the WAL, and in the same order in the database, at
-    /// least one is not such a repeat.
+    /// The possible revisions before the WAL's first entry. Once older segments are purged, a put that
+    /// matches a stored version may be just a failed retry of the purged request that wrote it. The matcher's
+    /// only assumption is that of 16 such puts, each unique in the WAL and in the database's order, at least
+    /// one really wrote its version.
     [[nodiscard]] RevisionBounds boundsAtStart()
     {
         if (m_outcomes.m_beginsEmpty)
@@ -258,7 +258,7 @@ private:
             stored.isPermitted = stored.isPermitted || (m_outcomes.m_beginsEmpty && row < m_authMayBeOnFrom);
             stored.hasNoAlarm = stored.hasNoAlarm || (m_outcomes.m_beginsEmpty && row < m_alarmMayBeOnFrom);
             if (row + 1 < m_log.size() && m_outcomes.boundsBefore(row + 1).isExact()) {
-                now = {}; // the next row's bounds are already exact, so this row need not be read
+                now = {}; // no need to decode this row: the revision before the next one is already known
                 continue;
             }
             const RequestWrites one(m_log, m_reader, row);
@@ -399,7 +399,6 @@ private:
         m_outcomes.m_numbered = std::move(numbered);
     }
 
-    /// Sets the outcomes of the rows that the database has not applied, from the LogReplay.
     void resolveUnappliedRows()
     {
         // etcd 3.4 does not store its applied index with every entry. Until the next change of a key, the
@@ -442,7 +441,7 @@ private:
     RequestOutcomes &m_outcomes;
     const std::atomic<bool> &m_isCancelled;
     std::vector<quint32> m_hashes;   // per row, a hash of the keys and values that it writes
-    std::deque<Witness> m_witnesses; // the oldest maxWitnesses, in WAL order
+    std::deque<Witness> m_witnesses; // only the oldest maxWitnesses are kept, in WAL order
     // The first row from which authentication, or an alarm, may have been on.
     qsizetype m_authMayBeOnFrom = std::numeric_limits<qsizetype>::max();
     qsizetype m_alarmMayBeOnFrom = std::numeric_limits<qsizetype>::max();

@@ -37,7 +37,7 @@ public:
 private:
     friend class RevisionMatcher;
 
-    /// Kept small, because there may be millions of rows.
+    /// The outcome of one WAL entry, kept small because there may be millions.
     struct Row
     {
         // boundsBefore(), relative to m_base. The minimum and maximum of qint32 mean "no bound".
@@ -58,7 +58,7 @@ private:
     qint64 m_base = 0;
     bool m_beginsEmpty = false;
     std::vector<Row> m_rows;
-    std::vector<quint32> m_numbered; // the sorted rows that created a known revision: boundsBefore().low + 1
+    std::vector<quint32> m_numbered; // the rows known to have created revision boundsBefore().low + 1, sorted
 };
 
 } // namespace etcdscope

@@ -38,7 +38,7 @@ public:
     [[nodiscard]] bool isUnknown() const { return request.kind == LoggedRequest::Kind::Unknown; }
     [[nodiscard]] bool isRevoke() const { return request.kind == LoggedRequest::Kind::RevokeLease; }
     [[nodiscard]] bool isTransaction() const { return request.kind == LoggedRequest::Kind::Txn; }
-    /// Whether the branch depends on an existing lease, key or revision. If that is missing, etcd rejects it.
+    /// Whether the branch needs a lease, key or revision to exist. Without it, etcd rejects the request.
     [[nodiscard]] bool dependsOnExistingData(Branch branch) const
     {
         return m_needs[branch == Branch::Failure];

@@ -63,7 +63,7 @@ private:
     struct Found
     {
         FormerValue former = {};
-        // A put with ignore_value or ignore_lease sets only one of these. The search for the other goes on.
+        // Tracked separately, because a put with ignore_value or ignore_lease supplies only one of the two.
         bool hasValue = false;
         bool hasLease = false;
     };
@@ -115,8 +115,8 @@ private:
         }
     }
 
-    /// Adds the keys of earlier puts that the row's range delete or revocation may remove. Returns whether
-    /// the WAL is complete from the cluster's start up to the row.
+    /// Adds the keys of earlier puts that the row's range delete or lease revocation may remove. Returns
+    /// whether the WAL is complete from the cluster's start up to the row.
     [[nodiscard]] bool addKeysFromLog()
     {
         bool isWhole = m_outcomes.beginsEmpty();
@@ -187,8 +187,8 @@ private:
         });
     }
 
-    /// If a row that was already visited revoked `lease`, marks the key as absent and returns true. A
-    /// doubtful revocation only adds a doubt.
+    /// If the backward search has passed a revocation of `lease`, marks the key as absent and returns true.
+    /// If it is uncertain that this deleted the key, only sets FormerValue::doubt.
     [[nodiscard]] bool resolveIfRevoked(Found &found, qint64 lease)
     {
         const auto revocation = m_revoked.find(lease);
@@ -286,7 +286,7 @@ private:
             resolveOlderThanLog(open->first, *open->second, hasGap, next);
     }
 
-    /// Handles a key whose search has reached the start of the WAL. `firstIndex` is the oldest entry's index.
+    /// Looks in the database for a key that the WAL did not resolve. The WAL begins at `firstIndex`.
     void resolveOlderThanLog(const QByteArray &key, Found &found, bool hasGap, qint64 firstIndex)
     {
         if (m_outcomes.beginsEmpty() && !hasGap)

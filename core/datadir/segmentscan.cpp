@@ -17,8 +17,9 @@ namespace {
 
 constexpr qint64 logSectorBytes = 512;
 constexpr qint64 logChunkBytes = 128 * 1024;
-constexpr qint64 maxSegmentBytes = LogRecord::frameBytes << 32; // the largest offset that fits into an Anchor
-constexpr qint64 logMetadataOffset = 16; // the metadata record follows the first CRC record, at most here
+// A larger segment is reported as unreadable, because its offsets would not fit into a RaftLog::Anchor.
+constexpr qint64 maxSegmentBytes = LogRecord::frameBytes << 32;
+constexpr qint64 logMetadataOffset = 16; // a segment's metadata record begins at or before this offset
 
 bool hasOnlyZeroBytes(QByteArrayView bytes)
 {
@@ -26,8 +27,8 @@ bool hasOnlyZeroBytes(QByteArrayView bytes)
            (bytes.front() == 0 && std::memcmp(bytes.data(), bytes.data() + 1, size_t(bytes.size() - 1)) == 0);
 }
 
-// No checksum covers a record's type, so it is checked against the data. These limits distinguish a term or
-// an index from a member ID, which is a 64-bit hash.
+// Whether the number is a plausible term. No checksum covers a WAL record's type, so such limits check the
+// type against the data: a term or an index is small, while a member ID is a 64-bit hash.
 bool isRaftTerm(quint64 number)
 {
     return number > 0 && number < 1ULL << 40;
@@ -94,7 +95,6 @@ private:
         quint32 checksum = 0;
     };
 
-    /// Returns false if the scan was cancelled.
     bool reportProgress(qint64 offset)
     {
         if (offset > m_reported)
@@ -261,7 +261,7 @@ private:
             if (offset % logChunkBytes == 0 && !reportProgress(offset))
                 break;
             const LogRecord record = LogRecord::read(m_window, m_size, offset);
-            // Skip ahead: a failing disk is slow on each try.
+            // After a read error, skip to the next chunk, because each try is slow on a failing disk.
             if (record.status == LogRecord::Status::Unreadable)
                 offset = (offset / logChunkBytes + 1) * logChunkBytes - LogRecord::frameBytes;
             else if (record.status == LogRecord::Status::Ok &&
@@ -322,13 +322,13 @@ private:
     SegmentScan &m_scan;
     FileWindow m_window;
     FileWindow m_probe; // for random reads, so that m_window keeps its read-ahead
-    // Bytes that the search after damage may read; else a crafted file takes quadratic time.
+    // The bytes that findResumption() may still read. Without a limit, a crafted file takes quadratic time.
     qint64 m_searchBudget;
     qint64 m_offset = 0;
     qint64 m_reported = 0;
     quint32 m_checksum = 0; // the running CRC before the record at m_offset
     quint32 m_computed = 0; // the running CRC including the record at m_offset
-    qint64 m_lastEntry = 0; // the offsets of the last entry, and of the last one before a hard state
+    qint64 m_lastEntry = 0; // the file offset of the last entry read
     qint64 m_entryBeforeState = 0;
     std::optional<qint64> m_writtenEnd;
 };

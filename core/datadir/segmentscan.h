@@ -43,12 +43,14 @@ public:
 
     std::vector<RaftLog::Anchor> anchors;
     std::vector<Event> events;
-    std::vector<RaftLogFault> faults; ///< one per Damage event, up to maxFaults; never a TornTail yet
+    /// One per Damage event, up to maxFaults. RaftLogBuilder decides later which of them is a TornTail.
+    std::vector<RaftLogFault> faults;
     HardState state;
     std::optional<std::pair<quint64, quint64>> ids; ///< the member ID and the cluster ID
-    std::optional<quint32> checksumBefore; ///< the CRC at the start; empty unless the next record confirms it
-    std::optional<quint32> checksumAfter;  ///< the CRC at the end; empty if the segment ends in damage
-    qint64 bytes = 0;                      ///< the written part, without the preallocated zeros
+    /// The running CRC at the segment's start. Empty unless the metadata record after it verifies.
+    std::optional<quint32> checksumBefore;
+    std::optional<quint32> checksumAfter; ///< the CRC at the end; empty if the segment ends in damage
+    qint64 bytes = 0;                     ///< the written part, without the preallocated zeros
     qint64 syncedOffset = 0; ///< records that begin at or before this offset were certainly synced to disk
 
 private:

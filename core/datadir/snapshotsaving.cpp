@@ -57,7 +57,7 @@ SnapshotSaving::Outcome SnapshotSaving::save(const QString &source, const Recove
     if (files.member) // the member list in the database may be stale
         outcome.written.members = files.member->members;
 
-    files = {}; // free the source first, because the check needs as much memory
+    files = {}; // free the source's memory first, because checking the new file needs as much again
     shared.step = outcome.step = Step::Checking;
     if (const Result<void> checked = checkWrittenSnapshot(path, outcome.written, shared.progress); !checked)
         outcome.error = checked.error();

@@ -37,7 +37,6 @@ public:
         m_isValid = m_isValid && EVP_DigestUpdate(m_hash.get(), bytes.data(), size_t(bytes.size())) == 1;
     }
 
-    /// Empty if OpenSSL has failed.
     [[nodiscard]] QByteArray finish()
     {
         QByteArray digest(size, '\0');
@@ -82,8 +81,8 @@ void encodeKeyValue(QByteArray &message, const StoredVersion &version, QByteArra
     appendFieldHead(message, 0x30, version.lease);
 }
 
-/// Whether the snapshot gets all versions, not only the current ones. A damaged database does not, because a
-/// history with gaps would be wrong. If the newest change was compacted away, there is no history to keep.
+/// Whether the snapshot gets all versions, not only the current ones. False for a damaged database, as a
+/// history with gaps would be wrong. Also false if the newest change was compacted away.
 bool keepsHistory(const SnapshotContents &contents)
 {
     const VersionLog &log = contents.log;
@@ -91,7 +90,6 @@ bool keepsHistory(const SnapshotContents &contents)
     return !contents.facts.loss && lastRevision >= contents.facts.position.value;
 }
 
-/// For each version, whether it is its key's current value at the newest revision.
 std::vector<bool> currentVersionsOf(const SnapshotContents &contents)
 {
     std::vector<bool> isCurrent(contents.log.size());
@@ -137,8 +135,8 @@ BucketRecords recordsToWrite(const SnapshotContents &contents, const WrittenSnap
     if (written.isAuthenticationTurnedOff)
         records["auth"]["authEnabled"] = QByteArray(1, '\0');
 
-    // etcd takes its revision from the newest version or from finishedCompactRev. Without history, set both
-    // marks, so that the revision stays. At startup, etcd would run a compaction that is only scheduled.
+    // Without history, record a finished compaction at the current revision, so that etcd keeps that
+    // revision. Set scheduledCompactRev to the same value, or etcd would run that compaction at startup.
     auto &meta = records["meta"];
     if (written.revision > 1 && !keepsHistory(contents)) {
         meta["scheduledCompactRev"] = revisionAsStored(written.revision, 0);
@@ -221,7 +219,7 @@ Result<WrittenSnapshot> writeSnapshot(const SnapshotContents &contents,
                                       SnapshotProgress &progress)
 {
     const Error unreadable{.kind = ErrorKind::Unreadable};
-    // Refuse an intact database whose buckets were not all kept. The snapshot would silently lack data.
+    // Fail if a bucket was not fully loaded (too large, or nested). The snapshot would silently lack data.
     if (!contents.areRecordsComplete && !contents.facts.loss)
         return Error::local(QStringLiteral("the database has buckets that cannot be copied"));
 
@@ -229,7 +227,7 @@ Result<WrittenSnapshot> writeSnapshot(const SnapshotContents &contents,
     WrittenSnapshot written = summaryOf(contents, isCurrent, usersWithoutPassword);
     const SnapshotLayout layout(contents, std::move(isCurrent), recordsToWrite(contents, written), progress);
 
-    // The SHA-256 starts with the meta pages, which contain the page count. So a first pass only measures.
+    // The meta pages are hashed first, but depend on all other pages. So a dry run computes them first.
     bool isFailed = false;
     const std::optional<QByteArray> metaPages = layout.run(
         false, [&written](QByteArrayView pages) { written.bytes += pages.size(); }, isFailed);

@@ -39,7 +39,6 @@ class MemberReading final
 public:
     using State = StoredDatabase::State;
 
-    /// `facts` describe the folder or the archive that was opened.
     MemberReading(FoundMember found, SnapshotFacts facts, SnapshotProgress &progress)
         : m_found(std::move(found))
         , m_facts(std::move(facts))
@@ -80,13 +79,14 @@ private:
             total += part->bytes;
         }
         m_progress.total = total;
-        m_progress.done = std::max(done, m_progress.done.load()); // never decrease, even if salvage rereads
+        // Never move the progress backwards, although salvaging a damaged database reads parts of it again.
+        m_progress.done = std::max(done, m_progress.done.load());
     }
 
     [[nodiscard]] StoredFiles read()
     {
         std::optional<SnapshotFault> fault = openDatabase(u"db"_s);
-        if (m_files->isInUse) // list the WAL again after copying the database, so that it is not older
+        if (m_files->isInUse) // list the WAL again, so that it is no older than the database copy
             m_found.folder = MemberFolder::list(m_found.path);
         std::vector<LogSegment> segments = openSegments();
         m_ofDatabase.bytes = m_contents->file.size();
@@ -141,7 +141,7 @@ private:
         for (const auto &[name, stored] : m_found.folder.wal) {
             auto file = std::make_shared<RawFile>();
             if (const std::optional<SnapshotFault> fault = stored.openInto(*file)) {
-                // Etcd purged it meanwhile.
+                // The running member has purged this segment since the folder was listed.
                 if (m_files->isInUse && fault->kind == SnapshotFault::Kind::Missing)
                     continue;
                 refusal = fault->detail;
@@ -162,8 +162,8 @@ private:
         return segments;
     }
 
-    /// Sets m_database from the result of reading the database. Returns the fault if opening must fail. After
-    /// any other fault, the WAL is opened with an empty database.
+    /// Sets m_database from the result of reading the database. Returns the fault if the data directory
+    /// cannot be opened. After any other fault, the WAL is opened with an empty database.
     [[nodiscard]] std::optional<SnapshotFault> classifyDatabase(const std::optional<SnapshotFault> &fault)
     {
         using enum SnapshotFault::Kind;
@@ -194,7 +194,7 @@ private:
                                           : SnapshotFault{Unreadable, refusal};
         }
         const qint64 modified = m_contents->facts.modified;
-        m_contents = SnapshotContents::create(); // closes the database file, which may change
+        m_contents = SnapshotContents::create(); // closes the unusable database file, which may still change
         m_contents->facts = m_facts;
         m_contents->facts.modified = std::max(modified, m_facts.modified);
         m_contents->makeEmpty();
@@ -243,7 +243,7 @@ private:
             return false;
         const LogReplay::Reach all = replay->resultOfApplying(RecoveryChoice::Apply::All);
         const SnapshotFacts &stored = m_contents->facts;
-        // A corrupted database may have any revision. Then the replay only has to reach the end of the WAL.
+        // A corrupted database's revision cannot be trusted, so only require that the whole WAL replays.
         return stored.loss->isGarbled ? !all.isCutShort : all.revision >= stored.position.value;
     }
 

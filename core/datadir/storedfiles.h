@@ -16,7 +16,6 @@ struct MemberFiles;
 struct SnapshotContents;
 struct SnapshotProgress;
 
-/// A snapshot or a data directory that was read.
 struct StoredFiles
 {
     std::optional<SnapshotFault> fault = {}; ///< if set, the other fields are null
@@ -37,9 +36,8 @@ using FileOpening = std::optional<SnapshotFault> (*)(const QString &path, RawFil
 [[nodiscard]] StoredFiles readStoredFiles(const QString &path, const RecoveryChoice &choice,
                                           SnapshotProgress &progress, FileOpening open = nullptr);
 
-/// Whether readStoredFiles() treats this folder as a data directory. Lists a few folders, and opens no file.
-/// Also true for an unreadable folder, so that opening it reports the cause. For an archive, use
-/// holdsPackedSnapshot().
+/// Whether readStoredFiles() treats this folder as a data directory, or cannot read it. Lists a few folders,
+/// and opens no file. For an archive, use holdsPackedSnapshot().
 [[nodiscard]] bool isDataDirectory(const QString &path);
 
 } // namespace etcdscope

@@ -73,7 +73,7 @@ Survivor Survivor::of(const Member &member, const MemberStatus &status)
             .term = qint64(status.term),
             .lastIndex = status.raftIndex,
             .appliedIndex = status.appliedIndex,
-            // Use the applied index: a stopping member saves its database, but maybe not its commit index.
+            // Prefer the applied index: a stopping member saves it, but maybe not its commit index.
             .keptIndex = status.appliedIndex > 0 ? status.appliedIndex : status.raftIndex,
             .revision = status.position.value};
 }
@@ -96,7 +96,7 @@ Survivor Survivor::of(const MemberFiles &files, const std::atomic<bool> &isCance
                       .keptIndex = std::max(log.commit, files.databaseIndex),
                       .commit = log.commit,
                       .log = files.log};
-    // A member that has caught up from a snapshot of the leader may have no entry after it.
+    // If the member caught up from a leader's snapshot and has no later entry, its log ends at the snapshot.
     for (const RaftLog::SnapshotMark &mark : log.snapshots) {
         if (mark.index > survivor.lastIndex && mark.index <= survivor.keptIndex) {
             survivor.lastIndex = mark.index;
@@ -104,8 +104,7 @@ Survivor Survivor::of(const MemberFiles &files, const std::atomic<bool> &isCance
         }
     }
     const LogReplay::Reach agreed = files.replay->resultOfApplying(RecoveryChoice::Apply::Agreed);
-    // If the WAL is damaged, only the entries before the damage are kept, even if a later hard state has a
-    // higher commit index.
+    // A recovery keeps only the entries before WAL damage, even if a higher commit index follows it.
     if (survivor.flaw == Flaw::Damaged && agreed.stop == LogReplay::Stop::DamagedLog)
         survivor.keptIndex = std::min(survivor.keptIndex, agreed.lastIndex);
     if (files.facts().loss || files.has(MemberFault::Kind::NoDatabase))

@@ -27,7 +27,7 @@ struct LostKey
     bool isDelete = false;
     bool isOnlyRequested = false; ///< from the WAL only: maybe rejected, or in a branch that was not taken
     qint64 revision = 0;          ///< the revision of the key's last change; 0 = not known
-    /// The survivor in whose WAL the request was found. Empty if that is SurvivorLoss::source.
+    /// The index of the member in whose WAL the request was found. Empty if it is SurvivorLoss::source.
     std::optional<size_t> foundOn = {};
 };
 
@@ -39,7 +39,7 @@ struct Survivor
     enum class Flaw { None, Damaged, Removed, Learner, OtherCluster };
 
     [[nodiscard]] static Survivor of(const Member &member, const MemberStatus &status);
-    /// `files` must be read with Apply::Agreed. The survivor keeps the WAL, but not the database. Blocks.
+    /// `files` must be read with Apply::Agreed. The result refers to their WAL, not their database. Blocks.
     [[nodiscard]] static Survivor of(const MemberFiles &files, const std::atomic<bool> &isCancelled);
 
     QString path = {}; ///< the data directory or archive; empty for a running member that was queried
@@ -57,11 +57,10 @@ struct Survivor
     qint64 term = 0;
     qint64 lastIndex = 0; ///< the last WAL index; for a running member, its commit index
     qint64 appliedIndex = 0;
-    /// The last entry that --force-new-cluster keeps: the stored commit index, or the applied index if
-    /// higher.
+    /// The last entry that --force-new-cluster keeps: the higher of stored commit index and applied index.
     qint64 keptIndex = 0;
     qint64 revision = 0; ///< the store's revision at `keptIndex`
-    qint64 commit = 0;   ///< the WAL's commit index; above `keptIndex` if it was stored after damage
+    qint64 commit = 0;   ///< the WAL's commit index; may exceed `keptIndex` if the WAL is damaged
 
     std::shared_ptr<const RaftLog> log = {};
     /// For each key that changed after revision `changesSince` and up to `revision`: its last change, newest
@@ -70,9 +69,8 @@ struct Survivor
     qint64 changesSince = 0;
 };
 
-/// Whether to recover with --force-new-cluster, which keeps v2 keys, instead of a snapshot. False if the
-/// stored commit index may lag behind the database: etcd cuts the WAL there, so joining members would lack
-/// writes.
+/// Whether to recover with --force-new-cluster instead of a snapshot, which would lose v2 keys. It needs a
+/// stopped member without flaws whose stored commit index is up to date, because etcd cuts the WAL there.
 [[nodiscard]] bool shouldForceNewCluster(const MemberFiles &files);
 
 } // namespace etcdscope

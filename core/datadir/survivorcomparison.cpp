@@ -100,12 +100,11 @@ private:
 
 using SurvivorForks = std::vector<std::vector<std::optional<qint64>>>;
 
-/// A cursor over the lost entries in one survivor's WAL. It counts rows, not indexes, because a damaged file
-/// can contain any index.
+/// A cursor over the entries in one member's WAL that a recovery would lose. It steps by row, not by raft
+/// index, because a damaged file can contain any index.
 struct LostEntries
 {
-    /// Advances `row` to the next entry whose index is above `after`, and returns that index. Empty at the
-    /// end.
+    /// Advances `row` to the next entry with an index above `after` and up to `last`. Returns that index.
     std::optional<qint64> advancePast(qint64 after)
     {
         for (; row < survivor->log->size(); ++row) {
@@ -130,7 +129,7 @@ struct LostEntries
 };
 
 /// Fills `loss` from the requests of the entries after index `after`. Each entry is read from the first of
-/// `logs` that has it, preferring a copy that is known to be committed where that matters.
+/// `logs` that has it. A copy that is known to be committed is preferred.
 void fillLossFromLogs(SurvivorLoss &loss, std::vector<LostEntries> logs, qint64 after,
                       const std::atomic<bool> &isCancelled)
 {
@@ -138,7 +137,7 @@ void fillLossFromLogs(SurvivorLoss &loss, std::vector<LostEntries> logs, qint64 
     qint64 certain = 0;
     while (!isCancelled) {
         LostEntries *best = nullptr;
-        // The best cursor's entry index, and whether that entry is doubtful; the lowest pair wins.
+        // The best log so far: its next index, and whether that entry may be uncommitted. The lowest wins.
         std::pair<qint64, bool> rank{std::numeric_limits<qint64>::max(), true};
         for (LostEntries &log : logs) {
             const std::optional<qint64> index = log.advancePast(after);
@@ -224,8 +223,8 @@ std::vector<SurvivorLoss> lossesOfChoosing(size_t chosen, const std::vector<Surv
             std::vector<LostEntries> logs;
             if (source.log)
                 logs.push_back({.survivor = &source, .last = last});
-            // Other survivors can supply committed entries, which are the same on all members up to a fork. A
-            // running member has no WAL here, and reports only committed entries.
+            // Other members' WALs have the same committed entries until the logs diverge, so read them too.
+            // That also covers a running source, which has no WAL here and reports only committed entries.
             const Survivor *history = &source;
             for (const size_t other : order) {
                 const Survivor &witness = survivors[other];
@@ -291,8 +290,8 @@ SurvivorComparison SurvivorComparison::of(std::vector<Survivor> survivors,
             order.push_back(i);
     }
 
-    // Compare terms only if all survivors are files. A running member's term says nothing about its data, but
-    // its commit index is enough, because committed entries are the same on all members.
+    // Compare terms only if all survivors were read from data directories. A running member's term says
+    // nothing about its data. Its commit index is enough, as committed entries are the same on all members.
     const bool hasTerms = std::ranges::all_of(order, [&](size_t one) { return !all[one].path.isEmpty(); });
     const auto logOf = [&](size_t one) {
         return std::pair(hasTerms ? all[one].term : 0, all[one].lastIndex);

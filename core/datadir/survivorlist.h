@@ -34,10 +34,8 @@ public:
     /// directories, adds all of them.
     void read(const QString &path);
     void remove(const Survivor &survivor);
-    /// Cancels the current read, and drops the folders that are waiting.
     void stopReading();
 
-    /// The folder that is being read; empty = none.
     [[nodiscard]] QString reading() const { return m_waiting.value(0); }
     /// The progress of reading the current folder, from 0 to 1.
     [[nodiscard]] double progress() const;

@@ -47,7 +47,7 @@ void readV2State(MemberFiles &files, const SnappedStore &snapped, qint64 index,
     ReplayedCluster cluster(records);
     const RaftLog &log = *files.log;
     RaftLog::Reader reader(log);
-    // If the members come from the database, its applied requests are needed only to find a missing name.
+    // The database's member list includes all applied requests. Read those only to find a missing name.
     bool readsAll = isComplete || std::ranges::any_of(cluster.members(), &QString::isEmpty, &Member::name);
     for (qsizetype row = log.rowOf(index).value_or(0); row < log.size() && !isCancelled; ++row) {
         const RaftLog::Entry entry = log.at(row);
@@ -65,7 +65,8 @@ void readV2State(MemberFiles &files, const SnappedStore &snapped, qint64 index,
             files.lastV2Entry = entry.index;
         if (request.kind == LoggedRequest::Kind::Member && files.statusOf(entry) != RequestStatus::NotKnown) {
             (void)cluster.applyToMembers(request);
-            readsAll = readsAll || entry.isConfChange; // a replayed add may reset the member's name
+            // A replayed member-add can clear the name, so read the later requests that set it.
+            readsAll = readsAll || entry.isConfChange;
         }
     }
     files.mayHaveV2Keys = files.hasV2Keys || !isComplete;

@@ -26,9 +26,9 @@ inline constexpr qint64 smallestPage = 1024;
 inline constexpr qint64 usualPage = 4096;
 /// The size limit for a page with its overflow pages, because they are read in one piece.
 inline constexpr qint64 largestExtent = qint64(256) * 1024 * 1024;
-inline constexpr quint64 mostPages = 1 << 28; ///< a terabyte with the usual page size
+/// A meta page that claims more pages than this (1 TiB with 4 KiB pages) is invalid.
+inline constexpr quint64 mostPages = 1 << 28;
 
-/// Precondition: the number lies inside `bytes`.
 template<class T> [[nodiscard]] T numberAt(QByteArrayView bytes, qint64 offset)
 {
     Q_ASSERT(offset >= 0 && offset + qint64(sizeof(T)) <= bytes.size());

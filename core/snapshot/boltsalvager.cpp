@@ -24,7 +24,6 @@ bool areZeros(QByteArrayView bytes)
            (bytes.front() == '\0' && std::memcmp(bytes.data(), zeros.data(), size_t(bytes.size())) == 0);
 }
 
-/// The part of `bytes` from `begin` to `end`. Both offsets are clamped to `bytes`.
 QByteArrayView clipped(QByteArrayView bytes, qint64 begin, qint64 end)
 {
     begin = std::clamp<qint64>(begin, 0, bytes.size());
@@ -100,8 +99,8 @@ void readItems(BoltSalvager::Leaf &leaf, qint64 extent)
           "a page does not begin as its branch says", leaf.offset});
 }
 
-/// Truncates the leaf at an overflow page that has its own page header. The write of that overflow page was
-/// lost, and an older page is still there.
+/// Truncates the leaf at an overflow page that begins with a page header. An overflow page has none, so its
+/// write was lost and an older page is still there.
 void cutAtOlderPage(BoltSalvager::Leaf &leaf, qint64 pageSize)
 {
     for (qint64 at = pageSize; at + bolt::pageHeadSize <= leaf.bytes.size(); at += pageSize) {
@@ -155,7 +154,8 @@ void addChildren(const BoltSalvager::Leaf &branch, qint64 extent, std::vector<Wa
         const qint64 zeroed = end - begin - key.size() + branch.zeroedBytesOf(key);
         if (zeroed == 0)
             child.firstKey = key.toByteArray();
-        else if (zeroed > 8 && !flaw) // up to 8 zeros may just be the end of a revision key
+        // Up to 8 zeroed bytes are not damage, because a revision key often ends with 8 zeros.
+        else if (zeroed > 8 && !flaw)
             flaw = {PageDamage::Kind::Lost, "keys of a branch are lost", branch.offset, false};
     }
     WaitingPage &first = waiting[size_t(before)];
@@ -186,8 +186,10 @@ qint64 BoltSalvager::Leaf::zeroedBytesOf(QByteArrayView part) const
 
 bool BoltSalvager::Leaf::hasAlignedZeros(QByteArrayView part) const
 {
-    constexpr qint64 slack = 3;     // up to this many bytes next to a lost sector may be zeros by chance
-    constexpr qint64 shortest = 16; // fewer zeros count only after text; binary values often end with some
+    // Zeros that extend this far beyond a sector boundary are not aligned with it. Fewer may be chance.
+    constexpr qint64 slack = 3;
+    // A shorter run of zeros counts as damage only after text, because binary values often end with zeros.
+    constexpr qint64 shortest = 16;
     const qint64 begin = part.data() - bytes.data();
     const auto isOfText = [](char byte) { return uchar(byte) >= '\t'; };
     const auto isZeroSector = [&](qint64 at) {
@@ -245,7 +247,7 @@ BoltSalvager::BoltSalvager(const RawFile &file, const bolt::Meta &meta, BoltRead
 
 std::optional<QByteArrayView> BoltSalvager::bytes(qint64 offset, qint64 size)
 {
-    // Retry once. The second read has no read-ahead, which may have hit a bad sector of another page.
+    // Retry once: the first read may have failed only because its read-ahead hit a bad sector elsewhere.
     const std::optional<QByteArrayView> found = m_window.bytes(offset, size);
     return found ? found : m_window.bytes(offset, size);
 }
@@ -345,7 +347,7 @@ bool BoltSalvager::isFreeListValid(quint64 id)
     }
     qint64 at = bolt::pageHeadSize;
     quint64 count = bolt::numberAt<quint16>(*page, 10);
-    if (count == 0xffff) { // the real count is then the first element
+    if (count == 0xffff) { // the count overflowed its 16 bits, so bbolt stores it in the first element
         count = bolt::numberAt<quint64>(*page, at);
         at += 8;
     }

@@ -56,18 +56,14 @@ public:
     /// Guesses the page size of a file without meta pages, by sampling. Empty if no page header is found.
     [[nodiscard]] static std::optional<qint64> guessPageSize(const RawFile &file);
 
-    /// `file` must be open. `meta` gives the page size and the page count.
     BoltSalvager(const RawFile &file, const bolt::Meta &meta, BoltReader::Progress progress);
 
-    /// The size of the pages that all walks have read so far.
     [[nodiscard]] qint64 bytesRead() const { return m_bytesRead; }
     /// Calls `visit` for each leaf and each damaged place of a bucket, in key order. False if cancelled.
     [[nodiscard]] bool walk(const BoltReader::Bucket &bucket, const Visitor &visit);
-    /// Visits the unreferenced leaves, which walk() has not reached. They may be stale, and from any bucket.
-    /// False if it was cancelled.
+    /// Visits the leaves that walk() has not reached. They may be stale or of any bucket. False if cancelled.
     [[nodiscard]] bool walkUnreferencedLeaves(const Visitor &visit);
-    /// Whether page `id` is a valid free list that has no page twice and no page in use. Walk all buckets
-    /// first.
+    /// Whether page `id` is a valid free list, without duplicates or pages in use. Walk all buckets first.
     [[nodiscard]] bool isFreeListValid(quint64 id);
 
 private:

@@ -11,8 +11,8 @@ namespace etcdscope {
 
 namespace {
 
-/// For each version, whether it belongs to the store of certain keys or to the store of uncertain keys. A
-/// certain key's versions up to its last uncertain one belong to neither.
+/// For each version in a damaged database, whether it is shown with the certain keys or with the uncertain
+/// keys. If a key is certain now, its versions up to its last uncertain one are shown with neither.
 struct VersionKinds
 {
     std::vector<bool> isOfCertain;

@@ -59,7 +59,7 @@ QString PackedReader::packing() const
 
 std::optional<SnapshotFault> PackedReader::fault() const
 {
-    // The stream's fault is the real cause. libarchive sees it only as the end of its input.
+    // Prefer the stream's fault, which is the real cause. libarchive sees it only as the end of its input.
     return m_stream.fault() ? m_stream.fault() : m_fault;
 }
 
@@ -76,7 +76,8 @@ void PackedReader::openArchive()
     else
         archive_read_support_format_tar(m_archive);
 #ifdef Q_OS_WIN
-    archive_read_set_format_option(m_archive, nullptr, "hdrcharset", "UTF-8"); // not the OEM code page
+    // Read file names in the archive as UTF-8, not in the OEM code page.
+    archive_read_set_format_option(m_archive, nullptr, "hdrcharset", "UTF-8");
 #endif
     archive_read_set_callback_data(m_archive, this);
     archive_read_set_read_callback(m_archive, [](archive *, void *self, const void **bytes) -> la_ssize_t {
@@ -102,7 +103,7 @@ void PackedReader::openArchive()
     }
     if (archive_read_open1(m_archive) == ARCHIVE_OK)
         return;
-    if (m_format == Format::Zip) // libarchive needs the central directory at the end of a zip
+    if (m_format == Format::Zip) // a zip that does not open has lost the central directory at its end
         m_fault = {SnapshotFault::Kind::Truncated, QStringLiteral("zip: the list of files is missing")};
     else
         setFaultFromLibarchive();
@@ -113,7 +114,7 @@ void PackedReader::setFaultFromLibarchive()
     using enum SnapshotFault::Kind;
     const QString words = QString::fromUtf8(archive_error_string(m_archive));
     const bool isCutOff = m_format == Format::Tar && m_stream.isExhausted();
-    // Libarchive has no error code for it.
+    // libarchive has no error code for an unsupported compression method, so check the message.
     const bool isUnknown = words.startsWith(u"Unsupported ZIP compression");
     m_fault = {isCutOff    ? Truncated
                : isUnknown ? UnknownPacking
@@ -140,7 +141,8 @@ std::optional<PackedReader::Entry> PackedReader::next()
             }
             break;
         }
-        if (status != ARCHIVE_OK && status != ARCHIVE_WARN) { // names in other character sets give warnings
+        // Accept a warning, which libarchive gives for a file name in another character set.
+        if (status != ARCHIVE_OK && status != ARCHIVE_WARN) {
             setFaultFromLibarchive();
         } else if (archive_entry_filetype(entry) == AE_IFREG) {
             const qint64 size = std::max<qint64>(archive_entry_size(entry), 0);

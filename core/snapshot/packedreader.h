@@ -39,8 +39,7 @@ public:
 
     /// Advances to the next file. Empty after a fault, or at the end, where the last checksum is verified.
     [[nodiscard]] std::optional<Entry> next();
-    /// The next 128 KiB or more of the current file, valid until the next call. Shorter only at the file's
-    /// end or before a fault.
+    /// The current file's next piece, valid until the next call. At least 128 KiB, except for the last one.
     [[nodiscard]] QByteArrayView read();
     [[nodiscard]] std::optional<SnapshotFault> fault() const;
 

@@ -96,7 +96,7 @@ std::optional<SnapshotFault> copyOnlyDatabase(PackedReader &reader, RawFile &fil
         facts.nameInArchive.clear();
     else if (databases != 1)
         return databases == 0 ? none : several;
-    else if (!file.hasChanged()) // keep a changed archive open, so that the caller sees the change
+    else if (!file.hasChanged()) // if the archive has changed, `file` stays on it, so the caller notices
         scratch.moveTo(file);
     return std::nullopt;
 }

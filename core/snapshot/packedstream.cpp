@@ -37,7 +37,8 @@ void PackedStream::readZstdHead()
 {
     constexpr int maxWindowLog = 27;
     const quint64 size = ZSTD_getFrameContentSize(m_unused.data(), size_t(m_unused.size()));
-    if (size <= quint64(std::numeric_limits<qint64>::max())) // "unknown" and "error" are larger
+    // zstd's codes for "unknown" and "error" are above this limit.
+    if (size <= quint64(std::numeric_limits<qint64>::max()))
         m_declaredSize = qint64(size);
     const bool isOneSegment = (uchar(m_unused[4]) & 0x20) != 0;
     if (isOneSegment ? m_declaredSize > 1 << maxWindowLog : 10 + (uchar(m_unused[5]) >> 3) > maxWindowLog)
@@ -101,7 +102,8 @@ void PackedStream::fillOutput()
             m_output.append(std::exchange(m_unused, {}));
             m_isEnded = !hasInput;
         } else if (m_unpacker->isAtStreamEnd() &&
-                   (!hasInput || m_unused.front() == '\0')) { // tar pads with zeros
+                   // Zeros after the compressed data are tar's padding.
+                   (!hasInput || m_unused.front() == '\0')) {
             m_isEnded = true;
         } else if (!m_unpacker->unpack(m_unused, m_output)) {
             m_fault = {SnapshotFault::Kind::Damaged,

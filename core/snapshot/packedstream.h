@@ -37,7 +37,6 @@ public:
     /// The next 128 KiB or more, valid until the next call. Shorter only at the end or before a fault, and
     /// empty after that.
     [[nodiscard]] QByteArrayView read();
-    /// Returns the piece that the next read() will return, without consuming it.
     [[nodiscard]] QByteArrayView peek();
     /// Only for an uncompressed file. Returns the new offset, which is clamped to the file.
     qint64 seek(qint64 offset);

@@ -77,7 +77,7 @@ std::optional<SnapshotFault> RawFile::open(const QString &path, IfLocked ifLocke
     m_modified = modifiedOf(status);
     if (ifLocked == IfLocked::Ignore)
         return std::nullopt;
-    OVERLAPPED lastByte = {}; // bbolt locks the byte at the highest possible offset
+    OVERLAPPED lastByte = {}; // to detect etcd, test bbolt's lock on the highest possible offset
     lastByte.Offset = lastByte.OffsetHigh = MAXDWORD;
     if (::LockFileEx(file, LOCKFILE_FAIL_IMMEDIATELY, 0, 1, 0, &lastByte))
         ::UnlockFileEx(file, 0, 1, 0, &lastByte);
@@ -98,7 +98,8 @@ bool RawFile::hasOwnFileChanged() const
 /// Each ReadFile() gets its own offset, so threads can share the handle. Windows serializes the calls.
 bool RawFile::readOwnFile(qint64 offset, char *into, qint64 size) const
 {
-    if (size > 0 && (offset < 0 || m_descriptor < 0)) // ReadFile() would take -2 as "current position"
+    // Reject a negative offset: ReadFile() would take -2 as "the current position".
+    if (size > 0 && (offset < 0 || m_descriptor < 0))
         return false;
     while (size > 0) {
         const HANDLE file = handleOf(m_descriptor);
@@ -107,9 +108,8 @@ bool RawFile::readOwnFile(qint64 offset, char *into, qint64 size) const
         place.OffsetHigh = DWORD(offset >> 32);
         DWORD count = 0;
         if (!::ReadFile(file, into, DWORD(std::min(size, maxBytesPerCall)), &count, &place)) {
-            // A running etcd locks the first byte of each WAL segment, so derive that byte from the next
-            // ones. A memory mapping could read it, but would make etcd exit if it truncated the segment
-            // meanwhile.
+            // A running etcd locks the first byte of each WAL segment, so derive it from the next bytes. A
+            // memory mapping could read it, but etcd would exit if it then tried to truncate the file.
             std::array<char, bytesThatTellTheFirst> next = {};
             if (offset != 0 || ::GetLastError() != ERROR_LOCK_VIOLATION ||
                 !readOwnFile(1, next.data(), qint64(next.size())))

@@ -58,7 +58,6 @@ qint64 startOfLastZeros(const RawFile &file, qint64 end, const SnapshotProgress 
     return end;
 }
 
-/// Implements salvageDatabase() for one file.
 class Salvage final
 {
 public:
@@ -81,7 +80,7 @@ public:
         m_loss.usesOlderMeta = m_loss.usesOlderMeta && !hasChecksum;
 
         // Verify the checksum now if the file looks damaged, or if the user chose certain or uncertain keys.
-        // Otherwise it is verified after opening. With lost pages it cannot match, so it is skipped.
+        // Otherwise it is verified after opening. If pages are lost, it cannot match and is skipped.
         const bool isAsked = m_contents.facts.choice.keys != RecoveryChoice::Keys::Best;
         if (hasChecksum && !findings.hasLost && (looksDamaged() || isAsked)) {
             m_contents.isChecksumVerified =
@@ -173,7 +172,7 @@ private:
         return std::nullopt;
     }
 
-    /// Orders two trees by their damage. The tree with the smaller result has more certain data.
+    /// A sort key for choosing between the trees of the two meta pages. Smaller means more certain data.
     static std::tuple<qint64, bool, bool> damageRankOf(const TreeSurvey::Findings &findings)
     {
         const bool hasNoCertain = findings.isEndLost() || findings.hasChanged || findings.hasMisplaced;
@@ -181,8 +180,8 @@ private:
                 !findings.holes.empty()};
     }
 
-    /// Records that one or both meta pages are invalid. `left` is the remaining one. If it is intact, it
-    /// counts as the older one, because the lost page may have been newer.
+    /// Records that one or both meta pages are invalid. `left` is the one in use. Even if it is intact, the
+    /// last commit counts as possibly missing, because the invalid page may have been newer.
     void recordBadMetaPages(FileWindow &window, const bolt::Meta &left)
     {
         using enum BoltSalvager::Damage::Kind;
@@ -201,7 +200,7 @@ private:
         }
     }
 
-    /// Checks that each version continues its key's previous one, unless a gap or compaction lies between.
+    /// Sets isGarbled if a key's version cannot follow its previous one. Gaps and compactions are exempt.
     void checkHistories()
     {
         constexpr size_t ahead = 16;
@@ -222,12 +221,12 @@ private:
             if (former.key != version.key)
                 former = {};
             // After a real compaction, a key has at most one version up to that revision. If it has two,
-            // distrust the mark: another program may have written it without removing anything.
+            // ignore finishedCompactRev: another program may have written it without removing anything.
             if (former.modRevision > 0 && version.modRevision <= findings.finishedCompaction &&
                 holes.isCertain(former.modRevision))
                 findings.finishedCompaction = 0;
-            // A deletion's record ends with its key, so zeroed bytes can change the key. Always check a
-            // deletion whose key ends with a zero byte.
+            // Check the succession only if no lost revision can lie between. But always check a deletion
+            // whose key ends with a zero byte: the key ends the record, so zeroed bytes may have changed it.
             const bool mustFollow =
                 former.modRevision > lastLost || (version.isDelete() && version.key.endsWith('\0'));
             if (version.modRevision > m_contents.facts.compacted.value && mustFollow &&

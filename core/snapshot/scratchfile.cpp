@@ -39,8 +39,7 @@ namespace {
 
 #ifdef Q_OS_WIN
 
-/// Returns a descriptor, or -1 with the reason in GetLastError(). The file has a name, but is opened
-/// exclusively.
+/// Returns a descriptor, or -1 with GetLastError() set. The file has a name, but is opened exclusively.
 int createNameless(const QString &folder)
 {
     const QString prefix = QStringLiteral("etcdscope-scratch-");
@@ -70,7 +69,6 @@ qint64 freeBytesIn(const QString &folder)
     return qint64(std::min<quint64>(available.QuadPart, std::numeric_limits<qint64>::max() / 2));
 }
 
-/// The folders to try for a scratch file, in order of preference.
 QStringList scratchFolders()
 {
     QStringList folders{QDir::fromNativeSeparators(qEnvironmentVariable("TMPDIR")), QDir::tempPath()};
@@ -115,7 +113,6 @@ qint64 freeBytesIn(const QString &folder)
     return error ? 0 : qint64(std::min<quint64>(space.available, std::numeric_limits<qint64>::max() / 2));
 }
 
-/// The folders to try for a scratch file, in order of preference.
 QStringList scratchFolders()
 {
     std::vector<std::tuple<bool, bool, qint64, QString>> ranked;
@@ -172,7 +169,8 @@ std::optional<SnapshotFault> ScratchFile::append(QByteArrayView bytes)
 {
     if (bytes.size() > freeBytesIn(m_folder) - m_reserve)
         return noSpaceFault();
-    if (m_writer.write(bytes.data(), bytes.size()) != bytes.size()) // such as a disk quota error
+    // Despite the free space, the write can fail, for example because of a disk quota.
+    if (m_writer.write(bytes.data(), bytes.size()) != bytes.size())
         return SnapshotFault{SnapshotFault::Kind::NotUnpacked, QDir::toNativeSeparators(m_folder) +
                                                                    QLatin1String(": ") +
                                                                    m_writer.errorString()};

@@ -16,8 +16,8 @@ class RawFile;
 /// A temporary file without a name, which only this process can access. The system deletes it however the
 /// process ends, so it may hold secrets.
 ///
-/// It is created in TMPDIR if that is set. Otherwise it is created in /tmp, /var/tmp or the user's cache
-/// folder, whichever has the most free space. A tmpfs folder is used only if no folder on a disk is writable.
+/// It is created in TMPDIR if that is set, or else in /tmp, /var/tmp or the user's cache folder, whichever
+/// has the most free space. A tmpfs folder, even as TMPDIR, is used only if none on a disk is writable.
 ///
 /// On Windows it is created in TMPDIR, or else in the user's temporary folder. It has a name there, but
 /// nobody else can open it.

@@ -12,7 +12,7 @@ namespace etcdscope {
 
 namespace {
 
-constexpr qint64 recordOverhead = 128; // the memory of a map node and two QByteArray headers
+constexpr qint64 recordOverhead = 128; // bytes added per record for its map node and two QByteArray headers
 
 bool decodeMeta(SnapshotFacts &facts, QByteArrayView key, QByteArrayView value)
 {
@@ -24,7 +24,7 @@ bool decodeMeta(SnapshotFacts &facts, QByteArrayView key, QByteArrayView value)
     const std::optional<stored::Revision> at = stored::revision(value);
     if (at) {
         facts.compacted = std::max(facts.compacted, Position{at->main});
-        // The store's revision is at least the compaction's, which may have removed the newest deletions.
+        // The store is at least at the compaction revision, even if compacting removed the newest versions.
         facts.position.value = std::max(facts.position.value, at->main);
     }
     return at.has_value();

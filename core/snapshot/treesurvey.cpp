@@ -32,8 +32,8 @@ QByteArrayView valueIn(const BoltSalvager::Leaf &leaf, const StoredVersion &vers
                                   : leaf.bytes.sliced(version.valueOffset - leaf.offset, version.valueSize);
 }
 
-/// Whether a zeroed sector has hit a record that still decodes. Zeros normally break the decoding, but not
-/// inside the key or the value, or as the last byte of a number. The value is checked separately.
+/// Whether a zeroed sector has corrupted the key or the last number of a record that still decodes. Zeros in
+/// other fields break the decoding, except in the value, which is checked separately.
 bool hasZeroedFields(const BoltSalvager::Leaf &leaf, const BoltReader::Item &item,
                      const StoredVersion &version)
 {
@@ -154,7 +154,8 @@ bool TreeSurvey::readRoot(Buckets &buckets)
         checkStructure(leaf, lastKey);
         std::optional<BoltSalvager::Damage> damage = leaf.damage;
         for (const BoltReader::Item &item : leaf.items) {
-            // Skip the last item's page pointer: its high bytes are zeros, and may begin an all-zero sector.
+            // Check the bucket's name and page pointer for zeroed sectors. Skip the last item's pointer: its
+            // high bytes are zeros, and may begin a sector that is rightly all zeros.
             const qint64 pointerSize = &item == &leaf.items.back() ? 0 : 8;
             if (!item.bucket)
                 damage = damage.value_or(
@@ -182,8 +183,8 @@ bool TreeSurvey::readRecords(const QByteArray &name, const BoltReader::Bucket &b
                 waiting.push_back(*item.bucket);
             if (item.bucket || isInner || isOfOtherBucket)
                 m_read.areRecordsComplete = false;
-            else if (leaf.zeroedBytesOf(wholeOf(item)) > 8 || // a number or revision may end with 8 zeros
-                     !m_read.addRecord(name, item.key, item.value))
+            // More than 8 bytes in zeroed sectors are damage. Up to 8 may be the end of a number or revision.
+            else if (leaf.zeroedBytesOf(wholeOf(item)) > 8 || !m_read.addRecord(name, item.key, item.value))
                 damage = damage.value_or(malformedItem(leaf, item));
         }
         if (damage)
@@ -275,8 +276,8 @@ void TreeSurvey::addKeyLeaf(const BoltSalvager::Leaf &leaf)
     }
 }
 
-/// Checks that no item is missing before `place`. Above the compaction, every revision exists, and its sub
-/// revisions count up from 0.
+/// Records damage if versions are missing just before `place`. Above the compaction revision, every revision
+/// exists, and its sub revisions count up from 0.
 void TreeSurvey::checkSequence(Place place, qint64 offset)
 {
     const qint64 compacted = std::max<qint64>(m_read.facts.compacted.value, 1);
@@ -328,7 +329,7 @@ bool TreeSurvey::readLoosePages()
 
 void TreeSurvey::moveTo(SnapshotContents &contents)
 {
-    // Stale pages often repeat a version. Prefer a copy without zeroed sectors, then one from the tree.
+    // Drop duplicate versions from stale pages. Keep a copy without zeroed sectors, then one from the tree.
     std::ranges::sort(m_spares, {},
                       [](const Spare &one) { return std::tie(one.place, one.isZeroed, one.isLoose); });
     const auto isSame = [](const Spare &a, const Spare &b) { return a.place == b.place; };

@@ -44,7 +44,8 @@ public:
         QByteArrayList damagedBuckets = {};
         std::vector<Hole> holes = {};
         std::vector<qint64> zeroed = {}; ///< the revision of each value that overlaps a zeroed sector
-        bool hasAlignedZeros = false;    ///< Leaf::hasAlignedZeros() is true for one of those values
+        /// One of the `zeroed` values has sector-aligned zeros, a sign of damage.
+        bool hasAlignedZeros = false;
         qint64 looseVersions = 0;
         /// The revision of the last finished compaction; 0 = not known. Up to it, the database has only the
         /// last version of each key, and no deleted keys.
@@ -54,8 +55,8 @@ public:
         [[nodiscard]] bool hasDamage() const { return hasLost || hasMisplaced || hasChanged; }
         [[nodiscard]] bool isEndLost() const { return !holes.empty() && holes.back().end == noEnd; }
         [[nodiscard]] bool isMetaDamaged() const { return damagedBuckets.contains("meta"); }
-        /// The last revision of the last hole. 0 if all holes are in compacted history, where they cannot
-        /// hide a change to a key that was read.
+        /// The last revision that may be missing; older keys are uncertain. 0 if only compacted history is
+        /// missing, because that cannot hide a change to a key that was read.
         [[nodiscard]] qint64 uncertainUpTo() const;
     };
 
@@ -64,15 +65,15 @@ public:
 
     /// Reads all buckets. Call it first, and once.
     [[nodiscard]] std::optional<SnapshotFault> read();
-    /// Searches unreferenced ("loose") pages for the versions that the holes lack. False if it was cancelled.
+    /// Searches unreferenced ("loose") pages for versions of the missing revisions. False if cancelled.
     [[nodiscard]] bool readLoosePages();
-    /// Moves all that was read into `contents`, with the versions found for holes. Builds no KeyOrder.
+    /// Moves all that was read into `contents`, including recovered versions. Does not build its KeyOrder.
     void moveTo(SnapshotContents &contents);
 
     Findings findings;
 
 private:
-    /// A version from a damaged or unreferenced leaf, which may fill part of a hole.
+    /// A version from a damaged or unreferenced leaf, which may be one of those that the tree lacks.
     struct Spare
     {
         Place place;

@@ -15,10 +15,11 @@ struct LeaseCountdown
 
     qint64 granted = 0; ///< the full time to live; 0 = no answer yet, or the lease does not exist
     qint64 ends = 0;
-    /// When to request the TTL again: after a quarter of `granted`, as a client may renew the lease silently.
+    /// When to ask again, as a client may renew the lease: after a quarter of `granted`, or at expiry if that
+    /// is sooner, but within minInterval and maxInterval.
     qint64 due = 0;
 
-    /// The time left is clamped to between 0 and the granted TTL, although a new leader extends leases.
+    /// Caps the time left at the granted TTL. etcd can report more, because a new leader extends leases.
     [[nodiscard]] static LeaseCountdown start(const LeaseState &state, qint64 now)
     {
         const qint64 full = state.granted * 1'000;
@@ -29,7 +30,7 @@ struct LeaseCountdown
     }
 
     [[nodiscard]] bool exists() const { return granted > 0; }
-    /// Never negative. Rounded up, because the store has already rounded down.
+    /// Never negative. Rounded up, because the server has already rounded the TTL down.
     [[nodiscard]] qint64 secondsLeft(qint64 now) const
     {
         return (std::max<qint64>(ends - now, 0) + 999) / 1'000;

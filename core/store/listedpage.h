@@ -8,7 +8,6 @@
 
 namespace etcdscope {
 
-/// The complete result of one Listing.
 struct ListedPage
 {
     EntryBatch entries;
@@ -17,7 +16,7 @@ struct ListedPage
     Position position = {};
 };
 
-/// Runs KeyStore::list() and returns all entries at once, so keep it small. `owner` must not outlive `store`.
+/// Lists keys and returns them all at once, so keep the query small. `owner` must not outlive `store`.
 [[nodiscard]] inline Call<ListedPage> listPage(KeyStore &store, const ListQuery &query, QObject *owner)
 {
     const Promise<ListedPage> promise;

@@ -24,7 +24,7 @@ struct RecoveryChoice
         Certain,
         Uncertain,
         Best, ///< Certain, unless there are none and there are uncertain ones
-        Both, ///< only for a new snapshot, at the user's wish
+        Both, ///< certain and uncertain keys together; only for writing a new snapshot
     };
 
     bool salvages = false;        ///< read what is left of a damaged database, instead of failing
@@ -68,8 +68,8 @@ struct DatabaseLoss
     QString detail = {};                ///< describes the first damage found; technical and untranslated
 
     qint64 zeroedValues = 0; ///< values with a sector of zeros, which may be damage; not counted in `gaps`
-    /// More revision ranges whose keys are uncertain, sorted and disjoint: those of the zeroed values, and
-    /// gaps in the compacted history. Unlike other gaps, these do not make older keys uncertain.
+    /// Further revision ranges whose keys are uncertain, sorted and disjoint: those of values with zeroed
+    /// sectors, and gaps in the compacted history. These do not raise `uncertainUpTo`.
     std::vector<Gap> doubted = {};
 
     /// Whether a key with this mod revision certainly had the shown value at the shown revision.

@@ -72,7 +72,8 @@ void SnapshotReceiver::stop()
 
 void SnapshotReceiver::passPieceToWorker()
 {
-    constexpr qsizetype leastPiece = qsizetype(1024) * 1024; // smaller ones are not worth a worker task
+    // Collect this many bytes before handing them to a worker. Smaller pieces are not worth a task.
+    constexpr qsizetype leastPiece = qsizetype(1024) * 1024;
     constexpr qsizetype largestPiece = 4 * leastPiece;
 
     QByteArray &pending = m_stream->pending();

@@ -25,7 +25,7 @@ public:
         Whole,
         NotReceived, ///< see error()
         Damaged,     ///< the checksum is missing or does not match
-        NotWritten,  ///< the sink returned false, and has the reason
+        NotWritten,  ///< the sink returned false; its owner knows why
     };
 
     struct Piece
@@ -49,7 +49,7 @@ public:
     [[nodiscard]] const Error &error() const { return m_error; }
 
 signals:
-    /// Emitted once, from the event loop. After Whole and NotWritten the sink is idle.
+    /// Emitted once, from the event loop. With Outcome::Whole or NotWritten, the sink is no longer running.
     void finished(etcdscope::SnapshotReceiver::Outcome outcome);
 
 private:

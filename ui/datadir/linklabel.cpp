@@ -9,7 +9,7 @@ LinkLabel::LinkLabel(const QString &name, QWidget *parent)
     : QLabel(parent)
 {
     setObjectName(name);
-    setTextFormat(Qt::RichText); // every text that goes into it is escaped
+    setTextFormat(Qt::RichText); // safe, because setSentences() escapes all of its texts
     setWordWrap(true);
     QSizePolicy policy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     policy.setHeightForWidth(true);

@@ -14,7 +14,7 @@ class LinkLabel final : public QLabel
 public:
     LinkLabel(const QString &name, QWidget *parent);
 
-    /// All are plain text. `title` stands first, in bold. `link` is a part of `sentences`, or empty.
+    /// All arguments are plain text. `title` comes first, in bold. `link` is a part of `sentences`, or empty.
     void setSentences(const QString &title, const QString &sentences, const QString &link = {});
 
 signals:

@@ -130,7 +130,7 @@ void LiveSurvivors::addKeys(SurvivorLoss &loss, const Survivor &source, const Su
     const bool isTruncated = !found.isFinished || found.count > qint64(found.keys.size());
     const bool hasFailed = found.members[newer].error || found.members[older].error;
     loss.mayLackKeys = isTruncated || hasFailed || found.isLimitedByRights;
-    // Prefer the keys from the direct comparison to those inferred from another survivor's WAL.
+    // Replace the keys inferred from a WAL with those found by comparing the two running members.
     if (!loss.mayLackKeys || !found.keys.empty())
         loss.keys.clear();
     for (const DifferingKey &key : found.keys) {

@@ -23,7 +23,7 @@ class LiveSurvivors final : public QObject
     Q_DISABLE_COPY_MOVE(LiveSurvivors)
 
 public:
-    /// Both are borrowed. The session has a monitor.
+    /// `session` and `list` are borrowed. The session must have a ClusterMonitor.
     LiveSurvivors(Session &session, SurvivorList &list, QObject *parent);
     ~LiveSurvivors() override;
 

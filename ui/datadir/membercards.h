@@ -16,7 +16,7 @@ class OpenTabs;
 class StatusPanel;
 struct MemberFiles;
 
-/// Whether the tab of these files can show the keys at this revision.
+/// Whether the data directory has the keys at this revision: it is neither compacted nor in the future.
 [[nodiscard]] bool canShowRevision(const MemberFiles &files, qint64 revision);
 
 /// The three status cards of a data directory: its database, its WAL, and the recoverable data. The last card

@@ -31,7 +31,7 @@ namespace etcdscope {
 
 namespace {
 
-// List and pane just fit side by side in a window that is 1,100 pixels wide.
+// With these minimums, the request list and its detail pane just fit side by side in a 1,100-pixel window.
 constexpr int minRequestListWidth = 600;
 constexpr int minRequestPaneWidth = 435;
 
@@ -126,7 +126,7 @@ FrameRow *MemberFilesPage::buildHead(const Actions &actions)
     words->setForegroundRole(QPalette::PlaceholderText);
     words->setText(verdict.etcdWords);
     head->parts().addWidget(new VerdictGlyph(verdict, head));
-    head->parts().addWidget(headline, 1'000); // the large stretch gives it space before `words`
+    head->parts().addWidget(headline, 1'000); // a large stretch, so that `words` is shortened first
     head->parts().addWidget(words, 1);
     head->parts().addWidget(newHeadButton(actions.whatToDo, head));
     head->parts().addWidget(newHeadButton(actions.saveReport, head));

@@ -21,8 +21,8 @@ class RequestPane;
 class Session;
 struct MemberFiles;
 
-/// The first page of Cluster in the tab of a data directory: what is wrong with the files, what can be saved,
-/// and the requests of the write-ahead log.
+/// The first page under Cluster in a data directory's tab. It shows what is wrong with the files, what data
+/// can be recovered, and the requests in the WAL.
 class MemberFilesPage final : public QWidget
 {
     Q_OBJECT
@@ -35,14 +35,13 @@ public:
         QAction *whatToDo = nullptr;
         QAction *saveReport = nullptr;
         QAction *saveSnapshot = nullptr;
-        QList<QAction *> more = {}; ///< for the menu in the head
+        QList<QAction *> more = {}; ///< for the More menu in the page's header
     };
 
     /// `session` is that of a data directory. It and `registry` must outlive the page.
     MemberFilesPage(OpenTabs &openTabs, Session &session, OutcomeMatching &matching, ActionRegistry &registry,
                     const Actions &actions, QWidget *parent);
 
-    /// Selects a row of the RaftLog.
     void showRow(qsizetype row);
 
 signals:

@@ -195,7 +195,7 @@ void QuorumGuide::findFiles()
     dialog->open();
 }
 
-/// The whole WAL is applied, because its end may have acknowledged writes whose commit was not stored yet.
+/// Applies the whole WAL, because its end may contain acknowledged writes whose commit was not stored yet.
 void QuorumGuide::readFiles(const QString &path)
 {
     m_warning->showMessage(Severity::Note, tr("Reading files…"));

@@ -212,7 +212,7 @@ void RequestList::search(const RequestFilter &filter)
     struct Searched
     {
         std::shared_ptr<const RequestRows> rows = {};
-        FilteredRequests found = {}; // its `rows` were moved into `rows` above
+        FilteredRequests found = {}; // its row list is empty, because that was moved into `rows` above
         qint64 matches = 0;
     };
     m_typing.stop();
@@ -251,7 +251,7 @@ void RequestList::search(const RequestFilter &filter)
             showFound(filter, searched.found, searched.matches);
     };
     m_searching = onWorker(this, find, [this, show](const Searched &searched) {
-        // Show the result in a separate event loop turn: the table's header needs 15 ms for a million rows.
+        // Show the result in its own event loop turn: resetting a table of a million rows takes 15 ms.
         const Promise<void> turn;
         m_searching = turn.call().then(this, [show, searched](const Result<void> &) { show(searched); });
         inOwnTurn(this, [turn] { turn.finish({}); });
@@ -287,8 +287,8 @@ void RequestList::stop()
 void RequestList::showFound(const RequestFilter &filter, const FilteredRequests &found, qint64 matches)
 {
     const Query &query = filter.query;
-    QStringList warnings{
-        skippedRequestsText({.unreadable = found.unreadable})}; // m_line reports found.tally by itself
+    // Warn only about unreadable requests. m_line adds its own warnings for found.tally.
+    QStringList warnings{skippedRequestsText({.unreadable = found.unreadable})};
     if (!m_files->log->facts().faults.empty())
         warnings += tr("Damaged or missing entries were not searched.");
     if (matches == 0)
@@ -304,7 +304,7 @@ void RequestList::showFound(const RequestFilter &filter, const FilteredRequests 
                       .meaning = requestQueryMeaning(query)});
     if (found.tally.seen.sampled() > 0)
         m_field->setCatalog(found.tally.seen);
-    if (query.text() == m_field->reading().text()) // otherwise the user has edited the query since
+    if (query.text() == m_field->reading().text()) // skip this if the user has edited the query since
         m_reading->reportMatches(matches > 0);
 }
 

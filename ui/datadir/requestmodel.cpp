@@ -212,7 +212,7 @@ QVariant RequestModel::data(const QModelIndex &index, int role) const
     if (!index.isValid() ||
         (role != Qt::DisplayRole && role != Qt::AccessibleTextRole && role != Qt::ToolTipRole))
         return {};
-    // The delegate paints a mark across all columns. Display text would only widen the Index column.
+    // Headings and WAL faults are painted across all columns. Display text would widen the Index column.
     if (m_rows->markAt(index.row()) && (role == Qt::DisplayRole || index.column() > 0))
         return {};
     const ListCell shown = cell(index.row(), index.column());

@@ -40,7 +40,7 @@ public:
     void setFilter(const RequestFilter &filter);
     void setOutcomes(std::shared_ptr<const RequestOutcomes> outcomes);
 
-    /// ListCell::second is a note after the text. A RequestRows::Mark gives the same cell for every column.
+    /// ListCell::second is a note after the text. A heading or WAL fault gives the same cell in every column.
     [[nodiscard]] ListCell cell(int position, int column) const;
     /// The revision that this request made, if the tab can show it; else 0.
     [[nodiscard]] qint64 linkedRevision(int position) const;
@@ -53,7 +53,7 @@ public:
     [[nodiscard]] QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
 
 private:
-    /// The texts of one request's row. They contain no values.
+    /// The texts in one request's table row. They never include the value of a key.
     struct Line
     {
         LoggedRequest::Kind kind = LoggedRequest::Kind::Unknown;

@@ -200,7 +200,7 @@ void RequestPane::setOutcomes(std::shared_ptr<const RequestOutcomes> outcomes)
 void RequestPane::setFilter(const RequestFilter &filter)
 {
     m_filter = filter;
-    // The request may stay selected after the search. Read it again, to select the key that now matches.
+    // The same request may stay selected under the new filter. Reload it, to select its matching key.
     if (m_row && filter.query.kind() != Query::Kind::Empty &&
         (m_keys->rowCount() > 1 || m_readingKeys.isActive())) {
         clear();
@@ -315,7 +315,8 @@ void RequestPane::showRequest(const LoggedRequest &request)
 
     m_banner->setContent({.glyph = Glyph::Hourglass, .title = tr("Reading WAL and database…")});
     if (request.kind == Kind::Put && !request.step.keepsValue && m_side->checkedId() == 0)
-        showValue(request.step.key, request.step.value); // show it now; reading the keys may take seconds
+        // Show the put's value at once. Looking up the previous values may take seconds.
+        showValue(request.step.key, request.step.value);
     else
         showMessage({});
     if (!m_outcomes)
@@ -380,7 +381,7 @@ void RequestPane::showCurrentKey()
     const bool isOfBranch =
         key.touch.fate == KeyTouch::Fate::BranchUnknown || key.touch.fate == KeyTouch::Fate::OtherBranch;
     if (!found.isFormer && !key.touch.keepsValue && !isOfBranch && !m_doubt->isHidden())
-        banner.note.clear(); // m_doubt, above the banner, already gives the reason
+        banner.note.clear(); // the m_doubt line above already says why the write is uncertain
     m_banner->setContent(banner);
     if (found.value)
         return showValue(key.touch.key, *found.value);

@@ -49,9 +49,9 @@ public:
 
     /// Until this is called, the pane does not show whether a request took effect.
     void setOutcomes(std::shared_ptr<const RequestOutcomes> outcomes);
-    /// The pane selects the first key of a request that matches `filter`.
+    /// When a request has several keys, the pane selects the first one that matches `filter`.
     void setFilter(const RequestFilter &filter);
-    /// Shows the request or mark at this position of `rows`; -1 = nothing.
+    /// Shows the request, heading or WAL fault at this position of `rows`; -1 = nothing.
     void showPosition(const RequestRows &rows, int position);
     /// Shows the Back button. A narrow window needs it, because there the pane replaces the list.
     void setBackButtonVisible(bool isAlone);

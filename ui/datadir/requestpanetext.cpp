@@ -148,7 +148,7 @@ QList<Fact> RequestPaneText::facts(const MemberFiles &files, qsizetype row, cons
     const auto add = [&](const QString &words, qint64 revision) {
         facts += Fact{words, revisionText(revision), canShowRevision(files, revision) ? revision : 0};
     };
-    // If the request may be uncommitted, another request may have got its revision.
+    // Show no revision unless the request is committed: otherwise another request may have got it.
     if (!isAgreedRow(files, row))
         return facts;
     if (outcome.revision > 0)
@@ -247,7 +247,8 @@ QString RequestPaneText::operationText(const KeyTouch &touch)
 QString RequestPaneText::uncertaintyReason(KeyTouch::Fate fate)
 {
     switch (fate) {
-    case KeyTouch::Fate::Done: // the operation took effect, so the uncertainty has another cause
+    // The write succeeds if applied. But it may be uncommitted, or keep an uncertain value.
+    case KeyTouch::Fate::Done:
         return tr("The request, or the value that it keeps, is not certain.");
     case KeyTouch::Fate::MayBeRefused:
         return tr("etcd may have refused the request.");

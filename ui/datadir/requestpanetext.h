@@ -37,7 +37,7 @@ public:
 
     /// The list cell for a mark: a section heading, or a fault in the WAL.
     [[nodiscard]] static ListCell markCell(const MemberFiles &files, const RequestRows::Mark &mark);
-    /// A longer explanation of a mark. It never quotes bytes of the WAL.
+    /// A longer explanation of a section heading or WAL fault. It never quotes bytes of the WAL.
     [[nodiscard]] static QString markDetails(const MemberFiles &files, const RequestRows::Mark &mark);
 
     /// The text before the key: "alice deleted", or "alice asked to delete" if the result is not proven.
@@ -52,7 +52,7 @@ public:
     /// The conditions of a transaction, one in a line, and the branch that it took.
     [[nodiscard]] static QString conditions(const LoggedRequest &request, const RequestOutcome &outcome);
 
-    /// "put", "else: delete".
+    /// "put" or "delete". In a transaction, the branch comes first: "else: delete".
     [[nodiscard]] static QString operationText(const KeyTouch &touch);
     /// A few words for the Status column: "not applied", "value found", "value uncertain".
     [[nodiscard]] static ListCell keyStatus(const RowKeys::Key &key, const FoundValue &found);

@@ -12,7 +12,7 @@ RequestRows::RequestRows(const MemberFiles &files, std::optional<std::vector<qui
     : m_matches(std::move(matches))
     , m_requests(int(m_matches ? qsizetype(m_matches->size()) : files.log->size()))
 {
-    // Only a crafted WAL has more marks. The requests after this limit are listed as possibly uncommitted.
+    // Caps the headings and faults, for a crafted WAL. All later requests count as possibly uncommitted.
     constexpr size_t maxMarks = 1'000;
     const std::vector<RaftLogFault> &faults = files.log->facts().faults;
     size_t fault = 0;

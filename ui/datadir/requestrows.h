@@ -10,9 +10,8 @@ namespace etcdscope {
 
 struct MemberFiles;
 
-/// The lines of the request list: WAL requests, with section headings and WAL faults between them. A "row" is
-/// an index in the RaftLog, and a "position" is an index in the list. Without a filter, it uses no memory per
-/// request.
+/// The lines of the request list: WAL requests, with headings and WAL faults between them. A "row" is an
+/// index in the RaftLog, a "position" one in the list. Without a filter, it needs no memory per request.
 class RequestRows final
 {
 public:
@@ -32,9 +31,8 @@ public:
     [[nodiscard]] int size() const { return m_requests + int(m_marks.size()); }
     [[nodiscard]] const std::vector<Mark> &marks() const { return m_marks; }
     [[nodiscard]] const Mark *markAt(int position) const;
-    /// Empty for a mark, and outside of the list.
+    /// The RaftLog row at this position. Empty for a heading or fault, and outside the list.
     [[nodiscard]] std::optional<qsizetype> rowAt(int position) const;
-    /// Empty if the row is not listed.
     [[nodiscard]] std::optional<int> positionOf(qsizetype row) const;
 
 private:

@@ -16,7 +16,7 @@ class RequestTable final : public RowTable
 public:
     RequestTable(RequestModel &model, QWidget *parent);
 
-    /// The column of users is hidden at first.
+    /// Shows or hides the User column, which is hidden at first.
     void setShowsUsers(bool showsUsers);
     void showPosition(int position);
 

@@ -73,7 +73,7 @@ RestoreCommandsView::RestoreCommandsView(OpenTabs &openTabs, QWidget *parent)
     m_members->setAutoDefault(false);
     m_members->setMenu(new QMenu(m_members));
     m_steps->setObjectName(u"restoreSteps"_s);
-    m_steps->setFocusPolicy(Qt::NoFocus); // the steps take the focus, and the area scrolls to them
+    m_steps->setFocusPolicy(Qt::NoFocus); // its children take the focus, and it scrolls to them
     m_steps->setWidgetResizable(true);
     m_steps->setFrameShape(QFrame::NoFrame);
 

@@ -124,7 +124,7 @@ QWidget *SaveSnapshotDialog::buildChoices()
     return choices;
 }
 
-/// Either choice can lose data, so neither is preselected.
+/// Offers certain keys only, or uncertain ones too. Either can lose data, so neither is preselected.
 void SaveSnapshotDialog::addKeyChoices(QWidget &choices)
 {
     using enum RecoveryChoice::Keys;
@@ -148,7 +148,7 @@ void SaveSnapshotDialog::addKeyChoices(QWidget &choices)
     connect(m_keys, &QButtonGroup::idClicked, this, &SaveSnapshotDialog::showWarning);
 }
 
-/// Applying WAL requests never changes an uncertain key, so loss.uncertainKeys holds for every choice.
+/// The number of keys to save. Applying the WAL never changes the number of uncertain keys.
 qint64 SaveSnapshotDialog::salvagedKeyCount(RecoveryChoice::Keys keys) const
 {
     const DatabaseLoss &loss = *m_source.facts().loss;
@@ -194,7 +194,7 @@ RecoveryChoice SaveSnapshotDialog::choice() const
 {
     RecoveryChoice chosen = m_source.facts().choice;
     chosen.apply = RecoveryChoice::Apply(std::max(m_requests->checkedId(), 0));
-    // The default is Both: saving rereads the file, and a checksum mismatch then makes all keys uncertain.
+    // With no button checked, save all keys: a checksum mismatch found on rereading leaves none certain.
     chosen.keys =
         m_keys->checkedButton() ? RecoveryChoice::Keys(m_keys->checkedId()) : RecoveryChoice::Keys::Both;
     return chosen;
@@ -207,7 +207,7 @@ void SaveSnapshotDialog::showWarning()
     const SnapshotFacts &facts = m_source.facts();
     const RecoveryChoice chosen = choice();
     const bool isUndecided = !m_keys->buttons().isEmpty() && !m_keys->checkedButton();
-    // Refuse to save a snapshot without keys, because restoring it would empty the cluster.
+    // If no key of a damaged database is left, refuse to save: restoring that would empty the cluster.
     const bool hasNoKeys = facts.loss && salvagedKeyCount(chosen.keys) == 0;
     QStringList sentences;
     if (hasNoKeys) {
@@ -255,7 +255,7 @@ void SaveSnapshotDialog::showWarning()
         m_warning->dismiss();
     else
         m_warning->showMessage(Severity::Warning, joinSentences(sentences));
-    // Wait for the checksum test, so that the user is warned before a new checksum hides a mismatch.
+    // Disable Save until the source's checksum is verified: the new file's checksum would hide a mismatch.
     m_save->setEnabled(m_source.checksum() != Checking && m_choices->isEnabled() && !hasNoKeys &&
                        !isUndecided);
     if (!m_saving)

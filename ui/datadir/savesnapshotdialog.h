@@ -23,8 +23,8 @@ class SnapshotInfo;
 class SnapshotSaving;
 struct MemberFiles;
 
-/// Asks what of a data directory or a damaged database is to be saved, writes the new snapshot, and then
-/// shows the commands that restore it. Closing it cancels the work.
+/// Asks which data of a data directory or a damaged database to save, writes the new snapshot, and then shows
+/// the commands that restore it. While it is saving, Cancel stops the job and keeps the dialog open.
 class SaveSnapshotDialog final : public QDialog
 {
     Q_OBJECT

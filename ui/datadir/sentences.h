@@ -7,7 +7,7 @@
 
 namespace etcdscope {
 
-/// Joins the non-empty sentences with a translated separator, because Chinese puts no space there.
+/// Joins the non-empty sentences. The separator is translated, because Chinese puts no space between them.
 [[nodiscard]] inline QString joinSentences(const QStringList &sentences)
 {
     QString text;

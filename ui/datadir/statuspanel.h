@@ -27,7 +27,7 @@ public:
         Tone tone = Tone::Muted;
         QString title = {};
         QString sentence = {};
-        QString link = {}; ///< a part of `sentence`
+        QString link = {}; ///< the part of `sentence` that is shown as a link; empty = none
         QString note = {};
     };
     enum class Form {

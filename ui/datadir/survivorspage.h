@@ -40,7 +40,6 @@ public:
     [[nodiscard]] const SurvivorComparison &comparison() const;
     /// The selected survivor. Empty while the comparison is not complete.
     [[nodiscard]] std::optional<size_t> chosen() const;
-    /// Whether the session's cluster has a leader now.
     [[nodiscard]] bool hasLeader() const;
 
 signals:
@@ -60,9 +59,10 @@ private:
 
     OpenTabs &m_openTabs;
     SurvivorList *m_list;
-    LiveSurvivors *m_live = nullptr;                     // null for a data directory
-    std::vector<std::pair<LostKey, QString>> m_lostKeys; // with the name of the survivor that has the change
-    QByteArray m_usersChoice; // the ID of the row that the user selected; empty = select the recommended
+    LiveSurvivors *m_live = nullptr; // null for a data directory
+    // Each key that the selected recovery loses, and the name of the member that has its change.
+    std::vector<std::pair<LostKey, QString>> m_lostKeys;
+    QByteArray m_usersChoice; // the ID of the row that the user selected; empty = select the best survivor
     bool m_isSelecting = false;
     MessageBar *m_message;
     QLabel *m_headline;

@@ -16,15 +16,13 @@ class SurvivorText final
     Q_DECLARE_TR_FUNCTIONS(SurvivorText)
 
 public:
-    /// The member's name, else its id, else the name of the folder.
     [[nodiscard]] static QString name(const Survivor &survivor);
-    /// Says which survivor to recover from.
     [[nodiscard]] static QString headline(const SurvivorComparison &comparison);
     /// Caveats to headline(), such as members that were not compared and may be newer.
     [[nodiscard]] static QStringList caveats(const SurvivorComparison &comparison);
-    /// A few words on one survivor, for its row.
+    /// The text of a survivor's Result column, such as "Recommended" or "Damaged".
     [[nodiscard]] static ListCell verdict(const SurvivorComparison &comparison, size_t survivor);
-    /// Why not to recover the cluster from this survivor. Empty if it is as good as the recommended one.
+    /// Why not to recover the cluster from this survivor. Empty if it has no flaw and all committed writes.
     [[nodiscard]] static QString warning(const SurvivorComparison &comparison, size_t survivor);
     [[nodiscard]] static QString loss(const SurvivorLoss &loss, const Survivor &source);
     [[nodiscard]] static QString change(const LostKey &key);

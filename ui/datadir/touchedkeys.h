@@ -21,7 +21,6 @@ class TouchedKeys final : public QAbstractTableModel
 public:
     TouchedKeys(std::shared_ptr<const MemberFiles> files, QObject *parent);
 
-    /// `logRow` is the request's row in the RaftLog.
     void setKeys(qsizetype logRow, std::vector<RowKeys::Key> keys);
     /// Switches between the written and the previous values, and resets the checkboxes to their defaults.
     void setWantsFormer(bool wantsFormer);

@@ -74,7 +74,7 @@ QWidget *newWhatToDo(const MemberFiles &files, const QList<QAction *> &actions, 
     QScrollArea *const area = inScrollArea(content, page);
     area->setObjectName(QStringLiteral("memberFaults"));
     area->setAccessibleName(MemberFilesPage::tr("How to Fix"));
-    area->setFocusPolicy(Qt::StrongFocus); // to scroll by keyboard
+    area->setFocusPolicy(Qt::StrongFocus); // so that the keyboard can scroll the area
     setFirstFocus(*page, area);
     auto *const buttons = new FrameRow(FrameRow::Kind::Actions, page);
     buttons->parts().addStretch(1);

@@ -25,7 +25,6 @@ constexpr quint32 key = 2;
 constexpr quint32 rangeEnd = 3;
 } // namespace authpb
 
-/// Returns the key and the range end of a serialized authpb.Permission.
 std::pair<QByteArray, QByteArray> rangeOfPermission(const QByteArray &message)
 {
     const StoredMessage permission = StoredMessage::read(message).value_or(StoredMessage());
@@ -139,7 +138,8 @@ ReplayVerdict ReplayedAccounts::disable(const StoredMessage &)
 ReplayVerdict ReplayedAccounts::storeWithPassword(StoredMessage user, const QByteArray &clear,
                                                   const QByteArray &hashed)
 {
-    constexpr qsizetype longestForBcrypt = 72; // newer bcrypt libraries reject more, older ones truncate
+    // Newer bcrypt libraries reject a longer password, and older ones truncate it.
+    constexpr qsizetype longestForBcrypt = 72;
     const bool wantsPassword =
         StoredMessage::read(user.bytes(authpb::options)).value_or(StoredMessage()).number(1) == 0;
     const auto hash = QByteArray::fromBase64Encoding(hashed, QByteArray::AbortOnBase64DecodingErrors);
@@ -242,7 +242,7 @@ ReplayVerdict ReplayedAccounts::grantPermission(const StoredMessage &request)
     const QByteArray granted = permission->written();
     const std::pair<QByteArray, QByteArray> range = rangeOfPermission(granted);
     if (range.first.isEmpty() ||
-        requestedRange(range.first, range.second).isEmpty()) // older releases accept an empty range
+        requestedRange(range.first, range.second).isEmpty()) // etcd before 3.6 may accept an empty range
         return m_cluster.isAtLeast(6) ? ReplayVerdict::Refused : ReplayVerdict::DependsOnServer;
 
     // etcd checks only the first permission with this key for a duplicate, so a range can appear twice.

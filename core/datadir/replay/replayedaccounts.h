@@ -28,7 +28,8 @@ public:
 
     /// Whether the request's user has the role root, or authentication is off.
     [[nodiscard]] bool isFromRoot(const LoggedRequest &request) const;
-    /// The key ranges that the request may read and write. None if users or roles changed after it was sent.
+    /// The key ranges that the request may read and write. It gets no rights at all if users or roles changed
+    /// after it was sent.
     [[nodiscard]] const AccessRights &rightsOf(const LoggedRequest &request);
 
     /// Applies a change of users or roles, without checking the sender's rights. Changes nothing unless it
@@ -55,7 +56,6 @@ private:
     ReplayVerdict storeWithPassword(StoredMessage user, const QByteArray &clear, const QByteArray &hashed);
     void storeUser(const StoredMessage &user);
     void storeRole(const StoredMessage &role);
-    /// Increments the auth revision, and returns Allowed.
     ReplayVerdict incrementAuthRevision();
 
     BucketRecords &m_records;

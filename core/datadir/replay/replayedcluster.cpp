@@ -22,8 +22,8 @@ bool hasOwnPut(const LoggedRequest::Step &transaction)
     return std::ranges::any_of(transaction.success, isPut) || std::ranges::any_of(transaction.failure, isPut);
 }
 
-/// The verdict while the NOSPACE alarm is active. Only the alarm rejects requests. A logged request that
-/// merely exceeds the quota is applied, although etcd returns an error and raises the alarm.
+/// Whether etcd accepts the request while the NOSPACE alarm is active. Without that alarm, a logged request
+/// that exceeds the quota is still applied, although etcd returns an error and raises the alarm.
 ReplayVerdict verdictWhenFull(const LoggedRequest &request)
 {
     using enum LoggedRequest::Kind;
@@ -121,7 +121,8 @@ ReplayVerdict ReplayedCluster::applyToMembers(const LoggedRequest &request)
                .isLearner = isLearner});
         return Allowed;
     }
-    if (request.name == "member-change") // changes several members at once, which etcd never does
+    // Several members change at once. etcd never logs that, so the outcome is unknown.
+    if (request.name == "member-change")
         return DependsOnServer;
     if (found == all.end())
         return Refused;

@@ -45,7 +45,7 @@ bool ReplayedKeys::isRangeCertain(const KeyRange &range) const
         return true;
     if (range.extent != KeyRange::Extent::Single)
         return false;
-    // The replay changes a key only if it was certain. So the database also decides for changed keys.
+    // The replay changes only keys that are certain, so it is enough to check the stored version.
     const std::optional<StoredVersion> stored = storedVersion(range.begin);
     return stored ? m_database.facts.loss->isCertain(stored->modRevision) : !m_hasGaps;
 }
@@ -166,7 +166,7 @@ void ReplayedKeys::moveInto(SnapshotContents &database, VersionNumber count)
     m_changesByLease.clear();
     for (const std::shared_ptr<const RawFile> &segment : m_segments)
         std::ignore = database.file.attach(segment);
-    // A leaf of size 0 stands in for the replayed versions, which are on no page of the file.
+    // The replayed versions are on no page of the file, so assign them to a dummy leaf page of size 0.
     database.pages.leaves.push_back({.first = database.log.size(), .bytes = 0});
     for (VersionNumber number = 0; number < count; ++number)
         database.append(m_changes.at(number));

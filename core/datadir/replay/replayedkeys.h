@@ -41,7 +41,8 @@ public:
     /// Reads at most `maxBytes` of the version's value. Empty if it cannot be read.
     [[nodiscard]] std::optional<QByteArray> valueOf(const StoredVersion &version, qint64 maxBytes) const;
 
-    /// Converts an offset in a WAL segment into a StoredVersion::valueOffset beyond the database's end.
+    /// Returns the StoredVersion::valueOffset for a value at `offset` in a WAL segment. Segments are
+    /// addressed as if they were appended to the database file.
     [[nodiscard]] qint64 valueOffsetOf(const std::shared_ptr<const RawFile> &segment, qint64 offset);
     /// Uses the key, the lease and the value's location from `version`, and computes the other fields.
     void put(StoredVersion version);
@@ -55,7 +56,6 @@ public:
     void moveInto(SnapshotContents &database, VersionNumber count);
 
 private:
-    /// The newest change of one key.
     struct Newest
     {
         mutable VersionNumber number = 0;
@@ -79,7 +79,7 @@ private:
     void append(const StoredVersion &version);
 
     const SnapshotContents &m_database;
-    const qint64 m_storedEnd; // the end of the database file, including segments attached earlier
+    const qint64 m_storedEnd; // higher value offsets refer to the WAL segments in m_segments
     bool m_hasGaps = false;   // the database lost revisions, so any key may be missing
     bool m_hasDoubts = false; // the database has gaps, or at least one uncertain version
     qint64 m_revision = 1;
@@ -89,7 +89,7 @@ private:
     std::set<Newest, ByKey> m_newest{ByKey{&m_changes}};
     std::map<qint64, std::vector<VersionNumber>> m_changesByLease;
 
-    // Reads values from the WAL. It has only attached segments, in the same order as moveInto() uses.
+    // Reads replayed values. It has no file of its own: it joins the segments of m_segments end to end.
     RawFile m_values;
     std::vector<std::shared_ptr<const RawFile>> m_segments;
     qint64 m_lastSegmentBegin = 0;

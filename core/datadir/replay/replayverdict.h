@@ -14,7 +14,6 @@ enum class ReplayVerdict {
     Refused,
 };
 
-/// Converts the fields key and range_end of an etcd request into a KeyRange.
 [[nodiscard]] inline KeyRange requestedRange(const QByteArray &key, const QByteArray &rangeEnd)
 {
     if (rangeEnd.isEmpty())

@@ -13,7 +13,7 @@ namespace {
 constexpr RequestApplier::Result refusedByEtcd{.effect = RequestOutcome::Effect::Refused};
 constexpr RequestApplier::Result needsLostData{.stop = LogReplay::Stop::DamagedDatabase};
 
-/// The Result of a request that changes no keys.
+/// Converts etcd's verdict on a request that changes no keys into a Result.
 RequestApplier::Result resultOfVerdict(ReplayVerdict verdict)
 {
     if (verdict == ReplayVerdict::DependsOnServer)
@@ -117,8 +117,8 @@ ReplayVerdict RequestApplier::verdictIfDenied() const
     return m_cluster.maySkipPermissions() ? ReplayVerdict::DependsOnServer : ReplayVerdict::Refused;
 }
 
-/// Before 3.7, only the member that answers the client checks a transaction's top-level ranges, so members
-/// can disagree. The stricter permission checks were added in patch releases.
+/// etcd 3.7 always makes the stricter checks of a transaction. Before that, the permission checks depend on
+/// the patch release, and only the member that answers the client checks a top-level range's revision.
 ReplayVerdict RequestApplier::verdictOfStricterCheck() const
 {
     return m_cluster.isAtLeast(7) ? ReplayVerdict::Refused : ReplayVerdict::DependsOnServer;
@@ -278,7 +278,8 @@ RequestApplier::Result RequestApplier::changeKeys(const LoggedRequest &request)
         } else if (step->lease != 0 && !hasLease(step->lease)) {
             verdict = ReplayVerdict::Refused;
         } else if (!m_keys.isRangeCertain(requestedRange(step->key, step->rangeEnd))) {
-            return needsLostData; // even for a put, whose version and create revision depend on the old key
+            // The key's old state may be lost. Even a put needs it, for its version and create revision.
+            return needsLostData;
         } else if ((step->keepsValue || step->keepsLease) && !m_keys.find(step->key)) {
             return refusedByEtcd;
         }
@@ -315,7 +316,7 @@ RequestApplier::Result RequestApplier::grantLease(const LoggedRequest &request)
     if (request.lease == 0 || request.number > longest || hasLease(request.lease))
         return refusedByEtcd;
     const ReplayVerdict verdict = m_cluster.alarmVerdict(request);
-    // etcd's minimum TTL depends on a flag and is ignored here. etcd applies it when it loads the lease.
+    // Ignore etcd's minimum TTL, which depends on a flag. etcd enforces it when it loads the lease.
     if (verdict == ReplayVerdict::Allowed)
         m_records["lease"][storedNumber(request.lease)] =
             StoredMessage()

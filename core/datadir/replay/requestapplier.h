@@ -24,7 +24,7 @@ public:
     {
         RequestOutcome::Effect effect = RequestOutcome::Effect::NoChange;
         RequestOutcome::Branch branch = RequestOutcome::Branch::Unknown;
-        /// If this is not None, the ReplayedKeys may have changes of this request. Do not call apply() again.
+        /// Unless this is None, the request may be half applied to the keys, so do not call apply() again.
         LogReplay::Stop stop = LogReplay::Stop::None;
     };
     /// The replayed state apart from the keys: leases, users, roles, members and alarms.
@@ -34,7 +34,7 @@ public:
         QByteArrayList usersWithoutPassword = {};
     };
 
-    /// `keys` must be an overlay on `database`.
+    /// Changes of keys go into `keys`. `database` supplies the initial leases, users, members and alarms.
     RequestApplier(const RaftLog &log, const SnapshotContents &database, ReplayedKeys &keys);
 
     [[nodiscard]] Result apply(qsizetype row);
@@ -60,13 +60,11 @@ private:
     [[nodiscard]] std::optional<bool> permits(const LoggedRequest &request, const Step &step, Checks checks);
     [[nodiscard]] std::optional<bool> permitsLease(const LoggedRequest &request, qint64 lease);
     [[nodiscard]] std::optional<bool> evaluateComparison(const LoggedRequest::Comparison &comparison) const;
-    /// Appends the ranges, puts and deletes of the branches taken to `chosen`. Returns whether the
-    /// comparisons hold.
+    /// Appends the operations of the branches taken to `chosen`. Returns whether the comparisons hold.
     [[nodiscard]] std::optional<bool> chooseSteps(const Step &transaction,
                                                   std::vector<const Step *> &chosen) const;
 
     [[nodiscard]] bool hasLease(qint64 id) const;
-    /// The verdict for a request that lacks a permission.
     [[nodiscard]] ReplayVerdict verdictIfDenied() const;
     /// The verdict for a transaction that 3.7 rejects, but that only some older servers reject.
     [[nodiscard]] ReplayVerdict verdictOfStricterCheck() const;

@@ -27,7 +27,7 @@ SoleVoter::SoleVoter(const RaftLog &log, const SnapshotContents &database)
         if (entry.isOverwritten)
             continue;
         if (entry.index != m_lastIndex + 1 && entry.index - 1 > applied)
-            break; // the missing entries may have changed the members
+            break; // unapplied entries are missing here, and they may have changed the members
         isWhole = isWhole && entry.index == m_lastIndex + 1;
         m_lastIndex = entry.index;
         if (entry.isConfChange)
@@ -45,7 +45,7 @@ SoleVoter::SoleVoter(const RaftLog &log, const SnapshotContents &database)
     const std::optional<DatabaseLoss> &loss = database.facts.loss;
     if (!isWhole && loss && (loss->isGarbled || loss->damagedBuckets.contains("members")))
         return;
-    // etcd 3.5.1 to 3.5.19 store neither the name nor the promotion of a learner.
+    // A nameless learner may really be a voter: etcd 3.5.1 to 3.5.19 store neither its name nor promotion.
     const auto mayBeVoter = [](const Member &member) { return member.isLearner && member.name.isEmpty(); };
     if (!isWhole && database.facts.clusterVersion.startsWith("3.5.") &&
         std::ranges::any_of(database.members, mayBeVoter))

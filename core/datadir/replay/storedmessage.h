@@ -16,7 +16,6 @@ namespace etcdscope {
 /// The items of a database by bucket and key, as in SnapshotContents::records.
 using BucketRecords = std::map<QByteArray, std::map<QByteArray, QByteArray>>;
 
-/// Null if the bucket has no such item.
 [[nodiscard]] inline const QByteArray *recordIn(const BucketRecords &records, const QByteArray &bucket,
                                                 const QByteArray &key)
 {
@@ -38,7 +37,6 @@ using BucketRecords = std::map<QByteArray, std::map<QByteArray, QByteArray>>;
 class StoredMessage final
 {
 public:
-    /// Empty if the bytes are malformed.
     [[nodiscard]] static std::optional<StoredMessage> read(QByteArrayView bytes)
     {
         StoredMessage message;
@@ -62,7 +60,7 @@ public:
     [[nodiscard]] qint64 number(quint32 field) const { return qint64(fieldOf(field).number); }
     [[nodiscard]] QByteArrayList items(quint32 field) const { return fieldOf(field).items; }
     [[nodiscard]] bool hasItems(quint32 field) const { return !items(field).isEmpty(); }
-    /// The last item, which is the value of a field that is not repeated.
+    /// The value of a string or bytes field. If the field occurs several times, the last one counts.
     [[nodiscard]] QByteArray bytes(quint32 field) const
     {
         const QByteArrayList all = items(field);
@@ -79,7 +77,6 @@ public:
         m_fields[field] = {.items = items};
         return *this;
     }
-    /// Leaves the field out if `bytes` is empty.
     StoredMessage &setBytes(quint32 field, const QByteArray &bytes)
     {
         return setItems(field, bytes.isEmpty() ? QByteArrayList() : QByteArrayList{bytes});
