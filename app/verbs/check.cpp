@@ -30,7 +30,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Validates all values. If it finds Kubernetes prefixes, it then checks their objects at the same revision.
+/// Runs `etcdscope check`: validates all values, and then any Kubernetes objects at the same revision.
 class CheckRun final : public QObject
 {
     Q_DECLARE_TR_FUNCTIONS(Check)
@@ -140,7 +140,8 @@ private:
                             one.key, objectCheckId(one.fault),
                             ObjectFaultText::title(one.fault) + u": "_s + ObjectFaultText::summary(one), 0);
                 }
-                // The list is capped. If all listed objects had failed already, assume the rest had too.
+                // `findings.listed` is capped. Count the unlisted objects as failed too, unless all listed
+                // ones were counted before: then the unlisted ones probably were as well.
                 if (m_failed.size() > before)
                     m_account.movePassedToFailed(findings.count - findings.listed.size());
                 if (findings.count > findings.listed.size())
@@ -211,7 +212,7 @@ private:
     bool m_hasEncrypted = false;
 };
 
-/// Whether the path is a snapshot, a data directory or an export. Checked as one value, its keys are missed.
+/// Whether the path is a snapshot, a data directory or an export, which must not be checked as one value.
 bool isDumpOfKeys(const QString &argument)
 {
     using enum RecognisedFile::Kind;
@@ -221,7 +222,8 @@ bool isDumpOfKeys(const QString &argument)
     const RecognisedFile::Kind kind = recogniseFile(path).kind;
     if (kind != Keys)
         return kind == Snapshot || kind == DataDirectory;
-    // Any JSON file can look like an export without a header. Refusing those would break a git hook.
+    // Count only unmistakable dumps. Any JSON file may look like an export without a header, and refusing it
+    // would break a git hook that passes all changed files to `check`.
     const QByteArray head = TextInput(path).peek(64 * 1024);
     const std::optional<ImportFormat> format = recogniseFormat(head, path);
     return head.startsWith(R"({"format":"etcdscope-export")") || format == ImportFormat::EtcdctlJson ||

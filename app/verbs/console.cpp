@@ -18,7 +18,8 @@ namespace etcdscope {
 namespace {
 
 constexpr int redrawInterval = 200; // milliseconds
-// Milliseconds without a progress line after output, as the next command in a pipe may still be printing.
+// No progress line is drawn for this many milliseconds after output, because the next command in a pipe may
+// still be printing to the terminal.
 constexpr int progressDelay = 500;
 
 } // namespace
@@ -59,7 +60,7 @@ void Console::printNote(const QString &text)
         return;
     clearProgress();
     QString line = programName() + QLatin1String(": ");
-    for (const QChar character : text) { // the text may quote a server or a value
+    for (const QChar character : text) { // escape controls sent by a server or found in a value
         const bool isControl = character != u'\n' && character.category() == QChar::Other_Control;
         line += isControl ? printable(QString(character).toUtf8()) : QString(character);
     }

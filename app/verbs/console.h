@@ -39,8 +39,8 @@ public:
     /// printed. A null function turns progress off. An empty result draws nothing.
     void showProgress(std::function<QString()> text);
 
-    /// Both end the event loop, and only the first call counts. If there was output already, fail() also
-    /// warns that the output is incomplete.
+    /// finish() and fail() end the event loop, and only the first call counts. If there was output already,
+    /// fail() also warns that the output is incomplete.
     void finish(ExitStatus status);
     void fail(const QString &cause);
 

@@ -85,7 +85,7 @@ private:
             });
     }
 
-    /// Counts `keys` as different. First drops those whose file was not read, because they may be equal.
+    /// Counts `keys` as different. First drops the keys whose --against file was skipped: they may be equal.
     void countDifferences(std::vector<UnequalKey> &keys)
     {
         const auto unread = std::erase_if(
@@ -100,7 +100,7 @@ private:
     {
         QByteArray all;
         for (const QByteArray &text : texts) {
-            // The two header lines of a diff, which name the key, are escaped already.
+            // Escape only the diff's body for the terminal. Its two header lines are escaped already.
             const qsizetype body =
                 m_isJson || m_isNameOnly ? text.size() : text.indexOf('\n', text.indexOf('\n') + 1);
             all += text.first(body) + safeLines(m_console, text.sliced(body));

@@ -61,8 +61,8 @@ Call<void> EndpointAgreement::probeEndpoint(const QUrl &endpoint, bool isRepeate
         });
 }
 
-/// Two separate servers that were started with the same flags report the same member ID. If `endpoint` is
-/// really the current server, its raft index lies between that server's index before and after the probe.
+/// Warns if `endpoint` is a separate server with the current server's member ID, as identical flags can
+/// cause. The same server would report a `raftIndex` between its indexes before and after the probe.
 Call<void> EndpointAgreement::checkSameServer(const QUrl &endpoint, qint64 raftIndex)
 {
     return withoutValue(m_link.maintenance()->status(),

@@ -11,7 +11,7 @@ Exclusions::Exclusions(const QStringList &patterns)
 {
     QStringList choices;
     for (const QString &given : patterns) {
-        const QString pattern = QDir::cleanPath(given); // shell completion gives "./vendor/"
+        const QString pattern = QDir::cleanPath(given); // drops the "./" and the final "/" of "./vendor/"
         const bool isAnchored = pattern.startsWith(u'/');
         QString expression = QRegularExpression::escape(pattern.mid(isAnchored ? 1 : 0));
         expression.replace(uR"(\*\*\/)"_s, u"(?:.*/)?"_s).replace(uR"(\*\*)"_s, u".*"_s);

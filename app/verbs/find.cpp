@@ -96,7 +96,7 @@ private:
         FormatRules rules = keys.preferences().rules();
         const bool showsProblems = m_columns.contains(QuerySubject{QuerySubject::Kind::Problem});
         const bool usesApps = !m_columns.isEmpty() || m_query.uses(QuerySubject::Kind::Problem);
-        // With --fields, a broken app definition is fatal, because its secrets would be printed unmasked.
+        // --fields stops at a broken app definition file, because that app's secrets would not be masked.
         if (usesApps && !addUserDefinitions(rules, m_console, !m_columns.isEmpty()))
             return;
         m_keys = KeySource::open(
@@ -109,7 +109,7 @@ private:
             &keys);
         if (!m_columns.isEmpty()) {
             rules = withSecrets(rules, keys.preferences().secretPatterns());
-            // The TTL of a lease is not known for a past revision.
+            // Pass no leases with --rev, because the TTL of a lease is not known for a past revision.
             m_fields.emplace(m_columns, rules, m_source.at().isValid() ? nullptr : keys.leases());
         }
         m_console.showProgress([this] {
@@ -210,7 +210,7 @@ private:
         if (m_source.isSnapshot() && !m_source.at().isValid())
             sentences += snapshotTimeText(m_query);
         if (m_matches == 0) {
-            // A damaged database may have lost matching keys and its true revision, so claim less for it.
+            // If the database is damaged, matching keys may be lost. Say only that no readable key matches.
             sentences.prepend(m_source.link().keys().store().features().completeness != Completeness::Complete
                                   ? tr("Nothing found among the keys that could be read.")
                                   : nothingFoundSentence(m_query, facts.tally, facts.position));
@@ -246,7 +246,6 @@ private:
     bool m_hasHead = false;
 };
 
-/// Returns the message for an invalid combination of find's arguments and options; empty if they are valid.
 QString findUsageProblem(const QCommandLineParser &parser)
 {
     const qsizetype queries = parser.positionalArguments().size() - 1;
@@ -261,7 +260,7 @@ QString findUsageProblem(const QCommandLineParser &parser)
     } else if (queries == 0) {
         return withShellQuotes(FindRun::tr("A query is needed. The empty query '' finds all keys."));
     }
-    if (queries > 1) // the message does not echo them, because one may be a password
+    if (queries > 1) // do not echo the arguments: one may be a password
         return withShellQuotes(FindRun::tr("Only one query can be given. Put it in quotes: 'kind = Pod'"));
     for (const QStringList &group : {QStringList{u"text"_s, u"regex"_s, u"fuzzy"_s, u"pattern"_s, u"words"_s},
                                      QStringList{u"json"_s, u"count"_s, u"null"_s, u"fields"_s}}) {

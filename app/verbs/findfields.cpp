@@ -56,7 +56,7 @@ Call<QByteArray> FindFields::linesOf(const SharedPart &part)
             for (qsizetype place = 0; place < columns.size(); ++place) {
                 const QueryCell &cell = cells[size_t(place)];
                 const QByteArray text = columns[place].kind == QuerySubject::Kind::Key
-                                            ? key.key.toByteArray() // cell.text would be escaped twice
+                                            ? key.key.toByteArray() // cell.text is escaped already
                                             : cell.text.value_or(QByteArray());
                 lines += '\t';
                 lines += cell.obstacle ? QByteArray("?")

@@ -21,10 +21,10 @@ public:
     /// Parses comma-separated field names. The detail of an error is a sentence for the user.
     [[nodiscard]] static Result<QList<QuerySubject>> read(const QString &names);
 
-    /// `leases` is for @ttl; null = the times are not known.
+    /// `leases` supplies the column @ttl. If it is null, the TTLs are unknown.
     FindFields(const QList<QuerySubject> &columns, FormatRules rules, Leases *leases);
 
-    /// Works on another thread. Only one call at a time.
+    /// Formats one line for each key of the batch, on a worker. Only one call may run at a time.
     [[nodiscard]] Call<QByteArray> linesOf(const SharedPart &part);
     /// Notes to print at the end, about fields that no key has, and about unknown and masked cells.
     [[nodiscard]] QStringList remarks() const;

@@ -31,7 +31,7 @@ QString asTextAdvice()
 
 QString markedMistake(const Query &query)
 {
-    constexpr qsizetype maxBefore = 50; // characters, so that the line does not wrap
+    constexpr qsizetype maxBefore = 50; // characters shown before the error; more would wrap the line
     constexpr qsizetype maxAfter = 24;
     QString text = query.text().pattern.text;
     for (QChar &character : text) {

@@ -15,7 +15,6 @@ struct QueryTally;
 [[nodiscard]] QString markedMistake(const Query &query);
 /// The message for a query without matches: what was searched, and how the query was interpreted.
 [[nodiscard]] QString nothingFoundSentence(const Query &query, const QueryTally &tally, Position at);
-/// Suggests other options for a query without matches.
 [[nodiscard]] QStringList adviceSentences(const Query &query);
 
 } // namespace etcdscope

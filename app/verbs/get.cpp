@@ -75,7 +75,7 @@ private:
 
     void printVersions()
     {
-        constexpr size_t maxVersions = 16; // per batch, because their values are in memory together
+        constexpr size_t maxVersions = 16; // values that are read, and held in memory, at a time
         if (m_versions.empty())
             return finishWithNotes();
         std::vector<Entry> versions;

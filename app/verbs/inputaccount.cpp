@@ -92,7 +92,7 @@ void InputAccount::finishWithSummary(const QString &summary, bool hasFindings)
                                [this, status] { m_console.finish(status); });
         return;
     }
-    m_console.finish(status); // also clears the line of progress
+    m_console.finish(status); // before the summary, to clear the progress line
     if (!isQuiet)
         isJson ? printText(stderr, QString::fromUtf8(withEscapedControls(json())))
                : m_console.printNote(sentence);
@@ -100,7 +100,7 @@ void InputAccount::finishWithSummary(const QString &summary, bool hasFindings)
 
 void InputAccount::printOmissions() const
 {
-    constexpr qint64 maxNames = 50; // for each reason
+    constexpr qint64 maxNames = 50; // at most this many skipped keys are named for each reason
     std::map<QString, qint64> counts;
     for (const auto &[key, omission] : m_skipped) {
         if (++counts[omission.reason] <= maxNames)

@@ -29,7 +29,7 @@ public:
             Unread,    ///< could not be read; the exit status is 2
         };
         Cause cause = Cause::Unread;
-        QString reason = {}; ///< a sentence
+        QString reason = {}; ///< a full sentence for the user
     };
 
     [[nodiscard]] static QCommandLineOption summaryOption();

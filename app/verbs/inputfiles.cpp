@@ -17,7 +17,8 @@ using Cause = InputAccount::Omission::Cause;
 
 namespace {
 
-/// Pass a file's path, not its key: a real key such as `.gitignore` is exported under an escaped file name.
+/// Whether the file belongs to git. Pass a file's path, not its key: a real etcd key named `.gitignore` is
+/// exported under an escaped file name, and must still be read.
 bool isGitFile(QByteArrayView path)
 {
     static const Exclusions names({u".git"_s, u".gitattributes"_s, u".gitignore"_s, u".gitkeep"_s,

@@ -13,7 +13,7 @@ namespace etcdscope {
 
 struct SnapshotProgress;
 
-/// A list of files that each hold the value of one key. Pipes are read at once, and other files later.
+/// A list of files that each hold one key's value. add() reads pipes, and InputFileSource reads the rest.
 struct InputFiles
 {
     Q_DECLARE_TR_FUNCTIONS(InputFiles)
@@ -33,7 +33,8 @@ public:
              const SnapshotProgress &progress);
     void addFolder(const QString &path, const QByteArray &prefix, const Exclusions &exclusions);
 
-    bool needsEveryEntry = true; ///< a link or a device in a folder counts as unread, so the exit status is 2
+    /// If set, a link or a device in a folder is an error (exit status 2). If not, it is only "not checked".
+    bool needsEveryEntry = true;
     std::map<QByteArray, File> files = {};
     std::map<QByteArray, InputAccount::Omission> skipped = {}; ///< a skipped folder is one entry
     std::vector<KeyRange> listed = {};                         ///< the key ranges that the given paths cover

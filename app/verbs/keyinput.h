@@ -27,7 +27,7 @@ public:
     struct Request
     {
         SourceRequest source = {};
-        QStringList paths = {}; ///< if not empty, `source` only supplies the prefixes and encryption keys
+        QStringList paths = {}; ///< if given, they are read instead of the cluster in `source`
         /// Each of `paths` is one value, with its path as the key. If false, there is at most one path.
         bool areValues = false;
         QByteArray folderPrefix = {}; ///< is prepended to keys from files; keys outside it are not read
@@ -36,7 +36,8 @@ public:
         QString stdinName = {};  ///< with `areValues`, the file name to use for `-`
     };
     [[nodiscard]] static QList<QCommandLineOption> options();
-    /// `arguments` are paths. If there are none, `source` is read. An error's detail is a user message.
+    /// Builds a Request for the paths in `arguments`, or for `source` if there are none. The detail of an
+    /// error is a sentence for the user.
     [[nodiscard]] static Result<Request> requestFor(const QStringList &arguments, bool areValues,
                                                     const QCommandLineParser &parser,
                                                     const SourceRequest &source);
@@ -54,11 +55,11 @@ public:
     {
         return m_source ? m_source->ranges() : requestedRanges();
     }
-    /// The ranges in which a key that was not read is certainly absent. Skipped files are not in them.
+    /// The key ranges that the input covers completely: a key that it lacks there does not exist.
     [[nodiscard]] KeyRanges knownRanges() const;
-    [[nodiscard]] const SourceFacts &facts() const { return m_facts; } ///< of the last readNextPart()
+    [[nodiscard]] const SourceFacts &facts() const { return m_facts; }
 
-    /// Pass the first result to readNextPart(). Sources that are opened after a read use the same revision.
+    /// Opens a reader for `ranges`. Read the first one with readNextPart(); later ones then use its revision.
     [[nodiscard]] std::unique_ptr<KeySource> open(const KeyRanges &ranges);
     /// Calls `take` with the next batch, without excluded keys, or with null at the end. The caller must then
     /// report a result for each value to the InputAccount.

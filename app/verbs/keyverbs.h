@@ -20,7 +20,7 @@ namespace etcdscope {
 /// closed the pipe, the subcommand ends quietly with the status `ifClosed`.
 [[nodiscard]] Call<Console::Reader> printThen(Console &console, const QByteArray &bytes, ExitStatus ifClosed,
                                               const std::function<void()> &proceed);
-/// For a terminal, makes the text printable() but keeps spaces, tabs and line feeds.
+/// If stdout is a terminal, escapes control characters and invalid UTF-8, but not tabs and line feeds.
 [[nodiscard]] QByteArray safeLines(const Console &console, const QByteArray &text);
 /// Adds the user's app definitions to `rules`, and warns about each broken file. If a file is broken and
 /// `needsAll` is set, it ends the subcommand and returns false.

@@ -36,7 +36,8 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Prints nothing until all is read and the endpoints are compared, because kubectl may apply the output.
+/// Runs `etcdscope manifests`. kubectl may apply the output, so nothing is printed until all objects are read
+/// and the check that all endpoints belong to one cluster is done.
 class ManifestsRun final : public QObject
 {
     Q_DECLARE_TR_FUNCTIONS(Manifests)
@@ -58,7 +59,6 @@ public:
 private:
     [[nodiscard]] KeySpace &keys() const { return m_source.link().keys(); }
 
-    /// If `result` is an error, ends the subcommand and returns false.
     template<class T> [[nodiscard]] bool succeeded(const Result<T> &result)
     {
         if (!result)
@@ -78,7 +78,7 @@ private:
         });
     }
 
-    /// The --prefix values as folders. They are used if detection finds no prefix, as for deleted objects.
+    /// The --prefix values, each ending in '/'. They are the fallback if no Kubernetes prefix is detected.
     [[nodiscard]] QByteArrayList givenFolders() const
     {
         QByteArrayList folders = m_givenPrefixes;

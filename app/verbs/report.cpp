@@ -52,7 +52,6 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Reads the logs, queries the cluster or reads a snapshot, surveys usage if asked, and prints the report.
 class ReportRun final : public QObject
 {
     Q_DECLARE_TR_FUNCTIONS(ReportVerb)
@@ -81,8 +80,8 @@ public:
     }
 
 private:
-    // Milliseconds to wait for a missing answer or leader before the report may go on without it. The monitor
-    // checks for silent members 1.6 s and 2.6 s after its start, so this lies between the two.
+    // Milliseconds that the report waits at least for a silent member or a missing leader. It lies between
+    // the ClusterMonitor's checks for silent members, at 1.6 s and 2.6 s after its start.
     static constexpr qint64 patience = 2'300;
 
     void readLogs()
@@ -156,7 +155,7 @@ private:
                    : isWatchingMember() ? tr("Watching an unsteady member for up to 40 s…")
                                         : tr("Asking the members…");
         });
-        // An active, watched monitor emits this at least once a second.
+        // The monitor emits changed() at least once a second, so the time limits need no timer here.
         connect(m_monitor, &ClusterMonitor::changed, this, [this] {
             if (canStopMonitoring())
                 m_choice.comparesHashes ? compareHashes() : addClusterFacts();
@@ -180,8 +179,8 @@ private:
         });
     }
 
-    /// Whether a member's fsyncs are slow, but have not been measured long enough to confirm it. While a
-    /// voting member is missing, a single slow sample does not delay the report.
+    /// Whether the report must wait, because a member's fsyncs look slow but that is not confirmed yet. While
+    /// a voting member is missing, a single slow sample does not delay the report.
     [[nodiscard]] bool isTimingDisk() const
     {
         constexpr qint64 slack = 2 * ClusterMonitor::readingInterval + 1'000;
@@ -196,7 +195,7 @@ private:
                std::ranges::any_of(state.members, isBeingTimed);
     }
 
-    /// Whether a link between members is still unconfirmed after the call timeout, as with five members.
+    /// Whether the call timeout has passed, and it is still unclear if a link between two members is broken.
     [[nodiscard]] bool isConfirmingLink() const
     {
         return m_asking.elapsed() >= m_source->session().settings().callTimeout &&
@@ -205,7 +204,7 @@ private:
 
     [[nodiscard]] bool isWatchingMember() const
     {
-        constexpr qint64 longest = 40'000; // milliseconds; the members measure each other every 30 s
+        constexpr qint64 longest = 40'000; // ms to watch at most; the members probe each other every 30 s
         const ClusterState &state = m_monitor->state();
         return m_asking.elapsed() < longest && (needsLongerPolling(state) || isConfirmingLink()) &&
                !Health::of(state).isAlarming();
@@ -233,9 +232,9 @@ private:
         if (m_asking.elapsed() < patience)
             return isFullyKnown && state.leaderId != 0 &&
                    std::ranges::all_of(state.members, &MemberState::answers);
-        // Without a leader, signing in fails, so the member list may never arrive.
+        // Do not wait for the member list if there is no leader: signing in fails then, so it never comes.
         const bool isListSettled = state.isListed || state.listError || state.isProxy || state.isLeaderless();
-        // On a remote link, wait longer: a member may seem silent only because the user's network is slow.
+        // If the cluster is far away, wait longer: a member may seem silent only because of a slow network.
         const qint64 allowance = state.link.isRemote ? 5'000 + 20 * qint64(state.link.roundTrip) : 0;
         // An endpoint that hangs is only detected when its request times out, so allow a second timeout.
         const qint64 timeouts = state.isCheckingEndpoints && hasAnswer(state) ? 2 : 1;
@@ -339,7 +338,7 @@ Result<ReportRun::Choice> readReportChoice(const QCommandLineParser &parser)
                              .isJson = parser.isSet(u"json"_s),
                              .comparesHashes = parser.isSet(u"compare-hashes"_s)};
     choice.logs.removeDuplicates();
-    if (parser.positionalArguments().size() > 1) // the message does not echo it: it may be a password
+    if (parser.positionalArguments().size() > 1) // do not echo the argument: it may be a password
         return Error::local(ReportRun::tr("report takes only options. Give each log with --log."));
     if (parser.isSet(u"prefix"_s) || parser.isSet(u"rev"_s))
         return Error::local(

@@ -26,7 +26,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Runs --save-snapshot. It saves the contents that VerbSource has read, because a pipe cannot be read twice.
+/// Runs --save-snapshot. It saves the database that VerbSource holds, because a pipe cannot be read twice.
 class SavingRun final : public QObject
 {
     Q_DECLARE_TR_FUNCTIONS(etcdscope::SaveSnapshotDialog)
@@ -135,7 +135,7 @@ std::unique_ptr<QObject> startSavingSnapshot(const QCommandLineParser &parser, C
         return nullptr;
     }
     request->readsKeys = false;
-    // A snapshot of the uncertain keys alone would lack the newest keys.
+    // --salvage=uncertain saves the certain keys too, because the newest keys would otherwise be missing.
     if (request->choice.keys == RecoveryChoice::Keys::Uncertain)
         request->choice.keys = RecoveryChoice::Keys::Both;
     return std::make_unique<SavingRun>(std::move(*request), path, console);

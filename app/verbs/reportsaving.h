@@ -13,7 +13,7 @@ namespace etcdscope {
 class Console;
 
 [[nodiscard]] QCommandLineOption saveSnapshotOption();
-/// Starts `report --save-snapshot`. Verb::start has the contract.
+/// Starts `report --save-snapshot`, as described for Verb::start.
 [[nodiscard]] std::unique_ptr<QObject> startSavingSnapshot(const QCommandLineParser &parser,
                                                            Console &console);
 

@@ -90,7 +90,8 @@ QStringList variableNames(const QProcessEnvironment &environment)
 ProfileImport readEtcdctlOptions(const QCommandLineParser &parser, const QProcessEnvironment &environment)
 {
     GivenOptions given;
-    // Only ETCDCTL_API and --api choose the API. A leftover v2 variable must not switch to v2 and hide keys.
+    // Clear v2Only, so that a leftover v2 variable does not switch to the v2 API and hide the v3 keys. Only
+    // ETCDCTL_API and --api choose the API.
     const auto set = [&given](GivenOptions::Source source, EtcdctlOptionInfo info, const QString &name,
                               const QString &value) {
         info.v2Only = false;
@@ -280,7 +281,7 @@ Result<void> readRecoveryOptions(const QCommandLineParser &parser, SourceRequest
 Result<void> readEncryptionOption(const QCommandLineParser &parser, SourceRequest &request)
 {
     const QString name = encryptionOption().names().constFirst();
-    if (!parser.optionNames().contains(name)) // isSet() warns if the subcommand has no such option
+    if (!parser.optionNames().contains(name)) // not isSet(), which warns about undefined options
         return {};
     const QString path = pathOfArgument(parser.value(name));
     if (path.isEmpty() || parser.values(name).size() > 1)

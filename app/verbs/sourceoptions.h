@@ -28,17 +28,17 @@ struct SourceRequest
 {
     QString snapshot = {};                ///< a file, a folder or a pipe; empty = the cluster of `profile`
     Profile profile = {};                 ///< its id is null unless it is a saved connection
-    std::optional<QString> password = {}; ///< or the token, see Profile::usesToken
+    std::optional<QString> password = {}; ///< holds the token if Profile::usesToken is set
     QByteArrayList prefixes = {};         ///< empty = all keys of the source
-    Position at = {};                     ///< invalid = now
+    Position at = {};                     ///< the revision to read; invalid = the newest
     bool isOneKey = false; ///< `prefixes` holds one exact key; the user's permissions are not looked up
     bool needsV3 = false;
-    bool quorumReads = false; ///< see Session::setQuorumReads()
+    bool quorumReads = false; ///< read v2 keys through the quorum
     bool readsKeys = true;    ///< false = the subcommand needs no keys, as for a health report
-    std::shared_ptr<const EncryptionKeys> encryptionKeys = {}; ///< see encryptionOption()
+    std::shared_ptr<const EncryptionKeys> encryptionKeys = {}; ///< from --encryption-config
     QStringList warnings = {}; ///< printed on stderr when the source is opened
     RecoveryChoice choice = {.keys = RecoveryChoice::Keys::Certain}; ///< how `snapshot` is read
-    /// The path was not given with --snapshot, so options such as --salvage do not change `choice`.
+    /// The snapshot's path was not given with --snapshot, so --salvage and similar options do not apply.
     bool isChoiceFixed = false;
     bool tellsOfRecovery = true; ///< print notes on stderr about salvaged keys and replayed WAL entries
     /// If set, it is called with the error when `snapshot` cannot be opened, and the subcommand goes on.
@@ -48,14 +48,13 @@ struct SourceRequest
 /// The options that choose a subcommand's source, including etcdctl's connection flags. Options named in
 /// `refused` are hidden from the help but still parsed, so that the subcommand can give a clear error.
 [[nodiscard]] QList<QCommandLineOption> sourceOptions(const QStringList &refused = {});
-/// --encryption-config. VerbSource uses the keys in that file to decrypt Kubernetes objects.
 [[nodiscard]] QCommandLineOption encryptionOption();
 /// etcdctl's boolean flags take an optional value, which QCommandLineParser cannot express. So this turns a
 /// bare `--flag` into `--flag=true`, and a bare `--salvage` into `--salvage=certain`.
 [[nodiscard]] QStringList withValuesOfSwitches(QStringList arguments);
 
-/// Flags override environment variables. Without either, the endpoint is etcdctl's default. It does not
-/// connect. The detail of an error is a sentence for the user.
+/// Parses the options that choose a source, without connecting. Flags override environment variables. Without
+/// either, the endpoint is etcdctl's default. The detail of an error is a sentence for the user.
 [[nodiscard]] Result<SourceRequest> readSourceOptions(const QCommandLineParser &parser,
                                                       const QProcessEnvironment &environment);
 

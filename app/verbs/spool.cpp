@@ -23,7 +23,8 @@ namespace etcdscope {
 
 namespace {
 
-/// /dev/stdin is read from descriptor 0, because reopening it fails for a socket, or for a pipe under sudo.
+/// Whether to read descriptor 0 instead of opening `path`. Opening /dev/stdin fails for a socket, or for a
+/// pipe under sudo.
 bool namesStandardInput(const QString &path)
 {
     return path == u"-" || (path == u"/dev/stdin" && !QFileInfo(path).isFile());

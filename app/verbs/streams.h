@@ -21,7 +21,7 @@ void printText(std::FILE *stream, const QString &text);
 [[nodiscard]] Result<Console::Reader> writeToStandardOutput(QByteArrayView bytes);
 
 [[nodiscard]] bool canShowProgressLine();
-/// Replaces the line of the cursor. An empty text clears it. Requires canShowProgressLine().
+/// Overwrites the progress line on stderr. An empty text clears it. Requires canShowProgressLine().
 void showProgressLine(const QString &text);
 
 } // namespace etcdscope

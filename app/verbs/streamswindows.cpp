@@ -28,14 +28,14 @@ bool isConsole(HANDLE handle)
     return GetConsoleMode(handle, &mode);
 }
 
-/// The terminal of Git Bash, MSYS2 and Cygwin may be a pipe. Only its name distinguishes it from other pipes.
+/// Whether the handle is a Git Bash, MSYS2 or Cygwin terminal. These are pipes with a special name.
 bool isCygwinTerminal(HANDLE handle)
 {
     struct
     {
         DWORD bytes;
         wchar_t name[MAX_PATH];
-    } info{}; // FILE_NAME_INFO
+    } info{}; // the layout of FILE_NAME_INFO, with space for the name
     if (GetFileType(handle) != FILE_TYPE_PIPE ||
         !GetFileInformationByHandleEx(handle, FileNameInfo, &info, sizeof info))
         return false;
@@ -43,7 +43,7 @@ bool isCygwinTerminal(HANDLE handle)
     return QString::fromWCharArray(info.name, qsizetype(info.bytes / sizeof(wchar_t))).contains(form);
 }
 
-/// A write of zero bytes would detect this too, but the reader would take it for the end of its input.
+/// Queries the pipe's state. Writing zero bytes would also test it, but the reader would take that for EOF.
 bool isPipeClosed(HANDLE handle)
 {
     constexpr ULONG disconnected = 1; // FILE_PIPE_DISCONNECTED_STATE
@@ -72,7 +72,7 @@ bool writeToHandle(HANDLE handle, QByteArrayView bytes)
     return true;
 }
 
-/// The start of `text` that surely fits. From U+1100 on, a character may take two columns.
+/// Cuts `text` to fit into `columns`. To be safe, each character from U+1100 on counts as two columns.
 QString cutToColumns(const QString &text, int columns)
 {
     qsizetype size = 0;
@@ -102,7 +102,7 @@ Qt::HANDLE openConsole(const wchar_t *name)
 
 bool writeToConsole(Qt::HANDLE console, QString text)
 {
-    text.replace(u'\n', QStringLiteral("\r\n")); // a console may be in DISABLE_NEWLINE_AUTO_RETURN
+    text.replace(u'\n', QStringLiteral("\r\n")); // some console modes do not add the '\r'
     for (QStringView rest = text; !rest.isEmpty();) {
         qsizetype size = std::min(rest.size(), maxConsoleWrite);
         if (size < rest.size() && rest[size].isLowSurrogate())
@@ -150,7 +150,7 @@ bool canShowProgressLine()
            qgetenv("TERM") != "dumb";
 }
 
-/// Uses no escape sequences. They need another console mode, which a killed process could not restore.
+/// Avoids ANSI escapes, because they need a console mode that would stay set if the process were killed.
 void showProgressLine(const QString &text)
 {
     const HANDLE console = streamHandle(stderr);

@@ -9,7 +9,7 @@
 #ifdef Q_OS_WIN
 namespace etcdscope {
 
-/// The current handle of a standard stream. The C runtime only knows the handles from process start.
+/// The current handle of stdin, stdout or stderr. The C runtime only knows the handles from process start.
 [[nodiscard]] Qt::HANDLE streamHandle(std::FILE *stream);
 
 /// Opens CONIN$ or CONOUT$. The caller closes the handle. Null if the process has no console.

@@ -93,7 +93,7 @@ Call<QString> askOnTerminal(const QString &prompt, Echo echo, QObject *context)
 
 SignalGuard::SignalGuard()
 {
-    (void)std::signal(SIGPIPE, SIG_IGN); // write() then fails with EPIPE instead
+    (void)std::signal(SIGPIPE, SIG_IGN); // a closed pipe makes write() fail instead of killing us
     if (::pipe(signalPipe.data()) != 0)
         return;
     for (const int descriptor : signalPipe)
@@ -103,7 +103,7 @@ SignalGuard::SignalGuard()
     for (const int number : endingSignals) {
         struct sigaction action = {};
         ::sigaction(number, nullptr, &action);
-        if (action.sa_handler == SIG_IGN) // stays ignored, as under nohup
+        if (action.sa_handler == SIG_IGN) // a signal that is ignored, as under nohup, stays ignored
             continue;
         action.sa_handler = recordSignal;
         action.sa_flags = int(SA_RESETHAND | SA_RESTART);

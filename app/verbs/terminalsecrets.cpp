@@ -86,7 +86,8 @@ Call<QString> TerminalSecrets::promptForSsh(const SshQuestion &question, bool ma
 {
     if (question.kind == SshQuestion::Kind::Notice) {
         m_console.printNote(question.text);
-        return Promise<QString>().call(); // never finishes: an answer would end the notice, so ssh cancels it
+        // A notice takes no answer, and answering would end it. So this call never finishes; ssh cancels it.
+        return Promise<QString>().call();
     }
     if (!mayAskUser)
         return answered(Result<QString>(Error{.kind = ErrorKind::Unauthenticated}));

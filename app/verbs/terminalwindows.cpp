@@ -20,11 +20,11 @@ namespace etcdscope {
 
 namespace {
 
-// The event is never closed, because the Ctrl+C handler's thread may use it while SignalGuard is destroyed.
+// `interruption` is never closed: the Ctrl+C handler's thread may use it while SignalGuard is destroyed.
 std::atomic<bool> isInterrupted = false;
 HANDLE interruption = nullptr;
 
-/// ExitProcess() would run the destructors of static objects while workers still use them.
+/// Kills the process. ExitProcess() would run the destructors of static objects that workers still use.
 void endAsInterrupted()
 {
     TerminateProcess(GetCurrentProcess(), STATUS_CONTROL_C_EXIT);
@@ -35,7 +35,9 @@ BOOL WINAPI recordInterruption(DWORD event)
     if (isInterrupted.exchange(true))
         endAsInterrupted();
     SetEvent(interruption);
-    if (event == CTRL_CLOSE_EVENT) // Windows ends the process when this returns, or after five seconds
+    // Block, so that the main thread can clean up. Windows ends the process when this handler returns, or
+    // after five seconds.
+    if (event == CTRL_CLOSE_EVENT)
         Sleep(INFINITE);
     return TRUE;
 }
@@ -84,7 +86,7 @@ struct ConsoleQuestion
                 state = State::Cancelled;
             if (count == 0)
                 return;
-            // A character without a key of its own, typed or pasted, arrives with the key-up event of Alt.
+            // Skip key-up events, except Alt's: it delivers characters that are not on the keyboard.
             const KEY_EVENT_RECORD &key = record.Event.KeyEvent;
             if (record.EventType != KEY_EVENT || (!key.bKeyDown && key.wVirtualKeyCode != VK_MENU))
                 continue;
@@ -116,7 +118,7 @@ struct ConsoleQuestion
 Call<QString> askOnTerminal(const QString &prompt, Echo echo, QObject *context)
 {
     const auto question = std::make_shared<ConsoleQuestion>();
-    // On a console shared with a running shell, that shell would read the password, show it and run it.
+    // Do not prompt if the parent shell also reads this console: it would echo the password and run it.
     question->keyboard = isConsoleBorrowed() ? nullptr : openConsole(L"CONIN$");
     if (!question->keyboard)
         return answered<QString>(Error{.kind = ErrorKind::Unauthenticated});

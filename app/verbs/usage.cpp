@@ -102,7 +102,7 @@ private:
                 m_member.databaseSize = qint64(metrics.databaseSize);
                 m_member.databaseInUse = qint64(metrics.databaseInUse);
             }
-            if (metrics.memberId == m_member.memberId) // a load balancer may pick another member
+            if (metrics.memberId == m_member.memberId) // /metrics may be another member's
                 m_member.quota = qint64(metrics.quota);
             requestMemberName();
         });
@@ -237,7 +237,7 @@ Result<UsageRun::Choice> readUsageChoice(const QCommandLineParser &parser)
     constexpr size_t defaultLimit = 10;
     UsageRun::Choice choice{.isExact = parser.isSet(u"exact"_s) || parser.isSet(u"snapshot"_s),
                             .isJson = parser.isSet(u"json"_s)};
-    if (parser.positionalArguments().size() > 1) // the message does not echo it: it may be a password
+    if (parser.positionalArguments().size() > 1) // do not echo the argument: it may be a password
         return Error::local(UsageRun::tr("usage takes only options. Give a file with --snapshot."));
     if (parser.isSet(u"rev"_s))
         return Error::local(UsageRun::tr("--rev does not apply: the file has all revisions at once. "
@@ -295,7 +295,7 @@ Verb usageVerb()
          UsageRun::tr("Says what a compaction to this revision would free. Nothing is compacted."),
          u"REV"_s}};
     for (QCommandLineOption option : sourceOptions()) {
-        // These are hidden instead of removed, because readSourceOptions() looks them up.
+        // --rev, --api and --quorum do not apply. They are only hidden, as readSourceOptions() needs them.
         if (QStringList{u"rev"_s, u"api"_s, u"quorum"_s}.contains(option.names().constFirst()))
             option.setFlags(QCommandLineOption::HiddenFromHelp);
         options += option;

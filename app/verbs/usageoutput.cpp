@@ -39,7 +39,6 @@ qint64 compactionTarget(const UsageReport &report, const UsageOutput &output)
     return output.compactTo > 0 ? output.compactTo : report.at.value;
 }
 
-/// Formats a table. The column `textColumn` is left-aligned, and all others are right-aligned.
 QString alignedColumns(const QList<QStringList> &rows, qsizetype textColumn)
 {
     QList<qsizetype> widths(rows.first().size());
@@ -99,7 +98,8 @@ QString usagePartsTable(const UsageReport &report)
     return alignedColumns(rows, 0);
 }
 
-/// Empty without rows. The names come last, since they may be of any length.
+/// Formats the table of the largest folders or keys; empty if there are none. The name is the last column,
+/// because it may be of any length.
 QString usageRowsTable(std::span<const UsageRow> listed, const QString &title)
 {
     if (listed.empty())

@@ -16,12 +16,12 @@ struct UsageOutput
     qint64 compactTo = 0;     ///< 0 = the newest revision
     qint64 quota = 0;         ///< bytes; 0 = not known
     QString endpoint = {};    ///< empty for a snapshot
-    QString memberName = {};  ///< printable; empty = not known
+    QString memberName = {};  ///< escaped for printing; empty = not known
     QString limitedUser = {}; ///< the user's name, if their permissions hide some keys
 };
 
 [[nodiscard]] QString usageAsText(const UsageReport &report, const UsageOutput &output);
-/// One object on one line. docs/command-line/usage.md lists its members.
+/// Returns the report as one line of JSON. docs/command-line/usage.md lists its fields.
 [[nodiscard]] QByteArray usageAsJson(const UsageReport &report, const UsageOutput &output);
 
 } // namespace etcdscope

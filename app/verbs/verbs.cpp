@@ -62,7 +62,8 @@ std::optional<VerbCall> verbCallIn(const QStringList &arguments)
     std::optional<VerbCall> call;
     for (const Verb &verb : allVerbs()) {
         const qsizetype place = arguments.indexOf(verb.name);
-        if (place < 0 || arguments.value(place - 1) == u"--workspace") // a page is called "usage" too
+        // In `--workspace usage`, the word names a page of the window, not a subcommand.
+        if (place < 0 || arguments.value(place - 1) == u"--workspace")
             continue;
         auto parser = std::make_unique<QCommandLineParser>();
         parser->setApplicationDescription(verb.summary);

@@ -19,9 +19,9 @@ class Console;
 struct Verb
 {
     QString name;
-    QString arguments; ///< for the help: "QUERY"
+    QString arguments; ///< the positional arguments in the help, such as "QUERY"
     QString summary;
-    QString details;                   ///< follows the options in its help
+    QString details;                   ///< the help text below the options
     QList<QCommandLineOption> options; ///< without --help
     /// Starts the work, which runs while the returned object lives. It must end with Console::finish() or
     /// Console::fail(). The parser's first positional argument is the name of the subcommand.

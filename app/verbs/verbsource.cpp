@@ -46,7 +46,7 @@ namespace etcdscope {
 
 namespace {
 
-// A session tries the v3 API up to this many times before it falls back to the v2 API alone.
+// Allow this many failed attempts to connect: a session may need them before it tries the v2 API alone.
 constexpr qsizetype attemptsForV2 = 3;
 
 QString describeRanges(const KeyRanges &ranges)
@@ -104,8 +104,9 @@ VerbSource::VerbSource(SourceRequest request, Console &console)
 VerbSource::~VerbSource()
 {
     m_console.showProgress({});
+    // The session may emit signals while it is destroyed. Members declared after it are gone by then.
     if (m_session)
-        m_session->disconnect(this); // its destructor runs after later members are destroyed
+        m_session->disconnect(this);
 }
 
 Link &VerbSource::link() const
@@ -115,13 +116,15 @@ Link &VerbSource::link() const
 
 void VerbSource::openSnapshot()
 {
-    // Always open in salvage mode. It finds more damage, and verifies the checksum before any output.
+    // Salvage mode finds more damage and verifies the checksum before any output. So it is used even without
+    // --salvage, and openSnapshotSession() then refuses a damaged database.
     RecoveryChoice choice = m_request.choice;
     choice.salvages = true;
     m_snapshot = std::make_unique<SnapshotOpening>(m_request.snapshot, choice, nullptr,
                                                    spoolingOf(m_request.snapshot));
     m_console.showProgress([this] {
-        if (m_snapshot->progress() == 0) // the writer of a pipe, such as ssh, may be asking for a password
+        // Draw nothing yet: the program that feeds the pipe, such as ssh, may be asking for a password.
+        if (m_snapshot->progress() == 0)
             return QString();
         return (m_snapshot->isUnpacking() ? tr("Unpacking the snapshot: %1%")
                                           : tr("Reading the snapshot: %1%"))
@@ -285,12 +288,12 @@ void VerbSource::connectToCluster()
     connect(m_session.get(), &Session::stateChanged, this, &VerbSource::handleFailedAttempt);
     connect(m_session.get(), &Session::loginRefused, this,
             [this](const Error &error) { m_console.fail(failureText(error)); });
-    // A large read has a long deadline, so the periodic status poll is the first to notice a hung cluster.
+    // Fail if the status poll finds the cluster unreachable. A large read would take long to time out.
     connect(m_session.get(), &Session::statusChanged, this, [this] {
         const std::optional<Error> &error = m_session->lastError();
         if (!m_request.readsKeys || !m_session->firstLink() || !error)
             return;
-        // On a remote link, wait twice as long, so that a second status call can try a new connection.
+        // For a distant cluster, wait two timeouts, so that a second status call can try a new connection.
         const LinkSpeed speed = link().keys().store().linkSpeed();
         const qint64 patience = qint64(m_settings.callTimeout) * (speed.isRemote ? 2 : 1);
         const bool isUnreachable = error->kind == ErrorKind::Timeout || error->kind == ErrorKind::Network;
@@ -355,13 +358,14 @@ void VerbSource::chooseRanges()
     if (!m_rights.isActive())
         return checkRevision();
     m_rights.then(this, [this](const Result<AccessRights> &rights) {
-        // A certificate's name may not be an etcd user. Go on: if that matters, reading the keys will fail.
+        // NotFound: the client certificate's name is no etcd user. Go on; a read will fail if that matters.
         m_isNoUser = !rights && rights.error().kind == ErrorKind::NotFound;
         rights ? narrowRanges(*rights) : checkRevision();
     });
 }
 
-/// Roles have no effect while authentication is off. So narrow the ranges only if a test read is denied.
+/// Limits m_ranges to what the user's roles may read, but only if a test read outside them is denied. Roles
+/// have no effect while authentication is off.
 void VerbSource::narrowRanges(const AccessRights &rights)
 {
     const KeyRanges readable = m_ranges.within(rights.readable);
@@ -444,7 +448,7 @@ QString VerbSource::refusalText(const Error &error) const
         return tr("The password is wrong, or there is no user “%1”.")
             .arg(printable(m_settings.login.user.toUtf8()));
     const bool isNoUser = (m_isNoUser && error.kind == ErrorKind::PermissionDenied) ||
-                          error.serverMessage.contains(u"user name not found"); // from a root-only call
+                          error.serverMessage.contains(u"user name not found"); // root-only calls say this
     if (isNoUser && !m_settings.login.isSet()) {
         const QString text =
             tr("The client certificate's name, “%1”, is not an etcd user.").arg(printable(m_session->user()));

@@ -61,12 +61,11 @@ public:
     /// Ends the subcommand with failureText(). If a client certificate was denied access, it first checks
     /// whether the certificate's name is an etcd user, to give a better message.
     void fail(const Error &error);
-    /// Calls `proceed` once EndpointAgreement is done, or at once if there is no other endpoint to compare.
+    /// Calls `proceed` once the check that all endpoints are one cluster is done; at once for one endpoint.
     void afterEndpointCheck(const std::function<void()> &proceed);
     /// Calls `proceed` once it is known whether the cluster also has the v2 API, or after three seconds.
     void whenApisAreKnown(const std::function<void()> &proceed);
-    /// Calls `proceed` with a warning if unread v2 keys may exist under `prefixes`, else with an empty
-    /// string.
+    /// Calls `proceed` with a warning if unread v2 keys may exist under `prefixes`, or else with "".
     void findV2Keys(const QByteArrayList &prefixes, const std::function<void(const QString &)> &proceed);
 
 signals:
@@ -99,7 +98,7 @@ private:
     std::unique_ptr<KeySource> m_v2Keys;
     KeyRanges m_asked;
     KeyRanges m_ranges;
-    std::optional<KeyRanges> m_readable; // what the user's roles may read; empty optional = all or unknown
+    std::optional<KeyRanges> m_readable; // what the user's roles may read; nullopt = all keys, or unknown
     bool m_isLimitedByRights = false;
     bool m_isNoUser = false; // the cluster does not know the name in the client certificate
     qsizetype m_failedAttempts = 0;

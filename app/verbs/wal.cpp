@@ -139,7 +139,7 @@ private:
         });
     }
 
-    /// Problems of the files are printed after the rows, so that they do not scroll out of view.
+    /// Prints notes on damaged or in-use files. Call it after the rows, so that they stay in view.
     void printFileProblems()
     {
         m_console.printNote(MemberFilesText::inUse(*m_files));
@@ -212,7 +212,6 @@ QStringList walArguments(const QCommandLineParser &parser)
     return parser.values(u"snapshot"_s) + parser.positionalArguments().mid(1);
 }
 
-/// If the option is set, parses it into `index`. Returns false if it is not a number of 0 or more.
 bool readIndexOption(const QCommandLineParser &parser, const QString &name, qint64 &index)
 {
     bool isNumber = true;
@@ -221,7 +220,6 @@ bool readIndexOption(const QCommandLineParser &parser, const QString &name, qint
     return isNumber && index >= 0;
 }
 
-/// Returns the message for an invalid combination of arguments and options; empty if they are valid.
 QString walUsageProblem(const QCommandLineParser &parser)
 {
     if (parser.values(u"snapshot"_s).size() > 1 || walArguments(parser).value(0).isEmpty())

@@ -24,7 +24,7 @@ struct WalTableText
     Q_DECLARE_TR_FUNCTIONS(WalTableText)
 };
 
-/// The widths are fixed, so that a line can be printed before the next is read.
+/// Formats one table line. The widths are fixed, so that a line can be printed before the next is read.
 QByteArray walColumns(const std::array<QString, 8> &cells)
 {
     constexpr std::array<qsizetype, 8> widths{9, 4, 9, 12, 12, 17, 7, 0};
@@ -40,7 +40,7 @@ QByteArray walColumns(const std::array<QString, 8> &cells)
     return QString(line + cells.back() + u'\n').toUtf8();
 }
 
-/// Only a committed entry has a revision. An uncommitted one may have been replaced by another leader.
+/// Whether the WAL entry has a revision and is committed. Another leader may replace an uncommitted entry.
 bool hasAgreedRevision(const WalRow &row)
 {
     return row.outcome.revision > 0 &&
@@ -57,8 +57,8 @@ QString walStatusText(const WalRow &row)
         return WalTableText::tr("not known");
     if (row.outcome.effect == Effect::Refused)
         return WalTableText::tr("refused");
-    // The WAL also holds user and role changes that etcd denied. They create no revision, so their outcome is
-    // unknown.
+    // The outcome of a user or role change is unknown: the WAL also holds those that etcd denied, and neither
+    // kind creates a revision.
     const Kind kind = row.request.kind;
     if (row.outcome.effect == Effect::Unknown || kind == Kind::Access)
         return WalTableText::tr("unknown");

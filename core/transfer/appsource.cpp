@@ -80,8 +80,8 @@ void AppSource::findInstallations()
 
 void AppSource::analyzeInstallations(const std::shared_ptr<const Held> &held)
 {
-    // Keep the analysis of an app only if some of its keys were already returned and others were not. That
-    // analysis saw the earlier keys, which a new one would miss.
+    // Keep an app's analysis only if next() has returned some of that app's keys, but not all. A new analysis
+    // would miss the returned keys, which have left the buffer.
     std::erase_if(m_analyses, [this](const SharedAnalysis &former) {
         return m_isFile || m_ranges.within(KeyRange::prefix(former->installation.root)).isEmpty() ||
                (!former->keys.entries.empty() && m_ranges.contains(former->keys.entries.front().key));

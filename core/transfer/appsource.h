@@ -13,9 +13,9 @@
 
 namespace etcdscope {
 
-/// Passes on the parts (batches of keys) of another source, and finds the problems of the apps that own them.
-/// It needs no index and reads each key once: it buffers keys up to AppReader::limit, analyzes them, returns
-/// the first half, and refills. Keys outside the buffer or the chosen ranges count as unread.
+/// Wraps another source, passes on its batches of keys, and checks them against the definitions of the apps
+/// that own them. Each key is read once: it buffers keys up to AppReader::limit, analyzes them, returns the
+/// first half, and refills. Keys outside the buffer or the chosen ranges count as unread.
 class AppSource final : public KeySource
 {
     Q_OBJECT
@@ -27,7 +27,7 @@ public:
     AppSource(std::unique_ptr<KeySource> all, const SourceChoice &choice, KeySpace *keys, FormatRules rules);
 
     [[nodiscard]] Call<SharedPart> next() override;
-    /// The app problems for the part that next() returned last; see FormatRules::appProblems().
+    /// What the app definitions found wrong in the batch that next() returned last.
     [[nodiscard]] const std::shared_ptr<const StoredAppProblems> &problems() const { return m_problems; }
 
 private:

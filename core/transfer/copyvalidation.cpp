@@ -102,8 +102,8 @@ void CopyValidation::checkApps(KeySpace &destination, const QList<SharedPair> &r
             return AppCheck::of(*changes).changes();
         };
         ++m_pending;
-        // If apps have problems, validate all values again and include these problems. They cannot be merged
-        // into m_reports, which no longer has the problems of each key.
+        // If the app check finds problems, validate all values again to make a report that includes them.
+        // m_reports cannot be extended, because it no longer has the problems of each key.
         letFinish(AppCheck{bounds, make}.run(destination), this,
                   [this, &destination, choices, changes](const Result<AppProblems> &apps) {
                       if (!apps->empty())

@@ -51,14 +51,13 @@ public:
     /// Calls `next` as soon as at most `maxPending` batches are still being validated, which may be at once.
     /// A new `next` replaces one that is still waiting. `next` may destroy this object.
     void whenPending(int maxPending, std::function<void()> next);
-    /// The problems of the keys that these choices write.
     [[nodiscard]] ProblemReport report(const CopyChoices &choices) const;
 
 private:
-    // CopyChoices copy all pairs of a Group or none of them.
+    // A class of keys, such as new keys with a TTL. The user's CopyChoices copy all keys of a class or none.
     using Group = std::pair<KeyPair::Standing, KeyPair::Sort>;
 
-    // The groups that some CopyChoices copy, and whether any copied key gets a TTL.
+    // What one setting of CopyChoices does: which Groups it copies, and whether any copied key gets a TTL.
     using Outcome = std::pair<std::vector<Group>, bool>;
 
     [[nodiscard]] Outcome outcomeOf(const CopyChoices &choices) const;
@@ -67,7 +66,8 @@ private:
 
     const ValueOrigin m_origin;
     std::map<Group, ProblemReport> m_reports;
-    std::map<Outcome, ProblemReport> m_appReports; // if an outcome has a report here, m_reports is not used
+    // Reports that include app problems. For an Outcome that is listed here, m_reports is not used.
+    std::map<Outcome, ProblemReport> m_appReports;
     ProblemReport m_unchecked;
     QByteArray m_firstKey;
     QByteArray m_lastKey;

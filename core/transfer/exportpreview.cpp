@@ -118,7 +118,7 @@ bool ExportPreview::countNextKeysInIndex()
 
 void ExportPreview::requestNextRange()
 {
-    constexpr std::size_t maxRequests = 20; // a selection can have thousands of ranges
+    constexpr std::size_t maxRequests = 20; // one for each range; with more, the count is Unknown
     if (m_range < m_ranges.size() && m_range == maxRequests)
         m_found.certainty = Certainty::Unknown;
     if (m_range == std::min(m_ranges.size(), maxRequests)) {
@@ -133,7 +133,8 @@ void ExportPreview::requestNextRange()
 void ExportPreview::countListedKeys(const std::optional<Error> &error)
 {
     Listing *const listing = m_listing.release();
-    // The listing is still emitting its signal, so it is deleted later, but at the latest with the store.
+    // The listing is emitting its signal, so delete it later. Its new parent ensures that it is deleted
+    // before the store is gone.
     listing->setParent(&m_keys->store());
     listing->deleteLater();
     if (error) {

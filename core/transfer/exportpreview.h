@@ -42,7 +42,7 @@ public:
     struct Outcome
     {
         Certainty certainty = Certainty::Unknown;
-        qint64 keys = 0; ///< without the empty directories of v2; meaningless if Unknown
+        qint64 keys = 0; ///< how many keys, without empty v2 directories; meaningless if Unknown
         /// The first key names in byte order, at most maxNames. Unless Exact, the list may have gaps.
         QByteArrayList names = {};
         std::optional<Error> error = {};
@@ -60,7 +60,6 @@ public:
 
     /// Empty until the first count after start() has ended.
     [[nodiscard]] const std::optional<Outcome> &outcome() const { return m_outcome; }
-    /// True from start() until there is an outcome(), or until cancel().
     [[nodiscard]] bool isCounting() const { return m_keys && !m_outcome; }
 
 signals:
@@ -80,7 +79,7 @@ private:
     KeySpace *m_keys = nullptr; // null unless started
     SourceChoice m_choice;
     std::optional<Outcome> m_outcome;
-    // KeyIndex::keySet() at the last count; empty if the index was not current.
+    // The index's change counter at the last count, to notice added or removed keys; empty if not current.
     std::optional<quint64> m_keySet;
     QTimer m_pause; // the delay before the server is asked
     QTimer m_follow;
@@ -89,7 +88,6 @@ private:
     std::unique_ptr<KeySource> m_matches;
     Call<SharedPart> m_reading;
 
-    // The state of the running count.
     KeyRanges m_ranges;
     std::size_t m_range = 0;
     QByteArray m_nextKey;

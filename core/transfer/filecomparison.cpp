@@ -31,7 +31,8 @@ void FileComparison::readNext()
         emit finished(m_changes);
         return;
     }
-    // Open the key space only now. The file's prefix is not certain until its first key has been read.
+    // Start reading the current keys only now, because they are limited to the file's prefix, which is not
+    // certain until the file's first key has been read.
     if (!m_sources[*side])
         m_sources[1] =
             KeySource::open({.ranges = m_ranges.within(KeyRange::prefix(file().facts().prefix))}, &m_present);
@@ -63,7 +64,7 @@ void FileComparison::add(const UnequalKey &key)
     const bool isOfThisCluster = facts.position.isValid() && facts.clusterId != 0 &&
                                  facts.clusterId == m_sources[1]->facts().clusterId;
     if (then && now)
-        then->lease = now->lease; // few file formats store leases, so a lease is never a difference
+        then->lease = now->lease; // ignore the lease, because few file formats store it
     if (then || m_hasAllKeys || (isOfThisCluster && now->createRevision > facts.position.value)) {
         m_changes.keys += *pastChangeOf(then ? &*then : nullptr, now ? &*now : nullptr, LeaseMatch::SameId);
     } else if (!isOfThisCluster || now->modRevision > facts.position.value) {
@@ -75,7 +76,7 @@ void FileComparison::add(const UnequalKey &key)
     m_bytes += (then ? then->value.size() : 0) + (now ? now->value.size() : 0);
 }
 
-/// Finds the key in the part of `side` that was read last. SourceDiff reports only keys of that part.
+/// Finds `key` in the last batch read from `side`. It is there, as SourceDiff reports no other keys.
 Entry FileComparison::entryOf(size_t side, const QByteArray &key) const
 {
     const EntryBatch &keys = m_parts[side]->keys;

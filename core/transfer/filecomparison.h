@@ -26,7 +26,6 @@ public:
     ~FileComparison() override;
 
     [[nodiscard]] const KeySource &file() const { return *m_sources[0]; }
-    /// How many keys were looked at so far.
     [[nodiscard]] qint64 progress() const { return m_diff.equalKeys() + m_changes.keys.size() + m_leftOut; }
     /// How many keys are missing from the file although they are older than the file and unchanged. They are
     /// not listed as changes.
@@ -36,7 +35,7 @@ public:
     [[nodiscard]] bool hasFileFailed() const { return m_hasFileFailed; }
 
 signals:
-    /// Emitted once. TooLarge: more than mostRestored keys differ, or their values have more than 64 MiB.
+    /// Emitted once. The error is TooLarge if over 100,000 keys differ, or their values exceed 64 MiB.
     void finished(const etcdscope::Result<etcdscope::PastChanges> &changes);
 
 private:

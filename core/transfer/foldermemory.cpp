@@ -29,7 +29,7 @@ Position positionOfFolder(KeySpace &keys, const QString &path, const QByteArray 
 {
     const Position position{keys.preferences().revisionOfFolder(QFileInfo(path).canonicalFilePath(),
                                                                 placeOfFolder(keys, prefix))};
-    // A saved position that is newer than the cluster's means that the cluster was restored from a backup.
+    // Discard a saved revision that is newer than the cluster's: the cluster was restored from a backup.
     return position.value <= keys.feed().position().value ? position : Position();
 }
 

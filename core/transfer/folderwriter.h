@@ -33,7 +33,7 @@ struct FolderPlan
 
     qint64 written = 0;
     qint64 deleted = 0;
-    ValueExit exit = {}; ///< counts the exported values that contain secrets
+    ValueExit exit = {}; ///< counts the exported values that contain secrets, for a warning
 
     [[nodiscard]] qint64 writes() const { return created + replaced.size(); }
 };
@@ -54,16 +54,15 @@ public:
         /// Whether the export would include `key` if it existed. Only the file of such a key can be reported
         /// in FolderPlan::unmatched. Null means all keys.
         std::function<bool(const QByteArray &key)> isListed = {};
-        FormatRules rules = {}; ///< for FolderPlan::exit
+        FormatRules rules = {}; ///< for finding the secrets that FolderPlan::exit counts
     };
 
     explicit FolderWriter(Order order);
 
-    /// deleteUnmatched() does nothing from now on.
     void forbidDeleting() { m_plan.mayDelete = false; }
 
-    // These three return early once `isStopped` is set. Call compare() with a null part after the last keys.
-    // The file of a key in SourcePart::leftOut is neither written nor deleted.
+    // compare(), write() and deleteUnmatched() return early once `isStopped` is set. Call compare() with a
+    // null part after the last keys. The file of a key in SourcePart::leftOut is neither written nor deleted.
 
     [[nodiscard]] Failure compare(const SourcePart *part, const std::atomic<bool> &isStopped);
     [[nodiscard]] Failure write(const SourcePart &part, const std::atomic<bool> &isStopped);

@@ -18,8 +18,8 @@ namespace etcdscope {
 namespace {
 
 constexpr std::size_t maxWaitingParts = 4;
-// Two matches share a request if at most this many other keys lie between them. Reading those costs less than
-// another request.
+// The values of two matching keys are read in one range request if at most this many other keys lie between
+// them. Reading those too costs less than another request.
 constexpr qsizetype maxStretchGap = 500;
 
 /// Prepares a file's key for a query. Files have no revisions. A missing lease or TTL means "does not expire"

@@ -11,8 +11,8 @@ namespace {
 
 Problems allProblemsOf(QueriedValue &value, const StoredAppProblems *apps, CheckMode mode)
 {
-    // An encrypted value is not checked. The validator would not notice the encryption if a rule sets another
-    // format. Testing the prefix first avoids decoding all other values.
+    // Report an encrypted value as not checked. The validator would miss the encryption if a format rule
+    // applies to the key. Testing the prefix first avoids decoding all other values.
     if (value.bytes().startsWith("k8s:enc:") && value.obstacle() == QueryVerdict::Encrypted)
         return {{.kind = Problem::Kind::NotChecked, .error = {.problem = DecodingProblem::Encrypted}}};
     Problems problems = checkedProblems(value.bytes().toByteArray(), value.chosenEncoding(), mode);

@@ -14,7 +14,7 @@ struct ProblemScan
     QList<ProblemReport::Row> rows = {};      ///< a key may have several problems
     QList<ProblemReport::Row> unchecked = {}; ///< one Problem::Kind::NotChecked for each key
 
-    /// Call it on a worker.
+    /// Validates the values in `keys`. Call it on a worker.
     [[nodiscard]] static ProblemScan of(const EntryBatch &keys, const FormatRules &rules, CheckMode mode);
 };
 

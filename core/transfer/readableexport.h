@@ -11,12 +11,12 @@
 
 namespace etcdscope {
 
-// The metadata that CSV and YAML exports add so that an import restores the exact bytes, and its parsing.
+// Writes and parses the metadata in CSV and YAML exports that lets an import restore the exact bytes.
 
 /// The format name that an export writes for an empty v2 directory.
 inline constexpr char directoryFormatName[] = "Directory";
 inline constexpr char yamlHeadStart[] = R"(# {"format":"etcdscope-export")";
-/// The second line of a YAML export that writes a YamlNote above its keys. Older exports lack this line.
+/// The second line of a YAML export. It marks an export whose keys have YamlNote comments; old ones lack it.
 inline constexpr char yamlNotesLine[] =
     "# The comment above a key is for an import. Without one, the value is text.\n";
 
@@ -27,7 +27,6 @@ inline constexpr char yamlNotesLine[] =
 /// Converts `key.value` from the form that an export writes for `format` to the stored bytes. Returns false
 /// if the export has decoded the value, so that the stored bytes are unknown.
 [[nodiscard]] bool restoreExported(ImportedKey &key, QByteArrayView format);
-/// Whether restoreExported() can recover the stored bytes of a value with this format name.
 [[nodiscard]] bool isRestorableFormat(QByteArrayView format);
 /// Whether `format` is a name that an export gives to a decoded value, such as "gzip > JSON".
 [[nodiscard]] bool isDecodedFormat(QByteArrayView format);

@@ -15,7 +15,7 @@ QByteArray unifiedHunks(const Difference &diff, bool isPatch)
         return QByteArray::number(lines.first + (lines.count > 0 ? 1 : 0)) + ',' +
                QByteArray::number(lines.count);
     };
-    // Most values have no final line feed, so print "No newline" only in a patch or if one side has it.
+    // Print "No newline" only in a patch, or if just one side ends with a line feed. Most values have none.
     const bool marksEnd = isPatch || (!diff.left.isEmpty() && !diff.right.isEmpty() &&
                                       diff.left.endsWith('\n') != diff.right.endsWith('\n'));
     QByteArray text;

@@ -15,16 +15,16 @@ struct UnequalKey
     std::array<std::optional<QByteArray>, 2> values = {}; ///< old and new; std::nullopt = no such key
 };
 
-/// Compares two sources that are sorted in byte order, and holds only one part of each. Side 0 is the old
-/// one. It ignores leases, TTLs and directories.
+/// Compares two sources that are sorted in byte order, and holds only one batch of keys of each. Side 0 is
+/// the old one. It ignores leases, TTLs and directories.
 class SourceDiff final
 {
 public:
-    /// The side whose next part is needed; std::nullopt after both have ended.
+    /// The side (0 or 1) whose next batch must be passed to add(); std::nullopt after both have ended.
     [[nodiscard]] std::optional<size_t> neededSide() const;
     /// Takes the next part of neededSide(), or null at its end. Returns the differences that it reveals.
     [[nodiscard]] std::vector<UnequalKey> add(size_t side, SharedPart part);
-    [[nodiscard]] qint64 equalKeys() const { return m_equalKeys; } ///< so far
+    [[nodiscard]] qint64 equalKeys() const { return m_equalKeys; }
 
 private:
     struct Side
@@ -49,10 +49,10 @@ struct UnifiedDiff
     std::array<QByteArray, 2> lineEnds = {};       ///< "LF", "CRLF", "CR", or several, such as "LF+CRLF"
     std::array<QByteArray, 2> byteOrderMarks = {}; ///< the name of the character set, or "none"
 
-    /// Masks by FormatRules::secrets(); a changed secret still shows as a changed line. Call it on a worker.
+    /// Diffs the key's two values, with secrets masked. A changed secret still shows. Call it on a worker.
     [[nodiscard]] static UnifiedDiff of(const UnequalKey &key, const FormatRules &rules);
-    /// Like of(), but `patch` accepts the hunks: plain text is compared as it is stored, and each missing
-    /// final line feed is marked. `existsOnBothSides` distinguishes an empty value from a missing key.
+    /// Like of(), but for the `patch` program: plain text is compared as it is stored, and each missing final
+    /// line feed is marked. `existsOnBothSides` distinguishes an empty value from a missing key.
     [[nodiscard]] static UnifiedDiff patchOf(const ValuePair &pair, bool existsOnBothSides);
 };
 

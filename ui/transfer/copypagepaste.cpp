@@ -22,7 +22,7 @@ void CopyPage::enablePasting()
     installEventFilter(this);
     m_source->findChild<QLineEdit *>(QStringLiteral("fromFile"))->installEventFilter(this);
     connect(m_source, &PlaceForm::readingChanged, this, [this] {
-        if (hasPastedText()) // by itself, the form shows the import options only for a real file
+        if (hasPastedText()) // PlaceForm shows the import options only for a real file
             m_source->options()->show();
     });
 }
@@ -51,8 +51,8 @@ void CopyPage::importClipboard()
         return message().showMessage(
             Severity::Note, tr("The clipboard has no text. Copy etcdctl put commands or .env lines first."));
     message().dismiss();
-    // Clear the destination prefix that was proposed for an earlier source. It would be put before pasted
-    // keys that already have their full names.
+    // Clear the destination prefix that was proposed for an earlier source. It would otherwise be put before
+    // pasted keys that already have their full names.
     if (!hasPastedText() || formatOfPastedKeys(text) == ImportFormat::EtcdctlPuts)
         m_destination->propose({});
     importText(text);

@@ -25,8 +25,8 @@ namespace etcdscope {
 CopyJob CopyPage::plannedJob() const
 {
     const Survey &found = *survey();
-    // Store the detected option, so that a resumed job reads the file as the preview did, even if a later
-    // release has another default.
+    // Store the detected setting for removing apostrophes from CSV formulas. A resumed job then reads the
+    // file as the preview did, even if a later release has another default.
     SourceChoice source = found.choice();
     source.import.removesGuards = found.sourceFacts().import.used.removesGuards;
     return {.source = source,

@@ -25,8 +25,8 @@ std::optional<QByteArray> valueInTarget(const ComparedKey &key)
     return key.target ? std::optional(key.target->value) : std::nullopt;
 }
 
-/// The value for the "after" side of the diff. If the key is refused and has no draft, this is the source's
-/// value, so that the user can still see the difference.
+/// The value for the "after" side of the diff. If the ignore rules could not produce a value, this is the
+/// source's value, so that the user can still see the difference.
 std::optional<QByteArray> valueAfterStaging(const ComparedKey &key, const PromotedValue &promoted)
 {
     return key.source ? std::optional(promoted.value.value_or(key.source->value)) : std::nullopt;

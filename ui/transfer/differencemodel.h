@@ -30,7 +30,7 @@ struct CheckedComparison
     std::shared_ptr<const RuledComparison> result = {};
     std::vector<State> states = {}; ///< one for each of RuledComparison::keys()
 
-    /// Checks every stageable key, except deletions and the keys that the user has unchecked in `former`.
+    /// Checks the box of each key that can be staged, except deletions and keys unchecked in `former`.
     [[nodiscard]] static CheckedComparison of(const std::shared_ptr<const RuledComparison> &result,
                                               const CheckedComparison &former);
 };
@@ -41,8 +41,8 @@ struct PendingInTarget
     enum class State { None, Staged, OtherChange, Edited };
 
     std::vector<State> states = {};              ///< one for each of RuledComparison::keys()
-    QHash<QByteArray, PromotedValue> edits = {}; ///< by ComparedKey::name; see RuledComparison::checkEdit()
-    QSet<QByteArray> unfilled = {};              ///< the staged keys that still need a value
+    QHash<QByteArray, PromotedValue> edits = {}; ///< the user's edits of refused values, by key name
+    QSet<QByteArray> unfilled = {};              ///< staged keys in which an ignored field is still empty
 
     /// `drafts` has the unsaved values by key. Call it on a worker.
     [[nodiscard]] static PendingInTarget of(const RuledComparison &result, const StagedChanges &stage,
@@ -54,7 +54,7 @@ struct ComparisonLook
 {
     QString source = {};
     QString target = {};
-    std::array<FormatRules, 2> formats = {}; ///< of the survey's source and destination
+    std::array<FormatRules, 2> formats = {}; ///< for the survey's source, then its destination
     bool isTargetWritable = false;
 };
 
@@ -82,7 +82,7 @@ public:
     /// `pending` must have been made for the current comparison.
     void setPending(PendingInTarget pending);
     [[nodiscard]] const PendingInTarget &pending() const { return m_pending; }
-    /// The user's edit of the key in the target, or else ComparedKey::promoted.
+    /// The value that the target would get: the user's edit if there is one, or else ComparedKey::promoted.
     [[nodiscard]] PromotedValue promotedOf(const ComparedKey &key) const;
     void setLook(const ComparisonLook &look);
     [[nodiscard]] const ComparisonLook &look() const { return m_look; }

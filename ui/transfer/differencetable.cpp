@@ -30,8 +30,8 @@ QStyleOptionViewItem withIndentedBox(QStyleOptionViewItem option)
     return option;
 }
 
-/// The area of the edit link at the end of a Change cell. It takes at most half of the cell, so that the
-/// reason for the refusal stays visible.
+/// The area of the "Edit for…" link at the end of a cell in the Change column. It takes at most half of the
+/// cell, so that the reason why the key cannot be staged stays visible.
 QRect editLinkRect(const QRect &cell, const QString &link, const QWidget &view)
 {
     const int width =
@@ -129,7 +129,6 @@ protected:
     }
 };
 
-/// A header with a check box before the first column's title.
 class CheckableHeader final : public QHeaderView
 {
 public:

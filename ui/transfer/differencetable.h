@@ -24,7 +24,7 @@ public:
     [[nodiscard]] std::vector<int> selectedRowNumbers() const;
 
 signals:
-    /// The user has clicked the link of this row, or pressed Enter on a row that has one.
+    /// The user has clicked this row's "Edit for…" link, or pressed Enter on a row that has one.
     void editRequested(int row);
 
 protected:

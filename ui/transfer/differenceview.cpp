@@ -165,11 +165,13 @@ bool DifferenceView::event(QEvent *event)
     return QWidget::event(event);
 }
 
-/// In a narrow window the diff goes below the list, unless the window is too short for useful parts of both.
+/// Puts the diff beside the list, or below it in a narrow window that is tall enough for both.
 void DifferenceView::chooseOrientation()
 {
-    constexpr int minWideWidth = 1'040; // a window of 1,100 pixels minus the rail of page buttons
-    constexpr int minStackedRows = 20;  // six keys and three diff lines, plus their headers and an alert
+    // From this width on, the diff is beside the list. It is a window of 1,100 pixels minus the page buttons.
+    constexpr int minWideWidth = 1'040;
+    // Rows of height needed to put the diff below the list: six keys, three diff lines, headers, an alert.
+    constexpr int minStackedRows = 20;
     const bool isWide = width() >= minWideWidth;
     if (auto *const fullWidth = m_review->findChild<FullWidthButton *>())
         fullWidth->setVisible(isWide);

@@ -73,7 +73,7 @@ void ExportPage::finishFolder(const FolderExport &run, FolderExport::Step step)
         m_plan->showPlan(plan, path);
         endWork();
         setFormsLocked(true);
-        if (isVisible()) // check visibility, not focus, which may not be back from the file dialog yet
+        if (isVisible()) // the focus may not be back from the file dialog yet, so do not test it
             m_cancel->setFocus(Qt::OtherFocusReason);
         return;
     }

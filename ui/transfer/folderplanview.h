@@ -29,13 +29,10 @@ public:
     [[nodiscard]] bool deletes() const;
     [[nodiscard]] bool changesFiles() const { return m_plan.writes() > 0 || deletes(); }
 
-    /// Describes what a finished export has written, deleted and left out.
     [[nodiscard]] static QString outcomeText(const FolderPlan &plan);
-    /// Describes the state of the folder after an export that was stopped or has failed.
     [[nodiscard]] static QString unfinishedText(const FolderPlan &plan);
 
 signals:
-    /// The user has toggled the box for deleting files.
     void changed();
 
 private:

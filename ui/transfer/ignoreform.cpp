@@ -67,7 +67,7 @@ IgnoreForm::IgnoreForm(const PlaceForm &source, const PlaceForm &target, QWidget
         m_lists[i]->setPlaceholderText(tr("none; for example %1").arg(examples[i]));
         form->addRow(labels[i], m_lists[i]);
         connect(m_lists[i], &QLineEdit::textEdited, this, [this, i] {
-            if (i == Words && m_askedPair) // the edit may have reordered the pairs, so ask from the start
+            if (i == Words && m_askedPair) // pairs may have moved: ask again about each one
                 m_askedPair = 0;
             save();
         });
@@ -147,8 +147,8 @@ QString IgnoreForm::nameOfSide(size_t side) const
                                       : form.title();
 }
 
-/// Returns ids for the connections that own the source's and the target's words. If both sides are the same
-/// connection, each id also has the API and the prefix, so a subfolder's id begins with its parent's.
+/// Returns an id for each side, saved with the word pairs (`stg=prod`) to record whose word comes first. If
+/// both sides are one connection, the ids add the API and the prefix, so a subfolder's extends its parent's.
 QStringList IgnoreForm::wordOwners() const
 {
     QStringList owners;
@@ -181,7 +181,7 @@ void IgnoreForm::load()
     m_secrets->setChecked(json["secrets"_L1].toBool());
     m_isOn->setChecked(json["on"_L1].toBool(true));
 
-    // Version 1 of the stored rules has no "owners".
+    // "owners" says which side has the first word of each pair. Version 1 of the stored rules lacks it.
     const QStringList stored = json["owners"_L1].toVariant().toStringList();
     const auto hasFirstWords = [&](int side) {
         return stored.size() == 2 && now.owners[side].startsWith(stored[0]) &&
@@ -195,8 +195,8 @@ void IgnoreForm::load()
     reportChangedRules();
 }
 
-/// While the user has not said which side each word belongs to, the rules are saved as version 1, without
-/// owners. Loading them then asks again.
+/// Until the user has said which side each word of `stg=prod` belongs to, the rules are saved as version 1,
+/// without "owners". Loading them then asks again.
 void IgnoreForm::save()
 {
     if (m_askedPair && *m_askedPair >= size_t(IgnoreRules::entriesOf(m_lists[Words]->text()).size()))
@@ -234,7 +234,7 @@ void IgnoreForm::showDirectionQuestion()
     }
 }
 
-/// Applies the user's answer: the first (`side` 0) or second word of the asked pair belongs to the source.
+/// Applies the user's answer: the first (`side` 0) or second word of the pair belongs to the source.
 void IgnoreForm::assignWord(size_t side)
 {
     if (!needsDirection())

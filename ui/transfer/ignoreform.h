@@ -21,8 +21,8 @@ class NoteLine;
 class PlaceForm;
 
 /// The form for the ignore rules of a comparison. It shows the rules of the two chosen connections, and saves
-/// each change in the preferences of both. Each word of a pair belongs to one connection, and the field shows
-/// the source's word first.
+/// each change in the preferences of both. In a word pair such as `stg=prod`, each word belongs to one
+/// connection, and the source's word is shown first.
 class IgnoreForm final : public QWidget
 {
     Q_OBJECT
@@ -33,7 +33,7 @@ public:
 
     /// Sets which of the constructor's two forms is now the source, and which the target.
     void setSides(const PlaceForm &source, const PlaceForm &target);
-    /// The bar that asks which side a word belongs to, if the stored rules do not say. The page lays it out.
+    /// The bar that asks which word of `stg=prod` is the source's, if that is not saved. The page places it.
     [[nodiscard]] MessageBar *question() const { return m_question; }
     /// The text for the button that opens this form, such as "Ignore rules (4)".
     [[nodiscard]] QString title() const;
@@ -43,7 +43,7 @@ public:
     [[nodiscard]] QString problem() const;
     void showCounts(const RuledComparison::Counts &counts);
 
-    /// These two return a message for the user, or an empty string if there is nothing to report.
+    /// Messages on what the rules ignored, and on rules that matched nothing. Empty if there is nothing.
     [[nodiscard]] static QString ignoredText(const RuledComparison::Counts &counts);
     [[nodiscard]] static QString unmatchedText(const QStringList &rules);
 

@@ -179,7 +179,7 @@ void ImportOptions::chooseFormat(ImportFormat format)
     m_facts = {};
 }
 
-/// Sets one column, and fixes the other at what is shown. If both would be the same column, they are swapped.
+/// Sets the key or value column, and pins the other to its shown column. If both collide, they are swapped.
 void ImportOptions::chooseColumn(int ImportChoice::*chosen, int ImportChoice::*other, int column)
 {
     if (m_isArranging)
@@ -200,8 +200,8 @@ void ImportOptions::applyChoice()
     emit changed();
 }
 
-/// Facts from the start of the file are merged with earlier facts. Otherwise an option would disappear that
-/// only a later part of the file has made relevant.
+/// Unless `isComplete`, `facts` cover only the start of the file, so they are merged with the earlier ones.
+/// Otherwise an option would disappear that only a later part of the file has made relevant.
 void ImportOptions::showFacts(const ImportFacts &facts, bool isComplete)
 {
     const ImportFacts before = std::exchange(m_facts, facts);
@@ -218,7 +218,7 @@ void ImportOptions::showFault(const ImportFault &fault)
 {
     if (fault.cause == ImportFault::Cause::Text && fault.text.cause == TextFault::Cause::NotInCharset)
         m_needsCharset = true;
-    // Show no separator. If the guess were shown, selecting it would not count as a change.
+    // Leave the separator box empty. If it showed a guess, choosing that one would emit no change.
     if (fault.cause == ImportFault::Cause::UnclearSeparator)
         m_facts.used.separator = 0;
     if (fault.cause == ImportFault::Cause::UnclearColumns)
@@ -259,7 +259,8 @@ void ImportOptions::updateFields()
     m_literal->setChecked(m_choice.isLiteral);
     setFieldVisible(m_ttl, m_facts.hasTtlColumn || m_choice.takesTtl);
     m_ttl->setChecked(m_choice.takesTtl);
-    setFieldVisible(m_lastWins, m_choice.lastWins); // only the button in the duplicate-key error enables it
+    // "Last one wins" stays hidden until the user turns it on with the button in a duplicate-key error.
+    setFieldVisible(m_lastWins, m_choice.lastWins);
     m_lastWins->setChecked(m_choice.lastWins);
     setFieldVisible(m_empties, m_facts.hasNoValues || m_choice.emptiesKeys);
     m_empties->setChecked(m_choice.emptiesKeys);
@@ -287,7 +288,7 @@ void ImportOptions::updateTableFields(bool isTable)
     for (const auto &[box, column] :
          {std::pair{m_keyColumn, &ImportChoice::keyColumn}, {m_valueColumn, &ImportChoice::valueColumn}}) {
         setFieldVisible(box, isTable && !names.isEmpty());
-        if (box->property("names").toStringList() != names) { // refilling would close an open list
+        if (box->property("names").toStringList() != names) { // refilling closes an open popup
             box->setProperty("names", names);
             box->clear();
             box->addItems(names);

@@ -26,9 +26,7 @@ class ImportOptions final : public QWidget
     Q_DISABLE_COPY_MOVE(ImportOptions)
 
 public:
-    /// The object names of its parts are `name` + "Format", "Charset", "Nesting", "Joiner", "Guards",
-    /// "Empties", "Escapes", "Literal", "Ttl", "LastWins", "Separator", "HeaderRow", "KeyColumn" and
-    /// "ValueColumn".
+    /// The object name of each field is `name` plus a suffix, such as "Format" or "KeyColumn".
     ImportOptions(const QString &name, QWidget *parent);
 
     /// Holds only the options that the user has chosen. The reader detects the others again.

@@ -21,7 +21,6 @@ public:
     /// Returns a text such as "Read as CSV (gzip, Windows-1252).", followed by harmless omissions such as
     /// title rows and duplicates. Empty for a folder or a key space.
     [[nodiscard]] static QString readingSummary(const ImportFacts &facts);
-    /// The warnings that the user should read before importing.
     [[nodiscard]] static QStringList warnings(const ImportFacts &facts);
 };
 

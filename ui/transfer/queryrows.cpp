@@ -100,7 +100,7 @@ bool QueryRows::eventFilter(QObject *, QEvent *event)
 void QueryRows::applyChangedQuery()
 {
     const bool isEmpty = query().text().isEmpty();
-    if (std::exchange(m_hadText, !isEmpty) && isEmpty) // clearing the text also resets the options
+    if (std::exchange(m_hadText, !isEmpty) && isEmpty) // reset the options if the text was cleared
         m_field->setOptions({});
     showOptions();
     showTally(std::nullopt);
@@ -148,7 +148,7 @@ void QueryRows::showTally(const std::optional<QueryTally> &tally)
                       .asText = findsNothing && query().couldBeText() ? tr("Search as text") : QString()});
     if (tally && tally->seen.sampled() > 0)
         m_field->setCatalog(tally->seen);
-    if (tally) { // queued, because the page is still in the middle of showing this result
+    if (tally) { // Queue reportMatches(), which may change the query: the page is still showing this result.
         QMetaObject::invokeMethod(
             this,
             [this, text = query().text(), hasMatches = tally->matches > 0] {
@@ -158,7 +158,7 @@ void QueryRows::showTally(const std::optional<QueryTally> &tally)
     }
 }
 
-/// If nothing matched, the ReadingLine may try another interpretation of the text. That is not allowed once
+/// If nothing matched, the text may be reinterpreted, for example as separate words. That is not allowed once
 /// the user has acted on the query: while the form is locked, or a modal dialog is open.
 void QueryRows::reportMatches(const QueryText &searched, bool hasMatches)
 {
@@ -169,7 +169,7 @@ void QueryRows::reportMatches(const QueryText &searched, bool hasMatches)
 
 void QueryRows::loadCompletionSample(SourceChoice choice, KeySpace *keys)
 {
-    // Any condition on a field makes the source decode the values, which collects their field names.
+    // Use a dummy condition, which makes the source decode the values and collect their field names.
     choice.query = {.pattern = {QStringLiteral("has name")}};
     choice.namesOnly = true;
     m_hasSample = true;

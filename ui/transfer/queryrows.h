@@ -44,7 +44,6 @@ public:
 
     [[nodiscard]] const Query &query() const;
     void setQuery(const QueryText &text);
-    /// A message that says why the query cannot be used; empty if it is valid.
     [[nodiscard]] QString problem() const;
     /// Shows how many keys a finished read has searched and skipped; std::nullopt = no such read. If nothing
     /// matched, the field may then interpret its text differently, and emit changed() and entered().

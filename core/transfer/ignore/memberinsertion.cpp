@@ -15,7 +15,6 @@ qsizetype startOfLine(const QByteArray &text, qsizetype at)
     return at == 0 ? 0 : text.lastIndexOf('\n', at - 1) + 1;
 }
 
-/// The offset of the next line break from `at` on, or the size of the text.
 qsizetype endOfLine(const QByteArray &text, qsizetype at)
 {
     return std::find_if(text.cbegin() + at, text.cend(),
@@ -104,7 +103,7 @@ private:
                 : insert(begin, m_lines + newLine);
     }
 
-    /// The member gets the same white space before it as its neighbor.
+    /// Inserts the member beside `neighbor` with a comma (none in XML) and the neighbor's indentation.
     void insertInline(SecretSpan neighbor, bool isAfter)
     {
         qsizetype gapBegin = neighbor.begin;

@@ -45,7 +45,7 @@ bool insertTargetPart(RuledSides &sides, size_t to, const QByteArray &id)
     return false;
 }
 
-/// Returns a refusal if the source has ignored parts for which the target has no value.
+/// Returns a NeedsValue refusal if the source has ignored fields or secrets that the target lacks.
 std::optional<PromotionRefusal> missingValues(const RuledValue &source, const RuledValue &target)
 {
     QByteArrayList fields;
@@ -66,8 +66,8 @@ bool isPartFilled(const RuledValue &value, const RuledValue::Part &part)
     return !bytes.isEmpty() && bytes != "\"\"" && bytes != "''";
 }
 
-/// Verifies a promoted value. `result` must equal the source's value, except that it has the target's words
-/// and the target's ignored parts.
+/// Verifies `result`, the new value for the side `to`. It must equal the source's value, except that it keeps
+/// the target's ignored fields and secrets, and that WordPairs are translated (`stg` to `prod`).
 bool isFaithful(RuledSides sides, size_t to, const RuledValue &result)
 {
     const RuledValue target = std::exchange(sides.values[to], result);
@@ -84,7 +84,8 @@ bool isFaithful(RuledSides sides, size_t to, const RuledValue &result)
 
 std::vector<PromotionNote> notesOfPromotion(const RuledSides &sides, size_t to, const RuledValue &result)
 {
-    if (!result.isText()) // notes refer to line numbers, and a binary format has other lines on screen
+    // Notes refer to line numbers, and those of a binary value differ from the lines on screen.
+    if (!result.isText())
         return {};
     const RuledValue &source = sides.values[1 - to];
     std::map<qsizetype, PromotionNote> byPlace;
@@ -161,16 +162,16 @@ PromotedValue RuledSides::promote(size_t to) const
     if (!promoted.value)
         return {.refusal = PromotionRefusal{Unverified}};
     const RuledValue result = read(to, *promoted.value);
-    // A result that fails this check may still contain ignored parts of the source, such as a password that
-    // was not found. So the refusal has no value that the user could edit.
+    // A result that fails this check may still contain a secret or an ignored field of the source. So return
+    // the refusal without the value, which the user could otherwise edit and stage.
     if (!promoted.refusal && !isFaithful(extended, to, result))
         return {.refusal = PromotionRefusal{Unverified}};
     promoted.notes = notesOfPromotion(*this, to, result);
     return promoted;
 }
 
-/// Parts are counted by field path and not by id, because an edit can change an id. For example, the id of a
-/// password in a URL contains the user name before it.
+/// Ignored fields and secrets are counted by field path and not by id, because an edit can change an id. For
+/// example, the id of a password in a URL contains the user name before it.
 std::optional<PromotionRefusal> RuledSides::unfilledParts(size_t to, const QByteArray &edit) const
 {
     const RuledValue edited = read(to, edit);

@@ -66,7 +66,6 @@ PromotedValue RuledComparison::checkEdit(const ComparedKey &key, const QByteArra
     return {.value = value, .refusal = sidesOf(*key.pair).unfilledParts(m_input.target, value)};
 }
 
-/// The key of the row without the prefix of its side.
 QByteArray RuledComparison::nameOf(const KeyPair &row) const
 {
     return row.source.key.sliced(m_input.prefixes[row.isReversed].size());
@@ -95,9 +94,9 @@ RuledSides RuledComparison::sidesOf(const KeyPair &row) const
     return sides;
 }
 
-/// Matches keys whose names differ only in paired words, such as `stg/db` and `prod/db`. For a key that only
-/// one side has, this returns a copy of the row with the translated name, merged with the row of that name if
-/// it exists. It returns null for the second row of such a merged pair.
+/// Matches keys whose names differ only by WordPairs, such as `stg/db` and `prod/db`. For a key that only one
+/// side has, this returns a copy of the row with the translated name, merged with the row of that name if it
+/// exists. It returns null for the second row of such a merged pair.
 SharedPair RuledComparison::matchByPairedName(const SharedPair &row,
                                               const QHash<QByteArray, SharedPair> &byName)
 {
@@ -189,7 +188,7 @@ void RuledComparison::markMatchedRules(const KeyPair &row, const RuledSides &sid
     }
 }
 
-/// Both sides must have the key. Also adds the row's ignored differences to m_counts.
+/// The key must exist on both sides. As a side effect, this counts its ignored differences in m_counts.
 bool RuledComparison::differsOnlyInIgnoredParts(const KeyPair &row, const RuledSides &sides)
 {
     const WordPairs &words = m_input.rules.words;

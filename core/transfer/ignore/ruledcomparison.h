@@ -26,7 +26,7 @@ struct ComparedKey
     SharedPair pair = {};          ///< null if the sides are equal even without ignore rules
     const Entry *source = nullptr; ///< this and `target` point into `pair`; null if that side lacks the key
     const Entry *target = nullptr;
-    SharedChange change = {}; ///< null if the key is the Same or has a refusal
+    SharedChange change = {}; ///< what to stage; null if the sides are equal or staging is refused
     PromotedValue promoted = {};
 };
 
@@ -39,7 +39,7 @@ public:
     struct Input
     {
         QList<SharedPair> rows = {};
-        IgnoreRules rules = {}; ///< the second word of each pair is that of the target
+        IgnoreRules rules = {}; ///< in a word pair such as `stg=prod`, the second is the target's
         std::array<QByteArray, 2> prefixes = {};
         std::array<FormatRules, 2> formats = {};
         bool hasAllKeys = true; ///< false if a query, a selection or a limit has kept keys out of `rows`
@@ -64,13 +64,13 @@ public:
     /// Setting `isCancelled` ends the work early and leaves the object incomplete.
     explicit RuledComparison(Input input, const std::atomic<bool> &isCancelled = false);
 
-    /// In the natural order of their names. Keys whose names differ only in paired words are one key here.
+    /// In natural name order. Names that differ only by WordPairs (`stg/db`, `prod/db`) are one key here.
     [[nodiscard]] const std::vector<ComparedKey> &keys() const { return m_keys; }
     [[nodiscard]] const Counts &counts() const { return m_counts; }
     /// The name of a key in the target, with its prefix.
     [[nodiscard]] QByteArray targetKey(const ComparedKey &key) const;
-    /// Checks `value`, which the user has made by editing the draft of a refused key (PromotedValue::value).
-    /// The result holds `value`, and a refusal if an ignored part is still empty. Call it on a worker.
+    /// Checks `value`, which the user has made by editing the draft of a refused key. The result holds
+    /// `value`, and a refusal if an ignored field or secret is still empty. Call it on a worker.
     [[nodiscard]] PromotedValue checkEdit(const ComparedKey &key, const QByteArray &value) const;
     /// The key patterns, fields and word pairs that match nothing in any row, as the user wrote them.
     [[nodiscard]] QStringList unmatchedRules() const;
@@ -95,7 +95,7 @@ private:
     std::set<SharedPair> m_uncertainNames;
     FormatRules m_unmatchedPatterns;
     QList<FieldPath> m_unmatchedFields;
-    std::vector<WordPairs::Pair> m_unmatchedWords; // in the order that the user wrote, without swapSides()
+    std::vector<WordPairs::Pair> m_unmatchedWords; // as the user wrote them, with the sides not swapped
 };
 
 } // namespace etcdscope

@@ -47,7 +47,7 @@ bool quotesEmptyText(TextSyntax syntax)
 
 } // namespace
 
-/// Collects the ignored parts of one value's text. They may overlap.
+/// Finds the spans of the ignored fields and secrets in one value's text. They may overlap.
 class RuledValue::Finder
 {
 public:
@@ -58,7 +58,7 @@ public:
     std::vector<Part> parts = {};
     std::vector<Member> members = {};
 
-    /// Collects the parts and members of `node`, recursively. With `isIgnored`, all of `node` is ignored.
+    /// Adds `node` and its children to `members`, and the ignored fields and secrets among them to `parts`.
     void walk(const Datum &node, Part place, bool isIgnored)
     {
         isIgnored = isIgnored || fields.contains(&node);
@@ -128,7 +128,7 @@ private:
         const char first = node.begin < node.end ? shown.text[node.begin] : '\0';
         const qsizetype quotes = first == '"' || first == '\'' ? 1 : 0;
         for (const SecretSpan span : secretsOf(node)) {
-            // A secret's span excludes quotes and blanks. Skip them to see whether it is the whole scalar.
+            // Test whether the secret is the whole scalar, apart from the quotes and blanks around it.
             const auto isBlank = [this](qsizetype begin, qsizetype end) {
                 return asStdView(shown.text).find_first_not_of(" \t\r\n\"'|", size_t(begin)) >= size_t(end);
             };
@@ -176,7 +176,7 @@ RuledValue::RuledValue(const QByteArray &value, const Encoding &encoding, const 
     m_isText = decoder.isText;
     if (!m_isText) {
         m_shown = textOfValue(value, encoding);
-        // Use one line, because the editor's line breaks depend on the length of the ignored parts.
+        // Print on one line. Line breaks would depend on the length of ignored fields, and so differ.
         if (m_shown.syntax == TextSyntax::Notation)
             m_shown.text = notationLine(decoded.datum);
         decoded.datum = treeOfText(m_shown);

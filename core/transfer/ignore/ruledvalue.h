@@ -23,16 +23,16 @@ public:
     {
         SecretSpan span = {};
         QByteArray field = {}; ///< the field path, for messages
-        QByteArray id = {};    ///< equal for the corresponding part in the other side's value
+        QByteArray id = {};    ///< identifies the same field or secret in the other side's value
         bool isSecret = false;
         qsizetype nameBegin = -1;        ///< the offset of the field's name; -1 unless it is a map member
         std::optional<Datum> datum = {}; ///< empty if the part is only a piece of a string
-        bool canBeNamed = false;         ///< messages may show it: a number or a boolean that is no secret
+        bool canBeNamed = false;         ///< a number or a boolean that is no secret, so messages may show it
     };
     /// A node of the value's tree: the root, a map member or a list item. Nodes inside a Part are not listed.
     struct Member
     {
-        QByteArray id = {};   ///< like Part::id, but paired words are not made neutral
+        QByteArray id = {};   ///< like Part::id, but without WordPairs::withNeutralWords()
         SecretSpan span = {}; ///< begins at the member's name, if it has one
         bool hasName = false;
         std::string scalar = {};
@@ -40,7 +40,7 @@ public:
 
     /// Represents a key that does not exist.
     RuledValue() = default;
-    /// The secret rules of both sides apply, so both encodings must have their Encoding::secrets.
+    /// Secrets are found by the rules of both compared sides, so Encoding::secrets must be set in both.
     RuledValue(const QByteArray &value, const Encoding &encoding, const Encoding &ofOtherSide,
                const IgnoreRules &rules);
 
@@ -52,22 +52,20 @@ public:
     [[nodiscard]] QByteArray bytesOf(const Part &part) const;
     /// Null unless exactly one part has this id.
     [[nodiscard]] const Part *find(const QByteArray &id) const;
-    /// False if the value may have ignored parts that parts() lacks.
+    /// False if the value may have ignored fields or secrets that were not located, as after a parse error.
     [[nodiscard]] bool isUnderstood() const { return m_isUnderstood; }
     [[nodiscard]] QString format() const { return encodingName(m_shown.value.encoding); }
     /// The sorted values of the ignored fields. Like a query, this follows YAML aliases and JSON in strings.
     [[nodiscard]] const QByteArrayList &fieldValues() const { return m_fieldValues; }
-    /// Whether the value has this field of IgnoreRules::fields.
     [[nodiscard]] bool hasField(const FieldPath &path) const { return m_foundFields.contains(path); }
 
-    /// Returns the text with a placeholder for each ignored part, for comparing the sides. Ignored fields
-    /// that `other` lacks are removed completely.
+    /// Returns the text with a placeholder for each ignored field and secret, for comparing the sides.
+    /// Ignored fields that `other` lacks are removed completely.
     [[nodiscard]] QByteArray outline(const RuledValue &other) const;
-    /// Encodes `text` in this value's format. Returns std::nullopt if that is not possible.
     [[nodiscard]] std::optional<QByteArray> encoded(const QByteArray &text) const;
-    /// Returns this value, encoded, with each ignored part replaced by that of `target` and each paired word
-    /// by that of `side`. A part that `target` lacks becomes empty. `beforeGap`, if given, receives the new
-    /// text up to the first such part.
+    /// Returns this value, encoded, with its ignored fields and secrets replaced by those of `target`, and
+    /// `words` translated for `side` (`stg` to `prod`). A field that `target` lacks becomes empty.
+    /// `beforeGap`, if given, receives the new text up to the first such field.
     [[nodiscard]] std::optional<QByteArray> spliced(const RuledValue &target, const WordPairs &words,
                                                     size_t side,
                                                     std::optional<QByteArray> *beforeGap = nullptr) const;

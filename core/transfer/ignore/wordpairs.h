@@ -15,7 +15,7 @@ namespace etcdscope {
 class WordPairs final
 {
 public:
-    using Pair = std::array<QByteArray, 2>; ///< by side
+    using Pair = std::array<QByteArray, 2>; ///< the word of side 0, and the word of side 1
 
     /// An occurrence of a word in a text. It is valid until the pairs change.
     struct Match
@@ -37,11 +37,11 @@ public:
     [[nodiscard]] QByteArray translated(const QByteArray &text, size_t toSide) const;
     /// Replaces both words of each pair with one token: "stg" and "prod" each become "stg↔prod".
     [[nodiscard]] QByteArray withNeutralWords(const QByteArray &text) const;
-    /// Whether the texts are equal, except where texts[0] has a word of side 0 and texts[1] its paired word.
+    /// Whether the texts are equal, except where texts[0] has a pair's first word and texts[1] its second.
     [[nodiscard]] bool areAlike(const std::array<QByteArray, 2> &texts) const;
     [[nodiscard]] bool hasOnlyOwnWords(size_t side, const QByteArray &text) const;
-    /// Returns a word in `texts[from]` that perhaps should not be replaced, because that text has both words
-    /// of the pair, or the other side's text has the same word. Empty if there is none.
+    /// Returns a word of `texts[from]` whose translation is doubtful, because that text has both words of the
+    /// pair (`stg` and `prod`), or the other side's text has the same word. Empty if there is none.
     [[nodiscard]] QByteArray ambiguousWord(const std::array<QByteArray, 2> &texts, size_t from) const;
 
 private:

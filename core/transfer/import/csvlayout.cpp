@@ -117,7 +117,7 @@ size_t firstTableRow(const std::vector<CsvRow> &rows, bool &hasNames)
 struct RatedLayout
 {
     CsvLayout layout;
-    /// Higher is better: {has a header, rows with several cells, rows with as many cells as the first}.
+    /// Rates the separator; higher is better: {has a header, rows with several cells, rows as wide as row 1}.
     std::tuple<bool, qsizetype, qsizetype> rating;
 };
 
@@ -182,7 +182,7 @@ CsvLayout csvLayoutOf(const QByteArray &start, char separator, const QString &fi
 
 QStringList columnNames(const CsvRow &row)
 {
-    constexpr qsizetype maxBytes = 200; // `row` may be data, with long values
+    constexpr qsizetype maxBytes = 200; // cut long cells, since `row` may be data and not a header
     QStringList names;
     for (qsizetype column = 0, width = row.width(); column < width; ++column) {
         const QByteArrayView cell = row.cell(column).trimmed();

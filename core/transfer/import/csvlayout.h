@@ -9,11 +9,10 @@
 
 namespace etcdscope {
 
-/// The layout of a CSV file, as detected from its first rows.
 struct CsvLayout
 {
     char separator = ',';
-    QByteArray rivals = {};        ///< if several separators fit equally well, all of them; else empty
+    QByteArray rivals = {};        ///< the separators that fit equally well, if there are several
     bool hasSeparatorLine = false; ///< Excel's `sep=;` is the first line with text
     /// The line of the first row below any title: the header, or else the first row of data. 0 = none.
     qint64 firstLine = 0;
@@ -29,11 +28,11 @@ struct CsvLayout
 
 /// Returns the trimmed cells of the row, without the blank ones at its end.
 [[nodiscard]] QStringList columnNames(const CsvRow &row);
-/// These two find the column by its usual names in English, German and Chinese. -1 = no match, or several.
+/// Finds the key or value column by its usual English, German or Chinese names. -1 = none, or several.
 [[nodiscard]] int keyColumnOf(const QStringList &names);
 [[nodiscard]] int valueColumnOf(const QStringList &names);
-/// Whether the row is written like `a, b, c`, with a space after each separator. Quoted and blank cells do
-/// not count, and there must be at least one other cell after the first.
+/// Whether the row is written like `a, b, c`, with a space after each separator. Only unquoted, non-blank
+/// cells after the first are tested, and there must be at least one.
 [[nodiscard]] bool isPaddedRow(const CsvRow &row);
 
 } // namespace etcdscope

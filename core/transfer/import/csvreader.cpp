@@ -94,7 +94,7 @@ private:
         if (hasHeader)
             m_header = m_facts.columns;
         while (m_facts.columns.size() < 2 && m_facts.columns.size() < m_count)
-            m_facts.columns += QString(); // the first row is data, and its value is empty
+            m_facts.columns += QString(); // in a data row such as `key,` the blank cell is the value
         return chooseColumns();
     }
 
@@ -136,7 +136,6 @@ private:
         return true;
     }
 
-    /// Reads the next row that is not blank into m_row.
     bool readRow()
     {
         bool isRead = m_rows->next(m_row);
@@ -215,7 +214,7 @@ private:
             if (!restoreExported(key, format) && (m_isExport || isDecodedFormat(format)))
                 return fail({Cause::DecodedValue, line, QString::fromUtf8(format).left(80)});
         }
-        // In our export, TTL 0 is an expired lease, and "unknown" is allowed. Elsewhere, 0 means no TTL.
+        // In our own export, a TTL of 0 is an expired lease. In other files, 0 means that there is no TTL.
         const QByteArrayView ttl = m_ttlColumn < 0 ? QByteArrayView() : m_row.cell(m_ttlColumn).trimmed();
         const bool hasTtl = !ttl.isEmpty() && (m_isExport || ttl != QByteArrayView("0"));
         if (hasTtl && (!restoreTtl(key, ttl, m_facts.unknownTtls) || (!m_isExport && key.seconds < 0)))
@@ -241,9 +240,9 @@ private:
     bool m_isRowUnread = false;
     QStringList m_header;
     bool m_isPadded = false;
-    qsizetype m_count = 0;  // cells of the first row
-    qsizetype m_width = 0;  // columns in use
-    qsizetype m_needed = 0; // cells that a row must have
+    qsizetype m_count = 0;  // the number of cells in the header or first row
+    qsizetype m_width = 0;  // the number of columns that are named or imported
+    qsizetype m_needed = 0; // a row must have at least this many cells
     bool m_isExport = false;
     qsizetype m_formatColumn = -1;
     qsizetype m_ttlColumn = -1;

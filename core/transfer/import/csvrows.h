@@ -22,7 +22,7 @@ struct CsvRow
         None,
         OpenQuote,
         TextAfterQuote,
-        TooLong, ///< the row is cut at CsvRows::maxRowBytes, and is the last
+        TooLong, ///< the row exceeds CsvRows::maxRowBytes; it is cut, and reading ends
     };
 
     static constexpr qsizetype maxCells = 16'384; ///< as in a spreadsheet; further cells are only counted

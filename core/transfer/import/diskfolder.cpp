@@ -40,7 +40,7 @@ Error diskError(std::errc code)
 
 namespace {
 
-/// Opens a regular file for reading, or makes a new one for writing. There is no buffer.
+/// Opens a regular file for reading, or creates a new one for writing, both unbuffered.
 Result<void> openInFolder(QFile &file, const std::filesystem::path &path, bool isNew)
 {
     const QIODevice::OpenMode mode =
@@ -142,7 +142,7 @@ Result<void> DiskFolder::makeFolder(const QByteArray &path) const
     std::filesystem::create_directory(fullPath(path), code);
     if (code)
         return diskError(code);
-    // Errors are ignored, because not every file system has permissions.
+    // Restrict the folder to its owner. Ignore errors, because not every file system has permissions.
     std::filesystem::permissions(fullPath(path), std::filesystem::perms::owner_all, code);
     return {};
 }
@@ -152,7 +152,7 @@ Result<void> DiskFolder::writeNew(const QByteArray &path, QByteArrayView bytes, 
     QFile file;
     if (const Result<void> opened = openInFolder(file, fullPath(path), true); !opened)
         return opened.error();
-    // A write that fills the disk succeeds with fewer bytes. Only the next write reports the error.
+    // Loop, because a write that fills the disk is only short, and the next write reports the error.
     while (!bytes.isEmpty()) {
         const qint64 written = file.write(bytes.data(), bytes.size());
         if (written <= 0)
@@ -181,7 +181,7 @@ Result<void> DiskFolder::removeFile(const QByteArray &path) const
 bool DiskFolder::removeEmptyFolder(const QByteArray &path) const
 {
     std::error_code code;
-    return std::filesystem::remove(fullPath(path), code); // refuses a folder with content
+    return std::filesystem::remove(fullPath(path), code); // fails if the folder is not empty
 }
 
 #endif

@@ -69,7 +69,7 @@ std::wstring nameOfBytes(const QByteArray &bytes)
     return name;
 }
 
-/// Not all reparse points are links: OneDrive files and deduplicated files get the type `ordinary`.
+/// Classifies a reparse point. Not all are links: OneDrive and deduplicated files get the type `ordinary`.
 DiskFolder::Type typeOfReparsePoint(const std::wstring &path, DiskFolder::Type ordinary)
 {
     const HANDLE file = ::CreateFileW(

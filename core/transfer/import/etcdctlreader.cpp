@@ -56,7 +56,7 @@ private:
             m_isAnswer = true;
             JsonRecord header(m_json, {"cluster_id", "revision"});
             if (header.read() && m_facts.head.revision == 0) {
-                // jq may have rounded the 64-bit id. That is harmless: it then matches no cluster.
+                // jq may have rounded the 64-bit cluster id. That is harmless: it then matches no cluster.
                 m_facts.head.clusterId = header.text("cluster_id").toULongLong();
                 m_facts.head.revision = wholeJsonNumber(header.text("revision")).value_or(0);
             }
@@ -127,8 +127,8 @@ private:
     JsonRecord m_pair = recordOf(m_json);
     Place m_place = Place::Outside;
     bool m_isAnswer = false;
-    // Numbers the responses. It grows at the start and the end of each, so that loose keys between two
-    // responses share a number of their own.
+    // The number of the current range response. It grows at the start and the end of each, so that keys
+    // outside any response get a number of their own.
     qint64 m_answer = 0;
     qint64 m_answerWithValue = -1;
     qint64 m_keysOfAnswer = 0;

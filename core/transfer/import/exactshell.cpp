@@ -78,7 +78,7 @@ void ExactShell::skipBlanks(bool skipsLineEnds)
     } while (skip(" ") || skip("\t") || skipContinuation() || (skipsLineEnds && skip("\n")));
 }
 
-/// Skips a prompt, etcdctl's "OK", or a setup line written by our Copy As command. This is only called where
+/// Skips a prompt, etcdctl's "OK", or a setup line from Etcdscope's "Copy As" menu. This is only called where
 /// a command may begin, so it never removes a line from a value.
 bool ExactShell::skipDecoration()
 {
@@ -104,7 +104,6 @@ qint64 ExactShell::lineAt(qsizetype place)
     return m_line;
 }
 
-/// Records the first fault. Its detail is the `length` bytes at `place`.
 void ExactShell::refuse(ImportFault::Cause cause, qsizetype place, qsizetype length)
 {
     if (!m_fault)
@@ -148,8 +147,8 @@ QList<ExactShell::Word> ExactShell::readCommand()
         skipBlanks();
         return words;
     }
-    // `$(…)` drops trailing line breaks, so our Copy As command appends a dot and removes it again:
-    // (a=$(printf 'k\012.'); … "${a%.}")
+    // Accept the subshell that our "Copy As" menu writes for text with a final line break. `$(…)` would drop
+    // that break, so a dot is appended and removed again: (a=$(printf 'k\012.'); … "${a%.}")
     const bool isSubshell = !m_isPowerShell && skip("(a=$(");
     const auto assign = [this](const QByteArray &expansion) {
         const QByteArray text = readSubstitution();
@@ -205,8 +204,8 @@ QByteArray ExactShell::readSubstitution()
 
 ExactShell::Word ExactShell::readWord()
 {
-    // Our Copy As command writes variables for these connection options. They are accepted, because they do
-    // not affect keys or values.
+    // Accept a shell variable in a connection option, such as --cacert="${CA:?}". Our "Copy As" menu writes
+    // these, and they do not affect keys or values.
     static const QRegularExpression connection(
         uR"re(^(--(endpoints|cacert|cert|key)|ETCDCTL_\w+)="(\w+://)?\$\{\w+:\?[\w ]*\}")re"_s);
     const qsizetype start = m_place;
@@ -216,7 +215,7 @@ ExactShell::Word ExactShell::readWord()
         const bool isFirst = m_place == start;
         if (isAnyOf(peek(), "'\"")) {
             readQuoted(word.text);
-            if (m_isPowerShell && isFirst && !isAtWordEnd()) // PowerShell would begin another argument
+            if (m_isPowerShell && isFirst && !isAtWordEnd()) // PowerShell splits 'a'b in two
                 refuse(ImportFault::Cause::TextAfterQuote, m_place);
         } else if (!m_isPowerShell && skip("$'")) {
             readEscapedString(word.text);
@@ -261,7 +260,8 @@ void ExactShell::readQuoted(QByteArray &text)
             if (!m_isPowerShell || peek() != quote)
                 return;
             text += m_text[m_place++];
-        } else if (m_hasPrompts && peek() == '\n' && peek(1) == '>') { // '>' may be a continuation prompt
+            // Refuse a quoted line that begins with '>': it may be the shell's continuation prompt.
+        } else if (m_hasPrompts && peek() == '\n' && peek(1) == '>') {
             refuse(ImportFault::Cause::ShellRedirection, m_place + 1);
         } else if (m_isPowerShell && startsWithCurlyQuote(QByteArrayView(m_text).sliced(m_place))) {
             // PowerShell may treat a curly quote as the end of the string.
@@ -293,7 +293,7 @@ void ExactShell::readInDoubleQuotes(QByteArray &text)
 
 void ExactShell::readDollar(QByteArray &text, bool isQuoted)
 {
-    // For PowerShell, our Copy As command writes a character that a console would drop as $([char]0x1b).
+    // Decode PowerShell's $([char]0x1b), which our "Copy As" menu writes for characters that a console drops.
     // Consecutive ones are converted together, because two may form a surrogate pair.
     static const QRegularExpression character(uR"(^\$\(\[char\]0x([\da-f]{1,4})\))"_s);
     QString characters;

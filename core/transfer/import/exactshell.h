@@ -34,7 +34,7 @@ public:
         std::optional<QByteArray> input = {}; ///< the standard input, if the command follows a pipe
     };
 
-    /// `text` has LF for every line end.
+    /// All line ends in `text` must be LF.
     explicit ExactShell(QByteArray text);
 
     /// Returns the next command. It has no words at the end of the text and after a fault. Skips prompts,

@@ -102,7 +102,6 @@ private:
         }
     }
 
-    /// Returns the plain member or the decoded Base64 member, or std::nullopt if both are absent.
     std::optional<QByteArray> bytesOf(const char *plainName, const char *encodedName)
     {
         const JsonRecord::Member *const plain = m_record.find(plainName);
@@ -119,7 +118,7 @@ private:
         return bytes;
     }
 
-    static constexpr qint64 maxCount = qint64(1) << 60; // so that a sum cannot overflow
+    static constexpr qint64 maxCount = qint64(1) << 60; // caps a header's key count, to avoid overflow
 
     JsonRecord m_record{m_json,
                         {"key", "value", "keyBase64", "valueBase64", "directory", "lease", "ttl", "format",
@@ -150,7 +149,7 @@ private:
             return m_record.fail(ImportFault::Cause::BadMember, "key");
         if (const QByteArray flags = m_record.text("flags"); !flags.isEmpty() && flags != "0")
             recordUnusedMembers({QStringLiteral("flags")});
-        // Consul's API writes an empty value as null, so only fail if an unknown member suggests a typo.
+        // A missing value is fine, as Consul writes an empty one as null, unless a member may be a typo.
         if (!m_record.find("value") && !m_record.unused().isEmpty())
             return m_record.failWithout("value");
         recordUnusedMembers(m_record.unused());

@@ -57,7 +57,7 @@ bool mayBeShortName(const QByteArray &name)
 QByteArray escapedSegment(const QByteArray &segment, bool escapesPercent)
 {
     const QString text = wholeText(segment);
-    // Git on macOS converts names to NFC, so the non-ASCII characters of any other name are escaped.
+    // Git on macOS converts names to NFC. So if a name is not in NFC, escape its non-ASCII characters.
     const bool isComposed = text == text.normalized(QString::NormalizationForm_C);
     QByteArray name;
     for (qsizetype at = 0; at < segment.size();) {
@@ -149,7 +149,7 @@ QByteArrayList FileNames::assign(const QByteArrayList &keys)
 
 std::optional<QByteArray> FileNames::folderOf(const QByteArray &key)
 {
-    // A deeper key gets a hashed name, because each access to a file checks all folders above it.
+    // A key with more levels gets a flat `%key-HASH` name, as each file access checks all parent folders.
     constexpr qsizetype maxDepth = 32;
     if (key.size() > maxPath || key.count('/') > maxDepth)
         return std::nullopt;

@@ -15,7 +15,7 @@ namespace etcdscope {
 // Maps keys to relative paths in a folder, with '/' between the names; see docs/file-formats.md. A file name
 // equals its segment of the key, unless it begins with a marker such as `%key=`: then it is percent-encoded.
 
-/// Returns the key segment for a file name, or std::nullopt if it has the marker but is not validly encoded.
+/// Returns the key segment for a file name, or std::nullopt if it begins with `%key=` but is malformed.
 [[nodiscard]] std::optional<QByteArray> segmentOfName(const QByteArray &name);
 
 /// The file name `%key-HASH` for a key that is too long for a path. That file holds the value, and a second
@@ -55,7 +55,7 @@ private:
     PathRules m_rules;
     QHash<QByteArray, QByteArray> m_folders; // the folder's path for each key prefix; both end with '/'
     QSet<QByteArray> m_taken;                // the paths in use, after foldedPath()
-    // The last N used in `%keyN=name` to make a name unique, by the folded path of `%key=name`.
+    // The last N that made a name unique as `%keyN=name`. The hash key is the foldedPath() of `%key=name`.
     QHash<QByteArray, int> m_lastNumber;
 };
 

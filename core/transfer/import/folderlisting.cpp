@@ -10,7 +10,7 @@ namespace etcdscope {
 
 namespace {
 
-/// Reads the key of a file with a hashed name from the file beside it.
+/// Reads the key of a file named `%key-HASH` from the file `%key-HASH.name` beside it.
 std::optional<ImportFault> readHashedKey(const DiskFolder &folder, const QByteArray &name,
                                          FolderListing::Item &item)
 {

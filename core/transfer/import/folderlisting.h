@@ -13,10 +13,10 @@
 
 namespace etcdscope {
 
-/// The files and folders below a folder, each with the key that it maps to. File contents are not read.
+/// The files and folders below a folder, each with the key that it maps to. Values are not read.
 struct FolderListing
 {
-    static constexpr qsizetype maxEntries = 100'000;     ///< files and folders
+    static constexpr qsizetype maxEntries = 100'000;     ///< at most this many files and folders are listed
     static constexpr qint64 maxBytes = 64 * 1024 * 1024; ///< the maximum size of one value, and of one key
 
     struct Item

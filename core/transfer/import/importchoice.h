@@ -45,10 +45,10 @@ struct ImportChoice
     char joiner = '/';        ///< joins nested names into a key: {"a": {"b": 1}} gives `a/b`
 
     // For the format Csv.
-    char separator = 0;    ///< 0 = recognise it
-    qint64 headerRow = -1; ///< the line with the columns' names, from 1; 0 = none; -1 = recognise it
-    int keyColumn = -1;    ///< from 0; -1 = recognise it
-    int valueColumn = -1;  ///< likewise
+    char separator = 0;    ///< 0 = detect it
+    qint64 headerRow = -1; ///< the line with the column names, from 1; 0 = none; -1 = detect it
+    int keyColumn = -1;    ///< from 0; -1 = detect it
+    int valueColumn = -1;  ///< from 0; -1 = detect it
     /// Whether to remove the apostrophe that protects a cell such as `'=1+1` from being run as a formula. If
     /// this is not set, it is removed only in our own export, which has added it.
     std::optional<bool> removesGuards = {};
@@ -61,8 +61,8 @@ struct ImportChoice
     /// For EtcdctlJson in which no key has a value, as after `--keys-only`: overwrite existing keys with
     /// empty values. If false, missing keys are created, and existing keys keep their values.
     bool emptiesKeys = false;
-    /// Csv: the column "ttl" has the seconds after which each key expires. That must be chosen, because the
-    /// column may mean something else, such as the TTL of a DNS record.
+    /// Csv: whether to use the column "ttl" as the seconds after which each key expires. It is off by
+    /// default, because the column may mean something else, such as the TTL of a DNS record.
     bool takesTtl = false;
     bool lastWins = false; ///< a key that appears twice gets its last value instead of failing the import
 
@@ -91,7 +91,7 @@ struct FileHead
     qint64 revision = 0;
     QByteArray prefix = {}; ///< the keys' common prefix; shortened when a key does not begin with it
     qint64 keys = -1;       ///< the announced number of keys, summed over all headers; -1 = unknown
-    Completeness completeness = Completeness::Complete; ///< the worst value in any header
+    Completeness completeness = Completeness::Complete; ///< whether keys are lost, by the worst header
 };
 
 /// What a reader has found out about a file. Counts and flags are final only after the last key.
@@ -99,33 +99,31 @@ struct ImportFacts
 {
     ImportChoice used = {}; ///< the options in effect, whether chosen or detected
     TextFacts text = {};
-    bool hasNested = false;        ///< ImportChoice::splitsNested makes a difference
+    bool hasNested = false;        ///< the file has nested objects, so splitsNested matters
     QStringList columns = {};      ///< Csv: the column names, or the first row if there is no header
     qint64 titleRows = 0;          ///< Csv: rows with text above the header, which are not imported
-    qint64 guardedCells = 0;       ///< Csv: cells for which ImportChoice::removesGuards makes a difference
-    bool hasTtlColumn = false;     ///< Csv: ImportChoice::takesTtl makes a difference
+    qint64 guardedCells = 0;       ///< Csv: how many cells are formulas behind an apostrophe: `'=1+1`
+    bool hasTtlColumn = false;     ///< Csv: there is a column "ttl", which ImportChoice::takesTtl can use
     QList<int> unusedColumns = {}; ///< Csv: indexes of columns whose text is not imported; at most 10
-    /// The first line that other programs may read differently; 0 = none. For Csv and Env,
-    /// ImportChoice::unescapes or isLiteral changes its value. For Ini, its value has a comment after it or
-    /// continues in the next line.
+    /// The first line that other programs may read differently; 0 = none. In Csv it has a backslash escape,
+    /// and in Env an escape or a comment. In Ini, its value has a comment after it or spans lines.
     qint64 doubtfulLine = 0;
     qint64 backtickLine = 0; ///< Env: the first line with a backtick outside of quotes; 0 = none
     /// EtcdctlJson: no key of a response has a value, as with `--keys-only`. This is set before the first key
     /// of that response is returned.
     bool hasNoValues = false;
-    /// The user may have decoded only the keys or only the values of etcdctl's Base64 with jq. For Export
-    /// without a header, all values so far look like Base64. For EtcdctlJson, all values look like plain
-    /// words such as `8080` or `true`, and some decode to binary.
+    /// The file may be etcdctl's Base64 JSON, of which jq has decoded only the keys or only the values. For
+    /// Export without a header, all values so far look like Base64. For EtcdctlJson, all values are short
+    /// words such as `8080` or `true` that pass as Base64, and some decode to binary.
     bool mayBeHalfDecoded = false;
     bool isPartial = false; ///< pages are missing, as after etcdctl's `--limit`; also for Apisix
-    /// How many keys have a lease whose TTL is not in the file. They count as KeyPair::Sort::Ended, so they
-    /// can only be imported without an expiry.
+    /// How many keys have a lease whose TTL is not in the file. They can only be imported without an expiry.
     qint64 unknownTtls = 0;
     qint64 repeatedKeys = 0; ///< skipped, because the same key and value appeared before
     qint64 replacedKeys = 0; ///< skipped, because the key appears again and ImportChoice::lastWins is set
     FileHead head = {};
     QStringList unusedMembers = {};  ///< names of JSON members that were not imported; at most 10
-    QList<SkippedFile> skipped = {}; ///< Folder: at most 1,000
+    QList<SkippedFile> skipped = {}; ///< Folder: the first 1,000 files that are not imported
     qint64 skippedCount = 0;
     qint64 bytesRead = 0; ///< for progress
     qint64 bytes = 0;     ///< the size of the file; 0 = unknown
@@ -140,7 +138,7 @@ struct ImportFault
         UnknownFormat, ///< it looks like none of the formats
         PlainOutput,   ///< etcdctl's text output, in which keys and lines of values look alike
 
-        LongTtl, ///< more than ImportedKey::maxTtl seconds
+        LongTtl, ///< a TTL is longer than etcd allows (ImportedKey::maxTtl)
         // JSON. `detail` is empty unless the comment mentions it.
         JsonSyntax,      ///< the character `detail` is unexpected, as when a comma or a bracket is missing
         JsonCutOff,      ///< the file ends inside of a string, an object or an array
@@ -148,10 +146,10 @@ struct ImportFault
         JsonComment,     ///< a comment, which JSON forbids; `detail` is its first character, `#` or `/`
         WrongQuotes,     ///< a name or a string has single quotes, curly quotes or none
         RawControl,      ///< a line end, a tab or the like is in a string; often the closing quote is missing
-        BadEscape,       ///< a backslash begins no escape of JSON, as in a Windows path
+        BadEscape,       ///< an invalid backslash escape, as in a Windows path
         HalfCharacter,   ///< the escape `detail`, such as `\ud83d`, is half of a surrogate pair
         BadNumber,       ///< an invalid number, such as 007 or 1.2.3, which needs quotes
-        JsonTooDeep,     ///< more than `limit` levels
+        JsonTooDeep,     ///< nested more than `limit` levels deep
         LongValue,       ///< a name or a value has more than `limit` bytes
         NoObject,        ///< the format needs an object here, but the file has another type
         MissingMember,   ///< the object that begins in `line` lacks the member `detail`
@@ -167,32 +165,32 @@ struct ImportFault
         NoMapping,     ///< the document is a list or a scalar, not a mapping
         ComplexName,   ///< a mapping has a list or a mapping as its key
         NameTwice,     ///< the name `detail` appears twice in one mapping, first in line `size`
-        UnknownAlias,  ///< no anchor `detail` is complete before its alias
+        UnknownAlias,  ///< the alias `detail` refers to no anchor that ends before it
         AliasOutside,  ///< a value imported as YAML text uses the anchor `detail`, which is outside of it
         UnknownTag,    ///< the tag `detail` is application-specific, such as "!include"
         BadBinary,     ///< a `!!binary` value is not Base64
-        YamlTooDeep,   ///< more than `limit` levels
+        YamlTooDeep,   ///< nested more than `limit` levels deep
         YamlExpansion, ///< aliases or repeated key prefixes expand to `size` bytes, more than `limit`
 
         // CSV.
         UnclearSeparator, ///< each character of `detail` could be the separator; the user must choose
         UnclearColumns,   ///< the user must choose the columns; ImportFacts::columns and `used` are valid
         UnclearHeader,    ///< `line` may be a header or data; the user must choose. ImportFacts is valid.
-        OpenQuote,        ///< the quote that opens in `line` is never closed; also in .env
+        OpenQuote,        ///< the quote that opens in `line` is never closed; also for .env files
         TextAfterQuote,   ///< text follows the closing quote of a value; also in .env
         TooManyCells,     ///< the row has `size` cells, and the table `limit` columns
         TooFewCells,      ///< the row ends after `size` cells, and needs `limit`
-        RowWithoutKey,    ///< the row has text, but none in the key column; in .properties, an empty name
-        BadTtl,           ///< the cell of the column `detail` is no whole number of seconds
+        RowWithoutKey,    ///< the row has text but an empty key, or a setting has an empty name
+        BadTtl,           ///< the TTL in the column `detail` is not a whole number of seconds
         LongRow,          ///< the row has more than `limit` bytes
-        DecodedValue,     ///< our CSV or YAML export has this value only decoded from the format `detail`
-        OldYamlExport,    ///< an earlier release's YAML export, which does not tell text from decoded values
+        DecodedValue,     ///< our export holds this value decoded from `detail`; its bytes are lost
+        OldYamlExport,    ///< an old YAML export has decoded values, but does not mark which
 
         // .env, .properties, TOML, INI and etcd-workbench.
         NoAssignment,     ///< the line of a .env file is not NAME=value
         EnvOrProperties,  ///< .env and .properties read `line` differently; choose the format
-        BadUnicodeEscape, ///< `\u` without four hex digits, or half a character
-        Undecodable,      ///< TOML or INI; see `decoding`
+        BadUnicodeEscape, ///< `\u` without four hex digits, or half of a surrogate pair
+        Undecodable,      ///< a TOML or INI file cannot be parsed; `decoding` says why
         NotHex,           ///< the line is not pairs of hex digits
         KeyWithoutValue,  ///< the file ends after the line of a key
 
@@ -211,14 +209,14 @@ struct ImportFault
         FileTooLarge,     ///< the file is too large for a value; see `size` and `limit`
         NameTooLong,      ///< the key stored in a `.name` file is too long; see `size` and `limit`
         SameKey,          ///< the file `otherPath` maps to the same key
-        TooManyFiles,     ///< more files and folders than `limit`; `size` is -1
+        TooManyFiles,     ///< there are more files and folders than `limit`
         BadFileName,      ///< the name begins with the marker `%key`, but is not validly encoded
     };
 
     Cause cause = Cause::UnknownFormat;
     qint64 line = 0;     ///< from 1; 0 if the fault has no line
     QString detail = {}; ///< the offending name or text; never a whole value, which may be a secret
-    qint64 size = 0;     ///< the size that exceeds or misses `limit`
+    qint64 size = 0;     ///< the actual size or count, which violates `limit`
     qint64 limit = 0;
     TextFault text = {};
     QString otherPath = {};

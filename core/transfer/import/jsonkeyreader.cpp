@@ -88,7 +88,7 @@ void JsonKeyReader::recordUnusedMembers(const QStringList &names)
 
 void JsonKeyReader::setLease(ImportedKey &key, const QByteArray &id)
 {
-    // The file has no TTL, so it only matters whether the id is 0. A rounded or oversized id does no harm.
+    // Only whether there is a lease matters, as the file has no TTL. So an id that cannot be parsed is 1.
     key.lease = id.isEmpty() ? 0 : wholeJsonNumber(id).value_or(1);
     if (key.lease != 0) {
         key.seconds = ended;

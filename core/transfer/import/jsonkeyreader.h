@@ -16,14 +16,14 @@ public:
 
 protected:
     static constexpr qint64 maxTtl = ImportedKey::maxTtl;
-    static constexpr qint64 ended = -1; ///< the same value as SourcePart::ended
+    static constexpr qint64 ended = -1; ///< as a TTL: the lease has expired, or its TTL is unknown
 
     JsonKeyReader(JsonOrigin origin, const ImportChoice &choice);
 
     /// Reads the next key from `m_json`. Report errors with JsonStream::fail(); the result is then ignored.
     [[nodiscard]] virtual std::optional<ImportedKey> read() = 0;
 
-    /// Opens the file's text again from its start, for a second stream that looks ahead.
+    /// Opens the file's text from its start, for m_json or for a second stream that looks ahead.
     [[nodiscard]] std::unique_ptr<TextInput> openText() const;
     /// Advances to the next object that is at the top level of `json` or inside top-level arrays.
     [[nodiscard]] static bool nextRecord(JsonStream &json);
@@ -36,8 +36,8 @@ protected:
     /// Sets the lease for a format that stores its decimal id but not its TTL. The TTL counts as unknown.
     void setLease(ImportedKey &key, const QByteArray &id);
 
-    /// Updates ImportFacts::mayBeHalfDecoded; call it for each non-empty value. The flag is set if `fits` was
-    /// true for all values and `isTelling` for at least one.
+    /// Updates ImportFacts::mayBeHalfDecoded for one non-empty value. It ends up set if every value could be
+    /// half decoded (`fits`), and at least one value strongly suggests it (`isTelling`).
     void updateHalfDecoded(bool fits, bool isTelling);
     [[nodiscard]] bool canBeHalfDecoded() const { return m_canBeHalfDecoded; }
 

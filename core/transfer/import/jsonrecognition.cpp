@@ -30,7 +30,6 @@ public:
     {
         return has(path) ? m_members.at(path).text : QByteArray();
     }
-    /// Whether the top-level object has no members other than `names`.
     [[nodiscard]] bool hasOnly(std::initializer_list<QByteArrayView> names) const
     {
         return std::ranges::all_of(
@@ -118,11 +117,11 @@ bool isApisixShape(const JsonShape &shape)
     if (shape.has("list") && shape.hasOnly({"list", "total"}))
         return shape.has("list > key") ? shape.text("list > key").startsWith('/') && shape.has("list > value")
                                        : shape.text("total") == "0";
-    // A v2 node has the same members, but its value is a string and not an object.
+    // Require an object as the value. A node of etcd's v2 API has the same members, but a string value.
     return shape.has("key") && shape.is("value", JsonStream::Kind::Object) && shape.has("modifiedindex");
 }
 
-/// Each format needs several matching members, because ordinary settings may also be called "key" or "node".
+/// Detects the JSON format. Each needs several matching members, as plain settings may also be named "key".
 ImportFormat formatOfShapes(const std::vector<JsonShape> &shapes, bool isList)
 {
     using enum ImportFormat;

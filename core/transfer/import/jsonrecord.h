@@ -33,7 +33,6 @@ public:
 
     /// Enters the stream's current value, and forgets the previous object. False if it is not an object.
     bool begin();
-    /// Reads the stream's current member into this record.
     void add();
     /// Reads the whole object with begin() and add(). Returns false after a fault.
     bool read();
@@ -60,7 +59,6 @@ private:
     qint64 m_line = 0;
 };
 
-/// Shortens a member name and makes it printable, for a message.
 [[nodiscard]] QString shownMember(QByteArrayView name);
 /// Decodes Base64, but only with correct padding. Without that rule, many plain words would pass as Base64.
 [[nodiscard]] std::optional<QByteArray> fromPaddedBase64(const QByteArray &text);

@@ -30,7 +30,7 @@ bool isJsonWordByte(int c)
 
 bool isJsonNumber(const QByteArray &word)
 {
-    const char *at = word.constData(); // ends with NUL
+    const char *at = word.constData(); // the terminating NUL stops the scans below
     const auto takes = [&at](char one, char other) { return (*at == one || *at == other) && *at++ != 0; };
     const auto takesDigits = [&at] {
         const char *const first = at;
@@ -84,7 +84,6 @@ bool JsonStream::failAt(int character)
     return fail(code == '#' || code == '/' ? JsonComment : JsonSyntax, shown, m_line);
 }
 
-/// Appends the bytes from `from` up to the read position to `text`, unless `text` is null.
 bool JsonStream::appendReadBytes(QByteArray *text, const char *from)
 {
     if (text && text->size() + (m_at - from) > maxValueBytes)
@@ -226,7 +225,7 @@ bool JsonStream::readString(QByteArray *text)
         const char c = *m_at++;
         if (c == '"')
             return true;
-        // A control character. A final line break means a truncated file, to which an editor has added it.
+        // Fail at a raw control character. If it is the file's last line break, report a truncated file.
         if (c != '\\')
             return c == '\n' && peek() < 0 ? failAt(-1) : fail(ImportFault::Cause::RawControl, {}, m_line);
         if (!readEscape(text))
@@ -250,7 +249,7 @@ bool JsonStream::readEscape(QByteArray *text)
         return true;
     }
     const std::optional<char16_t> unit = readHex();
-    // A string that is skipped or copied with its escapes is not decoded, so it may have a lone surrogate.
+    // If the string is not being decoded (`text` is null), accept any \uXXXX, even a lone surrogate.
     if (!unit || !text)
         return unit.has_value();
     char32_t code = *unit;

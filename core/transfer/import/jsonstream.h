@@ -52,7 +52,7 @@ public:
     [[nodiscard]] const TextInput &input() const { return *m_input; }
 
     [[nodiscard]] const std::optional<ImportFault> &fault() const { return m_fault; }
-    /// Records a fault and returns false; callers use it too. `line` 0 means the current value's line.
+    /// Records a fault and returns false. Key readers report theirs here too. `line` 0 = the current value's.
     bool fail(ImportFault::Cause cause, const QString &detail = {}, qint64 line = 0, qint64 limit = 0);
     bool fail(const ImportFault &fault);
 
@@ -88,7 +88,7 @@ private:
     Kind m_kind = Kind::Null;
     QByteArray m_name;
     QByteArray m_word;                // the current number or literal
-    QByteArray *m_copy = nullptr;     // while readValue() passes an object or an array, receives its bytes
+    QByteArray *m_copy = nullptr;     // receives the bytes of the object or array that readValue() reads
     const char *m_copyFrom = nullptr; // the first byte in m_piece that m_copy has not received yet
     bool m_isUnread = false;          // m_at is at the start of the current string, object or array
     bool m_isSkipping = false;

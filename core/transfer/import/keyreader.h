@@ -19,8 +19,8 @@ struct ImportedKey
     QByteArray value = {};
     bool isDirectory = false; ///< an empty v2 directory; its key ends with '/'
     qint64 lease = 0;
-    qint64 seconds = 0;      ///< the TTL, as in SourcePart::seconds
-    qint64 line = 0;         ///< where it begins, from 1; 0 in a folder
+    qint64 seconds = 0;      ///< the TTL; 0 = none; -1 = the lease has expired or is unknown
+    qint64 line = 0;         ///< the line in which the key begins, from 1; 0 for a folder
     bool lacksValue = false; ///< the file does not say what the value is; see ImportChoice::emptiesKeys
 };
 
@@ -62,7 +62,6 @@ protected:
         return std::nullopt;
     }
 
-    /// Reads the whole text of ImportChoice::pasted, or else of the file, up to `limit` bytes.
     [[nodiscard]] WholeText readAllText(const QString &path, qint64 limit) const
     {
         const ImportChoice &used = m_facts.used;

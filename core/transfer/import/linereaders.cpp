@@ -88,7 +88,7 @@ private:
     const bool m_isChosen;
     QByteArray m_text;
     std::optional<SettingsText> m_settings;
-    // If the file could be .env or .properties: a parser for the other one, to find a line that differs.
+    // Set if the file could be .env or .properties. It parses the other way, to find a line that differs.
     std::optional<SettingsText> m_other;
 };
 
@@ -133,7 +133,7 @@ public:
     }
 
 private:
-    /// An item takes at least two bytes, so a file of this size stays within DecodingLimits.
+    /// Larger files are refused. A node takes at least two bytes, so this stays below DecodingLimits::items.
     static constexpr qint64 maxFileBytes = qint64(5) * 1024 * 1024;
 
     struct Level
@@ -168,7 +168,7 @@ private:
         }
     }
 
-    /// A number stays as it is written, so that 1.10 does not become 1.1.
+    /// Returns the bytes to import for `value`. A number stays as written, so that 1.10 does not become 1.1.
     QByteArray textOf(const Datum &value, qint64 line)
     {
         if (!value.isScalar())

@@ -47,7 +47,7 @@ struct PutArguments
 {
     explicit PutArguments(const ShellWords &words)
     {
-        // Apart from --lease, none of these changes what is written.
+        // The etcdctl options that are accepted. Apart from --lease, none changes what is written.
         static const QRegularExpression withValue(
             uR"(^(--(lease|endpoints|cacert|cert|key|user|password|auth-jwt-token)"
             uR"(|discovery-srv(-name)?|write-out)"
@@ -75,7 +75,7 @@ struct PutArguments
         }
     }
 
-    ShellWords operands; ///< beginning with the subcommand
+    ShellWords operands; ///< the arguments that are not options: the subcommand, the key, the value
     qint64 lease = 0;
     bool hasBadOption = false;
 };

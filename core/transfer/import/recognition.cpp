@@ -15,7 +15,6 @@ namespace etcdscope {
 
 namespace {
 
-/// The reader for a file that cannot be imported. It returns no keys, and only reports its fault.
 class RefusedFile final : public KeyReader
 {
 public:

@@ -13,7 +13,7 @@
 namespace etcdscope {
 
 /// Detects the format from `start`, about the first 64 KiB of the file in UTF-8, as TextInput returns them.
-/// The file name only decides between formats that fit the content.
+/// The file name counts only where the content is inconclusive.
 [[nodiscard]] std::optional<ImportFormat> recogniseFormat(const QByteArray &start, const QString &path);
 
 /// EtcdctlPuts, Env or Properties if the text of the clipboard is one of these. Any other text is more likely

@@ -12,7 +12,7 @@ namespace {
 
 std::optional<QByteArray> printfOutput(const QByteArray &format, QByteArrayList arguments)
 {
-    // printf repeats its format while arguments remain. Repeating a long one could fill the memory.
+    // printf repeats its format while arguments remain. Refuse that for a long one: it could fill memory.
     const bool mayRepeat = format.size() < 100;
     QByteArray output;
     qsizetype left = 0;
@@ -41,12 +41,12 @@ std::optional<QByteArray> echoOutput(QByteArrayList arguments)
     const bool hasOptions = QByteArrayList{"-n", "-e", "-ne", "-en"}.contains(arguments.value(0));
     const QByteArray options = hasOptions ? arguments.takeFirst() : QByteArray();
     QByteArray text = arguments.join(' ') + (options.contains('n') ? "" : "\n");
-    // Without -e, zsh reads a backslash as an escape, and bash does not.
+    // Refuse backslashes without -e, because zsh reads them as escapes and bash does not.
     const bool isAmbiguous =
         options.contains('e') ? QString::fromLatin1(text).contains(octal) : text.contains('\\');
     if (isAmbiguous || QString::fromLatin1(arguments.value(0)).contains(option))
         return std::nullopt;
-    // The empty %s keeps a leading dash from being an option.
+    // Let printfOutput() expand the escapes. The leading empty %s keeps a dash from looking like an option.
     return printfOutput("%s" + text.replace('%', "%%"), {});
 }
 

@@ -19,14 +19,13 @@ namespace {
 
 using namespace Qt::StringLiterals;
 
-/// The first lines of a text, for matching against the patterns that detect its format.
 class FirstLines
 {
 public:
     explicit FirstLines(QByteArrayView start)
     {
         constexpr qsizetype maxLines = 200;
-        constexpr qsizetype maxColumns = 1'000; // enough to see the kind of a line
+        constexpr qsizetype maxColumns = 1'000; // longer lines are cut; this is enough to classify them
         const QByteArray text = start.toByteArray().replace("\r\n", "\n").replace('\r', '\n').trimmed();
         for (const QByteArray &bytes : text.split('\n')) {
             const QString line = QString::fromUtf8(bytes.left(maxColumns));
@@ -152,7 +151,7 @@ std::optional<ImportFormat> formatOfNames(const FirstLines &lines, std::optional
         return certainSettings(lines, named).value_or(lines.count(is.dottedName) > 0 ? Properties : Env);
     if (!lines.begins(is.yamlEntry))
         return std::nullopt;
-    // `name: value` is valid in .properties too.
+    // `name: value` is valid in .properties too, so trust that extension unless the text is nested.
     if (named == Properties) {
         const bool isNested = lines.content.first().trimmed().endsWith(u':') &&
                               is.indented.match(lines.content.value(1)).hasMatch();
@@ -165,7 +164,7 @@ std::optional<ImportFormat> formatOfNames(const FirstLines &lines, std::optional
 
 bool hasEtcdctlCommands(QByteArrayView start, const QString &fileName)
 {
-    // A command after a pipe or in a loop counts too, so that the reader can say why it is refused.
+    // Also match etcdctl after a pipe or in a loop, so that the importer can say why it refuses those.
     static const QString command = u'(' + ExactShell::promptPattern() +
                                    uR"()?(((cat|echo|printf|for|export|[{(']) ?.*[|;&] *(do )?)?))"
                                    uR"(((\w+=("[^"]*"|'[^']*'|[^\s"']*)|env|sudo|-u \w+) +)*)"
@@ -183,8 +182,8 @@ bool hasEtcdctlCommands(QByteArrayView start, const QString &fileName)
     if (formatNamedBy(fileName) || isOurScript)
         return false;
     const FirstLines lines(start);
-    // Text without `etcdctl put` is not for import; other etcdctl commands only describe a connection. The
-    // exception is a long value that has pushed the put command out of `start`.
+    // Without `etcdctl put` in `start`, the text only counts if it is cut off and prints a value, as `echo`
+    // does. A long value may have pushed the put command out of `start`.
     if (!start.contains("etcdctl") || !QString::fromLatin1(start).contains(put))
         return isCut && (start.contains("ETCDCTL_") ? lines.count(printing) > 0 : lines.begins(printing));
     return lines.begins(indented) || lines.begins(printing) ||
@@ -210,7 +209,7 @@ std::optional<ImportFormat> recogniseTextFormat(QByteArrayView start, const QStr
     const bool hasHeader = table.hasSeparatorLine || (table.hasNames && table.isRegular);
     if (hasHeader && (table.hasSeparatorLine || !table.hasTitle || named == Csv))
         return Csv;
-    if (start.contains('\0')) // of the text formats, only CSV may contain a NUL
+    if (start.contains('\0')) // apart from CSV with a header, text never has a NUL
         return std::nullopt;
     if (const auto bySections = hasHeader && !named ? std::nullopt : formatOfSections(start, lines, named))
         return bySections;

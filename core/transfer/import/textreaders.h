@@ -33,7 +33,7 @@ namespace etcdscope {
 [[nodiscard]] bool hasEtcdctlCommands(QByteArrayView start, const QString &fileName);
 /// Detects the format of a file that is not JSON. The result is EtcdctlPlain for etcdctl's `simple` and
 /// `fields` outputs. `start` is about the first 64 KiB, in UTF-8, with any line ends. `fileName` comes from
-/// unpackedName(), and only decides between formats that fit the content.
+/// unpackedName(), and counts only where the content is inconclusive.
 [[nodiscard]] std::optional<ImportFormat> recogniseTextFormat(QByteArrayView start, const QString &fileName);
 /// Returns Env or Properties if the file name or the content clearly tells which of the two it is.
 [[nodiscard]] std::optional<ImportFormat> certainSettingsFormat(QByteArrayView start,

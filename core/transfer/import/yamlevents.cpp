@@ -60,8 +60,8 @@ std::optional<YamlEvent> YamlEvents::parse()
 
     const bool opens = event.type == Mapping || event.type == List;
     if (opens) {
-        // Let the collection begin at its bracket or first entry, not at its anchor or tag as in libyaml. The
-        // event ends there, or one byte later if it includes the bracket or the dash of an unindented list.
+        // libyaml starts a collection at its anchor or tag. Move `begin` to its bracket or first entry. That
+        // is at `event.end`, or one byte earlier if the event includes a bracket or a list's dash.
         const bool isAfterSign = event.isPlain || (event.end > 0 && m_text[event.end - 1] == '-');
         event.begin = std::max<qsizetype>(event.end - (isAfterSign ? 1 : 0), 0);
         node.hasBrackets = event.isPlain;

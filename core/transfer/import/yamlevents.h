@@ -16,7 +16,7 @@ namespace etcdscope {
 /// the same `isPlain` as the start event.
 struct YamlEvent : YamlParser::Event
 {
-    size_t anchored = 0; ///< for an Alias, the index of its anchor's first stored event
+    size_t anchored = 0; ///< for an Alias, where its anchor's events begin in YamlEvents::m_kept
 };
 
 /// The events of a YamlParser, checked against the limits of an import. replay() expands an alias.
@@ -70,8 +70,8 @@ private:
     qint64 m_aliasBytes = 0;
 };
 
-/// Returns only the first characters of an alias or a tag, for a message. An unquoted password that begins
-/// with '*' or '!' is parsed as one.
+/// Returns only the first characters of an alias or a tag, for a message. It may really be an unquoted
+/// password that begins with '*' or '!', which must not be shown.
 [[nodiscard]] QString shortYamlName(const QByteArray &name);
 
 } // namespace etcdscope

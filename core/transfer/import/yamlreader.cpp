@@ -58,7 +58,6 @@ private:
 
     enum class Origin { Other, Export, ExportWithoutNotes };
 
-    /// A mapping that is being read.
     struct Level
     {
         QByteArray path = {};
@@ -129,7 +128,6 @@ private:
         return m_events->next();
     }
 
-    /// Reads the start of a document, one entry of a mapping, or the end of a mapping.
     void readNextItem()
     {
         if (m_levels.empty())
@@ -273,7 +271,6 @@ private:
             setNextKey(std::move(key));
     }
 
-    /// Fails and returns false if the node has an application-specific tag, such as `!include`.
     bool checkTag(const YamlEvent &node)
     {
         static const QByteArrayList types{"str",       "int",    "float", "bool", "null",

@@ -18,7 +18,6 @@ qsizetype yamlLineStart(const QByteArray &text, qsizetype at)
     return at == 0 ? 0 : text.lastIndexOf('\n', at - 1) + 1;
 }
 
-/// Returns the text from `at` to the end of its line, including the line break.
 QByteArrayView yamlLineAt(const QByteArray &text, qsizetype at)
 {
     const qsizetype end = text.indexOf('\n', at);
@@ -71,7 +70,8 @@ std::optional<QByteArray> writtenYaml(YamlEvents &events, const YamlEvent &start
                                       std::optional<YamlEvent> &strayAlias)
 {
     using enum YamlEvent::Type;
-    // The last event with content. A block's End event lies at the next entry, after that entry's comments.
+    // Track the last event with content, where the text ends. A block's End event is too late: it lies at the
+    // next entry, after that entry's comments.
     YamlEvent last = start;
     for (qsizetype depth = 1; depth > 0;) {
         const std::optional<YamlEvent> event = events.next();

@@ -9,8 +9,8 @@
 
 namespace etcdscope {
 
-// These two consume from `events` the rest of the node that begins with `start`. They return std::nullopt
-// after a fault.
+// writtenYaml() and yamlAsJson() consume from `events` the rest of the node that begins with `start`. They
+// return std::nullopt after a fault.
 
 /// Returns a collection as it is written in `text`, with its comments and without its indentation. If it has
 /// an alias whose anchor is outside of it, this sets `strayAlias` and returns std::nullopt.

@@ -63,7 +63,7 @@ PreviewedObject previewOfStored(const NamespacePlan &plan, qsizetype index, bool
     if (clear.problem)
         return {.alone = std::make_shared<IndexedLines>(QByteArray())};
     const std::optional<ValueText> covered = maskedValueText(clear.bytes);
-    // Also check the planned kind, because maskedValueText() may not recognize a damaged Secret.
+    // Also mask by the object's kind, because maskedValueText() may not recognize a damaged Secret.
     const bool isSecret = covered || (object.kind == "Secret" && object.group.isEmpty());
     const QByteArray text = showsValues || !isSecret ? textOfValue(clear.bytes).text
                             : covered                ? covered->text
@@ -193,7 +193,7 @@ bool ManifestPreview::showsStored() const
     return m_forms->checkedId() == 1;
 }
 
-/// Hides any revealed secret values at once. The selected object's details are then read on a worker.
+/// Replaces the shown text at once, so that no revealed secret lingers while a worker reads the new details.
 void ManifestPreview::refresh()
 {
     m_readingObject.cancel();

@@ -38,7 +38,6 @@ public:
     explicit ManifestPreview(QWidget *parent);
     ~ManifestPreview() override;
 
-    /// `clock` gives the times of revisions, and is borrowed.
     void setClock(const RevisionClock *clock) { m_clock = clock; }
     /// A null `plan` shows nothing. Passing a different plan clears the selection.
     void setFile(const SharedPlan &plan, const QBitArray &ticked);

@@ -36,7 +36,7 @@ namespace etcdscope {
 
 QString kubectlApplyCommand(const QString &path, bool isServerSide, bool isForHelm)
 {
-    // kubectl parses the argument of -f as CSV and expands glob patterns, so such a path goes through stdin.
+    // kubectl parses -f as CSV and expands globs. So a path with such characters is redirected to stdin.
     const bool needsRedirection = path.startsWith(u'-') || std::ranges::any_of(path, [](QChar one) {
                                       return QStringView(u",\"\n\r*?[").contains(one);
                                   });
@@ -198,7 +198,7 @@ void ManifestSaveBar::save(const QString &path, const SharedPlan &plan, const QB
                       .arg(shown)
                 : tr("Saved %Ln object(s) to %1. %2", "a file, a warning", int(outcome.second))
                       .arg(shown, exposed);
-        // Some checked objects are first decoded for the file and may fail. They count as missing too.
+        // A checked object can still fail to decode while the file is generated. Count it as missing too.
         const QString lacking =
             QString(salvagedText(plan->completeness) + u' ' +
                     missingText({missing.withoutKey, missing.others + ticked.count(true) - outcome.second}))

@@ -33,7 +33,7 @@ public:
     /// How many objects are needed but cannot be restored.
     struct Missing
     {
-        qsizetype withoutKey = 0; ///< encrypted with a key that the chosen EncryptionConfiguration lacks
+        qsizetype withoutKey = 0; ///< encrypted, and the key to decrypt them is missing
         qsizetype others = 0;
     };
 

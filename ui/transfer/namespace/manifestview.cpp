@@ -147,7 +147,7 @@ void ManifestView::setLines(const std::shared_ptr<const IndexedLines> &lines, qs
     const int top = verticalScrollBar()->value();
     if (count > 0 && (first < top || first + count > top + verticalScrollBar()->pageStep()))
         verticalScrollBar()->setValue(int(first));
-    if (count > 0) // the arrow keys continue from the first marked line
+    if (count > 0) // make the first marked line current, so that the arrow keys start there
         selectionModel()->setCurrentIndex(m_model->index(int(first)), QItemSelectionModel::Clear);
     viewport()->update();
 }

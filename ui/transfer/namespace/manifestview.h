@@ -18,7 +18,6 @@ struct IndexedLines
     explicit IndexedLines(QByteArray bytes);
 
     [[nodiscard]] qsizetype count() const { return qsizetype(starts.size()) - 1; }
-    /// Returns `count` lines from `first` on, with their line breaks.
     [[nodiscard]] QByteArrayView lines(qsizetype first, qsizetype count) const;
 
     QByteArray text;
@@ -36,10 +35,10 @@ class ManifestView final : public QTableView
 public:
     explicit ManifestView(QWidget *parent);
 
-    /// Marks `count` lines from `first` in the gutter, and scrolls to them. Null = no text.
+    /// Shows `lines` (null = no text), marks `count` of them from `first` in the gutter, and scrolls there.
     void setLines(const std::shared_ptr<const IndexedLines> &lines, qsizetype first = 0, qsizetype count = 0);
 
-    /// Copies the selected lines. If they have masks, a comment before them says so.
+    /// Copies the selected lines. If they have masked secrets, a YAML comment before them says so.
     void copy();
 
 signals:

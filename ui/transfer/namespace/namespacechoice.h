@@ -66,7 +66,7 @@ private:
     QLabel *m_count;
     TypedRevision m_typed; // the last input of m_revision that was accepted
     QList<QByteArrayList> m_clusters;
-    QByteArrayList m_lostNames; // the names that the box m_name currently lists
+    QByteArrayList m_lostNames; // the deleted or terminating namespaces that m_name lists
     QByteArrayList m_otherNames;
 };
 

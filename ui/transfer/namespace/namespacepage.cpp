@@ -126,12 +126,13 @@ void NamespacePage::buildLayout()
 
 void NamespacePage::updateLayout()
 {
-    constexpr int leastWide = 1'040; // a window of 1,100 pixels minus the rail of page buttons
+    // Below this width, the panes are stacked. It is a window of 1,100 pixels minus the page buttons.
+    constexpr int leastWide = 1'040;
     const bool isNarrow = width() < leastWide;
     m_sides->setOrientation(isNarrow ? Qt::Vertical : Qt::Horizontal);
     m_saveBar->setNarrow(isNarrow);
     const bool hasError = m_keys.preferences().encryptionFile().error.has_value();
-    // The encryption chooser gets its own row if it shows an error, which is too tall for the header row.
+    // The encryption chooser leaves the header row if the page is narrow, or if it shows a tall error.
     QWidget *const row = isNarrow || hasError ? m_encryptionRow : &m_head;
     QWidget *const focus =
         m_encryption->isAncestorOf(window()->focusWidget()) ? window()->focusWidget() : nullptr;

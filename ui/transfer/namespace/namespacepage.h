@@ -93,8 +93,9 @@ private:
     ManifestPreview *m_preview;
     ManifestSaveBar *m_saveBar;
 
-    std::optional<TransferRequest> m_request = TransferRequest(); // waits until the prefixes are known
-    std::shared_ptr<const EncryptionKeys> m_encryptionKeys;       // the keys that the plan was decrypted with
+    // Kept here until the Kubernetes prefixes are known, and then passed to m_reader.
+    std::optional<TransferRequest> m_request = TransferRequest();
+    std::shared_ptr<const EncryptionKeys> m_encryptionKeys; // the keys that the plan was decrypted with
     NextStep m_nextStep = NextStep::None;
     bool m_awaitsSnapshot = false;
     QTimer m_progress;

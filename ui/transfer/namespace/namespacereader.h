@@ -33,7 +33,7 @@ class NamespaceReader final : public QObject
 
 public:
     enum class State { Reading, Stopped, Failed, Finished };
-    /// The status of a namespace in the live cluster. The order matters: Terminating and Lost come last.
+    /// A namespace's status in the live cluster. Code compares with `<`, so keep Terminating and Lost last.
     enum class Fate { Unknown, Present, Terminating, Lost };
 
     NamespaceReader(KeySpace &keys, OpenPlaces &places, QObject *parent);
@@ -46,7 +46,7 @@ public:
     void start(const QByteArrayList &prefixes, qint64 revision, const QByteArray &name,
                bool isBeforeDeletion = false);
     void refresh();
-    /// A deleted namespace is read at the last revision before its deletion began.
+    /// Selects a namespace. A deleted one is read at the last revision before its deletion began.
     void chooseName(const QByteArray &name);
     void chooseRevision(qint64 revision, bool isBeforeDeletion = false);
     /// Reads the namespace again at the last revision before its deletion began. Needs a plan().
@@ -115,7 +115,7 @@ private:
     QByteArray m_name;
     // A revision at which the namespace existed. Valid until findRevision() has searched from there.
     Position m_seenAt;
-    bool m_isRevisionFound = false; // m_revision was found for this namespace, not typed by the user
+    bool m_isRevisionFound = false; // findRevision() chose m_revision; the user did not type it
 
     HistorySpan m_history;
     std::optional<QMap<QByteArray, Position>> m_deleted;

@@ -103,8 +103,8 @@ ListCell PlanModel::remarkOf(qsizetype index) const
             .glyph = Glyph::Warning};
 }
 
-/// The remark for the row of a kind lists all warnings of its objects, the worst first. Without warnings, it
-/// is their most important remark.
+/// The text in the Notes column for a Kubernetes kind: all warnings of its objects, the worst first, or else
+/// their most important remark.
 ListCell PlanModel::remarkOf(PlanRange kind) const
 {
     enum Weight { Nothing, Remark, Existing, Attention, Impossible, EmptyVolume };

@@ -15,7 +15,6 @@
 
 namespace etcdscope {
 
-/// A range of consecutive objects in a plan.
 struct PlanRange
 {
     qsizetype first = 0;
@@ -41,7 +40,6 @@ public:
     /// checks are kept until a plan for another namespace is set. A null plan gives no rows.
     void setPlan(SharedPlan plan, const QBitArray &existing, const QString &cluster, bool isCompared);
     [[nodiscard]] const SharedPlan &plan() const { return m_plan; }
-    /// A bit for each object of the plan, set if it is checked.
     [[nodiscard]] const QBitArray &ticked() const { return m_ticked; }
 
     [[nodiscard]] bool isHeading(const QModelIndex &index) const;
@@ -58,7 +56,7 @@ public:
     [[nodiscard]] Qt::ItemFlags flags(const QModelIndex &index) const override;
     [[nodiscard]] QVariant data(const QModelIndex &index, int role) const override;
     [[nodiscard]] QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
-    /// Setting a kind's row unchecks its objects if all checkable ones are checked, whatever `value` is.
+    /// A click on a kind's row unchecks its objects if all checkable ones are checked, whatever `value` is.
     bool setData(const QModelIndex &index, const QVariant &value, int role) override;
 
 signals:
@@ -71,7 +69,7 @@ private:
         QString title;
         ListCell remark = {};
         PlanRange objects = {};
-        qsizetype possible = 0; // how many can be ticked
+        qsizetype possible = 0; // how many of `objects` can be restored, and so checked
         qsizetype ticked = 0;
     };
 
@@ -99,7 +97,7 @@ private:
     QString m_cluster;
     std::vector<TopRow> m_rows;
     QByteArray m_name;                                           // the namespace of the last plan
-    QHash<std::pair<QByteArray, QByteArray>, Choices> m_choices; // by kind and group
+    QHash<std::pair<QByteArray, QByteArray>, Choices> m_choices; // by Kubernetes kind and API group
 };
 
 } // namespace etcdscope

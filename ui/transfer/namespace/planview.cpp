@@ -33,7 +33,7 @@ public:
 
     [[nodiscard]] QSize sizeHint(const QStyleOptionViewItem &option, const QModelIndex &index) const override
     {
-        constexpr int padding = 16; // what paintListCell() adds
+        constexpr int padding = 16; // pixels that paintListCell() puts around the text
         return {QStyledItemDelegate::sizeHint(option, index).width() + padding,
                 listRowHeight(option.fontMetrics)};
     }
@@ -128,7 +128,7 @@ void PlanView::currentChanged(const QModelIndex &current, const QModelIndex &pre
     emit chosen(objects);
 }
 
-/// Repaints everything for a range of rows. QTreeView would look up each row, which is slow for thousands.
+/// Repaints the viewport if several rows change. QTreeView would look up each row, slow for thousands.
 void PlanView::dataChanged(const QModelIndex &first, const QModelIndex &last, const QList<int> &roles)
 {
     if (first == last)
