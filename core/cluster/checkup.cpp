@@ -56,17 +56,16 @@ QString plainClientAddress(const ClusterState &state)
     return firstOnNetwork(QStringList{state.endpoint} + advertisedUrls(state, &Member::clientUrls), u"http");
 }
 
-/// Returns a network address at which only etcd's authentication could keep a client out; empty = none. An
-/// https address may demand a client certificate, as in Kubernetes. So it counts only if this session uses it
-/// without such a certificate.
+/// Returns a network address that needs no client certificate, so that only etcd's authentication protects
+/// it; empty = none. An https address counts only if this session uses it without a certificate.
 QString unguardedAddress(const ClusterState &state)
 {
     const QString plain = plainClientAddress(state);
     return plain.isEmpty() && !state.showsCertificate ? firstOnNetwork({state.endpoint}, u"https") : plain;
 }
 
-/// Empty if the known issue cannot affect this cluster. Note if it is rare, or if it is unknown whether the
-/// cluster is affected. Otherwise Warning.
+/// The severity of a known etcd issue for this cluster. Empty if it cannot be affected. Note if the issue is
+/// rare, or if it is unknown whether the cluster is affected. Otherwise Warning.
 std::optional<Severity> severityOfFault(const ReleaseFault &fault, const ClusterState &state)
 {
     using enum ReleaseFault::Needs;
@@ -159,7 +158,7 @@ void addCertificateFindings(std::vector<ClusterFinding> &findings, const std::ve
 
 bool isNetworkAddress(const QString &url)
 {
-    // QUrl writes an IP address in its one usual form, and a name in lower case.
+    // The regex needs no other spellings, because QUrl normalizes IP addresses and lowercases host names.
     static const QRegularExpression loopback(QStringLiteral(
         R"(\A((::ffff:)?127(\.\d+){3}|::1|(.+\.)?localhost\.?|localhost\.localdomain|ip6-localhost)\z)"));
     const QUrl parsed(url);

@@ -47,9 +47,10 @@ QList<QUrl> ClusterAnswers::scrapedAddresses(const ClusterState &state, const Se
         const auto probe = probes.find(address);
         if (probe == probes.end() || !probe->second.error)
             continue;
-        // Given the login token of a cluster with a longer raft log, a server hangs instead of refusing.
+        // A timeout may mean that our login token is from another cluster: etcd hangs on it if that cluster
+        // has a longer raft log. The metrics need no token, and show who is there.
         const bool mayWaitForToken = state.hasLogin && probe->second.error->kind == ErrorKind::Timeout;
-        // With --listen-client-http-urls, an endpoint may have the metrics and nothing else.
+        // A port from --listen-client-http-urls serves /metrics, although status requests fail there.
         const ErrorKind kind = probe->second.error->kind;
         const bool mayBeHttpPort =
             !probe->second.status &&

@@ -18,19 +18,19 @@
 
 namespace etcdscope {
 
-/// How often a cluster is asked, in milliseconds. With a request each second, a member that falls silent is
-/// noticed within 2.6 s.
+/// Polling intervals, in milliseconds: `tick` for the status, and `reading` for metrics and test reads. A
+/// member that stops answering is noticed within 2.6 s.
 namespace pollTimes {
 inline constexpr int tick = 1'000;
 inline constexpr int answer = 600; ///< how long the monitor waits for the answers of one poll
 inline constexpr qint64 reading = 5'000;
 } // namespace pollTimes
 
-/// A server can list any number of members and URLs. Only this many are used.
+/// Limits for a cluster's member list and for one member's URLs, because a server can send any number.
 inline constexpr size_t maxListedMembers = 64;
 inline constexpr qsizetype maxMemberUrls = 8;
 
-/// The session's addresses and identity, for drawConclusions(). ClusterSources explains the fields.
+/// A copy of the session's addresses and cluster ID, for drawConclusions(). ClusterSources explains each.
 struct SessionRoutes
 {
     QList<QUrl> endpoints = {}; ///< the one in use first
@@ -41,28 +41,27 @@ struct SessionRoutes
     std::function<bool(quint64)> isExpected = [](quint64) { return false; };
     bool pinsServer = false;
 
-    /// Whether addressOf() maps one of the member's client URLs to this address.
     [[nodiscard]] bool advertises(const Member &member, const QUrl &address) const;
 };
 
 /// What one address has answered to the requests for its status, a read, and its member list.
 struct EndpointProbe
 {
-    bool isAsking = false; ///< a request for the status is open
+    bool isAsking = false; ///< a status request is awaiting its answer
     qint64 sentAt = 0;
     qint64 askedAt = 0; ///< when the last answered request was sent
     qint64 answeredAt = 0;
     qint64 unansweredAt = 0;
     double roundTrip = 0;
     quint64 memberId = 0; ///< from the status, or from the metrics if that is refused; 0 = not known
-    bool isIdle = false;  ///< the address has no current answer, so `status` is old
+    bool isIdle = false;  ///< polling is paused or being retried, so `status` is outdated
     std::optional<MemberStatus> status; ///< the last status received
     std::optional<Error> error;
     bool isRetried = false; ///< a new connection was tried since the last answer
-    /// A timeout or network error that is held back from `error`, because a remote link may be its cause.
+    /// A timeout or network error that is kept out of `error` for now, as our network link may be the cause.
     std::optional<Error> excuse;
-    qint64 excusedSince = 0; ///< only answers to requests sent after this time can rule out the link
-    bool isBlamed = false;   ///< the link is ruled out as the cause of this silence
+    qint64 excusedSince = 0; ///< `excuse` is checked against other addresses' requests sent after this time
+    bool isBlamed = false;   ///< the member, not our network link, is known to cause the missing answers
 
     bool isLate = false;    ///< the request has been open for longer than usual, or has timed out
     qint64 silentSince = 0; ///< when the address stopped answering; 0 = it has not
@@ -71,14 +70,14 @@ struct EndpointProbe
     Symptom failingReads;
     bool areReadsRefused = false;
     bool hasServedReads = false;
-    bool wantsLogin = false; ///< it has served reads, and now refuses them without a login
+    bool wantsLogin = false; ///< the address served reads before, and now refuses them without a login
 
-    std::optional<std::vector<Member>> members; ///< the list at this address; empty if that has failed
+    std::optional<std::vector<Member>> members; ///< the member list read here; empty = the read failed
     bool isListDue = true;
-    size_t peerCount = 0; ///< the active peers in its metrics, if it gives no status
+    size_t peerCount = 0; ///< active peers according to its metrics; set only if the status request fails
     Symptom otherList;
     Symptom unlisted;     ///< the cluster does not list the member that answers here
-    Symptom twin;         ///< the same member has a longer log at another address
+    Symptom twin;         ///< the same member ID answers with a longer raft log at another address
     qint64 twinIndex = 0; ///< the raft index that this address must reach to clear `twin`
     bool isForeign = false;
 
@@ -96,7 +95,6 @@ struct EndpointProbe
     }
 };
 
-/// How the last request for the metrics at one address has ended.
 struct MetricsScrape
 {
     bool isAsking = false;
@@ -109,7 +107,7 @@ struct MetricsScrape
 /// The result of a new TLS connection to one address.
 struct Handshake
 {
-    std::optional<Error> error = {};                ///< only if isCertificateFault()
+    std::optional<Error> error = {}; ///< set only for a certificate error, see isCertificateFault()
     std::vector<CertificateDate> certificates = {}; ///< the server's chain, its own first
     std::vector<CertificateDate> clientCertificates = {};
 };
@@ -123,19 +121,18 @@ struct ClusterAnswers
     std::map<QUrl, Handshake> handshakes;
     QList<QUrl> metricsAddresses; ///< further addresses with metrics, which the user has given
     QSet<QUrl> balanced;          ///< addresses that have led to several members
-    std::vector<Alarm> alarms;    ///< alarms that were requested separately, because no status has them
+    std::vector<Alarm> alarms; ///< alarms from a separate request, for when the status does not provide them
     LinkSpeed link;
     bool hasSparseMetrics = false; ///< the Cluster page was hidden, so metrics are read rarely
-    quint64 lastLeaderId = 0;      ///< 0 = the next leader does not count as a leader change
+    quint64 lastLeaderId = 0; ///< the last known leader; 0 = do not count the next one as a leader change
 
     [[nodiscard]] const EndpointProbe *probeAt(const QUrl &address) const;
-    /// Counts the address as balanced if `former` and `now` are two different members of the cluster.
+    /// Adds `address` to `balanced` if two of its answers came from different members, `former` and `now`.
     void detectLoadBalancer(const QUrl &address, quint64 former, quint64 now, const ClusterState &state);
     /// Whether the address leads to several members, as a load balancer does. If such an address stops
     /// answering, no member is blamed.
     [[nodiscard]] bool isShared(const QUrl &address, const ClusterState &state,
                                 const SessionRoutes &routes) const;
-    /// The addresses whose metrics are worth reading.
     [[nodiscard]] QList<QUrl> scrapedAddresses(const ClusterState &state, const SessionRoutes &routes) const;
 };
 

@@ -38,8 +38,8 @@ ClusterGraph::ClusterGraph(std::vector<Node> nodes, const std::vector<Observatio
     deriveLinks(observations, contacts);
     deriveNodes(contacts);
 
-    // A leader without a quorum steps down, but this one has not. So the members that seem down may only be
-    // unreachable from this computer.
+    // The leader seems to lack a quorum, yet it has not stepped down. So the members that seem down may only
+    // be unreachable from this computer, and become Unknown.
     if (m_leaderId != 0 && stateOf(m_leaderId) != State::Down && !canLeaderHaveQuorum()) {
         for (Node &node : m_nodes) {
             if (node.state == State::Down && link(node.id, m_leaderId).state != State::Down)
@@ -114,7 +114,8 @@ void ClusterGraph::deriveLinks(const std::vector<Observation> &observations,
         const std::optional<size_t> subject = indexOf(seen.subject);
         if (!witness || !subject || witness == subject)
             continue;
-        // A follower goes on naming a dead leader until its election timeout.
+        // Ignore reports from before the subject stopped answering. If it was the leader, ignore them for a
+        // while longer: a follower names a dead leader until its election timeout.
         const bool isSilentLeader = seen.kind == Follows && contacts[*subject].isSilent();
         if (seen.time < contacts[*subject].silentSince + (isSilentLeader ? Symptom::patience : 0))
             continue;
@@ -133,8 +134,8 @@ void ClusterGraph::deriveLinks(const std::vector<Observation> &observations,
         const auto &[connected, disconnected] = reports[index];
         if (connected.empty() == (link.lostBy != 0))
             link.state = connected.empty() ? State::Down : State::Up;
-        // Blame the other end only if exactly one member reports the loss, and has not lost its leader.
-        // Otherwise that member is more likely at fault itself.
+        // A link counts as one-way only if exactly one end reports it as lost, and that end still has a
+        // leader. An end without a leader is more likely at fault itself.
         if (disconnected.size() != 1 || m_nodes[indexOf(disconnected.front()).value_or(0)].hasLeader == false)
             continue;
         const quint64 other = link.ends.first == disconnected.front() ? link.ends.second : link.ends.first;
@@ -154,7 +155,7 @@ void ClusterGraph::deriveNodes(const std::vector<Contact> &contacts)
             node.state = State::Up;
         else if (contacts[i].isSilent() && !isSeenByPeer)
             node.state = State::Down;
-        else if (contact == Hangs || contact == TimesOut) // the peers of a frozen member can stay connected
+        else if (contact == Hangs || contact == TimesOut) // connected peers do not prove it is not frozen
             node.state = State::Unknown;
         else
             node.state = isSeenByPeer ? State::Up : State::Unknown;

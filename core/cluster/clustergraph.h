@@ -15,9 +15,9 @@ struct Observation
     enum class Kind {
         // Seen by this computer:
         Answers,
-        Hangs,      ///< it runs, but serves no reads, so it may not store what the leader sends either
+        Hangs,      ///< the member runs, but its reads hang, so it may not store new entries either
         Refuses,    ///< nothing listens at its client address, or it was never started
-        TimesOut,   ///< it should answer, but does not
+        TimesOut,   ///< the member should be reachable from this computer, but requests time out
         ServesRead, ///< it has completed a linearizable read, for which the leader needs a quorum
         // Seen by the member `witness`:
         Connected,    ///< the witness's metrics show a connection to `subject`
@@ -46,7 +46,7 @@ public:
     {
         quint64 id = 0;
         bool votes = true;
-        State state = State::Unknown; ///< a member that is cut off from all others is Down too
+        State state = State::Unknown; ///< Down also covers a member that all its peers report as lost
         std::optional<bool> hasLeader = {};
     };
     /// A link is up if both ends run and messages pass both ways.
@@ -71,7 +71,6 @@ public:
                  bool isComplete = true);
 
     [[nodiscard]] const std::vector<Node> &nodes() const { return m_nodes; }
-    /// One link for each pair of nodes.
     [[nodiscard]] const std::vector<Link> &links() const { return m_links; }
     [[nodiscard]] quint64 leaderId() const { return m_leaderId; }
     [[nodiscard]] bool isComplete() const { return m_isComplete; }
@@ -90,7 +89,6 @@ public:
     [[nodiscard]] std::vector<quint64> witnessesOfLoss(quint64 id) const;
 
 private:
-    /// What this computer has seen of a node.
     struct Contact
     {
         std::optional<Observation::Kind> kind = {};

@@ -23,9 +23,9 @@ struct ClusterSources
     std::function<QList<QUrl>()> endpoints;
     /// Returns where to ask a member that advertises this URL; empty = nowhere.
     std::function<QUrl(const QString &advertised)> addressOf;
-    /// `address` is an endpoint, or a whole URL with a path.
+    /// Reads /metrics at an endpoint. If `address` has a path, it is used as the whole URL.
     std::function<Call<Metrics>(const QUrl &address)> fetchMetrics;
-    /// Reads the active alarm from /health, which needs no login. Fails where that would add a raft entry.
+    /// Reads the active alarm from /health, without a login. Fails if that could add a raft log entry.
     std::function<Call<std::vector<Alarm>>(const QUrl &endpoint)> fetchAlarms;
     /// The endpoints that the user has given.
     QList<QUrl> configured;
@@ -41,23 +41,22 @@ struct ClusterSources
     /// The speed of the network link to the endpoint in use. LinkSpeed::isBusy is set if any address is busy.
     std::function<LinkSpeed()> link;
     std::function<bool()> hasLogin;
-    /// See ClusterState::endpoint and ClusterState::showsCertificate.
+    /// These two supply ClusterState::endpoint and ClusterState::showsCertificate.
     std::function<QString()> endpointText;
     std::function<bool()> showsCertificate;
-    /// See Access::isRequired(). The call fails if the server may take the client certificate as a login.
+    /// Whether authentication is enabled. Fails if unsure, because a client certificate can act as a login.
     std::function<Call<bool>()> isAuthenticationRequired;
     HandshakeChecks::Connect handshake;
-    /// The session accepts only one server name or pinned certificates. Other members may not match them.
+    /// TLS is pinned to one server name or to certain certificates, which other members may fail to match.
     bool pinsServer = false;
-    /// The ID of the other cluster that the session has met at this endpoint; 0 = none.
+    /// The cluster ID seen at this endpoint, if it is not the session's own cluster; 0 = none.
     std::function<quint64(const QUrl &endpoint)> foreignId;
-    /// See ClusterIdentity::isExpected().
+    /// Whether the user has planned a restore from a snapshot that gives the cluster this ID.
     std::function<bool(quint64 clusterId)> isExpected;
     std::function<bool()> isTunnelDown;
     bool isV2 = false;
     PeerCertificateChecks::Connect findExpiredCertificate = {};
 
-    /// The session's addresses and identity as they are now.
     [[nodiscard]] SessionRoutes routes() const
     {
         return {.endpoints = endpoints(),

@@ -14,7 +14,7 @@ namespace etcdscope {
 
 namespace {
 
-/// Adds the members that answer while there is no list, and finds out whether the session's login is refused.
+/// Sets `isEndpointRefusing` and `needsLogin`. Without a member list, it also adds the members that answer.
 void readOwnProbes(ClusterState &state, ClusterAnswers &answers, const SessionRoutes &routes)
 {
     state.isEndpointRefusing = state.needsLogin = false;
@@ -49,7 +49,7 @@ void findLeader(ClusterState &state, ClusterAnswers &answers, qint64 now)
             state.leaderId = one.status->leaderId;
         }
     }
-    // If the last leader is no member, it was removed, or the changes were those of another cluster.
+    // If the previous leader is not a member, it was removed or the cluster was replaced. Forget the changes.
     if (!state.find(answers.lastLeaderId)) {
         answers.lastLeaderId = 0;
         state.leaderChanges.clear();
@@ -82,8 +82,8 @@ void findSubstitute(ClusterState &state, const ClusterAnswers &answers, const Se
     state.substituteId = isLost && !isBusy && other != state.members.end() ? other->member.id : 0;
 }
 
-/// Whether the member's silence means that it is down. Its peers cannot tell, as they stay connected to a
-/// frozen member. Silence counts at an endpoint that the user has given, and a timeout also on the same host.
+/// Whether a member that has never answered counts as down: the user has configured its endpoint, or it times
+/// out on the host of a configured one. Peers are no help: they stay connected to a frozen member.
 bool shouldHaveAnswered(const MemberState &one, const ClusterState &state, const ClusterAnswers &answers,
                         const SessionRoutes &routes)
 {
@@ -202,8 +202,8 @@ quint64 addScrapedMetrics(ClusterState &state, ClusterAnswers &answers, const QU
     MetricsScrape &scrape = answers.scrapes[address];
     const auto asked = std::ranges::find(state.members, address, &MemberState::endpoint);
     MemberState *owner = asked == state.members.end() ? nullptr : &*asked;
-    // A Hidden member is seen only through its metrics. When they fail, drop the old ones, or they would
-    // still count as evidence for its links.
+    // A Hidden member (running, but unreachable from here) is seen only through its metrics. If reading them
+    // fails, drop the old ones, or they would still count as evidence for its links.
     if (MemberState *const former = state.find(scrape.memberId);
         former && !metrics && former->reach == MemberState::Reach::Hidden)
         former->forgetMetrics();

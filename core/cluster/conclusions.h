@@ -11,15 +11,14 @@
 
 namespace etcdscope {
 
-/// Brings `state` up to date. markForeignEndpoints() has to run first. It changes `answers` only for
-/// bookkeeping: it marks requests as due, drops unneeded results, and remembers the leader.
+/// Updates `state` from `answers`. Call markForeignEndpoints() first. `answers` is changed only for
+/// bookkeeping: requests are marked as due, unneeded results are dropped, and the leader is remembered.
 void drawConclusions(ClusterState &state, ClusterAnswers &answers, const SessionRoutes &routes, qint64 now);
 
 /// Adds the metrics from `address` to the member whose ID they contain. Returns that ID; 0 = no such member.
 quint64 addScrapedMetrics(ClusterState &state, ClusterAnswers &answers, const QUrl &address,
                           Result<Metrics> metrics, qint64 now);
 
-/// The addresses at which a new TLS connection is worth trying.
 [[nodiscard]] QSet<QUrl> handshakeAddresses(const ClusterState &state, const ClusterAnswers &answers,
                                             const SessionRoutes &routes);
 

@@ -9,7 +9,6 @@ namespace etcdscope {
 
 namespace {
 
-/// A position in one member's page of keys.
 struct PageCursor
 {
     const ListedPage *page = nullptr; // null = the member was not read

@@ -14,7 +14,6 @@
 
 namespace etcdscope {
 
-/// What one member has under a key.
 struct KeyOnMember
 {
     enum class State { Unknown, Missing, Present };
@@ -47,7 +46,7 @@ struct ComparedMember
     QString name = {};
     QUrl address = {};
     Position newest = {};            ///< the member's revision when it was last queried
-    bool isBehind = false;           ///< it has not reached the revision of another member within a second
+    bool isBehind = false;           ///< it did not catch up with the others' revision in about a second
     std::optional<Error> error = {}; ///< why it was not read, or not to the end
     qint64 oddKeys = 0;              ///< in how many keys it differs from a majority
 };
@@ -67,7 +66,7 @@ struct DifferingKeys
     /// compaction. Both are invalid if each member was read at its own revision.
     Position at = {};
     Position lastAt = {};
-    Position hashesDifferAt = {};    ///< invalid = the hashes are not known to differ
+    Position hashesDifferAt = {};    ///< the revision at which the members' hashes differed; invalid = none
     bool isLimitedByRights = false;  ///< the user may read only some keys
     bool isFinished = false;         ///< the last key was reached
     std::optional<Error> error = {}; ///< why the job has failed, unless the members' errors explain it
@@ -76,7 +75,6 @@ struct DifferingKeys
     [[nodiscard]] bool isComplete() const;
 };
 
-/// The result of comparePages().
 struct ComparedPages
 {
     std::vector<DifferingKey> keys = {};

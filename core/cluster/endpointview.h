@@ -8,7 +8,6 @@
 
 namespace etcdscope {
 
-/// What one endpoint says about its cluster.
 struct EndpointView
 {
     MemberStatus status = {};

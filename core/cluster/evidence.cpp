@@ -14,7 +14,7 @@ namespace etcdscope {
 
 namespace {
 
-constexpr double minSlowFsyncs = 3; // with few writes, one slow fsync is already the 99th percentile
+constexpr double minSlowFsyncs = 3; // the fewest slow fsyncs that count as a slow disk
 
 /// The number of samples above `seconds`, including the whole bucket that contains `seconds`.
 double countAbove(const Histogram &histogram, double seconds)
@@ -71,8 +71,8 @@ bool isOddOneOut(const ClusterState &state, const MemberState &one)
     });
 }
 
-/// Status does not read revision and index atomically, so a single conflict proves nothing. Confirming a
-/// divergence takes two readings of an idle member, or five of a busy one.
+/// Updates the evidence that a member's data has diverged. etcd reads revision and applied index separately,
+/// so one conflict proves nothing: it takes two readings of an idle member, or five of a busy one.
 void checkRevision(const ClusterState &state, MemberState &one)
 {
     constexpr int certain = 5;
@@ -100,7 +100,7 @@ void checkReplication(MemberState &one, qint64 committed)
     evidence.committed = committed;
 }
 
-/// If the member denies the status request, its own metrics and those of the leader decide.
+/// Whether the member follows the cluster's leader. If it denies status requests, this is read from metrics.
 bool followsLeader(const ClusterState &state, const MemberState &one)
 {
     if (one.answers())
@@ -144,7 +144,7 @@ void DiskTrend::begin(const Metrics &metrics, qint64 time)
 void DiskTrend::add(const Histogram &before, const Histogram &now, qint64 interval, qint64 time)
 {
     constexpr qint64 longestSuspicion = 300'000;
-    constexpr qint64 longestCredit = 5'000; // milliseconds; the slowness may have begun late in the interval
+    constexpr qint64 longestCredit = 5'000; // at most the last 5 s of a first slow interval count as slow
     const double latest = provenPercentile99(before, now);
     if (qIsNaN(latest)) {
         if (!isConfirmed() && time - slowUntil > longestSuspicion)
@@ -177,7 +177,7 @@ bool DiskTrend::isSuspected() const
 
 void WatcherTrend::add(double watchers, qint64 time)
 {
-    constexpr double tolerance = 0.98; // a drop of 2 % is normal, because other clients come and go
+    constexpr double tolerance = 0.98; // the trend survives a 2 % drop, as other clients come and go
     if (since == 0 || watchers < highest * tolerance || time - grewAt > 3 * DiskTrend::window())
         *this = {.since = time, .grewAt = time, .first = watchers, .highest = watchers};
     if (watchers > highest) {

@@ -27,8 +27,8 @@ struct Symptom
 /// neither slow nor fast.
 struct DiskTrend
 {
-    static constexpr double limit = 0.1; ///< seconds
-    /// A minute, in milliseconds. Tests shorten it with ETCDSCOPE_DISK_WINDOW, in seconds.
+    static constexpr double limit = 0.1; ///< a WAL fsync p99 above this many seconds is slow
+    /// How long a disk must be slow to be reported: 60,000 ms. Tests set ETCDSCOPE_DISK_WINDOW, in seconds.
     [[nodiscard]] static qint64 window();
 
     qint64 slowSince = 0;
@@ -36,7 +36,7 @@ struct DiskTrend
     double slowCount = 0;
     double p99 = 0; ///< provenPercentile99() of the last slow interval
     bool isLatestSlow = false;
-    bool isSinceStart = false; ///< only the totals since the member's start are known
+    bool isSinceStart = false; ///< the figures are totals since the member started, not of a recent interval
 
     /// Restarts the trend from the first metrics of a server process, which cover its whole uptime.
     void begin(const Metrics &metrics, qint64 time);
@@ -59,13 +59,12 @@ struct WatcherTrend
     [[nodiscard]] double growth() const;
 };
 
-/// What several readings have shown of one member.
 struct MemberEvidence
 {
     Symptom failingReads;
-    Symptom otherList;   ///< it lists other members than the cluster does
+    Symptom otherList;   ///< the member's own member list differs from the cluster's
     Symptom otherLeader; ///< it does not follow the cluster's leader
-    Symptom stalled;     ///< it applies nothing, although it lacks committed entries
+    Symptom stalled;     ///< the member applies no raft entries, although it lacks committed ones
     Symptom diverged;    ///< its revision does not fit its applied index, compared with the other members
     bool areReadsRefused = false;
 
@@ -73,7 +72,7 @@ struct MemberEvidence
     qint64 applied = 0; ///< the applied index at `readingAt`
     qint64 revision = 0;
     qint64 committed = 0; ///< the highest raft index of any member at `readingAt`
-    int divergence = 0;   ///< rises with each reading that conflicts with other members, and else falls
+    int divergence = 0;   ///< 0 to 5: rises with each sign of `diverged`, falls without; 5 confirms it
 
     /// Whether a symptom is present but not confirmed yet, so that further readings are needed.
     [[nodiscard]] bool hasUnconfirmedSymptom() const;

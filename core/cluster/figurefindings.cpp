@@ -10,7 +10,7 @@ namespace etcdscope {
 
 namespace {
 
-constexpr double minFailedCalls = 5; // on an idle member, a single call is more than 1 %
+constexpr double minFailedCalls = 5; // fewer failures give no finding, even if they exceed 1 % of all calls
 
 /// By how much a counter has risen in the last minute.
 double increaseOf(const MemberState &member, double Metrics::*counter)
@@ -28,7 +28,7 @@ void addSpaceFindings(std::vector<ClusterFinding> &findings, const MemberState &
     const double share = size / member.now[Figure::Quota];
     if (share > alertLimits::quotaShare)
         findings.push_back({.kind = NearQuota, .memberId = member.member.id, .figure = share});
-    // Above quotaShare, the NearQuota finding already advises defragmenting.
+    // Report unused space early if the DB nears its quota. Above quotaShare, NearQuota advises defragmenting.
     const bool approachesQuota = share > alertLimits::highQuotaShare && share <= alertLimits::quotaShare;
     if (inUse < size * alertLimits::inUseShare && (inUse > alertLimits::leastInUse || approachesQuota))
         findings.push_back({.kind = Unused, .memberId = member.member.id, .figure = size - inUse});
@@ -37,7 +37,7 @@ void addSpaceFindings(std::vector<ClusterFinding> &findings, const MemberState &
 void addDiskFindings(std::vector<ClusterFinding> &findings, const MemberState &member)
 {
     using enum ClusterFinding::Kind;
-    constexpr double minSlowSamples = 3; // among a few values, a single slow one is the 99th percentile
+    constexpr double minSlowSamples = 3; // fewer slow samples give no finding, even if the p99 is high
     for (const auto &[kind, figure, histogram, limit, criticalLimit] :
          {std::tuple{SlowLog, Figure::LogSync, &Metrics::logSync, alertLimits::logSync,
                      alertLimits::criticalLogSync},
@@ -59,7 +59,7 @@ void addDiskFindings(std::vector<ClusterFinding> &findings, const MemberState &m
 /// Whether no call has failed in the last seconds. The failed share covers a minute, so it stays high longer.
 bool haveCallsRecovered(const MemberState &member)
 {
-    constexpr qint64 calm = 9'000; // milliseconds: two readings
+    constexpr qint64 calm = 9'000; // milliseconds without a failed call: about two readings
     const auto &[time, newest] = member.metrics.back();
     return std::ranges::any_of(member.metrics,
                                [since = time - calm, failed = newest.failedCalls](const auto &older) {
@@ -88,8 +88,8 @@ double writeCallsOf(const Metrics &metrics)
     return calls;
 }
 
-/// A client that probes for --max-txn-ops, as this program does, causes one short burst of rejected writes.
-/// So the count has to rise at several readings. Range calls are not counted: our own denied reads would be.
+/// Reports a high share of rejected writes if their count rose at three readings: a probe of --max-txn-ops,
+/// such as ours, causes only one short burst. Reads are not counted, or our own denied ones would be.
 void addRejectedWrites(std::vector<ClusterFinding> &findings, const MemberState &member)
 {
     if (!hasSeveralRejectedWrites(member))
@@ -116,14 +116,14 @@ void addWatcherFindings(std::vector<ClusterFinding> &findings, const MemberState
                             member.member.id, growth});
     if (member.metrics.size() < 2)
         return;
-    // A watch that starts in the past is slow until it has caught up, so one reading is not enough.
+    // Report slow watchers only if two readings show them: a watch from an old revision is slow at first.
     const Metrics &newest = member.metrics.back().second;
     const Metrics &previous = member.metrics[member.metrics.size() - 2].second;
     if (const double slow = std::min({newest.slowWatchers, previous.slowWatchers, newest.watchers}); slow > 0)
         findings.push_back({.kind = SlowWatchers, .memberId = member.member.id, .figure = slow});
 }
 
-/// etcd reserves some file descriptors, and accepts only as many clients as the rest of its limit allows.
+/// Warns if the open files approach the limit minus the file descriptors that etcd reserves for itself.
 void addOpenFiles(std::vector<ClusterFinding> &findings, const MemberState &member)
 {
     constexpr double reservedFiles = 150;
@@ -143,7 +143,7 @@ void addOpenFiles(std::vector<ClusterFinding> &findings, const MemberState &memb
 
 void addFigureFindings(std::vector<ClusterFinding> &findings, const MemberState &member)
 {
-    constexpr double maxBehind = 1'000; // entries
+    constexpr double maxBehind = 1'000; // a member that lags by more raft entries is reported
     if (const double behind = member.now[Figure::Behind]; behind > maxBehind)
         findings.push_back(
             {.kind = ClusterFinding::Kind::Behind, .memberId = member.member.id, .figure = behind});

@@ -25,7 +25,7 @@ class SizeHistory final
 public:
     SizeHistory(const MemberState &member, qint64 now)
     {
-        constexpr qint64 longestGap = 45'000; // milliseconds
+        constexpr qint64 longestGap = 45'000; // milliseconds; a longer gap ends the history
         qint64 later = now;
         qint64 newest = 0;
         for (auto one = member.history.rbegin(); one != member.history.rend(); ++one) {
@@ -76,8 +76,8 @@ private:
 
     void findCompactions()
     {
-        constexpr double leastFall = 64 * 1024; // bytes; the size in use varies a little with each commit
-        constexpr double longestPause = 15;     // seconds; drops that are closer belong to one compaction
+        constexpr double leastFall = 64 * 1024; // a larger drop in the bytes in use counts as a compaction
+        constexpr double longestPause = 15;     // seconds; drops closer together count as one compaction
         for (size_t i = 1; i < m_points.size(); ++i) {
             Point &point = m_points[i];
             const double change = point.inUse - m_points[i - 1].inUse;
@@ -125,7 +125,7 @@ private:
         bool wasBusier = false;
         for (int i = 1; i < minutes * 2 / 3; ++i) {
             const double earlier = slope(secondsInMinute, i * secondsInMinute);
-            // Slow minutes that last until now are no earlier pause. Count only those before a busier minute.
+            // A pause counts only if a busier minute followed it, so forget the slow minutes up to now.
             if (earlier > last + slack && !std::exchange(wasBusier, true))
                 hasSlower = false;
             hasSlower |= earlier <= last + slack;
@@ -168,8 +168,8 @@ private:
         return last > 1 ? std::min(before(last), before(last - 1)) : before(last);
     }
 
-    /// Whether a compaction may still come before the database is full. Writes that only fill free pages
-    /// suggest that compactions are running. That assumption ends after `patience` seconds without one.
+    /// Whether an unpredicted compaction may come before the DB is full in `secondsLeft`. Writes that mostly
+    /// reuse free pages suggest that compactions run, until `patience` seconds have passed without one.
     [[nodiscard]] bool mayBeCompactedBefore(double secondsLeft) const
     {
         constexpr double patience = 6 * secondsInMinute; // Kubernetes compacts every five minutes
@@ -202,7 +202,7 @@ std::optional<QuotaForecast> quotaForecast(const ClusterState &state, qint64 now
 
 std::optional<QuotaForecast> quotaWarning(const ClusterState &state, qint64 now)
 {
-    constexpr qint64 hold = 30'000; // milliseconds
+    constexpr qint64 hold = 30'000; // milliseconds for which a warning outlasts its forecast
     const std::optional<QuotaForecast> &before = state.quotaWarning;
     const std::optional<QuotaForecast> forecast = quotaForecast(state, now);
     if (forecast && forecast->secondsLeft < QuotaForecast::warningSeconds * (before ? 1.25 : 1))

@@ -32,8 +32,8 @@ void findTwins(ClusterAnswers &answers, const SessionRoutes &routes)
     }
 }
 
-/// Handles a split in which the larger side refuses this session's login, and so cannot be shown. If its
-/// metrics show that it is larger, the members of the shown side are reported as split off.
+/// The cluster has split, and one side refuses our login, so only the other side can be shown. If the
+/// refusing side's metrics show that it is larger, reports the shown members as the ones that split off.
 void blameSmallerSide(ClusterState &state, const ClusterAnswers &answers)
 {
     const auto isOfLarger = [&](const StrayEndpoint &stray) {
@@ -140,7 +140,7 @@ void findStrays(ClusterState &state, const ClusterAnswers &answers, const Sessio
     state.strays.clear();
     state.isCheckingEndpoints = false;
     const QList<QUrl> scraped = answers.scrapedAddresses(state, routes);
-    // A silent endpoint may be another name for a member that is known to be down.
+    // While a member is down, do not report a silent endpoint as dead too: it may be that member's address.
     const bool isAnyMissing = std::ranges::any_of(state.members, [&](const MemberState &one) {
         return one.isUnreachable() && !routes.configured.contains(one.endpoint);
     });
@@ -177,7 +177,8 @@ void findStrays(ClusterState &state, const ClusterAnswers &answers, const Sessio
                 state.strays.push_back(stray);
             continue;
         }
-        // An advertised address such as localhost:2379 can lead to an unrelated server from here.
+        // Another cluster at a member's address marks the member as down only if the address is surely its
+        // own: an advertised address such as localhost:2379 can lead to an unrelated server from here.
         const bool isOwnAddress =
             isConfigured || owner->isUnreachable() || probe.memberId == owner->member.id;
         if (probe.isForeign && isOwnAddress) {

@@ -29,7 +29,6 @@ public:
 
     /// Checks those of `addresses` that use TLS and are due, and forgets all others.
     void check(const QSet<QUrl> &addresses);
-    /// Makes the next check() connect to every address again.
     void markAllDue();
     /// An address is missing until it has a result.
     [[nodiscard]] std::map<QUrl, Handshake> results() const;

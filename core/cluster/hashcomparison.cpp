@@ -58,8 +58,8 @@ void HashComparison::start(bool skipsStuck)
     }
 }
 
-/// An idle cluster may be compacted to its newest revision. If that revision is requested by number, etcd
-/// refuses, or returns the hash from before the compaction. So the first request then has no revision.
+/// Requests a member's hash at revision `at`. If `isIdle`, it first asks without a revision: after a
+/// compaction to the newest revision, etcd refuses that number, or returns the hash from before.
 Call<KeysHash> HashComparison::hashKeys(const MemberAddress &address, Position at, bool isIdle)
 {
     return chained<KeysHash>(m_maintenance.hashKeys(address, isIdle ? Position() : at), this,

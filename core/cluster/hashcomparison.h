@@ -20,7 +20,7 @@ class HashComparison final : public QObject
 public:
     HashComparison(Maintenance &maintenance, ClusterState &state);
 
-    /// See ClusterMonitor::compareHashes(). It replaces a comparison that is still running.
+    /// Starts the comparison, and cancels a running one. `skipsStuck` leaves out voters whose reads hang.
     void start(bool skipsStuck);
 
 signals:

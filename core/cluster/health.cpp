@@ -102,7 +102,7 @@ qint64 lastPassedAt(Health::Kind kind, const ClusterState &state, const MemberSt
         return one.evidence.stalled.absentAt;
     case Revisions:
         return one.evidence.diverged.absentAt;
-    case Alarms: // the status has alarms since etcd 3.4, which also added databaseInUse
+    case Alarms: // only a status with databaseInUse (etcd 3.4 and later) includes the alarms
         return one.answers() && one.status->databaseInUse > 0 ? statusAt : state.alarmsAskedAt;
     case Space:
         return qIsNaN(one.now[Figure::DatabaseSize] / one.now[Figure::Quota]) ? 0 : one.answeredAt;

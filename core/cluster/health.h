@@ -50,11 +50,11 @@ struct Health
     std::vector<Check> checks = {}; ///< in the order of Kind
     std::vector<ClusterFinding> findings = {};
     std::vector<quint64> checkedMembers = {}; ///< members for which no evidence is missing
-    std::vector<Kind> gaps = {};              ///< checks for which an answering member can give no evidence
+    std::vector<Kind> gaps = {};              ///< checks that a running member cannot provide data for
     int coveredCount = 0;                     ///< members that were fully checked, apart from `gaps`
-    int connectedCount = 0;                   ///< the remaining members that are connected to a peer
+    int connectedCount = 0;                   ///< members not fully checked, but connected to a peer
     int memberCount = 0;                      ///< 0 = the member list is unknown
-    qint64 time = 0;                          ///< of the newest answer; 0 = there is none
+    qint64 time = 0;                          ///< when the newest answer arrived; 0 = there is none
 
     [[nodiscard]] static Health of(const ClusterState &state, std::vector<ClusterFinding> findings);
     [[nodiscard]] static Health of(const ClusterState &state);

@@ -18,11 +18,11 @@ namespace etcdscope {
 namespace {
 
 constexpr int revisionAttempts = 4;
-constexpr int revisionPause = 350; // milliseconds
+constexpr int revisionPause = 350; // milliseconds to wait before asking lagging members again
 constexpr int revisionDeadline = 5'000;
 constexpr int maxCompactionsInARow = 3;
-// Limits for the keys in a page. Small pages are slow, because etcd up to 3.5 counts the rest of the range
-// for each. But a member builds a page in memory, and the next values may be far larger than the last.
+// The largest and the first page size. Small pages are slow: etcd up to 3.5 counts the rest of the range for
+// each. But the first is small, because a member builds a page in memory, and the values may be large.
 constexpr qint64 maxPageKeys = 10'000;
 constexpr qint64 firstPageKeys = 32;
 
@@ -33,7 +33,7 @@ std::optional<Error> errorInMemberAnswer(Listing &listing, const ListQuery &quer
     const auto fault = [](const QString &detail) {
         return Error{.kind = ErrorKind::Protocol, .fate = RequestFate::Answered, .detail = detail};
     };
-    if (listing.memberId() != 0 && listing.memberId() != memberId) // as behind a load balancer
+    if (listing.memberId() != 0 && listing.memberId() != memberId) // a load balancer can cause this
         return fault(QStringLiteral("member %1 answers at its address").arg(listing.memberId(), 0, 16));
     const EntryBatch &entries = listing.pending();
     const bool advances = !entries.isEmpty() && query.range.contains(entries.key(entries.size() - 1));
@@ -54,8 +54,8 @@ MemberDiff::Plan MemberDiff::Plan::of(const ClusterState &state)
         member.id = one.member.id;
         member.name = one.member.name.isEmpty() ? QString::number(one.member.id, 16) : one.member.name;
         member.address = one.endpoint;
-        // A diverged member has a lower revision. At that revision, the others would not have the keys that
-        // it has missed either, so each member is read at its own.
+        // If a member has diverged, read each member at its own newest revision. At the diverged member's
+        // lower revision, the others would not show the writes that it has missed.
         plan.usesOwnRevisions |= one.evidence.diverged.isConfirmed;
         if (!one.isKnownToRun() || one.endpoint.isEmpty())
             member.error = one.error.value_or(Error{.kind = ErrorKind::Network});
@@ -246,8 +246,8 @@ void MemberDiff::compare(Pages pages)
 void MemberDiff::addComparedPages(ComparedPages outcome)
 {
     m_result.compared += outcome.compared;
-    // Entries beyond the compared range are read again. A member that lacks many keys would waste most of
-    // each page, so its limit is lowered.
+    // Shrink the next page of a member whose last page was mostly unused, as when it lacks many keys. The
+    // unused entries, beyond the compared range, have to be read again.
     for (size_t i = 0; i < m_limits.size(); ++i)
         m_limits[i] = std::max<qint64>(std::min(m_limits[i], 4 * outcome.used[i]), 1);
     for (DifferingKey &found : outcome.keys) {

@@ -49,7 +49,6 @@ public:
     MemberDiff(KeyStore &store, Plan plan);
     ~MemberDiff() override;
 
-    /// The newest MemberDiff in `jobs`; null if there is none.
     [[nodiscard]] static const MemberDiff *lastOf(const JobList &jobs);
 
     [[nodiscard]] const DifferingKeys &result() const { return m_result; }

@@ -22,8 +22,8 @@ void copyProbe(MemberState &one, const ClusterState &state, const ClusterAnswers
     if (!probe)
         return;
     if (isCertificateFault(one.error) && !answers.isShared(one.endpoint, state, routes)) {
-        // Blame the member only if the certificate is surely its own: an address that has never worked from
-        // here may lead to an unrelated server. The causes below are reported only after the CA was accepted.
+        // Blame the member for a certificate error only if the certificate is surely its own, because the
+        // address may lead to an unrelated server. The causes below imply that our CA has signed it.
         const TlsCause cause = one.error->tlsCause;
         const bool isSignedByOwnCa = cause == TlsCause::Expired || cause == TlsCause::NotYetValid ||
                                      (cause == TlsCause::WrongName && !routes.pinsServer);
@@ -34,8 +34,8 @@ void copyProbe(MemberState &one, const ClusterState &state, const ClusterAnswers
     }
     const bool isDefragmenting = !one.metrics.empty() && one.metrics.back().second.isDefragmenting > 0 &&
                                  one.metrics.back().first > now - 3 * pollTimes::reading;
-    // A defragmentation normally shows as a late status. A member that wants a login denies the status at
-    // once, so there a hanging read is used instead.
+    // A defragmenting member is Busy if its status is late. A member that wants a login denies the status at
+    // once, so it is Busy if its test read hangs.
     if (isDefragmenting &&
         (one.isKnownToRun() ? one.reach == Refuses && probe->failingReads.since != 0 : probe->isLate))
         one.reach = Busy;
@@ -146,7 +146,7 @@ void addUnlistedMember(ClusterState &state, ClusterAnswers &answers, quint64 id,
     state.members.emplace_back().member = {
         .id = id, .name = {}, .peerUrls = {}, .clientUrls = {}, .isLearner = isLearner};
     for (auto &[address, scrape] : answers.scrapes) {
-        // These metrics were dropped for lack of a member, so read them again.
+        // This member's metrics arrived before it was known, and were dropped. Mark them as due again.
         if (scrape.memberId == id && scrape.error)
             scrape.sentAt = 0;
     }

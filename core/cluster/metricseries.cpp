@@ -11,7 +11,7 @@ namespace etcdscope {
 
 namespace {
 
-constexpr qsizetype maxMetricLine = 4'096; // bytes
+constexpr qsizetype maxMetricLine = 4'096; // bytes; a sample on a longer line of /metrics is skipped
 
 /// What the HELP and TYPE comments of /metrics say about the samples below them.
 struct MetricFamily
@@ -20,7 +20,6 @@ struct MetricFamily
     QByteArrayView type = {};
     QByteArray help = {};
 
-    /// Reads a line such as "# TYPE etcd_server_has_leader gauge", and ignores all others.
     void readComment(QByteArrayView line)
     {
         const bool isHelp = line.startsWith("# HELP ");

@@ -10,7 +10,6 @@
 
 namespace etcdscope {
 
-/// One value of /metrics.
 struct MetricSeries
 {
     QByteArray name = {}; ///< with its labels; never begins with '#'
@@ -24,7 +23,7 @@ struct MetricSeries
 class MetricSeriesList final
 {
 public:
-    static constexpr size_t maxSeries = 20'000; ///< etcd has about 1,500 by default
+    static constexpr size_t maxSeries = 20'000; ///< further series are dropped; etcd has about 1,500
 
     /// `time` is when `text` arrived, in milliseconds. `previous` is the former list of the same member, from
     /// which the rates follow. It may be empty.
@@ -34,7 +33,6 @@ public:
     /// In the server's order, with unique names.
     [[nodiscard]] const std::vector<MetricSeries> &series() const { return m_series; }
     [[nodiscard]] const MetricSeries *find(const QByteArray &name) const;
-    /// The answer had more than maxSeries.
     [[nodiscard]] bool isTruncated() const { return m_isTruncated; }
 
 private:

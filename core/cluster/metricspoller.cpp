@@ -17,7 +17,7 @@ MetricsPoller::MetricsPoller(const ClusterSources &sources, ClusterState &state,
 {
 }
 
-/// Returns the addresses that are worth reading, and forgets all others.
+/// Returns the addresses whose metrics should be read, and drops the calls and results of all others.
 QList<QUrl> MetricsPoller::updateAddresses()
 {
     QList<QUrl> addresses = m_answers.scrapedAddresses(m_state, m_sources.routes());
@@ -53,7 +53,7 @@ qint64 MetricsPoller::metricsInterval(const MemberState *one, bool isStarting) c
                              hasSeveralRejectedWrites(*one);
     if (one->disk.isLatestSlow || hasJustRestarted || last.hasLeader == 0 || doCallsFail)
         return pollTimes::reading;
-    // The first running member is read more often, because its metrics show its links to the missing members.
+    // While a member is missing or cut off, read the first running member more often, to see its links.
     if (one == &*std::ranges::find_if(m_state.members, &MemberState::isKnownToRun) &&
         any([](const MemberState &other) {
             return !other.isKnownToRun() || other.evidence.otherLeader.isConfirmed;

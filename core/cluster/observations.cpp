@@ -138,7 +138,7 @@ void confirmBrokenLinks(ClusterState &state, qint64 now)
             symptom.recordPresence(true, symptom.since == 0 ? now : link.time);
             broken[link.ends] = {link, symptom};
         }
-        // Wait only for a witness with fresh metrics. Behind a load balancer, it may never be reached again.
+        // Wait for more metrics only if the last are recent: a load balancer may never pick the member again.
         const auto awaits = [&state, now](const MemberState &witness, const MemberState &peer) {
             return hasCurrentMetricsOf(witness, peer) &&
                    witness.metrics.back().first > now - Symptom::patience &&

@@ -50,8 +50,8 @@ void PeerCertificateChecks::checkNewOutages()
         const auto former = m_checks.find(id);
         if (former == m_checks.end())
             member.expiredPeerCertificate.reset();
-        // An expired certificate takes effect at a restart, and the first check may have come before the new
-        // process. So check again when the client port changes from refusing connections to timing out.
+        // Check again when the client port changes from refusing connections to timing out. That means a
+        // restart, which is when an expired peer certificate takes effect.
         const bool isRunning = member.error && member.error->kind == ErrorKind::Timeout;
         const bool isDue = former == m_checks.end() || (isRunning && !former->second.wasRunning);
         if (!canCheck || !isDue || !member.isUnreachable() || member.expiredPeerCertificate)

@@ -30,8 +30,8 @@ const TimedMetrics *readingBefore(const MemberState &witness, qint64 age)
     return found == readings.rend() ? nullptr : &*found;
 }
 
-/// By how much the bytes to and from a peer have grown in at least `age`. Empty if there is no such reading,
-/// or if the connection has changed since.
+/// The bytes that `witness` has sent to and received from a peer in the last `age` ms or more. Empty if it
+/// has no reading that old, or if the connection has changed since.
 std::optional<PeerCounters> trafficWith(const MemberState &witness, quint64 peerId, qint64 age)
 {
     const TimedMetrics *const before = readingBefore(witness, age);
@@ -51,8 +51,8 @@ bool hasHeard(const MemberState &witness, quint64 peerId, qint64 age)
     return traffic && traffic->receivedBytes > 0;
 }
 
-/// Whether the member's active peers gauge stays up for a hanging link, as it does from etcd 3.5 on. The
-/// member's own version counts too, because the cluster version is not raised while a member is down.
+/// Whether the member's active peers gauge still counts a peer whose link hangs, as it does from etcd 3.5 on.
+/// The member's own version counts too, because the cluster version is not raised while a member is down.
 bool missesHangingLinks(const MemberState &member)
 {
     const QVersionNumber own =
@@ -68,9 +68,9 @@ struct SilentPeers
     bool isMeasured = false;
 };
 
-/// Two followers exchange only heartbeats, and etcd counts the received ones in one total, without the
-/// sender. Each peer should send as many bytes as this follower sends to another follower. So the total
-/// divided by that amount tells how many peers are heard, but not which.
+/// Counts the peers that send this follower no heartbeats. etcd reports received heartbeat bytes only as one
+/// total. Each peer should send as many as this follower sends to another follower, so dividing the total by
+/// that amount gives the number of peers heard.
 SilentPeers silentPeersOf(const MemberState &follower)
 {
     const auto &[time, now] = follower.metrics.back();
@@ -82,7 +82,7 @@ SilentPeers silentPeersOf(const MemberState &follower)
         return {};
     if (time - since < twoHeartbeats || before.hasLeader == 0 || now.leaderChanges != before.leaderChanges)
         return {.needsMoreTime = true};
-    double sent = 0; // the most sent to any follower; a lower figure could hide a silent peer
+    double sent = 0; // the most bytes sent to one follower; a lower figure could hide a silent peer
     for (const auto &[id, counters] : now.peers) {
         const PeerCounters then = before.peer(id);
         if (counters.active != then.active || counters.losses != then.losses)
@@ -117,7 +117,7 @@ PeerConnection connectionByHeartbeats(const ClusterState &state, const MemberSta
         if (witness.metrics.back().second.peer(id).active == 0 || hasHeard(witness, id, aboutOneHeartbeat))
             continue;
         const SilentPeers ofOther = isPeerWitness(other) ? silentPeersOf(other) : SilentPeers();
-        if (!ofOther.isMeasured || ofOther.count > 0) // a peer that hears everybody is no suspect
+        if (!ofOther.isMeasured || ofOther.count > 0) // a peer that hears all others is not the silent one
             suspects.push_back(&other);
     }
     if (std::ranges::count_if(suspects, &MemberState::isUnreachable) >= silent.count)

@@ -34,7 +34,7 @@ struct PeerLink
     bool isSlow = false;
 };
 
-/// etcd records two smoothed RTT samples for each peer every 30 seconds.
+/// One probe round gives this many RTT samples per peer. etcd runs a round every 30 seconds.
 constexpr double samplesOfOneRound = 2;
 
 std::vector<PeerLink> measuredLinks(const ClusterState &state)
@@ -50,8 +50,8 @@ std::vector<PeerLink> measuredLinks(const ClusterState &state)
             const MemberState *const peer = state.find(to);
             if (qIsNaN(p99) || !peer || peer->isUnreachable())
                 continue;
-            // etcd smooths its samples, so those of an overloaded member rise slowly. If that member also
-            // answers this computer late by more than the limit, one sample near the limit is enough.
+            // A link is slow after two slow samples. One is enough if the peer also answers this computer
+            // late, because etcd smooths its samples, so those of an overloaded member rise slowly.
             const double nearLimit = countNearOrAbove(before, now, alertLimits::peerRoundTrip);
             const bool isSlow = peer->lateAt > since
                                     ? nearLimit >= 1
@@ -128,11 +128,11 @@ std::map<quint64, double> slowPeersOf(const ClusterState &state)
     return blamed;
 }
 
-/// The peers' counters do not say when they rose. So they count only if the member is also late or has just
-/// restarted.
+/// The peers' counters of slow round trips and lost connections have no timestamps. So they count only if the
+/// member has also answered late, or has just restarted.
 bool needsLongerPolling(const ClusterState &state)
 {
-    constexpr double young = 20; // seconds
+    constexpr double young = 20; // a process younger than this many seconds has just restarted
     for (const MemberState &one : state.members) {
         const bool isYoung = std::abs(double(QDateTime::currentSecsSinceEpoch()) - one.processStart) < young;
         for (const MemberState &witness : state.members) {

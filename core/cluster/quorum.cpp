@@ -17,7 +17,7 @@ constexpr NodeSet nodeBit(size_t index)
     return NodeSet(1) << index;
 }
 
-/// One assumption about which links of the cluster are up. Adding a link never makes writes fail.
+/// One possible state of the links between the members, each up or down. More links can only help a quorum.
 class LinkMatrix
 {
 public:
@@ -81,7 +81,7 @@ Electorate electorateOf(const ClusterGraph &graph, const Scenario &scenario)
     return {voters, scenario.kind == MoveLeader ? voters & member : voters, count};
 }
 
-/// Whether `leader`, or a member that has its newest entries, gets enough votes.
+/// Whether `leader`, or a member that is linked to it and so has its newest entries, can win an election.
 bool canElect(const LinkMatrix &links, size_t leader, const Electorate &electorate)
 {
     NodeSet upToDate = (links.neighborsOf(leader) | nodeBit(leader)) & electorate.candidates;
@@ -92,12 +92,12 @@ bool canElect(const LinkMatrix &links, size_t leader, const Electorate &electora
     return false;
 }
 
-/// Whether the election after the scenario can fail. The leader has a quorum now, so enough of its unknown
-/// links must be up. Each smallest set of such links is tried.
+/// Whether the election after the scenario can fail. `unknown` are the leader's links of unknown state. It
+/// has a quorum now, so enough of them must be up, and each smallest such set is tried.
 bool canFail(const LinkMatrix &certain, NodeSet unknown, size_t leader, const Electorate &now,
              const Electorate &after)
 {
-    constexpr int maxUnknownLinks = 10; // more give too many sets, and no real cluster is that large
+    constexpr int maxUnknownLinks = 10; // with more, trying each set is too slow, so assume all are down
     const int missing = now.needed() - certain.votesFor(leader, now.voters);
     if (missing <= 0 || std::popcount(unknown) > maxUnknownLinks)
         return !canElect(certain, leader, after);
@@ -175,11 +175,11 @@ Prediction predictWrites(const ClusterGraph &graph, const Scenario &scenario)
         LinkMatrix possible = allPossible;
         LinkMatrix certain = allCertain;
         if (graph.leaderId() == 0) {
-            // If this member leads, it is linked to exactly the members that report having a leader.
+            // No leader is known, so suppose this member leads. Its links then go to exactly the followers.
             const NodeSet others = followers & ~nodeBit(leader);
             const bool isContradicted = (others & ~possible.neighborsOf(leader)) != 0 ||
                                         (leaderless & certain.neighborsOf(leader)) != 0;
-            // A member that answers here would have named itself as the leader.
+            // Skip a member that has reported whether it has a leader: if it led, the leader would be known.
             if (node.hasLeader.has_value() || isContradicted)
                 continue;
             possible.setLinks(leader, leaderless, false);
@@ -219,7 +219,7 @@ Quorum quorumOf(const ClusterGraph &graph, const Scenario &scenario)
                   .writes = predictWrites(graph, scenario)};
     if (quorum.writes != Prediction::Yes || !graph.isComplete())
         return quorum;
-    // `spare` is a simple count only if all voters that are up are linked to each other, or if none is spare.
+    // Set `spare` only if it does not matter which voters fail: all running ones are linked, or it is 0.
     const LinkMatrix links = linksOf(graph, false);
     bool areAllLinked = unknown == 0;
     for (NodeSet rest = up; rest != 0; rest &= rest - 1)

@@ -41,7 +41,6 @@ struct Scenario
 /// election. Alarms, which refuse writes for other reasons, do not count.
 [[nodiscard]] Prediction predictWrites(const ClusterGraph &graph, const Scenario &scenario = {});
 
-/// The voters of a cluster in a scenario.
 struct Quorum
 {
     int voters = 0;
@@ -56,8 +55,7 @@ struct Quorum
 
 [[nodiscard]] Quorum quorumOf(const ClusterGraph &graph, const Scenario &scenario = {});
 
-/// The voters for which predictWrites() gives `prediction` if they stop. Those that are down already are left
-/// out.
+/// The voters for which predictWrites() gives `prediction` if they stop, except those already down.
 [[nodiscard]] std::vector<quint64> votersWhoseStopGives(const ClusterGraph &graph, Prediction prediction);
 
 /// The voters at the ends of links that are neither known to work nor to be broken.

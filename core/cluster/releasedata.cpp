@@ -67,7 +67,7 @@ std::vector<ReleaseFault> knownReleaseFaults()
          .needs = Authentication,
          .spans = {{{3, 4, 20}, {3, 4, 22}}, {{3, 5, 5}, {3, 5, 6}}},
          .source = u"https://github.com/etcd-io/etcd/issues/14571"_s},
-        // Older minor versions have this issue too, but their changelogs name no fix.
+        // Versions before 3.3 have this issue too. They are left out, because their changelogs name no fix.
         {.kind = RightsAfterRestart,
          .needs = Authentication,
          .spans = {{{3, 3, 0}, {3, 3, 21}}, {{3, 4, 0}, {3, 4, 8}}},
@@ -86,7 +86,7 @@ std::vector<ReleaseFault> knownReleaseFaults()
          .isRare = true,
          .spans = {{{3, 4, 0}, {3, 4, 38}}, {{3, 5, 0}, {3, 5, 23}}, {{3, 6, 0}, {3, 6, 5}}},
          .source = u"https://github.com/etcd-io/etcd/issues/20271"_s},
-        // Only 3.7 has the fix. The newest patches of older versions still call removeNeedlessRangeReqs().
+        // Only 3.7 has the fix. In older versions, etcd's faulty removeNeedlessRangeReqs() is still called.
         {.kind = OldRevisionInTransaction,
          .needs = SeveralMembers,
          .isRare = true,

@@ -52,7 +52,7 @@ struct ReleaseFault
 
     Kind kind = Kind::CrashUnderLoad;
     Needs needs = Needs::Nothing;
-    bool isRare = false; ///< a crash, a restart or a new member alone does not trigger it
+    bool isRare = false; ///< the issue needs more than a crash, a restart or a new member to occur
     std::vector<Span> spans;
     QString source;
 

@@ -31,8 +31,8 @@ StatusPoller::StatusPoller(const ClusterSources &sources, const ClusterState &st
 {
 }
 
-/// While the Cluster page is hidden, a running member is polled at one address only, besides the endpoints
-/// that the user has given. Its own addresses are still polled behind a load balancer, and without a leader.
+/// While the Cluster page is hidden, only the configured endpoints and one address per running member are
+/// polled. Exceptions: a member reached through a load balancer, and a cluster without a leader.
 bool StatusPoller::isPolledWhileHidden(const QUrl &address) const
 {
     if (m_sources.configured.contains(address) || m_state.isLeaderless())
@@ -109,7 +109,7 @@ void StatusPoller::storeStatus(const QUrl &address, Result<MemberStatus> status,
         probe.excuse.reset();
     } else {
         probe.unansweredAt = probe.sentAt;
-        // Only the connection in use has a watch and is pinged. Any other dead one has to be replaced here.
+        // Reconnect after a timeout. Only the session's active connection is pinged, and so recovers itself.
         if (status.error().kind == ErrorKind::Timeout && address != m_sources.endpoints().value(0))
             m_sources.reconnect(address);
         if (isNews && probe.memberId != 0)
@@ -131,7 +131,7 @@ void StatusPoller::storeStatus(const QUrl &address, Result<MemberStatus> status,
         return;
     if (const auto scrape = m_answers.scrapes.find(address); scrape != m_answers.scrapes.end())
         scrape->second.sentAt = 0;
-    // If the member list is being read again, wait for it. It shows which cluster this member belongs to.
+    // If the member list is being reread, emit only when it arrives: it shows which cluster the member is in.
     if (!probe.members || !m_calls[address].listing.isActive())
         emit newsArrived();
 }
@@ -153,14 +153,14 @@ void StatusPoller::checkReads(const QUrl &address, EndpointProbe &probe)
     if (probe.failingReads.since == 0 &&
         probe.sentAt - probe.readAt < pollTimes::reading - pollTimes::tick / 2)
         return;
-    // The first read is timed from now, because the status request may have been sent long ago.
+    // Count the read as failing until it is answered. The timing starts now, as `sentAt` may be long ago.
     probe.failingReads.recordPresence(true, probe.failingReads.since == 0 ? steadyNow() : probe.sentAt);
     if (m_calls[address].read.isActive())
         return;
     probe.readAt = probe.sentAt;
     m_calls[address].read =
         m_sources.maintenance.probeRead(address).then(this, [this, &probe](const Result<void> &read) {
-            // The v3 API waits for the read index before it checks the login. So a denied read passes too.
+            // A denied v3 read also proves that reads work: etcd checks the login only after the quorum.
             const bool wantsLogin = !read && read.error().kind == ErrorKind::Unauthenticated;
             const bool isDenied = wantsLogin || (!read && read.error().kind == ErrorKind::PermissionDenied);
             const bool isProof = read || (isDenied && read.error().grpcCode >= 0);
@@ -197,7 +197,7 @@ void StatusPoller::checkList(const QUrl &address, EndpointProbe &probe)
     probe.isListDue = false;
     m_calls[address].listing = m_sources.members.list(address).then(
         this, [this, &probe, compare](Result<std::vector<Member>> members) {
-            // A learner cannot list the members, and some servers list them only for root.
+            // An empty list means unknown: a learner cannot list members, and some servers only let root.
             probe.members =
                 members && members->size() <= maxListedMembers ? std::move(*members) : std::vector<Member>();
             compare();
@@ -240,7 +240,7 @@ void StatusPoller::markOverdueRequests()
 /// round trip to the fastest member is used, because it includes the link's current queueing delay.
 qint64 StatusPoller::linkAllowance() const
 {
-    constexpr qint64 roundTrips = 4; // TCP, TLS 1.2 and the call
+    constexpr qint64 roundTrips = 4; // a new connection needs 1 for TCP, 2 for TLS 1.2 and 1 for the call
     if (!m_answers.link.isRemote)
         return 0;
     double fastest = 0;
@@ -251,7 +251,6 @@ qint64 StatusPoller::linkAllowance() const
     return roundTrips * std::max<qint64>(m_answers.link.roundTrip, qint64(fastest * 1'000));
 }
 
-/// Gives up the open request and its connection. The next request opens a new one.
 void StatusPoller::reconnect(const QUrl &address, EndpointProbe &probe)
 {
     m_sources.reconnect(address);
@@ -259,8 +258,8 @@ void StatusPoller::reconnect(const QUrl &address, EndpointProbe &probe)
     probe.isAsking = false;
 }
 
-/// A remote link that is saturated, down or new makes the members time out one after the other. So their
-/// errors are held back until checkDeferredError() rules out the link, or until all are silent.
+/// Holds back timeouts and network errors: a busy or broken link to a remote cluster makes its members fail
+/// one by one. They are reported once checkDeferredError() rules out the link, or if all are silent.
 void StatusPoller::deferErrorsOfRemoteLink()
 {
     bool isCutOff = !m_answers.link.isBusy;
@@ -294,9 +293,9 @@ void StatusPoller::deferErrorsOfRemoteLink()
     }
 }
 
-/// Finds out whether the member or the link causes the silence. If another address answers a later request,
-/// this address gets a new connection. If that happens again, the member is at fault. Queueing on the link
-/// cannot cause this, because it keeps the order of answers.
+/// Decides whether the member or our network link causes a held-back timeout. If another address answers a
+/// later request, this one is retried on a new connection. If that happens again, the member is at fault: a
+/// merely congested link would keep the answers in order.
 void StatusPoller::checkDeferredError(const QUrl &address, EndpointProbe &probe)
 {
     const qint64 lead = probe.isRetried ? longestSilence + linkAllowance() : pollTimes::tick / 2;
@@ -333,7 +332,7 @@ void StatusPoller::retrySilent()
         return;
     for (const QUrl &address : std::as_const(silent)) {
         EndpointProbe &probe = m_answers.probes[address];
-        // The connection in use may carry a write, so it is kept until another one proves to work better.
+        // Keep the session's active connection until another address answers, because it may carry a write.
         if (!doesAnyAnswer && address == m_sources.endpoints().value(0))
             continue;
         if (std::exchange(probe.isRetried, true) && !isBack)
@@ -348,8 +347,8 @@ void StatusPoller::retrySilent()
     }
 }
 
-/// Marks addresses as late or silent, and makes the metrics due that may explain why: a late member's own, or
-/// all members' when one falls silent.
+/// Marks addresses as late or silent. To find out why, it schedules a read of the metrics: a late member's
+/// own, or those of all members when one falls silent.
 void StatusPoller::markLateAndSilent()
 {
     const qint64 now = steadyNow();

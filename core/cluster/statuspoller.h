@@ -50,7 +50,7 @@ private:
 
     // How long a status request may stay unanswered, in milliseconds.
     static constexpr int longestSilence = 1'400;
-    static constexpr int longestUnwatchedSilence = 3'000; // longer, so a slow link raises no alert on the tab
+    static constexpr int longestUnwatchedSilence = 3'000; // while the Cluster page is hidden; avoids alerts
 
     [[nodiscard]] bool isPolledWhileHidden(const QUrl &address) const;
     void requestStatus(const QUrl &address);
@@ -68,7 +68,7 @@ private:
     const ClusterSources &m_sources;
     const ClusterState &m_state;
     ClusterAnswers &m_answers;
-    std::map<QUrl, Calls> m_calls; // their callbacks refer to the probes, so erase both together
+    std::map<QUrl, Calls> m_calls; // callbacks refer to m_answers.probes, so erase from both together
     bool m_isWatched = false;
     bool m_wasCutOff = false; // no address answered at the last check
 };

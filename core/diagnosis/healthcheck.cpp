@@ -15,7 +15,7 @@ namespace etcdscope {
 
 namespace {
 
-// Milliseconds to allow for one round of the monitor, which notices a failed member list only in its next.
+// Milliseconds added to each deadline, as the monitor notices a failed member list only at its next poll.
 constexpr qint64 healthRound = ClusterMonitor::readingInterval + 2'000;
 
 std::chrono::milliseconds timerSpan(qint64 milliseconds)
@@ -56,7 +56,8 @@ void HealthCheck::start()
     m_session->open();
 }
 
-/// Each endpoint gets one connection attempt. A local or login error fails at once, as retrying cannot help.
+/// Runs when the session's state changes. It fails after one attempt per endpoint, or at once for a local or
+/// login error.
 void HealthCheck::startMonitorOrFail()
 {
     if (m_isFinished)

@@ -30,12 +30,11 @@ struct KnownHealth
     int members = 0;         ///< 0 = the members could not be listed
     int answering = 0;       ///< the number of members that reported their status
     qint64 databaseSize = 0; ///< bytes, of the largest database; 0 = unknown
-    qint64 quota = 0;        ///< bytes, of that database; 0 = unknown
+    qint64 quota = 0;        ///< the quota of the member with the largest database, in bytes; 0 = unknown
     QString version;         ///< the newest version of any member
 
     /// Takes the verdict from Health. It is Unknown while answers are still awaited and there is no finding.
     [[nodiscard]] static KnownHealth of(const ClusterState &state, const QDateTime &now);
-    /// For a cluster that could not be opened.
     [[nodiscard]] static KnownHealth of(const Error &error, const QDateTime &now);
 
     [[nodiscard]] QJsonObject toJson() const;

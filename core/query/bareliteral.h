@@ -16,9 +16,9 @@ struct BareLiteral
 {
     struct Ends
     {
-        bool atAnyJoin = false; ///< ends at every `and`/`or`; false = only if a condition follows
+        bool atAnyJoin = false; ///< the literal ends at every `and`/`or`; false = only before a condition
         bool atComma = false;
-        bool atBracket = true; ///< ends at a `)` that has no `(` in the literal
+        bool atBracket = true; ///< the literal ends at a `)` whose `(` is outside it
     };
 
     QuerySpan span = {};

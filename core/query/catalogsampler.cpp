@@ -57,7 +57,7 @@ bool CatalogSampler::isNewShape(QueriedValue &value)
         if (tree[at].text == "kind")
             hash = mixed(hash, tree[tree[at].next].text);
     }
-    const size_t bit = hash % (m_seenShapes.size() - 3); // 4,093 is a prime, which spreads the hashes
+    const size_t bit = hash % (m_seenShapes.size() - 3); // modulo the prime 4,093, to spread the hashes
     if (m_seenShapes[bit])
         return false;
     m_seenShapes[bit] = true;

@@ -10,8 +10,8 @@ namespace etcdscope {
 
 class QueriedValue;
 
-/// Chooses which values go into a FieldCatalog: all at first, then fewer and fewer, plus the first of each
-/// folder and of each set of field names. A million values yield a few hundred samples, with the rare kinds.
+/// Chooses the values that a FieldCatalog learns its fields from: all at first, then ever fewer, plus the
+/// first of each folder and each set of field names. A million values yield a few hundred samples.
 class CatalogSampler final
 {
 public:
@@ -25,7 +25,7 @@ public:
     [[nodiscard]] bool shouldSample(QueriedValue &value);
 
 private:
-    /// Limits the samples for new folders, and those for new shapes. In some stores, every key has a new one.
+    /// The most samples taken for new folders, or for new sets of field names, as every key may have its own.
     [[nodiscard]] qint64 maxExtraSamples() const { return 96 + m_count / 4'096; }
     [[nodiscard]] bool isNewFolder(QueriedValue &value);
     [[nodiscard]] bool isNewShape(QueriedValue &value);

@@ -50,7 +50,7 @@ Completions valueCompletions(const QueryNode &comparison, QuerySpan replaces, co
             field.values += QString::fromLatin1(wrapper.id);
         field.values += QStringLiteral("encrypted");
     } else if (comparison.subject.kind == QuerySubject::Kind::Problem) {
-        // The validator's other checks need a previous value or sibling keys, so @problem never reports them.
+        // Offer only the checks that @problem can report. The others need a previous value or sibling keys.
         using enum Problem::Kind;
         for (const Problem::Kind check :
              {Syntax, DuplicateKey, Whitespace, InvisibleCharacter, SmartQuotes, AppRule, AppReference})
@@ -130,7 +130,7 @@ QList<QueryCompletion> completionsAt(const QueryText &text, qsizetype cursor, co
         return keywordAt(typed, token.span.begin).keyword == Keyword::Has &&
                skipBlanks(typed, token.span.end) == parsed.lastSubject;
     });
-    // Both subjects and values can apply: in `kind = Pod and sta`, "sta" may be a field or part of the value.
+    // Offer both field names and values: in `kind = Pod and sta`, "sta" may be a field or part of the value.
     QList<QueryCompletion> found = subjectCompletions(whole, typed, parsed.lastSubject, isAfterHas, catalog);
     if (parsed.openLiteral) {
         const qsizetype begin = parsed.openLiteral->span.begin;

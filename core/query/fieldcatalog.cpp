@@ -64,8 +64,8 @@ qsizetype typosBetween(const QByteArray &one, const QByteArray &other, qsizetype
 
 } // namespace
 
-/// Adds the fields of one value to the catalog. Each field gets only a share of the limited number of visits,
-/// so one huge field cannot crowd out the others.
+/// Adds the fields of one value to the catalog. It visits a limited number of nodes, and each field may use
+/// only a share of those that are left, so one huge field cannot crowd out the others.
 class FieldCatalog::Walk
 {
 public:
@@ -102,7 +102,7 @@ public:
     }
 
 private:
-    /// Returns the map's member `name`. In `{name: PASSWORD, value: x}`, it shows that `value` is a secret.
+    /// Returns the text of the map's field `name`: in `{name: PASSWORD, value: x}`, it marks x as a secret.
     [[nodiscard]] std::string_view labelOf(quint32 map) const
     {
         for (quint32 at = map + 1; at < m_tree[map].next; at = m_tree[m_tree[at].next].next) {
@@ -150,7 +150,7 @@ private:
     const FieldTree &m_tree;
     const Encoding &m_encoding;
     FieldPath m_path;
-    std::string_view m_label; // labelOf() the parent map while its member `value` is visited; else empty
+    std::string_view m_label; // while a field `value` is visited, its sibling field `name`; else empty
     QByteArray m_id;
     int m_visits = 0;
 };

@@ -26,7 +26,7 @@ public:
     {
         FieldPath path = {};
         qint64 count = 0;        ///< how many sampled values have the field
-        QStringList values = {}; ///< its short contents, the most frequent first
+        QStringList values = {}; ///< the field's short values in the sample, the most frequent first
         bool hasMoreValues = false;
         bool hasFields = false;
     };

@@ -55,7 +55,7 @@ QueryVerdict FieldComparison::compareField(const FieldTree &tree, quint32 at)
     if (!m_pattern) {
         if (tree[at].kind == FieldTree::Node::Kind::Alias)
             return QueryVerdict::Undecodable;
-        // Text beyond the literal's length cannot change the result. Times 3, as case folding can shrink it.
+        // Print only as much of the list or map as is compared: 3 times the literal, to allow for folding.
         return compareText(asStdView(tree.notation(at, 3 * qsizetype(m_literal.size()) + 16)));
     }
     QueryVerdict found = QueryVerdict::No;

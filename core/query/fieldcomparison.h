@@ -29,7 +29,6 @@ public:
 
     /// Whether the elements of a list are compared one by one, instead of the list as a whole.
     [[nodiscard]] bool opensLists() const;
-    /// Whether the operator is `!=` or `!~`.
     [[nodiscard]] bool isNegative() const;
     /// The pattern that `~`, `!~` and `matches` search for. Null for the other operators.
     [[nodiscard]] TextPattern *pattern() { return m_pattern ? &*m_pattern : nullptr; }

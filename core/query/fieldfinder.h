@@ -35,11 +35,10 @@ private:
     void findInNode(const FieldTree &tree, quint32 at, size_t step);
     void findInList(const FieldTree &tree, quint32 list, size_t step);
     void findInMap(const FieldTree &tree, quint32 map, size_t step);
-    /// Continues in the members of `map` named like the path's names from `step` on, joined by dots, in any
-    /// case. It uses the shortest run of names that reaches index `minLast`. Returns the index of the run's
-    /// last name, or the path's size if no member fits.
+    /// Looks in `map` for a member named like path[step..last] joined by dots, ignoring case, and continues
+    /// the lookup there. Returns the smallest such `last` >= `minLast`, or the path's size if there is none.
     size_t findByOtherSpellings(const FieldTree &tree, quint32 map, size_t step, size_t minLast);
-    /// Returns `i` if the names `step` to `i`, joined by dots, spell `member`. Otherwise the path's size.
+    /// Returns the `i` for which path[step..i], joined by dots, equals `member`. Otherwise the path's size.
     [[nodiscard]] size_t lastNameOf(std::string_view member, size_t step);
 
     std::vector<Name> m_names;

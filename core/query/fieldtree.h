@@ -20,7 +20,7 @@ namespace etcdscope {
 }
 
 /// A decoded value as a flat array for queries: each node is followed by its items. The items of a map are a
-/// name, its value, the next name, and so on. Tags are resolved. The root is node 0.
+/// name, its value, the next name, and so on. Datum::Kind::Tagged is unwrapped. The root is node 0.
 ///
 /// The tree borrows the data that it was read from. Reading again reuses its memory.
 class FieldTree final
@@ -55,9 +55,9 @@ public:
     [[nodiscard]] quint32 nestedJson(quint32 at) const;
     /// For a node from nestedJson(), returns the string in the main tree that contains it. Otherwise `at`.
     [[nodiscard]] quint32 outermostString(quint32 at) const;
-    /// The content of an XML document's root element; 0 in other formats.
+    /// The node with the content of an XML document's root element; 0 in other formats.
     [[nodiscard]] quint32 rootElement() const { return m_rootElement; }
-    /// The notation of a list or a map in one line. After `maxBytes` it is cut and ends with "…".
+    /// Prints a list or a map as one line of JSON-like text. After `maxBytes` it is cut and ends with "…".
     [[nodiscard]] QByteArray notation(quint32 at, qsizetype maxBytes) const;
 
 private:

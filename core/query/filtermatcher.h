@@ -23,7 +23,7 @@ struct FilterVerdict
     QueryVerdict byText = QueryVerdict::No; ///< No unless Query::couldBeText()
 };
 
-/// The counts of a table's or event list's filter. They decide if it is shown as a query or as plain text.
+/// The match counts of a list's filter, both as a query and as plain text. They decide which is shown.
 struct FilterOutcome
 {
     Query query = {};
@@ -31,8 +31,7 @@ struct FilterOutcome
     QueryTally byText = {}; ///< the filter as plain text; only the counts are filled in
 
     void count(FilterVerdict verdict);
-    /// Merges the fields, remarks and samples of `tally`. Its counts are ignored, because the matcher may
-    /// have seen a row several times.
+    /// Merges everything from `tally` except its counts, because the matcher may have seen a row twice.
     void mergeFields(const QueryTally &tally);
     /// A copy with the counts reset to zero. It keeps the fields, remarks and samples.
     [[nodiscard]] FilterOutcome withoutCounts() const;
@@ -40,7 +39,7 @@ struct FilterOutcome
     /// Whether the query could be text, and cannot work as a condition: it has a mistake, or no value has
     /// any of its fields.
     [[nodiscard]] bool fallsBackToText() const;
-    /// Whether the plain-text matches are shown. If there are none, reporting the missing field helps more.
+    /// Whether the filter's matches as plain text are shown. If it has none, the query's problem is shown.
     [[nodiscard]] bool showsText() const { return byText.matches > 0 && fallsBackToText(); }
     /// The query whose matches are shown: `query`, or its plain-text form if showsText().
     [[nodiscard]] Query shownQuery() const;
@@ -66,7 +65,6 @@ private:
     std::optional<QueryMatcher> m_text;
 };
 
-/// Returns `text` with QueryText::isLiteral set, so that it is not parsed as a condition.
 [[nodiscard]] QueryText asPlainText(QueryText text);
 /// Adds `value` to `catalog`. A Kubernetes Secret is masked first, in any format. Call it on a worker.
 void addMaskedValue(FieldCatalog &catalog, const DecodedValue &value);

@@ -12,8 +12,8 @@ namespace etcdscope {
 
 namespace {
 
-constexpr int judgingTurn = 30;          // milliseconds
-constexpr qsizetype maxBridgedKeys = 64; // reading across such a gap is cheaper than another request
+constexpr int judgingTurn = 30;          // milliseconds that a worker spends on one batch at a time
+constexpr qsizetype maxBridgedKeys = 64; // keys to read that are at most this far apart share one request
 
 QByteArray numberSortKey(const QByteArray &text)
 {
@@ -97,8 +97,8 @@ private:
         return i;
     }
 
-    /// Matches keys by their metadata, and puts the undecided ones into Judged::toRead. Nearby undecided keys
-    /// share one range. The keys between them will be read too, so they are not counted here.
+    /// Matches keys by their metadata alone. Keys that still need to be read go into Judged::toRead, nearby
+    /// ones as one range. The keys between them will be read too, so they are not counted here.
     qsizetype matchFacts()
     {
         std::vector<QueryVerdict> verdicts;

@@ -62,7 +62,7 @@ struct Judging
 {
     qsizetype first = 0;      ///< the index in the batch at which to start
     bool mayReadMore = false; ///< the batch comes from the index, so missing data can be read from the store
-    bool isByName = false;    ///< the keys were picked by name, not by range; non-matches are reported too
+    bool isByName = false; ///< the keys were listed by name, not by range; report those that do not match too
 };
 
 /// The result of matching a part of a batch on a worker.
@@ -70,7 +70,7 @@ struct Judged
 {
     std::shared_ptr<const Findings> findings = {};
     QueryTally tally = {};
-    std::vector<KeyRange> toRead = {};  ///< undecided keys; one range per key if Judging::isByName
+    std::vector<KeyRange> toRead = {};  ///< keys to read from the store; one range each if Judging::isByName
     std::vector<QByteArray> timed = {}; ///< keys that expire, if the plan has @ttl
     qsizetype next = 0;                 ///< the index of the first key that was not processed
 };

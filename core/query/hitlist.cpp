@@ -15,7 +15,7 @@ namespace etcdscope {
 namespace {
 
 constexpr size_t findingsWorthATable = 64'000;
-constexpr qint64 shortestSortPause = 40; // milliseconds
+constexpr qint64 shortestSortPause = 40; // the shortest regular pause between two sorts, in ms
 constexpr qint64 longestSortPause = 500;
 
 } // namespace

@@ -26,7 +26,7 @@ public:
     /// Sorts the existing hits again. `layout` must not change the grouping, see QueryPlan::supportsLayout().
     void sort(const QueryLayout &layout);
     void add(std::shared_ptr<const Findings> findings);
-    /// endPass() removes every hit that was not added again since beginPass().
+    /// Starts a search pass over all keys. endPass() removes every hit that was not added again since.
     void beginPass() { ++m_pass; }
     void endPass();
     void sortWithoutPause();

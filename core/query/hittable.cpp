@@ -22,7 +22,7 @@ namespace {
 
 using Hits = std::vector<const Hit *>;
 
-constexpr size_t firstHitBlock = 512; // in words of 8 bytes
+constexpr size_t firstHitBlock = 512; // the size of the first memory block for hits, in words of 8 bytes
 constexpr size_t largestHitBlock = 128 * 1024;
 // Once the long sort keys take this much extra memory, further sort keys are cut to shortOrderSize bytes.
 constexpr qint64 maxLongOrderBytes = 16 * 1024 * 1024;
@@ -93,7 +93,7 @@ bool HitOrder::operator()(const Hit *left, const Hit *right) const
 
 HitTable::~HitTable()
 {
-#ifdef __GLIBC__ // glibc keeps freed memory per thread, and another thread may build the next table
+#ifdef __GLIBC__ // free memory now: glibc keeps it per thread, and another one may build the next table
     if (!isLarge())
         return;
     blocks.clear();
@@ -225,7 +225,7 @@ quint16 HitSorter::findOrAddGroup(QByteArrayView name, bool isNumber)
     const auto known = m_groupNumbers.constFind(QByteArray::fromRawData(name.data(), name.size()));
     if (known != m_groupNumbers.constEnd())
         return *known;
-    // While the overflow group has keys, some of them may have this name, so the name gets no new group.
+    // No new group while the overflow group has keys, because some of them may already have this name.
     if (m_groupNumbers.size() >= QuerySearch::maxGroups || m_groups[restGroup].count > 0)
         return restGroup;
     if (m_freeGroups.empty()) {
@@ -287,12 +287,12 @@ void HitSorter::compact(std::vector<const Hit *> &hits)
     m_deadBytes = 0;
 }
 
-/// Sorts the groups. A group that has just become empty is ranked too, because merging compares old hits.
+/// Sorts the groups. A newly emptied group still gets a rank, because mergedHits() compares its old hits.
 void HitSorter::rankGroups(HitTable &table, const QueryLayout &layout)
 {
     const bool isReversed = layout.isDescending && layout.sortedBy == layout.groupedBy;
     std::vector<quint16> numbers(m_groups.size());
-    std::iota(numbers.rbegin(), numbers.rend(), quint16(0)); // puts the unnamed groups at the end
+    std::iota(numbers.rbegin(), numbers.rend(), quint16(0)); // in reverse, so the special groups come last
     std::sort(numbers.begin(), numbers.end() - unnamedGroups, [&](quint16 left, quint16 right) {
         const Group &one = m_groups[isReversed ? right : left];
         const Group &other = m_groups[isReversed ? left : right];

@@ -15,7 +15,6 @@ namespace etcdscope {
 
 class KeyStore;
 
-/// Returns the metadata that the index has for a key.
 [[nodiscard]] inline EntryBatch::Item indexedItem(const KeyIndex::Row &row)
 {
     return {
@@ -43,7 +42,7 @@ public:
 
 private:
     KeyStore &m_store;
-    size_t m_count = 32; // how many keys the next readSome() requests
+    size_t m_count = 32;
 };
 
 } // namespace etcdscope

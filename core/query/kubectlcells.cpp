@@ -123,7 +123,7 @@ struct PodState
     QByteArray status;
     qsizetype ready = 0;
     qsizetype containers = 0;
-    Parts counted; ///< the containers whose restarts count
+    Parts counted; ///< the containers whose restarts are summed in the RESTARTS column
 
     explicit PodState(const Datum &pod)
         : status(textAt(pod, "status.reason|status.phase"))

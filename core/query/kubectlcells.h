@@ -30,9 +30,9 @@ namespace kubectlcells {
 KubectlColumn::Cell text;       ///< replaces each {path} by its field, or by `unset` if that is missing
 KubectlColumn::Cell reference;  ///< like `text`, but empty if any field is missing
 KubectlColumn::Cell count;      ///< the total number of elements or members at the paths
-KubectlColumn::Cell truth;      ///< "True" or "False"
-KubectlColumn::Cell labels;     ///< "a=1,b=2"
-KubectlColumn::Cell firstThree; ///< "a,b,c + 2 more..."
+KubectlColumn::Cell truth;      ///< a boolean field as "True" or "False"
+KubectlColumn::Cell labels;     ///< a map as "a=1,b=2"
+KubectlColumn::Cell firstThree; ///< a list as "a,b,c + 2 more..."
 KubectlColumn::Cell accessModes;
 KubectlColumn::Cell age; ///< the negated Unix time, so that the youngest object sorts first
 

@@ -57,7 +57,7 @@ QByteArray kubectlDuration(qint64 seconds)
 {
     struct Step
     {
-        qint64 below, unit, rest; // applies under `below` seconds; `rest` is a second unit, or 0
+        qint64 below, unit, rest; // ages under `below` s are shown in `unit`, then `rest` (0 = none)
         const char *names;
     };
     constexpr qint64 minute = 60, hour = 60 * minute, day = 24 * hour, year = 365 * day;

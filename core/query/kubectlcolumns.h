@@ -13,12 +13,11 @@ namespace etcdscope {
 
 class FieldCatalog;
 
-// The columns that `kubectl get` prints; kubectlcolumns.inc has them. Such a column is a FieldPath of
-// "@kubectl" and its heading, so it is chosen, stored, sorted and grouped like a field. All of this runs on
-// any thread.
+// The columns that `kubectl get` prints, from kubectlcolumns.inc. A column is the FieldPath {"@kubectl",
+// heading}, so it is chosen, stored, sorted and grouped like a field. All functions run on any thread.
 
-/// Returns kubectl's columns for the object's kind, in kubectl's order. Empty unless an API server has stored
-/// the object, so also for a manifest.
+/// Returns kubectl's columns for the object's kind, in kubectl's order. Empty for an object without
+/// metadata.uid, such as a manifest that no API server has stored.
 [[nodiscard]] QList<FieldPath> kubectlColumns(const Datum &object);
 /// The columns for a sample of objects. Mixed kinds, or a kind without known columns, get only "Age".
 [[nodiscard]] QList<FieldPath> kubectlColumns(const FieldCatalog &sample);
@@ -30,8 +29,7 @@ class FieldCatalog;
 /// std::nullopt if the object has no such column. An age is stored as a sortable timestamp, which stays valid
 /// as time passes. Use kubectlText() to display a cell.
 [[nodiscard]] std::optional<QByteArray> kubectlCell(const Datum &object, const FieldPath &column);
-/// The cell as kubectl prints it at `now`, in seconds since 1970. The cell of any other column stays as it
-/// is.
+/// Formats a result of kubectlCell() as kubectl prints it at the Unix time `now`. Other cells are unchanged.
 [[nodiscard]] QByteArray kubectlText(const FieldPath &column, const QByteArray &cell, qint64 now);
 
 } // namespace etcdscope

@@ -12,13 +12,13 @@
 #include <utility>
 #include <vector>
 
-// All texts are matched as Latin-1, so that the positions count bytes.
+// The regexes here run on the bytes read as Latin-1, so that their match positions are byte offsets.
 
 namespace etcdscope {
 
 namespace {
 
-/// YAML allows this character anywhere in a scalar, and real texts hardly ever have it twice in a row.
+/// Overwrites placeholders such as `{{ host }}` during parsing. YAML allows it anywhere, and `^^` is rare.
 constexpr char placeholderFiller = '^';
 
 struct Placeholder

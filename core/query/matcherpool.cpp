@@ -12,7 +12,7 @@ QueriedKey QueriedBatch::at(qsizetype i) const
 {
     QueriedKey key = QueriedKey::of(*entries, i);
     if (entries->at(i).isPrevious)
-        key.key = entries->key(i + 1); // a previous value has no key; the change that follows it has
+        key.key = entries->key(i + 1); // a previous value is stored without its key; the next item has it
     if (!hasValues)
         key.value.reset();
     if (const qint64 lease = key.lease.idIfKnown(); lease != 0) {

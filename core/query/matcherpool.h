@@ -23,7 +23,6 @@ struct QueriedBatch
     bool hasValues = true;
     LeaseSeconds seconds = {};
 
-    /// Whether the item is a key: no directory and no deletion.
     [[nodiscard]] bool isKey(qsizetype i) const
     {
         return entries->at(i).kind == Entry::Kind::Value && !entries->at(i).isDelete;

@@ -57,7 +57,7 @@ MatchingLine cutAroundMark(qsizetype number, QByteArrayView line, std::vector<By
     return cut;
 }
 
-/// The secrets in one text of a value. Matches are found in the real text, and masked afterwards.
+/// Masks the secrets in the lines of a value's text. The search runs on the real text, and masks come after.
 class LineMasks final
 {
 public:
@@ -74,7 +74,7 @@ public:
             span = {unescaped.fromStored(span.begin), unescaped.fromStored(span.end)};
     }
 
-    /// The text as it is shown: JSON has characters in place of its optional escapes.
+    /// The text to search and show. In JSON, optional escapes such as `\u00e9` are already resolved.
     [[nodiscard]] const QByteArray &text() const { return m_text; }
 
     /// Masks the secrets in `line`, a part of text(). A highlight inside a secret grows to the whole mask.
@@ -156,7 +156,7 @@ public:
             addEscapedText(search);
     }
 
-    /// Adds the fields that match. If none does, because of `not` or a mask, adds all fields at the path.
+    /// Highlights the fields that match. If none does, as under `not`, shows all fields at the path instead.
     void addFields(FieldFinder &finder, FieldComparison &comparison)
     {
         const std::vector<quint32> &found = finder.find(m_tree, comparison.opensLists());
@@ -327,7 +327,7 @@ std::optional<MatchingLine> excerptOfText(const QueriedValue &value, const QByte
         return std::nullopt;
     const std::string_view all = asStdView(text);
     const auto first = size_t(marks.front().begin);
-    const size_t start = all.substr(0, first).rfind('\n') + 1; // npos becomes 0
+    const size_t start = all.substr(0, first).rfind('\n') + 1; // on the first line, npos + 1 is 0
     const auto begin = qsizetype(std::min(all.find_first_not_of(" \t", start), first));
     const auto end = qsizetype(std::min(all.find_first_of("\r\n", first), all.size()));
     std::vector<ByteRange> mark{{marks.front().begin - begin, marks.front().end - begin}};
@@ -398,7 +398,7 @@ MatchingLine matchingExcerpt(QueriedValue &value, PlainTextSearch &search)
     const QByteArray notation = value.obstacle() ? content : notationLine(value.datum(), longestText);
     if (std::optional<MatchingLine> line = excerptOfText(value, notation, search))
         return *line;
-    // Secrets cannot be recognised in raw binary data, so it is shown only if the decoded form has none.
+    // Show a match in the raw bytes only if the decoded value has no secrets: raw bytes cannot be masked.
     std::vector<ByteRange> noMarks;
     const LineMasks masks(value, notation);
     const QByteArray masked = masks.applyTo(masks.text(), noMarks);

@@ -45,7 +45,8 @@ PlainTextSearch::PlainTextSearch(const KeyPattern &inNames, const KeyPattern &pa
     m_maySpanTokens = typed.contains('"') || m_hasBackslash;
     if (const QByteArray bytes = fromPrintable(pattern.text); bytes != typed)
         m_unescaped = TextPattern::substring(bytes, pattern.matchCase, budget);
-    // Collect no words for mayBeInLayoutOf(): formatting can add new words after `\` and `|` (YAML's `|2`).
+    // Leave m_words empty, so that mayBeInLayoutOf() rules nothing out: formatting a value can create new
+    // words after `\` and `|` (YAML's `|2`).
     if (typed.contains('\\') || typed.contains('|'))
         return;
     const auto isInWord = [](uchar c) { return c >= 0x80 || QChar::isLetterOrNumber(c); };
@@ -176,7 +177,7 @@ QueryVerdict PlainTextSearch::inDecoded(QueriedValue &value)
         (decoded.layers.size() > 1 && has(inText(asStdView(decoded.layers.last())))))
         return found;
     if (QueriedValue &text = *m_budget->exempt([&value] { return &value.inUtf8(); }); &text != &value) {
-        // With a guessed character set, a match is trusted, but the lack of a match is an unknown result.
+        // If the character set was only guessed, a match counts, but no match means "unknown" instead of No.
         if (!has(inValue(text)) && text.isCharsetGuessed() && m_dependsOnCharset)
             found = eitherVerdict(found, QueryVerdict::Undecodable);
         if (found != QueryVerdict::No)
@@ -190,8 +191,8 @@ QueryVerdict PlainTextSearch::inDecoded(QueriedValue &value)
             obstacle == QueryVerdict::Undecodable && decoder.isText && decoded.isUnwrapped();
         return isAllText ? found : eitherVerdict(found, *obstacle);
     }
-    // Short hex strings match most binary values by chance. So hex is searched only for a caller that passes
-    // the decoded value, such as a table, which shows hex in its rows.
+    // Search a binary value's hex form only if the caller has decoded it, as a table that shows hex does.
+    // Otherwise short hex strings would match most binary values by chance.
     if (decoded.encoding.format == "binary")
         return value.key().decoded != nullptr ? eitherVerdict(found, inScalars(value)) : found;
     if (decoder.syntax == TextSyntax::Plain || has(inScalars(value)))

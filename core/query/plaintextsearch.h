@@ -31,7 +31,7 @@ public:
     [[nodiscard]] std::vector<ByteRange> marks(std::string_view text);
 
 private:
-    /// `pattern` is what is searched for in values.
+    /// `inNames` is searched for in key names, and `pattern` in values.
     PlainTextSearch(const KeyPattern &inNames, const KeyPattern &pattern, MatchBudget &budget);
 
     [[nodiscard]] QueryVerdict inUnescaped(std::string_view json);
@@ -40,7 +40,7 @@ private:
     [[nodiscard]] QueryVerdict inFormattedJson(QByteArrayView json);
     [[nodiscard]] QueryVerdict inLayoutOf(QByteArrayView json);
     [[nodiscard]] QueryVerdict inDecoded(QueriedValue &value);
-    /// For a `text` without a match: whether a reformatted copy of it could have one. A cheap pre-check.
+    /// A cheap pre-check: whether `text`, which does not match, could match after it is indented for display.
     [[nodiscard]] bool mayBeInLayoutOf(std::string_view text);
 
     MatchBudget *m_budget;
@@ -49,10 +49,10 @@ private:
     std::optional<TextPattern> m_unescaped; // the search text with its escapes, such as \x00, resolved
     std::vector<TextPattern> m_words;
     std::vector<PlainTextSearch> m_parts; // one for each word of KeyPattern::Kind::Words
-    bool m_hasBackslash;                  // so the search text may be meant to match an escape as stored
-    bool m_dependsOnCharset;              // the pattern may match non-ASCII characters
+    bool m_hasBackslash;     // the search text has a `\`, so it may mean an escape as it is stored
+    bool m_dependsOnCharset; // the pattern may match non-ASCII characters
     bool m_isOneWord = false;
-    bool m_maySpanTokens = true; // a match in JSON may include a string's quote or an escape
+    bool m_maySpanTokens = true; // the pattern may match a quote or an escape in JSON text
 };
 
 } // namespace etcdscope

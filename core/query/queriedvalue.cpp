@@ -286,7 +286,7 @@ ValueText QueriedValue::displayText()
 {
     ValueText whole = textOfValue(bytes().toByteArray(), encoding(), m_limits);
     if (whole.value.error && whole.value.encoding.format == "kubernetes")
-        whole.text.clear(); // a partly decoded object would look complete
+        whole.text.clear(); // show no partly decoded Kubernetes object, because it would look complete
     return whole;
 }
 

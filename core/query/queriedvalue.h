@@ -27,7 +27,7 @@ public:
     enum class Form {
         Json,    ///< an object or an array with nothing around it
         Line,    ///< a line of ASCII that can be in no other format
-        Decoded, ///< see decoded()
+        Decoded, ///< parsed by decodeValue(), see decoded()
     };
 
     QueriedValue(FormatRules rules, std::shared_ptr<std::atomic<bool>> isCancelled);
@@ -54,7 +54,7 @@ public:
     /// Only the format and wrappers of chosenEncoding(). It is cheaper, because it copies nothing.
     [[nodiscard]] const Encoding &chosenFormat() const { return m_rules.formatOf(m_key->key); }
     [[nodiscard]] Form form();
-    /// The value as a whole, as @value and plain text see it.
+    /// The parsed value, as @value and a plain-text search see it. Field lookups use fields() instead.
     [[nodiscard]] const FieldTree &tree();
     /// The tree in which a field is looked up, see expandedFields().
     [[nodiscard]] const FieldTree &fields();
@@ -62,9 +62,9 @@ public:
     [[nodiscard]] const QByteArray &fieldFormat();
     /// See storedProblems() and FormatRules::appProblems(). Empty if problemObstacle() has a value.
     [[nodiscard]] const Problems &problems();
-    /// Why the value was not checked. It does not need isKnown().
+    /// Why the validator could not check the value for @problem, if so. It does not need isKnown().
     [[nodiscard]] std::optional<QueryVerdict> problemObstacle();
-    /// Whether the key belongs to an app whose keys were not all read, so problems() may be incomplete.
+    /// Whether problems() may be incomplete, because other keys of this key's app definition were not read.
     [[nodiscard]] bool isAppUnread() const;
     [[nodiscard]] const DecodedValue &decoded();
     [[nodiscard]] const Datum &datum();

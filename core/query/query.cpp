@@ -32,7 +32,7 @@ struct Query::Parsed
                 typed.toUtf8().size() > mostBytes ? tooLongMistake() : querysyntax::parseCondition(text);
         if (condition.root) {
             kind = Kind::Condition;
-            condition.subjects.clear(); // collected again, without those of an unfinished last part
+            condition.subjects.clear(); // collect them again below, ignoring an unfinished last condition
             collectSubjects(*condition.root);
         } else if (condition.mistake) {
             kind = Kind::Mistaken;
@@ -115,7 +115,8 @@ bool Query::couldBeText() const
 {
     if (kind() == Kind::Empty || kind() == Kind::Plain || !m_parsed->mayBeCondition())
         return false;
-    // Brackets or a fact rule out plain text, except a known fact alone: JSON logs contain "@version".
+    // A query with brackets or a fact (`@size`) is not plain text. The exception is a known fact alone,
+    // because JSON logs contain "@version".
     return std::ranges::none_of(tokens(), [this](const QueryToken &token) {
         return token.kind == QueryToken::Kind::Bracket ||
                (token.kind == QueryToken::Kind::Fact &&

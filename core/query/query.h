@@ -45,7 +45,7 @@ struct QueryMistake
     };
 
     Kind kind = Kind::ExpectedCondition;
-    QuerySpan span = {}; ///< empty where the text ends too early
+    QuerySpan span = {}; ///< where the mistake is in the query; empty if the text ends too early
     QString detail = {};
 };
 
@@ -61,7 +61,7 @@ struct JoinedValue
 class Query final
 {
 public:
-    static constexpr qsizetype mostBytes = 4'096; ///< limits a condition in UTF-8, but not plain text
+    static constexpr qsizetype mostBytes = 4'096; ///< limits a condition's UTF-8, but not plain text
     static constexpr int mostDepth = 64;
 
     enum class Kind {
@@ -86,11 +86,10 @@ public:
     [[nodiscard]] const QList<QuerySubject> &subjects() const;
     [[nodiscard]] const std::vector<JoinedValue> &joinedValues() const;
 
-    /// A Condition or a Mistaken query that may as well be meant as plain text, such as `env=prod`.
+    /// Whether the text parses as a condition, even a faulty one, but may be meant as text, like `env=prod`.
     [[nodiscard]] bool couldBeText() const;
     /// For plain text such as `foo and bar`, returns the condition `"foo" and "bar"`. Otherwise empty.
     [[nodiscard]] QString asSeparateWords() const;
-    /// Whether it can be necessary to read a value.
     [[nodiscard]] bool needsValues() const;
     [[nodiscard]] bool uses(QuerySubject::Kind kind) const;
     /// The same query with its numbers in the English form.

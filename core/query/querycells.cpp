@@ -93,7 +93,7 @@ QueryCell cellOfFact(QueriedValue &value, QuerySubject::Kind fact, qsizetype max
     }
 }
 
-/// `finder` looks up `field`. Without `hasTypes`, the value is plain text, and is shown without quotes.
+/// Builds the cell of `field`, which `finder` looks up. Without `hasTypes`, a string is shown without quotes.
 QueryCell cellOfField(const FieldTree &tree, FieldFinder &finder, const QueriedValue &value,
                       const FieldPath &field, bool hasTypes, qsizetype maxBytes)
 {
@@ -103,7 +103,7 @@ QueryCell cellOfField(const FieldTree &tree, FieldFinder &finder, const QueriedV
     if (found.empty())
         return finder.find(tree, false).empty() ? QueryCell() : QueryCell{QByteArray("[]")};
     const SecretRules *const secrets = value.secrets();
-    // Mask before cutting, and so read more: a password in a URL is recognised only by the `@` after it.
+    // Read extra bytes, to mask before cutting: a password in a URL is recognised only by the `@` after it.
     const qsizetype readBytes = std::max<qsizetype>(secrets ? 8 * 1024 : 0, maxBytes + 4);
     QByteArray text("");
     QByteArray shown;
@@ -195,7 +195,7 @@ std::vector<QueryCell> cellsOfKey(QueriedValue &value, const QList<QuerySubject>
             cell = cellOfField(tree, finder, value, column.path, hasTypes, maxBytes);
             if (!masked && value.secrets() && isInNestedJson(tree, finder))
                 cell = cellOfNamedValue(value, column.path, maxBytes);
-            // A format rule may give a Secret fields that the masked object lacks. Mask those completely.
+            // A Secret decoded by a format rule may have fields that its masked copy lacks. Mask them whole.
             if (masked && !cell.text && !finder.find(value.tree(), false).empty())
                 cell.text = QByteArray(secretMask);
         }

@@ -126,7 +126,7 @@ QueryVerdict QueryCondition::compareRecoded(QueriedValue &stored, QueriedValue &
     const bool isNegative = m_comparison->isNegative();
     QueryVerdict verdict = compareValue(text);
     if (text.isCharsetGuessed() && dependsOnCharset(*m_node) && (!isField || text.fields()[0].hasItems())) {
-        // Finding the literal confirms the guessed character set. Any other result may be wrong.
+        // The character set was guessed, so trust only a found literal. Any other result is unknown.
         const bool isFound = verdict == QueryVerdict::Yes && !isNegative && !m_node->isOrder();
         verdict = isFound ? verdict : QueryVerdict::Undecodable;
     }
@@ -222,7 +222,7 @@ QueryVerdict QueryCondition::evaluateLease(KeyLease lease, FieldComparison &comp
         return verdictIf(m_node->kind == QueryNode::Kind::Equal && m_node->number == "0");
     if (comparison.pattern() != nullptr)
         return comparison.compareText(asStdView(QByteArray::number(quint64(id), 16)));
-    // Compare as numbers only: the literal 10 may mean the ID 0x10, and as text it would equal the ID 10.
+    // Compare lease IDs as numbers, not as text: the literal 10 may mean 0x10, and must then not match ID 10.
     if (m_node->kind == QueryNode::Kind::Equal || m_node->kind == QueryNode::Kind::NotEqual) {
         const bool isEqual =
             m_node->number == std::to_string(id) || (id < 0 && m_node->number == std::to_string(quint64(id)));

@@ -15,7 +15,7 @@ constexpr qsizetype maxNamesInTransactions = 20'000;
 constexpr qsizetype maxNamesOneByOne = 500;
 constexpr qsizetype maxChangedBytes = 8 * 1024 * 1024;
 
-constexpr qint64 shortestRoundPause = 50; // milliseconds
+constexpr qint64 shortestRoundPause = 50; // the shortest pause after matching changed keys, in milliseconds
 constexpr qint64 shortestLongPause = 1'000;
 constexpr qint64 longestLiveRound = 2'000;
 constexpr qint64 longestUnaskedRound = 10'000;
@@ -30,7 +30,7 @@ QueryFollower::QueryFollower(const QuerySources &sources)
     sources.index.addListener(*this);
     connect(&sources.feed, &LiveFeed::stateChanged, this, &QueryFollower::handleFeedState);
     connect(&sources.feed, &LiveFeed::historyReplaced, this, &QueryFollower::outdated);
-    connect(&sources.feed, &QObject::destroyed, this, [this] { // the index is destroyed right after it
+    connect(&sources.feed, &QObject::destroyed, this, [this] { // the index is destroyed right after the feed
         reset();
         m_sources.index.removeListener(*this);
         m_hasIndex = false;
@@ -189,8 +189,8 @@ void QueryFollower::keysForgotten()
     emit outdated();
 }
 
-/// When the feed lists the keys again, it reports a deletion only if the index had that key, and the watch
-/// resumes after the listing. So deletions may be missed unless the index was complete throughout.
+/// Marks changes as missed after the feed has listed the keys again, unless the index was complete
+/// throughout. A listing reports a deletion only if the index had that key, and the watch resumes after it.
 void QueryFollower::handleFeedState()
 {
     const LiveFeed &feed = m_sources.feed;

@@ -35,7 +35,7 @@ public:
     void addExpiringKeys(const std::vector<QByteArray> &keys);
     /// Call it after due(). Returns the keys to match again; std::nullopt = all keys.
     [[nodiscard]] std::optional<std::vector<QByteArray>> beginDueRound();
-    /// Begins a round without taking the changed keys, such as one that reads the matches for a new layout.
+    /// Begins an update that leaves the changed keys for later, such as rereading the matches for a new sort.
     void beginRound();
     void endRound();
     /// Ends the running round without a result, and schedules a full round instead.

@@ -180,7 +180,7 @@ public:
     const bool namesFields;
 
     QueryTally tally;
-    std::vector<std::pair<qsizetype, FieldFinder>> absent; // fields not seen yet, by index in isPresent
+    std::vector<std::pair<qsizetype, FieldFinder>> absent; // unseen fields, by index in tally.isPresent
     bool hasNewField = false;
     CatalogSampler seen{24};
     CatalogSampler found{48};

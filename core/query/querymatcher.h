@@ -32,9 +32,9 @@ struct QueriedKey
     std::optional<qint64> modified = {};
     KeyLease lease = KeyLease::unknown();
     std::optional<qint64> secondsLeft = {}; ///< `never` = the key does not expire
-    const DecodedValue *decoded = nullptr; ///< optional: `value`, already decoded by the caller with its tree
+    const DecodedValue *decoded = nullptr;  ///< optional: `value` as the caller has already decoded it
     QString shownName = {};   ///< unless null, plain text is searched in this name instead of `key`
-    bool isValueLost = false; ///< the value is gone for good, so facts like @name come from the key
+    bool isValueLost = false; ///< the value is gone, as after a deletion, so @name etc. come from the key
 
     /// The value is unknown if it was truncated or deleted. `secondsLeft` is unknown for a key with a lease.
     /// A version or revision of 0 becomes unknown.
@@ -53,7 +53,7 @@ enum class QueryVerdict {
     // These occur only for @problem.
     NotChecked, ///< the value is beyond a limit of the validator
     Template,   ///< the value is a template, so a syntax error may come from a placeholder
-    AppUnread,  ///< the result depends on keys of an app that were not read
+    AppUnread,  ///< the result depends on other keys of an app definition that were not read
 };
 
 /// A field or a fact of one key, for a column or a group.

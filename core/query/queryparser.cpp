@@ -19,7 +19,7 @@ namespace {
 
 QString factNear(const QString &typed)
 {
-    // Suggest @namespace for kubectl's short form, and for "@names…", which would otherwise get @name.
+    // Suggest @namespace for "@ns", and for typos like "@namespce", for which the loop would choose @name.
     if (typed == u"@ns" || typed.startsWith(u"@names"))
         return QuerySubject{QuerySubject::Kind::Namespace}.text();
     QString nearest;
@@ -163,7 +163,6 @@ private:
         return std::nullopt;
     }
 
-    /// Parses `has subject`, a comparison, or a quoted string that is searched as text.
     Node parseSimpleCondition()
     {
         QueryNode node{.span = {next(), next()}};
@@ -187,7 +186,7 @@ private:
         return node;
     }
 
-    /// Records where completion starts. It skips a keyword that ends the text: `not` may become `notes`.
+    /// Records where a field name to complete begins. Not directly after `not`, which may become `notes`.
     void markSubjectStart()
     {
         if (next() < m_text.size() || m_text.isEmpty() || m_text.back().isSpace() || m_text.back() == u'(')
@@ -319,8 +318,8 @@ private:
         return string;
     }
 
-    /// Accepts `and` or `or` inside an unquoted value only where a misreading finds too few keys. Elsewhere
-    /// it is an error, because the user might delete the extra matches.
+    /// Accepts `and` or `or` in an unquoted value only after `=`, `~` or `matches`, outside any `not`.
+    /// Elsewhere, taking it as text by mistake would match too many keys, which the user might delete.
     bool checkJoinedValue(const QueryNode &node, const BareLiteral &bare)
     {
         using enum QueryNode::Kind;
@@ -382,11 +381,11 @@ private:
 
     QStringView m_text;
     QLocale m_language;
-    qsizetype m_at = 0; // the position after the last token
+    qsizetype m_at = 0;
     int m_depth = 0;
     int m_brackets = 0;
     bool m_isNegated = false;    // inside any `not`
-    bool m_isUnfinished = false; // typing more at the end could fix the mistake
+    bool m_isUnfinished = false; // the mistake is only that the query is incomplete
     ParsedCondition m_result;
 };
 

@@ -23,17 +23,17 @@ struct ParsedCondition
         bool expectsTime = false; ///< see readTypedNumber()
     };
 
-    std::optional<QueryNode> root = {}; ///< set despite a mistake, if that is in an unfinished last part
+    std::optional<QueryNode> root = {}; ///< also set if the only mistake is an unfinished last condition
     std::optional<QueryMistake> mistake = {};
     std::vector<QueryToken> tokens = {};
-    QList<QuerySubject> subjects = {}; ///< includes those of a part with a mistake
+    QList<QuerySubject> subjects = {}; ///< the fields and facts, also those in a faulty condition
     /// The literals that are numbers, or may be numbers in another locale. The spans exclude quotes and the
     /// "r" of a revision.
     std::vector<Number> numbers = {};
     std::vector<JoinedValue> joinedValues = {};
 
     // For completion.
-    qsizetype lastSubject = 0;                 ///< the last place where a subject begins or could begin
+    qsizetype lastSubject = 0;                 ///< where the last field name or fact begins, or could begin
     std::optional<QueryNode> openLiteral = {}; ///< a comparison that is still being typed; span = its literal
 };
 

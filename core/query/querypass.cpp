@@ -138,8 +138,8 @@ void QueryPass::advanceStage()
     }
 }
 
-/// The index is used to narrow a read only while it is live, or it might rule out a key that matches by now.
-/// The store must also have pages, or it would send a whole directory for each small range.
+/// Whether keys are first matched by their metadata in the index. If values must be read too, the feed must
+/// be live, or a stale index could rule out a match, and the store must be able to read small ranges.
 bool QueryPass::usesIndex() const
 {
     const bool canNarrowRead = m_plan->hasIndexedFact() && m_sources.store.features().pages &&
@@ -157,7 +157,7 @@ void QueryPass::findPosition()
     m_asking.then(this, [this](const Result<ReadResult> &result) {
         if (!result && result.error().mayPass())
             return fail(result.error());
-        // If the index has become complete meanwhile, the pass uses it, and it may be older than `result`.
+        // If the index is complete by now, the pass uses it, so take the feed's possibly older position.
         beginMatching(result && !usesIndex() ? result->position : m_sources.feed.position());
     });
 }

@@ -43,7 +43,7 @@ public:
     [[nodiscard]] std::optional<QByteArray> failedAt() const { return m_failedAt; }
 
 signals:
-    /// Only for a pass over ranges. It sees every key at `position` or later. An invalid position = unknown.
+    /// A pass over ranges has begun. It sees every key as of revision `position` or later; invalid = unknown.
     void began(etcdscope::Position position);
     void judged(const etcdscope::Judged &part);
     /// The slot may destroy the pass.

@@ -12,7 +12,7 @@ namespace etcdscope {
 
 class LeaseDeadlines;
 
-/// The data that fields or facts need from a key, beyond its name, version and mod revision.
+/// Which data a query's fields and facts (such as @ttl) need, beyond a key's name, version and mod revision.
 struct KeyNeeds
 {
     bool value = false;

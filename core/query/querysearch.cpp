@@ -23,7 +23,7 @@ namespace etcdscope {
 
 namespace {
 
-constexpr qint64 searchReportInterval = 50; // milliseconds
+constexpr qint64 searchReportInterval = 50; // the usual time between two progressed() signals, in ms
 constexpr qint64 longestProgressInterval = 400;
 constexpr int searchRetryInterval = 2'000;
 constexpr qint64 maxShownRows = 1'000;
@@ -67,7 +67,7 @@ public:
     QueryLayout layout;
     State state = State::Idle;
     std::optional<Error> error;
-    KeyRanges refused; // ranges that the server has denied to this search, but that the feed still has
+    KeyRanges refused; // key ranges that the server has denied to this search, although the feed covers them
     std::unique_ptr<QueryPass> pass;
     Purpose purpose = Purpose::First;
     QueryTally tally;
@@ -80,7 +80,7 @@ public:
     QueryFollower follower;
     HitList hits;
     std::shared_ptr<const HitTable> table; // the published rows
-    bool holdsRows = false; // keep the old rows until the pass for a new sort order is complete
+    bool holdsRows = false; // `table` keeps the old rows until the pass for a new sort order is complete
     RowCells cells;
     std::vector<qint64> shownRows;
     QElapsedTimer sinceBegan;
@@ -110,7 +110,7 @@ QuerySearch::Private::Private(QuerySearch &search, KeyStore &store, KeyIndex &in
             [this] { startPass(Purpose::Changes, follower.beginDueRound()); });
     connect(&follower, &QueryFollower::outdated, &q, [this] { scheduleRestart(); });
     connect(&feed, &LiveFeed::stateChanged, &q, [this] {
-        // A new listing means a reload or another user, so a search that failed or was denied starts again.
+        // A reload or a new login makes the feed list the keys again. Then restart a failed or denied search.
         const LiveFeed::State now = sources.feed.state();
         const bool isListing = now == LiveFeed::State::Loading || now == LiveFeed::State::Comparing;
         isListing && !sources.feed.isPolling() && (error || !refused.isEmpty()) ? scheduleRestart()
@@ -126,7 +126,7 @@ QuerySearch::Private::Private(QuerySearch &search, KeyStore &store, KeyIndex &in
     connect(&cells, &RowCells::changed, &q, report);
     connect(&feed, &LiveFeed::positionChanged, &q, report);
     connect(&feed, &LiveFeed::lagChanged, &q, report);
-    connect(&feed, &QObject::destroyed, &q, [this] { // the index and the store are destroyed too
+    connect(&feed, &QObject::destroyed, &q, [this] { // the index and the store go with the feed
         cancelWork();
         state = State::Idle;
         cells.reset({}, {});
@@ -281,8 +281,8 @@ void QuerySearch::Private::publishIfPaced()
     if (!mustPublishNow() && !pacer.ready())
         return;
     pacer.batchStarted();
-    // Called before publish(), whose slots may destroy the search. The pacer still measures publish(),
-    // because it measures until the next event loop iteration.
+    // End the pacer's batch before publish(), whose slots may destroy the search. The pacer still measures
+    // publish(), because it measures until the next event loop iteration.
     pacer.batchApplied();
     publish();
 }

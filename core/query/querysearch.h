@@ -22,7 +22,6 @@ class KeyStore;
 class Leases;
 class LiveFeed;
 
-/// The columns, the groups and the order of results.
 struct QueryLayout
 {
     QList<QuerySubject> columns = {};
@@ -95,7 +94,7 @@ public:
     void resume();
     /// Reads the cells of these rows. progressed() follows.
     void showRows(qint64 first, qint64 last);
-    void showRows(const std::vector<qint64> &rows); ///< at most 1,000
+    void showRows(const std::vector<qint64> &rows); ///< loads the cells of the first 1,000 of `rows`
     /// Whether start() would read the store for this query.
     [[nodiscard]] bool wouldRead(const Query &query) const;
 
@@ -108,7 +107,7 @@ public:
     [[nodiscard]] qint64 expectedKeyCount() const; ///< keys to search in total; 0 = unknown
     [[nodiscard]] KeyRanges deniedRanges() const;  ///< the ranges that this user may not read
     [[nodiscard]] Position position() const;       ///< the results include all changes up to this position
-    [[nodiscard]] Position searchedAt() const;     ///< the position of the pass that tally() counts
+    [[nodiscard]] Position searchedAt() const;     ///< the revision at which tally() was counted
     /// How many keys the running pass has read, and how many it will; 0 = unknown. Unlike tally(), it also
     /// counts a pass for another layout.
     [[nodiscard]] std::pair<qint64, qint64> progress() const;

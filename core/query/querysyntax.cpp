@@ -165,7 +165,7 @@ qsizetype skipWildcards(QStringView text, qsizetype at)
 
 ScannedSubject pathAt(QStringView text, qsizetype at)
 {
-    // `und` and `oder` do not end the path that starts the query, so `Soll und Haben > 0` names one field.
+    // The German `und` and `oder` end a field name, except the query's first: `Soll und Haben > 0` is one.
     const bool endsAtGermanJoin = at > skipBlanks(text, 0) || keywordAt(text, at).keyword == Keyword::Has;
     ScannedSubject found{.end = at};
     if (text.sliced(at).startsWith(u"./"))
@@ -344,7 +344,7 @@ bool isUnfinishedPart(QStringView text, qsizetype at)
     const ScannedSubject found = subjectAt(text, begin);
     if (skipBlanks(text, found.end) < text.size())
         return false;
-    // A complete name alone does not count, because it may end a literal: `band = rock and roll`.
+    // A complete word alone is not an unfinished condition, as it may end a value: `band = rock and roll`.
     return found.state != State::Whole || keywordAt(text, begin).keyword == Keyword::Has ||
            text.sliced(at, begin - at).contains(u'(');
 }

@@ -16,7 +16,7 @@ enum class QueryVerdict;
 struct QueryRemark
 {
     enum class Kind {
-        NotKnown,           ///< the source lacks the fact `subject` for at least one key
+        NotKnown,           ///< the fact `subject`, such as @ttl, is unknown for at least one key
         NumbersNotCompared, ///< `<` or `>` skipped numeric fields, because `literal` is not a number
         TextsNotCompared,   ///< `<` or `>` skipped text fields, because `literal` is a number
         Thousandths,        ///< "5m" was read as 0.005
@@ -42,12 +42,11 @@ struct QueryTally
     qint64 tooCostly = 0;     ///< a regex took too long
     qint64 unchecked = 0;     ///< beyond a limit of the validator
     qint64 templates = 0;     ///< templates, which the validator cannot check
-    qint64 appsUnread = 0;    ///< see QueryVerdict::AppUnread
-    qint64 lackingFacts = 0;  ///< the source does not know a fact or the value
+    qint64 appsUnread = 0;    ///< keys whose @problem depends on other keys that were not read
+    qint64 lackingFacts = 0;  ///< keys whose value or needed metadata is unknown
     qint64 withoutFields = 0; ///< non-matching values without any fields, if the query names a field
 
-    /// For each of Query::subjects(): whether any value has it; true for a fact. Empty until a value was
-    /// read.
+    /// For each of Query::subjects(): whether any value has it (always true for a fact). Empty at first.
     QList<bool> isPresent = {};
     QList<QueryRemark> remarks = {}; ///< without duplicates
     FieldCatalog seen = {};          ///< a sample of the searched values
@@ -60,7 +59,6 @@ struct QueryTally
     {
         return encrypted + undecodable + tooCostly + unchecked + templates + appsUnread + lackingFacts;
     }
-    /// The fields of `query` that no searched value has.
     [[nodiscard]] QList<QuerySubject> missingFields(const Query &query) const;
 };
 

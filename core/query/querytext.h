@@ -11,8 +11,8 @@ namespace etcdscope {
 /// What the user has typed to find keys, with the search options. Pages pass it to each other.
 struct QueryText
 {
-    KeyPattern pattern = {};        ///< it is parsed as a condition only if its kind is Substring
-    bool inValues = false;          ///< plain text is also searched in values; conditions ignore it
+    KeyPattern pattern = {};        ///< the text; only the kind Substring can be parsed as a condition
+    bool inValues = false;          ///< plain text is also searched in values; no effect on conditions
     bool isLiteral = false;         ///< plain text, even if it reads as a condition
     QLocale numbers = QLocale::c(); ///< the locale in which numbers in the text are read; C = English
 

@@ -59,7 +59,6 @@ struct QuerySubject
     friend bool operator==(const QuerySubject &, const QuerySubject &) = default;
 };
 
-/// A condition, or several that are joined.
 struct QueryNode
 {
     enum class Kind {

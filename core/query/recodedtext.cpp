@@ -33,7 +33,7 @@ bool isLikelyText(const QByteArray &bytes)
     return bytes.size() > RecodedText::maxIdBytes || 5 * beyondAscii <= 2 * bytes.size();
 }
 
-/// Words in Latin-1 hardly ever have four accented letters in a row.
+/// Whether four non-ASCII bytes occur in a row, which is very rare in Latin-1 words.
 bool hasLongRunBeyondAscii(const QByteArray &bytes)
 {
     const auto isBeyondAscii = [](uchar c, uchar least) { return c >= least; };
@@ -60,7 +60,7 @@ std::optional<RecodedText> recodeForSearch(const DecodedValue &value)
     if (hasControl || !isLikelyText(bytes))
         return std::nullopt;
     QString text = QString::fromLatin1(bytes); // never fails, because every byte is a Latin-1 character
-    // This is probably another script. Hide its bytes, or a search for "é" would match them by accident.
+    // If the text is probably not Latin-1, replace its non-ASCII bytes, or a search for "é" would match them.
     if (hasLongRunBeyondAscii(bytes))
         std::ranges::replace_if(
             text, [](QChar c) { return c.unicode() >= 0x80; }, QChar(QChar::ReplacementCharacter));

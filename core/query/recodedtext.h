@@ -13,7 +13,7 @@ namespace etcdscope {
 /// The text of a value that is not UTF-8, converted to UTF-8 for a search. It is never written.
 struct RecodedText
 {
-    /// Up to this size, a binary ID may look like text by chance.
+    /// A value up to this size may be a binary ID, such as a UUID, that looks like text by chance.
     static constexpr qsizetype maxIdBytes = 32;
 
     QByteArray text = {};

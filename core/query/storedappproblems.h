@@ -18,7 +18,7 @@ struct StoredAppProblems
     };
 
     std::map<QByteArray, OfKey> keys = {}; ///< only the keys that have problems
-    KeyRanges unchecked = {};              ///< keys of apps that are not fully analyzed
+    KeyRanges unchecked = {}; ///< keys that an app definition covers, but that are not fully checked
 };
 
 } // namespace etcdscope

@@ -86,7 +86,7 @@ std::optional<QByteArray> resolveEscapes(std::string_view text)
             resolved.append(escape.meaning.data(), qsizetype(escape.meaning.size()));
             done = at + escape.size;
         }
-        // Only the character just handled needs a new search: no `\` escape contains `&`, and vice versa.
+        // Search again only for the character just handled. The other one cannot be inside this escape.
         (at == backslash ? backslash : ampersand) = text.find(text[at], std::max(done, at + 1));
     }
     if (done == 0)

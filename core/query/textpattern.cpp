@@ -23,8 +23,8 @@ constexpr qsizetype windowStarts = 128;
 constexpr qsizetype shortSubject = 256;
 constexpr std::array<qint64, 5> stepLimits{100'000, 25'000, 6'000, 1'500, 400};
 
-/// Returns the index of the highest step limit for which steps * length stays within `work`, or else the last
-/// index. One step of PCRE2 can scan the whole text.
+/// Returns the index of the highest of stepLimits for which limit * `length` is within `work`, or else the
+/// last index. The length counts because one PCRE2 step can scan the whole text.
 size_t levelForWork(qsizetype length, qint64 work)
 {
     size_t level = 0;
@@ -213,7 +213,7 @@ TextPattern::Found TextPattern::search(qsizetype from)
     m_level = levelForWork(m_subject.size(), 200'000'000);
     if (m_subject.size() <= shortSubject)
         return tryMatch(compiled(false), from, m_subject.size() - from + 1);
-    // Recursion into the whole pattern would include the window's prefix, so such a regex gets no window.
+    // Try many start positions in one call (a window) only if the regex cannot recurse into the added prefix.
     const QString given = m_expression.value_or(QString());
     const bool fitsWindow = !given.contains(QLatin1String("(?R")) && !given.contains(QLatin1String("(?0")) &&
                             !given.contains(QLatin1String("\\g"));
@@ -228,7 +228,7 @@ TextPattern::Found TextPattern::search(qsizetype from)
             --m_level; // the step limit was hit with time left, so retry with a higher limit
             continue;
         }
-        // The positions of a window share one step limit. Each position alone may stay within it.
+        // The window's start positions have used up their shared step limit, so try each one separately.
         if (found.verdict == QueryVerdict::TooCostly && isWindow)
             found = searchEachPlace(from);
         if (found.verdict != QueryVerdict::No)

@@ -86,9 +86,7 @@ public:
 
     // These step through the matches of an expression. The subject must be valid UTF-16.
     void setSubject(const QString &subject) { m_subject = subject; }
-    /// The first match that begins at `from` or later.
     [[nodiscard]] Found search(qsizetype from);
-    /// The match that begins exactly at `at`.
     [[nodiscard]] Found matchAt(qsizetype at);
 
 private:
@@ -109,7 +107,7 @@ private:
     std::string m_needle; // m_bytes, case-folded unless m_matchCase
     std::string m_folded;
     std::optional<QString> m_expression;
-    std::array<std::optional<QRegularExpression>, 10> m_compiled; // per step limit: plain and windowed
+    std::array<std::optional<QRegularExpression>, 10> m_compiled; // two per step limit, see compiled()
     size_t m_level = 0; // an index into stepLimits; a higher level allows fewer steps
     QString m_subject;
 };

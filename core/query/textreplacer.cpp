@@ -90,7 +90,7 @@ private:
     QString m_ending;
 };
 
-/// Replaces the bytes of an escape after its backslash. Valid JSON never contains this byte.
+/// A filler for the bytes of a JSON escape after its backslash. Valid JSON never contains this byte.
 constexpr char insideEscape = '\1';
 
 QByteArray withBlankEscapes(QByteArray json)
@@ -233,7 +233,7 @@ TextReplacer::Matches TextReplacer::findInJson(const QByteArray &json)
     }
     const UnescapedJson unescaped(json);
     const QByteArray blanked = withBlankEscapes(unescaped.text());
-    // Search `blanked` if possible. There, the t of an escape like \t does not join the word after it.
+    // Search `blanked`, with escapes filled in, if possible: there, the t of \t is not part of the next word.
     const bool needsEscapes = m_search.isRegex || m_search.text.contains(u'\\');
     Matches matches = findInBytesAsWritten(needsEscapes ? unescaped.text() : blanked);
     const auto splitsEscape = [&blanked](qsizetype at) {
@@ -286,7 +286,7 @@ TextReplacer::Matches TextReplacer::findAsWritten(const QString &text)
             wasEmpty = false;
             continue;
         }
-        // Only the search is limited in time. The replacements are limited in size.
+        // Building the replacement does not count against the time budget. Its size is limited instead.
         matches.items.push_back(
             {found.begin, found.end, m_budget.exempt([&] { return expand(*found.groups); })});
         inserted += matches.items.back().text.size();

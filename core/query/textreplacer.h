@@ -49,7 +49,7 @@ public:
 
     explicit TextReplacer(TextSearch search, std::shared_ptr<std::atomic<bool>> isCancelled = {});
 
-    /// An invalid regex matches nothing. After a mistake in the replacement, only the positions are valid.
+    /// The error in the regex (nothing matches) or in the replacement (only the match positions are valid).
     [[nodiscard]] const std::optional<SearchMistake> &mistake() const { return m_mistake; }
     /// Searches a text whose lines end with '\n'. An empty search matches nothing.
     [[nodiscard]] Matches find(const QString &text);
@@ -76,7 +76,7 @@ private:
     MatchBudget m_budget;
     std::optional<TextPattern> m_prefilter; // a cheap check that skips values without the search text
     std::optional<TextPattern> m_pattern;   // absent if a substring search is enough
-    std::optional<TextPattern> m_nonEmpty;  // tried where m_pattern has matched the empty string
+    std::optional<TextPattern> m_nonEmpty;  // finds a non-empty match where m_pattern matched ""
     std::vector<Part> m_parts;
     std::optional<SearchMistake> m_mistake;
 };

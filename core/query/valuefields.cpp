@@ -25,7 +25,7 @@ std::optional<DecodedValue> asConfigFile(const DecodedValue &value, bool isDetec
     return config.encoding.format == "text" ? std::nullopt : std::optional(std::move(config));
 }
 
-/// Without `fields`, the result holds an unresolved alias, which makes a query skip the value as unreadable.
+/// Returns `value` with `fields` as its content. Without them, an "alias" tag marks it as unreadable.
 DecodedValue withFieldsOrUnread(const DecodedValue &value, std::optional<Datum> fields)
 {
     return {value.encoding, value.layers, fields ? std::move(*fields) : Datum::tagged("alias", {})};

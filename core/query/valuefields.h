@@ -13,13 +13,14 @@
 
 namespace etcdscope {
 
-/// Returns std::nullopt if the fields are those of `value.datum`. That includes YAML whose aliases expand
-/// beyond the limits. The result must not be encoded. Its datum is the tag "alias" if the value seems to
-/// have fields that cannot be read.
+/// Returns `value` with the fields that queries see, or std::nullopt if they are those of `value.datum`, as
+/// also for YAML whose aliases expand beyond the limits. The result must not be encoded. Its datum is the tag
+/// "alias" if the value seems to have fields that cannot be read.
 [[nodiscard]] std::optional<DecodedValue> expandedFields(const DecodedValue &value, bool isDetected,
                                                          DecodingLimits limits);
 
-/// Like withField(), for a field from expandedFields(). Fails with SharedPart if a YAML alias would change.
+/// Like withField(), for a field from expandedFields(). Fails with SharedPart if the edit would also change
+/// other fields through a YAML alias.
 [[nodiscard]] EncodedValue withExpandedField(const DecodedValue &value, bool isDetected,
                                              const FieldPath &path, const QByteArray &typed, bool addsText);
 

@@ -54,7 +54,7 @@ void ClusterMapView::setSelected(quint64 member)
     const auto node = std::ranges::find(m_map.nodes, member, &ClusterMap::Node::id);
     const QString name =
         node == m_map.nodes.end() ? tr("Cluster map") : tr("Cluster map, %1 selected").arg(node->name);
-    if (accessibleName() != name) // a screen reader announces each change
+    if (accessibleName() != name) // set it only if it differs: screen readers announce each call
         setAccessibleName(name);
     update();
 }

@@ -19,7 +19,6 @@ class ClusterMapView final : public QWidget
 public:
     explicit ClusterMapView(QWidget *parent);
 
-    /// Shows the map. The view computes its geometry, so the caller need not.
     void setMap(ClusterMap map);
     [[nodiscard]] const ClusterMap &map() const { return m_map; }
     /// Highlights this member; 0 = none. Emits no signal.

@@ -45,7 +45,7 @@ ClusterTimeline::ClusterTimeline(OpenTabs &openTabs, Session &session, SessionOb
     connect(m_show, &QAction::triggered, this, [this] { emit pageRequested(m_page); });
 }
 
-/// Creates a Members | Timeline switch. Each page has its own, which always keeps that page checked.
+/// Creates a Members | Timeline switch. Each of the two pages has its own, with that page's button checked.
 QWidget *ClusterTimeline::newSwitch(bool isOnTimeline, QWidget *parent)
 {
     auto *const control = new QWidget(parent);

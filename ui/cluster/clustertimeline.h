@@ -35,7 +35,6 @@ public:
 
     /// Hidden until the workspace shows it.
     [[nodiscard]] TimelinePage *page() const { return m_page; }
-    /// Creates the Members | Timeline switch for the Members view.
     [[nodiscard]] QWidget *newSwitch(QWidget *parent) { return newSwitch(false, parent); }
     /// Makes refresh() show the recent events in `pane`, which is borrowed.
     void setRecentEventsPane(HealthPane &pane);

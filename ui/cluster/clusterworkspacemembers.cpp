@@ -56,7 +56,7 @@ void ClusterWorkspace::send(MemberSheet &sheet)
     for (const QString &url : change.adds() ? change.peerUrls : QStringList())
         m_unlisted[url] = {sheet.name(), sheet.clientUrl()};
     if (const QUrl leader = m_monitor.endpointFor(change); !leader.isEmpty())
-        m_monitor.trust(leader); // the user has confirmed a sheet that names this address
+        m_monitor.trust(leader); // allow our login there: the user has confirmed this address
     m_sheets->message().dismiss();
     sheet.setSending(true);
 

@@ -181,7 +181,7 @@ const std::vector<FindingText> &HealthPane::problems() const
 
 void HealthPane::addNote(QWidget *note)
 {
-    // Below the expanded checks, it might be out of sight.
+    // Insert the note above the checks, which could push it out of sight when they are expanded.
     m_column->insertWidget(m_column->indexOf(m_checkSection), note);
 }
 

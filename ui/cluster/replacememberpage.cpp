@@ -208,7 +208,7 @@ void ReplaceMemberPage::runCurrentStep()
         return emit changeRequested({.kind = Kind::Promote, .id = successor()->member.id}, m_name);
     case Step::Verify:
         m_oldId = 0;
-        m_actions.showBoard->trigger(); // the overview shows differing hashes as a finding
+        m_actions.showBoard->trigger(); // go to the overview, which shows the result of the comparison
         m_actions.compareHashes->trigger();
     }
 }

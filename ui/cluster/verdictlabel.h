@@ -7,7 +7,6 @@
 
 namespace etcdscope {
 
-/// Shows the health verdict, such as "Degraded", in its colour at the top of a page.
 class VerdictLabel final : public QLabel
 {
 public:

@@ -68,7 +68,7 @@ QByteArrayList CatalogSample::foldersToSample() const
     return prefixes << QByteArray();
 }
 
-/// Each range spans only the few keys to sample, if the index has them. etcd counts all keys in a range.
+/// Returns a narrow range per folder, with only the keys to sample, because etcd counts all keys in a range.
 std::vector<KeyRange> CatalogSample::rangesToRead() const
 {
     const bool hasPages = m_keys.store().features().pages;
@@ -97,7 +97,7 @@ std::vector<KeyRange> CatalogSample::rangesToRead() const
 
 void CatalogSample::readNext()
 {
-    constexpr qint64 maxSlowTime = 2'000; // milliseconds that the values may take on a slow link
+    constexpr qint64 maxSlowTime = 2'000; // on a slow link, reading stops after about this many ms
     if (m_ranges.empty() || m_bytes > maxBytes ||
         m_keys.store().linkSpeed().millisecondsFor(m_bytes) > maxSlowTime)
         return;
@@ -107,7 +107,7 @@ void CatalogSample::readNext()
         Listing *const done = m_listing.release();
         done->setParent(this);
         done->deleteLater();
-        if (error) // only costs some completions; a real search reports the error
+        if (error) // stop silently: only completions are lost, and a real search reports the error
             return;
         addToCatalog(done->pending());
         readNext();

@@ -43,7 +43,7 @@ private:
     void addToCatalog(EntryBatch &batch);
 
     KeySpace &m_keys;
-    std::vector<KeyRange> m_ranges; // the last is read next
+    std::vector<KeyRange> m_ranges; // the key ranges still to read, in reverse order
     std::unique_ptr<Listing> m_listing;
     FieldCatalog m_catalog;
     qsizetype m_bytes = 0;

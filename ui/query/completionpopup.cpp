@@ -42,7 +42,6 @@ constexpr int completionTypedRole = Qt::UserRole + 2; ///< how many characters o
 constexpr int completionGap = 8;
 constexpr int maxCompletionRows = 8;
 
-/// Paints the name, the frequent values and the count in three columns.
 class CompletionDelegate final : public QStyledItemDelegate
 {
 public:

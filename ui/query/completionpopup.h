@@ -23,14 +23,12 @@ public:
     /// `field` must outlive the popup.
     explicit CompletionPopup(QLineEdit &field);
 
-    /// Shows `completions`, which is not empty, with its left edge near `x` of the field. `sampled` is the
-    /// number of values in which the fields were counted. With `keepsChoice`, a row that the user has moved
-    /// to stays chosen.
+    /// Shows `completions` (not empty) near `x` of the field. `sampled` is the number of values in which the
+    /// fields were counted. With `keepsChoice`, a row that the user has moved to stays chosen.
     void showCompletions(const QList<QueryCompletion> &completions, qint64 sampled, int x, bool keepsChoice);
 
 signals:
     void chosen(const etcdscope::QueryCompletion &completion);
-    /// The user has closed the list without choosing a completion.
     void dismissed();
 
 protected:
@@ -48,7 +46,7 @@ private:
     QListWidget *m_list;
     QWidget *m_foot;
     QList<QueryCompletion> m_completions;
-    bool m_isEntered = false; // the user has moved into the list, so Enter chooses
+    bool m_isEntered = false; // the user has pressed Up or Down, so Enter accepts the current row
 };
 
 } // namespace etcdscope

@@ -16,7 +16,7 @@ struct FilterFacts
     Q_DECLARE_TR_FUNCTIONS(FilterFacts)
 
 public:
-    /// Says if the filter was searched as text, or offers to do so. `scope` is extra text from the caller.
+    /// The line says if the filter was searched as plain text, or offers that. `scope` is appended to it.
     [[nodiscard]] static QueryLine::Facts of(const FilterOutcome &outcome, const QString &scope,
                                              bool isComplete);
 };

@@ -124,7 +124,7 @@ void QueryField::readText()
     typed.pattern.text = text();
     typed.isLiteral = false;
     if (typed.pattern.kind == KeyPattern::Kind::Wildcard || typed.pattern.kind == KeyPattern::Kind::Words)
-        typed.pattern.kind = KeyPattern::Kind::Substring; // no button could turn these two modes off
+        typed.pattern.kind = KeyPattern::Kind::Substring; // editing ends these modes; no button can
     typed.numbers = QLocale();
     applyQueryText(typed);
     m_hasAskedForCatalog = m_hasAskedForCatalog && isParsed(m_query);
@@ -226,7 +226,7 @@ QList<QInputMethodEvent::Attribute> QueryField::textFormats(qsizetype composed) 
 
 void QueryField::recolour()
 {
-    // Colours are sent as an input method event, which would end a composition in progress.
+    // Do nothing while an input method is composing: colours are sent as an event that would end that.
     if (m_isComposing || (!isParsed(m_query) && !m_isColoured))
         return;
     m_isColoured = isParsed(m_query);
@@ -337,7 +337,7 @@ bool QueryField::event(QEvent *event)
             event->accept();
             return true;
         }
-        // A page may filter out the KeyPress of Enter, but its ShortcutOverride and KeyRelease still arrive.
+        // End typing on any event of Enter, because a page's event filter may swallow the KeyPress.
         if (key.key() == Qt::Key_Return || key.key() == Qt::Key_Enter)
             endTyping();
     }

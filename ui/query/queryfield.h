@@ -22,8 +22,8 @@ class QueryStar;
 /// The field for a query. It colours the parts of a condition, underlines a mistake, and completes fields and
 /// values. Escape closes the completion first. Numbers are read in the language of the window.
 ///
-/// Completion opens by itself only in a condition, and elsewhere on Ctrl+Space. Its link to the manual is a
-/// QWhatsThisClickedEvent for the window.
+/// Completion opens by itself only in a condition, and elsewhere on Ctrl+Space. The popup's help link sends a
+/// QWhatsThisClickedEvent to the window.
 class QueryField final : public FilterField
 {
     Q_OBJECT
@@ -34,13 +34,13 @@ public:
     ~QueryField() override;
 
     [[nodiscard]] const Query &query() const { return m_query; }
-    /// The text as it is actually searched and saved: query(), or a fallback such as a wildcard pattern.
+    /// The query that is searched and saved: query(), or another interpretation, such as a wildcard pattern.
     [[nodiscard]] const Query &reading() const { return m_reading ? *m_reading : m_query; }
-    /// Creates the ReadingLine that chooses and shows reading() from now on. The caller adds it to a layout.
-    /// A new reading also emits queryChanged(). A query from setQuery() always gets its exact reading.
+    /// Creates the ReadingLine, which chooses how the text is interpreted and says so. The caller adds it to
+    /// a layout. A new interpretation emits queryChanged(). A query from setQuery() is never reinterpreted.
     [[nodiscard]] ReadingLine *makeReadingLine(QWidget *parent,
                                                ReadingLine::Choice choice = ReadingLine::Choice::FirstMatch);
-    /// For an owner that chooses the reading without a ReadingLine.
+    /// Sets reading(), for an owner that chooses the text's interpretation without a ReadingLine.
     void setReading(const std::optional<Query> &reading) { m_reading = reading; }
     /// The span of the mistake to underline. None while the user is typing an unfinished query at its end.
     [[nodiscard]] std::optional<QuerySpan> underlinedSpan() const;
@@ -87,7 +87,7 @@ private:
     FieldCatalog m_catalog;
     QPointer<CompletionPopup> m_popup; // a child of the window, made when it is first needed
     QPointer<QueryStar> m_star;
-    Completing m_completing = Completing::No; // stays active while the popup is hidden for lack of entries
+    Completing m_completing = Completing::No; // not reset when the popup hides for lack of entries
     int m_completesAt = -1;
     bool m_hasAskedForCatalog = false;
     bool m_isTyping = false;

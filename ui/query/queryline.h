@@ -33,9 +33,9 @@ public:
         /// The label of a link that searches as plain text: "3 names contain this text". Empty = no link.
         QString asText = {};
         QString warning = {}; ///< says what could not be searched, and why
-        /// Shows the link to decrypt values, for a caller that reports them in `scope` instead of `tally`.
+        /// Shows the link to decrypt values, for a caller whose `tally` does not count the encrypted ones.
         bool skipsEncrypted = false;
-        QString meaning = {}; ///< replaces queryMeaning(), for a caller that searches more than keys
+        QString meaning = {}; ///< replaces queryMeaning(), for a search of things other than keys
     };
 
     explicit QueryLine(QWidget *parent = nullptr);

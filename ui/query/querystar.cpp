@@ -55,7 +55,6 @@ void QueryStar::readSavedQueries()
     updateIconAndToolTip();
 }
 
-/// The name under which the field's query is saved. Empty if it is not saved.
 QString QueryStar::currentName() const
 {
     if (m_kept.isEmpty())

@@ -133,7 +133,7 @@ void DiffPage::start(bool usesOwnRevisions)
     m_run->setText(tr("Stop"));
     m_facts->show();
     m_buttons->show();
-    m_run->setFocus(Qt::OtherFocusReason); // the focused widget may be deleted or hidden below
+    m_run->setFocus(Qt::OtherFocusReason); // move the focus first: its widget may be deleted or hidden
     delete std::exchange(m_list, nullptr);
     delete m_job;
 

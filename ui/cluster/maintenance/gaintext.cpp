@@ -49,8 +49,8 @@ GainText GainText::ofRecovery(const ClusterState &state, const UsageReport *repo
     if (!report)
         return {.text = tr("Whether this frees enough is not known yet.")};
 
-    // An estimate does not see deleted keys, whose space a compaction frees too. So count only the bytes that
-    // the estimate has seen and that survive the compaction.
+    // The least that stays. An estimate does not see deleted keys, so count only the bytes that it has seen
+    // and that survive the compaction.
     const qint64 stays =
         report->isExact && after ? *after : report->total.storedBytes() - report->compactionGain(revision);
     if (stays < limit) {
