@@ -21,7 +21,8 @@ namespace {
 /// Suggesting a similar name scans all names, so only this many missing targets get a suggestion.
 constexpr int maxSuggestions = 20;
 
-/// `typed` is known to name no object. So, unlike isNearMiss(), this also suggests "api-v2" for "api-v3".
+/// Whether `typed` may be a typo of `known`. Unlike isNearMiss(), it accepts "api-v2" for "api-v3", because
+/// `typed` is known to name no object.
 bool isSimilarName(const QByteArray &typed, const QByteArray &known)
 {
     const qsizetype shorter = std::min(typed.size(), known.size());
@@ -75,7 +76,7 @@ private:
     {
         std::vector<AppObject> &objects = m_analysis.objects;
         QHash<QByteArray, quint32> folders;
-        // Whether all keys in an object's folder belong to it, because no earlier type can match them.
+        // Whether an object of `type` owns every key in its folder, because no earlier type can match one.
         const auto ownsFolder = [this](const AppObjectType *type) {
             return std::all_of(m_definition.types.data(), type + 1, [type](const AppObjectType &one) {
                 return one.path.isFolder && one.path.segments.size() <= type->path.segments.size();
@@ -154,7 +155,9 @@ private:
         for (const auto &[name, expression] : object.type->computed) {
             const std::vector<AppValue> values = evaluate(expression, m_analysis, object);
             if (fields.kind != Datum::Kind::Map) {
-                Datum whole = std::exchange(fields, {Datum::Kind::Map, "value"}); // the text marks a wrapper
+                // Wrap the value in a map, so that it can take computed fields. The map's own text, "value",
+                // tells Evaluator::fieldValues() that it is such a wrapper.
+                Datum whole = std::exchange(fields, {Datum::Kind::Map, "value"});
                 fields.add(Datum::ofText("value"), std::move(whole));
             }
             if (!values.empty())

@@ -14,13 +14,11 @@ namespace etcdscope {
 
 class QueryMatcher;
 
-/// The keys below an app's folder.
 struct AppKeys
 {
     std::vector<Entry> entries = {}; ///< in byte order
     KeyRanges unread = {};           ///< keys not read yet or forbidden; never reported as missing
 
-    /// The entries whose keys begin with `prefix`.
     [[nodiscard]] std::span<const Entry> below(const QByteArray &prefix) const;
     [[nodiscard]] const Entry *find(const QByteArray &key) const;
 };
@@ -29,7 +27,7 @@ struct AppKeys
 struct AppSpot
 {
     QByteArray key = {};
-    FieldPath path = {}; ///< an element of a list has its index as its name
+    FieldPath path = {}; ///< a list element is named by its index, such as "0"
 
     bool operator==(const AppSpot &) const = default;
 };
@@ -57,7 +55,7 @@ struct AppProblem
 struct AppObject
 {
     const AppObjectType *type = nullptr;
-    QByteArray path = {}; ///< the key, or the folder
+    QByteArray path = {}; ///< the object's etcd key, or its folder with the trailing slash
     QByteArray id = {};
     std::vector<quint32> entries = {}; ///< indexes in AppKeys::entries; never empty
     /// The object's fields, including the computed ones. If the object is a folder, every scalar is text, a
@@ -69,7 +67,7 @@ struct AppObject
     std::vector<quint32> users = {}; ///< indexes of the objects that refer to this object
 };
 
-/// An installation at one moment: its objects, their references and their problems. It never changes, so
+/// The objects of one recognized app at one moment, with their references and problems. It never changes, so
 /// threads share it.
 struct AppAnalysis
 {
@@ -95,7 +93,7 @@ struct AppAnalysis
 
 using SharedAnalysis = std::shared_ptr<const AppAnalysis>;
 
-/// Returns the problem of a reference whose target does not exist.
+/// Returns the problem for a reference without a target: it is missing, or its keys were not read.
 [[nodiscard]] Problem missingTarget(const AppDefinition &definition, const AppReference &reference);
 
 } // namespace etcdscope

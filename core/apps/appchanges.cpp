@@ -102,7 +102,7 @@ private:
                 return std::tie(entry.key, entry.value, entry.lease);
             };
         };
-        // No change warning if the app's folder was empty: no running app can be disturbed then.
+        // Warn about a changed object only if the app had keys before. Otherwise no app is running yet.
         const bool isRunning = !m_before.objects.empty() || !m_before.keys.unread.isEmpty();
         if (isRunning && !(former && std::ranges::equal(former->entries, object.entries, {}, state(m_before),
                                                         state(m_after))))
@@ -148,8 +148,9 @@ private:
             problem.app.users += QString::fromUtf8(user.path.mid(m_after.installation.root.size()));
     }
 
-    /// Reports the object's new problems, and all problems of written keys. A problem is not new if `former`
-    /// has an equal one. The comparison ignores positions, which move, and the key of a folder-wide problem.
+    /// Reports the problems of `object` that are new, or are in a written key. A problem is new if `former`,
+    /// the object before the changes, has no equal one. Equality ignores the position in the text, which may
+    /// have moved, and the key of a problem that has no such position.
     void addObjectProblems(const AppObject &object, const AppObject *former,
                            const std::vector<AppSpot> &broken, const ChangedEntries &written)
     {
@@ -176,7 +177,7 @@ private:
     const AppAnalysis &m_after;
     const AppDefinition &m_definition;
     const FormatRules &m_rules;
-    // By the path of a removed target: its "in use" problem, and the user that was added last.
+    // For the path of each deleted object that is still referred to: its problem, and the last referrer seen.
     std::map<QByteArray, std::pair<Problem, const AppObject *>> m_inUse;
     AppProblems m_problems;
 };
@@ -219,7 +220,7 @@ AppProblems problemsOfChanges(const AppAnalysis &before, const AppChanges &chang
 {
     const SharedAnalysis after = withChanges(before, changes, rules, isCancelled);
     AppProblems problems = ChangeJudge(before, *after, rules).run(writtenBelow(before, changes));
-    // Deleting unread keys is reported as "not checked", because they could be anything, even a leader key.
+    // If the changes delete keys that were not read, report "not checked": one may even be a leader key.
     if (const KeyRanges unknown = before.keys.unread.within(changes.removed); !unknown.isEmpty())
         problems.try_emplace(
             unknown.front().begin,

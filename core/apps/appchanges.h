@@ -8,10 +8,8 @@
 
 namespace etcdscope {
 
-/// Whether a field of the definition can refer to an object of this type.
 [[nodiscard]] bool isReferredTo(const AppDefinition &definition, const AppObjectType &type);
 
-/// Whether the changes write or remove a key that begins with `prefix`.
 [[nodiscard]] bool touches(const AppChanges &changes, const QByteArray &prefix);
 
 [[nodiscard]] SharedAnalysis withChanges(const AppAnalysis &before, const AppChanges &changes,

@@ -64,7 +64,7 @@ TypingPlace placeInLines(const QByteArray &text)
     return place;
 }
 
-/// Returns the definition of the field at `path`. A list element without a definition uses its list's.
+/// Returns the definition of the field at `path`. A list element without its own definition gets the list's.
 const AppField *fieldAt(const AppDefinition &definition, const AppField *field, const FieldPath &path)
 {
     for (const QByteArray &name : path) {

@@ -10,7 +10,7 @@ struct AppCompletions
 {
     static constexpr qsizetype maxChoices = 200;
 
-    QByteArray typed = {}; ///< the end of the text, which a choice replaces
+    QByteArray typed = {}; ///< the partly typed word before the cursor, which a choice replaces
     QByteArrayList choices = {};
 
     /// `text` is the value of `key` up to the cursor. It may be JSON, YAML, properties or plain text.

@@ -16,10 +16,10 @@
 
 namespace etcdscope {
 
-/// A field, or the whole value of an object.
+/// The rules that a definition file gives for one field, or for the whole value of an object.
 struct AppField
 {
-    /// Bit i of `types` allows typeNames[i].
+    /// The type names in a definition file. typeNames[i] is the name of the Type with the value 1 << i.
     static constexpr std::array typeNames{"string", "integer", "number", "boolean", "list", "object"};
     enum Type : unsigned { String = 1, Integer = 2, Number = 4, Boolean = 8, List = 16, Object = 32 };
 
@@ -31,11 +31,11 @@ struct AppField
         /// Extracts target names from the value, as group 1 of each match. If unset, the value is the name.
         std::optional<QRegularExpression> extract = {};
         Missing missing = Missing::Report;
-        bool isByName = false; ///< the field's member names are the references, not their values
+        bool isByName = false; ///< the field is a map whose member names, not values, name the targets
     };
 
     QByteArray name = {}; ///< `*` matches list elements, and members without a definition of their own
-    unsigned types = 0;   ///< 0 = any
+    unsigned types = 0;   ///< the allowed types, as Type bits; 0 = any
     bool isRequired = false;
     bool isClosed = false; ///< a member that is not in `fields` is a problem
     QByteArrayList allowed = {};
@@ -63,7 +63,7 @@ struct AppColumn
 {
     QString title = {};
     AppExpression value = {};
-    /// If not empty, this replaces `value`: the cell shows the first text whose condition is true.
+    /// Pairs of text and condition. If there are any, a cell shows the first true pair's text, not `value`.
     std::vector<std::pair<QString, Query>> cases = {};
 };
 
@@ -74,11 +74,12 @@ struct AppObjectType
 
     QByteArray id = {};
     AppPattern path = {};
-    QString title = {};       ///< plural, such as "Routers"; the id by default
-    QString noun = {};        ///< singular, such as "Router"
-    QByteArray format = {};   ///< the id of a ValueDecoder; empty = detected as for any other key
-    Role role = Role::None;   ///< Leader: the value names the leader. Instance: the folder is a service.
-    bool hasDnsNames = false; ///< references write the id "a/b" as "b.a", and may name a whole folder
+    QString title = {};     ///< plural, such as "Routers"; the id by default
+    QString noun = {};      ///< singular, such as "Router"
+    QByteArray format = {}; ///< the id of a ValueDecoder; empty = detected as for any other key
+    /// For the timeline: a Leader's value is the leader's name, and an Instance's folder is its service.
+    Role role = Role::None;
+    bool hasDnsNames = false; ///< references name the object "a/b" as "b.a", or a folder of such objects
     AppField value = {};
     std::vector<std::pair<QByteArray, AppExpression>> computed = {};
     std::vector<AppRule> rules = {};
@@ -96,7 +97,7 @@ struct AppShape
     QByteArray prefix = {};            ///< the folder's full path; empty = any
     QByteArray folder = {};            ///< a glob for the last segment of that path; empty = any
     std::vector<AppPattern> keys = {}; ///< each must match a key; `a/` matches only the key named "a/"
-    std::optional<Query> where = {};   ///< must be true for a sample key that matches `keys[0]`
+    std::optional<Query> where = {};   ///< a condition that one sampled key matching `keys[0]` must meet
 };
 
 struct AppDefinition
@@ -120,12 +121,12 @@ struct AppInstallation
     struct Place
     {
         const AppObjectType *type = nullptr;
-        QByteArray path = {}; ///< of the object: the key itself, or its folder
-        QByteArray id = {};   ///< see AppPattern::Match
+        QByteArray path = {}; ///< the object's etcd key, or its folder
+        QByteArray id = {};   ///< the object's name, see AppPattern::Match::id
     };
 
     SharedDefinition definition = {};
-    QByteArray root = {}; ///< ends with a slash
+    QByteArray root = {}; ///< the app's folder, with the trailing slash
 
     /// std::nullopt if the definition does not describe this key.
     [[nodiscard]] std::optional<Place> placeOf(const QByteArray &key) const;

@@ -88,7 +88,8 @@ private:
     AppExpression parseOperand(const QByteArray &word)
     {
         bool isNumber = false;
-        if (!word.isEmpty() && std::isdigit(uchar(word.back())) != 0) // "inf" and "nan" are fields
+        // Only a word that ends with a digit can be a number, so that "inf" and "nan" are field names.
+        if (!word.isEmpty() && std::isdigit(uchar(word.back())) != 0)
             (void)word.toDouble(&isNumber);
         const FieldPath path = word.split('.');
         if (path.contains(QByteArray()) || word.contains(' '))

@@ -17,9 +17,9 @@ struct AppExpression
     enum class Kind {
         Field,  ///< the field at `path`, in which `*` matches every member
         Number, ///< the literal in `text`
-        Value,  ///< @value
-        Name,   ///< @name
-        Folder, ///< @folder
+        Value,  ///< @value: the object's whole value
+        Name,   ///< @name: the object's id
+        Folder, ///< @folder: the name of the object's parent folder
         Ttl,    ///< @ttl; it cannot be nested, because the table computes it, not evaluate()
         First,
         Sum,
@@ -27,7 +27,7 @@ struct AppExpression
         Max,
         Same,
         Names,
-        Other, ///< other(key, field): the field `path` of the object that `text` names
+        Other, ///< other(key, field): field `path` of the object that the key or field `text` leads to
         Dns,
         Expiry,
         Children,
@@ -40,7 +40,6 @@ struct AppExpression
     QByteArray text = {};
     std::vector<AppExpression> arguments = {};
 
-    /// Returns the parsed expression, or an error message in English.
     [[nodiscard]] static std::variant<AppExpression, QString> parse(const QByteArray &text);
 };
 

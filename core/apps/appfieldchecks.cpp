@@ -69,7 +69,7 @@ void makeLists(Datum &map)
     }
 }
 
-/// Returns the AppField::Type bits that `text` can be parsed as. It uses Go's rules, as most etcd apps do.
+/// Returns the AppField::Type bits that `text` can be parsed as. Booleans are spelled as Go accepts them.
 unsigned typesOfText(QByteArrayView text)
 {
     static constexpr std::array<QByteArrayView, 12> booleans{"1", "t", "T", "true",  "TRUE",  "True",
@@ -372,7 +372,8 @@ private:
 
     void checkUnknownMember(const Datum &name, const Datum &map, const AppField &field)
     {
-        // A closed field suggests `middlewares` for `middleware` even if `middlewares` is present too.
+        // Find the defined field that `name` may be a typo of. Skip those that the map already has, unless
+        // the map allows no unknown members.
         const auto meant = std::ranges::find_if(field.fields, [&](const AppField &known) {
             return isNearMiss(name.text, known.name.toStdString()) &&
                    (field.isClosed || !memberOf(map, known.name, m_definition.ignoresCase));
@@ -440,7 +441,9 @@ AppProblem placeOfField(const AppObject &object, const AppAnalysis &analysis, co
     AppProblem found{value.spot};
     if (object.type->path.isFolder)
         found.problem = problemInValue(text, 0, text.size());
-    else if (!object.type->format.isEmpty()) // a detected format may be wrapped, with other offsets
+    // Use the field's offsets only if the definition names the format. A detected format may be inside Base64
+    // or gzip, where the offsets would not fit the stored value.
+    else if (!object.type->format.isEmpty())
         found.problem = problemInValue(text, value.part->begin, value.part->end);
     found.problem.field = QString::fromUtf8(field.last());
     return found;

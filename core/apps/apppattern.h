@@ -17,7 +17,7 @@ struct AppPattern
 {
     struct Match
     {
-        qsizetype size = 0; ///< the matched length: the whole key, or its folder with the slash
+        qsizetype size = 0; ///< how many bytes of the key matched: all, or up to the folder's slash
         /// The segments that matched a `*`, joined by slashes. Without a `*`, the last segment.
         QByteArray id = {};
     };
@@ -25,7 +25,7 @@ struct AppPattern
     QByteArrayList segments = {};
     bool isFolder = false;
 
-    /// std::nullopt if a segment is empty or has several asterisks.
+    /// std::nullopt if a segment is empty, or has several asterisks and is not a final `**`.
     [[nodiscard]] static std::optional<AppPattern> parse(const QByteArray &text);
     /// `key` is relative to the app's folder.
     [[nodiscard]] std::optional<Match> match(QByteArrayView key, bool ignoresCase) const;

@@ -103,7 +103,7 @@ bool AppReader::isIdle() const
            !isSignalConnected(QMetaMethod::fromSignal(&AppReader::changed));
 }
 
-/// The next analysis is delayed by the duration of the last, so that a busy app does not use a whole core.
+/// Waits about as long as the last analysis took, so that a busy app does not use a whole core.
 void AppReader::scheduleAnalysis()
 {
     m_isStale = true;
@@ -148,7 +148,8 @@ void AppReader::startAnalysis()
 
 void AppReader::answerWaiters()
 {
-    // A waiter waits only for the changes read so far. Otherwise a busy app would delay every write.
+    // Make each request wait only for an analysis of the changes read so far. If it waited for later ones
+    // too, a busy app would delay the check before every write.
     for (Waiter &waiter : m_waiters) {
         if (!waiter.needed && (m_reader.isSettled() || error()))
             waiter.needed = m_analyses + int(m_analyzing.isActive()) + int(m_isStale);

@@ -9,7 +9,7 @@
 
 namespace etcdscope {
 
-/// Reads the keys of an installation, follows their changes, and analyzes them on a worker. Apps owns it.
+/// Reads the keys of one app, follows their changes, and analyzes them on a worker. Apps owns it.
 class AppReader final : public QObject
 {
     Q_OBJECT
@@ -47,7 +47,8 @@ private:
     {
         Promise<SharedAnalysis> promise;
         QDeadlineTimer deadline;
-        std::optional<qint64> needed = {}; ///< answer when m_analyses reaches this; unset while reading
+        /// The request is answered when m_analyses reaches this. Unset while keys are still being read.
+        std::optional<qint64> needed = {};
     };
 
     void scheduleAnalysis();
@@ -57,7 +58,7 @@ private:
     KeySpace &m_keys;
     const AppInstallation m_installation;
     FolderReader m_reader;
-    std::vector<RangeContents> m_read; // not yet analyzed
+    std::vector<RangeContents> m_read; // keys that were read but are not analyzed yet
     SharedAnalysis m_stored;
     SharedAnalysis m_staged;
     std::vector<Waiter> m_waiters;
@@ -66,8 +67,8 @@ private:
     QTimer m_update;
     QTimer m_waiting;
     QElapsedTimer m_asked;
-    qint64 m_cost = 0;     // how long the last analysis took, in milliseconds
-    qint64 m_analyses = 0; // the number of finished analyses
+    qint64 m_cost = 0; // how long the last analysis took, in milliseconds
+    qint64 m_analyses = 0;
     bool m_isStale = false;
     bool m_isLoading = true;
 };

@@ -14,7 +14,7 @@ namespace {
 constexpr int maxRowsOfWildcard = 6;
 constexpr size_t maxSamples = 3;
 
-/// Finds the first keys of a pattern below a folder.
+/// Searches the index below a folder for the first `wanted` keys that match an AppPattern.
 class PatternSearch final
 {
 public:
@@ -27,7 +27,8 @@ public:
 
     void run(DirectoryId folder, qsizetype step = 0)
     {
-        if (step == m_pattern.segments.size()) // a folder pattern `a/` needs a key named "a/"
+        // All segments of a folder pattern such as `a/` have matched. Look for the key that is named "a/".
+        if (step == m_pattern.segments.size())
             return visitNamed(folder, {}, step);
         const QByteArray &glob = m_pattern.segments[step];
         const bool wantsFolder = m_pattern.isFolder || step + 1 < m_pattern.segments.size();

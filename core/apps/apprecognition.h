@@ -15,7 +15,7 @@ struct AppCandidate
     const AppShape *shape = nullptr;
     /// One of these keys must satisfy the shape's condition. Empty = the key names are proof enough.
     std::vector<QByteArray> samples = {};
-    /// False if neither a literal name nor a lease points to the app. Most folders fit such a vague shape.
+    /// False if the AppShape has only wildcards, which most folders fit, and no sampled key has a lease.
     bool isLikely = true;
 
     [[nodiscard]] bool isProvenBy(const Entry &sample) const;
@@ -26,13 +26,12 @@ struct AppCandidate
 [[nodiscard]] std::vector<AppCandidate> candidatesAt(const KeyIndex &index, DirectoryId folder,
                                                      const AppDefinitions &definitions);
 
-/// Recognizes the apps in `entries`, which are in byte order. The time grows with their number. `maxFolders`
-/// limits the breadth-first search, which then tries unlikely candidates only in the first 200 folders.
+/// Recognizes the apps in `entries`, which are in byte order, breadth first. A `maxFolders` above 0 limits
+/// the folders visited, and a candidate that is not isLikely is then tried only in the first 200.
 [[nodiscard]] QList<AppInstallation> recognizeApps(const std::vector<Entry> &entries,
                                                    const AppDefinitions &definitions, int maxFolders = 0);
 
-/// Adds `found` unless its folder has an app already, or lies in a folder of the same app. Returns whether it
-/// did.
+/// Adds `found` and returns true, unless its folder already has an app or is inside a folder of the same app.
 bool addInstallation(QList<AppInstallation> &installations, const AppInstallation &found);
 
 } // namespace etcdscope

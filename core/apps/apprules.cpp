@@ -49,7 +49,8 @@ AppSecrets secretsOfApp(const AppDefinition &definition, const QByteArrayList &r
         for (const QByteArray &scope : scopesOfSecrets(definition, type, roots)) {
             const QByteArray object = QByteArray(scope + type.path.segments.join('/')).toLower();
             for (FieldPath field : type.secrets) {
-                // Drop list indexes. Field paths inside a value omit them, and in a key `*` matches them.
+                // Drop list indexes from the path: masking paths inside a value have none, and in a key name
+                // the `*` added below matches them.
                 field.removeIf([](const QByteArray &name) { return name == "0" || name.toUInt() > 0; });
                 while (field.endsWith("*"))
                     field.removeLast();
@@ -94,7 +95,8 @@ AppRules &AppRules::of(KeySpace &keys)
     std::shared_ptr<AppRules> &rules = keys.appServices().rules;
     if (!rules) {
         rules.reset(new AppRules(keys));
-        rules->publishSecrets(); // not in the constructor, because a slot of the preferences may call of()
+        // Publish only after `rules` is set: this emits Preferences::changed(), whose slots may call of().
+        rules->publishSecrets();
     }
     return *rules;
 }
@@ -142,7 +144,7 @@ void AppRules::publishSecrets()
         m_roots.emplace(one.definition->name, one.root);
     AppSecrets all;
     for (const SharedDefinition &definition : definitions) {
-        // While recognition is off, any folder could be the app's root, so mask below all of them.
+        // If app recognition is off, any folder could be this app's, so mask its secrets below every folder.
         QByteArrayList roots(known && known->isIgnored({}) ? 1 : 0, "*/");
         for (const auto &[name, root] : m_roots) {
             if (name == definition->name)
@@ -191,7 +193,7 @@ void AppRules::publishProblems()
     if (isFirst && !roots.empty())
         m_keys.preferences().setAppProblems(
             std::make_shared<StoredAppProblems>(StoredAppProblems{.unchecked = KeyRanges(roots)}));
-    // Publishing a new pointer restarts all searches, so reuse the previous one if the problems are equal.
+    // Keep the previous pointer if the problems are equal, because a new one restarts all searches.
     const auto collect = [analyses, former = m_keys.preferences().rules().appProblems()] {
         const auto found = problemsOfApps(analyses);
         return found && former && areSameProblems(*found, *former) ? former : found;

@@ -17,8 +17,8 @@ namespace etcdscope {
 class Apps;
 class KeySpace;
 
-/// Puts the definitions, secret fields and problems of apps into the FormatRules of a key space, where
-/// masking and queries find them. It ends when the key space closes.
+/// Copies the apps' definitions, secret fields and problems into the FormatRules of a key space, where
+/// masking and queries find them. The key space destroys this object when it closes.
 class AppRules final : public QObject
 {
     Q_OBJECT
@@ -27,7 +27,7 @@ class AppRules final : public QObject
 public:
     /// Returns the AppRules of `keys`. The first call masks the built-in apps' secrets. It reads no key.
     static AppRules &of(KeySpace &keys);
-    /// Registers or unregisters `user`. App problems are computed and updated only while there is a user.
+    /// Sets whether `user` needs app problems. They are computed and updated only while some object does.
     static void setProblemsWanted(KeySpace &keys, QObject *user, bool isWanted);
 
     void setDefinitions(const AppDefinitions &definitions);
@@ -43,7 +43,7 @@ private:
     KeySpace &m_keys;
     std::set<std::pair<QString, QByteArray>> m_roots; // name and root of every app recognized so far
     QList<QPointer<QObject>> m_users;
-    std::unique_ptr<QObject> m_following; // the context of the connections to the readers
+    std::unique_ptr<QObject> m_following; // resetting it disconnects from all AppReader::changed() signals
     Call<void> m_collecting;
 };
 
@@ -51,8 +51,8 @@ private:
 [[nodiscard]] std::shared_ptr<const StoredAppProblems>
 problemsOfApps(const std::vector<SharedAnalysis> &apps);
 
-/// Returns the masking patterns for the secrets of a definition. If neither the shape nor the object's path
-/// has a literal name, the patterns apply only below `roots`.
+/// Returns the patterns that mask the secret fields of a definition. If neither an AppShape nor an object
+/// type's path has a literal name, its patterns would fit any key, so they apply only below `roots`.
 [[nodiscard]] AppSecrets secretsOfApp(const AppDefinition &definition, const QByteArrayList &roots);
 
 } // namespace etcdscope

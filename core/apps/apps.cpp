@@ -17,19 +17,18 @@ constexpr const char *ignoredChoice = "ignoresApp";
 constexpr int maxRowsOfFolder = 500; // a search looks for subfolders only among this many rows
 constexpr qint64 maxSampledBytes = qint64(1024) * 1024;
 constexpr size_t samplesAtOnce = 16;
-constexpr size_t maxLookedAtFolders = 64; // per call of candidatesAbove()
-constexpr size_t maxCheckedApps = 64;     // per call of check()
-constexpr int checkTimeout = 5'000;       // ms
+constexpr size_t maxLookedAtFolders = 64; // the most parent folders that candidatesAbove() tries
+constexpr size_t maxCheckedApps = 64;     // the most apps whose keys one check() reads
+constexpr int checkTimeout = 5'000;       // milliseconds that check() waits for an app's keys
 
 using Analyses = std::vector<SharedAnalysis>;
 
-/// The key for m_sampled. It includes shape and root, as one key can be a sample for several candidates.
+/// The lookup key in m_sampled. One etcd key can be sampled for several shapes and roots, so it has both.
 QByteArray sampleName(const AppCandidate &candidate, const QByteArray &key)
 {
     return QByteArray::number(quintptr(candidate.shape)) + ' ' + candidate.installation.root + '\0' + key;
 }
 
-/// Returns a call that answers with all results once every call in `calls` has answered.
 Call<Analyses> gathered(const std::shared_ptr<std::vector<Call<SharedAnalysis>>> &calls, QObject *context)
 {
     if (calls->empty())
@@ -47,7 +46,6 @@ Call<Analyses> gathered(const std::shared_ptr<std::vector<Call<SharedAnalysis>>>
     return promise.call();
 }
 
-/// Recognizes the apps that the written keys would create.
 QList<AppInstallation> createdApps(std::vector<Entry> written, const AppDefinitions &definitions)
 {
     std::ranges::stable_sort(written, std::less(), &Entry::key);
@@ -183,7 +181,7 @@ void Apps::startSearch()
     m_recognized.removeIf([&](const AppInstallation &one) {
         const bool isGone = m_keys.feed().state() == LiveFeed::State::Live && !index.findDirectory(one.root);
         if (isGone)
-            m_sampledFolders.remove(one.root); // sample it again if the app comes back
+            m_sampledFolders.remove(one.root); // if the folder reappears, its values must be sampled again
         return isGone;
     });
     publishInstallations();
@@ -192,7 +190,7 @@ void Apps::startSearch()
     m_slicer.start([this] { return searchNextFolder(); });
 }
 
-/// Searches the next queued folder. The queue has names, as a DirectoryId may be reused between slices.
+/// Searches the next folder in m_folders. That queue holds names, because a DirectoryId can be reused.
 bool Apps::searchNextFolder()
 {
     const KeyIndex &index = m_keys.index();
@@ -201,7 +199,8 @@ bool Apps::searchNextFolder()
     ++m_foldersSeen;
     if (!folder)
         return !m_folders.empty();
-    // Earlier definitions win. So once a candidate waits for a sample value, the later ones wait too.
+    // The first definition that fits wins. So once a candidate has to wait for a sample value, queue the
+    // later candidates too, even those that need no sample.
     bool isWaiting = false;
     for (AppCandidate &candidate : candidatesAt(index, *folder, m_definitions)) {
         if (candidate.samples.empty() && !isWaiting) {
@@ -303,7 +302,7 @@ std::vector<AppCandidate> Apps::candidatesAbove(const std::vector<QByteArray> &k
             const auto isNew = [&](const QByteArray &key) {
                 return m_sampled.value(sampleName(candidate, key)) != index.row(*index.find(key)).modRevision;
             };
-            // An unlikely candidate is only worth a request if its definition covers one of `keys`.
+            // Read a sample for a candidate that is not isLikely only if it describes one of `keys`.
             const auto isDescribed = [&candidate](const QByteArray &key) {
                 return key.endsWith('/') ? !candidate.installation.tablesAt(key).empty()
                                          : candidate.installation.placeOf(key).has_value();
@@ -352,7 +351,7 @@ Call<AppProblems> Apps::check(AppChanges changes)
         keys.push_back(changes.written[i].key);
     for (size_t i = 0; i < std::min(changes.removed.size(), maxLookedAtKeys); ++i)
         keys.push_back(changes.removed[i].begin);
-    // Reading samples delays the write, so do it only for likely candidates.
+    // The write waits for this check, so read sample values only for candidates that are isLikely.
     std::vector<AppCandidate> candidates = candidatesAbove(keys);
     std::erase_if(candidates, [](const AppCandidate &candidate) { return !candidate.isLikely; });
 
@@ -381,7 +380,7 @@ Call<AppProblems> Apps::check(AppChanges changes)
         return gathered(calls, this);
     };
     const auto judge = [this, shared](const Result<Analyses> &analyses) {
-        // The continuation holds the only owner of the guard, so cancelling the call stops the worker.
+        // `guard` sets isCancelled when the callback below is destroyed. So cancelling stops the worker.
         const auto isCancelled = std::make_shared<std::atomic<bool>>(false);
         const std::shared_ptr<void> guard(nullptr, [isCancelled](void *) { *isCancelled = true; });
         const auto work = [shared, isCancelled, all = *analyses, rules = m_keys.preferences().rules()] {

@@ -21,8 +21,7 @@ public:
     static constexpr int maxFolders = 3'000; ///< the most folders that one search visits
     static constexpr int maxValues = 200;    ///< the most sample values that all searches read in total
 
-    /// Returns the apps of `keys`, and creates them with the built-in definitions if necessary. They end when
-    /// the key space closes.
+    /// Returns the Apps of `keys`. The first call creates it with the built-in definitions. `keys` owns it.
     static Apps &of(KeySpace &keys);
     /// Returns null if of() has not been called for `keys` yet.
     [[nodiscard]] static Apps *find(const KeySpace &keys);
@@ -34,9 +33,8 @@ public:
 
     /// All recognized apps, including those that the user has chosen to ignore.
     [[nodiscard]] const QList<AppInstallation> &recognized() const { return m_recognized; }
-    /// The recognized apps that the user has not chosen to ignore.
     [[nodiscard]] QList<AppInstallation> installations() const;
-    /// The innermost installation that a key or a folder lies in, unless it is ignored.
+    /// The app with the deepest folder that contains this key or folder. Ignored apps do not count.
     [[nodiscard]] std::optional<AppInstallation> at(const QByteArray &key) const;
 
     /// Whether the user has turned recognition off for this root. An empty root stands for the whole
@@ -47,12 +45,11 @@ public:
     /// Tries to recognize an app at each folder on the path of `key`, which the background search may have
     /// skipped. It reads a few values at most, and never fails. Afterwards, at() has the result.
     [[nodiscard]] Call<void> recognizeAppsOnPath(const QByteArray &key);
-    /// From now on, searches also sample unlikely candidates, and read up to maxFolders values instead of
-    /// maxValues. Call it for a query that reads all values anyway.
+    /// From now on, the search for apps also samples folders that fit only a wildcard pattern, and reads up
+    /// to maxFolders values instead of maxValues. Call it for a query that reads all values anyway.
     void searchThoroughly();
-    /// Whether a search is running or scheduled.
     [[nodiscard]] bool isSearching() const;
-    [[nodiscard]] int valuesRead() const { return m_valuesRead; } ///< the number of values that searches read
+    [[nodiscard]] int valuesRead() const { return m_valuesRead; }
 
     /// Returns the installation's reader, and creates it if necessary. Keep it in a QPointer: it is deleted
     /// when it is idle, and just before changed() reports that its installation is gone or ignored.
@@ -81,7 +78,7 @@ private:
     QList<AppInstallation> m_recognized;
     QList<AppInstallation> m_published;
     qsizetype m_publishedRecognized = 0;
-    std::map<QByteArray, std::unique_ptr<AppReader>> m_readers; // by root
+    std::map<QByteArray, std::unique_ptr<AppReader>> m_readers; // by the app's folder
     QHash<QByteArray, qint64> m_sampled; // the mod revision of each sample that was read
     QSet<QByteArray> m_sampledFolders;   // the folders that searches have sampled
 

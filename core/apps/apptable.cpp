@@ -20,8 +20,8 @@ namespace etcdscope {
 
 namespace {
 
-/// Returns the rules that a filter with `@problem` needs. They list each object's problems under its relative
-/// path, which AppAnalysis::matchesCondition() uses as the key.
+/// Returns FormatRules with each object's problems, for a filter that uses `@problem`. They are listed under
+/// the object's path relative to the app's folder, where AppAnalysis::matchesCondition() looks them up.
 FormatRules rulesOfFilter(const Query &filter, const AppAnalysis &analysis)
 {
     const auto all = std::make_shared<StoredAppProblems>();
@@ -82,7 +82,7 @@ public:
             m_table.rows.push_back(std::move(row));
     }
 
-    /// Numbers come before texts, and empty cells last.
+    /// Sorts the rows by a column. In ascending order, numbers precede texts. Empty cells always come last.
     void sort()
     {
         using Key = std::pair<std::pair<bool, double>, QByteArray>;
@@ -132,7 +132,7 @@ private:
                 m_table.report.rows.size() >= ProblemReport::maxRows || isIntroducedByStage(one, former))
                 continue;
             m_table.report.rows.append({one.spot.key, one.problem});
-            // A fix has offsets in the decoded text, so drop it if the value is wrapped, as in base64.
+            // Drop the quick fix if the value is encoded, as in Base64: its offsets are in the decoded text.
             const QByteArray &value = m_source.analysis->keys.find(one.spot.key)->value;
             if (one.problem.fix && !row.object->type->path.isFolder &&
                 Document::read(value, m_source.rules.ruleOf(one.spot.key).encoding, {}).text != value)
@@ -152,7 +152,8 @@ private:
         QByteArrayList texts;
         for (const AppCell &cell : row.cells)
             texts += cell.text;
-        if (m_text.pattern().kind == KeyPattern::Kind::Wildcard) // a pasted link matches whole keys
+        // Match a wildcard filter against the object's key too, because that is what a pasted link names.
+        if (m_text.pattern().kind == KeyPattern::Kind::Wildcard)
             texts += row.object->path;
         return (m_source.type->hasDnsNames &&
                 QByteArray(row.object->id + '/').startsWith(pathOfDnsName(m_searched.toUtf8()) + '/')) ||
@@ -223,7 +224,7 @@ private:
     static void addSpans(AppCell &cell, qsizetype begin, const AppSpot &spot, const AppAnalysis &analysis,
                          const AppObject &object)
     {
-        // A problem with neither a field path nor a text range is about the whole object, and marks no cell.
+        // Mark the cell if a problem has its field path or a text range. Others concern the whole object.
         const bool isFaulty = std::ranges::any_of(object.problems, [&spot](const AppProblem &one) {
             return one.spot == spot && one.problem.kind != Problem::Kind::NotChecked &&
                    (!spot.path.isEmpty() || one.problem.end > one.problem.begin);

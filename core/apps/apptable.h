@@ -9,9 +9,9 @@ namespace etcdscope {
 struct AppCell
 {
     QByteArray text = {};             ///< the values, joined by commas, with secrets masked
-    QString shown = {};               ///< `text` in one line, cut, and with whitespace marks
+    QString shown = {};               ///< `text` for display: one line, truncated, whitespace made visible
     std::vector<CellSpan> spans = {}; ///< the links and problems in `shown`
-    AppSpot spot = {};                ///< where an edit goes; the key is empty if the cell is not editable
+    AppSpot spot = {};                ///< the field that editing the cell changes; empty key = not editable
     bool isStaged = false;
 };
 
@@ -19,7 +19,7 @@ struct AppRow
 {
     const AppObject *object = nullptr;
     std::vector<AppCell> cells = {};
-    const Problem *problem = nullptr; ///< the object's first problem; null = none
+    const Problem *problem = nullptr; ///< the object's first problem other than NotChecked; null = none
     bool isStaged = false;
 };
 
@@ -28,23 +28,24 @@ struct AppTable
 {
     struct Source
     {
-        SharedAnalysis analysis = {}; ///< with the staged changes
+        SharedAnalysis analysis = {}; ///< the app with the staged changes applied
         SharedAnalysis stored = {};
         StagedChanges staged = {};
         FormatRules rules = {};
         const AppObjectType *type = nullptr;
         QByteArray folder = {};
         Query filter = {};
-        int sortedColumn = -1; ///< -1 = by key
+        int sortedColumn = -1; ///< -1 = the rows are in key order
         bool isDescending = false;
     };
 
     Source source = {};
     std::vector<AppRow> rows = {};
     QHash<QByteArray, int> places = {}; ///< the index in `rows` for each AppObject::path
-    std::vector<bool> isNumeric = {};   ///< for each column
-    /// The problems of the table's objects, or of all objects if the folder is the app's root. Problems that
-    /// staged values introduce are left out, as the stage lists them. Fixes have offsets in the raw value.
+    std::vector<bool> isNumeric = {};   ///< for each column, whether its cells hold only numbers
+    /// The problems of the table's objects, or of all objects if `source.folder` is the app's folder. It
+    /// omits problems that staged values introduce, which the list of staged changes shows. The offsets of a
+    /// fix refer to the stored value.
     ProblemReport report = {};
 
     // These counts ignore the filter.
@@ -57,7 +58,7 @@ struct AppTable
     [[nodiscard]] static std::shared_ptr<const AppTable>
     of(const Source &source, const std::shared_ptr<std::atomic<bool>> &isCancelled);
 
-    /// The entry that an edit of this key is based on. It has no revision if the key is only staged.
+    /// The key as it is in etcd, as the base of an edit. A new key that is only staged has no revision.
     [[nodiscard]] Entry storedEntry(const QByteArray &key) const;
     /// Returns the selected rows as tab-separated text, with secrets masked. Call it on a worker.
     [[nodiscard]] QString text(const std::vector<int> &selected) const;

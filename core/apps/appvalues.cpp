@@ -74,7 +74,8 @@ private:
     [[nodiscard]] AppValues fieldValues(const FieldPath &path) const
     {
         AppValues values;
-        // A non-map value with computed fields was wrapped in a map. An empty path means the original value.
+        // If the value is not a map, Analyzer::addComputedFields() may have wrapped it in one. An empty path
+        // then means the original value, which is the wrapper's first member.
         const Datum &whole = m_object.value.datum;
         const bool isWrapped = path.isEmpty() && whole.kind == Datum::Kind::Map && !whole.text.empty();
         collectFieldValues({.part = isWrapped ? &whole.items[1] : &whole, .spot = {m_object.path}}, path, 0,

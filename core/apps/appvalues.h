@@ -5,7 +5,6 @@
 
 namespace etcdscope {
 
-/// One result of an expression.
 struct AppValue
 {
     QByteArray text = {};        ///< not masked
@@ -18,7 +17,6 @@ struct AppValue
 [[nodiscard]] std::vector<AppValue> evaluate(const AppExpression &expression, const AppAnalysis &analysis,
                                              const AppObject &object);
 
-/// Null if `map` is no map, or has no such member.
 [[nodiscard]] const Datum *memberOf(const Datum &map, QByteArrayView name, bool ignoresCase);
 
 } // namespace etcdscope

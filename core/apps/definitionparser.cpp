@@ -106,7 +106,6 @@ private:
         return node.type == NodeType::List ? std::span(node.items) : std::span(&node, 1);
     }
 
-    /// Returns the index of the node's text in `choices`.
     qsizetype parseChoice(const Node &node, const QByteArrayList &choices)
     {
         const qsizetype at = choices.indexOf(parseText(node));

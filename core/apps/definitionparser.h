@@ -5,7 +5,6 @@
 
 namespace etcdscope {
 
-/// Why a definition file was skipped.
 struct DefinitionError
 {
     QString file = {};

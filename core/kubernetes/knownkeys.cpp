@@ -53,7 +53,7 @@ bool isFolderOfEveryApiServer(QByteArrayView name)
 
 bool mayHoldLeaseObjects(QByteArrayView folder)
 {
-    // If the tree's separator is not the slash, the last part of a key may contain "/leases/".
+    // With a separator other than the slash, "/leases/" may be in the part of a key after `folder`.
     return folder.isEmpty() ||
            (folder.startsWith('/') && (!folder.endsWith('/') || folder.contains("/leases/")));
 }

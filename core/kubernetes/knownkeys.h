@@ -20,17 +20,18 @@ inline constexpr char namespaceObjectFolder[] = "namespaces/"; ///< relative to 
 /// Identifies the cluster of a prefix: OpenShift's "/openshift.io/" becomes "/kubernetes.io/", and other
 /// prefixes are returned unchanged.
 [[nodiscard]] QByteArray clusterOfPrefix(QByteArray prefix);
-/// True for "namespaces/", which every cluster has, and for "events/", the only folder of an etcd for Events.
+/// True for "namespaces/", which every cluster has, and "events/", which a separate etcd for Events has.
 [[nodiscard]] bool isFolderOfEveryApiServer(QByteArrayView name);
 
 /// Whether the keys directly in `folder` of the key tree may be Kubernetes Lease objects.
 [[nodiscard]] bool mayHoldLeaseObjects(QByteArrayView folder);
 /// Whether a Lease object could have this key. It is fast enough to be asked for every key.
 [[nodiscard]] bool mayBeLeaseObject(QByteArrayView key);
-/// Below an unusual prefix, `value` must also contain the API group. Its first 64 bytes are enough.
+/// Whether this is a Kubernetes Lease. Below a custom prefix, `value` must also contain the API group. The
+/// first 64 bytes of the value are enough.
 [[nodiscard]] bool isLeaseObject(QByteArrayView key, QByteArrayView value);
 
-/// Below an unusual prefix, the name must also end in a hexadecimal timestamp: "web.17a8b3c2d4e5f607".
+/// Whether the key is an Event's. Below a custom prefix, it must end in a hex time: "web.17a8b3c2d4e5f607".
 [[nodiscard]] bool isKubernetesEventKey(QByteArrayView key);
 /// Whether the key is in "masterleases", where API servers announce their addresses, below any prefix.
 [[nodiscard]] bool isApiServerAddressKey(QByteArrayView key);

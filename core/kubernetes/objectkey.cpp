@@ -12,7 +12,6 @@ bool isOpaqueObject(const StoredObject &object)
     return object.isDamaged || !object.provider.isEmpty();
 }
 
-/// Whether an API server would keep the object at this path.
 bool belongsAt(const StoredObject &object, const ResourcePath &path)
 {
     if (path.isRecord())

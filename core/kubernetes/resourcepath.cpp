@@ -22,7 +22,7 @@ constexpr BuiltInResource namespacedKind(QByteArrayView kind, QByteArrayView gro
     return {kind, group, resource, folder.isEmpty() ? resource : folder, true};
 }
 
-/// The kinds that `kubectl api-resources` lists. The optional fourth argument is the folder in etcd.
+/// The built-in kinds, named as by `kubectl api-resources`. The optional fourth argument is the etcd folder.
 constexpr std::array builtInResources{
     namespacedKind("ConfigMap", "", "configmaps"),
     namespacedKind("Endpoints", "", "endpoints", "services/endpoints"),

@@ -13,10 +13,10 @@ namespace etcdscope {
 /// A kind that Kubernetes itself stores or once stored, or one of the few that OpenShift encrypts.
 struct BuiltInResource
 {
-    QByteArrayView kind = {};     ///< "Node"
-    QByteArrayView group = {};    ///< "apps"; empty for the core group
-    QByteArrayView resource = {}; ///< "nodes"
-    QByteArrayView folder = {};   ///< "minions"
+    QByteArrayView kind = {};     ///< such as "Node"
+    QByteArrayView group = {};    ///< the API group, such as "apps"; empty for the core group
+    QByteArrayView resource = {}; ///< the plural that kubectl uses, such as "nodes"
+    QByteArrayView folder = {};   ///< its folder in etcd, such as "minions" for Nodes
     bool isNamespaced = false;
 
     [[nodiscard]] static std::span<const BuiltInResource> all();
@@ -39,22 +39,22 @@ struct ResourcePath
 
     /// std::nullopt unless the key lies in a folder below `prefix`. The rest of the key may have any shape.
     [[nodiscard]] static std::optional<ResourcePath> below(QByteArrayView prefix, QByteArrayView key);
-    /// The same for the first of `prefixes` that the key begins with.
+    /// Like below(), with the first of `prefixes` that the key begins with.
     [[nodiscard]] static std::optional<ResourcePath> belowAny(const QByteArrayList &prefixes,
                                                               QByteArrayView key);
     /// Parses a key whose prefix is unknown. The key must be well formed, and be below a usual prefix or in a
     /// built-in or API group folder. The guess can be wrong: "/app/jobs/mail/7" parses as a Job.
     [[nodiscard]] static std::optional<ResourcePath> guessed(QByteArrayView key);
 
-    /// "Pod"; empty unless it is built in. The key of a custom resource has only its plural, in lower case.
+    /// The kind, such as "Pod". Empty unless it is built in: a custom resource's key has only the plural.
     [[nodiscard]] QByteArrayView kind() const { return builtIn ? builtIn->kind : QByteArrayView(); }
-    /// "nodes", "deployments" or "widgets".
+    /// The plural name, such as "nodes" or "widgets".
     [[nodiscard]] QByteArrayView resource() const;
     /// "apps" or "example.com"; empty for the core group, and for an unknown folder without a group.
     [[nodiscard]] QByteArrayView group() const;
     /// As kubectl and an EncryptionConfiguration name it: "nodes", "deployments.apps", "widgets.example.com".
     [[nodiscard]] QByteArray qualifiedResource() const;
-    /// "/registry/pods/".
+    /// The prefix and the folder together, such as "/registry/pods/".
     [[nodiscard]] QByteArray folderKey() const;
     /// Whether an API server could have made this key: it has a name without a slash, and for a built-in kind
     /// it has a namespace exactly if the kind needs one.

@@ -22,7 +22,8 @@ bool namesKindSecret(std::string_view bytes)
     constexpr std::string_view word = "Secret";
     for (size_t at = bytes.find(word); at != std::string_view::npos; at = bytes.find(word, at + 1)) {
         std::string_view before = bytes.substr(0, at);
-        if (before.ends_with("kindF") || before.ends_with("kindf")) // F and f: CBOR headers for length 6
+        // In CBOR, the header of a 6-byte string such as "Secret" is the byte 'F' or 'f'.
+        if (before.ends_with("kindF") || before.ends_with("kindf"))
             return true;
         before = before.substr(0, before.find_last_not_of("\"': \t\r\n") + 1);
         const size_t end = at + word.size();
@@ -47,7 +48,8 @@ bool endsBeforeKind(std::string_view bytes)
     const size_t name = bytes.rfind("kind");
     if (name == std::string_view::npos)
         return true;
-    const size_t kind = bytes.find_first_not_of("\"': \t\r\nFf", name + 4); // F and f are lengths in CBOR
+    // Skip to the kind's value. 'F' and 'f' are the CBOR headers of a 6-byte string such as "Secret".
+    const size_t kind = bytes.find_first_not_of("\"': \t\r\nFf", name + 4);
     return kind == std::string_view::npos || std::string_view("Secret").starts_with(bytes.substr(kind));
 }
 
@@ -77,7 +79,8 @@ bool isClearSecret(const QByteArray &key, const QByteArray &value)
         return true;
     if (!looksLikeSecret(value))
         return false;
-    // Intact JSON of another kind counts only if it embeds data. A Gateway, say, only refers to a Secret.
+    // A valid JSON object of another kind exposes a Secret only if it has `data` or `stringData`. Otherwise
+    // it only refers to one, as a Gateway does.
     const std::optional<StoredObject> object = storedObject(value);
     const bool isOtherKind = object && !object->isDamaged && object->kind != "Secret";
     return !isOtherKind || !value.startsWith('{') || value.contains("\"data\":") ||

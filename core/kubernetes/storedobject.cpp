@@ -14,7 +14,7 @@ namespace etcdscope {
 
 namespace {
 
-/// The field numbers are those of runtime.Unknown, TypeMeta and ObjectMeta.
+/// Reads kind and name from protobuf. The field numbers are those of runtime.Unknown, TypeMeta, ObjectMeta.
 StoredObject protobufObject(QByteArrayView message)
 {
     bool isBroken = false;

@@ -16,10 +16,10 @@ struct StoredObject
     QByteArray nameSpace = {};
     QByteArray name = {};
     QByteArray apiVersion = {};
-    QByteArray provider = {}; ///< of the encryption, such as "aesgcm"; empty = not encrypted
+    QByteArray provider = {}; ///< the encryption provider, such as "aesgcm"; empty = not encrypted
     bool isDamaged = false;   ///< true = certainly unreadable; false = no damage was noticed
 
-    /// "Service shop/web"; empty if the kind is not known.
+    /// Such as "Service shop/web"; empty if the kind is not known.
     [[nodiscard]] QByteArray kindAndName() const;
     /// Whether `key` does not end with the namespace and name inside the object. False if there is no name.
     [[nodiscard]] bool contradicts(QByteArrayView key) const;

@@ -39,7 +39,6 @@ inline constexpr QByteArrayView kubernetesEncryptionMagic("k8s:enc:");
     return hasObjectMagic(value) || (value.startsWith('{') && value.contains("\"apiVersion\""));
 }
 
-/// Whether the value is compact JSON whose first member is the kind or the API version.
 [[nodiscard]] inline bool beginsWithObjectType(QByteArrayView value)
 {
     return value.startsWith("{\"apiVersion\":\"") || value.startsWith("{\"kind\":\"");

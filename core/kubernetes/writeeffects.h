@@ -18,7 +18,7 @@ enum class ApiServerEffect {
     Misnamed,       ///< the name inside the object differs from its key
     Encrypted,      ///< the new value is encrypted, so its name cannot be compared with the key
     Unencrypted,    ///< an unencrypted object replaces an encrypted one
-    MisnamedGone,   ///< a misnamed copy is deleted, so the API server reports the original as deleted
+    MisnamedGone,   ///< deleting a misnamed copy makes the API server report the original as deleted
     EncryptedGone,  ///< an encrypted object is deleted; if it is a copy, this may act like MisnamedGone
     Deleted,        ///< the object is deleted without finalizers and without a grace period
     RejectedGone,   ///< an encrypted object is deleted, and the loaded encryption key fails to decrypt it
@@ -31,7 +31,7 @@ enum class ApiServerEffect {
 /// What decrypting and decoding have found in a stored object.
 struct ObjectReading
 {
-    QByteArray value = {}; ///< decrypted, if it is encrypted and that is possible
+    QByteArray value = {}; ///< the value, decrypted if it was encrypted and the key is loaded
     QString defect = {};   ///< why an API server cannot read it, in words for the user; empty = none is known
     bool isRejected = false; ///< the encryption key that the value names is loaded, but fails to decrypt it
 };
@@ -60,7 +60,6 @@ public:
     /// value is a stored object. Without `read`, the new value is not decrypted or fully decoded.
     bool addPut(const QByteArray &key, const QByteArray &before, const QByteArray &after, Expiry expiry,
                 const ObjectReader &read = {});
-    /// Records a write that changes only the lease or TTL of `key`.
     void addExpiry(const QByteArray &key, const QByteArray &value, Expiry expiry);
     /// Deleting a damaged object is not recorded as an effect, because that is how a cluster is repaired.
     void addDeletion(const QByteArray &key, const QByteArray &value, const ObjectReader &read = {});
@@ -78,7 +77,7 @@ public:
     [[nodiscard]] bool onlySkipsValidation() const;
     [[nodiscard]] bool onlyDeletes() const;
 
-    /// Detected prefixes, treated like the usual ones; set before adding writes.
+    /// Custom API server prefixes, which count like "/registry/". Set them before adding any write.
     QByteArrayList foundPrefixes;
     bool revokesLease = false; ///< the keys are deleted by revoking their lease
     bool isPartial = false;    ///< not all keys were looked at, so the counts may be too low

@@ -25,8 +25,8 @@ namespace {
 constexpr int lookingPause = 500; // milliseconds between two scans
 constexpr int pauseAfterError = 5'000;
 
-/// The ranges worth scanning when the index is incomplete: the usual prefixes that it has, and every folder
-/// named "namespaces/" or "events/".
+/// The ranges to scan when the index is incomplete: the standard API server prefixes that it has, and the
+/// folders named "namespaces/" or "events/" among its first 10,000 rows.
 KeyRanges foldersNamedLikeApiServers(const KeyIndex &index)
 {
     std::vector<KeyRange> ranges;
@@ -89,7 +89,7 @@ void ApiServerPrefixes::scanIfObjectsAppear(const WatchedChanges &changes)
 {
     for (qsizetype i = changes.begin; i < changes.end && !m_isWanted; ++i) {
         const QByteArrayView key = changes.batch->key(i);
-        const QByteArrayView start = changes.batch->value(i); // the feed keeps only the first bytes
+        const QByteArrayView start = changes.batch->value(i); // only the first bytes of the value
         if ((hasObjectMagic(start) || beginsWithObjectType(start)) &&
             !ResourcePath::belowAny(m_prefixes, key) && ResourcePath::guessed(key))
             scheduleScan();
@@ -130,7 +130,8 @@ void ApiServerPrefixes::applyScanResult(const Result<QByteArrayList> &found, boo
         emit changed();
         return;
     }
-    // A scan of a half-loaded index may miss prefixes. Accept it only as a first, non-empty result.
+    // A scan made while keys were loading may have missed prefixes. Ignore its result, unless it has found
+    // some and no earlier scan has succeeded.
     if (!isFinal && (m_isKnown || found->isEmpty())) {
         m_keySet.reset();
         m_pause.start(0);

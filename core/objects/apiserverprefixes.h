@@ -40,7 +40,6 @@ public:
     /// `keys` must outlive this object. The first scan starts as soon as the index has keys.
     explicit ApiServerPrefixes(KeySpace &keys);
 
-    /// Empty while none is known.
     [[nodiscard]] const QByteArrayList &prefixes() const { return m_prefixes; }
     /// Whether a scan has succeeded at least once.
     [[nodiscard]] bool isKnown() const { return m_isKnown; }

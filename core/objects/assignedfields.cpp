@@ -27,16 +27,16 @@ namespace {
 /// that it does not list was assigned by the API server or an admission controller.
 enum class Dropping {
     Always,
-    UnlessChosen,      ///< unless managedFields lists the field
-    IfSurelyAssigned,  ///< like UnlessChosen, but kept if the object has no managedFields at all
-    IfSubresource,     ///< if isStatusAssigned()
-    UnlessVolumeIsKept ///< unless the caller passes BoundVolume::Kept
+    UnlessChosen,      ///< drop it unless managedFields lists it
+    IfSurelyAssigned,  ///< like UnlessChosen, but keep it if the object has no managedFields at all
+    IfSubresource,     ///< drop the status if isStatusAssigned()
+    UnlessVolumeIsKept ///< drop it unless the caller passes BoundVolume::Kept
 };
 
 struct AssignedField
 {
-    std::string_view kind; ///< see qualifiedKind(); empty = all
-    std::string_view path; ///< names with spaces between them; * is each item of a list
+    std::string_view kind; ///< as qualifiedKind() returns it; empty = every kind
+    std::string_view path; ///< the field's path, separated by spaces; * is each item of a list
     Dropping dropping = Dropping::Always;
     bool (*applies)(const Datum &object, const Datum &value) = nullptr;
 };
@@ -83,7 +83,7 @@ bool isAggregated(const Datum &role, const Datum &)
     return memberAt(role, {"aggregationRule"}).kind == Datum::Kind::Map;
 }
 
-/// Rules run in order. A rule whose test reads another field must come before the rule that drops that field.
+/// The fields to drop, in this order. A rule that reads another field must precede the rule that drops it.
 constexpr AssignedField assignedFields[] = {
     {"", "metadata uid"},
     {"", "metadata resourceVersion"},
@@ -112,7 +112,7 @@ constexpr AssignedField assignedFields[] = {
      "metadata annotations endpoints.kubernetes.io/last-change-trigger-time"},
 
     {"Pod", "spec nodeName", Dropping::UnlessChosen},
-    // Admission rejects these fields if they differ from the Pod's current PriorityClass or RuntimeClass.
+    // Admission rejects the next three fields if they differ from the current PriorityClass or RuntimeClass.
     {"Pod", "spec priority"},
     {"Pod", "spec preemptionPolicy"},
     {"Pod", "spec overhead"},
@@ -163,7 +163,7 @@ constexpr AssignedField assignedFields[] = {
     {"ServiceAccount", "secrets *", Dropping::Always, isGeneratedSecret},
     {"ServiceAccount", "imagePullSecrets *", Dropping::Always, isGeneratedSecret},
     {"ServiceAccount", "metadata annotations openshift.io/internal-registry-pull-secret-ref"},
-    // Kubernetes deletes a token Secret with an old account's uid, and fills in a missing token itself.
+    // Kubernetes deletes a token Secret that has the old ServiceAccount's uid. It refills the dropped data.
     {"Secret", "metadata annotations kubernetes.io/service-account.uid", Dropping::Always, isAccountToken},
     {"Secret", "metadata labels kubernetes.io/legacy-token-last-used", Dropping::Always, isAccountToken},
     {"Secret", "metadata labels kubernetes.io/legacy-token-invalid-since", Dropping::Always, isAccountToken},
@@ -279,8 +279,8 @@ bool isStatusAssigned(const Datum &object, const Datum &managers, const Datum *d
     });
 }
 
-/// Removes the keys in `list`, such as matchLabelKeys, that an API server has already merged into the Pod's
-/// labelSelector. A Pod with both is rejected. The selector is kept, because it can be applied twice.
+/// Removes from `list`, such as matchLabelKeys, the keys that an API server has merged into labelSelector: a
+/// Pod with a key in both is rejected. The selector is kept, because it can be applied twice.
 bool dropMergedLabelKeys(Datum &part, std::string_view list, std::string_view operation)
 {
     Datum *const keys = writableMember(part, list);

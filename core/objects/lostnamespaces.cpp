@@ -20,7 +20,7 @@ namespace etcdscope {
 
 namespace {
 
-/// Uses the first prefix. On OpenShift that is "/kubernetes.io/", which has the Namespace objects.
+/// The folder of the Namespaces, below the first prefix. On OpenShift that prefix is "/kubernetes.io/".
 QByteArray folderOfNamespaceObjects(const QByteArrayList &prefixes)
 {
     return prefixes.value(0) + namespaceObjectFolder;

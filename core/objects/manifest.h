@@ -19,7 +19,7 @@ struct Manifest
     QByteArrayList lost = {};
     /// A plain `kubectl apply` copies the object into an annotation, and this one is too large for that.
     bool needsServerSide = false;
-    bool isFromHelm = false; ///< Helm 4 can upgrade it only if its field manager is "helm"
+    bool isFromHelm = false; ///< installed by Helm; Helm 4 can upgrade it only if the field manager is "helm"
 };
 
 /// Whether a PersistentVolumeClaim keeps the `volumeName` that Kubernetes has assigned. A name that the user
@@ -35,7 +35,7 @@ enum class BoundVolume { Dropped, Kept };
 /// One YAML document, without "---". It is never truncated, and its only control characters are line feeds
 /// and tabs.
 [[nodiscard]] QByteArray manifestText(const Manifest &manifest);
-/// The same with a mask for each value of a Secret. It is only for the screen.
+/// Like manifestText(), but each value of a Secret is masked. It is only for display.
 [[nodiscard]] QByteArray coveredManifestText(const Manifest &manifest);
 
 } // namespace etcdscope

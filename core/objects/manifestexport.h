@@ -25,11 +25,12 @@ struct ManifestTally
 
     qint64 manifests = 0;
     qint64 secrets = 0;
-    Keys encrypted = {};          ///< left out: cannot be decrypted
-    Keys unreadable = {};         ///< left out: not an object, damaged, or of an unknown kind
-    Keys incomplete = {};         ///< see Manifest::lost
-    bool hasDefinitions = false;  ///< has CRDs or Namespaces, which may come after objects that need them
-    bool needsServerSide = false; ///< see Manifest
+    Keys encrypted = {};  ///< left out: cannot be decrypted
+    Keys unreadable = {}; ///< left out: not an object, damaged, or of an unknown kind
+    Keys incomplete = {}; ///< written, but with data lost; see Manifest::lost
+    /// Has CRDs or Namespaces. In key order, they may come after the objects that need them.
+    bool hasDefinitions = false;
+    bool needsServerSide = false; ///< some object is too large for a plain `kubectl apply`
     bool hasHelmObjects = false;
 };
 

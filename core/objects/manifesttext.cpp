@@ -56,7 +56,7 @@ bool needsNoQuotes(std::string_view text)
 bool needsYamlEscape(char32_t c)
 {
     const bool isControl = c < ' ' || (c >= 0x7f && c <= 0x9f);
-    const bool isLineBreak = c == 0x2028 || c == 0x2029; // in YAML 1.1
+    const bool isLineBreak = c == 0x2028 || c == 0x2029; // YAML 1.1 treats these as line breaks
     const bool isBomOrNonCharacter = c == 0xfeff || c == 0xfffe || c == 0xffff;
     return isControl || isLineBreak || isBomOrNonCharacter;
 }

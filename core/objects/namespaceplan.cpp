@@ -24,7 +24,7 @@ namespace etcdscope {
 namespace {
 
 constexpr size_t rangesAtOnce = 4;
-// Several workers share a page, because it may be full of large Pods.
+// A page of objects is split among workers in parts of this size, because large Pods are slow to decode.
 constexpr qsizetype objectsPerWorker = 50;
 
 /// Returns a shared pointer that deletes `value` on a worker. Freeing the objects of a large namespace on the
@@ -34,7 +34,7 @@ template<class T> std::shared_ptr<T> freedOnWorker(T value)
     return {new T(std::move(value)), [](T *unused) {
                 if (QThreadPool *const pool = QThreadPool::globalInstance())
                     pool->start([unused] { delete unused; });
-                else // the application is ending
+                else // the thread pool is gone, because the application is exiting
                     delete unused;
             }};
 }
@@ -46,7 +46,8 @@ struct NamespaceReading
     QByteArray name = {};
     std::shared_ptr<std::atomic<qint64>> objectsRead = {};
     std::vector<PlanEntry> entries = {};
-    std::set<QByteArray> relatedPaths = {}; ///< the cluster-scoped keys to read too, without the prefix
+    /// Cluster-scoped objects to read as well: the Namespace, CRDs and volumes. Keys without the prefix.
+    std::set<QByteArray> relatedPaths = {};
     Completeness completeness = Completeness::Complete;
 
     void add(PlanEntry entry)
@@ -90,7 +91,6 @@ struct NamespaceReading
 
 using SharedNamespaceReading = std::shared_ptr<NamespaceReading>;
 
-/// Decodes the keys of `page` from `begin` on, at most objectsPerWorker.
 Call<void> decodePartOfPage(KeyStore &store, const SharedNamespaceReading &reading,
                             const std::shared_ptr<const EntryBatch> &page, qsizetype begin)
 {

@@ -25,8 +25,8 @@ namespace etcdscope {
 /// Selects the cluster, the revision and the encryption keys for reading objects.
 struct ObjectSource
 {
-    QByteArrayList prefixes = {}; ///< one of clustersOf(); those of several clusters are an error
-    Position at = {};             ///< invalid = now
+    QByteArrayList prefixes = {}; ///< the API server prefixes of one cluster; see clustersOf()
+    Position at = {};             ///< the revision to read at; invalid = the newest
     std::shared_ptr<const EncryptionKeys> encryptionKeys = {};
 };
 
@@ -38,29 +38,28 @@ struct PlannedObject
         NotNeeded,  ///< it is left out unless the user asks for it
         Impossible, ///< it has no manifest
     };
-    /// What the user should know about the object.
     enum class Remark {
         None,
         MadeByKubernetes, ///< such as the ServiceAccount "default"
         Event,
         Owned,          ///< its restored controller recreates it; `detail` is the controller's kind
-        OwnerGone,      ///< restored because its controller is not; `detail` is the controller's kind
+        OwnerGone,      ///< restored, since its controller is missing; `detail` is the controller's kind
         FromService,    ///< Endpoints, which are made again from their Service
         NewAddress,     ///< a Service gets another cluster IP
         ClaimOnly,      ///< a PersistentVolumeClaim comes back without its data; `detail` is its volume
-        Definition,     ///< the CustomResourceDefinition of objects in the namespace
+        Definition,     ///< a CRD that objects in the namespace need
         CustomResource, ///< needs its CRD; `detail` is the CRD's name
-        RunsAgain,      ///< a Job or a Pod that had finished
-        UnknownFields,  ///< see Manifest::lost; `detail` lists them
+        RunsAgain,      ///< a finished Job or Pod, which will run again when it is restored
+        UnknownFields,  ///< some fields are lost, see Manifest::lost; `detail` lists them
         Undecodable,
-        Encrypted,       ///< see `problem`
+        Encrypted,       ///< it cannot be decrypted; `problem` says why
         VolumeRetained,  ///< a claim is bound to its retained volume again; `detail` is the volume
         NewToken,        ///< the Secret of a ServiceAccount gets another token
         WasTerminating,  ///< the Namespace was being deleted, so objects may be missing already
         NamespaceGone,   ///< the Namespace is not stored, so this is a substitute; `value` is empty
         InvalidQuantity, ///< kubectl refuses it until the field `detail` is corrected
         UnknownKind,     ///< protobuf of a kind whose schema is not known
-        Misplaced,       ///< its own name, `detail`, differs from its key; it would overwrite that object
+        Misplaced,       ///< the name inside, `detail`, differs from the key; it would replace that object
         NewNodePorts,    ///< a Service loses the assigned node ports that `detail` lists
         Paused,          ///< a paused Deployment starts no Pods
         PartialRollout,  ///< some Pods ran an older template, but all come back with the current one
@@ -93,9 +92,8 @@ struct NamespacePlan
     /// In the order in which to apply them: grouped by kind, then sorted by name. Empty = no such namespace.
     std::vector<PlannedObject> objects = {};
     std::shared_ptr<const EncryptionKeys> encryptionKeys = {};
-    Completeness completeness = Completeness::Complete; ///< of the store
+    Completeness completeness = Completeness::Complete; ///< not Complete if the database is damaged
 
-    /// A bit for each object, set if the advice is Restore.
     [[nodiscard]] QBitArray advised() const;
 };
 
@@ -107,7 +105,7 @@ using SharedPlan = std::shared_ptr<const NamespacePlan>;
 /// The manifest of any object of the plan. It may decode that object. Empty if the advice is Impossible.
 [[nodiscard]] Manifest plannedManifest(const NamespacePlan &plan, qsizetype index);
 
-// These borrow `store` until the call ends, decode on workers, and fail rather than leave anything out.
+// The calls below borrow `store` until they end. If a read fails, they fail rather than omit objects.
 
 /// The namespaces that exist or have objects, in byte order.
 [[nodiscard]] Call<QByteArrayList> listNamespaces(KeyStore &store, const ObjectSource &source);
@@ -127,7 +125,8 @@ struct ManifestFile
     std::vector<qsizetype> lineCounts = {};
     qsizetype objects = 0;
     qsizetype secrets = 0;
-    bool hasDefinitions = false;  ///< kubectl must be run twice: it finds a new kind only the second time
+    /// Has CRDs, so kubectl must run twice: it learns new kinds in the first run.
+    bool hasDefinitions = false;
     bool needsServerSide = false; ///< for `kubectl apply --server-side`, see Manifest::needsServerSide
     bool hasHelmObjects = false;  ///< see Manifest::isFromHelm
 };

@@ -136,7 +136,8 @@ void ObjectCheck::copyContainersToContext()
 {
     const QHash<QByteArray, bool> &found = m_context->containers = m_tally->containers();
     m_context->definedVersions = m_tally->definedVersions();
-    if (m_keys.isSalvaged) // in a damaged database, a missing Namespace may still have existed
+    // Do not check for missing Namespaces in a damaged database: they may have been lost with the damage.
+    if (m_keys.isSalvaged)
         return;
     for (const QByteArray &prefix : std::as_const(m_context->prefixes)) {
         const QByteArray folder = namespacesOf(prefix);

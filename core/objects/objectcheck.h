@@ -34,7 +34,7 @@ public:
 
     struct Options
     {
-        QByteArrayList prefixes = {}; ///< see findApiServerPrefixes()
+        QByteArrayList prefixes = {}; ///< the API server prefixes; see findApiServerPrefixes()
         std::shared_ptr<const EncryptionKeys> encryptionKeys = {};
         qint64 now = 0; ///< in seconds since 1970; 0 = the present
     };
@@ -56,7 +56,7 @@ public:
     [[nodiscard]] const ObjectReport &report() const { return m_report; }
     [[nodiscard]] const std::optional<TransferFailure> &failure() const { return m_failure; }
 
-    [[nodiscard]] qint64 progress() const override { return m_judged; } ///< keys
+    [[nodiscard]] qint64 progress() const override { return m_judged; } ///< the number of keys checked
     [[nodiscard]] qint64 total() const override { return m_expected; }
     [[nodiscard]] bool needsSession() const override { return false; }
     void stop() override;
@@ -83,7 +83,7 @@ private:
     const std::unique_ptr<ObjectTally> m_tally;
     KeyRanges m_readable;
     KeyRanges m_unread;
-    KeyRanges m_containers; // Namespaces and definitions, which are read first
+    KeyRanges m_containers; // the Namespaces and CRDs, which are read first
     Position m_at;
     std::unique_ptr<KeySource> m_source;
     Call<SharedPart> m_reading;

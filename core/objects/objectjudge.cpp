@@ -34,7 +34,8 @@ bool hasNameOfKey(const ObjectHead &head, QByteArrayView key, const ResourcePath
 {
     if (isServed)
         return QByteArrayView(head.name) == path.name && QByteArrayView(head.nameSpace) == path.nameSpace;
-    // An unknown folder may have more levels or nameless records, so compare only the end of the key.
+    // No API server is known to serve this folder. Its keys may have extra levels, and its objects no name,
+    // so only check that the key ends with the object's name.
     return !StoredObject{.nameSpace = head.nameSpace, .name = head.name}.contradicts(key);
 }
 
@@ -63,7 +64,7 @@ ObjectFolder::ObjectFolder(const ResourcePath &path, const CheckContext &context
 {
     const EncryptionKeys *const keys = context.encryptionKeys.get();
     isForeign = keys && context.prefixes.size() > 1 && !keys->keyForWriting(resource);
-    // An EncryptionConfiguration names resources with their API groups, which an unknown folder lacks.
+    // An EncryptionConfiguration lists resources with their API groups, so the group must be known.
     isConfigured = keys && !isForeign && (path.builtIn || !path.group().isEmpty());
 }
 

@@ -32,19 +32,18 @@ struct CheckContext
     QHash<QByteArray, QByteArrayList> definedVersions = {};
 };
 
-/// The facts that all keys of one resource folder share.
 struct ObjectFolder
 {
     ObjectFolder() = default;
     ObjectFolder(const ResourcePath &path, const CheckContext &context);
 
-    QByteArray key = {};      ///< "/registry/pods/"
-    QByteArray resource = {}; ///< see ObjectFinding; empty for an API server's own records
+    QByteArray key = {};      ///< the folder's full path, such as "/registry/pods/"
+    QByteArray resource = {}; ///< such as "deployments.apps"; empty for an API server's internal records
     bool isServed = false;    ///< the resource is built in or has a CRD, so an API server reads every key
     /// Whether the chosen EncryptionConfiguration is assumed to apply to this resource.
     bool isConfigured = false;
-    /// The resource may belong to another API server than the chosen EncryptionConfiguration does. A missing
-    /// encryption key is then not a fault.
+    /// This etcd has several API server prefixes, and the chosen EncryptionConfiguration does not encrypt
+    /// this resource. It may be another API server's, so a missing encryption key is not a fault.
     bool isForeign = false;
     QByteArrayList definedVersions = {}; ///< the API versions in the resource's CRD; empty = not known
 };

@@ -24,7 +24,7 @@ void setMember(Datum &map, std::string_view name, Datum value);
 /// "Pod" or "Job.batch". The group tells a custom resource from a built-in kind of the same name.
 [[nodiscard]] QByteArray qualifiedKind(const QByteArray &kind, const QByteArray &group);
 [[nodiscard]] QByteArray qualifiedKind(const Datum &object);
-/// "apps" for "apps/v1", and nothing for "v1".
+/// Returns the API group: "apps" for "apps/v1", empty for "v1".
 [[nodiscard]] QByteArray groupOfVersion(const QByteArray &apiVersion);
 
 /// Whether `name` is `start` with the five characters that an API server adds to a generateName.

@@ -18,13 +18,13 @@
 namespace etcdscope {
 
 /// The ways in which an object breaks or blocks an API server, the worst first. The faults up to
-/// NotDecryptable make every list request for the resource fail. Only an object's worst fault is reported,
-/// except that a Stuck object also counts for NamespaceGone.
+/// NotDecryptable make every list request for the resource fail, and RemovedVersion can too. Only an object's
+/// worst fault is reported, except that a Stuck object also counts for NamespaceGone.
 enum class ObjectFault {
-    Undecodable,     ///< includes a value that is not an object, in a folder of objects
+    Undecodable,     ///< the value is damaged, or is no object although its folder holds objects
     WrongKind,       ///< its folder is for another kind or API group
-    InvalidQuantity, ///< such as "2GB"
-    NotDecryptable,  ///< with the chosen EncryptionConfiguration
+    InvalidQuantity, ///< a field has an invalid Kubernetes quantity, such as "2GB"
+    NotDecryptable,  ///< the chosen EncryptionConfiguration cannot decrypt it
     RemovedVersion,  ///< its API version was removed from its CRD or from a newer Kubernetes
     Misnamed,        ///< it has another name or namespace than its key
     Stuck,           ///< its deletion is overdue
@@ -58,10 +58,10 @@ struct ObjectFinding
     ObjectFault fault = ObjectFault::Undecodable;
     QByteArray key = {}; ///< for NamespaceGone, the key of the missing Namespace
     Position modified = {};
-    bool hasOlderVersions = false; ///< the key was overwritten, but its history may be compacted
+    bool hasOlderVersions = false; ///< the key's version is above 1; older ones may have been compacted
 
     // Parsed from the key.
-    QByteArray folder = {}; ///< "/registry/pods/"
+    QByteArray folder = {}; ///< such as "/registry/pods/"
     /// As kubectl takes it: "pods", "deployments.apps". Empty for an API server's own records.
     QByteArray resource = {};
     QByteArray nameSpace = {};
@@ -94,7 +94,7 @@ struct EncryptionUse
     QByteArray resource = {};           ///< empty = the API server's own records, which kubectl cannot reach
     std::optional<EncryptedBy> by = {}; ///< std::nullopt = not encrypted
     CappedList<QByteArray> keys = {};
-    Position newest = {}; ///< the last write of any of them
+    Position newest = {}; ///< the highest mod revision of these objects
     Status status = Status::Unknown;
     std::optional<EncryptedBy> writtenWith = {}; ///< how new objects are encrypted; std::nullopt = not at all
 };
@@ -106,7 +106,7 @@ struct ObjectReport
     {
         qint64 withoutKeys = 0; ///< encrypted, and there is no EncryptionConfiguration for them
         qint64 kms = 0;
-        qint64 tooLarge = 0; ///< or nested too deeply for our decoder
+        qint64 tooLarge = 0; ///< too large or too deeply nested for our decoder
 
         [[nodiscard]] qint64 count() const { return withoutKeys + kms + tooLarge; }
     };
@@ -124,7 +124,7 @@ struct ObjectReport
     bool lacksNamespaces = false;
     std::array<CappedList<ObjectFinding>, objectFaultCount> faults = {};
 
-    /// Covers Secrets, resources with encrypted objects, and resources that the configuration encrypts.
+    /// How objects are encrypted. Lists only Secrets, and resources that are or should be encrypted.
     std::vector<EncryptionUse> encryption = {};
     /// Configured encryption keys that neither stored objects nor new writes use. Empty unless isComplete.
     QList<EncryptedBy> unusedKeys = {};

@@ -61,7 +61,8 @@ void ObjectTally::add(const EntryBatch &batch, const CheckContext &context)
             return;
         const QByteArrayView key = batch.key(i);
         const std::optional<ResourcePath> path = ResourcePath::belowAny(context.prefixes, key);
-        if (!path || batch.at(i).kind != Entry::Kind::Value) // an API server never lists such a key
+        // Skip keys outside any resource folder, and v2 directories: an API server never lists them.
+        if (!path || batch.at(i).kind != Entry::Kind::Value)
             continue;
         if (!folder || !key.startsWith(folder->facts.key)) {
             folder = &m_folders[path->folderKey()];
@@ -130,7 +131,7 @@ void ObjectTally::count(QByteArrayView key, const EntryBatch::Item &item, const 
 void ObjectTally::countInNamespace(QByteArrayView key, const ResourcePath &path, const ObjectFolder &folder,
                                    const Judgement &judged, const CheckContext &context)
 {
-    // In an unknown folder, trust the namespace in the key only if the object has the same namespace.
+    // If the resource is not built in and has no CRD, the key's namespace counts only if the object has it.
     if (path.nameSpace.isEmpty() || !path.isWellFormed() ||
         (!folder.isServed && QByteArrayView(judged.head.nameSpace) != path.nameSpace))
         return;

@@ -22,13 +22,11 @@ public:
     void add(const EntryBatch &batch, const CheckContext &context);
     void append(const ObjectTally &later);
 
-    /// See CheckContext::containers.
     [[nodiscard]] const QHash<QByteArray, bool> &containers() const { return m_containers; }
     [[nodiscard]] const QHash<QByteArray, QByteArrayList> &definedVersions() const
     {
         return m_definedVersions;
     }
-    /// `isComplete` says that all keys below the prefixes were added.
     [[nodiscard]] ObjectReport report(const CheckContext &context, bool isComplete) const;
 
 private:
@@ -43,7 +41,7 @@ private:
     {
         ObjectFolder facts = {};
         std::map<std::pair<QByteArray, QByteArray>, Use> uses = {}; ///< by provider and key name
-        /// Values that are not objects. They are faults only if the folder is served or also has objects.
+        /// Values that are not objects. They are faults only if `facts.isServed` or the folder has objects.
         CappedList<ObjectFinding> strangers = {};
     };
 

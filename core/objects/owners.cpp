@@ -100,7 +100,8 @@ OwnerKeys ownerKeys(KeySpace &keys, const PlacedObject &object, const OwnerRefer
             return {};
         const QByteArray key = object.prefix + builtIn->folder.toByteArray() + '/' +
                                (builtIn->isNamespaced ? namespaced : owner.name);
-        return {{key}, !group.endsWith(".openshift.io")}; // OpenShift may store it below its other prefix
+        // An OpenShift owner may be below the other prefix, so this key is not the only possible one.
+        return {{key}, !group.endsWith(".openshift.io")};
     }
     if (group.isEmpty())
         return {};

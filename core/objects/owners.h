@@ -16,7 +16,6 @@ namespace etcdscope {
 class EncryptionKeys;
 class KeySpace;
 
-/// An object, and the prefix of the API server that keeps it.
 struct PlacedObject
 {
     ObjectHead head = {};

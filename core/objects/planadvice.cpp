@@ -39,8 +39,9 @@ constexpr QByteArrayView applyingOrder[] = {
     "Endpoints",
     "EndpointSlice.discovery.k8s.io",
     "Pod",
-    "LimitRange", // after claims and Pods, which it could reject; before workloads, which need its defaults
-    "ControllerRevision.apps", // down to CronJob: owned kinds come first, so that their owners adopt them
+    "LimitRange", // after PVCs and Pods, which it could reject; before workloads, which need its defaults
+    // From here to CronJob, an owned kind precedes its owner's kind, so that the owner adopts it.
+    "ControllerRevision.apps",
     "ReplicationController",
     "ReplicaSet.apps",
     "Deployment.apps",
@@ -84,7 +85,7 @@ bool isMirrorPod(const PlanEntry &pod)
 bool isBareAccount(const PlanEntry &account)
 {
     const Datum manifest = manifestOf(account.datum).datum;
-    // Only apiVersion, kind, and metadata with name and namespace. A Map has two items per member.
+    // Whether it has only apiVersion, kind, metadata.name and metadata.namespace. A member takes two items.
     return manifest.items.size() == 6 && memberAt(manifest, {"metadata"}).items.size() == 4;
 }
 
@@ -210,7 +211,6 @@ bool hasPartialRollout(const PlanEntry &workload)
             memberAt(status, {"currentRevision"}).text != memberAt(status, {"updateRevision"}).text);
 }
 
-/// A rule that gives a remark to the restored objects of one kind.
 struct KindRemark
 {
     QByteArrayView kind;
@@ -295,8 +295,8 @@ private:
         }
         if (!hasControllerInPlan(entry))
             return Remark::None;
-        // Restore an owned claim anyway, because it leads to the data. The exception is a Pod's ephemeral
-        // claim: a new Pod refuses a claim that was not created for it.
+        // Restore a PersistentVolumeClaim even if its owner would recreate it, because it leads to the data.
+        // The exception is a Pod's ephemeral claim: a new Pod refuses a claim that was not created for it.
         if (kind == "PersistentVolumeClaim" && entry.controller->kind != "Pod")
             return Remark::None;
         const bool isOfService =
@@ -317,7 +317,7 @@ private:
         if (entry.datum.kind == Datum::Kind::Null)
             return;
 
-        // A claim stays bound to a retained volume, because a new volume would lack the application's data.
+        // If this is a claim on a volume with the policy Retain, keep it bound: a new volume has no data.
         const PlanEntry *const volume =
             findEntry("PersistentVolume", memberAt(entry.datum, {"spec", "volumeName"}).bytes());
         const bool isRetained =
@@ -328,7 +328,7 @@ private:
         if (object.advice == Advice::Restore)
             std::tie(object.remark, object.detail) = remarkOnRestored(entry, isRetained);
         if (entry.kind() == definitionKind)
-            object.advice = Advice::NotNeeded; // a CRD is needed only if one of its objects is restored
+            object.advice = Advice::NotNeeded; // until one of the CRD's objects is restored
     }
 
     /// The most important remark on an object that is restored, and the `detail` for it.
@@ -367,7 +367,7 @@ private:
             return;
         const Datum &kind = memberAt(definition->datum, {"spec", "names", "kind"});
         if (resource.isImpossible() && !kind.text.empty())
-            resource.object.kind = kind.bytes(); // so far it was the plural from the key
+            resource.object.kind = kind.bytes(); // replaces the plural name that was taken from the key
         if (resource.object.advice == Advice::Restore)
             definition->object.advice = Advice::Restore;
     }

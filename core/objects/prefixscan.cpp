@@ -29,12 +29,12 @@ namespace etcdscope {
 namespace {
 
 constexpr qsizetype namesInPage = 64;
-// Limits of one scan. Reads that find a prefix do not count. Server pages are few because they are slow: etcd
-// counts all keys in the range for each page.
+// The limits of one scan: pages of key names, and values read that reveal no prefix. Few pages are read from
+// the server, because etcd counts all keys in the range for each page, which is slow.
 constexpr int maxStorePages = 48;
 constexpr int maxIndexPages = 2'000;
 constexpr int maxVainChecks = 32;
-constexpr qint64 maxVainTime = 5'000; // milliseconds of transfer for values that reveal no prefix
+constexpr qint64 maxVainTime = 5'000; // stop after this many ms of transferring values that reveal no prefix
 constexpr int maxChecksOfPrefix = 3;
 constexpr int maxScannedLevels = 5;
 constexpr qsizetype maxFoundPrefixes = 2'000;
@@ -110,11 +110,10 @@ public:
     }
 
 private:
-    /// A range that still has to be scanned.
     struct Part
     {
         KeyRange range;
-        int level = 1; ///< the depth of the folders that are skipped after their first page
+        int level = 1; ///< after one page of a folder at this depth, the scan skips the rest of it
     };
 
     void queueRange(const KeyRange &wanted, int level)
@@ -210,7 +209,7 @@ private:
         readNext();
     }
 
-    /// Continues the scan after the folder of `last`. The rest of that folder is queued for the next level.
+    /// The page ended at `last`. Queues the keys after its folder, and that folder's rest one level deeper.
     void skipRestOfFolder(const QByteArray &last, const Part &part)
     {
         const QByteArray skipped = skippedPart(last, part.level);
@@ -277,7 +276,7 @@ private:
 
 Call<QByteArrayList> scanForPrefixes(KeyStore &store, const KeyIndex *index, const KeyRanges &ranges)
 {
-    if (!store.features().pages) // v2, where Kubernetes has not stored anything since 1.13
+    if (!store.features().pages) // This is the v2 API, which Kubernetes has not supported since 1.13.
         return answered<QByteArrayList>(QByteArrayList());
     return (new PrefixScan(store, index, ranges))->start();
 }

@@ -97,7 +97,7 @@ struct UnservedVersion
     void (*convert)(Datum &object) = nullptr; ///< null = v1 has the same fields, with the same meaning
 };
 
-/// The Kubernetes release that makes a kind stable still stores it as beta, to allow a downgrade.
+/// These are converted to v1. The release that makes a kind stable still stores it as beta, for downgrades.
 constexpr UnservedVersion unservedVersions[] = {
     {"apiextensions.k8s.io/v1beta1", "CustomResourceDefinition", convertDefinition},
     {"apiregistration.k8s.io/v1beta1", "APIService"},

@@ -62,8 +62,8 @@ void DeletedLedger::add(QByteArrayView folder, const Sum &sum, qint64 time)
         mergeSmallFolders(m_periods.back());
 }
 
-/// Merges the smaller half of the folders into their parents, until the period is at most three quarters
-/// full. Among folders of equal size, those with longer names are merged first.
+/// Merges the half of the folders that have the least data into their parents, until the period has at most
+/// 3/4 of ledgerFolders. Among folders of equal size, those with longer names are merged first.
 void DeletedLedger::mergeSmallFolders(Period &period) const
 {
     using Place = decltype(period.folders)::iterator;

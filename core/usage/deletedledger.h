@@ -25,7 +25,7 @@ public:
         qint64 keys = 0;
         qint64 puts = 0;
         qint64 bytes = 0;
-        qint64 firstRevision = 0; ///< of the puts
+        qint64 firstRevision = 0; ///< the lowest revision among these puts
         qint64 lastRevision = 0;
     };
 

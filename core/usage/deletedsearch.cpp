@@ -28,12 +28,12 @@ constexpr qsizetype sectionKeys = 256;
 constexpr qint64 namesInPage = 1'000;
 constexpr int pagesInSection = 5;
 constexpr double fewKeys = 100;
-constexpr size_t valuesSampled = 6;    // values read per folder, to estimate their size
-constexpr qint64 smallestShare = 12;   // ranges with under 1/12 of the deleted keys are skipped
-constexpr qint64 shortLife = 64;       // lifetimes under 1/64 of the history are not measured
-constexpr qint64 largeStore = 100'000; // above this many keys, counts are slow: use fewer probes
+constexpr size_t valuesSampled = 6;  // values read per folder to estimate the average value size
+constexpr qint64 smallestShare = 12; // ranges with under 1/12 of the deleted keys are skipped
+constexpr qint64 shortLife = 64;     // a key lifetime under 1/64 of the history is not measured
+// Above this many keys, counting is slow, so count only at every third probe revision.
+constexpr qint64 largeStore = 100'000;
 
-/// The deepest folder that holds both keys.
 QByteArray sharedFolder(const QByteArray &one, const QByteArray &other, char separator)
 {
     const auto size = std::mismatch(one.begin(), one.end(), other.begin(), other.end()).first - one.begin();
@@ -44,7 +44,7 @@ QByteArray sharedFolder(const QByteArray &one, const QByteArray &other, char sep
 
 struct DeletedSearch : std::enable_shared_from_this<DeletedSearch>
 {
-    /// The sections from `first` to before `last`, and the number of deleted keys in them.
+    /// A run of SurvivorCounts::sections(), from `first` to before `last`, and its number of deleted keys.
     struct Stretch
     {
         size_t first;
@@ -157,8 +157,8 @@ struct DeletedSearch : std::enable_shared_from_this<DeletedSearch>
                                     groupByFolder(deleted, deleted.size());
                                     return answered<void>({});
                                 }
-                                // On the last page, use the folder common to all pages, so that counting its
-                                // rest also covers many medium-sized subfolders.
+                                // On the last page, put all keys into one common folder. Counting the rest of
+                                // that folder then covers all its subfolders.
                                 const size_t folder = groupByFolder(deleted, deleted.size(), pagesLeft == 1);
                                 return countRestOfFolder(range.startingAt(successorOf(last)), folder,
                                                          pagesLeft - 1);
@@ -209,7 +209,7 @@ struct DeletedSearch : std::enable_shared_from_this<DeletedSearch>
     void addFolder(const QByteArray &prefix, const std::vector<Entry> &keys)
     {
         const auto &probes = counts.probes();
-        // If probes before and after the best one saw deleted keys too, keys are being deleted all the time.
+        // If earlier and later probe revisions also show deleted keys, keys are deleted continuously.
         const bool isTurnover = firstSeen < best && best < lastSeen;
         DeletedFolder folder{.prefix = prefix,
                              .keys = double(keys.size()),
@@ -218,7 +218,7 @@ struct DeletedSearch : std::enable_shared_from_this<DeletedSearch>
                              .to = lastSeen + 1 < probes.size() ? probes[lastSeen + 1] : counts.newest()};
         QSet<qint64> revisions;
         for (const Entry &key : keys) {
-            // A key created before the oldest revision counts as one put: the others may have been compacted.
+            // Count one put for a key created before the oldest revision: its earlier puts may be compacted.
             folder.puts += (key.createRevision > probes.front() ? double(key.version) : 1) / folder.keys;
             folder.nameSize += double(key.key.size()) / folder.keys;
             revisions.insert(key.modRevision);
@@ -233,8 +233,8 @@ struct DeletedSearch : std::enable_shared_from_this<DeletedSearch>
         found.push_back(folder);
     }
 
-    /// Short-lived keys may each have their own folder, such as /jobs/17/state, while one probe sees only a
-    /// few. So a small folder that is empty at another probe is replaced by its parent, here /jobs/.
+    /// Short-lived keys may each have a folder, such as /jobs/17/, and one revision shows only a few. So a
+    /// small folder that is empty at another probed revision is reported as its parent, here /jobs/.
     Call<void> widenToParentFolder(size_t folder)
     {
         const QByteArray &prefix = found[folder].prefix;
@@ -258,8 +258,8 @@ struct DeletedSearch : std::enable_shared_from_this<DeletedSearch>
                            [self = shared_from_this()](size_t i) { return self->widenToParentFolder(i); });
     }
 
-    /// Estimates the lifetime of a folder's keys: checks whether its sample key still existed `distance`
-    /// revisions after the best probe, and halves the distance until it did.
+    /// Estimates how long a folder's keys live: checks whether its sample key still existed `distance`
+    /// revisions after bestRevision(), and halves the distance until it did.
     Call<void> measureLifetime(size_t folder, qint64 distance)
     {
         if (distance <= (counts.newest() - counts.probes().front()) / shortLife)
@@ -307,11 +307,11 @@ struct DeletedSearch : std::enable_shared_from_this<DeletedSearch>
     const SurvivorCounts counts;
     const char separator;
     QObject *const owner;
-    qint64 most = 0; // the highest number of deleted keys at any probe; `best` is that probe
+    qint64 most = 0; // the most deleted keys seen at one probed revision; `best` is that probe's index
     size_t best = 0;
-    size_t firstSeen = SurvivorCounts::probeCount; // the first probe that saw deleted keys
+    size_t firstSeen = SurvivorCounts::probeCount; // index of the first probed revision with deleted keys
     size_t lastSeen = 0;
-    QSet<QByteArray> survivors; // keys of the current section that still exist
+    QSet<QByteArray> survivors; // keys of the current section that existed at bestRevision() and still do
     QByteArray firstDeleted;    // the first deleted key of the current section
     std::vector<DeletedFolder> found;
     std::vector<Entry> witnesses; // one sample key for each folder in `found`
@@ -327,7 +327,7 @@ SurvivorCounts::SurvivorCounts(HistorySpan span)
     const qint64 last = std::max(span.newest - 1, span.oldest);
     const qint64 steps = probeCount - 1;
     for (qint64 i = 0; i <= steps; ++i) {
-        // Probes alternate between odd and even revisions, as a queue may be empty at every second revision.
+        // Alternate between odd and even revisions: a queue may be empty at every second one.
         const qint64 revision = span.oldest + qint64(double(last - span.oldest) * double(i) / double(steps));
         m_probes[size_t(i)] = i == 0       ? revision
                               : i == steps ? last

@@ -12,7 +12,6 @@
 
 namespace etcdscope {
 
-/// Estimated figures for the deleted keys of one folder.
 struct DeletedFolder
 {
     QByteArray prefix = {}; ///< empty = the root
@@ -21,8 +20,9 @@ struct DeletedFolder
     double puts = 1;
     double nameSize = 0;
     double valueSize = 0;
-    double revisions = 1; ///< revisions used by its puts; below `puts` if transactions wrote several keys
-    double lifetime = 1;  ///< in revisions; a lower bound, measured on one sample key
+    /// The revisions that its puts took. It is less than `puts` if transactions wrote several keys at once.
+    double revisions = 1;
+    double lifetime = 1; ///< in revisions; a lower bound, measured on one sample key
     // The keys were deleted between these revisions.
     qint64 from = 0;
     qint64 to = 0;
@@ -60,9 +60,9 @@ private:
     qint64 m_newest;
 };
 
-/// Finds the folders with the most deleted keys, at the probe that shows the most deletions. It counts keys,
-/// and reads a few pages of names and a few values, one request at a time. Requires the right to read all
-/// keys. `owner` must not outlive the store.
+/// Finds the folders with the most deleted keys, at the probed revision with the most keys that are gone now.
+/// It counts keys, and reads a few pages of names and a few values, one request at a time. Requires the right
+/// to read all keys. `owner` must not outlive the store.
 [[nodiscard]] Call<std::vector<DeletedFolder>> findDeletedKeys(KeyStore &store, SurvivorCounts survivors,
                                                                char separator, QObject *owner);
 

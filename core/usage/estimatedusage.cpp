@@ -27,8 +27,8 @@ namespace etcdscope {
 
 namespace {
 
-constexpr qsizetype maxUncountedBytes = 16 * 1024 * 1024; // above this backlog, the scan pauses
-// After this many restarts by compactions, the survey reads no past revision, so it cannot be hit again.
+constexpr qsizetype maxUncountedBytes = 16 * 1024 * 1024; // the scan pauses while more await counting
+// After this many restarts due to compactions, the estimate avoids another by reading no past revision.
 constexpr int maxFreshStarts = 3;
 
 } // namespace
@@ -47,7 +47,6 @@ public:
     ~Private() override { *m_isCancelled = true; }
     Q_DISABLE_COPY_MOVE(Private)
 
-    /// Ends all reading and counting.
     void cancelWork()
     {
         *m_isCancelled = true;
@@ -141,7 +140,7 @@ private:
         processBatches();
     }
 
-    /// Moves the batches on: first their versions at the oldest revision are read, then a worker counts them.
+    /// For each queued batch, reads its keys' versions at the oldest revision, then counts it on a worker.
     void processBatches()
     {
         if (!m_step.isActive() && !m_unversioned.empty()) {
@@ -197,7 +196,7 @@ private:
         });
     }
 
-    /// Lists the lease IDs, which takes a sixth of the leases' size in the file. An error is ignored.
+    /// Counts the leases by listing their IDs, which transfers a sixth of their size. Ignores an error.
     void countLeases()
     {
         if (!m_choice.leases) {
@@ -293,7 +292,7 @@ private:
     std::vector<DeletedFolder> m_deleted;
     Call<void> m_step;
     Call<void> m_counting;
-    qsizetype m_heldBytes = 0; // of the batches that are not counted yet
+    qsizetype m_heldBytes = 0; // the memory of the batches that are not counted yet
     qint64 m_keysRead = 0;
     qint64 m_keysExpected = 0;
     int m_freshStarts = 0;

@@ -36,8 +36,7 @@ public:
         FormatRules rules = {};
         std::optional<MemberStatus> member = {}; ///< the member whose DB size is broken down, if known
         std::vector<WriteRates::Deleted> deleted = {};
-        /// Called at the start of each attempt to update `member`. If the call fails, `member` stays as it
-        /// is.
+        /// Called at the start of each attempt to update `member`. If it fails, `member` is unchanged.
         std::function<Call<MemberStatus>()> askMember = {};
         /// The oldest revision as far as the caller knows; 0 = not known. If etcd has compacted further,
         /// `deleted` is outdated and is ignored.

@@ -24,7 +24,7 @@ namespace etcdscope {
 class ExactUsage::Private
 {
 public:
-    /// Data that worker threads use, one at a time. Meanwhile, other threads may only use the two progresses.
+    /// The state that workers use, one at a time. Other threads may only use `opening` and `measuring`.
     struct Work
     {
         bool append(const SnapshotReceiver::Piece &piece)

@@ -26,7 +26,7 @@ public:
         UsageRequest request = {};
         char separator = '/';
         FormatRules rules = {};
-        quint64 memberId = 0; ///< for the report
+        quint64 memberId = 0; ///< is copied into UsageReport::memberId
     };
 
     /// The folder for a downloaded snapshot, and its free disk space.
@@ -43,7 +43,7 @@ public:
     ExactUsage(std::unique_ptr<SnapshotStream> stream, Choice choice);
     ~ExactUsage() override;
 
-    /// Null unless SnapshotOpening has made `snapshot`.
+    /// The parsed contents of an opened snapshot file; null if SnapshotOpening has not created `snapshot`.
     [[nodiscard]] static std::shared_ptr<const SnapshotContents> contentsOf(const SnapshotInfo &snapshot);
     /// Checks whether a snapshot of `bytes` fits on the disk. It blocks, so call it on a worker.
     [[nodiscard]] static Room checkDiskSpace(qint64 bytes);

@@ -92,7 +92,7 @@ public:
         DefragmentedTree whole(m_contents.pages.pageSize);
         DefragmentedTree compacted(m_contents.pages.pageSize);
         UsageReport::Gain gain{.revision = report.oldest.value};
-        qint64 keptBytes = 0; // tombstones at gain.revision, which only a later compaction frees
+        qint64 keptBytes = 0; // bytes of the tombstones at gain.revision; only a later compaction frees them
         for (VersionNumber number = 0; number < m_log.size(); ++number) {
             const StoredVersion version = m_log.at(number);
             if (version.modRevision > gain.revision) {
@@ -159,8 +159,8 @@ private:
         return true;
     }
 
-    /// Appends `gain` only if it is over 1 % above the last one, so a few thousand samples cover all
-    /// revisions. The preceding revision is appended too, so that a jump is not interpolated as a slope.
+    /// Appends `gain` only if it frees over 1 % more than the last sample, so a few thousand samples cover
+    /// all revisions. A sample for the revision before it is added too, so that interpolation keeps the jump.
     static void appendGainSample(std::vector<UsageReport::Gain> &gains, UsageReport::Gain gain,
                                  bool isLast = false)
     {
@@ -175,7 +175,8 @@ private:
     /// Predicts the file size if the key bucket were `tree`. The other bbolt buckets keep their size.
     [[nodiscard]] qint64 fileBytesWith(const DefragmentedTree &tree, qint64 limit) const
     {
-        constexpr qint64 leftFreePages = 2; // a new bbolt file begins with these, and later frees them
+        // A new bbolt file starts with two pages that it later frees, so a defragmented file has them too.
+        constexpr qint64 leftFreePages = 2;
         const PageUse &pages = m_contents.pages;
         const qint64 others = pages.usedBytes - pages.keyBytes + m_contents.facts.fileSize - pages.allBytes;
         return std::min(tree.bytes() + others + leftFreePages * pages.pageSize, limit);

@@ -12,8 +12,7 @@ struct SnapshotContents;
 struct SnapshotProgress;
 struct UsageReport;
 
-/// Adds every key of a database file to `collector`, and fills in `report`. It blocks. `progress` counts
-/// versions.
+/// Adds every key of a database file to `collector`, and fills in `report`. Blocks. Progress is in versions.
 [[nodiscard]] std::optional<SnapshotFault> measureFile(const SnapshotContents &contents,
                                                        UsageCollector &collector, UsageReport &report,
                                                        SnapshotProgress &progress);

@@ -141,10 +141,10 @@ bool HistoryEstimate::deferIfHotKey(const EntryBatch &batch, qsizetype i, const 
     const qint64 revisions = batch.at(i).version - past.version;
     if (revisions < hotRevisions)
         return false;
-    // Add a page to the size, because a value that is small now may have been large in the past.
+    // Rank keys by estimated history size. Add a page per version, as a small value may once have been large.
     const double weight = double(revisions) * (double(batch.at(i).valueSize) + assumedPageBytes);
     const bool isFull = m_hot.size() == maxHotKeys;
-    // Replacing a hot key splits the collector's run, which costs memory. So require 25 % more weight.
+    // Replace the last hot key only with one that weighs 25 % more, because each endRun() costs memory.
     if (isFull && weight < 1.25 * m_hot.back().weight)
         return false;
     m_collector.endRun();
@@ -231,7 +231,7 @@ void HistoryEstimate::addDeleted(const DeletedFolder &folder)
 {
     const double puts = folder.keys * folder.puts;
     const double overhead = addHistory(puts, folder.nameSize, folder.valueSize, folder.from, folder.to) +
-                            addHistory(folder.keys, folder.nameSize, 0, folder.from, folder.to); // tombstones
+                            addHistory(folder.keys, folder.nameSize, 0, folder.from, folder.to);
     m_collector.addUnnamed(folder.prefix, {.deletedBytes = qRound64(puts * folder.valueSize),
                                            .overheadBytes = qRound64(overhead),
                                            .deletedKeys = qRound64(folder.keys),
@@ -249,8 +249,8 @@ double HistoryEstimate::unexplainedRevisions() const
     return double(m_span.newest - m_span.oldest) - m_revisionsExplained;
 }
 
-/// Returns the unexplained bytes if they cannot be history, because every retained version was read; else 0.
-/// They are unfilled pages, and pages that etcd counts as used until its next write.
+/// Returns the unexplained bytes if they exceed 5 % and cannot be history, as every retained version was
+/// read; else 0. They are unfilled pages, or pages that etcd counts as used until its next write.
 double HistoryEstimate::slackBytes() const
 {
     const bool isAllRead = !m_isPartial && m_unreadRevisions == 0 && unexplainedRevisions() <= 0;
@@ -263,8 +263,8 @@ bool HistoryEstimate::hasMuchUnexplainedSpace() const
            unexplainedBytes() - assumedSizeOfAll(m_watched) > double(m_usedBytes) / 5;
 }
 
-/// Scales up the deleted keys in `found`, because one revision shows only some of them. The factor is limited
-/// by the unexplained revisions and bytes, and by how many key lifetimes fit into the history.
+/// Scales up the key counts in `found`, because they come from a single revision. The factor is limited by
+/// the revisions and bytes not yet accounted for, and by how many key lifetimes fit into the history.
 void HistoryEstimate::extrapolateDeletedKeys(std::vector<DeletedFolder> &found) const
 {
     std::ranges::stable_sort(found, std::greater(), &DeletedFolder::lifetime);
@@ -292,7 +292,8 @@ void HistoryEstimate::extrapolateDeletedKeys(std::vector<DeletedFolder> &found) 
 
 UsageReport HistoryEstimate::finish(std::vector<DeletedFolder> found)
 {
-    // Where the watch and the search saw the same folder, keep only the search's, which covers all history.
+    // If deleted keys of a folder were both seen by the watch and found by findDeletedKeys(), drop the
+    // watch's figures: they cover only part of the history.
     std::erase_if(m_watched, [&found](const DeletedFolder &seen) {
         return std::ranges::any_of(found, [&seen](const DeletedFolder &one) {
             if (one.prefix.isEmpty() || seen.prefix.isEmpty())
@@ -316,7 +317,7 @@ UsageReport HistoryEstimate::finish(std::vector<DeletedFolder> found)
     m_collector.finish(report);
     if (m_usedBytes > 0) {
         shrinkToUsedSize(report);
-        // The counted values can exceed the reported size, as a member writes its file just after it answers.
+        // The counted bytes can exceed the reported DB size, as a member writes a put to its file only later.
         const qint64 used = std::max(m_usedBytes, report.total.storedBytes());
         report.fileBytes = std::max(report.fileBytes, used);
         if (m_member.databaseInUse > 0)
@@ -365,9 +366,10 @@ std::vector<UsageReport::Gain> HistoryEstimate::compactionGains(const UsageRepor
     double known = m_history;
     double unknown = 0;
     if (m_usedBytes > 0 && unexplainedBytes() < 0) {
-        // The estimate was too high. Reduce the gain, but not below the history that the report shows.
+        // The estimate exceeds the DB size in use. Reduce what a compaction frees by the excess, but not
+        // below the history that the report shows.
         known = std::max(m_history + unexplainedBytes(), double(report.total.historyBytes()));
-    } else if (!m_isPartial && unexplainedBytes() > m_current / 20) { // under 5 % is within the model's error
+    } else if (!m_isPartial && unexplainedBytes() > m_current / 20) { // under 5 % is just estimation error
         unknown = unexplainedBytes() - slackBytes();
     }
     for (size_t step = 0; step < gainSteps; ++step) {

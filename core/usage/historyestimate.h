@@ -22,7 +22,7 @@ class HistoryEstimate final
     Q_DISABLE_COPY_MOVE(HistoryEstimate)
 
 public:
-    /// One of the few keys with the most history. It is counted last, after its past sizes were sampled.
+    /// One of the few keys with the most old revisions. It is counted last, after sampling its past sizes.
     struct HotKey
     {
         Entry entry;
@@ -59,7 +59,7 @@ private:
     void shrinkToUsedSize(UsageReport &report) const;
     [[nodiscard]] std::vector<UsageReport::Gain> compactionGains(const UsageReport &report) const;
     [[nodiscard]] double unexplainedBytes() const;
-    [[nodiscard]] double unexplainedRevisions() const; ///< revisions that wrote no existing key
+    [[nodiscard]] double unexplainedRevisions() const; ///< revisions not due to a put of an existing key
     [[nodiscard]] double slackBytes() const;
     [[nodiscard]] qint64 revisionOfStep(size_t step) const;
 
@@ -77,7 +77,7 @@ private:
     std::array<double, gainSteps> m_gains = {}; // bytes freed by compacting to each revisionOfStep()
     double m_current = 0;                       // bytes of current values, with overhead
     double m_history = 0;                       // bytes of history, with overhead
-    double m_leastOverhead = 0;                 // the overhead if all pages were full
+    double m_leastOverhead = 0;                 // the total overhead if all bbolt pages were full
     double m_revisionsExplained = 0;
     std::optional<qint64> m_leases;
     double m_leaseBytes = 0;

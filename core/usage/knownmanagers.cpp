@@ -14,7 +14,7 @@ namespace etcdscope {
 
 namespace {
 
-constexpr qint64 managerLifetime = 60'000; // milliseconds
+constexpr qint64 managerLifetime = 60'000; // milliseconds until a cached manager is read again
 constexpr size_t maxKnownManagers = 256;
 
 } // namespace

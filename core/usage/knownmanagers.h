@@ -19,7 +19,6 @@ class KnownManagers final : public QObject
     Q_DISABLE_COPY_MOVE(KnownManagers)
 
 public:
-    /// Unless `isFile`, a cached manager is read again after a minute.
     KnownManagers(KeySpace &keys, bool isFile);
     ~KnownManagers() override = default;
 

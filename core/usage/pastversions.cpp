@@ -17,8 +17,10 @@ namespace etcdscope {
 
 namespace {
 
-constexpr qsizetype keysWorthARequest = 64;      // listing this many unneeded keys costs one more request
-constexpr qint64 bytesWorthARequest = 64 * 1024; // etcd reads the values even for a keys-only listing
+// Start a new listing rather than list more than this many unneeded keys, or bytes of their values: etcd
+// reads the values even for a keys-only listing.
+constexpr qsizetype keysWorthARequest = 64;
+constexpr qint64 bytesWorthARequest = 64 * 1024;
 constexpr size_t pastReadsAtOnce = 4;
 constexpr qint64 pastSamples = 6;
 

@@ -11,7 +11,6 @@ namespace etcdscope {
 
 class KeyStore;
 
-/// A key as it was at a revision.
 struct PastVersion
 {
     qint64 revision = 0;

@@ -35,7 +35,7 @@ constexpr qint64 spanCheckInterval = 60'000;
 constexpr qint64 leastSpanCheckInterval = 10'000;
 constexpr qint64 compactionProbeInterval = 4'500; // every fifth tick of the one-second timer
 
-constexpr qint64 noticeableBytes = 64 * 1024; // the sizes of an idle member vary by some pages
+constexpr qint64 noticeableBytes = 64 * 1024; // smaller changes of the DB size are ignored as noise
 
 using SharedContents = std::shared_ptr<const SnapshotContents>;
 
@@ -83,7 +83,7 @@ public:
         timer.start(1'000);
     }
 
-    /// Counts rates only while the watch is live and not lagging. A backlog would show the network's rate.
+    /// Counts write rates only while the watch is live. While it lags, changes arrive at the network's pace.
     void updateRateCounting()
     {
         const LiveFeed &feed = keys.feed();
@@ -102,10 +102,10 @@ public:
         const bool hasTransientEstimateError = survey && survey->step() == UsageSurvey::Step::Estimating &&
                                                survey->error() && survey->error()->mayPass();
         if (feed.state() == LiveFeed::State::Live && hasTransientEstimateError) {
-            dropSurvey(); // the connection is back, so clear the error
+            dropSurvey(); // the connection is back, so forget the survey that failed without it
             emit q.surveyChanged();
         }
-        // The feed's ranges change when the server has refused keys to this user. Then restart the estimate.
+        // Restart the estimate if the readable ranges have changed, as when the server has denied some keys.
         const bool isEstimating = survey && survey->step() == UsageSurvey::Step::Estimating &&
                                   survey->state() != Job::State::Stopped;
         if (isEstimating && feed.ranges() != surveyedRanges && !feed.ranges().isEmpty())
@@ -134,7 +134,7 @@ public:
         emit q.ticked();
     }
 
-    /// Whether the feed is connected. If not, the cluster may have been restored or replaced unnoticed.
+    /// Whether the feed is connected. While it is not, the cluster could be restored or replaced unnoticed.
     [[nodiscard]] bool isHistoryConfirmed() const
     {
         const LiveFeed &feed = keys.feed();
@@ -204,7 +204,7 @@ public:
         const MemberState *const member = monitor ? monitor->state().find(whole->memberId) : nullptr;
         if (!member || !member->status || whole->fileBytes == 0)
             return keys.feed().position() > whole->at && steadyNow() - reportedTime > spanCheckInterval;
-        // An exact report is expensive, so it tolerates a size change of 20 %, and an estimate only 5 %.
+        // The report is stale once the DB size differs by 5 %, or by 20 % for an exact one, which is costly.
         const qint64 tolerance = std::max(whole->fileBytes / (whole->isExact ? 5 : 20), noticeableBytes);
         const MemberStatus &now = *member->status;
         const bool isUseOther =
@@ -271,7 +271,7 @@ public:
         }
     }
 
-    /// Sets the report's member to the connected one. Needed if the snapshot request failed over to it.
+    /// Returns `report` with the ID of the member now connected, for a snapshot download that failed over.
     [[nodiscard]] std::shared_ptr<const UsageReport> withConnectedMember(UsageReport report) const
     {
         const std::vector<MemberState> &members = monitor->state().members;
@@ -448,7 +448,7 @@ void SessionUsage::setRequest(const UsageRequest &request)
     if (isSame && (hasReport || d->isSurveying()))
         return;
     if (!request.isPlain()) {
-        // If a survey of all keys is running or due, storeFinishedReport() starts this one after it.
+        // If the unfiltered survey runs or awaits refresh(), storeFinishedReport() starts this one later.
         const bool waits = !d->whole && !d->isSurveying() && slowEstimateTime() > 0;
         if (!waits && (!d->isSurveying() || !d->surveyed.isPlain()))
             d->startSurvey(request);

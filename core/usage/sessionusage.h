@@ -25,7 +25,7 @@ class SessionUsage final : public QObject
     Q_DISABLE_COPY_MOVE(SessionUsage)
 
 public:
-    /// `session` must be open, have a v3 link first, and outlive this object.
+    /// `session` must be open and outlive this object. Its first link must use the v3 API.
     explicit SessionUsage(Session &session);
     ~SessionUsage() override;
 
@@ -33,12 +33,12 @@ public:
     [[nodiscard]] bool isFile() const;
     /// Null for a file.
     [[nodiscard]] const ClusterState *cluster() const;
-    /// The member with the largest DB size, which an estimate breaks down; null if none reports its size.
+    /// The member with the largest DB size, preferring those that answer; null if none reports its size.
     [[nodiscard]] const MemberState *fullestMember() const;
     /// Null for a file.
     [[nodiscard]] const WriteRates *rates() const;
 
-    /// Starts a survey of all keys. For a cluster it is an estimate, and a measured snapshot is dropped.
+    /// Starts a survey of all keys. For a cluster it is an estimate, and measure()'s snapshot is deleted.
     void refresh();
     /// The expected duration of an estimate in milliseconds if it is over ten seconds, else 0. It assumes
     /// that all bytes in use are transferred, uncompressed. Only refresh() starts such a slow estimate.
@@ -49,8 +49,8 @@ public:
     void refreshIfStale();
     /// Downloads a snapshot from the connected member for an exact report, as a session job. Needs root.
     void measure();
-    /// Sets the filter and grouping, and starts a survey for them, from the measured snapshot if there is
-    /// one. The default request needs no survey. A slow first estimate waits for refresh().
+    /// Sets the filter and grouping, and starts a survey for them, using measure()'s snapshot if there is
+    /// one. An empty request needs no survey. If the first estimate would be slow, it waits for refresh().
     void setRequest(const UsageRequest &request);
     [[nodiscard]] const UsageRequest &request() const;
 
@@ -66,7 +66,7 @@ public:
     [[nodiscard]] bool isMeasured() const;
     /// Whether the cluster is known to have been compacted since wholeReport() was made.
     [[nodiscard]] bool isCompactedSince() const;
-    /// The status of wholeReport()'s member, if its DB size or size in use has since changed by a tenth.
+    /// The member's current status, if its DB size or size in use is over a tenth off wholeReport()'s.
     [[nodiscard]] std::optional<MemberStatus> changedSizes() const;
     /// The last writer of a Kubernetes object, or empty. It may start a read, and emit ticked() afterwards.
     [[nodiscard]] QByteArray managerOf(const QByteArray &key);
@@ -75,15 +75,11 @@ public:
     /// From now on, checks for a compaction every five seconds, with a serializable read of one key.
     /// historySpanRead() reports each result.
     void startPollingCompactions();
-    /// Checks for a compaction once, immediately.
     void checkCompaction();
-    /// Returns usageNotes() for the current report and rates.
     [[nodiscard]] std::vector<ClusterFinding> notes() const;
 
 signals:
-    /// survey() or its state has changed.
     void surveyChanged();
-    /// wholeReport() or shownReport() has changed.
     void reportChanged();
     /// About each second: rates, sizes and notes may have changed.
     void ticked();

@@ -52,7 +52,7 @@ public:
 
     [[nodiscard]] const QByteArrayList &all() const { return m_prefixes; }
 
-    /// Only one value per folder is inspected, so most keys cost just one comparison.
+    /// Whether this key's value may reveal a new prefix. Only one value per folder is inspected.
     [[nodiscard]] bool wantsValueOf(QByteArrayView key) const
     {
         return isInNewFolder(key) && mayShowPrefix(key);
@@ -133,7 +133,7 @@ public:
             matching = std::make_unique<UsageTree>(separator);
     }
 
-    /// Whether to inspect this value: the first few of each resource are, until one has `managedFields`.
+    /// Whether to check this value for `managedFields`. The first few of each resource are, until one has it.
     [[nodiscard]] bool isSample(QByteArrayView key) const
     {
         if (samplesLeft == 0)

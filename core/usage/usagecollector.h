@@ -34,7 +34,7 @@ public:
     /// match no filter. Call it after the last add(). If the folder was already dropped as too small, its
     /// named keys stay in the remainder row of its parent.
     void addUnnamed(const QByteArray &folder, const UsageFigures &figures);
-    /// Ends a run, so that the next key may be anywhere. The folders at both ends of a run stay in memory.
+    /// Ends a run of consecutive keys, so the next key may be anywhere. A run's end folders stay in memory.
     void endRun();
     /// Fills in the report's request, separator, total, root, tally, largest… lists and Kubernetes fields.
     void finish(UsageReport &report);

@@ -10,7 +10,7 @@ namespace etcdscope {
 
 namespace {
 
-/// Free pages, leases and unexplained bytes are no culprit below this size: even an empty file has some.
+/// Free pages, leases or unexplained bytes are not reported below this size, as even an empty file has some.
 constexpr qint64 leastNamelessCulprit = 128 * 1'024;
 
 /// Returns the largest part of `figures`: current, old or deleted. Overhead is split by record count.
@@ -34,8 +34,8 @@ UsageCulprit largestPartOf(const UsageFigures &figures)
     return largest;
 }
 
-/// Whether `folder` holds a whole Kubernetes cluster, and so says nothing as a culprit. That is so for a
-/// standard prefix, and for a custom prefix unless several clusters with custom prefixes share this etcd.
+/// Whether `folder` holds the whole Kubernetes cluster, so that naming it as the largest consumer is useless.
+/// True for a standard prefix, and for a custom prefix if there is no other custom one.
 bool isOnlyApiServerPrefix(const UsageReport &report, const QByteArray &folder)
 {
     const QByteArrayList &usual = usualApiServerPrefixes();

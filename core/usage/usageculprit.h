@@ -23,10 +23,10 @@ struct UsageCulprit
     };
 
     Kind kind = Kind::Nothing;
-    QByteArray name = {}; ///< the deepest key or folder that takes a third; empty = no single one does
+    QByteArray name = {}; ///< the deepest key or folder that takes a third of the file; empty = none
     bool isFolder = false;
     qint64 bytes = 0; ///< the size of the part that `kind` names, with its overhead
-    double share = 0; ///< of the file; of all that is counted if the size of the file is not known
+    double share = 0; ///< `bytes` divided by the file size, or by all counted bytes if that is unknown
     UsageFigures figures = {};
 
     friend bool operator==(const UsageCulprit &, const UsageCulprit &) = default;

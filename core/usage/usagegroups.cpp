@@ -9,7 +9,8 @@ namespace etcdscope {
 
 namespace {
 
-constexpr size_t givenUpBits = size_t(1) << 26; // 8 MiB; 5 % false positives after 10,000,000 names
+// The size of the Bloom filter m_givenUp: 8 MiB, with 5 % false positives after 10,000,000 names.
+constexpr size_t givenUpBits = size_t(1) << 26;
 constexpr size_t keysOfAllGroups = 8'000;
 constexpr size_t leastKeysOfGroup = 3;
 
@@ -89,7 +90,7 @@ void UsageGroups::mergeSmallGroupsIntoRest(size_t kept)
     }
 }
 
-/// Builds the row of `group`, and moves the group's keys from `leaders` into the row's children.
+/// Builds the row of `group`. Moves its keys out of `leaders`, the report's largest keys by group id.
 UsageRow UsageGroups::rowOf(UsageRow row, Group &group, std::map<qint64, std::vector<UsageRow>> &leaders)
 {
     row.figures = group.figures;

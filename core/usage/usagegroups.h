@@ -29,7 +29,6 @@ public:
     /// `group.text` is the name of the key's group. Without it, the key counts as ungrouped.
     void add(const QueryCell &group, QByteArrayView key, const UsageFigures &figures);
     void addUnnamed(const QueryCell &group, const UsageFigures &figures);
-    /// Returns the root. Call it once.
     [[nodiscard]] UsageRow finish();
 
 private:
@@ -60,7 +59,7 @@ private:
     std::vector<bool> m_givenUp; // Bloom filter of the merged groups' names; empty until needed
     qint64 m_lastId = 0;
     size_t m_keysOfGroup = maxKeysOfGroup;
-    UsageRanking m_largestKeys{UsageReport::mostLeaders}; // tagged with the ids of their groups
+    UsageRanking m_largestKeys{UsageReport::mostLeaders}; // each Item::tag is the id of the key's group
 };
 
 } // namespace etcdscope

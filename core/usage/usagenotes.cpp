@@ -15,8 +15,8 @@ namespace etcdscope {
 
 namespace {
 
-/// Returns a note if a large history was not compacted for 75 minutes, which exceeds the hour between etcd's
-/// periodic compactions. For a very large history, 15 minutes are enough.
+/// Returns a note if a large history was never compacted, or not for 75 minutes, which exceeds the hour
+/// between etcd's periodic compactions. For a very large history, 15 minutes are enough.
 std::optional<ClusterFinding> notCompactedNote(const UsageEvidence &evidence)
 {
     constexpr qint64 minute = 60'000;
@@ -66,7 +66,7 @@ std::optional<ClusterFinding> busyWriterBy(RateMeasure measure, double least,
     if (!deepest || deepest->now.*measure < (deepest->isFolder ? 10 * least : least) ||
         deepest->last - deepest->since < lasting || deepest->current.writes < 0.1)
         return std::nullopt;
-    // The heartbeats of the nodes are most writes of every healthy Kubernetes cluster.
+    // Do not report Lease folders or a common root: node heartbeats are most writes of a healthy Kubernetes.
     const std::optional<ResourcePath> path = ResourcePath::belowAny(apiServerPrefixes, deepest->name);
     if (deepest->isFolder && ((path && path->kind() == "Lease") || isCommonRoot(*deepest, leaders, total)))
         return std::nullopt;
@@ -80,7 +80,8 @@ std::optional<ClusterFinding> busyWriterBy(RateMeasure measure, double least,
 
 std::optional<ClusterFinding> busyWriterNote(const UsageEvidence &evidence)
 {
-    constexpr double leastBytes = 10 * 1024; // per second; fills the default quota in two and a half days
+    // The least bytes per second that get a note. This rate fills the default quota in two and a half days.
+    constexpr double leastBytes = 10 * 1024;
     constexpr double leastWrites = 10;
     constexpr size_t enoughLeaders = 32; // enough for a busy key, its parent folders and their siblings
     if (!evidence.rates)

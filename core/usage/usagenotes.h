@@ -18,7 +18,7 @@ struct UsageEvidence
     qint64 oldest = 0; ///< the oldest revision that can be read; 0 = not known
     qint64 newest = 0;
     qint64 uncompactedFor = 0; ///< for how many milliseconds `oldest` has not changed
-    qint64 now = 0;            ///< as steadyNow()
+    qint64 now = 0;            ///< a steadyNow() time
 };
 
 /// Returns up to three findings of severity Note: no compaction for a long time, one dominant writer, and a

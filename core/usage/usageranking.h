@@ -12,7 +12,6 @@
 
 namespace etcdscope {
 
-/// The number of existing and deleted keys in `figures`; at least 1.
 [[nodiscard]] inline qint64 keysCountedIn(const UsageFigures &figures)
 {
     const qint64 keys = figures.keys + figures.deletedKeys;
@@ -54,7 +53,6 @@ public:
         m_size = 0;
         m_floor = -1;
     }
-    /// Lowers the capacity, and frees the memory beyond it.
     void shrink(size_t capacity);
 
     /// The highest score first. Valid until the next change.
@@ -74,7 +72,6 @@ private:
 /// The most storedBytes() first, then by name.
 void sortUsageRows(std::vector<UsageRow> &rows);
 
-/// Adds `key` unless `keys` has it.
 void addUsageRowOnce(std::vector<UsageRow> &keys, UsageRow key);
 
 /// Returns the remainder row: `figures` and `count` minus the `listed` rows; std::nullopt if nothing is left.

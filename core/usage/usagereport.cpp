@@ -39,7 +39,8 @@ qint64 UsageReport::overheadBytes() const
 
 qint64 UsageReport::spareLeaseBytes() const
 {
-    constexpr qint64 leastBytes = qint64(64) * 1024; // below this, rounding to pages outweighs the saving
+    // Report no saving for leases that take less than this, because rounding to pages would outweigh it.
+    constexpr qint64 leastBytes = qint64(64) * 1024;
     return leaseBytes < leastBytes
                ? 0
                : std::max<qint64>(0, leaseBytes - leases.value_or(0) * bytesPerPackedLease);

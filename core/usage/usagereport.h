@@ -58,11 +58,10 @@ struct UsageRow
     qint64 count = 0; ///< how many keys, folders or groups a remainder row sums up; 0 = not known
     /// Sorted by storedBytes(), the largest first. Remainder rows come last.
     std::vector<UsageRow> children = {};
-    /// For Ungrouped: why the keys' group could not be determined. std::nullopt = the keys have no group.
+    /// For Ungrouped: why the keys' group is unknown. std::nullopt = they simply lack the level or field.
     std::optional<QueryVerdict> obstacle = {};
 };
 
-/// How keys are grouped into the rows of a report.
 struct UsageGrouping
 {
     enum class Kind {
@@ -84,7 +83,7 @@ struct UsageGrouping
 
 struct UsageRequest
 {
-    QueryText filter = {}; ///< only keys that match make rows
+    QueryText filter = {}; ///< only the keys that match appear in the rows
     UsageGrouping grouping = {};
 
     [[nodiscard]] bool isPlain() const { return *this == UsageRequest(); }
@@ -114,13 +113,13 @@ struct UsageReport
     KeyRanges ranges = {};
     Position at = {};
     Position oldest = {}; ///< the oldest revision that can be read; 1 = never compacted
-    qint64 time = 0;      ///< milliseconds since 1970
+    qint64 time = 0;      ///< when the data was read, in milliseconds since 1970
     quint64 memberId = 0; ///< the member that owns the file; 0 = a snapshot, or not known
     char separator = '/';
 
     // These figures ignore the filter. fileBytes = total.valueBytes() + freeBytes + overheadBytes().
-    qint64 fileBytes = 0;                 ///< 0 = the member does not report it
-    std::optional<qint64> freeBytes = {}; ///< etcd before 3.4 does not report it
+    qint64 fileBytes = 0;                 ///< the DB size; 0 = the member does not report it
+    std::optional<qint64> freeBytes = {}; ///< free pages; unset before etcd 3.4
     /// The part of freeBytes that is preallocated after the last page of a member's file. bbolt grows the
     /// file up to 16 MiB ahead, also after a defragmentation. The quota does not count that space.
     qint64 reservedBytes = 0;
@@ -135,7 +134,7 @@ struct UsageReport
     // Flat lists, sorted by valueBytes(), the largest first. The folders can be at any depth.
     std::vector<UsageRow> largestKeys = {};
     std::vector<UsageRow> largestFolders = {};
-    std::vector<UsageRow> largestValues = {}; ///< the ten with the most currentBytes
+    std::vector<UsageRow> largestValues = {}; ///< the ten keys with the largest current values
     bool isKubernetes = false;
     /// The key prefixes of Kubernetes API servers, both standard and detected. The longest come first.
     QByteArrayList apiServerPrefixes = {};
@@ -155,7 +154,6 @@ struct UsageReport
     }
     /// The part of leaseBytes that a defragmentation would free.
     [[nodiscard]] qint64 spareLeaseBytes() const;
-    /// What a compaction to `revision` frees inside the file.
     [[nodiscard]] qint64 compactionGain(qint64 revision) const;
     /// The size of the file after a defragmentation; std::nullopt = not known. With a revision above 0, a
     /// compaction to it comes first.

@@ -104,8 +104,8 @@ private:
         return equals(QStringLiteral("@key"), printable(key), key);
     }
 
-    /// Matches key names below the API server prefixes, as the grouping by kind or namespace did. @kind and
-    /// @namespace would read all values, and could match other keys, as not every key holds an object.
+    /// Matches the key name below the API server prefixes, which is how the rows were grouped. A query for
+    /// @kind or @namespace would read every value, and could match different keys.
     [[nodiscard]] QString belowPrefixes(const QString &expression) const
     {
         QStringList prefixes;
@@ -144,11 +144,11 @@ private:
             return ofKey(fromPrintable(text));
         case QuerySubject::Kind::Field:
         case QuerySubject::Kind::Value:
-            // No query if the cell differs from the stored value: a joined list, or cut or masked text.
+            // No query is possible if the cell is not the stored value: a joined list, truncated or masked.
             if (cell.contains(", ") || cell.endsWith("…") || cell.contains(secretMask) ||
                 text.toUtf8() != cell)
                 return {};
-            // Use `=`: `matches` would search inside a map, and cannot match an empty list.
+            // For a map or an empty list, use `=`: `matches` would search inside a map, and never match [].
             if (cell.startsWith('{') || cell == "[]")
                 return subject + QLatin1String(" = ") + querysyntax::inQuotes(text);
             return equals(subject, text, cell);
@@ -159,7 +159,7 @@ private:
             return ofText(subject, cell);
         case QuerySubject::Kind::Lease:
             return subject + QLatin1String(" = 0x") + text;
-        case QuerySubject::Kind::Format:  // no query: `=` would also match a format inside a wrapper
+        case QuerySubject::Kind::Format:  // no query: `=` would also match JSON inside gzip, say
         case QuerySubject::Kind::Problem: // no query: a cell may list several problems
         case QuerySubject::Kind::TimeToLive:
             return {};
@@ -174,7 +174,7 @@ private:
     bool m_matchCase;
 };
 
-/// Empty if the filter cannot be part of a condition.
+/// Rewrites `filter` as a condition that can follow "and" in a query; empty if that is not possible.
 QString filterAsCondition(const Query &filter)
 {
     const QueryText &text = filter.text();

@@ -17,7 +17,7 @@ namespace etcdscope {
 class UsageTree::Cutoff
 {
 public:
-    /// Sets the threshold so that exactly the `count` largest of `sizes` pass.
+    /// Sets the threshold so that only the `count` largest of `sizes` pass.
     Cutoff(std::vector<qint64> sizes, size_t count)
     {
         if (sizes.size() <= count)
@@ -79,7 +79,7 @@ void UsageTree::add(QByteArrayView key, const UsageFigures &figures)
         open.keys.addIfHighEnough(figures.storedBytes(), key, figures);
 }
 
-/// Returns the name length of the next folder of `key` below the deepest open folder; 0 = there is none.
+/// Returns the length of the prefix of `key` that is one level below the deepest open folder; 0 = none.
 qsizetype UsageTree::nextFolderSize(QByteArrayView key) const
 {
     if (isInSlot(key, m_separator))
@@ -165,7 +165,7 @@ bool UsageTree::isPinned(const Sums &sums) const
     return sums.isAtRunEnd || (sums.leaderBytes >= 0 && sums.leaderBytes >= m_largestKeys.cutoffScore());
 }
 
-/// Drops the subfolders of `folder` that are not among its maxChildren largest, unless they are pinned.
+/// Drops the subfolders of `folder` that are not among its maxChildren largest, unless isPinned() keeps them.
 void UsageTree::dropSmallSubfolders(Folder &folder) const
 {
     std::vector<qint64> sizes;
@@ -199,7 +199,7 @@ void UsageTree::collectSizes(const Folder &folder, std::vector<qint64> &sizes) c
     for (const UsageRow &key : folder.keys)
         sizes.push_back(key.figures.storedBytes());
     for (const auto &inner : folder.folders) {
-        // Skip folders at the end of a run: they may be dropped later, so must not raise the cutoff.
+        // Skip folders where a run of keys ended: they may be dropped later, so must not raise the cutoff.
         if (!inner.second->sums.isAtRunEnd)
             sizes.push_back(inner.second->sums.storedBytes());
         collectSizes(*inner.second, sizes);
@@ -221,7 +221,7 @@ size_t UsageTree::dropRowsBelowCutoff(Folder &folder, Cutoff &cutoff) const
     return rows;
 }
 
-/// After the last run, ranks the folders that were kept because a run ended in them, and drops small ones.
+/// Once all keys are added, the folders at the ends of runs are complete. Ranks them, and drops small ones.
 void UsageTree::unpinRunEndFolders(Folder &folder)
 {
     for (const auto &[name, inner] : folder.folders) {

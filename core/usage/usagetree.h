@@ -24,8 +24,9 @@ class UsageTree final
 
 public:
     static constexpr size_t maxDepth = 16;
-    static constexpr size_t maxChildren = 250; ///< a folder lists this many keys and this many subfolders
-    static constexpr size_t maxRows = 8'000; ///< plus remainder rows, and the largest keys and their folders
+    static constexpr size_t maxChildren = 250; ///< the most keys, and the most subfolders, listed per folder
+    /// The most rows in the tree, not counting remainder rows, or the largest keys and their folders.
+    static constexpr size_t maxRows = 8'000;
 
     struct Rows
     {
@@ -41,17 +42,17 @@ public:
     /// Adds keys of which only the folder is known. This ends the current run.
     void addUnnamed(QByteArrayView folder, const UsageFigures &figures);
     void endRun();
-    /// Call it once.
     [[nodiscard]] Rows finish();
 
 private:
     struct Sums
     {
-        UsageFigures ofKeys = {}; // directly in the folder
+        UsageFigures ofKeys = {}; // the sum of the keys directly in the folder
         UsageFigures ofFolders = {};
         qint64 keys = 0;
         qint64 folders = 0;
-        qint64 leaderBytes = -1; // value bytes of the largest key below that entered m_largestKeys
+        // The valueBytes() of the largest key below this folder that was added to m_largestKeys; -1 = none.
+        qint64 leaderBytes = -1;
         bool isAtRunEnd = false;
 
         [[nodiscard]] UsageFigures all() const { return UsageFigures(ofKeys) += ofFolders; }
@@ -78,7 +79,6 @@ private:
     class Cutoff;
 
     [[nodiscard]] qsizetype nextFolderSize(QByteArrayView key) const;
-    /// Opens the folders of `key`, and returns the deepest.
     OpenFolder &openFoldersOf(QByteArrayView key);
     void closeDeepestFolder();
     void storeLargestKeys(OpenFolder &open);

@@ -30,7 +30,8 @@ size_t WriteCounters::Set::assignCounter(QByteArrayView name, quint64 hash, qint
         way = size_t(std::ranges::min_element(weights) - weights.begin());
         hasDropped = true;
     }
-    // The new name inherits the bound from before this eviction: the evicted writes were another name's.
+    // mostDropped is the most writes that any evicted name can have had. The new name may be one of those, so
+    // it starts with that bound, but without the name that is evicted only now.
     const TwoHours inherited = mostDropped;
     mostDropped = {std::max(mostDropped[0], mostWrites[way][0]),
                    std::max(mostDropped[1], mostWrites[way][1])};

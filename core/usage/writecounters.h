@@ -28,8 +28,7 @@ struct WriteCount
     }
 };
 
-/// A sum for each of the last `Count` periods of `Length` milliseconds. Times count from 0, and never go
-/// back.
+/// A sum for each of the last `Count` periods of `Length` milliseconds. Times start at 0 and never decrease.
 template<class T, qint64 Count, qint64 Length> class PeriodSums
 {
 public:
@@ -89,8 +88,9 @@ struct WriteCounter
     struct Facts
     {
         qint64 made = 0;
-        qint64 uncertainWrites = 0; ///< the most writes missed in the hour before this counter was `made`
-        qint64 since = -1;          ///< when the current burst of changes began; -1 = none yet
+        /// An upper bound for the name's uncounted writes in the hour before it got this counter, at `made`.
+        qint64 uncertainWrites = 0;
+        qint64 since = -1; ///< when the current burst of changes began; -1 = none yet
         qint64 last = -1;
         qint64 lease = 0;
         Undeleted undeleted = {};
@@ -146,10 +146,12 @@ private:
         quint32 used = 0;
         bool hasDropped = false;
         TwoHours mostDropped = {};
-        std::array<TwoHours, ways> mostWrites = {}; ///< upper bounds: counted plus inherited writes
+        /// Per counter, an upper bound for its name's writes, including those before it got the counter.
+        std::array<TwoHours, ways> mostWrites = {};
         std::array<std::unique_ptr<WriteCounter>, ways> counters = {};
 
-        [[nodiscard]] size_t wayOf(QByteArrayView name, quint64 hash) const; ///< `ways` = not found
+        /// Returns the index of the name's counter in this set; `ways` = it has none.
+        [[nodiscard]] size_t wayOf(QByteArrayView name, quint64 hash) const;
         [[nodiscard]] size_t assignCounter(QByteArrayView name, quint64 hash, qint64 time);
         void decayWeights(qint64 now);
     };
@@ -157,7 +159,7 @@ private:
     [[nodiscard]] size_t setIndexOf(quint64 hash) const { return size_t(((hash >> 32) * m_setCount) >> 32); }
 
     quint64 m_setCount;
-    std::vector<Set> m_sets; // empty before the first name
+    std::vector<Set> m_sets; // allocated when the first name is counted
 };
 
 } // namespace etcdscope

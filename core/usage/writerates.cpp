@@ -26,7 +26,8 @@ constexpr size_t folderCounters = 2'048;
 constexpr qsizetype longestCountedName = 1'024;
 constexpr int deepestCountedFolder = 16;
 constexpr qint64 rateMinute = 60'000;
-constexpr qint64 shortestRateTime = 1'000; // else a write in the first millisecond would be 1,000/s
+// Rates are averaged over at least this many ms, or one write in the first ms would be 1,000 per second.
+constexpr qint64 shortestRateTime = 1'000;
 
 quint64 hashWithPiece(quint64 hash, QByteArrayView piece)
 {
@@ -41,7 +42,6 @@ WriteRate::Rates perSecond(const WriteCount &count, qint64 milliseconds)
     return {count.writes / seconds, count.deletes / seconds, double(count.bytes) / seconds};
 }
 
-/// A counter with its changes of the last minute.
 struct RecentWrites
 {
     const WriteCounter *counter = nullptr;
@@ -73,7 +73,7 @@ public:
     {
     }
 
-    /// Converts `now` to the time since `began`. The result is never before the last counted change.
+    /// Converts the steadyNow() time `now` to ms since `began`, but at least to that of the last change.
     [[nodiscard]] qint64 elapsedAt(qint64 now) const { return began ? std::max(now - *began, latest) : 0; }
     qint64 advanceClock(qint64 now)
     {
@@ -102,7 +102,7 @@ public:
     void countPut(QByteArrayView key, const EntryBatch::Item &item, bool isNow, qint64 time);
     void countDelete(QByteArrayView key, bool isNow, qint64 time);
 
-    /// Returns how many milliseconds between `from` and `to` fall into the current interval of watching.
+    /// Returns how many milliseconds between `from` and `to` lie after `watchingSince`; 0 if not watching.
     [[nodiscard]] qint64 openIntervalOverlap(qint64 from, qint64 to) const
     {
         return isWatching ? std::max<qint64>(to - std::max(from, watchingSince), 0) : 0;
@@ -123,11 +123,11 @@ public:
     [[nodiscard]] std::vector<RecentWrites> recentWrites(qint64 time) const;
 
     char separator;
-    std::optional<qint64> began; // as steadyNow()
+    std::optional<qint64> began; // when counting began, as a steadyNow() time
     qint64 latest = 0;
     bool isWatching = false;
     qint64 watchingSince = 0;
-    // Milliseconds of watching in finished intervals. The current interval is not included.
+    // Milliseconds during which the watch was live, not counting the time since `watchingSince`.
     qint64 watched = 0;
     MinuteSums<qint64> watchedInMinute;
     HourSums<qint64> watchedInHour;
@@ -151,7 +151,7 @@ void WriteRates::Private::countPut(QByteArrayView key, const EntryBatch::Item &i
 {
     const WriteCount change{.writes = 1, .bytes = qint64(item.valueSize) + item.cutBytes};
     const bool isCreation = item.version == 1;
-    // Weight protects a counter from eviction. Rewrites tend to recur, and large values matter more.
+    // Weight protects a counter from eviction. Updates weigh more than creations, as they tend to recur.
     const float weight = (isCreation ? 1.0F : 8.0F) + float(change.bytes) / 256;
     const auto note = [&](WriteCounter &counter, bool isKept) {
         if (isNow)
@@ -195,7 +195,8 @@ void WriteRates::Private::countDelete(QByteArrayView key, bool isNow, qint64 tim
     const quint64 hash = visitFolders(key, [&](QByteArrayView folder, quint64 folderHash) {
         parent = folder;
         if (!folders.hasDropped(folderHash))
-            usual = {}; // this folder's counts are complete, so ignore the parent's average
+            // No counts of this folder were evicted, so do not fall back on the parent's average size.
+            usual = {};
         note(*folders.acquireCounter(folder, folderHash, 1, false, time));
     });
     const bool isCounted = key.size() <= longestCountedName;
@@ -234,7 +235,7 @@ WriteRate WriteRates::Private::rateOf(const WriteCounter &counter, bool isFolder
         rate.last = *began + facts.last;
     }
     if (lastMinute.changes() > 2) {
-        // The measured time starts at a change, so on average it is half an interval too short. Add that.
+        // The time is measured from the first change, so add half the average gap between changes.
         const qint64 halfInterval = (facts.last - facts.since) / (lastMinute.changes() - 1) / 2;
         rate.current = perSecond(lastMinute, std::min(time - facts.since + halfInterval, minuteWatched));
     }

@@ -21,7 +21,7 @@ struct WriteRate
     {
         double writes = 0;
         double deletes = 0;
-        double bytes = 0; ///< of the values
+        double bytes = 0; ///< bytes of values written
     };
 
     QByteArray name = {}; ///< a key or a prefix; empty = all keys
@@ -38,7 +38,7 @@ struct WriteRate
     qint64 last = 0;  ///< when the last change came; both times are 0 if the last minute had none
     /// How many writes of the last hour may be missing, because they came before this name got a counter.
     qint64 uncertainWrites = 0;
-    qint64 lease = 0; ///< of the last write of a key
+    qint64 lease = 0; ///< the lease ID of a key's last write
     /// Milliseconds of the last minute in which changes were not counted, although counting had begun.
     qint64 missed = 0;
     bool isUnknown = false; ///< all of the last minute was missed, so `now` and `current` mean nothing
@@ -75,8 +75,7 @@ public:
     [[nodiscard]] qint64 began() const;
     [[nodiscard]] qint64 watchedFor(qint64 now) const; ///< milliseconds
     [[nodiscard]] WriteRate total(qint64 now) const;
-    /// Zeros for a name without a counter; see WriteRate::uncertainWrites. Cheap enough for each row on
-    /// screen.
+    /// Returns zero rates for a name that has no counter. It is cheap enough to call for each visible row.
     [[nodiscard]] WriteRate of(const QByteArray &name, bool isFolder, qint64 now) const;
     /// Returns the top `most` keys and folders of the last minute by bytes, plus the top `most` by number of
     /// changes. The result has no duplicates, and is sorted by bytes, the most first.

@@ -25,7 +25,7 @@ class AdvicePage final : public ItemPage
     Q_DISABLE_COPY_MOVE(AdvicePage)
 
 public:
-    /// The page's owner creates and handles these actions. The page only hides or disables them.
+    /// The page's owner creates and handles these actions. The page only hides, disables or relabels them.
     struct Actions
     {
         QAction *open = nullptr;
@@ -40,7 +40,6 @@ public:
     [[nodiscard]] const ObjectAdvice &advice() const { return m_advice; }
 
 signals:
-    /// The user has chosen one of ObjectAdvice::objects.
     void keyRequested(const QByteArray &key);
     void revisionRequested(qint64 revision);
 

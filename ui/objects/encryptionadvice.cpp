@@ -66,7 +66,7 @@ ObjectAdvice ObjectAdvice::of(const EncryptionUse &use, const ObjectReport &repo
         advice.offersFile = true;
         break;
     case EncryptionUse::Status::Unknown:
-        // An API server writes a resource with one encryption key, so several uses mean outdated objects.
+        // An API server writes a resource with one encryption key. If it has several, some objects are stale.
         needsRewriting = std::ranges::count(report.encryption, use.folder, &EncryptionUse::folder) > 1;
         status = tr("last written at revision %1").arg(formatNumber(use.newest.value));
         if (needsRewriting)

@@ -20,13 +20,12 @@ namespace etcdscope {
 
 namespace {
 
-/// Quotes a name that isPlainName() if the shell needs it: PowerShell would read some names as numbers.
+/// Quotes a DNS-style name for the chosen shell if needed: PowerShell would read some names as numbers.
 QString plainNameWord(const QByteArray &name)
 {
     return commandWord(QString::fromLatin1(name), chosenShell());
 }
 
-/// "shop/web", or "web" for a cluster-scoped object.
 QByteArray qualifiedObjectName(const QByteArray &nameSpace, const QByteArray &name)
 {
     return nameSpace.isEmpty() ? name : QByteArray(nameSpace + '/' + name);

@@ -21,7 +21,6 @@ struct ObjectAdvice
     Q_DECLARE_TR_FUNCTIONS(ObjectAdvice)
 
 public:
-    /// Describes the keys that were checked.
     struct Scope
     {
         bool isSnapshot = false;
@@ -33,7 +32,7 @@ public:
                                          Scope scope);
     [[nodiscard]] static ObjectAdvice of(const EncryptionUse &use, const ObjectReport &report, Scope scope);
     [[nodiscard]] static ObjectAdvice of(const EncryptionFileFlaw &flaw);
-    /// For one of ObjectReport::deleting.
+    /// The advice for an object in ObjectReport::deleting, whose deletion is not overdue yet.
     [[nodiscard]] static ObjectAdvice ofDeletion(const ObjectFinding &finding);
     [[nodiscard]] static ObjectAdvice ofUnusedKey(const EncryptedBy &key, Scope scope);
 

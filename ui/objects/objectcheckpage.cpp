@@ -92,7 +92,7 @@ void ObjectCheckPage::buildLayout(QAction *back)
     head->parts().addWidget(newBackButton(back, head));
     head->parts().addWidget(m_title, 1);
     head->parts().addWidget(m_chooser);
-    const auto fitChooser = [this, head] { // the chooser gets taller when it shows an error
+    const auto fitChooser = [this, head] {
         const int needed = m_chooser->heightForWidth(m_chooser->sizeHint().width()) + 8;
         head->setFixedHeight(std::max(FrameRow::heightOf(FrameRow::Kind::Head, fontMetrics()), needed));
     };
@@ -254,7 +254,7 @@ void ObjectCheckPage::showNotes(const ObjectReport &report)
            tr("Not checked, because only the key management service can decrypt them: %1."));
     addGap(report.notChecked.tooLarge,
            tr("Not checked, because they are too large or too deeply nested: %1."));
-    // If the file failed to load, the tab's message bar already has a button to choose another.
+    // Offer no button if the EncryptionConfiguration failed to load: the tab's message bar already has one.
     const bool offersFile =
         report.notChecked.withoutKeys > 0 && !m_link.keys().preferences().encryptionFile().error;
     m_gaps->setText(gaps.join(u'\n'), offersFile ? tr("Choose File…") : QString());

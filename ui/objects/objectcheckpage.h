@@ -75,7 +75,7 @@ private:
     QLabel *m_state;
     EncryptionChooser *m_chooser;
     JobBar *m_progress;
-    QPushButton *m_run; // stops, or checks again
+    QPushButton *m_run; // the button Stop or Check Again
     NoteLine *m_gaps;
     NoteLine *m_remarks;
     QWidget *m_belowNotes; // a separator line

@@ -47,7 +47,8 @@ void UsageBar::setReport(const UsageReport &report)
     m_sum = 0;
     for (const UsagePart kind : {Current, Old, Deleted, Overhead, Free}) {
         const std::optional<qint64> bytes = usagePartBytes(report, kind);
-        if (kind == Deleted && bytes.value_or(0) == 0) // an estimate counts missed ones as overhead
+        // Omit "Deleted" rather than show 0 bytes: an estimate may have counted deleted keys as overhead.
+        if (kind == Deleted && bytes.value_or(0) == 0)
             continue;
         parts.push_back({.kind = kind,
                          .bytes = bytes.value_or(0),

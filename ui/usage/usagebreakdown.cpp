@@ -84,7 +84,7 @@ public:
     QueryField *field = nullptr;
     QueryText filter;                                    // the applied filter, not the text being typed
     std::optional<std::pair<QByteArray, bool>> revealed; // key or folder to select when its report is shown
-    QByteArrayList chosenPath;                           // empty = the user has chosen no row
+    QByteArrayList chosenPath; // the UsageModel::pathOf() of the user's row; empty = none
 
 private:
     QWidget *makeTablePane();
@@ -129,7 +129,8 @@ UsageBreakdown::Private::Private(UsageBreakdown &owner, KeySpace &keys, SessionU
     splitter->setStretchFactor(1, 1);
     splitter->setSizes({860, 360});
     framePage(q, {.content = splitter});
-    splitter->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Expanding); // may shrink: the map then hides
+    // Let the splitter get narrower than its contents. The treemap is then hidden.
+    splitter->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Expanding);
     for (QWidget *const part : std::initializer_list<QWidget *>{&q, table, table->viewport(), m_map})
         part->installEventFilter(this);
 
@@ -312,7 +313,7 @@ void UsageBreakdown::Private::startFilter()
     submitRequest();
 }
 
-/// Passes filter and grouping to SessionUsage, but only while visible, because that reads all keys.
+/// Passes the filter and grouping to SessionUsage, which reads all keys. Does so only while visible.
 void UsageBreakdown::Private::submitRequest()
 {
     const UsageRequest wanted{.filter = filter, .grouping = groups->grouping()};
@@ -343,7 +344,7 @@ void UsageBreakdown::Private::updateFilterStatus()
     m_line->setFacts(facts);
 
     const UsageSurvey *const survey = usage.survey();
-    // During a survey, the page's header shows its progress, so no note about outdated rows is needed.
+    // Note that the rows are outdated only if no survey is running. The header shows a survey's progress.
     const bool isBehind = m_shown && !isAnswered && !(survey && survey->isActive());
     const bool isEmpty = isAnswered && filter.isEmpty() && model->rowCount() == 0;
     const QString note = isBehind

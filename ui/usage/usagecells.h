@@ -22,7 +22,6 @@ public:
 
     [[nodiscard]] static QString title(UsageColumn column, const UsageGrouping &grouping);
     [[nodiscard]] static QString explanation(UsageColumn column);
-    /// The number in a cell; 0 for the name.
     [[nodiscard]] static double number(const UsageFigures &figures, const Rate &rate, UsageColumn column);
     /// The text of a cell. A zero is shown as an empty cell, so that the other figures stand out.
     [[nodiscard]] static QString text(const UsageNode &node, const Rate &rate, UsageColumn column);

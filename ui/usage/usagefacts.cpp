@@ -57,7 +57,7 @@ QList<Fact> writeFacts(SessionUsage &usage, const WriteRates &rates)
     if (!rate.isUnknown && rate.missed >= 3'000)
         facts += Fact{UsageFacts::tr("%1 of the last minute not counted"),
                       formatDuration(std::chrono::milliseconds(rate.missed))};
-    // If the writes began in the first minute of counting, they may really have begun long before.
+    // Say "or earlier" if the writes were there in the first minute of counting.
     if (rate.now.writes > 0 && rate.since > 0)
         facts += Fact{rate.since - rates.began() < 60'000 ? UsageFacts::tr("since %1 or earlier")
                                                           : UsageFacts::tr("since %1"),

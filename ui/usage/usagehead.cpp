@@ -66,7 +66,8 @@ UsageHead::UsageHead(SessionUsage &usage, const UsageActions &actions, const QLi
     more->setIcon(glyphIcon(Glyph::More));
     more->setToolButtonStyle(Qt::ToolButtonIconOnly);
     parts().addWidget(more);
-    setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed); // may shrink: the buttons then show only icons
+    // Let the header get narrower than its contents. The buttons then show only icons.
+    setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
 
     connect(&usage, &SessionUsage::surveyChanged, this, [this] { m_bar->setJob(m_usage.survey()); });
     connect(m_bar, &JobBar::ticked, this, &UsageHead::showAge);
@@ -101,7 +102,7 @@ void UsageHead::showSize()
     const ClusterState *const cluster = m_usage.cluster();
     const MemberState *const member =
         report && cluster ? cluster->find(report->memberId) : m_usage.fullestMember();
-    // The report's size may be old, and the header must agree with the Cluster page.
+    // Prefer the member's current DB size to the report's, which may be old, to agree with the Cluster page.
     const qint64 size = member && member->status ? member->status->databaseSize
                         : report                 ? report->fileBytes
                                                  : 0;

@@ -36,8 +36,8 @@ void renumberRows(UsageNode &parent)
         child->position = position++;
 }
 
-/// Whether a top writer gets its own row. A key that changed once or twice and has a tiny share of all writes
-/// does not: it counts only in its folder.
+/// Whether a busy key or folder that the report does not list gets a row. It needs more than two changes in
+/// the last minute, or over 2 % of all bytes or changes.
 bool deservesRow(const WriteRate &rate, const WriteRate &total, double seconds)
 {
     constexpr double minShare = 0.02;
@@ -169,7 +169,7 @@ const std::optional<WriteRate> &UsageModel::rateOf(UsageNode &node) const
     return node.rate;
 }
 
-/// A remainder row's rate is its folder's minus its siblings'. It is unknown if there are two such rows.
+/// The rate of a "more keys" or "more folders" row: its parent's minus its siblings'. Unknown if both exist.
 std::optional<WriteRate> UsageModel::rateOfRest(UsageNode &rest) const
 {
     std::optional<WriteRate> left = rateOf(*rest.parent);
@@ -218,7 +218,7 @@ void UsageModel::updateUnlistedRows(const UsageNode *kept)
     for (qsizetype i = m_unlisted.size() - 1; i >= 0 && !m_isHeld; --i) {
         UsageNode &node = *m_unlisted[i];
         const bool leads = std::ranges::find(leaders, node.row->name, &WriteRate::name) != leaders.end();
-        // A folder keeps its row while its 60-minute trend still shows writes.
+        // Keep the row of a folder that had changes in the last hour, unless there are many such rows.
         const bool hasPast = node.isFolder() && m_unlisted.size() < maxUnlisted / 2 && rateOf(node) &&
                              node.rate->hour.writes + node.rate->hour.deletes > 0;
         if (leads || hasPast || &node == kept || !node.children.empty())
@@ -246,7 +246,7 @@ void UsageModel::addUnlisted(const QByteArray &name, bool isFolder, bool signals
     const auto &siblings = childrenOf(parent);
     if (isFolder &&
         std::ranges::any_of(siblings, [&](const auto &one) { return one->row->name.startsWith(name); }))
-        return; // a row from inside this folder is already listed at this level
+        return; // the folder gets no row, because something inside it already has one here
     auto node = std::make_unique<UsageNode>();
     node->unlisted = std::make_unique<UsageRow>(
         UsageRow{.kind = isFolder ? UsageRow::Kind::Folder : UsageRow::Kind::Key, .name = name});

@@ -41,7 +41,6 @@ public:
     [[nodiscard]] UsageNode &nodeAt(const QModelIndex &index) const;
     [[nodiscard]] QModelIndex indexOf(const UsageNode &node) const;
     [[nodiscard]] const std::vector<std::unique_ptr<UsageNode>> &childrenOf(UsageNode &node) const;
-    /// Empty if it is not known.
     [[nodiscard]] const std::optional<WriteRate> &rateOf(UsageNode &node) const;
     [[nodiscard]] const WriteRate &totalRate() const { return m_total; }
     /// The row of a key or folder, or else the deepest folder that contains it.

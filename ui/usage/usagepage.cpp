@@ -80,7 +80,7 @@ UsagePage::UsagePage(Session &session, SessionUsage &usage, const WriteTarget &t
     for (MessageBar *const bar : notices)
         bar->setClosable(false);
 
-    // The page scrolls only when the table would have fewer than about five rows.
+    // Keep about five table rows visible. If there is less space than that, the whole page scrolls.
     m_breakdown->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Ignored);
     m_breakdown->setMinimumHeight(7 * listRowHeight(fontMetrics()));
     framePage(*this, {.header = m_head,
@@ -176,7 +176,8 @@ UsagePage::Notice UsagePage::readingNotice() const
                                 : tr("Reading was stopped."));
     const qint64 slowTime = m_usage.slowEstimateTime();
     if (slowTime > 0 && (!hasReport || !notice.text.isEmpty() || UsageHead::isOutdated(m_usage))) {
-        const qint64 step = slowTime < 60'000 ? 5'000 : 60'000; // round, because the link speed varies
+        // Round the time to 5 seconds or a minute, because the measured link speed varies.
+        const qint64 step = slowTime < 60'000 ? 5'000 : 60'000;
         const std::chrono::milliseconds rounded((slowTime + step / 2) / step * step);
         notice.append(tr("Reading all values may take %1 on this connection.").arg(formatDuration(rounded)));
         notice.button = tr("Read All Values");

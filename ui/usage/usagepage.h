@@ -55,7 +55,7 @@ private:
     QAction *m_details;
     UsageHead *m_head = nullptr;
     MessageBar *m_reading;
-    QList<MessageBar *> m_findings; // the headline first
+    QList<MessageBar *> m_findings; // the notice bars; [0] is the headline
 };
 
 } // namespace etcdscope

@@ -100,7 +100,7 @@ std::optional<Destination> UsageRowActions::destination(Target target) const
         return ToKey{.key = node.row->name,
                      .show = target == Target::History ? ToKey::Show::History : ToKey::Show::Value};
     std::optional<QueryText> query = node.parent ? queryOfRow(report, *node.row) : report.request.filter;
-    // Watch and History take the folder separately, so the filter suffices. A search needs it in the query.
+    // ToWatch and ToPast have a field for the folder, so their query is only the report's filter.
     if (node.isFolder() && (target != Target::Keys || (!query && report.request.isPlain())))
         query = report.request.filter;
     if (!query)

@@ -24,7 +24,6 @@ public:
     UsageTable(UsageModel &model, QWidget *parent);
 
     void updateRates();
-    /// Opens the tree down to the row, and selects it.
     void showRow(const UsageNode &node);
     /// Adds the Sort By and Columns submenus. Sort By also lists the columns that are hidden.
     void addMenus(QMenu &menu);

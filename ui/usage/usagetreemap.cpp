@@ -91,7 +91,8 @@ void UsageTreemap::layOutChildren(UsageNode &parent, const QRectF &place)
         if (child->row->figures.storedBytes() > 0)
             nodes.push_back(child.get());
     }
-    std::ranges::sort(nodes, {}, &UsageNode::row); // report order (by size), however the table is sorted
+    // Lay the tiles out in the report's order, which is by size, no matter how the table is sorted.
+    std::ranges::sort(nodes, {}, &UsageNode::row);
     std::vector<double> sizes(nodes.size());
     std::ranges::transform(nodes, sizes.begin(),
                            [](const UsageNode *node) { return double(node->row->figures.storedBytes()); });
@@ -148,7 +149,7 @@ void UsageTreemap::showSelectedRow()
 
 void UsageTreemap::goInto(UsageNode &node)
 {
-    // A tile without children opens its parent folder, if the map is not showing that folder already.
+    // A tile without children zooms to its parent. If the map already shows that, the row is opened instead.
     UsageNode *const target = node.row->children.empty() ? node.parent : &node;
     if (!target || target->unlisted || isAtOrBelow(folder(), *target)) {
         emit openRequested();
@@ -168,7 +169,6 @@ void UsageTreemap::goBack()
         emit chosen(left);
 }
 
-/// Selects the nearest tile in `direction` from the selected tile, for the arrow keys.
 void UsageTreemap::selectAdjacentTile(const QPoint &direction)
 {
     const Tile *const from = selectedTile();

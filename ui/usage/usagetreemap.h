@@ -30,9 +30,7 @@ public:
     UsageTreemap(UsageModel &model, QItemSelectionModel &selection, QWidget *parent);
 
     [[nodiscard]] static QColor colourOf(UsagePart part, const QPalette &palette);
-    /// The folder or group whose children the map currently shows.
     [[nodiscard]] UsageNode &folder() const;
-    /// The rectangle of the row's tile; empty if the row has no tile.
     [[nodiscard]] QRect placeOf(const UsageNode &node) const;
     [[nodiscard]] bool canGoBack() const { return !m_trail.isEmpty(); }
     void goBack();
@@ -41,7 +39,7 @@ signals:
     void folderChanged();
     /// The user has chosen a tile. The receiver selects its row.
     void chosen(const etcdscope::UsageNode &node);
-    /// The user wants to go into the selected tile, which has nothing inside.
+    /// The user has pressed Enter on, or double-clicked, a tile that the map cannot zoom into.
     void openRequested();
 
 protected:

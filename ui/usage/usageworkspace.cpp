@@ -205,12 +205,12 @@ void UsageWorkspace::refreshIfQuick()
         m_usage->refreshIfQuick();
 }
 
-/// Runs every second. Refreshes the estimate once a compaction is detected or the DB size has shrunk, because
-/// a compaction frees its pages only some time after it was requested.
+/// Runs every second, and refreshes the estimate if a compaction was detected or the DB size has shrunk. It
+/// polls because a compaction frees its pages only some time after it was requested.
 void UsageWorkspace::refreshAfterMaintenance()
 {
     if (isVisible() && !m_usage->survey() && !m_usage->wholeReport())
-        refreshIfQuick(); // the cluster could not be reached when the page was shown
+        refreshIfQuick(); // no report yet, as the cluster was unreachable when the page was shown
     const MemberState *const member = m_usage->fullestMember();
     // survey() stays set after a failure or a stop, so such a survey is not restarted automatically.
     const bool hasFinishedEstimate = !m_usage->survey() && m_usage->wholeReport() && !m_usage->isMeasured();
@@ -224,7 +224,8 @@ void UsageWorkspace::refreshAfterMaintenance()
     const qint64 compaction = m_usage->lastCompaction();
     const bool isCompacted = compaction > m_knownCompaction && compaction > m_usage->wholeReport()->time;
     const qint64 freed = std::max(m_peak.file - status.databaseSize, m_peak.inUse - status.databaseInUse);
-    constexpr qint64 noise = 64 * 1'024; // the size varies by a few pages with each write
+    // A smaller drop of the DB size causes no refresh, because it varies by a few pages with each write.
+    constexpr qint64 noise = 64 * 1'024;
     if (isCompacted || freed > std::max(noise, m_peak.file / 10))
         refreshIfQuick();
 }

@@ -52,7 +52,7 @@ private:
 
     void buildActions();
     void buildPage();
-    /// An empty name selects the largest consumer.
+    /// Selects a key or folder in the table. An empty name selects the largest consumer.
     void selectRow(const QByteArray &name, bool isFolder);
     void updateActions();
     void showSurveyState();
