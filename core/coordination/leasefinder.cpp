@@ -22,8 +22,8 @@ constexpr size_t questionsAtOnce = 16;
 constexpr size_t remoteQuestionsAtOnce = 128;
 constexpr size_t maxLockKeys = 2'000;
 
-/// The ids that etcd hands out have a time stamp in them, so they have at least ten hexadecimal digits.
-/// Shorter names of decimal digits are far more often time stamps themselves.
+/// A lock key ends in its lease ID in hexadecimal, which has 10 to 16 digits if etcd chose it. A name without
+/// a letter needs all 16, because shorter numbers are far more often timestamps.
 bool looksLikeLock(QByteArrayView key)
 {
     qsizetype digits = 0;
@@ -72,7 +72,7 @@ void LeaseFinder::keyChanged(const Change &change)
         startSoon(quietTime);
 }
 
-/// The index may now hold cached keys. keyChanged() is not called for all of them, so search again.
+/// The index was emptied, and may get cached keys that keyChanged() does not report. Look up their leases.
 void LeaseFinder::keysForgotten()
 {
     m_isRefused = false;
@@ -91,7 +91,7 @@ void LeaseFinder::startSoon(int milliseconds)
 
 void LeaseFinder::start()
 {
-    // The listing did include leases. The index assumed otherwise while the server's version was unknown.
+    // This server's listings include leases. The index doubted that while the server's version was unknown.
     if (m_store.features().leasesWithoutValues)
         m_index.setLeasesKnown(m_index.newestChange().modRevision);
     if (std::exchange(m_hasNewKeys, false) && m_index.hasUnknownLeases())
@@ -140,7 +140,7 @@ void LeaseFinder::requestKeysOfLeases(size_t count)
     });
 }
 
-/// A lease's keys were read after the listing. That is safe, because the watch reports every write since.
+/// Stores the lease of each key in the index. If a key was written meanwhile, the watch corrects its lease.
 void LeaseFinder::addLeasesToIndex()
 {
     const auto fileOne = [this] {

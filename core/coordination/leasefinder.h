@@ -15,8 +15,8 @@
 
 namespace etcdscope {
 
-/// Adds the missing leases to an index, because etcd 3.7 omits them from keys-only listings. It starts by
-/// itself after such a listing, and requests each lease's keys: 2,000 leases at once, then 2,000 a second.
+/// Adds the missing leases to an index, because etcd 3.7 omits them from keys-only listings. After such a
+/// listing, it requests each lease's keys: 2,000 leases without a pause, then up to 2,000 a second.
 ///
 /// If the user may not do that, the finder reads the keys that look like locks. Other leases stay unknown.
 class LeaseFinder final : public QObject, private KeyListener
@@ -28,7 +28,7 @@ public:
     enum class State {
         Known,     ///< the index has the lease of every key
         Finding,   ///< includes waiting to retry after a temporary error
-        OnlyLocks, ///< known only for locks, and for keys written since the listing
+        OnlyLocks, ///< only the leases of locks and of keys written since the listing are known
     };
 
     /// If `leases` is null, only the keys that look like locks are read.

@@ -15,7 +15,8 @@ namespace etcdscope {
 
 namespace {
 
-constexpr qint64 leaderKeyMaxAge = 9'000; // ms; a little less than LockBoard's poll interval
+// A leader key is read again if its last read is older than this many ms. LockBoard polls every 10 s.
+constexpr qint64 leaderKeyMaxAge = 9'000;
 constexpr size_t leaderKeysAtOnce = 4;
 
 } // namespace

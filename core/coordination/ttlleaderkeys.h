@@ -58,10 +58,10 @@ signals:
 private:
     struct Key
     {
-        std::optional<Contender> leader; ///< empty = not read yet, or no leader key despite its name
-        qint64 readAt = 0;               ///< as steadyNow()
+        std::optional<Contender> leader; ///< empty = not read yet, or it only has a leader key's name
+        qint64 readAt = 0;               ///< steadyNow() at the last read
         quint64 changed = 0;             ///< m_changes when the key last changed
-        quint64 read = 0;                ///< `changed` when the last read began; differs = read again
+        quint64 read = 0;                ///< `changed` at the last read; if they differ, read again
     };
 
     [[nodiscard]] Call<void> read(const QByteArray &key);

@@ -12,7 +12,8 @@ Author authorOf(KeySpace &keys, const Entry &before, const std::optional<Entry> 
         return Author::You;
     if (!now && before.modRevision > 0 && keys.index().expiredAt(before.key) >= before.modRevision)
         return Author::Expiry;
-    // The change may still be ours: a watch event can precede the response, and the journal omits large runs.
+    // This tab may be the author: a watch event can precede the write's response, and the journal does not
+    // record every key of a large bulk write.
     const auto &runs = keys.journal().runs();
     const bool mayBeOwn = keys.isBeingWritten() || keys.writer().writesUnderWay() > 0 ||
                           (!runs.empty() && runs.rbegin()->second.missing > 0);

@@ -9,7 +9,6 @@ namespace etcdscope {
 
 class KeySpace;
 
-/// Who has changed or deleted a key.
 enum class Author {
     Unknown, ///< possibly this program, but the journal has no entry for it yet
     You,     ///< this tab

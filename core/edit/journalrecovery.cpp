@@ -15,7 +15,8 @@ namespace {
 
 constexpr qsizetype entriesAtOnce = 1'024;
 
-/// Infers whether a write happened from the key's state `now` (null = missing). Empty = nothing to undo.
+/// Infers from the key's current state `now` (null = missing) whether an interrupted write happened. Returns
+/// nothing if it did not, so that there is nothing to undo.
 std::optional<JournalEntry::Outcome> outcomeByReading(const JournalEntry &entry, const Entry *now)
 {
     using enum JournalEntry::Outcome;
@@ -25,7 +26,7 @@ std::optional<JournalEntry::Outcome> outcomeByReading(const JournalEntry &entry,
     const bool isSameLife = before && now->createRevision == before->createRevision;
     if (!entry.after)
         return isSameLife ? std::nullopt : std::optional(Unknown);
-    if (before && entry.isDirectory) // a new TTL does not change a directory's revision
+    if (before && entry.isDirectory) // a TTL change keeps a directory's revision, so it cannot be seen
         return Unknown;
     const bool keepsLease = before && before->lease == entry.lease;
     const bool isAsIntended = now->value == *entry.after && (keepsLease || now->lease == entry.lease);
@@ -115,7 +116,7 @@ void JournalRecovery::resolveEntries(qsizetype end, const Result<std::vector<Ent
     while (m_next < end) {
         const qsizetype count = isOldName(m_run, m_next) ? 2 : 1;
         auto outcome = outcomeAt(m_next);
-        if (outcome && count == 2) // a rename: others may have deleted the old key, so check the new one
+        if (outcome && count == 2) // a rename: its new key decides, as anyone may have deleted the old one
             outcome = outcomeAt(m_next + 1).value_or(Unknown);
         for (qsizetype i = m_next; outcome && i < m_next + count; ++i) {
             JournalEntry entry = m_run.at(i);

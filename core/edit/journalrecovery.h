@@ -44,7 +44,7 @@ private:
 
     // The state of the run that is being recovered.
     JournalRun m_run;
-    qsizetype m_next = 0; // in m_run
+    qsizetype m_next = 0;
     JournalRun m_settled;
     QHash<QByteArray, qsizetype> m_done; // indexes into m_settled, by key
     /// Entries with an unknown outcome. They are added last, and only if no entry of the same key is Done. A

@@ -91,7 +91,8 @@ bool PendingChanges::hasValue(const QByteArray &key) const
 PendingChanges::Merged PendingChanges::merged(const QByteArray &key, const QByteArray &base,
                                               const QByteArray &mine, const QByteArray &theirs) const
 {
-    constexpr qsizetype maxMerged = qsizetype(256) * 1024; // bytes; this runs on the GUI thread
+    // Values larger than this are not merged, because merging runs on the GUI thread.
+    constexpr qsizetype maxMerged = qsizetype(256) * 1024;
     if (mine == base || mine == theirs || theirs == base)
         return {theirs == base ? mine : theirs, true};
     if (mine.size() > maxMerged || theirs.size() > maxMerged)
@@ -131,7 +132,8 @@ void PendingChanges::mergeStageIntoEdits(const StagedChanges &before)
         const Draft *const draft = m_drafts.find(key);
         if (!draft || draft->unencodedText)
             continue;
-        // Rebase only for another revision. The edit's own base may have more metadata, such as a TTL.
+        // Rebase the edit only if the staged change expects another revision. Otherwise keep the edit's base,
+        // which may have more metadata, such as a TTL.
         const bool hasOtherBase = stagedValueOf(now) && now->write.expected.value_or(Entry()).modRevision !=
                                                             draft->base.modRevision;
         Draft next = hasOtherBase ? draft->rebased(now->write.expected) : *draft;
@@ -218,7 +220,7 @@ QByteArrayList PendingChanges::stageEdits(const QByteArrayList &keys, bool isVer
             continue;
         Write write = draft->write();
         write.isVerbatim = isVerbatim;
-        write.isTyped = !isVerbatim; // the user has not typed a restored version
+        write.isTyped = !isVerbatim; // verbatim = restored from an older version, not typed
         if (write.hadExpiry && !write.changesExpiry())
             write.restoreExpiry(draft->base); // if the lease has ended, the Changes page asks for a TTL
         if (const SharedChange staged = m_stage.find(key);
@@ -310,7 +312,8 @@ void PendingChanges::redoStaging()
 
 void PendingChanges::updateEditsAfterUndoOrRedo(const StagedChanges &before, bool isUndo)
 {
-    // When undo removes typed text from the stage, the key's edit keeps it. So treat that key as unchanged.
+    // Undoing the staging of typed text must not remove that text from the key's unsaved edit. So give the
+    // merge below a previous stage in which that key already has its current change.
     StagedChanges followed = before;
     const QList<QByteArray> edited = m_drafts.keys();
     for (const QByteArray &key : edited) {
@@ -444,8 +447,8 @@ void PendingChanges::removeWritten(const StagedChanges &changes)
 void PendingChanges::moveWorkOfRenamedKeys()
 {
     const Stage::Renames renames = std::exchange(m_renames, {});
-    // If the new name has pending work of its own, the work stays under the old name. Otherwise the edit of
-    // one key could meet the staged change of another, and staging the edit would drop that change.
+    // Do not move a key's edit or staged change to a new name that has one already. The edit and the staged
+    // change could then come from different keys, and staging the edit would drop that change.
     Stage::Renames followed = renames;
     for (const auto &[from, to] : renames.asKeyValueRange()) {
         const SharedChange staged = m_stage.find(to.key);

@@ -34,14 +34,15 @@ public:
     struct Put
     {
         QByteArray blockedKey = {}; ///< if set, this key's pending work blocked all writes
-        qint64 leftOut = 0;         ///< see Stage::put()
+        qint64 leftOut = 0;         ///< writes that Stage::put() has skipped
     };
     struct Unstaged
     {
         qint64 changes = 0; ///< how many were unstaged; a rename counts once
         qint64 edits = 0;   ///< how many of them became unsaved edits
     };
-    /// When deletions replace staged values that were not typed, at most this many are kept as edits.
+    /// A staged deletion turns the value that it replaces into an unsaved edit. Of the values that come from
+    /// table cells or Replace in Keys, one call keeps at most this many.
     static constexpr qsizetype maxUnstagedEdits = 1'000;
 
     PendingChanges(Journal &journal, const Preferences &preferences);
@@ -53,7 +54,7 @@ public:
     /// Whether the key has an unsaved edit, or a staged value or deletion.
     [[nodiscard]] bool hasValue(const QByteArray &key) const;
 
-    // The user edits a key.
+    // Editing a key.
 
     /// Returns false, and changes nothing, if the key already has an unsaved edit.
     bool beginEdit(const Draft &draft) { return m_drafts.restore(draft); }
@@ -70,14 +71,14 @@ public:
     void undoDiscard(const QByteArray &key) { m_drafts.undoDiscard(key); }
     void updateNewKey(const NewKeyDraft &form) { m_drafts.setNewKey(form); }
 
-    // The user stages and unstages.
+    // Staging and unstaging.
 
-    /// Stages all writes or none; see Stage::put(). `seen` is the stage as the caller saw it when it made the
-    /// writes. If a value would replace a staged value or deletion that is not in `seen`, nothing is staged.
+    /// Stages the writes; see Stage::put(). `seen` is the stage as the caller saw it. Nothing is staged if a
+    /// value would replace a staged change that is not in `seen`, or conflicts with an unsaved edit.
     [[nodiscard]] Put put(const std::vector<Write> &writes, const StagedChanges &seen = {},
                           const std::map<QByteArray, QByteArrayList> &indexedRows = {});
-    /// Stages many changes; see Stage::add(). Returns how many were left out. A staged value that a deletion
-    /// replaces becomes an unsaved edit.
+    /// Stages many changes; see Stage::add(). Returns how many were left out. If a deletion replaces a staged
+    /// value that the user typed, that value becomes an unsaved edit.
     [[nodiscard]] qint64 add(const StagedChanges &changes);
     /// Stages only the changes that collide with no staged change or edit. Removes the other changes from
     /// `changes`, and returns how many were left out.
@@ -101,7 +102,6 @@ public:
     /// Calls Stage::rebase(), and merges the new staged value into the key's edit.
     bool resolveStagedConflict(const SharedChange &seen, const QByteArray &value);
     void replaceEndedLeases(TimeToLive timeToLive) { m_stage.replaceEndedLeases(timeToLive); }
-    /// Removes all edits and staged changes, for example after they have moved to another tab.
     void clear();
 
     // Storing pending work in the work file, and restoring it.
@@ -111,12 +111,11 @@ public:
     bool restore(const SavedWork &work, TemplateStore &templates);
     /// Adds only the edits and staged changes. Returns false if pending work was in the way of any of them.
     bool restoreUnwritten(const SavedWork &work);
-    /// The user has chosen the stored side of a conflict; see WorkConflicts. undoDiscard() brings back the
-    /// replaced edit.
+    /// Resolves a WorkConflicts entry in favour of the work file. undoDiscard() restores a replaced edit.
     void replaceWithStored(const Draft &stored);
     void replaceWithStored(const NewKeyDraft &stored);
     void replaceWithStored(const StagedChanges &stored);
-    /// For WorkKeeper; see DraftStore::isKept().
+    /// Sets whether the unsaved edits are stored on disk. Called by WorkKeeper.
     void setKept(bool kept) { m_drafts.setKept(kept); }
     /// For WorkKeeper, when the set of secrets that it stores has changed.
     void emitKeptChanged() { emit m_drafts.keptChanged(); }
@@ -127,9 +126,10 @@ public:
     void setBeingWritten(StagedChanges changes) { m_stage.setBeingWritten(std::move(changes)); }
     void setEndedLeases(const QSet<qint64> &leases) { m_stage.setEndedLeases(leases); }
 
-    // This program has written a key.
+    // Updates after this program has written a key.
 
-    /// Removes the key's edit if its value was written. An edit with the write's base is rebased on it.
+    /// Removes the key's edit if the write stored its value. Otherwise, an edit that started from the same
+    /// value as the write is rebased on the written value.
     void updateEditAfterWrite(const Write &written, Position at);
     /// Unstages the part of the key's staged change that `saved` has written. A staged lease or TTL stays.
     /// `included` is the staged change that the saved edit contained, or null.

@@ -92,7 +92,8 @@ JournalRun SecretFilter::withoutSecrets(const JournalRun &run) const
             ++rest.missing;
         }
     }
-    if (!run.isTakenBack()) // with fewer entries, a partly undone run must not look fully undone
+    // With entries dropped, cap the number of undone ones, or a partly undone run would look fully undone.
+    if (!run.isTakenBack())
         rest.takenBack = std::min<qint64>(run.takenBack, std::max<qsizetype>(rest.size() - 1, 0));
     return rest;
 }

@@ -22,7 +22,7 @@ class SecretRules;
 struct WithheldWork
 {
     QByteArrayList keys = {}; ///< of withheld drafts and staged changes, sorted; "" = an unnamed new key
-    qint64 changes = 0;       ///< withheld staged changes; releases up to 1.2.0 stored only this
+    qint64 changes = 0;       ///< number of withheld staged changes; files up to 1.2.0 lack `keys`
 
     [[nodiscard]] bool isEmpty() const { return keys.isEmpty() && changes == 0; }
 };

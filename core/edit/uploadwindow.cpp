@@ -9,7 +9,8 @@ namespace {
 
 constexpr qint64 minWindowBytes = 16'000;
 constexpr qint64 maxWindowBytes = 16'000'000;
-constexpr int minQueueTime = 100; // ms; a server's response time varies by this much anyway
+// Lower limit of m_queueTime in ms, because a server's response time varies by this much on its own.
+constexpr int minQueueTime = 100;
 
 } // namespace
 
@@ -27,7 +28,7 @@ void UploadWindow::recordResponseTime(qint64 bytesInFlight, qint64 milliseconds)
     m_quickest = m_quickest == 0 ? milliseconds : std::min(m_quickest, milliseconds);
     const qint64 wanted = m_quickest + m_queueTime;
     const qint64 fitting = std::min(bytesInFlight * wanted / milliseconds, 2 * bytesInFlight);
-    // A quick answer with few bytes in flight does not show that the window is too large.
+    // A quick answer can only grow the window, and a slow one can only shrink it.
     m_bytes = std::clamp(milliseconds <= wanted ? std::max(m_bytes, fitting) : std::min(m_bytes, fitting),
                          minWindowBytes, maxWindowBytes);
 }

@@ -24,7 +24,7 @@ public:
     void recordResponseTime(qint64 bytesInFlight, qint64 milliseconds);
 
 private:
-    qint64 m_queueTime; // milliseconds that a transaction may take longer than the quickest
+    qint64 m_queueTime; // ms that a response may be slower than the quickest before the window shrinks
     qint64 m_quickest = 0;
     qint64 m_bytes;
 };

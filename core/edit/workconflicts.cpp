@@ -116,7 +116,8 @@ void WorkConflicts::resolve(const QSet<qsizetype> &ids, Side kept)
     }
     if (!staged.isEmpty())
         m_pending.replaceWithStored(inOrder(staged));
-    for (const Draft &draft : std::as_const(drafts)) // last, because they already contain the stored stage
+    // Restore the drafts after the staged changes, which they already contain and must not get twice.
+    for (const Draft &draft : std::as_const(drafts))
         m_pending.replaceWithStored(draft);
     emit resolved();
 }

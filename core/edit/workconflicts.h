@@ -17,9 +17,9 @@ class PendingChanges;
 class TemplateStore;
 struct SavedWork;
 
-/// The stored edits and staged changes of keys that the user has changed again before the work file could be
-/// read, for example while the keychain was locked. Until the user resolves a conflict, the stored side stays
-/// in the file, and the new side stays in memory. Owned by the WorkKeeper.
+/// Holds conflicts between the work file and newer work on the same keys. They arise if the user edits or
+/// stages before the file can be read, as while the keychain is locked. Until a conflict is resolved, the
+/// stored side stays in the file, and the new side in memory. Owned by the WorkKeeper.
 class WorkConflicts final : public QObject
 {
     Q_OBJECT
@@ -28,7 +28,7 @@ class WorkConflicts final : public QObject
 public:
     struct Conflict
     {
-        qsizetype id = 0; ///< unique; never reused
+        qsizetype id = 0;
         QByteArray key;
         /// The side from the file. StagedChanges has one change, or both halves of a rename.
         std::variant<Draft, StagedChanges, NewKeyDraft> stored;

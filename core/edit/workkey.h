@@ -16,7 +16,7 @@ namespace etcdscope {
 class WorkKey final
 {
 public:
-    static constexpr qsizetype idSize = 16; ///< bytes of id() in a file
+    static constexpr qsizetype idSize = 16;
 
     [[nodiscard]] static WorkKey generate();
     /// Nothing if `text` is not from toText().

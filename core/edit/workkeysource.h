@@ -12,8 +12,7 @@
 
 namespace etcdscope {
 
-/// Provides the keys of work files. Only unlock() lets the desktop ask for the keychain's password. Use it on
-/// the GUI thread.
+/// Provides the encryption keys of work files, on the GUI thread. Only unlock() may prompt for a password.
 class WorkKeySource : public QObject
 {
     Q_OBJECT
@@ -29,8 +28,8 @@ public:
     [[nodiscard]] virtual Call<void> provideKey() = 0;
     /// Whether the last call has failed only because the keychain would have had to prompt the user.
     [[nodiscard]] virtual bool isLocked() const = 0;
-    /// As provideKey(), but the desktop may prompt, and the call then takes as long as the user does. Call it
-    /// only when the user asks for it. An error if the user cancels.
+    /// As provideKey(), but the desktop may ask for the keychain's password, and the call waits for that. It
+    /// fails if the user cancels. Call it only when the user has chosen to unlock.
     [[nodiscard]] virtual Call<void> unlock() = 0;
 
 signals:

@@ -12,7 +12,7 @@ struct WorkOrigin
 {
     QString connection = {};   ///< its name, or else its address; empty = unknown
     QByteArrayList users = {}; ///< the etcd users who were signed in during the work
-    /// Names of work files with the same cluster id that are not offered here again, such as after Ignore.
+    /// Work files with the same cluster ID that are not offered for restoring here, as after Ignore.
     QStringList otherClusters = {};
 };
 

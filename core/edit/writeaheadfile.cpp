@@ -31,7 +31,7 @@ constexpr size_t recordHead = 8; // bytes: the size of the record's body, and it
 // A new record starts after this many bytes, so that the disk writes one while the next is encoded.
 constexpr size_t recordBytes = 1024 * 1024;
 
-// Numbers are protobuf varints. QDataStream takes longer for 100,000 keys than etcd takes to delete them.
+// Encodes numbers as protobuf varints. QDataStream is slower for 100,000 keys than etcd is at deleting them.
 
 struct RecordEncoder
 {
@@ -167,7 +167,7 @@ std::optional<QByteArray> readRecordBody(QIODevice &file, const std::optional<Wo
     return key ? key->decrypt(body, walHeader(key)) : body;
 }
 
-/// `bytes` begins with the header.
+/// Returns the decrypted bodies of all whole records. `bytes` is the whole file, with its header.
 QByteArrayList recordBodies(QByteArray bytes, const std::optional<WorkKey> &key)
 {
     QBuffer buffer(&bytes);

@@ -15,12 +15,14 @@ namespace etcdscope {
 /// Writes that are about to be sent.
 struct WriteIntent
 {
-    quint64 number = 0; ///< ascending in one file
+    quint64 number = 0; ///< sequence number; ascending within one log file
     RunTag tag = {};
     qint64 time = 0; ///< milliseconds since 1970
     std::shared_ptr<const Writes> writes = {};
-    qsizetype maxBytes = 0;    ///< limit on the sum of JournalEntry::bytes(); further keys are only counted
-    SecretFilter secrets = {}; ///< withheld keys are only counted; `secrets.key` encrypts the file
+    /// Limit on the sum of JournalEntry::bytes(). Of the keys beyond it, only their number is logged.
+    qsizetype maxBytes = 0;
+    /// Of the keys that this filter withholds, only their number is logged. `secrets.key` encrypts the file.
+    SecretFilter secrets = {};
 };
 
 /// The file of a WriteAheadLog. Intents are appended as records with a checksum each, so a crash or a power
@@ -49,11 +51,10 @@ public:
     [[nodiscard]] Result<void> encrypt(const WorkKey &key);
     /// Returns when the intent is on the disk. After an error the file is as before.
     [[nodiscard]] Result<void> append(const WriteIntent &intent);
-    /// Removes the file, unless it has an intent with a greater number.
+    /// Removes the file, unless one of its intents has a WriteIntent::number above `number`.
     void removeUpTo(quint64 number);
     /// Removes the file. From now on append() succeeds without writing.
     void discard();
-    /// Succeeds if `bytes` more can be allocated on the file's disk.
     [[nodiscard]] Result<void> checkDiskSpace(qsizetype bytes) const;
 
 private:

@@ -34,8 +34,7 @@ public:
     /// While the log is held, new intents are queued instead of written.
     void setHeld(bool isHeld);
 
-    /// See Journal::beginWrites(). Sets the intent's number and filter. Cancelling does not stop a started
-    /// append.
+    /// Logs the intent; see Journal::beginWrites(). Cancelling does not stop an append that has started.
     [[nodiscard]] Call<void> begin(const WriteIntent &intent);
     void end(quint64 run);
     [[nodiscard]] Call<void> checkDiskSpace(qsizetype bytes);

@@ -11,8 +11,9 @@ namespace etcdscope {
 /// Counts the keys of `ranges` at a revision, in one request.
 [[nodiscard]] Call<qint64> countKeysAt(KeyStore &store, const KeyRanges &ranges, qint64 revision);
 
-/// Finds where keys were deleted since a past revision, so that only those ranges have to be listed. It cuts
-/// the current keys into slices. A slice lost keys if the server counts more past keys in it than are known.
+/// Finds the ranges in which keys were deleted since a past revision, so that only those have to be listed.
+/// It cuts the current keys into slices, and has the server count each slice at that revision. A count above
+/// the number of known past keys means that the slice had deletions.
 class DeletionSearch final
 {
 public:

@@ -14,7 +14,7 @@ namespace etcdscope {
 
 namespace {
 
-/// This makes the server sort the whole range. So it is used only if the index does not have all keys.
+/// Asks the server for the newest modRevision in `range`. That needs a sort, so prefer a complete index.
 Call<qint64> requestLastWrite(KeyStore &store, const KeyRange &range)
 {
     const Promise<qint64> promise;

@@ -15,7 +15,7 @@ struct PastChange
 {
     enum class Kind {
         Created,
-        Changed, ///< if `then` is empty, the key was written, perhaps with the same value
+        Changed, ///< if `then` is empty, it is only known that the key was written, maybe unchanged
         Deleted,
         MaybeCreated, ///< exists now; unknown whether it existed earlier
     };
@@ -37,14 +37,12 @@ struct PastChanges
     QList<PastChange> keys = {}; ///< in byte order
     Position now = {};
     qint64 compactedAt = 0; ///< if the earlier state is compacted, the oldest revision left; else 0
-    /// How many keys were deleted before `compactedAt`, so that their names are unknown. Empty if their
-    /// number is unknown too.
+    /// Number of keys deleted before `compactedAt`, whose names are unknown. Empty if the number is too.
     std::optional<qint64> unnamedDeletions = 0;
 };
 
 /// Returns the index of the first change whose key is not less than `key`.
 [[nodiscard]] qsizetype placeOf(const QList<PastChange> &changes, const QByteArray &key);
-/// Null if there is no change of this key.
 [[nodiscard]] const PastChange *changeOf(const QList<PastChange> &changes, const QByteArray &key);
 /// How many of the keys begin with `prefix`.
 [[nodiscard]] qsizetype changesBelow(const QList<PastChange> &changes, const QByteArray &prefix);

@@ -11,7 +11,8 @@ namespace {
 
 struct KeySides
 {
-    const Entry *then = nullptr; // created by `since`, but read at `readAt`, so possibly with a newer value
+    // The key as read at `readAt`, if it existed at `since`. Its value may be newer than `since`.
+    const Entry *then = nullptr;
     const Entry *now = nullptr;
     bool isCached = false;
     bool hadLease = false;

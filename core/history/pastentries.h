@@ -24,7 +24,7 @@ struct PastEntries
     std::optional<qint64> keysSince = {};     ///< the number of all keys at `since`, changed or not
     std::optional<qint64> keysAtReading = {}; ///< the number of all keys at `readAt`
 
-    /// Returns the changes, and marks those that the fields cannot prove. It blocks, so call it on a worker.
+    /// Returns the changes. One with an unknown old value has no `then`. It blocks, so call it on a worker.
     [[nodiscard]] PastChanges inferChanges() const;
 };
 

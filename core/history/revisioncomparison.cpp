@@ -13,7 +13,7 @@ namespace etcdscope {
 
 namespace {
 
-/// Uses the cached names only if they are not older than `state.at`. Older ones could include deleted keys.
+/// Gives `state` the cached key names, unless they predate `state.at` and so may include keys deleted before.
 void useCachedNames(IndexImage image, const KeyRanges &ranges, CompactedState &state)
 {
     KeyRanges covered;

@@ -29,7 +29,7 @@ public:
     [[nodiscard]] qint64 progress() const { return m_comparison ? m_comparison->progress() : 0; }
 
 signals:
-    /// Emitted once, see PastComparison::finished(). NotFound: the revision does not exist yet.
+    /// Emitted once. A NotFound error means that the cluster has not reached the revision yet.
     void finished(const etcdscope::Result<etcdscope::PastChanges> &changes);
 
 private:

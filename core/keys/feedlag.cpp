@@ -149,14 +149,15 @@ bool FeedLag::isBacklogOver() const
     return !expectsEveryRevision() && m_silent.elapsed() > silence;
 }
 
-/// Returns the age of the first missing revision, or 0 while the witness watch is open and lacks it too.
+/// Returns the age of the first revision that the watch lacks. Returns 0 while a second watch (the witness)
+/// does not receive it either, since a proxy may hide that revision.
 qint64 FeedLag::missingRevisionAge()
 {
     const qint64 age = ageOf({m_position.value + 1});
     if (!m_witness && !m_isProven && std::min(age, m_silent.elapsed()) > WatchLag::lateAge && !isLinkBusy()) {
         m_witness = m_store.watch({.since = m_position, .valueBytes = 0});
         connect(m_witness.get(), &ChangeStream::opened, this, [this] { m_witnessOpen.start(); });
-        // If the witness watch fails, such as after a compaction, the feed's watch needs replacing too.
+        // If this second watch fails, as after a compaction, treat the feed's watch as stuck too.
         connect(m_witness.get(), &ChangeStream::finished, this, [this] { m_isProven = true; });
     }
     if (m_witness && (m_isProven || waitingIn(*m_witness).first.isValid())) {

@@ -48,7 +48,7 @@ public:
 signals:
     /// milliseconds(), isUnknown() or isCatchingUp() has changed. Not emitted by stop().
     void changed();
-    /// The watch has delivered nothing for 15 s, although the witness watch has. Replace the watch.
+    /// The watch is over 15 s behind and stuck: a second watch got what it lacks, or failed. Replace it.
     void stalled();
 
 private:
@@ -71,10 +71,10 @@ private:
     bool m_isUnknown = false;
 
     Position m_position;    // the watches' position at the last measureLag()
-    QElapsedTimer m_silent; // since a watch has moved or received anything
+    QElapsedTimer m_silent; // time since a watch last advanced or received anything
     Position m_backlogEnd;  // catching up ends at this position
 
-    std::unique_ptr<ChangeStream> m_witness; // see the class comment
+    std::unique_ptr<ChangeStream> m_witness; // a second watch that tests whether the first is stuck
     QElapsedTimer m_witnessOpen;
     bool m_isProven = false; // the witness received a change that the feed's watch lacks, or failed
     bool m_skipsRevisions = false;

@@ -7,8 +7,10 @@ namespace etcdscope {
 
 namespace {
 
-constexpr qsizetype maxStepBytes = 16; // bounds the round trips of stepToward()
-constexpr qsizetype maxCutLevels = 64; // bounds the parts, and so requests, of cutAfterPage()
+// stepToward() uses at most this many bytes of the key, which limits the number of requests.
+constexpr qsizetype maxStepBytes = 16;
+// cutAfterPage() cuts at no more than this many prefix lengths, which limits the number of requests.
+constexpr qsizetype maxCutLevels = 64;
 
 /// Returns the first byte after the class of `byte`: digits, capitals, small letters, or a gap between them.
 uchar endOfClass(uchar byte)
@@ -32,7 +34,7 @@ uchar endOfClass(uchar byte)
 
 std::vector<KeyRange> cutAtLastByte(const KeyRange &range)
 {
-    // Cut at every later byte of the last byte's class, such as each digit. After that, cut once per class.
+    // Cut at each later byte of the same class (digits, capitals, small letters), then at each later class.
     std::vector<KeyRange> parts;
     const QByteArray stem = range.begin.chopped(1);
     QByteArray begin = range.begin;

@@ -19,8 +19,8 @@ namespace etcdscope {
 [[nodiscard]] std::vector<KeyRange> cutAfterPage(const KeyRange &range, const QByteArray &first,
                                                  const QByteArray &last);
 
-/// Like cutAfterPage(), for a stream that was cancelled. It also cuts between the later siblings of the name
-/// in which `first` and `last` differ, since each of them is likely to be worth a request. For a stream from
+/// Like cutAfterPage(), for a streamed read that was cancelled. It also cuts at each later value of the first
+/// byte in which `first` and `last` differ, since each such part is likely to be large. For a stream from
 /// `/a/0/x` to `/a/1/y`, that is at `/a/2`, `/a/3` and so on.
 [[nodiscard]] std::vector<KeyRange> cutAfterStream(const KeyRange &range, const QByteArray &first,
                                                    const QByteArray &last);

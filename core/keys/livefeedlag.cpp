@@ -21,8 +21,9 @@ bool LiveFeed::isCurrent() const
 
 void LiveFeed::followLag()
 {
-    constexpr qint64 shortBacklog = 3'000; // ms; a shorter backlog is awaited, as polling loses changes
-    constexpr qint64 calmTime = 120'000;   // ms of watching after which the retry backoff is reset
+    // Watches that can catch up within this many ms are kept, because polling would miss changes.
+    constexpr qint64 shortBacklog = 3'000;
+    constexpr qint64 calmTime = 120'000; // ms of watching after which the retry backoff is reset
     const bool mayPoll =
         m_lag->isBehind() && m_store.linkSpeed().isRemote && m_store.features().history && !isReading();
     if (!mayPoll || m_lag->timeToCatchUp() <= std::max(listingTime(), shortBacklog)) {
@@ -52,9 +53,9 @@ qint64 LiveFeed::listingTime() const
     return m_listingTime > 0 ? std::min(m_listingTime, estimate) : estimate;
 }
 
-/// Decides after each listing whether an overloaded feed stops polling. `before` is the position of the
-/// previous listing. A listing does not show whether values have become smaller, so the watches are also
-/// retried from time to time while the write rate stays high.
+/// A feed polls instead of watching if its watches cannot keep up. After each poll, this decides whether to
+/// watch again: if the write rate has dropped, or from time to time, as values may have become smaller.
+/// `before` is the position of the previous poll.
 bool LiveFeed::mayWatchAgain(Position before)
 {
     const QElapsedTimer previous = std::exchange(m_polled, m_listed);

@@ -18,8 +18,8 @@ void RevisionClock::addMark(const Mark &mark)
     if (m_marks.size() >= maxMarks)
         thinOutOldMarks();
     auto place = std::ranges::lower_bound(m_marks, mark.revision, {}, &Mark::revision);
-    // The new mark says that the revision was seen before it can have been written. So the computer's clock
-    // was set back by an unknown amount, perhaps between two sessions, and the old marks are useless.
+    // This revision was seen at a time when, by the old marks, it did not exist yet. So the computer's clock
+    // was set back by an unknown amount, perhaps between two sessions. Drop the old marks.
     if (place != m_marks.begin() && std::prev(place)->notBeyondAt > mark.seenBy) {
         clear();
         place = m_marks.end();
@@ -59,12 +59,12 @@ bool RevisionClock::shouldReplaceLastMark(const Mark &mark) const
            m_marks[m_marks.size() - 2].notBeyondAt == mark.notBeyondAt;
 }
 
-/// Frees a quarter of the marks. The newest quarter stays. Of the older marks, only the last in each time
-/// span stays, since it shows how long the store was idle afterwards. The span doubles until enough are gone.
+/// Frees a quarter of the marks or more. The newest quarter stays. Of the rest, only the last in each time
+/// span stays, as it shows how long the store was idle afterwards. The span doubles until enough are gone.
 void RevisionClock::thinOutOldMarks()
 {
     constexpr size_t quarter = maxMarks / 4;
-    constexpr qint64 longestSpan = 128'000; // milliseconds
+    constexpr qint64 longestSpan = 128'000; // ms; beyond this, the oldest marks are dropped instead
     for (qint64 span = 2'000; span <= longestSpan && m_marks.size() > 3 * quarter; span *= 2) {
         const size_t old = m_marks.size() - quarter;
         size_t kept = 1; // keep the first mark, where the known times begin
@@ -85,7 +85,7 @@ void RevisionClock::clear()
 
 qint64 RevisionClock::now()
 {
-    constexpr qint64 rounding = 2; // milliseconds
+    constexpr qint64 rounding = 2; // ms; a smaller setback of the clock is only a rounding error
     // A drop in the wall clock's offset from the steady clock means that the wall clock was set back. The
     // thread may be preempted between readings, so two steady readings give bounds for that offset.
     const qint64 before = steadyNow();
@@ -121,7 +121,7 @@ std::optional<RevisionClock::Revisions> RevisionClock::revisionAt(qint64 time) c
     const auto limit = std::ranges::lower_bound(m_marks, time, {}, &Mark::notBeyondAt);
     if (unseen == m_marks.begin() || limit == m_marks.end())
         return std::nullopt;
-    // The bounds are swapped if the store wrote further revisions within that same millisecond.
+    // Sort the bounds: they are reversed if several revisions were written in the millisecond `time`.
     const auto [lowest, highest] = std::minmax(std::prev(unseen)->revision, limit->revision);
     return Revisions{lowest, highest};
 }

@@ -36,7 +36,7 @@ public:
         qint64 highest = 0;
     };
 
-    static constexpr size_t maxMarks = 32'768; ///< 768 KiB
+    static constexpr size_t maxMarks = 32'768; ///< takes 768 KiB; addMark() thins out old marks at this limit
 
     /// Marks may come in any order.
     void addMark(const Mark &mark);
@@ -48,8 +48,7 @@ public:
 
     /// Returns when `revision` was written; std::nullopt unless marks before and after it give both bounds.
     [[nodiscard]] std::optional<Times> timeOf(qint64 revision) const;
-    /// Returns the store's revision at `time`; std::nullopt before the first mark or after the last
-    /// `notBeyondAt`.
+    /// Returns the lowest and highest revision that the store can have had at `time`, if marks bound it.
     [[nodiscard]] std::optional<Revisions> revisionAt(qint64 time) const;
 
     /// Oldest first. No field ever decreases from one mark to the next.

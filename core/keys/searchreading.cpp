@@ -42,7 +42,7 @@ std::vector<SearchReading> readingsOf(const KeyPattern &typed, const std::option
     const bool hasWildcards = WildcardPattern::hasWildcards(bare);
     if (hasWildcards)
         add(Kind::Pattern, KeyPattern::Kind::Wildcard, bare);
-    // "app*.json" means a name in any folder, as in a file manager.
+    // Also try a leading star, so that "app*.json" finds such a name in any folder.
     if (hasWildcards && !bare.startsWith(u'*') && !bare.startsWith(u'/'))
         add(Kind::Pattern, KeyPattern::Kind::Wildcard, u'*' + bare);
     // Search for separate words only if the text is not in quotes.

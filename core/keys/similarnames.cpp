@@ -104,7 +104,8 @@ void SimilarNames::rateNewParts(QByteArrayView key)
 
 void SimilarNames::rateName(QByteArrayView name, QByteArrayView lastPart)
 {
-    constexpr double minSimilarity = 0.5; // a six-letter name with two letters swapped scores 0.57
+    // Less similar names are not offered. A six-letter name with two letters swapped scores 0.57.
+    constexpr double minSimilarity = 0.5;
     const double similarity = m_lastPart.similarity(lastPart);
     if (similarity < (m_best.size() == maxNames ? m_best.back().score.first : minSimilarity))
         return;

@@ -17,7 +17,6 @@ namespace etcdscope {
 class TextFilter final
 {
 public:
-    /// Matches every row.
     TextFilter() = default;
     explicit TextFilter(const KeyPattern &pattern);
 

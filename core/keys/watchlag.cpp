@@ -35,7 +35,8 @@ qint64 PositionAges::ageOf(Position position, qint64 now) const
 
 void WatchLag::addChangeAge(qint64 age, Position reached, qint64 now)
 {
-    // In ms. With a status poll every 2 to 4 s, these limits detect a lag before it reaches 10 s.
+    // A watch is behind once its changes have been older than behindAge ms for confirmationTime ms. With a
+    // status poll every 2 to 4 s, that detects a lag before it reaches 10 s.
     constexpr qint64 behindAge = 4'000;
     constexpr qint64 confirmationTime = 1'000;
     if (age <= lateAge)
@@ -55,7 +56,7 @@ void WatchLag::addChangeAge(qint64 age, Position reached, qint64 now)
 
 void WatchLag::clearIfExpired(qint64 now, bool isLinkBusy)
 {
-    // A busy link gets longer, because etcd's largest default value takes 6 s to arrive at 2 Mbit/s.
+    // Wait longer on a busy link: etcd's largest default value takes 6 s to arrive at 2 Mbit/s.
     if (now - m_lastLateAt > (isLinkBusy ? 15'000 : 2'000))
         clear();
 }

@@ -31,7 +31,7 @@ private:
         qint64 time = 0;
     };
 
-    std::deque<Report> m_reports; // ascending
+    std::deque<Report> m_reports;
 };
 
 /// Decides whether a watch is behind, from the ages of its changes. The revision of the store alone cannot
@@ -42,7 +42,7 @@ private:
 class WatchLag final
 {
 public:
-    static constexpr qint64 lateAge = 2'000; ///< milliseconds
+    static constexpr qint64 lateAge = 2'000; ///< a change older than this many ms is late
 
     /// A change that is `age` milliseconds old has just arrived, or is still awaited. The watch has received
     /// changes up to `reached`.

@@ -14,7 +14,8 @@ namespace etcdscope {
 namespace {
 
 constexpr char32_t anyCharacter = 0xffff'ffff;
-constexpr char32_t firstRawByte = 0x11'0000; // beyond Unicode, so that the byte 0xff is not the letter ÿ
+// A byte that is not UTF-8 maps to this plus its value, so that the byte 0xff is not the letter ÿ.
+constexpr char32_t firstRawByte = 0x11'0000;
 
 char32_t foldedAscii(char32_t character)
 {
@@ -42,7 +43,7 @@ std::u32string charactersOf(QByteArrayView key, bool matchCase, std::vector<qsiz
         } else if (character >= 0x80 && bytes[size_t(at) + 1] == offsets.back() + 1) {
             character += firstRawByte;
         }
-        // Never fold a non-ASCII letter, such as the Kelvin sign, to ASCII: the ASCII fast path would differ.
+        // Do not case-fold a letter such as the Kelvin sign to ASCII, as the byte-wise match would not.
         if (!matchCase && character < firstRawByte &&
             (character < 0x80 || QChar::toCaseFolded(character) >= 0x80))
             character = QChar::toCaseFolded(character);

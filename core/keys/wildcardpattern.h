@@ -28,7 +28,6 @@ public:
     [[nodiscard]] static bool hasWildcards(const QString &text);
     /// Returns the pattern that matches only these bytes.
     [[nodiscard]] static QString escaped(QByteArrayView bytes);
-    /// The bytes before the first wildcard.
     [[nodiscard]] static QByteArray literalPrefix(const QString &text);
     /// A regular expression that finds the pattern anywhere within one line of a text.
     [[nodiscard]] static QString lineExpression(const QString &text);

@@ -41,7 +41,7 @@ SearchResults::SearchResults(KeySpace &keys, QObject *parent)
     m_rest.setSingleShot(true);
     m_rest.setInterval(RowDetails::restTime);
     connect(&m_rest, &QTimer::timeout, this, &SearchResults::readShownValues);
-    connect(&keys.feed(), &QObject::destroyed, this, [this] { // the index and store die with the feed
+    connect(&keys.feed(), &QObject::destroyed, this, [this] { // stop reading: the store is going too
         m_rest.stop();
         m_values.reset({}, {});
     });
@@ -56,7 +56,7 @@ std::optional<KeyMatcher::Fault> SearchResults::start(const KeyPattern &names, Q
     values.inValues = true;
     values.isLiteral = true;
     if (values.pattern.kind == KeyPattern::Kind::Fuzzy)
-        values.pattern.kind = KeyPattern::Kind::Substring; // fuzzy would match almost any long value
+        values.pattern.kind = KeyPattern::Kind::Substring; // a fuzzy search matches most long values
     if (values.isEmpty())
         values = {};
     const bool hasOtherNames = names != m_search.matcher().pattern();
@@ -170,9 +170,8 @@ void SearchResults::publishRows()
     emit progressed();
 }
 
-/// Whether the full search's rows can replace the quick search's. Unless the user sorts, they cannot replace
-/// ranked matches, whose order they lack, or the server's keys for a prefix, which need not match the
-/// pattern.
+/// Whether the full search's rows can replace the quick search's. Without sorting, they cannot replace ranked
+/// matches, whose order they lack, or a prefix's keys from the server, which need not match.
 bool SearchResults::isFullSearchListable() const
 {
     return m_full.state() == QuerySearch::State::Complete &&

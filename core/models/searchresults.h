@@ -53,28 +53,24 @@ public:
     [[nodiscard]] QuerySearch &fullSearch() { return m_full; }
     [[nodiscard]] const QuerySearch &fullSearch() const { return m_full; }
     [[nodiscard]] bool searchesValues() const { return !m_valueText.isEmpty(); }
-    /// std::nullopt = the user has not sorted.
     [[nodiscard]] const std::optional<QueryLayout> &order() const { return m_order; }
     /// Whether the quick search is still running.
     [[nodiscard]] bool isSearching() const;
     /// Whether the rows are those of the full search, so that no match is left out.
     [[nodiscard]] bool listsAll() const { return m_listsAll; }
-    /// Whether there are rows, and they do not belong to the previous search.
     [[nodiscard]] bool hasMatches() const { return !m_isOutdated && rowCount() > 0; }
 
     [[nodiscard]] int rowCount() const;
     [[nodiscard]] QByteArray keyAt(int row) const;        ///< empty if there is no such row
     [[nodiscard]] int rowOf(const QByteArray &key) const; ///< -1 = it is not listed
-    /// The key in its printable form, with the parts that match.
     [[nodiscard]] MarkedText markedName(const QByteArray &key) const;
-    /// Whether the key's value is known to match. If its name matches too, the row must be visible.
+    /// Whether the key's value is known to match. If its name matches too, only visible rows are known.
     [[nodiscard]] bool matchesByValue(const QByteArray &key) const;
 
     /// Sets whether rows also show a preview of values that do not match. The default is true.
     void setShowsPreviews(bool showsPreviews);
     [[nodiscard]] bool showsValues() const { return m_showsPreviews || searchesValues(); }
-    /// Reads the values of these rows after a moment, unless they are known and unchanged. Other values are
-    /// forgotten. rowsChanged() follows.
+    /// Reads these rows' values after a moment if needed, and forgets all others. rowsChanged() follows.
     void setVisibleRows(int first, int last);
     /// Returns the matching excerpt or the preview of the value. Only visible rows have one.
     [[nodiscard]] QueryRow valueOf(const QByteArray &key) const;

@@ -67,7 +67,7 @@ std::optional<KeyMatches> KeyReplacer::findMatches(const EntryBatch &batch, qsiz
     found->write.isVerbatim = false;
     found->write.value = stagedValue.value_or(entry.value);
     if (found->text == found->write.value)
-        found->text = found->write.value; // shares the memory
+        found->text = found->write.value; // the bytes are equal, so share one copy
     if (const std::optional<ReplaceSkip> skip = found->skip ? found->skip : reasonToSkip(*found, staged))
         return KeyMatches{.write = {.key = entry.key}, .encoding = found->encoding, .skip = skip};
     return found;
@@ -166,7 +166,7 @@ bool KeyReplacer::mayMatch(QByteArrayView text)
 
 bool KeyReplacer::mayMatchResolved(QByteArrayView text)
 {
-    // JSON is excluded here, because TextReplacer has already resolved its escapes.
+    // Search the text with its escapes resolved. Skip JSON, where TextReplacer has done that already.
     const std::optional<QByteArray> resolved = resolveEscapes(asStdView(text));
     return resolved && m_value.form() != QueriedValue::Form::Json && mayMatch(*resolved);
 }

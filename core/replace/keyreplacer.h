@@ -21,7 +21,7 @@ enum class ReplaceSkip {
     NotText,
     Undecodable,
     TooSlow,
-    // These have a match.
+    // These keys have a match, but it cannot be replaced.
     Secret,
     BinaryFormat,
     Escaped, ///< the text matches only once its escapes are resolved
@@ -44,10 +44,9 @@ struct KeyMatches
         bool isChecked = true;
     };
 
-    /// write.value is the searched value: the staged one, or else the server's. The write keeps lease and
-    /// TTL.
+    /// The write to stage, with the key's lease and TTL. Its value is still the staged or stored one.
     Write write = {};
-    Encoding encoding = {}; ///< may be left automatic if there are no wrappers
+    Encoding encoding = {}; ///< may stay automatic if the value is not compressed or wrapped
     QByteArray text = {};   ///< the value without its compression, as UTF-8
     QList<Match> matches = {};
     std::optional<ReplaceSkip> skip = {};
@@ -66,7 +65,7 @@ struct ReplaceContext
     FormatRules rules = {};
     StagedChanges staged = {};
     QHash<QByteArray, QByteArray> drafts = {};
-    std::optional<AccessRights> rights = {}; ///< std::nullopt = not known
+    std::optional<AccessRights> rights = {};
     std::shared_ptr<std::atomic<bool>> isCancelled = std::make_shared<std::atomic<bool>>(false);
 };
 
@@ -76,7 +75,6 @@ class KeyReplacer final
 public:
     explicit KeyReplacer(const ReplaceContext &context);
 
-    /// std::nullopt = the key has no match.
     [[nodiscard]] std::optional<KeyMatches> findMatches(const EntryBatch &batch, qsizetype i);
 
 private:

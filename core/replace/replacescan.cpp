@@ -114,7 +114,7 @@ void ReplaceScan::searchBatch(const Task &task, const std::vector<QueryVerdict> 
             if (batch.at(i).kind != Entry::Kind::Value || verdict == QueryVerdict::No ||
                 createsKey(changeOf(context->staged, name)) != task.isStagedOnly)
                 continue;
-            // If the query's verdict is unknown, the key is not replaced. It may still be listed as skipped.
+            // If it is unknown whether the key matches the query, report it only if it is a skipped key.
             std::optional<KeyMatches> key = replacer.findMatches(batch, i);
             if (!key || (verdict != QueryVerdict::Yes && !key->skip))
                 continue;

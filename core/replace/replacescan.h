@@ -68,7 +68,7 @@ private:
 
     const std::shared_ptr<ReplaceContext> m_context;
     RangeScan m_scan;
-    std::unique_ptr<BatchMatcher> m_filter; // null without a query
+    std::unique_ptr<BatchMatcher> m_filter;
     std::deque<Task> m_waiting;
     std::vector<Call<MatchedBatch>> m_filtering;
     int m_running = 0;

@@ -34,7 +34,7 @@ std::vector<QByteArray> keysOfSubfolder(const KeyIndex &index, const QByteArray 
     });
     if (qint64(keys.size()) < index.keyCount(*folder))
         return {};
-    std::erase(keys, subfolder); // a key that is named like the folder itself has no column name
+    std::erase(keys, subfolder); // a key equal to the prefix itself would be a column without a name
     return keys;
 }
 
@@ -64,7 +64,7 @@ bool hasSimilarSubfolders(const KeyIndex &index, const QByteArray &folder)
 DecodedValue subfolderRecord(const TableRow &row, const TableLayout &layout, ValueExit *exit)
 {
     ValueExit screen(ValueExit::Purpose::Reading);
-    // Drop the format that was chosen for the parent folder's keys.
+    // Decode by the format rules alone. The format chosen for the table does not apply to subfolders.
     const TableLayout ofKeys{.rules = layout.rules};
     Datum record{Datum::Kind::Map};
     for (const Entry &entry : row.subfolderKeys) {

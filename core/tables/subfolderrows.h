@@ -12,8 +12,7 @@ namespace etcdscope {
 
 class ValueExit;
 
-/// Returns the keys below a subfolder, at any depth. Empty if they are too many for a row, or if the index
-/// does not have all of them.
+/// Returns the keys below a subfolder, at any depth. Empty if they are too many for a row, or not all loaded.
 [[nodiscard]] std::vector<QByteArray> keysOfSubfolder(const KeyIndex &index, const QByteArray &subfolder);
 /// Whether the subfolders look like records. In a sample, at least half of the keys must have a name that
 /// most subfolders share.

@@ -66,7 +66,8 @@ void TableExpiryReader::refresh(const QByteArray &prefix, const std::vector<qint
     // After an error the other leases stay unknown, and their rows count as skipped.
     m_asking.then(this, [this, next](const Result<void> &) {
         m_expiries = next;
-        m_fresh.start(2'000 + 10 * int(next->leases.size())); // on average at most 100 requests a second
+        // Read again after 2 s plus 10 ms per lease, which averages at most 100 requests a second.
+        m_fresh.start(2'000 + 10 * int(next->leases.size()));
         emit changed();
     });
 }

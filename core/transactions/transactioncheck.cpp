@@ -59,7 +59,7 @@ struct TouchedKeys
 Call<void> examineKeys(KeyStore &store, const std::vector<Write> &writes,
                        const std::shared_ptr<WriteExaminer> &examiner)
 {
-    constexpr size_t keysInRead = 32; // so that the largest values stay within the limit of readKeys()
+    constexpr size_t keysInRead = 32; // keys per read; even with the largest values, readKeys() accepts it
     const auto read = [&store, writes, examiner](size_t i) {
         const std::vector<Write> part(writes.begin() + qsizetype(i * keysInRead),
                                       writes.begin() +

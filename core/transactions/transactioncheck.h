@@ -7,9 +7,8 @@ namespace etcdscope {
 
 class WriteGuard;
 
-/// As checkWrites(), for a transaction. It reads the keys that any branch may write, because it is unknown
-/// which branch will run. The call is inactive if the guard has no question, or if the transaction only
-/// reads.
+/// As checkWrites(), for a transaction. It reads the keys that any branch may write. The call is inactive if
+/// the transaction only reads, or if WriteGuard::setQuestion() was never called.
 [[nodiscard]] Call<void> checkTransaction(KeyStore &store, WriteGuard &guard, const Transaction &transaction);
 
 } // namespace etcdscope

@@ -11,7 +11,7 @@ namespace etcdscope {
 
 class KeySpace;
 
-/// Returns the puts of all branches as writes. Their Write::expected is not set.
+/// Returns the puts of all branches that set a value, as writes. Their Write::expected is not set.
 [[nodiscard]] std::vector<Write> putsOf(const Transaction &transaction);
 /// Whether the transaction writes a value, or deletes keys that an app may have.
 [[nodiscard]] bool needsValidation(const KeySpace &keys, const Transaction &transaction);

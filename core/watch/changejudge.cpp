@@ -82,7 +82,7 @@ QueryVerdict ChangeJudge::verdictOf(qsizetype i)
     const QueryVerdict after = m_verdicts[size_t(i)];
     const bool hasPrevious = i > 0 && m_batch->at(i - 1).isPrevious;
     if (item.isDelete && hasPrevious && m_batch->at(i - 1).kind == Entry::Kind::Directory)
-        return QueryVerdict::Yes; // a single watched key was deleted with its v2 directory
+        return QueryVerdict::Yes; // the watch is on one key, and its v2 parent directory was deleted
     if (hasPrevious)
         return eitherVerdict(after, m_verdicts[size_t(i) - 1]);
     if (!item.isDelete && item.version <= 1)

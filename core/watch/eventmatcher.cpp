@@ -42,7 +42,7 @@ QueriedKey keyOfEvent(const WatchEvent &event, const WatchEvent::KeyFacts &facts
 
 QueriedKey keyAfterEvent(const WatchEvent &event)
 {
-    // Use event.revision and event.lease instead of event.after, because a recording has only those two.
+    // Take the revision and lease from the event itself, because recorded events lack them in event.after.
     QueriedKey key =
         keyOfEvent(event, {event.after.version, event.after.created, event.revision, event.lease});
     key.value = QByteArrayView(event.value);
@@ -124,7 +124,7 @@ bool EventMatcher::rowHasText(const WatchEvent &event)
 {
     const std::optional<QByteArray> after = event.isDeletion() ? std::nullopt : std::optional(event.value);
     const Encoding encoding = m_rules.of(event).ruleOf(event.key).encoding;
-    // Skip formatting JSON for a single word: its line has only words of the values, which were searched.
+    // Formatting a JSON change as a row adds no new words, so skip that when searching for a single word.
     const bool skipsLine = m_isOneWord && encoding.isAutomatic() &&
                            after.value_or(event.previous.value_or(QByteArray())).startsWith("{\"");
     const ChangeLine line = skipsLine ? ChangeLine() : changeLine(event.previous, after, encoding);

@@ -45,7 +45,7 @@ public:
                  const std::shared_ptr<std::atomic<bool>> &isCancelled, RowTexts rowTexts = {});
     ~EventMatcher();
 
-    /// `event` must not be a marker. The verdict is unknown if it depends on an unknown previous value.
+    /// `event` must not be a marker such as Missed. The verdict is unknown if it needs a lost previous value.
     [[nodiscard]] FilterVerdict match(const WatchEvent &event);
     [[nodiscard]] QueryTally takeTally();
 

@@ -10,8 +10,7 @@
 
 namespace etcdscope {
 
-/// A watch as it is saved with its tab: its key range, query and options, but no events. docs/file-formats.md
-/// describes the JSON.
+/// A watch as saved with its tab: key range, query and options, but no events. See docs/file-formats.md.
 struct SavedWatch
 {
     Api api = Api::V3;

@@ -37,7 +37,7 @@ bool AppCompleter::eventFilter(QObject *watched, QEvent *event)
     }
     if (watched == parent() || !m_analysis)
         return false;
-    // QCompleter would pass these keys to the editor first.
+    // Handle Enter, Tab and Escape here, because QCompleter would pass them to the editor first.
     if (watched == popup() &&
         QList{Qt::Key_Return, Qt::Key_Enter, Qt::Key_Tab, Qt::Key_Escape}.contains(key.key())) {
         popup()->hide();
@@ -55,7 +55,7 @@ bool AppCompleter::eventFilter(QObject *watched, QEvent *event)
 
 void AppCompleter::start(QWidget *field)
 {
-    constexpr int timeout = 3'000; // ms
+    constexpr int timeout = 3'000; // ms to wait for the app's keys to be read
     constexpr int maxPosition = 1'000'000;
     const auto *const editor = qobject_cast<CodeEditor *>(field);
     Apps *const apps = Apps::find(m_keys);

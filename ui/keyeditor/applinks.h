@@ -15,8 +15,7 @@ class AppReader;
 class KeySpace;
 class MenuButton;
 
-/// One line with links to the app objects that a key refers to, and to the objects that refer to the key. It
-/// is hidden while there are no links.
+/// A line of links to the app objects that a key refers to, and that refer to it. Hidden while it is empty.
 class AppLinks final : public QWidget
 {
     Q_OBJECT
@@ -25,7 +24,7 @@ class AppLinks final : public QWidget
 public:
     AppLinks(KeySpace &keys, QWidget *parent);
 
-    /// `key` may also be a folder that is an app object. The key browser, not this class, recognizes the app.
+    /// `key` may also be a folder that is an app object. This does not start detecting the key's app.
     void setKey(const QByteArray &key);
 
 signals:

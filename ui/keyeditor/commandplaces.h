@@ -47,18 +47,17 @@ enum class CommandPlace {
     FitNames,
 };
 
-/// Gives the parts of the Keys page the actions that they show, so that no part knows the commands. The
-/// actions live as long as the view.
+/// Gives the widgets of the Keys page the actions for each CommandPlace, so that no widget has to know the
+/// commands. The actions live as long as the view.
 class CommandPlaces
 {
 public:
     virtual ~CommandPlaces() = default;
 
-    /// In the order of the table of commands.
+    /// Returns the actions in the order of KeyCommands::all().
     [[nodiscard]] virtual QList<QAction *> actionsAt(CommandPlace place) const = 0;
     [[nodiscard]] QAction *actionAt(CommandPlace place) const { return actionsAt(place).constFirst(); }
-    /// Fills `menu` as the KeyMenu. Its commands act on `tableRows`, or if that is empty on the current
-    /// target.
+    /// Fills `menu` with the KeyMenu commands. They act on `tableRows` if given, else on the current target.
     virtual void fillKeyMenu(QMenu &menu, const QList<KeyTarget> &tableRows) const = 0;
     /// Makes the "…" button that opens the KeyMenu.
     [[nodiscard]] virtual QToolButton *makeMenuButton(QWidget *parent) const = 0;

@@ -26,7 +26,7 @@ public:
     void release(const QByteArray &key);
 
 signals:
-    /// Not for the first editor, which the constructor makes.
+    /// An editor was created. Not emitted for the first one, which the constructor makes.
     void added(etcdscope::ValueEditor &editor);
     /// Emitted while the previous editor still exists.
     void currentChanged();
@@ -36,7 +36,7 @@ private:
 
     QHash<QByteArray, ValueEditor *> m_editors;
     ValueEditor *m_current = nullptr;
-    ValueEditor *m_spare = nullptr; // may be m_current
+    ValueEditor *m_spare = nullptr; // a released editor, kept for reuse; may be m_current
 };
 
 } // namespace etcdscope

@@ -21,7 +21,7 @@ FileBases::FileBases(OpenKey &key, ValueFiles &files)
     connect(&key, &OpenKey::opened, this, &FileBases::updateBases);
 }
 
-/// If the key now has the value of a saved file, that file's base becomes the key's current revision.
+/// If the key now has the same value as a file saved from it, treat the file as saved from this revision.
 void FileBases::updateBases()
 {
     const auto files = m_files.find(m_key.key());

@@ -34,11 +34,11 @@ void KeyPage::connectEditor()
     });
     connect(m_editor, &ValueEditor::holding, this, [this] {
         m_key.startEdit();
-        updateFooter(); // enables Save although the editor still holds the text back
+        updateFooter(); // enable Save now, although the editor reports the typed text only later
     });
     connect(m_editor, &ValueEditor::undoingAll, this,
             [this] { m_key.keys().pending().discardEdit(m_key.key()); });
-    // An undo step has only a value. Restore its old base too, or the current base would hide a conflict.
+    // Undo is restoring a discarded edit's text. Restore that edit's base too, or a conflict would be hidden.
     connect(m_editor, &ValueEditor::restoring, this, [this](const QByteArray &value) {
         const Draft *const former = m_key.keys().drafts().findDiscarded(m_key.key(), value);
         if (former && former->base.value != m_key.base().value)
@@ -55,7 +55,7 @@ void KeyPage::openEditor()
 {
     const bool isKnown = m_editors->showEditor(m_key.key());
     m_editor->setAccessibleName(m_title->accessibleName());
-    // While the value was on its way, the user may have begun to type the next key's name.
+    // Do not take the focus if the user began to type in another field while the value was loading.
     const auto *const field = qobject_cast<const QLineEdit *>(window()->focusWidget());
     const bool isTypingElsewhere = field && !field->text().isEmpty() && !isAncestorOf(field);
     const bool takesFocus = std::exchange(m_focusWhenRead, false) && isVisible() && !isTypingElsewhere;

@@ -21,7 +21,7 @@ public:
     [[nodiscard]] QByteArray keyAt(int index) const { return tabData(index).toByteArray(); }
     [[nodiscard]] QByteArrayList keys() const;
     [[nodiscard]] QByteArrayList pinnedKeys() const;
-    [[nodiscard]] const QByteArray &previewKey() const { return m_preview; } ///< empty = none
+    [[nodiscard]] const QByteArray &previewKey() const { return m_preview; }
 
     /// Makes the key's tab current. A key without one gets the preview tab, or a pinned tab if edited.
     void select(const QByteArray &key);
@@ -37,7 +37,7 @@ public:
     [[nodiscard]] QSize minimumSizeHint() const override;
 
 signals:
-    /// The user has gone to a tab.
+    /// The user has selected a tab. `focusesValue` = the value's editor should get the focus.
     void chosen(const QByteArray &key, bool focusesValue);
     void closeRequested(const QByteArray &key);
     /// The key has no tab any more.

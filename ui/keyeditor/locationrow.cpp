@@ -20,7 +20,7 @@ FrameRow *newLocationRow(const CommandPlaces &actions, QWidget *parent)
     row->parts().setContentsMargins(8, 0, 12, 1);
     auto *const arrows = new QWidget(row);
     QHBoxLayout *const buttons = newRow(arrows);
-    // Not just "Back", because the review of a save has a button with that name below this row.
+    // The accessible name is "Go Back", because the save confirmation below has a button named "Back".
     for (const auto &[place, name] :
          {std::pair(CommandPlace::Back, QCoreApplication::translate("LocationRow", "Go Back")),
           std::pair(CommandPlace::Forward, QCoreApplication::translate("LocationRow", "Go Forward"))}) {

@@ -22,7 +22,7 @@
 namespace etcdscope {
 
 namespace {
-constexpr int ownerRecheckInterval = 500; // milliseconds
+constexpr int ownerRecheckInterval = 500; // ms from a key change until the owners are checked again
 constexpr size_t maxOwnersRead = 100;
 constexpr int maxOwnerLinkWidth = 320;
 } // namespace
@@ -116,7 +116,7 @@ void ObjectPanel::showObject(const std::optional<PlacedObject> &object)
     m_object = object;
     m_reading.cancel();
     setVisible(object && !object->head.uid.isEmpty());
-    // Only an invalid quantity is shown here. Any other defect breaks decoding, so the editor reports it.
+    // Warn only of an invalid quantity, such as "2GB". The editor reports other defects, as decoding fails.
     const std::optional<ObjectDefect> defect = object ? object->head.defect : std::nullopt;
     m_defect->setText(defect && defect->kind == ObjectDefect::Kind::InvalidQuantity
                           ? ObjectText::defect(*defect)
@@ -158,7 +158,7 @@ void ObjectPanel::readOwners()
     m_reading.then(this, [this](const Result<std::vector<ObjectOwner>> &owners) {
         if (owners) {
             m_owners = *owners;
-            m_recheck.start(); // the index may have changed meanwhile
+            m_recheck.start(); // the owners' keys may have changed during the read
         } else {
             for (ObjectOwner &owner : m_owners)
                 owner = {owner.reference};

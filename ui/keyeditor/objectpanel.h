@@ -55,7 +55,7 @@ private:
     QByteArray m_shownKey;
     QByteArray m_value;
     std::weak_ptr<const EncryptionKeys> m_encryptionKeys;
-    std::optional<QList<qint64>> m_revisions; // of the owners' keys in the index; empty = not read
+    std::optional<QList<qint64>> m_revisions; // ownerRevisions() at the last read; empty = read again
 
     std::optional<PlacedObject> m_object;
     std::vector<ObjectOwner> m_owners;

@@ -18,10 +18,10 @@ class KeySpace;
 class OpenTabs;
 class VisitLog;
 
-/// The state since which changes are listed: a visit, a revision or a file.
+/// The earlier state to compare with: an earlier session (a Visit), a typed revision, or a file.
 struct Baseline
 {
-    Visit visit = {}; ///< for a typed revision it has no time; unused with a file
+    Visit visit = {}; ///< for a typed revision, visit.time is 0; unused with a file
     QString file = {};
     QString caveat = {}; ///< says why `visit` is not exactly at the time that was typed
 
@@ -35,20 +35,19 @@ class BaselineChooser final : public QWidget
     Q_DISABLE_COPY_MOVE(BaselineChooser)
 
 public:
-    /// `visits` may be null.
     BaselineChooser(KeySpace &keys, const VisitLog *visits, OpenTabs &openTabs, QWidget *parent);
 
     [[nodiscard]] const Baseline &baseline() const { return m_baseline; }
-    /// "2026-12-26 18:04", "revision 48,213", or the name of the file.
+    /// Returns a time with its revision, a typed revision such as "revision 48,213", or the file's name.
     [[nodiscard]] QString baselineText() const;
-    /// Whether the last visit is still being looked for.
+    /// Whether the list of earlier visits is still loading.
     [[nodiscard]] bool isWaiting() const;
     /// Explains to the user why no visit is offered. For a baseline that isEmpty().
     [[nodiscard]] QString whyNoVisit() const;
     void openFileDialog();
 
 signals:
-    /// The user has chosen, or more is known about the baseline.
+    /// The user has chosen a baseline, the visits have loaded, or the cluster's history was replaced.
     void changed();
     void messageRequested(const QString &text, bool isProblem);
 

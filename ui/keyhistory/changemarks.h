@@ -9,8 +9,8 @@ namespace etcdscope {
 class KeyTreeView;
 class LiveFeed;
 
-/// Marks changed keys in a tree, and shows their number at each folder. This line explains the marks and
-/// offers to clear them. They are also cleared when the cluster is restored or replaced.
+/// Marks changed keys in a tree, and shows their number at each folder. The widget is a note that explains
+/// the marks and can clear them. They are also cleared when the cluster is restored or replaced.
 class ChangeMarks final : public NoteLine
 {
     Q_OBJECT
@@ -19,7 +19,6 @@ class ChangeMarks final : public NoteLine
 public:
     ChangeMarks(KeyTreeView &tree, const LiveFeed &feed, QWidget *parent);
 
-    /// `meaning` is the sentence that explains the marks.
     void setChanges(const QList<PastChange> &changes, const QString &meaning);
 
 private:

@@ -79,7 +79,8 @@ ChangesSincePage::ChangesSincePage(const Sources &sources, QByteArray folder, QW
             compare();
     });
     connect(&sources.keys.apply(), &StageApply::finished, this, [this] {
-        if (m_sinceRevision) // not for a file, which would read all values again
+        // Compare again after applying staged changes, unless a file would make that read all values.
+        if (m_sinceRevision)
             compare();
     });
     compare();
@@ -296,7 +297,6 @@ QString ChangesSincePage::caveatsText() const
     return sentences.join(u' ');
 }
 
-/// Why some of the rows that are shown have no time.
 QString ChangesSincePage::missingTimesText() const
 {
     const RevisionClock &clock = m_sources.keys.feed().clock();

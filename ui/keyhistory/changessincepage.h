@@ -37,10 +37,10 @@ class ChangesSincePage final : public QWidget
 public:
     struct Sources
     {
-        KeySpace &keys; ///< with StoreFeatures::history
+        KeySpace &keys; ///< must support StoreFeatures::history
         OpenTabs &openTabs;
         const VisitLog *visits = nullptr;
-        QString namesFile = {}; ///< see RevisionComparison
+        QString namesFile = {}; ///< the IndexCache file with the key names; may be empty
     };
 
     /// An empty `folder` means all keys. It starts with the last visit, if there is one.
@@ -48,9 +48,9 @@ public:
     ~ChangesSincePage() override;
 
 signals:
-    /// The user wants the tree again.
+    /// The user wants to go back to the key tree.
     void left();
-    /// See ChangeMarks::setChanges().
+    /// The user has chosen Mark in Tree. The arguments are for ChangeMarks::setChanges().
     void marksRequested(const QList<etcdscope::PastChange> &changes, const QString &meaning);
 
 protected:

@@ -59,7 +59,8 @@ QString requestOutcomeSentence(const KeyTouch &touch)
     return {};
 }
 
-/// A Gone row counts compacted versions. Subtracts those found in the WAL, and moves the row before them.
+/// A row with Source::Gone stands for the compacted versions, and its `version` is their number. This
+/// subtracts the versions that were found in the WAL, and moves the row before them.
 void adjustCompactedCount(std::vector<KeyVersion> &versions)
 {
     auto gone = std::ranges::find(versions, KeyVersion::Source::Gone, &KeyVersion::source);
@@ -129,7 +130,8 @@ std::vector<KeyVersion> LogHistory::joinedWith(std::vector<KeyVersion> stored) c
 {
     std::vector<KeyVersion> all;
     auto next = stored.begin();
-    // Copies stored versions up to `revision`. A Gone row has no revision, and moves with the next version.
+    // Appends the stored versions up to `revision` to `all`. The row that stands for compacted versions has
+    // no revision, so it is appended together with the next version.
     const auto takeUpTo = [&](qint64 revision) {
         for (auto one = next; one != stored.end() && one->revision <= revision; ++one) {
             if (one->revision > 0)

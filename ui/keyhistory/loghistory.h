@@ -25,7 +25,6 @@ class LogHistory final : public QObject
     Q_DISABLE_COPY_MOVE(LogHistory)
 
 public:
-    /// Starts reading, and emits finished() once.
     LogHistory(std::shared_ptr<const MemberFiles> files, OutcomeMatching &matching, QByteArray key);
     ~LogHistory() override;
 
@@ -39,7 +38,7 @@ public:
     /// Whether the key is known to have had this version.
     [[nodiscard]] bool isCertain(const KeyVersion &version) const;
 
-    /// Who made the version, and what is not known about it.
+    /// Returns sentences on who wrote the version, and on whether that write is known to have been applied.
     [[nodiscard]] QString describeVersion(const KeyVersion &version) const;
     /// Sentences about the WAL as a whole, such as missing entries.
     [[nodiscard]] QStringList notes() const;

@@ -48,7 +48,7 @@ void KeyBrowser::connectResults()
     connect(m_bar, &ResultBar::selectAllRequested, this, [this] {
         ResultTable &table = resultTable();
         table.setFocus(Qt::OtherFocusReason); // the focused Select All link is about to be hidden
-        // With only one row, a selection would mean that key and not "all results", so clear it instead.
+        // Select All clears the selection if there is one row: selected, it would not mean "all results".
         table.results().rowCount() > 1 ? table.selectAll() : table.clearSelection();
     });
     connect(m_queryPage, &QueryPage::currentKeyChanged, this, [this] {
@@ -88,7 +88,8 @@ bool KeyBrowser::isConditionRun() const
     return m_conditions->isCurrent();
 }
 
-/// A condition that may be plain text, such as `env=prod`, shows its text matches, if any, until it is run.
+/// Whether to list the condition's results. Text such as `env=prod` may be a condition or plain text, so its
+/// text matches, if it has any, are listed until the condition is run.
 bool KeyBrowser::showsCondition() const
 {
     const bool hasTextMatches = m_found->rowCount() > 0;
@@ -102,7 +103,7 @@ void KeyBrowser::updateResults()
         m_status->showCondition(
             m_found->isSearching() || !m_search->query().couldBeText() ? 0 : m_found->search().matches(),
             !isWide());
-    else // the status line's hints refer to the text exactly as typed
+    else // pass the text exactly as typed, because the status line's hints refer to that
         m_status->showText(m_search->exactQuery(), m_found->fullSearch(), m_found->search().matches());
     if (isWide())
         m_queryPage->showSearchState();
@@ -168,8 +169,8 @@ ResultScope KeyBrowser::resultScope() const
     const bool hasRows = table.selectedCount() > 0 || table.hasDeliberateSelection();
     if (!showsResults() || !hasRows || table.isAllSelected())
         return scope;
-    // Use the selected keys without the query. A search for a DNS name also lists that name's record keys,
-    // which the query would not match.
+    // For text matches, act on the selected keys and drop the query. It need not match them: a search for a
+    // DNS name also lists that name's record keys.
     if (!isWide())
         scope = {};
     scope.isSelection = true;

@@ -53,7 +53,7 @@ void KeyBrowser::connectSearch()
     connect(m_search, &SearchBar::left, this, &KeyBrowser::focusList);
 }
 
-/// Only the user's moves open another key. So the open key stays open when its row leaves the results.
+/// A match opens only when the user moves to it, not when the rows change under the selection.
 void KeyBrowser::connectMatches()
 {
     connect(m_matches, &ResultTable::moved, this, [this] {
@@ -89,8 +89,7 @@ void KeyBrowser::leaveResults()
     focusList();
 }
 
-/// Shows or hides the rows below the search field: the search note, the loading progress, the tree's header,
-/// and the row that opens the typed key.
+/// Shows or hides the rows below the search field, such as the search note and the loading progress.
 void KeyBrowser::updateHeads()
 {
     const bool isSearch = m_search->isActive();
@@ -116,7 +115,7 @@ std::optional<QByteArray> KeyBrowser::folderNamed(const QByteArray &name) const
     return m_keys.index().findDirectory(prefix) ? std::optional(prefix) : std::nullopt;
 }
 
-/// Whether a text that matches no name is the path of a key, rather than something to look for in the values.
+/// Whether a search text that matches no name should be opened as a key rather than searched in values.
 bool KeyBrowser::looksLikeKey() const
 {
     const KeyIndex &index = m_keys.index();
@@ -140,7 +139,7 @@ bool KeyBrowser::meansExactKey() const
     if (m_search->query().kind() == Query::Kind::Condition)
         return false;
     const QByteArray typed = m_search->typedKey().bytes;
-    if (isWide()) // the text is a condition with a syntax error
+    if (isWide()) // the condition results are shown, so the text is a condition with a syntax error
         return m_keys.index().find(typed) || folderNamed(typed);
     if (m_keys.index().find(typed) || folderNamed(typed))
         return true;
@@ -156,7 +155,7 @@ void KeyBrowser::enter(bool exactly)
     const TypedKey typed = m_search->typedKey();
     if (!exactly && m_search->isChoosingReading() && !m_keys.index().find(typed.bytes) &&
         !folderNamed(typed.bytes)) {
-        m_entered = m_search->text(); // repeat Enter once it is decided how the text is interpreted
+        m_entered = m_search->text(); // handle Enter later, once the text's interpretation is chosen
         return;
     }
     if (exactly || meansExactKey()) {
@@ -173,7 +172,7 @@ void KeyBrowser::enter(bool exactly)
             m_conditions->run();
     } else if (m_found->hasMatches()) {
         m_entered.clear();
-        focusList(); // otherwise the focus would stay in the field while the value is loading
+        focusList(); // leave the search field now, not only when the value has loaded
         m_matches->chooseCurrent();
     } else if (m_found->isSearching()) {
         m_entered = m_search->text(); // the first match opens as soon as it is found
@@ -199,7 +198,7 @@ bool KeyBrowser::event(QEvent *event)
 {
     if (event->type() == QEvent::ShortcutOverride && static_cast<QKeyEvent *>(event)->key() == Qt::Key_F3 &&
         (m_search->isActive() || !m_lastFound.isEmpty())) {
-        event->accept(); // otherwise the shortcut would run Find Next in Value
+        event->accept(); // take F3 as a key press here, or it would trigger Find Next in Value
         return true;
     }
     if (event->type() == QEvent::Resize)
@@ -212,7 +211,7 @@ void KeyBrowser::keyPressEvent(QKeyEvent *event)
     if (event->key() == Qt::Key_F3)
         step(!(event->modifiers() & Qt::ShiftModifier));
     else if (event->key() == Qt::Key_Escape && m_keys.feed().state() == LiveFeed::State::Loading)
-        m_keys.feed().cancelReading(); // the search field has the focus until the first rows arrive
+        m_keys.feed().cancelReading(); // Escape stops the loading even while the search field has the focus
     else
         QWidget::keyPressEvent(event);
 }

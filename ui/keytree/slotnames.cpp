@@ -38,7 +38,7 @@ KeyType SlotNames::typeOf(const QByteArray &key)
     }
     const KeyIndex &index = m_keys.index();
     const auto directory = index.findDirectory(slot);
-    if (!directory) // the slot has only staged keys
+    if (!directory) // the table has only staged keys, so detect the type from this key
         return KeyType::propose({key.mid(slotLabelSize)});
     Detected &detected = m_detected[slot];
     if (const int samples = std::min(index.rowCount(*directory), maxSamples); samples != detected.samples) {

@@ -24,7 +24,7 @@ public:
     SlotNames(KeySpace &keys, QObject *parent);
     ~SlotNames() override = default;
 
-    /// Returns the label of a slot or of a key in it. A key that does not decode is shown as escaped bytes.
+    /// Returns the label of a table or of a key in it. A key that does not decode is shown as escaped bytes.
     [[nodiscard]] QString name(const QByteArray &key, bool isDirectory);
 
 private:
@@ -37,7 +37,7 @@ private:
     [[nodiscard]] KeyType typeOf(const QByteArray &key);
 
     KeySpace &m_keys;
-    QHash<QByteArray, Detected> m_detected; // by slot
+    QHash<QByteArray, Detected> m_detected; // by the table's prefix
 };
 
 } // namespace etcdscope

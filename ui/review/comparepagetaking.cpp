@@ -56,7 +56,7 @@ QWidget *ComparePage::buildFooter()
 void ComparePage::findChanges()
 {
     const QList<TextRow> &rows = m_sides[0].rows->rows();
-    bool isInside = false; // a heading such as "no line break at the end" does not end a change
+    bool isInside = false; // whether the last row that was not a heading belongs to a change
     for (qsizetype row = 0; row < rows.size(); ++row) {
         if (rows[row].kind == RowKind::Heading)
             continue;
@@ -128,7 +128,8 @@ QString ComparePage::objectionTo(size_t target) const
         return tr("Save or discard your edit first.");
     if (to.staged != stagedOf(to) || (to.staged && !to.showsStaged()))
         return tr("Apply or unstage the staged change of this key first.");
-    if (!from.value()) // in a damaged file, a missing key may be lost rather than deleted
+    // Refuse to copy a deletion from a damaged file: the missing key may be lost rather than deleted.
+    if (!from.value())
         return absenceText(keysOf(from)->store().features().completeness);
     return !m_secret->isHidden() && !m_secret->showsValues() ? tr("Choose Show Values first.") : QString();
 }
@@ -178,7 +179,8 @@ void ComparePage::takeTo(size_t target)
             else if (taken->error)
                 refusal = tr("Nothing was staged. %1. Select several changes to copy them together.")
                               .arg(DecodingText::damage(*taken->error));
-            else if (hasSecretObject && !isAnySecret(keyOf(to), taken->bytes)) // it would be stored on disk
+            // Outside a Secret, the staged data would not be recognized, and would be stored on disk.
+            else if (hasSecretObject && !isAnySecret(keyOf(to), taken->bytes))
                 refusal = tr("The data of a Secret can only be copied to another Secret.");
             else if (refusal.isEmpty())
                 refusal = valueProblem(keysOf(to)->store().features(), taken->bytes);

@@ -37,7 +37,7 @@ QList<TextRow> conflictRows(const Merge &merge, const MergeChunk &chunk, bool is
         const QByteArrayView line = text.line(own.first + i);
         CommonEnds common =
             commonEndsOf(line, own.count == chunk.base.count ? merge.base.line(chunk.base.first + i) : line);
-        // The emphasis must not split a UTF-8 sequence.
+        // Widen the highlighted part of the line, so that it does not split a UTF-8 sequence.
         while (common.start > 0 && uchar(line[common.start - 1]) >= 0x80)
             --common.start;
         while (common.tail > 0 && uchar(line[line.size() - common.tail]) >= 0x80)

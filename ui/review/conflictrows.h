@@ -6,8 +6,7 @@
 
 namespace etcdscope {
 
-/// Returns my or their side of one conflict, with the lines around it. A binary value is shown as its diff
-/// from the base.
+/// Returns my or their side of a conflict with its context lines, or for binary values a diff from the base.
 [[nodiscard]] QList<TextRow> conflictRows(const Merge &merge, const MergeChunk &chunk, bool isMine);
 
 } // namespace etcdscope

@@ -63,14 +63,14 @@ QWidget *titledPane(const QString &title, QLabel *note, const QWidgetList &tools
     return newPane({.header = titledRow(title, note, tools), .content = text}, nullptr);
 }
 
-/// The texts of a merge are decoded already, so the finder keeps the secret rules but drops the format.
+/// Returns a finder with the secret rules of `encoding` but no format: a merge's texts are decoded already.
 SecretFinder finderForMerge(const Encoding &encoding)
 {
     return {Encoding().withKeysOf(encoding)};
 }
 
-/// Masks the secrets of all three sides, and keeps the line numbers. A changed secret gets a mark, since all
-/// masks look alike. Empty if there is no secret, or if a whole side is one.
+/// Masks the secrets in base, mine and theirs, and keeps the line numbers. A changed secret is flagged, since
+/// all masks look alike. Empty if there is no secret, or if one of the three is a secret as a whole.
 std::optional<Merge> withMaskedSides(Merge merge, const SecretFinder &finder)
 {
     const QByteArray base = merge.base.bytes;
@@ -164,7 +164,7 @@ QPushButton *ResolvePage::newButton(const QString &text, const char *name, const
     auto *const button = new QPushButton(text, this);
     button->setObjectName(QLatin1String(name));
     button->setAutoDefault(true);
-    // Use a QShortcut: a button's own shortcut clicks after an animation, so the next keystroke comes first.
+    // Use a QShortcut: a button's own shortcut clicks after an animation, and later keys would overtake it.
     if (!shortcut.isEmpty())
         connect(new QShortcut(shortcut, button), &QShortcut::activated, button, &QPushButton::click);
     button->setToolTip(plainToolTip(shortcut.toString(QKeySequence::NativeText)));
@@ -273,7 +273,7 @@ void ResolvePage::showMerge(const Draft &mine, const Entry &theirs, const Encodi
     m_merging = onWorker(
         this, [mine, theirs, encoding] { return find(mine, theirs, encoding); },
         [this, theirs](const Found &found) {
-            if (m_isBegun) // the user has begun resolving the shown version meanwhile
+            if (m_isBegun) // the user began resolving the older conflict meanwhile, so keep showing it
                 return;
             m_theirs = theirs;
             showConflicts(found);

@@ -27,8 +27,8 @@ class ResultEditor;
 class RowTextView;
 class SecretButton;
 
-/// Resolve Conflicts for one key: mine and theirs above an editable result. It writes nothing. A Secret is
-/// hidden until the user asks for it, and again when the page is left.
+/// The Resolve Conflicts page for one key: mine and theirs above an editable result. It writes nothing.
+/// Secrets are masked until the user shows them, and again when the page is hidden.
 class ResolvePage final : public QWidget
 {
     Q_OBJECT
@@ -40,14 +40,13 @@ public:
     /// Merges on a worker, and goes to the first conflict. If the user has begun resolving this same draft,
     /// the page keeps the previous `theirs`, and only says that the key has changed again.
     void showMerge(const Draft &mine, const Entry &theirs, const Encoding &encoding);
-    /// Shows `cause`, a sentence about who has changed the key.
     void setCause(const QString &cause);
     /// If true, the Back button gets the focus instead of the result, because the user may still be typing.
     void setFocusesBack(bool focusesBack);
     /// The resolved draft, whose base is theirs. Empty before the user has begun, while a conflict is open,
     /// and if the text cannot be encoded.
     [[nodiscard]] std::optional<Draft> result();
-    /// The draft from showMerge(), with all that was typed and accepted in the result. It keeps its base.
+    /// The draft from showMerge(), with the result editor's text as its value. Its base is unchanged.
     [[nodiscard]] const Draft &draft() const { return m_draft; }
     /// Emits a pending draftChanged() now.
     void flush();
@@ -59,7 +58,7 @@ signals:
     /// The user wants one side as a whole: mine (overwrite) or theirs (discard).
     void overwriteRequested();
     void discardRequested();
-    /// Back or Escape.
+    /// The user has clicked Back or pressed Escape.
     void left();
     /// Another page has taken the place of this one.
     void replaced();

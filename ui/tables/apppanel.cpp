@@ -110,7 +110,7 @@ AppPanel::~AppPanel()
 {
     cancelBuild();
     m_view->disconnect(this);
-    delete m_view; // before its model
+    delete m_view; // the view must be destroyed before its model
 }
 
 void AppPanel::buildLayout()
@@ -271,7 +271,7 @@ void AppPanel::cancelBuild()
     *std::exchange(m_isCancelled, std::make_shared<std::atomic<bool>>(false)) = true;
 }
 
-/// If a build is running, the next one waits. Restarting it could keep a busy app's rows from ever appearing.
+/// Builds the table on a worker. A running build finishes first, or constant changes would never show rows.
 void AppPanel::rebuild()
 {
     m_isStale = true;
@@ -357,7 +357,7 @@ QByteArray AppPanel::focusedRow() const
 
 void AppPanel::request(const QByteArray &path)
 {
-    // A copy, because the receiver may replace the table that `path` is a part of.
+    // Emit a copy of `path`, because the receiver may replace the table that owns it.
     if (!path.isEmpty())
         emit path.endsWith('/') ? folderRequested(QByteArray(path)) : keyRequested(QByteArray(path));
 }
@@ -411,7 +411,7 @@ void AppPanel::stageCells(const QModelIndex &cell, const QString &text)
     if (std::ssize(places) > RowStager::mostRows)
         return warn(tr("Nothing was staged. At most %1 rows can be changed at once.")
                         .arg(formatNumber(RowStager::mostRows)));
-    // The format in the app's definition overrides the user's format rules, as it does in the analysis.
+    // A format in the app's definition overrides the user's format rules, as it does when values are read.
     const QByteArray format = type.path.isFolder ? QByteArray("text") : type.format;
     RowStager::Edit edit{.layout = {.scope = {m_source.folder},
                                     .rules = format.isEmpty() ? table.source.rules : FormatRules(),

@@ -34,11 +34,11 @@ public:
     AppPanel(KeySpace &keys, bool isPast, QWidget *parent);
     ~AppPanel() override;
 
-    /// Chooses the folder's table, also if the app is only recognized later.
+    /// Shows the folder's app table. If no app is detected there yet, the table appears once one is.
     void open(const QByteArray &folder);
     /// "Traefik Routers"; empty if the folder has no table.
     [[nodiscard]] QString title() const;
-    /// Call it if the caller puts filter() and facts() into its own layout.
+    /// Hides the header row. Call it after moving filter() and facts() into another layout.
     void hideHeader();
     [[nodiscard]] QueryField &filter() const { return *m_filter; }
     [[nodiscard]] QWidget &facts() const;
@@ -75,7 +75,7 @@ private:
     const bool m_isEditable;
     std::optional<AppInstallation> m_app;
     AppTable::Source m_source;    // folder, table, filter and sorting; rebuild() adds the data
-    QPointer<AppReader> m_reader; // while the panel is visible
+    QPointer<AppReader> m_reader; // null while the panel is hidden
     RowStager m_stager;
     FrameRow *m_header;
     FactsLabel *m_facts;

@@ -17,7 +17,7 @@ public:
     AppTableModel(KeySpace &keys, bool isEditable, QObject *parent);
 
     void setTable(const SharedAppTable &table);
-    [[nodiscard]] const SharedAppTable &table() const { return m_table; } ///< never null
+    [[nodiscard]] const SharedAppTable &table() const { return m_table; }
     [[nodiscard]] const AppCell *cellAt(const QModelIndex &index) const;
 
     [[nodiscard]] QByteArray keyAt(int row) const override;
@@ -38,7 +38,7 @@ private:
 
     const bool m_isEditable;
     SharedAppTable m_table = std::make_shared<const AppTable>();
-    QIcon m_blank; // aligns the names of rows without an icon
+    QIcon m_blank; // a transparent icon, so that names without an icon line up with the others
 };
 
 } // namespace etcdscope

@@ -21,7 +21,7 @@ public:
     enum Role {
         remarkRole = Qt::UserRole, ///< true if the cell shows a remark instead of a value
         // The roles of a column header.
-        typeRole,       ///< "text", "number"
+        typeRole,       ///< the column's type name, such as "text" or "number"
         descendingRole, ///< a bool for the sorted column, otherwise invalid
         growsRole,      ///< true if the column gets a share of the spare width
         countdownRole,  ///< true if the column shows timeLeft()
@@ -43,7 +43,7 @@ public:
     {
         return parent.isValid() ? 0 : m_rows;
     }
-    /// Only emits typed().
+    /// Changes no data. It emits typed() for an edited cell.
     bool setData(const QModelIndex &index, const QVariant &value, int role) override;
 
 signals:
@@ -63,7 +63,7 @@ protected:
     KeySpace &m_keys;
 
 private:
-    std::unique_ptr<LeaseTimes> m_leases; // null where the API has none
+    std::unique_ptr<LeaseTimes> m_leases; // null unless the store has leases that count down
     int m_rows = 0;
 };
 

@@ -74,7 +74,7 @@ TableQueryLine::TableQueryLine(FolderTable &table, QueryField &field, QWidget *p
     connect(&table, &FolderTable::changed, this, &TableQueryLine::refresh);
     connect(&table, &FolderTable::changed, reading, [&table, reading] {
         const TableContents &contents = *table.contents();
-        // Use the table's query: a column name can turn what the field reads as plain text into a condition.
+        // Test the table's query, not the field's: only the table recognizes a condition with a column name.
         if (table.filtering() == FolderTable::Filtering::Done &&
             contents.outcome.query.kind() == Query::Kind::Plain)
             reading->reportMatches(!contents.shown.empty(), !table.isReading());

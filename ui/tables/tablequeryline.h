@@ -11,8 +11,7 @@ class FolderTable;
 class QueryField;
 class QueryLine;
 
-/// The line below the filter of a table. It can stop a slow filter. If only a part of the table was searched,
-/// it offers to search the rest.
+/// The line below a table's filter. It can stop a slow filter, and offers to search rows that were left out.
 class TableQueryLine final : public QWidget
 {
     Q_OBJECT

@@ -19,8 +19,7 @@ struct AppChanges
     std::vector<Entry> written = {}; ///< key, value and lease; unsorted; a key's last entry wins
 };
 
-/// Checks changes against the rules of the apps that own their keys. core/apps implements it. A KeySpace owns
-/// it.
+/// Checks changes against the rules of the apps (such as Traefik) that own their keys. Owned by a KeySpace.
 class AppChecker : public QObject
 {
     Q_OBJECT

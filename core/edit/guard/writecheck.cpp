@@ -18,10 +18,12 @@ namespace etcdscope {
 
 namespace {
 
-constexpr quint32 maxCheckedAtOnce = 8; // writes checked synchronously; each may be 1 MB of JSON
+// More writes than this are checked in time slices, not at once, because each may be 1 MB of JSON.
+constexpr quint32 maxCheckedAtOnce = 8;
 constexpr size_t maxSampledFolders = 256;
 constexpr size_t samplesInRead = 16;
-constexpr qint64 neighboursRead = 3; // keys per folder; a single one might not be a Kubernetes object
+// This many keys of a folder are read to see if it holds Kubernetes objects. One key could be an exception.
+constexpr qint64 neighboursRead = 3;
 
 WriteEffects::Expiry expiryOf(const Write &write)
 {
@@ -35,7 +37,7 @@ WriteEffects::Expiry expiryOf(const Write &write)
     return expires && write.changesExpiry() ? Removed : Same;
 }
 
-/// For a failed read of the check: marks the error to say that the write itself was never sent.
+/// Used if a read before the write fails: marks the error to say that the write was never sent.
 Error markedNotSent(Error error)
 {
     error.fate = RequestFate::NotSent;
@@ -58,8 +60,8 @@ WriteExaminer examinerFor(WriteGuard &guard, const CheckedWrites &writes)
     return examiner;
 }
 
-/// Chooses which groups of writes to read as samples: the first of each folder. One key is enough, because an
-/// API server keeps objects in their own folders. Of too many folders, evenly spaced ones are chosen.
+/// Chooses which keys to read to find out if writes affect Kubernetes objects: the first of each folder, as
+/// an API server keeps objects in folders of their own. Of too many folders, it takes evenly spaced ones.
 class FolderSamples final
 {
 public:
@@ -101,7 +103,7 @@ private:
     std::map<QByteArray, quint32> m_ofResources;
 };
 
-/// Runs checkWrites() asynchronously, for many writes or for samples. It deletes itself when its call ends.
+/// Runs checkWrites() in time slices, if the writes are many or lack their previous values. Deletes itself.
 class WriteCheck final : public QObject
 {
 public:
@@ -249,7 +251,7 @@ Call<void> WriteExaminer::finish(KeyStore &store, const WriteGuard::Case &known)
     for (const QByteArray &prefix : prefixes) {
         steps.push_back({.range = KeyRange::prefix(prefix), .limit = neighboursRead});
         steps.push_back({.range = KeyRange::prefix(prefix + namespaceObjectFolder),
-                         .limit = 1}); // every cluster has a Namespace object
+                         .limit = 1}); // every Kubernetes cluster has a Namespace object
     }
     return chained<void>(readSteps(store, std::move(steps)), &m_guard,
                          [known, examined = *this](const Result<std::vector<Entry>> &neighbours) {

@@ -37,13 +37,14 @@ private:
     WriteGuard &m_guard;
     ObjectReader m_reader;
     WriteEffects m_effects;
-    std::map<QByteArray, WriteEffects::Finding> m_strangers; // writes of non-objects, by resource folder
+    // Writes of values that are not Kubernetes objects, by resource folder such as /registry/pods/.
+    std::map<QByteArray, WriteEffects::Finding> m_strangers;
 };
 
 struct CheckedWrites
 {
     std::shared_ptr<const Writes> writes;
-    bool isPart = false;       ///< further writes of the run may follow
+    bool isPart = false;       ///< more writes of the same operation may follow
     bool isRevocation = false; ///< the keys are deleted by revoking their lease
 };
 

@@ -22,8 +22,8 @@ struct WriteFindings
     bool isProduction = false; ///< the cluster is production, and the user has not confirmed that yet
 };
 
-/// Asks the user about the findings of a WriteReview, and remembers the answers. Each KeySpace owns one.
-/// Until setQuestion() is called, it lets every write pass. Subcommands never call that.
+/// Asks the user about the findings of a WriteReview, and remembers the answers. Each KeySpace owns one. It
+/// lets every write pass until setQuestion() is called, which command-line subcommands never do.
 class WriteGuard final : public QObject
 {
     Q_OBJECT
@@ -40,7 +40,7 @@ public:
     {
         quint64 run = 0;             ///< a RunTag::id; 0 = the answer is not remembered
         ProblemReport problems = {}; ///< the problems that the user has not seen yet
-        bool isConfirmed = true;     ///< see Consent, also for bypassesApiServer
+        bool isConfirmed = true;     ///< this and bypassesApiServer mean the same as in Consent
         bool bypassesApiServer = false;
     };
 
@@ -78,7 +78,7 @@ private:
     ObjectReader m_reader;
     bool m_isProduction = false;
     QByteArrayList m_foundPrefixes;
-    QHash<quint64, Answer> m_answers; // by run
+    QHash<quint64, Answer> m_answers; // by Case::run
 };
 
 } // namespace etcdscope

@@ -13,8 +13,9 @@ namespace etcdscope {
 class KeyStore;
 class WriteGuard;
 
-/// Holds writes, and reviews them for problems, app rules, a lost lease, changed secrets, Kubernetes and
-/// production. Every WriteRun is made from a review, and sends nothing until checkAndConfirm() succeeds.
+/// Holds writes until they are reviewed. The review looks for invalid values, broken app rules, a lost lease,
+/// changed secrets, harm to Kubernetes, and a production cluster. Every WriteRun is made from a review, and
+/// sends nothing until checkAndConfirm() succeeds.
 class WriteReview final
 {
 public:

@@ -27,10 +27,9 @@ QByteArray folderOfKey(const QByteArray &key, char separator)
     return key.left(directorySize(key, separator));
 }
 
-/// Appends the nearest keys before and after `key`.
 void appendNeighbours(const KeyIndex &index, const QByteArray &key, std::vector<QByteArray> &names)
 {
-    constexpr int maxDistance = 50; // rows, which may be folders
+    constexpr int maxDistance = 50; // rows searched in each direction; subfolders count too
     const QByteArray folder = folderOfKey(key, index.separator());
     const std::optional<DirectoryId> directory = index.findDirectory(folder);
     if (!directory)
@@ -238,8 +237,7 @@ Call<ProblemReport> validateWrites(KeySpace &keys, std::vector<Write> writes, Ca
     return chained<ProblemReport>(
         chained<std::vector<Entry>>(std::move(apps), &keys, awaitSiblings), &keys,
         [=, &keys](const Result<std::vector<Entry>> &read) {
-            // Only the continuation below owns `wanted`. Cancelling the call frees it, which stops the
-            // worker.
+            // Cancelling the call frees `wanted`, as only transform() below owns it. That stops the worker.
             const auto wanted = std::make_shared<bool>();
             const auto work = [=, isWanted = std::weak_ptr(wanted), entries = *read,
                                rules = keys.preferences().rules()] {

@@ -6,15 +6,13 @@
 #include "core/edit/stage/stagedchange.h"
 #include "core/validation/validator.h"
 
-// Runs the validator for writes to a key space. The calls never fail, and are not answered after the key
-// space has ended.
+// These calls validate writes. They never fail, and are not answered once the key space has closed.
 
 namespace etcdscope {
 
 class KeySpace;
 
-/// Reads the keys next to `key` in its folder, as far as the tree has them. Answers with no siblings if they
-/// cannot be read within three seconds.
+/// Reads the loaded keys next to `key` in its folder. Answers with none after an error or three seconds.
 [[nodiscard]] Call<Siblings> readSiblings(KeySpace &keys, const QByteArray &key);
 
 /// A set of changes to check against the rules of apps.
@@ -26,7 +24,7 @@ struct AppCheck
 
     KeyRanges bounds = {};                    ///< ranges that contain all changed keys
     std::function<AppChanges()> changes = {}; ///< runs on a worker
-    qsizetype count = 1;                      ///< of changes; above maxCount, the result is "not checked"
+    qsizetype count = 1;                      ///< number of changes; above maxCount, none is checked
     bool onlyRemoves = false;
 
     /// `changes` must be sorted by key. They are checked as if the `earlier` changes were applied too.
@@ -34,7 +32,7 @@ struct AppCheck
     [[nodiscard]] static AppCheck of(const Write &write) { return of(StagedChanges{sharedChange({write})}); }
     [[nodiscard]] static AppCheck ofRemoval(const KeyRanges &keys);
 
-    /// If false, run() can find problems only in an app that the changes create, so a caller need not wait.
+    /// Whether a detected app may own a changed key. If not, a caller need not wait for run().
     [[nodiscard]] bool mayAffectKnownApp(const KeySpace &keys) const;
     /// True if mayAffectKnownApp(), or if the changes are few and may create an app.
     [[nodiscard]] bool isWorthRunning(const KeySpace &keys) const;

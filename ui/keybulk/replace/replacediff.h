@@ -24,7 +24,6 @@ class ReplaceDiff final : public QWidget
 public:
     ReplaceDiff(char separator, QWidget *parent);
 
-    /// Null = no key is selected.
     void showKey(const KeyMatches *key, const std::shared_ptr<const SecretRules> &secrets = {});
 
 signals:

@@ -7,8 +7,7 @@
 
 namespace etcdscope {
 
-/// Shows a ReplaceModel, which it owns, as a tree. Space toggles a checkbox; Left and Right collapse and
-/// expand.
+/// Shows a ReplaceModel, which it owns, as a tree. Space toggles a checkbox; Left and Right fold a key.
 class ReplaceList final : public QTableView
 {
     Q_OBJECT

@@ -80,7 +80,7 @@ void ReplaceModel::clear()
     m_rows.clear();
     m_secretSpans.clear();
     m_counts = {};
-    // Freeing 100,000 values would stall the window.
+    // Free the values on a worker, because freeing 100,000 of them would stall the window.
     QThreadPool::globalInstance()->start(
         [old = std::make_shared<std::deque<KeyMatches>>(std::exchange(m_keys, {}))] { old->clear(); });
     endResetModel();
@@ -167,7 +167,8 @@ QByteArray ReplaceModel::maskedPart(const KeyMatches &key, qsizetype begin, qsiz
 ReplaceModel::Excerpt ReplaceModel::excerptAt(int row) const
 {
     constexpr qsizetype maxBefore = 28;
-    constexpr qsizetype maxAfter = 1'300; // bytes; more than excerptText() shows, even if all are escapes
+    // Bytes of text taken after the match. That fills excerptText()'s 200 bytes even if all are JSON escapes.
+    constexpr qsizetype maxAfter = 1'300;
     const QByteArrayView text = keyAt(row).text;
     const TextReplacement &match = keyAt(row).matches[matchAt(row)].replacement;
     const auto isInLine = [text](qsizetype at) {

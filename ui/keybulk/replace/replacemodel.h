@@ -47,7 +47,7 @@ public:
     /// The excerpts are masked by these rules; null = not at all.
     void setSecrets(std::shared_ptr<const SecretRules> secrets);
     void setAllChecked(bool isChecked);
-    /// `row` is that of a key.
+    /// Shows or hides the matches of a key. `row` must be the row of a key.
     void setExpanded(int row, bool isExpanded);
     [[nodiscard]] bool isExpanded(int row) const { return row + 1 < rowCount() && matchAt(row + 1) >= 0; }
 
@@ -81,11 +81,11 @@ private:
     void countChecked(const KeyMatches &key, int sign);
     void insert(int position, const std::vector<Row> &rows);
 
-    std::deque<KeyMatches> m_keys; // in the order of arrival
+    std::deque<KeyMatches> m_keys;
     std::vector<Row> m_rows;
     QHash<QByteArray, Unchecked> m_unchecked;
     std::shared_ptr<const SecretRules> m_secrets;
-    mutable QHash<const KeyMatches *, std::vector<SecretSpan>> m_secretSpans; // of the keys that were shown
+    mutable QHash<const KeyMatches *, std::vector<SecretSpan>> m_secretSpans; // cache for maskedPart()
     Counts m_counts;
 };
 

@@ -126,7 +126,7 @@ void ReplacePage::setScope(const QByteArray &prefix, const std::optional<Replace
     m_limited->setToolTip(plainToolTip(pattern.text));
     m_limited->setChecked(limit.has_value());
     m_limited->setVisible(limit.has_value());
-    // Words or wildcards do not say which text to replace.
+    // Fill in the text to find from the query, unless it is words or wildcards, which name no single text.
     const bool isOneText =
         pattern.kind != KeyPattern::Kind::Wildcard && pattern.kind != KeyPattern::Kind::Words;
     if (isOneText && m_limit.query.inValues && Query(m_limit.query).kind() == Query::Kind::Plain)
@@ -354,12 +354,12 @@ void ReplacePage::finishStaging(const StagedChanges &changes, const QString &ref
     m_problem = refusal;
     if (!refusal.isEmpty())
         return updateStatus();
-    // Use the much faster add() if no key has pending work. Only put() merges with staged changes and edits.
+    // add() is much faster, but only put() merges with staged changes. So use add() if no key has any work.
     PendingChanges &pending = m_keys.pending();
     if (std::ranges::none_of(changes, [&pending](const SharedChange &change) {
             return pending.stage().find(change->write.key) || pending.drafts().contains(change->write.key);
         })) {
-        (void)pending.add(changes); // no change can be left out
+        (void)pending.add(changes); // leaves nothing out, since no key has a staged change or edit
     } else {
         std::vector<Write> writes;
         writes.reserve(size_t(changes.size()));

@@ -27,9 +27,8 @@ class ProblemList;
 class ReplaceDiff;
 class ReplaceList;
 
-/// Replace in Keys: the fields, a preview with a checkbox for each match, and the button that stages the
-/// checked ones. It searches only while it is shown, and again whenever a field, the stage or a draft
-/// changes.
+/// The Replace in Keys page: its fields, a preview with a checkbox per match, and a button that stages the
+/// checked ones. While shown, it searches again whenever a field, the stage or a draft changes.
 class ReplacePage final : public QWidget
 {
     Q_OBJECT
@@ -64,7 +63,6 @@ private:
     void showCurrent();
     [[nodiscard]] QString problem() const;
     void updateStatus();
-    /// Copies the checked keys in slices, and passes them to `done`.
     void collectChecked(Slicer &slicer,
                         const std::function<void(std::shared_ptr<std::deque<KeyMatches>>)> &done);
     void validate();
@@ -95,7 +93,7 @@ private:
     QTimer m_progress;
     QElapsedTimer m_scanning;
     bool m_isSlow = false; // the last search took long on a slow link, so only Enter starts the next
-    std::unique_ptr<ReplaceScan> m_scan; // null = the lists are outdated
+    std::unique_ptr<ReplaceScan> m_scan; // null = no search has run for the current input
     Slicer m_collecting;                 // copies the checked keys for m_staging
     Call<void> m_staging;
     Slicer m_collectingToValidate;

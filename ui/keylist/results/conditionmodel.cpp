@@ -154,7 +154,7 @@ void ConditionModel::findCommonFolder()
     m_commonFolder.truncate(directorySize(m_commonFolder, keys().index().separator()));
 }
 
-/// Detects numeric columns from the first 20 rows, and remembers them, as off-screen cells may be dropped.
+/// Finds the numeric columns in the first 20 rows. They are remembered, as those rows' cells may be unloaded.
 void ConditionModel::findNumberColumns()
 {
     constexpr qint64 sample = 20;
@@ -175,7 +175,7 @@ qsizetype ConditionModel::groupAt(int row) const
     return group < qsizetype(m_search.groups().size()) ? group : -1;
 }
 
-/// Maps a table row to its row in m_search. Returns -1 for a group header or a row that m_search has lost.
+/// Maps a table row to its row in m_search. Returns -1 for a group header, or if m_search has fewer rows now.
 qint64 ConditionModel::resultAt(int row) const
 {
     qint64 result = row;

@@ -65,7 +65,7 @@ private:
 
     ConditionSearch &m_conditions;
     QuerySearch &m_search;
-    QList<QuerySubject> m_columns;       // the columns after the key column
+    QList<QuerySubject> m_columns;
     QList<QuerySubject> m_numberColumns; // columns of numbers, whose headers are right-aligned
     std::optional<QuerySubject> m_groupedBy;
     std::vector<int> m_heads;   // the header row of each group

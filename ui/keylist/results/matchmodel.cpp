@@ -78,10 +78,10 @@ void MatchModel::sortBy(int column)
 void MatchModel::setColumnRules(ColumnPolicy &columns, int width) const
 {
     constexpr int minValueWidth = 12;
-    constexpr int roomyWidth = 60; // from this width on, the values keep at least a third
+    constexpr int roomyWidth = 60; // from this table width on, the value column keeps at least a third
     constexpr int namePadding = 5; // for the indent and the dot of an unsaved edit
     if (!m_results.hasMatches() && rowCount() > 0)
-        return; // the rows of the previous search keep their columns
+        return; // the rows are still from the previous search, so keep the column widths
     const int maxNameWidth = width < roomyWidth ? width - minValueWidth : width * 2 / 3;
     const int nameWidth = std::max(width / 2, std::min(m_longestName + namePadding, maxNameWidth));
     const bool hasValues = m_results.showsValues();

@@ -37,7 +37,7 @@ bool NameCopier::collectNextNames()
         ++m_count;
     };
     if (m_isInIndex) {
-        int left = 16; // keys per step; a regular expression may take a millisecond for each key
+        int left = 16; // keys per time slice step; a regular expression may take 1 ms per key
         m_isInIndex = false;
         m_index.visit(QByteArray(m_next), [&](QByteArrayView key, const KeyIndex::Row &) {
             if (left-- == 0) {

@@ -65,7 +65,7 @@ void QueryStatus::showText(const Query &query, const QuerySearch &values, qint64
                            .skipsEncrypted = values.tally().encrypted > 0};
     if (names == 0 && values.state() == QuerySearch::State::Complete &&
         !queryHints(query, values.tally()).isEmpty()) {
-        facts.tally = values.tally(); // with a tally, the line reports the skipped keys itself
+        facts.tally = values.tally(); // QueryLine derives its hints and the skipped keys from this
         facts.scope = completeText(values);
     }
     showFacts(facts, false);
@@ -89,7 +89,7 @@ void QueryStatus::showCondition(qint64 names, bool listsText)
         facts.isComplete ? keysText(search.rowCount()) : tr("%1 so far").arg(formatNumber(search.rowCount()));
     facts.scope = searchedText();
     QStringList warnings{rightsText(search.deniedRanges()), m_columns->sentences()};
-    if (m_keys.leases() && !m_keys.store().features().changes) // a snapshot at its last revision
+    if (m_keys.leases() && !m_keys.store().features().changes) // a snapshot with leases: warn about @ttl
         warnings += snapshotTimeText(search.query());
     warnings.removeAll(QString());
     facts.warning = warnings.join(u' ');
@@ -111,7 +111,7 @@ QString QueryStatus::waitingText(bool listsText) const
     return sentences.join(u' ');
 }
 
-/// The key count comes from the last full pass, so the text names the revision of that pass.
+/// Returns "Searched 12 keys at revision 5", and names the revision up to which later changes were matched.
 QString QueryStatus::completeText(const QuerySearch &search) const
 {
     const StoreFeatures features = m_keys.store().features();

@@ -30,7 +30,7 @@ ResultBar::ResultBar(Source source, QWidget *parent)
     setButtonRole(*m_selectAll, ButtonRole::Link);
     connect(m_selectAll, &QPushButton::clicked, this, &ResultBar::selectAllRequested);
     parts().setContentsMargins(12, parts().contentsMargins().top(), 4, parts().contentsMargins().bottom());
-    parts().setSpacing(4); // so that all buttons fit into half a window
+    parts().setSpacing(4); // tight, so that all buttons fit into half a window
     parts().addWidget(m_label);
     parts().addWidget(m_selectAll);
     parts().addStretch(1);
@@ -143,7 +143,7 @@ void ResultBar::fillMoreMenu(QMenu &menu)
         entry->setEnabled(refusalOf(action).isEmpty());
         entry->setToolTip(plainToolTip(refusalOf(action)));
     }
-    menu.addActions(QWidget::actions()); // added by other features
+    menu.addActions(QWidget::actions()); // actions that other features have added to this bar
     menu.addSeparator();
     emit menuFilled(menu);
 }

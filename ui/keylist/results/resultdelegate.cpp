@@ -56,11 +56,11 @@ QTextCharFormat markFormat(const QPalette &palette, QPalette::ColorGroup group)
     QTextCharFormat format;
     format.setBackground(toneEmphasis(palette, Tone::Warning));
     format.setForeground(palette.color(group, QPalette::Text));
-    format.setFontWeight(QFont::Bold); // so that colour is not the only sign
+    format.setFontWeight(QFont::Bold); // so that matches are not shown by colour alone
     return format;
 }
 
-/// Drops the beginning of a line if its first mark would be cut off.
+/// Drops the beginning of a line if its first highlighted match would lie beyond `characters`.
 MarkedText withFirstMarkInView(MarkedText line, qsizetype characters)
 {
     if (line.marks.isEmpty() || line.marks.first().end < characters)
@@ -128,7 +128,7 @@ MarkedText cutInTheMiddle(const QString &text, const QString &cut, const QList<T
     for (const TextRange &mark : marks) {
         const TextRange placed{placeOf(mark.begin, false), placeOf(mark.end, true)};
         if (!result.marks.isEmpty() && result.marks.back().end >= placed.end)
-            continue; // the ellipsis is marked already
+            continue; // this mark lies in the elided text, and the ellipsis is marked already
         result.marks.append(placed);
     }
     return result;
@@ -146,7 +146,7 @@ void ResultDelegate::initStyleOption(QStyleOptionViewItem *option, const QModelI
     if (index.data(KeyTreeModel::StagedRole).toInt() == KeyTreeModel::StagedDeletion)
         option->font.setStrikeOut(true);
     if (index.data(KeyTreeModel::RecentRole).toBool()) {
-        option->font.setBold(true); // so that colour is not the only sign
+        option->font.setBold(true); // so that a recent change is not shown by colour alone
         option->backgroundBrush = toneBackground(option->palette, Tone::Recent);
     }
 }

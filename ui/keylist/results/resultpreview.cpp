@@ -74,7 +74,8 @@ void ResultPreview::showKey(const QByteArray &key, qint64 modRevision, const Que
     const bool isSame = key == m_title->key() && (key.isEmpty() || query.text() == m_query.text());
     if (std::exchange(m_revision, modRevision) == modRevision && isSame)
         return;
-    if (isSame && m_isBusy) { // finish the running read, or a busy key would never be shown
+    // Let the running read finish first. Restarting it would never show a key that changes constantly.
+    if (isSame && m_isBusy) {
         m_isOutdated = true;
         return;
     }

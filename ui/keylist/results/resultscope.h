@@ -21,22 +21,22 @@ enum class ResultAction { Export, Watch, CopyTo, Delete, Compare, Restore, CopyN
 struct ResultScope
 {
     QueryText query = {};
-    QByteArray prefix = {};           ///< limits the scope to keys with this prefix
-    QByteArrayList selected = {};     ///< limits the scope to these keys; empty = all results
-    std::optional<qint64> count = {}; ///< std::nullopt = not known
-    bool isSelection = false;         ///< the scope is the selected rows, not all results
-    bool hasUnloaded = false;         ///< the scope includes keys that are not loaded or listed
-    QString refusal = {};             ///< why no action is possible now; empty = actions work
+    QByteArray prefix = {};       ///< limits the scope to keys with this prefix
+    QByteArrayList selected = {}; ///< limits the scope to these keys; empty = all results
+    std::optional<qint64> count = {};
+    bool isSelection = false; ///< the scope is the selected rows, not all results
+    bool hasUnloaded = false; ///< the scope includes keys that are not loaded or listed
+    QString refusal = {};     ///< why no action is possible now; empty = actions work
 
     bool operator==(const ResultScope &) const = default;
 };
 
-/// Returns the page that performs `action`. Not for Delete or CopyNames. `revision` 0 = the current keys.
+/// Returns the page to open for `action`, which must not be Delete or CopyNames. `revision` 0 = current keys.
 [[nodiscard]] Destination resultDestination(ResultAction action, const ResultScope &scope, KeySpace &keys,
                                             qint64 revision = 0);
 /// The query of a watch on the results. For selected rows it names their keys.
 [[nodiscard]] QueryText watchedQuery(const ResultScope &scope);
-/// Returns the keys or ranges that Delete and Replace search for matches of ResultScope::query.
+/// Returns where Delete and Replace look for the query's matches: the selected keys, or the prefix's ranges.
 [[nodiscard]] SelectedKeys searchedKeys(const ResultScope &scope, KeySpace &keys);
 
 } // namespace etcdscope

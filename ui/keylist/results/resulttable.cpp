@@ -30,7 +30,7 @@ ResultTable::ResultTable(ResultModel &model, int indent, QWidget *parent)
     QHeaderView *const head = horizontalHeader();
     head->setSectionsClickable(true);
     head->setHighlightSections(false);
-    // By default, a click on the header selects the column, which would select every row.
+    // Disconnect Qt's handlers: a click on the header would select the column, and so every row.
     disconnect(head, &QHeaderView::sectionPressed, this, nullptr);
     disconnect(head, &QHeaderView::sectionEntered, this, nullptr);
     connect(head, &QHeaderView::sectionClicked, this, [this](int column) {
@@ -212,7 +212,8 @@ void ResultTable::restoreSelection()
         if (current != currentIndex().row())
             selectionModel()->setCurrentIndex(m_model.index(current, 0), QItemSelectionModel::NoUpdate);
         if (const QItemSelection selection = selectionAt(place); selection != selectionModel()->selection()) {
-            selectionModel()->clearSelection(); // for speed: Qt compares each old range with each new one
+            // Clear first for speed: replacing a selection compares each old range with each new one.
+            selectionModel()->clearSelection();
             selectionModel()->select(selection, QItemSelectionModel::Select);
         }
         setAutoScroll(true);
@@ -236,7 +237,7 @@ void ResultTable::reportMove()
 void ResultTable::currentChanged(const QModelIndex &current, const QModelIndex &previous)
 {
     RowTable::currentChanged(current, previous);
-    // On a mouse press, Qt moves the current row before it selects it. Wait, or the old key is reported.
+    // On a mouse press, Qt makes a row current before selecting it. Leave the report to selectionChanged().
     if (QGuiApplication::mouseButtons() == Qt::NoButton || selectionModel()->isSelected(current))
         reportMove();
 }

@@ -22,18 +22,17 @@ class ResultTable final : public RowTable
     Q_DISABLE_COPY_MOVE(ResultTable)
 
 public:
-    /// Actions refuse a larger selection, because only the ends of its ranges are tracked while rows change.
+    /// Actions refuse more selected rows than this. Of a larger selection, only the first and last key of
+    /// each range are tracked while rows change.
     static constexpr int maxSelected = 10'000;
 
-    /// `indent` is the space before a key, in pixels.
     ResultTable(ResultModel &model, int indent, QWidget *parent);
 
     [[nodiscard]] ResultModel &results() const { return m_model; }
     [[nodiscard]] QByteArray currentKey() const; ///< empty on a group header
     /// The current key if it is selected, or else the first selected one. Empty if there is none.
     [[nodiscard]] QByteArray highlightedKey() const;
-    /// Whether any row other than the current row is selected. The current row alone is selected by merely
-    /// moving to it, so that does not count.
+    /// Whether a row other than the current one is selected. Merely moving to a row selects only that row.
     [[nodiscard]] bool hasDeliberateSelection() const;
     [[nodiscard]] bool isAllSelected() const;
     [[nodiscard]] qint64 selectedCount() const; ///< group headers do not count
@@ -87,7 +86,7 @@ private:
 
     ResultModel &m_model;
     ShownRows *m_shown;
-    std::optional<Place> m_place; // set only while the model changes its rows
+    std::optional<Place> m_place; // the selection to restore; set only while the model changes its rows
 };
 
 } // namespace etcdscope

@@ -29,7 +29,7 @@ void ReadingChooser::setTyped(const QueryText &typed)
         return;
     m_choice.pasted = readPastedKey(typed.pattern.text);
     const Query query(typed);
-    // Text like `a or b` is only taken literally, because the status line offers it as a condition instead.
+    // Text like `a or b` is not also searched as separate words. The status line offers it as a condition.
     if (m_choice.pasted || (query.kind() == Query::Kind::Plain && query.asSeparateWords().isEmpty()))
         m_choice.readings = readingsOf(typed.pattern, m_choice.pasted);
 }
@@ -45,7 +45,7 @@ QueryText ReadingChooser::restore(const QueryText &reading)
 
 bool ReadingChooser::tryNextReading(const SearchResults &results)
 {
-    constexpr size_t maxHistory = 500; // each keystroke adds up to three
+    constexpr size_t maxHistory = 500; // each keystroke adds up to three entries to m_history
     if (!canTryNextReading() || results.isSearching() || results.source() == SearchResults::Source::Server)
         return false;
     m_isSettled = results.hasMatches();

@@ -17,16 +17,16 @@ class SearchResults;
 class ReadingChooser final
 {
 public:
-    /// Starts again with the literal reading, unless `typed` is unchanged.
+    /// Starts again by searching for the text literally, unless `typed` is unchanged.
     void setTyped(const QueryText &typed);
-    /// Sets a fixed reading, such as a saved query or an earlier text(). Returns the text for the search
-    /// field. If the reading comes from a recent search, that is the text which the user typed then.
+    /// Sets a query that needs no interpretation, such as a saved query or an earlier text(). Returns the
+    /// text for the search field. If the query comes from a recent search, that is what the user typed then.
     [[nodiscard]] QueryText restore(const QueryText &reading);
-    /// Moves on to the next reading if the search for this one has ended without a match. Returns whether it
-    /// did, so that text() has to be searched.
+    /// Switches to the next interpretation of the text if the search for this one has ended without a match.
+    /// Returns whether it did, so that text() has to be searched.
     [[nodiscard]] bool tryNextReading(const SearchResults &results);
 
-    /// The query in its current reading.
+    /// The query for the current interpretation of the typed text.
     [[nodiscard]] QueryText text() const { return m_choice.text(); }
     [[nodiscard]] SearchReading::Kind kind() const { return m_choice.readings.at(m_choice.index).kind; }
     [[nodiscard]] const QueryText &typed() const { return m_choice.typed; }
@@ -48,9 +48,9 @@ private:
     };
 
     Choice m_choice;
-    std::deque<Choice> m_history; // the last readings that were not the exact text, the newest first
+    std::deque<Choice> m_history; // recent non-literal interpretations, newest first, for restore()
     bool m_isSettled = false;
-    bool m_isGiven = false; // restore() set this text, so it keeps its reading when an option changes
+    bool m_isGiven = false; // restore() set this text, so it is not reinterpreted when an option changes
 };
 
 } // namespace etcdscope

@@ -13,8 +13,7 @@ class FieldCatalog;
 class Query;
 struct StoreFeatures;
 
-/// Returns the columns after the key: the query's subjects, then kubectl's columns or common fields of
-/// `found`, then Changed.
+/// Returns the columns after the key: those in the query, then kubectl's or common fields, then Changed.
 [[nodiscard]] QList<QuerySubject> defaultColumns(const Query &query, const FieldCatalog &found);
 /// Returns up to `limit` scalar fields: kubectl's columns first, then the shallow and frequent fields.
 [[nodiscard]] QList<QuerySubject> usualFields(const FieldCatalog &catalog, qsizetype limit);

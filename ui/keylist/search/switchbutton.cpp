@@ -11,7 +11,7 @@ namespace etcdscope {
 
 namespace {
 constexpr QSize switchTrack(22, 12);
-constexpr int switchGap = 4; // around the track and the text
+constexpr int switchGap = 4; // pixels around the track and the text
 } // namespace
 
 QSize SwitchButton::sizeHint() const

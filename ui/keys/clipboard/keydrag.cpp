@@ -25,7 +25,7 @@ KeyDrag::KeyDrag(KeyNavigator &navigator)
     // The tree's parent accepts the drops, because an empty cluster shows a notice instead of the tree.
     navigator.browser().lists()->setAcceptDrops(true);
     navigator.browser().lists()->installEventFilter(this);
-    // Queued, because the tab may be closed during the drag's event loop.
+    // Queued, because the drag runs its own event loop, during which the tree's tab may be closed.
     connect(&m_tree, &KeyTreeView::dragRequested, this, &KeyDrag::startDrag, Qt::QueuedConnection);
     m_expand.setSingleShot(true);
     m_expand.setInterval(700);
@@ -45,7 +45,7 @@ void KeyDrag::startDrag()
     auto *const drag = new QDrag(m_tree.window());
     drag->setMimeData(data.release());
     drag->exec(Qt::CopyAction | Qt::MoveAction,
-               Qt::CopyAction); // the result is ignored: even a move deletes nothing here
+               Qt::CopyAction); // the result is ignored: the drop target performs a move itself
 }
 
 bool KeyDrag::eventFilter(QObject *watched, QEvent *event)

@@ -13,8 +13,8 @@ class KeyNavigator;
 struct TransferRequest;
 
 /// One paste or drop. It computes the new names and opens a preview, but never writes. Within one v3 tree,
-/// the preview is the rename sheet. Otherwise it is the Transfer page. That includes two tabs of one cluster,
-/// because equal cluster IDs do not prove that the cluster is the same.
+/// the preview is the rename sheet. Otherwise it is the Transfer page, even between two tabs with the same
+/// cluster ID, because different clusters can share an ID.
 class KeyPaste final
 {
     Q_DECLARE_TR_FUNCTIONS(etcdscope::KeyPaste)
@@ -31,11 +31,11 @@ public:
     void preview() const;
 
     /// Opens the import preview for pasted `etcdctl put` commands or .env lines; returns false for other
-    /// text. Commands keep their key names. Lines of .env go into the folder `target`, or beside the key
-    /// `target`.
+    /// text. Commands keep their key names. Keys from .env lines go into `target`, or its parent if it is a
+    /// key.
     [[nodiscard]] static bool previewPastedText(const QByteArray &text, KeyNavigator &navigator,
                                                 const KeyTarget &target);
-    /// Opens the delete sheet for TransferRequest::Kind::DeleteOriginals.
+    /// Opens the delete confirmation for the source keys, after a move has copied them.
     static void showDeleteOriginals(KeyNavigator &source, const TransferRequest &request);
 
 private:
@@ -44,7 +44,7 @@ private:
     QPointer<KeyNavigator> m_source;
     KeyNavigator &m_navigator;
     SelectedKeys m_selection;
-    QByteArray m_parent; // the common parent folder of the copied rows
+    QByteArray m_parent;
     QByteArray m_folder;
     bool m_isMove;
     bool m_isIntoItself = false;

@@ -61,7 +61,6 @@ KeyCommand copyAs(void (KeyCopier::*copy)(const QByteArrayList &), KeyCommand co
     return command;
 }
 
-/// Whether the editor shows the target with an unsaved or staged value.
 bool showsUnsavedValue(const KeyContext &context)
 {
     const bool isOpen =

@@ -230,7 +230,7 @@ QList<KeyCommand> KeyCommands::editCommands(const StoreFeatures &features)
              },
          .run =
              [](const KeyContext &c) {
-                 c.panel.tabBar().pin(c.key.key()); // closing the key's tab would remove the file
+                 c.panel.tabBar().pin(c.key.key()); // pin the key's tab: closing it would remove the file
                  c.external.open();
              }},
     };

@@ -24,18 +24,18 @@ namespace etcdscope {
 /// in the menus and the command palette.
 struct KeyCommand
 {
-    /// With the scope Window, the main window handles the shortcut, and the action only displays it.
+    /// Where the focus must be for the shortcut. With Window, the main window handles the shortcut itself.
     enum class Scope { View, Lists, Window };
     enum class Toggle { None, Off, OnAndRemembered };
     /// Which rows the command accepts in a folder table's menu. OpensKey opens the row's key first.
     enum class InTable { OneRow, AllRows, OpensKey, Unlisted };
 
-    QByteArray id = {}; ///< such as "keys.save"
+    QByteArray id = {};
     QString text = {};  ///< translated, with mnemonic
     QString terms = {}; ///< translated; other words for the palette, separated by ", "
     std::optional<Glyph> icon = {};
     QKeySequence shortcut = {};
-    Scope scope = Scope::View; ///< where the focus must be for the shortcut
+    Scope scope = Scope::View;
     ActionRegistry::Effect effect = ActionRegistry::Effect::Local;
     MenuSection section = MenuSection::Other;
     QList<CommandPlace> places = {};

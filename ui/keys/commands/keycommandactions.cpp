@@ -24,7 +24,6 @@ namespace etcdscope {
 
 namespace {
 
-/// Opens the context's target, and triggers `action` as soon as the key is read.
 void openKeyAndTrigger(const KeyContext &context, QAction &action)
 {
     context.navigator.goToKey(context.target.bytes);
@@ -156,7 +155,7 @@ void KeyCommandActions::fillKeyMenu(QMenu &menu, const QList<KeyTarget> &tableRo
     fillMenuWithEntries(menu, entries);
 }
 
-/// Creates a separate action for a table's rows, because the view's own actions target the table's folder.
+/// Creates an action that targets rows of a folder's table. The view's own action targets the folder.
 QAction *KeyCommandActions::makeTableAction(const Item &item, const KeyContext &context, QMenu &menu) const
 {
     const KeyCommand &command = item.command;

@@ -27,11 +27,11 @@ public:
     {
         KeyCommand command;
         QAction *action = nullptr;
-        QString whyNot = {}; ///< the reason that was last set on the action
+        QString whyNot = {};
     };
 
     /// `view` or `lists` owns each action, depending on its KeyCommand::Scope. The actions do nothing until
-    /// bind(). That is a separate step because the context's widgets need the actions to be constructed.
+    /// bind(), which is a separate step because the widgets in the KeyContext are built from the actions.
     KeyCommandActions(QWidget &view, QWidget &lists, const StoreFeatures &features, ActionRegistry &registry);
 
     void bind(const KeyContext &context);
@@ -44,7 +44,7 @@ public:
     [[nodiscard]] QToolButton *makeMenuButton(QWidget *parent) const override;
     /// Creates the context menu of the current target. The menu deletes itself when it closes.
     [[nodiscard]] QMenu *makeKeyMenu(QWidget *parent) const;
-    /// Adds an action that is no KeyCommand under More in the key's context menu, while `isListed` is true.
+    /// Lists an action that is not a KeyCommand under More in the key menu, whenever `isListed` is true.
     void addToKeyMenu(QAction &action, const std::function<bool(const KeyContext &)> &isListed);
     [[nodiscard]] QMenu *makeEmptySpaceMenu(QWidget *parent) const;
 
@@ -53,7 +53,7 @@ private:
     void updateActions();
 
     std::vector<Item> m_items;
-    std::vector<Item> m_pageItems; // see addToKeyMenu()
+    std::vector<Item> m_pageItems; // the actions from addToKeyMenu()
     std::optional<KeyContext> m_context;
 };
 

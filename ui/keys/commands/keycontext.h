@@ -38,7 +38,7 @@ struct KeyContext
     KeyNavigator &navigator;
     KeyBrowser &browser;
     KeyPanel &panel;
-    KeyPage &page; ///< the page of the open key
+    KeyPage &page;
     KeyTabs &tabs;
     KeyCopier &copier;
     KeyPlaces &places;

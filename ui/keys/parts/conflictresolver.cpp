@@ -40,7 +40,7 @@ void ConflictResolver::open(const QByteArray &key, bool isBySave)
     m_key.keys().drafts().collect(key);
     if (m_key.key() != key || !m_key.draft())
         return;
-    if (!hasConflict()) { // the server's current value may still be loading
+    if (!hasConflict()) { // the server's value may still be loading, so try again when it arrives
         m_awaited = key;
         return;
     }

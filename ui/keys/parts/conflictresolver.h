@@ -25,8 +25,8 @@ public:
     ConflictResolver(const OpenKey &key, KeyNavigator &navigator, QObject *parent);
 
     [[nodiscard]] bool hasConflict() const;
-    /// Shows Resolve Conflicts for the open key `key`, as soon as its draft is known to be in conflict. For
-    /// `isBySave`, see KeyPage::resolveRequested().
+    /// Shows Resolve Conflicts for the open key `key`, as soon as its draft is known to be in conflict.
+    /// `isBySave` = an attempt to save has found the conflict.
     void open(const QByteArray &key, bool isBySave = false);
 
 private:

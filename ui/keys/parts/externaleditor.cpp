@@ -82,11 +82,11 @@ ExternalEditor::ExternalEditor(Session &session, Link &link, OpenKey &key, KeyPa
     m_status->setClosable(false);
     connect(&key, &OpenKey::opened, m_failure, &MessageBar::dismiss);
     connect(&key, &OpenKey::opened, this, &ExternalEditor::updateStatusBar);
-    // Queued, because a rename releases the old name's tab before the ExternalEdit has the new name.
+    // Queued: a rename closes the old name's tab first, which must not end the external edit before it moves.
     connect(&page, &KeyPage::released, this, &ExternalEditor::endEditOfClosedTab, Qt::QueuedConnection);
     connect(&key.keys().pending(), &PendingChanges::renamed, this, &ExternalEditor::updateStatusBar,
             Qt::QueuedConnection);
-    // Queued, so that the stored drafts are restored first.
+    // Queued, so that the drafts from the work file are restored before external edits are recovered.
     connect(&session, &Session::statusChanged, this, &ExternalEditor::recoverEdits, Qt::QueuedConnection);
     connect(&key.keys().feed(), &LiveFeed::stateChanged, this, &ExternalEditor::recoverEdits,
             Qt::QueuedConnection);
@@ -270,7 +270,8 @@ void ExternalEditor::recoverEdits()
         });
 }
 
-/// A file whose text could not be applied stays on disk, if drafts are stored and it is not sensitive.
+/// Whether to keep the file for later recovery: its text could not be applied, drafts are stored on disk, and
+/// it has neither a secret nor production data.
 bool ExternalEditor::outlivesTab(const ExternalEdit &edit) const
 {
     return edit.problem() != ExternalEdit::Problem::None && m_key.keys().drafts().isKept() &&
@@ -346,7 +347,7 @@ void ExternalEditor::addButtons(ExternalEdit *edit)
                 return;
             endEdit(edit);
             if (!m_page.editor().isBlocked())
-                m_key.edit(m_key.value()); // drops a draft without changes
+                m_key.edit(m_key.value()); // this removes the draft if the value is unchanged
         });
     } else if (edit->problem() == ExternalEdit::Problem::Conflict) {
         add(tr("Use External Lines"), "externalUseFile",

@@ -31,12 +31,10 @@ public:
     ExternalEditor(Session &session, Link &link, OpenKey &key, KeyPage &page, const WriteTarget &target,
                    QObject *parent);
 
-    /// Opens the value of the open key in the external editor.
     void open();
     /// Reads all files. Returns how many have text that cannot be applied, and that close() would remove.
     [[nodiscard]] int countEditsAtRisk();
-    /// Reads all files once more and removes them, unless outlivesTab(). Call it before the view is
-    /// destroyed.
+    /// Applies and removes all files, except where outlivesTab(). Call it before the view is destroyed.
     void close();
 
 signals:

@@ -56,7 +56,7 @@ FolderSorter::FolderSorter(KeyNavigator &navigator)
 
 QString FolderSorter::titleOf(int treeColumn) const
 {
-    if (treeColumn == KeyTreeModel::NameColumn) // the tree's own header also names the environment
+    if (treeColumn == KeyTreeModel::NameColumn) // not the header's text, which includes the environment
         return tr("Key");
     return m_navigator.browser()
         .tree()

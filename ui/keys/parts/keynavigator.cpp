@@ -68,7 +68,7 @@ void KeyNavigator::connectList()
     connect(&m_browser.search(), &SearchBar::changed, this, [this] {
         if (m_browser.search().isActive())
             addSearchToHistory();
-        else // the search has ended; queued, so that the list first reports the tree row that it returns to
+        else // the search ended; wait until the tree has reported its current row, then record the location
             QMetaObject::invokeMethod(this, &KeyNavigator::addSearchToHistory, Qt::QueuedConnection);
     });
 }
@@ -95,7 +95,7 @@ void KeyNavigator::connectPanel()
     });
     connect(&m_panel, &KeyPanel::openRequested, this, [this](const QByteArray &key) {
         goToKey(key);
-        if (!m_parts.isAncestorOf(m_parts.window()->focusWidget())) // the focused button is gone
+        if (!m_parts.isAncestorOf(m_parts.window()->focusWidget())) // the clicked button is gone, so refocus
             focusList();
     });
 }
@@ -167,7 +167,7 @@ bool KeyNavigator::usesShownTarget() const
 {
     if (m_parts.coversList())
         return !m_panel.showsSeveral();
-    if (m_panel.showsRun()) // a bulk operation covers the location, and may have deleted it
+    if (m_panel.showsRun()) // the panel shows a bulk operation, which may have deleted the location's key
         return false;
     return !m_parts.showsOnlyList() && !location().isRow(m_browser.currentTarget()) &&
            m_browser.selectedRows(2).size() < 2;
@@ -185,9 +185,9 @@ SelectedKeys KeyNavigator::selection() const
     return within(rows, m_keys.feed().ranges());
 }
 
-/// While a search is active, commands act on its results, with two exceptions. A key whose page covers the
-/// results gets all commands. A key or folder that is open beside text matches gets Watch and Delete, because
-/// its page offers those too.
+/// Whether `action` applies to the search results. It does while a search is active, unless a key's page
+/// covers the results. Beside text matches, Watch and Delete apply to the open key or folder instead, because
+/// its page has buttons for them.
 bool KeyNavigator::targetsResults(ResultAction action) const
 {
     if (!m_browser.search().isActive() || m_parts.coversList())
@@ -261,9 +261,8 @@ void KeyNavigator::showInPanel()
     updateSelection();
 }
 
-/// Shows the location after Back or Forward. The focus stays where it was, in the list or in the panel. But
-/// if the location is a search whose list does not have the open key as its current row, the search field
-/// gets the focus.
+/// Shows the location after Back or Forward. The focus stays in the list or in the panel, but goes to the
+/// search field if the location is a search whose current row is not the open key.
 void KeyNavigator::showFromHistory()
 {
     const bool wasInPanel = m_parts.coversList() || m_panel.isAncestorOf(m_panel.window()->focusWidget());
@@ -280,7 +279,7 @@ void KeyNavigator::showFromHistory()
         m_panel.focusValue();
 }
 
-/// While several rows are highlighted, the panel shows their number in place of the location.
+/// While several rows are selected, the panel shows their number instead of a key or folder.
 void KeyNavigator::updateSelection()
 {
     if (m_isMovingList)
@@ -318,11 +317,12 @@ void KeyNavigator::goToRow(const KeyTarget &row)
     if (m_isMovingList)
         return;
     const bool isResult = m_browser.search().isActive();
-    if (isResult && row.kind == KeyTarget::Kind::None) // keep showing the open key
+    if (isResult && row.kind == KeyTarget::Kind::None) // no result row is current: keep showing the open key
         return emitTargetChanged();
     const bool isStep =
         isResult ? QGuiApplication::mouseButtons() == Qt::NoButton : m_browser.tree().isStepping();
-    const bool isShown = location().isRow(row); // if so, keep the panel: it may show a form by now
+    // If the row is the current location already, leave the panel alone: it may show a form by now.
+    const bool isShown = location().isRow(row);
     m_history.visit(Location::ofRow(row, listedQuery()), arrivalInList(isStep));
     isShown ? updateSelection() : showInPanel();
 }
@@ -403,7 +403,8 @@ void KeyNavigator::redirectToFolder()
 
 void KeyNavigator::goToFolder(const QByteArray &prefix)
 {
-    const QByteArray slot = slotOf(prefix); // a typed table has no subfolders, so go to its slot
+    // A typed table (binary keys below one prefix, its slot) has no subfolders, so go to the table itself.
+    const QByteArray slot = slotOf(prefix);
     goTo({.kind = Location::Kind::Folder, .name = slot.isEmpty() ? prefix : slot});
     focusList();
 }

@@ -39,7 +39,7 @@ public:
     [[nodiscard]] const Location &location() const { return m_history.current(); }
     /// Returns the key or folder of location(), with the details of its row if that row is current.
     [[nodiscard]] KeyTarget shownTarget() const;
-    /// Whether commands act on shownTarget(), because the list is covered or its current row is another one.
+    /// Whether commands act on the panel's key or folder, as the list is hidden or has another current row.
     [[nodiscard]] bool usesShownTarget() const;
     [[nodiscard]] KeyTarget currentTarget() const;
     [[nodiscard]] SelectedKeys selection() const;
@@ -50,10 +50,9 @@ public:
     [[nodiscard]] bool targetsResults(ResultAction action) const;
     void actOnResults(ResultAction action);
 
-    /// Opens exactly this key with a request of its own. The tree selects the key once its row is loaded.
+    /// Opens exactly this key, even if the tree has not loaded it. The tree selects it once it is loaded.
     void goToKey(const QByteArray &key);
-    /// Like goToKey(), but unless `exactly` is set, `key` may also name a folder. A key without a tab opens
-    /// in the preview tab.
+    /// Like goToKey(), but unless `exactly` is set, `key` may also name a folder.
     void openTyped(const QByteArray &key, bool exactly);
     /// Selects the folder in the tree, and gives the tree the focus.
     void goToFolder(const QByteArray &prefix);

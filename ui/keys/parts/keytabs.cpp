@@ -14,8 +14,7 @@ namespace etcdscope {
 
 namespace {
 
-/// An edit that is restored, or made outside the key's editor, opens a tab only while there are fewer tabs
-/// than this. The status bar lists all edits anyway.
+/// Unsaved edits that are restored or made outside the editor open tabs only up to this total.
 constexpr int maxAutomaticTabs = 20;
 
 } // namespace
@@ -49,7 +48,8 @@ KeyTabs::KeyTabs(KeyPanel &panel, OpenKey &key, const CommandPlaces &actions, QO
     connect(&key, &OpenKey::opened, this, &KeyTabs::updateUndoState);
     connect(&key.keys().feed(), &LiveFeed::stateChanged, this, [this] {
         for (std::optional<Entry> &entry : m_entries)
-            entry.reset(); // drop the cached value: a restored backup may reuse its revision
+            // The feed's state changed. Drop cached values: a restored cluster may reuse their revisions.
+            entry.reset();
     });
 
     connect(&key.keys().pending(), &PendingChanges::renamed, this, &KeyTabs::renameTabs);

@@ -17,8 +17,7 @@ class KeyPanel;
 class KeyTabBar;
 class OpenKey;
 
-/// Switches, closes and reopens the key tabs, and undoes a discard. Closing a tab never
-/// discards its edit. Owned by the view.
+/// Switches, closes and reopens key tabs, and undoes a discard. A closed tab's edit stays. Owned by the view.
 class KeyTabs final : public QObject
 {
     Q_OBJECT
@@ -29,8 +28,7 @@ public:
 
     KeyTabs(KeyPanel &panel, OpenKey &key, const CommandPlaces &actions, QObject *parent);
 
-    /// Opens the key in its tab, or in the preview tab. `listed` is the entry that the key's row has cached,
-    /// see OpenKey::open().
+    /// Opens the key in its tab, or in the preview tab. `listed` is the entry that the tree has cached.
     void open(const QByteArray &key, const std::optional<Entry> &listed = {});
     /// Shows the tab `offset` places to the right, wrapping around. At least one tab must exist.
     void showAdjacentTab(int offset);

@@ -15,12 +15,12 @@ struct Location
     enum class Kind { Nothing, Key, Folder, Slot };
     enum class Origin {
         Other,
-        TypedName, ///< the key may turn out to be a folder that was not loaded yet
+        TypedName, ///< the user typed the name, which may turn out to be a folder that is not loaded yet
         Table,     ///< opened from a row of a folder's table, to which Back returns
     };
 
     Kind kind = Kind::Nothing;
-    QByteArray name = {}; ///< the key, or the prefix of the folder or slot
+    QByteArray name = {}; ///< the key, or the prefix of the folder or typed table (Slot)
     QueryText query = {}; ///< empty = the list shows the tree
     Origin origin = Origin::Other;
 
@@ -61,7 +61,7 @@ private:
     bool moveCurrent(QList<Location> &from, QList<Location> &to);
 
     Location m_current;
-    Arrival m_arrival = Arrival::Choice; // how m_current was reached
+    Arrival m_arrival = Arrival::Choice;
     bool m_isListCovered = false;
     QList<Location> m_back;    // Back goes to the last entry
     QList<Location> m_forward; // Forward goes to the last entry

@@ -27,8 +27,9 @@ private:
 
     Link &m_link;
     KeyNavigator &m_navigator;
-    ReplacePage *m_page = nullptr; // created at its first use
-    QByteArray m_opened;           // the key opened from the page; returning from it keeps the scope
+    ReplacePage *m_page = nullptr;
+    // The key last opened from the Replace page. While it is selected, reopening the page keeps its scope.
+    QByteArray m_opened;
 };
 
 } // namespace etcdscope

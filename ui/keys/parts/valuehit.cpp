@@ -32,7 +32,7 @@ void ValueHit::requestHit()
 
 void ValueHit::showPendingHit()
 {
-    if (!m_key.isEmpty() && m_key == m_open.key()) // a reload must not move the cursor
+    if (!m_key.isEmpty() && m_key == m_open.key()) // the match was shown already; keep the cursor on a reload
         return;
     if (m_finder)
         m_finder->endHit();

@@ -30,7 +30,7 @@ private:
     KeyPage &m_page;
     QPointer<ValueFinder> m_finder; // the editor's finder, while it shows the hit
     QByteArray m_key;
-    bool m_isPending = false; // set by choosing a result, so that switching tabs keeps the cursor
+    bool m_isPending = false; // a result was chosen, and its match is not shown yet
 };
 
 } // namespace etcdscope
