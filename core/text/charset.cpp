@@ -22,7 +22,7 @@ struct KnownCharset
 {
     Charset charset;
     const char *name;
-    const char *iconvName; // the code page's name; iconv libraries differ more under the usual names
+    const char *iconvName; // a code page such as CP932, because iconv libraries disagree on "Shift-JIS"
 };
 
 constexpr std::array<KnownCharset, 12> knownCharsets{{

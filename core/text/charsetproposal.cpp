@@ -19,7 +19,8 @@ bool isAsciiLetter(QChar c)
     return c.unicode() < 0x80 && c.isLetter();
 }
 
-/// Decodes `bytes`. Fails for invalid bytes and control characters. A sample may end inside a character.
+/// Decodes `bytes`, unless they are invalid or have control or private-use characters. If `isSample`, they
+/// are only the start of a text, and may end inside a character.
 std::optional<QString> plainText(QByteArrayView bytes, Charset charset, bool isSample)
 {
     const Recoded recoded = recodeToUtf8(bytes, charset);
@@ -65,7 +66,7 @@ int pointsOfAlphabet(Charset charset, QStringView text)
     return points;
 }
 
-/// Scores a two-byte character. Punctuation and frequent characters have their own ranges of lead bytes.
+/// Scores a two-byte character: high if its lead byte is that of punctuation or of frequent characters.
 int pointsOfPair(Charset charset, int lead, int trail)
 {
     switch (charset) {
@@ -97,8 +98,8 @@ int pointsOfPairs(Charset charset, QByteArrayView bytes)
         formerEnd = at + 1;
         ++pairs;
     }
-    // Hangul uses about half of the lead bytes of frequent Chinese characters. Eight Chinese characters
-    // rarely all fall into that half, so Korean then wins a tie.
+    // Korean gets a bonus point from 8 characters on, to win a tie with Chinese. Hangul uses about half of
+    // the lead bytes of frequent Chinese characters, and 8 Chinese ones rarely all fall into that half.
     return points + (charset == Charset::EucKr && pairs >= 8 ? 1 : 0);
 }
 

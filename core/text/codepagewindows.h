@@ -9,7 +9,7 @@ namespace etcdscope {
 
 /// Fails at an unassigned code, although Windows would decode it as a control or private-use character.
 [[nodiscard]] Recoded decodeCodePage(QByteArrayView bytes, Charset from);
-/// `utf8` is valid. The caller checks the result by decoding it.
+/// `utf8` must be valid. The caller decodes the result again, to check that no character was replaced.
 [[nodiscard]] Recoded encodeCodePage(QByteArrayView utf8, Charset to);
 
 } // namespace etcdscope

@@ -16,7 +16,7 @@ struct DurationUnit
     std::chrono::nanoseconds length;
 };
 
-/// "ms" comes first, because logs use it most. Seconds to weeks must keep the order of `translatedUnits`.
+/// "ms" is tried first, because logs use it most. Seconds to weeks follow in the order of `translatedUnits`.
 constexpr std::array<DurationUnit, 8> durationUnits{{
     {u"ms msec millisecond milliseconds", std::chrono::milliseconds(1)},
     {u"s sec secs second seconds", std::chrono::seconds(1)},
@@ -47,7 +47,7 @@ std::optional<std::chrono::nanoseconds> lengthOfUnit(QStringView unit, const QSt
     return std::nullopt;
 }
 
-/// The "e" of "1e3 s" belongs to the number.
+/// Whether `text` starts with a unit's letter. The "e" of "1e3 s" is an exponent, not a unit.
 bool beginsWithUnit(QStringView text)
 {
     return text.front().isLetter() &&

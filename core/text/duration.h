@@ -10,10 +10,10 @@
 
 namespace etcdscope {
 
-/// One number of a duration with its unit. It borrows the text.
+/// One number of a duration with its unit, such as "30s" in "1m30s". Its views point into the parsed text.
 struct DurationPart
 {
-    QStringView number = {}; ///< not checked, because fields, queries and Go write numbers differently
+    QStringView number = {}; ///< not validated, because input fields, queries and Go differ in syntax
     QStringView unit = {};
     std::chrono::nanoseconds unitLength = {};
 };

@@ -65,7 +65,7 @@ char removeOpeningFence(QByteArray &text)
     return fence;
 }
 
-/// Returns where the trailing run of whitespace and `fence` characters begins. It may be the closing fence.
+/// Returns where the trailing whitespace and `fence` characters begin. They may close a Markdown code block.
 qsizetype startOfFenceTail(const QByteArray &text, char fence)
 {
     qsizetype at = text.size();
@@ -89,7 +89,8 @@ void removeClosingFence(QByteArray &tail, char fence)
 
 } // namespace
 
-/// The bytes flow through four buffers: `packed` (as read), `unpacked`, `held` and `ready` (finished UTF-8).
+/// The input passes through four buffers: `packed` (as read), `unpacked` (decompressed), `held` (UTF-8 that
+/// waits for the next piece) and `ready` (finished UTF-8).
 struct TextInput::State
 {
     using enum TextFault::Cause;
@@ -192,7 +193,7 @@ struct TextInput::State
         if (facts.charset == Charset::Utf16Le || facts.charset == Charset::Utf16Be)
             return std::nullopt;
         unpackPiece();
-        // Start the sample at a character boundary. A byte below '0' is never a character's second byte.
+        // Back up to a character boundary. In a multi-byte charset, a byte below '0' is never a second byte.
         while (offset > 0 && uchar(unpacked[offset - 1]) >= '0')
             --offset;
         const std::optional<Charset> proposed =
@@ -265,7 +266,7 @@ TextInput::TextInput(const QString &path, TextOptions options)
     state.device = std::make_unique<QFile>(path);
     state.device->moveToThread(nullptr); // no thread affinity, because any worker may destroy the device
     const QFileInfo file(path);
-    // A pipe or a device could block for ever, and cannot be read twice.
+    // Refuse a pipe or a device unless it is allowed: it could block for ever, and cannot be read twice.
     if (file.exists() && !file.isFile() && (file.isDir() || !state.options.acceptsPipes))
         state.stop = {NotAFile};
     else if (openForText(static_cast<QFile &>(*state.device),
@@ -328,7 +329,7 @@ bool TextInput::readLine(QByteArray &line, qsizetype longest)
         state.taken = 0;
         return false;
     }
-    // The unterminated text just before a fault is an incomplete line, so it is not returned.
+    // Text without a line end is returned as the last line, unless an error has cut it off.
     if (!hasEnd && (length == 0 || state.fault))
         return false;
     line = QByteArray(state.ready.constData() + state.taken, length);

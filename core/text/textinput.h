@@ -38,8 +38,8 @@ struct TextFault
 
 struct TextOptions
 {
-    /// A byte order mark overrides this choice. Without either, the file is read as UTF-16 if it begins like
-    /// that, and otherwise as UTF-8. Other character sets are only suggested, in TextFault::proposed.
+    /// The file's character set, unless a byte order mark overrides it. Without either, the file is read as
+    /// UTF-16 if it looks like that, and otherwise as UTF-8. TextFault::proposed may suggest another one.
     std::optional<Charset> charset = {};
     qint64 limit = -1;          ///< maximum bytes of the file, also after decompression; -1 = no limit
     bool keepsLineEnds = false; ///< false: CRLF and CR become LF
@@ -87,7 +87,7 @@ public:
 
     /// Check this when read() or readLine() returns nothing, to tell a failure from the end of the text.
     [[nodiscard]] const std::optional<TextFault> &fault() const;
-    [[nodiscard]] const TextFacts &facts() const; ///< valid after the first reading
+    [[nodiscard]] const TextFacts &facts() const; ///< valid once some text has been read
     [[nodiscard]] qint64 bytesRead() const;       ///< counts stored (compressed) bytes, for progress
     [[nodiscard]] qint64 size() const;            ///< the stored (compressed) size of the file
 

@@ -7,8 +7,8 @@
 
 namespace etcdscope {
 
-/// "1234", "1,234", "1.234", "1 234", "-5". A separator counts only between groups of three digits, so that
-/// "1,5" is no number.
+/// Parses a typed integer such as "1234", "1,234", "1.234", "1 234" or "-5". A separator counts only between
+/// groups of three digits, so "1,5" is refused.
 [[nodiscard]] std::optional<qint64> readWholeNumber(const QString &text);
 
 /// Parses a lease ID, with an optional minus sign. Up to 16 digits are hexadecimal, as etcdctl prints them,

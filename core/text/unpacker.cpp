@@ -77,7 +77,7 @@ QString packingOf(QByteArrayView start)
     constexpr std::array<Magic, 9> magics{{
         {"gzip", 0, "\x1f\x8b"sv},
         {"zstd", 0, "\x28\xb5\x2f\xfd"sv},
-        {"zstd", 0, "\x50\x2a\x4d\x18"sv}, // pzstd begins with a frame to be skipped
+        {"zstd", 0, "\x50\x2a\x4d\x18"sv}, // pzstd's output begins with this skippable frame
         {"zip", 0, "PK\x03\x04"sv},
         {"xz", 0, "\xfd\x37zXZ"sv},
         {"bzip2", 4, "1AY&SY"sv},

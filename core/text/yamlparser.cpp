@@ -30,7 +30,7 @@ struct YamlParser::State : yaml_parser_t
 };
 
 YamlParser::YamlParser(QByteArrayView utf8)
-    : m_text(utf8.isNull() ? QByteArrayView("") : utf8) // libyaml asserts that it gets a pointer
+    : m_text(utf8.isNull() ? QByteArrayView("") : utf8) // libyaml asserts that its input is not null
     , m_start(utf8.startsWith("\xef\xbb\xbf") ? 3 : 0)
     , m_state(std::make_unique<State>())
 {
@@ -88,7 +88,8 @@ std::optional<YamlParser::Event> YamlParser::next()
     return event;
 }
 
-/// Converts libyaml's character index to a byte offset. Counts lines too, since libyaml also breaks at NEL.
+/// Advances m_offset and m_line to libyaml's character index, and returns the byte offset. We count lines
+/// ourselves, because libyaml also counts characters such as U+0085 as line breaks.
 qsizetype YamlParser::advanceToCharacter(size_t characters)
 {
     for (; m_characters < characters && m_offset < m_text.size(); ++m_characters) {

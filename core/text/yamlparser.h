@@ -35,7 +35,7 @@ public:
 
     struct Problem
     {
-        /// Replaces the three different messages that libyaml has for a tab in the indentation.
+        /// Our message for a tab in the indentation. It replaces three different messages of libyaml.
         static constexpr char tabIndentation[] = "the line is indented with a tab, but YAML needs spaces";
 
         QByteArray words = {}; ///< the error message; a fixed string that never quotes the YAML text
@@ -53,7 +53,7 @@ public:
     [[nodiscard]] const std::optional<Problem> &problem() const { return m_problem; }
     /// The end of the last event, or the place of a syntax error.
     [[nodiscard]] qsizetype offset() const { return m_offset; }
-    [[nodiscard]] qint64 line() const { return m_line; } ///< at offset()
+    [[nodiscard]] qint64 line() const { return m_line; }
 
 private:
     struct State;

@@ -131,7 +131,7 @@ Problems checkPlainText(const Document &document)
     Problems problems;
     QByteArrayView text = document.text;
     const bool isOneLine = !text.trimmed().contains('\n');
-    if (!isOneLine && text.startsWith("\xef\xbb\xbf")) // a byte order mark is normal in a file
+    if (!isOneLine && text.startsWith("\xef\xbb\xbf")) // a multi-line text may have a byte order mark
         text = text.sliced(3);
     findWhitespace(document, text, problems);
     findInvisible(document, text, problems);
@@ -151,7 +151,8 @@ Problems checkString(const Document &document, const Datum &string)
     const bool hasQuoting = document.syntax != TextSyntax::Properties && document.syntax != TextSyntax::Xml;
     if (!isQuoted && hasQuoting)
         findSmartQuotes(document, token, problems);
-    // Only a single word, such as an address, is checked. A prompt or separator ends with a space on purpose.
+    // Report surrounding whitespace only for a single word, such as an address. Other strings, such as a
+    // prompt or a separator, may end with a space on purpose.
     const QByteArrayView content = isQuoted ? token.sliced(1, token.size() - 2) : token;
     const QByteArrayView word = content.trimmed();
     const auto isAlphanumeric = [](char c) { return std::isalnum(uchar(c)) != 0; };

@@ -8,7 +8,6 @@
 namespace etcdscope {
 
 [[nodiscard]] Problems checkPlainText(const Document &document);
-/// Checks a name or a string of `document.tree`.
 [[nodiscard]] Problems checkString(const Document &document, const Datum &string);
 /// If smart quotes or an invisible character cause the syntax error of `document`, returns that problem.
 [[nodiscard]] std::optional<Problem> characterBehindError(const Document &document);

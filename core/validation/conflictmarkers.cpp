@@ -15,7 +15,7 @@ constexpr QLatin1String conflictDetail("merge conflict marker");
 std::optional<Problem> findConflictMarker(const Document &document)
 {
     const QByteArray &text = document.text;
-    // "=======" is not searched for, because it also underlines headings.
+    // Git's middle marker "=======" is not searched for, because such a line also underlines headings.
     for (const QByteArrayView marker : {"<<<<<<< ", ">>>>>>> "}) {
         for (qsizetype at = 0; (at = text.indexOf(marker.front(), at)) >= 0; ++at) {
             if ((at > 0 && text[at - 1] != '\n') || !QByteArrayView(text).sliced(at).startsWith(marker))

@@ -15,7 +15,7 @@ struct DeclaredCharset
 {
     std::optional<Charset> known = {}; ///< empty if the declared character set is not one that we support
 
-    /// Returns nothing if the document has to be UTF-8.
+    /// Reads the character set from the XML declaration. Returns std::nullopt if it is UTF-8 or not declared.
     [[nodiscard]] static std::optional<DeclaredCharset> ofXml(const QByteArray &bytes);
 };
 

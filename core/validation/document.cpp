@@ -54,7 +54,7 @@ bool isJsonLines(const QByteArray &text)
            });
 }
 
-/// The syntax of a text whose beginning leaves no doubt, even if the rest is broken.
+/// Recognizes JSON, XML or YAML by a beginning that leaves no doubt, even if the rest is broken. Else Plain.
 TextSyntax unmistakableSyntax(const QByteArray &text)
 {
     static const QRegularExpression json(
@@ -112,7 +112,7 @@ Document Document::read(const QByteArray &value, const Encoding &encoding, const
         document.error = DecodingError{.problem = DecodingProblem::TooLarge, .mostBytes = maxBytes};
         return document;
     }
-    // Without a format rule, expect the compression and format of the previous value, which an edit keeps.
+    // Unless the user has chosen a format, expect the format and compression of the previous value.
     Encoding used = encoding;
     const Document *const previous = expected.previous;
     if (encoding.format.isEmpty() && previous && previous->isStructured())
@@ -158,7 +158,8 @@ void Document::chooseSyntax(const Expectation &expected, TextSyntax detected)
         syntax = decoderOf(config.encoding.format).syntax;
         tree = std::move(config.datum);
     }
-    // The siblings' syntax overrides one that was guessed from the content: broken TOML is often valid INI.
+    // The syntax of the other keys in the folder overrides one that was only guessed from the content. The
+    // guess can be wrong: broken TOML is often valid INI.
     const bool isGuess =
         syntax == TextSyntax::Plain || (isConfigSyntax(syntax) && isConfigSyntax(expected.ofSiblings));
     if (isGuess && followsSiblings && expected.ofSiblings != TextSyntax::Plain &&
@@ -191,8 +192,9 @@ void Document::parseTolerantJson(const Expectation &expected)
     const bool isTolerant = wasValid ? previous->hasComments : expected.isStored || previous;
     const bool isFile = mode.isFile && !wasValid;
     if (isJsonc || ((isTolerant || isFile) && !mode.isStrict)) {
-        // Only comments show that the JSON is meant for a tolerant parser. A trailing comma alone is the most
-        // common typo. In a checked file, a comma before a commented-out last member stays an error.
+        // Parse leniently only if the text has comments, the previous value was lenient JSON, or the key
+        // names JSONC. A trailing comma alone is the most common typo, so it stays an error. In an imported
+        // or checked file, so does a comma before a commented-out last member.
         const QByteArray bare = withoutJsonComments(text, isJsonc || isTolerant);
         hasComments = bare.count('/') != text.count('/') || wasValid || isJsonc;
         if (hasComments)
@@ -203,7 +205,7 @@ void Document::parseTolerantJson(const Expectation &expected)
         error.reset();
 }
 
-/// Sets `error` if the text is not UTF-8, or has a NUL.
+/// Sets `error` and returns true if the text is not UTF-8, or has a NUL and is not plain text.
 bool Document::failsOnBadByte(const Expectation &expected)
 {
     const qsizetype invalid = firstInvalidUtf8(text);
@@ -221,7 +223,7 @@ bool Document::failsOnBadByte(const Expectation &expected)
     error->step = QString::fromLatin1(decoderOfSyntax(syntax).name);
     const bool isSyntaxGuessed = !std::exchange(tree, {}).isScalar();
     const bool needsUtf8 = !isSyntaxGuessed && syntax != TextSyntax::Plain && syntax != TextSyntax::Ini;
-    // A stored value with many control bytes is no error: it may be encrypted, or in an unknown compression.
+    // Do not call a stored value with many control bytes broken: it may be encrypted or compressed.
     const bool isStoredBinary = expected.isStored && invalid >= 0 && hasManyControlBytes(text);
     isUnsupported = declared || isStoredBinary || (invalid >= 0 && !needsUtf8);
     if (declared && declared->known && !isSyntaxGuessed && !isStoredBinary)
@@ -304,7 +306,8 @@ Problem::Type Document::typeOf(const Datum &part) const
     const QByteArray word = part.bytes().toLower();
     if (word == "true" || word == "false")
         return Type::Boolean;
-    // In plain text, "yes" is a string, as in Go. "1.2.3" has no type, because it may replace the number 1.2.
+    // In plain text, "yes" is a string, as in Go. A version such as "1.2.3" gets the type Unknown, so that
+    // replacing the number 1.2 with it is not reported as a change of type.
     if (syntax == TextSyntax::Plain)
         return word.count('.') > 1 && looksTyped(word) ? Type::Unknown : Type::String;
     return word.startsWith('$') || looksTyped(word) ? Type::Unknown : Type::String;

@@ -15,24 +15,24 @@ struct Document
     static constexpr qsizetype maxBytes = 8 * 1024 * 1024;
     static constexpr qsizetype maxItems = 1'000'000;
 
-    /// What is known of a value before it is read.
+    /// What is known about a value before it is parsed, such as its previous version.
     struct Expectation
     {
         const Document *previous = nullptr;
         TextSyntax ofSiblings = TextSyntax::Plain;
-        bool isStored = false; ///< the value is not being written, so lenient dialects are accepted
+        bool isStored = false; ///< the value is only being read, so JSON may have comments, for example
         std::optional<QByteArray> shownText = {};
         CheckMode mode = {};
     };
 
     Encoding encoding = {};
     QByteArray text = {};                  ///< empty in a binary format
-    TextSyntax syntax = TextSyntax::Plain; ///< Notation for a binary format
+    TextSyntax syntax = TextSyntax::Plain; ///< TextSyntax::Notation means a binary format
     Datum tree = {};                       ///< Null for plain text and after an error
     std::optional<DecodingError> error = {};
-    bool isTemplate = false;     ///< `error` may come from a placeholder
+    bool isTemplate = false;     ///< `error` may be caused by a template placeholder, such as {{ x }}
     bool isUnsupported = false;  ///< `error` comes from a valid form that our parser cannot read
-    bool hasComments = false;    ///< JSON with comments or trailing commas
+    bool hasComments = false;    ///< the text is JSON in which comments and trailing commas are accepted
     bool isFromSiblings = false; ///< `syntax` was inferred from other keys in the same folder
 
     [[nodiscard]] static Document read(const QByteArray &value, const Encoding &encoding,
@@ -40,17 +40,15 @@ struct Document
 
     [[nodiscard]] bool isText() const { return syntax != TextSyntax::Notation; }
     [[nodiscard]] bool isStructured() const { return !error && !tree.isScalar(); }
-    /// Whether the format has no types, so that they are inferred from the text.
+    /// Whether all values are just text, as in INI or XML, so that their types have to be inferred.
     [[nodiscard]] bool isUntyped() const { return syntax == TextSyntax::Plain || syntax > TextSyntax::Toml; }
-    /// Whether the key has the extension of a file in some other format, such as "README.md".
+    /// Whether the key has a file extension for which we have no parser, as in "README.md".
     [[nodiscard]] bool isNamedAsFile() const;
     /// The text of a part of `tree`; empty in a binary format.
     [[nodiscard]] QByteArrayView tokenOf(const Datum &part) const;
     /// Returns Unknown for null, for a placeholder, and where parsers disagree, as on YAML's `0644`.
     [[nodiscard]] Problem::Type typeOf(const Datum &part) const;
-    /// Parses the text `other` in this document's syntax, and returns its error, if any.
     [[nodiscard]] std::optional<DecodingError> parseErrorOf(const QByteArray &other) const;
-    /// Returns a problem at these bytes of `text`, with its line and column.
     [[nodiscard]] Problem problemAt(Problem::Kind kind, qsizetype begin, qsizetype end) const;
 
 private:

@@ -67,7 +67,7 @@ QByteArray withoutNewerYaml(const QByteArray &text)
 
 QByteArray withoutShellSyntax(const QByteArray &text)
 {
-    // A substitution only matches if its quotes are paired, so that a missing quote is still reported.
+    // The patterns for `$(…)` and the like need paired quotes, so that a missing quote is still reported.
     static const QRegularExpression partsOfValues(
         QStringLiteral(R"(^\h*+#.*(*SKIP)(*FAIL))"
                        R"(|\\\\(*SKIP)(*FAIL)|(?:(?<=["'])\h++)?\\\r?\n\h*+)"        // a continued line
@@ -101,7 +101,7 @@ bool mayFailAsTemplate(const QByteArray &text, TextSyntax syntax, qsizetype offs
     const QByteArray read = feed < 0 ? text : text.first(feed);
     const QByteArray atError = read.mid(std::max<qsizetype>(0, offset - 1), 80);
     const bool hasPairedQuotes = read.mid(read.lastIndexOf('\n') + 1).count('"') % 2 == 0;
-    // In YAML, "$ref" is a valid plain string, so only "${" can cause the error there.
+    // In YAML, a word such as "$ref" is a valid string, so it does not count as a variable. "${" does.
     const bool isWord =
         syntax == TextSyntax::Yaml && atError.left(2).contains('$') && !atError.startsWith("${");
     if (hasPairedQuotes && !isWord && variable.match(QString::fromLatin1(atError)).hasMatch())

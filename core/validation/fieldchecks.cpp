@@ -63,7 +63,8 @@ public:
         }
     }
 
-    /// Runs the checks that need the whole file. Adds NotChecked for a template or an ambiguous INI section.
+    /// Checks for an INI line that lacks its "=". If there are no problems, but a template placeholder or an
+    /// indented INI section makes the parse unreliable, adds a NotChecked problem.
     void checkWholeDocument()
     {
         if (const Datum *const name = m_isCommonIni ? findLoneSwitch(m_document) : nullptr)
@@ -138,7 +139,7 @@ private:
         return m_document.syntax == TextSyntax::Env && mayRepeatInShell(name, value);
     }
 
-    /// Whether the name repeats on purpose, as in `PATH=$PATH:x`, or its line continues the one above.
+    /// Whether a repeated .env name is intended: `PATH=$PATH:x`, or a line that follows a backslash.
     [[nodiscard]] bool mayRepeatInShell(const Datum &name, const Datum &value) const
     {
         return value.text.find('$' + name.text) != std::string::npos ||
@@ -146,8 +147,8 @@ private:
                QByteArrayView(m_document.text).first(name.begin).trimmed().endsWith(" \\");
     }
 
-    /// Reports `name` if it is a typo of a known name. Otherwise, if the previous `map` holds records with
-    /// the same fields, returns their shape, so that the new member is compared with it.
+    /// Checks a name that is new in `map`, and reports it if it looks like a typo of a known name. Otherwise,
+    /// if the map's previous members were alike, returns their shape to check the new member against.
     const Shape *checkNewName(const Datum &name, const Datum &map, const KnownShapes &known)
     {
         for (const Shape *const shape : {known.previous, known.siblings}) {
@@ -183,7 +184,7 @@ private:
                    : nullptr;
     }
 
-    /// A # after a quote may be inside a string, so it is not taken as a comment. That avoids false errors.
+    /// Whether `place` is in a YAML comment. A # after a quote does not count, as it may be in a string.
     static bool isInYamlComment(const QByteArray &text, qsizetype place)
     {
         const qsizetype start = text.lastIndexOf('\n', place) + 1;

@@ -6,7 +6,7 @@
 
 namespace etcdscope {
 
-/// The names and types expected from the previous value and from other keys of the folder. Null = unknown.
+/// The field names and types of the previous value, and of other keys in the folder. Null = unknown.
 struct KnownShapes
 {
     const Shape *previous = nullptr;

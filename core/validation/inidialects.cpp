@@ -49,10 +49,10 @@ const Datum *findLoneSwitch(const Document &document)
         for (size_t i = 0; i + 1 < items.size(); i += 2) {
             const Datum &name = items[i];
             const Datum::Kind kind = items[i + 1].kind;
-            // Skip an Ansible inventory, which lists bare hosts. It has "[web:vars]" or "web1 port=80".
+            // Report nothing in an Ansible inventory ("[web:vars]", "web1 port=80"): it lists bare hosts.
             if (kind == Datum::Kind::Map ? name.text.ends_with(":vars") : name.bytes().contains(' '))
                 return nullptr;
-            // A word indented below a lone name is that name's value. A lone "}" ends a block in krb5.ini.
+            // Two lines need no "=": an indented value below a bare name, and the "}" of krb5.ini.
             const bool isContinuation =
                 !switches.empty() && columnOfPart(document, name) > columnOfPart(document, *switches.back());
             if (kind == Datum::Kind::Map)
@@ -71,7 +71,7 @@ const Datum *findIndentedSection(const Document &document)
     const std::vector<Datum> &items = document.tree.items;
     for (size_t i = 3; i < items.size(); i += 2) {
         const std::vector<Datum> &before = items[i - 2].items;
-        const bool isNested = items[i - 1].text.starts_with('['); // ConfigObj indents "[[name]]"
+        const bool isNested = items[i - 1].text.starts_with('['); // ConfigObj's "[[name]]" may be indented
         if (!before.empty() && !isNested &&
             columnOfPart(document, items[i]) > columnOfPart(document, before[before.size() - 2]))
             return &items[i];

@@ -10,7 +10,7 @@ namespace etcdscope {
 
 namespace {
 
-/// Word parts with opposite meanings. Pairs that differ by over three letters are never mistaken for typos.
+/// Word parts with opposite meanings. Very different pairs need no entry, as they never look like typos.
 constexpr std::pair<QByteArrayView, QByteArrayView> oppositeParts[] = {{"includ", "exclud"},
                                                                        {"inter", "exter"},
                                                                        {"import", "export"},
@@ -39,7 +39,6 @@ constexpr std::pair<QByteArrayView, QByteArrayView> oppositeParts[] = {{"includ"
                                                                        {"non", ""},
                                                                        {"not", ""}};
 
-/// Whether `name` becomes `other` if one `from` in it is replaced by `to`.
 bool differsByPart(const QByteArray &name, const QByteArray &other, QByteArrayView from, QByteArrayView to)
 {
     for (qsizetype at = name.indexOf(from); at >= 0; at = name.indexOf(from, at + 1)) {

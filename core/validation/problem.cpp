@@ -123,7 +123,7 @@ QString problemSummary(const Problem &problem)
         problem.kind == Problem::Kind::AppReference || problem.app.cause == AppFinding::Cause::Rule;
     if (!problem.field.isEmpty() && !isSentence)
         summary += u' ' + problem.field;
-    if (summary.endsWith(QLatin1String(" for"))) // there is no field name to follow "for"
+    if (summary.endsWith(QLatin1String(" for"))) // "invalid value for" needs no "for" without a field name
         summary.chop(4);
     return problem.line > 0 && !isSentence ? summary + QStringLiteral(" in line %1").arg(problem.line)
                                            : summary;
@@ -151,7 +151,7 @@ void ProblemReport::add(const ProblemReport &other)
 
 void ProblemReport::addRow(const Row &row)
 {
-    // A warning, such as that of a failover, goes before all other problems.
+    // Sort order: an app definition's warnings, then the other problems, then the unchecked values.
     const auto rank = [](const Row &one) {
         return one.problem.interrupts() ? int(one.problem.app.cause != AppFinding::Cause::Warning) : 2;
     };

@@ -94,7 +94,7 @@ struct Problem
     enum class Type { Unknown, String, Number, Boolean, List, Object };
 
     Kind kind = Kind::Syntax;
-    QString field = {};  ///< the last name in the field's path; empty for the whole value or a secret name
+    QString field = {};  ///< the field's own name; empty for the whole value, or if the name looks secret
     qsizetype begin = 0; ///< a byte offset in the decompressed text, or in Validation::shownText if set
     qsizetype end = 0;
     qsizetype line = 0; ///< the line of `begin`, counted from 1; 0 in a binary format
@@ -126,14 +126,14 @@ using AppProblems = std::map<QByteArray, Problems>;
 /// general problems that repeat one of `app`, and those that are only inferred from other keys.
 [[nodiscard]] Problems withAppProblems(const Problems &general, Problems app);
 
-/// The kinds that the user can turn off.
+/// The kinds of problem whose checks the user can turn off.
 [[nodiscard]] std::span<const Problem::Kind> allChecks();
 /// The name under which a check is saved and printed, such as "duplicate-key".
 [[nodiscard]] QByteArray checkId(Problem::Kind kind);
 /// Returns the text that queries match, such as "syntax: invalid JSON in line 3". It is always in English.
 [[nodiscard]] QString problemSummary(const Problem &problem);
 
-/// The new problems of a write to several keys. A plain value that a worker can own.
+/// The new problems that a write to several keys would cause. It is plain data, so a worker can own it.
 struct ProblemReport
 {
     struct Row
@@ -147,7 +147,7 @@ struct ProblemReport
     qint64 problemKeys = 0; ///< the number of keys with a problem that needs confirmation
     qint64 uncheckedKeys = 0;
     qint64 omittedRows = 0;    ///< the number of rows that did not fit into `rows`
-    qint64 changedSecrets = 0; ///< secrets that the write changes; counted because masks hide the change
+    qint64 changedSecrets = 0; ///< how many secrets the write changes, which a masked diff would hide
 
     /// Adds the problems that need confirmation and those of the kind NotChecked. Ignores the rest.
     void add(const QByteArray &key, const Problems &problems);

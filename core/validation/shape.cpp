@@ -11,7 +11,7 @@ namespace etcdscope {
 namespace {
 
 constexpr size_t maxNameSize = 48;
-constexpr size_t maxComparedNames = 500; // a larger map holds data, whose names are not checked for typos
+constexpr size_t maxComparedNames = 500; // a map with more members is not checked for typos in their names
 
 char lowerAscii(char c)
 {
@@ -38,7 +38,7 @@ int editDistance(std::string_view a, std::string_view b)
     return d[a.size()][b.size()];
 }
 
-/// Drops what numbers a name: digits, and parts of one or two letters, as in "zone_a" and "name[de]".
+/// Removes digits and words of one or two letters, so that "zone_a" and "zone_b" compare equal.
 std::string withoutCounters(std::string_view name)
 {
     std::string kept;

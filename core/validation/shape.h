@@ -18,7 +18,6 @@ struct Shape
     unsigned types = 0;              ///< a bit for each Problem::Type that was seen here
 
     void add(const Document &document, const Datum &part);
-    /// The only type that was seen, or Unknown.
     [[nodiscard]] Problem::Type type() const;
     [[nodiscard]] const Shape *member(const std::string &name) const;
     /// Returns a member that `map` lacks and that `name` may be a typo of; null if there is none.

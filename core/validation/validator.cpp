@@ -22,7 +22,7 @@ bool isCleanJson(const QByteArray &value)
     constexpr qsizetype maxOpenNames = 64;
     if (!value.startsWith('{') || value.size() > Document::maxBytes)
         return false;
-    QVarLengthArray<QByteArrayView, maxOpenNames> names; // a stack; an empty view starts each open object
+    QVarLengthArray<QByteArrayView, maxOpenNames> names; // the open objects' names; "" begins each object
     JsonScanner scanner(value);
     qsizetype budget = std::numeric_limits<qsizetype>::max();
     JsonScanner::Event event{};
@@ -102,7 +102,7 @@ Problem problemOfError(const Document &document)
     return cause && !document.encoding.ignoredChecks.contains(checkId(cause->kind)) ? *cause : problem;
 }
 
-/// Returns the siblings' shape if it has at least half of the document's top-level names. Otherwise null.
+/// Returns the fields of the folder's other keys if they cover at least half of our top-level names, or null.
 const Shape *shapeIfAlike(const Siblings &siblings, const Document &document)
 {
     const Shape *const shape = siblings.shape();
@@ -128,7 +128,7 @@ Problems problemsOf(const Document &document, const Document *previous, const Si
         return {*conflict};
     if (document.error)
         return {problemOfError(document)};
-    if (document.encoding.format == "kubernetes") // the Kubernetes decoder has checked all fields
+    if (document.encoding.format == "kubernetes") // skip the field checks, which its decoder has done
         return {};
     if (document.syntax != TextSyntax::Plain) {
         Shape shape;

@@ -15,14 +15,13 @@ namespace etcdscope {
 class Siblings final
 {
 public:
-    /// add() ignores any further siblings.
     static constexpr int maxKeys = 6;
 
     /// `encoding` comes from FormatRules::ruleOf() for the sibling's key.
     void add(const QByteArray &value, const Encoding &encoding);
     [[nodiscard]] bool isFull() const { return m_count >= maxKeys; }
 
-    /// The syntax of all siblings, if there are at least two. Otherwise Plain.
+    /// The syntax that all added keys share. Plain if they differ, or if there are fewer than two.
     [[nodiscard]] TextSyntax syntax() const
     {
         return m_count > 1 && !m_isMixed ? m_syntax : TextSyntax::Plain;

@@ -179,7 +179,7 @@ QList<CertificateBlock> certificateBlocks(QByteArrayView bytes)
     for (qsizetype at = bytes.indexOf(opening); at >= 0; at = bytes.indexOf(opening, at)) {
         at += opening.size();
         const qsizetype labelEnd = bytes.indexOf(dashes, at);
-        if (labelEnd < 0 || labelEnd - at > maxLabel) // so long a "label" may be a private key's data
+        if (labelEnd < 0 || labelEnd - at > maxLabel) // such a long "label" may hold private key data
             continue;
         CertificateBlock block{bytes.sliced(at, labelEnd - at).toByteArray()};
         const QByteArrayView rest = bytes.sliced(labelEnd + dashes.size());

@@ -12,7 +12,7 @@
 
 namespace etcdscope {
 
-/// What an X.509 certificate says of itself. Its signature is not checked. All texts are printable.
+/// The fields of an X.509 certificate. Its signature is not checked. All texts are printable.
 struct Certificate
 {
     QString subject = {}; ///< "O=Example, CN=etcd"
@@ -27,7 +27,7 @@ struct Certificate
     bool isForServers = false; ///< the extended key usage includes TLS server authentication
     bool isForClients = false;
     QByteArray serialNumber = {};
-    QByteArray sha256 = {}; ///< the fingerprint
+    QByteArray sha256 = {};
 
     /// Empty if OpenSSL cannot read the bytes, or they are more than one certificate.
     [[nodiscard]] static std::optional<Certificate> fromDer(const QByteArray &der);

@@ -29,7 +29,7 @@ bool containsMask(const Datum &datum)
     return datum.text.find(secretMask) != std::string::npos || std::ranges::any_of(datum.items, containsMask);
 }
 
-/// Adds the text of each scalar of `clear` that is a mask in `masked`.
+/// Adds to `secrets` the clear text behind each mask. `masked` is the masked copy of the tree `clear`.
 void collectSecrets(const Datum &clear, const Datum &masked, std::set<std::string> &secrets)
 {
     if (clear.isScalar() && isMask(masked))
@@ -101,7 +101,7 @@ private:
     std::vector<SecretSpan> m_spans;
 };
 
-/// Compares the two trees of a ChangedFields, and fills in the rest of it.
+/// Compares the old and the new tree in ChangedFields::sides, and fills in the other members of the result.
 class FieldComparer
 {
 public:
@@ -122,7 +122,7 @@ public:
             return;
         compare(&before, &after, {});
         const std::vector<Found> &found = m_fields.empty() ? m_bookkeeping : m_fields;
-        if (!found.empty() && found.front().path.empty()) // the values differ as a whole
+        if (!found.empty() && found.front().path.empty()) // the top-level type has changed, so list no fields
             return;
         m_result.hasFields = true;
         m_result.count = int(found.size());
@@ -140,8 +140,8 @@ private:
         std::string secretPath;
     };
 
-    /// A renamed field appears as one removed and one added field. Collects the secrets of such fields, so
-    /// that a secret stays masked under the name that no rule knows.
+    /// Collects the secrets of all added and removed fields, so that their values are masked in all of them.
+    /// Otherwise, renaming `password` to a harmless name would show the secret.
     void collectRenamedSecrets(const std::vector<Found> &fields)
     {
         std::set<std::string> secrets;
@@ -274,7 +274,7 @@ private:
     ChangedFields &m_result;
     Encoding m_encoding;
     std::array<ConfigSecrets, 2> m_secrets;
-    std::string m_secretPath; // the secretPathOf() the field that is being compared
+    std::string m_secretPath; // the path of the current field, in the form that secretPathOf() returns
     std::set<std::string> m_renamedSecrets;
     bool m_isKubernetes;
     std::vector<Found> m_fields;

@@ -23,7 +23,7 @@ struct FieldChange
     SecretChange secret = SecretChange::None;
 };
 
-/// A name or a scalar that two values have in common, with its place in the bytes of each.
+/// A name or a scalar that is at the same path in both values, with its byte range in each.
 struct CommonToken
 {
     std::array<qsizetype, 2> begin = {};
@@ -31,7 +31,6 @@ struct CommonToken
     bool isEqual = true; ///< the parsed values are equal, even if they are spelled differently
 };
 
-/// How the fields of two values differ.
 struct ChangedFields
 {
     std::array<DecodedValue, 2> sides = {}; ///< the old and the new value, not masked

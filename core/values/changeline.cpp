@@ -58,7 +58,7 @@ ChangeLine changeLine(const std::optional<QByteArray> &before, const std::option
 std::optional<ChangeLine> quickChangeLine(const std::optional<QByteArray> &before,
                                           const std::optional<QByteArray> &after, const Encoding &encoding)
 {
-    // The limit is low: each value is decoded several times, and a whole screen of rows may need it at once.
+    // Larger values are left to a worker: each is decoded several times, and a screen may show many at once.
     constexpr qsizetype maxBytes = 2'048;
     for (const std::optional<QByteArray> &side : {before, after}) {
         if (side && (side->size() > maxBytes || !isQuickToDecode(*side, encoding)))

@@ -52,7 +52,7 @@ class StoredCharacters
 public:
     StoredCharacters(QByteArrayView stored, Charset charset)
     {
-        std::map<QByteArrayView, qsizetype> textSizes; // UTF-8 size of each code; 0 = an incomplete code
+        std::map<QByteArrayView, qsizetype> textSizes; // each byte sequence's size in UTF-8; 0 = incomplete
         qsizetype textAt = 0;
         for (qsizetype at = 0, size = 1; at + size <= stored.size();) {
             const QByteArrayView code = stored.sliced(at, size);
@@ -74,8 +74,8 @@ public:
     QList<LineSpan> spans; ///< where each of `codes` is in the UTF-8 form of the text
 };
 
-/// Encodes `edited` with the codes that `stored` uses, which may differ from those that the converter
-/// chooses. `text` is `stored` as UTF-8. Stops before the first character that the character set lacks.
+/// Encodes `edited`. Where the character set has two byte sequences for a character, it keeps the one in
+/// `stored`. `text` is `stored` as UTF-8. Stops before the first character that the character set lacks.
 QByteArray withFormerCodes(QByteArrayView stored, const QByteArray &text, const QByteArray &edited,
                            Charset charset)
 {
@@ -87,7 +87,7 @@ QByteArray withFormerCodes(QByteArrayView stored, const QByteArray &text, const 
 
     std::vector<QByteArrayView> codes(wanted.size());
     std::map<QByteArrayView, QByteArray> usual;
-    // The codes of characters that the diff did not match. They may have moved, so new characters reuse them.
+    // The stored bytes of characters that the diff saw as deleted. A moved character gets its bytes back.
     std::map<QByteArrayView, std::deque<QByteArrayView>> unmatched;
     qsizetype at = 0;
     for (const LineRun &run : std::as_const(runs)) {

@@ -18,7 +18,8 @@ const ValueDecoder &decoderOfSyntax(TextSyntax syntax)
 
 DecodedValue withConfigFields(DecodedValue value, const DecodingLimits &limits)
 {
-    const bool isYaml = value.encoding.format == yamlDecoder.id; // "a: b" in properties is detected as YAML
+    // Properties ("a: b") may be detected as YAML.
+    const bool isYaml = value.encoding.format == yamlDecoder.id;
     if (value.error || (!isYaml && value.encoding.format != textDecoder.id))
         return value;
     const QByteArray text = value.layers.last();

@@ -66,7 +66,6 @@ private:
         m_at = end;
     }
 
-    /// Returns the position of the first of `stops`, or the end of the line.
     qsizetype findAny(QStringView stops, qsizetype from) const
     {
         while (from < m_text.size() && !stops.contains(m_text[from]))
@@ -115,7 +114,7 @@ private:
         const bool isTriple = open == Open::TripleDouble || open == Open::TripleSingle;
         const bool spansLines = isTriple || m_syntax == TextSyntax::Xml || m_syntax == TextSyntax::Env;
         m_state.open = end >= m_text.size() && spansLines ? open : Open::Nothing;
-        while (isTriple && m_text.mid(end + 1).startsWith(closing)) // the content may end with quotes
+        while (isTriple && m_text.mid(end + 1).startsWith(closing)) // in """a"""", the last 3 quotes close
             ++end;
         addToken(open == Open::Comment ? Type::Comma : Type::String, end + closing.size());
     }
@@ -186,7 +185,7 @@ private:
                 token->type = Type::Name;
         } else if (!isAt(u",")) {
             const qsizetype end = findAny(u" \t=,[]{}#\"'", m_at + 1);
-            const bool isNumber = rest().front().isDigit() || isAt(u"+") || isAt(u"-"); // dates count too
+            const bool isNumber = rest().front().isDigit() || isAt(u"+") || isAt(u"-"); // or a TOML date
             return addToken(isNumber ? Type::Number : typeOfWord(rest().first(end - m_at)), end);
         }
         addToken(Type::Colon, m_at + 1);

@@ -34,7 +34,7 @@ std::optional<QByteArray> resolvableText(const QByteArray &value, const Encoding
     return text;
 }
 
-/// Applies the members that merge cleanly to all three versions, so that these differ only in the conflicts.
+/// Merges the fields that do not conflict into base, mine and theirs, which then differ only in conflicts.
 std::optional<ThreeVersions> withMembersMerged(const ThreeVersions &values, const Encoding &encoding)
 {
     const std::array sides{decodeValue(values[0], encoding), decodeValue(values[1], encoding),
@@ -108,7 +108,7 @@ Conflicts findConflicts(const QByteArray &base, const QByteArray &mine, const QB
             ++found.merge.conflicts;
         }
     }
-    if (!automatic.isWhole && found.merge.conflicts == 0) // the values conflict, but their texts do not
+    if (!automatic.isWhole && found.merge.conflicts == 0) // the text shows no conflict: choose a whole side
         return opaqueConflicts(values);
     found.mergedChanges = int(std::ranges::count_if(automatic.shown.chunks, [](const MergeChunk &chunk) {
         return chunk.kind != MergeKind::Unchanged && chunk.kind != MergeKind::Conflict;

@@ -10,13 +10,12 @@ namespace etcdscope {
 struct Conflicts
 {
     Merge merge = {};
-    int mergedChanges = 0; ///< the number of changes that were merged without a conflict
+    int mergedChanges = 0;
     /// The values have no editable text. `merge` has the stored bytes, and one side must be taken whole.
     bool isOpaque = false;
     ValueText model = {};     ///< the version whose format, compression and encryption the result gets
     bool isFormatted = false; ///< the texts are laid out by textOfValue(), and are not the stored text
 
-    /// Encodes the resolved `text` in the format, compression and encryption of `model`.
     [[nodiscard]] EncodedValue encode(const QByteArray &text) const;
 };
 

@@ -36,7 +36,7 @@ std::vector<const EncryptionKey *> keysOfResource(const std::vector<EncryptionEn
 struct KeyTrial
 {
     Decrypted result = {.problem = DecryptionProblem::MissingKey};
-    const EncryptionKey *key = nullptr; ///< the key that has decrypted the value
+    const EncryptionKey *key = nullptr;
 };
 
 KeyTrial tryEncryptionKeys(const std::vector<EncryptionEntry> &entries, QByteArrayView value,
@@ -86,7 +86,7 @@ std::optional<EncryptedBy> encryptedBy(QByteArrayView value)
     constexpr qsizetype maxPrefixBytes = 512;
     if (!isEncrypted(value))
         return std::nullopt;
-    // Only a part that ends with a colon is used, because anything after the last colon may be ciphertext.
+    // Split at the colons. Ignore the bytes after the last colon, because they may be ciphertext.
     QByteArrayView rest = value.first(std::min(value.size(), maxPrefixBytes));
     const auto takePart = [&rest] {
         const qsizetype colon = rest.indexOf(':');

@@ -31,7 +31,7 @@ enum class DecryptionProblem {
     NoKeys,     ///< no EncryptionConfiguration was chosen
     MissingKey, ///< the EncryptionConfiguration has no key of that provider and name
     Kms,        ///< only the key management service can decrypt it
-    Rejected,   ///< decryption failed: a wrong key of that name, damage, or a copy from another etcd key
+    Rejected,   ///< a wrong key of that name, a damaged value, or one copied from another etcd key
 };
 
 struct Decrypted

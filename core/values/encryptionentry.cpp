@@ -25,7 +25,7 @@ constexpr qsizetype gcmTagBytes = 16;
 constexpr qsizetype boxNonceBytes = crypto_secretbox_NONCEBYTES;
 constexpr qsizetype boxTagBytes = crypto_secretbox_MACBYTES;
 
-enum class CipherDirection { Decrypt = 0, Encrypt = 1 }; // OpenSSL's numbers
+enum class CipherDirection { Decrypt = 0, Encrypt = 1 }; // the values of OpenSSL's `enc` argument
 
 const uchar *cipherInput(QByteArrayView bytes)
 {

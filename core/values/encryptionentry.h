@@ -22,7 +22,6 @@ struct EncryptionKey
     QByteArray prefix = {}; ///< starts each value that this key encrypts; empty for identity and KMS
     QByteArray secret = {};
 
-    /// Whether the provider is aescbc, aesgcm or secretbox, and the secret has a valid length for it.
     [[nodiscard]] bool isUsable() const;
     /// `body` is the stored value without its prefix. `etcdKey` is the key under which the value is stored.
     [[nodiscard]] std::optional<QByteArray> decrypt(QByteArrayView body, QByteArrayView etcdKey) const;
@@ -30,7 +29,7 @@ struct EncryptionKey
     [[nodiscard]] std::optional<QByteArray> encrypt(QByteArrayView clear, QByteArrayView etcdKey) const;
 };
 
-/// "*.apps" for "deployments.apps", and "*." for "pods".
+/// Returns the wildcard for a resource's API group: "*.apps" for "deployments.apps", and "*." for "pods".
 [[nodiscard]] inline QByteArray groupWildcardOf(const QByteArray &resource)
 {
     const qsizetype dot = resource.indexOf('.');

@@ -90,7 +90,7 @@ private:
             fail(event.line, "nested too deeply");
         else
             readItems(parser, node.items, depth + 1);
-        if (!event.anchor.isEmpty()) // registered after the children, so that no node can contain itself
+        if (!event.anchor.isEmpty()) // register the anchor last, so that no node can contain itself
             m_anchors[event.anchor] = &node;
         return &node;
     }
@@ -143,7 +143,7 @@ private:
             m_flaw = {cause, node.line};
     }
 
-    /// Counts work, and returns false beyond the limit. YAML aliases can make a small file expand enormously.
+    /// Adds `steps` to the work done, and fails beyond a limit, because YAML aliases can expand enormously.
     bool countSteps(size_t steps)
     {
         constexpr size_t maxSteps = 200'000;
@@ -200,7 +200,7 @@ private:
 
     const Node *findConfiguration(const std::vector<const Node *> &documents)
     {
-        // The error only quotes a `kind` like this, which is too short for a Base64 key or lacks padding.
+        // An error message quotes a wrong `kind` only if it matches this, which no Base64 key does.
         static const QRegularExpression word(QStringLiteral("\\A[A-Z][A-Za-z]{0,30}\\z"));
         QByteArray other;
         for (const Node *const document : documents) {
@@ -223,7 +223,7 @@ private:
     EncryptionEntry readEntry(const Node &item)
     {
         EncryptionEntry entry;
-        constexpr qsizetype maxNameBytes = 512; // bounds memory, since aliases can repeat a huge name
+        constexpr qsizetype maxNameBytes = 512; // longer names are cut, as aliases could multiply them
         const std::vector<const Node *> resources = requiredList(item, "resources");
         for (const Node *const resource : resources) {
             const QByteArray name = resource->text.left(maxNameBytes);

@@ -13,13 +13,13 @@ namespace etcdscope {
 
 namespace {
 
-/// Returns the keys of `m_votes` that decide whether `c` is escaped: first `c` itself, then wider groups.
+/// Returns where `m_votes` counts the escapes for `c`: under `c` itself, then under ever wider groups.
 std::array<char32_t, 3> voteKeysOf(char32_t c)
 {
     enum : char32_t { Markup = JsonCharacter::invalid + 1, BasicPlane, OtherPlanes, NonAscii };
     if (c == '<' || c == '>' || c == '&')
         return {c, Markup, Markup};
-    // Go escapes U+2028, U+2029 and U+FFFD but no other non-ASCII, so these three do not vote for a group.
+    // Go escapes U+2028, U+2029 and U+FFFD but no other non-ASCII, so these say nothing about the others.
     if (c < 0x7f || c == 0x2028 || c == 0x2029 || c == 0xfffd)
         return {c, c, c < 0x7f ? c : char32_t(NonAscii)};
     return {c, c > 0xffff ? OtherPlanes : BasicPlane, NonAscii};

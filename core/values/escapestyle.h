@@ -27,7 +27,7 @@ public:
 private:
     [[nodiscard]] QByteArray spellInStyle(const JsonCharacter &character) const;
 
-    std::unordered_map<char32_t, qsizetype> m_votes; // per character or group; > 0 = mostly escaped
+    std::unordered_map<char32_t, qsizetype> m_votes; // escaped minus unescaped uses, per character or group
     qsizetype m_upperCaseVotes = 0;
     bool m_hasShortSlash = false;
 };

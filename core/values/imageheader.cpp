@@ -13,7 +13,6 @@ namespace etcdscope {
 
 namespace {
 
-/// Returns 0 if the number would extend past the end of `bytes`.
 template<class Number> Number bigEndianAt(QByteArrayView bytes, qsizetype at)
 {
     return at + qsizetype(sizeof(Number)) <= bytes.size() ? qFromBigEndian<Number>(bytes.data() + at)
@@ -25,7 +24,7 @@ template<class Number> Number littleEndianAt(QByteArrayView bytes, qsizetype at)
     return qbswap(bigEndianAt<Number>(bytes, at));
 }
 
-/// Skips segments up to a "start of frame" (ITU-T T.81, table B.1).
+/// Reads the size from the JPEG's "start of frame" segment (ITU-T T.81, table B.1).
 QSize jpegSize(QByteArrayView bytes)
 {
     for (qsizetype at = 2; bigEndianAt<quint8>(bytes, at) == 0xff;) {

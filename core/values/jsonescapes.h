@@ -21,7 +21,7 @@ struct JsonCharacter
     char32_t codePoint = invalid;
     QByteArrayView spelling = {}; ///< the character's bytes in the text, possibly an escape; never empty
 
-    /// `at` is inside `text`, and not inside an escape.
+    /// Reads the character or escape at `at`, which must be inside `text` and not in the middle of an escape.
     [[nodiscard]] static JsonCharacter read(QByteArrayView text, qsizetype at);
     [[nodiscard]] bool isOptionalEscape() const;
 };
@@ -41,7 +41,7 @@ public:
     [[nodiscard]] const QByteArray &text() const { return m_text; }
     /// Maps an offset in text() to the stored text. It must be at a character boundary.
     [[nodiscard]] qsizetype toStored(qsizetype offset) const;
-    /// Maps an offset in the stored text to text(). One inside an escape maps to at most its character's end.
+    /// Maps an offset in the stored text to text(). An offset inside an escape stays within its character.
     [[nodiscard]] qsizetype fromStored(qsizetype offset) const;
 
 private:

@@ -16,7 +16,7 @@ QByteArray firstLineEnding(const QByteArray &text)
     return lf == cr + 1 ? "\r\n" : "\r";
 }
 
-/// `json` comes from JsonRewriter, which writes two spaces for each level.
+/// Replaces each two-space indentation level of JsonRewriter's output `json` with `indent`.
 QByteArray withIndent(QByteArrayView json, const QByteArray &indent)
 {
     QByteArray result;

@@ -132,7 +132,7 @@ std::optional<DecodingError> damageToObject(const QByteArray &before, const QByt
     const ObjectHead edited = examineObject(after);
     if (edited.defect)
         return edited.defect->error;
-    // A changed apiVersion is accepted, unless our table has the old type and lacks the new one.
+    // Refuse a new kind. Refuse a new apiVersion only if it turns a built-in type into an unknown one.
     const bool losesType =
         typeOfKind(former.apiVersion, former.kind) && !typeOfKind(edited.apiVersion, edited.kind);
     if (edited.kind == former.kind && !losesType)

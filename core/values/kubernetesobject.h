@@ -21,7 +21,7 @@ struct ObjectDefect
     enum class Kind { Undecodable, InvalidQuantity };
 
     Kind kind = Kind::Undecodable;
-    DecodingError error = {}; ///< for the message; TooLarge and TooDeep are our limits, not a defect
+    DecodingError error = {}; ///< if it is TooLarge or TooDeep, we hit a limit and the object may be fine
     QByteArray field = {};    ///< "spec.containers[0].resources.limits.memory"; may be empty for Undecodable
     QByteArray text = {};     ///< the quantity as it is stored: "2GB"
 };
@@ -54,7 +54,7 @@ struct ObjectHead
 [[nodiscard]] ObjectHead examineObject(const QByteArray &value, const DecodingLimits &limits = {});
 /// Reads only the metadata. Unlike examineObject(), it does not check the other fields against their types.
 [[nodiscard]] ObjectHead headOfObject(const QByteArray &value);
-/// Returns the cause if an API server can read `before`, and cannot read `after` in its place.
+/// Returns why `after` must not replace the readable object `before`: it is unreadable, or of another type.
 [[nodiscard]] std::optional<DecodingError> damageToObject(const QByteArray &before, const QByteArray &after);
 
 /// An object as `kubectl get -o json --show-managed-fields` shows it, without a resourceVersion.
@@ -62,10 +62,10 @@ struct ApiObject
 {
     Datum datum = {};
     std::optional<DecodingError> error = {};
-    /// The paths of protobuf fields that our table lacks, such as "spec.43"; at most 1,000. In `datum`, the
-    /// name of such a field is its number, as an Integer.
+    /// The paths of protobuf fields that our Kubernetes schema lacks, such as "spec.43"; at most 1,000. In
+    /// `datum`, the name of such a field is its number, as an Integer.
     QByteArrayList unknownFields = {};
-    bool isKindUnknown = false; ///< protobuf of a kind that our table lacks; only its metadata has names
+    bool isKindUnknown = false; ///< protobuf of an unknown kind; fields outside metadata are numbered
 };
 
 [[nodiscard]] ApiObject apiObject(const QByteArray &value, const DecodingLimits &limits = {});

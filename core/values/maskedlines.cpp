@@ -78,8 +78,8 @@ std::span<LineMask> masksWithin(std::vector<LineMask> &masks, SecretSpan bytes)
             std::ranges::lower_bound(masks, bytes.end, {}, &LineMask::begin)};
 }
 
-/// Finds the secrets of `from` as whole words in the byte range `block` of `to`, as after renaming a field.
-/// Secrets that `to` already masks there are skipped, so an ordinary edit needs no search.
+/// Searches the byte range `block` of the diff side `to` for the secrets of the other side, `from`, as whole
+/// words. That finds a secret whose field was renamed. Secrets that `to` already masks there are skipped.
 std::vector<SecretSpan> findRenamedSecrets(const QByteArray &from, std::span<const LineMask> masksOfFrom,
                                            const QByteArray &to, std::span<const LineMask> masksOfTo,
                                            SecretSpan block)
@@ -110,7 +110,8 @@ std::vector<SecretSpan> findRenamedSecrets(const QByteArray &from, std::span<con
     return found;
 }
 
-/// Marks the right masks whose secret has changed. Equal counts are compared in pairs, which detects a swap.
+/// Sets `isChanged` on the masks of a diff's right side whose secret is new. If both sides have equally many
+/// masks, they are compared by position, so that two swapped secrets count as changed.
 void markChangedMasks(const Difference &difference, std::span<const LineMask> left, std::span<LineMask> right)
 {
     QSet<QByteArrayView> former;

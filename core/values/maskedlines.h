@@ -13,7 +13,6 @@ namespace etcdscope {
 /// Whether the text has the dots that diffs and lists show in place of a secret.
 [[nodiscard]] bool containsMaskDots(const QByteArray &text);
 
-/// Sorts the spans, and joins those that touch.
 [[nodiscard]] std::vector<SecretSpan> unitedSpans(std::vector<SecretSpan> spans);
 
 /// Splits a secret into one span per line, without indentation and line breaks.

@@ -15,7 +15,7 @@ QByteArray indentedContentOf(QByteArrayView content)
     QByteArray json;
     for (qsizetype at = 0; at < content.size();) {
         const JsonCharacter character = JsonCharacter::read(content, at);
-        // Only ASCII is unescaped. Other escapes are valid in the inner JSON, and show invisible characters.
+        // Unescape only ASCII. Other escapes are valid in the inner JSON, and reveal invisible characters.
         if (character.codePoint < 0x7f)
             json.append(char(character.codePoint));
         else

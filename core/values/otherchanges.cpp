@@ -32,7 +32,7 @@ void blankScalars(const Datum &datum, QByteArray &text)
         blankScalars(item, text);
 }
 
-/// Matches a comment with the space before it, and with its line if it has that to itself.
+/// Matches a comment and the spaces before it. A comment on its own line also takes the preceding line break.
 const QRegularExpression &commentPattern(const DecodedValue &value)
 {
     static const QString before = QStringLiteral(R"(\n?(?<![ \t])[ \t]*+)");
@@ -115,7 +115,7 @@ OtherChanges otherChanges(const ChangedFields &fields)
         return changes;
     const DecodedValue &before = fields.sides[0];
     const DecodedValue &after = fields.sides[1];
-    // A different format only counts if both sides have fields. Otherwise the text just became (in)valid.
+    // Report a new format only if both sides were parsed. Otherwise the edit just broke or fixed the syntax.
     const bool isConverted = fields.hasFields && before.encoding.format != after.encoding.format;
     if (isConverted || before.encoding.wrappers != after.encoding.wrappers ||
         before.isDecrypted() != after.isDecrypted())

@@ -14,8 +14,8 @@ struct ChangedFields;
 /// and is empty if they are equal.
 struct OtherChanges
 {
-    std::array<QString, 2> encodings = {};   ///< the format and its wrappers; see layersName()
-    std::array<QByteArray, 2> lineEnds = {}; ///< see lineEndsOf()
+    std::array<QString, 2> encodings = {}; ///< the format, compression and encryption; see layersName()
+    std::array<QByteArray, 2> lineEnds = {};
     bool byteOrderMark = false;
     bool finalNewline = false;
     bool comments = false;

@@ -55,7 +55,9 @@ bool readsLikeWords(const QString &text, Charset charset)
 
 std::optional<Encoding> proposedEncoding(const DecodedValue &value)
 {
-    constexpr qsizetype longestId = 32; // longer random data is hardly ever valid text
+    // A value up to this size may be a binary ID, such as a UUID, that decodes by chance, so it must also
+    // read like words.
+    constexpr qsizetype longestId = 32;
     const QByteArray &bytes = value.layers.last();
     if (value.error || value.encoding.format != "binary" ||
         detectValue(bytes).content != KnownContent::None || richContentOf(bytes) != RichContent::None)

@@ -104,7 +104,7 @@ Resolution Resolution::afterEdit(const QByteArray &text) const
         const bool isEmpty = before.isEmpty();
         conflict.from = std::max(previousEnd, offsetAfterEdit(edit, conflict.from, false, !isEmpty));
         conflict.to = std::max(conflict.from, offsetAfterEdit(edit, conflict.to, !isEmpty, isEmpty));
-        // A wider edit, such as indenting a block, may only change whitespace. Search for the old lines.
+        // Search the new lines for the conflict's old ones, ignoring whitespace: indenting resolves nothing.
         const QList<LineSpan> lines = splitLines(next.linesOf(conflict));
         const qsizetype count = splitLines(before).size();
         const QByteArray words = before.simplified();

@@ -28,7 +28,6 @@ public:
     explicit Resolution(const Merge &merge);
 
     [[nodiscard]] const QByteArray &text() const { return m_text; }
-    /// All conflicts, open and resolved, in the order of the text.
     [[nodiscard]] const QList<Conflict> &conflicts() const { return m_conflicts; }
     [[nodiscard]] int openCount() const;
     /// Returns text() with my lines in the open conflicts. Merging it again finds those conflicts again.

@@ -82,7 +82,7 @@ QString richSummary(QByteArrayView bytes)
     }
     if (const std::optional<WebToken> token = WebToken::read(bytes)) {
         const QString line = QStringLiteral("JWT %1").arg(token->subject).trimmed();
-        // The expiry time distinguishes a renewed token from its predecessor.
+        // Show the expiry time, so that a renewed token looks different from the one before it.
         return token->expires.isValid()
                    ? QStringLiteral("%1, exp %2").arg(line, token->expires.toUTC().toString(Qt::ISODate))
                    : line;

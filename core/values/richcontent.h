@@ -9,7 +9,7 @@ namespace etcdscope {
 /// Values whose bytes say little to a reader, and which have a read-only viewer of their own.
 enum class RichContent { None, Image, Certificate, Token };
 
-/// Examines at most the first 64 KiB, and decodes no pixels. So a damaged image still counts as an image.
+/// Detects an image, a certificate or a JWT from the first 64 KiB. A damaged image still counts as an image.
 [[nodiscard]] RichContent richContentOf(QByteArrayView bytes);
 
 /// The name of the format, which is not translated: "PNG", "X.509", "JWT". Empty for other values.

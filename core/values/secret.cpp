@@ -69,7 +69,7 @@ bool isRevealed(const Encoding &encoding)
 
 struct DecodedSecret
 {
-    Datum datum = {};      ///< Null if it cannot be decoded
+    Datum datum = {};      ///< the Secret; Null if it cannot be decoded
     bool isInText = false; ///< the Secret is only a part of a larger text, such as a bundle of manifests
 };
 
@@ -216,7 +216,7 @@ void restoreMasks(QByteArray &text)
         text.replace(at, numbered.size() + 1, QByteArrayView(secretMask));
 }
 
-/// Returns one numbered mask as a line that replaces the whole value. Empty for an empty value.
+/// Returns a line with one mask that stands for all of `value`. `number` tells masks apart in a diff.
 QByteArray wholeMask(const QByteArray &value, quint32 number)
 {
     return textWithNumberedMasks(
@@ -253,7 +253,7 @@ std::vector<SecretSpan> spansToMask(const QByteArray &text, const QByteArray &va
     std::vector<SecretSpan> spans;
     if (mayHaveSecretParts(value, encoding)) {
         spans = secretsInText(text, encoding);
-        // Mask everything if the text hides where the secret is, as Base64 does.
+        // The value has secrets that cannot be located in its text, as in Base64. Mask the whole text.
         if (spans.empty() && hasSecretParts(value, encoding))
             return {{0, text.size()}};
     }
@@ -270,7 +270,6 @@ std::vector<SecretSpan> spansToMask(const QByteArray &text, const QByteArray &va
     return spans;
 }
 
-/// Masks each of the decoded versions; see maskedSecretVersions().
 std::vector<Datum> maskedVersions(std::vector<std::optional<DecodedSecret>> decoded,
                                   const QByteArrayList &versions, const Encoding &encoding)
 {
@@ -279,7 +278,7 @@ std::vector<Datum> maskedVersions(std::vector<std::optional<DecodedSecret>> deco
     for (size_t i = 0; i < decoded.size(); ++i) {
         Datum &object = objects.emplace_back(std::move(decoded[i]).value_or(DecodedSecret()).datum);
         if (object.kind != Datum::Kind::Null) {
-            // Omit a Secret's etcd key: a rule for keys like /secrets/ would mask its kind and metadata too.
+            // Ignore a Secret's etcd key, or the rule for keys with /secrets/ would mask its metadata too.
             const QByteArray key = isSecretObject(object) ? QByteArray() : encoding.key;
             masker.maskAllSecrets(object, {});
             if (encoding.secrets && !encoding.secrets->isExempt(encoding.key))
@@ -301,7 +300,7 @@ void collectHidden(const Datum &masked, const Datum &clear, QByteArrayList &hidd
         collectHidden(masked.items[i], clear.items[i], hidden);
 }
 
-/// Diffs two texts with numbered masks. On the right, the number 1 means that the hidden value has changed.
+/// Diffs two texts whose masks end in a digit (see numberedMask). On the right, 1 marks a changed secret.
 Difference differenceOfNumbered(const QByteArray &left, const QByteArray &right)
 {
     Difference difference = differenceOf(left, right);
@@ -321,7 +320,7 @@ Difference differenceOfWholeMasks(const ValuePair &pair)
     return differenceOfNumbered(wholeMask(pair.values[0], 0), wholeMask(pair.values[1], isChanged ? 1 : 0));
 }
 
-/// Returns std::nullopt unless a side is a Secret that has to be shown as an object.
+/// Returns the masked YAML diff if a side is a Kubernetes Secret that is not just a part of a larger text.
 std::optional<Difference> differenceOfSecretObjects(const ValuePair &pair)
 {
     if (std::ranges::all_of(pair.encodings, isRevealed))
@@ -366,7 +365,7 @@ std::optional<Difference> differenceWithMaskedParts(Difference difference, const
 std::optional<std::vector<SecretSpan>> secretsOfObjectText(const QByteArray &text, Datum object,
                                                            Encoding encoding)
 {
-    // Omit a Secret's etcd key: a rule for keys like /secrets/ would mask its kind and metadata too.
+    // Ignore a Secret's etcd key, or the rule for keys with /secrets/ would mask its metadata too.
     if (isSecretObject(object) && encoding.secrets && !encoding.secrets->isExempt(encoding.key))
         encoding.key.clear();
     std::vector<SecretSpan> spans =
@@ -420,7 +419,7 @@ bool SecretFinder::isQuick(const QByteArray &text) const
         return true;
     if (std::max(text.size(), stored.size()) > maxScanned || !encoding.schemaFile.isEmpty())
         return false;
-    if (!mayBeSecretObject(stored, encoding)) // the value is not compressed, so decoding is cheap
+    if (!mayBeSecretObject(stored, encoding)) // false also rules out compression, so decoding is cheap
         return true;
     const auto error = decodeValue(stored, encoding, {.bytes = maxScanned, .needsTree = false}).error;
     return !error || error->problem != DecodingProblem::TooLarge;
@@ -548,7 +547,7 @@ std::optional<ValueText> maskedValueText(const QByteArray &value, const Encoding
         spans.empty() || isOpaque ? QByteArray(secretMask) : withMaskedLines(shown.text, spans, shown.hidden);
     if (shown.syntax == TextSyntax::Json && !shown.value.error) {
         const UnescapedJson unescaped(shown.text);
-        // Do not unescape if that would produce the dots of a mask where there is no secret.
+        // Keep the JSON escapes if unescaping would turn "\u2022…" into dots that look like a mask.
         if (unescaped.text().count(secretMask) == shown.text.count(secretMask))
             shown.text = unescaped.text();
     }

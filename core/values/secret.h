@@ -30,7 +30,7 @@ namespace etcdscope {
 // The results are only for the screen. The functions run on any thread. Those that take an encoding and
 // return an optional may decode the whole value, and return std::nullopt if there is nothing to mask.
 
-/// Always has this length, so that it does not reveal the length of the secret.
+/// The text shown in place of a secret. Its length is fixed, so that it does not reveal the secret's length.
 inline constexpr char secretMask[] = "••••••••";
 /// Follows a mask on the right side of a diff if the left side has another secret there.
 inline constexpr char changedSecretMark[] = "‹changed›";
@@ -65,12 +65,11 @@ inline constexpr char changedSecretMark[] = "‹changed›";
 
 // The functions below do not look for Kubernetes Secrets.
 
-/// As hasSecretParts(), but quick enough for the GUI thread and for millions of values. It also finds a
-/// secret in half-typed text, and decodes only small binary values. `chosen` may be null for the built-in
-/// rules.
+/// Like hasSecretParts(), but quick enough for the GUI thread and for millions of values. It also finds
+/// half-typed secrets, and decodes only small binary values. A null `chosen` means the built-in rules.
 [[nodiscard]] bool holdsSecretQuickly(const std::shared_ptr<const SecretRules> &chosen, const QByteArray &key,
                                       const QByteArray &value);
-/// Whether the decoded value has a secret by the encoding's rules, even if they reveal all.
+/// Whether the decoded value has a secret by the encoding's rules, even if the user has turned masking off.
 [[nodiscard]] bool hasSecretParts(const QByteArray &value, const Encoding &encoding);
 /// Returns the text of a whole value with one mask for each secret part.
 [[nodiscard]] QByteArray maskedText(const QByteArray &text, const Encoding &encoding);
@@ -79,7 +78,7 @@ void maskFields(Datum &datum, const Encoding &encoding, const std::string &path 
 /// Returns the path that the secret rules use for the member `name` of `map`, whose own path is `above`. In
 /// `{name: PASSWORD, value: x}`, the path of `value` ends with PASSWORD.
 [[nodiscard]] std::string secretPathOf(const Datum &map, const std::string &name, const std::string &above);
-/// The rules of the encoding; null if it has none or if they reveal all.
+/// The encoding's secret rules; null if it has none, or if the user has turned masking off.
 [[nodiscard]] const SecretRules *maskingRules(const Encoding &encoding);
 /// Removes the SecretRules, so that Kubernetes Secrets are always masked, and nothing else is.
 [[nodiscard]] Encoding withoutSecretRules(Encoding encoding);

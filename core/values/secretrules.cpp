@@ -75,7 +75,6 @@ SecretPath namesInPath(QByteArrayView path, std::string_view separators)
 
 } // namespace
 
-/// Applies the rules to the value of one key.
 class SecretRules::Scanner
 {
 public:
@@ -92,7 +91,7 @@ public:
         }
     }
 
-    /// JSON escapes can hide a name or a URL that the screen shows unescaped, so both forms are scanned.
+    /// Scans `text` both as written and with its JSON escapes resolved, which could hide a name or a URL.
     [[nodiscard]] std::vector<SecretSpan> scan(QByteArrayView field, QByteArrayView text, bool mayBeCut) const
     {
         std::vector<SecretSpan> spans = scanAsWritten(field, text, mayBeCut);
@@ -138,7 +137,7 @@ private:
         const NameRole role = m_key.contains("/secrets/") || m_key.startsWith("secrets/")
                                   ? NameRole::Secret
                                   : builtInRole(namesInPath(name, "/"));
-        // Ignore the names of Kubernetes objects: a Pod may be called "token" without being a secret.
+        // A Kubernetes object is never secret because of its etcd key: a Pod may be called "token".
         return role != NameRole::None && usualResourceFolder(m_key).isEmpty() ? role : NameRole::None;
     }
 
@@ -155,7 +154,7 @@ private:
             if (matchesAnyPattern(m_appFields, joined) && builtInRole(path) != NameRole::Logins)
                 return NameRole::Secret;
         }
-        // APISIX stores a TLS private key in `key`. If it is encrypted, the keyring may be a public one.
+        // APISIX keeps a TLS private key in `key`. Mask it even if encrypted: the keyring may be public.
         if (path.size() == 1 && path[0].starts_with("key") && m_key.contains("/ssls/"))
             return builtInRole({"ssl", path[0]});
         return builtInRole(path);

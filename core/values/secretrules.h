@@ -10,7 +10,7 @@
 
 namespace etcdscope {
 
-/// Maps key patterns to the patterns of their secret fields, from app definitions; all in lower case. A field
+/// The secret fields that app definitions declare: field patterns by key pattern, all in lower case. A field
 /// pattern matches a path with a dot at each end, such as `.db.pin.`. An empty one means the whole value.
 using AppSecrets = QMap<QByteArray, QByteArrayList>;
 
@@ -28,7 +28,7 @@ struct SecretPatterns
     bool operator==(const SecretPatterns &) const = default;
 };
 
-/// In the path of `value` in `{name: PASSWORD, value: x}`, this precedes PASSWORD; see secretPathOf().
+/// Marks a field path that ends with a sibling's name: `value` in `{name: PIN, value: x}` has ".***.PIN".
 inline constexpr char secretLabelMark[] = ".***.";
 
 struct SecretSpan

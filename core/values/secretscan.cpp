@@ -170,7 +170,7 @@ private:
     struct Level
     {
         std::string_view name;
-        size_t indentation; ///< `nowhere` if a bracket or tag closes the level, rather than indentation
+        size_t indentation; ///< `nowhere` if the level ends at a bracket or tag, not at a dedent
     };
 
     /// The left side of an assignment such as `password = x`: the name and its separator.
@@ -274,7 +274,7 @@ private:
         return name.empty() ? NameRole::None : m_scan.roleOf(m_path);
     }
 
-    /// Returns the role of `name`. In `name: DB_PASSWORD, value: x`, `value` gets the role of DB_PASSWORD.
+    /// Classifies `name`. In `name: DB_PASSWORD, value: x`, `value` is as secret as DB_PASSWORD.
     NameRole roleInPair(std::string_view name, size_t at)
     {
         const NameRole announced = std::exchange(m_announced, NameRole::None);
@@ -401,7 +401,7 @@ private:
 
     size_t scanValue(const Assignment &field, size_t at)
     {
-        // A bracket need not open a map or list: `{noop}text` and `[text` are passwords in properties.
+        // A bracket does not always open a map or list: `{noop}text` and `[text` can be passwords.
         const bool isMap = byte(at) == '{' && (byte(endOfName(at + 1)) != '}' || byte(at + 1) == '}');
         const bool isList = byte(at) == '[' && (field.separator == ':' || !isNameByte(byte(at + 1)));
         if (isMap || isList) {
@@ -440,7 +440,8 @@ private:
         return at;
     }
 
-    /// Returns the end of the quoted string at `at`, or `at` if there is none. Nested quotes are escaped.
+    /// Scans the quoted string at `at`, and returns its end, or `at` if there is none. Its quotes may be
+    /// escaped, as in JSON inside a JSON string.
     size_t scanQuotedValue(NameRole role, size_t at)
     {
         const size_t opening = skip(at, "\\");
@@ -493,7 +494,7 @@ private:
     {
         size_t end = findAny(at, "\r\n");
         std::string_view line = textBetween(at, end);
-        // In `PGPASSWORD=x /bin/backup`, the command is no secret.
+        // In a shell line such as `PGPASSWORD=x /bin/backup`, the secret ends before the command.
         const size_t space = line.find(' ');
         const bool isShellVariable =
             field.separator == '=' && byte(at - 1) == '=' && std::ranges::none_of(field.name, isLower);
@@ -647,7 +648,7 @@ NameRole builtInRole(const SecretPath &path)
     const auto isBelow = [&path](std::string_view name) {
         return std::ranges::find(path, name) != path.end();
     };
-    // These names are secrets only in the files of Docker and of Alertmanager.
+    // "auth" and "service_key" are secrets only in Docker's and Alertmanager's configuration files.
     if ((path.back() == "auth" && isBelow("auths")) ||
         (path.back() == "service_key" && isBelow("pagerduty_configs")))
         return NameRole::Secret;

@@ -32,7 +32,7 @@ struct SecretScan
 {
     std::string_view text;
     SecretPath path;       ///< the path of the field that holds `text`; empty for a whole value
-    NameRole role;         ///< the role of `text` as a whole, from its key or its field name
+    NameRole role;         ///< whether all of `text` is secret because of its key or its field name
     bool mayBeCut = false; ///< `text` may be truncated, so "://user:pass" counts even without its `@`
     std::function<NameRole(const SecretPath &)> roleOf;
 };

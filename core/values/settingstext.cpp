@@ -66,7 +66,7 @@ std::optional<SettingsText::Setting> SettingsText::nextEnvSetting()
     } else if (readQuotedValue(setting.value)) {
         setting.valueEnd = m_at;
         skipBlanks();
-        // Text after a closing quote in a later line means that the first quote was never closed.
+        // Fail if text follows the closing quote. In a later line, that means our quote was never closed.
         if (m_at < lineEnd() && !isAt("#"))
             return m_line == setting.line ? fail(TextAfterQuote, setting.line, setting.valueEnd + 1)
                                           : fail(OpenQuote, setting.line, setting.valueBegin);
@@ -122,7 +122,6 @@ void SettingsText::skipBlanks()
         m_at += blank;
 }
 
-/// Returns the offset of the current line's LF or CRLF, or the end of the text.
 qsizetype SettingsText::lineEnd() const
 {
     const qsizetype feed = m_text.indexOf('\n', m_at);
@@ -137,7 +136,6 @@ void SettingsText::nextLine()
     ++m_line;
 }
 
-/// Skips empty lines, comments, and the blanks before a name.
 bool SettingsText::skipToNextSetting(QByteArrayView commentSigns)
 {
     for (; !m_fault && m_at < m_text.size(); nextLine()) {

@@ -15,9 +15,9 @@ public:
         /// For a stored value. Accepts whatever a shell, dotenv, Docker or Java accepts, such as `export A`
         /// and `A="$B"/c`.
         Decoding,
-        /// Refuses unclear lines. Skips no-break spaces (web pages) and byte order marks (joined files).
+        /// Refuses unclear lines. Skips no-break spaces from web pages, and BOMs from joined files.
         Import,
-        /// Like Import, but a quoted escape for a newline or tab, and ` #` after a value, are plain text.
+        /// Like Import, but keeps `\n`, `\r` and `\t` in quotes, and ` #` after a value, as literal text.
         LiteralImport,
     };
 
@@ -51,7 +51,7 @@ public:
 
     [[nodiscard]] const std::optional<Fault> &fault() const { return m_fault; }
     [[nodiscard]] qsizetype bytesRead() const { return m_at; }
-    /// The first line whose meaning depends on LiteralImport, and the first with an unquoted backtick.
+    /// The first line that Import and LiteralImport read differently, and the first with a bare backtick.
     [[nodiscard]] qint64 ambiguousLine() const { return m_ambiguousLine; }
     [[nodiscard]] qint64 backtickLine() const { return m_backtickLine; }
 
@@ -75,7 +75,7 @@ private:
     const QByteArrayView m_text;
     const Use m_use;
     qsizetype m_at = 0;
-    qint64 m_line = 1; // the number of the line that contains m_at
+    qint64 m_line = 1;
     qint64 m_ambiguousLine = 0;
     qint64 m_backtickLine = 0;
     std::optional<Fault> m_fault;

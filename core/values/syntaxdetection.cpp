@@ -27,7 +27,7 @@ constexpr std::pair<const char *, TextSyntax> syntaxExtensions[] = {{"json", Tex
                                                                     {"env", TextSyntax::Env},
                                                                     {"properties", TextSyntax::Properties}};
 
-/// Whether all lines fit `syntax`. Without a section, two assignments are needed: "a=b" may be anything.
+/// Whether all lines fit `syntax`. A text without a section needs two assignments: one "a=b" proves nothing.
 bool hasOnlyStatements(const QStringList &lines, TextSyntax syntax, const QRegularExpression &statement)
 {
     static const QRegularExpression header(QStringLiteral(R"(^\s*\[\[?[^\[\],]+\]\]?\s*(?:[#;]|$))"));
@@ -81,7 +81,7 @@ TextSyntax syntaxOfContent(const QByteArray &text)
         QStringLiteral(
             R"(\A\s*<(?!html|!doctype html)(?:\?xml|!--|!doctype|[a-z_][-\w:.]*+(?=[\s/>]).*?(?:</|/>)))"),
         QRegularExpression::CaseInsensitiveOption | QRegularExpression::DotMatchesEverythingOption);
-    // The strictest syntax comes first.
+    // The pattern of an assignment line in each syntax. The first syntax that fits wins, so strict ones lead.
     static const std::pair<TextSyntax, QRegularExpression> statements[] = {
         {TextSyntax::Env, QRegularExpression(QStringLiteral(R"(^(?:export +\w+|[A-Z_][A-Z\d_]*)=)"))},
         {TextSyntax::Toml,
@@ -106,7 +106,7 @@ TextSyntax syntaxOfContent(const QByteArray &text)
 
 TextSyntax detectSyntax(const QByteArray &key, const QByteArray &text, TextSyntax ofFormat)
 {
-    // The key's extension may override YAML, but not for a Kubernetes object, whatever its name is.
+    // Properties can look like YAML, so the key's extension overrides YAML, except for a Kubernetes object.
     const bool mayBeProperties = ofFormat == TextSyntax::Yaml && !text.startsWith("apiVersion:");
     if (ofFormat != TextSyntax::Plain && !mayBeProperties)
         return ofFormat;

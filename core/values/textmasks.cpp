@@ -58,7 +58,8 @@ void TextMasks::reserve(QByteArrayView text)
 QByteArray TextMasks::hide(const QByteArray &text, const std::vector<SecretSpan> &secrets)
 {
     reserve(text);
-    // Also mask a character that is already in use as a mask, or restore() would turn it into that secret.
+    // If the text already has a character that we use as a mask, mask it too. Otherwise restore() would
+    // replace it with that mask's secret.
     std::vector<SecretSpan> spans = secrets;
     char32_t code = 0;
     for (qsizetype at = indexOfLastPlane(text, 0, code); at >= 0; at = indexOfLastPlane(text, at + 1, code)) {

@@ -13,7 +13,7 @@
 
 namespace etcdscope {
 
-/// A text with its real bytes, and the places where it had masks.
+/// The result of TextMasks::restore(): the text with its secrets put back, and where those are.
 struct UnmaskedText
 {
     QByteArray text = {};
@@ -66,7 +66,7 @@ private:
     QHash<char32_t, Mask> m_masks;
     QHash<std::pair<QByteArray, bool>, char32_t> m_codes;
     QSet<char32_t> m_reserved;
-    char32_t m_next = lastCode; // it counts down, because icon fonts use the first codes
+    char32_t m_next = lastCode; // the next mask character; counts down, since icon fonts use the low ones
     bool m_isWhole = false;
 };
 

@@ -10,7 +10,8 @@ void ValueExit::countIfSecret(const QByteArray &value, const Encoding &encoding)
 {
     const bool hasSecret =
         isEncrypted(value)
-            ? encoding.encryptionKeys && isAnySecret(encoding.key, value) // the copy may be decrypted
+            // With decryption keys, an encrypted Secret may be copied or exported as clear text.
+            ? encoding.encryptionKeys && isAnySecret(encoding.key, value)
             : isClearSecret(encoding.key, value) || holdsSecretQuickly(encoding.secrets, encoding.key, value);
     m_exposed += hasSecret ? 1 : 0;
 }

@@ -26,7 +26,6 @@ public:
 
     /// The number of values that were copied or saved with unmasked secrets.
     [[nodiscard]] qint64 exposedCount() const { return m_exposed; }
-    /// The number of values in which secrets were masked.
     [[nodiscard]] qint64 maskedCount() const { return m_masked; }
 
 private:

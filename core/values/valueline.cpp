@@ -79,7 +79,7 @@ QString lineOfDatum(const Datum &datum, bool showsDifferences)
     return textLine(notationLine(datum, 2 * ValueLine::maxBytes));
 }
 
-/// The part of `text` that fits into a line, from shortly before its first difference to `other`.
+/// Cuts `text` to one line, which begins shortly before the first difference from `other`.
 QString cutLine(const QByteArray &text, const QByteArray &other, bool marksWhitespace)
 {
     constexpr qsizetype lead = 8;
@@ -87,7 +87,7 @@ QString cutLine(const QByteArray &text, const QByteArray &other, bool marksWhite
     const qsizetype from = same < lead + 4 || text == other ? 0 : utf8Prefix(text, same - lead).size();
     QByteArray part = utf8Prefix(QByteArrayView(text).sliced(from), ValueLine::maxBytes).toByteArray();
     const bool isCut = from + part.size() < text.size();
-    // Do not mark the final line break of a multi-line text if `other` ends with one too.
+    // Drop the final line break of a multi-line text if `other` has one too, so that no "↵" is shown.
     if (!isCut && part.endsWith('\n') && other.endsWith('\n') && text.trimmed().contains('\n'))
         part.chop(part.endsWith("\r\n") ? 2 : 1);
     const bool isMarked = marksWhitespace && firstInvalidUtf8(part) < 0;
@@ -115,7 +115,8 @@ bool beginsAsPlainText(const QByteArray &begin)
 
 QString lineOfText(const QByteArray &text, const Encoding &chosen)
 {
-    constexpr qsizetype enoughBytes = 8 * ValueLine::maxBytes; // unescaping can shrink the text sixfold
+    // Fills a line even after JSON unescaping (6:1).
+    constexpr qsizetype enoughBytes = 8 * ValueLine::maxBytes;
     const QByteArray masked = maskedText(text, chosen);
     const QByteArray start = masked.left(enoughBytes);
     const bool isUnescaped = chosen.format != "text" && hasOptionalEscapes(start) && isEscapedJson(text);

@@ -35,15 +35,15 @@ struct ValueLine
     bool operator==(const ValueLine &) const = default;
 };
 
-/// The decoding limits for one line: on a worker, and (quick) on the GUI thread.
+/// The limits for decoding a value into a list's one-line summary: on a worker, and on the GUI thread.
 [[nodiscard]] DecodingLimits lineLimits();
 [[nodiscard]] DecodingLimits quickLineLimits();
 
-/// Decodes the whole value, and then cuts it. Call it on a worker.
+/// Returns the one-line summary of a value. It decodes the whole value, so call it on a worker.
 [[nodiscard]] ValueLine valueLine(const QByteArray &value, const Encoding &encoding = {},
                                   const DecodingLimits &limits = lineLimits());
 /// Like valueLine(), but returns std::nullopt if that would take over about a millisecond. `begin` is the
-/// value, or only the first of its `size` bytes. A partial value is only enough for plain text.
+/// value or just its start, and `size` is its full size. A start is only enough for plain text.
 [[nodiscard]] std::optional<ValueLine> quickValueLine(const QByteArray &begin, qint64 size,
                                                       const Encoding &encoding = {});
 /// Whether the value can be decoded within quickLineLimits(), and without reading a file.
@@ -60,8 +60,8 @@ struct ValueLine
 /// Like markedLine(), for a string field. Adds quotes if it is empty or looks like a number, boolean or null.
 [[nodiscard]] QString stringLine(const QByteArray &text, const QByteArray &other = {});
 
-/// For a search hit: returns the line of a Secret and then all its fields, with masks. Empty for any other
-/// value. Call it on a worker.
+/// Returns the text that a search hit shows for a Kubernetes Secret: its one-line summary, then all its
+/// fields, with masks. Empty for any other value. Call it on a worker.
 [[nodiscard]] QByteArray maskedSearchText(const QByteArray &value, const Encoding &encoding);
 
 } // namespace etcdscope

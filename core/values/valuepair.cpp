@@ -48,7 +48,7 @@ std::optional<EncodedValue> ValuePair::copyChangesTo(size_t target, LineRange ch
     const bool isWhole = diff.binary || values[target].isEmpty() || values[1 - target].isEmpty();
     if ((isWhole || !texts) &&
         std::ranges::any_of(values, [](const QByteArray &value) { return isEncrypted(value); }))
-        return std::nullopt; // ciphertext may only be valid under its own etcd key and in its own cluster
+        return std::nullopt; // never copy ciphertext: it may not decrypt under another key or cluster
     if (isWhole)
         return EncodedValue{values[1 - target],
                             objectDamageOf(values[target], values[1 - target], encodings[target])};

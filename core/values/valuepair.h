@@ -7,8 +7,8 @@
 
 namespace etcdscope {
 
-/// The values of two keys that are compared. Each has its own encoding, so the same data in two formats is
-/// equal. Call its functions on a worker.
+/// The values of two keys that are compared. Each is decoded with its own encoding, so a compressed value can
+/// equal an uncompressed one. Call its functions on a worker.
 struct ValuePair
 {
     std::array<QByteArray, 2> values = {};

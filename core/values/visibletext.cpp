@@ -22,7 +22,7 @@ bool isInvisibleCharacter(char32_t character)
     if (character < 0x7f)
         return character < ' ' && character != '\t' && character != '\n' && character != '\r';
     const QChar::Category category = QChar::category(character);
-    // Unicode counts the grapheme joiner and the Hangul fillers as a mark and as letters.
+    // The Hangul fillers and U+034F are invisible, although Unicode classes them as letters and as a mark.
     const bool isFiller =
         character == 0x115f || character == 0x1160 || character == 0x3164 || character == 0xffa0;
     const bool isControl = category == QChar::Other_Control || category == QChar::Other_Format;

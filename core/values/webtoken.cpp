@@ -30,7 +30,7 @@ QByteArrayList tokenParts(QByteArrayView bytes)
         const bool isPunctuation = c == '-' || c == '_' || c == '=' || c == '.';
         return isLetter || (c >= '0' && c <= '9') || isPunctuation;
     };
-    // Base64 of "{" begins with an "e".
+    // A JWT begins with "e", because its header is JSON, and that is the Base64 of a leading "{".
     return token.startsWith('e') && std::ranges::all_of(token, isOfToken) ? token.toByteArray().split('.')
                                                                           : QByteArrayList();
 }

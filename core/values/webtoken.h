@@ -24,8 +24,7 @@ struct WebToken
     QDateTime notBefore = {};
     QDateTime expires = {};
 
-    /// Empty if the bytes are anything but one token, with optional white space around it and "Bearer "
-    /// before it.
+    /// Parses one token. Whitespace and a leading "Bearer " are allowed. Anything else gives std::nullopt.
     [[nodiscard]] static std::optional<WebToken> read(QByteArrayView bytes);
     /// Whether the bytes begin with a JWT header and its dot. The rest of the token may be cut off.
     [[nodiscard]] static bool startsWithHeader(QByteArrayView bytes);

@@ -40,7 +40,6 @@ QStringList namesOfOtherChanges(const ChangedFields &fields)
     return names;
 }
 
-/// A replaced line counts once.
 int changedLinesOf(const Difference &difference)
 {
     qsizetype lines = 0;

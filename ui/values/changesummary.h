@@ -11,7 +11,7 @@ namespace etcdscope {
 
 struct Difference;
 
-/// What a review says about a change above its line diff. All texts are translated.
+/// The summary above a value's line diff: which fields have changed, and what else. All texts are translated.
 struct ChangeSummary
 {
     Q_DECLARE_TR_FUNCTIONS(ChangeSummary)
@@ -22,14 +22,14 @@ public:
     QString title;             ///< "2 fields changed"
     QList<FieldChange> fields; ///< the first maxFields changed fields
     int moreFields = 0;
-    QStringList remarks; ///< on changes that `fields` do not show
+    QStringList remarks; ///< notes on other changes, such as "Also changed: comments"
 
     /// `difference` is the line diff of the two values. Call it on a worker.
     [[nodiscard]] static ChangeSummary of(const QByteArray &before, const QByteArray &after,
                                           const Encoding &encoding, const Difference &difference);
     /// Adds remarks on the secrets that differ in a masked diff, unless `fields` already name them.
     void addSecrets(const Difference &masked);
-    /// "removed", "secret changed"; empty for an ordinary change of the value.
+    /// The note beside a changed field, such as "removed" or "secret changed". Empty for an ordinary edit.
     [[nodiscard]] static QString changeLabel(const FieldChange &change);
 };
 

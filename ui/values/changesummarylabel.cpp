@@ -32,7 +32,7 @@ QString spokenChange(const FieldChange &change)
     return note.isEmpty() ? text : QStringLiteral("%1 (%2)").arg(text, note);
 }
 
-/// Paints a value on a colored background: at the right of `place` if removed, else left. Returns its rect.
+/// Paints a value on a colored background, and returns its rectangle. An old value is right-aligned.
 QRect paintChip(QPainter &painter, const QPalette &palette, QRect place, const QString &text, Tone tone)
 {
     const QFontMetrics metrics = painter.fontMetrics();
@@ -55,7 +55,7 @@ ChangeSummaryLabel::ChangeSummaryLabel(QWidget *parent)
     : QLabel(parent)
 {
     setTextFormat(Qt::PlainText);
-    setLayoutDirection(Qt::LeftToRight); // as the diff below it
+    setLayoutDirection(Qt::LeftToRight); // like the diff below it, even in a right-to-left language
     setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Maximum);
     hide();
 }

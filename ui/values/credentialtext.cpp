@@ -46,7 +46,6 @@ bool isValidAt(const QDateTime &now, const QDateTime &begin, const QDateTime &en
     return (!begin.isValid() || begin <= now) && (!end.isValid() || now <= end);
 }
 
-/// Either time may be missing.
 QString validityLines(const QDateTime &now, const QDateTime &begin, const QDateTime &end)
 {
     QString state;
@@ -61,7 +60,6 @@ QString validityLines(const QDateTime &now, const QDateTime &begin, const QDateT
            factLines(CredentialText::tr("Valid until"), {exactTimeOrNothing(end)});
 }
 
-/// 16 bytes a line, as OpenSSL writes them.
 QStringList colonHexLines(const QByteArray &bytes)
 {
     constexpr qsizetype perLine = 16;

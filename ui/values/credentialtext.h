@@ -15,8 +15,8 @@ struct CredentialText
     Q_DECLARE_TR_FUNCTIONS(CredentialText)
 
 public:
-    QString text = {};      ///< in TextSyntax::Facts
-    QString note = {};      ///< what a reader must not overlook; may be empty
+    QString text = {};      ///< lines of a label, a tab and a value; see TextSyntax::Facts
+    QString note = {};      ///< a notice such as "The certificate has expired."; may be empty
     bool isWarning = false; ///< the note says that something is not valid now
 
     /// Describes each certificate of a PEM or DER value. Other blocks, such as a private key, are only named.

@@ -19,7 +19,7 @@ class CredentialView final : public CodeEditor
 public:
     explicit CredentialView(QWidget *parent = nullptr);
 
-    /// Drops the former text at once. loaded() comes when the new one is shown.
+    /// Clears the view at once, describes `value` on a worker, and emits loaded() when that text is shown.
     void showValue(const QByteArray &value, RichContent content);
     [[nodiscard]] const CredentialText &shown() const { return m_shown; }
 

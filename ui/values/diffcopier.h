@@ -32,8 +32,8 @@ public:
     /// Makes a review's Copy Diff button, named `name` + "CopyDiff". The caller connects it.
     [[nodiscard]] static QToolButton *newButton(const QString &name, QWidget *parent);
 
-    /// Compares on a worker, and leaves out equal values. Only `secrets` decides on masking, not the screen.
-    /// `remarks` become comment lines before the diff, for changes that a diff cannot show.
+    /// Copies the diff of all changed `keys`, computed on a worker. `secrets` decides on masking, whatever
+    /// the screen shows. `remarks` become comment lines before the diff, for changes that it cannot show.
     void copy(std::vector<ComparedValues> keys, Secrets secrets = Secrets::Masked,
               const QStringList &remarks = {});
 

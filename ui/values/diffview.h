@@ -21,21 +21,21 @@ class DiffView final : public QWidget
 
 public:
     enum class Height {
-        Available, ///< it fills its page
-        OfContent  ///< it is one of many in a scroll area
+        Available, ///< the view fills the available height
+        OfContent  ///< the view is as tall as its rows, for one of many diffs in a scroll area
     };
 
     /// Its parts are named `name` + "ChangedFields" and `name` + "Rows". The right side of a side-by-side
     /// diff is created later, and gets the actions() of this widget.
     DiffView(const QString &name, Height height, QWidget *parent);
 
-    /// Compares on a worker. The former diff stays until then.
+    /// Computes the diff on a worker. The previous diff stays visible until the new one is ready.
     void compare(const ReviewRows::Source &source);
     /// Shows `rows`, which the caller has computed with ReviewRows::of(source).
     void setRows(const ReviewRows::Source &source, const ReviewRows &rows);
     /// Also cancels compare().
     void clear();
-    /// The unified diff, or the old side.
+    /// The view that shows the unified diff, or the old side of a side-by-side diff.
     [[nodiscard]] RowTextView *rows() const { return m_left; }
 
 signals:
@@ -52,7 +52,7 @@ private:
     ChangeSummaryLabel *m_summary;
     QHBoxLayout *m_sides;
     RowTextView *m_left = nullptr;
-    RowTextView *m_right = nullptr; // made when it is needed
+    RowTextView *m_right = nullptr; // created for the first side-by-side diff
     ReviewRows::Source m_source;
     Call<void> m_comparing;
     Call<void> m_unfolding;

@@ -39,7 +39,8 @@ private:
 /// Opens a file dialog, and passes the file to Preferences::chooseEncryptionFile(). The tab reports errors.
 void askForEncryptionFile(Preferences &preferences, QWidget &parent);
 
-/// Adds a "Choose EncryptionConfiguration…" button to `bar`, for the caller to connect. Null for KMS.
+/// Adds a "Choose EncryptionConfiguration…" button to `bar`, for the caller to connect. For a value that is
+/// encrypted by KMS, no file helps, so it returns null.
 [[nodiscard]] QPushButton *addEncryptionFileButton(MessageBar &bar, DecryptionProblem problem);
 
 } // namespace etcdscope

@@ -10,8 +10,8 @@ namespace etcdscope {
 /// Says how many copied or exported values have clear secrets, or else masked ones. Empty if there are none.
 [[nodiscard]] QString exitText(const ValueExit &exit);
 
-/// Puts `text` on the clipboard, and `bytes` too unless it is null. The values in `text` must have gone
-/// through `exit`. Returns `note` plus exitText(), which the caller must show.
+/// Puts `text` on the clipboard, and `bytes` too unless it is null. `exit` must have masked or counted the
+/// secrets in `text`. Returns `note` plus a sentence on those secrets, which the caller must show.
 [[nodiscard]] QString copyValues(const QString &text, const ValueExit &exit, const QString &note,
                                  const QByteArray &bytes = {});
 

@@ -21,7 +21,7 @@ public:
 signals:
     /// Both count from 1. The line may be beyond the end of the text. finished() follows.
     void chosen(int line, int column);
-    /// The receiver takes the focus back and hides the bar.
+    /// The user has confirmed or closed the bar. The receiver must take the focus back and hide the bar.
     void finished();
 
 protected:

@@ -133,7 +133,7 @@ void ImageView::paintEvent(QPaintEvent *event)
         rect().adjusted(imageMargin, imageMargin, -imageMargin, -2 * imageMargin - fontMetrics().height());
     if (m_image.isNull() || room.isEmpty())
         return;
-    // An icon is enlarged by a whole factor, with sharp pixels.
+    // Enlarge a small image by a whole factor to at most 128 pixels, without smoothing.
     constexpr int smallest = 128;
     const int factor = std::max(1, smallest / std::max(m_image.width(), m_image.height()));
     const QSize wanted = m_image.size() * factor;

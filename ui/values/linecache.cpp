@@ -18,7 +18,7 @@ LineCache::LineCache(QObject *parent)
 
 ChangeLine LineCache::line(const Row &row)
 {
-    // Both limits exceed the rows that fit on a screen.
+    // The limits for cached lines and for rows that wait for the worker. Both exceed a screenful of rows.
     constexpr qsizetype maxLines = 4'000;
     constexpr size_t maxWaiting = 200;
     if (const auto known = m_lines.constFind(row.id); known != m_lines.cend() &&

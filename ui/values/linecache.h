@@ -22,7 +22,7 @@ class LineCache final : public QObject
     Q_DISABLE_COPY_MOVE(LineCache)
 
 public:
-    /// See changeLine(). A list of single values only has `after`.
+    /// The old and new value of a list row. A list that shows values rather than changes sets only `after`.
     struct Row
     {
         QByteArray id = {}; ///< rows with the same id have the same values, until clear()

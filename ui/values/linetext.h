@@ -11,7 +11,7 @@
 
 namespace etcdscope {
 
-/// The words for a value or a change in a list.
+/// Formats the translated one-line text that a list shows for a value or a change.
 class LineText
 {
     Q_DECLARE_TR_FUNCTIONS(LineText)
@@ -19,8 +19,7 @@ class LineText
 public:
     /// The value's text, or a description: "PNG, 1,204 bytes", "Secret · encrypted with key2 (aesgcm)".
     [[nodiscard]] static QString value(const ValueLine &line);
-    /// "port: 8080 → 8081 and 2 more", or "+ port: 8081" for a new field. A new or deleted key gives its
-    /// value.
+    /// Returns "port: 8080 → 8081 and 2 more", or "+ port: 8081". For a new or deleted key, its value.
     [[nodiscard]] static QString change(const ChangeLine &line);
     /// For a list with a column for each side: "port: 8080 and 2 more". A missing side is "–".
     [[nodiscard]] static QString before(const ChangeLine &line) { return side(line, line.before); }

@@ -21,7 +21,7 @@ QString briefObjectName(const QByteArray &name)
     return printable(name.left(longestName));
 }
 
-/// "spec.containers[0].resources.limits.memory: “2GB” is not a quantity".
+/// Returns where an error is and what is wrong: "spec.limits.memory: “2GB” is not a quantity".
 QString placeAndCause(const DecodingError &error)
 {
     const QString place = error.field.isEmpty() ? DecodingText::place(error) : error.field;

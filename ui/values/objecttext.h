@@ -12,7 +12,7 @@ struct DecodingError;
 struct ObjectDefect;
 struct ValueText;
 
-/// The sentences about one Kubernetes object that is shown or edited. All are plain text.
+/// The messages about a Kubernetes object that is shown or edited. All are plain text.
 struct ObjectText
 {
     Q_DECLARE_TR_FUNCTIONS(ObjectText)
@@ -25,9 +25,9 @@ public:
     [[nodiscard]] static QString notDecrypted(const DecodedValue &value, const QByteArray &key);
     /// Why an API server cannot read an object. Empty if the check only hit our own size or depth limit.
     [[nodiscard]] static QString defect(const ObjectDefect &defect);
-    /// Why an edit is neither saved nor staged. `damage` is from objectDamageOf().
+    /// The message that refuses an edit after which an API server could not read the object.
     [[nodiscard]] static QString refusal(const DecodingError &damage);
-    /// The warning beside the button that writes an object.
+    /// The warning that a direct write bypasses the Kubernetes API server. It is shown beside the button.
     [[nodiscard]] static QString bypassWarning();
     /// Replaces bypassWarning() if the write makes an unreadable object readable.
     [[nodiscard]] static QString repairWarning();

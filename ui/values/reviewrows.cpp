@@ -40,7 +40,7 @@ ReviewRows ReviewRows::of(const Source &source)
         rows.summary.addSecrets(*masked);
     ShownLines lines = source.lines;
     if (!lines.notes.isEmpty() && difference.right.count('\n') != source.after.count('\n')) {
-        // The diff shows reformatted text, so the notes' line numbers are wrong. Show the notes as a remark.
+        // The diff shows reformatted text, so notes would land on wrong lines. Put them in the summary.
         QStringList notes = std::exchange(lines.notes, {}).values();
         notes.sort();
         notes.removeDuplicates();

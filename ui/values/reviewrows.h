@@ -23,11 +23,11 @@ public:
     {
         QByteArray before = {};
         QByteArray after = {};
-        std::optional<QByteArray> theirs = {}; ///< the cluster's newer value; its diff is appended
+        std::optional<QByteArray> theirs = {}; ///< a newer value in the cluster; its diff is shown below
         bool isSideBySide = false;
         Encoding encoding = {};
         bool showsSecret = false;
-        ShownLines lines = {}; ///< its line numbers refer to `after`
+        ShownLines lines = {}; ///< lines of `after` that have a note or were unfolded
         qsizetype context = 3;
         qsizetype maxRows = 5'000;
 
@@ -39,10 +39,10 @@ public:
     QList<TextRow> right;             ///< as many as `left` if side by side, otherwise none
     std::optional<QByteArray> merged; ///< `after` merged with `theirs`; empty = a conflict, or no `theirs`
     bool hasSecret = false;
-    qsizetype changedSecrets = 0; ///< see Difference::changedSecrets
+    qsizetype changedSecrets = 0;
 
     [[nodiscard]] static ReviewRows of(const Source &source);
-    /// Spreads the unified rows in `left` over both sides.
+    /// Turns the unified diff in `left` into a side-by-side diff in `left` and `right`.
     void splitSides();
 
 private:

@@ -9,7 +9,7 @@
 
 namespace etcdscope {
 
-/// The "Show Values" button beside a view that masks secrets. It is hidden until the view shows it.
+/// The "Show Values" button beside a view that masks secrets. It starts hidden, and the view calls show().
 class SecretButton final : public QPushButton
 {
     Q_OBJECT
@@ -21,9 +21,9 @@ public:
     ~SecretButton() override = default;
 
     [[nodiscard]] bool showsValues() const { return m_showsValues; }
-    /// Call this when the selection moves. Returns whether the values were shown before.
+    /// Switches back to masked values; call it when the selection moves. Returns whether they were revealed.
     bool hideValues();
-    /// Lets replaceRules() update the secret rules in `encoding`, which the owning view keeps.
+    /// Registers the view's own `encoding`, so that replaceRules() can put new secret rules into it.
     void trackEncoding(Encoding &encoding) { m_followed = &encoding; }
     /// Call it when the secret rules change. If the view uses the `former` rules, or is visible and has no
     /// tracked encoding, this hides the values and emits switched().
@@ -31,7 +31,7 @@ public:
                       const std::shared_ptr<const SecretRules> &present);
 
 signals:
-    /// The user has changed showsValues() or the rules.
+    /// The user has toggled the button or changed the secret rules, so the view must mask its values anew.
     void switched();
 
 private:

@@ -19,7 +19,9 @@ namespace etcdscope {
 
 namespace {
 
-constexpr qsizetype maxRewrittenAtOnce = 128 * 1024; // bytes; a longer text is loaded piece by piece
+// Up to this many bytes, formatting JSON or converting line endings edits the text in place. A longer text is
+// reloaded piece by piece.
+constexpr qsizetype maxRewrittenAtOnce = 128 * 1024;
 
 } // namespace
 
@@ -59,7 +61,7 @@ void ValueEditor::run(EditorCommand command)
         shownText()->run(command);
 }
 
-/// The message stays until the next edit.
+/// Shows why a command cannot run. The message stays until the next edit.
 void ValueEditor::showRefusal(const QString &reason)
 {
     m_noteBar->showMessage(Severity::Note, reason);
@@ -98,7 +100,7 @@ void ValueEditor::convertLineEndings(LineEnding ending)
         text->rewrite(converted);
 }
 
-/// Formats or minifies the value, not the shown text, because the formatted view's whitespace is never saved.
+/// Formats or minifies the JSON in m_value. Changing only the formatted view's text would not be saved.
 void ValueEditor::rewriteJson(EditorCommand command)
 {
     if (m_isBlocked)

@@ -87,7 +87,7 @@ Problems ValueEditor::shownProblems() const
                  .error = *m_readerError,
                  .blocksWrite = true}};
     Problems problems = m_problems->result().problems;
-    // For an unedited value, omit "cannot be decoded or checked". ValueNote already says that.
+    // For an unedited value, drop problems without a line, such as "cannot be decoded". ValueNote shows them.
     if (!m_newKey && m_saved.value_or(m_value) == m_value)
         problems.removeIf([](const Problem &one) {
             return one.line == 0 && one.app.effect.isEmpty() && one.app.cause == AppFinding::Cause::None;
@@ -147,8 +147,8 @@ void ValueEditor::applyFix(const Problem &problem)
     const QByteArray checked = m_problems->checkedText();
     focusViewer();
     if (!problem.fix || !showsCheckedText() || text->bytes() != checked)
-        return m_problems->checkNow(); // the fix may be for an older text
-    if (text->masks().hasMasks()) { // the fix's offsets refer to the unmasked text, and it may hold a secret
+        return m_problems->checkNow(); // the fix may be outdated, so validate again instead
+    if (text->masks().hasMasks()) {    // the fix is for the unmasked text, and may need masking itself
         text->masks().edit(problem.fix->appliedTo(checked));
         return m_problems->checkNow();
     }

@@ -41,7 +41,9 @@ void ValueEditor::setShowsSecrets(bool shows)
 {
     flush();
     const bool wasShowing = std::exchange(m_showsSecrets, shows);
-    if (wasShowing && !shows) { // clear the hex view, because a screen reader can read it while it is hidden
+    // Secrets are masked again. Clear the hex view, which cannot mask them: a screen reader can read it even
+    // when it is hidden.
+    if (wasShowing && !shows) {
         m_hex->setData({});
         m_filled.remove(hexViewer);
     }
@@ -55,7 +57,7 @@ void ValueEditor::maskTypedSecrets()
         setShowsSecrets(false);
 }
 
-/// Call it whenever the value or the rules change, and before a viewer is filled.
+/// Tells both text views which secrets to mask. Call it for a new value or rules, before a view is filled.
 void ValueEditor::updateSecretFinders()
 {
     const bool masks = m_masksSecrets && !m_showsSecrets;
@@ -75,11 +77,11 @@ void ValueEditor::updateMasks()
     emit statusChanged();
 }
 
-/// The hex, image and JWT views cannot mask a secret. Returns whether m_cover must be shown instead: if the
-/// value has a secret, or while a worker is still checking that.
+/// The hex, image and JWT views cannot mask a secret, so m_cover replaces them with a single mask. Returns
+/// whether it must be shown: if the value has a secret, or while a worker is still checking that.
 bool ValueEditor::fillCover()
 {
-    // The certificate view needs no cover, because it leaves out the private key.
+    // The certificate view may stay visible, because it never shows a private key.
     const bool showsAll =
         m_viewer.id == hexViewer || (m_viewer.isRich() && m_content != RichContent::Certificate);
     if (!m_masksSecrets || m_showsSecrets || !showsAll)
@@ -114,7 +116,7 @@ void ValueEditor::explainRefusedEdit(RefusedEditEvent &event)
         event.answer.clear();
         return m_note->sayMasked();
     }
-    updateNote(); // show the note with the reason again, in case the user has closed it
+    updateNote(); // reopen the note that says why editing is refused, in case the user has closed it
     if (isLocked())
         event.answer = tr("To edit this object, choose Edit Anyway below.");
     else if (m_viewer.isRich() || m_viewer.id == decodedViewer)

@@ -9,10 +9,11 @@ namespace etcdscope {
 
 namespace {
 
-constexpr int validationPause = 120;           // ms
-constexpr qsizetype maxValidatedAtOnce = 4096; // bytes
+constexpr int validationPause = 120;           // ms after the last keystroke
+constexpr qsizetype maxValidatedAtOnce = 4096; // bytes; a larger value is validated on a worker
 
-/// Accepts only short plain ASCII. A small compressed value can be huge, and a schema needs a file read.
+/// Whether the GUI thread may validate the value: only short plain ASCII without a chosen format. A small
+/// compressed value can be huge, and a protobuf schema has to be read from a file.
 bool isQuickToValidate(const QByteArray &value, const Encoding &encoding)
 {
     const bool isPlainAscii = value.size() <= maxValidatedAtOnce &&
@@ -97,14 +98,14 @@ void ValueProblems::check()
         m_otherKeys = {};
         return emit changed();
     }
-    // Read the sibling keys for a new key or an edited structured value. Edited plain text needs none.
+    // A new key or an edited structured value is compared with other keys in its folder, so read those.
     if (!input.previous || (m_result.syntax != TextSyntax::Plain && *input.previous != input.value))
         readSiblingsOf(input.encoding.key);
     input.siblings = m_siblings;
     const auto take = [this, input](const ValidationResult &result) {
         m_result.syntax = result.syntax;
         const AppCheck apps{KeyRange::single(input.encoding.key)};
-        // A new key may create an app, so check it even if no known app owns it.
+        // Run the app definitions' checks. A new key gets them outside known apps too: it may create one.
         if (m_keys && (input.previous ? apps.mayAffectKnownApp(*m_keys) : apps.isWorthRunning(*m_keys))) {
             checkApps(input, result); // the old problems stay listed meanwhile, to avoid flicker
         } else {
@@ -126,7 +127,7 @@ void ValueProblems::checkApps(const Validation &input, const ValidationResult &g
 {
     const QByteArray key = input.encoding.key;
     const QByteArray shown = input.shownText.value_or(input.value);
-    // Check formatted JSON as shown, so that positions match. For other decoded text, check the stored bytes.
+    // App checks get formatted JSON as shown, so that positions match. Otherwise they get the stored bytes.
     const bool hasPlaces = shown == input.value || (shown.startsWith('{') && input.value.startsWith('{'));
     const SharedChange staged = m_keys->stage().find(key);
     const bool isStaged = staged && staged->write.valueAfter() == input.value;

@@ -18,22 +18,21 @@ class ValueProblems final : public QObject
     Q_DISABLE_COPY_MOVE(ValueProblems)
 
 public:
-    /// `source` returns the editor's present state, without siblings.
+    /// `source` returns the editor's current value and encoding. This class fills in Validation::siblings.
     ValueProblems(std::function<Validation()> source, QObject *parent);
 
     /// Lets an edit be compared with other keys of its folder, which are read once.
     void setKeySpace(KeySpace &keys);
-    /// The lease that the key has after the write, which an app may require.
+    /// Sets the lease that the key will have after the write. An app definition may require one.
     void setLease(qint64 lease);
     /// Validates again, because other keys of the app have changed. A running check finishes first.
     void recheckApps();
 
-    /// Validates after a short pause.
     void checkSoon();
     /// Validates a small value synchronously, and a large one on a worker. Unlike checkSoon(), it also
     /// validates a new value that is still empty.
     void checkNow();
-    /// Drops the result, because the editor shows something else now.
+    /// Drops the result and validates afresh. Call it when the editor shows another value.
     void clear();
 
     /// Whether result() is up to date: no validation and no read of sibling keys is pending.

@@ -17,7 +17,7 @@ namespace {
 
 constexpr int cardEdge = 12; // the margin above the first part and below the last
 constexpr int cardMargin = 16;
-constexpr int cardDigits = 86; // the maximum width in characters; longer lines are hard to read
+constexpr int cardDigits = 86; // a one-column card's maximum width in characters, for readability
 
 /// A scroll area whose size hint is its content's height at the current width. QScrollArea only guesses.
 class FittingArea final : public QScrollArea
@@ -58,7 +58,7 @@ protected:
     }
 
 private:
-    /// Removes the top margin if the first visible part is wide. Wide parts are widgets, the others layouts.
+    /// Removes the top margin if the first visible part came from addWide(). Only those parts are widgets.
     void fitTopMargin()
     {
         QLayout &parts = *widget()->layout();
@@ -119,7 +119,7 @@ void Card::add(QLayout *part)
 void Card::addWide(QWidget *part)
 {
     m_parts->addWidget(part, 1);
-    m_parts->setContentsMargins(0, cardEdge, 0, 0); // add() restores the bottom margin
+    m_parts->setContentsMargins(0, cardEdge, 0, 0); // no bottom margin, until add() puts a part below
     if (std::exchange(m_isWide, true))
         return;
     for (QBoxLayout *const line : std::initializer_list<QBoxLayout *>{m_row, m_column}) {
@@ -155,7 +155,7 @@ void Card::paintEvent(QPaintEvent *)
 {
     QPainter painter(this);
     if (m_isWide)
-        return painter.fillRect(rect(), palette().window()); // opaque, as it may cover a page
+        return painter.fillRect(rect(), palette().window()); // a wide card may cover a page: be opaque
     flat::drawBox(painter, m_box->geometry(), palette().color(QPalette::Base),
                   palette().color(QPalette::Midlight));
 }

@@ -7,7 +7,6 @@
 
 namespace etcdscope {
 
-/// A combo box of character sets, each labelled with its languages.
 class CharsetBox final : public QComboBox
 {
     Q_OBJECT
@@ -19,7 +18,6 @@ public:
     [[nodiscard]] Charset charset() const;
     void setCharset(Charset charset);
 
-    /// "Shift-JIS (Japanese)"
     [[nodiscard]] static QString label(Charset charset);
 };
 

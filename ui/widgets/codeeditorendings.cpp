@@ -18,7 +18,7 @@ namespace etcdscope {
 
 namespace {
 
-// The text's line ending is stored in the format of the document's root frame, so that undo restores it.
+// These properties hold the text's usual line ending. They are set on the root frame, so undo restores them.
 constexpr int pastedEnding = QTextFormat::UserProperty + 2;
 constexpr int pastedMixed = QTextFormat::UserProperty + 3;
 // A line's own ending, if it differs from the text's. It is stored in the format of the block separator
@@ -63,7 +63,7 @@ LineEnding CodeEditor::endingBefore(const QTextBlock &block, LineEnding usual)
     return format.hasProperty(ownEnding) ? LineEnding(format.intProperty(ownEnding)) : usual;
 }
 
-/// For the last line, which has no ending, returns the ending of the line before it.
+/// Returns the ending of the line at `position`. The last line has none, and gets that of the line before.
 LineEnding CodeEditor::endingOfLineAt(int position) const
 {
     if (!mixesLineEndings())
@@ -73,7 +73,7 @@ LineEnding CodeEditor::endingOfLineAt(int position) const
     return next > 0 ? endingBefore(m_breaks->blockOfLine(next), lineEnding()) : lineEnding();
 }
 
-/// Returns an empty list if all lines of the text have the same ending.
+/// Returns the line endings in this range, or an empty list if the whole text uses one kind of ending.
 std::vector<LineEnding> CodeEditor::endingsBetween(int from, int to) const
 {
     std::vector<LineEnding> endings;

@@ -13,7 +13,7 @@ namespace etcdscope {
 
 void TextSnapshot::mapToDocument(std::vector<TextReplacement> &matches) const
 {
-    size_t passed = 0; // the number of soft breaks before the current offset
+    size_t passed = 0; // breaks that only split long lines, counted up to the current offset
     const auto passBreaksBefore = [&](qsizetype offset) {
         while (passed < softStarts.size() && softStarts[passed] - 1 - qsizetype(passed) < offset)
             ++passed;
@@ -25,7 +25,7 @@ void TextSnapshot::mapToDocument(std::vector<TextReplacement> &matches) const
     }
 }
 
-/// Whether the result fits the value's size limit and character set. If not, a signal says why.
+/// Whether the text still fits its size limit and character set after `replacements`. If not, emits why.
 bool CodeEditor::admits(const std::vector<TextReplacement> &replacements)
 {
     qsizetype size = document()->characterCount();
@@ -67,7 +67,7 @@ void CodeEditor::replaceMasks(const std::vector<TextReplacement> &replacements, 
 
 void CodeEditor::applyReplacements(const std::vector<TextReplacement> &replacements, bool joinsLastStep)
 {
-    // Look up the line endings first, because SoftBreaks updates its lines only after the edit block.
+    // Look up the line endings before editing, because line numbers are stale inside an edit block.
     std::vector<LineEnding> endings(replacements.size(), lineEnding());
     for (size_t i = 0; i < replacements.size(); ++i) {
         if (replacements[i].text.contains(u'\n'))
@@ -82,7 +82,8 @@ void CodeEditor::applyReplacements(const std::vector<TextReplacement> &replaceme
         const QTextBlockFormat format = cursor.blockFormat();
         cursor.setPosition(int(replacements[i].to), QTextCursor::KeepAnchor);
         cursor.removeSelectedText();
-        // Joined blocks can get the later block's format, which would turn a line ending into a soft break.
+        // Deleting a line break can give the block the next block's format. Restore its own, or the real line
+        // ending before it could become a soft break, which is not saved.
         if (cursor.blockFormat() != format)
             cursor.setBlockFormat(format);
         // In JSON, a replacement can contain a mask character escaped as \uXXXX. Make it a mask again.

@@ -20,7 +20,7 @@ constexpr int columnPadding = 18;
 struct ColumnPolicy::Column
 {
     int index = 0;
-    int floor = 0; ///< below this, its title or a number would be cut
+    int floor = 0; ///< the minimum width; any less would cut its title or a number
     int width = 0;
     int max = 0;
 
@@ -109,7 +109,7 @@ int ColumnPolicy::count() const
 
 QList<ColumnPolicy::Column> ColumnPolicy::columnsThatFit(int room) const
 {
-    constexpr int maxTitle = 28; // in digit widths; a title can be a very long field name
+    constexpr int maxTitle = 28; // a title widens its column to at most this many digit widths
     QList<Column> columns;
     for (int i = 0; i < count(); ++i) {
         const ColumnRule rule = m_rules.value(i);
@@ -146,7 +146,7 @@ void ColumnPolicy::layOutColumns()
         for (Column &one : columns)
             one.width -= (one.width - one.floor) * std::min(-spare, slack) / std::max(slack, 1);
     }
-    QList<Column *> growing; // sorted by possible growth, so that unused shares go to the later columns
+    QList<Column *> growing; // least room to grow first, so the width they leave goes to the others
     for (Column &one : columns)
         growing += &one;
     std::ranges::stable_sort(growing, {}, [](const Column *one) { return one->max - one->width; });
@@ -270,7 +270,7 @@ void ColumnPolicy::restoreState(const QByteArray &state)
     for (int i = 0; i < count(); ++i) {
         if (m_rules.value(i).isOptional)
             m_rules[i].isWanted = !m_head.isSectionHidden(i);
-        m_head.showSection(i); // a hidden section reports the size 0
+        m_head.showSection(i); // show it first, because a hidden section reports the size 0
         m_userWidths[i] = m_head.sectionResizeMode(i) == QHeaderView::Interactive ? m_head.sectionSize(i) : 0;
     }
     m_head.setSectionResizeMode(QHeaderView::Interactive);

@@ -19,8 +19,8 @@ struct ColumnRule
     static constexpr int unlimited = 10'000;
     static constexpr int essential = std::numeric_limits<int>::max();
 
-    int min = 12;             ///< a longer title raises it
-    int max = 0;              ///< 0 = the same as `min`; `unlimited` marks a content column
+    int min = 12;             ///< the minimum width; a longer title raises it
+    int max = 0;              ///< 0 = the same as `min`; the last `unlimited` column takes all spare width
     int priority = essential; ///< the lowest is hidden first, and equal ones are hidden together
     bool isWanted = true;
     bool isOptional = false; ///< the user can toggle `isWanted`, so restoreState() restores it
@@ -28,8 +28,8 @@ struct ColumnRule
 
 /// Decides which columns of a list are shown, and how wide they are. The list's header owns it.
 /// - Columns are hidden by priority until the minimums fit. If the essential ones do not fit, all shrink.
-/// - Spare width is shared up to each maximum. The last content column takes the rest, and shrinks for a
-///   scroll bar and for dragged widths. Without a content column, the rest stays empty.
+/// - Spare width is shared up to each maximum. The last ColumnRule::unlimited column takes the rest, and
+///   shrinks for a scroll bar and for dragged widths. Without such a column, the rest stays empty.
 /// - Widths do not depend on the cells, so they do not change while data arrives. The exception is a column
 ///   with a right-aligned header: it widens rather than cut a number. Only the rows on screen are read.
 class ColumnPolicy final : public QObject
@@ -41,7 +41,6 @@ public:
     /// `view` must already have its model. A column without a rule gets the default ColumnRule.
     ColumnPolicy(QAbstractItemView &view, QHeaderView &head, const QList<ColumnRule> &rules);
 
-    /// Finds the policy of a list or of its header; null if there is none.
     [[nodiscard]] static ColumnPolicy *of(const QWidget &list);
 
     void setRules(const QList<ColumnRule> &rules);

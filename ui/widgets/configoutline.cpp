@@ -11,7 +11,7 @@ namespace etcdscope {
 
 namespace {
 
-constexpr int outlineSlice = 128 * 1024; // characters
+constexpr int outlineSlice = 128 * 1024; // characters scanned before returning to the event loop
 
 QString sectionName(const QTextBlock &block)
 {
@@ -40,7 +40,7 @@ ConfigOutline::ConfigOutline(QPlainTextEdit &editor)
         const size_t valid = size_t(std::max(0, edited.blockNumber())) + 1;
         if (valid < m_states.size()) {
             m_states.resize(valid);
-            m_editor.viewport()->update(); // a quote changes the colours of the lines below
+            m_editor.viewport()->update(); // an edited quote can change the colours of the lines below
         }
     });
 }
@@ -52,7 +52,7 @@ void ConfigOutline::setSyntax(TextSyntax syntax)
     m_catchUp.stop();
 }
 
-/// Scans a line with soft breaks as a whole, at its first block. Skips a line longer than outlineSlice.
+/// Scans a whole line at its first block, even if it is split into several. Skips a line over outlineSlice.
 ConfigLine ConfigOutline::scan(const QTextBlock &block, ConfigState before) const
 {
     if (SoftBreaks::isContinuation(block))

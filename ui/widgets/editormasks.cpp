@@ -20,9 +20,10 @@ namespace etcdscope {
 namespace {
 
 constexpr auto copiedTextProperty = "etcdscopeCopiedText";
-constexpr qsizetype maxShownInPlace = 128 * 1024; // characters; revealing more reloads the text in pieces
+// If masking or revealing inserts more characters than this, the whole text is reloaded in pieces.
+constexpr qsizetype maxShownInPlace = 128 * 1024;
 constexpr qsizetype maxPlacesAtOnce = 500;
-constexpr int recognitionPause = 300; // milliseconds
+constexpr int recognitionPause = 300; // ms after an edit until the masks are checked against the secret rules
 
 struct MaskedValue
 {
@@ -37,7 +38,7 @@ MaskedValue maskedValueOf(const QByteArray &bytes, const std::optional<SecretFin
     return masked;
 }
 
-/// Returns the replacement without the common prefix and suffix. Never splits a surrogate pair.
+/// Returns the smallest replacement that turns `before` into `after`. Never splits a surrogate pair.
 TextReplacement replacementBetween(QStringView before, QStringView after, qsizetype offset)
 {
     qsizetype start = std::ranges::mismatch(before, after).in1 - before.begin();
@@ -81,7 +82,7 @@ bool recognizesAllMasks(const SecretFinder &finder, const TextSnapshot &document
     });
 }
 
-/// Masks what the finder finds, and also what is masked already.
+/// Masks the secrets that `finder` detects, and keeps all existing masks, even those that it does not detect.
 MaskedValue withAddedMasks(const TextSnapshot &document, const SecretFinder &finder)
 {
     UnmaskedText clear = document.masks.restore(document.text().toUtf8());
@@ -259,8 +260,8 @@ void EditorMasks::checkRecognition()
     });
 }
 
-/// Qt calls this for Copy, a drag and the primary selection alike. So data with secrets has no text at first,
-/// and addTextToClipboard() adds the text only if the data reaches the clipboard.
+/// Qt calls this for Copy, a drag and the primary selection alike, but only Copy may give away a secret. So a
+/// selection with masks gets no text here. addTextToClipboard() adds it if the data reaches the clipboard.
 QMimeData *EditorMasks::newMimeData(const QString &selected)
 {
     const UnmaskedText clear = m_table.isEmpty() ? UnmaskedText() : m_table.restore(selected.toUtf8());

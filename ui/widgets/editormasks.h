@@ -41,7 +41,7 @@ public:
     void edit(const QByteArray &bytes);
 
     [[nodiscard]] const TextMasks &table() const { return m_table; }
-    /// Slow: it reads the whole document.
+    /// Whether the document still contains a mask. Slow: it reads the whole document.
     [[nodiscard]] bool hasMasks() const;
     /// Whether a secret has been shown since the text was masked.
     [[nodiscard]] bool showsSecrets() const { return m_showsSecrets; }
@@ -73,12 +73,12 @@ private:
 
     CodeEditor &m_editor;
     std::optional<SecretFinder> m_finder;
-    std::shared_ptr<const SecretRules> m_appliedRules; // those of the last load() or update()
+    std::shared_ptr<const SecretRules> m_appliedRules; // the secret rules of the last load() or update()
     TextMasks m_table;
     Call<void> m_loading;
     Call<void> m_updating;
     Call<void> m_checking;
-    QTimer m_pause;                // delays checkRecognition()
+    QTimer m_pause;
     QPointer<QMimeData> m_offered; // the last result of newMimeData() whose text was withheld
     bool m_showsSecrets = false;
     bool m_isEdited = false;

@@ -23,7 +23,7 @@ struct GroupSorter::Rows
         QByteArray id = {};
     };
 
-    /// Reads the cell of the next row. Returns false if no row was left.
+    /// Reads the sort key of the next row into `rows`. Returns false if no row was left.
     bool readNext(const Cells &cells)
     {
         for (; nextGroup < groups.size() && nextRow == groups[nextGroup].rows.size(); ++nextGroup)

@@ -27,9 +27,8 @@ public:
 
     GroupSorter(Cells cells, Qt::SortOrder order, Receiver receiver);
 
-    /// Passes the sorted groups to the receiver. Of the calls during a long sort, only the last is sorted.
+    /// Sorts `groups` and calls the receiver. Of the calls made during a long sort, only the last counts.
     void sort(std::vector<ListGroup> groups);
-    /// The argument of the last sort().
     [[nodiscard]] const std::vector<ListGroup> &unsortedGroups() const { return m_given; }
 
 private:

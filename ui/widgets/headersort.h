@@ -35,7 +35,6 @@ private:
     Qt::SortOrder m_order = Qt::AscendingOrder;
 };
 
-/// The arrow to append to the title of the sorted column.
 [[nodiscard]] QString sortArrow(Qt::SortOrder order);
 
 /// For a list that cannot be sorted: a click on `header` shows `reason` in a tooltip.

@@ -17,7 +17,7 @@ namespace etcdscope {
 
 namespace {
 
-/// Paints the focus mark over the view, because a delegate paints single cells and not whole rows.
+/// Paints the bar that marks the focused row. A delegate cannot, because it paints only single cells.
 class FocusEdge final : public QObject
 {
 public:
@@ -57,7 +57,7 @@ private:
         m_view.viewport()->update(edge.left(), 0, thickness, m_view.viewport()->height());
     }
 
-    /// Without a current row, the edge is at the top. If that row is scrolled out of view, 6 pixels remain.
+    /// The bar's place beside the current row, or at the top. If the row is scrolled away, 6 pixels stay.
     [[nodiscard]] QRect edgeRect() const
     {
         const QModelIndex current = m_view.currentIndex();

@@ -13,7 +13,7 @@
 namespace etcdscope {
 
 namespace {
-constexpr QStringView shownMask = u"••••••••"; // a copy of secretMask, whose header is for Kubernetes
+constexpr QStringView shownMask = u"••••••••"; // the same dots as secretMask in core/values/secret.h
 }
 
 MaskCopier::MaskCopier(QPlainTextEdit &view, Hidden hidden)

@@ -76,7 +76,7 @@ QList<QTextLayout::FormatRange> MaskView::formatsOf(const QTextBlock &block) con
         QTextCharFormat format;
         format.setForeground(Qt::transparent);
         format.setUnderlineStyle(QTextCharFormat::NoUnderline);
-        format.setFontStyleStrategy(QFont::NoFontMerging); // no fallback font may draw an icon for it
+        format.setFontStyleStrategy(QFont::NoFontMerging); // keep icon fonts from drawing the character
         format.setFontLetterSpacingType(QFont::AbsoluteSpacing);
         format.setFontLetterSpacing((maskColumns - 1) * m_editor.fontMetrics().horizontalAdvance(u' '));
         ranges.append({position - block.position(), TextMasks::maskLength, format});

@@ -29,7 +29,7 @@ public:
 
     /// Returns the formats that hide the mask characters of a block and widen them to a painted mask.
     [[nodiscard]] QList<QTextLayout::FormatRange> formatsOf(const QTextBlock &block) const;
-    /// `origin` is where the block is in the viewport.
+    /// Paints the masks of `block`. `origin` is where the block is in the viewport.
     void paint(QPainter &painter, const QTextBlock &block, const QPointF &origin) const;
 
 protected:

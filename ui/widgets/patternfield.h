@@ -26,7 +26,6 @@ public:
     [[nodiscard]] TextSearch search() const;
     void setSearch(const TextSearch &search);
     void setOptionsVisible(bool isVisible);
-    /// Sets the tab order: this field, the replacement, and then the options.
     void orderTabs();
 
     /// Underlines `length` characters until the next call; 0 = no mistake.

@@ -33,7 +33,7 @@ SelectedLines::SelectedLines(CodeEditor &editor)
         editor.setTextCursor(rangeOf(m_first, m_last));
 }
 
-/// A byte order mark is not part of the first line: it must stay at the start of the value.
+/// Returns the position where `line` begins. A byte order mark is skipped, so that it stays at the start.
 int SelectedLines::startOf(int line) const
 {
     if (line == 0)
@@ -99,7 +99,7 @@ void SelectedLines::unfold(int first, int last)
 /// `changes` must be sorted by position.
 void SelectedLines::apply(const QList<Change> &changes)
 {
-    // Compute all positions first, because SoftBreaks updates its lines only after the edit block.
+    // Compute all positions before editing, because line positions are stale inside an edit block.
     std::vector<TextStretch> ranges;
     ranges.reserve(changes.size());
     for (const Change &change : changes)
@@ -164,7 +164,7 @@ QString SelectedLines::toggleComment()
     case TextSyntax::Properties:
         toggleLineComment({QStringLiteral("#"), QStringLiteral("!")});
         break;
-    case TextSyntax::Plain: // also accept ";": an INI file with only comments is detected as plain text
+    case TextSyntax::Plain: // also remove ";": an INI file with only comments is detected as plain text
         toggleLineComment({QStringLiteral("#"), QStringLiteral("; "), QStringLiteral("// ")});
         break;
     case TextSyntax::Yaml:
@@ -176,7 +176,7 @@ QString SelectedLines::toggleComment()
     return {};
 }
 
-/// Removes the comment markers if every line has one. Otherwise inserts the first marker, in one column.
+/// Uncomments the lines if all have one of `markers`. Otherwise adds the first marker to each, aligned.
 void SelectedLines::toggleLineComment(const QStringList &markers)
 {
     const QStringList lines = textOf(m_first, m_last);
@@ -278,7 +278,7 @@ void SelectedLines::move(bool up)
 
 void SelectedLines::duplicate()
 {
-    // The copy is inserted before the last line's ending, so that ending becomes the copy's first.
+    // The copy goes at the end of the last line, so it begins with a line break, of that line's kind.
     std::vector<LineEnding> endings = endingsOf(m_first, m_last);
     std::rotate(endings.begin(), endings.end() - 1, endings.end());
     QTextCursor end = rangeOf(m_first, m_last);

@@ -82,7 +82,8 @@ QRectF SpacedTextEdit::withLineSpace(const QRectF &characters) const
             std::max(height, characters.height())};
 }
 
-/// Moves a point between two lines onto the nearer line. Qt would ignore its x, and use the start or end.
+/// Moves a mouse position in the gap between two lines onto the nearer line. In the gap, Qt would ignore the
+/// x coordinate, and put the cursor at the line's start or end.
 QPointF SpacedTextEdit::snapToNearestLine(const QPointF &point) const
 {
     const QTextBlock block = cursorForPosition(point.toPoint()).block();
@@ -160,7 +161,7 @@ void SpacedTextEdit::paintSelectionGaps()
             selected.setLeft(origin.x() + line.cursorToX(std::max(from, line.textStart())));
             selected.setRight(fillsWidth && to > end ? viewport()->width() - document()->documentMargin()
                                                      : origin.x() + line.cursorToX(std::min(to, end)));
-            if (!fillsWidth && to > end) // Qt draws a selected line break as a quarter of the line height
+            if (!fillsWidth && to > end) // add the width that Qt paints for a selected line break
                 selected.setWidth(selected.width() + line.height() / 4);
             painter.fillRect(withLineSpace(selected), brush);
         }

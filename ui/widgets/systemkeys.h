@@ -9,7 +9,7 @@ namespace etcdscope::systemkeys {
 
 #ifdef Q_OS_MACOS
 inline constexpr Qt::Modifier control = Qt::META;
-inline constexpr QKeyCombination history = Qt::META | Qt::CTRL | Qt::Key_H; // Control+H deletes a character
+inline constexpr QKeyCombination history = Qt::META | Qt::CTRL | Qt::Key_H; // plain Control+H is backspace
 #else
 inline constexpr Qt::Modifier control = Qt::CTRL;
 inline constexpr QKeyCombination history = Qt::CTRL | Qt::Key_H;

@@ -109,7 +109,7 @@ void captureTab(QWidget &field, std::function<void(bool)> onTab)
         return;
     field.setProperty(capturesTabProperty, true);
     if (auto *const text = qobject_cast<QPlainTextEdit *>(&field))
-        text->setTabChangesFocus(true); // needed for the Tab after Ctrl+M, which the filter lets through
+        text->setTabChangesFocus(true); // so that Tab moves the focus after Ctrl+M has released it
     field.installEventFilter(new TabCapture(field, std::move(onTab)));
 }
 

@@ -12,7 +12,6 @@ namespace etcdscope {
 /// Shows a sentence as a tooltip at the text cursor of `view`, and lets a screen reader speak it.
 void showHint(QWidget &view, const QString &text);
 
-/// Whether the key press would change the text in an editable field.
 [[nodiscard]] bool wouldEdit(const QKeyEvent &event);
 
 /// Sent to a read-only view before answerRefusedEdit() shows `answer` as a hint. An event filter can put a
@@ -26,7 +25,6 @@ public:
     QString answer;
 };
 
-/// Shows a hint that `view` is read-only.
 void answerRefusedEdit(QWidget &view);
 
 /// Installs a global filter that calls answerRefusedEdit() when the user tries to edit a widget whose

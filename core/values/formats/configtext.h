@@ -12,14 +12,14 @@ namespace etcdscope {
 /// Infers the type of a value in an untyped format: a number or boolean if JSON reads it so, else a string.
 [[nodiscard]] Datum inferredScalar(QByteArrayView text);
 
-/// Sets the error of `coding`, with its line and column. Returns Null.
+/// Sets the error of `coding` at `offset`, with its line and column. Returns a Null Datum.
 Datum failInText(Coding &coding, DecodingProblem problem, qsizetype offset, const QString &detail = {});
 
 /// Returns the text that replaces the token `former` when its value changes to `wanted`.
 using TokenWriter = std::function<QByteArray(const Datum &wanted, QByteArrayView former)>;
 
-/// Replaces the changed scalars in the source, so that comments and layout stay. Fails for any other change,
-/// and if `decode` does not read the same text back.
+/// Edits `coding.source` in place, so that comments and layout stay. Only scalar values may differ between
+/// `former` and `wanted`. Also fails if `decode` does not read the wanted values back from the result.
 [[nodiscard]] QByteArray replaceScalars(Coding &coding, const Datum &wanted, const Datum *former,
                                         Datum (*decode)(Coding &), const TokenWriter &write);
 

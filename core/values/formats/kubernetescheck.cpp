@@ -64,7 +64,7 @@ private:
         if (showsQuotes)
             written =
                 isInYaml && datum.isScalar() ? yamlTokenOf(datum).toByteArray() : notationLine(datum, 40);
-        // The four problems below may concern the data of a Secret, so their messages do not quote the value.
+        // The four problems named here may concern a Secret's data, so their messages omit the value.
         const bool isQuoted =
             problem != DecodingProblem::InvalidBase64 && problem != DecodingProblem::ExpectedText &&
             problem != DecodingProblem::ExpectedList && problem != DecodingProblem::ExpectedMap;
@@ -86,7 +86,7 @@ private:
         return m_yaml.sliced(datum.begin, datum.end - datum.begin);
     }
 
-    /// `type` is set if `map` is a message. Otherwise `values` gives the type of all its values; null = any.
+    /// For a message, `type` is set. For a plain map, `values` is the type of its values, or null for any.
     bool checkMembers(Datum &map, const Datum *former, const KubernetesType *type, const MessageField *values)
     {
         if (map.kind != Datum::Kind::Map)
@@ -238,8 +238,8 @@ private:
                yamlTokenOf(value) == QByteArrayView(value.text);
     }
 
-    /// Whether an unquoted scalar of unknown type may be meant as a string. A `former` string may only become
-    /// a number if just its quotes were removed, or if it was a percentage.
+    /// Whether an unquoted YAML value of unknown type needs quotes, like `yes` or `1.10`. A string that
+    /// becomes a number or boolean does too, unless only its quotes were removed or it was a percentage.
     [[nodiscard]] bool isAmbiguous(const Datum &value, const Datum *former) const
     {
         if (value.kind == Datum::Kind::Text || value.kind == Datum::Kind::Null)
@@ -299,7 +299,7 @@ std::optional<DecodingError> conformEditedObject(Datum &wanted, const Datum &for
 
 std::vector<const Datum *> formerItemsOf(const Datum &wanted, const Datum *former)
 {
-    constexpr size_t maxSearched = 2'000; // the search takes quadratic time
+    constexpr size_t maxSearched = 2'000; // in a longer list, moved items are not searched for: O(n²)
     std::vector<const Datum *> origins = counterparts(wanted, former);
     if (!former || former->kind != wanted.kind)
         return origins;

@@ -13,8 +13,7 @@ namespace etcdscope {
 // These check a Kubernetes object, as kubectl shows it, against our table of built-in types. An error's
 // offset is the Datum::begin of the wrong part.
 
-/// Returns why an API server cannot read an object that is stored as JSON or CBOR, with the path of the
-/// field.
+/// Returns why an API server cannot read this object, stored as JSON or CBOR. The error names the field.
 [[nodiscard]] std::optional<DecodingError> storedDocumentProblem(Datum object);
 
 /// Checks only the parts in which `wanted` differs from `former`, so that a broken object can be fixed step

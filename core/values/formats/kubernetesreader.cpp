@@ -24,7 +24,7 @@ namespace etcdscope {
 
 namespace {
 
-/// Converts a message that the API shows as one value, such as a time or a quantity. Otherwise std::nullopt.
+/// Converts a protobuf message that kubectl shows as one value, such as a time. For others, std::nullopt.
 std::optional<Datum> apiScalar(Coding &coding, const Datum &message, const KubernetesType &type)
 {
     using enum KubernetesType::Shape;
@@ -101,7 +101,7 @@ Datum apiMembers(Coding &coding, Datum stored, const MessageType &type)
         if (field.name == "volumeClaimTemplates" && type.name == "apps/v1.StatefulSetSpec")
             addTypeToClaims(value);
         if (field.name == "creationTimestamp" && value.kind == Datum::Kind::Null)
-            continue; // a template, such as a Pod template, has no creation time
+            continue; // omit the empty creation time of a template, such as a Pod template
         if (field.isInline && value.kind == Datum::Kind::Map)
             std::ranges::move(value.items, std::back_inserter(shown.items));
         else
@@ -148,7 +148,7 @@ Datum readKubernetesDocument(Coding &coding)
             coding.source.sliced(coding.error->offset) == "\n")
             coding.error->detail = QStringLiteral("\n");
     } else {
-        object = parseNotation(coding); // returns the part before an error, but accepts more than JSON
+        object = parseNotation(coding); // keeps a partial tree, but is laxer than checkJson()
         if (std::optional<DecodingError> error = checkJson(coding.source))
             coding.error = std::move(error);
     }

@@ -16,7 +16,6 @@ namespace etcdscope {
 
 namespace {
 
-/// Returns whether `text` began with a digit.
 bool dropLeadingDigits(std::string_view &text)
 {
     const auto count = std::ranges::find_if(text, [](char c) { return c < '0' || c > '9'; }) - text.begin();
@@ -42,7 +41,7 @@ bool isKubernetesQuantity(std::string_view text)
         text.remove_prefix(1);
         hasDigits |= dropLeadingDigits(text);
     }
-    // A quantity without digits is only valid where an API server uses 64 bits: not Pi, Ei or below 1e-9.
+    // An API server accepts a suffix without digits, such as "Gi", except for Pi, Ei and exponents below -9.
     const auto beginsWithOneOf = [&text](std::string_view letters) {
         return letters.find(text.front()) != std::string_view::npos;
     };

@@ -21,7 +21,6 @@ struct KubernetesTime
     qsizetype digits = 0; ///< how many digits the fraction of a second had in the parsed text
 };
 
-/// Reads RFC 3339, with any offset from UTC.
 [[nodiscard]] std::optional<KubernetesTime> parseKubernetesTime(std::string_view text);
 /// Formats RFC 3339 in UTC, with whole seconds or six decimals. Empty outside of the years 1 to 9999.
 [[nodiscard]] QByteArray kubernetesTimeText(const KubernetesTime &time, bool hasMicroseconds);

@@ -15,7 +15,7 @@ namespace etcdscope {
 
 namespace {
 
-/// See tools/kubernetes-fields for the form of the lines.
+/// The table of built-in Kubernetes types, one per line. tools/kubernetes-fields describes the format.
 constexpr const char *kubernetesFields[] = {
 #include "core/values/formats/kubernetesfields.inc"
 };

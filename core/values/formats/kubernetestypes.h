@@ -14,7 +14,7 @@ namespace etcdscope {
 
 struct KubernetesType : MessageType
 {
-    /// How the API shows a message. Most shapes appear as one value, such as a Time as a string.
+    /// How kubectl shows a message of this type: as fields, or as one value, such as a string for a Time.
     enum class Shape { Fields, MapEntry, Time, MicroTime, Quantity, IntOrString, Json, Strings };
 
     Shape shape = Shape::Fields;
@@ -27,7 +27,7 @@ struct KubernetesType : MessageType
 [[nodiscard]] const KubernetesType &typeOfOtherKinds();
 /// The protobuf envelope (runtime.Unknown), in which the object is an opaque field of bytes.
 [[nodiscard]] const KubernetesType &plainEnvelopeType();
-/// The envelope's type with the object decoded as this kind. The API shows the fields of both in one map.
+/// The type of the protobuf wrapper runtime.Unknown, with the object inside it decoded as this kind.
 [[nodiscard]] MessageType envelopeTypeOf(QByteArrayView apiVersion, QByteArrayView kind);
 
 /// The message type of a field from the Kubernetes table; null for a scalar or an unknown field.

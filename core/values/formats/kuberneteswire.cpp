@@ -32,7 +32,8 @@ struct StoredField
     [[nodiscard]] bool hasWholeContent(quint32 number) const { return hasContent(number) && isWhole; }
 };
 
-/// Visits each field up to the first invalid byte, even a truncated one. Returns where the complete ones end.
+/// Calls `visit` for each protobuf field up to the first invalid byte, including a truncated last field.
+/// Returns the end of the last complete field.
 template<class Visit> const char *visitStoredFields(QByteArrayView message, Visit visit)
 {
     const char *at = message.begin();
@@ -70,7 +71,6 @@ OwnerReference wireOwner(QByteArrayView message)
     return owner;
 }
 
-/// Reads an ObjectMeta into `head`. Returns false if it is damaged or truncated.
 bool readWireMetadata(QByteArrayView message, ObjectHead &head)
 {
     bool isBroken = false;
@@ -120,7 +120,7 @@ bool isFieldSet(QByteArrayView text)
     return false;
 }
 
-/// An API server loads an object with broken embedded JSON, but cannot send it or its list to kubectl.
+/// Checks the JSON in a protobuf field. If it is broken, an API server cannot serve the object or its list.
 std::optional<DecodingError> embeddedJsonProblem(QByteArrayView raw)
 {
     if (raw.isEmpty() || isFieldSet(raw) || raw.startsWith(kubernetesProtobufMagic))

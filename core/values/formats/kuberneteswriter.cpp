@@ -33,7 +33,7 @@ struct FormerPart
 
     [[nodiscard]] bool isShownAs(const Datum &wanted) const { return shown && stored && wanted == *shown; }
 
-    /// Returns the former part of each item of `wanted`. `shown` and `stored` have their items in one order.
+    /// Returns each item of `wanted` as it was before the edit. `shown` and `stored` have the same order.
     [[nodiscard]] std::vector<FormerPart> partsOfItems(const Datum &wanted) const
     {
         const bool isAlike = shown && stored && shown->items.size() == stored->items.size();
@@ -50,7 +50,7 @@ const Datum *memberOrNull(const Datum *map, std::string_view name)
     return map ? map->find(name) : nullptr;
 }
 
-/// Turns the API form back into the fields of protobuf, for encodeMessage().
+/// Converts an object as kubectl shows it back into its protobuf fields, for encodeMessage().
 class StoredFields
 {
 public:
@@ -85,7 +85,7 @@ private:
         return {};
     }
 
-    /// For an inline message, `wanted` and `former.shown` are the maps of its parent.
+    /// If `type` is shown inline in its parent, then `wanted` and `former.shown` are the parent's maps.
     Datum convertFields(const Datum &wanted, const FormerPart &former, const MessageType &type)
     {
         Datum all{Datum::Kind::Map};
@@ -110,7 +110,7 @@ private:
     std::optional<Datum> convertInline(const Datum &wanted, const FormerPart &former,
                                        const MessageField &field)
     {
-        if (former.stored && former.stored->kind != Datum::Kind::Map) // a list: the field appears twice
+        if (former.stored && former.stored->kind != Datum::Kind::Map) // a duplicate field becomes a list
             return fail(DecodingProblem::DuplicateField, Datum::ofText(field.name));
         Datum inner = convertFields(wanted, former, *field.message);
         return former.stored || !inner.items.empty() ? std::optional(std::move(inner)) : std::nullopt;
@@ -122,7 +122,7 @@ private:
     {
         if (wanted && former.isShownAs(*wanted))
             return *former.stored;
-        if (!wanted || wanted->kind == Datum::Kind::Null) // keep a stored zero that the API form hides
+        if (!wanted || wanted->kind == Datum::Kind::Null) // keep a stored zero that kubectl does not show
             return former.stored && !former.shown ? std::optional(*former.stored) : std::nullopt;
         if (!field.isRepeated)
             return convertElement(*wanted, former, field);
@@ -200,7 +200,7 @@ Datum storedCbor(const Datum &wanted, const FormerPart &former, const MessageTyp
     if (former.stored && former.stored->hasTag("55799"))
         return Datum::tagged("55799",
                              storedCbor(wanted, {former.shown, &former.stored->items.front()}, type, field));
-    // An API server writes the narrowest float that fits, so the former width need not be kept.
+    // The tag lets the float change its width. An API server also writes the narrowest width that fits.
     if (wanted.kind == Float)
         return Datum::tagged("float64", wanted);
     if (wanted.kind == Text) {

@@ -45,7 +45,7 @@ void completeField(Datum &value, const MessageField &field, qsizetype &room)
     }
 }
 
-/// Inserts the missing fields. `message` must be sorted by field number. `room` is the budget of new items.
+/// Adds the missing fields to `message`, which is sorted by field number. `room` limits the added items.
 void addDefaults(Datum &message, const MessageType &type, qsizetype &room)
 {
     std::vector<Datum> &items = message.items;

@@ -10,7 +10,6 @@ namespace etcdscope {
 
 namespace {
 
-/// A position in the text of an INI file.
 class SettingsCursor final
 {
 public:
@@ -43,7 +42,6 @@ public:
     {
         return at < text.size() && signs.contains(text[at]);
     }
-    /// Returns the offset of the current line's LF or CRLF, or the end of the text.
     [[nodiscard]] qsizetype lineEnd() const
     {
         const qsizetype feed = text.indexOf('\n', at);
@@ -55,7 +53,6 @@ public:
         const qsizetype feed = text.indexOf('\n', at);
         at = feed < 0 ? text.size() : feed + 1;
     }
-    /// The text up to `end`, without blanks at its end.
     [[nodiscard]] QByteArrayView textUpTo(qsizetype end) const
     {
         while (end > at && (text[end - 1] == ' ' || text[end - 1] == '\t'))
@@ -149,7 +146,7 @@ Datum decodeIni(Coding &coding)
         const QByteArrayView name = in.textUpTo(sign < 0 ? end : begin + sign);
         if (name.isEmpty())
             return failInText(coding, DecodingProblem::ExpectedText, begin);
-        if (sign < 0 && (name.contains(' ') || name.endsWith(']'))) // MySQL allows one word without "="
+        if (sign < 0 && (name.contains(' ') || name.endsWith(']'))) // only a single word may lack "=" (MySQL)
             return failInText(coding, DecodingProblem::ExpectedEquals,
                               begin + std::max<qsizetype>(0, name.indexOf(' ')));
         Datum value = placed({}, end, end);

@@ -19,7 +19,7 @@
 #define TOML_ASSERT(condition) static_cast<void>(0)
 #pragma push_macro("NDEBUG")
 #undef NDEBUG
-// toml++ marks a branch of its Unicode tables as unreachable, but an "é" outside a string reaches it.
+// Redefine TOML_UNREACHABLE: an "é" outside a string reaches a branch that toml++ marks as unreachable.
 #if __has_include(<toml++/impl/preprocessor.hpp>)
 #include <toml++/impl/preprocessor.hpp>
 #else
@@ -121,7 +121,7 @@ private:
         if (!m_coding.admit(depth, datum.begin))
             return datum;
         if (const toml::table *const table = node.as_table()) {
-            std::vector<std::pair<Datum, const toml::node *>> members; // toml++ loses the file's order
+            std::vector<std::pair<Datum, const toml::node *>> members; // sorted below into the file's order
             for (const auto &[name, value] : *table)
                 members.emplace_back(placedAt(Datum::ofText(QByteArrayView(name.str())), name.source()),
                                      &value);
@@ -173,7 +173,7 @@ Datum decodeToml(Coding &coding)
 {
     if (const qsizetype at = overlongTomlKey(coding.source); at >= 0)
         return failInText(coding, DecodingProblem::TooDeep, at);
-    // toml++ builds its whole tree before we can count items, so the item limit is applied to the size.
+    // toml++ builds its whole tree before we can count items, so refuse a text of over 4 bytes per item.
     if (coding.source.size() > std::min(coding.limits.bytes, 4 * coding.limits.items))
         return coding.fail(DecodingProblem::TooLarge, 0);
     return TomlReader(coding).read();

@@ -56,7 +56,6 @@ public:
     }
 
 private:
-    /// The reader's position in bytes.
     qsizetype offset()
     {
         for (const qint64 end = std::min<qint64>(m_reader.characterOffset(), m_text.size());
@@ -70,7 +69,7 @@ private:
     /// Where the tag begins that the reader has just read.
     qsizetype tagBegin() { return std::max<qsizetype>(0, m_coding.source.lastIndexOf('<', offset() - 1)); }
 
-    /// Reads up to the end tag. On entry, `element` has its attributes, and `element.end` ends its start tag.
+    /// Reads an element's content and end tag. `element` so far has only its start tag and attributes.
     void readContent(Datum &element, int depth)
     {
         std::map<std::string, size_t> children; // for each child's name, its index in `element.items`
@@ -81,7 +80,7 @@ private:
                 text += m_reader.text();
             else if (m_reader.isStartElement())
                 readChild(element, children, depth + 1);
-            else if (m_reader.isDTD() && std::exchange(m_hasDoctype, true)) // Qt allows two DOCTYPEs
+            else if (m_reader.isDTD() && std::exchange(m_hasDoctype, true)) // Qt accepts a 2nd DOCTYPE
                 failInText(m_coding, DecodingProblem::Malformed, tagBegin());
         }
         element.end = quint32(offset());
@@ -89,7 +88,7 @@ private:
         if (depth == 0 || (content.isEmpty() && !element.items.empty()))
             return;
         const qsizetype contentEnd = tagBegin();
-        Datum value = contentEnd < contentBegin ? placed({}, contentBegin, contentBegin) // <a/>
+        Datum value = contentEnd < contentBegin ? placed({}, contentBegin, contentBegin) // empty: <a/>
                                                 : placed(inferredScalar(content), contentBegin, contentEnd);
         if (element.items.empty())
             element = std::move(value);
