@@ -62,7 +62,7 @@ bool isArchiveFile(const QByteArray &head)
     return packing == u"zip" || packing == u"tar";
 }
 
-/// Tested first, because the values in an export may look like any other kind of file.
+/// Must be the first text check, because the values in an exported file may look like any other kind of file.
 bool isExportFile(const QByteArray &head)
 {
     return headMatches(head, R"(\A\s*(# )?\{"format":"etcdscope-export")");
@@ -113,7 +113,7 @@ struct FileSignature
 /// These are tested on the first raw bytes of a file. The first match wins.
 constexpr std::array fileSignatures{
     FileSignature{FileKind::Snapshot, isBoltFile},
-    FileSignature{FileKind::Snapshot, isArchiveFile}, // opening it shows what it really holds
+    FileSignature{FileKind::Snapshot, isArchiveFile}, // a zip or tar may hold a snapshot
     FileSignature{FileKind::WriteAheadLog, isWriteAheadFile},
 };
 
@@ -134,8 +134,8 @@ bool holdsConnections(const QByteArray &content)
            ForeignConnections::read(content);
 }
 
-/// Whether the text has etcdctl commands or variables, or server settings. Such a text may be mistaken for a
-/// format in `lookAlikes`. In any other key format, these words can only be part of a value.
+/// Whether the text has etcdctl commands or etcd settings that describe a connection. `format` is the import
+/// format that it resembles. In a format outside `lookAlikes`, such words can only be inside a value.
 bool holdsCommands(const QByteArray &text, std::optional<ImportFormat> format)
 {
     using enum ImportFormat;
@@ -148,7 +148,7 @@ bool holdsCommands(const QByteArray &text, std::optional<ImportFormat> format)
            ProfileImport::fromText(QString::fromUtf8(text)).profile != Profile();
 }
 
-/// The name "db" is not enough, because a folder of exported keys may have such a file too.
+/// Whether this file named "db" is an etcd database. An exported key may be a file of that name too.
 bool isMemberDatabase(const QFileInfo &database)
 {
     if (!database.isFile())
@@ -186,7 +186,7 @@ RecognisedFile recogniseFolder(const QString &path)
     return {.kind = hasLog ? FileKind::OtherFolder : FileKind::KeyFolder, .path = path};
 }
 
-/// If the file is not UTF-8, retries with the guessed character set, and stores that in `options`.
+/// Reads the start of a text file. If it is not UTF-8, uses a guessed character set and puts it in `options`.
 QByteArray textHeadOf(const QString &path, TextOptions &options)
 {
     TextInput input(path, options);

@@ -5,15 +5,15 @@
 
 namespace etcdscope {
 
-/// What a file or a folder is, going by its content. The name only decides between formats of keys.
+/// The detected type of a file or folder. Names matter only for import formats and data directories.
 struct RecognisedFile
 {
     enum class Kind {
         // These can be opened.
         Snapshot, ///< also a compressed one, and any zip or tar
         DataDirectory,
-        Keys,      ///< in any format that can be imported
-        KeyFolder, ///< a file for each key
+        Keys,      ///< a file of keys, in any format that can be imported
+        KeyFolder, ///< a folder with one file for each key
         Recording,
         ServerLog,
         Connections,             ///< a connections export of this or another program, or etcdctl commands
@@ -23,7 +23,7 @@ struct RecognisedFile
         Script,        ///< keys exported as etcdctl commands
         PlainOutput,   ///< etcdctl's plain text output
         WriteAheadLog, ///< a WAL segment outside a data directory
-        Certificate,   ///< or a private key, in PEM
+        Certificate,   ///< a certificate or a private key, in PEM
         OtherFolder,   ///< has WAL segments, but is not part of a data directory
         Unknown,
         Missing,
@@ -31,8 +31,8 @@ struct RecognisedFile
     };
 
     Kind kind = Kind::Unknown;
-    QString path = {};   ///< what to open; if the user chose a part of a data directory, that directory
-    qint64 size = 0;     ///< bytes of the file at `path`
+    QString path = {}; ///< what to open; if the user chose a part of a data directory, that directory
+    qint64 size = 0;
     QString detail = {}; ///< Unreadable: the system's error text. Packed: the unsupported format.
 };
 

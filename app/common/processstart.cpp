@@ -37,7 +37,7 @@ std::optional<int> prepareProcess(const char *name, int argc, char **argv)
         return status;
     // OpenSSL would clean up at exit while a worker's thread is still ending, which crashes that thread.
     OPENSSL_init_crypto(OPENSSL_INIT_NO_ATEXIT, nullptr);
-    QCoreApplication::setApplicationName(QStringLiteral("etcdscope")); // both programs use the same folders
+    QCoreApplication::setApplicationName(QStringLiteral("etcdscope")); // GUI and CLI share their folders
     nameOfProgram = name;
     return std::nullopt;
 }
@@ -59,7 +59,7 @@ HANDLE usableStream(HANDLE handle)
                                                                                                 : nullptr;
 }
 
-/// Whether this is the GUI program (etcdscope.exe) or the console one (etcdscope.com), even if renamed.
+/// True in the GUI program (etcdscope.exe), false in the console one (etcdscope.com), even if renamed.
 bool isProgramWithWindows()
 {
     const auto *const image = reinterpret_cast<const char *>(GetModuleHandleW(nullptr));
@@ -88,7 +88,7 @@ void borrowParentConsole()
 {
     if (!isProgramWithWindows())
         return;
-    // AttachConsole() may replace redirected handles.
+    // Save the handles first, because AttachConsole() may replace those that the user has redirected.
     const HANDLE output = usableStream(streamHandle(stdout));
     const HANDLE error = usableStream(streamHandle(stderr));
     AttachConsole(ATTACH_PARENT_PROCESS); // fails under Wine, where the process has that console already

@@ -73,8 +73,8 @@ KnownHealth healthOfKine(const Session &session)
     return health;
 }
 
-/// While the Cluster page is hidden, its monitor polls only every few seconds. So a good verdict counts only
-/// if the session's own status poll (StorePulse) is also being answered.
+/// The cluster's health as this tab knows it. The Cluster page's data can be seconds old while it is hidden,
+/// so a good verdict counts only if the session's own status poll (StorePulse) is also being answered.
 KnownHealth healthOfTab(SessionView &view)
 {
     using enum KnownHealth::Verdict;
@@ -173,7 +173,7 @@ bool HealthChecks::readTab(const Tab &tab)
     const QString id = shelfName(settings);
     const auto profile = m_connections.store().profile(settings.profile);
     if (profile && placeOfProfile(*profile) != tab.place)
-        return false; // the saved connection was edited, and leads elsewhere now
+        return false; // the saved connection has another address now than this tab
     const auto knowsBetter = [&id](const Tab &other) {
         return other.view && other.view->summary().level == SessionSummary::Level::Live &&
                shelfName(other.view->session().settings()) == id;
@@ -216,7 +216,7 @@ void HealthChecks::checkAll()
         if (!m_store.record(id).connection.isEmpty())
             m_skipped.insert(id, tr("it is not saved"));
     }
-    readTabs(); // an address with an open tab does not count as skipped
+    readTabs(); // removes the addresses that an open tab knows about from m_skipped
     m_next.start(0);
     emit changed();
 }

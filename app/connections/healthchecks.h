@@ -36,7 +36,6 @@ public:
     void addTab(SessionView &view);
     /// Copies the health that each open tab knows now to the store.
     void readTabs();
-    /// The IDs of the connections and addresses that are open in a tab.
     [[nodiscard]] QList<QString> idsWithTabs() const;
     /// The first tab of this connection or address; null if it has none.
     [[nodiscard]] SessionView *tabOf(const QString &id) const;
@@ -59,7 +58,7 @@ private:
     struct Tab
     {
         QPointer<SessionView> view;
-        QString place; ///< placeOfProfile() of the saved connection, when the tab was opened
+        QString place; ///< the saved connection's addresses at the time when the tab was opened
     };
 
     /// Copies the tab's health to the store. Returns false if the tab has no usable verdict.

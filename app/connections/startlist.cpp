@@ -34,8 +34,8 @@ namespace etcdscope {
 namespace {
 
 constexpr QLatin1String recentAddressesSetting("start/recentAddresses");
-// Recent addresses behind a tunnel are stored by ID, and their settings are in the health store. The address
-// alone would lead to this computer.
+// This setting lists recent tunnelled addresses by ID; the HealthStore has their settings. The address alone,
+// such as localhost:2379, would lead to this computer instead of through the tunnel.
 constexpr QLatin1String recentTunnelsSetting("start/recentTunnels");
 constexpr QLatin1String closedFoldersSetting("connections/closedFolders");
 constexpr int maxRecentAddresses = 4;
@@ -103,7 +103,7 @@ bool StartList::eventFilter(QObject *, QEvent *event)
     } else if (event->type() == QEvent::Show) {
         m_look.start();
         QTimer::singleShot(presentingPause, this,
-                           &StartList::reloadHealthAndWork); // after the window was painted
+                           &StartList::reloadHealthAndWork); // delayed, so that the window is painted first
     }
     return false;
 }
@@ -300,7 +300,7 @@ void StartList::removeRecent(const QString &id)
     updateRows();
 }
 
-/// Shows the unsaved work of a connection. It reuses an open tab, as a second tab would not get that work.
+/// Opens a connection at its unsaved edits or staged changes. An open tab is reused, because it holds them.
 void StartList::openWork(const QString &id)
 {
     const QByteArray workspace = unsavedWorkOf(id).staged > 0 ? "changes" : "keys";

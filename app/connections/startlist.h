@@ -28,8 +28,8 @@ class SessionView;
 class WorkKeySource;
 struct RecognisedFile;
 
-/// Fills the start page's list with connections and their health, unsaved work, recent addresses and recent
-/// files. It also handles the list's commands. Workers read the files, and only while the page is shown.
+/// Fills the start page's list with connections and their health, unsaved edits, recent addresses and recent
+/// files, and handles the list's commands. Local data is read on workers, and only while the page is shown.
 class StartList final : public QObject
 {
     Q_OBJECT
@@ -41,7 +41,6 @@ public:
     StartList(Connections &connections, QSettings &settings, const QString &stateFolder,
               WorkKeySource *workKeys = nullptr);
 
-    /// Call this for the list of each new start page.
     void attachPage(ConnectionsPage &page);
     /// Call this for each tab of a connection or an address.
     void addTab(SessionView &view);
@@ -52,7 +51,6 @@ public:
     void rememberFile(const QString &path, const RecognisedFile &file);
 
 signals:
-    /// Show the tab of this saved connection, or open it.
     void connectionRequested(const QUuid &id);
     /// Open this address. The profile `way` is not a saved connection, and has no secrets.
     void addressRequested(const etcdscope::Profile &way);
@@ -65,9 +63,9 @@ protected:
 private:
     struct Address
     {
-        QString id; ///< see shelfName()
+        QString id; ///< the base name of the address's local files; see shelfName()
         Profile way;
-        QString recent; ///< its entry in the recent list; empty = it is listed only for its unsaved work
+        QString recent; ///< its entry in the recent list; empty = listed only because it has unsaved edits
     };
 
     void reloadHealthAndWork();
@@ -91,7 +89,7 @@ private:
     WorkFiles m_work;
     bool m_isCounting = false;
     QPointer<ConnectionsPage> m_page;
-    std::pair<QString, QByteArray> m_wanted; // a connection ID, and the page that its next tab opens at
+    std::pair<QString, QByteArray> m_wanted; // a connection's ID, and the page to show when its tab opens
     QTimer m_look;
     QTimer m_presenting; // combines a burst of changes into one updateRows()
 };

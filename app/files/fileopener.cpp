@@ -49,7 +49,6 @@ constexpr std::chrono::milliseconds timeWithoutProgress(400);
 constexpr std::chrono::milliseconds progressInterval(100);
 constexpr qint64 largeFileBytes = qint64(32) * 1024 * 1024;
 
-/// Returns a message that says why the file cannot be opened, or an empty text if it can be.
 QString whyNotOpened(const RecognisedFile &file, const QString &name)
 {
     using enum RecognisedFile::Kind;
@@ -234,8 +233,8 @@ void FileOpener::openSnapshot(const QString &path)
     showProgressAtStart();
 }
 
-/// Shows the progress of a large file at once if the window is not visible yet. Creating the start page
-/// later, in a visible window, would stall the UI.
+/// At startup, shows the start page with the progress of a large file before the window appears. Creating
+/// that page later, in a visible window, would stall the UI.
 void FileOpener::showProgressAtStart()
 {
     if (const QFileInfo file(m_path);
@@ -270,7 +269,7 @@ void FileOpener::openRecognisedFile(const RecognisedFile &file)
     emit shownWithoutSession();
 }
 
-/// Also accepts unrecognized files beside a log: they may be empty or damaged parts of that log.
+/// Opens etcd logs in a timeline. Unrecognized files may be among them, as they may be empty or damaged logs.
 void FileOpener::openLogs(const QList<RecognisedFile> &files)
 {
     using enum RecognisedFile::Kind;
@@ -336,7 +335,7 @@ void FileOpener::finishSnapshot()
     const std::unique_ptr<SnapshotOpening> opening = std::move(m_opening);
     const std::optional<SnapshotFault> &fault = opening->fault();
     fault ? stop() : m_progress.stop(); // on success, the progress shows until the tab appears
-    // A compressed file in which nothing was recognised is opened only to learn whether it is damaged.
+    // The compressed file is intact but holds no snapshot, so say that its contents are not recognised.
     if (fault && m_file.kind == RecognisedFile::Kind::Packed &&
         (fault->kind == SnapshotFault::Kind::NoneInside || fault->kind == SnapshotFault::Kind::NoDatabase))
         return emit failed(whyNotOpened(m_file, m_name), {});
@@ -366,7 +365,7 @@ void FileOpener::showProgress()
                            m_opening && m_opening->isUnpacking());
 }
 
-/// Opens the waiting file in the current tab if it can. Runs when the tabs change or that tab gets a page.
+/// Opens the pending file of keys or recording in the current tab, once that tab has a cluster.
 void FileOpener::openWaitingFile()
 {
     if (!m_isWaiting)

@@ -24,7 +24,7 @@ namespace etcdscope {
 
 namespace {
 
-/// Returns `facts.choice` with the kind of keys (certain or uncertain) that was actually read.
+/// Returns `facts.choice`, with `keys` saying whether a damaged database's uncertain keys were really loaded.
 RecoveryChoice effectiveChoice(const SnapshotFacts &facts)
 {
     RecoveryChoice choice = facts.choice;

@@ -20,14 +20,14 @@ class Session;
 class SessionView;
 class SnapshotOpening;
 
-/// Creates a session for the files that `opening` has read successfully. The session is named after the
-/// member, or else `fileName`. The name also says if the keys are uncertain.
+/// Creates a session for the snapshot or data directory that `opening` has read. It is named after the
+/// member, or else `fileName`. The name also says if it shows the uncertain keys of a damaged database.
 [[nodiscard]] std::unique_ptr<Session> sessionOfFiles(const SnapshotOpening &opening,
                                                       const QString &fileName);
 /// The file name to show. Every member's database is called "db", so that becomes "<data directory>/db".
 [[nodiscard]] QString nameOfFile(const QString &path);
 
-/// Implements OpenTabs::reopenFiles(). A new request cancels the one that is still running.
+/// Rereads a tab's snapshot or data directory with other recovery options. A new request cancels the last.
 class FileReopener final : public QObject
 {
     Q_OBJECT

@@ -74,7 +74,7 @@ ConflictsDialog::ConflictsDialog(KeySpace &keys, WorkConflicts &conflicts, QWidg
     closeButton->setObjectName(QStringLiteral("workConflicts.close"));
     closeButton->setDefault(true); // so Enter resolves no conflict by accident
     closeButton->setFocus();
-    m_review->findChild<FullWidthButton *>()->hide(); // this dialog has no list to hide
+    m_review->findChild<FullWidthButton *>()->hide(); // that button would hide a list, but there is none
     auto *const layout = new QVBoxLayout(this);
     layout->addWidget(m_review, 1);
     layout->addWidget(buttons);

@@ -17,7 +17,7 @@ namespace {
 
 constexpr int healthFileVersion = 1;
 constexpr int pauseAfterNews = 1'000;    // milliseconds until a changed health is saved
-constexpr int pauseWithoutNews = 60'000; // if only a time has changed, as it does constantly in an open tab
+constexpr int pauseWithoutNews = 60'000; // the save delay if only a timestamp has changed
 
 QHash<QString, HealthStore::Record> readHealthFile(const QString &path)
 {

@@ -16,7 +16,7 @@ namespace etcdscope {
 
 struct Profile;
 
-/// Joins the addresses of a saved connection. If they change, its stored health no longer applies.
+/// Joins a saved connection's addresses into one string. If it changes, the stored health no longer applies.
 [[nodiscard]] QString placeOfProfile(const Profile &profile);
 
 /// Stores the last known health of each connection and address under its shelfName(), in a file that only the
@@ -31,8 +31,8 @@ public:
     struct Record
     {
         KnownHealth health;
-        QString place;          ///< see placeOfProfile(); empty for an address
-        QJsonObject connection; ///< for an address: how to open it again, see profileToJson()
+        QString place;          ///< the addresses that `health` was seen at; empty for an unsaved address
+        QJsonObject connection; ///< for an unsaved address: its settings, as from profileToJson()
     };
 
     /// With an empty `path`, nothing is saved.
@@ -44,7 +44,7 @@ public:
     [[nodiscard]] bool isLoaded() const { return m_isLoaded; }
     [[nodiscard]] Record record(const QString &id) const { return m_records.value(id); }
     [[nodiscard]] QList<QString> ids() const { return m_records.keys(); }
-    /// If `record` has no time of the cluster's last answer, the time in the previous record is kept.
+    /// If `record.health.answered` is not set, the previous time is kept, provided that `place` is the same.
     void setRecord(const QString &id, Record record);
     void removeAllExcept(const QSet<QString> &ids);
 

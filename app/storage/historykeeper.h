@@ -9,15 +9,15 @@
 
 namespace etcdscope {
 
-/// Saves only the journal of a key space in its work file. The WorkKeeper gets separate edits and templates,
-/// so those in the file stay there, and the tab's are not saved. Deleted when the key space closes.
+/// Saves a tab's change history in its work file, but not its edits or templates. Any edits and templates
+/// that the file already has stay in it unchanged. Deletes itself when the key space closes.
 class HistoryKeeper final : public QObject
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(HistoryKeeper)
 
 public:
-    /// Give keeper() a WorkKeySource that has a key before it starts, or it writes the file unencrypted.
+    /// Before keeper() starts, give it a WorkKeySource with an encryption key, or the file is unencrypted.
     HistoryKeeper(KeySpace &keys, const QString &path, QObject *parent);
 
     [[nodiscard]] WorkKeeper &keeper() { return m_keeper; }

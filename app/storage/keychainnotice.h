@@ -27,7 +27,6 @@ public:
         NotKept,        ///< the tab's own file cannot be read, so nothing is written
     };
 
-    /// `keys` may be null.
     KeychainNotice(SessionView &view, WorkKeySource *keys);
 
     /// Shows the most severe effect so far. Returns false, and shows nothing, if the keychain is not locked.

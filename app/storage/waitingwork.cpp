@@ -15,7 +15,7 @@ namespace etcdscope {
 
 namespace {
 
-/// Reads without locking, which could make a tab wait. That is safe, as work files are replaced atomically.
+/// Reads the file without locking it, so no tab has to wait. That is safe, as it is replaced atomically.
 Result<QByteArray> readWorkFile(const QString &path)
 {
     QFile file(path);

@@ -15,18 +15,17 @@ class WorkKeys;
 /// Counts the staged changes and unsaved edits in one work file.
 struct WaitingWork
 {
-    QString connection; ///< see shelfName()
-    QString name;       ///< see WorkOrigin::connection
+    QString connection; ///< the connection's ID; see shelfName()
+    QString name;       ///< the connection's name or address, as stored in the file
     qsizetype staged = 0;
     qsizetype edited = 0;
-    bool isUnreadable = false; ///< then the counts are unknown
+    bool isUnreadable = false; ///< the file cannot be read, so the counts are unknown
     QDateTime changed;         ///< the file's modification time
     qint64 size = 0;           ///< the file's size
 
     [[nodiscard]] bool isEmpty() const { return staged == 0 && edited == 0; }
 };
 
-/// By the path of the file.
 using WorkFiles = QHash<QString, WaitingWork>;
 
 /// Counts the work in all files of `folder`, including those of open tabs. Skips reading a file whose size

@@ -46,13 +46,13 @@ void WorkCleanup::run()
     const QString pattern = shelfName(m_view.session().settings()) + QLatin1String("-*.work");
     const QStringList files = WorkKeeper::filesIn(m_folder, pattern);
     for (const QString &copy : folder.entryList({pattern + QLatin1String(".copy")}, QDir::Files))
-        QFile::remove(folder.filePath(copy));               // the saved job of an unfinished CopyRun
-    if (keepsOnlyHistory(m_view) && hasWorkKey(m_workKeys)) // the files may stay: WorkKeyring encrypts them
+        QFile::remove(folder.filePath(copy)); // the saved progress of an unfinished copy of keys
+    if (keepsOnlyHistory(m_view) && hasWorkKey(m_workKeys)) // WorkKeyring will encrypt the files
         return;
     for (const QString &path : files) {
         if (m_locked.contains(path))
             continue;
-        withWorkKeys( // if the history may stay, pass no keys, so that encrypted files are left alone
+        withWorkKeys( // a history-only session passes no encryption keys, so its encrypted files stay
             keepsOnlyHistory(m_view) ? nullptr : m_workKeys, this,
             [path](WorkKeys &keys) { return WorkKeeper::removeJournal(path, &keys); },
             [this, path](const std::optional<SavedWork> &left, bool isKeyMissing) {
@@ -98,7 +98,7 @@ void WorkCleanup::proposeRestoringEdits(const SavedWork &left, const QString &pa
     const QByteArray topic = "left " + path.toUtf8();
     const auto restore = [this, &space, remove, left, topic] {
         m_view.messages().dismiss(topic);
-        // If this tab has its own edit of a key, that edit wins, and the file stays on disk.
+        // Delete the file only if all its edits were restored. The tab's own edit of a key is never replaced.
         if (space.pending().restoreUnwritten(left))
             remove();
     };

@@ -20,16 +20,15 @@ struct SavedWork;
 /// Whether the keychain has provided an encryption key for work files. `source` may be null.
 [[nodiscard]] bool hasWorkKey(const WorkKeySource *source);
 
-/// Cleans up the work files of a connection that may no longer save its edits on disk. A journal is deleted
-/// as soon as no other tab uses its file. Edits are never deleted unasked: when their cluster answers, a
-/// message offers to restore or discard them. Owned by the WorkShelf.
+/// Cleans up the work files of a connection that may no longer save its edits on disk. The change history in
+/// a file is deleted once no other tab uses the file. Edits are never deleted unasked: when their cluster
+/// answers, a message offers to restore or discard them. Owned by the WorkShelf.
 class WorkCleanup final : public QObject
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(WorkCleanup)
 
 public:
-    /// `workKeys` may be null.
     WorkCleanup(SessionView &view, const QString &folder, WorkKeySource *workKeys, WorkMessages &messages);
 
     /// Call this once the link's cluster and user are known. Edits are only offered to such a link.

@@ -47,7 +47,7 @@ Call<void> WorkKeyring::provideKey()
     return provideKey(Prompting::Never);
 }
 
-/// Unlocks an existing file's key first, because it may be in another keyring than the key for new files.
+/// Prompts to unlock the keychain: first for a key that failed to load, which may be in another keyring.
 Call<void> WorkKeyring::unlock()
 {
     return chained<void>(m_lockedKey.isNull() ? answered<void>({}) : load(m_lockedKey, Prompting::Allowed),
@@ -141,7 +141,7 @@ void WorkKeyring::lockAndCreateKey(const QUuid &formerId, Prompting prompting)
             return std::pair(outcome, currentKeyId(path));
         },
         [this, claim, formerId, prompting](const std::pair<FileClaim::Outcome, QUuid> &found) {
-            if (found.second != formerId) // another program has just created a key
+            if (found.second != formerId) // another process has just created a key
                 loadOrCreateCurrentKey(prompting);
             else if (found.first == FileClaim::Outcome::Ours)
                 createKey(claim, prompting);
@@ -168,8 +168,8 @@ void WorkKeyring::createKey(const std::shared_ptr<FileClaim> &claim, Prompting p
                   inBackground(
                       this,
                       [claim, path = m_idPath, id = key->id()] {
-                          // A failure is harmless: each work file names its own key, and the next start
-                          // creates another key.
+                          // Record the new key's ID. A failure is harmless: each work file names its own key,
+                          // and the next start creates another key.
                           return bool(StoredFile::write(path, id.toByteArray(QUuid::WithoutBraces) + '\n'));
                       },
                       [this, stored = *key](bool) {

@@ -20,7 +20,7 @@ namespace etcdscope {
 namespace {
 
 constexpr int maxShortListKeys = 3;
-constexpr const char *historyTopic = "change history"; // "history" is about the cluster's revisions
+constexpr const char *historyTopic = "change history"; // the topic "history" is taken by etcd's revisions
 
 QByteArray topicOfKey(const QString &path)
 {

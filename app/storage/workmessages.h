@@ -27,7 +27,6 @@ class WorkMessages final : public QObject
     Q_DISABLE_COPY_MOVE(WorkMessages)
 
 public:
-    /// `workKeys` may be null.
     WorkMessages(SessionView &view, WorkKeySource *workKeys, KeychainNotice &notice);
 
     // Before the keeper starts, call connectEditKeeper() or connectHistoryKeeper(), and then connectKeeper().

@@ -100,7 +100,7 @@ void WorkOffer::findOtherWork()
     const WorkKeeper *const keeper = ownKeeper();
     for (const QString &path : WorkKeeper::filesIn(QFileInfo(m_ownPath).path(), QStringLiteral("*.work"))) {
         const WorkName name = WorkName::of(path);
-        // If the session saves no work, WorkCleanup handles all files of its connection.
+        // Skip this tab's own file. If the tab saves nothing, leave its connection's files to WorkCleanup.
         const bool isOwn = keeper ? path == m_ownPath : name.connection == own.connection;
         const bool isSameClusterAndApi = name.cluster == own.cluster && name.isV2 == own.isV2;
         const bool isIgnored = keeper && keeper->origin().otherClusters.contains(name.fileName());
@@ -218,12 +218,13 @@ void WorkOffer::restoreWork(const QString &path)
 
 void WorkOffer::removeRestoredFile(const QString &path)
 {
-    // Another user's file stays on disk, but is not offered again.
+    // If the file is named after another etcd user, do not delete it. Only record not to offer it again.
     if (const QString owner = WorkName::of(path).user; !owner.isEmpty() && owner != WorkName::tagOf(m_user))
         return ownKeeper()->addOrigin({.otherClusters = {QFileInfo(path).fileName()}});
     if (!WorkKeeper::remove(path) || m_historyKeeper)
         return;
-    const QLatin1String copy(".copy"); // the saved job of an unfinished CopyRun moves with the work
+    // An unfinished copy of keys has its progress in this file. Move that file too.
+    const QLatin1String copy(".copy");
     if (QFile::exists(path + copy) && FileClaim(path + copy).take() == FileClaim::Outcome::Ours &&
         renameFile(path + copy, m_ownPath + copy))
         emit m_keys.workKept();

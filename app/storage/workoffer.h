@@ -21,9 +21,9 @@ struct WorkOrigin;
 /// The parts of a work file's name: "<connection>-<cluster>[-u<user>][-v2].work".
 struct WorkName
 {
-    QString connection; ///< see shelfName()
+    QString connection; ///< the connection's ID; see shelfName()
     quint64 cluster = 0;
-    QString user; ///< see tagOf()
+    QString user; ///< a hash of the etcd user's name; see tagOf()
     bool isV2 = false;
 
     /// Parses the file name of `path`. If it has another form, `cluster` is 0.
@@ -31,7 +31,7 @@ struct WorkName
     /// A hash of an etcd user's name; empty if no user is signed in.
     [[nodiscard]] static QString tagOf(const QByteArray &user);
     [[nodiscard]] QString fileName() const;
-    /// Whether the etcd user `name` has worked in this file. A file without any user belongs to everybody.
+    /// Whether the file has edits of the etcd user `name`. A file that names no user belongs to everybody.
     [[nodiscard]] bool belongsToUser(const QByteArray &name, const WorkOrigin &origin) const;
 };
 

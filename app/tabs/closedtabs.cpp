@@ -44,7 +44,7 @@ void ClosedTabs::addConnection(QWidget *tab)
     if (!remembered)
         return;
     if (const auto *const view = qobject_cast<SessionView *>(tab)) {
-        remembered->workspaces = view->workspaceStates(); // even if the connection saves no state on disk
+        remembered->workspaces = view->workspaceStates(); // kept in memory, even if not saved on disk
         if (const auto *const keys = qobject_cast<KeysWorkspace *>(view->workspace("keys")))
             remembered->workspaces.insert(QStringLiteral("keys"), keys->stateWithClosedKeys());
     }

@@ -34,7 +34,7 @@ void showLinkedItem(SessionView &view, const EtcdLink &link)
         QObject::connect(&view.session(), &Session::statusChanged, &view, retry, once);
     else if (link.key)
         Workspace::lead(keys, ToKey{.key = *link.key, .api = api});
-    else if ((*found)->keys().feed().state() == LiveFeed::State::Loading) // the folder has no row yet
+    else if ((*found)->keys().feed().state() == LiveFeed::State::Loading) // wait until the folder is listed
         QObject::connect(&(*found)->keys().feed(), &LiveFeed::stateChanged, &view, retry, once);
     else if (!link.prefix.isEmpty())
         Workspace::lead(keys, ToFolder{.prefix = link.prefix, .api = api});
@@ -79,7 +79,7 @@ void LinkOpener::confirmAndOpen(const QString &text)
         [this, link = *link] { openReadOnly(link); }, saved.mid(0, maxOffers));
 }
 
-/// Takes only the key or folder from the link. The connection keeps its own addresses and limits.
+/// Opens a saved connection at the link's key or folder. The link's addresses and prefix limit are not used.
 void LinkOpener::openSaved(const QUuid &id, const EtcdLink &link) const
 {
     m_tabs.showSaved(id, [link](SessionView &view) { showLinkedItem(view, link); });

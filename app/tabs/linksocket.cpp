@@ -73,8 +73,8 @@ bool sendLinkToRunningProgram(const QString &socketName, const QString &link)
     QLocalSocket socket;
     socket.setReadBufferSize(sizeof linkGreeting);
     socket.connectToServer(socketName);
-    // Wait for the greeting before sending the link. Otherwise a frozen program would read the link later,
-    // after this program has opened it itself.
+    // Wait for the running instance's greeting before sending the link. A frozen instance would otherwise
+    // open the link later, after this process has given up and opened it itself.
     if (!socket.waitForConnected(int(deadline.remainingTime())) ||
         !receivesReply(socket, linkGreeting, deadline))
         return false;
@@ -114,7 +114,7 @@ void LinkServer::listenIfFree()
     // listen() would also replace the socket of a running program, so only the holder of the lock listens.
     if (!m_lock.tryLock(0))
         return;
-    QLocalServer::removeServer(m_name); // left by a program that was killed
+    QLocalServer::removeServer(m_name); // removes a socket file that a killed instance has left
     if (!m_server.listen(m_name))
         m_lock.unlock();
 #endif

@@ -76,7 +76,7 @@ void PlaygroundOpener::cancel()
 
 void PlaygroundOpener::showSession(std::unique_ptr<Session> &session)
 {
-    m_view = m_tabs.showTemporary(std::move(session)); // not restored: the cluster ends with this program
+    m_view = m_tabs.showTemporary(std::move(session)); // never restored: its etcd ends with this program
     m_launcher->prepareTab(m_window, *m_view);
     if (!m_task.commandLine().key)
         m_launcher->welcome();

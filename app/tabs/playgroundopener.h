@@ -26,7 +26,6 @@ public:
     PlaygroundOpener(MainWindow &window, TabOpener &tabs, CommandLineTask &task);
     ~PlaygroundOpener() override;
 
-    /// Starts the playground, or shows its tab if it is open already.
     void open();
     /// Whether the file belongs to the playground, and is deleted with it.
     [[nodiscard]] bool ownsFile(const QString &path) const;

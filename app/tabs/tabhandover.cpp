@@ -23,7 +23,7 @@ SavedWork workIn(KeySpace &keys)
     return workOf(keys.drafts(), keys.journal(), keys.stage(), keys.templates());
 }
 
-/// Moves edits, stage and journal to `to`. If `to` cannot take all, returns false and `from` keeps them.
+/// Moves unsaved edits, staged changes and change history. Returns false, and clears nothing, if some fail.
 bool moveWork(KeySpace &from, KeySpace &to)
 {
     for (const QByteArray &key : from.drafts().keys())
@@ -40,7 +40,7 @@ bool moveWork(KeySpace &from, KeySpace &to)
         if (!from.workPath().isEmpty())
             work.secrets = from.workKeeper()->secrets().stored;
         keeper->addStoredSecrets(work);
-        (void)keeper->save(); // the tab reports a failure
+        (void)keeper->save(); // a failed save shows its own message in the tab
     }
     from.stopKeepingWork();
     from.pending().clear();
@@ -52,8 +52,8 @@ bool hasConfirmedHistory(const LiveFeed &feed)
     return feed.state() == LiveFeed::State::Live || feed.isPolling();
 }
 
-/// Copies the known times of revisions, since the timeline file lacks the latest ones or does not exist.
-/// Waits until `to` is live, because a feed may clear its clock before that.
+/// Copies when each revision was seen to the new tab's feed, because the timeline file may lack the latest
+/// times. Waits until `to` is live, because a feed may clear these times before that.
 void copyRevisionTimes(const LiveFeed &from, LiveFeed &to, SessionView &next)
 {
     if (!hasConfirmedHistory(from))
@@ -64,7 +64,7 @@ void copyRevisionTimes(const LiveFeed &from, LiveFeed &to, SessionView &next)
             return;
         to.disconnect(waiting);
         waiting->deleteLater();
-        // Drop the times after an error too: the cluster may have been restored from a snapshot meanwhile.
+        // Copy nothing if `to` has an error or another ID: the cluster may have been restored meanwhile.
         if (!hasConfirmedHistory(to) || to.clusterId() != cluster)
             return;
         to.clock().addEarlierMarks(marks);
@@ -92,7 +92,7 @@ TabHandover::TabHandover(MainWindow &window, SessionView &former, SessionView &n
     , m_former(&former)
     , m_next(next)
 {
-    if (former.session().isReadOnly() && !former.session().settings().readOnly) // the user chose read-only
+    if (former.session().isReadOnly() && !former.session().settings().readOnly) // set by the user
         next.session().setReadOnly(true);
     if (!next.session().settings().keepWork)
         former.session().stopKeepingWork();
@@ -153,7 +153,7 @@ void TabHandover::finishIfReady()
     m_next.restoreWorkspaces(states);
     if (!isAllMoved)
         return;
-    if (m_former->session().settings().profile.isNull()) { // delete the unsaved address's files
+    if (m_former->session().settings().profile.isNull()) { // an unsaved address: delete its local data
         m_former->session().setKeepsHistory(false);
         m_former->session().stopKeepingWork();
     }

@@ -139,7 +139,7 @@ void TabOpener::showConnectionThen(const QUuid &id, const std::function<void(Ses
         showConnection(id);
         arrive();
     } else if (RestoredPage *const page = m_restore ? m_restore->pageOf(id) : nullptr) {
-        // The placeholder page is destroyed when the session's tab replaces it.
+        // Call `arrive` once the session replaces, and so destroys, the placeholder of the restored tab.
         connect(page, &QObject::destroyed, this, arrive, Qt::QueuedConnection);
         showConnection(id);
     } else {
@@ -162,7 +162,7 @@ void TabOpener::openStartupConnections()
     }
 }
 
-/// Replaces a tab of the same connection that has not connected, or whose login was refused.
+/// Opens a tab. It replaces a tab of the same connection that has not connected, or whose login was refused.
 void TabOpener::openConnection(const SessionSettings &settings, Prompting prompting)
 {
     const bool isAwaited = m_restore && m_restore->pageFor(settings);
@@ -194,7 +194,7 @@ void TabOpener::replaceSession(SessionView *view, const SessionSettings &setting
     m_window.confirmLoss({view}, [this, view = QPointer<SessionView>(view), settings] {
         if (!view)
             return;
-        const QJsonObject states = view->workspaceStates(); // including the user's watches
+        const QJsonObject states = view->workspaceStates();
         SessionView *const again = showSession(makeSession(settings), view);
         again->restoreWorkspaces(states);
         if (settings.profile.isNull())
@@ -211,8 +211,8 @@ void TabOpener::showSnapshot(std::unique_ptr<Session> &session)
     const QByteArray page = requested.value_or(isDamaged ? QByteArray("cluster") : QByteArray());
     m_parts.definitions.addSession(*session);
     SessionView *const view = m_window.makeView(std::move(session));
-    // Build `page` in advance, but leave Keys in front until the session is open, because showing a page can
-    // start its work.
+    // Create `page` in advance, but switch back to Keys until the session is open, because a visible page may
+    // start to load its data.
     const auto showTab = [this, view, page, isRequested = requested.has_value()] {
         emit tabOpened(*m_window.addView(view));
         if (!isRequested && view->showWorkspace(page))

@@ -63,7 +63,6 @@ public:
     /// As openEndpoints(), after asking for the secrets that are missing.
     void openUnsaved(const Profile &profile, const std::optional<QString> &password);
 
-    /// Shows the tab of a saved connection, or opens it in a new one.
     void showConnection(const QUuid &id);
     /// Like showConnection(), and calls `then` once the tab has a session, unless the user cancels.
     void showConnectionThen(const QUuid &id, const std::function<void(SessionView &)> &then);

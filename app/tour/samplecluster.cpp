@@ -34,7 +34,6 @@ QByteArray sampleText(const Datum &map, std::string_view name)
     return map.find(name) ? map.find(name)->bytes() : QByteArray();
 }
 
-/// Removes the field `name` from the map, and returns its text.
 QByteArray takeSampleText(Datum &map, std::string_view name)
 {
     QByteArray text = sampleText(map, name);
@@ -119,7 +118,7 @@ SampleCluster sampleCluster()
         const QByteArrayList encrypted = takeSampleText(metadata, "encrypted").split('/');
         completeSampleObject(object, metadata, references);
         QByteArray value = encodeValue({.encoding = {.format = "kubernetes"}}, object).bytes;
-        if (key.endsWith("/sales-report")) // plants an invalid quantity, which the encoder would refuse
+        if (key.endsWith("/sales-report")) // the encoder refuses "2GB", so patch that error in
             value.replace("2Gi", "2GB");
         if (encryption && encrypted.size() == 2)
             value = encryption->encrypt(value, key, {encrypted[0], encrypted[1]}).value_or(QByteArray());

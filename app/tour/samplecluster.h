@@ -20,7 +20,6 @@ struct SampleCluster
 };
 
 [[nodiscard]] SampleCluster sampleCluster();
-/// The EncryptionConfiguration that decrypts the Secrets of the sample cluster.
 [[nodiscard]] QByteArray sampleEncryptionConfiguration();
 
 } // namespace etcdscope

@@ -14,7 +14,7 @@ namespace etcdscope {
 
 namespace {
 
-/// Each put gets its own revision; the deletions of one TourStop share one. Returns all values concatenated.
+/// Adds the sample keys to `contents`, one revision per put. Returns their values, concatenated in order.
 QByteArray appendSamples(const std::vector<TourStop> &stops, SnapshotContents &contents)
 {
     QByteArray values;

@@ -21,9 +21,9 @@ constexpr std::chrono::seconds tickInterval(1);
 constexpr std::chrono::seconds clientInterval(5);
 constexpr int fillAttempts = 5; // on a busy computer, a leader election can make an attempt fail
 constexpr size_t batchesAtOnce = 8;
-constexpr qint64 emptyingSecond = 8; // when emptiedFolders are deleted; the tab has loaded by then
+constexpr qint64 emptyingSecond = 8; // emptiedFolders are deleted at this second, when the tab has loaded
 
-// Well below etcd's request size limit, so that one large write does not delay the others.
+// A transaction is closed at this size, well below etcd's limit, so that it does not delay other writes.
 constexpr qsizetype batchBytes = 256 * 1024;
 
 } // namespace
@@ -46,7 +46,7 @@ SampleWriter::SampleWriter(const EndpointSet &endpoints, const std::vector<TourS
     connect(&m_clientTurn, &QTimer::timeout, this, [this] {
         if (!m_runningClients.isActive())
             m_runningClients =
-                runClients().then(this, [](const Result<void> &) {}); // the next turn tries again
+                runClients().then(this, [](const Result<void> &) {}); // errors are ignored: the timer retries
     });
     for (const auto signal : {&Session::opened, &Session::statusChanged})
         connect(&m_session, signal, this, &SampleWriter::startWritingIfReady, Qt::QueuedConnection);
@@ -107,7 +107,7 @@ Call<void> SampleWriter::grantLeasesFor(const std::vector<SampleKey> &samples)
     return inSequence(this, grants);
 }
 
-/// Round n writes version n of each key. The batches of one round are sent side by side.
+/// Writes the sample keys in rounds: round n has the nth value of each key. Its transactions run in parallel.
 Call<void> SampleWriter::writeKeys()
 {
     const auto maxSteps = size_t(link().keys().store().features().transactionLimit);
@@ -164,7 +164,7 @@ Call<void> SampleWriter::writeAccounts()
     });
 }
 
-/// A client whose lease was revoked writes nothing in this turn, so another client can take over its lock.
+/// Renews each simulated client's lease and writes its keys. A client whose lease was revoked skips one run.
 Call<void> SampleWriter::runClients()
 {
     return forEachCall(m_clients.size(), 1, this, [this](size_t index) {

@@ -33,7 +33,6 @@ public:
     [[nodiscard]] Link &link() const { return *m_session.firstLink(); }
 
 signals:
-    /// The initial sample data has been written.
     void filled();
     void failed(const etcdscope::Error &error);
     /// Emitted each second, when that second's sample changes have been written.

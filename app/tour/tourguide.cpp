@@ -41,7 +41,7 @@ TourGuide::TourGuide(SessionView &view, TroubleMenu &scenarios)
               {QStringLiteral("leader"), tr("Stop the leader"), tr("Under Scenarios, choose Stop Leader.")}}
 {
     connect(&scenarios, &TroubleMenu::leaderStopped, this, [this] { markStepDone(Leader); });
-    // Pages are created one by one, and a v2 link may be added later, so connect again each time.
+    // Call connectToPages() again whenever a page is created or a v2 connection is added.
     connect(&view, &SessionView::actionsChanged, this, &TourGuide::connectToPages, Qt::QueuedConnection);
     connect(&view.session(), &Session::linkAdded, this, &TourGuide::connectToPages, Qt::QueuedConnection);
     connectToPages();
@@ -94,7 +94,7 @@ void TourGuide::checkEditAndUndoSteps(quint64 run)
     const JournalRun *const written = static_cast<const Journal *>(sender())->find(run);
     if (written && written->tag.kind == RunTag::Kind::Undo)
         markStepDone(Undo);
-    else if (written && written->summary().changed > 0) // saving a table cell creates no draft
+    else if (written && written->summary().changed > 0) // a table cell is saved without a draft
         markStepDone(Edit);
 }
 
@@ -125,7 +125,7 @@ void TourGuide::markStepDone(Step step)
     }
 }
 
-/// Shows the page on which the step is done. The user then performs the step.
+/// Navigates to the place where the user can perform this step of the tour.
 void TourGuide::goToStep(int step)
 {
     m_current = step;
@@ -138,7 +138,7 @@ void TourGuide::goToStep(int step)
     KeySpace &keys = m_view.session().firstLink()->keys();
     const QByteArray edited = keys.drafts().keys().value(0);
     if (step == Undo && edited.isEmpty() && !keys.journal().runs().empty()) {
-        showPage("changes"); // the status bar offers Undo only for a while
+        showPage("changes"); // this page has Undo even after the status bar's button is gone
     } else if (step == Edit || step == Undo) {
         auto *const page = static_cast<KeysWorkspace *>(showPage("keys"));
         page->showItem(ToKey{step == Undo && !edited.isEmpty() ? edited : limitsKey});
@@ -148,7 +148,7 @@ void TourGuide::goToStep(int step)
         if (auto *const field = qobject_cast<QueryField *>(m_view.window()->focusWidget()))
             field->setQuery({.pattern = {QLatin1String(sampleQuery)}});
     } else if (step == Watch) {
-        if (Workspace *const watch = showPage("watch"); watch->saveState().isEmpty()) // no watch is left
+        if (Workspace *const watch = showPage("watch"); watch->saveState().isEmpty()) // it has no watch
             watch->showItem(ToWatch{.item = livePrefix, .isFolder = true});
     } else if (step == Lock) {
         showPage("locks");
@@ -160,7 +160,7 @@ void TourGuide::goToStep(int step)
 
 bool TourGuide::eventFilter(QObject *watched, QEvent *event)
 {
-    // Moving the checklist out of a pane resizes that pane. Reacting to this would move it back, in a loop.
+    // Ignore a pane's resize while the checklist is outside it, or it would move back and forth forever.
     const bool mayMove =
         qobject_cast<Workspace *>(watched) || !m_panel || !qobject_cast<Workspace *>(m_panel->parent());
     if (event->type() == QEvent::Show || event->type() == QEvent::Hide ||

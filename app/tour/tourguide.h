@@ -47,7 +47,7 @@ private:
     TroubleMenu &m_scenarios;
     QList<TourStep> m_steps;     // in the order of Step
     int m_current = Edit;        // an index into m_steps; -1 = all are done
-    QPointer<TourPanel> m_panel; // its parent pane may delete it
+    QPointer<TourPanel> m_panel; // guarded, because it is deleted with the pane that it is in
     bool m_isOpen = false;
     bool m_willPlace = false;
 };

@@ -41,9 +41,9 @@ struct TourStop
     QByteArray workspace; ///< the page's WorkspaceSpec::id
     /// If a key occurs several times, each entry is one version of it, oldest first.
     std::vector<SampleKey> keys = {};
-    QByteArrayList deletedKeys = {};        ///< deleted in one transaction, after all `keys` are written
-    QByteArrayList emptiedFolders = {};     ///< deleted a few seconds later, so that the tab sees it happen
-    std::vector<SampleKey> v2Keys = {};     ///< left out where the server has no v2 API
+    QByteArrayList deletedKeys = {};    ///< deleted in one transaction, after all `keys` are written
+    QByteArrayList emptiedFolders = {}; ///< deleted a few seconds after startup, while the tab is watching
+    std::vector<SampleKey> v2Keys = {}; ///< left out where the server has no v2 API
     std::vector<SampleClient> clients = {}; ///< they queue for locks and elections in this order
     AccountChanges accounts = {};
     /// Sets up state of the tab, such as a watch or a filled form. Called once, when the page is created.

@@ -28,7 +28,7 @@ namespace etcdscope {
 
 namespace {
 
-// A new message in the tab replaces the earlier one with the same topic.
+// Message topics. A new message in the tab replaces the earlier one with the same topic.
 constexpr char leaderTopic[] = "playground.leader";
 constexpr char membersTopic[] = "playground.members";
 constexpr char linkTopic[] = "playground.link";
@@ -143,7 +143,7 @@ void TroubleMenu::openMenuAtStopLeader()
     menu->setActiveAction(m_stopLeader);
 }
 
-/// Each member is asked about itself, because the others may still name a leader that is gone.
+/// Looks for the member that reports itself as the leader, since others may still name a leader that is gone.
 void TroubleMenu::findLeader(void (TroubleMenu::*act)(const PlaygroundMember &), const QString &withoutLeader)
 {
     const QList<const PlaygroundMember *> members = m_playground.members();
@@ -308,7 +308,7 @@ void TroubleMenu::startRunaway()
     updateActions();
 }
 
-/// A failed write is not repeated. The writer goes on during a leader election, as a real client would.
+/// Does one write of the runaway writer. Errors other than a full quota are ignored, as by a real client.
 void TroubleMenu::writeRunaway()
 {
     if (++m_runawayTurns > runawayTurns)
@@ -334,7 +334,7 @@ void TroubleMenu::endRunaway(const QString &reason)
     updateActions();
 }
 
-/// These keys are only added on request, because they sort first and would be at the top of the key tree.
+/// Writes a sample typed table. It is not in the initial data, as its keys would be at the top of the tree.
 void TroubleMenu::addTypedTable()
 {
     Transaction puts;

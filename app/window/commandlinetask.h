@@ -40,7 +40,6 @@ public:
     static void printError(const QString &text, const QString &details = {});
 
 signals:
-    /// See Application::arriving().
     void arriving(etcdscope::SessionView &view, etcdscope::Arrival &arrival);
     void finished(int exitCode);
 

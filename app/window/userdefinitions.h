@@ -14,8 +14,8 @@ namespace etcdscope {
 class MainWindow;
 class Session;
 
-/// Gives the app definitions to all sessions. Reads the user's definition files at startup, and changed files
-/// again whenever the program becomes active. A bad file is reported once, in the current tab.
+/// Gives all sessions the definitions of apps that store data in etcd. Reads the user's YAML files of them at
+/// startup, and again whenever the program becomes active. A bad file is reported once, in the current tab.
 class UserDefinitions final : public QObject
 {
     Q_OBJECT

@@ -13,7 +13,7 @@ namespace etcdscope {
 
 namespace {
 
-// Windows allows 32,767 characters per command line. With this limit, a key, a value and options all fit.
+// The limit for one argument. Windows allows 32,767 characters per command, so key, value and options fit.
 constexpr qsizetype longestPowerShellArgument = 8'000;
 
 /// PowerShell treats curly quotes as quotes, and the Windows console drops some other symbols from a paste.

@@ -23,7 +23,7 @@ bool isBare(char byte)
     return isLetter || std::string_view("0123456789/._-:,@+%").find(byte) != std::string_view::npos;
 }
 
-/// Uses octal, because an octal escape ends after three digits and cannot swallow the next character.
+/// Appends the byte as an octal escape, which ends after three digits and cannot swallow the next character.
 void appendOctal(QString &text, uchar byte)
 {
     text += QLatin1Char('\\');
@@ -38,7 +38,7 @@ QString quoted(QByteArrayView bytes)
     qsizetype line = 0;
     for (const QChar c : text) {
         if (++line > longestPiece && !c.isLowSurrogate()) {
-            word += QLatin1String("'\\\n'"); // the word goes on in the next line
+            word += QLatin1String("'\\\n'"); // close the quote, continue the line, and reopen the quote
             line = 0;
         }
         if (c == QLatin1Char('\''))

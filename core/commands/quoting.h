@@ -17,7 +17,6 @@ namespace etcdscope {
 
 /// Returns a Go string literal with exactly these bytes. Invisible characters are escaped.
 [[nodiscard]] QString goLiteral(QByteArrayView bytes);
-/// Returns a Python bytes literal with exactly these bytes.
 [[nodiscard]] QString pythonLiteral(QByteArrayView bytes);
 /// A literal of Go in plain ASCII, whose only escape is `\xNN`.
 [[nodiscard]] QString goHexLiteral(QByteArrayView bytes);

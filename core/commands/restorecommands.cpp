@@ -75,7 +75,7 @@ private:
             finishStep(AddChecksum);
         addStopStep(StopAll);
         if (isEmbedded()) {
-            // k3s resolves a relative path in its data folder, and in the S3 bucket unless S3 is off.
+            // Use an absolute path and no S3. Otherwise k3s looks in its data folder or the S3 bucket.
             m_lines += u"snapshot=$(realpath %1)"_s.arg(wordOrVariable(path, "SNAPSHOT"));
             resetCluster(uR"( --cluster-reset-restore-path="$snapshot" --etcd-s3=false)"_s);
             finishStep(Restore);
@@ -117,7 +117,7 @@ private:
         m_lines += u"cp -a %1/member %2"_s.arg(data, newFolder(isEmbedded() ? serverFolder() : data, "copy"));
         finishStep(CopyData, m_subject);
 
-        // Fail if the data is missing, because the member would then start as an empty cluster.
+        // `ls` fails the step if the data is missing, or the member would start as an empty cluster.
         m_lines += u"ls -d %1/member/wal"_s.arg(dataDirectory());
         if (isEmbedded())
             resetCluster({});
@@ -138,7 +138,7 @@ private:
 
         std::vector<Member> cluster{m_subject};
         std::erase_if(m_others, [](const Member &member) { return member.name.isEmpty(); }); // never started
-        if (m_others.empty() && m_subject.peerUrls.isEmpty()) // the members are not known
+        if (m_others.empty() && m_subject.peerUrls.isEmpty()) // members unknown: add steps with placeholders
             m_others.emplace_back();
         for (const Member &member : m_others) {
             addJoinSteps(member, cluster);
@@ -201,7 +201,7 @@ private:
         return path;
     }
 
-    /// Restores into a new folder first, so the old data is moved away only after that has succeeded.
+    /// Adds a step that restores into a new folder, and moves the old data away only if that succeeds.
     void addRestoreStep(const Member &member, const std::vector<Member> &cluster, const QString &path)
     {
         const bool hasEtcdutl = m_version.isNull() || m_version >= QVersionNumber(3, 5);
@@ -218,11 +218,11 @@ private:
         const QString data = dataDirectory();
         m_lines += orFail(u"[ ! -e %1 ]"_s.arg(tokenFile()),
                           u"This plan was already used here. For a new one, open Restore Commands again."_s);
-        // The snapshot's version does not show whether the installed tool has these flags, so check its help.
+        // Bump the revision only if the tool's help lists the flag: the installed version is unknown.
         m_lines += {u"set -- --bump-revision=1000000000 --mark-compacted"_s,
                     tool + "--help 2>&1 | grep bump-revision >/dev/null ||\n"
                            "    { set --; echo 'Warning: this tool cannot bump the revision.' >&2; }"_L1};
-        if (isKubeadm()) // elsewhere the directory must exist, because chown below copies its owner
+        if (isKubeadm()) // other installations must already have the directory, whose owner chown copies
             m_lines += "mkdir -p -m 700 "_L1 + data;
         m_lines += {"new="_L1 + newFolder(data, "new"), continuedLines(parts),
                     u"chown -R \"$(stat -L -c %u:%g "_s + data + ")\" \"$new\""_L1};
@@ -238,8 +238,8 @@ private:
             return;
         addEtcdctl(cluster, u"alarm list"_s);
         if (std::ranges::count(m_task.alarms, "NOSPACE"_ba, &Alarm::kind) > 0) {
-            // Compact through each member. A repeated compaction is refused, but only after that member has
-            // finished the first one, so its defragmentation does not start too early.
+            // Compact and defragment each member in turn. etcd refuses the repeated compaction, but only
+            // after that member has finished the first one. So its defragmentation cannot start too early.
             m_lines += uR"sh(export ETCDCTL_COMMAND_TIMEOUT=10m
   revision=$(etcdctl endpoint status -w fields | awk '/^"Revision"/ { print $3; exit }')
   urls=$(printenv ETCDCTL_ENDPOINTS | sed 's/,/ /g')
@@ -314,7 +314,7 @@ private:
                 orFail(u"[ \"$(values ClusterID)\" = %1 ]"_s.arg(restoredClusterId(voters, m_task.token)),
                        u"This is not the cluster that this plan restores."_s);
         }
-        // etcd 3.4 refuses --rev at a compacted revision, so it is only given while the revisions differ.
+        // Pass --rev only if the members' revisions differ, as etcd 3.4 refuses a compacted revision.
         m_lines += {u"reply=$(etcdctl endpoint hashkv -w fields)"_s, uR"sh(same Revision ||
     reply=$(etcdctl endpoint hashkv -w fields --rev="$(values Revision | sort -n | tail -n 1)"))sh"_s,
                     orFail(u"same Hash"_s, u"The hashes differ."_s),
@@ -342,8 +342,8 @@ private:
                         u"mv changed.yaml %1/etcd.yaml"_s.arg(manifests)};
             return;
         }
-        // The service may take flags, variables or YAML, and etcd refuses or ignores a mix. So the user edits
-        // the configuration, and the step checks it before it changes anything.
+        // etcd may be configured by flags, variables or YAML, and refuses or ignores a mix. So the user must
+        // add the flags to the configuration, and the step first greps the file to check that.
         for (const QString &flag : flags) {
             const QString name = flag.mid(2).section(u'=', 0, 0);
             m_settings += flag.mid(2);
@@ -359,7 +359,7 @@ private:
     void moveDataAside()
     {
         const QString parent = isEmbedded() ? serverFolder() : dataDirectory();
-        // Refuse data that etcd has locked. With a wrong host or DATA_DIR, it is the surviving member's.
+        // Stop if a running etcd has locked the data: the host or DATA_DIR may be a healthy member's.
         m_lines +=
             u"if [ -f %1 ] && ! flock -n %1 true; then\n    echo 'etcd is using this data' >&2; exit 1\n  fi"_s
                 .arg(parent + (isEmbedded() ? "/db/etcd"_L1 : ""_L1) + "/member/snap/db"_L1);
@@ -367,7 +367,7 @@ private:
             parent + (isEmbedded() ? "/db"_L1 : "/member"_L1), newFolder(parent, "old"));
     }
 
-    /// Passes options as variables, because etcdctl refuses a flag whose variable the user has already set.
+    /// Adds an etcdctl call. It uses ETCDCTL_* variables, as etcdctl refuses a flag whose variable is set.
     void addEtcdctl(const std::vector<Member> &members, const QString &arguments)
     {
         QStringList endpoints;
@@ -422,7 +422,7 @@ private:
     }
     QString nameOf(const Member &member) { return wordOrVariable(member.name, "MEMBER_NAME"); }
     QString peersOf(const Member &member) { return wordOrVariable(member.peerUrls.join(u','), "PEER_URL"); }
-    /// Falls back to "member-ID". That is harmless: IDs come from peer URLs, and the name is set at startup.
+    /// The member's name, or "member-ID" if it is unusable. That is harmless: etcd sets the name at startup.
     [[nodiscard]] QString uniqueName(const Member &member) const
     {
         const auto isNamesake = [&member](const Member &other) {
@@ -444,7 +444,7 @@ private:
                 peers += uniqueName(member) + u'=' + url;
         }
         const QString text = peers.join(u',');
-        // Use the variable if the text has a line break, which would inject lines into etcd.yaml.
+        // For unprintable text, use $INITIAL_CLUSTER: a line break would inject lines into etcd.yaml.
         return wordOrVariable(isPasteable(text.toUtf8()) ? text : QString(), "INITIAL_CLUSTER");
     }
     QString dataDirectory()

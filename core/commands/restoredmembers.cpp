@@ -14,7 +14,7 @@ namespace etcdscope {
 
 std::vector<Member> distinctMembers(const RestoreTask &task)
 {
-    constexpr size_t maxMembers = 32; // a cap, since a file can list any number of members
+    constexpr size_t maxMembers = 32; // a damaged file can list any number of members; the rest are dropped
     std::vector<Member> members;
     for (const Member &member : task.members) {
         const auto same = std::ranges::find_if(members, [&member](const Member &other) {

@@ -55,7 +55,7 @@ QDBusMessage secretServiceCall(const QString &method, const QString &path = u"/o
     return QDBusMessage::createMethodCall(u"org.freedesktop.secrets"_s, path, interface, method);
 }
 
-/// Checks whether the item is locked, in whichever keyring it is. Searches by QtKeychain's attributes.
+/// Fails if the secret exists only in a locked keyring. Searches all keyrings, by QtKeychain's attributes.
 Call<void> checkItem(QObject *context, const KeychainProbe::Query &query)
 {
     qDBusRegisterMetaType<ItemAttributes>();
@@ -156,7 +156,7 @@ void KeychainProbe::checkFirst()
     };
     if (m_isConnected)
         return letFinish(checkDesktop(this, m_queue.front().query), this, finish);
-    inBackground(this, &connectToBus, [this, finish](bool isConnected) { // connecting blocks
+    inBackground(this, &connectToBus, [this, finish](bool isConnected) { // the D-Bus connect blocks
         m_isConnected = isConnected;
         if (isConnected)
             checkFirst();

@@ -31,7 +31,7 @@ public:
     {
         return m_id != 0 && !m_verified.contains(endpoint);
     }
-    /// Endpoints that left through --force-new-cluster. They keep the ID, but count as another cluster.
+    /// Endpoints that split off with --force-new-cluster. verify() rejects them despite their equal ID.
     [[nodiscard]] QSet<QUrl> &splitOff() { return m_splitOff; }
 
     /// The endpoints that were rejected, with their cluster IDs.

@@ -63,7 +63,7 @@ QNetworkReply *HttpPool::send(QNetworkAccessManager &owner, Operation operation,
         return nullptr;
     HttpPool *const pool = found == pools.end() ? new HttpPool(owner) : *found;
     QNetworkReply *const reply = pool->createRequest(operation, request, body);
-    reply->setParent(&owner); // a manager deletes its replies before its other children
+    reply->setParent(&owner); // so the reply is deleted before its pool, which is also a child of `owner`
     pool->m_lastReplies.insert(origin, reply);
     return reply;
 }

@@ -60,7 +60,7 @@ void LinkMeter::addResponseTime(ResponseTimer::Time time, qint64 now)
     ++m_responses;
     m_shortest = std::min(*m_shortest, time.total);
     m_lastResponse = time.total;
-    // Count only idle waiting: a busy GUI thread reads even a loopback response late.
+    // Only idle waiting shows that the server is remote: a busy thread reads even a local reply late.
     m_hasWaited |= time.waiting >= std::max(m_remoteRoundTrip, time.total / 4);
 }
 
@@ -97,7 +97,7 @@ void LinkMeter::updateRate(qint64 bytesPerSecond)
         m_isProbing = bytesPerSecond > m_rate * 23 / 20;
         m_rate = bytesPerSecond;
     } else if (isQueueing && bytesPerSecond < least * 4 / 5) {
-        m_isProbing = true; // widen the window, or a small one would keep lowering the measured rate
+        m_isProbing = true; // widen window(); a small window would keep lowering the measured rate
         m_rate = bytesPerSecond;
     } else {
         m_isProbing = false;
@@ -123,7 +123,7 @@ std::optional<qint64> LinkMeter::window() const
 {
     constexpr qint64 firstWindow = 128 * 1024;
     constexpr qint64 smallestWindow = 32 * 1024;
-    constexpr qint64 jitter = 60; // milliseconds; includes this thread's delay in reading
+    constexpr qint64 jitter = 60; // milliseconds added to the round trip, also for this thread's delays
     if (m_shortest && roundTrip() < m_remoteRoundTrip)
         return std::nullopt;
     if (m_rate == 0)

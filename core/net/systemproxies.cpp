@@ -17,7 +17,6 @@ namespace etcdscope {
 
 namespace {
 
-/// Caches the system's proxy lookups. Thread-safe.
 class ProxyCache final : public std::enable_shared_from_this<ProxyCache>
 {
 public:
@@ -67,7 +66,7 @@ private:
     QList<QNetworkProxy> lookUpAndStore(const QNetworkProxyQuery &query)
     {
         QList<QNetworkProxy> proxies = m_lookup(query);
-        proxies += QNetworkProxy(QNetworkProxy::NoProxy); // as in Qt; a listening socket needs this entry
+        proxies += QNetworkProxy(QNetworkProxy::NoProxy); // as in Qt: listening sockets can use no other
         const QMutexLocker locked(&m_mutex);
         m_answers.insert(keyOf(query), {proxies, QDeadlineTimer(m_maxAge)});
         return proxies;
@@ -79,7 +78,7 @@ private:
     QHash<QString, Answer> m_answers;
 };
 
-/// Records itself in `installed`, because Qt has no getter for the application's proxy factory.
+/// Gives Qt the cached proxies. `installed` points to it, as Qt has no getter for the application's factory.
 class CachedProxyFactory final : public QNetworkProxyFactory
 {
     Q_DISABLE_COPY_MOVE(CachedProxyFactory)

@@ -14,7 +14,7 @@ namespace {
 
 bool hasSigned(const QSslCertificate &issuer, const QSslCertificate &certificate)
 {
-    if (issuer.subjectDisplayName() != certificate.issuerDisplayName()) // avoids decoding every CA
+    if (issuer.subjectDisplayName() != certificate.issuerDisplayName()) // a cheap test before decoding
         return false;
     const auto above = fromDer<d2i_X509, X509_free>(issuer.toDer());
     const auto below = fromDer<d2i_X509, X509_free>(certificate.toDer());
@@ -39,7 +39,8 @@ QSslCertificate longestLastingIssuer(const QSslCertificate &certificate,
 QList<QSslCertificate> chainOf(const QSslCertificate &leaf, const QList<QSslCertificate> &sent,
                                const QList<QSslCertificate> &trusted)
 {
-    constexpr qsizetype maxLength = 8; // a server can send any number of certificates
+    // Cut the chain at this length, because a server can send any number of certificates.
+    constexpr qsizetype maxLength = 8;
     QList<QSslCertificate> chain;
     for (QSslCertificate next = leaf; !next.isNull() && !chain.contains(next) && chain.size() < maxLength;) {
         chain += next;

@@ -16,7 +16,7 @@ namespace {
 QList<QSslCertificate> readAuthorities(const QString &bundle, const QString &folders)
 {
     constexpr qint64 maxFileSize = 16 << 20;
-    QSet<QString> paths{QFileInfo(bundle).canonicalFilePath()}; // a set: many symlinks share a target
+    QSet<QString> paths{QFileInfo(bundle).canonicalFilePath()}; // a set, so each file is read only once
     for (const QString &folder : folders.split(u':', Qt::SkipEmptyParts)) {
         for (const QFileInfo &entry : QDir(folder).entryInfoList(QDir::Files | QDir::Hidden))
             paths += entry.canonicalFilePath();

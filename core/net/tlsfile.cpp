@@ -25,9 +25,9 @@ namespace {
 
 using TlsKind = TlsFile::Kind;
 
-constexpr int maxBase64Depth = 2;  // people Base64-encode text that already is Base64
-constexpr int maxBase64Runs = 200; // a Kubernetes TLS Secret has only three
-constexpr int maxKeysInFile = 16;  // each key may be slow to decrypt
+constexpr int maxBase64Depth = 2;  // decode twice, because some users Base64-encode a file twice
+constexpr int maxBase64Runs = 200; // Base64 passages tried per file; a Kubernetes TLS Secret has three
+constexpr int maxKeysInFile = 16;  // further keys are not tried, as each may be slow to decrypt
 
 bool textMatches(const QByteArray &text, const char *pattern)
 {
@@ -45,7 +45,7 @@ public:
     {
     }
 
-    /// `depth` counts the Base64 layers removed. `line` is where the outermost began in the file, or 0.
+    /// `depth` counts the Base64 layers removed so far. `line` is the file's line to report if damaged, or 0.
     void parse(const QByteArray &bytes, int depth, qint64 line)
     {
         if (parseBinary(bytes))
@@ -53,8 +53,7 @@ public:
         if (bytes.startsWith("\x30\x82"))
             return markDamaged(line);
         WholeText text = wholeTextOf(bytes, {.limit = TlsFile::maxSize});
-        if (text.fault &&
-            text.fault->cause == TextFault::Cause::NotInCharset) // PEM itself is ASCII, so try Latin-1
+        if (text.fault && text.fault->cause == TextFault::Cause::NotInCharset) // not UTF-8: retry as Latin-1
             text = wholeTextOf(bytes, {.charset = Charset::Latin1, .limit = TlsFile::maxSize});
         if (text.fault) {
             if (depth == 0)
@@ -103,7 +102,7 @@ private:
         }
     }
 
-    /// Recognizes a kubeconfig or an SSH key. A kubeconfig's certificates are for the API server, not etcd.
+    /// Returns true, and sets the file's kind, for a kubeconfig or an SSH key. Neither is meant for etcd.
     bool detectOtherTextFormat(const QByteArray &text)
     {
         if (textMatches(
@@ -136,7 +135,7 @@ private:
             isSound = parseTrustedCertificate(block.bytes);
         } else if (label == "CERTIFICATE" && parseCertificates(block.bytes)) {
             isSound = true;
-        } else { // ignore the label: Windows also labels other formats CERTIFICATE
+        } else { // detect the format by content: Windows also labels other formats CERTIFICATE
             m_hasUsualLabels = m_hasUsualLabels && (label.endsWith("REQUEST") || label.endsWith("CRL"));
             isSound = parseBinary(block.bytes);
         }
@@ -209,7 +208,7 @@ private:
         return true;
     }
 
-    /// Returns true for any key, even one that cannot be decrypted.
+    /// Adds the key to m_file. Returns true for any private key, even one that cannot be decrypted.
     bool parseKey(const QByteArray &pemOrDer)
     {
         if (m_keysTried == maxKeysInFile)

@@ -100,7 +100,7 @@ Result<TlsFiles::Client> TlsFiles::client() const
     if (pairs.empty())
         return failure(TlsCause::WrongKey, QStringLiteral("this key does not belong to the certificate %1")
                                                .arg(QDir::toNativeSeparators(certificate.path)));
-    // Several pairs are accepted only in two plain PEM files, where other programs also use the first pair.
+    // If several keys have a certificate, use the first, as other programs do, but only from usual PEM files.
     const bool isUsualPair = !m_isOneFieldEmpty && key.isPlainPem &&
                              pairs.front().chain.first() == certificate.certificates.first();
     if (pairs.size() > 1 && !isUsualPair)

@@ -25,7 +25,7 @@ struct TlsFiles
     /// With TlsSettings::isOnSshHost, the contents come from `remote`. A file missing there is Unreadable.
     TlsFiles(const TlsSettings &settings, const QString &passphrase, const RemoteFileContents &remote = {});
 
-    /// Pairs the key with its certificate, whose path must be set. If several match, the tlsCause is Other.
+    /// Finds the client key's certificate. Needs a certificate or key path. Fails if the pair is ambiguous.
     [[nodiscard]] Result<Client> client() const;
     /// The file that is needed and that the passphrase does not open; empty if there is none.
     [[nodiscard]] QString lockedFile() const;

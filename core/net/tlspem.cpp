@@ -10,7 +10,7 @@ namespace etcdscope {
 
 namespace {
 
-constexpr qsizetype shortestDer = 48; // bytes of an Ed25519 key, the smallest that is looked for
+constexpr qsizetype shortestDer = 48; // bytes of an Ed25519 key; shorter Base64 passages are ignored
 
 /// Replaces escapes such as a literal "\n", and invisible characters, with spaces. Line numbers are kept.
 QString withoutEscapes(const QByteArray &text)

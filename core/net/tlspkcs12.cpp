@@ -18,7 +18,7 @@ namespace etcdscope {
 
 namespace {
 
-constexpr long maxPkcs12Rounds = 1'000'000; // the usual numbers are 2,048 and 10,000
+constexpr long maxPkcs12Rounds = 1'000'000; // key derivation with more rounds is refused as too slow
 
 /// Returns an OpenSSL context with the "legacy" provider (RC2, RC4, DES). TLS never uses this context.
 OSSL_LIB_CTX *contextWithOldCiphers()
@@ -26,7 +26,7 @@ OSSL_LIB_CTX *contextWithOldCiphers()
     static OSSL_LIB_CTX *const context = [] {
         OSSL_LIB_CTX *const made = OSSL_LIB_CTX_new();
         OSSL_PROVIDER_load(made, "default");
-#ifndef Q_OS_WIN // Windows has the provider built in, and other users might create this folder there
+#ifndef Q_OS_WIN // not needed on Windows, where another user could also plant a library in this folder
         // A package that bundles OpenSSL keeps the legacy provider in this folder.
         const QString own = QCoreApplication::instance() ? QCoreApplication::applicationDirPath() +
                                                                QLatin1String("/../lib/etcdscope-ossl")
@@ -45,7 +45,7 @@ bool areTooManyRounds(const ASN1_INTEGER *rounds)
     return rounds && (ASN1_INTEGER_get(rounds) < 0 || ASN1_INTEGER_get(rounds) > maxPkcs12Rounds);
 }
 
-/// Whether deriving the key could take seconds. In PBES2, anything but PBKDF2 (such as scrypt) counts.
+/// Whether deriving the key from the passphrase could take seconds. Anything unusual, such as scrypt, counts.
 bool isSlowToDerive(const X509_ALGOR *cipher)
 {
     const auto parameters = [](const X509_ALGOR *of) { return toDer<i2d_ASN1_TYPE>(of->parameter); };
@@ -69,7 +69,7 @@ public:
     {
     }
 
-    /// False if a part could not be decrypted.
+    /// Adds the file's keys and certificates to `contents`. Returns false if a part could not be decrypted.
     bool walk(const PKCS12 *file)
     {
         STACK_OF(PKCS7) *const parts = PKCS12_unpack_authsafes(file);
@@ -92,7 +92,7 @@ private:
         const int id = OBJ_obj2nid(cipher->algorithm);
         int cipherId = NID_undef;
         bool isKnown = EVP_PBE_find(EVP_PBE_TYPE_OUTER, id, &cipherId, nullptr, nullptr) == 1;
-        if (isKnown && cipherId > 0) // PBES2 has no cipherId: its cipher is in its parameters
+        if (isKnown && cipherId > 0) // skips PBES2, which names its cipher in its parameters
             isKnown =
                 owned<EVP_CIPHER_free>(EVP_CIPHER_fetch(nullptr, OBJ_nid2sn(cipherId), nullptr)) != nullptr;
         if (isKnown && !isSlowToDerive(cipher))
@@ -166,7 +166,7 @@ Error unsupportedPkcs12(const QByteArray &what)
 
 std::optional<Pkcs12Contents> readPkcs12(const QByteArray &der, const QByteArray &passphrase)
 {
-    // Swap this thread's default context, because OpenSSL 3.0 passes no context to the parts of a file.
+    // Make the legacy ciphers this thread's default, as OpenSSL 3.0 decrypts a file's parts with the default.
     OSSL_LIB_CTX *const usual = OSSL_LIB_CTX_set0_default(contextWithOldCiphers());
     const auto restore = qScopeGuard([usual] {
         ERR_clear_error();

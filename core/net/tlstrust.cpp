@@ -28,7 +28,7 @@ namespace {
 
 using namespace Qt::Literals::StringLiterals;
 
-constexpr int minSecurityBits = 112; // OpenSSL's level 2: RSA with 2048 bits, and no SHA-1
+constexpr int minSecurityBits = 112; // weaker keys and signatures, such as RSA-1024 or SHA-1, are refused
 constexpr auto commonNameOnly = "has no subject alternative name, and a common name does not count"_L1;
 constexpr auto fingerprintIntro = "; its SHA-256 is "_L1;
 
@@ -44,7 +44,7 @@ auto decoded(const QSslCertificate &certificate)
     return fromDer<d2i_X509, X509_free>(certificate.toDer());
 }
 
-/// `usage` is XKU_SSL_SERVER or XKU_SSL_CLIENT. A certificate without the extension allows both.
+/// Whether the extended key usage allows XKU_SSL_SERVER or XKU_SSL_CLIENT. Without that extension, it does.
 bool allowsUsage(X509 *certificate, uint32_t usage)
 {
     return (X509_get_extended_key_usage(certificate) & (usage | XKU_ANYEKU)) != 0;
@@ -238,7 +238,7 @@ private:
         }
         if (const QString part = unsupportedPart(x509); !part.isEmpty())
             return refusal(TlsCause::WrongUsage, certificate, u"has %1"_s.arg(part));
-        int digest = NID_undef; // Ed25519 has no digest, and leaves this unchanged
+        int digest = NID_undef; // stays NID_undef for Ed25519, which has no digest
         X509_get_signature_info(x509, &digest, nullptr, nullptr, nullptr);
         if (!isLast && !QList{NID_undef, NID_sha256, NID_sha384, NID_sha512}.contains(digest))
             return refusal(TlsCause::WrongUsage, certificate, u"has an unsupported type of signature"_s);
@@ -269,7 +269,7 @@ private:
     std::vector<Member> m_chain;
     std::optional<Error> m_fault; // why the last chain that reached a trusted CA is invalid
     std::optional<Error> m_badSignature;
-    int m_triesLeft = 100; // as in Go; a server can send any number of certificates
+    int m_triesLeft = 100; // limits the issuers tried, as in Go; a server can send any number
 };
 
 /// Matches subject alternative names only. Qt would also accept the common name, and wildcards like "a*".
@@ -278,7 +278,7 @@ std::optional<Error> faultOfName(const QSslCertificate &leaf, const QString &nam
     const auto names = leaf.subjectAlternativeNames();
     const QHostAddress address(name);
     QString host = QString::fromLatin1(QUrl::toAce(name));
-    if (host.isEmpty()) // not a valid DNS name, but it may be in /etc/hosts
+    if (host.isEmpty()) // not a valid DNS name; compare it as typed, since /etc/hosts may have it
         host = name.toLower();
     if (host.endsWith(u'.'))
         host.chop(1);
@@ -348,7 +348,7 @@ std::optional<Error> refusalOfServer(const TlsIdentity &identity, const QList<QS
 QString cutFingerprint(Error &error)
 {
     constexpr qsizetype length = 32 * 3 - 1;
-    const qsizetype at = error.detail.lastIndexOf(fingerprintIntro); // a server can fake an earlier one
+    const qsizetype at = error.detail.lastIndexOf(fingerprintIntro); // the server's text comes earlier
     if (error.kind != ErrorKind::Tls || at < 0)
         return {};
     QString fingerprint = error.detail.mid(at + fingerprintIntro.size(), length);
@@ -360,8 +360,8 @@ void verifyServer(QSslSocket *socket, const TlsIdentity &identity, const QString
                   const std::function<void(const std::optional<Error> &refusal)> &decided)
 {
     socket->setPeerVerifyName(identity.serverName.isEmpty() ? host : identity.serverName);
-    // On Windows, Qt has the system fetch an unknown issuer, for up to 15 s, unless errors are ignored in
-    // advance. They are still reported. connectToHostEncrypted() resets that, so set it in modeChanged().
+    // Call ignoreSslErrors() before the handshake. Otherwise Qt on Windows fetches an unknown issuer, for up
+    // to 15 s. The errors are still reported. Do it in modeChanged(), as connectToHostEncrypted() resets it.
     if (!identity.authorities.isEmpty() || !identity.acceptedFingerprints.isEmpty())
         QObject::connect(socket, &QSslSocket::modeChanged, context, [socket] { socket->ignoreSslErrors(); });
     // Qt emits encrypted() only if the errors are ignored. So collect them here, and decide in encrypted().
@@ -391,10 +391,10 @@ void verifyServer(QNetworkReply *reply, const TlsIdentity &identity)
         }
         return !error;
     };
-    // Ignore the errors for one handshake only. Qt would keep ignoring them for the host, also on connections
-    // that it opens ahead of a request, which we never see. An impostor can cause the same errors by sending
-    // the trusted certificates after its own. So `revoke` overwrites the list's elements, which Qt's copies
-    // share. That is safe, because Qt's thread waits while encrypted() is emitted.
+    // Accept the certificate errors for this handshake only. Qt would keep ignoring them for the host, also
+    // on connections that we never see, and an impostor can cause the same errors by sending the trusted
+    // certificates after its own. So `revoke` blanks the list in place, which also blanks Qt's shared copies.
+    // That is safe, because Qt's thread waits while encrypted() is emitted.
     const auto ignored = std::make_shared<QList<QSslError>>();
     const auto revoke = [ignored] {
         const QList<QSslError> shared = std::exchange(*ignored, {});

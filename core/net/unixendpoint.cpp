@@ -44,7 +44,7 @@ Result<QUrl> parseSocketAddress(const QString &text)
     if (path.contains(control))
         return Error::local(QStringLiteral("endpoint: the path of the socket has a control character"));
     static const QRegularExpression login(QStringLiteral("^[^/]*:[^/]*@"));
-    if (path.contains(login)) // this error does not quote the address, which has a password
+    if (path.contains(login)) // "user:password@": keep the address out of the error message
         return Error::local(
             QStringLiteral("endpoint: user and password are given separately, not in the address"));
 

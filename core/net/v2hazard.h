@@ -15,7 +15,7 @@ enum class V2Hazard {
     NewerMember,    ///< a member runs 3.6 or later
 };
 
-/// The reason that a CallPolicy gives for refusing a v2 entry. Technical and untranslated.
+/// The untranslated error detail with which a v2 write or quorum read is refused because of this hazard.
 [[nodiscard]] inline QString v2RefusalOf(V2Hazard hazard)
 {
     return hazard == V2Hazard::NewerMember

@@ -13,7 +13,7 @@ namespace etcdscope {
 class PeerRelay::Connection final : public QObject
 {
 public:
-    /// Takes ownership of `caller`. `cut` refers to a member of `parent`.
+    /// Takes ownership of `caller`. `cut` is the link to block; it is stored in `parent`, and may change.
     Connection(QTcpSocket *caller, QUrl receiver, quint16 targetPort, const std::optional<Link> &cut,
                QObject *parent)
         : QObject(parent)
@@ -36,8 +36,8 @@ public:
     }
 
 private:
-    /// Learns the sending member from the X-PeerURLs header. etcd's probes lack it, but a raft request may
-    /// follow on the same connection, so this keeps looking until it finds the header.
+    /// Forwards the caller's bytes, and looks for the X-PeerURLs header, which names the sending member.
+    /// etcd's probes lack it, but a raft request may follow on the same connection, so the search goes on.
     void forwardRequest()
     {
         const QByteArray bytes = m_caller->readAll();
@@ -51,10 +51,10 @@ private:
         forward(bytes, *m_target);
     }
 
-    /// Closes the connection if its link is cut. Heartbeats make that happen within two seconds.
+    /// Forwards the bytes, or closes the connection if the link between its two members is cut.
     void forward(const QByteArray &bytes, QTcpSocket &sink)
     {
-        constexpr qint64 maxBacklog = 64 * 1024 * 1024; // limits what is buffered for a frozen member
+        constexpr qint64 maxBacklog = 64 * 1024 * 1024; // a frozen member's connection is closed beyond this
         const bool isCut = m_cut == Link(m_sender, m_receiver) || m_cut == Link(m_receiver, m_sender);
         if (isCut || sink.bytesToWrite() > maxBacklog)
             deleteLater();

@@ -32,7 +32,7 @@ PlaygroundMember::PlaygroundMember(QString name, const QString &folder, quint16 
     , m_listenPeerUrl(loopbackUrl(peerPort))
 {
     QProcessEnvironment environment = etcdEnvironment();
-    // Use the variable: etcd 3.6 and later ignore it, but would refuse the flag --enable-v2.
+    // Enable the v2 API by a variable, which etcd 3.6 and later ignore. They would refuse the flag.
     environment.insert(QStringLiteral("ETCD_ENABLE_V2"), QStringLiteral("true"));
     m_process.setProcessEnvironment(environment);
     m_process.setProcessChannelMode(QProcess::MergedChannels);

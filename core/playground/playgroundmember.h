@@ -38,7 +38,6 @@ public:
     [[nodiscard]] const QUrl &endpoint() const { return m_endpoint; }
     [[nodiscard]] const QUrl &peerUrl() const { return m_peerUrl; } ///< as advertised, with the relay's port
     [[nodiscard]] bool isRunning() const { return m_process.state() != QProcess::NotRunning; }
-    /// Whether kill() was called after the last start().
     [[nodiscard]] bool wasKilled() const { return m_wasKilled; }
     [[nodiscard]] qint64 processId() const { return m_process.processId(); } ///< 0 when it is not running
     /// The end of etcd's output, or why the program could not be started.

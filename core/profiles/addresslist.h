@@ -18,7 +18,7 @@ namespace etcdscope {
 struct AddressesWithBasePath
 {
     QStringList addresses;
-    QString basePath; ///< as Profile::basePath
+    QString basePath; ///< the URL path below which a proxy serves etcd, such as "/etcd"
 };
 
 /// Splits the base path off the addresses. etcd's own paths are dropped, so "http://a:1/etcd/v2/keys/b?c" has

@@ -108,7 +108,7 @@ QString issuerFileOf(const QList<QSslCertificate> &chain, const QList<TlsFile> &
     return {};
 }
 
-/// Finds the file with the certificate's key. An encrypted key cannot be compared, so its name must match.
+/// Finds the file with the certificate's key. An encrypted key is matched by its file name instead.
 QString keyFileOf(const QSslCertificate &certificate, const TlsFile &own, const QList<TlsFile> &files)
 {
     QList<TlsFile> holders = files;
@@ -154,7 +154,7 @@ QList<FoundClient> clientsAmong(const QList<TlsFile> &files, const QList<TlsFile
 CertificateSearch CertificateSearch::searchPaths(const QStringList &paths,
                                                  const QList<QSslCertificate> &serverChain)
 {
-    constexpr qint64 largest = qint64(256) * 1024; // bytes; skips snapshots and the like in a folder
+    constexpr qint64 largest = qint64(256) * 1024; // bytes; larger files in a folder are not read
     const std::optional<QStringList> names = filesAmong(paths);
     if (!names)
         return {.hasTooManyFiles = true};

@@ -129,11 +129,11 @@ CurlRequest curlRequest(const CommandWords &words)
     while (!rest.isEmpty()) {
         const ShellWord word = rest.takeFirst();
         auto flag = writtenFlag(word);
-        if (word.text.endsWith(u"-unix-socket")) // the URL's host is then only a dummy
+        if (word.text.endsWith(u"-unix-socket")) // the URL's host is a dummy, so ignore this command
             return {};
         const auto info =
             !flag ? std::nullopt : curlFlag(flag->dashes.size() == 1 ? word.text.mid(1, 1) : flag->name);
-        if (flag && flag->dashes.size() == 1 && word.text.size() > 2) { // split "-sk" or "-uann"
+        if (flag && flag->dashes.size() == 1 && word.text.size() > 2) { // "-sk" or "-uann"
             flag = {flag->dashes, word.text.mid(1, 1), {}};
             if (info && info->takesValue)
                 flag->value = ShellWord{word.text.mid(2), word.complete, word.missing};
@@ -150,7 +150,7 @@ CurlRequest curlRequest(const CommandWords &words)
                 request.unused.add(*flag->value);
         } else if (const QString endpoint = endpointOfRequest(word.text);
                    !endpoint.isEmpty() && request.endpoint.text.isEmpty()) {
-            static const QRegularExpression unknown(u"[$%`]"_s); // a variable in the path does not matter
+            static const QRegularExpression unknown(u"[$%`]"_s); // the signs of an unresolved variable
             request.endpoint = {endpoint, word.complete || !endpoint.contains(unknown), word.missing};
         } else {
             request.unused.add(word);
@@ -191,7 +191,7 @@ private:
         for (auto words = commands.next(m_variables); !words.isEmpty(); words = commands.next(m_variables)) {
             if (m_depth == 0)
                 m_line = commands.line();
-            // The shell cuts "--user ann:pa&ss" at "&". Warn, and never show "ss" as a command.
+            // An unquoted "--user ann:pa&ss" splits at "&". Warn, and never show the password's "ss".
             const QString option = std::exchange(m_lastOption, {});
             if (!option.isEmpty() && commands.isAttached() && isUnknownWord(words.first()))
                 m_given.addNote({ProfileImport::Note::Kind::CutValue, option});
@@ -210,7 +210,7 @@ private:
 
     [[nodiscard]] bool readInnerScript(QString text)
     {
-        // Limit the depth and the total size, because variables can expand to scripts without end.
+        // Limit the nesting depth and the total size, because variables can expand to scripts recursively.
         if (m_depth == maxScriptDepth || text.size() > m_variables.room || !holdsScript(text))
             return false;
         m_variables.room -= text.size();
@@ -265,7 +265,7 @@ private:
         readPlainCommand(words);
         if (first == u"exit" || first == u"logout" || (first == m_endOfRemoteLines && !first.isEmpty()))
             m_given.setRoute({});
-        else if (first != u"sudo" || program >= 0) // only a sudo such as "sudo -i" outlasts its line
+        else if (first != u"sudo" || program >= 0) // only "sudo -i" and the like affect later lines
             m_given.setRoute(outer);
         else
             m_given.setRoute({.tunnel = outer.tunnel, .isUnknown = outer.isUnknown, .usesSudo = true});
@@ -282,7 +282,7 @@ private:
             readOtherWords(words.first(start + ssh->end), false, false);
         } else {
             readOtherWords(words.first(start), true, false);
-            m_given.addUnused(u"ssh "_s + ssh->route.tunnel.host); // removed later if it is the tunnel
+            m_given.addUnused(u"ssh "_s + ssh->route.tunnel.host); // dropped if it becomes the tunnel
             m_given.addUnused(ssh->ignored.join(u' '));
         }
         m_given.setFolder({});
@@ -375,10 +375,10 @@ private:
     {
         static const QStringList syntax =
             u"alias declare do else export function local readonly then"_s.split(u' ');
-        static const QRegularExpression prose(uR"(^(\d+\. ?)?…?$)"_s); // matches if no word can be shown
+        static const QRegularExpression prose(uR"(^(\d+\. ?)?…?$)"_s); // a list number or "…" alone
         UnusedWords unused;
         bool isAllUnused = !isBeforeEtcdctl;
-        const qsizetype place = m_given.unusedCount(); // report these words before those of nested scripts
+        const qsizetype place = m_given.unusedCount(); // list these before the words of nested scripts
         for (qsizetype at = 0; at < words.size(); ++at) {
             const ShellWord &word = words[at];
             const auto flag = isServer ? writtenFlag(word) : std::nullopt;
@@ -479,7 +479,7 @@ private:
             hasFlags = hasFlags && word.text != u"--";
             auto flag = hasFlags ? writtenFlag(word) : std::nullopt;
             auto info = flag ? etcdctlFlag(flag->name) : std::nullopt;
-            if (flag && !info && flag->dashes.size() == 1 && !unused.hasCommand()) { // an attached value
+            if (flag && !info && flag->dashes.size() == 1 && !unused.hasCommand()) { // as in "-wjson"
                 info = etcdctlFlag(word.text.mid(1, 1));
                 flag = {flag->dashes, word.text.mid(1, 1), ShellWord{word.text.mid(2), word.complete}};
                 if (info && !info->takesValue)
@@ -527,12 +527,12 @@ private:
     GivenOptions &m_given;
     const bool m_readsCurl;
     const ShellDialect m_dialect;
-    const bool m_isOfServer; // the text has server flags, so a line of bare flags is for a server too
+    const bool m_isOfServer; // the text has etcd server flags, so lines of bare flags are not etcdctl's
     ShellVariables m_variables;
     QStringList m_otherVariables;
-    QSet<QString> m_aliases;    // the aliases and shell functions that run etcdctl
-    QString m_function;         // the shell function whose body is being read
-    QString m_lastOption;       // the option just read, if the shell may have cut its value short
+    QSet<QString> m_aliases; // the aliases and shell functions that run etcdctl
+    QString m_function;      // the shell function whose body is being read
+    QString m_lastOption; // the last option read, if it is a password, user or path that "&" may have split
     QString m_endOfRemoteLines; // "EOF" after "ssh node <<EOF"
     int m_depth = 0;
     int m_line = 1;
@@ -544,7 +544,7 @@ void readCommands(const QString &text, GivenOptions &given)
 {
     const PastedScript script = PastedScript::from(text, given.rules());
     const CommandReader reader(script, given, false);
-    // Curl is only a fallback: it may call another service, which must not get etcdctl's password.
+    // Read curl commands only if nothing else was found: curl may call a service other than etcd.
     if (given.isEmpty() && script.text.contains(u"curl")) {
         given = GivenOptions(given.rules());
         const CommandReader curlReader(script, given, true);

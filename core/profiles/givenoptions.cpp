@@ -229,7 +229,7 @@ void GivenOptions::mergeSources()
             m_merged.insert(given.key(), *given);
     }
     for (auto given = m_merged.cbegin(); given != m_merged.cend(); ++given) {
-        // Do not name the unresolved variable if it may be part of a password, as in "pa$sword".
+        // Warn about an unresolved variable, but do not name it if it may be part of a password ("pa$sword").
         const bool isPrivate = isSecretOption(given.key()) || given.key() == EtcdctlOption::User ||
                                given->value.text.contains(u'@');
         if (!given->value.complete)
@@ -379,7 +379,7 @@ void GivenOptions::applyTlsRequirement()
         return;
     if (!acceptsInsecureRecords) {
         m_tlsOption = (discovery ? discovery : find(EtcdctlOption::DiscoverySrv))->name;
-        profile.tls.serverName = profile.srv.domain; // the hosts in SRV records can be forged
+        profile.tls.serverName = profile.srv.domain; // verify the domain, as SRV hosts can be forged
     }
     if (!m_tlsOption.isEmpty())
         profile.srv.scheme = SrvScheme::Https;
@@ -391,14 +391,14 @@ void GivenOptions::importEndpoints()
     // As in etcdctl with API 3, any TLS file makes an address without a scheme use https.
     const bool hasFiles =
         !tls.authorityFile.isEmpty() || !tls.certificateFile.isEmpty() || !tls.keyFile.isEmpty();
-    // The first address also sets the scheme for the others, as in "https://a,b".
+    // So does an https address at the start of a pasted list, as in "https://a,b".
     const bool isSecure = (m_result.profile.api != Profile::ApiChoice::V2 && hasFiles) ||
                           !m_tlsOption.isEmpty() || isEncryptedAddress(m_addresses.value(0));
     const Given *given = find(EtcdctlOption::Endpoints);
     const QStringList typed = given ? splitAddresses(given->value.text) : m_addresses;
     if (given && typed.isEmpty())
         addNote({NoteKind::MissingValue, given->name});
-    // Refuse a URL with a comma in its password. Split there, part of the password would be shown as a port.
+    // Refuse a URL with a comma in its password. It would be split there, and the first part shown as a port.
     static const QRegularExpression cutPassword(
         uR"(://[^/@,\s\[:]*:[^@,\s]*[^\d/@,\s][^@,\s]*[,;][^\s]*@)"_s);
     if ((given ? given->value.text : typed.join(u',')).left(2000).contains(cutPassword))

@@ -40,8 +40,9 @@ public:
     /// The working directory of the pasted commands, against which relative paths are resolved.
     struct Folder
     {
-        QString path;        ///< empty = unknown
-        QStringList phrases; ///< the `cd` commands that led there; "unused" unless a path needs them
+        QString path; ///< empty = unknown
+        /// The `cd` commands that led to `path`. They are reported as unused if no file path needs them.
+        QStringList phrases;
 
         /// Returns the working directory after `words` have run. It is unknown after `cd -` or `su`.
         [[nodiscard]] Folder after(const QList<ShellWord> &words, PathRules rules) const;
@@ -64,7 +65,7 @@ public:
     void addUnused(const QString &phrase, qsizetype place = -1);
     [[nodiscard]] qsizetype unusedCount() const { return m_result.unused.size(); }
     void addUnusedLine(int line) { m_result.unusedLines << line; }
-    /// Masks `secret` in the unused words. A mere reference, such as $PASSWORD or $(cat file), is not masked.
+    /// Replaces `secret` by "…" in the words reported as unused. A reference such as $PASSWORD stays.
     void addSecret(const QString &secret);
 
     /// Call this only once, because it moves the result out.

@@ -44,7 +44,7 @@ std::optional<NamedKey> keyOfGetCommand(const QList<ShellWord> &words)
             hasFlags = false;
         else if (word->text == u"--prefix" || word->text == u"--prefix=true")
             isPrefix = true;
-        else if (word->text.startsWith(u"--from-key")) // a range is neither a key nor a prefix
+        else if (word->text.startsWith(u"--from-key")) // a key range is not supported
             return std::nullopt;
         else if (isFollowedByValue(word->text) && word + 1 != words.end())
             ++word;

@@ -64,7 +64,7 @@ QList<int> removePromptsAndOutput(QStringList &lines)
     static const QRegularExpression goesOn(uR"([\\^`|]$)"_s);
     static const QRegularExpression flagLine(uR"(^\s*--\w)"_s);
     static const QRegularExpression runsEtcdctl(uR"((?<!grep )\betcdctl(\.exe)?\s)"_s);
-    // "# export …" is a root prompt, unless other lines have settings. Then it is a commented-out line.
+    // In "# export …", the "#" is a root prompt, unless other lines have settings. Then it is a comment.
     const bool hashIsPrompt = std::ranges::none_of(lines, [](const QString &line) {
         const bool isContinuation = line.contains(flagLine) || line.startsWith(u'>');
         return !line.trimmed().startsWith(u'#') && !isContinuation && mentionsSettings(line) &&

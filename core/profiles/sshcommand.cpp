@@ -71,7 +71,7 @@ public:
             tunnel.host += u':' + m_values.value(u"port"_s);
         bool isKnown = m_isKnown && !from.isUnknown;
         if (from.tunnel.isSet()) {
-            // Nested ssh cannot use key files: a jump host takes none, and the inner ssh's file is remote.
+            // An ssh inside another ssh becomes a jump host route, unless either of them names a key file.
             isKnown = isKnown && from.tunnel.identityFile.isEmpty() && tunnel.identityFile.isEmpty();
             tunnel.jumpHosts = from.tunnel.jumpHosts + QStringList{from.tunnel.host} + tunnel.jumpHosts;
         }
@@ -93,7 +93,7 @@ private:
             name = match.captured(1).toLower();
             value.text.remove(0, match.capturedEnd());
         }
-        // These options can change which host is reached, and a tunnel cannot use them.
+        // These options can change the host, and a tunnel cannot use them, so the route is unknown.
         if (letter == u'F' || letter == u'S' || name == u"hostname" || name == u"proxycommand")
             m_isKnown = false;
         else if (!names.key(name).isNull())

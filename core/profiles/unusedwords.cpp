@@ -121,8 +121,8 @@ void UnusedWords::addArgument(const ShellWord &word)
     }
     const bool isName = m_names > 0;
     addValue(word.text, isName && !m_isAfterFlag && !m_hasEndedFlags);
-    if (isName) // count the word even after a flag, because the flag may take no value
-        m_isAfterSecret = --m_names == 0 && soundsSecret(word.text); // in "put /db/password x", hide x
+    if (isName) // use up one expected name even after a flag, because the flag may take no value
+        m_isAfterSecret = --m_names == 0 && soundsSecret(word.text); // hides x in "put /db/password x"
 }
 
 void UnusedWords::addOutputFlag(const QString &name, const QString &value)

@@ -29,7 +29,7 @@ public:
     void addArgument(const ShellWord &word);
     /// A flag of etcdctl that does not concern the connection.
     void addOutputFlag(const QString &name, const QString &value);
-    /// Call this for a flag that was used. After a secret, later words are hidden: they may be part of it.
+    /// Call this for an imported flag. After a secret value, later words are hidden: they may be part of it.
     void skipFlag(bool isSecret);
 
     /// Whether etcdctl's own command, such as "get", has been added.

@@ -29,7 +29,6 @@ public:
     /// call. Call it until it returns an empty view. Returns std::nullopt for corrupt data or trailing bytes.
     [[nodiscard]] std::optional<QByteArrayView> next(QByteArrayView &input);
 
-    /// Whether the stream has ended, with a correct checksum.
     [[nodiscard]] bool isComplete() const { return m_isComplete; }
 
 private:

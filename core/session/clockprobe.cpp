@@ -27,7 +27,7 @@ void ClockProbe::startOrCancelRead()
 {
     if (isHistoryConfirmed())
         return readRevisionIfDue();
-    m_read.cancel(); // the cluster may have been restored, so do not trust the response
+    m_read.cancel(); // the feed is not live, so the response might come from a restored cluster
     m_isRefused = false;
     if (m_feed.clock().marks().empty())
         m_asked.invalidate();
@@ -44,7 +44,7 @@ void ClockProbe::recordPolledRevision()
 
 void ClockProbe::readRevisionIfDue()
 {
-    const qint64 pause = 3'000; // milliseconds; with a poll every 2 s, every other poll reads
+    const qint64 pause = 3'000; // milliseconds between reads, so every other 2 s status poll causes one
     const std::optional<MemberStatus> &status = m_pulse.status();
     const bool lacksLeader = status && status->memberId != 0 && status->leaderId == 0;
     const bool isDue = !m_read.isActive() && (!m_asked.isValid() || m_asked.elapsed() >= pause);
@@ -54,7 +54,7 @@ void ClockProbe::readRevisionIfDue()
     m_asked.start();
     QByteArray key = m_feed.readableKey();
     if (m_store.features().explicitDirectories && key.endsWith('/'))
-        key += "_probe"; // reading the directory itself would list all its keys
+        key += "_probe"; // read a missing key, because reading a v2 directory would list all its keys
     m_read = m_store.get(key, {.isAutomatic = true, .needsQuorum = true, .positionOnly = true});
     m_read.then(this, [this, askedAt](const Result<ReadResult> &read) {
         if (!read) {
@@ -63,7 +63,6 @@ void ClockProbe::readRevisionIfDue()
             return;
         }
         m_feed.noteStorePosition(read->position);
-        // std::min() guards against the system clock having been set back during the read.
         const qint64 now = m_feed.clock().now();
         m_feed.clock().addMark({.revision = read->position.value,
                                 .seenBy = now,

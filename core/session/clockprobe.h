@@ -12,11 +12,11 @@ namespace etcdscope {
 class LiveFeed;
 class StorePulse;
 
-/// Tells the feed's RevisionClock at which times the store had *not yet* passed a revision. The Link owns it.
+/// Helps to date revisions: records in the feed's RevisionClock when the store had *not yet* passed one.
 ///
 /// A watch or a status proves only that a revision exists, because the member may lag or be cut off. So while
 /// the feed is live, a linearizable read follows every other status poll. With the v2 API that would add a
-/// raft entry, so a plain read from a member that has a leader is used instead.
+/// raft entry, so a plain read from a member that has a leader is used instead. The Link owns this object.
 class ClockProbe final : public QObject
 {
     Q_OBJECT

@@ -27,7 +27,7 @@ QSslConfiguration anonymousTlsConfiguration()
     tls.setPrivateKey({});
     tls.setCaCertificates({});
     tls.setPeerVerifyMode(QSslSocket::VerifyPeer);
-    // Get errors at once. A TLS 1.2 server that wants a client certificate would end the handshake first.
+    // Get certificate errors at once: a TLS 1.2 server that wants a client certificate would abort first.
     tls.setHandshakeMustInterruptOnError(true);
     return tls;
 }

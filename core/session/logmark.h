@@ -8,7 +8,7 @@ namespace etcdscope {
 /// Pairs a revision with a raft index. A later status that contradicts the pair reveals a restored backup.
 struct LogMark
 {
-    /// Safety margin in raft entries: a member may apply some between reading its revision and its index.
+    /// A safety margin subtracted from `leastIndex`, as etcd reads its revision and its index separately.
     static constexpr qint64 margin = 10'000;
 
     qint64 revision = 0;   ///< 0 = there is no mark
@@ -20,8 +20,8 @@ struct LogMark
         return status.appliedIndex > 0 && status.leaderId != 0;
     }
 
-    /// Whether `status` shows a restore: its revision is newer, but has grown more than the raft index, or
-    /// its term is lower. Normally each revision takes a raft entry. A lagging member never contradicts.
+    /// Whether `status` shows that a backup was restored. Each revision takes a raft entry, so that is the
+    /// case if the revision has grown more than the raft index, or has grown while the term has fallen.
     [[nodiscard]] bool isContradictedBy(const MemberStatus &status) const
     {
         const qint64 revisions = status.position.value - revision;

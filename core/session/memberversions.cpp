@@ -17,8 +17,8 @@ namespace etcdscope {
 namespace {
 
 constexpr int memberDeadline = 3'000; // milliseconds
-constexpr qint64 maxAge = 6'000;      // milliseconds; covers one status poll plus memberDeadline
-constexpr size_t maxMembers = 64;     // a cap, since a server can list any number of members
+constexpr qint64 maxAge = 6'000;      // milliseconds until a v2 write waits for the versions to be read again
+constexpr size_t maxMembers = 64;     // further members are ignored; a server can list any number
 constexpr qsizetype maxUrls = 8;
 
 bool isAtLeast(const QVersionNumber &version, int minor)
@@ -62,7 +62,7 @@ void MemberVersions::acceptUnknown()
     updateHazard();
 }
 
-/// Whether etcd is older than 3.5. No version counts as old: etcd 2.1 or older, or a proxy that hides it.
+/// Whether etcd is older than 3.5. Also true if it reports no version: etcd 2.1, or a proxy that hides it.
 bool MemberVersions::isOldCluster() const
 {
     const auto &status = m_pulse.status();
@@ -120,7 +120,7 @@ Call<void> MemberVersions::requestAllVersions(const QVersionNumber &ofEndpoint)
         else if (m_members.empty())
             m_members.emplace_back(); // a placeholder of unknown version, since the list is unavailable
         m_members.resize(std::min(m_members.size(), maxMembers));
-        // The connected member's version is already known, and its advertised address may be unreachable.
+        // Do not ask the connected member: its version is known, and its advertised URL may be unreachable.
         const quint64 inUse = m_members.size() == 1                  ? m_members.front().id
                               : m_pulse.status() && !m_pulse.error() ? m_pulse.status()->memberId
                                                                      : 0;
@@ -133,7 +133,7 @@ Call<void> MemberVersions::requestAllVersions(const QVersionNumber &ofEndpoint)
     });
 }
 
-/// Skips an address that several members advertise. It is a load balancer, so any member could answer.
+/// Asks the member for its version. Skips a URL that several members advertise, as it is a load balancer.
 Call<void> MemberVersions::requestVersionOf(const Member &member)
 {
     QList<QUrl> addresses;
@@ -160,14 +160,14 @@ Call<void> MemberVersions::requestVersionOf(const Member &member)
                          });
 }
 
-/// A null `version` means no answer. A member last seen on 3.6 keeps that version, as it may have panicked.
+/// Stores `version`; null = no answer. A silent member that ran 3.6 keeps that version: it may have panicked.
 void MemberVersions::recordVersion(quint64 id, const QVersionNumber &version)
 {
     if (!version.isNull())
         m_accepted.remove(id);
     if (!version.isNull() || !isAtLeast(m_versions.value(id), 6))
         m_versions.insert(id, version);
-    if (m_age.isValid() || isAtLeast(version, 6)) // on the first check, wait for all members
+    if (m_age.isValid() || isAtLeast(version, 6)) // the first check otherwise waits for all members
         updateHazard();
 }
 

@@ -39,7 +39,7 @@ public:
     [[nodiscard]] V2Hazard hazard() const { return m_hazard; }
     /// The names of the members that cause V2Hazard::UnknownVersion. Empty if the members cannot be listed.
     [[nodiscard]] QStringList unknownMembers() const;
-    /// The user confirms that the unknown members are safe. This lasts for each until it reports a version.
+    /// Treats the members of unknown version as safe, on the user's word, until each reports a version.
     void acceptUnknown();
 
 signals:

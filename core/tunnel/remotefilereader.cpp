@@ -12,8 +12,8 @@ namespace etcdscope {
 
 namespace {
 
-// For each file, send() prints the contents, a marker, the exit status with any error message, and a marker.
-// So part of a private key is never shown as an error. Pipes and devices are refused, as cat could hang.
+// For each file, send() prints: contents, marker, exit status and error message, marker. The markers keep a
+// private key out of the error message. Pipes and devices are refused, as cat could hang.
 constexpr const char *readingFunctions = R"sh(
 LC_ALL=C; export LC_ALL
 contents() {
@@ -46,7 +46,7 @@ RemoteFileReader::RemoteFileReader(QStringList paths, bool usesSudo)
 
 QByteArray RemoteFileReader::script() const
 {
-    // Split the marker in two, so that a host that echoes the script does not print the whole marker.
+    // Send the marker in two halves, so that an echo of this script is not mistaken for the marker.
     QByteArray text = "first=" + m_mark.left(16) + " second=" + m_mark.mid(16) + "\nrestricted() { " +
                       (m_usesSudo ? "sudo -n cat" : "cat") + " \"$1\"; }" + readingFunctions;
     for (const QString &path : m_paths)

@@ -31,7 +31,7 @@ namespace {
 constexpr qint64 maxPromptSize = 65'536; // bytes
 
 /// Reduces ssh's arguments to those that identify the route to the host. Removes what changes between runs:
-/// -o options, our socket, and the -D and -W that Tunnel adds with their values attached.
+/// -o options, our socket, and the port forwardings (-D, -W) that Tunnel adds.
 QStringList routeArguments(QStringList arguments, const QString &folder)
 {
     const bool isOurs = arguments.contains(u"-oControlPath=none");
@@ -148,7 +148,7 @@ void SshConversation::dispatchQuestion(QLocalSocket *caller, const TunnelProcess
     if (!m_ssh)
         return;
     SshQuestion question = questionIn(request, hop);
-    // Never save an answer if the route is unknown, or if a server could have faked a passphrase prompt.
+    // Clear the ID, so the answer is not saved, if the route is unknown or a server could fake this prompt.
     if (const std::optional<SshLog> &log = m_ssh->log();
         log && (hop.isEmpty() || (question.kind == Kind::Passphrase && !log->marksServerPrompts())))
         question.id.clear();

@@ -20,7 +20,7 @@ namespace etcdscope {
 
 class TunnelProcess;
 
-/// Replaces -N when ssh must also read files. Both forms give the same SshQuestion::id.
+/// ssh gets this option instead of -N when it must also read remote files. Saved answers apply to both.
 constexpr QLatin1String sshShellOption("-oRemoteCommand=sh");
 
 /// Passes the prompts of one ssh, and of the ssh processes for its jump hosts, to an SshAnswerer. They arrive

@@ -32,7 +32,7 @@ QByteArray SshLog::parseOutput(const QByteArray &bytes)
     m_unfinished = lines.takeLast().right(maxLogLineSize);
     QByteArray plain;
     for (const QByteArray &line : lines) {
-        // Search the whole line: a server's banner may lack a final line feed and precede the message.
+        // "debug1: " may be in the middle of a line, after a server's banner that lacks a final line feed.
         const auto match = debug.match(QString::fromLatin1(line));
         if (match.hasMatch())
             parseDebugMessage(line.mid(match.capturedEnd()));

@@ -28,7 +28,7 @@ SshQuestion hostKeyQuestion(const QString &text)
               R"((\S+?)\.?\n.*)");
     if (!match.hasMatch())
         return {.kind = Kind::Other, .text = text};
-    // Behind a jump host, ssh has "(<no hostip for proxy command>)" in the place of the address.
+    // `place` is "host (address)". Drop the address if it equals the host or is "<no hostip for …>".
     const QString place = match.captured(1);
     const QString host = place.section(u' ', 0, 0);
     const bool addressSaysMore = !place.contains(u" (<") && !place.endsWith(QString(u'(' + host + u')'));

@@ -36,7 +36,6 @@ struct SshQuestion
     [[nodiscard]] static SshQuestion of(const QString &prompt, const QStringList &hop);
 };
 
-/// Returns the text without characters that could hide or reorder its words.
 [[nodiscard]] QString visibleText(QString text);
 
 } // namespace etcdscope

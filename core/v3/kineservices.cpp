@@ -23,7 +23,7 @@ namespace etcdscope {
 
 namespace {
 
-/// A key that kine always creates. It is read for the revision, as a missing key may report an old one.
+/// A key that kine always has. It is read to get the current revision: a missing key may report an old one.
 constexpr char kineHealthKey[] = "/registry/health";
 
 /// Returns the part of `range` that has the prefix "/". kine cannot list other keys.
@@ -36,7 +36,7 @@ KeyRange kineRange(const KeyRange &range)
 }
 
 /// Widens a kineRange() to the enclosing folder, because kine before 0.16.3 lists and watches only whole
-/// folders. The folder's name goes into an SQL pattern, so it must not have special characters.
+/// folders. kine uses the name as an SQL pattern, so a folder with special characters yields to its parent.
 KeyRange kineRequestRange(const KeyRange &range)
 {
     if (range.isEmpty())
@@ -123,7 +123,7 @@ public:
         }
         const Error unsupported{.kind = ErrorKind::Unsupported,
                                 .detail = QStringLiteral("kine neither sorts nor filters")};
-        // Pin a revision first. Otherwise a partial page can be older than the revision that it reports.
+        // Read the current revision, and list at it. Otherwise kine can return a page older than it claims.
         m_pinning = isPlain ? store.readPosition(query.deadline) : answered<ReadResult>(unsupported);
         m_pinning.then(this, [this](const Result<ReadResult> &now) {
             if (!now)
@@ -158,7 +158,7 @@ private:
             return;
         const bool keysOnly = m_query.keysOnly || m_wanted == 0;
         qint64 limit = std::min<qint64>(m_wanted + 2, keysOnly && m_store.hasKeysOnly() ? 5'000 : 500);
-        if (m_range.end != m_request.end) { // start small, since keys after the range are wasted
+        if (m_range.end != m_request.end) { // a page may overshoot the range, so start with small ones
             limit = std::min(limit, m_pageSize);
             m_pageSize = 4 * limit;
         }
@@ -187,7 +187,7 @@ private:
         });
     }
 
-    /// Checks byte order. kine sorts by the database's collation, which could truncate or loop the listing.
+    /// Whether the page is in byte order. kine's SQL sort order could truncate or loop the listing.
     [[nodiscard]] bool isInOrder(const ListedPage &page) const
     {
         const EntryBatch &entries = page.entries;
@@ -199,7 +199,7 @@ private:
                (!entries.isEmpty() && entries.key(entries.size() - 1) > QByteArrayView(m_request.begin));
     }
 
-    /// Returns whether the listing is complete.
+    /// Adds the page's wanted keys to m_pending and counts them. Returns whether the listing is complete.
     bool addPage(const ListedPage &page)
     {
         const EntryBatch &entries = page.entries;
@@ -242,7 +242,7 @@ private:
     Call<ReadResult> m_pinning;
     Call<ListedPage> m_page;
     bool m_hasMore = false;
-    bool m_hasCountedFolder = false; // m_total includes the keys behind the range
+    bool m_hasCountedFolder = false; // m_total still includes the folder's keys after m_range
     bool m_isPaused = false;
     bool m_owesPage = false;
 };
@@ -402,7 +402,7 @@ std::unique_ptr<ChangeStream> KineStore::watch(const WatchQuery &query)
     return std::make_unique<KineChanges>(*this, query);
 }
 
-/// kine accepts only Kubernetes' own transactions. So each read is sent separately, at one revision.
+/// Runs only transactions that read. kine refuses them, so each read is sent separately, at one revision.
 Call<TransactionResult> KineStore::commit(const Transaction &transaction)
 {
     const auto isRead = [](const Step &step) { return std::holds_alternative<ReadStep>(step); };
@@ -474,7 +474,7 @@ private:
 
 } // namespace
 
-/// kine claims to be etcd 3.4 or later, but unlike those reports no database size in use.
+/// Asks for the member list only if the status looks like kine's: version 3.4 or later, but no size in use.
 Call<bool> isKine(Channel &channel)
 {
     const auto version = QVersionNumber::fromString(QLatin1String(channel.probedVersion()));

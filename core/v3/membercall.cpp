@@ -17,8 +17,8 @@ namespace {
 
 // Behind a TCP load balancer, each new connection may reach another member. Give up after this many.
 constexpr int maxConnections = 20;
-// Concurrent status requests reveal a proxy that balances per request, as different members answer. Six also
-// cover all connections of Qt's pool, for the JSON gateway, which cannot pin a connection.
+// Status requests sent at once, to check that only the wanted member answers. Six also cover all connections
+// of Qt's pool, which matters for the JSON gateway, where a connection cannot be pinned.
 constexpr size_t statusRequests = 6;
 
 Call<CallOptions> tryConnection(Channel &channel, quint64 memberId, CallOptions options, int attempt)

@@ -63,7 +63,7 @@ Transaction withExplicitPuts(Transaction transaction, const std::vector<Entry> &
             put.value = entry.value;
         if (put.lease.kind == LeaseChoice::Kind::Keep)
             put.lease = LeaseChoice::of(entry.lease);
-        // Do not add a second comparison for the key, because the server limits their number.
+        // Require that the key is unchanged, unless a condition does so already: etcd limits their number.
         const bool isGuarded = std::ranges::any_of(transaction.conditions, [&](const Condition &one) {
             return one.key == put.key && one.target == Condition::Target::ModRevision &&
                    one.relation == Condition::Relation::Equal;
@@ -137,7 +137,7 @@ Call<TransactionResult> commitOnOlderServer(const Transaction &transaction, cons
     return readAndWriteBack(transaction, send, context, 0);
 }
 
-/// Tries LeaseLeases, a harmless method added in 3.3. Servers reject unknown methods, unlike unknown fields.
+/// Calls LeaseLeases, a harmless method added in 3.3. An older server rejects it as unknown.
 Call<QVersionNumber> probeVersion(Channel &channel)
 {
     using etcdserverpb::LeaseLeasesResponse;

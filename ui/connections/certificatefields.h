@@ -49,7 +49,6 @@ public:
 
 signals:
     void changed();
-    /// The user has stopped typing, and the files are being read.
     void readingStarted();
     void dropped();
 

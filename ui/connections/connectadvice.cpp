@@ -190,7 +190,7 @@ ConnectionTest::EndpointResult resultOfError(const Session &session, const Error
     } else if (isOfProxyLogin(error)) {
         failure.cause = Cause::ProxyFailed;
     } else if (failure.cause == Cause::ConnectionClosed) {
-        failure.cause = Cause::Other; // a network error does not tell "closed" from "refused"
+        failure.cause = Cause::Other; // ConnectionClosed may be wrong: the error can also mean "refused"
     }
 
     ConnectionTest::EndpointResult result;

@@ -19,7 +19,7 @@ namespace {
 
 constexpr std::chrono::milliseconds verdictPatience(700);
 
-/// Whether to open the cluster. One that is overloaded or has no leader counts, so that it can be inspected.
+/// Whether the test's result is good enough to open the cluster. Overloaded or leaderless clusters count.
 bool isReached(const ConnectionTest::EndpointResult &result)
 {
     const auto failed = result.failedStage();
@@ -170,7 +170,7 @@ void ConnectAttempt::endLockout(bool isForGood)
 
 bool ConnectAttempt::lockOutIfNoKeys(const Error &error)
 {
-    // Without a login, only the second API (v2 or v3) may have refused. So require that the first has failed.
+    // Without a login, the refusal may concern only the second API (v2 or v3). Ignore it if the first works.
     Link *const link = m_session.firstLink();
     if (m_admission == Admission::Granted || !link ||
         (!m_session.settings().login.isSet() && link->keys().feed().state() != LiveFeed::State::Failed))
@@ -179,7 +179,7 @@ bool ConnectAttempt::lockOutIfNoKeys(const Error &error)
         m_test.reset();
         m_tried = m_session.settings();
         changeState(Event::LoginRefused);
-        // No test is run, because a server may ban a client that repeats a refused login.
+        // Report it without a ConnectionTest, because a server may ban a client that repeats a refused login.
         reportFailure(resultOfError(m_session, error));
     }
     return true;
@@ -224,7 +224,7 @@ void ConnectAttempt::updateAdmission()
     } else if (feed.state() == LiveFeed::State::Failed) {
         const Error error = feed.lastError().value_or(Error());
         const bool usesCertificate = !m_session.settings().login.isSet() && !m_session.user().isEmpty();
-        // Any user may read their own permissions. NotFound there means that the certificate names no user.
+        // If reading its own permissions gives NotFound, the client certificate's name is not an etcd user.
         const bool isNoUser = error.kind == ErrorKind::PermissionDenied && usesCertificate &&
                               link->rights().error() && link->rights().error()->kind == ErrorKind::NotFound;
         if (error.kind == ErrorKind::Unauthenticated || isNoUser)

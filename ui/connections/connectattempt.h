@@ -38,15 +38,14 @@ public:
     [[nodiscard]] Result<void> start(const Profile &profile, const ProfileSecrets &typed);
     /// Stops the test. Also closes the session, unless it is already open.
     void stop();
-    /// Call this when the login has changed. With `isForGood`, later refusals cause no lockout either.
+    /// Clears isLockedOut() after the login has changed. With `isForGood`, it is never set again.
     void endLockout(bool isForGood);
-    /// Call this for Session::loginRefused(). Returns false if the session still has keys to show.
+    /// Sets isLockedOut() after a refused login, unless the session has keys to show. Returns its value.
     bool lockOutIfNoKeys(const Error &error);
 
     /// The session is open, but has shown no keys because its login was refused.
     [[nodiscard]] bool isLockedOut() const { return m_admission == Admission::LockedOut; }
     [[nodiscard]] bool isTesting() const { return m_test && m_test->isRunning(); }
-    /// The settings of the last attempt.
     [[nodiscard]] const SessionSettings &tried() const { return m_tried; }
     [[nodiscard]] const ConnectionTest::EndpointResult &result() const { return m_result; }
     /// Null before the first test, and after a test has succeeded or was stopped.
@@ -68,8 +67,8 @@ private:
         TestingInput, ///< start() tests its settings apart from the session
         InputTested,  ///< that test has a result, or was stopped; the session's errors stay ignored
     };
-    /// A refused login locks the user out only until the session has shown keys, or the user goes on without
-    /// signing in. This is independent of the Phase.
+    /// Whether the user has got in. LockedOut = the login was refused before any key was shown. Granted =
+    /// keys were shown, or the user went on without signing in. This is independent of the Phase.
     enum class Admission { Pending, LockedOut, Granted };
     enum class Event { RetryStarted, InputTestStarted, Ended, LoginRefused, LoginChanged, Admitted };
 

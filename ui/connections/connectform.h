@@ -25,7 +25,7 @@ class ConnectForm final : public QWidget
 public:
     enum class Part { Address, BasePath, Tunnel, Certificates, ServerName, Login, ProxyPassword };
 
-    /// Certificates can be dropped anywhere on `page`, which is also the parent.
+    /// Certificate files can be dropped anywhere on `page`, which is also the parent.
     ConnectForm(const Profile &profile, QWidget &page);
 
     [[nodiscard]] Profile profile() const;
@@ -35,7 +35,7 @@ public:
     /// Fills the login fields, unless a user or token is entered. `note` says where the login comes from.
     void prefillLogin(const Login &login, const QString &note);
     void forgetLoginSecrets();
-    /// One sentence that says why the fields cannot be tried; empty when they can.
+    /// Says what is wrong with the tunnel or token fields. Empty if nothing is.
     [[nodiscard]] QString problem() const;
 
     void showParts(const QList<Part> &parts);

@@ -30,7 +30,6 @@ namespace etcdscope {
 
 namespace {
 
-/// Draws a thin border around its child widget.
 class ListOutline final : public QWidget
 {
 public:
@@ -161,7 +160,7 @@ QWidget *ConnectionsPage::buildRowButtons()
     connect(more, &QToolButton::clicked, this,
             [this, more] { showMenu(more->mapToGlobal(more->rect().bottomLeft())); });
     QHBoxLayout *const row = newRow(buttons, 4);
-    // The buttons take no focus, as screen readers ignore widgets in a list. Enter and Menu replace them.
+    // The buttons take no focus, as screen readers ignore them in a list. Use the Enter and Menu keys.
     for (QWidget *const button : std::initializer_list<QWidget *>{opens, more}) {
         button->setFocusPolicy(Qt::NoFocus);
         row->addWidget(button);

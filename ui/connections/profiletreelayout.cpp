@@ -20,7 +20,7 @@ namespace etcdscope {
 
 namespace {
 
-constexpr int narrowList = 960; // pixels
+constexpr int narrowList = 960; // pixels; a narrower list hides the Seen column and the Open button
 constexpr int buttonMargin = 8;
 
 /// Indents each column title to line up with the text in its cells, and not with their status icons.
@@ -98,7 +98,7 @@ void ProfileTree::scrollContentsBy(int dx, int dy)
     placeButtons();
 }
 
-/// The Seen and Work columns get the width that their texts need. Name and Health share the rest.
+/// The last-seen and unsaved-work columns get the width that they need. Name and Health share the rest.
 void ProfileTree::fitColumns()
 {
     if (header()->count() != ProfileTreeModel::ColumnCount)

@@ -49,7 +49,7 @@ QString healthFacts(const KnownHealth &health, const QDateTime &now)
 RowStatus RowStatus::of(const KnownHealth &health, const QDateTime &now)
 {
     using Verdict = KnownHealth::Verdict;
-    // A time over a minute in the future means that the clock was changed, so it counts as stale.
+    // The health is stale after an hour, or if its time is in the future, which means that the clock changed.
     const qint64 age = health.seen.secsTo(now);
     const bool isFresh = age > -60 && age < 3'600;
     const auto status = [&](Mark mark, const QString &words) {

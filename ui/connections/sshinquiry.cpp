@@ -39,7 +39,7 @@ Call<QString> SshInquiry::answer(const SshQuestion &question, bool mayAskUser)
 {
     mayAskUser = mayAskUser && m_prompting == Prompting::Allowed && (!m_isAttended || m_isAttended());
     if (question.kind == SshQuestion::Kind::Notice && !mayAskUser)
-        return Promise<QString>().call(); // never answer: ssh may just await a security key touch
+        return Promise<QString>().call(); // stay pending, so ssh can await a security key touch
     if (!m_saved || question.id.isEmpty())
         return promptUser(question, mayAskUser, false);
     if (m_sent.contains(question.id))

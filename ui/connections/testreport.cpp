@@ -102,7 +102,7 @@ void showServerCertificate(const ConnectionTest &test, const ConnectionTest::End
     const ConnectionTest::StageResult &stage = result.stage(ConnectionTest::Stage::Tls);
     const QSslCertificate &certificate = result.chain.first();
     const QByteArray fingerprint = fingerprintOf(certificate);
-    // Show the names last: the certificate's creator chose them, and could put a fake fingerprint there.
+    // Show the host names last. Anybody can choose them, and could imitate a fingerprint line with one.
     const QString names = u'\n' + TestReport::tr("Valid for: %1").arg(validNames(certificate));
     if (!canAccept(stage.cause)) {
         ask(*parent, {.name = "test.question",

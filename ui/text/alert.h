@@ -11,7 +11,7 @@ namespace etcdscope {
 /// The worst finding about a cluster, as plain text for the tab, the page buttons and the status line.
 struct Alert
 {
-    Severity severity = Severity::Note; ///< Note = there is no alert
+    Severity severity = Severity::Note; ///< Severity::Note means that there is no alert
     QString word = {};                  ///< "Full"
     QString summary = {};               ///< "Full: writes are refused"
     QString detail = {};                ///< sentences with the problem and its remedy

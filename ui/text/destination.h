@@ -39,7 +39,7 @@ struct ToResults
     Api api = Api::V3;
 };
 
-/// The keys as they were at a revision.
+/// Shows the keys as they were at an earlier revision.
 struct ToPast
 {
     static constexpr const char *page = "keys";
@@ -50,7 +50,7 @@ struct ToPast
     QueryText query = {};
 };
 
-/// What has changed since the last visit, a revision or a file.
+/// Shows which keys have changed since the last visit, since a revision, or compared with a file.
 struct ToChangesSince
 {
     static constexpr const char *page = "keys";

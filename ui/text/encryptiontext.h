@@ -20,7 +20,6 @@ public:
     [[nodiscard]] static QString problem(DecryptionProblem problem, const EncryptedBy &by);
     /// Explains why the EncryptionConfiguration at `path` cannot be used. The sentences name the file.
     [[nodiscard]] static QString fileError(const QString &path, const EncryptionFileError &error);
-    /// The label of the button or link that selects an EncryptionConfiguration file.
     [[nodiscard]] static QString chooseFileLabel();
 
 private:

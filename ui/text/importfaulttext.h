@@ -12,7 +12,6 @@ struct TransferFailure;
 [[nodiscard]] QString importFaultText(const ImportFault &fault);
 /// Like importFaultText(), for a place that accepts either a file of keys or a snapshot.
 [[nodiscard]] QString keyFileFailureText(const TransferFailure &failure);
-/// The display name of a CSV separator, such as "Comma".
 [[nodiscard]] QString separatorName(char separator);
 
 } // namespace etcdscope

@@ -12,7 +12,6 @@ class Session;
 /// Explains that the session is always read-only, for kine or a snapshot. Empty for any other session.
 [[nodiscard]] QString unwritableText(const Session &session);
 [[nodiscard]] QString kineLacksText();
-/// The health summary for kine: it is reachable, and nothing more is known.
 [[nodiscard]] QString kineHealthText();
 
 } // namespace etcdscope

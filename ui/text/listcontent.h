@@ -34,13 +34,13 @@ struct ListCell
     QString toolTip = {}; ///< empty = the tooltip shows `text` and `second`
     std::optional<Tone> tone = {};
     std::optional<Glyph> glyph = {};
-    std::optional<Tone> glyphTone = {}; ///< empty = `tone`
+    std::optional<Tone> glyphTone = {}; ///< the icon's colour; empty = the same as `tone`
     bool isBold = false;
     bool isFixed = false; ///< drawn in a monospace font, and elided in the middle
     bool isStruck = false;
-    std::optional<double> share = {};     ///< a bar in place of the second line, filled from 0 to 1
-    double paleShare = 0;                 ///< the `share` bar continues in a pale colour up to here
-    std::optional<Span> span = {};        ///< replaces both lines; screen readers still get them
+    std::optional<double> share = {}; ///< a bar in place of the second line, filled from 0 to 1
+    double paleShare = 0;             ///< the `share` bar continues in a pale colour up to here
+    std::optional<Span> span = {}; ///< a time bar in place of both texts; screen readers still get the texts
     std::optional<double> sortValue = {}; ///< empty or NaN = the cell is sorted by `text`
 };
 

@@ -5,8 +5,7 @@
 
 namespace etcdscope {
 
-/// "revision 48,213" and "index 17". A column or axis whose title already says "Revision" uses formatNumber()
-/// instead. positionText() picks the right one of the two for a store.
+/// "revision 48,213" for v3, and "index 17" for v2. positionText() picks the right one for a store.
 [[nodiscard]] QString revisionText(qint64 revision);
 [[nodiscard]] QString indexText(qint64 index);
 /// Like revisionText() in the window, but "r 48,213" in the output of a subcommand. See Audience.

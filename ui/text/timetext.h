@@ -16,7 +16,6 @@ enum class TimeDetail { Minutes, Seconds, Milliseconds };
 [[nodiscard]] QString momentText(qint64 time, TimeDetail detail, QDate today = QDate::currentDate());
 /// Only the time of day, for a column whose rows are in chronological order.
 [[nodiscard]] QString clockText(qint64 time, TimeDetail detail);
-/// "2026-12-26".
 [[nodiscard]] QString dayText(const QDateTime &time);
 /// "just now", "2 min ago", "yesterday". Empty for an invalid time.
 [[nodiscard]] QString timeAgoText(const QDateTime &time, const QDateTime &now);

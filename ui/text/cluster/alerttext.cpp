@@ -36,13 +36,13 @@ Alert AlertText::of(const ClusterState &state, const QDateTime &now, bool serves
 Alert AlertText::ofForecast(const ClusterState &state, const QDateTime &now)
 {
     using enum ClusterFinding::Kind;
-    constexpr double almostFull = 0.75; // as a share of the quota
+    constexpr double almostFull = 0.75; // from this share of the quota on, the alert says "Almost full"
     const std::vector<ClusterFinding> findings = findingsOf(state, now);
     const auto found = std::ranges::find(findings, FillsUp, &ClusterFinding::kind);
     if (found == findings.end())
         return {};
     const MemberState *const one = state.find(found->memberId);
-    const bool isNear = findings[0].kind == NearQuota; // the forecast then describes that critical finding
+    const bool isNear = findings[0].kind == NearQuota; // already close to the quota: critical
     const bool isAlmostFull =
         isNear || (one && one->now[Figure::DatabaseInUse] >= almostFull * one->now[Figure::Quota]);
     const QString left = FindingText::timeLeft(found->figure);

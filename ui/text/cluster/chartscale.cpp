@@ -52,7 +52,7 @@ double roundTopOf(Figure figure, double value)
 ChartScale ChartScale::fitToData(Figure figure, double highest, double limit)
 {
     constexpr double headroom = 1.05;
-    constexpr double largest = 1e14; // a server can report any number
+    constexpr double largest = 1e14; // caps the axis, because a server can report any number
     ChartScale scale{.top = 1, .limit = limit > 0 ? limit : 0, .hasData = !std::isnan(highest)};
     if (!scale.hasData)
         return scale;

@@ -17,7 +17,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// The 99th percentile of the last minute, as `witness` has measured it. NaN = not known.
+/// The round trip in seconds from `witness` to the peer: the last minute's 99th percentile. NaN = unknown.
 double roundTripToPeer(const MemberState &witness, quint64 peerId)
 {
     if (witness.metrics.empty())
@@ -113,7 +113,7 @@ void addMapLink(ClusterMap &map, const ClusterState &state, const ClusterGraph &
     }
 }
 
-/// Lists the other ends of the links in this state that start at the node `from`, with their round trips.
+/// Names the members whose link from node `from` has this `state`, each with its round trip time if known.
 QString peersInWords(const ClusterMap &map, size_t from, ClusterMap::Link::State state)
 {
     QStringList peers;
@@ -189,8 +189,8 @@ ClusterMap ClusterMap::of(const ClusterState &state, const QUrl &inUse, TunnelSe
     for (const MemberState &one : state.members)
         map.nodes.push_back(mapNodeOf(state, graph, one));
 
-    // Put the leader first, at the left, and the member at the endpoint next, at the top. In both places no
-    // other box is in the way of the arrow from "You".
+    // Put the leader first (drawn at the left) and the connected member next (at the top), so that no other
+    // box is in the way of the arrow from "You".
     const quint64 entranceId = memberAtEndpoint(state, inUse);
     std::ranges::stable_sort(map.nodes, {}, [entranceId](const Node &node) {
         return std::pair(!node.isLeader, node.id != entranceId);

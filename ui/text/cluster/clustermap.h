@@ -48,7 +48,7 @@ public:
     {
         enum class State { Up, Unknown, OneWay, Down };
 
-        size_t from = 0; ///< an index in `nodes`; of a one-way link, the end that can connect to the other
+        size_t from = 0; ///< an index in `nodes`; in a one-way link, the member that can reach the other
         size_t to = 0;
         State state = State::Unknown;
         QString toolTip = {};
@@ -61,8 +61,8 @@ public:
     {
         size_t node = 0;
         Label you = {};
-        /// The kind of tunnel. Without one it is empty and not "direct", because a proxy or a forwarded port
-        /// cannot be ruled out.
+        /// The arrow's label: "tunnel" or "port-forward". Otherwise it is empty, and not "direct", because
+        /// there may still be a proxy.
         Label way = {};
         QLineF line = {};
     };
@@ -78,7 +78,6 @@ public:
     /// Places everything within `width`, and sets `size`. The height depends only on the number of nodes and
     /// on the font.
     void computeGeometry(double width, const Font &font);
-    /// The three points of an arrowhead at the end of `line`.
     [[nodiscard]] static QList<QPointF> arrowhead(const QLineF &line);
 
     std::vector<Node> nodes;          ///< the first, which is the leader if there is one, is at the left

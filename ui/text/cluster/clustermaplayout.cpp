@@ -137,7 +137,7 @@ void placeMapLinks(ClusterMap &map, MapLabelPlacer &placer, const ClusterMap::Fo
             placer.tryPlaceOnLine(link.sign, signSize, link.line);
         } else if (link.state == ClusterMap::Link::State::Down ||
                    link.state == ClusterMap::Link::State::OneWay) {
-            // A broken link keeps its sign, even if that covers something.
+            // A broken link always shows its "×" or "!", even if there is no free place for it.
             if (!placer.tryPlaceOnLine(link.sign, signSize, link.line))
                 link.sign.place = rectAround(link.line.center(), signSize);
         }
@@ -169,7 +169,7 @@ void ClusterMap::computeGeometry(double width, const Font &font)
         const QRectF above = rectAround(entrance->line.center() - QPointF(0, font.height / 2 + 2), way);
         if (!entrance->way.text.isEmpty() && !placer.tryPlace(entrance->way, above))
             placer.tryPlace(entrance->way, QRectF(QPointF(mapMargin, target.bottom() + 1), way));
-        // Keep round trip labels away from the arrow, because they would seem to belong to it.
+        // Keep round trip labels away from the arrow from "You", because they would seem to belong to it.
         placer.reserveArea(rectAround(entrance->line.center(), {entrance->line.length(), 2 * font.height}));
     }
     placeMapLinks(*this, placer, font);

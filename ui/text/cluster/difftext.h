@@ -9,7 +9,7 @@
 
 namespace etcdscope {
 
-/// The outcome of a MemberDiff in words. No text has the name or the value of a key.
+/// Describes a comparison of the keys on a cluster's members. No text has the name or the value of a key.
 struct DiffText
 {
     Q_DECLARE_TR_FUNCTIONS(DiffText)

@@ -192,7 +192,7 @@ FindingText FindingText::ofHandshake(const ClusterFinding &finding, const Cluste
 
 FindingText FindingText::ofCorruption(const ClusterFinding &finding, const ClusterState &state)
 {
-    const MemberState *const one = state.find(finding.memberId); // an alarm can outlive its member
+    const MemberState *const one = state.find(finding.memberId); // null if the member was removed
     const bool canCompare = state.voterCount() > 1;
     if (finding.memberId == 0 && canCompare && std::ranges::any_of(state.members, &MemberState::answers))
         return {tr("A CORRUPT alarm is active."),

@@ -26,7 +26,7 @@ QString releaseLineName(const QVersionNumber &version)
     return QVersionNumber(version.majorVersion(), version.minorVersion()).toString();
 }
 
-/// A few words that name a known issue in its headline, so that several issues of one release differ.
+/// A few words for each known etcd bug. They go into its headline, to tell the bugs of one release apart.
 struct FaultTopic
 {
     Q_DECLARE_TR_FUNCTIONS(FaultTopic)

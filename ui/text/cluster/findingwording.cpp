@@ -19,7 +19,7 @@ FindingText FindingText::wording(const ClusterFinding &finding, const ClusterSta
 {
     using enum ClusterFinding::Kind;
     static const MemberState nobody;
-    const MemberState *const found = state.find(finding.memberId); // an alarm can outlive its member
+    const MemberState *const found = state.find(finding.memberId); // null if it was removed
     const MemberState &one = found ? *found : nobody;
     const QString name =
         finding.memberId != 0 ? MemberText::name(state, finding.memberId) : finding.endpoint.authority();

@@ -7,7 +7,7 @@
 
 namespace etcdscope {
 
-/// The outcome of a HashCheck in words.
+/// Describes the result of comparing the members' hashes (HashKV).
 struct HashText
 {
     Q_DECLARE_TR_FUNCTIONS(HashText)

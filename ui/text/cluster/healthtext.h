@@ -8,7 +8,7 @@
 
 namespace etcdscope {
 
-/// The verdict and its checks in words.
+/// The texts for a cluster's health verdict, and for each of its health checks.
 struct HealthText
 {
     Q_DECLARE_TR_FUNCTIONS(HealthText)
@@ -21,12 +21,12 @@ public:
     [[nodiscard]] static QString label(const Health::Check &check, const ClusterState &state);
     /// "6 passed, 3 failed". It leaves out the checks that have no result at all.
     [[nodiscard]] static QString outcomeCounts(const Health &health);
-    /// One sentence on what the check requires.
+    /// Says what the check requires in order to pass.
     [[nodiscard]] static QString purpose(Health::Kind kind);
     [[nodiscard]] static QString outcome(Health::Outcome outcome);
     /// The name of the member, or else the endpoint.
     [[nodiscard]] static QString subject(const Health::MemberResult &result, const ClusterState &state);
-    /// What was seen, or why nothing was. May be empty.
+    /// The measurement behind a member's result, or why the member was not checked. May be empty.
     [[nodiscard]] static QString evidence(Health::Kind kind, const Health::MemberResult &result,
                                           const ClusterState &state);
     /// Formats a time from steadyNow() as "2 s ago"; empty for 0.

@@ -11,14 +11,14 @@
 
 namespace etcdscope {
 
-/// The predictions of quorum.h in words.
+/// Texts on whether the cluster has a quorum, and whether it would keep it if a member stopped.
 struct QuorumText
 {
     Q_DECLARE_TR_FUNCTIONS(QuorumText)
 
 public:
-    /// "3 voting members, 3 up, quorum is 2. 1 member may fail." If no such number is known, the text for
-    /// Scenario::Kind::Now names the members that must not stop instead.
+    /// "3 voting members, 3 up, quorum is 2. 1 member may fail." If it is unknown how many may fail, the text
+    /// for the present state names the members that must not stop instead.
     [[nodiscard]] static QString summary(const ClusterState &state, const Scenario &scenario = {});
     /// "If etcd-1 stops, the cluster stops." Empty if that is not known of any member.
     [[nodiscard]] static QString criticalMembers(const ClusterState &state);
@@ -33,7 +33,6 @@ public:
     /// Explains why etcd may reject a membership change, and how to fix that: voters that are down, or else a
     /// broken link. The member `except` is ignored. Empty if there is no obstacle.
     [[nodiscard]] static QString obstacles(const ClusterState &state, quint64 except);
-    /// "etcd-1, etcd-2 and etcd-3"
     [[nodiscard]] static QString names(const ClusterState &state, const std::vector<quint64> &ids);
 };
 

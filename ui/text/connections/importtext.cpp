@@ -178,7 +178,7 @@ QStringList importLines(const ProfileImport &read, qsizetype maxUnused)
 
 QString allUnusedText(const ProfileImport &read, qsizetype maxUnused)
 {
-    constexpr qsizetype maxInToolTip = 4'000; // characters that fit a small screen
+    constexpr qsizetype maxInToolTip = 4'000; // characters; the tooltip is cut here to fit a small screen
     const bool isCut = read.unused.join(ProfileImportText::tr(", ")).size() > maxUnused;
     return isCut ? unusedText(read, maxInToolTip) : QString();
 }

@@ -21,7 +21,7 @@ constexpr qsizetype maxReadAtOnce = 4'096; ///< characters; a longer text is rea
 /// The settings that were found, the notes, and what was not used. The list of unused words is cut after
 /// about `maxUnused` characters.
 [[nodiscard]] QStringList importLines(const ProfileImport &read, qsizetype maxUnused);
-/// All unused words, for a tooltip; empty if importLines() has them all.
+/// The list of unused words for a tooltip, with a higher limit. Empty if importLines() has them all.
 [[nodiscard]] QString allUnusedText(const ProfileImport &read, qsizetype maxUnused);
 
 } // namespace etcdscope

@@ -13,7 +13,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Builds a MemberFaultText. Scripts rely on the IDs, so they must not change when an enum is renamed.
+/// Words one problem of a data directory. Scripts rely on the IDs, so they are literals and not enum names.
 class FaultWording final
 {
     Q_DECLARE_TR_FUNCTIONS(FaultWording)

@@ -19,7 +19,7 @@ namespace {
 
 using CardMark = MemberFilesText::Card::Mark;
 
-/// The worst fault of the log, or of the database. Null if there is none.
+/// The worst problem of the WAL if `isOfLog`, or else of the database. Null if there is none.
 const MemberFault *faultOfPart(const MemberFiles &files, bool isOfLog)
 {
     using enum MemberFault::Kind;
@@ -168,7 +168,7 @@ MemberFilesText::Card MemberFilesText::logCard(const MemberFiles &files)
                          ? tr("The last record is torn")
                          : tr("The WAL breaks at entry %1").arg(formatNumber(found.lastIndex + 1));
         card.line = tr("All entries before it can be read");
-        // The exact size of a short record could reveal a password's length.
+        // Do not show the exact size of a short damaged record, which could reveal a password's length.
         constexpr qint64 leastShown = 1'024;
         last = found.damagedBytes >= leastShown
                    ? tr("%1 damaged", "a size").arg(formatSize(found.damagedBytes))
@@ -200,7 +200,7 @@ MemberFilesText::Card MemberFilesText::savedCard(const MemberFiles &files)
     const std::optional<DatabaseLoss> &loss = files.facts().loss;
     if (!loss || !hasDatabase)
         return card;
-    // The key counts in `loss` include only the requests that the tab has applied, so use that revision.
+    // `loss` counts its keys after the WAL requests that this tab has applied, so get the revision for those.
     const LogReplay::Reach shown = files.replay->resultOfApplying(files.facts().choice.apply);
     QString keys = keysText(agreed.keys);
     if (loss->uncertainKeys > 0 || shown.requests > agreed.requests) {

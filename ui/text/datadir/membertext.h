@@ -12,7 +12,7 @@
 
 namespace etcdscope {
 
-/// One fault of a member's files in words. All texts are plain.
+/// Describes one problem in a member's data directory. All texts are plain text.
 struct MemberFaultText
 {
     [[nodiscard]] static MemberFaultText of(const MemberFault &fault, const MemberFiles &files);
@@ -54,7 +54,7 @@ public:
     [[nodiscard]] static QString name(const MemberFiles &files);
     /// Name, member, cluster, version, term and last index. What the files do not say is "unknown".
     [[nodiscard]] static std::vector<Fact> identity(const MemberFiles &files);
-    /// The same in one line, without what is unknown.
+    /// identity() as one line, without the unknown fields.
     [[nodiscard]] static QString identityLine(const MemberFiles &files);
 
     /// The worst fault. If there is none: "No problems found in these files.", with an empty `id` and `word`.
@@ -71,7 +71,7 @@ public:
     /// The card "Recoverable data": the database plus the committed WAL requests. If some keys are uncertain,
     /// it counts the tab's certain and uncertain keys separately.
     [[nodiscard]] static Card savedCard(const MemberFiles &files);
-    /// Rewords the card with the fixed English phrases of the report, which scripts match.
+    /// Restores the older phrases ("The log" for "The WAL") for a report, because scripts match them.
     [[nodiscard]] static Card asReported(Card card);
 };
 

@@ -154,8 +154,8 @@ QString loggedOperationText(const LoggedOperation &one)
                                                  : RequestText::tr("%1 may have run").arg(name);
 }
 
-/// "and 2 more (delete)". It counts the other keys that may have been written. Reads count only if the
-/// transaction has no writes. The operations are named if they differ from `shown`.
+/// Returns a note such as "and 2 more (delete)" on a transaction's other keys. It counts possible writes, or
+/// reads if there are no writes. The operations are named if they differ from `shown`.
 QString otherOperationsText(const std::vector<LoggedOperation> &all, const LoggedOperation &shown)
 {
     const bool hasWrites = std::ranges::any_of(all, &LoggedOperation::writes);

@@ -8,7 +8,7 @@
 
 namespace etcdscope {
 
-/// What a request is about, in one line. Neither part has a control character or a value.
+/// The key or other subject of a WAL request, for one line. Neither part has a control character or a value.
 struct RequestSubjectText
 {
     QString key = {};  ///< empty if the request has none

@@ -45,7 +45,7 @@ QStringList protectedPaths(const SnapshotFacts &opened)
         return opened.loss ? QStringList{opened.path} : QStringList();
     QStringList paths{opened.path};
     for (const char *inside : {"member", "member/wal", "member/snap", "member/snap/db", "wal", "snap"})
-        paths += opened.path + u'/' + QLatin1String(inside); // each may be a link to another disk
+        paths += opened.path + u'/' + QLatin1String(inside); // each may be a symlink to elsewhere
     return paths;
 }
 

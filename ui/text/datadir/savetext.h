@@ -14,7 +14,6 @@ struct WrittenSnapshot;
 /// saving is safe. Symbolic links are followed.
 [[nodiscard]] QString recoveredFilesRefusal(const SnapshotFacts &opened, const QString &path);
 
-/// What the window and the command line say of a snapshot that they have saved.
 class SavedSnapshotText final
 {
     Q_DECLARE_TR_FUNCTIONS(etcdscope::SaveSnapshotDialog)

@@ -38,7 +38,7 @@ public:
 
     static QString names(const ManifestTally::Keys &keys) { return names(keys.first, keys.count); }
 
-    /// Like remarkText(), but without the object's name, which the sentence already has.
+    /// Why the object is left out. Like remarkText(), but without the object's name, which the sentence has.
     static QString reasonAfterName(const PlannedObject &object)
     {
         return object.remark == PlannedObject::Remark::MadeByKubernetes && object.kind != "Lease"

@@ -12,10 +12,8 @@ struct ManifestFile;
 struct ManifestTally;
 struct NamespacePlan;
 
-// Translated plain texts about a whole file of manifests.
-
-/// Lines on what the file lacks, on the objects that need attention, and on how it is applied. Objects of a
-/// kind with the same remark share a line. Each object without a manifest is named.
+/// Notes on an exported manifest file: what it leaves out, which objects need attention, and how to apply it.
+/// Objects of one kind with the same remark share a line.
 [[nodiscard]] QStringList manifestFileLines(const NamespacePlan &plan, const ManifestFile &file);
 
 /// Says that `wanted` does not exist, and lists the namespaces in `existing`, which must not be empty. If

@@ -7,13 +7,13 @@
 
 namespace etcdscope {
 
-/// What the window and the subcommand check say about a finding of Check Objects.
+/// The texts for a problem that Check Objects has found in a Kubernetes object, for the GUI and the CLI.
 struct ObjectFaultText
 {
     Q_DECLARE_TR_FUNCTIONS(ObjectAdvice)
 
 public:
-    /// The head of a group: "Stuck terminating".
+    /// The heading for all objects with this problem, such as "Stuck terminating".
     [[nodiscard]] static QString title(ObjectFault fault);
     [[nodiscard]] static QString summary(const ObjectFinding &finding);
     [[nodiscard]] static QString summary(const EncryptionFileFlaw &flaw);

@@ -16,7 +16,7 @@ struct PlannedObject;
 [[nodiscard]] QString sharedRemarkText(const PlannedObject &object);
 /// Whole sentences with the next step, for an object that needsAttention(). Empty for any other.
 [[nodiscard]] QString remarkAdvice(const PlannedObject &object);
-/// Whether the object has no manifest, or does not come back as it was.
+/// Whether the object cannot be exported, or would not be restored exactly as it was.
 [[nodiscard]] bool needsAttention(const PlannedObject &object);
 
 } // namespace etcdscope

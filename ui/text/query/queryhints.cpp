@@ -90,7 +90,7 @@ QueryHint missingFieldHint(const Query &query, const QueryTally &tally, const Qu
     return hint;
 }
 
-/// Suggests `@key ~ n1` for `@key = n1`. Tables hide a key's prefix, so users tend to leave it out.
+/// Suggests `@key ~ n1` (contains) for `@key = n1`, because users tend to leave out the key's prefix.
 QList<QueryHint> wholeNameHints(const Query &query)
 {
     const std::vector<QueryToken> &tokens = query.tokens();
@@ -135,7 +135,7 @@ bool comparesSecretData(const QueryNode &node, const FieldCatalog &seen)
             node.children, [&seen](const QueryNode &child) { return comparesSecretData(child, seen); });
     if (node.kind == QueryNode::Kind::Has || node.subject.path.value(0).toLower() != "data")
         return false;
-    // The catalog omits the contents of masked fields, so a field without any contents is a Secret's data.
+    // `seen` records no values of masked fields. So a field that occurs, but has no contents, is Secret data.
     const FieldCatalog::Field field = seen.find(node.subject.path);
     return field.count > 0 && field.values.isEmpty() && !field.hasMoreValues && !field.hasFields;
 }

@@ -10,8 +10,7 @@
 
 namespace etcdscope {
 
-// Translated plain text about a query, for the window and the subcommands. Nothing here needs a display. Each
-// function returns whole sentences, or an empty string if there is nothing to say.
+// Translated plain text about a query, for the window and the subcommands. Empty if there is nothing to say.
 
 /// "Expected a value after “=” (at character 9)."
 [[nodiscard]] QString queryMistakeSentence(const Query &query);

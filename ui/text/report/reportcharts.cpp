@@ -54,7 +54,7 @@ private:
     using Ink = ReportDocument::Ink;
     using Kind = ReportDocument::Shape::Kind;
 
-    /// One mark for the events `first` to `last`, counted from 1. Events that are close together share it.
+    /// A mark on the time axis for the events number `first` to `last`, from 1. Close events share one mark.
     struct Mark
     {
         double x = 0;

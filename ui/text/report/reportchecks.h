@@ -10,7 +10,7 @@ namespace etcdscope {
 
 void addCheckSection(ReportDocument &document, const Health &health, const ClusterState &state);
 
-/// Adds the fields "health" and "checks", whose names and values scripts rely on.
+/// Adds the health verdict, checks, members and links. Scripts rely on the names and values of these fields.
 void addChecksToJson(QJsonObject &report, const Health &health, const ClusterState &state);
 
 } // namespace etcdscope

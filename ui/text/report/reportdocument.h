@@ -70,7 +70,7 @@ struct ReportDocument
         QSize size = {};
         std::vector<Shape> shapes = {};
         Table inWords = {};       ///< replaces the drawing in a format without pictures
-        QString description = {}; ///< text alternative; overrides `title` and `inWords`
+        QString description = {}; ///< if set, it is the text alternative instead of `title` and `inWords`
         bool keepsSize = false;   ///< false = stretch the drawing to the page width
     };
 

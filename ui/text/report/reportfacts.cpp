@@ -167,7 +167,7 @@ TimelineEvent ReportFacts::redactedEvent(TimelineEvent event) const
     event.isFolder = event.isFolder || !keyLevel.allows(event.key);
     event.key = keyLevel.cut(event.key);
     using enum TimelineEvent::Kind;
-    // An app stores its leader's name in a key's value, and a report must not contain values.
+    // Remove the name of an app's leader: it comes from a key's value, and a report must not contain values.
     if (event.kind == AppLeaderElected || event.kind == AppLeaderChanged || event.kind == AppLeaderLost)
         event.member = event.formerWords = QString();
     if (event.kind == Panic)

@@ -63,13 +63,13 @@ struct ReportFacts
     QDateTime time = QDateTime::currentDateTimeUtc();
     int utcOffset = 0; ///< in seconds; one offset keeps all times in order across a DST change
     KeyLevel keyLevel = {};
-    bool isOfVerb = false; ///< made by the subcommand: one short reading, and advice names CLI options
+    bool isOfVerb = false; ///< made by the `report` subcommand: one short reading; advice names CLI options
     QString name = {};
 
     std::optional<Snapshot> snapshot = {};
     std::optional<ClusterState> cluster = {}; ///< empty = the report is not about a live cluster
     QString endpoint = {};
-    QUrl endpointUrl = {}; ///< `endpoint`, in the form of MemberState::endpoint
+    QUrl endpointUrl = {}; ///< `endpoint` as a URL, to compare with MemberState::endpoint
     bool hasTunnel = false;
     TunnelSettings::Kind tunnel = TunnelSettings::Kind::None;
     bool isV3 = true;                ///< the v2 API reports neither alarms nor database usage

@@ -119,8 +119,8 @@ Health reportHealth(const ReportFacts &facts)
     if (!facts.cluster)
         return {};
     std::vector<ClusterFinding> found = findingsOf(*facts.cluster, facts.time);
-    // The subcommand runs too briefly for findings that need samples over time, so drop them. SlowPeers of a
-    // late member stays, because the subcommand waits for that measurement.
+    // The `report` subcommand runs too briefly for findings that need samples over time, so drop them. Keep
+    // SlowPeers for a member that answered late, because the subcommand waits for that measurement.
     std::erase_if(found, [&facts](const ClusterFinding &one) {
         const MemberState *const member = facts.cluster->find(one.memberId);
         const bool isAwaited = one.kind == ClusterFinding::Kind::SlowPeers && member && member->lateAt != 0;
@@ -133,7 +133,7 @@ std::vector<ReportFinding> reportFindings(const ReportFacts &facts)
 {
     const ClusterState none;
     const ClusterState &state = facts.cluster ? *facts.cluster : none;
-    // Scripts look for finding IDs, so list each finding. Drop only symptoms that another finding explains.
+    // Do not group the findings, as scripts look for their IDs. Drop only symptoms that another explains.
     std::vector<ClusterFinding> found = reportHealth(facts).findings;
     std::erase_if(found, [causes = groupByCause(found)](const ClusterFinding &one) {
         using enum ClusterFinding::Kind;

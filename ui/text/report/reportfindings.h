@@ -29,7 +29,6 @@ struct ReportFinding
 /// The part of reportFindings() that is about a snapshot or a data directory.
 [[nodiscard]] std::vector<ReportFinding> storedFileFindings(const ReportFacts &facts);
 
-/// Counts the findings that are warnings or critical.
 [[nodiscard]] int seriousCount(const std::vector<ReportFinding> &findings);
 
 } // namespace etcdscope

@@ -69,7 +69,7 @@ public:
 
     static QString duration(double seconds)
     {
-        constexpr double maxSeconds = 1e12; // a corrupt log can contain any number
+        constexpr double maxSeconds = 1e12; // caps the duration: a corrupt log can have any number
         const double bounded = std::fmax(std::fmin(seconds, maxSeconds), 0);
         const qint64 milliseconds = qRound64(bounded * 1'000);
         if (milliseconds == 0)
@@ -87,7 +87,7 @@ public:
                                      {tr("From")},
                                      {tr("To")}}};
         QStringList remarks;
-        // In the window, show only file names, because a full path would reveal the user's home folder.
+        // A report from the GUI has only file names, because a full path would reveal the user's home folder.
         const auto shown = [&facts](const QString &path) {
             return printable((facts.isOfVerb ? path : QFileInfo(path).fileName()).toUtf8());
         };
@@ -174,7 +174,7 @@ public:
             document.addParagraph(tr("Lines with other messages: %1.").arg(formatNumber(rest)));
     }
 
-    /// Uses the exact totals if the report covers the whole logs. Only some single requests are stored.
+    /// Ranks the slow requests. Uses the logs' exact totals unless the report covers only part of their time.
     static SlowRequestRanking slowRequestRanking(const ReportFacts &facts)
     {
         const LogDigest &logs = *facts.logs;

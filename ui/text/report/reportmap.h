@@ -7,7 +7,6 @@ namespace etcdscope {
 
 struct ClusterMap;
 
-/// Lays out the diagram of the cluster's members for a report, and returns it as a drawing.
 [[nodiscard]] ReportDocument::Drawing mapDrawing(ClusterMap map);
 
 } // namespace etcdscope

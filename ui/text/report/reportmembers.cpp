@@ -88,7 +88,7 @@ public:
         document.addTable(table);
     }
 
-    /// Keys share a row if their names are equal when cut to `level`, and they differ in the same way.
+    /// Adds a table of the keys that differ. Keys share a row if they have the same prefix and differences.
     static void addDifferingKeys(ReportDocument &document, const DifferingKeys &result, KeyLevel level)
     {
         constexpr qsizetype maxRows = 100;
@@ -151,7 +151,7 @@ public:
                 add(MemberText::name(*facts.cluster, member.member.id), one, true);
         }
         for (const CertificateDate &one : facts.cluster->clientCertificates)
-            add(tr("The connection"), one, one.role != Holder); // a client's subject is a user name
+            add(tr("The connection"), one, one.role != Holder); // hide the subject: it is a user name
         if (table.rows.isEmpty())
             return;
         document.addHeading(3, tr("Certificates"));

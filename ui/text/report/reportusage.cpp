@@ -29,8 +29,8 @@ struct ReportUsageText
     Q_DECLARE_TR_FUNCTIONS(ReportUsageText)
 
 public:
-    /// Finds the main consumer of space among the names that `level` allows. Shortening a deeper name
-    /// afterwards would attribute its figures to the parent folder.
+    /// Finds what takes the most space, but only down to the key depth that the report may show. Shortening a
+    /// deeper name afterwards would attribute its figures to the parent folder.
     static UsageCulprit culpritWithinKeyLevel(UsageReport report, KeyLevel level)
     {
         UsageRow *row = &report.root;
@@ -80,7 +80,7 @@ public:
         document.addTable(table);
     }
 
-    /// Skips folders deeper than `level`, because the figures of their parent folders already include them.
+    /// Adds a table of the largest rows. Skips folders deeper than `level`; their parents include them.
     static void addLargest(ReportDocument &document, const QString &title, const std::vector<UsageRow> &rows,
                            KeyLevel level)
     {

@@ -45,7 +45,7 @@ public:
 
     static QString duration(double seconds)
     {
-        constexpr double maxSeconds = 1e12; // a corrupt log can contain any number
+        constexpr double maxSeconds = 1e12; // caps the duration: a corrupt log can have any number
         const double bounded = std::fmax(std::fmin(seconds, maxSeconds), 0);
         return bounded >= 1 && bounded < 9.95
                    ? tr("%1 s").arg(QLocale().toString(bounded, 'f', 1))
@@ -129,7 +129,7 @@ public:
         case LargeDeletion:
             return {tr("%1 deleted").arg(keysText(m_event.count)), keyOrFolderText(),
                     withNormalRateNote(tr("They were deleted by a client, or have expired."))};
-        case NamespaceDeleted: // in a report, the key may have been shortened to a parent folder
+        case NamespaceDeleted: // isFolder = a report has shortened the key to a parent folder
             return {tr("Namespace deleted"),
                     m_event.isFolder ? keyOrFolderText()
                                      : shortName(m_event.key.mid(m_event.key.lastIndexOf('/') + 1)),
@@ -295,7 +295,7 @@ private:
         const QString former = m_event.member.isEmpty() ? QString() : tr("it was %1").arg(m_member);
         if (m_isLogged) {
             return {.title = tr("A member lost its leader"),
-                    .detail = former, // no term: the logged term is the logging member's, not the leader's
+                    .detail = former, // the raft term is left out, as it may not be the lost leader's
                     .sentence = tr("Other members may still have had a leader."),
                     .severity = Warning};
         }

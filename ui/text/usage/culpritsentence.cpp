@@ -70,7 +70,7 @@ QString culpritShare(const UsageReport &report, const UsageCulprit &culprit)
     const QString percent = percentText(culprit.share);
     if (report.fileBytes == 0)
         return CulpritText::tr("about %1 of what was counted").arg(percent);
-    // The share includes overhead, unlike the page's bar and table. Say so if overhead is over a tenth.
+    // The percentage includes overhead, unlike the Usage page's table. Say so if that is over a tenth of it.
     using enum UsageCulprit::Kind;
     const qint64 values = culprit.kind == CurrentValues  ? culprit.figures.currentBytes
                           : culprit.kind == OldRevisions ? culprit.figures.oldBytes

@@ -12,8 +12,7 @@
 
 namespace etcdscope {
 
-// Translated plain text about database usage, for the window and the subcommands. Nothing here needs a
-// display. Control characters in names are escaped.
+// Translated plain text about database usage, for the GUI and CLI. Control characters in names are escaped.
 
 /// A sentence in three parts, so that a page can make a link of the name in the middle.
 struct CulpritSentence
