@@ -54,7 +54,7 @@ void readJsonMessage(std::string_view level, std::string_view message, JsonMembe
             whole.append(": ").append(error);
         readPanic(unescaped(whole, buffers.request), line);
     } else if (message == "request stats") {
-        if (level != "warn") // at the level debug, etcd logs every request
+        if (level != "warn") // only "warn" means slow: at the debug level, etcd logs every request
             return;
         const auto [spent, remote, method, requestSize, responseSize, request] =
             valuesOfMembers(members, "time spent", "remote", "response type", "request size", "response size",
@@ -87,7 +87,7 @@ void readJsonMessage(std::string_view level, std::string_view message, JsonMembe
         line.kind = LogLine::Kind::Started;
         line.version = wordsOf(version);
         line.member = wordsOf(unescaped(name, buffers.request));
-    } else if (message == "Running: ") { // names the member even if its start fails early
+    } else if (message == "Running: ") { // the flags name the member even if etcd then fails
         line.member = wordsOf(before(after(valuesOfMembers(members, "args")[0], "\"--name="), "\""));
         line.kind = line.member.isEmpty() ? LogLine::Kind::Other : LogLine::Kind::Identity;
     } else if (message == "received signal; shutting down") {
@@ -100,7 +100,7 @@ void readJsonMessage(std::string_view level, std::string_view message, JsonMembe
         line.memberId = idOf(id);
         line.member = nameInAttributes(unescaped(attributes, buffers.request));
     } else if (!readRaftMessage(message, line) && members.next() && members.name() == "local-member-id") {
-        // Many lines have this field first. It identifies the member even if the start of the log is missing.
+        // Many lines start with "local-member-id". It names the member even if the log's start is missing.
         line.kind = LogLine::Kind::Identity;
         line.memberId = idOf(members.value());
     }

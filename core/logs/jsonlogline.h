@@ -6,7 +6,7 @@
 
 namespace etcdscope::logscan {
 
-/// Reads a line of etcd's JSON logger, zap, into `line`, and returns the time that it names.
+/// Parses a line of etcd's JSON logger, zap, into `line`. Returns the line's timestamp, if it has one.
 [[nodiscard]] std::optional<Time> readJsonLine(std::string_view text, Buffers &buffers, LogLine &line);
 
 } // namespace etcdscope::logscan

@@ -233,10 +233,12 @@ private:
     LogWriters m_writers;
     LogEvents m_events;
     SlowRequests m_requests;
-    std::array<std::map<std::pair<QByteArray, QByteArray>, CountedWarning>, 4> m_warnings; // by level
+    // One map per LogLevel; a key is a message and its cause.
+    std::array<std::map<std::pair<QByteArray, QByteArray>, CountedWarning>, 4> m_warnings;
     qint64 m_otherWarnings = 0;
     bool m_followsCut = false;
-    std::shared_ptr<const LogLine> m_cutPanic; // from a cut-off line; dropped if that line is rejoined
+    // A panic from a cut-off line. It becomes an event unless the following lines complete that line.
+    std::shared_ptr<const LogLine> m_cutPanic;
 };
 
 } // namespace

@@ -27,8 +27,8 @@ struct LogEvent
         SlowSyncs,
         SlowRequests,
         Panic,
-        AlarmRaised,  ///< `words` is "NOSPACE" or "CORRUPT"; `member` is the member that has the alarm
-        AlarmCleared, ///< has the same fields as AlarmRaised
+        AlarmRaised, ///< `words` is "NOSPACE" or "CORRUPT"; `member` is the member that has the alarm
+        AlarmCleared,
         Compacted,    ///< the history was compacted at `revision`
         Defragmented, ///< the database file has shrunk by `bytes`
         Problem,      ///< a known cause of outages; `words` is as LogWarning::problem
@@ -39,17 +39,17 @@ struct LogEvent
     /// The time of the event's last line. Repeated lines, such as a member's slow fsyncs, are one event if
     /// they are less than a minute apart. LeaderElected and LeaderLost have no duration.
     qint64 end = 0;
-    /// The member that wrote the line. For LeaderElected and LeaderLost, the leader instead. If the member's
-    /// name is unknown, this is its id in hexadecimal, else LogLine::origin, else the name of the log file.
+    /// The leader for LeaderElected and LeaderLost, an alarm's member, or else the member that wrote the
+    /// line. Without a name, this is its hexadecimal id, else LogLine::origin, else the log's file name.
     QString member = {};
     QString file = {}; ///< the name of the log file, without its folder
     qint64 term = 0;   ///< an Election covers `count` consecutive terms, starting with this one
     qint64 count = 1;
     double slowestSeconds = 0;
-    QString words = {}; ///< the version, the signal, or the message of a panic
+    QString words = {}; ///< etcd's version (Started), the signal (Stopping) or the message (Panic)
     qint64 revision = 0;
     qint64 bytes = 0;     ///< freed by a defragmentation; 0 if the line does not say
-    size_t fileIndex = 0; ///< of `file`, in LogDigest::files
+    size_t fileIndex = 0; ///< the index of this event's log in LogDigest::files
     /// Set for a LeaderElected that comes from another member's log, not from the leader's own. It names that
     /// member, and `begin` is then the time at which that member learned of the leader.
     QString learnedBy = {};
@@ -90,7 +90,7 @@ struct SlowRequestPoint
 struct SlowRequestSeries
 {
     QString member = {};                       ///< named as in LogEvent::member
-    std::vector<SlowRequestPoint> points = {}; ///< oldest first; no slow request was logged between them
+    std::vector<SlowRequestPoint> points = {}; ///< oldest first; gaps have no slow requests
 };
 
 /// The individual slow requests, which rankSlowRequests() needs to rank any time range.
@@ -110,7 +110,7 @@ struct KeptRequests
     std::vector<SlowRequestGroup> groups = {}; ///< only `client`, `call` and `folder` are set
     /// To bound memory, requests that took at most this long were dropped. Negative = none was dropped.
     double cutoffSeconds = -1;
-    bool hasRequestsWithoutTime = false; ///< some request has no time, even if it was dropped
+    bool hasRequestsWithoutTime = false; ///< a request had no timestamp, even if it is no longer kept
 };
 
 /// A log to read, with the member, time zone and year that the user has entered for it.
@@ -127,9 +127,9 @@ struct LogSource
 struct LogFileFacts
 {
     QString path = {};
-    size_t source = 0; ///< its index among the given logs; a log that is skipped as a duplicate has no entry
+    size_t source = 0;                   ///< this log's index among the LogSources that were passed in
     std::optional<TextFault> fault = {}; ///< a read error; the lines before it still count
-    qint64 lines = 0;                    ///< without blank ones
+    qint64 lines = 0;                    ///< not counting blank lines
     qint64 notUnderstood = 0;
     qint64 begin = 0; ///< `begin` and `end` are the earliest and latest time in the log; 0 = none
     qint64 end = 0;
@@ -149,11 +149,12 @@ struct LogDigest
 {
     std::vector<LogFileFacts> files = {};
     std::vector<LogEvent> events = {}; ///< oldest first
-    qint64 droppedEvents = 0;          ///< old events beyond the limit; panics and problems are dropped last
+    qint64 droppedEvents = 0;          ///< how many old events were dropped to bound the size
     /// Sorted by total duration, longest first. A request that etcd logs in two lines counts once.
     std::vector<SlowRequestGroup> slowRequests = {};
     SlowRequestGroup otherRequests = {}; ///< the sum of the groups that did not fit into `slowRequests`
-    std::vector<SlowRequestSeries> slowest = {}; ///< by member name; none empty; about 20,000 points in all
+    /// One non-empty chart line per member, sorted by name. Together they have up to about 20,000 points.
+    std::vector<SlowRequestSeries> slowest = {};
     KeptRequests kept = {};
     /// Panics, and the warnings and errors that are not in `events`. Highest level first, then most frequent.
     std::vector<LogWarningGroup> warnings = {};
@@ -177,7 +178,7 @@ struct LogOptions
     int utcOffset = 0; ///< in seconds east of UTC, for times without a zone
     std::shared_ptr<std::atomic<bool>> isCancelled = {};
     std::shared_ptr<std::atomic<qint64>> bytesRead = {}; ///< progress, in bytes on disk
-    /// If set, slow requests outside its times are ignored. Its `member` has no effect.
+    /// If set, slow requests outside this time range are ignored. The filter's `member` has no effect.
     std::optional<LogFilter> requestTimes = {};
 };
 

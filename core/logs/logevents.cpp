@@ -17,7 +17,7 @@ using EventEntry = LogEvents::Entry;
 using EventKind = LogEvent::Kind;
 
 constexpr size_t maxLogEvents = 10'000;
-constexpr size_t maxEventEntries = 100'000; // the limit before duplicates from several members are merged
+constexpr size_t maxEventEntries = 100'000; // caps the entries before those of several members are merged
 constexpr qint64 eventGap = 60'000;
 
 bool isSlowness(EventKind kind)
@@ -101,8 +101,8 @@ public:
             addMemberEvent(entry);
     }
 
-    /// Call this after the last add(). raft's text lines have only whole seconds. This gives such an event a
-    /// later time, where it would otherwise sort before an event that precedes it in raftOrderOf().
+    /// Call this after the last add(). raft's text lines have only whole seconds, so their events may sort
+    /// too early. This makes such an event later, until the events of a second are in raftOrderOf().
     void orderWithinSeconds()
     {
         std::vector<EventEntry *> ofRaft;
@@ -152,7 +152,7 @@ private:
             m_ofMembers[key] = append(entry);
     }
 
-    /// A cut-off member campaigns in term after term. That is one event until a leader is elected.
+    /// A member that cannot reach its peers campaigns in term after term. Merges that into one event.
     void addElection(const EventEntry &entry)
     {
         // A follower whose clock is behind may have logged this candidate's victory already. The victory then
@@ -168,7 +168,7 @@ private:
             if (entry.term - open->term == open->count && !m_leaders.contains({id, entry.term - 1}))
                 return extendEvent(*open, entry);
             if (entry.term - open->term == open->count - 1 && secondOf(entry) == open->end / 1000)
-                return; // the same line in two files that overlap
+                return; // a duplicate of the last candidacy, from a second log file that overlaps
         }
         m_candidates[member] = append(entry);
     }
@@ -243,7 +243,7 @@ private:
     {
         std::optional<size_t> event = {};
         std::set<int> loggers = {};
-        std::set<int> reversers = {}; ///< the `loggers` that have logged the opposite change since
+        std::set<int> reversers = {}; ///< the members in `loggers` that later logged the opposite change
     };
 
     using ClusterEventKey = std::tuple<EventKind, QByteArray, quint64, qint64>;
@@ -252,7 +252,8 @@ private:
     NoSpaceChange m_raising;
     NoSpaceChange m_disarming;
     std::map<ClusterEventKey, size_t> m_ofCluster;
-    std::map<ClusterEventKey, std::pair<qint64, std::set<int>>> m_loggers; // last line's time; who logged it
+    // For each event: the time of its last line, and the members that have logged it.
+    std::map<ClusterEventKey, std::pair<qint64, std::set<int>>> m_loggers;
     std::map<std::pair<int, EventKind>, size_t> m_ofMembers;
     std::map<int, size_t> m_candidates;
     std::map<std::pair<quint64, qint64>, size_t> m_leaders;
@@ -313,7 +314,8 @@ void LogEvents::finish(const LogWriters &writers, LogDigest &digest)
     for (const Entry &entry : m_entries) {
         const bool isOfLeader = entry.kind == EventKind::LeaderElected || entry.kind == EventKind::LeaderLost;
         const quint64 id = isOfLeader ? entry.leaderId : entry.alarmedId;
-        const bool hasId = isOfLeader || entry.alarmedId != 0; // else `member` is whoever wrote the line
+        // Without an id, the event names the line's writer.
+        const bool hasId = isOfLeader || entry.alarmedId != 0;
         const quint64 writerId = writers.idOf(entry.writer);
         const bool isLearned = entry.kind == EventKind::LeaderElected && writerId != 0 && writerId != id;
         digest.events.push_back({.kind = entry.kind,

@@ -31,7 +31,7 @@ public:
         qint64 revision = 0;
         qint64 bytes = 0;
         bool hasFraction = false;
-        bool isInOwnTerm = false; ///< for LeaderLost: the leader was elected in this same term
+        bool isInOwnTerm = false; ///< for LeaderLost: the lost leader was itself elected in `term`
         QByteArray cause = {};
     };
 
@@ -43,7 +43,7 @@ private:
     void trimToNewest(size_t count);
 
     std::vector<Entry> m_entries;
-    // The index of the last entry in m_entries, by writer and kind. A Problem uses a hash as its kind.
+    // The index in m_entries of each writer's last entry of a kind. For a Problem, a hash replaces the kind.
     QHash<std::pair<int, size_t>, size_t> m_latest;
     qint64 m_dropped = 0;
 };

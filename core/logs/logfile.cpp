@@ -148,8 +148,8 @@ private:
     {
         constexpr std::string_view plain = R"({"level":)";
         constexpr std::string_view quoted = R"({\"level\":)";
-        // A log collector may repeat a record within its line. So two records stay together if this many
-        // leading bytes, which include the time, are equal.
+        // A log collector may repeat a record within its line. Such a repeat is not split off. It is
+        // recognised by its first 64 bytes, which include the timestamp.
         constexpr size_t timedStart = 64;
         const auto take = [this](std::string_view part) {
             m_take(QByteArrayView(part.data(), std::ssize(part)));
@@ -176,7 +176,7 @@ private:
 
 void readLogHead(QByteArrayView head, const std::function<void(const LogLine &, QByteArrayView)> &take)
 {
-    LogLineReader reader(0, 2000); // assumed for lines without a year; 2000 has a 29 February
+    LogLineReader reader(0, 2000); // any year will do for yearless lines; 2000 has a 29 February
     const std::function<void(std::optional<QByteArrayView>)> read = [&](std::optional<QByteArrayView> line) {
         if (line)
             take(reader.read(*line), *line);
@@ -198,8 +198,8 @@ LogOrder orderOfLog(const std::vector<QByteArray> &pieces)
     for (size_t i = 0; i < pieces.size() && head.size() < recognisedHead; ++i)
         head += pieces[i];
     LogOrder order;
-    // Positive if the times mostly go backwards. One pair of lines cannot decide that, because the lines of
-    // several members are never quite in order.
+    // `score` ends up positive if the timestamps mostly go backwards. One pair of lines cannot decide that,
+    // because the lines of several members are never quite in order.
     qint64 score = 0;
     std::optional<qint64> last;
     readLogHead(head, [&](const LogLine &line, QByteArrayView) {
@@ -298,7 +298,7 @@ bool isLogOfEtcd(const LogSource &source)
     const bool hasUsage = head.contains("etcd [flags]"); // etcd prints its usage after a flag error
     int signs = 0;
     readLogHead(head, [&](const LogLine &line, QByteArrayView bytes) {
-        // A quoted log line counts only half, because it may be just a value in a file of exported keys.
+        // Two points prove an etcd log. A quoted line gets only one: it may be a value in exported keys.
         if (signs < 2 && (isDistinctiveEtcdLine(line, bytes) || (hasUsage && line.warning)))
             signs += line.isQuoted ? 1 : 2;
     });

@@ -18,7 +18,6 @@ readLogFile(const LogSource &source, const LogOptions &options,
             const std::function<void(std::optional<QByteArrayView>)> &take,
             const std::function<void()> &endPart = {});
 
-/// Returns up to `size` bytes from the start of the log's decompressed text. Blocks.
 [[nodiscard]] QByteArray headOfLog(const LogSource &source, qsizetype size);
 
 enum class LogLikeness {
@@ -27,7 +26,6 @@ enum class LogLikeness {
     Start,     ///< the first log's text is the start of the second log's longer text
 };
 
-/// Compares the decompressed texts of two logs. Blocks.
 [[nodiscard]] LogLikeness likenessOfLogs(const LogSource &one, const LogSource &other,
                                          const LogOptions &options);
 /// The size in bytes on disk, without decompressing. Blocks.

@@ -45,8 +45,8 @@ void readNameFrame(Frame &frame)
     frame.text = rest;
 }
 
-/// Parses and removes syslog's prefix "host etcd[812]: ". After an ISO time, set `needsProcessId`. Otherwise
-/// a message such as "fatal error: " would be mistaken for a host and a program.
+/// Parses and removes syslog's prefix "host etcd[812]: ". With `needsProcessId`, other programs than etcd
+/// must have the "[812]". Otherwise "fatal error: " after an ISO time would pass for a host and a program.
 void readSyslogFrame(Frame &frame, bool needsProcessId)
 {
     std::string_view rest = frame.text;
@@ -79,7 +79,7 @@ std::string_view bytesOfJsonArray(std::string_view array, std::string &buffer)
 
 std::optional<Time> timeOfMicroseconds(std::string_view text)
 {
-    if (text.size() > 17) // more digits would be thousands of years ahead
+    if (text.size() > 17) // microseconds with more digits would be thousands of years ahead
         return std::nullopt;
     const std::optional<quint64> microseconds = takeNumber<quint64>(text);
     if (!microseconds)

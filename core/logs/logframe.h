@@ -23,7 +23,7 @@ struct Frame
     std::optional<Time> time = {};
     std::optional<YearlessTime> yearlessTime = {};
     bool isOfEtcd = false;      ///< journald or syslog names "etcd" as the program
-    Level level = Level::Other; ///< the journal's priority, for a line of etcd
+    Level level = Level::Other; ///< from journald's PRIORITY field; set only if `isOfEtcd`
     bool isUnreadable = false;  ///< the text is missing, or the joined parts exceed 4 MiB
     bool isQuoted = false;
 };
@@ -48,10 +48,10 @@ private:
     void joinPart(Frame &frame, bool isStandardError, bool isLast);
 
     std::string m_unescaped;
-    std::array<SplitLine, 2> m_splitLines; ///< of standard output and standard error
+    std::array<SplitLine, 2> m_splitLines; ///< the unfinished line of stdout, and that of stderr
 };
 
-/// Whether `text` begins like "W | ", which is a level of capnslog and not the name of a container.
+/// Whether `text` begins with a level of etcd's old logger, such as "W | ", and not with a container's name.
 [[nodiscard]] bool beginsWithLevel(std::string_view text);
 
 } // namespace etcdscope::logscan

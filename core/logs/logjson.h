@@ -12,7 +12,7 @@ class JsonMembers final
 public:
     explicit JsonMembers(std::string_view object);
 
-    /// Goes to the next member. False at the end, and where the text is no JSON.
+    /// Moves to the next field. Returns false at the end of the object, and at invalid JSON.
     [[nodiscard]] bool next();
     [[nodiscard]] std::string_view name() const { return m_name; }
     /// A string is returned without its quotes, but still escaped. Any other value is returned as written.
@@ -31,8 +31,8 @@ private:
 /// Whether `text` begins like a JSON record of etcd's logger, zap, but is cut off.
 [[nodiscard]] bool isCutRecord(std::string_view text);
 
-/// Resolves the escapes of JSON, of Go's %q and of protobuf's text format, which do not contradict each
-/// other. The result is `text` itself or lies in `buffer`, which must not hold `text`.
+/// Decodes the backslash escapes of JSON, Go's %q and protobuf's text format, which are compatible. The
+/// result is `text` itself or points into `buffer`, so `text` must not point into `buffer`.
 [[nodiscard]] std::string_view unescaped(std::string_view text, std::string &buffer);
 
 } // namespace etcdscope::logscan

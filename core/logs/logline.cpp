@@ -26,7 +26,7 @@ logscan::Time inZoneOfFrame(logscan::Time own, const logscan::Time &ofFrame)
 {
     constexpr qint64 quarterHour = 15 * 60'000;
     const qint64 quarters = std::llround(double(own.milliseconds - ofFrame.milliseconds) / quarterHour);
-    if (std::abs(quarters) > 14 * 4) // no zone is that far from UTC
+    if (std::abs(quarters) > 14 * 4) // no time zone is over 14 hours from UTC, so use the prefix's time
         return ofFrame;
     own.milliseconds -= quarters * quarterHour;
     own.hasZone = true;
@@ -211,7 +211,7 @@ LogLine LogLineReader::read(QByteArrayView line)
     State &state = *m_state;
     std::string_view bytes(line.data(), size_t(line.size()));
     LogLine result = state.read(bytes);
-    // A part of a wrapped line can look like a line of a stack trace.
+    // A wrapped line's continuation may parse as a line of a stack trace, so try to join those too.
     const bool looksLikeStack = result.kind == Other && !result.time && !result.warning;
     const bool mayBePart =
         !result.isCut && !state.hasProgram && (result.kind == NotUnderstood || looksLikeStack);
@@ -225,7 +225,7 @@ LogLine LogLineReader::read(QByteArrayView line)
         result.joinedLines = result.kind == NotUnderstood ? 0 : state.wrappedLines;
         state.wrappedLines = result.kind == NotUnderstood ? state.wrappedLines + 1 : 0;
         state.text = result.kind == NotUnderstood ? bytes : state.text;
-    } else if (result.isCut || state.text == "{") { // jq prints one field per line
+    } else if (result.isCut || state.text == "{") { // a lone "{" starts a record that jq has pretty-printed
         state.wrapped = bytes;
         state.wrappedLines = 1;
         state.indentation = logscan::takeWhile(bytes, [](char c) { return c == ' '; }).size();

@@ -37,7 +37,7 @@ struct LogLine
         LeaderLost,    ///< the logging member, now at `term`, has lost its leader `leaderId`
         SlowSync,      ///< a WAL fsync took `seconds`
         SlowRequest,   ///< a "request stats" line, which names the `client`
-        SlowApply,     ///< "apply request took too long": no client; a SlowRequest may report it again
+        SlowApply,     ///< an "apply request took too long" line, which names no client
         Panic,         ///< a panic or a fatal error; `words` is its message
         AlarmRaised,   ///< the member `alarmedId` has the alarm that `words` names
         AlarmCleared,  ///< the alarm `words` of the member `alarmedId` was disarmed
@@ -60,7 +60,7 @@ struct LogLine
     qint64 term = 0;
     qint64 revision = 0;
     double seconds = 0;
-    QByteArray client = {};                         ///< the address without its port
+    QByteArray client = {};                         ///< the client's address, without the port
     QByteArray call = {};                           ///< as in gRPC: "Range", "Put", "Txn"
     QByteArray key = {};                            ///< the first key of the request; never a value
     bool hasRangeEnd = false;                       ///< `key` is the start of a range
@@ -69,14 +69,14 @@ struct LogLine
     std::shared_ptr<const LogWarning> warning = {}; ///< only for Other, Identity and Panic; may be null
     bool isQuoted = false; ///< the record was found inside a quoted string of an unknown format
     bool isCut = false;    ///< the line is NotUnderstood because it is cut off or wrapped
-    int joinedLines = 0; ///< this line was rejoined with this many preceding lines, which were NotUnderstood
+    int joinedLines = 0;   ///< how many preceding NotUnderstood lines were joined with this one to parse it
     /// Set if a cut-off line begins like a panic. That panic counts unless later lines complete the line.
     std::shared_ptr<const LogLine> cutPanic = {};
 };
 
 /// Parses the lines of one file in order. It knows etcd's JSON, console and older text formats, and that of
 /// TiKV's PD. A line may have any prefix or quoting. A warning or panic is NotUnderstood if its prefix names
-/// a program other than etcd.
+/// another program, unless that program has logged lines of etcd's server, as k3s does.
 class LogLineReader final
 {
     Q_DISABLE_COPY_MOVE(LogLineReader)

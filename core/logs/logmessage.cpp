@@ -124,7 +124,7 @@ std::string_view addressWithoutPort(std::string_view remote)
 {
     if (take(remote, "["))
         return before(remote, "]");
-    if (contains(remote, " ")) // etcd has logged "No remote client info."
+    if (contains(remote, " ")) // not an address, but etcd's text "No remote client info."
         return {};
     return remote.substr(0, remote.rfind(':'));
 }
@@ -160,9 +160,9 @@ bool beginsUserData(std::string_view head, std::string_view rest)
         return true;
     if (!isLetter(c) && isLetter(head.back()) && endsWithDataWord(head))
         return true;
-    if (take(rest, "://")) // a URL counts only if it has a user or password
+    if (take(rest, "://")) // a URL is user data only if it has a user or password
         return contains(before(rest, " "), "@");
-    // Go prints bytes as [47 97].
+    // Go prints a byte slice, which may be a key or a value, as "[47 97]".
     return take(rest, "[") && !takeWhile(rest, isDigit).empty() && rest.starts_with(' ');
 }
 

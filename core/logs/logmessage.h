@@ -16,7 +16,7 @@ struct Buffers
 {
     std::string request;
     std::string key;
-    std::string warning; ///< the buffer in which a key of the cache `warnings` is built
+    std::string warning; ///< scratch space for building a lookup key for `warnings`
     std::unordered_map<std::string, std::shared_ptr<const LogWarning>> warnings;
 };
 
@@ -24,7 +24,7 @@ struct RequestStats
 {
     std::string_view timeSpent = {};
     std::string_view remote = {};
-    std::string_view method = {}; ///< "/etcdserverpb.KV/Range"
+    std::string_view method = {}; ///< such as "/etcdserverpb.KV/Range"
     std::string_view requestSize = {};
     std::string_view responseSize = {};
     std::string_view request = {}; ///< protobuf text
@@ -43,7 +43,7 @@ void readRequestStats(const RequestStats &stats, std::string &keyBuffer, LogLine
 void readApplyWarning(const ApplyWarning &warning, std::string &keyBuffer, LogLine &line);
 void readSlowSync(std::string_view took, LogLine &line);
 
-/// `alarm` begins with the name of the alarm.
+/// Makes `line` an alarm line of this `kind`. `alarm` is text that starts with a name such as "NOSPACE".
 void readAlarm(LogLine::Kind kind, std::string_view alarm, quint64 member, LogLine &line);
 /// Makes `line` a Compacted line. Leaves it unchanged if `revision` cannot be parsed.
 void readCompaction(std::string_view revision, LogLine &line);
@@ -55,7 +55,7 @@ void readCompaction(std::string_view revision, LogLine &line);
 [[nodiscard]] bool beginsUserData(std::string_view head, std::string_view rest);
 /// Makes `line` a Panic whose `words` are `message`, cut where it may begin to quote user data.
 void readPanic(std::string_view message, LogLine &line);
-/// The name in "{Name:m1 ClientURLs:[…]}".
+/// Extracts the member's name, here "m1", from etcd's text "{Name:m1 ClientURLs:[…]}".
 [[nodiscard]] QByteArray nameInAttributes(std::string_view attributes);
 /// At most 200 bytes of `text`, not cut inside a character.
 [[nodiscard]] QByteArray wordsOf(std::string_view text);

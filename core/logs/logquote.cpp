@@ -111,7 +111,7 @@ QByteArray maskedLogLine(QByteArrayView text, const LogLine &line)
     QByteArray covered =
         isJson ? maskedLogJson(view, line.kind != Other && line.kind != Identity && line.kind != Panic)
                : maskedLogText(view);
-    // The mask has hidden the call, key and duration along with the request. So append them in brackets.
+    // Masking hides the whole request. Append its call, key and duration, which are safe to show.
     if (isLineOfRequest(line)) {
         covered.append("  [")
             .append(line.call)
@@ -126,7 +126,7 @@ LogQuote quoteOfLogs(const std::vector<LogSource> &sources, const LogDigest &dig
                      bool wantsOnlyRequests, const LogOptions &options)
 {
     LogQuote quote;
-    qint64 latest = filter.end; // lowered once the quote is full, so that later lines are skipped
+    qint64 latest = filter.end; // lowered once enough lines are collected, to skip later ones
     for (size_t i = 0; i < std::min(sources.size(), digest.files.size()); ++i) {
         const LogSource &source = sources[i];
         const LogFileFacts &file = digest.files[i];

@@ -9,7 +9,7 @@
 
 namespace etcdscope {
 
-/// Log lines for Show Log Lines. Never write them to a file: they may contain values and secrets.
+/// Raw log lines for the Log Lines dialog. Never write them to a file: they may contain values and secrets.
 struct LogQuote
 {
     struct Line
@@ -21,7 +21,7 @@ struct LogQuote
     };
 
     std::vector<Line> lines = {};          ///< oldest first; at most 1,000
-    bool hasMore = false;                  ///< later lines are left out
+    bool hasMore = false;                  ///< more lines match than fit into `lines`
     std::vector<LogFileFacts> faulty = {}; ///< the files with read errors; only `path` and `fault` are set
 };
 

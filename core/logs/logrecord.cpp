@@ -11,7 +11,7 @@
 namespace etcdscope::logscan {
 namespace {
 
-/// The fields that the console format and PD's format have before the message.
+/// The fields before the message, in zap's console format and in the log format of TiKV's PD.
 struct RecordHead
 {
     std::string_view time = {};
@@ -71,7 +71,7 @@ void appendJsonString(std::string &json, std::string_view text)
     json += '"';
 }
 
-/// PD quotes a name or a value as JSON does, but only if it has special characters.
+/// Moves a name or value of a TiKV PD log line from `text` to `json`. PD quotes it only where necessary.
 void appendPdString(std::string &json, std::string_view &text)
 {
     if (const std::optional<std::string_view> quoted = takeQuoted(text))
@@ -154,7 +154,7 @@ bool RecordFinder::find(Frame &frame)
     frame.isOfEtcd = frame.isOfEtcd || found.isOfEtcd;
     frame.isQuoted = found.isQuoted;
     if (found.isOfEtcd && !frame.time && !frame.yearlessTime)
-        frame.yearlessTime.emplace(); // the line has a date, but in an unknown language or format
+        frame.yearlessTime.emplace(); // the syslog prefix has a date that cannot be parsed
     return true;
 }
 
@@ -198,7 +198,7 @@ bool RecordFinder::findIn(std::string_view text, size_t depth, Frame &found)
         } else if (at == 0 || !isNameByte(text[at - 1])) {
             if (beginsTextRecord(rest))
                 return accept(at, rest);
-            // Under journald, etcd 3.4 logs no time or level. So "etcd[PID]: " is the only sign of it.
+            // Under journald, etcd 3.4 logs no time or level. Only the prefix "etcd[PID]: " marks its lines.
             found.isOfEtcd = take(rest, "etcd[") && !takeWhile(rest, isDigit).empty() && take(rest, "]: ");
             if (found.isOfEtcd)
                 return accept(text.size() - rest.size(), rest);
@@ -234,7 +234,7 @@ std::string_view asJsonRecord(std::string_view text, std::string &buffer)
         }
         json += rest.starts_with(']') ? "}" : "";
     } else {
-        // The JSON fields follow a tab, or a space in pasted text.
+        // In zap's console format, a tab separates the message from the JSON fields. Pasted text has a space.
         const size_t fields = std::min(rest.find("\t{\""), rest.find(" {\""));
         appendJsonString(json, withoutTrailingSpace(rest.substr(0, fields)));
         json += fields == std::string_view::npos ? "}" : ",";

@@ -28,8 +28,8 @@ void readCollectorFields(std::string_view text, Frame &frame);
 
 /// Whether `text` begins with a line of zap's console format: time, level, caller, message and JSON fields.
 [[nodiscard]] bool isConsoleLine(std::string_view text);
-/// Rewrites a line in the console format or in PD's format as zap's JSON, into `buffer`. The JSON of a line
-/// that is cut off has no end. Any other text is returned as it is.
+/// Rewrites a line in zap's console format, or in that of TiKV's PD, as zap's JSON in `buffer`. A line that
+/// is cut off gives unterminated JSON. Any other text is returned as it is.
 [[nodiscard]] std::string_view asJsonRecord(std::string_view text, std::string &buffer);
 
 } // namespace etcdscope::logscan

@@ -81,14 +81,13 @@ inline void takeSpaces(std::string_view &text)
     takeWhile(text, [](char c) { return c == ' ' || c == '\t'; });
 }
 
-/// Skips spaces and tabs, then removes and returns the next word.
 inline std::string_view takeWord(std::string_view &text)
 {
     takeSpaces(text);
     return takeWhile(text, [](char c) { return c != ' ' && c != '\t'; });
 }
 
-/// Fails also for a number that is too large for `Number`.
+/// Parses and removes a number at the front of `text`. Fails if there is none, or if it overflows `Number`.
 template<typename Number>
 [[nodiscard]] std::optional<Number> takeNumber(std::string_view &text, int base = 10)
 {

@@ -12,7 +12,6 @@ namespace {
 
 constexpr qint64 millisecondsPerDay = 86'400'000;
 
-/// The number from the two digits at `at`, or -1 if there are not two digits.
 int twoDigitsAt(std::string_view text, size_t at)
 {
     if (at + 2 > text.size() || !isDigit(text[at]) || !isDigit(text[at + 1]))

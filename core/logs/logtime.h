@@ -31,7 +31,7 @@ struct YearlessTime
 /// Takes "2020-01-02T15:04:05.123+01:00". The date may have slashes, the T may be a space, the offset may be
 /// Z or lack its colon, and fraction and offset may be missing.
 [[nodiscard]] std::optional<Time> takeTime(std::string_view &text);
-/// Takes "Jan 02 15:04:05" or "Jan  2 15:04:05.123456".
+/// Parses and removes a syslog time: "Jan 02 15:04:05" or "Jan  2 15:04:05.123456".
 [[nodiscard]] std::optional<YearlessTime> takeYearlessTime(std::string_view &text);
 /// Reads a JSON number of seconds since 1970.
 [[nodiscard]] std::optional<Time> timeOfNumber(std::string_view text);

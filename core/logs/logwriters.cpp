@@ -73,7 +73,7 @@ void LogWriters::resolveMembers()
     for (const Writer &writer : m_writers) {
         if (writer.id == 0)
             continue;
-        // A renamed member has several names. Use the greatest, so that the file order does not matter.
+        // A renamed member has several names. Use the last in byte order, so that file order is irrelevant.
         if (writer.name > m_names.value(writer.id))
             m_names.insert(writer.id, writer.name);
         if (quint64 &id = ids.try_emplace(sourceOf(writer), writer.id).first->second; id != writer.id)
@@ -136,7 +136,7 @@ QStringList LogWriters::membersIn(int file) const
 
 std::map<int, int> LogWriters::overlappingFiles() const
 {
-    std::map<QString, std::map<int, Writer>> members; // by name and file; all runs merged
+    std::map<QString, std::map<int, Writer>> members; // each member's time range in each file
     for (const Writer &writer : m_writers) {
         if (writer.end == 0)
             continue;

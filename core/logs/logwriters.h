@@ -31,7 +31,6 @@ public:
     [[nodiscard]] int memberOf(int writer) const { return m_writers[writer].member; }
     [[nodiscard]] quint64 idOf(int writer) const { return m_writers[writer].id; }
     [[nodiscard]] int fileOf(int writer) const { return m_writers[writer].file; }
-    /// The writer's name as in LogEvent::member.
     [[nodiscard]] QString nameOf(int writer) const;
     [[nodiscard]] QString nameOfId(quint64 id) const;
     [[nodiscard]] QString fileNameOf(int writer) const;
@@ -50,7 +49,8 @@ private:
         quint64 id = 0;
         int member = 0;
         bool hasStarted = false;
-        qint64 begin = std::numeric_limits<qint64>::max(); // first line's time, whole seconds rounded up
+        // The time of the earliest line. If that has only whole seconds, the end of its second.
+        qint64 begin = std::numeric_limits<qint64>::max();
         qint64 end = 0;
     };
 
@@ -59,8 +59,8 @@ private:
     std::vector<Writer> m_writers;
     QStringList m_fileNames;
     QByteArrayList m_givenNames;      // the `member` of beginFile(), by file
-    QHash<QByteArray, int> m_current; // the latest writer of each origin in the current file
-    int m_unknown = 0;                // the current file's fallback writer, once there are too many writers
+    QHash<QByteArray, int> m_current; // by host, Pod or container: its latest writer in this file
+    int m_unknown = 0;                // the writer that gets this file's lines beyond maxLogWriters
     QHash<quint64, QByteArray> m_names;
 };
 

@@ -12,14 +12,14 @@ namespace etcdscope {
 namespace {
 
 constexpr size_t maxRequestPoints = 20'000;
-constexpr qint64 maxPointWidth = 86'400'000LL * 365 * 10'000; // 10,000 years: one point per writer
+constexpr qint64 maxPointWidth = 86'400'000LL * 365 * 10'000; // the widest chart point: 10,000 years
 constexpr size_t maxKeptRequests = 500'000;
 constexpr size_t maxKeptGroups = 40'000;
 
 bool lacksRequests(const LogDigest &digest, const LogFilter &filter)
 {
     const double cutoff = digest.kept.cutoffSeconds;
-    // Requests without a time have no chart points to check, so assume that some of them were dropped.
+    // A request without a time has no chart point that could show whether it was dropped. Assume it was.
     if (cutoff < 0 || (filter.covers(0) && digest.kept.hasRequestsWithoutTime))
         return cutoff >= 0;
     return std::ranges::any_of(digest.slowest, [&](const SlowRequestSeries &series) {

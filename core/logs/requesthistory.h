@@ -24,7 +24,8 @@ public:
     void finish(const LogWriters &writers, LogDigest &digest);
 
 private:
-    using Points = std::map<std::pair<int, qint64>, SlowRequestPoint>; // by writer, and time / m_width
+    // The key is the writer and time / m_width.
+    using Points = std::map<std::pair<int, qint64>, SlowRequestPoint>;
 
     void addPoint(const SlowRequestPoint &point, int writer);
     void dropFasterHalf();

@@ -7,7 +7,6 @@
 
 namespace etcdscope {
 
-/// Adds the count, duration and bytes of `part` to `sum`, and updates its slowest duration.
 void addRequests(SlowRequestGroup &sum, const SlowRequestGroup &part);
 
 /// The client, call and folder of a group as a hash key. It stores its hash because QHash does not, and would

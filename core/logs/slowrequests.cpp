@@ -70,8 +70,8 @@ void SlowRequests::add(const LogLine &line, int writer)
         return;
     if (!request.isApply && m_linesOfFile <= linesAtEdge && m_firstRequests.size() < maxLinesAtEdges)
         m_firstRequests.push_back(request);
-    // Wait for the request's other line. The apply of a write may be logged after the request, if the client
-    // gave up meanwhile. The apply of a read always comes first, so a Range request need not wait.
+    // Queue the line until its partner arrives. A write's "apply" line may follow its "request stats" line,
+    // if the client gave up. A read's "apply" line always comes first, so a Range stats line need not wait.
     if (request.isApply || line.call != "Range")
         addWaitingLine(std::move(request));
 }
@@ -81,15 +81,15 @@ bool SlowRequests::areSameRequest(const Request &apply, const Request &request)
     const auto gap = double(request.time - apply.time);
     if (gap < 0)
         return -gap < apply.group.seconds * 1000;
-    // The apply happens during the request. Allow more slack if both times have only whole seconds.
+    // The "apply" line must be logged within the request's duration. Whole-second times get 1 s of slack.
     const double slack = apply.time % 1000 == 0 && request.time % 1000 == 0 ? 1000 : 50;
     return gap <= request.group.seconds * 1000 + slack;
 }
 
 bool SlowRequests::removeMatchingLine(const Request &line)
 {
-    // Pair a request with the longest apply that fits into it. That leaves the shorter applies for shorter
-    // requests.
+    // Pair a "request stats" line with the longest "apply" line that fits into its duration. That leaves the
+    // shorter applies for shorter requests.
     const double longest =
         line.isApply ? std::numeric_limits<double>::infinity() : line.group.seconds + 0.001;
     auto other = m_waiting.upper_bound({line.writer, line.subject, !line.isApply, longest, m_serial});

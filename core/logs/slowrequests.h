@@ -39,10 +39,11 @@ private:
         size_t subject = 0; ///< a hash of call and key
         qint64 time = 0;
         int writer = 0;
-        bool isApply = false; ///< from an apply line, which is counted only if no stats line matches it
-        int part = 0;         ///< how often endFile() was called before
+        bool isApply = false; ///< from an "apply request took too long" line, not from "request stats"
+        int part = 0;         ///< the number of its file, or of its part of a reversed file
     };
-    using Place = std::tuple<int, size_t, bool, double, qint64>; // writer, subject, isApply, seconds, serial
+    // The sort key of m_waiting: a Request's writer, subject, isApply and duration, then a serial number.
+    using Place = std::tuple<int, size_t, bool, double, qint64>;
 
     [[nodiscard]] static bool areSameRequest(const Request &apply, const Request &request);
     [[nodiscard]] bool removeMatchingLine(const Request &line);
@@ -57,8 +58,8 @@ private:
     std::map<Place, Request> m_waiting;
     std::deque<std::pair<qint64, Place>> m_arrivals; // the keys of m_waiting with their times, oldest first
     qint64 m_serial = 0;
-    // A log may be rotated between the two lines of a request. So finish() pairs the last applies of each
-    // file with the first requests of the others.
+    // A log may be rotated between a request's "apply" line and its "request stats" line. So finish() pairs
+    // the last apply lines of each file with the first stats lines of the other files.
     std::vector<Request> m_firstRequests;
     std::vector<Request> m_lastApplies;
     size_t m_linesOfFile = 0;

@@ -54,7 +54,7 @@ bool readTextApplyWarning(std::string_view message, Buffers &buffers, LogLine &l
     if (!take(message, "request "))
         return false;
     const std::optional<std::string_view> request = takeQuoted(message);
-    // Before etcd 3.3 the line has no result.
+    // Before etcd 3.3, the "took too long" line has no " with result " part.
     const std::optional<std::string_view> response =
         take(message, " with result ") ? takeQuoted(message) : "";
     if (!request || !response || !take(message, " took too long ("))

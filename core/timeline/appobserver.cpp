@@ -28,7 +28,7 @@ bool createsKey(const EntryBatch::Item &item)
     return !item.isDelete && (item.version == 1 || (item.version == 0 && item.impliesDirectories));
 }
 
-/// Returns a leader key's value if it is a plain name and no secret, else nothing. Events are saved on disk.
+/// Returns a leader key's value if it is a plain name, else nothing: events are saved, so hold no secrets.
 QString leaderName(const QByteArray &value, const AppObjectType &type)
 {
     static const QRegularExpression plain(QStringLiteral(R"(^[\w.:\[\]-]{1,64}\z)"));
@@ -45,7 +45,7 @@ AppObserver::AppObserver(KeySpace &keys, std::function<void(TimelineEvent &)> pu
 {
     connect(&m_apps, &Apps::changed, this, &AppObserver::updateInstallations);
     connect(&keys.feed(), &LiveFeed::stateChanged, this, [this] {
-        // The feed skips changes while it lists the keys, so the known leaders may be out of date.
+        // While the feed reloads the keys it delivers no changes, so the cached leaders may become stale.
         if (const LiveFeed::State state = m_keys.feed().state();
             state == LiveFeed::State::Loading || state == LiveFeed::State::Comparing)
             m_leaders.clear();
@@ -54,8 +54,8 @@ AppObserver::AppObserver(KeySpace &keys, std::function<void(TimelineEvent &)> pu
     updateInstallations();
 }
 
-/// Adds the apps that are recognized now. An app whose folder has become empty stays here, although Apps
-/// forgets it, because a service that keeps crashing registers there again.
+/// Adds the currently recognized apps to m_installations. An app whose folder has become empty is kept,
+/// although Apps forgets it, because a service that keeps crashing registers there again.
 void AppObserver::updateInstallations()
 {
     if (m_installations.size() > Apps::maxFolders)
@@ -90,8 +90,8 @@ void AppObserver::readLeaders()
         });
     }
     const auto learn = [this](const Result<ReadResult> &read) -> Result<void> {
-        // Use the value only if the index has the same revision of the key. Only then is it the value that
-        // the watch's next change replaces.
+        // Cache the leader only if the index has this same revision of the key. Otherwise the watch's next
+        // change would be compared with the wrong previous leader.
         const auto row = read && read->entry ? m_keys.index().find(read->entry->key) : std::nullopt;
         if (row && m_keys.index().row(*row).modRevision == read->entry->modRevision)
             m_leaders[read->entry->key] = {read->entry->value.left(comparedLeaderBytes),

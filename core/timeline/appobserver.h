@@ -38,7 +38,6 @@ public:
     void flush();
     /// Publishes the queued events, and forgets all apps and leaders. Call it after the cluster was restored.
     void forgetHistory();
-    /// Whether leader keys are being read.
     [[nodiscard]] bool isReading() const { return m_reading.isActive(); }
 
 private:
@@ -55,7 +54,7 @@ private:
     };
     struct Place
     {
-        const AppInstallation *app = nullptr; ///< valid until the apps change
+        const AppInstallation *app = nullptr; ///< points into m_installations; valid until that changes
         const AppObjectType *type = nullptr;
         QByteArray subject = {}; ///< the leader key, or the folder of the service
     };
@@ -75,7 +74,7 @@ private:
     Call<void> m_reading;
     std::vector<Found> m_found;
 
-    QHash<QByteArray, int> m_eventsOfKey; // this and the next two are reset with each period
+    QHash<QByteArray, int> m_eventsOfKey; // event counts of the current `period`, by key or folder
     QHash<QString, int> m_eventsOfApp;
     TimelineEvent m_omitted;
     qint64 m_periodBegan = 0;

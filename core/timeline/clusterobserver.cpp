@@ -216,7 +216,7 @@ void ClusterObserver::markIfOwnChange(TimelineEvent &event, quint64 memberId, co
 quint64 ClusterObserver::addEvent(TimelineEvent event)
 {
     if (event.earliest > event.latest ||
-        event.earliest < 0) // the clock was set back since an earlier session
+        event.earliest < 0) // possible if the clock was set back since an earlier session
         event.earliest = 0;
     if (event.isOngoing)
         event.end = m_now.wall;
@@ -321,7 +321,7 @@ void ClusterObserver::detectLostConnection(const ClusterState &state, bool isEnd
     }
     if (!state.members.empty())
         requestConfirmation(m_silentSince);
-    constexpr qint64 endpointDelay = 4'000; // the session takes up to 3 s to notice a silent endpoint
+    constexpr qint64 endpointDelay = 4'000; // ms; the session needs up to 3 s to notice a dead endpoint
     if (isEndpointAnswering) {
         if (state.members.empty() || m_now.steady - m_silentSince > endpointDelay) {
             m_unansweredAt = 0;
@@ -355,7 +355,7 @@ bool ClusterObserver::hasOtherHistory(const ClusterState &state)
         const MemberStatus &status = *one.status;
         if (m_known.id != 0 && status.clusterId != 0)
             (status.clusterId == m_known.id ? hasSameId : hasOtherId) = true;
-        // Only a status that was requested after the previous one arrived is certain to be newer.
+        // Compare only a status that was requested after the previous one arrived. Any other may be older.
         const KnownMember *const known = findKnown(one.member.id);
         if (!known || status.leaderId == 0 ||
             statusRequestTime(one) <= wallTimeOf(m_tracks[known->id].answeredAt))
@@ -377,7 +377,7 @@ void ClusterObserver::recordRestore(qint64 revision, qint64 seenAt, Moment now)
     if (std::exchange(m_restoreSeenAt, 0) == 0)
         addRestoreEvent(revision, seenAt);
     else
-        // The restore has its event already. But the watch may have added events with old revisions since.
+        // addState() has added the Restored event. Clear the old revisions of watch events added since then.
         m_timeline.forgetRevisions();
 }
 
@@ -431,7 +431,7 @@ void ClusterObserver::addChartPoints(const ClusterState &state)
             continue;
         readingAt = reading.time;
         const TimeSpan span = advance(before, reading.time);
-        // One answer of /metrics can cover several readings, see MemberState::fillMetricsInterval().
+        // If a /metrics response covers several polls, its chart points start at the previous response.
         TimeSpan ofMetrics = span;
         if (!qIsNaN(reading[Figure::Streams])) {
             const qint64 last = std::exchange(m_tracks[one.member.id].metricsReadingAt, span.end);

@@ -15,7 +15,7 @@ namespace etcdscope {
 /// Compares each ClusterState with what was known before, and records the result in a timeline: events, chart
 /// points, and the periods that were observed. It reads no clock and sends no requests.
 ///
-/// The first state creates no events, except for active alarms. A single failed request creates none either,
+/// The first state creates events only for active alarms and failed checks. One failed request creates none,
 /// see needsConfirmation(). While no member answers, there are no events about individual members.
 class ClusterObserver final
 {
@@ -25,7 +25,7 @@ public:
     /// One moment, by both the wall clock and the steady clock, in milliseconds.
     struct Moment
     {
-        qint64 wall = 0;   ///< since 1970, as the computer's clock says
+        qint64 wall = 0;   ///< since 1970
         qint64 steady = 0; ///< as steadyNow(), like the times in a ClusterState
     };
     /// What the session knows about its own connection, in addition to the ClusterState.
@@ -39,7 +39,7 @@ public:
     {
         TimelineEvent::Kind kind = TimelineEvent::Kind::LeaderChanged; ///< the event that it causes
         quint64 memberId = 0;
-        QStringList peerUrls = {}; ///< of a member that joins
+        QStringList peerUrls = {}; ///< for MemberJoined: the new member's peer URLs
         QString alarm = {};
         qint64 sentAt = 0; ///< in milliseconds since 1970
     };
@@ -59,13 +59,13 @@ public:
     /// Records a restore that was detected from the keys. The old history had reached `revision`, and was
     /// last seen at `seenAt`. Adds no second event if addState() has detected the same restore.
     void recordRestore(qint64 revision, qint64 seenAt, Moment now);
-    /// Whether addState() has detected a restore that the feed of the keys may not have noticed yet.
+    /// Whether addState() has detected a restore that the LiveFeed may not have noticed yet.
     [[nodiscard]] bool isAheadOfKeys() const { return m_restoreSeenAt != 0; }
 
     /// Announces a change by this tab. If the matching event occurs within a minute, it gets Source::You.
     void expectOwnChange(const Request &request);
     void dropLastRequest();
-    /// This tab starts to defragment the member. Until the end, a smaller database creates no separate event.
+    /// Call this when this tab starts to defragment a member, so that the shrinking gets no second event.
     void beginDefragmentation(quint64 memberId, Moment now);
     /// `freedBytes` is empty unless the defragmentation is known to have succeeded.
     void endDefragmentation(quint64 memberId, std::optional<qint64> freedBytes, Moment now);
@@ -78,21 +78,22 @@ private:
         qint64 metricsAt = 0;
         Moment readingAt;
         qint64 metricsReadingAt = 0; ///< by the wall clock
-        qint64 silenceNoticedAt = 0; ///< 0 = the member answers, or already counts as away
+        qint64 silenceNoticedAt = 0; ///< when it stopped answering; 0 if it answers or counts as Away
         qint64 silentSince = 0;
-        qint64 backAt = 0; ///< when it answered again; 0 once it is clear whether it has restarted
+        qint64 backAt = 0; ///< when the member answered again; 0 once the restart check is done
         bool wasUnseen = false;
         bool isStopTimed = false;      ///< the stop was observed, so the length of the outage is known
         qint64 defragmentingSince = 0; ///< by the wall clock
-        std::optional<TimelineEvent> comeback; ///< a MemberReturned event that waits for the metrics
+        /// A MemberReturned event, held until /metrics shows whether the member has restarted.
+        std::optional<TimelineEvent> comeback;
         quint64 stopEvent = 0;
         quint64 returnEvent = 0;
         quint64 joinEvent = 0;
     };
 
-    // In milliseconds.
+    // How long needsConfirmation() may ask for extra polls, in milliseconds.
     static constexpr qint64 longestDoubt = 6'000;
-    static constexpr qint64 longestExactSpan = 20'000; // an event with a less exact time gets no revision
+    static constexpr qint64 longestExactSpan = 20'000; // ms; events with a vaguer time get no revision
 
     [[nodiscard]] qint64 wallTimeOf(qint64 steady) const { return steady + m_now.wall - m_now.steady; }
     [[nodiscard]] qint64 statusRequestTime(const MemberState &one) const;
@@ -142,8 +143,8 @@ private:
     Moment m_now;
     Moment m_readingAt;
 
-    // The following times are by the steady clock. 0 = the condition does not apply.
-    qint64 m_answersSince = 0; // older answers are ignored: they precede a gap or a restore
+    // The following times are by the steady clock. Each is 0 while its condition does not hold.
+    qint64 m_answersSince = 0; // the last recording gap or restore; earlier answers are ignored
     qint64 m_reachedSince = 0;
     qint64 m_silentSince = 0;
     qint64 m_leaderlessSince = 0;

@@ -13,7 +13,7 @@ namespace etcdscope {
 namespace {
 
 // In milliseconds.
-constexpr qint64 peerReportAge = 3 * ClusterMonitor::readingInterval; // how old news from peers can be
+constexpr qint64 peerReportAge = 3 * ClusterMonitor::readingInterval; // the max age of a peer's report
 constexpr qint64 memberListAge = 3 * ClusterMonitor::readingInterval + 1'000;
 constexpr qint64 metricsPatience = ClusterMonitor::readingInterval + 500;
 
@@ -27,7 +27,7 @@ void ClusterObserver::detectMembershipChanges(const ClusterState &state)
     using enum TimelineEvent::Kind;
     const bool isListNew = state.isListed && state.listedAt > m_restoredAt;
     if (!isListNew && state.isListed && !state.listError)
-        return requestConfirmation(m_restoredAt); // the list is from before the restore
+        return requestConfirmation(m_restoredAt); // the member list predates the restore; poll again
     // A member without a leader may have an outdated member list.
     const bool isCutOff = state.leaderId == 0 && std::ranges::any_of(state.members, &MemberState::answers);
     const qint64 earliest = m_known.listAt;
@@ -158,8 +158,8 @@ void ClusterObserver::detectStoppedMember(const ClusterState &state, const Membe
     using enum KnownMember::Presence;
     Track &track = m_tracks[known.id];
     const bool isAsked = one.unansweredAt != 0 && (one.answeredAt != 0 || !known.version.isEmpty());
-    // If this computer cannot ask the member, only its peers report that it is down. Without a leader, those
-    // peers may be the ones that are cut off.
+    // If this computer has never reached the member, only its peers report that it is down. Ignore them while
+    // there is no leader, because they may be the ones that are cut off.
     if (known.presence == New || (!isAsked && state.leaderId == 0))
         return;
     if (state.isListed && state.listedAt <= m_restoredAt && !state.listError)
@@ -234,7 +234,7 @@ void ClusterObserver::detectRestart(const MemberState &one, KnownMember &known)
             track.returnEvent = addEvent(*std::exchange(track.comeback, std::nullopt));
         requestConfirmation(track.comeback ? track.backAt : 0);
         if (track.backAt != 0 && one.metrics.empty() && !track.comeback && isDoneWaiting)
-            track.backAt = known.size = 0; // it may have restarted with another database file
+            track.backAt = known.size = 0; // no metrics: assume a restart, so forget the DB size
         return;
     }
 
@@ -259,8 +259,8 @@ void ClusterObserver::detectRestart(const MemberState &one, KnownMember &known)
     }
     if (hasRestarted || known.processAt == 0)
         known.processSince = wallTimeOf(metricsAt);
-    // A member that is this far behind gets the leader's database, which may be smaller. That must not look
-    // like a defragmentation.
+    // A member that is this many raft entries behind is sent the leader's database, which may be smaller.
+    // Forget its old size, so that this does not look like a defragmentation.
     constexpr qint64 catchUpEntries = 5'000;
     if (hasRestarted ||
         (back && (!one.answers() || one.status->raftIndex - known.raftIndex >= catchUpEntries)))
@@ -280,9 +280,9 @@ bool ClusterObserver::isOtherProcess(const Metrics &metrics, const KnownMember &
     const double later = metrics.startTime - known.startTime;
     if (std::abs(later) <= 1)
         return false;
-    // A new process must have started after the old one was last seen. Its call count is lower too, unless
-    // the member was away or the old process was watched for less than a minute: between two polls, a new
-    // process cannot count more calls than an old one did in a minute.
+    // The start time has moved. It is a restart if the RPC counter has dropped. It is also one if the start
+    // time moved by at least the old process's observed lifetime, and the counter proves nothing: the member
+    // was away, or the old process was observed for under a minute, so the new one may have caught up.
     const double watchedSeconds = double(known.processAt - known.processSince) / 1'000;
     return countsAnew || (later >= watchedSeconds - 1 && (wasAway || watchedSeconds < 60));
 }
@@ -302,7 +302,7 @@ void ClusterObserver::detectDefragmentation(const MemberState &one, KnownMember 
     if (size <= 0 || track.backAt != 0 || track.defragmentingSince != 0 || isOutdated)
         return;
     if (size < known.size) {
-        if (metrics && wallTimeOf(track.metricsAt) < asked - 500) // wait: newer metrics may show a restart
+        if (metrics && wallTimeOf(track.metricsAt) < asked - 500) // a restart may explain it; await metrics
             return;
         TimelineEvent shrunk = makeEventSince(TimelineEvent::Kind::Defragmented, known.sizeAt, known.id);
         shrunk.bytes = known.size - size;

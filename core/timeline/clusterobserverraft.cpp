@@ -48,8 +48,8 @@ void ClusterObserver::detectLeaderChange(const ClusterState &state)
     if (term == 0 ? !isAgreed : term < m_known.term)
         return;
     if (term != 0 && term == m_known.term && id != m_known.leaderId) {
-        // v2 gives leader and term in two responses, and an election can come between them. The last event
-        // then has the new term with the old leader, so correct it.
+        // The leader changed within one term. v2 gives leader and term in two responses, so an election
+        // between them made the last event pair the new term with the old leader. Correct that event.
         const TimelineEvent *const told = m_timeline.find(m_leaderEvent);
         if (isAgreed && told && told->member == told->words && m_now.wall - told->latest < longestDoubt) {
             TimelineEvent mended = *told;
@@ -66,7 +66,7 @@ void ClusterObserver::detectLeaderChange(const ClusterState &state)
         changed.words = nameOf(m_known.leaderId);
         markIfOwnChange(changed, id);
         m_leaderEvent = addEvent(changed);
-    } else if (!isNew && term != 0) { // the leader was never lost; the members without one were cut off
+    } else if (!isNew && term != 0) { // same term, so the LeaderLost event was a false alarm
         m_timeline.remove(std::exchange(m_leaderlessEvent, 0));
     }
     endOngoingEvent(m_leaderlessEvent, m_now.wall);
@@ -102,7 +102,7 @@ void ClusterObserver::detectAlarmChanges(const ClusterState &state)
 {
     const MemberState *witness = nullptr;
     for (const MemberState &one : state.members) {
-        // Before etcd 3.4 and in v2, a status has no alarms. Such a status also lacks `databaseInUse`.
+        // Before etcd 3.4 and in v2, a status cannot report alarms. A missing `databaseInUse` reveals that.
         const bool reportsAlarms = hasFreshAnswer(one) && one.answers() && one.status->databaseInUse > 0;
         if (reportsAlarms && (!witness || std::pair(one.status->appliedIndex, one.answeredAt) >
                                               std::pair(witness->status->appliedIndex, witness->answeredAt)))
@@ -116,7 +116,7 @@ void ClusterObserver::detectAlarmChanges(const ClusterState &state)
         }
         return;
     }
-    // The status is refused, so alarms come from /health, which the monitor reads at least every other poll.
+    // The Status RPC is refused, so use the alarms from /health. They may be up to two polls old.
     constexpr qint64 healthAge = 2 * ClusterMonitor::readingInterval + 1'000;
     if (m_healthSince == 0)
         m_healthSince = m_now.steady;
@@ -128,7 +128,7 @@ void ClusterObserver::detectAlarmChanges(const ClusterState &state)
 /// /health, which names at most one alarm and no member.
 void ClusterObserver::updateAlarmEvents(const std::vector<Alarm> &alarms, qint64 trueAt, bool isWhole)
 {
-    constexpr size_t maxKinds = 4; // etcd has only NOSPACE and CORRUPT
+    constexpr size_t maxKinds = 4; // a generous cap on alarm types; etcd has only NOSPACE and CORRUPT
     const auto kindOf = [](const Alarm &alarm) { return QString::fromLatin1(alarm.kind.left(32)); };
     for (auto &[kind, id] : m_alarmEvents) {
         const TimelineEvent *const raised = m_timeline.find(id);

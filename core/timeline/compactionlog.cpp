@@ -14,7 +14,7 @@ namespace etcdscope {
 void CompactionLog::addReading(const Reading &reading)
 {
     constexpr size_t maxApart = 24;
-    if (reading.oldest < m_last.oldest) // the answer is from a lagging member
+    if (reading.oldest < m_last.oldest) // the oldest revision never falls, so this member lags
         return;
     const Reading former = std::exchange(m_last, reading);
     if (former.oldest == 0 || reading.oldest == former.oldest)

@@ -23,7 +23,7 @@ public:
     struct Reading
     {
         qint64 oldest = 0;
-        qint64 newest = 0; ///< the store's current revision
+        qint64 newest = 0;
         qint64 askedAt = 0;
         qint64 answeredAt = 0;
     };

@@ -114,10 +114,10 @@ void setRevisionsFromClock(std::vector<TimelineEvent> &events, const RevisionClo
     const std::vector<RevisionClock::Mark> &marks = clock.marks();
     const auto lowestAt = [&](qint64 time, bool isWatched) -> qint64 {
         const auto later = std::ranges::upper_bound(marks, time, {}, &RevisionClock::Mark::seenBy);
-        // A log may extend long past the clock's last mark. Its events after that mark get no revision.
+        // A log may go on after the RevisionClock's last sample. Its events after that get no revision.
         if (later == marks.begin() || time <= restoredAt || (!isWatched && !clock.revisionAt(time)))
             return 0;
-        // Ignore marks from before a restore. The clock keeps them until the feed notices the restore too.
+        // The RevisionClock may not be cleared yet after a restore. If all its samples are older, return 0.
         const RevisionClock::Mark &mark = *std::prev(later);
         return std::max(marks.back().seenBy, marks.back().notBeyondAt) < restoredAt ? 0 : mark.revision;
     };

@@ -9,8 +9,8 @@ namespace etcdscope {
 
 struct TimelineSources;
 
-/// Finishes the events of an excerpt, after recorded events and log events are merged. Sets each event's
-/// `likely` time and sorts by it, gives outages their end times from logs, and looks up revisions.
+/// Completes the merged list of recorded and logged events. Sets each event's `likely` time and sorts by it,
+/// gives outages their end times from logs, and looks up revisions.
 void assignEventTimes(std::vector<TimelineEvent> &events, const TimelineSources &sources);
 
 } // namespace etcdscope

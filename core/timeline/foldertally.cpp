@@ -55,8 +55,8 @@ void FolderTally::add(const FolderTally &other)
         add(folder, amount);
 }
 
-/// Merges the deepest small folders into their parents. A folder is large if it has over an eighth of the
-/// count or weight. So at most 16 are large, and each call finds some to merge.
+/// Merges the deepest small folders into their parents. A folder with over an eighth of the total count or
+/// weight is large, and stays. At most 16 can be large, so each call finds some to merge.
 void FolderTally::mergeDeepest()
 {
     const auto depthIfSmall = [this](const QByteArray &folder, ChangeAmount amount) -> qsizetype {

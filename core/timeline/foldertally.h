@@ -34,7 +34,7 @@ class FolderTally final
 public:
     struct Share
     {
-        QByteArray folder = {}; ///< empty = all keys
+        QByteArray folder = {}; ///< empty = the root, which holds all keys
         ChangeAmount amount = {};
     };
 

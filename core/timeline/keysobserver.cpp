@@ -18,13 +18,13 @@ namespace etcdscope {
 
 namespace {
 
-// How much five seconds of writes must exceed the usual rate to be a burst; see SurgeDetector.
+// A burst needs this much more in five seconds than a multiple of the usual amount; see SurgeDetector.
 constexpr ChangeAmount minBurst{.count = 100, .weight = 1024 * 1024}; // writes, bytes
 constexpr ChangeAmount minLastingBurst{.count = 20, .weight = 200 * 1024};
 constexpr qint64 minEndedLeases = 5;
 
-constexpr size_t maxUncountedRevisions = 500'000; // takes 8 MB in m_written
-// In milliseconds. After a longer gap between ticks, such as sleep, old changes arrive all at once.
+constexpr size_t maxUncountedRevisions = 500'000; // limits m_written to 8 MB
+// After a pause of this many ms between ticks, as after sleep, changes arrive in a batch and count as late.
 constexpr qint64 maxTickGap = 3'000;
 
 TimelineEvent eventOfSurge(TimelineEvent::Kind kind, const Surge &surge, const FolderTally::Share &share)
@@ -93,7 +93,7 @@ void KeysObserver::addOwnRevision(qint64 revision)
 
 void KeysObserver::queueChanges(const WatchedChanges &changes)
 {
-    constexpr size_t maxWaiting = 4'000; // revisions; this also bounds the work of one tick()
+    constexpr size_t maxWaiting = 4'000; // queued revisions; beyond this, the oldest are processed at once
     const qint64 steady = steadyNow();
     const bool isLate = m_keys.feed().state() != LiveFeed::State::Live || steady - m_tickedAt > maxTickGap ||
                         steady < m_lateUntil;
@@ -112,7 +112,7 @@ void KeysObserver::updateMissedChangesEvent()
     if (!m_missed && !feed.isOverloaded())
         return;
     if (!m_missed) {
-        // The feed counts its lag from the store's next report, so it may have begun this much earlier.
+        // The feed notices a lag only at the next status poll, so it may have begun this many ms earlier.
         constexpr qint64 reportInterval = 4'000;
         m_missed = TimelineEvent{.kind = TimelineEvent::Kind::ChangesMissed,
                                  .source = TimelineEvent::Source::Watch,
@@ -122,8 +122,8 @@ void KeysObserver::updateMissedChangesEvent()
                                  .firstRevision = feed.position().value + 1};
     }
     m_missed->isOngoing = feed.state() == Comparing || feed.state() == Reconnecting;
-    // Changes are skipped only while the feed polls. After a restore its position is 0, which must not
-    // shorten the event.
+    // Extend the event over the revisions that polling has skipped. After a restore the feed's revision is 0,
+    // which must not shorten the event.
     if (m_missed->isOngoing && feed.position().value > m_missed->lastRevision) {
         m_missed->end = now;
         m_missed->lastRevision = std::max(feed.position().value, m_missed->firstRevision);
@@ -169,7 +169,7 @@ void KeysObserver::tick(qint64 now, qint64 undecidedSince)
     const auto publishOwn = [this](TimelineEvent &event) { publish(event); };
 
     m_ownWrites.flush(now, publishOwn);
-    // An arrival time in the future means that the computer's clock was set back. Such changes do not wait.
+    // Process the changes whose author is settled, and those from the "future" after the clock was set back.
     while (!m_queue.pending().empty() &&
            (m_queue.pending().front().arrived < undecidedSince || m_queue.pending().front().arrived > now))
         processOldestRevision();
@@ -208,7 +208,7 @@ void KeysObserver::addChartBoundary()
     const RevisionClock::Mark &mark =
         *std::ranges::lower_bound(marks, time, {}, &RevisionClock::Mark::notBeyondAt);
     if (!m_cuts.empty() && (time < m_cuts.back().time || m_cuts.size() >= maxCuts))
-        m_cuts.clear(); // the computer's clock was set back, or the watch is not catching up
+        m_cuts.clear(); // start over: the clock was set back, or the watch lags too far
     if (mark.seenBy - time <= maxDoubt && mark.revision >= m_countedAfter &&
         (m_cuts.empty() || time - m_cuts.back().time >= minSpan))
         m_cuts.push_back({time, mark.revision});
@@ -232,7 +232,7 @@ void KeysObserver::addWrittenBytes()
 
 void KeysObserver::publishBurst(const Surge &surge)
 {
-    constexpr qint64 minWrites = 10; // a few large values are no burst
+    constexpr qint64 minWrites = 10; // a surge of fewer writes gets no Burst event, however large the values
     if (std::exchange(m_burstNumber, surge.number) != surge.number)
         m_burstId = 0;
     if (surge.changes.folders.total().count < minWrites)
@@ -252,8 +252,8 @@ void KeysObserver::updateDeletionSurge(const Surge &surge)
         m_deletions.push_back({surge});
     else
         m_deletions.back().surge = surge;
-    // A surge with many leases gets its event only after checkLeases() has an answer, because that decides
-    // between LeasesEnded and LargeDeletion.
+    // If the deleted keys had many different leases, wait until checkLeases() knows whether these have ended.
+    // That decides whether the event is LeasesEnded or LargeDeletion.
     Deletions &deletions = m_deletions.back();
     if (deletions.eventId != 0 || qint64(surge.changes.leases.size()) < minEndedLeases || !m_keys.leases() ||
         surge.changes.leases.size() == deletions.askedLeases)
@@ -318,7 +318,7 @@ void KeysObserver::publishDeletions(Deletions &deletions)
 
 void KeysObserver::publishDeletedNamespaces(const RevisionChanges &changes)
 {
-    // A start from the key cache replays old revisions, so the saved timeline may have this event already.
+    // Skip a duplicate: a session that starts from cached keys replays revisions that were already recorded.
     if (std::ranges::any_of(m_timeline.events(), [&changes](const TimelineEvent &event) {
             return event.kind == TimelineEvent::Kind::NamespaceDeleted &&
                    event.firstRevision == changes.revision;
@@ -337,7 +337,7 @@ void KeysObserver::publishDeletedNamespaces(const RevisionChanges &changes)
     }
 }
 
-/// Skips an event that the saved timeline already has: a start from the key cache replays old revisions.
+/// Skips an event that the timeline has already: a session that starts from cached keys replays revisions.
 void KeysObserver::publishAppEvent(TimelineEvent &event)
 {
     const auto isSame = [&event](const TimelineEvent &one) {

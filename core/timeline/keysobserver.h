@@ -22,7 +22,7 @@ namespace etcdscope {
 class KeySpace;
 class Timeline;
 
-/// Creates timeline events from the watch and the journal of one API's keys. A WriteObserver owns it.
+/// Creates timeline events from the watch, and from the journal of this session's writes, for one API.
 ///
 /// The watch may deliver this session's own write before the response to that write arrives. So changes are
 /// queued for a second or two, until it is known who made them.
@@ -32,8 +32,8 @@ class KeysObserver final : public QObject
     Q_DISABLE_COPY_MOVE(KeysObserver)
 
 public:
-    /// A session may have v3 and v2 keys. Only the `isMain` keys give events a revision and fill the
-    /// WrittenBytes chart.
+    /// A session may have one observer for v3 and one for v2. Only the one with `isMain` gives its events a
+    /// revision and fills the WrittenBytes chart.
     KeysObserver(KeySpace &keys, Timeline &timeline, bool isMain);
 
     [[nodiscard]] const KeySpace &keys() const { return m_keys; }
@@ -95,16 +95,16 @@ private:
     std::vector<Deletions> m_deletions; // surges that are ongoing, or whose leases are still to be checked
     Call<std::vector<qint64>> m_leaseCheck;
     qint64 m_leasesAskedAt = 0;
-    std::optional<TimelineEvent> m_missed; // the ChangesMissed event, while the feed polls
+    std::optional<TimelineEvent> m_missed; // the ongoing ChangesMissed event, if any
 
-    qint64 m_tickedAt = 0;  // as steadyNow()
-    qint64 m_lateUntil = 0; // as steadyNow(); changes count as late until then, after a gap between ticks
+    qint64 m_tickedAt = 0;  // the time of the last tick(), by steadyNow()
+    qint64 m_lateUntil = 0; // changes before this steadyNow() time count as late; set after sleep
     bool m_wasWatched = false;
     bool m_hasRevisions = true; // false during forgetHistory(), so that its events get no revisions
 
-    std::deque<Cut> m_cuts;        // boundaries of chart points whose revisions are not all processed yet
-    std::deque<Written> m_written; // the processed revisions that are in no chart point yet
-    qint64 m_countedAfter = 0;     // m_written may lack revisions up to this one
+    std::deque<Cut> m_cuts;        // WrittenBytes boundaries that still await their chart point
+    std::deque<Written> m_written; // the bytes of each revision that is not yet in the WrittenBytes chart
+    qint64 m_countedAfter = 0;     // m_written is complete only for revisions above this one
 };
 
 } // namespace etcdscope

@@ -14,7 +14,7 @@ struct KnownMember
 {
     enum class Presence {
         Unknown,
-        New, ///< it has joined, and has not run yet
+        New, ///< the member was added, but has never started
         Runs,
         Away,
     };
@@ -26,20 +26,20 @@ struct KnownMember
     qint64 presenceAt = 0;
     QByteArray version = {};
     qint64 versionAt = 0;
-    double startTime = 0; ///< as Metrics::startTime, by the member's clock
-    double calls = 0;     ///< as Metrics::calls
+    double startTime = 0; ///< the process's start time from /metrics, by the member's clock
+    double calls = 0;     ///< the process's RPC counter from /metrics
     qint64 processAt = 0;
-    qint64 processSince = 0; ///< when this process was first seen
+    qint64 processSince = 0; ///< when the member's current process was first seen
     quint64 term = 0;
     qint64 raftIndex = 0;
-    qint64 size = 0; ///< of its database file, in bytes
+    qint64 size = 0; ///< the size of the member's database file, in bytes
     qint64 sizeAt = 0;
     bool isNearQuota = false;
     qint64 quotaAt = 0;
 };
 
-/// The last known state of a cluster, with times as in KnownMember. It is saved, so the next state can be
-/// compared with it even after the program restarts. Alarms and outages are ongoing events instead.
+/// The last known state of a cluster, with times as in KnownMember. It is saved, so that changes are detected
+/// across restarts of this program. Alarms and outages are not here: the Timeline has them as ongoing events.
 struct KnownCluster
 {
     quint64 id = 0;

@@ -30,7 +30,7 @@ public:
     /// Copies the member, time zone and year of `source` to the log with the same path, and rereads the logs.
     void update(const LogSource &source);
     void remove(const QString &path);
-    /// Cancels the reading, and reverts the changes to the set that started it.
+    /// Cancels the reading, and undoes the additions, removals and updates that it was reading.
     void stop();
 
     [[nodiscard]] bool isReading() const { return m_options.isCancelled != nullptr; }
@@ -38,7 +38,7 @@ public:
     [[nodiscard]] double progress() const;
     /// The result of the last completed reading. Null before that, and when the set is empty.
     [[nodiscard]] std::shared_ptr<const LogDigest> digest() const { return m_digest; }
-    /// One for each of the digest's `files`, in their order.
+    /// The logs that digest() was made from, in the order of its `files`.
     [[nodiscard]] const std::vector<LogSource> &sources() const { return m_sources; }
     /// The paths that the last reading skipped, because another log contains all of their text.
     [[nodiscard]] const QStringList &copies() const { return m_copies; }
@@ -46,7 +46,6 @@ public:
     [[nodiscard]] const QStringList &repeats() const { return m_repeats; }
 
 signals:
-    /// isReading() or digest() has changed.
     void changed();
 
 private:
@@ -61,7 +60,7 @@ private:
     QStringList m_repeats;
     QStringList m_wantedRepeats; // becomes m_repeats when the reading finishes
     LogOptions m_options;
-    std::shared_ptr<std::atomic<qint64>> m_totalBytes; // the size of all logs, for progress()
+    std::shared_ptr<std::atomic<qint64>> m_totalBytes;
     Call<void> m_reading;
 };
 

@@ -12,8 +12,8 @@
 
 namespace etcdscope {
 
-/// Turns this session's journal runs into timeline events, one per run, which grows with the run. Edits of
-/// single keys in one folder are merged if less than 30 s apart. Times are milliseconds since 1970.
+/// Creates one timeline event per JournalRun, which holds the writes of one user action. Edits of single keys
+/// in one folder are merged if less than 30 s apart. Times are milliseconds since 1970.
 class OwnWrites final
 {
 public:
@@ -22,15 +22,14 @@ public:
     {
     }
 
-    /// Excludes what an earlier session has written in `run`. Later writes of the run are reported.
+    /// Marks the writes that `run` has so far as an earlier session's, so they get no event. Later ones do.
     void skipEarlierRun(const JournalRun &run);
-    /// Call this whenever the run has grown. It is cheap.
+    /// Call this whenever writes were added to `run`. The event is updated only by the next flush().
     void markRunGrown(const JournalRun &run, qint64 now);
-    /// Adds one of this session's revisions from the watch. It supplies the folder and the kind of change
-    /// where the journal lacks the keys, because their previous values were not kept.
+    /// Adds a revision that this session wrote, as the watch delivered it. If the journal has not recorded
+    /// the written keys, the event takes its folder and its kind of change from these revisions.
     void addWatchedRevision(const RevisionChanges &changes);
-    /// Calls `publish` for each event that is new or has grown. `publish` may set its id, which is 0 at
-    /// first.
+    /// Calls `publish` for each new or grown event. A new event has the id 0, and `publish` may set it.
     void flush(qint64 now, const std::function<void(TimelineEvent &)> &publish);
     /// Closes all events, so that later writes start new ones.
     void finish() { m_open.clear(); }
@@ -48,8 +47,8 @@ private:
     struct Open
     {
         TimelineEvent event = {};
-        quint64 run = 0; ///< the run's id; 0 if the event merges several edits of single keys
-        std::set<QByteArray> singleKeys = {}; ///< the keys of such edits
+        quint64 run = 0; ///< the JournalRun's id; 0 if the event merges edits of single keys
+        std::set<QByteArray> singleKeys = {}; ///< the keys of the single-key edits in this event
         qint64 time = 0;
         bool lacksKeys = false;
         RevisionChanges watched = {};
@@ -61,7 +60,7 @@ private:
     void setReportedKeyCount(quint64 run, qint64 keys);
 
     char m_separator;
-    std::map<quint64, qint64> m_told; // by run id: how many of its keys are reported or skipped
+    std::map<quint64, qint64> m_told; // by JournalRun id: how many of its keys need no more reporting
     std::map<quint64, Growth> m_grown;
     std::vector<Open> m_open; // the events that may still grow, newest last
 };

@@ -32,7 +32,7 @@ bool isKubernetesNamespace(QByteArrayView key, const KeyIndex &index)
 void RevisionChanges::setTimesFrom(const RevisionClock &clock)
 {
     constexpr qint64 maxDelay = 3'000;
-    constexpr qint64 maxUncertainty = 45'000; // with v2, RevisionClock gets a sample only twice a minute
+    constexpr qint64 maxUncertainty = 45'000; // ms; less exact times are late. v2 is sampled every 30 s
     if (const std::optional<RevisionClock::Times> known = clock.timeOf(revision)) {
         times = {std::min(known->earliest, arrived), std::min(known->latest, arrived)};
         isLate = isLate || arrived - times.latest > maxDelay || arrived - times.earliest > maxUncertainty;
@@ -54,7 +54,7 @@ RevisionQueue::~RevisionQueue()
 
 void RevisionQueue::keyChanged(const Change &change)
 {
-    constexpr size_t maxRevisions = 4'096; // more than the feed applies between two calls of add()
+    constexpr size_t maxRevisions = 4'096; // caps m_removed; more than arrive between two add() calls
     if (!change.isGone)
         return;
     Removed &removed = m_removed[change.revision];

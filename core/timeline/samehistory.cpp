@@ -51,7 +51,7 @@ Call<bool> isSameHistory(KeyStore &store, const HistoryWitness &witness, const Q
         if (now->position.value < witness.revision ||
             (hasChange && now->entry && now->entry->modRevision < change.modRevision))
             return answered<bool>(false);
-        // If nothing has changed since the witness, the history is the same, even after a compaction.
+        // If the witness's key is still as recorded, the history is the same, even after a compaction.
         if (hasChange && !change.isDelete
                 ? showsChange(now->entry, change)
                 : now->position.value == witness.revision && (!hasChange || !now->entry))

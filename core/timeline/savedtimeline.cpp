@@ -17,7 +17,7 @@ namespace etcdscope {
 namespace {
 
 constexpr auto timelineFormat = "timeline";
-constexpr int timelineVersion = 6; // 6 added `counter`; the earlier versions only added kinds of events
+constexpr int timelineVersion = 6; // version 6 added `counter`; earlier ones only added event kinds
 
 struct TimelineWriter
 {
@@ -51,7 +51,7 @@ struct TimelineReader
         plain(fields...);
         require(((fields > -limit && fields < limit) && ...));
     }
-    /// Clamps instead of failing: a server chooses these numbers, and must not make the file unreadable.
+    /// Reads counts, and clamps bad ones: they come from a server, which must not make the file unreadable.
     template<class... T> void counts(T &...fields)
     {
         plain(fields...);

@@ -17,12 +17,12 @@ namespace etcdscope {
 struct HistoryWitness
 {
     quint64 clusterId = 0;
-    qint64 revision = 0; ///< the revision that the store had reached; 0 = the witness is empty
+    qint64 revision = 0; ///< the revision that the store had reached; 0 = nothing was recorded
     qint64 seenAt = 0;   ///< in milliseconds since 1970
     KeyIndex::NewestChange change = {};
 };
 
-/// The file of a timeline, in the format "timeline 6". A plain value; its functions may run on any thread.
+/// The contents of a saved timeline file. A plain value; its functions may run on any thread.
 struct SavedTimeline
 {
     static constexpr qint64 maxBytes = 64 * 1024 * 1024;
@@ -34,7 +34,7 @@ struct SavedTimeline
     HistoryWitness witness = {}; ///< identifies the history that `marks` and the events' revisions belong to
     std::vector<RevisionClock::Mark> marks = {};
     qint64 savedAt = 0;                 ///< in milliseconds since 1970
-    Counter counter = Counter::Unknown; ///< Unknown before version 6
+    Counter counter = Counter::Unknown; ///< Unknown if the file format is older than version 6
 
     [[nodiscard]] QByteArray toBytes() const;
     /// Fails with ErrorKind::Unsupported for the file of a newer release, and with Local for a damaged one.

@@ -14,7 +14,7 @@
 
 namespace etcdscope {
 
-/// A Visit plus the data needed to detect a later restore. Of `history`, only the value Restored is saved.
+/// A Visit, plus the data needed to detect a later restore. The file stores `history` only if it is Restored.
 struct SavedVisit : Visit
 {
     QUuid id = QUuid::createUuid();
@@ -25,7 +25,7 @@ struct SavedVisit : Visit
     LogMark log = {};
 };
 
-/// The file of a connection's visits, in the format "visits 1". Its functions may run on any thread.
+/// The file that records when earlier sessions saw a connection's cluster. Usable on any thread.
 struct SavedVisits
 {
     static constexpr size_t maxVisits = 50;

@@ -27,18 +27,18 @@ public:
     explicit SessionObservers(Session &session);
     ~SessionObservers();
 
-    /// Null if the first link of the session is v2.
+    /// The analysis of database usage. Null unless the session's first link is v3 and has raft.
     [[nodiscard]] SessionUsage *usage();
     /// Null if the session has no cluster monitor, as when it shows a file.
     [[nodiscard]] TimelineRecorder *recorder();
     [[nodiscard]] bool isRecording() const { return m_recorder != nullptr; }
     /// Sets the store in which the timeline is saved. Call it at most once, before recorder().
     void setTimelineStore(std::unique_ptr<TimelineStore> store);
-    /// Null unless the session is that of a saved connection, and has a v3 link.
+    /// The record of earlier sessions. Null unless this session is of a saved connection, and has a v3 link.
     [[nodiscard]] VisitLog *visits();
-    /// Sets the file for the visits. Call it before visits(). Without a file, visits are turned off.
+    /// Sets the file of the VisitLog. Call it before visits(). Without a file, no visits are recorded.
     void setVisitsPath(const QString &path) { m_visitsPath = path; }
-    /// `keys` belongs to a link of the session.
+    /// Finds the key prefixes of Kubernetes API servers in `keys`, which must belong to this session.
     [[nodiscard]] ApiServerPrefixes &apiServerPrefixes(KeySpace &keys);
     /// Null unless the session is that of a data directory.
     [[nodiscard]] OutcomeMatching *outcomeMatching();

@@ -9,12 +9,12 @@ namespace etcdscope {
 
 namespace {
 
-constexpr int surgeWindow = 5; // seconds
+constexpr int surgeWindow = 5; // the seconds of changes that are summed and compared with the usual rate
 constexpr int usualRateSeconds = 300;
 constexpr double surgeFactor = 4;
 constexpr int lastingRiseSeconds = 15;
 constexpr double lastingRiseFactor = 10;
-constexpr qint64 maxSurgePause = 10'000; // milliseconds
+constexpr qint64 maxSurgePause = 10'000; // a surge ends after this many quiet milliseconds
 constexpr qint64 maxSurgeTime = 3'600'000;
 
 } // namespace
@@ -154,7 +154,7 @@ bool SurgeDetector::evaluateLastSecond(bool wasWatched)
     };
     const bool isHigh = m_surge ? goesOn(sum, surgeWindow) : bool(toBegin);
     bool hasGrown = false;
-    // A new surge starts at the window's first high second. An ongoing surge only adds the newest second.
+    // A new surge takes the window from its first busy second on. An ongoing one takes only the last second.
     for (auto second = m_surge ? m_window.end() - 1 : m_window.begin(); second != m_window.end(); ++second) {
         const bool isRaised = isHigh && goesOn(second->changes.folders.total(), 1);
         if (!m_surge && !isRaised)
@@ -169,7 +169,7 @@ bool SurgeDetector::evaluateLastSecond(bool wasWatched)
     return detectLastingRise(sum, wasWatched) || hasGrown;
 }
 
-/// Starts a surge if a smaller rise has lasted for 15 s, and then returns true. `sum` is the window's total.
+/// Starts a surge and returns true once a moderately raised rate has lasted 15 s. `sum` covers the last 5 s.
 bool SurgeDetector::detectLastingRise(ChangeAmount sum, bool wasWatched)
 {
     const Excess excess = lastingExcessOf(sum, surgeWindow, 1);
@@ -189,7 +189,7 @@ bool SurgeDetector::detectLastingRise(ChangeAmount sum, bool wasWatched)
     }
     if (m_rise->seconds < lastingRiseSeconds || !isRaised(m_window.back()))
         return false;
-    // The usual rate has absorbed part of the rise meanwhile. Restore the rate from before the rise.
+    // The raised seconds have already inflated the usual rate. Reset it to its value from before them.
     m_usualCount = m_rise->usualCount;
     m_usualWeight = m_rise->usualWeight;
     for (Second &one : m_window)

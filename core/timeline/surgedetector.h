@@ -20,8 +20,8 @@ struct ChangeStretch
     qint64 end = 0;                  ///< the latest possible time of the last change
     qint64 firstRevision = 0;
     qint64 lastRevision = 0;
-    std::set<qint64> leases = {}; ///< the distinct values of RevisionChanges::lease, up to `maxLeases`
-    qint64 leasedCount = 0;       ///< how many of the changes belong to revisions with such a lease
+    std::set<qint64> leases = {}; ///< the leases whose keys were deleted, up to `maxLeases`
+    qint64 leasedCount = 0;       ///< how many of the changes deleted keys of those leases
 
     static constexpr size_t maxLeases = 10'000;
 
@@ -35,9 +35,9 @@ struct Surge
 {
     ChangeStretch changes;
     quint64 number = 0;       ///< identifies the surge: stays the same while it grows, and rises for the next
-    bool isHighCount = false; ///< the number of changes was high, not only their weight
+    bool isHighCount = false; ///< the number of changes was unusually high, not only their weight
     bool isOngoing = true;
-    bool hasBecomeUsual = false; ///< it was ended only because its rate has lasted for an hour
+    bool hasBecomeUsual = false; ///< the surge lasted an hour, so its rate became the usual one
 };
 
 /// Finds surges among the changes of a watch. A surge begins when the count or weight of five seconds reaches
@@ -101,17 +101,17 @@ private:
     char m_separator;
     std::function<void(const Surge &)> m_changed;
 
-    double m_usualCount = 0; // per second
+    double m_usualCount = 0; // the usual number of changes per second
     double m_usualWeight = 0;
     int m_usualSeconds = 0;
     ChangeStretch m_second;
     std::deque<Second> m_window;
-    ChangeStretch m_pause; // the changes since the surge's last high second
+    ChangeStretch m_pause; // recent quiet seconds; they join the surge only if it resumes
     ChangeStretch m_late;
     int m_ticksSinceLate = 0;
-    bool m_isLateHigh = false; // late changes have formed a surge, so further late ones join it
+    bool m_isLateHigh = false; // delayed changes have formed a surge, so further delayed ones join it
     std::optional<Rise> m_rise;
-    bool m_isLasting = false; // the surge began as a Rise
+    bool m_isLasting = false; // the surge began as a long moderate Rise, not as a spike
     std::optional<Surge> m_surge;
     quint64 m_lastNumber = 0;
 };

@@ -30,7 +30,7 @@ void appendToInterval(FigurePoints &points, const TimelineChart::Point &point, q
 void coarsenFigures(FigurePoints &points, qint64 now)
 {
     constexpr qint64 hour = 3'600'000;
-    constexpr size_t keptPoints = Timeline::maxPoints - 512; // leaves room, so that this runs seldom
+    constexpr size_t keptPoints = Timeline::maxPoints - 512; // 512 spare points delay the next merge
     FigurePoints coarse;
     coarse.reserve(Timeline::maxPoints + 1);
     for (const TimelineChart::Point &point : points) {
@@ -75,8 +75,8 @@ public:
         return found == events.rend() ? events.end() : std::prev(found.base());
     }
 
-    /// Finds or creates a chart line. At `maxSeries`, a new line replaces one that got no point for a minute.
-    /// Returns null if there is no such line.
+    /// Finds or creates a chart line. With `maxSeries` lines, a new one replaces a line that got no point for
+    /// a minute. Returns null if none can be replaced.
     FigurePoints *pointsOf(TimelineChart::Kind kind, const QString &member, qint64 now)
     {
         auto &series = contents.series;

@@ -26,7 +26,7 @@ struct TimelineChart
         DatabaseSize,   ///< a line for each member; `limit` is the lowest quota
         WrittenBytes,   ///< one line: the bytes per second that the watch has delivered
         Writes,         ///< one line: how much the revision grows per second
-        SlowestRequest, ///< bars, a line for each member that has a log
+        SlowestRequest, ///< drawn as bars; one Line for each member that has a log
         Memory,         ///< this and the following kinds have a line for each member
         LogSync,
         Commit,
@@ -77,19 +77,17 @@ public:
     static constexpr size_t maxEvents = 10'000;
     static constexpr size_t maxSeenSpans = 2'000;
     static constexpr size_t maxSeries = 96;
-    static constexpr size_t maxPoints = 4'096; ///< in a series
+    static constexpr size_t maxPoints = 4'096; ///< per chart line; older points are then merged
 
     explicit Timeline(QObject *parent = nullptr);
     ~Timeline() override;
 
-    /// Returns the id that it gives to the event.
     quint64 add(TimelineEvent event);
     /// Replaces the event with the same id, if it is still there.
     void update(const TimelineEvent &event);
     void remove(quint64 id);
     /// Adds a chart point. `member` is empty for a chart of the whole cluster.
     void addFigure(TimelineChart::Kind kind, const QString &member, TimeSpan span, double value);
-    /// Records that a tab observed the cluster during `span`.
     void addObservedSpan(TimeSpan span);
     /// The lowest quota of the members, in bytes.
     void setQuota(double bytes);
@@ -103,7 +101,7 @@ public:
     [[nodiscard]] const TimelineContents &contents() const;
     /// Null if there is no such event. Valid until the events change.
     [[nodiscard]] const TimelineEvent *find(quint64 id) const;
-    [[nodiscard]] const std::vector<TimelineEvent> &events() const; ///< by `latest`, oldest first
+    [[nodiscard]] const std::vector<TimelineEvent> &events() const; ///< sorted by `latest`
     [[nodiscard]] qint64 droppedEvents() const;
     /// The periods in which a tab observed the cluster, oldest first. Nothing was recorded outside them.
     [[nodiscard]] const std::vector<TimeSpan> &seen() const;

@@ -12,7 +12,7 @@ struct TimelineEvent
 {
     /// The comment of each kind names the fields of the event that it uses.
     enum class Kind {
-        LeaderChanged,   ///< `member` leads in `term`; `words` is the previous leader, maybe the same
+        LeaderChanged,   ///< `member` leads in `term`; `words` is the previous leader, maybe itself
         LeaderLost,      ///< there is no leader; `member` was the last one; has a duration
         MemberStopped,   ///< `member` no longer answers; has a duration
         MemberReturned,  ///< `member` answers again after `seconds`, and no restart was seen
@@ -25,15 +25,14 @@ struct TimelineEvent
         AlarmRaised,     ///< `member` has the alarm `words`, "NOSPACE" or "CORRUPT"; has a duration
         AlarmCleared,    ///< the alarm that `words` names was disarmed
         QuotaPassed,     ///< the database of `member`, now `bytes` large, passed `count` % of its quota
-        Compacted,       ///< history now starts at revision `count`; `words` is "repeated" if merged
+        Compacted,       ///< history now starts at revision `count`; `words` is "repeated" for several
         Defragmented,    ///< the database file of `member` has shrunk by `bytes`
-        Restored, ///< the revision was `count` before the restore; `words` is the first one seen after it
-        Burst,    ///< `count` writes with `bytes` in total, in the folder `key`; has a duration
-        LargeDeletion, ///< `count` keys were deleted in the folder `key`
-        LeasesEnded,   ///< `count` leases with keys below `key` ended; more if `words` is "more"
+        Restored,        ///< a backup was restored: the revision went from `count` to the number in `words`
+        Burst,           ///< `count` writes with `bytes` in total, in the folder `key`; has a duration
+        LargeDeletion,   ///< `count` keys were deleted in the folder `key`
+        LeasesEnded,     ///< `count` leases with keys below `key` ended; a lower bound if `words` is "more"
         OwnWrites, ///< this tab wrote `count` keys at or below `key`; `words` is "put", "delete" or "mixed"
-        /// This tab saved a snapshot of `bytes`, or changed users or roles: `words` is "snapshot" or
-        /// "access".
+        /// This tab saved a snapshot of `bytes` (`words` is "snapshot") or edited users or roles ("access").
         OwnAction,
         Started,      ///< a log shows that `member` started, in the version `words`
         Stopping,     ///< a log shows that `member` received the signal `words`
@@ -41,21 +40,21 @@ struct TimelineEvent
         SlowSyncs,    ///< `member` logged `count` slow WAL fsyncs; the slowest took `seconds`
         SlowRequests, ///< `member` logged `count` slow requests; the slowest took `seconds`
         Panic,        ///< `member` panicked with the message `words` and the cause `formerWords`
-        /// The check with the Health::idOf() `words` fails on `member`, or on an endpoint. Has a duration.
+        /// The health check `words` (a Health::idOf()) fails on `member`, or on an endpoint. Has a duration.
         CheckFailed,
         NamespaceDeleted, ///< the key of a Kubernetes Namespace, `key`, was deleted
-        /// The feed polled instead of watching, so `count` revisions have no other events. Has a duration.
+        /// Keys were polled, not watched, so the changes of `count` revisions are unknown. Has a duration.
         ChangesMissed,
-        AppLeaderElected, ///< `member` leads the app `words`; `key` is its leader key; names may be empty
+        AppLeaderElected, ///< `member` (empty if unknown) leads the app `words`; `key` is its leader key
         AppLeaderChanged, ///< as AppLeaderElected, and `formerWords` is the previous leader
         AppLeaderLost,    ///< the app `words` has no leader; `formerWords` was the last one
         ServiceEmptied,   ///< the folder `key` of the app `words` has lost its last instance
         /// Replaces `count` app events in the folder `key` that exceeded AppObserver's limits.
         AppEventsOmitted,
-        /// `member` logged the LogWarning::problem `words`, with the cause `formerWords`. Never saved.
+        /// `member` logged a known problem (`words`, see LogWarning) with the cause `formerWords`. Not saved.
         LoggedProblem,
     };
-    /// How the event became known. A cluster event that this tab has caused appears once, as You.
+    /// How the event became known: by polling, a watch or a log. You means that this tab caused the event.
     enum class Source { Cluster, Watch, You, Log };
     /// How exact `end` is, for an event that is no longer ongoing.
     enum class Ending {
@@ -68,7 +67,7 @@ struct TimelineEvent
 
     Kind kind = Kind::LeaderChanged;
     Source source = Source::Cluster;
-    quint64 id = 0; ///< stays the same while an event grows; unique in an excerpt
+    quint64 id = 0; ///< stays the same when the event is updated; unique in a TimelineExcerpt
 
     /// The event began between these two times. They are far apart if it fell into a gap in the recording.
     qint64 earliest = 0;
@@ -97,10 +96,10 @@ struct TimelineEvent
     QString formerWords = {};
     QString file = {}; ///< the name of the log file that reports the event, without its folder
 
-    qint64 likely = 0;      ///< the most likely begin; set only in an excerpt, see time()
-    bool isForeign = false; ///< set only in an excerpt: the event is from one of TimelineExcerpt::foreignLogs
+    qint64 likely = 0;      ///< the most likely start time; set only in a TimelineExcerpt
+    bool isForeign = false; ///< from a log that seems to be another cluster's; set only in a TimelineExcerpt
 
-    /// Whether the begin is known to within `closeSpan`, a few polls, so it can be shown as a single time.
+    /// Whether the start time is known to within `closeSpan` ms, so that it can be shown as a single time.
     [[nodiscard]] bool hasCloseTime() const { return earliest != 0 && latest - earliest <= closeSpan; }
     /// Where the list, the charts and the report place the event. It lies between `earliest` and `latest`.
     [[nodiscard]] qint64 time() const { return likely != 0 ? likely : latest; }

@@ -69,7 +69,7 @@ bool isForeignLog(const LogFileFacts &file, const KnownCluster *cluster)
                cluster->members.end();
 }
 
-/// For each log event, whether its log has only member ids that the cluster does not have.
+/// For each log event, whether its log seems to be another cluster's, because no member id in it is known.
 std::vector<bool> foreignEventsOf(const TimelineSources &sources)
 {
     if (!sources.logs)
@@ -122,7 +122,7 @@ bool describeSameEvent(const TimelineEvent &seen, const LogEvent &logged, const 
     if (seen.kind != timelineKindOf(logged.kind))
         return false;
     switch (logged.kind) {
-    case LeaderElected: // compare terms: each has one leader, and a log may know only its id
+    case LeaderElected: // a term has only one leader, and a log may lack that leader's name
         return seen.term > 0 ? logged.term == seen.term : isSameMember();
     case AlarmRaised:
     case AlarmCleared:
@@ -174,8 +174,8 @@ std::map<size_t, QString> absorbElectionSteps(const std::vector<LogEvent> &logge
                                               const std::vector<bool> &foreign, std::vector<bool> &taken)
 {
     constexpr qint64 maxBefore = 5'000;
-    constexpr qint64 maxAfter = 1'000; // members learn of an election one by one, and their clocks differ
-    constexpr size_t maxSteps = 64;    // bounds the work for a log with thousands of lines at one time
+    constexpr qint64 maxAfter = 1'000; // ms; a step may be logged after the election, as clocks differ
+    constexpr size_t maxSteps = 64;    // how many events before and after an election are searched
     std::map<size_t, QString> formerLeaders;
     for (size_t place = 0; place < logged.size(); ++place) {
         const LogEvent &elected = logged[place];
@@ -206,7 +206,7 @@ void addExcerptEvents(TimelineExcerpt &excerpt, const TimelineSources &sources)
     static const std::vector<LogEvent> none;
     const std::vector<LogEvent> &logged = sources.logs ? sources.logs->events : none;
     const std::vector<bool> foreign = foreignEventsOf(sources);
-    std::vector<bool> taken = foreign; // events of foreign logs start as taken, so that they match nothing
+    std::vector<bool> taken = foreign; // another cluster's events count as taken, so they match nothing
     if (sources.timeline) {
         for (const TimelineEvent &seen : sources.timeline->events()) {
             const std::optional<size_t> twin = findMatchingLogEvent(seen, logged, taken, sources.cluster);
@@ -316,7 +316,7 @@ TimeSpan wholeSpanOf(const TimelineSources &sources)
 
 TimelineExcerpt excerptOf(const TimelineSources &sources, TimeSpan span, int points)
 {
-    constexpr qint64 seenLag = 7'000; // Timeline::seen() is extended only every few seconds, which is no gap
+    constexpr qint64 seenLag = 7'000; // ms; seen() trails the present by a few seconds, which is no gap
     TimelineExcerpt excerpt{.span = span, .unseen = unseenIn(span, coveredSpans(sources, seenLag))};
     addExcerptEvents(excerpt, sources);
     if (sources.timeline) {

@@ -38,7 +38,7 @@ struct TimelineSources
 {
     const Timeline *timeline = nullptr;
     const LogDigest *logs = nullptr;
-    const RevisionClock *clock = nullptr;  ///< gives revisions to the events of logs
+    const RevisionClock *clock = nullptr;  ///< looks up the revision at an event's time
     const KnownCluster *cluster = nullptr; ///< gives names to members that logs know only by their ids
 };
 

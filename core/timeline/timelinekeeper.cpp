@@ -77,8 +77,8 @@ void TimelineKeeper::load(SavedTimeline &saved)
     checkHistory();
 }
 
-/// Called when this tab becomes the file's writer. Adds only what this tab cannot have seen itself: the
-/// previous writer's own writes and actions, and watch events from before this tab loaded the file.
+/// Called when this tab takes over saving the file from another tab. Copies only the events that this tab
+/// cannot have seen: the other tab's own writes and actions, and watch events from before this tab's load.
 void TimelineKeeper::addPreviousWritersEvents(const SavedTimeline &saved)
 {
     using enum TimelineEvent::Kind;
@@ -88,7 +88,7 @@ void TimelineKeeper::addPreviousWritersEvents(const SavedTimeline &saved)
         if (event.latest <= m_knownUntil || !isOnlyTheirs)
             continue;
         event.isOngoing = false;
-        event.firstRevision = event.lastRevision = 0; // they may be from before a restore
+        event.firstRevision = event.lastRevision = 0; // the saved revisions may predate a restore
         m_timeline.add(std::move(event));
     }
 }
@@ -137,13 +137,14 @@ void TimelineKeeper::applyHistoryCheck(bool isSame)
 /// Schedules a save after a new revision. The file is rewritten as a whole, so the delay grows with its size.
 void TimelineKeeper::scheduleSave()
 {
-    const qint64 revision = m_keys.feed().position().value; // a polling feed announces the same one again
+    const qint64 revision = m_keys.feed().position().value; // a polling feed may repeat a revision
     if (std::exchange(m_lastRevision, revision) == revision || m_nextSave.isActive())
         return;
     size_t samples = m_keys.feed().clock().marks().size() + m_timeline.events().size();
     for (const TimelineContents::Series &series : m_timeline.contents().series)
         samples += series.line.points.size();
-    m_nextSave.start(int(std::clamp<size_t>(samples, 5'000, 60'000))); // 1 ms of delay per sample
+    // 1 ms of delay per event, mark or point.
+    m_nextSave.start(int(std::clamp<size_t>(samples, 5'000, 60'000)));
 }
 
 void TimelineKeeper::saveWhenReady()
@@ -173,7 +174,7 @@ void TimelineKeeper::save()
     const qint64 now = QDateTime::currentMSecsSinceEpoch();
     SavedTimeline saved{.contents = m_timeline.contents(), .cluster = m_observer.known(), .savedAt = now};
     saved.counter = counterOf(m_keys.store());
-    if (m_earlier) { // not confirmed yet: save only the old revisions, so that two histories never mix
+    if (m_earlier) { // a restore is not ruled out yet, so save only the loaded revisions, never a mix
         saved.witness = m_earlier->witness;
         saved.marks = m_earlier->marks;
         for (TimelineEvent &event : saved.contents.events) {

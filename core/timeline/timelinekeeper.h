@@ -31,9 +31,9 @@ public:
 
     /// Whether the file has been read. Until then, ClusterObserver::addState() must not be called.
     [[nodiscard]] bool isLoaded() const { return m_isLoaded; }
-    /// Discards the file's revisions and clock marks that await confirmation. Call it after a restore.
+    /// Call this after a restore. It discards the file's revisions and clock marks that are not yet in use.
     void dropEarlierRevisions();
-    /// Saves now, or as soon as the file is read and its history is checked.
+    /// Saves now, or as soon as the file is loaded and the check for a restore has finished.
     void saveWhenReady();
 
 signals:
@@ -52,7 +52,7 @@ private:
     {
         HistoryWitness witness;
         std::vector<RevisionClock::Mark> marks;
-        std::vector<EventRevisions> revisions; ///< of the loaded events; index 0 has the id `firstId`
+        std::vector<EventRevisions> revisions; ///< one per loaded event, from the event id `firstId` on
         quint64 firstId = 0;
 
         [[nodiscard]] EventRevisions revisionsOf(quint64 id) const;
@@ -73,11 +73,11 @@ private:
     std::optional<Earlier> m_earlier;
     Call<bool> m_check;
     QTimer m_timer;
-    QTimer m_nextSave;       // runs while the RevisionClock has marks that are not saved yet
+    QTimer m_nextSave;       // runs while a save is scheduled
     qint64 m_loadedAt = 0;   // in milliseconds since 1970
     qint64 m_knownUntil = 0; // when the loaded file was saved
     qint64 m_savedEvents = 0;
-    qint64 m_lastRevision = 0; // the last revision that scheduleSave() has seen
+    qint64 m_lastRevision = 0;
     int m_unsavedMinutes = 0;
     bool m_isLoaded = false;
 };

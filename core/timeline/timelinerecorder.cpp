@@ -64,7 +64,7 @@ public:
         connectFeed();
         connectOwnRequests();
         connect(&session.jobs(), &JobList::changed, &q, [this] { reportMaintenanceSteps(); });
-        // Created last, so that the ClusterObserver handles a restore before the WriteObserver does.
+        // Create the WriteObserver last, so that the ClusterObserver is told of a restore first.
         writes.emplace(session, timeline, usage);
     }
 
@@ -98,7 +98,7 @@ public:
 
     void connectFeed()
     {
-        // Remember the feed's position now. By the time of historyReplaced(), the feed has forgotten it.
+        // Copy the feed's revision for the Restored event: the feed resets it before historyReplaced().
         connect(&feed, &LiveFeed::positionChanged, &q, [this] { rememberLivePosition(); });
         connect(&feed, &LiveFeed::stateChanged, &q, [this] { rememberLivePosition(); });
         connect(&feed, &LiveFeed::historyReplaced, &q, [this] {
@@ -200,7 +200,7 @@ public:
 
     void scheduleConfirmation()
     {
-        constexpr qint64 interval = 800; // milliseconds
+        constexpr qint64 interval = 800; // the least time between two extra polls, in milliseconds
         if (observer.needsConfirmation() && !confirming.isActive())
             confirming.start(int(std::max<qint64>(20, confirmedAt + interval - steadyNow())));
     }
@@ -215,12 +215,12 @@ public:
     LogSet logs;
     ClusterObserver observer{timeline};
     std::optional<TimelineKeeper> keeper;
-    std::optional<WriteObserver> writes; // declared after `keeper`, so it is destroyed before the last save
+    std::optional<WriteObserver> writes; // after `keeper`, so it is destroyed before keeper's last save
     QTimer confirming;
     qint64 confirmedAt = 0;
     qint64 liveRevision = 0;
     qint64 liveAt = 0;
-    const MaintenanceStep *workingStep = nullptr; // never dereferenced, because its run may be destroyed
+    const MaintenanceStep *workingStep = nullptr; // only compared, never dereferenced: it may dangle
     quint64 defragmented = 0;
     bool isRequestExpected = false;
 };

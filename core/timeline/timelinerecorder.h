@@ -33,7 +33,7 @@ public:
     [[nodiscard]] LogSet &logs();
     /// The pointers in the result are valid until control returns to the event loop.
     [[nodiscard]] TimelineSources sources() const;
-    /// The timeline is saved on disk, and comes back at the next start.
+    /// Whether the timeline is being saved to disk, so that the next session can continue it.
     [[nodiscard]] bool isKept() const;
     /// Saves without the usual delay, if there is a store. Call it after adding marks to the RevisionClock.
     void saveSoon();

@@ -65,8 +65,8 @@ void TimelineStore::open()
     tryToBecomeWriter();
 }
 
-/// Tries to become the file's writer, and keeps retrying. A tab that was just closed may still be writing the
-/// file. So if another writer has the file, it is read only at the fourth attempt.
+/// Tries to get the file's write lock, and keeps retrying. A tab that was just closed may still be writing.
+/// So while another tab has the lock, this waits until the fourth attempt before it reads the file anyway.
 void TimelineStore::tryToBecomeWriter()
 {
     constexpr int quickAttempts = 4;

@@ -28,7 +28,6 @@ public:
 
     /// Starts to read the file. opened() follows within a second.
     void open();
-    /// Does nothing unless isWriter().
     void save(SavedTimeline saved);
     /// Deletes the file, and writes no more.
     void withdrawConsent();
@@ -55,7 +54,7 @@ private:
     void applyLoadAttempt(Attempt &attempt);
     void reportWriteFailure(const QString &detail);
 
-    const std::shared_ptr<StoredFile> m_file; // shared with the workers
+    const std::shared_ptr<StoredFile> m_file;
     QTimer m_retry;
     int m_attempts = 0;
     bool m_isOpen = false;

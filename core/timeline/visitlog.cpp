@@ -114,13 +114,13 @@ bool VisitLog::advanceState(Trigger trigger)
     return false;
 }
 
-/// Reads the file, merges `own` into it, and writes it back. Every tab does this, so the file is locked only
-/// for that time. The lock is a QLockFile, because a FileClaim cannot wait for another holder.
+/// Reads the file, merges the visit `own` into it, and writes it back. Every tab does this, so the lock is
+/// held only meanwhile. It is a QLockFile, because a FileClaim cannot wait for another holder.
 VisitLog::Exchange VisitLog::mergeIntoFile(StoredFile &file, const SavedVisit &own,
                                            const QSet<QUuid> &restored)
 {
     const QString &path = file.path();
-    (void)makeOwnerOnlyFolder(QFileInfo(path).path()); // an error shows below, when locking fails
+    (void)makeOwnerOnlyFolder(QFileInfo(path).path()); // if this fails, locking fails and reports it
     QLockFile lock(path + QLatin1String(".lock"));
     const bool isLocked = lock.tryLock(2'000);
     const Result<SavedVisits> read = StoredFile::read(path, &SavedVisits::fromBytes, SavedVisits::maxBytes);
@@ -164,7 +164,7 @@ void VisitLog::synchronizeFile()
         [this](const Exchange &result) { applyFileResult(result); });
 }
 
-/// Only the first read of the file gives earlier visits. A tab that was opened later is no earlier visit.
+/// Takes the earlier visits only from the first read of the file, so that tabs opened later do not count.
 void VisitLog::applyFileResult(const Exchange &result)
 {
     if (result.problem && (result.problem != Problem::NotWritten || !std::exchange(m_hasFailed, true)))
@@ -188,8 +188,7 @@ void VisitLog::applyFeedState()
     if (isOtherScope)
         m_present.keyCount.reset();
     else
-        updatePresentVisit(); // m_isLive still has its old value, so this saves the state of a feed that just
-                              // stopped
+        updatePresentVisit(); // before m_isLive changes, to record a feed that has just stopped
     m_isLive = feed.state() == LiveFeed::State::Live ||
                (feed.isPolling() && feed.state() == LiveFeed::State::Reconnecting);
     if (m_isLive && m_present.revision == 0)
@@ -269,7 +268,7 @@ void VisitLog::updatePresentVisit()
     }
 }
 
-/// The revision that a linearizable read sent after `time` has returned, according to the RevisionClock.
+/// The cluster's revision according to the first linearizable read that was sent after `time`, if any.
 std::optional<qint64> VisitLog::revisionAfter(qint64 time) const
 {
     const std::vector<RevisionClock::Mark> &marks = m_link.keys().feed().clock().marks();
@@ -277,7 +276,7 @@ std::optional<qint64> VisitLog::revisionAfter(qint64 time) const
     return mark == marks.end() ? std::nullopt : std::optional(mark->revision);
 }
 
-/// Whether the member's status is behind `visit`. Then either the member lags, or the cluster was restored.
+/// Whether the member reports a lower revision, raft index or term than `visit` saw: lag, or a restore.
 bool VisitLog::isBehind(const SavedVisit &visit) const
 {
     return m_status && (m_status->position.value < std::max(visit.revision, visit.last.revision) ||
@@ -291,7 +290,7 @@ Visit::History VisitLog::historyOf(const SavedVisit &visit, quint64 clusterId) c
         return visit.history;
     if (visit.clusterId != 0 && visit.clusterId != clusterId)
         return OtherCluster;
-    // Another tab may still be extending that visit, so only a read sent after its last sample counts.
+    // Another tab may still be updating `visit`, so compare only with a revision read after its last update.
     const qint64 seenAt = std::min(std::max(visit.time, visit.last.seenBy), m_readAt);
     const std::optional<qint64> reached = revisionAfter(std::max(seenAt, m_begunAt));
     if (reached && *reached < std::max(visit.revision, visit.last.revision))
@@ -313,13 +312,13 @@ Visit::History VisitLog::historyOf(const SavedVisit &visit, quint64 clusterId) c
 void VisitLog::checkEarlierVisits()
 {
     using enum Visit::History;
-    constexpr int patience = 4; // status polls to wait for a member that is behind
+    constexpr int patience = 4; // how many status polls a lagging member gets to catch up
     LiveFeed &feed = m_link.keys().feed();
     if (m_state == State::ReadingFile || (m_answers == 0 && !m_isLive))
         return;
     const quint64 clusterId = m_status ? m_status->clusterId : m_isLive ? feed.clusterId() : 0;
     bool isChanged = false;
-    bool isRestored = false; // a restore after one visit is also after all older visits, which follow
+    bool isRestored = false; // visits are newest first: once one predates a restore, all the rest do
     bool isInDoubt = false;
     for (SavedVisit &visit : m_earlier) {
         if (clusterId == 0)
@@ -340,7 +339,7 @@ void VisitLog::checkEarlierVisits()
         m_isClockDue = m_isClockDue || (history == Same) != (visit.history == Same);
         isChanged = std::exchange(visit.history, history) != history || isChanged;
     }
-    // Add the marks only when the feed is live. Until then, the feed may still clear its clock.
+    // Add the visits' revision times only once the feed is live. Until then, it may still clear its clock.
     if (m_isLive && std::exchange(m_isClockDue, false))
         addVisitsToClock();
     if (isChanged && isRestored)

@@ -15,10 +15,10 @@ namespace etcdscope {
 class Link;
 class StoredFile;
 
-/// Records the present visit of a saved connection, and checks whether the cluster was restored or replaced
-/// since each earlier visit. If it was not, the visit's revision times go into the feed's RevisionClock. The
-/// log sends no requests: it uses the link's status polls and the clock's reads. Workers read and write the
-/// file, and the last write outlives this object. Any number of logs, in any process, may share a file.
+/// Saves a Visit: the revision and time at which this session last saw its cluster. For each earlier visit,
+/// it checks whether the cluster was restored or replaced since. If not, that visit's revision times go into
+/// the RevisionClock. It sends no requests of its own. Workers read and write the file, and the last write
+/// outlives this object. Any number of VisitLogs, in any process, may share a file.
 class VisitLog final : public QObject
 {
     Q_OBJECT
@@ -31,9 +31,9 @@ public:
     VisitLog(Link &link, const QString &path);
     ~VisitLog() override;
 
-    /// Newest first, without the present visit.
+    /// The visits of earlier sessions, newest first.
     [[nodiscard]] std::vector<Visit> earlier() const;
-    /// False if visits are turned off.
+    /// Whether visits are saved to disk.
     [[nodiscard]] bool isKept() const;
     /// Whether earlier() is ready: the file is read, and the first status request was answered or refused. If
     /// that status is behind a visit, it takes up to 6 s longer, to tell a restore from a lagging member.
@@ -76,20 +76,21 @@ private:
     void addVisitsToClock();
 
     Link &m_link;
-    const std::shared_ptr<StoredFile> m_file; // shared with the workers
+    const std::shared_ptr<StoredFile> m_file;
     std::vector<SavedVisit> m_earlier;
     SavedVisit m_present;
-    std::optional<MemberStatus> m_status;      // the latest status; reset after a restore
-    std::optional<MemberStatus> m_unpaired;    // awaits a later read's revision, to form a LogMark
-    std::optional<QByteArray> m_replacedScope; // the newest visit with this scope is to be marked Restored
+    std::optional<MemberStatus> m_status;   // the latest status; reset after a restore
+    std::optional<MemberStatus> m_unpaired; // a status that waits for a later read, to form a LogMark
+    // The newest earlier visit with this hash of key ranges (its `scope`) must still be marked Restored.
+    std::optional<QByteArray> m_replacedScope;
     QTimer m_timer;
-    qint64 m_unpairedAt = 0; // all times are in milliseconds since 1970
+    qint64 m_unpairedAt = 0; // when m_unpaired arrived; all times are in milliseconds since 1970
     qint64 m_begunAt;
     qint64 m_readAt = 0; // when the file was first read
     int m_answers = 0;   // how many status polls were answered or refused
     State m_state = State::ReadingFile;
     bool m_isLive = false;
-    bool m_isClockDue = false; // the RevisionClock lacks the marks of a confirmed visit
+    bool m_isClockDue = false; // addVisitsToClock() must run, because a visit's history has changed
     bool m_hasFailed = false;
 };
 

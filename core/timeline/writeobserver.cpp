@@ -27,7 +27,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// The API whose keys the request may change.
+/// The API, v2 or v3, whose keys the request may change. Empty if it changes no keys.
 std::optional<Api> apiWrittenBy(const Operation &operation)
 {
     const QByteArray &method = operation.method;
@@ -89,7 +89,7 @@ public:
         connect(&feed, &LiveFeed::historyReplaced, &q, [this] { compactions.clear(); });
         connect(
             usage, &SessionUsage::historySpanRead, &q, [this](qint64 oldest, qint64 newest, qint64 askedAt) {
-                // Ignore readings during this tab's compaction, which would look like another client's.
+                // Ignore the oldest revision while this tab compacts, or another client would get the credit.
                 if (compactionsUnderWay == 0)
                     compactions.addReading({oldest, newest, askedAt, QDateTime::currentMSecsSinceEpoch()});
             });

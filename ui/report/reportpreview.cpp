@@ -100,7 +100,7 @@ public:
 
     void operator()(const ReportDocument::Drawing &drawing)
     {
-        const int room = std::max(m_view.width() - 56, 320); // 56 px for the margins and scroll bar
+        const int room = std::max(m_view.width() - 56, 320);
         const double zoom = std::min(1.0, double(room) / drawing.size.width());
         const double scale = zoom * m_view.devicePixelRatioF();
         QImage image(drawing.size * scale, QImage::Format_RGB32);
@@ -207,7 +207,7 @@ ReportPreview::ReportPreview(QWidget *parent)
 
 void ReportPreview::showDocument(const ReportDocument &report)
 {
-    // Keep the scroll position, so that the user can compare the same passage at different key levels.
+    // Keep the scroll position, so that the user sees how the "Key names" option changes the same passage.
     const int place = std::exchange(m_showsSource, false) ? 0 : verticalScrollBar()->value();
     m_adding.stop();
     clear();

@@ -26,7 +26,7 @@ private:
     void appendNextChunk();
 
     bool m_showsSource = false;
-    QString m_rest; // the part of the source that is not yet appended
+    QString m_rest;
     QTimer m_adding;
 };
 

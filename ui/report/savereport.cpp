@@ -40,7 +40,7 @@ QDialog *saveReport(OpenTabs &openTabs, Session &session, SessionObservers &obse
     }
     SessionUsage *usage = facts.isV3 ? observers.usage() : nullptr;
     if (facts.snapshot)
-        usage->refreshIfStale(); // a snapshot is a local file, so this puts no load on a cluster
+        usage->refreshIfStale(); // scan the usage at once: a snapshot is local, so no cluster is loaded
     return openReportDialog(openTabs, std::move(facts), usage, parent);
 }
 

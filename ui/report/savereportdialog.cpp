@@ -134,7 +134,7 @@ void SaveReportDialog::updateUsage()
                                     : tr("The report has no usage yet. Adding it reads all keys."));
         QPushButton *const start = m_usageBar->addButton(tr("&Read All Keys"), u"reportSurvey"_s);
         start->setAutoDefault(false);
-        // Queued, because the next message removes the button.
+        // The connection is queued, because the handler replaces the message, which deletes this button.
         connect(
             start, &QPushButton::clicked, this,
             [this] {

@@ -46,7 +46,7 @@ private:
     ReportFacts m_facts;
     SessionUsage *const m_usage;
     bool m_hasStartedSurvey = false;
-    QByteArray m_bytes; // the file content of the previewed report
+    QByteArray m_bytes;
     QComboBox *m_format;
     QComboBox *m_level;
     MessageBar *m_usageBar;

@@ -223,8 +223,8 @@ bool EventList::matchesFilter(const TimelineEvent &event) const
     if (filter.matchesRow(m_words.value(event.id).texts))
         return true;
     const KeyPattern &pattern = filter.pattern();
-    // "/app/*" is first tried as literal text. If a folder matched then, it would never be tried as a
-    // pattern, so match folders only if the text is a pattern already or has no wildcards.
+    // Folders match only a wildcard pattern, or text without wildcards. "/app/*" is first tried as literal
+    // text, and if a folder matched then, it would never be tried as a pattern.
     const bool namesKey =
         pattern.kind == KeyPattern::Kind::Wildcard || !WildcardPattern::hasWildcards(pattern.text);
     return namesKey && event.isFolder && !event.key.isEmpty() &&
@@ -274,7 +274,7 @@ void EventList::showCount()
     m_count->setText(text);
 }
 
-/// Measures only the oldest event of each time format. It is the widest, as only older times include a date.
+/// Fits the Time column to the oldest event of each time format. That is the widest: it may include a date.
 void EventList::fitTimeColumn()
 {
     int widest = fontMetrics().horizontalAdvance(QStringLiteral("00:00:00"));

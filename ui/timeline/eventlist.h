@@ -50,11 +50,11 @@ public:
     /// Selects the event, and clears the filter if the filter hides it. 0 clears the selection.
     void select(quint64 id);
     void focusFilterField();
-    /// False if there are no rows to take the focus.
+    /// Focuses the table. Returns false, and does nothing, if it has no rows.
     bool focusRows();
 
 signals:
-    /// Not emitted by setExcerpt().
+    /// Emitted when the selection or the filter changes, but not by setExcerpt().
     void selectionChanged();
     void activated();
     void revisionClicked(qint64 revision);

@@ -49,7 +49,6 @@ QToolButton *newLogButton(const QString &name, QWidget *parent)
     return button;
 }
 
-/// Returns the icon for the worst state among the logs: error, warning, or a plain file.
 QIcon iconOfLogs(const std::vector<LogFileFacts> &files)
 {
     return glyphIcon(!std::ranges::all_of(files, &QString::isEmpty, &LogDialog::readErrorOf)  ? Glyph::Error
@@ -181,7 +180,7 @@ void LogBar::showChips()
         if (item->widget()->isAncestorOf(window()->focusWidget()))
             m_add->setFocus();
         item->widget()->hide();
-        item->widget()->deleteLater(); // we may be inside this chip's click handler
+        item->widget()->deleteLater(); // the chip's own click handler may be running
         delete item;
     }
     const size_t count = m_logs.sources().size();

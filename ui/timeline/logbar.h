@@ -58,7 +58,7 @@ private:
     QTimer m_clock;
     QStringList m_foreignLogs;
     QSet<QString> m_closedMessages;
-    QSet<QString> m_oldProblems; // errors from before the last read; newer messages are shown first
+    QSet<QString> m_oldProblems; // read errors that predate the last reload; other messages go first
 };
 
 } // namespace etcdscope

@@ -20,7 +20,6 @@ public:
     /// `logs` is borrowed. `index` selects the log in logs.sources().
     LogDialog(LogSet &logs, size_t index, QWidget *parent);
 
-    /// The name of a file, or of pasted text, in printable form.
     [[nodiscard]] static QString nameOf(const QString &path);
     /// Describes the log on several lines: its path, line counts, members, time range and problems.
     [[nodiscard]] static QString descriptionOf(const LogFileFacts &file);

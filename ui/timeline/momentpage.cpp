@@ -66,7 +66,7 @@ MomentPage::MomentPage(LogSet &logs, const PastKeys &past, QAction *keys, QWidge
     QVBoxLayout *const column = newColumn(body);
     column->addWidget(m_text);
     column->addWidget(m_whyNot);
-    // The ranking has its own scroll bar. Ignore its preferred height, or the whole page would scroll too.
+    // The request table scrolls by itself. Ignore its preferred height, or the whole page would scroll too.
     m_ranking->addWidget(m_requests);
     m_ranking->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Ignored);
     m_ranking->setMinimumHeight(10 * fontMetrics().height());

@@ -43,7 +43,7 @@ void PastKeys::refreshOldestRevision()
     m_askedAt = now;
     m_asking = readHistorySpan(m_keys->store(), m_keys->feed().ranges().front(), m_oldest);
     m_asking.then(this, [this](const Result<HistorySpan> &span) {
-        // Ignore an error: the revision links stay enabled, and the Time Travel page reports any failure.
+        // Ignore a failed request: the revision links stay enabled, and the Time Travel page reports errors.
         if (span && std::exchange(m_oldest, span->oldest) != span->oldest)
             emit changed();
     });

@@ -40,7 +40,7 @@ QString requestText(const SlowRequestGroup &group)
     return group.folder.isEmpty() ? call : call + u' ' + shortName(group.folder);
 }
 
-/// Whether the time ranges of both filters contain the same slow requests.
+/// Whether both filters' time ranges contain the same slow requests.
 bool hasSameRequests(const LogDigest &digest, const LogFilter &one, const LogFilter &other)
 {
     const auto [earliestBegin, latestBegin] = std::minmax(one.begin, other.begin);

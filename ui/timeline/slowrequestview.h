@@ -35,7 +35,6 @@ public:
 
     /// The event must come from a log. Unless its kind is SlowRequests, only the log lines button is shown.
     void setEvent(const TimelineEvent &event);
-    /// Shows the slow requests of all members. Setting the same span again does nothing.
     void setSpan(TimeSpan span);
 
 private:
@@ -48,11 +47,11 @@ private:
     [[nodiscard]] ListCell cellOf(const QByteArray &id, int column) const;
 
     LogSet &m_logs;
-    std::shared_ptr<const LogDigest> m_digest; // the digest from which m_ranking is computed
+    std::shared_ptr<const LogDigest> m_digest;
     std::optional<LogFilter> m_filter;
     bool m_isOfRequests = true;
     SlowRequestRanking m_ranking;
-    qint64 m_count = 0; // the number of requests in m_ranking
+    qint64 m_count = 0;
     double m_seconds = 0;
     Call<void> m_call;
     std::shared_ptr<std::atomic<bool>> m_isCancelled; // null unless rereadAndRank() is running

@@ -17,7 +17,7 @@ namespace {
 constexpr std::array spanMinutes{15, 90, 6 * 60, 24 * 60, 7 * 24 * 60, 0};
 constexpr qint64 spanMinute = 60'000;
 
-/// Widens the span by 1 % at each end, so that the marks of the first and last events are not cut in half.
+/// Widens the span by 1 % (at least 1 s) at each end, so that the first and last event icons are not cut off.
 TimeSpan withSpanMargins(TimeSpan span)
 {
     const qint64 margin = std::max<qint64>((span.end - span.begin) / 100, 1'000);

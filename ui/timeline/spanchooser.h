@@ -23,18 +23,17 @@ class SpanChooser final : public QObject
     Q_DISABLE_COPY_MOVE(SpanChooser)
 
 public:
-    /// `isLive`: there is a cluster, so the span can end now. `parent` also owns the button.
+    /// `isLive` is true if a cluster is connected, so the range can end now. `parent` also owns the button.
     SpanChooser(bool isLive, QWidget *parent);
 
     [[nodiscard]] QWidget *button() const;
-    /// The range to show; empty without a cluster and logs. A live range does not start before the oldest
-    /// data, so that a short recording fills the axis.
+    /// The range to show; empty without a cluster and logs. So that a short recording fills the axis, a live
+    /// range starts no earlier than the oldest data, but it is at least a minute long.
     [[nodiscard]] TimeSpan spanOf(const TimelineSources &sources) const;
     [[nodiscard]] bool endsNow() const;
     [[nodiscard]] bool isZoomedIn() const { return !m_dragged.empty(); }
 
     void zoomTo(TimeSpan span);
-    /// Returns to the range before the last zoomTo().
     void zoomOut();
     /// Keeps the chosen duration if it includes `time`, or else picks the shortest that does. Ends any zoom.
     void extendSpanBackTo(qint64 time);
@@ -47,7 +46,7 @@ public:
     void setMinutes(int minutes);
 
 signals:
-    /// Not emitted by adjustToLogs().
+    /// Emitted when the chosen range changes, except by adjustToLogs().
     void changed();
 
 private:

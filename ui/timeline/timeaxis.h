@@ -25,7 +25,7 @@ struct TimeAxis
     /// Both conversions clamp their result to the axis.
     [[nodiscard]] double xOf(qint64 time) const;
     [[nodiscard]] qint64 timeAt(double x) const;
-    /// Round local times that are at least about `distance` pixels apart. Midnight is labelled with its date.
+    /// Ticks at round local times, about `distance` or more pixels apart. Midnight is labelled with its date.
     [[nodiscard]] std::vector<Tick> ticks(double distance) const;
 };
 

@@ -29,7 +29,7 @@ namespace {
 struct ChartKindFacts
 {
     TimelineChart::Kind kind;
-    const char *name; ///< the name in the saved page state
+    const char *name; ///< identifies the chart in the saved page state
 };
 
 /// The default order of the charts, until the user chooses another.
@@ -188,7 +188,7 @@ void TimelineCharts::placeMarks()
         if (isNew)
             known->second = EventText::of(event).severity;
         const double x = line.xOf(event.time());
-        // Start a new mark if the last one is far enough away. A mark with a count is wider than an icon.
+        // Nearby events share a mark. Start a new one if there is room; a mark with a count needs more room.
         if (m_marks.empty() ||
             x - m_marks.back().x >= distance * (m_marks.back().last > m_marks.back().first ? 1.6 : 1.2))
             m_marks.push_back({x, i, i, known->second});
@@ -230,7 +230,7 @@ const TimelineEvent *TimelineCharts::selectedEvent() const
     return found == m_excerpt->events.end() ? nullptr : &*found;
 }
 
-/// Prefers the line of the selected event's member, and otherwise the line with the highest peak.
+/// The value shown beside a chart: that of the selected event's member, else of the highest line.
 TimelineCharts::Readout TimelineCharts::readoutOf(const Row &row) const
 {
     constexpr qint64 fresh = 7'000;
@@ -364,7 +364,7 @@ void TimelineCharts::mousePressEvent(QMouseEvent *event)
     m_drag.reset();
     if (event->button() == Qt::LeftButton)
         m_pressX = x;
-    else if (event->button() == Qt::RightButton) // the context menu acts on the clicked time
+    else if (event->button() == Qt::RightButton) // select the time that the context menu will act on
         emit timeChosen(axis().timeAt(x));
 }
 

@@ -35,11 +35,11 @@ class TimelineCharts final : public QWidget
 public:
     explicit TimelineCharts(QWidget *parent);
 
-    /// `isLive`: the span ends now.
+    /// `isLive` is true if the excerpt's time range ends at the present.
     void setExcerpt(std::shared_ptr<const TimelineExcerpt> excerpt, bool isLive);
     /// `event` is the selected event's ID, and `time` is the cursor's position; 0 = none.
     void setSelection(quint64 event, qint64 time);
-    /// `count` is limited to four.
+    /// Shows at most `count` charts, and never more than four.
     void setMaxCharts(int count);
     /// The names of all chart kinds, by priority. The first charts in this order that have data are shown.
     [[nodiscard]] QStringList order() const;
@@ -76,7 +76,7 @@ private:
     struct Readout
     {
         const TimelineChart::Line *line = nullptr;
-        const TimelineChart::Point *point = nullptr; ///< null = not known
+        const TimelineChart::Point *point = nullptr; ///< null = no sample at that time
         QString value = {};
         QString note = {};
     };
@@ -101,7 +101,7 @@ private:
     [[nodiscard]] Readout readoutOf(const Row &row) const;
     [[nodiscard]] QString tipAt(const QPoint &place) const;
 
-    // These are in timelinechartspainting.cpp.
+    // Defined in timelinechartspainting.cpp.
     [[nodiscard]] int rowHeight() const;
     [[nodiscard]] int namesWidth() const;
     [[nodiscard]] int markWidth() const;

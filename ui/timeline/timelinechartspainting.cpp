@@ -122,7 +122,7 @@ void TimelineCharts::paintBands(QPainter &painter) const
         const QBrush brush(tint(palette().color(QPalette::Mid), 170), Qt::BDiagPattern);
         const QRectF place = band(span, 1);
         painter.fillRect(place.adjusted(0, marksArea().top(), 0, 0), brush);
-        // Put the label into the topmost hatched chart without a quota label, or else among the marks.
+        // The label goes into the topmost hatched chart that has no quota label, or else into the Events row.
         double wordsY = marksArea().center().y();
         for (size_t row = m_rows.size(); row-- > 0;) {
             if (isLogged && m_rows[row].chart->kind == TimelineChart::Kind::SlowestRequest)

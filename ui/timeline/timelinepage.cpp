@@ -264,7 +264,7 @@ void TimelinePage::refresh()
     showSelection();
 }
 
-/// Updates "recorded since" and the empty list's text, which says "No events since" only for observed time.
+/// Updates the "recorded since" label, and the text that the event list shows while it is empty.
 void TimelinePage::updateRecordingTexts()
 {
     const std::vector<TimeSpan> none;
@@ -317,7 +317,7 @@ void TimelinePage::showSelection()
     m_revision = event && event->firstRevision != 0 ? event->firstRevision
                  : !event || event->hasCloseTime()  ? then.lowest
                                                     : 0;
-    // Such an event's first revision already changed keys, so offer the revision before it for recovery.
+    // If the event itself changed keys, open the revision just before it, which still has the old values.
     const bool isBefore = event && isChangeOfKeys(*event);
     if (isBefore)
         m_revision = std::max<qint64>(event->firstRevision - 1, 0);
@@ -410,7 +410,7 @@ void TimelinePage::resizeEvent(QResizeEvent *)
     m_reportButton->setToolButtonStyle(width() < digitsForWords * fontMetrics().horizontalAdvance(u'0')
                                            ? Qt::ToolButtonIconOnly
                                            : Qt::ToolButtonTextBesideIcon);
-    // Queued, because on the first resize the child widgets get their size only after this event.
+    // Queue the update of the narrow layout: on the first resize, the children get their size only later.
     QMetaObject::invokeMethod(
         this,
         [this] {

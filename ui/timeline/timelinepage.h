@@ -40,15 +40,14 @@ class TimelinePage final : public QWidget
     Q_DISABLE_COPY_MOVE(TimelinePage)
 
 public:
-    /// The timeline of a cluster. All arguments are borrowed. `parent` owns reportAction(), because
-    /// triggering an action from a menu brings the action's owner to the front.
+    /// The timeline of a cluster. All arguments are borrowed. `parent`, not this page, owns reportAction(): a
+    /// menu brings an action's owner to the front, and saving a report should not switch pages.
     TimelinePage(OpenTabs &openTabs, Session &session, SessionObservers &observers, ActionRegistry &registry,
                  QWidget *parent = nullptr);
     /// A timeline of logs only, without a cluster. All arguments are borrowed.
     TimelinePage(OpenTabs &openTabs, LogSet &logs, ActionRegistry &registry, QWidget *parent = nullptr);
     ~TimelinePage() override;
 
-    /// The time range that the charts and the list show now.
     [[nodiscard]] TimeSpan span() const { return m_excerpt->span; }
     /// Widens the time range if necessary, so that it covers `time` to now.
     void extendSpanBackTo(qint64 time);
@@ -92,7 +91,7 @@ private:
     SessionObservers *const m_observers = nullptr;
     TimelineRecorder *const m_recorder = nullptr;
     LogSet &m_logs;
-    std::shared_ptr<const LogDigest> m_digest; // the parsed logs that the page shows
+    std::shared_ptr<const LogDigest> m_digest;
     std::shared_ptr<const TimelineExcerpt> m_excerpt = std::make_shared<TimelineExcerpt>();
     qint64 m_chosenTime = 0; // the time chosen in the charts; 0 if an event is selected
     qint64 m_revision = 0;   // the revision to open for the selected event or the chosen time

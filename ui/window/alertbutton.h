@@ -7,7 +7,7 @@
 
 namespace etcdscope {
 
-/// Paints the mark of an alert, filling `place`: a red disc or an amber triangle, with an exclamation mark.
+/// Paints an alert's icon, filling `place`: a red disc or an amber triangle, with an exclamation mark.
 void paintAlertMark(QPainter &painter, const QRectF &place, Severity severity, const QPalette &palette);
 
 /// Shows an alert's text in the color of its severity. Hidden while there is no alert.
@@ -19,7 +19,7 @@ class AlertButton final : public QAbstractButton
 public:
     enum class Form {
         Word,    ///< one word without an icon, for a tab
-        Summary, ///< the summary with its icon
+        Summary, ///< the alert's summary, with an icon
     };
 
     AlertButton(Form form, QWidget *parent);

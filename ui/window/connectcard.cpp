@@ -32,8 +32,8 @@ namespace etcdscope {
 
 namespace {
 
-constexpr qsizetype longestShownKey = 60;  // bytes
-constexpr qsizetype maxUnusedOnCard = 120; // characters
+constexpr qsizetype longestShownKey = 60;  // a link's key is cut after this many bytes
+constexpr qsizetype maxUnusedOnCard = 120; // characters of ignored arguments that the card lists
 
 /// Splits the text into addresses. A single word counts as an address even if it is incomplete.
 QStringList addressesOf(const QString &text)
@@ -55,7 +55,7 @@ bool isCommandText(const QString &text, const QStringList &addresses)
                                        splitBasePath(addresses).addresses != addresses);
 }
 
-/// Finds "://user:password@", even where ProfileImport drops it: in a link, or together with --user.
+/// The password in "://user:password@". ProfileImport misses it in a link, or if --user is given too.
 QString passwordInAddress(const QString &text)
 {
     static const QRegularExpression userInfo(QStringLiteral(R"(://[^\s/:@]*:(\S+)@)"));
@@ -73,7 +73,7 @@ ConnectCard::ConnectCard(QWidget *parent)
     m_field->setAccessibleName(tr("Address or connection"));
     m_field->setPlaceholderText(QStringLiteral("127.0.0.1:2379"));
     m_field->setFont(monospaceFont());
-    m_field->setMaxLength(ProfileImport::maxTextSize + 1); // one more, to detect and refuse a truncated text
+    m_field->setMaxLength(ProfileImport::maxTextSize + 1); // a text that reaches this is refused
     m_field->setAcceptDrops(false);                        // dropped files go to the window, which opens them
     m_connect->setObjectName(QStringLiteral("start.open"));
     m_connect->setAccessibleName(tr("Connect"));
@@ -137,7 +137,7 @@ void ConnectCard::parseFieldText()
         return applyParsedText(typed, listed, {});
     if (typed.size() <= maxReadAtOnce || typed.size() > ProfileImport::maxTextSize)
         return applyParsedText(typed, listed, ProfileImport::fromText(typed));
-    m_field->setEchoMode(QLineEdit::Password); // masked until the worker has searched it for a password
+    m_field->setEchoMode(QLineEdit::Password); // mask the text while a worker checks it for a password
     m_submit = {};
     m_note.clear();
     filterList({}, {});
@@ -161,7 +161,7 @@ void ConnectCard::applyParsedText(const QString &typed, const QStringList &liste
     filterList(typed, listed);
 }
 
-/// Also updates the note: filtering makes the list emit selectionChanged(), which calls showNote().
+/// Filters the connection list. The list then emits selectionChanged(), which also updates the note.
 void ConnectCard::filterList(const QString &typed, const QStringList &listed)
 {
     static const QRegularExpression addressSign(QStringLiteral(R"([.:]|^localhost$)"));
@@ -189,7 +189,7 @@ void ConnectCard::showNote()
     else if (isEmpty)
         note = tr("Type an address, or paste a link or an etcdctl line with its certificates and user.");
     setNote(note, m_submit || !row.isEmpty() ? Tone::Muted : Tone::Error);
-    if (note != m_field->accessibleDescription()) // this runs every few seconds, mostly with the same note
+    if (note != m_field->accessibleDescription()) // usually unchanged, as this runs every few seconds
         m_field->setAccessibleDescription(note);
     m_connect->setEnabled(bool(m_submit));
     setButtonRole(*m_connect, isEmpty || !row.isEmpty() ? ButtonRole::Ordinary : ButtonRole::Main);
@@ -236,7 +236,8 @@ void ConnectCard::readLink(const QString &text)
         [this, text] { emit linkEntered(text); });
 }
 
-/// Refuses a line with a setting that was not understood, since it might connect to the wrong cluster.
+/// Prepares to connect as an etcdctl line says. Refuses a line with a setting that was not understood, since
+/// it might connect to the wrong cluster.
 void ConnectCard::readCommand(ProfileImport read)
 {
     using Note = ProfileImport::Note;

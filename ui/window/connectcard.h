@@ -33,14 +33,13 @@ public:
     explicit ConnectCard(QWidget *parent);
 
     void setList(ConnectionsPage *list);
-    /// Focuses the field and selects its text.
     void focusField();
 
 signals:
-    /// For `older`, see SessionSettings::olderEndpoints.
+    /// `older` has the same hosts on port 4001, to try for the v2 API; see SessionSettings::olderEndpoints.
     void addressEntered(const etcdscope::EndpointSet &endpoints, const QList<QUrl> &older);
     void linkEntered(const QString &link);
-    /// `read` has endpoints or an SRV domain.
+    /// An etcdctl line was entered. `read` always has endpoints or an SRV domain.
     void commandEntered(const etcdscope::ProfileImport &read);
 
 protected:
@@ -63,7 +62,7 @@ private:
     QPointer<ConnectionsPage> m_list;
     QString m_note;                 // describes the field's text, or says what is wrong with it
     std::function<void()> m_submit; // opens the field's text; empty if the text is invalid
-    QString m_password;             // the password that was found in the field's text
+    QString m_password;
     Call<void> m_parsing;
 };
 

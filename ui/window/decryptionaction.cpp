@@ -25,7 +25,7 @@ namespace {
 
 constexpr char encryptionTopic[] = "encryption";
 
-/// Prefers the v3 link, because Kubernetes encryption requires v3. Null until the session is open.
+/// The Preferences that hold the encryption file: the v3 link's, else the first link's. Null before opening.
 Preferences *preferencesToDecrypt(const Session &session)
 {
     const std::vector<Link *> links = session.links();
@@ -112,7 +112,7 @@ void DecryptionAction::showEncryptionFileStatus(Preferences &preferences)
         std::vector<MessageStack::Button> buttons{{.text = EncryptionText::chooseFileLabel(),
                                                    .objectName = QStringLiteral("session.chooseEncryption"),
                                                    .clicked = [this] { m_action->trigger(); }}};
-        if (file.attempt == file.path) // offer to drop the saved path, which would fail at each start
+        if (file.attempt == file.path) // the saved file itself is bad, so offer Stop Decrypting
             buttons.push_back(stop);
         m_view.messages().show(encryptionTopic, {.severity = Severity::Warning,
                                                  .text = EncryptionText::fileError(file.attempt, *file.error),

@@ -33,7 +33,7 @@ private:
     SessionView &m_view;
     QAction *m_action;
     QAction *m_stop;
-    bool m_saysSuccess = false; // the user has just chosen a file here, so confirm with a message
+    bool m_saysSuccess = false; // the user has just chosen a file, so confirm it once it is loaded
 };
 
 } // namespace etcdscope

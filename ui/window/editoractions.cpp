@@ -13,7 +13,7 @@ namespace etcdscope {
 
 namespace {
 
-/// Not in shortcutOf(), because the Usage page uses Ctrl+0 too. resetsZoom() decides who gets it.
+/// Ctrl+0 is not in shortcutOf(), because the Usage page uses it too. resetsZoom() decides who gets it.
 constexpr QKeyCombination resetZoomKeys = Qt::CTRL | Qt::Key_0;
 
 } // namespace
@@ -22,11 +22,11 @@ EditorActions::EditorActions(QWidget &window, ActionRegistry &registry, QSetting
     : QObject(&window)
     , m_window(window)
 {
-    MenuSection section = MenuSection::GoInValue; // the section that add() puts actions in
+    MenuSection section = MenuSection::GoInValue;
     const auto add = [&](EditorCommand command, const char *id, const QString &text) {
         const QKeySequence keys =
             command == EditorCommand::ResetZoom ? QKeySequence(resetZoomKeys) : shortcutOf(command);
-        // Menus show this shortcut, but it never fires: it needs the window itself to have the focus.
+        // The shortcut is only for display in menus: Qt::WidgetShortcut on the window keeps it from firing.
         QAction *const action =
             registry.add(&window, {.id = id,
                                    .text = text,
@@ -122,7 +122,7 @@ bool EditorActions::resetsZoom(const QKeyEvent &event) const
     return isAtValue && EditorOptions::shared().font() != monospaceFont();
 }
 
-/// Gets the keys that no widget has used, so that commands that need no cursor also work from the key tree.
+/// Handles key presses that no widget has used, so that some editor commands also work from the key tree.
 bool EditorActions::eventFilter(QObject *, QEvent *event)
 {
     const bool isPress = event->type() == QEvent::KeyPress;

@@ -25,7 +25,7 @@ class EditorActions final : public QObject
 public:
     EditorActions(QWidget &window, ActionRegistry &registry, QSettings &settings);
 
-    /// Call this before the actions are shown.
+    /// Enables only the commands that the current editor can run. Call this before the actions are shown.
     void updateAvailability();
 
 protected:

@@ -50,7 +50,7 @@ JobLabel JobLabel::of(const Job &job)
         return {JobText::tr("Checking objects"), "cluster"};
     case Job::Type::MemberDiff:
         return {JobText::tr("Comparing members"), "cluster"};
-    case Job::Type::Comparison: // never in the job list, because stopping it loses nothing
+    case Job::Type::Comparison: // needs no label, because the job list never shows it
         break;
     }
     return {};

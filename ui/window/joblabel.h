@@ -10,8 +10,8 @@ class Job;
 /// A job's name in the window, and the page that shows the job.
 struct JobLabel
 {
-    QString name;         ///< translated: "Deleting keys"
-    QByteArray workspace; ///< as WorkspaceSpec::id
+    QString name;         ///< translated, such as "Deleting keys"
+    QByteArray workspace; ///< the page's WorkspaceSpec::id
 
     [[nodiscard]] static JobLabel of(const Job &job);
 };

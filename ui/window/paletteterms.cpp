@@ -10,7 +10,7 @@ namespace etcdscope {
 
 namespace {
 
-/// The names that commands had in earlier releases.
+/// The names that commands had in earlier releases, so that a search for an old name still finds them.
 QList<std::pair<QByteArray, QString>> formerCommandNames()
 {
     return {

@@ -139,7 +139,7 @@ void RecoveryBars::addWalBars(const SnapshotFacts &facts, const MemberFiles &mem
         other.ignoresDatabase = false;
         addReopenButton(bar, tr("Show Database Only"), "session.databaseAlone", other);
     } else if (agreed.revision > facts.position.value && member.faults.empty()) {
-        // If the files have a fault, the tab opens on the Cluster page, which reports these requests itself.
+        // Offer the unapplied WAL requests only for healthy files. Otherwise the Cluster page reports them.
         other.apply = Apply::Agreed;
         addReopenButton(addBar("session.lacking", Severity::Note,
                                tr("The WAL has %Ln committed request(s) that the database lacks.", nullptr,

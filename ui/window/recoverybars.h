@@ -18,7 +18,7 @@ class SnapshotInfo;
 struct MemberFiles;
 struct SnapshotFacts;
 
-/// The alert about a damaged snapshot or data directory. It converts to false if nothing is wrong.
+/// The alert about a damaged snapshot or data directory. Empty if nothing is wrong.
 [[nodiscard]] Alert alertOfFiles(const SnapshotInfo &files);
 
 /// The message bars above all pages of a snapshot or data directory. They say which keys were salvaged, which

@@ -30,7 +30,7 @@ public:
 
     explicit SessionMessages(SessionView &view);
 
-    /// Call this once for the key space of each link.
+    /// Shows the messages about `space` too. Call this once for each of the session's KeySpaces.
     void addKeySpace(KeySpace &space);
     /// Shows or dismisses the messages about TLS, another cluster and the tunnel. A message that the user has
     /// closed returns only when its cause changes.
@@ -51,7 +51,7 @@ private:
     MessageStack &m_messages;
     QUrl m_foreignEndpoint; // the endpoint of another cluster that the user was last asked about
     QString m_tlsTrouble;   // technical text of the last TLS problem
-    std::optional<QString> m_tunnelTrouble; // the last message about the tunnel; an empty text = it works
+    std::optional<QString> m_tunnelTrouble; // the last tunnel error shown; "" = the tunnel works
     bool m_proposesOnDemand = false;
 };
 

@@ -72,7 +72,7 @@ void SessionStatus::update()
 {
     m_summary = SessionSummary::of(m_session);
     m_summary.alert = m_alerting && !m_filesAlert ? m_alerting->alert() : m_filesAlert;
-    if (m_summary.alert.blocksSession) // nobody can be signed in, so show no user
+    if (m_summary.alert.blocksSession) // the cluster cannot be used at all, so show no logged-in user
         m_summary.user.clear();
     m_line.showJobs(m_session.jobs());
     m_line.showSummary(m_summary);
@@ -137,7 +137,7 @@ void SessionStatus::showFindings()
     m_alerting->showFindings();
 }
 
-/// Shows one How to Fix message if an alarm has blocked a write. Each panel also reports its own failure.
+/// If an etcd alarm has blocked the write, shows a message with a How to Fix button for the whole tab.
 void SessionStatus::showAlarmRefusal(const Operation &operation)
 {
     const QByteArray alarm = operation.error ? refusingAlarm(*operation.error) : QByteArray();

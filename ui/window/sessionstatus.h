@@ -18,27 +18,27 @@ class SessionView;
 class StatusLine;
 class WorkspaceRail;
 
-/// Keeps a session's summary up to date, and shows it in the status line. Alerts also appear on the rail and
-/// as messages. Owned by the SessionView.
+/// Keeps a session's summary up to date, and shows it in the status line. Alerts also appear as messages, and
+/// on the rail, which is the column of page buttons. Owned by the SessionView.
 class SessionStatus final : public QObject
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(SessionStatus)
 
 public:
-    /// `pages` has the ids of the rail's entries, in their order.
+    /// `pages` has the ids of the pages that `rail` lists, in the same order.
     SessionStatus(SessionView &view, StatusLine &line, WorkspaceRail &rail, QByteArrayList pages);
 
     [[nodiscard]] const SessionSummary &summary() const { return m_summary; }
 
-    /// Call this once for the key space of each link.
+    /// Updates the summary whenever `space` changes. Call this once for each of the session's KeySpaces.
     void addKeySpace(KeySpace &space);
     /// Shows the alerts of `workspace`, which is entry `index` of the rail.
     void setAlertSource(AlertingWorkspace &workspace, int index);
     /// Calls update() within 100 ms. Several calls in that time cause one update.
     void scheduleUpdate();
     void update();
-    /// Goes to the page that explains the worst alert. Does nothing if no workspace has findings.
+    /// Goes to the page that explains the worst alert.
     void showFindings();
 
 signals:
@@ -56,10 +56,10 @@ private:
     const QByteArrayList m_pages;
     QSet<int> m_marked; // the indexes of the rail entries that show an alert from m_alerting
     AlertingWorkspace *m_alerting = nullptr;
-    Alert m_filesAlert; // about damaged files; it takes precedence over m_alerting's alert
+    Alert m_filesAlert; // about a damaged snapshot or data directory; hides m_alerting's alert
     SessionSummary m_summary;
     QTimer m_update;
-    QTimer m_ageing; // runs while the summary contains a time
+    QTimer m_ageing; // updates the summary every second while its text contains a time
 };
 
 } // namespace etcdscope

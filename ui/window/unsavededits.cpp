@@ -87,7 +87,7 @@ void UnsavedEdits::showList()
     menu->popup(m_button.mapToGlobal(QPoint(m_button.width() - size.width(), -size.height())));
 }
 
-/// Skips each edit for which the Stage command would refuse or ask a question. Such edits stay unsaved.
+/// Stages all unsaved edits, except those for which the Stage command would refuse or ask a question.
 void UnsavedEdits::stageAll(KeySpace &keys)
 {
     std::vector<EditToStage> edits;

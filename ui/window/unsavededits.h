@@ -23,12 +23,11 @@ class UnsavedEdits final : public QObject
 public:
     UnsavedEdits(SessionView &view, QAbstractButton &button, ActionRegistry &registry);
 
-    /// Call it when the number of edits may have changed.
+    /// Enables or disables Stage All. Call it when the number of unsaved edits may have changed.
     void updateActions();
 
 signals:
     void editChosen(const etcdscope::Destination &destination);
-    /// `text` is a result to show in the status bar.
     void statusReported(const QString &text);
 
 private:

@@ -41,7 +41,7 @@ void V2Actions::chooseQuorumReads(bool isChosen)
     };
     if (!isChosen)
         return choose();
-    m_quorumReads->setChecked(false); // until the user has confirmed
+    m_quorumReads->setChecked(false); // stays unchecked until the user has confirmed
     showConfirmation(
         tr("Read v2 keys through the quorum in this tab?"),
         tr("Such reads are never stale, but each one adds an entry to the raft log of every member. etcd 3.6 "

@@ -24,7 +24,7 @@ class V2Actions final : public QObject
 public:
     V2Actions(Session &session, QWidget &view, ActionRegistry &actions);
 
-    /// Asks whether to allow v2 writes although a member's version is unknown. Otherwise does nothing.
+    /// Asks whether to allow v2 writes. Does nothing unless a member's unknown version is what blocks them.
     void confirmAllowingWrites();
 
 private:

@@ -116,7 +116,7 @@ public:
         if (effects.isPartial)
             paragraphs += tr("Not all keys were checked, so there may be more. Your answer applies to them "
                              "too, but a copy or import asks again if it finds a greater risk.");
-        // Recommend kubectl, unless the only finding is an unreadable value, which kubectl cannot delete.
+        // Recommend kubectl, unless the write only deletes undecryptable values, which kubectl cannot do.
         if (effects.findings().size() > 1 || !effects.findings().contains(ApiServerEffect::RejectedGone))
             paragraphs +=
                 tr("An API server sees only the keys below its prefix, usually /registry/. There, kubectl "
@@ -140,7 +140,7 @@ QStringList problemParagraphs(const ProblemReport &report)
     return paragraphs;
 }
 
-/// This runs on the GUI thread, so only the first 50,000 items of a huge custom resource are checked.
+/// Decrypts and checks a Kubernetes object. It runs on the GUI thread, so it stops after 50,000 items.
 ObjectReading readingOfObject(const QByteArray &key, const QByteArray &value, const EncryptionKeys *keys)
 {
     const Decrypted clear = clearValue(value, key, keys);

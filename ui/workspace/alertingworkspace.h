@@ -24,11 +24,10 @@ public:
     {
         return m_elsewhere.severity <= m_here.severity ? m_elsewhere : m_here;
     }
-    /// The worst finding that another page explains. alert() is the worse of this and alertHere().
+    /// The worst finding whose details are on another page. alert() is the worse of this and alertHere().
     [[nodiscard]] const Alert &alertElsewhere() const { return m_elsewhere; }
-    /// The worst finding that this page explains itself.
+    /// The worst finding whose details are on this page.
     [[nodiscard]] const Alert &alertHere() const { return m_here; }
-    /// Shows the part of this page that lists the findings.
     virtual void showFindings() = 0;
 
 signals:

@@ -15,7 +15,7 @@ namespace etcdscope {
 
 namespace {
 
-constexpr const char *chosenApiProperty = "chosenApi"; // a dynamic property of the Session
+constexpr const char *chosenApiProperty = "chosenApi"; // the Session's property with the chosen index
 
 } // namespace
 
@@ -110,7 +110,7 @@ void ApiSwitch::setCurrentIndex(int index)
     if (!button)
         return;
     button->setChecked(true);
-    if (isChosen()) // setChecked() emits nothing if a hidden switch already had this index
+    if (isChosen()) // store the index here too: setChecked() is silent if already checked
         m_session.setProperty(chosenApiProperty, index);
 }
 

@@ -27,7 +27,7 @@ public:
     [[nodiscard]] Link &link() const;
     [[nodiscard]] int currentIndex() const;
     void setCurrentIndex(int index);
-    /// Adopts the session's choice even while hidden. For pages whose commands work from other pages.
+    /// Makes this switch follow the session's API even while hidden, for a page whose commands work anywhere.
     void syncWhileHidden();
     /// Whether the user or the program has chosen an API for this session yet.
     [[nodiscard]] bool isChosen() const;

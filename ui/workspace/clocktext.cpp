@@ -15,7 +15,7 @@ struct ClockWords
     Q_DECLARE_TR_FUNCTIONS(ClockWords)
 };
 
-/// "Tue 18:04" within a week before `today`, and otherwise with its date.
+/// Formats a time in the week up to `today` as "Tue 18:04", and any other time with its date.
 QString weekdayText(qint64 time, QDate today)
 {
     const QDate day = QDateTime::fromMSecsSinceEpoch(time).date();
@@ -31,7 +31,7 @@ QString spanOfTimesText(const QString &form, const RevisionClock::Times &times, 
     if (times.earliest / 1'000 == times.latest / 1'000)
         return momentText(times.latest, today);
     const QDate firstDay = QDateTime::fromMSecsSinceEpoch(times.earliest).date();
-    constexpr qint64 wideSpan = 3'600'000; // one hour; longer spans are shown without seconds
+    constexpr qint64 wideSpan = 3'600'000; // spans of an hour or more are shown without seconds
     if (times.latest - times.earliest >= wideSpan) {
         if (firstDay != QDateTime::fromMSecsSinceEpoch(times.latest).date())
             return form.arg(weekdayText(times.earliest, today), weekdayText(times.latest, today));

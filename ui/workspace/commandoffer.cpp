@@ -5,7 +5,7 @@ namespace etcdscope {
 
 namespace {
 
-/// The offers are global, so that a small widget can add one without access to an ActionRegistry.
+/// All registered CommandOffers. They are global, so that a widget can add one without an ActionRegistry.
 QList<CommandOffer> &currentOffers()
 {
     static QList<CommandOffer> offers;

@@ -16,7 +16,7 @@ enum class SharedCommand { Undo, Redo, CopyDiff };
 
 struct UndoStep
 {
-    QString name = {}; ///< translated: "Rename"; empty if there is no step
+    QString name = {}; ///< translated, such as "Rename"; empty if there is nothing to undo or redo
     bool opensReview = false;
 };
 
@@ -26,7 +26,7 @@ struct CommandOffer
     SharedCommand command = SharedCommand::Undo;
     QPointer<QWidget> place = {};
     QPointer<QAction> action = {};
-    std::function<UndoStep()> nextStep = {}; ///< only for Undo and Redo
+    std::function<UndoStep()> nextStep = {}; ///< describes what Undo or Redo would do next
 };
 
 /// Adds the offer. It lasts until its `place` or its `action` is destroyed.

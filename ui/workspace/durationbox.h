@@ -21,10 +21,10 @@ protected:
     /// Returns -1 unless the text is a whole number of units up to maximum().
     [[nodiscard]] int valueFromText(const QString &text) const override;
     QValidator::State validate(QString &text, int &) const override;
-    void fixup(QString &) const override {} // QSpinBox would turn "1,5 sec" into "15 sec"
+    void fixup(QString &) const override {} // disabled: QSpinBox would turn "1,5 sec" into "15 sec"
 
 private:
-    const qint64 m_unit; // milliseconds
+    const qint64 m_unit; // the length of one unit, in milliseconds
     const QString m_unitText;
 };
 

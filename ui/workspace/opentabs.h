@@ -14,7 +14,7 @@ namespace etcdscope {
 
 class Session;
 
-/// Lets the widgets of one tab see the window's other sessions and make requests to it. Owned by the window.
+/// Lets a tab's widgets see the other tabs' sessions, and send requests to the window, which owns this.
 class OpenTabs final : public QObject
 {
     Q_OBJECT
@@ -26,7 +26,6 @@ public:
     /// All sessions in tab order, including those that are not connected yet. A closed session is destroyed
     /// at most one event loop turn after changed(), so keep it in a QPointer.
     [[nodiscard]] const QList<Session *> &sessions() const { return m_sessions; }
-    /// Only the window calls this.
     void setSessions(const QList<Session *> &sessions);
 
     void navigateTo(Session &session, const Destination &destination)
@@ -34,10 +33,10 @@ public:
         emit navigationRequested(session, destination);
     }
 
-    /// Reads the files of the tab that contains `part` again. Build `choice` from SnapshotFacts::choice. The
-    /// new session later replaces the tab, on the same page and key, and `part` is then destroyed. If
-    /// `choice` switches between certain and uncertain keys, those open in another tab, which is reused if it
-    /// exists. Keys::Best and Keys::Both keep the tab's kind of keys. The tab shows progress and errors.
+    /// Reloads the snapshot or data directory of the tab that contains `part`. Base `choice` on
+    /// SnapshotFacts::choice. A new session later replaces the tab, on the same page and key, and destroys
+    /// `part`. If `choice` switches between certain and uncertain keys, those open in a second tab, which is
+    /// reused. Keys::Best and Keys::Both never switch. The tab shows progress and errors.
     void reopenFiles(QWidget &part, const RecoveryChoice &choice) { emit reopenRequested(part, choice); }
 
     /// Opens a snapshot, a data directory or an archive in a new tab, which comes to the front.
@@ -50,8 +49,8 @@ signals:
     void navigationRequested(etcdscope::Session &session, const etcdscope::Destination &destination);
     void reopenRequested(QWidget &part, const etcdscope::RecoveryChoice &choice);
     void pathRequested(const QString &path);
-    void problemFound(const QString &text); ///< shown in the current tab
-    void warningFound(const QString &text); ///< shown in the current tab
+    void problemFound(const QString &text); ///< the window shows `text` in the current tab
+    void warningFound(const QString &text); ///< the window shows `text` in the current tab
 
 private:
     QList<Session *> m_sessions;

@@ -10,16 +10,15 @@ namespace etcdscope {
 class FrameRow;
 class MessageBar;
 
-/// The parts of a page or pane, top to bottom. No other rows are allowed. Only `content` is
-/// required.
+/// The parts of a page or pane, top to bottom. No other rows are allowed. Only `content` is required.
 struct PageParts
 {
-    FrameRow *header = nullptr;       ///< search or title first, then New, then the menu
+    FrameRow *header = nullptr;       ///< holds the search field or title, a New button, then the menu
     QWidget *facts = nullptr;         ///< one line of metadata
     QList<MessageBar *> notices = {}; ///< only one is visible, see MessageBar::showOneAtATime()
-    QWidget *content = nullptr;       ///< a ListAndPage if the list has details
+    QWidget *content = nullptr;       ///< the main area; use a ListAndPage for a list with a details pane
     QWidget *empty = nullptr;         ///< the empty state; the page shows either this or `content`
-    QList<QWidget *> notes = {};      ///< below the content, so that they never move it
+    QList<QWidget *> notes = {};      ///< below the content, so that showing one does not shift it
     QWidget *footer = nullptr;        ///< one row, with the main button last
 };
 

@@ -24,7 +24,7 @@ namespace etcdscope {
 
 namespace {
 
-constexpr qsizetype maxProblemRows = 25; // creating a row takes about half a millisecond
+constexpr qsizetype maxProblemRows = 25; // more rows would stall the UI: each takes about 0.5 ms
 constexpr int visibleProblemRows = 3;
 
 } // namespace
@@ -119,7 +119,7 @@ void ProblemList::showReport(const ProblemReport &report, Mode mode)
     QVBoxLayout *const layout = newColumn(rows);
     for (qsizetype i = 0; i < m_report.rows.size(); ++i)
         layout->addWidget(makeRow(i));
-    if (QWidget *const old = m_scroll->takeWidget()) // a click on one of the old buttons may have led here
+    if (QWidget *const old = m_scroll->takeWidget()) // delete it later: its button's handler may be running
         old->deleteLater();
     m_scroll->setWidget(rows);
     rows->setAutoFillBackground(false);
@@ -182,7 +182,7 @@ QWidget *ProblemList::makeRow(qsizetype index)
         more->setAccessibleName(tr("Ignore Problem"));
         more->setText(tr("Ignore"));
         more->setAutoRaise(true);
-        more->setMinimumWidth(more->sizeHint().width() + 16); // for the menu arrow
+        more->setMinimumWidth(more->sizeHint().width() + 16);
         more->setPopupMode(QToolButton::InstantPopup);
         auto *const menu = new QMenu(more);
         more->setMenu(menu);
@@ -210,7 +210,7 @@ QWidget *ProblemList::makeRow(qsizetype index)
     return row;
 }
 
-/// A click on a problem's text goes to its place in the editor.
+/// A click on a problem's text moves the editor's cursor to that problem.
 bool ProblemList::eventFilter(QObject *watched, QEvent *event)
 {
     if (event->type() != QEvent::MouseButtonPress || m_mode > Mode::ReadOnlyEditor ||

@@ -25,12 +25,12 @@ public:
     /// "ProblemFix", "ProblemPlace" and "ProblemMenu".
     ProblemList(const QString &name, QWidget *parent);
 
-    /// For an editor: rows link to their line and can offer a fix. `others` has problems of other keys.
+    /// Shows the problems of an editor's value, with line links and fixes. `others` are those of other keys.
     void setProblems(const QByteArray &key, const Problems &problems, bool offersFixes,
                      const ProblemReport &others = {});
-    /// For a preview of writes. With `namesKeys`, totals are shown, and each row names its key.
+    /// Shows the problems of pending writes. With `namesKeys`, it adds totals, and each row names its key.
     void setReport(const ProblemReport &report, bool namesKeys = true);
-    /// For keys stored in etcd. Their names are shown without the prefix `folder`. Each row has an Open Key
+    /// Shows the problems of keys stored in etcd, named without the prefix `folder`. Each row has an Open Key
     /// button ("ProblemOpen"), and may have Stage Fix ("ProblemStage").
     void setStoredProblems(const ProblemReport &report, const QByteArray &folder, bool offersFixes);
     /// Gives each row a menu that turns its check off. The owner must revalidate on Preferences::changed().
@@ -38,7 +38,6 @@ public:
 
     /// Whether a problem needs the user's confirmation.
     [[nodiscard]] bool interrupts() const { return m_report.interrupts(); }
-    /// All rows as they are shown, one per line.
     [[nodiscard]] QString text() const;
 
 signals:
@@ -61,7 +60,7 @@ private:
 
     const QString m_name;
     ProblemReport m_report;
-    QByteArray m_key; // the key that is open in the editor
+    QByteArray m_key;
     Mode m_mode = Mode::Editor;
     QByteArray m_folder;
     QString m_shown; // all displayed text; the rows are rebuilt only if it changes

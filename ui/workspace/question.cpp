@@ -32,7 +32,7 @@ QList<QuestionSheet *> &allSheets()
     return sheets;
 }
 
-/// Widens the card if a word such as a fingerprint is too long for it, so that the word is never cut.
+/// Adds a wrapped label. Widens the card if one word, such as a fingerprint, would otherwise be cut off.
 QLabel *addLabel(Card &card, const QString &text, const QString &name)
 {
     constexpr int maxWordDigits = 76;
@@ -102,7 +102,7 @@ QuestionSheet::QuestionSheet(QWidget &owner, Question question)
 QuestionSheet::~QuestionSheet()
 {
     allSheets().removeOne(this);
-    if (m_isInFront) // destroyed unanswered, together with its owner
+    if (m_isInFront) // this question was destroyed unanswered, so show the next one
         QMetaObject::invokeMethod(
             &m_window, [window = &m_window] { showNext(*window); }, Qt::QueuedConnection);
 }
@@ -154,7 +154,7 @@ void QuestionSheet::setInFront(bool isInFront)
     if (isInFront) {
         m_formerFocus = m_window.focusWidget();
         m_layer->setSheet(this);
-        qApp->installEventFilter(this); // again, so that this filter runs before the layer's
+        qApp->installEventFilter(this); // reinstall, to run before the SheetLayer's filter
         return focusFirst();
     }
     // Restore the focus before hiding the sheet, or Qt would pass it to the next control.
@@ -175,7 +175,7 @@ void QuestionSheet::choose(const Answer &answer)
     if (std::exchange(m_isAnswered, true))
         return;
     setInFront(false);
-    // The callback may destroy the owner. That must not delete this sheet while its button handles a click.
+    // The callback may destroy m_owner. Disconnect, so that this sheet is not deleted during its own click.
     m_owner.disconnect(m_layer);
     m_layer->deleteLater();
     const QPointer<QWidget> window = &m_window;
@@ -205,7 +205,7 @@ bool QuestionSheet::eventFilter(QObject *watched, QEvent *event)
         return m_buttons.contains(watched);
     if (type != QEvent::FocusIn || !m_isInFront)
         return false;
-    // If the covered page moves its focus, take the focus back, and give it to that widget after the answer.
+    // If a widget behind the question takes the focus, take it back. That widget gets it after the answer.
     auto *const covered = qobject_cast<QWidget *>(watched);
     const Qt::FocusReason reason = static_cast<QFocusEvent *>(event)->reason();
     if (!m_window.isAncestorOf(covered) || isAncestorOf(covered))
@@ -226,7 +226,7 @@ bool QuestionSheet::focusNextPrevChild(bool isForward)
     return true;
 }
 
-/// Accepts every key, because a dialog around the sheet would act on Enter and Escape.
+/// Consumes every key press, because a dialog around the sheet would otherwise act on Enter and Escape.
 void QuestionSheet::keyPressEvent(QKeyEvent *event)
 {
     const int key = event->key();

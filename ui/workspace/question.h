@@ -20,7 +20,7 @@ class SheetLayer;
 struct Answer
 {
     QString label = {};
-    const char *name = "";             ///< the object name
+    const char *name = "";             ///< the button's object name
     std::function<void()> chosen = {}; ///< called at most once, when the question has left the screen
     ButtonRole role = ButtonRole::Danger;
     bool takesEnter = true; ///< if false, only a click or Space presses the button
@@ -40,8 +40,8 @@ struct Question
     QWidget *fieldNote = nullptr; ///< shown below the field; the sheet takes ownership
 };
 
-/// A Question on a Card over the dimmed window. Unlike a Sheet it needs no cluster, and it must be answered:
-/// no click, key or shortcut reaches the rest of the window.
+/// Shows a Question over the dimmed window. It needs no cluster connection, and it must be answered: no
+/// click, key or shortcut reaches the rest of the window.
 ///
 /// The focus starts on the button that cancels, and afterwards returns to where it was. If there is a field,
 /// the focus starts there, and Enter chooses the first answer.

@@ -22,8 +22,8 @@ std::vector<SearchReading> readingsOfFilter(const Query &typed)
     if (!pasted && (typed.kind() != Query::Kind::Plain || !typed.asSeparateWords().isEmpty()))
         return {{.pattern = pattern}};
     std::vector<SearchReading> readings = readingsOf(pattern, pasted);
-    // If nothing matches, the last reading stays active and filters the rows that arrive later. For "/my
-    // app/*", that must be the pattern and not the separate words.
+    // If no interpretation of the text matches, the last one stays active and filters rows that arrive later.
+    // For "/my app/*", that must be the wildcard pattern, not the separate words, so append it again.
     if (readings.back().kind == SearchReading::Kind::Words) {
         if (const SearchReading before = readings[readings.size() - 2];
             before.kind == SearchReading::Kind::Pattern)
@@ -98,7 +98,7 @@ void ReadingLine::useReading(size_t index)
 void ReadingLine::showText()
 {
     const SearchReading &reading = m_readings[m_index];
-    // A filter does not look up a pasted key as a search does, so describe the text as trimmed.
+    // A filter only trims a pasted key and does not look it up, so the note describes it as trimmed text.
     QStringList parts{reading.kind == SearchReading::Kind::Pasted
                           ? readingText(SearchReading::Kind::Trimmed, {.text = reading.pattern.text})
                           : readingText(reading.kind, reading.pattern)};

@@ -15,8 +15,8 @@ namespace etcdscope {
 
 /// Chooses how a filter's text is interpreted, such as exactly or as a pattern, and says so below the field.
 ///
-/// The page filters by filter() or query(), and calls reportMatches(). If nothing matched, the next of
-/// readingsOf() is tried. A reading that has matched, or the last reading, stays until the text changes.
+/// The page filters by filter() or query(), and calls reportMatches(). If nothing matched, the next
+/// interpretation from readingsOf() is tried. One that matches, or the last, stays until the text changes.
 class ReadingLine final : public NoteLine
 {
     Q_OBJECT
@@ -25,7 +25,7 @@ class ReadingLine final : public NoteLine
 public:
     enum class Choice {
         FirstMatch,
-        Widest, ///< use the least literal reading at once, for keys that do not exist yet
+        Widest, ///< use the loosest interpretation at once, to match keys that do not exist yet
         Exact,
     };
 
@@ -34,18 +34,18 @@ public:
     /// `field` must already have its object name. The line's label gets that name + "Reading".
     ReadingLine(QLineEdit &field, QWidget *parent);
 
-    /// Starts over with the field's current text. Does not emit changed().
+    /// Sets the filter text, and starts choosing its interpretation anew. Does not emit changed().
     void setTyped(const Query &typed, Choice choice);
     [[nodiscard]] const Query &query() const { return m_query; }
     [[nodiscard]] const TextFilter &filter() const { return m_filter; }
-    /// Call this whenever rows were filtered by the present reading. `isComplete` is false while more rows
-    /// are about to be searched. Returns true if it has moved to the next reading, and emitted changed().
+    /// Call this after each filtering. `isComplete` is false while more rows are about to be searched.
+    /// Returns true if it has switched to the next interpretation of the text, and emitted changed().
     bool reportMatches(bool hasMatches, bool isComplete = true);
     /// The line's link button, for a page that sets its tab order by hand.
     [[nodiscard]] QPushButton &link() const;
 
 signals:
-    /// The page has to filter again.
+    /// The filter or its interpretation has changed, so the page must filter again.
     void changed();
 
 private:

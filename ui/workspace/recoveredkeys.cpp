@@ -40,7 +40,7 @@ namespace {
 
 using RecoveredKeys = QList<RecoveredKey>;
 
-/// Splits the keys into a list of certain and a list of uncertain ones. An empty list is left out.
+/// Splits the keys by RecoveredKey::isUncertain into two lists, and leaves out an empty one.
 QList<RecoveredKeys> byCertainty(const RecoveredKeys &keys)
 {
     QList<RecoveredKeys> kinds(2);
@@ -77,7 +77,7 @@ QByteArray recoveredExport(const RecoveredKeys &keys, quint64 clusterId)
     return headLine({.clusterId = clusterId, .completeness = certaintyOf(keys)}, counts) + lines;
 }
 
-/// `present` has the cluster's current entries for those keys that exist. Both lists are in byte order.
+/// The writes that restore `keys`, given the cluster's `present` entries. Both lists are in byte order.
 StagedChanges recoveringChanges(const RecoveredKeys &keys, const std::vector<Entry> &present)
 {
     StagedChanges changes;
@@ -196,7 +196,7 @@ void RecoveredKeysBar::showState()
     m_state->setText(open.isEmpty() || m_keys.isEmpty() ? QString() : keyPresenceText(*open.first()));
 }
 
-/// Uses only the local index, so that no key name is sent to a cluster before the user has chosen it.
+/// Says whether `cluster` has the keys. It asks only the local index, so no key name is sent to the cluster.
 QString RecoveredKeysBar::keyPresenceText(Session &cluster) const
 {
     constexpr qsizetype maxLookUps = 10'000;

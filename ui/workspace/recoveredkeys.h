@@ -26,13 +26,13 @@ struct RecoveredKey
     QByteArray key = {};
     QByteArray value = {};
     bool isUncertain = false; ///< the key may never have had this value, or not at that time
-    bool hadLease = false;    ///< the user is told that the lease is not restored
+    bool hadLease = false;    ///< the key had a lease, which recovery does not restore
 
     friend bool operator==(const RecoveredKey &, const RecoveredKey &) = default;
 };
 
-/// The row below recovered values: "staging-eu does not have this key.", Save Value… (for several keys:
-/// Export…) and Stage in…. It shows its results in its own message bar, above the row.
+/// The row below values that were recovered from a member's files. It says whether an open cluster has the
+/// keys, and has the buttons Save Value… (Export… for several keys) and Stage in…. Results appear above it.
 ///
 /// Stage in… lists the clusters of all tabs, those with the same id first. It stages a change for each key,
 /// based on the key's current state in the chosen cluster, and opens that tab's Changes page. It never writes
@@ -51,7 +51,7 @@ public:
     /// An empty list disables both buttons. If a key appears twice, its last value is used.
     void setKeys(QList<RecoveredKey> keys);
 
-    /// Menu entries can call these, as the two buttons do. The bar must be visible, as it shows the results.
+    /// These do what the Save and Stage buttons do. The bar must be visible, because it shows the results.
     void startSaving();
     void showStageMenu();
 
@@ -77,7 +77,7 @@ private:
     CutLabel *m_state;
     QPushButton *m_save;
     QPushButton *m_stage;
-    QTimer m_refresh; // polls the open clusters while the row is visible
+    QTimer m_refresh; // rechecks the open clusters for the keys every second, while visible
     Call<std::vector<Entry>> m_reading;
 };
 

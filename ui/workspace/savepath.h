@@ -22,7 +22,7 @@ struct SnapshotFacts;
 /// Checks `path` against the files of all tabs of a window.
 [[nodiscard]] QString savePathRefusal(const OpenTabs &openTabs, const QString &path);
 
-/// Preselects `name`. On Windows, its extension is added to another name that is typed without one.
+/// Preselects `name`. On Windows, if the user types a name without an extension, it gets that of `name`.
 void proposeFileName(QFileDialog &dialog, const QString &name);
 
 /// Calls `chosen` with the path that the user chooses in `dialog`, which must have a parent. A new name

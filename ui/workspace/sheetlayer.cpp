@@ -92,7 +92,7 @@ bool SheetLayer::eventFilter(QObject *watched, QEvent *event)
     }
     if (reason == Qt::ShortcutFocusReason && sheet()) {
         sheet()->putAside();
-        covered->setFocus(Qt::OtherFocusReason); // putAside() has moved the focus away from this widget
+        covered->setFocus(Qt::OtherFocusReason); // closing the sheet moved the focus; give it back
     }
     return false;
 }

@@ -8,8 +8,8 @@ namespace etcdscope {
 
 class Sheet;
 
-/// Shows a Sheet or a QuestionSheet over the dimmed page. The page keeps updating, but the mouse and Tab do
-/// not reach it. A shortcut that focuses the page closes a Sheet. Other pages and tabs stay usable.
+/// Shows a Sheet or a QuestionSheet over a dimmed page or window. What it covers keeps updating, but the
+/// mouse and Tab do not reach it. A shortcut that focuses a covered widget closes a Sheet.
 class SheetLayer final : public QWidget
 {
     Q_OBJECT

@@ -26,7 +26,7 @@ StagedProblems::StagedProblems(KeySpace &keys, const QString &name, QWidget *par
     connect(&m_soon, &QTimer::timeout, this, &StagedProblems::start);
     connect(&keys.preferences(), &Preferences::changed, this, &StagedProblems::invalidate);
     connect(&keys.stage(), &Stage::edited, this, &StagedProblems::invalidate);
-    // Stage::changed also fires when other clients rewrite a staged key. Only a new count matters here.
+    // Stage::changed also fires when other clients rewrite a staged key. React only to a new key count.
     const auto followSize = [this] {
         if (!m_keys.apply().isActive() && m_keys.stage().changes().size() != m_stageSize)
             invalidate();

@@ -22,16 +22,15 @@ class StagedProblems final : public QWidget
     Q_DISABLE_COPY_MOVE(StagedProblems)
 
 public:
-    /// `name` is passed to the ProblemList.
     StagedProblems(KeySpace &keys, const QString &name, QWidget *parent);
 
-    /// Limits the list to the keys with this prefix. The checks of app definitions still see the whole stage.
+    /// Limits the list to keys with this prefix. Checks across an app's keys still see all staged changes.
     void setPrefix(const QByteArray &prefix);
-    /// Empty until the present stage is validated.
+    /// Empty until the current staged changes have been validated.
     [[nodiscard]] const std::optional<ProblemReport> &report() const { return m_report; }
     /// If there is no report(), makes one even while the list is hidden. validated() follows.
     void validate();
-    /// Discards report() if it depends on an app's other keys, which may have changed.
+    /// Validates again if a staged key may belong to a recognized app, whose other keys may have changed.
     void recheckApps();
 
 signals:

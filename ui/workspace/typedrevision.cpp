@@ -28,7 +28,7 @@ QString unknownTimeText(qint64 time, const RevisionClock &clock, const QDateTime
     if (clock.marks().empty() || clock.marks().back().notBeyondAt == 0)
         return RevisionWords::tr(
             "etcd stores no timestamps, and this tab has not recorded any yet. Enter a number.");
-    // Round the first time up and the last time down, so that typing a displayed time succeeds.
+    // Show the first known time rounded up and the last rounded down, so that typing either one succeeds.
     const qint64 first = clock.marks().front().seenBy;
     return time < first
                ? RevisionWords::tr(
@@ -43,8 +43,8 @@ QString unknownTimeText(qint64 time, const RevisionClock &clock, const QDateTime
 TypedRevision readRevision(const QString &text, const RevisionClock &clock, const StoreFeatures &features,
                            const QDateTime &now)
 {
-    // In milliseconds. It must exceed the gaps that RevisionClock::thinOutOldMarks() leaves between old
-    // marks.
+    // A time is refused if it falls into a longer gap (in ms) between the RevisionClock's samples. This must
+    // exceed the gaps that RevisionClock::thinOutOldMarks() leaves.
     constexpr qint64 longestGap = 5 * 60'000;
     if (const qint64 number = readPosition(text); number > 0)
         return {.revision = number};

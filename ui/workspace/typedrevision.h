@@ -19,8 +19,8 @@ struct TypedRevision
     bool isTime = false;
     /// For a time: a sentence that names its revision and the uncertainty, or says why there is none.
     QString note = {};
-    /// For a refused time: the last revision known before it, or else the first revision with a known time.
-    /// 0 = there is none.
+    /// If a time gave no revision: the last revision known before that time, or else the first revision with
+    /// a known time. 0 = there is none.
     qint64 nearest = 0;
 
     [[nodiscard]] bool isRefusedTime() const { return isTime && revision == 0; }

@@ -49,8 +49,7 @@ bool isLabel(const QString &label, const QStringList &words, const QStringList &
            });
 }
 
-/// Parses seconds with digit grouping: "86,400", "3 600 s". Rejects "1.000" if "." is the decimal
-/// point.
+/// Parses seconds with digit grouping: "86,400", "3 600 s". Rejects "1.000" where "." is the decimal point.
 std::optional<qint64> groupedSeconds(const std::vector<DurationPart> &parts)
 {
     static const QRegularExpression form(QStringLiteral(R"(^\d+(\D)\d{3}(\D\d{3})*$)"));
@@ -135,7 +134,7 @@ QDateTime timeInZone(QDate date, QTime time, const QString &zone)
 
 std::optional<qint64> readMilliseconds(const QString &text)
 {
-    // Three digits after a point or comma may be thousands, so they are refused.
+    // Allow at most two decimals, because "1.500" or "1,500" could also mean 1500.
     static const QRegularExpression number(QStringLiteral(R"(^(\d{1,10})(?:[.,](\d\d?))?$)"));
     static const QRegularExpression pointAfterUnit(QStringLiteral(R"((?<=\p{L})\.)"));
     static const QRegularExpression labelled(QStringLiteral(R"(^\W*ttl[\s"=:(]*(.*?)[),]*$)"),

@@ -7,11 +7,11 @@
 
 namespace etcdscope {
 
-// The status line reports each write and offers Undo, unless a visible button with this property does so.
+// Marks a page's own Undo button. While it is visible, the status line does not offer Undo for that write.
 
 inline constexpr char undoneRunProperty[] = "undoneRun";
 
-/// Marks `button` as a page's own Undo button for this run of the journal.
+/// Marks `button` as a page's own Undo button for the writes of the JournalRun with the id `run`.
 inline void markAsUndoButton(QAbstractButton &button, quint64 run)
 {
     button.setProperty(undoneRunProperty, run);

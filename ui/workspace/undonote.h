@@ -16,7 +16,6 @@ class UndoNote final : public NoteLine
     Q_DISABLE_COPY_MOVE(UndoNote)
 
 public:
-    /// The label's object name is `name` + "UndoNote".
     UndoNote(Journal &journal, const QString &name, QWidget *parent);
 
     /// `bytes` is the write's size from Journal::bytesFor(); 0 = no write. A worker checks the free disk
