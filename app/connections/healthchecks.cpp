@@ -126,7 +126,7 @@ HealthChecks::HealthChecks(HealthStore &store, Connections &connections)
     , m_connections(connections)
 {
     m_reading.setInterval(tabReadingInterval);
-    connect(&m_reading, &QTimer::timeout, this, &HealthChecks::readTabs);
+    connect(&m_reading, &QTimer::timeout, this, &HealthChecks::recordHealthOfTabs);
     connect(&m_next, &QTimer::timeout, this, &HealthChecks::checkNext);
 }
 
@@ -136,7 +136,7 @@ void HealthChecks::addTab(SessionView &view)
     const Tab tab{&view, profile ? placeOfProfile(*profile) : QString()};
     m_tabs.append(tab);
     m_reading.start();
-    connect(&view.session(), &Session::opened, this, [this, tab] { readTab(tab); });
+    connect(&view.session(), &Session::opened, this, [this, tab] { recordHealthOfTab(tab); });
 }
 
 QList<QString> HealthChecks::idsWithTabs() const
@@ -157,16 +157,16 @@ SessionView *HealthChecks::tabOf(const QString &id) const
     return found == m_tabs.end() ? nullptr : found->view.data();
 }
 
-void HealthChecks::readTabs()
+void HealthChecks::recordHealthOfTabs()
 {
     m_tabs.removeIf([](const Tab &tab) { return !tab.view; });
     if (m_tabs.isEmpty())
         m_reading.stop();
     for (const Tab &tab : QList<Tab>(m_tabs))
-        readTab(tab);
+        recordHealthOfTab(tab);
 }
 
-bool HealthChecks::readTab(const Tab &tab)
+bool HealthChecks::recordHealthOfTab(const Tab &tab)
 {
     const Session &session = tab.view->session();
     const SessionSettings &settings = session.settings();
@@ -204,7 +204,7 @@ void HealthChecks::checkAll()
     for (const Profile &profile : profiles) {
         const QString id = profile.id.toString(QUuid::WithoutBraces);
         const auto answers = [&](const Tab &tab) {
-            return tab.view && tab.view->session().settings().profile == profile.id && readTab(tab);
+            return tab.view && tab.view->session().settings().profile == profile.id && recordHealthOfTab(tab);
         };
         if (isChecking(id) || std::ranges::any_of(std::as_const(m_tabs), answers))
             continue;
@@ -216,9 +216,9 @@ void HealthChecks::checkAll()
         if (!m_store.record(id).connection.isEmpty())
             m_skipped.insert(id, tr("it is not saved"));
     }
-    readTabs(); // removes the addresses that an open tab knows about from m_skipped
+    recordHealthOfTabs(); // removes the addresses that an open tab knows about from m_skipped
     m_next.start(0);
-    emit changed();
+    emit checkStatusChanged();
 }
 
 void HealthChecks::checkNext()
@@ -231,7 +231,7 @@ void HealthChecks::checkNext()
             return;
         self->m_running.remove(id);
         self->m_skipped.insert(id, why);
-        emit self->changed();
+        emit self->checkStatusChanged();
     };
     const auto profile = m_connections.store().profile(next);
     if (!profile)
@@ -268,7 +268,7 @@ void HealthChecks::startCheck(const QString &place, const SessionSettings &setti
         m_running.remove(id);
         m_store.setRecord(id, {.health = health, .place = place, .connection = {}});
     };
-    connect(check, &HealthCheck::examined, this, [finish, check](const ClusterState &state) {
+    connect(check, &HealthCheck::clusterExamined, this, [finish, check](const ClusterState &state) {
         const Session &session = check->session();
         KnownHealth health = showsKine(session) ? healthOfKine(session) : healthOfState(state);
         if (health.verdict == KnownHealth::Verdict::Unknown)
@@ -277,7 +277,7 @@ void HealthChecks::startCheck(const QString &place, const SessionSettings &setti
     });
     connect(check, &HealthCheck::failed, this,
             [finish, check](const Error &error) { finish(healthOfError(error, check->session())); });
-    emit changed();
+    emit checkStatusChanged();
     check->start();
 }
 

@@ -35,7 +35,7 @@ public:
     /// Records the health of this tab's cluster for as long as the tab is open.
     void addTab(SessionView &view);
     /// Copies the health that each open tab knows now to the store.
-    void readTabs();
+    void recordHealthOfTabs();
     [[nodiscard]] QList<QString> idsWithTabs() const;
     /// The first tab of this connection or address; null if it has none.
     [[nodiscard]] SessionView *tabOf(const QString &id) const;
@@ -52,7 +52,7 @@ public:
 
 signals:
     /// isChecking() or whySkipped() has changed.
-    void changed();
+    void checkStatusChanged();
 
 private:
     struct Tab
@@ -62,7 +62,7 @@ private:
     };
 
     /// Copies the tab's health to the store. Returns false if the tab has no usable verdict.
-    bool readTab(const Tab &tab);
+    bool recordHealthOfTab(const Tab &tab);
     void checkNext();
     void startCheck(const QString &place, const SessionSettings &settings);
 

@@ -68,8 +68,8 @@ StartList::StartList(Connections &connections, QSettings &settings, const QStrin
         if (m_page && m_page->isVisible() && !m_presenting.isActive())
             m_presenting.start(presentingPause);
     };
-    connect(&m_health, &HealthStore::changed, this, presentSoon);
-    connect(&m_checks, &HealthChecks::changed, this, presentSoon);
+    connect(&m_health, &HealthStore::healthRecordsChanged, this, presentSoon);
+    connect(&m_checks, &HealthChecks::checkStatusChanged, this, presentSoon);
     connect(&connections.store(), &ProfileStore::listChanged, this, presentSoon);
     connect(&connections.store(), &ProfileStore::profileChanged, this, presentSoon);
 }
@@ -146,7 +146,7 @@ void StartList::rememberFile(const QString &path, const RecognisedFile &file)
 void StartList::reloadHealthAndWork()
 {
     m_health.load();
-    m_checks.readTabs();
+    m_checks.recordHealthOfTabs();
     if (m_workFolder.isEmpty())
         return updateRows();
     if (std::exchange(m_isCounting, true))
@@ -156,12 +156,12 @@ void StartList::reloadHealthAndWork()
         [this](const WorkFiles &work) {
             m_isCounting = false;
             m_work = work;
-            forgetUnlisted();
+            removeUnusedHealthRecords();
             updateRows();
         });
 }
 
-void StartList::forgetUnlisted()
+void StartList::removeUnusedHealthRecords()
 {
     const QList<QString> open = m_checks.idsWithTabs();
     QSet<QString> listed(open.cbegin(), open.cend());
@@ -273,7 +273,7 @@ RowStatus StartList::statusOf(const QString &id, const QString &place) const
     if (const QString why = m_checks.whySkipped(id); !why.isEmpty() && !m_checks.isChecking(id))
         status.facts = tr("Not checked: %1", "why").arg(why);
     const WaitingWork work = unsavedWorkOf(id);
-    status.setWork(work.staged, work.edited);
+    status.setUnsavedWorkCounts(work.staged, work.edited);
     if (work.isUnreadable)
         status.work += tr("Local data cannot be read");
     return status;
@@ -283,9 +283,9 @@ void StartList::openRecent(const QString &id)
 {
     for (const Address &address : addresses()) {
         if (address.id == id)
-            return emit addressRequested(address.way);
+            return emit openAddressRequested(address.way);
     }
-    emit fileRequested(id);
+    emit openFileRequested(id);
 }
 
 void StartList::removeRecent(const QString &id)
@@ -306,11 +306,11 @@ void StartList::openWork(const QString &id)
     const QByteArray workspace = unsavedWorkOf(id).staged > 0 ? "changes" : "keys";
     if (SessionView *const view = m_checks.tabOf(id)) {
         view->showWorkspace(workspace);
-        return emit viewRequested(view);
+        return emit showTabRequested(view);
     }
     m_wanted = {id, workspace};
     if (const QUuid profile = QUuid::fromString(id); !profile.isNull())
-        emit connectionRequested(profile);
+        emit openConnectionRequested(profile);
     else
         openRecent(id);
 }
@@ -328,8 +328,8 @@ void StartList::discardWork(const QString &id)
             reloadHealthAndWork();
             if (discarded || !m_page)
                 return;
-            if (isKeyMissing && m_workKeys && m_workKeys->isLocked())
-                letFinish(m_workKeys->unlock(), this, [this, id](const Result<void> &unlocked) {
+            if (isKeyMissing && m_workKeys && m_workKeys->isKeychainLocked())
+                letFinish(m_workKeys->unlockKeychain(), this, [this, id](const Result<void> &unlocked) {
                     if (m_page)
                         unlocked ? discardWork(id) : m_page->showProblem(WorkMessages::missingKeyText());
                 });

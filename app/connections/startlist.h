@@ -51,11 +51,11 @@ public:
     void rememberFile(const QString &path, const RecognisedFile &file);
 
 signals:
-    void connectionRequested(const QUuid &id);
+    void openConnectionRequested(const QUuid &id);
     /// Open this address. The profile `way` is not a saved connection, and has no secrets.
-    void addressRequested(const etcdscope::Profile &way);
-    void fileRequested(const QString &path);
-    void viewRequested(etcdscope::SessionView *view);
+    void openAddressRequested(const etcdscope::Profile &way);
+    void openFileRequested(const QString &path);
+    void showTabRequested(etcdscope::SessionView *view);
 
 protected:
     bool eventFilter(QObject *watched, QEvent *event) override;
@@ -69,7 +69,7 @@ private:
     };
 
     void reloadHealthAndWork();
-    void forgetUnlisted();
+    void removeUnusedHealthRecords();
     void updateRows();
     [[nodiscard]] QList<Address> addresses() const;
     [[nodiscard]] Profile profileOfAddress(const QString &id, const QString &address) const;

@@ -132,7 +132,7 @@ FileOpener::FileOpener(MainWindow &window, Connections &connections)
         connect(page, &StartPage::folderRequested, this, [this] { showFileDialog(true); });
         connect(page, &StartPage::fileCancelled, this, &FileOpener::stop);
     });
-    connect(&window.openTabs(), &OpenTabs::pathRequested, this, &FileOpener::openSnapshot);
+    connect(&window.openTabs(), &OpenTabs::openPathInTabRequested, this, &FileOpener::openSnapshot);
     const QAction *const folder =
         window.actions().add(&window, {.id = "file.openFolder",
                                        .text = tr("Open &Data Directory…"),
@@ -252,7 +252,7 @@ void FileOpener::openRecognisedFile(const RecognisedFile &file)
     stop();
     if (SessionView *const view = m_window.currentSession();
         view && file.kind == Kind::EncryptionConfiguration && view->decryption().useFile(file.path))
-        return emit shownWithoutSession();
+        return emit fileShownWithoutSession();
     if (const QString why = whyNotOpened(file, m_name); !why.isEmpty())
         return emit failed(why, {});
     if (file.kind == Kind::Connections) {
@@ -266,7 +266,7 @@ void FileOpener::openRecognisedFile(const RecognisedFile &file)
         m_isWaiting = true;
         openWaitingFile();
     }
-    emit shownWithoutSession();
+    emit fileShownWithoutSession();
 }
 
 /// Opens etcd logs in a timeline. Unrecognized files may be among them, as they may be empty or damaged logs.
@@ -317,7 +317,7 @@ void FileOpener::addToTimeline(const std::function<QString(LogSet &)> &add)
             m_window.addPage(tab.release(), tr("Logs", "the tab of logs without a cluster"));
     }
     if (refusal.isEmpty())
-        emit shownWithoutSession();
+        emit fileShownWithoutSession();
     else
         emit failed(refusal, {});
 }
@@ -347,7 +347,7 @@ void FileOpener::finishSnapshot()
         m_file.kind = RecognisedFile::Kind::DataDirectory;
     }
     std::unique_ptr<Session> session = sessionOfFiles(*opening, m_name);
-    emit ready(session);
+    emit snapshotSessionCreated(session);
     emit opened(m_path, m_file);
 }
 

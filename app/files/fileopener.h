@@ -51,9 +51,9 @@ public:
 
 signals:
     /// The receiver takes ownership of the session, which is not open yet.
-    void ready(std::unique_ptr<etcdscope::Session> &session);
+    void snapshotSessionCreated(std::unique_ptr<etcdscope::Session> &session);
     /// The file has opened without a session of its own, for example as a log or an import preview.
-    void shownWithoutSession();
+    void fileShownWithoutSession();
     /// The file can be added to the recent files. `path` is the path that the user chose.
     void opened(const QString &path, const etcdscope::RecognisedFile &file);
     void failed(const QString &text, const QString &details);

@@ -76,12 +76,13 @@ FileReopener::FileReopener(MainWindow &window, Show show)
         else
             stop(); // the tab was closed
     });
-    connect(&window.openTabs(), &OpenTabs::reopenRequested, this, &FileReopener::start);
+    connect(&window.openTabs(), &OpenTabs::reopenFilesRequested, this,
+            &FileReopener::reopenWithRecoveryChoice);
 }
 
 FileReopener::~FileReopener() = default;
 
-void FileReopener::start(QWidget &part, RecoveryChoice choice)
+void FileReopener::reopenWithRecoveryChoice(QWidget &part, RecoveryChoice choice)
 {
     stop();
     m_view = tabOfFiles(part);
@@ -98,7 +99,7 @@ void FileReopener::start(QWidget &part, RecoveryChoice choice)
         return m_window.bringToFront(open);
     }
     m_opening = std::make_unique<SnapshotOpening>(facts.path, choice);
-    connect(m_opening.get(), &SnapshotOpening::finished, this, &FileReopener::finish);
+    connect(m_opening.get(), &SnapshotOpening::finished, this, &FileReopener::finishReopening);
     connect(m_view->recoveryBars(), &RecoveryBars::cancelRequested, m_opening.get(), [this] { stop(); });
     m_progress.start();
 }
@@ -113,7 +114,7 @@ SessionView *FileReopener::tabWith(const QString &path, const RecoveryChoice &ch
     return nullptr;
 }
 
-void FileReopener::finish()
+void FileReopener::finishReopening()
 {
     const std::shared_ptr<const SnapshotOpening> opening = std::move(m_opening);
     const QPointer<SessionView> view = m_view;
@@ -124,14 +125,14 @@ void FileReopener::finish()
         return view->showProblem(faultSentence(*fault, nameOfFile(view->session().snapshot()->facts().path)),
                                  fault->detail);
     if (!m_replaces)
-        return showAgain(*view, *opening, false);
+        return showReopenedSnapshot(*view, *opening, false);
     m_window.confirmLoss({view.data()}, [this, view, opening] {
         if (view)
-            showAgain(*view, *opening, true);
+            showReopenedSnapshot(*view, *opening, true);
     });
 }
 
-void FileReopener::showAgain(SessionView &former, const SnapshotOpening &opening, bool replaces)
+void FileReopener::showReopenedSnapshot(SessionView &former, const SnapshotOpening &opening, bool replaces)
 {
     const QJsonObject states = replaces ? former.workspaceStates() : QJsonObject();
     const QByteArray workspace = replaces ? former.currentWorkspace() : QByteArray("keys");

@@ -41,10 +41,10 @@ public:
     ~FileReopener() override;
 
 private:
-    void start(QWidget &part, RecoveryChoice choice);
+    void reopenWithRecoveryChoice(QWidget &part, RecoveryChoice choice);
     [[nodiscard]] SessionView *tabWith(const QString &path, const RecoveryChoice &choice) const;
-    void finish();
-    void showAgain(SessionView &former, const SnapshotOpening &opening, bool replaces);
+    void finishReopening();
+    void showReopenedSnapshot(SessionView &former, const SnapshotOpening &opening, bool replaces);
     void stop();
 
     MainWindow &m_window;

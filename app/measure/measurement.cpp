@@ -89,7 +89,7 @@ void Measurement::followKeys()
         followFeed(link->keys().feed());
         if (!link->leaseBoard())
             continue;
-        connect(&link->leaseBoard()->finder(), &LeaseFinder::finished, this, [this, link] {
+        connect(&link->leaseBoard()->finder(), &LeaseFinder::leaseSearchFinished, this, [this, link] {
             if (!link->keys().store().features().leasesWithoutValues)
                 m_result.insert(QStringLiteral("leases_known_ms"), elapsed());
         });

@@ -79,7 +79,7 @@ ConflictsDialog::ConflictsDialog(KeySpace &keys, WorkConflicts &conflicts, QWidg
     layout->addWidget(m_review, 1);
     layout->addWidget(buttons);
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
-    connect(&conflicts, &WorkConflicts::resolved, this, &ConflictsDialog::showConflicts);
+    connect(&conflicts, &WorkConflicts::conflictsResolved, this, &ConflictsDialog::showConflicts);
     // Delete the dialog at once. With deleteLater(), a slot could still use the destroyed `conflicts`.
     connect(&conflicts, &QObject::destroyed, this, [this] { delete this; });
     showConflicts();

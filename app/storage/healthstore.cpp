@@ -88,7 +88,7 @@ void HealthStore::load()
         this, [path = m_path] { return readHealthFile(path); },
         [this](const QHash<QString, Record> &read) {
             merge(read);
-            emit changed();
+            emit healthRecordsChanged();
         });
 }
 
@@ -115,7 +115,7 @@ void HealthStore::setRecord(const QString &id, Record record)
     m_records.insert(id, record);
     saveSoon(record.health.verdict != former.health.verdict || record.health.words != former.health.words ||
              record.connection != former.connection);
-    emit changed();
+    emit healthRecordsChanged();
 }
 
 void HealthStore::removeAllExcept(const QSet<QString> &ids)

@@ -39,7 +39,7 @@ public:
     explicit HealthStore(QString path);
     ~HealthStore() override;
 
-    /// Starts to read the file, unless that was done before. changed() follows.
+    /// Starts to read the file, unless that was done before. healthRecordsChanged() follows.
     void load();
     [[nodiscard]] bool isLoaded() const { return m_isLoaded; }
     [[nodiscard]] Record record(const QString &id) const { return m_records.value(id); }
@@ -49,7 +49,7 @@ public:
     void removeAllExcept(const QSet<QString> &ids);
 
 signals:
-    void changed();
+    void healthRecordsChanged();
 
 private:
     void merge(const QHash<QString, Record> &read);

@@ -23,7 +23,7 @@ void HistoryKeeper::removeStoredEdits()
     m_stored.clear();
 }
 
-void HistoryKeeper::stop()
+void HistoryKeeper::stopAndMoveEditsToTab()
 {
     m_keeper.stop();
     (void)m_keys.pending().restore(storedWork(), m_keys.templates());

@@ -25,7 +25,7 @@ public:
     [[nodiscard]] SavedWork storedWork() const;
     void removeStoredEdits();
     /// Deletes the work file, and moves the edits that it had into the tab.
-    void stop();
+    void stopAndMoveEditsToTab();
 
 private:
     KeySpace &m_keys;

@@ -38,7 +38,7 @@ KeychainNotice::KeychainNotice(SessionView &view, WorkKeySource *keys)
     , m_keys(keys)
 {
     if (keys) {
-        connect(keys, &WorkKeySource::unlocked, this, [this] {
+        connect(keys, &WorkKeySource::keychainUnlocked, this, [this] {
             m_effect.reset();
             m_view.messages().dismiss(keychainTopic);
         });
@@ -47,7 +47,7 @@ KeychainNotice::KeychainNotice(SessionView &view, WorkKeySource *keys)
 
 bool KeychainNotice::showIfLocked(Effect effect)
 {
-    if (!m_keys || !m_keys->isLocked())
+    if (!m_keys || !m_keys->isKeychainLocked())
         return false;
     m_effect = std::max(effect, m_effect.value_or(effect));
     show(tr("The keychain is locked or not set up."));
@@ -69,7 +69,7 @@ void KeychainNotice::show(const QString &cause, const QString &details)
 
 void KeychainNotice::unlock()
 {
-    letFinish(m_keys->unlock(), this, [this](const Result<void> &unlocked) {
+    letFinish(m_keys->unlockKeychain(), this, [this](const Result<void> &unlocked) {
         if (!unlocked)
             show(tr("The keychain was not unlocked."), unlocked.error().detail);
     });

@@ -25,7 +25,7 @@ bool keepsOnlyHistory(SessionView &view)
 
 bool hasWorkKey(const WorkKeySource *source)
 {
-    return source && source->known().latest();
+    return source && source->loadedKeys().latest();
 }
 
 WorkCleanup::WorkCleanup(SessionView &view, const QString &folder, WorkKeySource *workKeys,
@@ -37,10 +37,10 @@ WorkCleanup::WorkCleanup(SessionView &view, const QString &folder, WorkKeySource
 {
     m_retry.setSingleShot(true);
     m_retry.setInterval(std::chrono::seconds(2));
-    connect(&m_retry, &QTimer::timeout, this, &WorkCleanup::run);
+    connect(&m_retry, &QTimer::timeout, this, &WorkCleanup::cleanUpWorkFiles);
 }
 
-void WorkCleanup::run()
+void WorkCleanup::cleanUpWorkFiles()
 {
     const QDir folder(m_folder);
     const QString pattern = shelfName(m_view.session().settings()) + QLatin1String("-*.work");
@@ -62,7 +62,7 @@ void WorkCleanup::run()
                     m_locked.insert(path);
                     m_messages.reportMissingKey(path, {}, [this, path] {
                         m_locked.remove(path);
-                        run();
+                        cleanUpWorkFiles();
                     });
                 } else if (!left) {
                     m_retry.start(); // the file is open in another tab

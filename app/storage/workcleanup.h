@@ -34,7 +34,7 @@ public:
     /// Call this once the link's cluster and user are known. Edits are only offered to such a link.
     void addLink(const Link &link) { m_links.insert(&link); }
     /// Cleans up each work file of the connection. If keepsOnlyHistory(), an encrypted journal stays.
-    void run();
+    void cleanUpWorkFiles();
     /// Offers the edits `left` from the file at `path`, once, if they belong to this cluster and user. Calls
     /// `remove` when the user discards them or has restored all of them.
     void proposeRestoringEdits(const SavedWork &left, const QString &path,

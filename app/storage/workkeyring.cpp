@@ -37,52 +37,54 @@ WorkKeyring::WorkKeyring(SecretStore &keychain, const QString &stateFolder)
         Qt::SingleShotConnection);
 }
 
-Call<void> WorkKeyring::load(const QUuid &id)
+Call<void> WorkKeyring::loadKeyFromKeychain(const QUuid &id)
 {
-    return load(id, Prompting::Never);
+    return loadKeyFromKeychain(id, Prompting::Never);
 }
 
-Call<void> WorkKeyring::provideKey()
+Call<void> WorkKeyring::loadOrCreateEncryptionKey()
 {
-    return provideKey(Prompting::Never);
+    return loadOrCreateEncryptionKey(Prompting::Never);
 }
 
 /// Prompts to unlock the keychain: first for a key that failed to load, which may be in another keyring.
-Call<void> WorkKeyring::unlock()
+Call<void> WorkKeyring::unlockKeychain()
 {
-    return chained<void>(m_lockedKey.isNull() ? answered<void>({}) : load(m_lockedKey, Prompting::Allowed),
+    return chained<void>(m_lockedKey.isNull() ? answered<void>({})
+                                              : loadKeyFromKeychain(m_lockedKey, Prompting::Allowed),
                          this, [this](const Result<void> &loaded) {
                              if (!loaded && loaded.error().kind != ErrorKind::NotFound)
                                  return answered(loaded);
-                             return chained<void>(provideKey(Prompting::Allowed), this,
+                             return chained<void>(loadOrCreateEncryptionKey(Prompting::Allowed), this,
                                                   [this](const Result<void> &provided) {
                                                       if (provided)
-                                                          emit unlocked();
+                                                          emit keychainUnlocked();
                                                       return answered(provided);
                                                   });
                          });
 }
 
-Call<void> WorkKeyring::load(const QUuid &id, Prompting prompting)
+Call<void> WorkKeyring::loadKeyFromKeychain(const QUuid &id, Prompting prompting)
 {
-    if (known().contains(id))
+    if (loadedKeys().contains(id))
         return answered<void>({});
-    return request(id, [this, id, prompting] {
+    return startOrJoinKeyRequest(id, [this, id, prompting] {
         letFinish(read(id, prompting), this, [this, id](const Result<WorkKey> &key) {
             if (key)
                 add(*key);
-            finish(id, key ? Result<void>() : key.error());
+            finishKeyRequest(id, key ? Result<void>() : key.error());
         });
     });
 }
 
-Call<void> WorkKeyring::provideKey(Prompting prompting)
+Call<void> WorkKeyring::loadOrCreateEncryptionKey(Prompting prompting)
 {
-    return known().latest() ? answered<void>({})
-                            : request({}, [this, prompting] { loadOrCreateCurrentKey(prompting); });
+    return loadedKeys().latest()
+               ? answered<void>({})
+               : startOrJoinKeyRequest({}, [this, prompting] { loadOrCreateCurrentKey(prompting); });
 }
 
-Call<void> WorkKeyring::request(const QUuid &id, const std::function<void()> &begin)
+Call<void> WorkKeyring::startOrJoinKeyRequest(const QUuid &id, const std::function<void()> &begin)
 {
     std::vector<Promise<void>> &waiting = m_requests[id];
     Call<void> call = waiting.emplace_back().call();
@@ -91,7 +93,7 @@ Call<void> WorkKeyring::request(const QUuid &id, const std::function<void()> &be
     return call;
 }
 
-void WorkKeyring::finish(const QUuid &id, const Result<void> &result)
+void WorkKeyring::finishKeyRequest(const QUuid &id, const Result<void> &result)
 {
     m_isLocked = !result && needsUnlock(result.error());
     if (m_isLocked && !id.isNull())
@@ -121,12 +123,13 @@ void WorkKeyring::loadOrCreateCurrentKey(Prompting prompting)
         [this, prompting](const QUuid &id) {
             if (id.isNull())
                 return lockAndCreateKey(id, prompting);
-            letFinish(load(id, prompting), this, [this, id, prompting](const Result<void> &loaded) {
-                if (!loaded && loaded.error().kind == ErrorKind::NotFound)
-                    lockAndCreateKey(id, prompting);
-                else
-                    finish({}, loaded);
-            });
+            letFinish(loadKeyFromKeychain(id, prompting), this,
+                      [this, id, prompting](const Result<void> &loaded) {
+                          if (!loaded && loaded.error().kind == ErrorKind::NotFound)
+                              lockAndCreateKey(id, prompting);
+                          else
+                              finishKeyRequest({}, loaded);
+                      });
         });
 }
 
@@ -149,7 +152,7 @@ void WorkKeyring::lockAndCreateKey(const QUuid &formerId, Prompting prompting)
                 QTimer::singleShot(keyClaimPause, this,
                                    [this, formerId, prompting] { lockAndCreateKey(formerId, prompting); });
             else
-                finish({}, Error::local(QStringLiteral("%1 cannot be locked").arg(m_idPath)));
+                finishKeyRequest({}, Error::local(QStringLiteral("%1 cannot be locked").arg(m_idPath)));
         });
 }
 
@@ -164,7 +167,7 @@ void WorkKeyring::createKey(const std::shared_ptr<FileClaim> &claim, Prompting p
                   this, readBack),
               this, [this, claim](const Result<WorkKey> &key) {
                   if (!key)
-                      return finish({}, key.error());
+                      return finishKeyRequest({}, key.error());
                   inBackground(
                       this,
                       [claim, path = m_idPath, id = key->id()] {
@@ -174,14 +177,14 @@ void WorkKeyring::createKey(const std::shared_ptr<FileClaim> &claim, Prompting p
                       },
                       [this, stored = *key](bool) {
                           add(stored);
-                          finish({}, {});
+                          finishKeyRequest({}, {});
                       });
               });
 }
 
 void WorkKeyring::encryptOlderFiles(const QString &folder)
 {
-    const std::optional<WorkKey> latest = known().latest();
+    const std::optional<WorkKey> latest = loadedKeys().latest();
     if (!latest)
         return;
     QThreadPool::globalInstance()->start([folder, key = *latest] {

@@ -26,17 +26,17 @@ class WorkKeyring final : public WorkKeySource
 public:
     WorkKeyring(SecretStore &keychain, const QString &stateFolder);
 
-    [[nodiscard]] Call<void> load(const QUuid &id) override;
-    [[nodiscard]] Call<void> provideKey() override;
-    [[nodiscard]] bool isLocked() const override { return m_isLocked; }
-    [[nodiscard]] Call<void> unlock() override;
+    [[nodiscard]] Call<void> loadKeyFromKeychain(const QUuid &id) override;
+    [[nodiscard]] Call<void> loadOrCreateEncryptionKey() override;
+    [[nodiscard]] bool isKeychainLocked() const override { return m_isLocked; }
+    [[nodiscard]] Call<void> unlockKeychain() override;
 
 private:
-    [[nodiscard]] Call<void> load(const QUuid &id, Prompting prompting);
-    [[nodiscard]] Call<void> provideKey(Prompting prompting);
+    [[nodiscard]] Call<void> loadKeyFromKeychain(const QUuid &id, Prompting prompting);
+    [[nodiscard]] Call<void> loadOrCreateEncryptionKey(Prompting prompting);
     /// Calls `begin`, or joins the running request with the same `id`. provideKey() uses the null id.
-    [[nodiscard]] Call<void> request(const QUuid &id, const std::function<void()> &begin);
-    void finish(const QUuid &id, const Result<void> &result);
+    [[nodiscard]] Call<void> startOrJoinKeyRequest(const QUuid &id, const std::function<void()> &begin);
+    void finishKeyRequest(const QUuid &id, const Result<void> &result);
     /// Fails with NotFound if the keychain answers but does not have this key.
     [[nodiscard]] Call<WorkKey> read(const QUuid &id, Prompting prompting);
     void loadOrCreateCurrentKey(Prompting prompting);

@@ -99,7 +99,7 @@ void WorkMessages::connectKeeper(WorkKeeper &keeper)
                                            "saved to disk. Undo may only work until you close this tab."),
                                 .details = detail});
     });
-    connectKeySignals(keeper);
+    connectEncryptionKeySignals(keeper);
     if (!keeper.secrets().keepsAll)
         connectSecretSignals(keeper);
     connect(&keeper, &WorkKeeper::restored, this,
@@ -169,7 +169,7 @@ void WorkMessages::reportMissingKey(const QString &path, const QString &effect,
     using enum KeychainNotice::Effect;
     if (m_notice.showIfLocked(effect.isEmpty() ? OtherDataUnread : NotKept)) {
         m_view.messages().dismiss(topicOfKey(path));
-        connect(m_workKeys, &WorkKeySource::unlocked, this, retry, Qt::SingleShotConnection);
+        connect(m_workKeys, &WorkKeySource::keychainUnlocked, this, retry, Qt::SingleShotConnection);
         return;
     }
     const auto clicked = [this, path, retry] {
@@ -185,7 +185,7 @@ void WorkMessages::reportMissingKey(const QString &path, const QString &effect,
              {.text = tr("Retry"), .objectName = QStringLiteral("session.retryKey"), .clicked = clicked}}});
 }
 
-void WorkMessages::connectKeySignals(WorkKeeper &keeper)
+void WorkMessages::connectEncryptionKeySignals(WorkKeeper &keeper)
 {
     const QByteArray topic = topicOfKey(keeper.path());
     const QString effect = tr("Until then, edits and undo in this tab are not kept on disk.");
@@ -234,7 +234,7 @@ void WorkMessages::connectConflicts(KeySpace &space, WorkKeeper &keeper)
                           .clicked = resolve}}});
     };
     connect(&keeper, &WorkKeeper::restored, this, report);
-    connect(&conflicts, &WorkConflicts::resolved, this, report);
+    connect(&conflicts, &WorkConflicts::conflictsResolved, this, report);
 }
 
 void WorkMessages::connectSecretSignals(WorkKeeper &keeper)

@@ -36,7 +36,7 @@ public:
 
     /// Says that no keychain can encrypt the change history. Only the first call shows a message.
     void reportHistoryNotKept();
-    [[nodiscard]] bool hasReportedHistory() const { return m_hasReportedHistory; }
+    [[nodiscard]] bool hasReportedHistoryNotKept() const { return m_hasReportedHistory; }
     void reportInterruptedRun(const Journal &journal, quint64 run);
     /// Says that the file at `path` cannot be decrypted. `effect` is a sentence about the consequence for the
     /// tab, or empty if the tab does not write this file. Calls `retry` after an unlock or a click on Retry.
@@ -47,7 +47,7 @@ public:
     static void reportLostWork(SessionView &view, const QString &path, const WithheldWork &lost);
 
 private:
-    void connectKeySignals(WorkKeeper &keeper);
+    void connectEncryptionKeySignals(WorkKeeper &keeper);
     void connectSecretSignals(WorkKeeper &keeper);
     void connectConflicts(KeySpace &space, WorkKeeper &keeper);
 

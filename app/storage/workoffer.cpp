@@ -78,14 +78,14 @@ WorkOffer::WorkOffer(SessionView &view, KeySpace &keys, const QString &ownPath, 
 {
     m_again.setSingleShot(true);
     m_again.setInterval(lookAgainPause);
-    connect(&m_again, &QTimer::timeout, this, &WorkOffer::findOtherWork);
+    connect(&m_again, &QTimer::timeout, this, &WorkOffer::findOtherWorkFilesToRestore);
     connect(&view.session(), &Session::refreshed, this, [this] {
         const QByteArray user = m_view.session().user();
         if (std::exchange(m_user, user) == user)
             return;
         for (const QString &path : std::exchange(m_seen, {}))
             m_view.messages().dismiss(topicOfWork(path));
-        findOtherWork();
+        findOtherWorkFilesToRestore();
     });
 }
 
@@ -94,7 +94,7 @@ WorkKeeper *WorkOffer::ownKeeper() const
     return m_historyKeeper ? m_historyKeeper : m_keys.workKeeper();
 }
 
-void WorkOffer::findOtherWork()
+void WorkOffer::findOtherWorkFilesToRestore()
 {
     const WorkName own = WorkName::of(m_ownPath);
     const WorkKeeper *const keeper = ownKeeper();
@@ -125,10 +125,10 @@ void WorkOffer::reportMissingKey(const QString &path)
     const auto retry = [this, path] {
         m_view.messages().dismiss(topicOfWork(path));
         m_seen.remove(path);
-        findOtherWork();
+        findOtherWorkFilesToRestore();
     };
     if (m_notice.showIfLocked(KeychainNotice::Effect::OtherDataUnread)) {
-        connect(m_workKeys, &WorkKeySource::unlocked, this, retry, Qt::SingleShotConnection);
+        connect(m_workKeys, &WorkKeySource::keychainUnlocked, this, retry, Qt::SingleShotConnection);
         return;
     }
     m_view.messages().show(topicOfWork(path),

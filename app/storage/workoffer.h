@@ -49,7 +49,7 @@ public:
               KeychainNotice &notice);
 
     /// Searches other work files for the current user's work. Call it after the tab's own file has been read.
-    void findOtherWork();
+    void findOtherWorkFilesToRestore();
     /// Sets the keeper of a tab that saves only its journal (see HistoryKeeper). May be null.
     void setHistoryKeeper(WorkKeeper *keeper) { m_historyKeeper = keeper; }
 

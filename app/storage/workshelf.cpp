@@ -51,16 +51,17 @@ WorkShelf::WorkShelf(SessionView &view, const QString &folder, WorkKeySource *wo
 void WorkShelf::followSettings()
 {
     if (keepsOnlyHistory(m_view) && m_workKeys) {
-        letFinish(m_workKeys->provideKey(), this, [this](const Result<void> &) { keepHistories(); });
+        letFinish(m_workKeys->loadOrCreateEncryptionKey(), this,
+                  [this](const Result<void> &) { keepHistories(); });
     } else if (keepsOnlyHistory(m_view)) {
         keepHistories();
     } else if (!m_view.session().settings().keepWork) {
         for (Place &place : m_places) {
             place.offer->setHistoryKeeper(nullptr);
             if (place.history)
-                std::exchange(place.history, nullptr)->stop();
+                std::exchange(place.history, nullptr)->stopAndMoveEditsToTab();
         }
-        m_cleanup.run();
+        m_cleanup.cleanUpWorkFiles();
     }
 }
 
@@ -69,13 +70,13 @@ void WorkShelf::keepHistories()
 {
     if (!keepsOnlyHistory(m_view))
         return;
-    m_cleanup.run();
+    m_cleanup.cleanUpWorkFiles();
     for (auto [link, place] : m_places.asKeyValueRange()) {
         if (hasWorkKey(m_workKeys)) {
             keepHistory(link->keys(), place);
             continue;
         }
-        place.offer->findOtherWork();
+        place.offer->findOtherWorkFilesToRestore();
         if (!link->keys().journal().runs().empty() ||
             !WorkKeeper::filesIn(m_folder, QFileInfo(place.path).fileName()).isEmpty())
             m_messages.reportHistoryNotKept();
@@ -96,7 +97,7 @@ void WorkShelf::keepHistory(KeySpace &space, Place &place)
             m_cleanup.proposeRestoringEdits(stored, history->keeper().path(),
                                             [history] { history->removeStoredEdits(); });
     });
-    connect(&keeper, &WorkKeeper::restored, place.offer, &WorkOffer::findOtherWork);
+    connect(&keeper, &WorkKeeper::restored, place.offer, &WorkOffer::findOtherWorkFilesToRestore);
     startKeeper(space, keeper);
 }
 
@@ -125,17 +126,18 @@ void WorkShelf::look()
         m_cleanup.addLink(*link);
         connect(&keys.journal(), &Journal::added, this, [this] {
             // The keychain may be there by now. If not, this is the time to say so.
-            if (keepsOnlyHistory(m_view) && !hasWorkKey(m_workKeys) && !m_messages.hasReportedHistory())
+            if (keepsOnlyHistory(m_view) && !hasWorkKey(m_workKeys) &&
+                !m_messages.hasReportedHistoryNotKept())
                 followSettings();
         });
         if (m_view.session().settings().keepWork) {
             WorkKeeper &keeper = keys.keepWork(path);
             m_messages.connectEditKeeper(keys, keeper);
             startKeeper(keys, keeper);
-            connect(&keeper, &WorkKeeper::restored, offer, &WorkOffer::findOtherWork);
+            connect(&keeper, &WorkKeeper::restored, offer, &WorkOffer::findOtherWorkFilesToRestore);
         } else {
             if (!keepsOnlyHistory(m_view))
-                offer->findOtherWork();
+                offer->findOtherWorkFilesToRestore();
             mayAsk = true;
         }
     }

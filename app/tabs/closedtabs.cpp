@@ -33,12 +33,12 @@ ClosedTabs::ClosedTabs(MainWindow &window, SessionRestore &restore)
         ActionRegistry::setUnavailable(action, isNothing ? tr("There is nothing to reopen.") : QString());
     };
     connect(action, &QAction::triggered, this, &ClosedTabs::reopenLast);
-    connect(&window, &MainWindow::tabClosing, this, &ClosedTabs::addConnection);
+    connect(&window, &MainWindow::tabClosing, this, &ClosedTabs::rememberClosedConnectionTab);
     connect(&window, &MainWindow::tabsChanged, this, updateAction);
     updateAction();
 }
 
-void ClosedTabs::addConnection(QWidget *tab)
+void ClosedTabs::rememberClosedConnectionTab(QWidget *tab)
 {
     std::optional<RememberedTab> remembered = m_restore.rememberedTabOf(*tab);
     if (!remembered)

@@ -33,7 +33,7 @@ private:
         std::chrono::steady_clock::time_point closedAt;
     };
 
-    void addConnection(QWidget *tab);
+    void rememberClosedConnectionTab(QWidget *tab);
     /// The view in which a key tab was closed most recently. Null if no key tab can be reopened.
     [[nodiscard]] KeySpaceView *viewOfLastClosedKey() const;
     void reopenLast();

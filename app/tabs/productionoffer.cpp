@@ -40,7 +40,7 @@ void ProductionOffer::checkForKubernetes()
         if (link->api() != Api::V3 || m_isOffered)
             continue;
         const ApiServerPrefixes &found = m_view.observers().apiServerPrefixes(link->keys());
-        connect(&found, &ApiServerPrefixes::changed, this, &ProductionOffer::checkForKubernetes,
+        connect(&found, &ApiServerPrefixes::scanResultChanged, this, &ProductionOffer::checkForKubernetes,
                 Qt::UniqueConnection);
         if (!found.prefixes().isEmpty())
             proposeProduction();
@@ -64,7 +64,7 @@ void ProductionOffer::proposeProduction()
         text += u' ' + tr("The address will be saved as a connection.");
     const auto accept = [this] {
         m_view.messages().dismiss(productionTopic);
-        emit accepted();
+        emit markAsProductionRequested();
     };
     const auto decline = [this, connection, declined] {
         m_view.messages().dismiss(productionTopic);

@@ -21,7 +21,7 @@ public:
     ProductionOffer(SessionView &view, QSettings &settings);
 
 signals:
-    void accepted();
+    void markAsProductionRequested();
 
 private:
     void checkForKubernetes();

@@ -77,7 +77,7 @@ void copyRevisionTimes(const LiveFeed &from, LiveFeed &to, SessionView &next)
 
 } // namespace
 
-bool TabHandover::isNeeded(SessionView &former)
+bool TabHandover::wouldReopeningLoseWork(SessionView &former)
 {
     const Session &session = former.session();
     return std::ranges::any_of(session.links(), [&session](Link *link) {
@@ -117,7 +117,7 @@ KeySpace *TabHandover::destinationOf(Link &link) const
     return nullptr;
 }
 
-bool TabHandover::isReady() const
+bool TabHandover::canMoveWorkToNewTab() const
 {
     Session &former = m_former->session();
     const Session &next = m_next.session();
@@ -136,7 +136,7 @@ bool TabHandover::isReady() const
 
 void TabHandover::finishIfReady()
 {
-    if (m_former && !isReady())
+    if (m_former && !canMoveWorkToNewTab())
         return;
     m_poll.stop();
     deleteLater();

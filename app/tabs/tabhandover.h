@@ -23,14 +23,14 @@ class TabHandover final : public QObject
 
 public:
     /// True if reopening would lose work: the tab has no saved connection, or has work only in memory.
-    [[nodiscard]] static bool isNeeded(SessionView &former);
+    [[nodiscard]] static bool wouldReopeningLoseWork(SessionView &former);
 
     TabHandover(MainWindow &window, SessionView &former, SessionView &next);
 
 private:
     /// The key space of the new tab that has the same address and API as `link`, or null.
     [[nodiscard]] KeySpace *destinationOf(Link &link) const;
-    [[nodiscard]] bool isReady() const;
+    [[nodiscard]] bool canMoveWorkToNewTab() const;
     void finishIfReady();
 
     MainWindow &m_window;

@@ -182,7 +182,7 @@ void TabOpener::openConnection(const SessionSettings &settings, Prompting prompt
 
 void TabOpener::replaceSession(SessionView *view, const SessionSettings &settings)
 {
-    if (TabHandover::isNeeded(*view)) {
+    if (TabHandover::wouldReopeningLoseWork(*view)) {
         std::unique_ptr<Session> session = makeSession(settings);
         if (m_parts.caches)
             m_parts.caches->copyTimeline(view->session().settings(), session->settings());

@@ -94,7 +94,7 @@ void PlaygroundLauncher::fill()
     m_stops.front().keys.push_back({welcomeKey, welcomeText(int(members.size())).toUtf8()});
     m_writer = std::make_unique<SampleWriter>(m_endpoints, m_stops);
     // Queued, because both may end the writer.
-    connect(m_writer.get(), &SampleWriter::filled, this, &PlaygroundLauncher::offerSession,
+    connect(m_writer.get(), &SampleWriter::initialDataWritten, this, &PlaygroundLauncher::offerSession,
             Qt::QueuedConnection);
     connect(m_writer.get(), &SampleWriter::failed, this, &PlaygroundLauncher::fail, Qt::QueuedConnection);
 }

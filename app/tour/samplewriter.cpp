@@ -80,7 +80,7 @@ void SampleWriter::writeInitialData(int attempt)
             m_tick.start();
             m_clientTurn.start();
             writeLiveChanges();
-            emit filled();
+            emit initialDataWritten();
         } else if (written.error().mayPass() && attempt < fillAttempts) {
             QTimer::singleShot(tickInterval, this, [this, attempt] { writeInitialData(attempt + 1); });
         } else {
@@ -236,7 +236,7 @@ void SampleWriter::writeLiveChanges()
     m_writing.then(this, [this](const Result<void> &written) {
         if (written) {
             ++m_second;
-            emit ticked();
+            emit liveChangesWritten();
         } else if (written.error().kind == ErrorKind::NotFound) { // the user has revoked a lease
             m_leases.clear();
         } else if (written.error().kind == ErrorKind::Unauthenticated && m_session.user().isEmpty()) {

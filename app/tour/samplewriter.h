@@ -25,18 +25,18 @@ class SampleWriter final : public QObject
     Q_DISABLE_COPY_MOVE(SampleWriter)
 
 public:
-    /// Starts at once. filled() or failed() follows.
+    /// Starts at once. initialDataWritten() or failed() follows.
     SampleWriter(const EndpointSet &endpoints, const std::vector<TourStop> &stops);
     ~SampleWriter() override;
 
-    /// The writer's own connection, for other playground requests. Valid only after filled().
+    /// The writer's own connection, for other playground requests. Valid only after initialDataWritten().
     [[nodiscard]] Link &link() const { return *m_session.firstLink(); }
 
 signals:
-    void filled();
+    void initialDataWritten();
     void failed(const etcdscope::Error &error);
     /// Emitted each second, when that second's sample changes have been written.
-    void ticked();
+    void liveChangesWritten();
 
 private:
     struct Client

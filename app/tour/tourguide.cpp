@@ -67,10 +67,11 @@ void TourGuide::connectToPages()
     }
     if (const Workspace *const keys = m_view.workspace("keys")) {
         for (ConditionSearch *const conditions : keys->findChildren<ConditionSearch *>())
-            connect(&conditions->search(), &QuerySearch::progressed, this, &TourGuide::checkSearchStep, once);
+            connect(&conditions->search(), &QuerySearch::resultsOrStateChanged, this,
+                    &TourGuide::checkSearchStep, once);
         for (const SearchResults *const results : keys->findChildren<SearchResults *>())
-            connect(&results->fullSearch(), &QuerySearch::progressed, this, &TourGuide::checkSearchStep,
-                    once);
+            connect(&results->fullSearch(), &QuerySearch::resultsOrStateChanged, this,
+                    &TourGuide::checkSearchStep, once);
     }
     if (const Workspace *const watch = m_view.workspace("watch"))
         connect(watch->findChild<EventPanel *>(), &EventPanel::chosenChanged, this,
@@ -182,7 +183,7 @@ void TourGuide::placePanel()
     Workspace *const page = m_view.workspace(m_view.currentWorkspace());
     if (!m_isOpen || !page || !m_view.session().firstLink())
         return;
-    auto *const column = qobject_cast<QVBoxLayout *>(paneOf(*page)->layout());
+    auto *const column = qobject_cast<QVBoxLayout *>(choosePaneForTourPanel(*page)->layout());
     if (!column)
         return;
     if (!m_panel) {
@@ -206,7 +207,7 @@ void TourGuide::placePanel()
 
 /// Returns the widget that should hold the checklist: the left pane of the page's splitter, or the whole page
 /// if there is no splitter or that pane is too small.
-QWidget *TourGuide::paneOf(QWidget &page)
+QWidget *TourGuide::choosePaneForTourPanel(QWidget &page)
 {
     constexpr int minLines = 34;
     constexpr int minCharacters = 44;

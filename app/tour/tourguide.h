@@ -41,7 +41,7 @@ private:
     void goToStep(int step);
     void placePanelLater();
     void placePanel();
-    [[nodiscard]] QWidget *paneOf(QWidget &page);
+    [[nodiscard]] QWidget *choosePaneForTourPanel(QWidget &page);
 
     SessionView &m_view;
     TroubleMenu &m_scenarios;

@@ -83,8 +83,10 @@ TroubleMenu::TroubleMenu(MainWindow &window, SessionView &view, Playground &play
         findLeader(&TroubleMenu::cutFollowerLink, tr("No link was cut: there is no leader."));
     });
     m_repairLink = add("playground.repairLink", tr("Repair Lin&k"), Effect::Local, &TroubleMenu::repairLink);
-    m_split = add("playground.split", tr("Cause S&plit Brain"), Effect::Writes, [this] { setSplit(true); });
-    m_rejoin = add("playground.rejoin", tr("&Undo Split Brain"), Effect::Local, [this] { setSplit(false); });
+    m_split =
+        add("playground.split", tr("Cause S&plit Brain"), Effect::Writes, [this] { setSplitBrain(true); });
+    m_rejoin =
+        add("playground.rejoin", tr("&Undo Split Brain"), Effect::Local, [this] { setSplitBrain(false); });
     m_fillQuota = add("playground.fillQuota", tr("Fill &Quota"), Effect::Writes, &TroubleMenu::fillQuota);
     m_startRunaway = add("playground.startRunaway", tr("Start &Runaway Writer"), Effect::Writes,
                          &TroubleMenu::startRunaway);
@@ -94,11 +96,11 @@ TroubleMenu::TroubleMenu(MainWindow &window, SessionView &view, Playground &play
                      &TroubleMenu::addTypedTable);
     m_runaway.setTimerType(Qt::PreciseTimer);
     m_runaway.setInterval(runawayInterval);
-    connect(&m_runaway, &QTimer::timeout, this, &TroubleMenu::writeRunaway);
+    connect(&m_runaway, &QTimer::timeout, this, &TroubleMenu::rewriteRunawayKey);
     addButton(window);
     connect(&playground, &Playground::memberEnded, this, &TroubleMenu::showStoppedMembers);
     connect(&playground, &Playground::stateChanged, this, &TroubleMenu::updateActions);
-    connect(&writer, &SampleWriter::ticked, this, [this] {
+    connect(&writer, &SampleWriter::liveChangesWritten, this, [this] {
         m_view.messages().dismiss(leaderTopic);
         if (std::exchange(m_isFull, false))
             m_view.messages().dismiss(quotaTopic);
@@ -150,7 +152,7 @@ void TroubleMenu::findLeader(void (TroubleMenu::*act)(const PlaygroundMember &),
     const auto leader = std::make_shared<QPointer<const PlaygroundMember>>();
     const auto ask = [this, members, leader](size_t index) {
         const QPointer<const PlaygroundMember> member = members[qsizetype(index)];
-        if (!member->isRunning() || member->isAlone())
+        if (!member->isRunning() || member->formsOwnCluster())
             return answered<void>({});
         return m_writer.link()
             .maintenance()
@@ -233,7 +235,7 @@ void TroubleMenu::startMembers()
     updateActions();
 }
 
-void TroubleMenu::setSplit(bool isSplit)
+void TroubleMenu::setSplitBrain(bool isSplit)
 {
     m_playground.setSplit(isSplit);
     updateActions();
@@ -309,7 +311,7 @@ void TroubleMenu::startRunaway()
 }
 
 /// Does one write of the runaway writer. Errors other than a full quota are ignored, as by a real client.
-void TroubleMenu::writeRunaway()
+void TroubleMenu::rewriteRunawayKey()
 {
     if (++m_runawayTurns > runawayTurns)
         return endRunaway(tr("The runaway writer stopped after five minutes."));

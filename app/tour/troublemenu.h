@@ -43,10 +43,10 @@ private:
     void cutFollowerLink(const PlaygroundMember &leader);
     void repairLink();
     void startMembers();
-    void setSplit(bool isSplit);
+    void setSplitBrain(bool isSplit);
     void fillQuota();
     void startRunaway();
-    void writeRunaway();
+    void rewriteRunawayKey();
     void endRunaway(const QString &reason);
     void addTypedTable();
     void showStoppedMembers(const PlaygroundMember &member);

@@ -56,13 +56,13 @@ private:
         if (m_input.keySpace())
             m_account.requireKeyWithPrefix();
         m_keys = std::make_unique<AppSource>(m_input.open(m_input.readableRanges()),
-                                             SourceChoice{.ranges = m_input.knownRanges()},
+                                             SourceChoice{.ranges = m_input.fullyCoveredRanges()},
                                              m_input.keySpace(), m_rules);
         m_console.showProgress([this] { return tr("Keys checked: %1").arg(formatNumber(m_read)); });
-        readNext();
+        checkNextBatchOfKeys();
     }
 
-    void readNext()
+    void checkNextBatchOfKeys()
     {
         m_input.readNextPart(*m_keys, [this](const SharedPart &part) {
             if (!part)
@@ -78,8 +78,10 @@ private:
                 m_prefixes = found.second;
                 QByteArray text;
                 for (const auto &[key, problem] : found.first.rows)
-                    text += lineOf(key, checkId(problem.kind), ProblemText::sentence(problem), problem.line);
-                m_printing = printThen(m_console, text, ExitStatus::Warning, [this] { readNext(); });
+                    text += recordAndFormatProblem(key, checkId(problem.kind), ProblemText::sentence(problem),
+                                                   problem.line);
+                m_printing =
+                    printThen(m_console, text, ExitStatus::Warning, [this] { checkNextBatchOfKeys(); });
             });
         });
     }
@@ -101,7 +103,7 @@ private:
     }
 
     /// Counts the objects that a finding concerns as failed. Returns false if --exclude matches them all.
-    [[nodiscard]] bool failObjectsOf(const ObjectFinding &finding)
+    [[nodiscard]] bool markObjectsAsFailed(const ObjectFinding &finding)
     {
         // A missing namespace has no key of its own, so the objects in it are counted.
         const bool isOfContents = finding.fault == ObjectFault::NamespaceGone;
@@ -122,8 +124,8 @@ private:
     {
         m_objects = std::make_unique<ObjectCheck>(
             ObjectCheck::Source{[this](const KeyRanges &ranges, Position) { return m_input.open(ranges); },
-                                m_input.knownRanges(),
-                                m_input.facts().completeness != Completeness::Complete},
+                                m_input.fullyCoveredRanges(),
+                                m_input.sourceFacts().completeness != Completeness::Complete},
             ObjectCheck::Options{m_prefixes, m_rules.encryptionKeys()});
         connect(m_objects.get(), &Job::finished, this, [this] {
             if (const std::optional<TransferFailure> &failure = m_objects->failure())
@@ -131,12 +133,13 @@ private:
             const ObjectReport &report = m_objects->report();
             QByteArray text;
             if (const std::optional<EncryptionFileFlaw> &flaw = report.fileFlaw)
-                text += lineOf({}, "encryption-config", ObjectFaultText::summary(*flaw), flaw->line);
+                text += recordAndFormatProblem({}, "encryption-config", ObjectFaultText::summary(*flaw),
+                                               flaw->line);
             for (const CappedList<ObjectFinding> &findings : report.faults) {
                 const qsizetype before = m_failed.size();
                 for (const ObjectFinding &one : findings.listed) {
-                    if (failObjectsOf(one))
-                        text += lineOf(
+                    if (markObjectsAsFailed(one))
+                        text += recordAndFormatProblem(
                             one.key, objectCheckId(one.fault),
                             ObjectFaultText::title(one.fault) + u": "_s + ObjectFaultText::summary(one), 0);
                 }
@@ -157,8 +160,8 @@ private:
         });
     }
 
-    [[nodiscard]] QByteArray lineOf(const QByteArray &key, const QByteArray &check, const QString &sentence,
-                                    qint64 line)
+    [[nodiscard]] QByteArray recordAndFormatProblem(const QByteArray &key, const QByteArray &check,
+                                                    const QString &sentence, qint64 line)
     {
         m_hasProblems = true;
         if (m_isQuiet)
@@ -188,7 +191,7 @@ private:
         if (m_hasEncrypted && !m_rules.encryptionKeys())
             printUnlessQuiet(tr("To check encrypted values, add --encryption-config."));
         constexpr std::array configFormats{Json, Yaml, Toml, Ini, Env, Properties};
-        if (std::ranges::count(configFormats, m_input.facts().import.used.format) > 0)
+        if (std::ranges::count(configFormats, m_input.sourceFacts().import.used.format) > 0)
             printUnlessQuiet(
                 tr("The file was read as a list of keys. To check it as one value, add --files."));
         m_account.finishWithSummary(tr("%1 in total: %2 checked, %3 failed, %4 not checked."), m_hasProblems);

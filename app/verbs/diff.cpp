@@ -32,11 +32,11 @@ public:
         , m_reveals(parser.isSet(u"reveal-secrets"_s))
         , m_console(console)
         , m_account(parser, console)
-        , m_old(against, console, m_account, [this] { start(); })
+        , m_old(against, console, m_account, [this] { startWhenBothInputsAreOpen(); })
         , m_new({.source = std::move(source),
                  .folderPrefix = against.folderPrefix,
                  .exclusions = against.exclusions},
-                console, m_account, [this] { start(); })
+                console, m_account, [this] { startWhenBothInputsAreOpen(); })
     {
     }
 
@@ -46,7 +46,7 @@ private:
         return m_old.readableRanges().within(m_new.readableRanges());
     }
 
-    void start()
+    void startWhenBothInputsAreOpen()
     {
         if (++m_opened < 2)
             return;

@@ -26,12 +26,12 @@ EndpointAgreement::EndpointAgreement(Link &link, Console &console, qint64 connec
                 return answered<void>({});
             m_first = *status;
             QTimer::singleShot(int(std::clamp<qint64>(2 * connectTime, 250, 2'000)), this,
-                               &EndpointAgreement::finish);
+                               &EndpointAgreement::finishEndpointCheck);
             const QList<QUrl> urls = m_link.endpoints()->urls();
             return forEachCall(size_t(urls.size()), size_t(urls.size()), this,
                                [this, urls](size_t i) { return probeEndpoint(urls[qsizetype(i)]); });
         });
-    m_asking.then(this, [this](const Result<void> &) { finish(); });
+    m_asking.then(this, [this](const Result<void> &) { finishEndpointCheck(); });
 }
 
 Call<void> EndpointAgreement::probeEndpoint(const QUrl &endpoint, bool isRepeated)
@@ -91,10 +91,10 @@ void EndpointAgreement::warnOfOtherCluster(const QUrl &endpoint)
                             .arg(endpointText(m_link.endpoint()), endpointText(endpoint)));
 }
 
-void EndpointAgreement::finish()
+void EndpointAgreement::finishEndpointCheck()
 {
     if (!std::exchange(m_isDone, true))
-        emit done();
+        emit endpointCheckFinished();
 }
 
 } // namespace etcdscope

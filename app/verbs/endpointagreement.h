@@ -26,17 +26,17 @@ public:
     EndpointAgreement(Link &link, Console &console, qint64 connectTime);
 
     /// Whether all endpoints have answered, or the short time limit for their answers has passed.
-    [[nodiscard]] bool isDone() const { return m_isDone; }
+    [[nodiscard]] bool isEndpointCheckFinished() const { return m_isDone; }
 
 signals:
-    void done();
+    void endpointCheckFinished();
 
 private:
     [[nodiscard]] Call<void> probeEndpoint(const QUrl &endpoint, bool isRepeated = false);
     [[nodiscard]] Call<void> checkSameServer(const QUrl &endpoint, qint64 raftIndex);
     void compareEndpoints();
     void warnOfOtherCluster(const QUrl &endpoint);
-    void finish();
+    void finishEndpointCheck();
 
     Link &m_link;
     Console &m_console;

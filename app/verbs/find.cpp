@@ -100,8 +100,8 @@ private:
         if (usesApps && !addUserDefinitions(rules, m_console, !m_columns.isEmpty()))
             return;
         m_keys = KeySource::open(
-            {.ranges = m_source.ranges(),
-             .at = m_source.at(),
+            {.ranges = m_source.readableRanges(),
+             .at = m_source.requestedRevision(),
              .query = m_query.text(),
              .rules = rules,
              .namesOnly = m_output != FindOutput::Json && std::ranges::all_of(m_columns, comesWithName),
@@ -110,7 +110,8 @@ private:
         if (!m_columns.isEmpty()) {
             rules = withSecrets(rules, keys.preferences().secretPatterns());
             // Pass no leases with --rev, because the TTL of a lease is not known for a past revision.
-            m_fields.emplace(m_columns, rules, m_source.at().isValid() ? nullptr : keys.leases());
+            m_fields.emplace(m_columns, rules,
+                             m_source.requestedRevision().isValid() ? nullptr : keys.leases());
         }
         m_console.showProgress([this] {
             return tr("Searched %1, found %2…", "numbers of keys")
@@ -176,7 +177,7 @@ private:
             SourceFacts facts = m_keys->facts();
             if (const auto &status = m_source.link().pulse().status())
                 facts.clusterId = status->clusterId;
-            const KeyRanges &ranges = m_source.ranges();
+            const KeyRanges &ranges = m_source.readableRanges();
             if (ranges.size() == 1 && ranges.front() == KeyRange::prefix(ranges.front().begin))
                 facts.prefix = ranges.front().begin;
             text = openHeadLine(facts);
@@ -207,7 +208,7 @@ private:
             sentences += m_source.link().keys().preferences().rules().encryptionKeys()
                              ? tr("The EncryptionConfiguration has no key that decrypts those values.")
                              : tr("To search encrypted values, add --encryption-config.");
-        if (m_source.isSnapshot() && !m_source.at().isValid())
+        if (m_source.isSnapshot() && !m_source.requestedRevision().isValid())
             sentences += snapshotTimeText(m_query);
         if (m_matches == 0) {
             // If the database is damaged, matching keys may be lost. Say only that no readable key matches.
@@ -298,9 +299,9 @@ std::unique_ptr<QObject> startFind(const QCommandLineParser &parser, Console &co
         console.fail(markedMistake(query));
         return nullptr;
     }
-    const Result<QList<QuerySubject>> columns = parser.isSet(u"fields"_s)
-                                                    ? FindFields::read(parser.values(u"fields"_s).join(u','))
-                                                    : QList<QuerySubject>();
+    const Result<QList<QuerySubject>> columns =
+        parser.isSet(u"fields"_s) ? FindFields::parseFieldNames(parser.values(u"fields"_s).join(u','))
+                                  : QList<QuerySubject>();
     if (!columns) {
         refuseUsage(console, parser, columns.error().detail);
         return nullptr;

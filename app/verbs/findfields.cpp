@@ -10,7 +10,7 @@
 
 namespace etcdscope {
 
-Result<QList<QuerySubject>> FindFields::read(const QString &names)
+Result<QList<QuerySubject>> FindFields::parseFieldNames(const QString &names)
 {
     using namespace querysyntax;
     QList<QuerySubject> columns;

@@ -19,7 +19,7 @@ class FindFields final
 
 public:
     /// Parses comma-separated field names. The detail of an error is a sentence for the user.
-    [[nodiscard]] static Result<QList<QuerySubject>> read(const QString &names);
+    [[nodiscard]] static Result<QList<QuerySubject>> parseFieldNames(const QString &names);
 
     /// `leases` supplies the column @ttl. If it is null, the TTLs are unknown.
     FindFields(const QList<QuerySubject> &columns, FormatRules rules, Leases *leases);

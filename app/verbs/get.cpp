@@ -39,20 +39,21 @@ public:
 
 private:
     [[nodiscard]] KeyStore &store() const { return m_source.link().keys().store(); }
-    [[nodiscard]] QByteArray key() const { return m_source.ranges().front().begin; }
+    [[nodiscard]] QByteArray key() const { return m_source.readableRanges().front().begin; }
 
     void readValue()
     {
-        m_reading =
-            store().get(key(), {.at = m_source.at()}).then(this, [this](const Result<ReadResult> &read) {
-                if (!read)
-                    return m_source.fail(read.error());
-                m_isFound = read->entry && read->entry->kind == Entry::Kind::Value;
-                if (!m_isFound)
-                    return finishWithNotes();
-                m_printing = printThen(m_console, outputOf(*read->entry), ExitStatus::Success,
-                                       [this] { finishWithNotes(); });
-            });
+        m_reading = store()
+                        .get(key(), {.at = m_source.requestedRevision()})
+                        .then(this, [this](const Result<ReadResult> &read) {
+                            if (!read)
+                                return m_source.fail(read.error());
+                            m_isFound = read->entry && read->entry->kind == Entry::Kind::Value;
+                            if (!m_isFound)
+                                return finishWithNotes();
+                            m_printing = printThen(m_console, outputOf(*read->entry), ExitStatus::Success,
+                                                   [this] { finishWithNotes(); });
+                        });
     }
 
     void findVersions()
@@ -64,8 +65,8 @@ private:
             if (error)
                 return m_console.fail(m_source.failureText(*error));
             m_versions = m_history->versions();
-            while (m_source.at().isValid() && !m_versions.empty() &&
-                   m_versions.back().modRevision > m_source.at().value)
+            while (m_source.requestedRevision().isValid() && !m_versions.empty() &&
+                   m_versions.back().modRevision > m_source.requestedRevision().value)
                 m_versions.pop_back();
             m_isFound = !m_versions.empty();
             printVersions();

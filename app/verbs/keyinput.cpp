@@ -159,7 +159,7 @@ KeyRanges KeyInput::requestedRanges() const
     return KeyRanges::prefixes(m_request.source.prefixes).within(KeyRange::prefix(m_request.folderPrefix));
 }
 
-KeyRanges KeyInput::knownRanges() const
+KeyRanges KeyInput::fullyCoveredRanges() const
 {
     return m_files ? requestedRanges().within(KeyRanges(m_files->listed)).minus(KeyRanges(m_files->unknown))
                    : readableRanges();
@@ -179,8 +179,8 @@ std::unique_ptr<KeySource> KeyInput::open(const KeyRanges &ranges)
         return file;
     }
     const bool isPinned = m_facts.position.isValid() && keySpace()->store().features().history;
-    return KeySource::open({.ranges = ranges, .at = isPinned ? m_facts.position : m_source->at()},
-                           keySpace());
+    return KeySource::open(
+        {.ranges = ranges, .at = isPinned ? m_facts.position : m_source->requestedRevision()}, keySpace());
 }
 
 void KeyInput::readNextPart(KeySource &keys, const std::function<void(const SharedPart &)> &take)
@@ -238,7 +238,7 @@ void KeyInput::reportUnreadKeys(const std::function<void()> &proceed)
 {
     m_account.markIncomplete(salvagedText(m_facts.completeness));
     if (m_fileSource) {
-        const SortedFileSource::Counts &counts = m_fileSource->counts();
+        const SortedFileSource::Counts &counts = m_fileSource->keyCounts();
         const QString name = nameOfInput(m_request.paths.first());
         m_account.addOutsidePrefix(counts.outside, counts.firstOutside);
         if (counts.entries < m_facts.keys)

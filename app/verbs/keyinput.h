@@ -53,11 +53,11 @@ public:
     [[nodiscard]] KeyRanges requestedRanges() const;
     [[nodiscard]] KeyRanges readableRanges() const
     {
-        return m_source ? m_source->ranges() : requestedRanges();
+        return m_source ? m_source->readableRanges() : requestedRanges();
     }
     /// The key ranges that the input covers completely: a key that it lacks there does not exist.
-    [[nodiscard]] KeyRanges knownRanges() const;
-    [[nodiscard]] const SourceFacts &facts() const { return m_facts; }
+    [[nodiscard]] KeyRanges fullyCoveredRanges() const;
+    [[nodiscard]] const SourceFacts &sourceFacts() const { return m_facts; }
 
     /// Opens a reader for `ranges`. Read the first one with readNextPart(); later ones then use its revision.
     [[nodiscard]] std::unique_ptr<KeySource> open(const KeyRanges &ranges);

@@ -71,7 +71,7 @@ private:
         if (!keys().store().features().history)
             return m_console.fail(tr("Manifests need the v3 API."));
         m_console.showProgress([this] { return tr("Read %Ln object(s)…", nullptr, int(*m_objectsRead)); });
-        m_names = findApiServerPrefixes(keys().store(), m_source.ranges());
+        m_names = findApiServerPrefixes(keys().store(), m_source.readableRanges());
         m_names.then(this, [this](const Result<QByteArrayList> &found) {
             if (succeeded(found))
                 planManifests(found->isEmpty() ? givenFolders() : *found);
@@ -101,7 +101,7 @@ private:
             return tr("Several clusters keep their objects here: %1. Choose one with --prefix.")
                 .arg(printable(prefixes.join(", ")));
         for (const QByteArray &prefix : prefixes) {
-            if (!m_source.ranges().covers(KeyRange::prefix(prefix)))
+            if (!m_source.readableRanges().covers(KeyRange::prefix(prefix)))
                 return tr("A namespace has objects all over %1, but only a part of that may be read.")
                     .arg(printable(prefix));
         }
@@ -112,7 +112,7 @@ private:
     {
         if (const QString problem = prefixProblem(prefixes); !problem.isEmpty())
             return m_console.fail(problem);
-        m_objects = {prefixes, m_source.at(), keys().preferences().rules().encryptionKeys()};
+        m_objects = {prefixes, m_source.requestedRevision(), keys().preferences().rules().encryptionKeys()};
         m_planning = planNamespace(keys().store(), m_objects, m_name, m_objectsRead);
         m_planning.then(this, [this](const Result<SharedPlan> &planned) {
             if (!succeeded(planned))
@@ -133,7 +133,7 @@ private:
                                                     : unknownNamespaceSentence(m_name, *existing));
             QStringList hints{tr("Searched below %1. For another prefix, use --prefix.")
                                   .arg(printable(m_objects.prefixes.join(", ")))};
-            if (!m_source.at().isValid())
+            if (!m_source.requestedRevision().isValid())
                 hints += tr("If it was deleted, try an older revision with --rev, or an older snapshot.");
             else
                 hints += tr("It may exist at another revision.");

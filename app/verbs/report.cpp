@@ -151,9 +151,9 @@ private:
         if (!m_monitor)
             return m_console.fail(m_source->failureText({.kind = ErrorKind::Unsupported}));
         m_console.showProgress([this] {
-            return isTimingDisk()       ? tr("Timing a slow disk for up to a minute…")
-                   : isWatchingMember() ? tr("Watching an unsteady member for up to 40 s…")
-                                        : tr("Asking the members…");
+            return isConfirmingSlowDisk()       ? tr("Timing a slow disk for up to a minute…")
+                   : shouldKeepPollingMembers() ? tr("Watching an unsteady member for up to 40 s…")
+                                                : tr("Asking the members…");
         });
         // The monitor emits changed() at least once a second, so the time limits need no timer here.
         connect(m_monitor, &ClusterMonitor::changed, this, [this] {
@@ -181,7 +181,7 @@ private:
 
     /// Whether the report must wait, because a member's fsyncs look slow but that is not confirmed yet. While
     /// a voting member is missing, a single slow sample does not delay the report.
-    [[nodiscard]] bool isTimingDisk() const
+    [[nodiscard]] bool isConfirmingSlowDisk() const
     {
         constexpr qint64 slack = 2 * ClusterMonitor::readingInterval + 1'000;
         const ClusterState &state = m_monitor->state();
@@ -191,22 +191,22 @@ private:
             return isSlowNow && !one.disk.isConfirmed() &&
                    (one.disk.isSuspected() || state.missingVoters().empty());
         };
-        return m_asking.elapsed() < DiskTrend::window() + slack &&
+        return m_asking.elapsed() < DiskTrend::slowDiskWindowMilliseconds() + slack &&
                std::ranges::any_of(state.members, isBeingTimed);
     }
 
     /// Whether the call timeout has passed, and it is still unclear if a link between two members is broken.
-    [[nodiscard]] bool isConfirmingLink() const
+    [[nodiscard]] bool isPeerLinkStillInDoubt() const
     {
         return m_asking.elapsed() >= m_source->session().settings().callTimeout &&
                m_monitor->state().isLinkInDoubt();
     }
 
-    [[nodiscard]] bool isWatchingMember() const
+    [[nodiscard]] bool shouldKeepPollingMembers() const
     {
         constexpr qint64 longest = 40'000; // ms to watch at most; the members probe each other every 30 s
         const ClusterState &state = m_monitor->state();
-        return m_asking.elapsed() < longest && (needsLongerPolling(state) || isConfirmingLink()) &&
+        return m_asking.elapsed() < longest && (needsLongerPolling(state) || isPeerLinkStillInDoubt()) &&
                !Health::of(state).isAlarming();
     }
 
@@ -224,7 +224,7 @@ private:
     [[nodiscard]] bool canStopMonitoring() const
     {
         const ClusterState &state = m_monitor->state();
-        if (isTimingDisk() || isWatchingMember())
+        if (isConfirmingSlowDisk() || shouldKeepPollingMembers())
             return false;
         const bool isWaiting = !m_monitor->isSettled();
         const bool isFullyKnown =

@@ -38,7 +38,7 @@ public:
         , m_console(console)
         , m_source(std::move(request), console)
     {
-        connect(&m_source, &VerbSource::opened, this, &SavingRun::save);
+        connect(&m_source, &VerbSource::opened, this, &SavingRun::saveRecoveredSnapshot);
     }
 
     ~SavingRun() override
@@ -50,7 +50,7 @@ public:
     }
 
 private:
-    void save()
+    void saveRecoveredSnapshot()
     {
         const auto &files = dynamic_cast<const CheckedSnapshot &>(*m_source.session().snapshot());
         if (const QString refusal = recoveredFilesRefusal(files.facts(), m_path); !refusal.isEmpty())

@@ -152,7 +152,7 @@ bool PipeCopy::canCopy(const QString &path)
     return spoolingOf(path) && QFileInfo::exists(folderOfDescriptors());
 }
 
-std::optional<SnapshotFault> PipeCopy::fill(const QString &pipe)
+std::optional<SnapshotFault> PipeCopy::copyPipeToFile(const QString &pipe)
 {
     return spoolInto(pipe, file, progress);
 }

@@ -27,7 +27,7 @@ struct PipeCopy
 {
     [[nodiscard]] static bool canCopy(const QString &path);
     /// Copies the pipe. Blocks. spoolingOf() lists the possible faults.
-    [[nodiscard]] std::optional<SnapshotFault> fill(const QString &pipe);
+    [[nodiscard]] std::optional<SnapshotFault> copyPipeToFile(const QString &pipe);
     [[nodiscard]] QString path() const;
 
     ScratchFile file;

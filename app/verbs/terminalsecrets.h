@@ -29,7 +29,7 @@ public:
     [[nodiscard]] Call<QString> find(SecretKind kind);
 
     [[nodiscard]] Call<QString> answer(const SshQuestion &question, bool mayAskUser) override;
-    void finish(bool) override {}
+    void endLoginAttempt(bool) override {}
 
 private:
     [[nodiscard]] Call<QString> promptUser(const QString &prompt, bool isSecret);

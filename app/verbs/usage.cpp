@@ -69,7 +69,8 @@ public:
     {
         connect(&m_source, &VerbSource::opened, this, [this] {
             if (const SnapshotInfo *snapshot = m_source.link().snapshot())
-                runSurvey(std::make_unique<ExactUsage>(ExactUsage::contentsOf(*snapshot), exactChoice()));
+                runSurvey(
+                    std::make_unique<ExactUsage>(ExactUsage::contentsOf(*snapshot), exactUsageOptions()));
             else if (showsKine(m_source.session()))
                 m_console.fail(kineLacksText());
             else
@@ -128,7 +129,8 @@ private:
     void startEstimate()
     {
         KeySpace &keys = m_source.link().keys();
-        EstimatedUsage::Choice choice{.ranges = m_source.ranges(), .rules = keys.preferences().rules()};
+        EstimatedUsage::Choice choice{.ranges = m_source.readableRanges(),
+                                      .rules = keys.preferences().rules()};
         if (m_member.memberId != 0)
             choice.member = m_member;
         choice.members = m_source.link().members();
@@ -155,10 +157,11 @@ private:
                 ? tr("Reading a snapshot of %1 from %2 into a temporary file in %3.")
                       .arg(formatSize(size), endpoint, room.folder)
                 : tr("Reading a snapshot from %1 into a temporary file in %2.").arg(endpoint, room.folder));
-        runSurvey(std::make_unique<ExactUsage>(m_source.link().maintenance()->snapshot(), exactChoice()));
+        runSurvey(
+            std::make_unique<ExactUsage>(m_source.link().maintenance()->snapshot(), exactUsageOptions()));
     }
 
-    [[nodiscard]] ExactUsage::Choice exactChoice() const
+    [[nodiscard]] ExactUsage::Choice exactUsageOptions() const
     {
         KeySpace &keys = m_source.link().keys();
         return {.separator = keys.index().separator(),

@@ -191,7 +191,7 @@ QStringList VerbSource::recoveryNotes() const
         notes += LossText::cutChecksum();
     notes += LossText::extraBytes(bytesAfterChecksum(*m_session->snapshot()));
     if (facts.loss && (!member || !member->databaseName.isEmpty())) {
-        notes << LossText::details(*facts.loss) << LossText::meaning(*facts.loss);
+        notes << LossText::details(*facts.loss) << LossText::keyCertaintyExplanation(*facts.loss);
         if (facts.choice.keys == RecoveryChoice::Keys::Certain && facts.loss->uncertainKeys > 0)
             notes += tr("To read the uncertain keys instead, use --salvage=uncertain.");
     }
@@ -515,8 +515,8 @@ void VerbSource::fail(const Error &error)
 
 void VerbSource::afterEndpointCheck(const std::function<void()> &proceed)
 {
-    if (m_agreement && !m_agreement->isDone()) {
-        connect(m_agreement.get(), &EndpointAgreement::done, this, proceed);
+    if (m_agreement && !m_agreement->isEndpointCheckFinished()) {
+        connect(m_agreement.get(), &EndpointAgreement::endpointCheckFinished, this, proceed);
     } else {
         proceed();
     }

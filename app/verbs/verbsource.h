@@ -49,11 +49,11 @@ public:
     [[nodiscard]] Session &session() const { return *m_session; }
     [[nodiscard]] Link &link() const;
     /// The requested keys, limited to the connection's prefixes and to the user's read permissions.
-    [[nodiscard]] const KeyRanges &ranges() const { return m_ranges; }
+    [[nodiscard]] const KeyRanges &readableRanges() const { return m_ranges; }
     [[nodiscard]] bool isLimitedByRights() const { return m_isLimitedByRights; }
     /// The requested keys that the connection's prefixes or the user's permissions hide.
     [[nodiscard]] KeyRanges hiddenRanges() const { return m_asked.minus(m_ranges); }
-    [[nodiscard]] Position at() const { return m_request.at; }
+    [[nodiscard]] Position requestedRevision() const { return m_request.at; }
     [[nodiscard]] bool isSnapshot() const { return !m_request.snapshot.isEmpty(); }
     /// Notes on keys that this source cannot show, such as v2 keys. They are printed when nothing was found.
     [[nodiscard]] QStringList omissionNotes() const;

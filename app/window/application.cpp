@@ -93,7 +93,7 @@ Application::Application(CommandLine commandLine, QSettings &settings, const QSt
     connect(m_window.get(), &MainWindow::closing, &m_profiles->connections, &Connections::forgetRemoved);
     connect(m_window.get(), &MainWindow::themeChosen, this, &Application::chooseTheme);
     m_task = new CommandLineTask(m_commandLine, *m_window, this);
-    connect(m_task, &CommandLineTask::arriving, this, &Application::arriving);
+    connect(m_task, &CommandLineTask::startupNavigationBegan, this, &Application::arriving);
     connect(m_task, &CommandLineTask::finished, this, &Application::end);
     buildOpeners(*definitions);
     buildFiles();
@@ -137,10 +137,11 @@ void Application::buildOpeners(UserDefinitions &definitions)
 void Application::buildFiles()
 {
     m_files = std::make_unique<FileOpener>(*m_window, m_profiles->connections);
-    connect(m_files.get(), &FileOpener::ready, m_opener, &TabOpener::showSnapshot);
+    connect(m_files.get(), &FileOpener::snapshotSessionCreated, m_opener, &TabOpener::showSnapshot);
     connect(m_files.get(), &FileOpener::failed, this, &Application::showProblem);
     connect(m_files.get(), &FileOpener::failed, m_task, &CommandLineTask::failIfUnattended);
-    connect(m_files.get(), &FileOpener::shownWithoutSession, m_task, &CommandLineTask::scheduleScreenshot);
+    connect(m_files.get(), &FileOpener::fileShownWithoutSession, m_task,
+            &CommandLineTask::scheduleScreenshot);
     // Nothing in a snapshot is kept, not even the names of its keys.
     m_reopener =
         std::make_unique<FileReopener>(*m_window, std::bind_front(&TabOpener::showTemporary, m_opener));
@@ -167,11 +168,11 @@ void Application::connectStartList()
                 if (!m_playground->ownsFile(path))
                     list->rememberFile(path, file);
             });
-    connect(list, &StartList::fileRequested, m_files.get(), &FileOpener::open);
-    connect(list, &StartList::connectionRequested, m_opener, &TabOpener::showConnection);
-    connect(list, &StartList::addressRequested, this,
+    connect(list, &StartList::openFileRequested, m_files.get(), &FileOpener::open);
+    connect(list, &StartList::openConnectionRequested, m_opener, &TabOpener::showConnection);
+    connect(list, &StartList::openAddressRequested, this,
             [this](const Profile &way) { m_opener->openUnsaved(way, {}); });
-    connect(list, &StartList::viewRequested, m_window.get(), &MainWindow::bringToFront);
+    connect(list, &StartList::showTabRequested, m_window.get(), &MainWindow::bringToFront);
 }
 
 Application::~Application()
@@ -324,7 +325,7 @@ void Application::fillStartPage(StartPage *page)
 void Application::connectTab(SessionView &view)
 {
     m_tabs->follow(&view);
-    connect(new ProductionOffer(view, m_settings), &ProductionOffer::accepted, m_tabs.get(),
+    connect(new ProductionOffer(view, m_settings), &ProductionOffer::markAsProductionRequested, m_tabs.get(),
             [this, &view] { m_tabs->treatAsProduction(&view); });
     connect(&view, &SessionView::snapshotRequested, m_files.get(), &FileOpener::openSnapshot);
     m_task->addTab(view);

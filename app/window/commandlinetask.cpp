@@ -47,7 +47,7 @@ void CommandLineTask::addTab(SessionView &view)
         return;
     view.session().setQuorumReads(m_commandLine.quorumReads);
     auto *arrival = new Arrival(view, m_commandLine);
-    emit arriving(view, *arrival);
+    emit startupNavigationBegan(view, *arrival);
     if (!m_commandLine.screenshot.isEmpty())
         connect(arrival, &Arrival::arrived, this, [this] {
             QTimer::singleShot(std::chrono::seconds(m_commandLine.screenshotDelay), this,

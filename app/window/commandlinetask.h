@@ -40,7 +40,7 @@ public:
     static void printError(const QString &text, const QString &details = {});
 
 signals:
-    void arriving(etcdscope::SessionView &view, etcdscope::Arrival &arrival);
+    void startupNavigationBegan(etcdscope::SessionView &view, etcdscope::Arrival &arrival);
     void finished(int exitCode);
 
 private:

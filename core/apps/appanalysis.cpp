@@ -88,7 +88,7 @@ private:
                 objects.back().entries.push_back(i);
                 continue;
             }
-            const auto place = m_analysis.installation.placeOf(m_analysis.keys.entries[i].key);
+            const auto place = m_analysis.installation.locateObjectOfKey(m_analysis.keys.entries[i].key);
             if (!place)
                 continue;
             const auto next = quint32(objects.size());
@@ -229,7 +229,7 @@ SharedAnalysis AppAnalysis::of(AppInstallation installation, AppKeys keys, const
 
 const AppObject *AppAnalysis::objectOf(const QByteArray &key) const
 {
-    const auto place = installation.placeOf(key);
+    const auto place = installation.locateObjectOfKey(key);
     if (!place)
         return nullptr;
     // Objects are sorted by their first keys, and an object's first key begins with the object's path.

@@ -39,7 +39,7 @@ public:
     {
     }
 
-    AppProblems run(const ChangedEntries &written)
+    AppProblems findProblemsOfChanges(const ChangedEntries &written)
     {
         for (const auto &[key, entry] : written) {
             if (m_after.objectOf(key))
@@ -126,7 +126,7 @@ private:
                 former ? std::ranges::find_if(former->references, isSame) : object.references.end();
             const bool isOld = former && old != former->references.end();
             if (isOld && old->state == AppReference::State::Found) {
-                addUser(m_before.objects[old->targets.front()], object, reference);
+                addUserToInUseProblem(m_before.objects[old->targets.front()], object, reference);
                 broken.push_back(reference.spot);
             } else if (!isOld &&
                        reference.field->reference->missing == AppField::Reference::Missing::OnWrite) {
@@ -136,7 +136,7 @@ private:
         return broken;
     }
 
-    void addUser(const AppObject &target, const AppObject &user, const AppReference &reference)
+    void addUserToInUseProblem(const AppObject &target, const AppObject &user, const AppReference &reference)
     {
         auto &[problem, lastUser] = m_inUse[target.path];
         if (problem.app.userCount == 0) {
@@ -219,7 +219,8 @@ AppProblems problemsOfChanges(const AppAnalysis &before, const AppChanges &chang
                               const std::atomic<bool> *isCancelled)
 {
     const SharedAnalysis after = withChanges(before, changes, rules, isCancelled);
-    AppProblems problems = ChangeJudge(before, *after, rules).run(writtenBelow(before, changes));
+    AppProblems problems =
+        ChangeJudge(before, *after, rules).findProblemsOfChanges(writtenBelow(before, changes));
     // If the changes delete keys that were not read, report "not checked": one may even be a leader key.
     if (const KeyRanges unknown = before.keys.unread.within(changes.removed); !unknown.isEmpty())
         problems.try_emplace(

@@ -16,8 +16,8 @@ namespace etcdscope {
                                          const FormatRules &rules,
                                          const std::atomic<bool> *isCancelled = nullptr);
 
-/// Returns the problems that `changes` cause in one installation; see AppChecker::check(). Removing an object
-/// that others still refer to gives one problem, at the removed key or folder.
+/// Returns the problems that `changes` cause in one installation; see AppChecker::checkAgainstAppRules().
+/// Removing an object that others still refer to gives one problem, at the removed key or folder.
 [[nodiscard]] AppProblems problemsOfChanges(const AppAnalysis &before, const AppChanges &changes,
                                             const FormatRules &rules,
                                             const std::atomic<bool> *isCancelled = nullptr);

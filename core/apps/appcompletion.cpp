@@ -114,7 +114,7 @@ AppCompletions completionsOf(const AppAnalysis &analysis, const AppObjectType &t
 AppCompletions AppCompletions::ofValue(const AppAnalysis &analysis, const QByteArray &key,
                                        const QByteArray &text)
 {
-    const auto place = analysis.installation.placeOf(key);
+    const auto place = analysis.installation.locateObjectOfKey(key);
     if (!place)
         return {};
     const AppObjectType &type = *place->type;
@@ -131,7 +131,7 @@ AppCompletions AppCompletions::ofValue(const AppAnalysis &analysis, const QByteA
 
 AppCompletions AppCompletions::ofKey(const AppAnalysis &analysis, const QByteArray &key)
 {
-    const auto place = analysis.installation.placeOf(key + 'x');
+    const auto place = analysis.installation.locateObjectOfKey(key + 'x');
     if (!place || !place->type->path.isFolder)
         return {};
     const FieldPath names = key.mid(place->path.size()).split('/');

@@ -23,7 +23,7 @@ const AppObjectType *AppDefinition::type(QByteArrayView id) const
     return found == types.end() ? nullptr : &*found;
 }
 
-std::optional<AppInstallation::Place> AppInstallation::placeOf(const QByteArray &key) const
+std::optional<AppInstallation::Place> AppInstallation::locateObjectOfKey(const QByteArray &key) const
 {
     if (!key.startsWith(root))
         return std::nullopt;
@@ -39,7 +39,8 @@ std::vector<const AppObjectType *> AppInstallation::tablesAt(const QByteArray &f
 {
     std::vector<const AppObjectType *> tables;
     for (const AppObjectType &type : definition->types) {
-        if (!type.columns.empty() && folder.startsWith(root) && type.path.isBelow(folder.mid(root.size())))
+        if (!type.columns.empty() && folder.startsWith(root) &&
+            type.path.canMatchInsideFolder(folder.mid(root.size())))
             tables.push_back(&type);
     }
     return tables;

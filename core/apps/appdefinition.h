@@ -129,7 +129,7 @@ struct AppInstallation
     QByteArray root = {}; ///< the app's folder, with the trailing slash
 
     /// std::nullopt if the definition does not describe this key.
-    [[nodiscard]] std::optional<Place> placeOf(const QByteArray &key) const;
+    [[nodiscard]] std::optional<Place> locateObjectOfKey(const QByteArray &key) const;
     /// Returns the object types that have a table and whose objects can lie below `folder`.
     [[nodiscard]] std::vector<const AppObjectType *> tablesAt(const QByteArray &folder) const;
 

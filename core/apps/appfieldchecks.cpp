@@ -179,7 +179,7 @@ private:
 
     [[nodiscard]] bool isUntyped() const
     {
-        return m_type.path.isFolder || (m_document.isText() && m_document.isUntyped());
+        return m_type.path.isFolder || (m_document.isText() && m_document.hasOnlyStringValues());
     }
 
     [[nodiscard]] unsigned typesOf(const Datum &part) const

@@ -49,7 +49,7 @@ std::optional<AppPattern::Match> AppPattern::match(QByteArrayView key, bool igno
     return Match{at, id.isEmpty() ? segments.last() : id};
 }
 
-bool AppPattern::isBelow(QByteArrayView folder) const
+bool AppPattern::canMatchInsideFolder(QByteArrayView folder) const
 {
     qsizetype at = 0;
     for (const QByteArray &glob : segments) {

@@ -30,7 +30,7 @@ struct AppPattern
     /// `key` is relative to the app's folder.
     [[nodiscard]] std::optional<Match> match(QByteArrayView key, bool ignoresCase) const;
     /// Whether matches of this pattern can lie inside `folder`, which is relative to the app's folder.
-    [[nodiscard]] bool isBelow(QByteArrayView folder) const;
+    [[nodiscard]] bool canMatchInsideFolder(QByteArrayView folder) const;
     /// The folders before the first `*`: "http/routers/" for `http/routers/*/`.
     [[nodiscard]] QByteArray literalPrefix() const;
 };

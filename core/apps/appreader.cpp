@@ -100,7 +100,7 @@ Call<SharedAnalysis> AppReader::requestCurrentAnalysis(int timeout)
 bool AppReader::isIdle() const
 {
     return m_waiters.empty() && m_asked.hasExpired(60'000) &&
-           !isSignalConnected(QMetaMethod::fromSignal(&AppReader::changed));
+           !isSignalConnected(QMetaMethod::fromSignal(&AppReader::analysisChanged));
 }
 
 /// Waits about as long as the last analysis took, so that a busy app does not use a whole core.
@@ -142,7 +142,7 @@ void AppReader::startAnalysis()
                                m_isLoading = isLoading;
                                if (m_isStale)
                                    scheduleAnalysis();
-                               emit changed();
+                               emit analysisChanged();
                            });
 }
 

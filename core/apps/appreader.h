@@ -24,23 +24,24 @@ public:
 
     [[nodiscard]] const AppInstallation &installation() const { return m_installation; }
     /// The analysis of the keys as they are in etcd. Never null; at first, all keys count as unread.
-    [[nodiscard]] const SharedAnalysis &stored() const { return m_stored; }
+    [[nodiscard]] const SharedAnalysis &storedAnalysis() const { return m_stored; }
     /// The analysis of the keys with the staged changes applied.
-    [[nodiscard]] const SharedAnalysis &staged() const { return m_staged; }
+    [[nodiscard]] const SharedAnalysis &stagedAnalysis() const { return m_staged; }
 
     /// Whether the first read of the keys is still under way, so that the analyses are incomplete.
     [[nodiscard]] bool isLoading() const { return m_isLoading && !error(); }
     [[nodiscard]] const std::optional<Error> &error() const { return m_reader.error(); }
-    void retry() { m_reader.readUpTo(limit); }
+    void retryReadingKeys() { m_reader.readUpTo(limit); }
 
-    /// Answers with stored() once it includes every change that the key index has seen. It also answers after
-    /// a read error, after `timeout` milliseconds, or if the reader is destroyed. It never fails.
+    /// Answers with storedAnalysis() once it includes every change that the key index has seen. It also
+    /// answers after a read error, after `timeout` milliseconds, or if the reader is destroyed. It never
+    /// fails.
     [[nodiscard]] Call<SharedAnalysis> requestCurrentAnalysis(int timeout);
-    /// Whether changed() has no receiver, and requestCurrentAnalysis() was not called for a minute.
+    /// Whether analysisChanged() has no receiver, and requestCurrentAnalysis() was not called for a minute.
     [[nodiscard]] bool isIdle() const;
 
 signals:
-    void changed();
+    void analysisChanged();
 
 private:
     struct Waiter

@@ -25,7 +25,7 @@ public:
     {
     }
 
-    void run(DirectoryId folder, qsizetype step = 0)
+    void findMatchingKeysIn(DirectoryId folder, qsizetype step = 0)
     {
         // All segments of a folder pattern such as `a/` have matched. Look for the key that is named "a/".
         if (step == m_pattern.segments.size())
@@ -42,7 +42,7 @@ public:
             const KeyIndex::Row row = m_index.row(folder, i);
             if (isRest || (row.isDirectory() == wantsFolder &&
                            matchesGlob(row.label.chopped(wantsFolder ? 1 : 0), glob)))
-                visit({folder, i}, isRest ? step : step + 1);
+                visitMatchedRow({folder, i}, isRest ? step : step + 1);
         }
     }
 
@@ -53,14 +53,14 @@ private:
     {
         const int row = m_index.lowerBound(folder, label);
         if (row < m_index.rowCount(folder) && m_index.row(folder, row).label == label)
-            visit({folder, row}, step + 1);
+            visitMatchedRow({folder, row}, step + 1);
     }
 
-    void visit(RowRef at, qsizetype nextStep)
+    void visitMatchedRow(RowRef at, qsizetype nextStep)
     {
         const KeyIndex::Row row = m_index.row(at);
         if (row.isDirectory() && !row.isGoing)
-            run(row.directory, nextStep);
+            findMatchingKeysIn(row.directory, nextStep);
         else if (!row.isGoing)
             found.push_back(at);
     }
@@ -90,7 +90,7 @@ std::optional<AppCandidate> candidateOf(const KeyIndex &index, DirectoryId folde
     for (const AppPattern &pattern : shape.keys) {
         const bool isSampled = shape.where && &pattern == shape.keys.data();
         PatternSearch search(index, pattern, isSampled ? maxSamples : 1);
-        search.run(folder);
+        search.findMatchingKeysIn(folder);
         if (search.found.empty())
             return std::nullopt;
         if (isSampled)

@@ -96,7 +96,7 @@ AppRules &AppRules::of(KeySpace &keys)
     if (!rules) {
         rules.reset(new AppRules(keys));
         // Publish only after `rules` is set: this emits Preferences::changed(), whose slots may call of().
-        rules->publishSecrets();
+        rules->updateSecretMaskingRules();
     }
     return *rules;
 }
@@ -109,9 +109,10 @@ AppRules::AppRules(KeySpace &keys)
 Apps &AppRules::apps()
 {
     Apps &apps = Apps::of(m_keys);
-    connect(&apps, &Apps::changed, this, &AppRules::publishSecrets, Qt::UniqueConnection);
-    connect(&apps, &Apps::changed, this, &AppRules::publishProblems, Qt::UniqueConnection);
-    connect(&m_keys.preferences(), &Preferences::changed, this, &AppRules::publishSecrets,
+    connect(&apps, &Apps::installationsChanged, this, &AppRules::updateSecretMaskingRules,
+            Qt::UniqueConnection);
+    connect(&apps, &Apps::installationsChanged, this, &AppRules::publishProblems, Qt::UniqueConnection);
+    connect(&m_keys.preferences(), &Preferences::changed, this, &AppRules::updateSecretMaskingRules,
             Qt::UniqueConnection);
     return apps;
 }
@@ -121,7 +122,7 @@ void AppRules::setDefinitions(const AppDefinitions &definitions)
     if (definitions == m_keys.preferences().rules().apps())
         return;
     apps().setDefinitions(definitions);
-    publishSecrets();
+    updateSecretMaskingRules();
 }
 
 void AppRules::mirrorRulesOf(KeySpace &present)
@@ -130,13 +131,13 @@ void AppRules::mirrorRulesOf(KeySpace &present)
         if (source)
             m_roots.insert(source->m_roots.begin(), source->m_roots.end());
         setDefinitions(present.preferences().rules().apps());
-        publishSecrets();
+        updateSecretMaskingRules();
     };
     take();
     connect(&present.preferences(), &Preferences::changed, this, take);
 }
 
-void AppRules::publishSecrets()
+void AppRules::updateSecretMaskingRules()
 {
     const Apps *const known = Apps::find(m_keys);
     const AppDefinitions definitions = known ? known->definitions() : builtInDefinitions();
@@ -186,8 +187,8 @@ void AppRules::publishProblems()
     std::vector<KeyRange> roots;
     for (const AppInstallation &one : apps().installations()) {
         const AppReader &reader = apps().reader(one);
-        connect(&reader, &AppReader::changed, m_following.get(), [this] { publishProblems(); });
-        analyses.push_back(reader.stored());
+        connect(&reader, &AppReader::analysisChanged, m_following.get(), [this] { publishProblems(); });
+        analyses.push_back(reader.storedAnalysis());
         roots.push_back(KeyRange::prefix(one.root));
     }
     if (isFirst && !roots.empty())

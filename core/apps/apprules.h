@@ -37,13 +37,14 @@ public:
 private:
     explicit AppRules(KeySpace &keys);
     Apps &apps();
-    void publishSecrets();
+    void updateSecretMaskingRules();
     void publishProblems();
 
     KeySpace &m_keys;
     std::set<std::pair<QString, QByteArray>> m_roots; // name and root of every app recognized so far
     QList<QPointer<QObject>> m_users;
-    std::unique_ptr<QObject> m_following; // resetting it disconnects from all AppReader::changed() signals
+    std::unique_ptr<QObject>
+        m_following; // resetting it disconnects from all AppReader::analysisChanged() signals
     Call<void> m_collecting;
 };
 

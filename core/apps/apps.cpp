@@ -147,7 +147,7 @@ void Apps::publishInstallations()
     m_published = used;
     std::erase_if(m_readers,
                   [this](const auto &one) { return !m_published.contains(one.second->installation()); });
-    emit changed();
+    emit installationsChanged();
 }
 
 bool Apps::isSearching() const
@@ -305,7 +305,7 @@ std::vector<AppCandidate> Apps::candidatesAbove(const std::vector<QByteArray> &k
             // Read a sample for a candidate that is not isLikely only if it describes one of `keys`.
             const auto isDescribed = [&candidate](const QByteArray &key) {
                 return key.endsWith('/') ? !candidate.installation.tablesAt(key).empty()
-                                         : candidate.installation.placeOf(key).has_value();
+                                         : candidate.installation.locateObjectOfKey(key).has_value();
             };
             if (candidate.samples.empty() || (std::ranges::any_of(candidate.samples, isNew) &&
                                               (candidate.isLikely || std::ranges::any_of(keys, isDescribed))))
@@ -330,7 +330,7 @@ AppReader &Apps::reader(const AppInstallation &installation)
     return *reader;
 }
 
-bool Apps::mayOwn(const KeyRanges &keys) const
+bool Apps::knownAppMayOwnKeys(const KeyRanges &keys) const
 {
     const auto overlaps = [&keys](const AppInstallation &one) {
         return !keys.within(KeyRange::prefix(one.root)).isEmpty();
@@ -341,7 +341,7 @@ bool Apps::mayOwn(const KeyRanges &keys) const
                                 &AppCandidate::isLikely));
 }
 
-Call<AppProblems> Apps::check(AppChanges changes)
+Call<AppProblems> Apps::checkAgainstAppRules(AppChanges changes)
 {
     if (isIgnored({}))
         return answered<AppProblems>(AppProblems());

@@ -49,18 +49,19 @@ public:
     /// to maxFolders values instead of maxValues. Call it for a query that reads all values anyway.
     void searchThoroughly();
     [[nodiscard]] bool isSearching() const;
-    [[nodiscard]] int valuesRead() const { return m_valuesRead; }
+    [[nodiscard]] int sampledValueCount() const { return m_valuesRead; }
 
     /// Returns the installation's reader, and creates it if necessary. Keep it in a QPointer: it is deleted
-    /// when it is idle, and just before changed() reports that its installation is gone or ignored.
+    /// when it is idle, and just before installationsChanged() reports that its installation is gone or
+    /// ignored.
     AppReader &reader(const AppInstallation &installation);
 
-    [[nodiscard]] Call<AppProblems> check(AppChanges changes) override;
-    [[nodiscard]] bool mayOwn(const KeyRanges &keys) const override;
+    [[nodiscard]] Call<AppProblems> checkAgainstAppRules(AppChanges changes) override;
+    [[nodiscard]] bool knownAppMayOwnKeys(const KeyRanges &keys) const override;
 
 signals:
     /// recognized() or installations() has changed.
-    void changed();
+    void installationsChanged();
 
 private:
     explicit Apps(KeySpace &keys);

@@ -185,7 +185,7 @@ private:
             cell.shown += isTyped && object.type->format == "json" ? visibleString(cut) : markedText(cut);
             if (!value.part)
                 continue;
-            addSpans(cell, begin, value.spot, analysis, object);
+            markReferencesAndProblems(cell, begin, value.spot, analysis, object);
             if (values.size() == 1 && value.part->isScalar() && text == value.text &&
                 std::ranges::none_of(text.trimmed(), [](uchar c) { return c < ' '; }))
                 cell.spot = value.spot;
@@ -221,8 +221,8 @@ private:
     }
 
     /// Adds spans for the links and problems of the value just appended to `cell.shown`, at `begin`.
-    static void addSpans(AppCell &cell, qsizetype begin, const AppSpot &spot, const AppAnalysis &analysis,
-                         const AppObject &object)
+    static void markReferencesAndProblems(AppCell &cell, qsizetype begin, const AppSpot &spot,
+                                          const AppAnalysis &analysis, const AppObject &object)
     {
         // Mark the cell if a problem has its field path or a text range. Others concern the whole object.
         const bool isFaulty = std::ranges::any_of(object.problems, [&spot](const AppProblem &one) {

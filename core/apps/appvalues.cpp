@@ -24,7 +24,7 @@ public:
     {
     }
 
-    [[nodiscard]] AppValues of(const AppExpression &expression) const
+    [[nodiscard]] AppValues evaluateExpression(const AppExpression &expression) const
     {
         switch (expression.kind) {
         case Kind::Field:
@@ -120,7 +120,7 @@ private:
     [[nodiscard]] AppValues firstNonEmpty(const std::vector<AppExpression> &choices) const
     {
         for (const AppExpression &choice : choices) {
-            if (AppValues values = of(choice); !values.empty())
+            if (AppValues values = evaluateExpression(choice); !values.empty())
                 return values;
         }
         return {};
@@ -131,7 +131,7 @@ private:
     {
         std::optional<double> result;
         for (const AppExpression &argument : expression.arguments) {
-            const AppValues values = of(argument);
+            const AppValues values = evaluateExpression(argument);
             if (values.empty())
                 return {};
             for (const AppValue &value : values) {
@@ -173,11 +173,11 @@ private:
         AppValues results;
         QSet<QByteArray> others;
         for (const AppValue &other :
-             expression.kind == Kind::Same ? of(expression.arguments.back()) : AppValues())
+             expression.kind == Kind::Same ? evaluateExpression(expression.arguments.back()) : AppValues())
             others += other.text;
         const AppExpression &argument = expression.arguments.front();
         for (const AppValue &value :
-             argument.kind == Kind::Other ? fieldOfOtherObject(argument) : of(argument)) {
+             argument.kind == Kind::Other ? fieldOfOtherObject(argument) : evaluateExpression(argument)) {
             if (expression.kind == Kind::Same) {
                 if (!others.isEmpty())
                     results.push_back({others.contains(value.text) ? "true" : "false"});
@@ -205,7 +205,7 @@ private:
 std::vector<AppValue> evaluate(const AppExpression &expression, const AppAnalysis &analysis,
                                const AppObject &object)
 {
-    return Evaluator(analysis, object).of(expression);
+    return Evaluator(analysis, object).evaluateExpression(expression);
 }
 
 const Datum *memberOf(const Datum &map, QByteArrayView name, bool ignoresCase)

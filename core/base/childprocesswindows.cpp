@@ -137,7 +137,7 @@ public:
                 break;
             const qsizetype before = killed.size();
             for (const auto &[id, member] : members) {
-                if (!killed.contains(id) && !isSpared(id, members)) {
+                if (!killed.contains(id) && !isOrDescendsFromGuiProcess(id, members)) {
                     ::TerminateProcess(member.handle.get(), 1);
                     killed.insert(id);
                 }
@@ -189,7 +189,7 @@ private:
         return true;
     }
 
-    static bool isSpared(qint64 id, const Members &members)
+    static bool isOrDescendsFromGuiProcess(qint64 id, const Members &members)
     {
         // Windows reuses process ids, so the chain of parents may have a cycle.
         for (size_t steps = 0; steps < members.size() && members.contains(id); ++steps) {

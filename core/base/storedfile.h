@@ -48,12 +48,12 @@ public:
     /// Returns the number for save(). Get it when queueing the save, as workers may run out of order. No I/O.
     [[nodiscard]] quint64 nextVersion() { return ++m_requested; }
     /// Takes the write lock and calls `writeFile`. If a newer version is already saved, or after
-    /// withdrawConsent(), it writes nothing and returns the result of the last save.
+    /// disallowSaving(), it writes nothing and returns the result of the last save.
     [[nodiscard]] Result<void> save(quint64 version, const std::function<Result<void>()> &writeFile);
 
     /// Skips all later saves, as the user has turned off local data. No I/O: call remove() on a worker next.
-    void withdrawConsent() { m_hasConsent = false; }
-    [[nodiscard]] bool hasConsent() const { return m_hasConsent; }
+    void disallowSaving() { m_hasConsent = false; }
+    [[nodiscard]] bool isSavingAllowed() const { return m_hasConsent; }
     /// Waits for a running save, deletes the file and releases the write lock. False if the file remains.
     bool remove();
 

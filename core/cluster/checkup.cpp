@@ -95,11 +95,12 @@ std::optional<Severity> severityOfFault(const ReleaseFault &fault, const Cluster
 /// Each known issue, and the end of support, gives at most one finding. It names the oldest affected version.
 void addReleaseFindings(std::vector<ClusterFinding> &findings, const ClusterState &state, QDate today)
 {
-    const Releases &releases = Releases::known();
+    const Releases &releases = Releases::builtInCatalog();
     const QStringList versions = reportedVersions(state);
     const auto addFirst = [&](ClusterFinding finding, const auto &concerns) {
-        const auto found = std::ranges::find_if(
-            versions, [&](const QString &reported) { return concerns(releases.identify(reported)); });
+        const auto found = std::ranges::find_if(versions, [&](const QString &reported) {
+            return concerns(releases.parseKnownVersion(reported));
+        });
         if (found == versions.end())
             return;
         finding.words = *found;
@@ -129,8 +130,8 @@ void addUpgradeStep(std::vector<ClusterFinding> &findings, const ClusterState &s
         state.isListed && !state.listError && std::ranges::all_of(state.members, &MemberState::answers);
     if (hasTrouble || !areAllUp || state.leaderId == 0 || versions.size() != 1)
         return;
-    const Releases &releases = Releases::known();
-    if (!releases.nextStep(releases.identify(versions.front())).isNull())
+    const Releases &releases = Releases::builtInCatalog();
+    if (!releases.nextUpgradeVersion(releases.parseKnownVersion(versions.front())).isNull())
         findings.push_back({FindingKind::UpgradeStep, Severity::Note, 0, 0, versions.front()});
 }
 
@@ -168,11 +169,11 @@ bool isNetworkAddress(const QString &url)
 
 bool dependsOnAuthentication(const ClusterState &state)
 {
-    const Releases &releases = Releases::known();
+    const Releases &releases = Releases::builtInCatalog();
     for (const QString &reported : reportedVersions(state)) {
         for (const ReleaseFault &fault : releases.faults) {
             if (fault.needs == ReleaseFault::Needs::Authentication &&
-                !fault.fixFor(releases.identify(reported)).isNull())
+                !fault.fixFor(releases.parseKnownVersion(reported)).isNull())
                 return true;
         }
     }

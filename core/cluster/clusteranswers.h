@@ -82,7 +82,7 @@ struct EndpointProbe
     bool isForeign = false;
 
     [[nodiscard]] bool answers() const { return status && !error && !isIdle; }
-    [[nodiscard]] bool isHeard() const { return answers() || (isRefused() && !isIdle); }
+    [[nodiscard]] bool hasAnsweredOrDeniedAccess() const { return answers() || (isRefused() && !isIdle); }
     [[nodiscard]] bool isSilent() const { return error && !isRefused(); }
     [[nodiscard]] EndpointView view() const
     {

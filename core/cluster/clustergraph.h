@@ -73,7 +73,7 @@ public:
     [[nodiscard]] const std::vector<Node> &nodes() const { return m_nodes; }
     [[nodiscard]] const std::vector<Link> &links() const { return m_links; }
     [[nodiscard]] quint64 leaderId() const { return m_leaderId; }
-    [[nodiscard]] bool isComplete() const { return m_isComplete; }
+    [[nodiscard]] bool hasAllMembers() const { return m_isComplete; }
     /// True if members still name a leader, but too few voters answer this computer for its quorum. Either
     /// the leader is about to step down, or only this computer cannot reach those voters.
     [[nodiscard]] bool isLeaderInDoubt() const { return m_isLeaderInDoubt; }

@@ -43,15 +43,16 @@ ClusterMonitor::ClusterMonitor(ClusterSources sources)
     , m_hashes(m_sources.maintenance, m_state)
 {
     m_state.isV2 = m_state.listHidesLearners = m_sources.isV2;
-    connect(&m_status, &StatusPoller::newsArrived, this, &ClusterMonitor::concludeSoon);
-    connect(&m_status, &StatusPoller::memberLost, this, &ClusterMonitor::list);
-    connect(&m_metrics, &MetricsPoller::scraped, this, [this] {
+    connect(&m_status, &StatusPoller::memberStatusChanged, this, &ClusterMonitor::concludeSoon);
+    connect(&m_status, &StatusPoller::memberStoppedAnswering, this, &ClusterMonitor::list);
+    connect(&m_metrics, &MetricsPoller::scrapeFinished, this, [this] {
         if (m_ticks <= 1 || !m_isWatched) // otherwise the round ends soon anyway
             concludeSoon();
     });
-    connect(&m_metrics, &MetricsPoller::textRead, this, &ClusterMonitor::metricsRead);
-    connect(&m_peerCertificates, &PeerCertificateChecks::checked, this, &ClusterMonitor::concludeSoon);
-    connect(&m_handshakes, &HandshakeChecks::checked, this, &ClusterMonitor::concludeSoon);
+    connect(&m_metrics, &MetricsPoller::metricsTextReceived, this, &ClusterMonitor::metricsRead);
+    connect(&m_peerCertificates, &PeerCertificateChecks::peerCertificateChecked, this,
+            &ClusterMonitor::concludeSoon);
+    connect(&m_handshakes, &HandshakeChecks::handshakeCheckFinished, this, &ClusterMonitor::concludeSoon);
     connect(&m_hashes, &HashComparison::memberAnswered, this, &ClusterMonitor::concludeSoon);
     connect(&m_hashes, &HashComparison::finished, this, &ClusterMonitor::hashesCompared);
     m_tick.setInterval(pollTimes::tick);
@@ -71,7 +72,7 @@ void ClusterMonitor::setActive(bool isActive)
 void ClusterMonitor::setWatched(bool isWatched)
 {
     m_isWatched = isWatched;
-    m_status.setWatched(isWatched);
+    m_status.setClusterPageVisible(isWatched);
     if (isWatched && m_tick.isActive())
         refresh();
 }
@@ -123,7 +124,7 @@ void ClusterMonitor::tick()
     if (m_isWatched && (records || m_state.isLinkInDoubt()))
         m_metrics.scrapeAll();
     else if (!m_isWatched && (records || isInDoubt()))
-        m_metrics.scrapeOld(m_ticks * pollTimes::tick < 2 * readingInterval);
+        m_metrics.scrapeOutdatedMetrics(m_ticks * pollTimes::tick < 2 * readingInterval);
 
     if (!m_state.isStatusRefused() && (!m_isWatched || !lacksAlarms())) {
         m_answers.alarms.clear();
@@ -281,7 +282,7 @@ void ClusterMonitor::conclude()
 
     m_handshakes.check(handshakeAddresses(m_state, m_answers, routes));
     m_peerCertificates.checkNewOutages();
-    m_metrics.scrapeMarked();
+    m_metrics.scrapeUnreadOrMarkedDue();
     askAuthentication();
     const MemberState *const leader = m_state.find(m_state.leaderId);
     if (overview() != before)

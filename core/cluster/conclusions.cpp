@@ -30,7 +30,7 @@ void readOwnProbes(ClusterState &state, ClusterAnswers &answers, const SessionRo
         if (addsAll && (probe.status || probe.memberId != 0))
             addUnlistedMember(state, answers, probe.memberId, probe.status && probe.status->isLearner);
         state.isEndpointRefusing |= probe.isRefused() && routes.endpoints.contains(address);
-        state.needsLogin |= probe.wantsLogin && probe.isHeard() && !state.hasLogin;
+        state.needsLogin |= probe.wantsLogin && probe.hasAnsweredOrDeniedAccess() && !state.hasLogin;
     }
 }
 
@@ -122,7 +122,8 @@ void updateFiguresAndAlarms(ClusterState &state, const ClusterAnswers &answers, 
 {
     const MemberState *const leader = state.find(state.leaderId);
     state.alarms = answers.alarms;
-    const qint64 metricsLife = 2 * pollTimes::reading + (answers.hasSparseMetrics ? DiskTrend::window() : 0);
+    const qint64 metricsLife =
+        2 * pollTimes::reading + (answers.hasSparseMetrics ? DiskTrend::slowDiskWindowMilliseconds() : 0);
     double fastest = qInf();
     for (const MemberState &one : state.members)
         fastest = one.answers() ? std::min(fastest, one.now[Figure::RoundTrip]) : fastest;
@@ -240,7 +241,7 @@ QSet<QUrl> handshakeAddresses(const ClusterState &state, const ClusterAnswers &a
 {
     QSet<QUrl> addresses;
     for (const auto &[address, probe] : answers.probes) {
-        if (probe.isHeard() && !probe.isForeign && routes.configured.contains(address))
+        if (probe.hasAnsweredOrDeniedAccess() && !probe.isForeign && routes.configured.contains(address))
             addresses += address;
     }
     for (const MemberState &one : state.members) {

@@ -59,7 +59,7 @@ KeyOnMember describeCursor(const PageCursor &cursor, const std::vector<PageCurso
 
 } // namespace
 
-int DifferingKey::majority() const
+int DifferingKey::majorityVariant() const
 {
     for (int variant = 0; variant < int(members.size()); ++variant) {
         if (2 * size_t(std::ranges::count(members, variant, &KeyOnMember::variant)) > members.size())
@@ -70,7 +70,7 @@ int DifferingKey::majority() const
 
 bool DifferingKey::isOutlier(size_t member) const
 {
-    const int usual = majority();
+    const int usual = majorityVariant();
     return usual >= 0 && members[member].variant >= 0 && members[member].variant != usual;
 }
 

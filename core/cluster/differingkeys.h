@@ -35,7 +35,7 @@ struct DifferingKey
     std::vector<KeyOnMember> members = {}; ///< in the order of DifferingKeys::members
 
     /// The KeyOnMember::variant of more than half of all voters, counting unread voters too; -1 = none.
-    [[nodiscard]] int majority() const;
+    [[nodiscard]] int majorityVariant() const;
     /// Whether there is a majority, and this member is known to differ from it.
     [[nodiscard]] bool isOutlier(size_t member) const;
 };

@@ -124,7 +124,7 @@ void Symptom::recordPresence(bool isPresent, qint64 time)
         isConfirmed = true;
 }
 
-qint64 DiskTrend::window()
+qint64 DiskTrend::slowDiskWindowMilliseconds()
 {
     static const qint64 seconds = qEnvironmentVariableIntValue("ETCDSCOPE_DISK_WINDOW");
     return (seconds > 0 ? seconds : 60) * 1'000;
@@ -138,7 +138,7 @@ void DiskTrend::begin(const Metrics &metrics, qint64 time)
     // If nearly all fsyncs were slow, the disk has been slow for as long as the member has run.
     const double uptime = double(QDateTime::currentSecsSinceEpoch()) - metrics.startTime;
     if (isLatestSlow && metrics.startTime > 0 && slowCount > 0.9 * countAbove(metrics.logSync, 0))
-        slowSince -= qint64(std::clamp(uptime * 1'000, 0.0, double(window())));
+        slowSince -= qint64(std::clamp(uptime * 1'000, 0.0, double(slowDiskWindowMilliseconds())));
 }
 
 void DiskTrend::add(const Histogram &before, const Histogram &now, qint64 interval, qint64 time)
@@ -153,7 +153,7 @@ void DiskTrend::add(const Histogram &before, const Histogram &now, qint64 interv
     }
     isLatestSlow = latest > limit;
     if (!isLatestSlow) {
-        if (isSinceStart || time - slowUntil >= window() / 5)
+        if (isSinceStart || time - slowUntil >= slowDiskWindowMilliseconds() / 5)
             *this = {};
         return;
     }
@@ -167,7 +167,7 @@ void DiskTrend::add(const Histogram &before, const Histogram &now, qint64 interv
 
 bool DiskTrend::isConfirmed() const
 {
-    return slowCount >= minSlowFsyncs && slowUntil - slowSince >= window();
+    return slowCount >= minSlowFsyncs && slowUntil - slowSince >= slowDiskWindowMilliseconds();
 }
 
 bool DiskTrend::isSuspected() const
@@ -178,7 +178,8 @@ bool DiskTrend::isSuspected() const
 void WatcherTrend::add(double watchers, qint64 time)
 {
     constexpr double tolerance = 0.98; // the trend survives a 2 % drop, as other clients come and go
-    if (since == 0 || watchers < highest * tolerance || time - grewAt > 3 * DiskTrend::window())
+    if (since == 0 || watchers < highest * tolerance ||
+        time - grewAt > 3 * DiskTrend::slowDiskWindowMilliseconds())
         *this = {.since = time, .grewAt = time, .first = watchers, .highest = watchers};
     if (watchers > highest) {
         highest = watchers;
@@ -188,7 +189,9 @@ void WatcherTrend::add(double watchers, qint64 time)
 
 double WatcherTrend::growth() const
 {
-    return grewAt - since >= 10 * DiskTrend::window() && highest >= 1.5 * first ? highest - first : 0;
+    return grewAt - since >= 10 * DiskTrend::slowDiskWindowMilliseconds() && highest >= 1.5 * first
+               ? highest - first
+               : 0;
 }
 
 bool MemberEvidence::hasUnconfirmedSymptom() const

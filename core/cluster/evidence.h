@@ -29,7 +29,7 @@ struct DiskTrend
 {
     static constexpr double limit = 0.1; ///< a WAL fsync p99 above this many seconds is slow
     /// How long a disk must be slow to be reported: 60,000 ms. Tests set ETCDSCOPE_DISK_WINDOW, in seconds.
-    [[nodiscard]] static qint64 window();
+    [[nodiscard]] static qint64 slowDiskWindowMilliseconds();
 
     qint64 slowSince = 0;
     qint64 slowUntil = 0;

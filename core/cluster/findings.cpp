@@ -131,7 +131,7 @@ private:
                                : !m_state.isListed);
         add(cannotSignIn, NoSignIn);
         add(isLeaderless && (m_state.isListed || !cannotSignIn),
-            m_state.isListed && now.voters - missing < now.needed() ? NoQuorum : NoLeader);
+            m_state.isListed && now.voters - missing < now.votesNeeded() ? NoQuorum : NoLeader);
         add(m_state.needsLogin, LoginRequired);
         add(m_state.substituteId != 0, EndpointLost, m_state.substituteId);
         add(m_state.listError && !cannotSignIn, NotListed);

@@ -47,7 +47,7 @@ public:
 
     [[nodiscard]] std::optional<QuotaForecast> forecast(double quota) const
     {
-        const double rate = span() < secondsInMinute ? 0 : writtenRate();
+        const double rate = recordedSeconds() < secondsInMinute ? 0 : writtenRate();
         if (rate <= 0)
             return std::nullopt;
         const double left = std::max(quota - m_points.back().inUse, 0.0) / rate;
@@ -72,7 +72,7 @@ private:
         double written = 0; ///< how `inUse` would have grown without compactions
     };
 
-    [[nodiscard]] double span() const { return m_points.empty() ? 0 : -m_points.front().time; }
+    [[nodiscard]] double recordedSeconds() const { return m_points.empty() ? 0 : -m_points.front().time; }
 
     void findCompactions()
     {
@@ -140,7 +140,7 @@ private:
     {
         for (const int minutes : {15, 6}) {
             const double length = minutes * secondsInMinute;
-            if (span() >= length && growsThroughout(length) && isLastMinuteUsual(minutes))
+            if (recordedSeconds() >= length && growsThroughout(length) && isLastMinuteUsual(minutes))
                 return slope(length);
         }
         return growsThroughout(secondsInMinute) ? slope(secondsInMinute) : 0;
@@ -173,7 +173,7 @@ private:
     [[nodiscard]] bool mayBeCompactedBefore(double secondsLeft) const
     {
         constexpr double patience = 6 * secondsInMinute; // Kubernetes compacts every five minutes
-        const double waited = m_troughs.empty() ? span() : -m_troughs.back().time;
+        const double waited = m_troughs.empty() ? recordedSeconds() : -m_troughs.back().time;
         return waited < patience && secondsLeft > patience - waited &&
                slope(secondsInMinute, 0, &Point::file) < slope(secondsInMinute) / 2;
     }

@@ -121,7 +121,7 @@ void findReplacement(ClusterState &state, const ClusterAnswers &answers, const S
     bool isAtEndpoint = false;
     bool isLeaderless = false;
     for (const auto &[address, probe] : answers.probes) {
-        if (!probe.isHeard())
+        if (!probe.hasAnsweredOrDeniedAccess())
             continue;
         isOwnThere |= !probe.isForeign;
         isAtEndpoint |= routes.endpoints.contains(address);

@@ -25,8 +25,9 @@ void HandshakeChecks::check(const QSet<QUrl> &addresses)
         one.call = m_connect(address).then(this, [this, &one](const Result<Handshake> &seen) {
             if (seen)
                 one.result = *seen;
-            one.dueAt = steadyNow() + DiskTrend::window() / (seen && !seen->error ? 1 : 4);
-            emit checked();
+            one.dueAt =
+                steadyNow() + DiskTrend::slowDiskWindowMilliseconds() / (seen && !seen->error ? 1 : 4);
+            emit handshakeCheckFinished();
         });
     }
 }

@@ -35,7 +35,7 @@ public:
     [[nodiscard]] bool isWaiting() const;
 
 signals:
-    void checked();
+    void handshakeCheckFinished();
 
 private:
     struct Check

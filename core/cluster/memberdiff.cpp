@@ -144,7 +144,8 @@ Call<ListedPage> MemberDiff::read(size_t member, ListQuery query)
 
 /// Reads a page from each member that has not failed, and passes the pages to `then`. `then` is not called if
 /// the job fails, or has to choose a new revision after a compaction.
-void MemberDiff::readAll(const std::function<ListQuery(size_t)> &queryOf, std::function<void(Pages)> then)
+void MemberDiff::readPageFromEachMember(const std::function<ListQuery(size_t)> &queryOf,
+                                        std::function<void(Pages)> then)
 {
     const auto pages = std::make_shared<Pages>(m_result.members.size());
     const auto ask = [this, pages, queryOf](size_t member) {
@@ -180,7 +181,7 @@ void MemberDiff::requestRevisions(Position target, int attemptsLeft)
     ListQuery query{.range = KeyRange::single(first.isEmpty() ? QByteArray(1, '\0') : first),
                     .countOnly = true,
                     .deadline = revisionDeadline};
-    readAll(
+    readPageFromEachMember(
         [query = std::move(query)](size_t) { return query; },
         [this, target, attemptsLeft](const Pages &pages) { chooseRevisions(pages, target, attemptsLeft); });
 }
@@ -220,7 +221,7 @@ void MemberDiff::chooseRevisions(const Pages &pages, Position target, int attemp
 
 void MemberDiff::requestPages()
 {
-    readAll(
+    readPageFromEachMember(
         [this](size_t member) {
             return ListQuery{.range = m_rest.front(), .limit = m_limits[member], .at = m_at[member]};
         },

@@ -64,7 +64,8 @@ private:
     using Pages = std::vector<std::optional<ListedPage>>;
 
     [[nodiscard]] Call<ListedPage> read(size_t member, ListQuery query);
-    void readAll(const std::function<ListQuery(size_t member)> &queryOf, std::function<void(Pages)> then);
+    void readPageFromEachMember(const std::function<ListQuery(size_t member)> &queryOf,
+                                std::function<void(Pages)> then);
     void requestRevisions(Position target, int attemptsLeft);
     void chooseRevisions(const Pages &pages, Position target, int attemptsLeft);
     void requestPages();

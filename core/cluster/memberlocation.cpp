@@ -114,7 +114,7 @@ void locateMember(MemberState &one, const ClusterState &state, const ClusterAnsw
     // kept answering, because otherwise this computer's network may be the cause.
     if (wasGone && one.isKnownToRun() && one.processStart == 0 &&
         std::ranges::any_of(answers.probes, [&](const auto &other) {
-            return other.second.isHeard() && other.second.unansweredAt < lastAnswer;
+            return other.second.hasAnsweredOrDeniedAccess() && other.second.unansweredAt < lastAnswer;
         }))
         one.noteOutage(lastAnswer, one.answeredAt);
 }

@@ -38,7 +38,7 @@ struct MetricFamily
     }
 
     /// Whether the sample is a bucket, the sum or the count of this histogram or summary.
-    [[nodiscard]] bool hasPart(QByteArrayView sample) const
+    [[nodiscard]] bool isBucketSumOrCount(QByteArrayView sample) const
     {
         if ((type != "histogram" && type != "summary") || !sample.startsWith(name))
             return false;
@@ -78,7 +78,7 @@ MetricSeriesList MetricSeriesList::parse(QByteArrayView text, qint64 time, const
             break;
         }
         const bool isWhole = sample->name == family.name;
-        const bool isPart = family.hasPart(sample->name);
+        const bool isPart = family.isBucketSumOrCount(sample->name);
         list.m_indexes.insert(name, list.m_series.size());
         list.m_series.push_back({.name = name,
                                  .help = isWhole || isPart ? family.help : QByteArray(),

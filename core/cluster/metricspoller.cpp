@@ -37,7 +37,7 @@ void MetricsPoller::scrapeAll()
 /// longest on an idle cluster, because without new raft entries there are no fsyncs to measure.
 qint64 MetricsPoller::metricsInterval(const MemberState *one, bool isStarting) const
 {
-    const qint64 busy = DiskTrend::window() / 4;
+    const qint64 busy = DiskTrend::slowDiskWindowMilliseconds() / 4;
     const auto any = [this](const auto &holds) { return std::ranges::any_of(m_state.members, holds); };
     if (m_state.isLinkInDoubt() ||
         any([](const MemberState &other) { return other.evidence.otherLeader.isSuspected(); }))
@@ -63,14 +63,15 @@ qint64 MetricsPoller::metricsInterval(const MemberState *one, bool isStarting) c
         return other.answers() && double(other.status->raftIndex) != last.committed;
     });
     const bool isAnyLate = any([](const MemberState &other) {
-        return other.lateAt != 0 && steadyNow() - other.lateAt < DiskTrend::window();
+        return other.lateAt != 0 && steadyNow() - other.lateAt < DiskTrend::slowDiskWindowMilliseconds();
     });
     const bool isAnyLinkBroken = !m_state.brokenLinks.empty();
-    return hasNewEntries || isAnyLate || isAnyLinkBroken || m_state.isStatusRefused() ? busy
-                                                                                      : DiskTrend::window();
+    return hasNewEntries || isAnyLate || isAnyLinkBroken || m_state.isStatusRefused()
+               ? busy
+               : DiskTrend::slowDiskWindowMilliseconds();
 }
 
-void MetricsPoller::scrapeOld(bool isStarting)
+void MetricsPoller::scrapeOutdatedMetrics(bool isStarting)
 {
     const SessionRoutes routes = m_sources.routes();
     QSet<quint64> asked; // member IDs, so that a member with several addresses is read once
@@ -83,7 +84,7 @@ void MetricsPoller::scrapeOld(bool isStarting)
         constexpr int hopeless = 3;
         const bool hasNone = m_answers.scrapes[address].failures >= hopeless;
         const bool isDue =
-            age >= (hasNone ? DiskTrend::window()
+            age >= (hasNone ? DiskTrend::slowDiskWindowMilliseconds()
                     : m_answers.isShared(address, m_state, routes)
                         ? 2 * pollTimes::reading
                         : metricsInterval(one && one->isKnownToRun() ? one : nullptr, isStarting));
@@ -94,7 +95,7 @@ void MetricsPoller::scrapeOld(bool isStarting)
     }
 }
 
-void MetricsPoller::scrapeMarked()
+void MetricsPoller::scrapeUnreadOrMarkedDue()
 {
     for (const QUrl &address : m_answers.scrapedAddresses(m_state, m_sources.routes())) {
         if (m_answers.scrapes[address].sentAt == 0)
@@ -121,8 +122,8 @@ void MetricsPoller::scrape(const QUrl &address)
         const quint64 memberId =
             addScrapedMetrics(m_state, m_answers, address, std::move(metrics), steadyNow());
         if (memberId != 0)
-            emit textRead(memberId, text);
-        emit scraped();
+            emit metricsTextReceived(memberId, text);
+        emit scrapeFinished();
     });
 }
 

@@ -23,18 +23,18 @@ public:
     /// Reads the metrics of all members, whatever their age.
     void scrapeAll();
     /// Reads the metrics that are due while the Cluster page is hidden. `isStarting`: rates are still needed.
-    void scrapeOld(bool isStarting);
+    void scrapeOutdatedMetrics(bool isStarting);
     /// Reads the metrics that were never read, or were marked as due by setting MetricsScrape::sentAt to 0.
-    void scrapeMarked();
+    void scrapeUnreadOrMarkedDue();
     /// Metrics that came before their member was listed have been dropped. This makes them due again.
     void markDroppedMetricsDue();
     [[nodiscard]] bool isAsking() const;
     [[nodiscard]] std::map<QUrl, Error> errors() const;
 
 signals:
-    void scraped();
+    void scrapeFinished();
     /// Passes on the whole text of a member's /metrics, which is not stored.
-    void textRead(quint64 memberId, const QByteArray &text);
+    void metricsTextReceived(quint64 memberId, const QByteArray &text);
 
 private:
     [[nodiscard]] QList<QUrl> updateAddresses();

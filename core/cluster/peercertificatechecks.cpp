@@ -64,7 +64,7 @@ void PeerCertificateChecks::checkNewOutages()
         check.call = m_connect(url).then(this, [this, id](const Result<CertificateDate> &expired) {
             if (MemberState *const owner = m_state.find(id); owner && expired)
                 owner->expiredPeerCertificate = *expired;
-            emit checked();
+            emit peerCertificateChecked();
         });
     }
 }

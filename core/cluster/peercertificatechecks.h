@@ -33,7 +33,7 @@ public:
     [[nodiscard]] bool isWaiting() const;
 
 signals:
-    void checked();
+    void peerCertificateChecked();
 
 private:
     struct Check

@@ -54,7 +54,7 @@ struct Electorate
     NodeSet candidates = 0; ///< the voters that may become leader
     int count = 0;          ///< the number of configured voters, including stopped ones
 
-    [[nodiscard]] int needed() const { return count / 2 + 1; }
+    [[nodiscard]] int votesNeeded() const { return count / 2 + 1; }
 };
 
 template<class Predicate> NodeSet nodesWhere(const ClusterGraph &graph, Predicate holds)
@@ -86,7 +86,7 @@ bool canElect(const LinkMatrix &links, size_t leader, const Electorate &electora
 {
     NodeSet upToDate = (links.neighborsOf(leader) | nodeBit(leader)) & electorate.candidates;
     for (; upToDate != 0; upToDate &= upToDate - 1) {
-        if (links.votesFor(size_t(std::countr_zero(upToDate)), electorate.voters) >= electorate.needed())
+        if (links.votesFor(size_t(std::countr_zero(upToDate)), electorate.voters) >= electorate.votesNeeded())
             return true;
     }
     return false;
@@ -98,7 +98,7 @@ bool canFail(const LinkMatrix &certain, NodeSet unknown, size_t leader, const El
              const Electorate &after)
 {
     constexpr int maxUnknownLinks = 10; // with more, trying each set is too slow, so assume all are down
-    const int missing = now.needed() - certain.votesFor(leader, now.voters);
+    const int missing = now.votesNeeded() - certain.votesFor(leader, now.voters);
     if (missing <= 0 || std::popcount(unknown) > maxUnknownLinks)
         return !canElect(certain, leader, after);
     for (NodeSet chosen = unknown; chosen != 0; chosen = (chosen - 1) & unknown) {
@@ -157,7 +157,7 @@ Prediction predictWrites(const ClusterGraph &graph, const Scenario &scenario)
     const NodeSet followers = nodesWhere(graph, [](const Node &node) { return node.hasLeader == true; });
     const NodeSet leaderless = nodesWhere(graph, [](const Node &node) { return node.hasLeader == false; });
     const bool hasLeader = graph.leaderId() != 0 || followers != 0;
-    if (!graph.isComplete())
+    if (!graph.hasAllMembers())
         return hasLeader && scenario.kind == Scenario::Kind::Now ? Prediction::Yes : Prediction::Unknown;
 
     const Electorate now = electorateOf(graph, {});
@@ -187,7 +187,7 @@ Prediction predictWrites(const ClusterGraph &graph, const Scenario &scenario)
         } else if (node.state != State::Up) {
             mayFail = true;
         }
-        if (possible.votesFor(leader, now.voters) < now.needed())
+        if (possible.votesFor(leader, now.voters) < now.votesNeeded())
             continue;
         isAnyLeaderPossible = true;
         mayWork |= canElect(possible, leader, after);
@@ -217,15 +217,15 @@ Quorum quorumOf(const ClusterGraph &graph, const Scenario &scenario)
                   .up = std::popcount(up),
                   .unknown = std::popcount(unknown),
                   .writes = predictWrites(graph, scenario)};
-    if (quorum.writes != Prediction::Yes || !graph.isComplete())
+    if (quorum.writes != Prediction::Yes || !graph.hasAllMembers())
         return quorum;
     // Set `spare` only if it does not matter which voters fail: all running ones are linked, or it is 0.
     const LinkMatrix links = linksOf(graph, false);
     bool areAllLinked = unknown == 0;
     for (NodeSet rest = up; rest != 0; rest &= rest - 1)
         areAllLinked &= links.votesFor(size_t(std::countr_zero(rest)), up) == quorum.up;
-    if (areAllLinked || quorum.up + quorum.unknown == quorum.needed())
-        quorum.spare = quorum.up + quorum.unknown - quorum.needed();
+    if (areAllLinked || quorum.up + quorum.unknown == quorum.votesNeeded())
+        quorum.spare = quorum.up + quorum.unknown - quorum.votesNeeded();
     return quorum;
 }
 

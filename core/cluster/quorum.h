@@ -50,7 +50,7 @@ struct Quorum
     /// How many more voters may fail, whichever they are. Empty if that is unknown, or depends on which.
     std::optional<int> spare = {};
 
-    [[nodiscard]] int needed() const { return voters / 2 + 1; }
+    [[nodiscard]] int votesNeeded() const { return voters / 2 + 1; }
 };
 
 [[nodiscard]] Quorum quorumOf(const ClusterGraph &graph, const Scenario &scenario = {});

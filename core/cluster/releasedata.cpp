@@ -117,7 +117,7 @@ std::vector<ReleaseFault> knownReleaseFaults()
 
 } // namespace
 
-const Releases &Releases::known()
+const Releases &Releases::builtInCatalog()
 {
     static const Releases releases{.date = QDate(2026, 8, 20),
                                    .lines = knownReleaseLines(),

@@ -14,7 +14,7 @@ QVersionNumber ReleaseFault::fixFor(const QVersionNumber &version) const
     return found == spans.end() ? QVersionNumber() : found->fixed;
 }
 
-QVersionNumber Releases::identify(const QString &reported) const
+QVersionNumber Releases::parseKnownVersion(const QString &reported) const
 {
     static const QRegularExpression release(
         QStringLiteral(R"(\A(\d{1,4})\.(\d{1,4})\.(\d{1,4})(?:\z|(?!-alpha|-beta|-rc|-pre|\+git)[-+]))"));
@@ -47,7 +47,7 @@ bool Releases::isSupported(const QVersionNumber &version, QDate today) const
     return line && line->isSupported && (line->supportEnd.isNull() || today <= line->supportEnd);
 }
 
-QVersionNumber Releases::nextStep(const QVersionNumber &version) const
+QVersionNumber Releases::nextUpgradeVersion(const QVersionNumber &version) const
 {
     const ReleaseLine *const line = lineOf(version);
     if (!line)

@@ -71,18 +71,18 @@ struct Releases
     QString upgradeSource;  ///< the URL that explains the order of upgrades
     QString securitySource; ///< the URL that explains TLS and authentication
 
-    [[nodiscard]] static const Releases &known();
+    [[nodiscard]] static const Releases &builtInCatalog();
 
     /// Parses the version that a member reports, such as 3.5.13 from "3.5.13-k3s1". Null if the version is
     /// newer than this data, is a pre-release, or cannot be parsed.
-    [[nodiscard]] QVersionNumber identify(const QString &reported) const;
+    [[nodiscard]] QVersionNumber parseKnownVersion(const QString &reported) const;
     /// Null for a minor version that is not in `lines`.
     [[nodiscard]] const ReleaseLine *lineOf(const QVersionNumber &version) const;
     [[nodiscard]] const ReleaseLine *lineAfter(const QVersionNumber &version) const;
-    /// Here and in nextStep(), `version` must come from identify().
+    /// Here and in nextUpgradeVersion(), `version` must come from parseKnownVersion().
     [[nodiscard]] bool isSupported(const QVersionNumber &version, QDate today) const;
     /// The next upgrade: the newest patch of the same minor version, or else of the next one. Null if none.
-    [[nodiscard]] QVersionNumber nextStep(const QVersionNumber &version) const;
+    [[nodiscard]] QVersionNumber nextUpgradeVersion(const QVersionNumber &version) const;
 };
 
 } // namespace etcdscope

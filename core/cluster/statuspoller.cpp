@@ -113,7 +113,7 @@ void StatusPoller::storeStatus(const QUrl &address, Result<MemberStatus> status,
         if (status.error().kind == ErrorKind::Timeout && address != m_sources.endpoints().value(0))
             m_sources.reconnect(address);
         if (isNews && probe.memberId != 0)
-            emit memberLost();
+            emit memberStoppedAnswering();
     }
     if (status) {
         if (probe.status && status->raftIndex < probe.status->raftIndex && status->memberId == probe.memberId)
@@ -125,20 +125,20 @@ void StatusPoller::storeStatus(const QUrl &address, Result<MemberStatus> status,
         probe.roundTrip = roundTrip;
         probe.status = std::move(*status);
     }
-    checkReads(address, probe);
-    checkList(address, probe);
+    sendTestReadIfDue(address, probe);
+    checkMemberListAt(address, probe);
     if (!isNews)
         return;
     if (const auto scrape = m_answers.scrapes.find(address); scrape != m_answers.scrapes.end())
         scrape->second.sentAt = 0;
     // If the member list is being reread, emit only when it arrives: it shows which cluster the member is in.
     if (!probe.members || !m_calls[address].listing.isActive())
-        emit newsArrived();
+        emit memberStatusChanged();
 }
 
 /// Runs after each status answer, and sends a test read when one is due. The read counts as failed only if
 /// status requests that were sent much later are answered first. So a slow link cannot make it fail.
-void StatusPoller::checkReads(const QUrl &address, EndpointProbe &probe)
+void StatusPoller::sendTestReadIfDue(const QUrl &address, EndpointProbe &probe)
 {
     const MemberState *const one = m_state.find(probe.memberId);
     // Send no read without a leader. It would only make other clients' reads wait longer for their error.
@@ -169,13 +169,13 @@ void StatusPoller::checkReads(const QUrl &address, EndpointProbe &probe)
                 probe.failingReads.recordPresence(false, isProof ? steadyNow() : 0);
             probe.hasServedReads |= bool(read);
             probe.wantsLogin = wantsLogin && probe.hasServedReads && !m_state.isV2;
-            emit newsArrived();
+            emit memberStatusChanged();
         });
 }
 
 /// Runs after each status answer. It reads the member list at this address when the status has changed, and
 /// for as long as that list differs from the cluster's.
-void StatusPoller::checkList(const QUrl &address, EndpointProbe &probe)
+void StatusPoller::checkMemberListAt(const QUrl &address, EndpointProbe &probe)
 {
     if (!probe.answers()) {
         m_calls[address].listing.cancel();
@@ -201,7 +201,7 @@ void StatusPoller::checkList(const QUrl &address, EndpointProbe &probe)
             probe.members =
                 members && members->size() <= maxListedMembers ? std::move(*members) : std::vector<Member>();
             compare();
-            emit newsArrived();
+            emit memberStatusChanged();
         });
 }
 
@@ -216,12 +216,12 @@ void StatusPoller::markOverdueRequests()
     const LinkSpeed link = m_sources.link();
     // Keep the old link speed if the session has failed over to an unmeasured endpoint that is silent too.
     const auto inUse = m_answers.probes.find(m_sources.endpoints().value(0));
-    if (link.roundTrip > 0 || (inUse != m_answers.probes.end() && inUse->second.isHeard()))
+    if (link.roundTrip > 0 || (inUse != m_answers.probes.end() && inUse->second.hasAnsweredOrDeniedAccess()))
         m_answers.link = link;
     m_answers.link.isBusy = link.isBusy;
 
     const qint64 overdue =
-        steadyNow() - (m_isWatched ? longestSilence : longestUnwatchedSilence) - linkAllowance();
+        steadyNow() - (m_isWatched ? longestSilence : longestUnwatchedSilence) - extraTimeoutForRemoteLink();
     for (auto &[address, probe] : m_answers.probes) {
         if (probe.isAsking && probe.sentAt < overdue) {
             probe.error = Error{.kind = ErrorKind::Timeout, .fate = RequestFate::MaybeSent};
@@ -238,7 +238,7 @@ void StatusPoller::markOverdueRequests()
 
 /// The extra time that a remote link needs for the first answer on a new connection, in milliseconds. The
 /// round trip to the fastest member is used, because it includes the link's current queueing delay.
-qint64 StatusPoller::linkAllowance() const
+qint64 StatusPoller::extraTimeoutForRemoteLink() const
 {
     constexpr qint64 roundTrips = 4; // a new connection needs 1 for TCP, 2 for TLS 1.2 and 1 for the call
     if (!m_answers.link.isRemote)
@@ -270,12 +270,12 @@ void StatusPoller::deferErrorsOfRemoteLink()
         } else if (probe.error && !probe.isBlamed) {
             if (!probe.excuse)
                 probe.excusedSince = probe.unansweredAt;
-            checkReads(address, probe);
+            sendTestReadIfDue(address, probe);
             probe.excuse = std::exchange(probe.error, std::nullopt);
             probe.isIdle = true;
         }
         const bool isAwaited = probe.isAsking && !probe.error && !probe.excuse;
-        isCutOff &= !probe.isHeard() && !isAwaited;
+        isCutOff &= !probe.hasAnsweredOrDeniedAccess() && !isAwaited;
     }
     for (auto &[address, probe] : m_answers.probes) {
         if (!probe.excuse)
@@ -298,9 +298,9 @@ void StatusPoller::deferErrorsOfRemoteLink()
 /// merely congested link would keep the answers in order.
 void StatusPoller::checkDeferredError(const QUrl &address, EndpointProbe &probe)
 {
-    const qint64 lead = probe.isRetried ? longestSilence + linkAllowance() : pollTimes::tick / 2;
+    const qint64 lead = probe.isRetried ? longestSilence + extraTimeoutForRemoteLink() : pollTimes::tick / 2;
     const auto witness = std::ranges::find_if(m_answers.probes, [&probe, lead](const auto &other) {
-        return other.second.isHeard() && other.second.askedAt > probe.excusedSince + lead;
+        return other.second.hasAnsweredOrDeniedAccess() && other.second.askedAt > probe.excusedSince + lead;
     });
     if (witness == m_answers.probes.end())
         return;
@@ -323,7 +323,7 @@ void StatusPoller::retrySilent()
     QList<QUrl> silent;
     bool doesAnyAnswer = false;
     for (const auto &[address, probe] : m_answers.probes) {
-        doesAnyAnswer |= probe.isHeard();
+        doesAnyAnswer |= probe.hasAnsweredOrDeniedAccess();
         if (probe.isSilent() && probe.memberId != 0)
             silent += address;
     }
@@ -338,7 +338,7 @@ void StatusPoller::retrySilent()
         if (std::exchange(probe.isRetried, true) && !isBack)
             continue;
         reconnect(address, probe);
-        checkReads(address, probe);
+        sendTestReadIfDue(address, probe);
         if (doesAnyAnswer) {
             probe.error.reset();
             probe.isIdle = true;
@@ -353,11 +353,11 @@ void StatusPoller::markLateAndSilent()
 {
     const qint64 now = steadyNow();
     for (auto &[address, probe] : m_answers.probes) {
-        const bool isLate = probe.error
-                                ? probe.error->kind == ErrorKind::Timeout
-                                : probe.isAsking &&
-                                      now - probe.sentAt > pollTimes::answer * 3 / 4 + linkAllowance() &&
-                                      !m_answers.link.isBusy;
+        const bool isLate =
+            probe.error ? probe.error->kind == ErrorKind::Timeout
+                        : probe.isAsking &&
+                              now - probe.sentAt > pollTimes::answer * 3 / 4 + extraTimeoutForRemoteLink() &&
+                              !m_answers.link.isBusy;
         if (std::exchange(probe.isLate, isLate) != isLate && isLate && m_answers.scrapes.contains(address))
             m_answers.scrapes[address].sentAt = 0;
         if (!probe.isSilent()) {

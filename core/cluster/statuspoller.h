@@ -26,7 +26,7 @@ public:
     StatusPoller(const ClusterSources &sources, const ClusterState &state, ClusterAnswers &answers);
 
     /// `isWatched`: the Cluster page is visible. Otherwise fewer addresses are polled, with a longer timeout.
-    void setWatched(bool isWatched) { m_isWatched = isWatched; }
+    void setClusterPageVisible(bool isWatched) { m_isWatched = isWatched; }
     /// Requests the status at each address that is needed now. `isDue`, if given, narrows these down.
     void pollAddresses(const std::function<bool(const QUrl &)> &isDue = {});
     /// Like pollAddresses(), but only for addresses that are new, or have no current answer.
@@ -36,9 +36,9 @@ public:
 
 signals:
     /// An answer differs from the former one in a way that may change the verdict.
-    void newsArrived();
+    void memberStatusChanged();
     /// An address of a known member has stopped answering. The member may have been removed.
-    void memberLost();
+    void memberStoppedAnswering();
 
 private:
     struct Calls
@@ -55,10 +55,10 @@ private:
     [[nodiscard]] bool isPolledWhileHidden(const QUrl &address) const;
     void requestStatus(const QUrl &address);
     void storeStatus(const QUrl &address, Result<MemberStatus> status, double roundTrip);
-    void checkReads(const QUrl &address, EndpointProbe &probe);
-    void checkList(const QUrl &address, EndpointProbe &probe);
+    void sendTestReadIfDue(const QUrl &address, EndpointProbe &probe);
+    void checkMemberListAt(const QUrl &address, EndpointProbe &probe);
     void markOverdueRequests();
-    [[nodiscard]] qint64 linkAllowance() const;
+    [[nodiscard]] qint64 extraTimeoutForRemoteLink() const;
     void reconnect(const QUrl &address, EndpointProbe &probe);
     void retrySilent();
     void deferErrorsOfRemoteLink();

@@ -69,12 +69,12 @@ private:
 
     void planSnapshotRestore()
     {
-        const bool isRefused = isEmbedded() && !m_task.hasChecksum;
+        const bool isRefused = isK3sOrRke2() && !m_task.hasChecksum;
         const QString path = isRefused ? QString() : addUnpackStep();
         if (isRefused)
             finishStep(AddChecksum);
         addStopStep(StopAll);
-        if (isEmbedded()) {
+        if (isK3sOrRke2()) {
             // Use an absolute path and no S3. Otherwise k3s looks in its data folder or the S3 bucket.
             m_lines += u"snapshot=$(realpath %1)"_s.arg(wordOrVariable(path, "SNAPSHOT"));
             resetCluster(uR"( --cluster-reset-restore-path="$snapshot" --etcd-s3=false)"_s);
@@ -107,25 +107,26 @@ private:
                                : systemctlLine("start --no-block");
         finishStep(StartRestored);
         clearAlarms(cluster);
-        checkAndResume(cluster);
+        addCheckAndResumeSteps(cluster);
     }
 
     void planForcedNewCluster()
     {
         addStopStep(StopAll);
         const QString data = dataDirectory();
-        m_lines += u"cp -a %1/member %2"_s.arg(data, newFolder(isEmbedded() ? serverFolder() : data, "copy"));
+        m_lines +=
+            u"cp -a %1/member %2"_s.arg(data, newFolder(isK3sOrRke2() ? serverFolder() : data, "copy"));
         finishStep(CopyData, m_subject);
 
         // `ls` fails the step if the data is missing, or the member would start as an empty cluster.
         m_lines += u"ls -d %1/member/wal"_s.arg(dataDirectory());
-        if (isEmbedded())
+        if (isK3sOrRke2())
             resetCluster({});
         else
             addStartLines({u"--force-new-cluster=true"_s});
         finishStep(ForceNewCluster, m_subject);
 
-        if (isEmbedded()) {
+        if (isK3sOrRke2()) {
             m_lines += systemctlLine("start");
         } else if (isKubeadm()) {
             addEtcdctl({m_subject}, u"endpoint health"_s);
@@ -144,14 +145,14 @@ private:
             addJoinSteps(member, cluster);
             cluster.push_back(member);
         }
-        checkAndResume(cluster);
+        addCheckAndResumeSteps(cluster);
     }
 
     void planMemberReplacement()
     {
         addStopStep(Stop, m_subject);
-        addEtcdctl(m_others, "member remove "_L1 +
-                                 (m_subject.id ? QString::number(m_subject.id, 16) : variable("MEMBER_ID")));
+        addEtcdctl(m_others, "member remove "_L1 + (m_subject.id ? QString::number(m_subject.id, 16)
+                                                                 : useShellVariable("MEMBER_ID")));
         finishStep(Remove, m_subject);
         addJoinSteps(m_subject, m_others);
         std::vector<Member> cluster = m_others;
@@ -170,7 +171,7 @@ private:
         if (isKubeadm()) {
             m_lines += {"mkdir -p "_L1 + stoppedManifests, "cd "_L1 + manifests,
                         u"for file in %1etcd.yaml; do\n    [ ! -e $file ] || mv $file %2\n  done"_s.arg(
-                            kind == StopAll ? controlPlane() : QString(), stoppedManifests),
+                            kind == StopAll ? controlPlaneManifestNames() : QString(), stoppedManifests),
                         u"while pgrep -x %1 >/dev/null; do sleep 1; done"_s.arg(
                             kind == StopAll ? "'etcd|kube-apiserver'"_L1 : "etcd"_L1)};
         }
@@ -256,7 +257,7 @@ private:
     /// cluster keeps its quorum if the member fails to start.
     void addJoinSteps(const Member &member, std::vector<Member> cluster)
     {
-        if (isEmbedded()) {
+        if (isK3sOrRke2()) {
             moveDataAside();
             m_lines += systemctlLine("start");
             return finishStep(Join, member);
@@ -270,9 +271,9 @@ private:
         cluster.push_back(member);
         const bool isKnown = !asked.empty() && uniqueName(member) == member.name;
         moveDataAside();
-        addStartLines(
-            {"--initial-cluster="_L1 + (isKnown ? initialCluster(cluster) : variable("INITIAL_CLUSTER")),
-             u"--initial-cluster-state=existing"_s});
+        addStartLines({"--initial-cluster="_L1 +
+                           (isKnown ? initialCluster(cluster) : useShellVariable("INITIAL_CLUSTER")),
+                       u"--initial-cluster-state=existing"_s});
         finishStep(Join, member);
         if (!hasLearners || member.isLearner)
             return;
@@ -281,12 +282,12 @@ private:
         finishStep(Promote, member);
     }
 
-    void checkAndResume(const std::vector<Member> &cluster)
+    void addCheckAndResumeSteps(const std::vector<Member> &cluster)
     {
         addCheckStep(cluster);
         if (!isKubeadm())
             return;
-        m_lines += {"cd "_L1 + stoppedManifests, "mv "_L1 + controlPlane() + manifests,
+        m_lines += {"cd "_L1 + stoppedManifests, "mv "_L1 + controlPlaneManifestNames() + manifests,
                     u"systemctl restart kubelet"_s};
         finishStep(ResumeKubernetes);
         addCheckStep(cluster);
@@ -349,7 +350,8 @@ private:
             m_settings += flag.mid(2);
             m_lines.prepend(
                 orFail(u"grep -v '^ *#' %2 | grep -Eio '%1[=:\" ]+[^ ]*' |\n    grep -qF -e %3"_s.arg(
-                           QString(name).replace(u'-', u'.'), variable("CONFIG_FILE"), flag.section(u'=', 1)),
+                           QString(name).replace(u'-', u'.'), useShellVariable("CONFIG_FILE"),
+                           flag.section(u'=', 1)),
                        u"First set %1 as this step says."_s.arg(name)));
         }
         m_lines += {u"systemctl daemon-reload"_s, systemctlLine("restart")};
@@ -358,13 +360,13 @@ private:
     /// Moves the old data into a subfolder, because the data directory itself is often a mount point.
     void moveDataAside()
     {
-        const QString parent = isEmbedded() ? serverFolder() : dataDirectory();
+        const QString parent = isK3sOrRke2() ? serverFolder() : dataDirectory();
         // Stop if a running etcd has locked the data: the host or DATA_DIR may be a healthy member's.
         m_lines +=
             u"if [ -f %1 ] && ! flock -n %1 true; then\n    echo 'etcd is using this data' >&2; exit 1\n  fi"_s
-                .arg(parent + (isEmbedded() ? "/db/etcd"_L1 : ""_L1) + "/member/snap/db"_L1);
+                .arg(parent + (isK3sOrRke2() ? "/db/etcd"_L1 : ""_L1) + "/member/snap/db"_L1);
         m_lines += u"if [ -e %1 ]; then\n    mv %1 %2\n  fi"_s.arg(
-            parent + (isEmbedded() ? "/db"_L1 : "/member"_L1), newFolder(parent, "old"));
+            parent + (isK3sOrRke2() ? "/db"_L1 : "/member"_L1), newFolder(parent, "old"));
     }
 
     /// Adds an etcdctl call. It uses ETCDCTL_* variables, as etcdctl refuses a flag whose variable is set.
@@ -411,14 +413,14 @@ private:
                            .settings = std::exchange(m_settings, {})});
     }
 
-    QString variable(const char *name)
+    QString useShellVariable(const char *name)
     {
         m_variables += QLatin1String(name);
         return u"\"$%1\""_s.arg(QLatin1String(name));
     }
     QString wordOrVariable(const QString &text, const char *otherwise)
     {
-        return text.isEmpty() ? variable(otherwise) : shellWord(text);
+        return text.isEmpty() ? useShellVariable(otherwise) : shellWord(text);
     }
     QString nameOf(const Member &member) { return wordOrVariable(member.name, "MEMBER_NAME"); }
     QString peersOf(const Member &member) { return wordOrVariable(member.peerUrls.join(u','), "PEER_URL"); }
@@ -439,7 +441,7 @@ private:
         QStringList peers;
         for (const Member &member : members) {
             if (member.peerUrls.isEmpty())
-                return variable("INITIAL_CLUSTER");
+                return useShellVariable("INITIAL_CLUSTER");
             for (const QString &url : member.peerUrls)
                 peers += uniqueName(member) + u'=' + url;
         }
@@ -449,14 +451,14 @@ private:
     }
     QString dataDirectory()
     {
-        return isEmbedded()  ? serverFolder() + "/db/etcd"_L1
+        return isK3sOrRke2() ? serverFolder() + "/db/etcd"_L1
                : isKubeadm() ? u"/var/lib/etcd"_s
-                             : variable("DATA_DIR");
+                             : useShellVariable("DATA_DIR");
     }
     [[nodiscard]] QString serverFolder() const { return u"/var/lib/rancher/%1/server"_s.arg(m_program); }
     QString systemctlLine(const char *verb)
     {
-        const QString unit = isPlain()                             ? variable("SERVICE")
+        const QString unit = isPlain()                             ? useShellVariable("SERVICE")
                              : m_installation == Installation::K3s ? u"k3s"_s
                                                                    : u"rke2-server"_s;
         return u"systemctl %1 %2"_s.arg(QLatin1String(verb), unit);
@@ -469,7 +471,7 @@ private:
     {
         return "\"$(mktemp -d "_L1 + parent + u'/' + QLatin1String(name) + "-\"$(date +%F)\"-XXXXXX)\""_L1;
     }
-    static QString controlPlane()
+    static QString controlPlaneManifestNames()
     {
         return u"kube-apiserver.yaml kube-controller-manager.yaml kube-scheduler.yaml "_s;
     }
@@ -477,7 +479,7 @@ private:
 
     [[nodiscard]] bool isPlain() const { return m_installation == Installation::Plain; }
     [[nodiscard]] bool isKubeadm() const { return m_installation == Installation::Kubeadm; }
-    [[nodiscard]] bool isEmbedded() const { return !m_program.isEmpty(); }
+    [[nodiscard]] bool isK3sOrRke2() const { return !m_program.isEmpty(); }
 
     const RestoreTask &m_task;
     const Installation m_installation;

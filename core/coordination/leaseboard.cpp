@@ -63,7 +63,7 @@ LeaseBoard::LeaseBoard(Leases &leases, KeyStore &store, KeyIndex &index)
     , m_finder(&leases, store, index)
 {
     index.addListener(*this);
-    connect(&m_finder, &LeaseFinder::finished, this, [this] { announce(false); });
+    connect(&m_finder, &LeaseFinder::leaseSearchFinished, this, [this] { announce(false); });
     m_listTimer.setInterval(listInterval);
     connect(&m_listTimer, &QTimer::timeout, this, &LeaseBoard::list);
     m_askTimer.setInterval(questionInterval);

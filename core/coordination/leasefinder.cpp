@@ -46,7 +46,7 @@ LeaseFinder::LeaseFinder(Leases *leases, KeyStore &store, KeyIndex &index)
 {
     index.addListener(*this);
     m_start.setSingleShot(true);
-    connect(&m_start, &QTimer::timeout, this, &LeaseFinder::start);
+    connect(&m_start, &QTimer::timeout, this, &LeaseFinder::startLeaseSearch);
     m_pause.setSingleShot(true);
     connect(&m_pause, &QTimer::timeout, this, [this] { requestKeysOfLeases(laterQuestions); });
     connect(&m_slicer, &Slicer::finished, this, [this] { std::exchange(m_afterSlices, {})(); });
@@ -89,7 +89,7 @@ void LeaseFinder::startSoon(int milliseconds)
     m_start.start(milliseconds);
 }
 
-void LeaseFinder::start()
+void LeaseFinder::startLeaseSearch()
 {
     // This server's listings include leases. The index doubted that while the server's version was unknown.
     if (m_store.features().leasesWithoutValues)
@@ -97,7 +97,7 @@ void LeaseFinder::start()
     if (std::exchange(m_hasNewKeys, false) && m_index.hasUnknownLeases())
         return m_start.start(quietTime);
     if (!m_index.hasUnknownLeases())
-        return finish();
+        return finishLeaseSearch();
     if (!m_leases || m_isRefused)
         return readLocks();
 
@@ -159,7 +159,7 @@ void LeaseFinder::addLeasesToIndex()
         if (!m_toAsk.empty())
             return m_pause.start(questionPause);
         m_index.setLeasesKnown(m_revision);
-        m_index.hasUnknownLeases() ? startSoon(quietTime) : finish();
+        m_index.hasUnknownLeases() ? startSoon(quietTime) : finishLeaseSearch();
     });
 }
 
@@ -188,7 +188,7 @@ void LeaseFinder::readLocks()
             }
         });
         m_call.then(this, [this](const Result<void> &read) {
-            !read &&read.error().mayPass() ? startSoon(retryTime) : finish();
+            !read &&read.error().mayPass() ? startSoon(retryTime) : finishLeaseSearch();
         });
     });
 }
@@ -199,12 +199,12 @@ void LeaseFinder::restartAfterError(const Error &error)
     startSoon(m_isRefused ? 0 : retryTime);
 }
 
-void LeaseFinder::finish()
+void LeaseFinder::finishLeaseSearch()
 {
     if (m_hasNewKeys && m_index.hasUnknownLeases())
         return startSoon(quietTime);
     m_state = m_index.hasUnknownLeases() ? State::OnlyLocks : State::Known;
-    emit finished();
+    emit leaseSearchFinished();
 }
 
 void LeaseFinder::runInSlices(std::function<bool()> step, std::function<void()> then)

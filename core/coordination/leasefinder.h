@@ -41,18 +41,18 @@ public:
 
 signals:
     /// Emitted from the event loop when state() has become Known or OnlyLocks.
-    void finished();
+    void leaseSearchFinished();
 
 private:
     void keyChanged(const Change &change) override;
     void keysForgotten() override;
     void startSoon(int milliseconds);
-    void start();
+    void startLeaseSearch();
     void requestKeysOfLeases(size_t count);
     void addLeasesToIndex();
     void readLocks();
     void restartAfterError(const Error &error);
-    void finish();
+    void finishLeaseSearch();
     void runInSlices(std::function<bool()> step, std::function<void()> then);
 
     Leases *const m_leases;
@@ -60,7 +60,7 @@ private:
     KeyIndex &m_index;
     State m_state = State::Known;
     bool m_isRefused = false;
-    bool m_hasNewKeys = false; // a key with an unknown lease has come since start()
+    bool m_hasNewKeys = false; // a key with an unknown lease has come since startLeaseSearch()
     qint64 m_revision = 0;     // the store's revision just before the leases were listed
     std::vector<qint64> m_toAsk;
     std::vector<LeaseState> m_answers;

@@ -39,7 +39,7 @@ LockObserver::LockObserver(KeySpace &keys, LeaseLocks &claims, const LeaseBoard 
     }
     m_furtherLeases = std::make_unique<LeaseFinder>(nullptr, keys.store(), m_furtherIndex);
     for (const LeaseFinder *finder : {&leases.finder(), &std::as_const(*m_furtherLeases)}) {
-        connect(finder, &LeaseFinder::finished, this, [this] {
+        connect(finder, &LeaseFinder::leaseSearchFinished, this, [this] {
             refresh();
             emit changed();
         });

@@ -42,14 +42,14 @@ void TtlLeaderKeys::keyChanged(const Change &change)
         m_keys.erase(key);
     else
         m_keys[key].changed = ++m_changes;
-    emit touched();
+    emit leaderKeysChanged();
 }
 
 void TtlLeaderKeys::keysForgotten()
 {
     for (auto &[name, key] : m_keys)
         key.changed = ++m_changes;
-    emit touched();
+    emit leaderKeysChanged();
 }
 
 Call<std::vector<LockQueue>> TtlLeaderKeys::all()
@@ -143,7 +143,7 @@ Call<Position> TtlLeaderKeys::remove(const Contender &contender)
 std::unique_ptr<LockWatch> TtlLeaderKeys::watch()
 {
     auto watch = std::make_unique<LockWatch>();
-    connect(this, &TtlLeaderKeys::touched, watch.get(), &LockWatch::changed);
+    connect(this, &TtlLeaderKeys::leaderKeysChanged, watch.get(), &LockWatch::changed);
     return watch;
 }
 

@@ -53,7 +53,7 @@ public:
     }
 
 signals:
-    void touched();
+    void leaderKeysChanged();
 
 private:
     struct Key

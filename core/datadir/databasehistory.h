@@ -29,7 +29,7 @@ public:
     explicit DatabaseHistory(const SnapshotContents &contents);
 
     /// False if bytes of the database were corrupted, not just lost. Such a database proves nothing.
-    [[nodiscard]] bool isTrusted() const { return !m_isGarbled; }
+    [[nodiscard]] bool isFreeOfCorruptBytes() const { return !m_isGarbled; }
     [[nodiscard]] bool isIntact() const { return m_isIntact; }
     [[nodiscard]] bool hasAllVersionsOf(qint64 revision) const;
     /// The numbers of the stored versions of this revision, as a half-open range.

@@ -203,7 +203,7 @@ bool replaceHistoryAfter(qint64 revision, const RaftLog &log, SnapshotContents &
     const bool isFilled = fill(replay) && !hasLostRevision(contents, keys.revision() + 1, newest.value) &&
                           replay.copyUpTo(newest.value);
     if (isFilled) {
-        keys.moveInto(contents, keys.changes());
+        keys.moveInto(contents, keys.changeCount());
         loss->gaps.clear();
         loss->doubted.clear();
         loss->uncertainUpTo = 0;

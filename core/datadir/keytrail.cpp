@@ -24,7 +24,7 @@ public:
         , m_history(*files.contents)
         , m_key(key)
     {
-        if (outcomes.beginsEmpty())
+        if (outcomes.storeWasEmptyAtWalStart())
             m_presence = Presence::Absent;
         else
             markKeyUnknown();
@@ -108,21 +108,22 @@ private:
             return;
         const TouchFate fate(m_history, m_outcomes, one, row);
         const bool hasLease = mayHaveLease && m_presence == Presence::Present && m_leases.size() == 1;
-        const KeyTouch touch = fate.touchOf(nullptr, m_key, hasLease ? Presence::Present : Presence::Unknown);
+        const KeyTouch touch =
+            fate.describeWriteToKey(nullptr, m_key, hasLease ? Presence::Present : Presence::Unknown);
         if (!mayHaveLease && touch.fate != KeyTouch::Fate::Done)
             return;
         addStep(row, one, fate, touch, 0);
-        if (touch.isPossible())
+        if (touch.mayHaveTakenEffect())
             applyDeletion(touch.fate == KeyTouch::Fate::Done);
     }
 
     void addWrite(qsizetype row, const RequestWrites &one, const RequestWrites::Write &write)
     {
         const TouchFate fate(m_history, m_outcomes, one, row);
-        const KeyTouch touch = fate.touchOf(&write, m_key, m_presence);
+        const KeyTouch touch = fate.describeWriteToKey(&write, m_key, m_presence);
         addStep(row, one, fate, touch, int(&write - one.writes.data()));
         const bool isDone = touch.fate == KeyTouch::Fate::Done;
-        if (!touch.isPossible())
+        if (!touch.mayHaveTakenEffect())
             return;
         if (touch.isDelete)
             return applyDeletion(isDone || fate.wasRun(&write));

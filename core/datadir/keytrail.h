@@ -39,7 +39,7 @@ struct KeyTouch
     bool keepsValue = false;
     qint64 lease = 0;
 
-    [[nodiscard]] bool isPossible() const { return fate <= Fate::BranchUnknown; }
+    [[nodiscard]] bool mayHaveTakenEffect() const { return fate <= Fate::BranchUnknown; }
 };
 
 /// One write or lease revocation in the WAL that concerns the key of a KeyTrail.

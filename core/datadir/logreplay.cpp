@@ -71,7 +71,7 @@ std::shared_ptr<const LogReplay> LogReplay::run(const RaftLog &log, SnapshotCont
     ReplayedKeys keys(contents);
     RequestApplier applier(log, contents, keys);
     Reach &reach = replay->m_all;
-    reach = {.lastIndex = storedIndex, .revision = keys.revision(), .keys = keys.count()};
+    reach = {.lastIndex = storedIndex, .revision = keys.revision(), .keys = keys.keyCount()};
     replay->m_stored = replay->m_agreed = reach;
 
     const bool isLong = storedIndex >= 0 && log.facts().lastIndex - storedIndex > longReplay;
@@ -105,13 +105,13 @@ std::shared_ptr<const LogReplay> LogReplay::run(const RaftLog &log, SnapshotCont
         if (result.stop != Stop::None)
             break;
 
-        reach = {entry.index, reach.requests + 1, keys.revision(), keys.count()};
+        reach = {entry.index, reach.requests + 1, keys.revision(), keys.keyCount()};
         replay->m_outcomes.push_back({quint32(reach.revision - replay->m_stored.revision),
                                       quint8(result.effect), quint8(result.branch)});
         if (isAgreed)
             replay->m_agreed = reach;
         if (!chosen) {
-            chosenChanges = keys.changes();
+            chosenChanges = keys.changeCount();
             chosenTerm = entry.term;
         }
         if (isLong)

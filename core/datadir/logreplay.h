@@ -53,7 +53,7 @@ public:
     /// The result for any choice, not only the one passed to run(). Apply::None gives the stored database.
     [[nodiscard]] Reach resultOfApplying(RecoveryChoice::Apply apply) const;
     /// Entries up to this index are committed.
-    [[nodiscard]] qint64 agreedIndex() const { return m_agreedIndex; }
+    [[nodiscard]] qint64 committedIndex() const { return m_agreedIndex; }
     /// Empty for an index that the database has already applied, or that the replay did not reach.
     [[nodiscard]] std::optional<RequestOutcome> outcomeOf(qint64 index) const;
     /// The users whose password was set by a replayed request of etcd 3.4. That release logs passwords in

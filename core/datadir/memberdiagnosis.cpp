@@ -304,7 +304,8 @@ private:
         // If the newest .snap file is missing, where etcd starts depends on its version, which must be known.
         const bool isStartKnown = start == newest || isAtLeast(0);
 
-        checkDatabaseAgainst(start, isStartKnown && m_folder.hasSnapFolder, logBegin <= start && isWhole);
+        checkDatabaseAgainstWalStart(start, isStartKnown && m_folder.hasSnapFolder,
+                                     logBegin <= start && isWhole);
         if (logBegin > newest) {
             const RaftLogFault missing{.kind = RaftLogFault::Kind::MissingSegment,
                                        .segment = m_folder.wal.begin()->first};
@@ -317,7 +318,7 @@ private:
         }
     }
 
-    void checkDatabaseAgainst(qint64 start, bool isStartKnown, bool hasEntries)
+    void checkDatabaseAgainstWalStart(qint64 start, bool isStartKnown, bool hasEntries)
     {
         const char *const noSnapshotFile = "snapshot file doesn't exist";
         const qint64 applied = m_files.databaseIndex;

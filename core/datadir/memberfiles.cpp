@@ -35,7 +35,7 @@ RequestStatus MemberFiles::statusOf(const RaftLog::Entry &entry) const
         return RequestStatus::NotKnown;
     if (entry.index <= databaseIndex)
         return RequestStatus::Applied;
-    return entry.index <= replay->agreedIndex() ? RequestStatus::Agreed : RequestStatus::NotKnown;
+    return entry.index <= replay->committedIndex() ? RequestStatus::Agreed : RequestStatus::NotKnown;
 }
 
 std::shared_ptr<const MemberFiles> memberFilesOf(const SnapshotInfo *snapshot)

@@ -21,7 +21,7 @@ OutcomeMatching::OutcomeMatching(std::shared_ptr<const MemberFiles> files)
             [files, isCancelled = m_isCancelled] { return RequestOutcomes::match(*files, *isCancelled); },
             [this](std::shared_ptr<const RequestOutcomes> outcomes) {
                 m_outcomes = std::move(outcomes);
-                emit finished();
+                emit requestOutcomesMatched();
             });
     };
     // For a long WAL, delay the start, because two other long tasks are running: building the tab and listing

@@ -24,12 +24,12 @@ public:
     explicit OutcomeMatching(std::shared_ptr<const MemberFiles> files);
     ~OutcomeMatching() override;
 
-    /// Null before finished().
+    /// Null before requestOutcomesMatched().
     [[nodiscard]] std::shared_ptr<const RequestOutcomes> outcomes() const { return m_outcomes; }
 
 signals:
     /// Emitted once, from the event loop.
-    void finished();
+    void requestOutcomesMatched();
 
 private:
     std::shared_ptr<std::atomic<bool>> m_isCancelled = std::make_shared<std::atomic<bool>>(false);

@@ -99,7 +99,7 @@ std::optional<QByteArray> RaftLog::dataOf(qsizetype row) const
 RaftLog::Place RaftLog::placeOf(qsizetype row) const
 {
     Reader reader(*this);
-    return reader.dataOf(row) ? reader.place() : Place();
+    return reader.dataOf(row) ? reader.locationOfLastRead() : Place();
 }
 
 RaftLog::Reader::Reader(const RaftLog &log)
@@ -135,7 +135,7 @@ std::optional<QByteArrayView> RaftLog::Reader::dataOf(qsizetype row)
     return isSame ? std::optional(data->bytes) : std::nullopt;
 }
 
-RaftLog::Place RaftLog::Reader::place() const
+RaftLog::Place RaftLog::Reader::locationOfLastRead() const
 {
     return {m_log.m_segments[m_segment].file, m_offset};
 }

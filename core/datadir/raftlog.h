@@ -117,7 +117,7 @@ public:
         /// As RaftLog::dataOf(), but the bytes are only valid until the next call.
         [[nodiscard]] std::optional<QByteArrayView> dataOf(qsizetype row);
         /// The file and offset of the data that dataOf() returned last.
-        [[nodiscard]] Place place() const;
+        [[nodiscard]] Place locationOfLastRead() const;
 
     private:
         const RaftLog &m_log;

@@ -94,7 +94,7 @@ public:
         }
     }
 
-    [[nodiscard]] bool endsMatchingKey(const LoggedRequest &request) const
+    [[nodiscard]] bool revokesLeaseOfMatchingKey(const LoggedRequest &request) const
     {
         return request.kind == LoggedRequest::Kind::RevokeLease && m_leases.contains(request.lease);
     }
@@ -244,7 +244,7 @@ std::optional<FilteredRequests> filterRequests(const RaftLog &log, const Request
             matcher.trackLeases(request);
         if (!isInRange)
             return std::nullopt;
-        if (matcher.endsMatchingKey(request))
+        if (matcher.revokesLeaseOfMatchingKey(request))
             return QueryVerdict::Yes;
         if (request.kind == LoggedRequest::Kind::Unknown || !isInRequestGroup(request, filter.group))
             return std::nullopt;

@@ -40,9 +40,9 @@ public:
         const qint64 revision = m_files.replay->resultOfApplying(RecoveryChoice::Apply::None).revision;
         m_outcomes.m_base = std::clamp<qint64>(revision, 1, RevisionBounds::unbounded / 2);
         m_outcomes.m_rows.resize(size_t(m_log.size()));
-        m_outcomes.m_beginsEmpty = beginsEmpty();
-        if (m_outcomes.m_base != revision || !narrowBackwards() || !narrowForwards() ||
-            !determineOutcomes()) {
+        m_outcomes.m_beginsEmpty = storeWasEmptyAtWalStart();
+        if (m_outcomes.m_base != revision || !narrowRevisionBoundsBackwards() ||
+            !narrowRevisionBoundsForwards() || !determineOutcomes()) {
             for (RequestOutcomes::Row &row : m_outcomes.m_rows)
                 row = {.effect = quint8(row.neverWrites ? Effect::NoChange : Effect::Unknown)};
             m_outcomes.m_numbered.clear();
@@ -83,7 +83,7 @@ private:
 
     /// Whether the WAL starts with an empty store. Index 1 alone does not prove that: a restored member's WAL
     /// also begins at 1, with its members and then a snapshot record.
-    [[nodiscard]] bool beginsEmpty() const
+    [[nodiscard]] bool storeWasEmptyAtWalStart() const
     {
         qint64 index = 1;
         std::optional<qsizetype> row = m_log.rowOf(index);
@@ -145,7 +145,7 @@ private:
 
     /// The first pass: narrows the revision bounds from the newest entry to the oldest. It also visits
     /// unapplied entries, as etcd 3.4 stores alarm and user changes without raising its applied index.
-    [[nodiscard]] bool narrowBackwards()
+    [[nodiscard]] bool narrowRevisionBoundsBackwards()
     {
         const Accounts &accounts = m_files.contents->accounts;
         const std::optional<qint64> authRevision = storedAuthRevision();
@@ -182,14 +182,14 @@ private:
             const qint64 after = now.low;
             if (!stored.neverWrites)
                 now = boundsBeforeRequest(row, one, now);
-            recordWitness(row, one, now.low < after && !isObscure ? after : 0);
+            recordRevisionEvidence(row, one, now.low < after && !isObscure ? after : 0);
             if (!narrowBounds(row, now))
                 return false;
         }
         return !m_isCancelled;
     }
 
-    void recordWitness(qsizetype row, const RequestWrites &one, qint64 revision)
+    void recordRevisionEvidence(qsizetype row, const RequestWrites &one, qint64 revision)
     {
         using Comparison = LoggedRequest::Comparison;
         size_t hash = 0;
@@ -237,7 +237,7 @@ private:
         return {};
     }
 
-    [[nodiscard]] bool narrowForwards()
+    [[nodiscard]] bool narrowRevisionBoundsForwards()
     {
         RevisionBounds now = boundsAtStart();
         std::optional<qint64> last;

@@ -32,7 +32,7 @@ public:
     /// Whether it is known that neither an alarm nor a missing permission has refused the request.
     [[nodiscard]] bool isAdmitted(qsizetype row) const;
     /// Whether the store had no keys when the log began.
-    [[nodiscard]] bool beginsEmpty() const { return m_beginsEmpty; }
+    [[nodiscard]] bool storeWasEmptyAtWalStart() const { return m_beginsEmpty; }
 
 private:
     friend class RevisionMatcher;

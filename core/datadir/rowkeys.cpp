@@ -33,7 +33,7 @@ public:
     {
     }
 
-    [[nodiscard]] RowKeys run()
+    [[nodiscard]] RowKeys findKeysAndPreviousValues()
     {
         const bool hasRange = m_one.isRevoke() || std::ranges::any_of(m_one.writes, &Write::isRange);
         const bool isStored = m_history.isIntact() && m_before.isExact() &&
@@ -47,9 +47,9 @@ public:
             addKeysFromDatabase();
         const bool isLogWhole = hasRange && !isStored && addKeysFromLog();
         m_result.mayLackKeys = hasRange && !isStored && !isLogWhole;
-        findFormerValues();
+        findPreviousValues();
         for (auto found = m_found.begin(); found != m_found.end() && !m_isCancelled; ++found)
-            addTouches(found->first, found->second.former);
+            addWritesOfKeyToResult(found->first, found->second.former);
         return std::move(m_result);
     }
 
@@ -119,7 +119,7 @@ private:
     /// whether the WAL is complete from the cluster's start up to the row.
     [[nodiscard]] bool addKeysFromLog()
     {
-        bool isWhole = m_outcomes.beginsEmpty();
+        bool isWhole = m_outcomes.storeWasEmptyAtWalStart();
         qint64 index = 0;
         for (qsizetype row = 0; row < m_row && !m_isCancelled && !m_result.isCut; ++row) {
             const RequestWrites earlier(m_log, m_reader, row);
@@ -208,9 +208,9 @@ private:
     [[nodiscard]] bool resolveFromWrite(qsizetype row, const RequestWrites &one, const TouchFate &fates,
                                         const Write &write, const QByteArray &key, Found &found)
     {
-        const KeyTouch touch = fates.touchOf(&write, key, Presence::Unknown);
+        const KeyTouch touch = fates.describeWriteToKey(&write, key, Presence::Unknown);
         FormerValue &former = found.former;
-        if (!touch.isPossible())
+        if (!touch.mayHaveTakenEffect())
             return false;
         const bool isCertain = touch.fate == Fate::Done || fates.wasRun(&write);
         if (!isCertain)
@@ -260,7 +260,7 @@ private:
         }
     }
 
-    void findFormerValues()
+    void findPreviousValues()
     {
         bool hasAsked = m_before.high <= newestStoredRevision();
         bool hasGap = false;
@@ -289,7 +289,7 @@ private:
     /// Looks in the database for a key that the WAL did not resolve. The WAL begins at `firstIndex`.
     void resolveOlderThanLog(const QByteArray &key, Found &found, bool hasGap, qint64 firstIndex)
     {
-        if (m_outcomes.beginsEmpty() && !hasGap)
+        if (m_outcomes.storeWasEmptyAtWalStart() && !hasGap)
             return useStoredVersion(found, std::nullopt);
         const std::optional<StoredVersion> stored = m_history.newest(key, m_before.high);
         const bool isBefore = stored && (stored->modRevision <= m_before.low || !m_history.isIntact());
@@ -305,7 +305,7 @@ private:
             useStoredVersion(found, stored);
     }
 
-    void addTouches(const QByteArray &key, const FormerValue &former)
+    void addWritesOfKeyToResult(const QByteArray &key, const FormerValue &former)
     {
         const TouchFate fates(m_history, m_outcomes, m_one, m_row);
         const bool hasValue = former.source == Source::Database || former.source == Source::Log;
@@ -315,7 +315,7 @@ private:
                                   : isThere ? Presence::Present
                                             : Presence::Absent;
         const auto add = [&](const Write *write) {
-            KeyTouch touch = fates.touchOf(write, key, presence);
+            KeyTouch touch = fates.describeWriteToKey(write, key, presence);
             const bool isNamed = write && !write->isRange();
             if (!isNamed && touch.fate != Fate::Done && !(hasValue && presence != Presence::Absent))
                 return;
@@ -353,7 +353,7 @@ private:
 std::optional<RowKeys> keysOfRow(const MemberFiles &files, const RequestOutcomes &outcomes, qsizetype row,
                                  const std::atomic<bool> &isCancelled, const std::optional<QByteArray> &only)
 {
-    RowKeys keys = FormerValueSearch(files, outcomes, row, isCancelled, only).run();
+    RowKeys keys = FormerValueSearch(files, outcomes, row, isCancelled, only).findKeysAndPreviousValues();
     return isCancelled ? std::nullopt : std::optional(std::move(keys));
 }
 

@@ -75,7 +75,7 @@ public:
             }
             if (problem == Problem::None) {
                 m_offset = record.end;
-            } else if (problem == Problem::Zero && m_offset > 0 && writtenEnd() <= m_offset) {
+            } else if (problem == Problem::Zero && m_offset > 0 && offsetOfTrailingZeros() <= m_offset) {
                 m_scan.checksumAfter = m_checksum;
                 break;
             } else if (!skipDamage(record, problem)) {
@@ -191,7 +191,7 @@ private:
     }
 
     /// The offset at which the segment's trailing, preallocated zeros begin.
-    qint64 writtenEnd()
+    qint64 offsetOfTrailingZeros()
     {
         for (qint64 end = m_size; !m_writtenEnd; end -= logChunkBytes) {
             const qint64 begin = std::max(m_offset, end - logChunkBytes);
@@ -256,7 +256,7 @@ private:
         // Perhaps only the record's stored checksum is damaged, and its data is intact.
         if (problem == Problem::Checksum && hasValidRecordAt({damaged.end, m_computed}))
             return Resumption{damaged.end, m_computed};
-        for (qint64 offset = m_offset; offset < writtenEnd() && m_searchBudget > 0;
+        for (qint64 offset = m_offset; offset < offsetOfTrailingZeros() && m_searchBudget > 0;
              offset += LogRecord::frameBytes) {
             if (offset % logChunkBytes == 0 && !reportProgress(offset))
                 break;
@@ -275,7 +275,8 @@ private:
     {
         using enum RaftLogFault::Kind;
         RaftLogFault fault{.offset = m_offset};
-        fault.bytes = std::max<qint64>(std::max(writtenEnd(), next ? next->offset : 0) - m_offset, 0);
+        fault.bytes =
+            std::max<qint64>(std::max(offsetOfTrailingZeros(), next ? next->offset : 0) - m_offset, 0);
         fault.damagedBytes = next ? next->offset - m_offset : fault.bytes;
         fault.zeros = zeroSectors(m_offset, m_offset + fault.damagedBytes, 16);
         fault.passesFileEnd = problem == Problem::PastEnd && record.end > 0;

@@ -146,7 +146,7 @@ BucketRecords recordsToWrite(const SnapshotContents &contents, const WrittenSnap
     return records;
 }
 
-/// Feeds all buckets of a new snapshot to a BoltWriter. Each call of run() is one full pass.
+/// Feeds all buckets of a new snapshot to a BoltWriter. Each call of writeAllBuckets() is one full pass.
 class SnapshotLayout final
 {
 public:
@@ -161,8 +161,8 @@ public:
 
     /// Returns the meta pages. If `readsValues` is false, zeros replace the values, which gives the same meta
     /// pages. Empty if a value cannot be read, `isFailed` becomes true, or the work is cancelled.
-    [[nodiscard]] std::optional<QByteArray> run(bool readsValues, const BoltWriter::Sink &sink,
-                                                const bool &isFailed) const
+    [[nodiscard]] std::optional<QByteArray> writeAllBuckets(bool readsValues, const BoltWriter::Sink &sink,
+                                                            const bool &isFailed) const
     {
         BoltWriter bolt(sink);
         for (const auto &[name, items] : m_records) {
@@ -229,7 +229,7 @@ Result<WrittenSnapshot> writeSnapshot(const SnapshotContents &contents,
 
     // The meta pages are hashed first, but depend on all other pages. So a dry run computes them first.
     bool isFailed = false;
-    const std::optional<QByteArray> metaPages = layout.run(
+    const std::optional<QByteArray> metaPages = layout.writeAllBuckets(
         false, [&written](QByteArrayView pages) { written.bytes += pages.size(); }, isFailed);
     if (!metaPages)
         return unreadable;
@@ -253,7 +253,7 @@ Result<WrittenSnapshot> writeSnapshot(const SnapshotContents &contents,
         if (piece.append(pages).size() >= writtenPieceSize)
             flush();
     };
-    const bool isWhole = layout.run(true, take, isFailed) == metaPages;
+    const bool isWhole = layout.writeAllBuckets(true, take, isFailed) == metaPages;
     flush();
     if (result && (!isWhole || contents.file.hasChanged()))
         return unreadable;

@@ -121,7 +121,7 @@ Survivor Survivor::of(const MemberFiles &files, const std::atomic<bool> &isCance
 bool shouldForceNewCluster(const MemberFiles &files)
 {
     return files.mayHaveV2Keys && !files.isInUse && flawOfFiles(files) == Survivor::Flaw::None &&
-           files.log->facts().commit >= files.replay->agreedIndex();
+           files.log->facts().commit >= files.replay->committedIndex();
 }
 
 } // namespace etcdscope

@@ -116,7 +116,7 @@ struct LostEntries
     }
 
     /// Whether the entry at `row` is known to be committed.
-    [[nodiscard]] bool isAgreed() const
+    [[nodiscard]] bool isCurrentEntryCommitted() const
     {
         const RaftLog::Entry entry = survivor->log->at(row);
         return !entry.mayBeOverwritten && entry.index <= std::max(survivor->keptIndex, survivor->commit);
@@ -143,7 +143,7 @@ void fillLossFromLogs(SurvivorLoss &loss, std::vector<LostEntries> logs, qint64 
             const std::optional<qint64> index = log.advancePast(after);
             if (!index)
                 continue;
-            if (const std::pair own(*index, (loss.isAgreed || log.foundOn) && !log.isAgreed());
+            if (const std::pair own(*index, (loss.isAgreed || log.foundOn) && !log.isCurrentEntryCommitted());
                 !best || own < rank) {
                 best = &log;
                 rank = own;

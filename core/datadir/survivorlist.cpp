@@ -86,7 +86,7 @@ void SurvivorList::remove(const Survivor &survivor)
     compare();
 }
 
-void SurvivorList::read(const QString &path)
+void SurvivorList::queueDataDirectoryRead(const QString &path)
 {
     if (m_waiting.contains(path))
         return;
@@ -114,7 +114,7 @@ void SurvivorList::readNext()
 {
     m_progress = std::make_shared<SnapshotProgress>();
     m_reading = onWorker(
-        this, [path = reading(), progress = m_progress] { return readSurvivor(path, *progress); },
+        this, [path = pathBeingRead(), progress = m_progress] { return readSurvivor(path, *progress); },
         [this](const SurvivorReading &result) {
             const QString path = m_waiting.takeFirst();
             m_waiting += result.inside;
@@ -124,7 +124,7 @@ void SurvivorList::readNext()
             if (result.survivor)
                 return add(*result.survivor);
             if (result.inside.isEmpty())
-                emit refused(path, result.refusal, result.detail);
+                emit dataDirectoryRejected(path, result.refusal, result.detail);
             emit changed();
         });
 }

@@ -32,11 +32,11 @@ public:
     void add(const Survivor &survivor);
     /// Reads a data directory or an archive of one, and adds it. If `path` contains up to five data
     /// directories, adds all of them.
-    void read(const QString &path);
+    void queueDataDirectoryRead(const QString &path);
     void remove(const Survivor &survivor);
     void stopReading();
 
-    [[nodiscard]] QString reading() const { return m_waiting.value(0); }
+    [[nodiscard]] QString pathBeingRead() const { return m_waiting.value(0); }
     /// The progress of reading the current folder, from 0 to 1.
     [[nodiscard]] double progress() const;
     /// Whether comparison() is out of date, because a folder is being read or a comparison is running.
@@ -44,10 +44,11 @@ public:
     [[nodiscard]] const SurvivorComparison &comparison() const { return m_comparison; }
 
 signals:
-    /// comparison(), reading() or isBusy() has changed.
+    /// comparison(), pathBeingRead() or isBusy() has changed.
     void changed();
     /// `detail` is technical and untranslated, and may be empty.
-    void refused(const QString &path, etcdscope::SurvivorList::Refusal why, const QString &detail);
+    void dataDirectoryRejected(const QString &path, etcdscope::SurvivorList::Refusal why,
+                               const QString &detail);
 
 private:
     void readNext();

@@ -53,7 +53,7 @@ KeyTouch::Fate TouchFate::effectOnKey(const RequestWrites::Write *write, const Q
     const bool isDelete = !write || write->isDelete();
     if (m_outcome.revision > 0) {
         const std::optional<StoredVersion> made = m_history.newest(key, m_outcome.revision);
-        if (made && made->modRevision == m_outcome.revision && m_history.isTrusted()) {
+        if (made && made->modRevision == m_outcome.revision && m_history.isFreeOfCorruptBytes()) {
             const auto fits = [&](const RequestWrites::Write &other) {
                 return (taken == Branch::Unknown || other.branch == taken) &&
                        m_history.mayHaveWritten(other, *made);
@@ -83,7 +83,8 @@ KeyTouch::Fate TouchFate::effectOnKey(const RequestWrites::Write *write, const Q
                                                                                         : Fate::MayBeRefused;
 }
 
-KeyTouch TouchFate::touchOf(const RequestWrites::Write *write, const QByteArray &key, Presence presence) const
+KeyTouch TouchFate::describeWriteToKey(const RequestWrites::Write *write, const QByteArray &key,
+                                       Presence presence) const
 {
     return {.key = key,
             .isDelete = !write || write->isDelete(),

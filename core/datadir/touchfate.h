@@ -21,8 +21,8 @@ public:
     /// for the revocation of a lease.
     [[nodiscard]] bool wasRun(const RequestWrites::Write *write) const;
     /// Leaves KeyTouch::value empty. For a lease revocation, Present means that the key had that lease.
-    [[nodiscard]] KeyTouch touchOf(const RequestWrites::Write *write, const QByteArray &key,
-                                   Presence presence) const;
+    [[nodiscard]] KeyTouch describeWriteToKey(const RequestWrites::Write *write, const QByteArray &key,
+                                              Presence presence) const;
 
 private:
     [[nodiscard]] KeyTouch::Fate effectOnKey(const RequestWrites::Write *write, const QByteArray &key,

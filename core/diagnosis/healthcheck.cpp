@@ -110,9 +110,9 @@ void HealthCheck::finish()
         return;
     m_deadline.stop();
     if (!m_monitor)
-        return emit examined({});
+        return emit clusterExamined({});
     m_monitor->setActive(false);
-    emit examined(m_monitor->state());
+    emit clusterExamined(m_monitor->state());
 }
 
 void HealthCheck::fail(const Error &error)

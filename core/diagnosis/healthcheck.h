@@ -16,8 +16,8 @@ class Session;
 struct ClusterState;
 
 /// Asks a cluster once for its members, their status and their metrics. It reads no keys, cannot write, and
-/// has a session of its own. It emits examined() or failed() within the timeouts of the settings. Destroying
-/// it cancels the check; from a slot, use deleteLater().
+/// has a session of its own. It emits clusterExamined() or failed() within the timeouts of the settings.
+/// Destroying it cancels the check; from a slot, use deleteLater().
 class HealthCheck final : public QObject
 {
     Q_OBJECT
@@ -33,7 +33,7 @@ public:
 
 signals:
     /// After a timeout, some members may still be Reach::Asking. For kine, the state is empty.
-    void examined(const etcdscope::ClusterState &state);
+    void clusterExamined(const etcdscope::ClusterState &state);
     void failed(const etcdscope::Error &error);
 
 private:

@@ -128,7 +128,7 @@ Call<void> Journal::beginWrites(const RunTag &tag, std::shared_ptr<const Writes>
 void Journal::endWrites(quint64 run)
 {
     if (m_log)
-        m_log->end(run);
+        m_log->markWriteRunEnded(run);
 }
 
 void Journal::add(const std::vector<Write> &writes, const RunTag &tag, Position position,

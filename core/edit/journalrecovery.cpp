@@ -60,14 +60,14 @@ JournalRecovery::JournalRecovery(KeySpace &keys)
     : m_keys(keys)
 {
     m_pause.setSingleShot(true);
-    connect(&m_pause, &QTimer::timeout, this, &JournalRecovery::beginRun);
+    connect(&m_pause, &QTimer::timeout, this, &JournalRecovery::recoverNextUnfinishedRun);
     connect(&keys.journal(), &Journal::restored, this, [this] {
         if (!m_reading.isActive())
             m_pause.start(0);
     });
 }
 
-void JournalRecovery::beginRun()
+void JournalRecovery::recoverNextUnfinishedRun()
 {
     const auto &runs = m_keys.journal().runs();
     const auto found =
@@ -128,7 +128,7 @@ void JournalRecovery::resolveEntries(qsizetype end, const Result<std::vector<Ent
         }
         m_next += count;
     }
-    m_next < m_run.size() ? readNextKeys() : endRun();
+    m_next < m_run.size() ? readNextKeys() : finishRecoveryOfRun();
 }
 
 void JournalRecovery::recordOutcome(JournalEntry entry, JournalEntry::Outcome outcome)
@@ -142,7 +142,7 @@ void JournalRecovery::recordOutcome(JournalEntry entry, JournalEntry::Outcome ou
     }
 }
 
-void JournalRecovery::endRun()
+void JournalRecovery::finishRecoveryOfRun()
 {
     Journal &journal = m_keys.journal();
     m_backoff.reset();

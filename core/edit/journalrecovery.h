@@ -30,11 +30,11 @@ public:
     explicit JournalRecovery(KeySpace &keys);
 
 private:
-    void beginRun();
+    void recoverNextUnfinishedRun();
     void readNextKeys();
     void resolveEntries(qsizetype end, const Result<std::vector<Entry>> &read);
     void recordOutcome(JournalEntry entry, JournalEntry::Outcome outcome);
-    void endRun();
+    void finishRecoveryOfRun();
     void removeWrittenWork();
 
     KeySpace &m_keys;

@@ -15,7 +15,7 @@ class UploadWindow final
 public:
     explicit UploadWindow(const LinkSpeed &link);
 
-    [[nodiscard]] qint64 bytes() const { return m_bytes; }
+    [[nodiscard]] qint64 maxBytesInFlight() const { return m_bytes; }
     /// The size of one transaction. Several fit into the window, so the link is busy while responses travel.
     [[nodiscard]] qint64 transactionBytes() const { return m_bytes / 6; }
 

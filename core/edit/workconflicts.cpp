@@ -119,7 +119,7 @@ void WorkConflicts::resolve(const QSet<qsizetype> &ids, Side kept)
     // Restore the drafts after the staged changes, which they already contain and must not get twice.
     for (const Draft &draft : std::as_const(drafts))
         m_pending.replaceWithStored(draft);
-    emit resolved();
+    emit conflictsResolved();
 }
 
 } // namespace etcdscope

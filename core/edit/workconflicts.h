@@ -47,7 +47,7 @@ public:
     void resolve(const QSet<qsizetype> &ids, Side kept);
 
 signals:
-    void resolved();
+    void conflictsResolved();
 
 private:
     [[nodiscard]] bool collides(const StagedChange &stored) const;

@@ -168,9 +168,9 @@ WorkKeeper::WorkKeeper(PendingChanges &pending, Journal &journal, TemplateStore 
     connect(&journal, &Journal::changed, this, &WorkKeeper::changed);
     connect(&pending.stage(), &Stage::changed, this, &WorkKeeper::changed);
     connect(&templates, &TemplateStore::changed, this, &WorkKeeper::changed);
-    connect(m_log.get(), &WriteAheadLog::ended, this, &WorkKeeper::changed);
-    connect(m_log.get(), &WriteAheadLog::failed, this, &WorkKeeper::undoNotKept);
-    connect(m_conflicts.get(), &WorkConflicts::resolved, this, [this] { (void)save(); });
+    connect(m_log.get(), &WriteAheadLog::writeRunEnded, this, &WorkKeeper::changed);
+    connect(m_log.get(), &WriteAheadLog::appendFailed, this, &WorkKeeper::undoNotKept);
+    connect(m_conflicts.get(), &WorkConflicts::conflictsResolved, this, [this] { (void)save(); });
 }
 
 WorkKeeper::~WorkKeeper()
@@ -205,7 +205,7 @@ void WorkKeeper::stop()
     m_pending.setKept(false);
     if (!std::exchange(m_started, false))
         return;
-    m_file->stored.withdrawConsent();
+    m_file->stored.disallowSaving();
     inBackground(
         this,
         [file = m_file] {
@@ -325,7 +325,7 @@ void WorkKeeper::read()
 {
     inBackground(
         this,
-        [file = m_file, keys = m_keys ? m_keys->known() : WorkKeys(), rules = m_secrets.rules] {
+        [file = m_file, keys = m_keys ? m_keys->loadedKeys() : WorkKeys(), rules = m_secrets.rules] {
             return readFile(*file, keys, rules);
         },
         [this, rules = m_secrets.rules](const Reading &reading) {
@@ -369,7 +369,8 @@ void WorkKeeper::useKeys(WorkKeySource *source)
 void WorkKeeper::loadKey(const QUuid &id)
 {
     m_keyWait.start();
-    m_keyCall = m_keys ? m_keys->load(id) : answered<void>(Error{.kind = ErrorKind::Unsupported});
+    m_keyCall =
+        m_keys ? m_keys->loadKeyFromKeychain(id) : answered<void>(Error{.kind = ErrorKind::Unsupported});
     m_keyCall.then(this, [this, id](const Result<void> &loaded) {
         m_keyWait.stop();
         if (loaded)
@@ -392,11 +393,11 @@ void WorkKeeper::requestKey()
     if (!m_started || !m_keys || m_secrets.key || std::exchange(m_hasAskedForKey, true))
         return;
     m_isWaitingForKey = true;
-    m_log->setHeld(true);
+    m_log->setAppendingPaused(true);
     m_keyWait.start();
-    m_keyCall = m_keys->provideKey();
+    m_keyCall = m_keys->loadOrCreateEncryptionKey();
     m_keyCall.then(this, [this](const Result<void> &provided) {
-        if (!provided && m_keys && m_keys->isLocked())
+        if (!provided && m_keys && m_keys->isKeychainLocked())
             emit keyLocked();
         if (m_isWaitingForKey) // else takeKey() was called, or the time is over
             endKeyWait();
@@ -405,11 +406,11 @@ void WorkKeeper::requestKey()
 
 void WorkKeeper::takeKey()
 {
-    if (m_keys->known().contains(m_missingKey))
+    if (m_keys->loadedKeys().contains(m_missingKey))
         return retry();
     if (!m_started || m_secrets.key)
         return;
-    m_secrets.key = m_keys->known().latest();
+    m_secrets.key = m_keys->loadedKeys().latest();
     m_dirty = m_dirty || hasWork();
     emit encrypted();
     m_pending.emitKeptChanged();
@@ -420,7 +421,7 @@ void WorkKeeper::endKeyWait()
 {
     m_keyWait.stop();
     m_isWaitingForKey = false;
-    m_log->setHeld(false);
+    m_log->setAppendingPaused(false);
     reportStoredSecrets();
     if (m_deferredSaves.empty() && !(m_secrets.key && m_dirty))
         return;
@@ -444,7 +445,7 @@ void WorkKeeper::take(const Reading &reading)
     m_conflicts->extractConflicts(mergeable);
     m_started = !reading.isInTheWay;
     const bool hadWork = std::exchange(m_dirty, false);
-    m_secrets.key = m_keys ? m_keys->known().latest() : std::nullopt;
+    m_secrets.key = m_keys ? m_keys->loadedKeys().latest() : std::nullopt;
     const bool needsMigration = m_secrets.key && !reading.work.key && !reading.work.isEmpty();
     if (!reading.work.isEmpty())
         requestKey();
@@ -586,8 +587,8 @@ Call<void> WorkKeeper::save()
     SavedWork work = workOf(m_pending.drafts(), m_journal, m_pending.stage(), m_templates);
     m_conflicts->insertStoredSides(work);
     work.origin = m_origin;
-    work.lastIntent = m_log->lastNumber();
-    work.openIntents = m_log->openNumbers();
+    work.lastIntent = m_log->lastIntentNumber();
+    work.openIntents = m_log->unfinishedIntentNumbers();
     const bool isWhole = work.draftsLeftOut == 0 && m_conflicts->all().isEmpty();
     m_pending.setKept(isWhole);
     if (work.draftsLeftOut > 0)

@@ -138,7 +138,7 @@ signals:
     void waitingForKey();
     /// The file is encrypted, and the keychain is locked or lacks the key. Nothing is saved; see retry().
     void keyMissing();
-    /// The files stay unencrypted until the keychain is unlocked; see WorkKeySource::unlock().
+    /// The files stay unencrypted until the keychain is unlocked; see WorkKeySource::unlockKeychain().
     void keyLocked();
 
 private:

@@ -12,7 +12,8 @@
 
 namespace etcdscope {
 
-/// Provides the encryption keys of work files, on the GUI thread. Only unlock() may prompt for a password.
+/// Provides the encryption keys of work files, on the GUI thread. Only unlockKeychain() may prompt for a
+/// password.
 class WorkKeySource : public QObject
 {
     Q_OBJECT
@@ -21,22 +22,23 @@ class WorkKeySource : public QObject
 public:
     WorkKeySource() = default;
 
-    [[nodiscard]] const WorkKeys &known() const { return m_known; }
-    /// Adds the key with this id to known(). Fails if the keychain is locked or absent, or lacks the key.
-    [[nodiscard]] virtual Call<void> load(const QUuid &id) = 0;
-    /// Makes sure that known() has a key, and creates one if needed.
-    [[nodiscard]] virtual Call<void> provideKey() = 0;
+    [[nodiscard]] const WorkKeys &loadedKeys() const { return m_known; }
+    /// Adds the key with this id to loadedKeys(). Fails if the keychain is locked or absent, or lacks the
+    /// key.
+    [[nodiscard]] virtual Call<void> loadKeyFromKeychain(const QUuid &id) = 0;
+    /// Makes sure that loadedKeys() has a key, and creates one if needed.
+    [[nodiscard]] virtual Call<void> loadOrCreateEncryptionKey() = 0;
     /// Whether the last call has failed only because the keychain would have had to prompt the user.
-    [[nodiscard]] virtual bool isLocked() const = 0;
-    /// As provideKey(), but the desktop may ask for the keychain's password, and the call waits for that. It
-    /// fails if the user cancels. Call it only when the user has chosen to unlock.
-    [[nodiscard]] virtual Call<void> unlock() = 0;
+    [[nodiscard]] virtual bool isKeychainLocked() const = 0;
+    /// As loadOrCreateEncryptionKey(), but the desktop may ask for the keychain's password, and the call
+    /// waits for that. It fails if the user cancels. Call it only when the user has chosen to unlock.
+    [[nodiscard]] virtual Call<void> unlockKeychain() = 0;
 
 signals:
-    /// known() has a new key. Emitted before the call that loaded the key finishes.
+    /// loadedKeys() has a new key. Emitted before the call that loaded the key finishes.
     void keyAdded();
-    /// The calls that have failed with isLocked() are worth another try.
-    void unlocked();
+    /// The calls that have failed with isKeychainLocked() are worth another try.
+    void keychainUnlocked();
 
 protected:
     /// `key` must have been read from the keychain.
@@ -46,7 +48,7 @@ protected:
             return;
         m_known.add(key);
         emit keyAdded();
-        emit unlocked();
+        emit keychainUnlocked();
     }
 
 private:
@@ -60,14 +62,14 @@ void withWorkKeys(WorkKeySource *source, QObject *context, const Work &work, con
 {
     inBackground(
         context,
-        [work, keys = source ? source->known() : WorkKeys()]() mutable {
+        [work, keys = source ? source->loadedKeys() : WorkKeys()]() mutable {
             auto result = work(keys);
             return std::pair(std::move(result), keys.missing());
         },
         [source = QPointer(source), context, work, done](const auto &outcome) {
             if (outcome.second.isNull() || !source)
                 return done(outcome.first, !outcome.second.isNull());
-            letFinish(source->load(outcome.second), context,
+            letFinish(source->loadKeyFromKeychain(outcome.second), context,
                       [source, context, work, done, result = outcome.first](const Result<void> &loaded) {
                           if (loaded)
                               withWorkKeys(source.data(), context, work, done);

@@ -26,7 +26,7 @@ void WriteAheadLog::start(quint64 lastNumber)
     appendWaiting();
 }
 
-void WriteAheadLog::setHeld(bool isHeld)
+void WriteAheadLog::setAppendingPaused(bool isHeld)
 {
     m_isHeld = isHeld;
     appendWaiting();
@@ -71,17 +71,17 @@ void WriteAheadLog::append(Waiting waiting)
             [this, number = intent.number, written = m_file->append(intent)] {
                 const Promise<void> promise = std::move(m_underWay.extract(number).mapped());
                 if (!written)
-                    emit failed(QStringLiteral("%1: %2").arg(m_file->path(), written.error().detail));
+                    emit appendFailed(QStringLiteral("%1: %2").arg(m_file->path(), written.error().detail));
                 promise.finish(written);
             },
             Qt::QueuedConnection);
     });
 }
 
-void WriteAheadLog::end(quint64 run)
+void WriteAheadLog::markWriteRunEnded(quint64 run)
 {
     if (m_open.erase(run) > 0)
-        emit ended();
+        emit writeRunEnded();
 }
 
 Call<void> WriteAheadLog::checkDiskSpace(qsizetype bytes)
@@ -89,7 +89,7 @@ Call<void> WriteAheadLog::checkDiskSpace(qsizetype bytes)
     return onWorker<void>(this, [file = m_file, bytes] { return file->checkDiskSpace(bytes); });
 }
 
-QList<quint64> WriteAheadLog::openNumbers() const
+QList<quint64> WriteAheadLog::unfinishedIntentNumbers() const
 {
     QList<quint64> numbers;
     for (const auto &[run, number] : m_open)

@@ -32,24 +32,24 @@ public:
     /// Fails all queued intents. Call it if this tab may not write the file.
     void failWaitingIntents();
     /// While the log is held, new intents are queued instead of written.
-    void setHeld(bool isHeld);
+    void setAppendingPaused(bool isHeld);
 
     /// Logs the intent; see Journal::beginWrites(). Cancelling does not stop an append that has started.
     [[nodiscard]] Call<void> begin(const WriteIntent &intent);
-    void end(quint64 run);
+    void markWriteRunEnded(quint64 run);
     [[nodiscard]] Call<void> checkDiskSpace(qsizetype bytes);
 
-    [[nodiscard]] quint64 lastNumber() const { return m_lastNumber; }
-    /// The numbers of the intents for whose run end() has not been called.
-    [[nodiscard]] QList<quint64> openNumbers() const;
+    [[nodiscard]] quint64 lastIntentNumber() const { return m_lastNumber; }
+    /// The numbers of the intents for whose run markWriteRunEnded() has not been called.
+    [[nodiscard]] QList<quint64> unfinishedIntentNumbers() const;
 
 signals:
-    /// Queued intents are about to be written. A receiver can still delay them with setHeld().
+    /// Queued intents are about to be written. A receiver can still delay them with setAppendingPaused().
     void aboutToAppend();
-    /// end() was called for a run that has an intent.
-    void ended();
+    /// markWriteRunEnded() was called for a run that has an intent.
+    void writeRunEnded();
     /// An intent could not be written to disk. `detail` is technical and untranslated.
-    void failed(const QString &detail);
+    void appendFailed(const QString &detail);
 
 private:
     struct Waiting

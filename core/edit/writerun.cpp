@@ -172,7 +172,8 @@ void WriteRun::pump()
         return;
     if (const LinkSpeed link = m_store.linkSpeed(); link.isRemote && !m_window && !fitsOneTransaction())
         m_window = std::make_shared<UploadWindow>(link);
-    while (m_flights.size() < m_mostFlights && (!m_window || bytesInFlight() < m_window->bytes())) {
+    while (m_flights.size() < m_mostFlights &&
+           (!m_window || bytesInFlight() < m_window->maxBytesInFlight())) {
         auto batch = nextBatch();
         if (!batch)
             break;

@@ -30,15 +30,15 @@ void DeletionSearch::addPresent(QByteArrayView key, bool isUnchanged)
     m_slices.back().knownKeys += isUnchanged ? 1 : 0;
 }
 
-void DeletionSearch::addPast(const QByteArray &key)
+void DeletionSearch::countPastKeyInItsSlice(const QByteArray &key)
 {
     const auto next =
         std::ranges::partition_point(m_slices, [&key](const Slice &one) { return one.begin <= key; });
     ++std::prev(next)->knownKeys;
 }
 
-Call<KeyRanges> DeletionSearch::find(KeyStore &store, const KeyRanges &ranges, qint64 revision,
-                                     qint64 total) const
+Call<KeyRanges> DeletionSearch::findRangesWithDeletions(KeyStore &store, const KeyRanges &ranges,
+                                                        qint64 revision, qint64 total) const
 {
     struct Found
     {

@@ -22,11 +22,11 @@ public:
     /// Call it for each current key, in byte order. `isUnchanged` = not written since the past revision.
     void addPresent(QByteArrayView key, bool isUnchanged);
     /// Adds a key that existed at the past revision, and was not added as unchanged.
-    void addPast(const QByteArray &key);
+    void countPastKeyInItsSlice(const QByteArray &key);
     /// Returns the parts of `ranges` that had keys at `revision` which were not added. Returns all of
     /// `ranges` if a count fails, or if the counts do not add up to `total`.
-    [[nodiscard]] Call<KeyRanges> find(KeyStore &store, const KeyRanges &ranges, qint64 revision,
-                                       qint64 total) const;
+    [[nodiscard]] Call<KeyRanges> findRangesWithDeletions(KeyStore &store, const KeyRanges &ranges,
+                                                          qint64 revision, qint64 total) const;
 
 private:
     struct Slice

@@ -203,8 +203,9 @@ void PastComparison::findDeletions()
     if (m_past.feed().state() != LiveFeed::State::Idle) // whoever shows the past lists all of it anyway
         return whenLoaded(m_past, m_ranges, &PastComparison::scanPast);
     for (const Entry &entry : m_entries->past)
-        m_deletions.addPast(entry.key);
-    m_finding = m_deletions.find(m_past.store(), m_ranges, m_entries->readAt, m_count.keys());
+        m_deletions.countPastKeyInItsSlice(entry.key);
+    m_finding =
+        m_deletions.findRangesWithDeletions(m_past.store(), m_ranges, m_entries->readAt, m_count.keys());
     m_finding.then(this, [this](const Result<KeyRanges> &ranges) {
         whenLoaded(m_past, *ranges, &PastComparison::scanPast);
     });

@@ -57,13 +57,13 @@ void RevisionComparison::readSpan()
         else if (m_since.revision > span->newest)
             emit finished(Error{.kind = ErrorKind::NotFound});
         else if (m_since.revision < span->oldest)
-            readNames(*span);
+            readCachedKeyNames(*span);
         else
             compare({m_since.revision, span->newest}, {});
     });
 }
 
-void RevisionComparison::readNames(HistorySpan span)
+void RevisionComparison::readCachedKeyNames(HistorySpan span)
 {
     m_reading = onWorker(
         this, [path = m_namesFile] { return readIndexFile(path); },

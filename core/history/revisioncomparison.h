@@ -34,7 +34,7 @@ signals:
 
 private:
     void readSpan();
-    void readNames(HistorySpan span);
+    void readCachedKeyNames(HistorySpan span);
     void compare(HistorySpan span, CompactedState earlier);
 
     KeySpace &m_present;

@@ -136,7 +136,7 @@ bool connectToBus()
 
 } // namespace
 
-Call<void> KeychainProbe::check(const Query &query)
+Call<void> KeychainProbe::checkAccessNeedsNoPrompt(const Query &query)
 {
     m_queue.push_back({.query = query, .promise = {}});
     Call<void> call = m_queue.back().promise.call();

@@ -32,7 +32,7 @@ public:
 
     /// Succeeds if the access needs no prompt. If it needs one, fails with an error for which needsUnlock()
     /// is true. Fails with Unsupported if no keychain answers. Checks finish in the order of the calls.
-    [[nodiscard]] Call<void> check(const Query &query);
+    [[nodiscard]] Call<void> checkAccessNeedsNoPrompt(const Query &query);
 
 private:
     struct Waiting

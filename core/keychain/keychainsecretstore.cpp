@@ -108,8 +108,9 @@ Call<T> KeychainSecretStore::afterProbe(const SecretId &id, bool isWrite, Start 
         return start(!probed && needsUnlock(probed.error()));
     };
     const Promise<T> promise;
-    letFinish(chained<T>(m_probe->check({m_service, keyOf(id), isWrite, mayPrompt}), this, proceed), this,
-              [promise](const Result<T> &result) { promise.finish(result); });
+    letFinish(chained<T>(m_probe->checkAccessNeedsNoPrompt({m_service, keyOf(id), isWrite, mayPrompt}), this,
+                         proceed),
+              this, [promise](const Result<T> &result) { promise.finish(result); });
     return promise.call();
 }
 
@@ -143,9 +144,10 @@ Call<std::optional<QString>> KeychainSecretStore::read(const SecretId &id)
             if (!wasLocked || (read && *read))
                 return answered(read);
             // libsecret answers "not found" if the user has cancelled its prompt.
-            return m_probe->check({m_service, keyOf(id)}).transform([read](const Result<void> &probed) {
-                return probed ? read : Result<Secret>(probed.error());
-            });
+            return m_probe->checkAccessNeedsNoPrompt({m_service, keyOf(id)})
+                .transform([read](const Result<void> &probed) {
+                    return probed ? read : Result<Secret>(probed.error());
+                });
         });
     });
 }

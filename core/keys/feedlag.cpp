@@ -31,7 +31,7 @@ FeedLag::FeedLag(KeyStore &store, const RangeWatches &watches)
     connect(&m_unreported, &QTimer::timeout, this, [this] {
         m_isUnknown = m_store.linkSpeed().isRemote;
         if (m_isUnknown)
-            emit changed();
+            emit watchLagChanged();
     });
     connect(&watches, &RangeWatches::changesTaken, this, [this](const WatchedChanges &changes) {
         if (!m_isStarted)
@@ -67,7 +67,7 @@ void FeedLag::stop()
     m_shown = 0;
     m_isUnknown = false;
     m_backlogEnd = {};
-    closeWitnessWatch();
+    closeStallTestWatch();
 }
 
 void FeedLag::addStorePosition(Position position)
@@ -81,7 +81,7 @@ void FeedLag::addStorePosition(Position position)
     if (position > m_watches.position())
         startMeasuring();
     if (std::exchange(m_isUnknown, false))
-        emit changed();
+        emit watchLagChanged();
 }
 
 qint64 FeedLag::ageOf(Position position) const
@@ -103,7 +103,7 @@ void FeedLag::measureLag()
     const bool isWaiting = waiting.first.isValid();
     if (std::exchange(m_position, position) != position || isWaiting) {
         m_silent.start();
-        closeWitnessWatch();
+        closeStallTestWatch();
     }
     const bool isMissing = !isWaiting && position < storePosition() && expectsEveryRevision();
     // A progress notification can arrive before earlier changes do. So the watches have caught up only when
@@ -124,9 +124,9 @@ void FeedLag::measureLag()
     if (!isWaiting && !isMissing && !m_lag.isLate() && !isCatchingUp())
         m_look.stop();
     if (m_isProven && m_shown > stalledAge && !isLinkBusy())
-        emit stalled();
+        emit watchStoppedDelivering();
     else if (hasChanged)
-        emit changed();
+        emit watchLagChanged();
 }
 
 /// On a busy link, a silent watch may be receiving a large value.
@@ -161,19 +161,19 @@ qint64 FeedLag::missingRevisionAge()
         connect(m_witness.get(), &ChangeStream::finished, this, [this] { m_isProven = true; });
     }
     if (m_witness && (m_isProven || waitingIn(*m_witness).first.isValid())) {
-        closeWitnessWatch();
+        closeStallTestWatch();
         m_isProven = true;
     }
     if (!m_witnessOpen.isValid() || isLinkBusy())
         return age;
     if (m_witnessOpen.elapsed() > witnessTime) {
         m_skipsRevisions = true;
-        closeWitnessWatch();
+        closeStallTestWatch();
     }
     return 0;
 }
 
-void FeedLag::closeWitnessWatch()
+void FeedLag::closeStallTestWatch()
 {
     m_witness.reset();
     m_witnessOpen.invalidate();

@@ -35,9 +35,9 @@ public:
 
     [[nodiscard]] bool isBehind() const { return m_shown > 0; }
     /// A lower bound of the lag; 0 unless isBehind().
-    [[nodiscard]] qint64 milliseconds() const { return m_shown; }
+    [[nodiscard]] qint64 lagMilliseconds() const { return m_shown; }
     /// Whether the lag is unknown, because a remote store has not reported its position for 8 s.
-    [[nodiscard]] bool isUnknown() const { return m_isUnknown; }
+    [[nodiscard]] bool isWatchLagUnknown() const { return m_isUnknown; }
     /// Whether the changes that were made during a long outage or listing are still arriving.
     [[nodiscard]] bool isCatchingUp() const { return m_backlogEnd.isValid(); }
     [[nodiscard]] Position storePosition() const { return m_ages.newest(); }
@@ -46,10 +46,10 @@ public:
     [[nodiscard]] qint64 timeToCatchUp() const { return m_lag.timeToReach(storePosition()); }
 
 signals:
-    /// milliseconds(), isUnknown() or isCatchingUp() has changed. Not emitted by stop().
-    void changed();
+    /// lagMilliseconds(), isWatchLagUnknown() or isCatchingUp() has changed. Not emitted by stop().
+    void watchLagChanged();
     /// The watch is over 15 s behind and stuck: a second watch got what it lacks, or failed. Replace it.
-    void stalled();
+    void watchStoppedDelivering();
 
 private:
     void startMeasuring();
@@ -58,7 +58,7 @@ private:
     [[nodiscard]] bool expectsEveryRevision() const;
     [[nodiscard]] bool isBacklogOver() const;
     [[nodiscard]] qint64 missingRevisionAge();
-    void closeWitnessWatch();
+    void closeStallTestWatch();
 
     KeyStore &m_store;
     const RangeWatches &m_watches;

@@ -23,7 +23,8 @@ LeaseTimes::~LeaseTimes() = default;
 const LeaseCountdown *LeaseTimes::find(qint64 id) const
 {
     const auto followed = m_followed.find(id);
-    return followed == m_followed.end() || !followed->second.exists() ? nullptr : &followed->second;
+    return followed == m_followed.end() || !followed->second.isLeaseKnownToExist() ? nullptr
+                                                                                   : &followed->second;
 }
 
 void LeaseTimes::follow(const std::set<qint64> &ids)

@@ -62,8 +62,9 @@ LiveFeed::LiveFeed(KeyStore &store, KeyIndex &index, QObject *parent)
     connect(&m_watches, &RangeWatches::changesTaken, this, &LiveFeed::changesTaken);
     connect(&m_watches, &RangeWatches::progressed, this, &LiveFeed::advance);
     connect(&m_watches, &RangeWatches::finished, this, &LiveFeed::watchFinished);
-    connect(m_lag.get(), &FeedLag::changed, this, &LiveFeed::followLag);
-    connect(m_lag.get(), &FeedLag::stalled, this, [this] { reconnect(m_lag->milliseconds()); });
+    connect(m_lag.get(), &FeedLag::watchLagChanged, this, &LiveFeed::followLag);
+    connect(m_lag.get(), &FeedLag::watchStoppedDelivering, this,
+            [this] { reconnect(m_lag->lagMilliseconds()); });
     connect(&m_pacer, &BatchPacer::wake, this, &LiveFeed::applyPending);
     connect(&m_history, &HistoryCheck::finished, this, &LiveFeed::verified);
     connect(&m_history, &HistoryCheck::undecided, this, [this] {
@@ -225,7 +226,7 @@ void LiveFeed::becomeStale(qint64 silence)
     if (m_stale.isValid())
         return;
     m_stale.start();
-    m_silence = std::max(silence, m_lag->milliseconds());
+    m_silence = std::max(silence, m_lag->lagMilliseconds());
 }
 
 void LiveFeed::setState(State state)

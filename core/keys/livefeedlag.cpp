@@ -16,7 +16,8 @@ void LiveFeed::noteStorePosition(Position position)
 
 bool LiveFeed::isCurrent() const
 {
-    return m_state == State::Live && !m_lag->isBehind() && !m_lag->isUnknown() && !m_lag->isCatchingUp();
+    return m_state == State::Live && !m_lag->isBehind() && !m_lag->isWatchLagUnknown() &&
+           !m_lag->isCatchingUp();
 }
 
 void LiveFeed::followLag()

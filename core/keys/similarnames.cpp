@@ -43,7 +43,7 @@ SimilarNames::SimilarNames(KeyIndex &index, QObject *parent)
     , m_index(index)
     , m_slicer(this)
 {
-    connect(&m_slicer, &Slicer::finished, this, &SimilarNames::finished);
+    connect(&m_slicer, &Slicer::finished, this, &SimilarNames::nameSearchFinished);
 }
 
 void SimilarNames::start(const QByteArray &typed)

@@ -31,12 +31,13 @@ public:
     /// Cancels the previous search. Names are ranked by their likeness to the last segment of `typed`, and
     /// ties by their likeness to the whole path. An empty name finds nothing.
     void start(const QByteArray &typed);
-    [[nodiscard]] const QByteArray &typed() const { return m_typed; }
-    /// Whole keys, and folders with their separator at the end; the best first. Empty until finished().
+    [[nodiscard]] const QByteArray &searchedName() const { return m_typed; }
+    /// Whole keys, and folders with their separator at the end; the best first. Empty until
+    /// nameSearchFinished().
     [[nodiscard]] QByteArrayList names() const;
 
 signals:
-    void finished();
+    void nameSearchFinished();
 
 private:
     /// The pairs of neighboring bytes in a name. A typing error changes only a few of them.

@@ -14,7 +14,7 @@ bool isOpaqueObject(const StoredObject &object)
 
 bool belongsAt(const StoredObject &object, const ResourcePath &path)
 {
-    if (path.isRecord())
+    if (path.isApiServerInternal())
         return object.name.isEmpty();
     if (path.name != QByteArrayView(object.name) || path.nameSpace != QByteArrayView(object.nameSpace))
         return false;
@@ -33,7 +33,7 @@ bool belongsAt(const StoredObject &object, const ResourcePath &path)
 std::optional<StoredObject> objectNamedBy(QByteArrayView key)
 {
     const std::optional<ResourcePath> path = ResourcePath::guessed(key);
-    if (!path || path->isRecord())
+    if (!path || path->isApiServerInternal())
         return std::nullopt;
     return StoredObject{.kind = path->kind().toByteArray(),
                         .nameSpace = path->nameSpace.toByteArray(),

@@ -187,7 +187,7 @@ std::optional<ResourcePath> ResourcePath::guessed(QByteArrayView key)
     std::optional<ResourcePath> usual = belowAny(usualApiServerPrefixes(), key);
     if (usual && !usual->isWellFormed())
         usual.reset();
-    if (usual && (usual->builtIn || usual->isRecord() || hasGroupInFolder(usual->folder)))
+    if (usual && (usual->builtIn || usual->isApiServerInternal() || hasGroupInFolder(usual->folder)))
         return usual;
 
     // The path below the prefix has two to four parts, and the longest match wins. So
@@ -201,7 +201,8 @@ std::optional<ResourcePath> ResourcePath::guessed(QByteArrayView key)
         if (!path || !path->isWellFormed() ||
             (!path->nameSpace.isEmpty() && !isLowerCaseName(path->nameSpace, false)))
             continue;
-        const bool isKnownFolder = path->builtIn || (path->isRecord() && path->nameSpace.isEmpty());
+        const bool isKnownFolder =
+            path->builtIn || (path->isApiServerInternal() && path->nameSpace.isEmpty());
         if (isKnownFolder || (isInCustomFolder(*path) && (slash > 0 || !best)))
             best = path;
     }
@@ -241,7 +242,7 @@ bool ResourcePath::isWellFormed() const
            (!builtIn || builtIn->isNamespaced != nameSpace.isEmpty());
 }
 
-bool ResourcePath::isRecord() const
+bool ResourcePath::isApiServerInternal() const
 {
     return folder == "masterleases" || folder == "peerserverleases" || folder == "ranges";
 }
@@ -257,7 +258,7 @@ bool isApiServerRecord(QByteArrayView prefix, QByteArrayView key)
     if (key == "compact_rev_key" || key.startsWith("/bootstrap/"))
         return true;
     if (const std::optional<ResourcePath> path = ResourcePath::below(prefix, key))
-        return path->isRecord();
+        return path->isApiServerInternal();
     return key.startsWith(prefix) && key.sliced(prefix.size()) == "health";
 }
 

@@ -61,14 +61,15 @@ struct ResourcePath
     [[nodiscard]] bool isWellFormed() const;
     /// Whether the folder is masterleases, peerserverleases or ranges. These hold an API server's internal
     /// records, which are stored like API objects but are not served.
-    [[nodiscard]] bool isRecord() const;
+    [[nodiscard]] bool isApiServerInternal() const;
 };
 
 /// "/registry/", and OpenShift's "/kubernetes.io/" and "/openshift.io/", in byte order.
 [[nodiscard]] const QByteArrayList &usualApiServerPrefixes();
 
-/// Whether the key is internal data of an API server, not an API object. That is a ResourcePath::isRecord()
-/// or "health" below `prefix`, "compact_rev_key", or the bootstrap data of k3s and RKE2.
+/// Whether the key is internal data of an API server, not an API object. That is a
+/// ResourcePath::isApiServerInternal() or "health" below `prefix`, "compact_rev_key", or the bootstrap data
+/// of k3s and RKE2.
 [[nodiscard]] bool isApiServerRecord(QByteArrayView prefix, QByteArrayView key);
 
 } // namespace etcdscope

@@ -105,7 +105,7 @@ bool isBuiltInResourceFolder(const QByteArray &folder)
 {
     const QByteArray name = folder.split('/').value(2);
     return BuiltInResource::inFolder(name) || name == "services" || name.endsWith(".k8s.io") ||
-           ResourcePath{.folder = name}.isRecord();
+           ResourcePath{.folder = name}.isApiServerInternal();
 }
 
 } // namespace etcdscope

@@ -96,12 +96,12 @@ public:
             [&] {
                 handOn();
                 summing.get();
-                addCutPanic(facts);
+                addPanicFromTruncatedLine(facts);
                 m_requests.endFile();
             });
         handOn();
         summing.get();
-        addCutPanic(facts);
+        addPanicFromTruncatedLine(facts);
         facts.fault = fault;
         facts.isZoneAssumed = facts.isZoneAssumed && !source.utcOffset;
         m_requests.endFile();
@@ -177,7 +177,7 @@ private:
         if (line.joinedLines > 0)
             m_cutPanic.reset();
         if (line.isCut || line.kind != LogLine::Kind::NotUnderstood)
-            addCutPanic(facts);
+            addPanicFromTruncatedLine(facts);
         if (line.cutPanic)
             m_cutPanic = line.cutPanic;
         if (line.kind == LogLine::Kind::NotUnderstood)
@@ -186,7 +186,7 @@ private:
             addRecord(line, facts);
     }
 
-    void addCutPanic(LogFileFacts &facts)
+    void addPanicFromTruncatedLine(LogFileFacts &facts)
     {
         if (m_cutPanic)
             addRecord(*std::exchange(m_cutPanic, nullptr), facts);

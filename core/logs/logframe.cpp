@@ -136,7 +136,7 @@ void FrameReader::readTimeFrame(Frame &frame)
         const bool isStandardError = take(rest, "stderr ");
         if ((isStandardError || take(rest, "stdout ")) && (rest.starts_with('F') || rest.starts_with('P'))) {
             frame.text = after(rest, " ");
-            joinPart(frame, isStandardError, rest.starts_with('F'));
+            joinSplitLine(frame, isStandardError, rest.starts_with('F'));
         } else {
             readSyslogFrame(frame, true);
         }
@@ -197,10 +197,10 @@ void FrameReader::readJsonFrame(Frame &frame)
     isPartial = isPartial || (frame.text.size() >= dockerPartSize && !frame.text.ends_with('\n') &&
                               objectAt(frame.text).size() != frame.text.size());
     if (!isOfJournal)
-        joinPart(frame, stream == "stderr", !isPartial);
+        joinSplitLine(frame, stream == "stderr", !isPartial);
 }
 
-void FrameReader::joinPart(Frame &frame, bool isStandardError, bool isLast)
+void FrameReader::joinSplitLine(Frame &frame, bool isStandardError, bool isLast)
 {
     SplitLine &split = m_splitLines[isStandardError ? 1 : 0];
     if (!split.isOpen) {

@@ -45,7 +45,7 @@ private:
 
     void readJsonFrame(Frame &frame);
     void readTimeFrame(Frame &frame);
-    void joinPart(Frame &frame, bool isStandardError, bool isLast);
+    void joinSplitLine(Frame &frame, bool isStandardError, bool isLast);
 
     std::string m_unescaped;
     std::array<SplitLine, 2> m_splitLines; ///< the unfinished line of stdout, and that of stderr

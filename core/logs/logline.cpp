@@ -188,7 +188,7 @@ LogLine LogLineReader::State::read(std::string_view line)
                                      : logscan::readTextLine(frame, buffers, result);
     };
     std::optional<logscan::Time> time = parse();
-    if (result.kind == LogLine::Kind::NotUnderstood && finder.find(frame))
+    if (result.kind == LogLine::Kind::NotUnderstood && finder.narrowToEtcdRecord(frame))
         time = parse();
     if (result.kind == LogLine::Kind::NotUnderstood) {
         result.isCut = logscan::isCutRecord(text);
@@ -235,7 +235,7 @@ LogLine LogLineReader::read(QByteArrayView line)
     return result;
 }
 
-QByteArrayView LogLineReader::text() const
+QByteArrayView LogLineReader::textOfLastLine() const
 {
     return {m_state->text.data(), qsizetype(m_state->text.size())};
 }

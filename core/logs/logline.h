@@ -91,7 +91,7 @@ public:
     [[nodiscard]] LogLine read(QByteArrayView line);
     /// The text of the last read(), without its prefix, and rejoined if it was split or wrapped. The console
     /// and PD formats are converted to JSON. Valid until the next read(), and only while that line exists.
-    [[nodiscard]] QByteArrayView text() const;
+    [[nodiscard]] QByteArrayView textOfLastLine() const;
 
 private:
     struct State;

@@ -147,8 +147,8 @@ LogQuote quoteOfLogs(const std::vector<LogSource> &sources, const LogDigest &dig
                 return;
             quote.lines.push_back({.time = time,
                                    .writer = line.origin.isEmpty() ? name : QString::fromUtf8(line.origin),
-                                   .text = cutQuote(reader.text()),
-                                   .covered = maskedLogLine(reader.text(), line)});
+                                   .text = cutQuote(reader.textOfLastLine()),
+                                   .covered = maskedLogLine(reader.textOfLastLine(), line)});
             if (quote.lines.size() >= 2 * maxQuotedLines) {
                 trimToFirstLines(quote);
                 latest = quote.lines.back().time - 1;

@@ -142,7 +142,7 @@ void readCollectorFields(std::string_view text, Frame &frame)
     fill(frame.program, {" component=", R"("component":")", R"("container_name":")", R"("container":")"});
 }
 
-bool RecordFinder::find(Frame &frame)
+bool RecordFinder::narrowToEtcdRecord(Frame &frame)
 {
     Frame found;
     if (!findIn(frame.text, 0, found))

@@ -15,7 +15,7 @@ class RecordFinder final
 public:
     /// Narrows `frame.text` to etcd's record, which may be cut off. Sets `origin` and `program` from the text
     /// around the record. Returns false if there is no record. The views are valid until the next call.
-    [[nodiscard]] bool find(Frame &frame);
+    [[nodiscard]] bool narrowToEtcdRecord(Frame &frame);
 
 private:
     [[nodiscard]] bool findIn(std::string_view text, size_t depth, Frame &found);

@@ -91,7 +91,7 @@ void RequestHistory::dropFasterHalf()
     m_groups.removeIf([](QHash<RequestGroupKey, int>::iterator group) { return *group < 0; });
 }
 
-void RequestHistory::finish(const LogWriters &writers, LogDigest &digest)
+void RequestHistory::fillDigest(const LogWriters &writers, LogDigest &digest)
 {
     QHash<int, int> ofWriters;
     QHash<QString, int> ofNames;

@@ -21,7 +21,7 @@ public:
     /// Requests may be added in any order. `time` is 0 if the line has none.
     void add(const RequestGroupKey &key, const SlowRequestGroup &request, qint64 time, int writer);
     /// Call this once, after LogWriters::resolveMembers(). Fills the digest's `slowest` and `kept`.
-    void finish(const LogWriters &writers, LogDigest &digest);
+    void fillDigest(const LogWriters &writers, LogDigest &digest);
 
 private:
     // The key is the writer and time / m_width.
@@ -32,7 +32,7 @@ private:
 
     Points m_points;
     qint64 m_width = 1'000;
-    KeptRequests m_kept; // until finish(), a request's `member` holds the number of its writer
+    KeptRequests m_kept; // until fillDigest(), a request's `member` holds the number of its writer
     QHash<RequestGroupKey, int> m_groups;
 };
 

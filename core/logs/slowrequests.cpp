@@ -164,7 +164,7 @@ void SlowRequests::finish(const LogWriters &writers, LogDigest &digest)
     SlowRequestRanking ranking = m_ranking.finish();
     digest.slowRequests = std::move(ranking.groups);
     digest.otherRequests = ranking.others;
-    m_history.finish(writers, digest);
+    m_history.fillDigest(writers, digest);
 }
 
 } // namespace etcdscope

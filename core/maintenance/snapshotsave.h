@@ -37,8 +37,11 @@ public:
     [[nodiscard]] Failure failure() const { return m_failure; }
     [[nodiscard]] const Error &error() const { return m_error; }
     [[nodiscard]] const QString &path() const { return m_path; }
-    [[nodiscard]] qint64 progress() const override { return m_receiver.received(); } ///< bytes
-    [[nodiscard]] qint64 total() const override { return m_receiver.total(); } ///< bytes; 0 = not known yet
+    [[nodiscard]] qint64 progress() const override { return m_receiver.receivedBytes(); } ///< bytes
+    [[nodiscard]] qint64 total() const override
+    {
+        return m_receiver.totalBytes();
+    } ///< bytes; 0 = not known yet
 
 private:
     struct File;

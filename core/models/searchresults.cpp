@@ -35,9 +35,9 @@ SearchResults::SearchResults(KeySpace &keys, QObject *parent)
         if (m_listsAll)
             emit aboutToChangeRows();
     });
-    connect(&m_full, &QuerySearch::progressed, this, &SearchResults::publishRows);
-    connect(&keys.preferences(), &Preferences::changed, this, &SearchResults::applyRules);
-    connect(&m_values, &RowCells::changed, this, &SearchResults::rowsChanged);
+    connect(&m_full, &QuerySearch::resultsOrStateChanged, this, &SearchResults::publishRows);
+    connect(&keys.preferences(), &Preferences::changed, this, &SearchResults::reloadFormatRules);
+    connect(&m_values, &RowCells::visibleCellsChanged, this, &SearchResults::rowsChanged);
     m_rest.setSingleShot(true);
     m_rest.setInterval(RowDetails::restTime);
     connect(&m_rest, &QTimer::timeout, this, &SearchResults::readShownValues);
@@ -76,16 +76,16 @@ void SearchResults::searchServer(const QByteArray &prefix)
     restart(Source::Server);
 }
 
-void SearchResults::showLoaded()
+void SearchResults::showMatchesInLoadedKeys()
 {
     if (m_source != Source::Loaded)
         restart(Source::Loaded);
 }
 
-void SearchResults::cancelServer()
+void SearchResults::cancelServerSearch()
 {
     m_server.cancel();
-    emit progressed();
+    emit searchProgressed();
 }
 
 bool SearchResults::isSearching() const
@@ -103,7 +103,7 @@ void SearchResults::restart(Source source)
     m_rowNumbers.clear();
     m_order.reset();
     m_isOutdated = true;
-    emit restarted();
+    emit searchRestarted();
     startFullSearch();
     if (source == Source::Server || !m_search.isFirstPass())
         listFoundNames();
@@ -136,7 +136,7 @@ void SearchResults::sortBy(QuerySubject::Kind subject, bool isDescending)
     publishRows();
 }
 
-void SearchResults::applyRules()
+void SearchResults::reloadFormatRules()
 {
     const FormatRules former = std::exchange(m_rules, m_space.preferences().rules());
     if (former == m_rules)
@@ -167,7 +167,7 @@ void SearchResults::publishRows()
         }
     }
     emit rowsChanged();
-    emit progressed();
+    emit searchProgressed();
 }
 
 /// Whether the full search's rows can replace the quick search's. Without sorting, they cannot replace ranked

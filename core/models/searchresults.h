@@ -42,14 +42,14 @@ public:
     /// Asks the server for all keys with this prefix, loaded or not, and shows them.
     void searchServer(const QByteArray &prefix);
     /// Switches from the results of searchServer() back to the matches among the loaded keys.
-    void showLoaded();
-    void cancelServer();
+    void showMatchesInLoadedKeys();
+    void cancelServerSearch();
     /// Sorts all matches by their keys or values. The order holds until another search starts.
     void sortBy(QuerySubject::Kind subject, bool isDescending);
 
     [[nodiscard]] Source source() const { return m_source; }
-    [[nodiscard]] const KeySearch &search() const { return m_search; }
-    [[nodiscard]] const PrefixSearch &server() const { return m_server; }
+    [[nodiscard]] const KeySearch &loadedKeySearch() const { return m_search; }
+    [[nodiscard]] const PrefixSearch &serverSearch() const { return m_server; }
     [[nodiscard]] QuerySearch &fullSearch() { return m_full; }
     [[nodiscard]] const QuerySearch &fullSearch() const { return m_full; }
     [[nodiscard]] bool searchesValues() const { return !m_valueText.isEmpty(); }
@@ -57,7 +57,7 @@ public:
     /// Whether the quick search is still running.
     [[nodiscard]] bool isSearching() const;
     /// Whether the rows are those of the full search, so that no match is left out.
-    [[nodiscard]] bool listsAll() const { return m_listsAll; }
+    [[nodiscard]] bool listsAllMatches() const { return m_listsAll; }
     [[nodiscard]] bool hasMatches() const { return !m_isOutdated && rowCount() > 0; }
 
     [[nodiscard]] int rowCount() const;
@@ -76,20 +76,20 @@ public:
     [[nodiscard]] QueryRow valueOf(const QByteArray &key) const;
 
 signals:
-    void restarted();
+    void searchRestarted();
     /// Emitted before the rows change. rowsChanged() follows before control returns to the event loop.
     void aboutToChangeRows();
     /// The rows, or the values on screen, may have changed.
     void rowsChanged();
     /// The rows, the counts or the source have changed, or a search has ended. It comes after rowsChanged().
-    void progressed();
+    void searchProgressed();
 
 private:
     void restart(Source source);
     void startFullSearch();
     void listFoundNames();
     void publishRows();
-    void applyRules();
+    void reloadFormatRules();
     void resetValues();
     void readShownValues();
     void listFirstMatches();

@@ -32,10 +32,10 @@ public:
         return m_id != 0 && !m_verified.contains(endpoint);
     }
     /// Endpoints that split off with --force-new-cluster. verify() rejects them despite their equal ID.
-    [[nodiscard]] QSet<QUrl> &splitOff() { return m_splitOff; }
+    [[nodiscard]] QSet<QUrl> &splitOffEndpoints() { return m_splitOff; }
 
     /// The endpoints that were rejected, with their cluster IDs.
-    [[nodiscard]] const QHash<QUrl, quint64> &foreign() const { return m_foreign; }
+    [[nodiscard]] const QHash<QUrl, quint64> &endpointsOfOtherClusters() const { return m_foreign; }
     /// Remembers the ID that the cluster will have after a restore plan that the user was shown.
     void expect(quint64 clusterId) { m_expected += clusterId; }
     [[nodiscard]] bool isExpected(quint64 clusterId) const { return m_expected.contains(clusterId); }

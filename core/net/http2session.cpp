@@ -305,7 +305,7 @@ void Http2Session::noteProgress()
 /// buffer, or in that of ssh, a small response would wait behind all of it.
 void Http2Session::grantWindow()
 {
-    if (const std::optional<qint64> window = m_meter->window())
+    if (const std::optional<qint64> window = m_meter->receiveWindowBytes())
         m_framing.grantWindow(*window, qMin(*window / 16, Portion));
     else
         m_framing.grantWindow(Http2Framing::ConnectionWindow, Http2Framing::ConnectionWindow / 2);

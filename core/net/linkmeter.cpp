@@ -97,7 +97,8 @@ void LinkMeter::updateRate(qint64 bytesPerSecond)
         m_isProbing = bytesPerSecond > m_rate * 23 / 20;
         m_rate = bytesPerSecond;
     } else if (isQueueing && bytesPerSecond < least * 4 / 5) {
-        m_isProbing = true; // widen window(); a small window would keep lowering the measured rate
+        m_isProbing =
+            true; // widen receiveWindowBytes(); a small window would keep lowering the measured rate
         m_rate = bytesPerSecond;
     } else {
         m_isProbing = false;
@@ -119,7 +120,7 @@ LinkSpeed LinkMeter::speed(qint64 now) const
             .isBusy = now < m_downloadUntil || now < m_uploadUntil + roundTrip()};
 }
 
-std::optional<qint64> LinkMeter::window() const
+std::optional<qint64> LinkMeter::receiveWindowBytes() const
 {
     constexpr qint64 firstWindow = 128 * 1024;
     constexpr qint64 smallestWindow = 32 * 1024;

@@ -43,7 +43,7 @@ public:
 
     /// The HTTP/2 receive window in bytes: large enough to fill the link, but small enough that a short
     /// response does not wait long behind bulk data. Empty = the server is near, and needs no limit.
-    [[nodiscard]] std::optional<qint64> window() const;
+    [[nodiscard]] std::optional<qint64> receiveWindowBytes() const;
 
 private:
     [[nodiscard]] int roundTrip() const;
@@ -58,7 +58,7 @@ private:
     bool m_hasWaited = false; // a response took long although this thread was idle
 
     qint64 m_rate = 0;
-    bool m_isProbing = true; // window() is widened to test whether the link is faster
+    bool m_isProbing = true; // receiveWindowBytes() is widened to test whether the link is faster
     qint64 m_sampleStart = 0;
     qint64 m_sampleBytes = 0;
     qint64 m_lastReceived = 0;

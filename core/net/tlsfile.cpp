@@ -61,7 +61,7 @@ public:
         } else if (text.utf8.trimmed().isEmpty()) {
             if (depth == 0)
                 m_file.kind = TlsKind::Empty;
-        } else if (!detectOtherTextFormat(text.utf8)) {
+        } else if (!detectKubeconfigOrSshKey(text.utf8)) {
             const QList<PemBlock> blocks = pemBlocks(text.utf8);
             for (const PemBlock &block : blocks)
                 parsePemBlock(block, depth == 0 ? block.line : line);
@@ -103,7 +103,7 @@ private:
     }
 
     /// Returns true, and sets the file's kind, for a kubeconfig or an SSH key. Neither is meant for etcd.
-    bool detectOtherTextFormat(const QByteArray &text)
+    bool detectKubeconfigOrSshKey(const QByteArray &text)
     {
         if (textMatches(
                 text,

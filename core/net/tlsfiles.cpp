@@ -75,7 +75,7 @@ TlsFiles::TlsFiles(const TlsSettings &settings, const QString &passphrase, const
     key = settings.keyFile.isEmpty() || settings.keyFile == first ? certificate : read(settings.keyFile);
 }
 
-Result<TlsFiles::Client> TlsFiles::client() const
+Result<TlsFiles::Client> TlsFiles::findClientCertificateAndKey() const
 {
     const auto failure = [this](TlsCause cause, const QString &what) {
         return Error{.detail = QStringLiteral("%1: %2").arg(QDir::toNativeSeparators(key.path), what),

@@ -26,7 +26,7 @@ struct TlsFiles
     TlsFiles(const TlsSettings &settings, const QString &passphrase, const RemoteFileContents &remote = {});
 
     /// Finds the client key's certificate. Needs a certificate or key path. Fails if the pair is ambiguous.
-    [[nodiscard]] Result<Client> client() const;
+    [[nodiscard]] Result<Client> findClientCertificateAndKey() const;
     /// The file that is needed and that the passphrase does not open; empty if there is none.
     [[nodiscard]] QString lockedFile() const;
 

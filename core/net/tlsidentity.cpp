@@ -21,7 +21,7 @@ std::optional<Error> loadClient(const TlsFiles &files, TlsIdentity &identity)
     const QString &path = files.certificate.path;
     if (path.isEmpty())
         return std::nullopt;
-    const Result<TlsFiles::Client> client = files.client();
+    const Result<TlsFiles::Client> client = files.findClientCertificateAndKey();
     if (!client)
         return client.error();
     for (const QSslCertificate &one : client->chain) {

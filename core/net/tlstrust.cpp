@@ -139,7 +139,7 @@ public:
     {
     }
 
-    std::optional<Error> run()
+    std::optional<Error> verifyServerCertificate()
     {
         const QSslCertificate &leaf = m_sent.first();
         const auto own = decoded(leaf);
@@ -325,7 +325,7 @@ std::optional<Error> faultOfServer(const TlsIdentity &identity, const QList<QSsl
     }
     if (identity.authorities.isEmpty() || etcdscope::causeOf(errors) == TlsCause::Revoked)
         return faultAfterQt(sent, name, errors);
-    const std::optional<Error> fault = ChainSearch(identity.authorities, sent).run();
+    const std::optional<Error> fault = ChainSearch(identity.authorities, sent).verifyServerCertificate();
     return fault ? fault : faultOfName(leaf, name);
 }
 

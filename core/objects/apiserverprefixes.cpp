@@ -127,7 +127,7 @@ void ApiServerPrefixes::applyScanResult(const Result<QByteArrayList> &found, boo
         m_keySet.reset();
         m_isWanted = m_isWanted || m_error->mayPass();
         m_pause.start(pauseAfterError);
-        emit changed();
+        emit scanResultChanged();
         return;
     }
     // A scan made while keys were loading may have missed prefixes. Ignore its result, unless it has found
@@ -146,7 +146,7 @@ void ApiServerPrefixes::applyScanResult(const Result<QByteArrayList> &found, boo
         m_keySet.reset();
     m_keys.guard().setFoundPrefixes(m_prefixes);
     if (isNews)
-        emit changed();
+        emit scanResultChanged();
 }
 
 } // namespace etcdscope

@@ -42,12 +42,12 @@ public:
 
     [[nodiscard]] const QByteArrayList &prefixes() const { return m_prefixes; }
     /// Whether a scan has succeeded at least once.
-    [[nodiscard]] bool isKnown() const { return m_isKnown; }
+    [[nodiscard]] bool hasScanSucceeded() const { return m_isKnown; }
     /// Why the last scan failed. prefixes() is then unchanged. A temporary error is retried.
     [[nodiscard]] const std::optional<Error> &error() const { return m_error; }
 
 signals:
-    void changed();
+    void scanResultChanged();
 
 private:
     void scanIfObjectsAppear(const WatchedChanges &changes);

@@ -221,7 +221,7 @@ struct FieldDropper
     bool hasManagers = false;
     bool hasDropped = false;
 
-    bool drops(const Datum &value, const FieldSets &sets)
+    bool decideToDropField(const Datum &value, const FieldSets &sets)
     {
         if (field.applies != nullptr && !field.applies(object, value))
             return false;
@@ -243,11 +243,12 @@ struct FieldDropper
         if (name != "*") {
             Datum *const value = writableMember(parent, name);
             const FieldSets inner = setsOfMember(sets, name);
-            if (value != nullptr && (isLast ? drops(*value, inner) : dropAtPath(*value, rest, inner)))
+            if (value != nullptr &&
+                (isLast ? decideToDropField(*value, inner) : dropAtPath(*value, rest, inner)))
                 takeMember(parent, name);
         } else if (parent.kind == Datum::Kind::List && isLast) {
             std::erase_if(parent.items,
-                          [&](const Datum &item) { return drops(item, setsOfItem(sets, item)); });
+                          [&](const Datum &item) { return decideToDropField(item, setsOfItem(sets, item)); });
         } else if (parent.kind == Datum::Kind::List) {
             for (Datum &item : parent.items)
                 dropAtPath(item, rest, setsOfItem(sets, item));

@@ -64,7 +64,7 @@ Call<Position> bisectDeletion(KeyStore &store, const ObjectSource &source, const
 QByteArray namespaceOfKey(const QByteArrayList &prefixes, const QByteArray &key)
 {
     const std::optional<ResourcePath> path = ResourcePath::belowAny(prefixes, key);
-    if (!path || path->isRecord())
+    if (!path || path->isApiServerInternal())
         return {};
     return (path->folder == "namespaces" ? path->name : path->nameSpace).toByteArray();
 }

@@ -148,7 +148,7 @@ std::vector<KeyRange> relatedKeys(const NamespaceReading &reading)
 
 } // namespace
 
-QBitArray NamespacePlan::advised() const
+QBitArray NamespacePlan::objectsAdvisedToRestore() const
 {
     QBitArray bits(qsizetype(objects.size()));
     for (qsizetype i = 0; i < bits.size(); ++i)

@@ -94,7 +94,7 @@ struct NamespacePlan
     std::shared_ptr<const EncryptionKeys> encryptionKeys = {};
     Completeness completeness = Completeness::Complete; ///< not Complete if the database is damaged
 
-    [[nodiscard]] QBitArray advised() const;
+    [[nodiscard]] QBitArray objectsAdvisedToRestore() const;
 };
 
 using SharedPlan = std::shared_ptr<const NamespacePlan>;

@@ -128,13 +128,13 @@ void ObjectCheck::mergeFinishedParts()
         return readNextPart();
     if (std::exchange(m_hasContainers, true))
         return end(State::Finished);
-    copyContainersToContext();
+    copyNamespacesAndCrdsToContext();
     open(m_readable.minus(m_containers));
 }
 
-void ObjectCheck::copyContainersToContext()
+void ObjectCheck::copyNamespacesAndCrdsToContext()
 {
-    const QHash<QByteArray, bool> &found = m_context->containers = m_tally->containers();
+    const QHash<QByteArray, bool> &found = m_context->containers = m_tally->namespaceAndCrdKeys();
     m_context->definedVersions = m_tally->definedVersions();
     // Do not check for missing Namespaces in a damaged database: they may have been lost with the damage.
     if (m_keys.isSalvaged)

@@ -74,7 +74,7 @@ private:
     void readNextPart();
     void checkPartOnWorker(const SharedPart &part);
     void mergeFinishedParts();
-    void copyContainersToContext();
+    void copyNamespacesAndCrdsToContext();
     void fail(const TransferFailure &failure);
     void end(State state);
 

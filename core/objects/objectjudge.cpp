@@ -58,7 +58,7 @@ Judgement::Outcome outcomeOfUndecrypted(DecryptionProblem problem, const ObjectF
 
 ObjectFolder::ObjectFolder(const ResourcePath &path, const CheckContext &context)
     : key(path.folderKey())
-    , resource(path.isRecord() ? QByteArray() : path.qualifiedResource())
+    , resource(path.isApiServerInternal() ? QByteArray() : path.qualifiedResource())
     , isServed(path.builtIn || context.containers.contains(definitionsOf(path.prefix).append(resource)))
     , definedVersions(context.definedVersions.value(definitionsOf(path.prefix).append(resource)))
 {
@@ -116,7 +116,7 @@ Judgement diagnoseObject(QByteArrayView key, const QByteArray &value, const Reso
     }
     if (hasRemovedVersion(head, path, folder))
         return faulty(ObjectFault::RemovedVersion);
-    if (path.isRecord())
+    if (path.isApiServerInternal())
         return judged;
     if (!hasNameOfKey(head, key, path, folder.isServed))
         return faulty(ObjectFault::Misnamed);

@@ -70,13 +70,13 @@ void ObjectTally::add(const EntryBatch &batch, const CheckContext &context)
         }
         const Judgement judged =
             diagnoseObject(key, batch.value(i).toByteArray(), *path, folder->facts, context);
-        count(key, batch.at(i), *path, *folder, judged);
+        countCheckedObject(key, batch.at(i), *path, *folder, judged);
         countInNamespace(key, *path, folder->facts, judged, context);
     }
 }
 
-void ObjectTally::count(QByteArrayView key, const EntryBatch::Item &item, const ResourcePath &path,
-                        Folder &folder, const Judgement &judged)
+void ObjectTally::countCheckedObject(QByteArrayView key, const EntryBatch::Item &item,
+                                     const ResourcePath &path, Folder &folder, const Judgement &judged)
 {
     const auto finding = [&] {
         return ObjectFinding{.fault = judged.fault,

@@ -22,7 +22,7 @@ public:
     void add(const EntryBatch &batch, const CheckContext &context);
     void append(const ObjectTally &later);
 
-    [[nodiscard]] const QHash<QByteArray, bool> &containers() const { return m_containers; }
+    [[nodiscard]] const QHash<QByteArray, bool> &namespaceAndCrdKeys() const { return m_containers; }
     [[nodiscard]] const QHash<QByteArray, QByteArrayList> &definedVersions() const
     {
         return m_definedVersions;
@@ -45,8 +45,8 @@ private:
         CappedList<ObjectFinding> strangers = {};
     };
 
-    void count(QByteArrayView key, const EntryBatch::Item &item, const ResourcePath &path, Folder &folder,
-               const Judgement &judged);
+    void countCheckedObject(QByteArrayView key, const EntryBatch::Item &item, const ResourcePath &path,
+                            Folder &folder, const Judgement &judged);
     void countInNamespace(QByteArrayView key, const ResourcePath &path, const ObjectFolder &folder,
                           const Judgement &judged, const CheckContext &context);
     void reportNamespaces(ObjectReport &report, const CheckContext &context) const;

@@ -243,17 +243,17 @@ public:
         , m_keys(keys)
     {
         for (PlanEntry &entry : entries) {
-            if (!entry.uid.isEmpty() && !entry.isImpossible())
+            if (!entry.uid.isEmpty() && !entry.isImpossibleToRestore())
                 m_byUid.insert(entry.uid, &entry);
             if (entry.datum.kind == Datum::Kind::Map)
                 m_byName.insert({entry.kind(), entry.object.name}, &entry);
         }
     }
 
-    void advise()
+    void decideWhatToRestore()
     {
         for (PlanEntry &entry : m_entries) {
-            if (!entry.isImpossible() && entry.definition.isEmpty())
+            if (!entry.isImpossibleToRestore() && entry.definition.isEmpty())
                 adviseObject(entry);
         }
         for (PlanEntry &entry : m_entries) {
@@ -361,12 +361,12 @@ private:
     void adviseCustomResource(PlanEntry &resource) const
     {
         PlanEntry *const definition = findEntry(definitionKind, resource.definition);
-        if (!resource.isImpossible())
+        if (!resource.isImpossibleToRestore())
             adviseObject(resource, definition != nullptr ? &definition->object.manifest.datum : nullptr);
         if (definition == nullptr)
             return;
         const Datum &kind = memberAt(definition->datum, {"spec", "names", "kind"});
-        if (resource.isImpossible() && !kind.text.empty())
+        if (resource.isImpossibleToRestore() && !kind.text.empty())
             resource.object.kind = kind.bytes(); // replaces the plural name that was taken from the key
         if (resource.object.advice == Advice::Restore)
             definition->object.advice = Advice::Restore;
@@ -382,7 +382,7 @@ private:
 
 std::vector<PlannedObject> advisedObjects(std::vector<PlanEntry> entries, const EncryptionKeys *keys)
 {
-    PlanAdviser(entries, keys).advise();
+    PlanAdviser(entries, keys).decideWhatToRestore();
     std::vector<std::pair<qsizetype, PlannedObject *>> ranked;
     for (PlanEntry &entry : entries) {
         if (entry.kind() != "PersistentVolume")

@@ -23,7 +23,10 @@ struct PlanEntry
     QByteArray definition = {};      ///< the CRD's name, for a custom resource: "widgets.example.com"
     QByteArray invalidQuantity = {}; ///< the path of a field with an invalid quantity, if any
 
-    [[nodiscard]] bool isImpossible() const { return object.advice == PlannedObject::Advice::Impossible; }
+    [[nodiscard]] bool isImpossibleToRestore() const
+    {
+        return object.advice == PlannedObject::Advice::Impossible;
+    }
     [[nodiscard]] QByteArray kind() const; ///< see qualifiedKind()
 };
 

@@ -105,7 +105,7 @@ public:
     {
         // Delete at once, not with deleteLater(), because the store may be destroyed right after the cancel.
         m_promise.onCancel([self = QPointer(this)] { delete self.data(); });
-        readNext();
+        scanNextRange();
         return m_promise.call();
     }
 
@@ -128,7 +128,7 @@ private:
         m_promise.finish(std::move(result));
     }
 
-    void readNext()
+    void scanNextRange()
     {
         while (!m_parts.empty() && m_pagesLeft > 0 && m_checksLeft > 0 && m_found.size() < maxFoundPrefixes) {
             Part part = std::move(m_parts.front());
@@ -156,7 +156,7 @@ private:
         if (error.kind != ErrorKind::PermissionDenied)
             return end(error);
         m_refusal = error;
-        readNext();
+        scanNextRange();
     }
 
     [[nodiscard]] qsizetype indexOfFoundPrefix(QByteArrayView key) const
@@ -194,7 +194,7 @@ private:
             if (indexOfFoundPrefix(key) >= 0) {
                 m_parts.push_front({part.range.startingAt(key), part.level});
                 ++m_pagesLeft;
-                return readNext();
+                return scanNextRange();
             }
             const QByteArray candidate = path->prefix.toByteArray();
             if (m_checks.value(candidate) < maxChecksOfPrefix &&
@@ -206,7 +206,7 @@ private:
         }
         if (page.more && !page.entries.isEmpty())
             skipRestOfFolder(page.entries.key(page.entries.size() - 1).toByteArray(), part);
-        readNext();
+        scanNextRange();
     }
 
     /// The page ended at `last`. Queues the keys after its folder, and that folder's rest one level deeper.
@@ -253,7 +253,7 @@ private:
                 m_found += prefix;
                 ++m_pagesLeft;
             }
-            readNext();
+            scanNextRange();
         });
     }
 

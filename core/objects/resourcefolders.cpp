@@ -65,13 +65,14 @@ struct PagedReading : std::enable_shared_from_this<PagedReading>
 struct FolderWalk
 {
     /// Adds the folder or namespace of `key` to `names`. Returns the next key that could add another name.
-    QByteArray visit(const QByteArray &prefix, QByteArrayView key)
+    QByteArray collectFolderOrNamespace(const QByteArray &prefix, QByteArrayView key)
     {
         const std::optional<ResourcePath> path = ResourcePath::below(prefix, key);
         if (!path)
             return successorOf(key.toByteArray());
         const QByteArray folder = path->folderKey();
-        const bool mayHaveNamespaces = !path->isRecord() && (!path->builtIn || path->builtIn->isNamespaced);
+        const bool mayHaveNamespaces =
+            !path->isApiServerInternal() && (!path->builtIn || path->builtIn->isNamespaced);
         if (depth == FolderDepth::Resources) {
             if (mayHaveNamespaces)
                 names.insert(folder);
@@ -92,7 +93,7 @@ struct FolderWalk
         QByteArray next;
         for (qsizetype i = 0; i < page.size(); ++i) {
             if (page.key(i) >= QByteArrayView(next))
-                next = visit(prefix, page.key(i));
+                next = collectFolderOrNamespace(prefix, page.key(i));
         }
         return next;
     }

@@ -140,7 +140,7 @@ void Playground::launch()
         // Queued, so that this object's own signals never come from inside a member or the probe, and whoever
         // hears them may delete everything.
         connect(
-            m_members.back().get(), &PlaygroundMember::ended, this,
+            m_members.back().get(), &PlaygroundMember::processEnded, this,
             [this, member = QPointer<PlaygroundMember>(m_members.back().get())] {
                 if (member)
                     noteEnd(*member);
@@ -154,7 +154,7 @@ void Playground::startMember(PlaygroundMember &member)
 {
     QStringList cluster;
     for (const auto &one : m_members) {
-        if (!member.isAlone() || one.get() == &member)
+        if (!member.formsOwnCluster() || one.get() == &member)
             cluster += one->name() + u'=' + one->peerUrl().toString();
     }
     member.start(m_program, cluster.join(u','));
@@ -210,14 +210,14 @@ void Playground::setSplit(bool isSplit)
     if (m_state != State::Running)
         return;
     PlaygroundMember &last = *m_members.back();
-    last.setAlone(isSplit);
+    last.setFormsOwnCluster(isSplit);
     m_isRestartingLast = last.isRunning();
     last.isRunning() ? last.kill() : startMember(last);
 }
 
 bool Playground::isSplit() const
 {
-    return !m_members.empty() && m_members.back()->isAlone();
+    return !m_members.empty() && m_members.back()->formsOwnCluster();
 }
 
 void Playground::cutLink(const PlaygroundMember &one, const PlaygroundMember &other)

@@ -39,10 +39,10 @@ PlaygroundMember::PlaygroundMember(QString name, const QString &folder, quint16 
     m_process.setStandardOutputFile(m_logFile, QIODevice::Append);
     m_process.setStandardInputFile(QProcess::nullDevice());
     dieWithThisProgram(m_process);
-    connect(&m_process, &QProcess::finished, this, &PlaygroundMember::ended);
+    connect(&m_process, &QProcess::finished, this, &PlaygroundMember::processEnded);
     connect(&m_process, &QProcess::errorOccurred, this, [this](QProcess::ProcessError error) {
         if (error == QProcess::FailedToStart)
-            emit ended();
+            emit processEnded();
     });
 }
 

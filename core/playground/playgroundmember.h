@@ -28,9 +28,9 @@ public:
     /// `cluster` is etcd's --initial-cluster. A member that has run before goes on with its data.
     void start(const QString &program, const QString &cluster);
     /// If true, the next start() uses a separate data folder, so the member can form a cluster of its own.
-    void setAlone(bool isAlone) { m_isAlone = isAlone; }
-    [[nodiscard]] bool isAlone() const { return m_isAlone; }
-    /// Ends the process as a crash would. ended() follows.
+    void setFormsOwnCluster(bool isAlone) { m_isAlone = isAlone; }
+    [[nodiscard]] bool formsOwnCluster() const { return m_isAlone; }
+    /// Ends the process as a crash would. processEnded() follows.
     void kill();
 
     [[nodiscard]] const QString &name() const { return m_name; }
@@ -45,7 +45,7 @@ public:
 
 signals:
     /// The process has ended, or could not be started. A slot must not delete the member.
-    void ended();
+    void processEnded();
 
 private:
     const QString m_name;

@@ -174,13 +174,13 @@ public:
             m_variables.values.insert(u"USERPROFILE"_s, {QDir::toNativeSeparators(QDir::homePath())});
         readScript(script.text);
         for (const QString &name : std::as_const(m_otherVariables)) {
-            if (!m_variables.used.contains(keyOf(name)))
+            if (!m_variables.used.contains(normalizedVariableName(name)))
                 m_given.addUnused(name);
         }
     }
 
 private:
-    [[nodiscard]] QString keyOf(const QString &name) const
+    [[nodiscard]] QString normalizedVariableName(const QString &name) const
     {
         return m_dialect == ShellDialect::Posix ? name : name.toUpper();
     }
@@ -216,11 +216,11 @@ private:
         m_variables.room -= text.size();
         if (text.startsWith(u"$(") || text.startsWith(u'`'))
             text = text.mid(1, text.endsWith(u'`') ? text.size() - 2 : -1);
-        const GivenOptions::Folder folder = m_given.folder();
+        const GivenOptions::Folder folder = m_given.workingDirectory();
         ++m_depth;
         readScript(text);
         --m_depth;
-        m_given.setFolder(folder);
+        m_given.setWorkingDirectory(folder);
         return true;
     }
 
@@ -279,13 +279,13 @@ private:
         if (!ssh)
             return false;
         if (ssh->route.isUnknown) {
-            readOtherWords(words.first(start + ssh->end), false, false);
+            readWordsOutsideEtcdctl(words.first(start + ssh->end), false, false);
         } else {
-            readOtherWords(words.first(start), true, false);
+            readWordsOutsideEtcdctl(words.first(start), true, false);
             m_given.addUnused(u"ssh "_s + ssh->route.tunnel.host); // dropped if it becomes the tunnel
             m_given.addUnused(ssh->ignored.join(u' '));
         }
-        m_given.setFolder({});
+        m_given.setWorkingDirectory({});
         m_given.setRoute(ssh->route);
         const CommandWords remote = words.sliced(start + ssh->end);
         if (!remote.isEmpty()) {
@@ -305,9 +305,9 @@ private:
         static const QRegularExpression server(uR"((^|/)(etcd|kube-apiserver)$)"_s);
         const bool readsFile = words.first().text == u"source" || words.first().text == u".";
         if (readsFile)
-            m_given.setPartial();
+            m_given.markSettingsIncomplete();
         const qsizetype program = readsFile ? -1 : findEtcdctl(words);
-        m_given.setFolder(m_given.folder().after(words, m_given.rules()));
+        m_given.setWorkingDirectory(m_given.workingDirectory().after(words, m_given.rules()));
         if (m_readsCurl && readCurl(words))
             return;
         const bool hasEndpoints = hasFlag(words, [](const QString &name) { return name == u"endpoints"; });
@@ -324,18 +324,18 @@ private:
             if (flag && (at == 0 || isLongEtcdctlFlag(flag)))
                 flags = at;
         }
-        markIfElsewhere(words.first(flags));
-        readOtherWords(words.first(flags), isClient, isServer);
+        markIfRemoteOrInContainer(words.first(flags));
+        readWordsOutsideEtcdctl(words.first(flags), isClient, isServer);
         if (isClient)
             readArguments(words.sliced(program < 0 ? flags : flags + 1));
     }
 
-    void markIfElsewhere(const CommandWords &words)
+    void markIfRemoteOrInContainer(const CommandWords &words)
     {
         if (!runsElsewhere(words))
             return;
-        m_given.setElsewhere();
-        m_given.setFolder({});
+        m_given.markRemoteOrInContainer();
+        m_given.setWorkingDirectory({});
     }
 
     [[nodiscard]] bool readCurl(const CommandWords &words)
@@ -348,8 +348,8 @@ private:
         const CurlRequest request = start < words.size() ? curlRequest(words.sliced(start)) : CurlRequest();
         if (request.endpoint.text.isEmpty())
             return false;
-        markIfElsewhere(words.first(start));
-        readOtherWords(words.first(start), true, false);
+        markIfRemoteOrInContainer(words.first(start));
+        readWordsOutsideEtcdctl(words.first(start), true, false);
         m_given.set(OptionSource::Command, {EtcdctlOption::Endpoints, true, false}, u"curl"_s,
                     request.endpoint);
         for (const auto &[flag, info] : request.options) {
@@ -371,7 +371,7 @@ private:
         return true;
     }
 
-    void readOtherWords(const CommandWords &words, bool isBeforeEtcdctl, bool isServer)
+    void readWordsOutsideEtcdctl(const CommandWords &words, bool isBeforeEtcdctl, bool isServer)
     {
         static const QStringList syntax =
             u"alias declare do else export function local readonly then"_s.split(u' ');
@@ -424,13 +424,13 @@ private:
             return false;
         const QString name = match.captured(1);
         ShellWord value{words[at].text.mid(match.capturedLength()), words[at].complete, words[at].missing};
-        const auto option = etcdctlVariable(keyOf(name));
+        const auto option = etcdctlVariable(normalizedVariableName(name));
         const auto setting = serverSetting(name);
         if (name.contains(u"ENDPOINT") || name.endsWith(u"_URLS"))
             joinAddresses(value, words, at);
-        m_variables.values.insert(keyOf(name), value);
+        m_variables.values.insert(normalizedVariableName(name), value);
         if (!words[at].isArray)
-            m_variables.arrays.remove(keyOf(name));
+            m_variables.arrays.remove(normalizedVariableName(name));
         if (const auto info = option ? option : setting; info && allowsAnyCharacter(info->option))
             m_lastOption = name;
         if (option) {
@@ -509,7 +509,7 @@ private:
             else if (!word.text.isEmpty())
                 unused.addArgument(word);
             if (!unused.hasCommand() && !word.text.isEmpty())
-                m_given.setPartial();
+                m_given.markSettingsIncomplete();
             isAfterSecret = false;
         }
         reportUnused(unused, m_given.unusedCount());

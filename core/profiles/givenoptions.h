@@ -47,8 +47,8 @@ public:
         /// Returns the working directory after `words` have run. It is unknown after `cd -` or `su`.
         [[nodiscard]] Folder after(const QList<ShellWord> &words, PathRules rules) const;
     };
-    [[nodiscard]] Folder folder() const { return m_folder; }
-    void setFolder(const Folder &folder) { m_folder = folder; }
+    [[nodiscard]] Folder workingDirectory() const { return m_folder; }
+    void setWorkingDirectory(const Folder &folder) { m_folder = folder; }
     /// The host on which the next commands run. The profile gets the tunnel of the last etcdctl command.
     [[nodiscard]] const SshRoute &route() const { return m_route; }
     void setRoute(const SshRoute &route);
@@ -56,9 +56,9 @@ public:
     /// Whether there was neither an option nor a command of etcdctl.
     [[nodiscard]] bool isEmpty() const;
     /// Records that the pasted commands run in a container or on another host.
-    void setElsewhere() { m_isElsewhere = true; }
+    void markRemoteOrInContainer() { m_isElsewhere = true; }
     /// Records that settings may be missing, because the text sources a file or has an unknown etcdctl flag.
-    void setPartial() { m_isPartial = true; }
+    void markSettingsIncomplete() { m_isPartial = true; }
 
     void addNote(const ProfileImport::Note &note);
     /// Inserts `phrase` into the list of unused words at the index `place`; -1 appends it.

@@ -46,7 +46,7 @@ Call<std::optional<QString>> SshAnswerStore::find(const QString &id, Prompting p
     });
 }
 
-Call<std::monostate> SshAnswerStore::change(const Changes &changes)
+Call<std::monostate> SshAnswerStore::saveAnswerChanges(const Changes &changes)
 {
     SecretStore &store = m_store.with(Prompting::Allowed);
     return chained<std::monostate>(

@@ -28,7 +28,7 @@ public:
 
     [[nodiscard]] Call<std::optional<QString>> find(const QString &id, Prompting prompting);
     /// May make the keychain prompt, because the user has just asked to save the answers.
-    [[nodiscard]] Call<std::monostate> change(const Changes &changes);
+    [[nodiscard]] Call<std::monostate> saveAnswerChanges(const Changes &changes);
 
 private:
     SecretStore &m_store;

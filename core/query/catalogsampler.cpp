@@ -40,7 +40,7 @@ bool CatalogSampler::isNewFolder(QueriedValue &value)
 bool CatalogSampler::isNewShape(QueriedValue &value)
 {
     constexpr int maxNames = 16;
-    if (m_shapes >= maxExtraSamples() || !value.isRead() || value.obstacle())
+    if (m_shapes >= maxExtraSamples() || !value.isParsed() || value.whyUnreadable())
         return false;
     const FieldTree &tree = value.tree();
     if (tree[0].kind != FieldTree::Node::Kind::Map)

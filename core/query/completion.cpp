@@ -41,7 +41,7 @@ Completions valueCompletions(const QueryNode &comparison, QuerySpan replaces, co
         field = catalog.find(comparison.subject.path);
     } else if (comparison.subject.kind == QuerySubject::Kind::ObjectKind) {
         field.values = knownKinds(catalog);
-    } else if (comparison.subject.isOfObject()) {
+    } else if (comparison.subject.isKubernetesObjectProperty()) {
         field = catalog.find(fieldOfObjectFact(comparison.subject.kind));
     } else if (comparison.subject.kind == QuerySubject::Kind::Format) {
         for (const ValueDecoder *const decoder : valueDecoders())

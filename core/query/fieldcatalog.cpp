@@ -81,7 +81,7 @@ public:
         constexpr qsizetype maxDepth = 10;
         const FieldTree::Node::Kind kind = m_tree[node].kind;
         if (kind == FieldTree::Node::Kind::Scalar && field != nullptr && m_tree[node].text != secretMask)
-            countContent(*field, m_tree[node].text);
+            countValueUnlessSecret(*field, m_tree[node].text);
         if (kind == FieldTree::Node::Kind::Map && field != nullptr && m_tree[node].next > node + 1)
             field->field.hasFields = true;
         // Skip the content of fieldsV1, in which Kubernetes repeats all field names of the object.
@@ -112,7 +112,7 @@ private:
         return {};
     }
 
-    void countContent(Counted &field, QByteArrayView text) const
+    void countValueUnlessSecret(Counted &field, QByteArrayView text) const
     {
         if (m_encoding.secrets && text.size() <= maxCatalogValueBytes &&
             !m_encoding.secrets

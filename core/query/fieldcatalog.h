@@ -37,7 +37,7 @@ public:
     void add(const FieldTree &value, const Encoding &encoding = {});
     void merge(const FieldCatalog &other);
 
-    [[nodiscard]] qint64 sampled() const { return m_sampled; }
+    [[nodiscard]] qint64 sampledValueCount() const { return m_sampled; }
     /// The fields at any depth below `parent`, without regard to case: the shallow and frequent ones first.
     [[nodiscard]] QList<Field> fieldsBelow(const FieldPath &parent) const;
     /// Returns an empty Field if no sampled value has the path.

@@ -68,7 +68,7 @@ QueryVerdict FieldComparison::compareField(const FieldTree &tree, quint32 at)
     return isNegative() ? notVerdict(found) : found;
 }
 
-bool FieldComparison::opensLists() const
+bool FieldComparison::comparesListElements() const
 {
     const bool isEquality = m_kind == QueryNode::Kind::Equal || m_kind == QueryNode::Kind::NotEqual;
     return m_kind != QueryNode::Kind::Has && !(isEquality && m_literal.starts_with('['));

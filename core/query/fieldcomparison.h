@@ -28,7 +28,7 @@ public:
     [[nodiscard]] QueryVerdict compareField(const FieldTree &tree, quint32 at);
 
     /// Whether the elements of a list are compared one by one, instead of the list as a whole.
-    [[nodiscard]] bool opensLists() const;
+    [[nodiscard]] bool comparesListElements() const;
     [[nodiscard]] bool isNegative() const;
     /// The pattern that `~`, `!~` and `matches` search for. Null for the other operators.
     [[nodiscard]] TextPattern *pattern() { return m_pattern ? &*m_pattern : nullptr; }

@@ -59,7 +59,8 @@ void FieldFinder::findInNode(const FieldTree &tree, quint32 at, size_t step)
         findInMap(tree, at, step);
     else if (kind == Alias)
         m_metAlias = true;
-    else if (const quint32 nested = at == 0 ? 0 : tree.nestedJson(at)) // a root string has no fields
+    else if (const quint32 nested =
+                 at == 0 ? 0 : tree.parseJsonInStringNode(at)) // a root string has no fields
         findInNode(tree, nested, step);
 }
 
@@ -103,7 +104,7 @@ size_t FieldFinder::findByOtherSpellings(const FieldTree &tree, quint32 map, siz
     size_t last = m_names.size();
     bool mergesAlias = false;
     forEachName([&](std::string_view name, quint32 value) {
-        if (const size_t lastOfName = lastNameOf(name, step); lastOfName >= minLast)
+        if (const size_t lastOfName = lastPathStepMatching(name, step); lastOfName >= minLast)
             last = std::min(last, lastOfName);
         for (quint32 at = value; name == "<<" && at < tree[value].next; ++at)
             mergesAlias = mergesAlias || tree[at].kind == FieldTree::Node::Kind::Alias;
@@ -117,13 +118,13 @@ size_t FieldFinder::findByOtherSpellings(const FieldTree &tree, quint32 map, siz
     quint32 exact = 0;
     forEachName([&](std::string_view name, quint32 value) { exact = name == joined ? value : exact; });
     forEachName([&](std::string_view name, quint32 value) {
-        if (exact != 0 ? value == exact : lastNameOf(name, step) == last)
+        if (exact != 0 ? value == exact : lastPathStepMatching(name, step) == last)
             findInNode(tree, value, last + 1);
     });
     return last;
 }
 
-size_t FieldFinder::lastNameOf(std::string_view member, size_t step)
+size_t FieldFinder::lastPathStepMatching(std::string_view member, size_t step)
 {
     const std::string_view rest = std::string_view(m_foldedJoined).substr(m_names[step].foldedBegin);
     // Most names are ruled out by their first letter.

@@ -20,7 +20,7 @@ public:
     /// result is valid until the next call.
     [[nodiscard]] const std::vector<quint32> &find(const FieldTree &tree, bool opensLists);
     /// Whether the last find() met an unresolved YAML alias, which may hide the field.
-    [[nodiscard]] bool metAlias() const { return m_metAlias; }
+    [[nodiscard]] bool metUnresolvedYamlAlias() const { return m_metAlias; }
 
 private:
     struct Name
@@ -39,7 +39,7 @@ private:
     /// the lookup there. Returns the smallest such `last` >= `minLast`, or the path's size if there is none.
     size_t findByOtherSpellings(const FieldTree &tree, quint32 map, size_t step, size_t minLast);
     /// Returns the `i` for which path[step..i], joined by dots, equals `member`. Otherwise the path's size.
-    [[nodiscard]] size_t lastNameOf(std::string_view member, size_t step);
+    [[nodiscard]] size_t lastPathStepMatching(std::string_view member, size_t step);
 
     std::vector<Name> m_names;
     std::string m_joined; // the names of the path, joined by dots

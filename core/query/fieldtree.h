@@ -52,9 +52,10 @@ public:
     [[nodiscard]] quint32 size() const { return m_nodes.empty() ? 0 : m_nodes[0].next; }
     /// Parses the string at `at` as a JSON object or array, and returns the new root node, or 0 if it is not
     /// one. The new nodes have indexes from size() on. References to nodes become invalid.
-    [[nodiscard]] quint32 nestedJson(quint32 at) const;
-    /// For a node from nestedJson(), returns the string in the main tree that contains it. Otherwise `at`.
-    [[nodiscard]] quint32 outermostString(quint32 at) const;
+    [[nodiscard]] quint32 parseJsonInStringNode(quint32 at) const;
+    /// For a node from parseJsonInStringNode(), returns the string in the main tree that contains it.
+    /// Otherwise `at`.
+    [[nodiscard]] quint32 stringNodeEnclosingJson(quint32 at) const;
     /// The node with the content of an XML document's root element; 0 in other formats.
     [[nodiscard]] quint32 rootElement() const { return m_rootElement; }
     /// Prints a list or a map as one line of JSON-like text. After `maxBytes` it is cut and ends with "…".
@@ -66,9 +67,9 @@ private:
     void clear();
     void append(const Datum &datum);
     [[nodiscard]] std::string_view storeText(std::string text) const;
-    [[nodiscard]] bool appendJson(std::string_view json) const;
+    [[nodiscard]] bool parseJsonAndAppendNodes(std::string_view json) const;
 
-    // These are mutable because nestedJson() adds nodes only when a path leads into a string.
+    // These are mutable because parseJsonInStringNode() adds nodes only when a path leads into a string.
     mutable std::vector<Node> m_nodes;
     mutable std::map<quint32, quint32> m_strings; // root node of nested JSON -> its outermost string
     quint32 m_rootElement = 0;

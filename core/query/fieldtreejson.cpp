@@ -200,10 +200,10 @@ private:
 bool FieldTree::readJson(QByteArrayView bytes)
 {
     clear();
-    return appendJson(asStdView(bytes));
+    return parseJsonAndAppendNodes(asStdView(bytes));
 }
 
-bool FieldTree::appendJson(std::string_view json) const
+bool FieldTree::parseJsonAndAppendNodes(std::string_view json) const
 {
     // Each JSON item takes at least two bytes, so a text up to this size cannot exceed DecodingLimits::items.
     constexpr size_t maxBytes = 4'000'000;
@@ -215,20 +215,20 @@ bool FieldTree::appendJson(std::string_view json) const
     return at != nullptr && reader.afterSpace(at) == end;
 }
 
-quint32 FieldTree::nestedJson(quint32 at) const
+quint32 FieldTree::parseJsonInStringNode(quint32 at) const
 {
     const auto first = quint32(m_nodes.size());
     std::string_view json = m_nodes[at].text;
     json.remove_prefix(std::min(json.find_first_not_of(" \t\r\n"), json.size()));
-    if (!m_nodes[at].isString || !appendJson(json)) {
+    if (!m_nodes[at].isString || !parseJsonAndAppendNodes(json)) {
         m_nodes.resize(first);
         return 0;
     }
-    m_strings.emplace(first, outermostString(at));
+    m_strings.emplace(first, stringNodeEnclosingJson(at));
     return first;
 }
 
-quint32 FieldTree::outermostString(quint32 at) const
+quint32 FieldTree::stringNodeEnclosingJson(quint32 at) const
 {
     return at < size() ? at : std::prev(m_strings.upper_bound(at))->second;
 }

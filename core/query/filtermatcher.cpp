@@ -32,7 +32,7 @@ void FilterOutcome::count(FilterVerdict verdict)
     byText.count(verdict.byText);
 }
 
-void FilterOutcome::mergeFields(const QueryTally &tally)
+void FilterOutcome::mergeTallyWithoutCounts(const QueryTally &tally)
 {
     if (tally.searched > 0)
         byQuery.merge(onlyFieldsOf(tally));

@@ -32,7 +32,7 @@ struct FilterOutcome
 
     void count(FilterVerdict verdict);
     /// Merges everything from `tally` except its counts, because the matcher may have seen a row twice.
-    void mergeFields(const QueryTally &tally);
+    void mergeTallyWithoutCounts(const QueryTally &tally);
     /// A copy with the counts reset to zero. It keeps the fields, remarks and samples.
     [[nodiscard]] FilterOutcome withoutCounts() const;
 

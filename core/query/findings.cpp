@@ -50,7 +50,7 @@ public:
 
     Judged run()
     {
-        m_made.next = m_turn.batch.hasValues ? matchValues() : matchFacts();
+        m_made.next = m_turn.batch.hasValues ? matchValues() : matchKeysByMetadata();
         m_made.tally.merge(m_turn.matcher.takeTally());
         m_made.findings = std::make_shared<Findings>(std::move(m_findings));
         return std::move(m_made);
@@ -99,7 +99,7 @@ private:
 
     /// Matches keys by their metadata alone. Keys that still need to be read go into Judged::toRead, nearby
     /// ones as one range. The keys between them will be read too, so they are not counted here.
-    qsizetype matchFacts()
+    qsizetype matchKeysByMetadata()
     {
         std::vector<QueryVerdict> verdicts;
         std::vector<std::pair<qsizetype, qsizetype>> runs;

@@ -44,13 +44,13 @@ public:
     {
         return {m_bytes.data() + item.offset, qsizetype(item.keySize)};
     }
-    [[nodiscard]] QByteArrayView order(const Item &item) const
+    [[nodiscard]] QByteArrayView sortKey(const Item &item) const
     {
         return {key(item).end(), qsizetype(item.orderSize)};
     }
     [[nodiscard]] QByteArrayView group(const Item &item) const
     {
-        return {order(item).end(), qsizetype(item.groupSize)};
+        return {sortKey(item).end(), qsizetype(item.groupSize)};
     }
 
 private:

@@ -68,7 +68,7 @@ void HitList::add(std::shared_ptr<const Findings> findings)
     sortIfDue();
 }
 
-void HitList::endPass()
+void HitList::endSearchPass()
 {
     m_changes.oldestPass = m_pass;
     m_hasChanges = true;
@@ -107,7 +107,7 @@ void HitList::sortIfDue()
             releaseOnWorker(std::exchange(m_table, std::move(made.first)));
             m_pause.start(int(std::clamp(4 * made.second, shortestSortPause, longestSortPause)));
             sortIfDue();
-            emit sorted();
+            emit sortedTableReady();
         });
 }
 

@@ -26,22 +26,22 @@ public:
     /// Sorts the existing hits again. `layout` must not change the grouping, see QueryPlan::supportsLayout().
     void sort(const QueryLayout &layout);
     void add(std::shared_ptr<const Findings> findings);
-    /// Starts a search pass over all keys. endPass() removes every hit that was not added again since.
-    void beginPass() { ++m_pass; }
-    void endPass();
+    /// Starts a search pass over all keys. endSearchPass() removes every hit that was not added again since.
+    void beginSearchPass() { ++m_pass; }
+    void endSearchPass();
     void sortWithoutPause();
 
     [[nodiscard]] const std::shared_ptr<const HitTable> &table() const { return m_table; }
     /// Whether some findings or a new sort order have not reached table() yet.
     [[nodiscard]] bool isBusy() const { return m_hasChanges || m_sorting.isActive(); }
-    /// Whether so many findings are waiting that the caller should pause until sorted().
+    /// Whether so many findings are waiting that the caller should pause until sortedTableReady().
     [[nodiscard]] bool isFull() const;
 
     /// Drops the reference on a worker, because freeing a large table would stall the GUI thread.
     static void releaseOnWorker(std::shared_ptr<const void> owned);
 
 signals:
-    void sorted();
+    void sortedTableReady();
 
 private:
     void sortIfDue();

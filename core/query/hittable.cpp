@@ -87,7 +87,7 @@ bool HitOrder::operator()(const Hit *left, const Hit *right) const
     else if ((left->orderSize == 0) != (right->orderSize == 0))
         return right->orderSize == 0; // keys that lack the field are last in both directions
     else
-        order = left->order().compare(right->order());
+        order = left->sortKey().compare(right->sortKey());
     return order == 0 ? compareNames() < 0 : (order < 0) != isDescending;
 }
 
@@ -188,11 +188,11 @@ void HitSorter::applyFindings(const Changes &changes)
         const Hit *const before = place != old.end() && (*place)->key() == key ? *place : nullptr;
         const quint16 group = item.hasGroup ? findOrAddGroup(findings.group(item), item.isGroupNumber)
                                             : unnamedGroupFor(item.groupObstacle);
-        QByteArrayView order = findings.order(item);
+        QByteArrayView order = findings.sortKey(item);
         if (m_longOrderBytes > maxLongOrderBytes)
             order.truncate(std::min(order.size(), shortOrderSize));
         const bool isSameMatch = before && item.isMatch && before->modRevision == item.modRevision;
-        if (isSameMatch && before->group == group && before->order() == order) {
+        if (isSameMatch && before->group == group && before->sortKey() == order) {
             before->pass = all[i].part->pass;
             continue;
         }
@@ -283,7 +283,7 @@ void HitSorter::compact(std::vector<const Hit *> &hits)
 {
     const auto oldBlocks = std::exchange(m_blocks, {});
     for (const Hit *&hit : hits)
-        hit = storeHit(*hit, hit->key(), hit->order());
+        hit = storeHit(*hit, hit->key(), hit->sortKey());
     m_deadBytes = 0;
 }
 

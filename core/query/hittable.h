@@ -30,7 +30,7 @@ struct Hit
     {
         return {reinterpret_cast<const char *>(this + 1), qsizetype(keySize)};
     }
-    [[nodiscard]] QByteArrayView order() const { return {key().end(), qsizetype(orderSize)}; }
+    [[nodiscard]] QByteArrayView sortKey() const { return {key().end(), qsizetype(orderSize)}; }
 };
 
 /// The order of rows: by group, by the sorted column, and last by name.

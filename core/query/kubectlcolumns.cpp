@@ -91,7 +91,7 @@ QList<FieldPath> kubectlColumns(const Datum &object)
 QList<FieldPath> kubectlColumns(const FieldCatalog &sample)
 {
     const FieldCatalog::Field kinds = sample.find({"kind"});
-    if (2 * std::min(kinds.count, sample.find({"metadata", "uid"}).count) <= sample.sampled())
+    if (2 * std::min(kinds.count, sample.find({"metadata", "uid"}).count) <= sample.sampledValueCount())
         return {};
     const QStringList versions = sample.find({"apiVersion"}).values;
     const QList<FieldPath> columns =

@@ -93,7 +93,7 @@ void LeaseDeadlines::finishRequest(const Result<void> &asked)
         const LeaseCountdown countdown = m_deadlines.value(id);
         if (m_countsDown)
             seconds.insert(id, countdown.secondsLeft(now));
-        else if (countdown.exists())
+        else if (countdown.isLeaseKnownToExist())
             seconds.insert(id, countdown.granted / 1'000);
     }
     startNextRequest();

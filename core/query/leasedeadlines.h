@@ -32,7 +32,7 @@ public:
     /// Returns the remaining TTLs of the leases in `batch`. Overlapping calls are served one after another.
     [[nodiscard]] Call<LeaseSeconds> requestSecondsLeft(const EntryBatch &batch);
     /// False for a snapshot, see Leases::countsDown().
-    [[nodiscard]] bool countsDown() const { return m_countsDown; }
+    [[nodiscard]] bool leaseTtlsCountDown() const { return m_countsDown; }
 
 private:
     struct Question

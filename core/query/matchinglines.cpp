@@ -143,7 +143,7 @@ public:
 
     [[nodiscard]] const QByteArray &text() const { return m_text; }
 
-    void addText(PlainTextSearch &search)
+    void highlightTextMatches(PlainTextSearch &search)
     {
         const std::vector<ByteRange> marks = search.marks(asStdView(m_text));
         for (const ByteRange mark : marks)
@@ -153,13 +153,13 @@ public:
                 addScalar(at, search.marks(sourceOf(at)));
         }
         if (m_marks.empty())
-            addEscapedText(search);
+            highlightEscapedMatches(search);
     }
 
     /// Highlights the fields that match. If none does, as under `not`, shows all fields at the path instead.
     void addFields(FieldFinder &finder, FieldComparison &comparison)
     {
-        const std::vector<quint32> &found = finder.find(m_tree, comparison.opensLists());
+        const std::vector<quint32> &found = finder.find(m_tree, comparison.comparesListElements());
         bool holds = false;
         for (size_t i = 0; i < found.size() && !isFull(); ++i) {
             if (comparison.compareField(m_tree, found[i]) == QueryVerdict::Yes) {
@@ -203,7 +203,7 @@ private:
 
     [[nodiscard]] ByteRange rangeOf(quint32 at) const
     {
-        const Datum &datum = *m_tree[m_tree.outermostString(at)].datum;
+        const Datum &datum = *m_tree[m_tree.stringNodeEnclosingJson(at)].datum;
         const qsizetype begin = std::min<qsizetype>(datum.begin, m_text.size());
         return {begin, std::clamp<qsizetype>(datum.end, begin, m_text.size())};
     }
@@ -229,7 +229,7 @@ private:
     }
 
     /// Highlights the lines that match only after escapes are resolved. A final backslash continues a line.
-    void addEscapedText(PlainTextSearch &search)
+    void highlightEscapedMatches(PlainTextSearch &search)
     {
         for (size_t line = 0; line < m_starts.size() && !isFull(); ++line) {
             const qsizetype begin = m_starts[line];
@@ -312,7 +312,7 @@ ValueText textWithMasks(QueriedValue &value)
         return maskedValueText(value.bytes().toByteArray(), withoutSecretRules(encoding))
             .value_or(ValueText());
     }
-    if (!value.obstacle() && value.encoding().format == "binary")
+    if (!value.whyUnreadable() && value.encoding().format == "binary")
         return {.text = value.datum().bytes()};
     return value.displayText();
 }
@@ -344,7 +344,7 @@ std::vector<MatchingLine> matchingLines(QueriedValue &value, PlainTextSearch *se
     if (shown.text.isEmpty() || maxLines <= 0)
         return {};
     const bool readsFields =
-        shown.syntax == TextSyntax::Plain && !value.obstacle() &&
+        shown.syntax == TextSyntax::Plain && !value.whyUnreadable() &&
         std::ranges::any_of(reasons, [](QueryCondition *reason) {
             return reason->finder() && reason->subjectKind() == QuerySubject::Kind::Field;
         });
@@ -361,10 +361,10 @@ std::vector<MatchingLine> matchingLines(QueriedValue &value, PlainTextSearch *se
                 : validate({bytes, value.chosenEncoding(), bytes, {}, picker.text()}).problems);
     }
     if (search != nullptr)
-        picker.addText(*search);
+        picker.highlightTextMatches(*search);
     for (QueryCondition *const reason : reasons) {
         if (reason->text() != nullptr)
-            picker.addText(*reason->text());
+            picker.highlightTextMatches(*reason->text());
         else if (reason->finder() != nullptr)
             picker.addFields(*reason->finder(), *reason->comparison());
     }
@@ -390,12 +390,12 @@ MatchingLine matchingExcerpt(QueriedValue &value, PlainTextSearch &search)
     }
     LinePicker picker(value, shown.text, shown.syntax, 250);
     if (!shown.text.isEmpty())
-        picker.addText(search);
+        picker.highlightTextMatches(search);
     for (const MatchingLine &line : picker.lines()) {
         if (!line.marks.empty())
             return cutAroundMark(line.number, line.text, line.marks, 24, 160);
     }
-    const QByteArray notation = value.obstacle() ? content : notationLine(value.datum(), longestText);
+    const QByteArray notation = value.whyUnreadable() ? content : notationLine(value.datum(), longestText);
     if (std::optional<MatchingLine> line = excerptOfText(value, notation, search))
         return *line;
     // Show a match in the raw bytes only if the decoded value has no secrets: raw bytes cannot be masked.

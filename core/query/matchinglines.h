@@ -11,7 +11,7 @@ class PlainTextSearch;
 class QueriedValue;
 class QueryCondition;
 
-/// See QueryMatcher::lines(). `search` is null unless the query is plain text.
+/// See QueryMatcher::matchingLines(). `search` is null unless the query is plain text.
 [[nodiscard]] std::vector<MatchingLine> matchingLines(QueriedValue &value, PlainTextSearch *search,
                                                       const std::vector<QueryCondition *> &reasons,
                                                       qsizetype maxLines);

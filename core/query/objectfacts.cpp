@@ -26,7 +26,7 @@ namespace {
 QueryCell newestManagerCell(QueriedValue &stored)
 {
     QueriedValue &value = stored.inUtf8();
-    if (const std::optional<QueryVerdict> obstacle = value.obstacleToFields())
+    if (const std::optional<QueryVerdict> obstacle = value.whyFieldsUnreadable())
         return {.obstacle = obstacle};
     const FieldTree &tree = value.fields();
     FieldFinder entries({"metadata", "managedFields"});
@@ -101,7 +101,7 @@ QueryCell objectFact(QueriedValue &value, QuerySubject::Kind fact)
                                                      : std::nullopt;
     if (object->name.isEmpty()) { // an API server's internal records, such as masterleases, have no name
         const std::optional<ResourcePath> path = ResourcePath::guessed(key);
-        return {.obstacle = path && path->isRecord() ? std::nullopt : obstacle};
+        return {.obstacle = path && path->isApiServerInternal() ? std::nullopt : obstacle};
     }
     const QByteArray &text = fact == ObjectKind ? object->kind
                              : fact == Name     ? object->name

@@ -45,8 +45,8 @@ PlainTextSearch::PlainTextSearch(const KeyPattern &inNames, const KeyPattern &pa
     m_maySpanTokens = typed.contains('"') || m_hasBackslash;
     if (const QByteArray bytes = fromPrintable(pattern.text); bytes != typed)
         m_unescaped = TextPattern::substring(bytes, pattern.matchCase, budget);
-    // Leave m_words empty, so that mayBeInLayoutOf() rules nothing out: formatting a value can create new
-    // words after `\` and `|` (YAML's `|2`).
+    // Leave m_words empty, so that mayMatchOnceIndented() rules nothing out: formatting a value can create
+    // new words after `\` and `|` (YAML's `|2`).
     if (typed.contains('\\') || typed.contains('|'))
         return;
     const auto isInWord = [](uchar c) { return c >= 0x80 || QChar::isLetterOrNumber(c); };
@@ -87,7 +87,7 @@ QueryVerdict PlainTextSearch::inValue(QueriedValue &value)
     // words. If the stored bytes lack a searched word, every other form of the value lacks it too.
     const bool isSimpleJson = bytes.starts_with("{\"") && bytes.find('\\') == std::string_view::npos &&
                               value.chosenFormat().isAutomatic();
-    if (isSimpleJson && !mayBeInLayoutOf(bytes) && (!m_dependsOnCharset || value.bytes().isValidUtf8()))
+    if (isSimpleJson && !mayMatchOnceIndented(bytes) && (!m_dependsOnCharset || value.bytes().isValidUtf8()))
         return stored;
     // A value that is one JSON string is detected as text, so its escapes are resolved here.
     if (bytes.starts_with('"') && inUnescaped(bytes) == QueryVerdict::Yes)
@@ -147,16 +147,16 @@ QueryVerdict PlainTextSearch::inJson(QueriedValue &value)
 QueryVerdict PlainTextSearch::inFormattedJson(QByteArrayView json)
 {
     if (!m_maySpanTokens || !hasOptionalEscapes(json))
-        return inLayoutOf(json);
-    const QueryVerdict found = m_hasBackslash ? inLayoutOf(json) : QueryVerdict::No;
+        return inIndentedJson(json);
+    const QueryVerdict found = m_hasBackslash ? inIndentedJson(json) : QueryVerdict::No;
     const UnescapedJson unescaped(json.toByteArray());
-    return eitherVerdict(found,
-                         eitherVerdict(inText(asStdView(unescaped.text())), inLayoutOf(unescaped.text())));
+    return eitherVerdict(
+        found, eitherVerdict(inText(asStdView(unescaped.text())), inIndentedJson(unescaped.text())));
 }
 
-QueryVerdict PlainTextSearch::inLayoutOf(QByteArrayView json)
+QueryVerdict PlainTextSearch::inIndentedJson(QByteArrayView json)
 {
-    if (!mayBeInLayoutOf(asStdView(json)))
+    if (!mayMatchOnceIndented(asStdView(json)))
         return QueryVerdict::No;
     JsonRewriter rewriter(json.toByteArray(), JsonLayout::Indented);
     while (rewriter.step(json.size() + 1)) {
@@ -186,7 +186,7 @@ QueryVerdict PlainTextSearch::inDecoded(QueriedValue &value)
     const bool isValidJson = decoder.syntax == TextSyntax::Json && !decoded.error;
     if (decoder.isText && !isValidJson && has(inResolvedEscapes(asStdView(decoded.layers.last()))))
         return found;
-    if (const std::optional<QueryVerdict> obstacle = value.obstacle()) {
+    if (const std::optional<QueryVerdict> obstacle = value.whyUnreadable()) {
         const bool isAllText =
             obstacle == QueryVerdict::Undecodable && decoder.isText && decoded.isUnwrapped();
         return isAllText ? found : eitherVerdict(found, *obstacle);
@@ -204,13 +204,13 @@ QueryVerdict PlainTextSearch::inDecoded(QueriedValue &value)
     const QByteArray line = m_budget->exempt([&decoded] { return notationLine(decoded.datum, longestText); });
     if (has(inText(asStdView(line))))
         return found;
-    return mayBeInLayoutOf(asStdView(line))
+    return mayMatchOnceIndented(asStdView(line))
                ? eitherVerdict(found, inText(asStdView(
                                           m_budget->exempt([&value] { return value.displayText(); }).text)))
                : found;
 }
 
-bool PlainTextSearch::mayBeInLayoutOf(std::string_view text)
+bool PlainTextSearch::mayMatchOnceIndented(std::string_view text)
 {
     return !m_isOneWord && std::ranges::all_of(m_words, [text](TextPattern &word) {
         return word.find(text) == QueryVerdict::Yes;

@@ -38,10 +38,10 @@ private:
     [[nodiscard]] QueryVerdict inScalars(QueriedValue &value);
     [[nodiscard]] QueryVerdict inJson(QueriedValue &value);
     [[nodiscard]] QueryVerdict inFormattedJson(QByteArrayView json);
-    [[nodiscard]] QueryVerdict inLayoutOf(QByteArrayView json);
+    [[nodiscard]] QueryVerdict inIndentedJson(QByteArrayView json);
     [[nodiscard]] QueryVerdict inDecoded(QueriedValue &value);
     /// A cheap pre-check: whether `text`, which does not match, could match after it is indented for display.
-    [[nodiscard]] bool mayBeInLayoutOf(std::string_view text);
+    [[nodiscard]] bool mayMatchOnceIndented(std::string_view text);
 
     MatchBudget *m_budget;
     KeyMatcher m_names;

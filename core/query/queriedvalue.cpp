@@ -103,7 +103,7 @@ QueriedValue &QueriedValue::inUtf8()
     return m_utf8 ? m_utf8->value : *this;
 }
 
-std::optional<QueryVerdict> QueriedValue::obstacle()
+std::optional<QueryVerdict> QueriedValue::whyUnreadable()
 {
     if (!isKnown())
         return QueryVerdict::LacksFact;
@@ -116,9 +116,9 @@ std::optional<QueryVerdict> QueriedValue::obstacle()
     return error ? std::optional(QueryVerdict::Undecodable) : std::nullopt;
 }
 
-std::optional<QueryVerdict> QueriedValue::obstacleToFields()
+std::optional<QueryVerdict> QueriedValue::whyFieldsUnreadable()
 {
-    const std::optional<QueryVerdict> found = obstacle();
+    const std::optional<QueryVerdict> found = whyUnreadable();
     if (found || form() == Form::Json)
         return found;
     bool isBroken = fields()[0].kind == FieldTree::Node::Kind::Alias;
@@ -200,7 +200,7 @@ const Problems &QueriedValue::problems()
 {
     if (m_problems)
         return *m_problems;
-    if (isEncrypted(bytes()) && obstacle() == QueryVerdict::Encrypted) {
+    if (isEncrypted(bytes()) && whyUnreadable() == QueryVerdict::Encrypted) {
         m_problemObstacle = QueryVerdict::Encrypted;
         return m_problems.emplace();
     }
@@ -225,12 +225,12 @@ const Problems &QueriedValue::problems()
     return found;
 }
 
-bool QueriedValue::isAppUnread() const
+bool QueriedValue::hasUnreadAppDefinitionKeys() const
 {
     return m_rules.appProblems() && m_rules.appProblems()->unchecked.contains(m_key->key);
 }
 
-std::optional<QueryVerdict> QueriedValue::problemObstacle()
+std::optional<QueryVerdict> QueriedValue::whyNotValidated()
 {
     if (!isKnown())
         return QueryVerdict::LacksFact;

@@ -37,11 +37,11 @@ public:
     void reset(const QueriedKey &key);
     [[nodiscard]] const QueriedKey &key() const { return *m_key; }
     [[nodiscard]] bool isKnown() const { return m_key->value || m_key->decoded != nullptr; }
-    [[nodiscard]] bool isRead() const { return m_form.has_value(); }
+    [[nodiscard]] bool isParsed() const { return m_form.has_value(); }
     /// Why tree() is unavailable: LacksFact (no value), Encrypted or Undecodable.
-    [[nodiscard]] std::optional<QueryVerdict> obstacle();
-    /// Why fields() is unavailable: as obstacle(), and also Undecodable for text with a syntax error.
-    [[nodiscard]] std::optional<QueryVerdict> obstacleToFields();
+    [[nodiscard]] std::optional<QueryVerdict> whyUnreadable();
+    /// Why fields() is unavailable: as whyUnreadable(), and also Undecodable for text with a syntax error.
+    [[nodiscard]] std::optional<QueryVerdict> whyFieldsUnreadable();
     /// For text in another character set, such as GBK, returns a copy in UTF-8, which lasts until reset().
     /// Returns this object for any other value.
     [[nodiscard]] QueriedValue &inUtf8();
@@ -60,12 +60,12 @@ public:
     [[nodiscard]] const FieldTree &fields();
     /// The format that fields() are read in, such as "toml" for a value whose encoding() is "text".
     [[nodiscard]] const QByteArray &fieldFormat();
-    /// See storedProblems() and FormatRules::appProblems(). Empty if problemObstacle() has a value.
+    /// See storedProblems() and FormatRules::appProblems(). Empty if whyNotValidated() has a value.
     [[nodiscard]] const Problems &problems();
     /// Why the validator could not check the value for @problem, if so. It does not need isKnown().
-    [[nodiscard]] std::optional<QueryVerdict> problemObstacle();
+    [[nodiscard]] std::optional<QueryVerdict> whyNotValidated();
     /// Whether problems() may be incomplete, because other keys of this key's app definition were not read.
-    [[nodiscard]] bool isAppUnread() const;
+    [[nodiscard]] bool hasUnreadAppDefinitionKeys() const;
     [[nodiscard]] const DecodedValue &decoded();
     [[nodiscard]] const Datum &datum();
     /// The format and the wrappers that the value turned out to have.

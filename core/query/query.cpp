@@ -106,7 +106,7 @@ const QList<QuerySubject> &Query::subjects() const
     return m_parsed->condition.subjects;
 }
 
-const std::vector<JoinedValue> &Query::joinedValues() const
+const std::vector<JoinedValue> &Query::literalsContainingAndOr() const
 {
     return m_parsed->condition.joinedValues;
 }

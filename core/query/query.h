@@ -84,7 +84,7 @@ public:
     [[nodiscard]] const std::vector<QueryToken> &tokens() const;
     /// The fields and facts that the query uses, in order of appearance and without duplicates.
     [[nodiscard]] const QList<QuerySubject> &subjects() const;
-    [[nodiscard]] const std::vector<JoinedValue> &joinedValues() const;
+    [[nodiscard]] const std::vector<JoinedValue> &literalsContainingAndOr() const;
 
     /// Whether the text parses as a condition, even a faulty one, but may be meant as text, like `env=prod`.
     [[nodiscard]] bool couldBeText() const;

@@ -45,14 +45,14 @@ QueryCell cellOfText(const QByteArray &text, qsizetype maxBytes)
 
 QueryCell cellOfProblems(QueriedValue &value, qsizetype maxBytes)
 {
-    if (const std::optional<QueryVerdict> obstacle = value.problemObstacle()) {
+    if (const std::optional<QueryVerdict> obstacle = value.whyNotValidated()) {
         const bool isUnchecked = obstacle == QueryVerdict::NotChecked || obstacle == QueryVerdict::Template;
         return {.obstacle = isUnchecked ? QueryVerdict::LacksFact : *obstacle};
     }
     QByteArrayList summaries;
     for (const Problem &problem : value.problems())
         summaries += problemSummary(problem).toUtf8();
-    if (summaries.isEmpty() && value.isAppUnread())
+    if (summaries.isEmpty() && value.hasUnreadAppDefinitionKeys())
         return {.obstacle = QueryVerdict::LacksFact};
     return summaries.isEmpty() ? QueryCell() : cellOfText(summaries.join("; "), maxBytes);
 }
@@ -98,7 +98,7 @@ QueryCell cellOfField(const FieldTree &tree, FieldFinder &finder, const QueriedV
                       const FieldPath &field, bool hasTypes, qsizetype maxBytes)
 {
     const std::vector<quint32> &found = finder.find(tree, true);
-    if (found.empty() && finder.metAlias())
+    if (found.empty() && finder.metUnresolvedYamlAlias())
         return {.obstacle = QueryVerdict::Undecodable};
     if (found.empty())
         return finder.find(tree, false).empty() ? QueryCell() : QueryCell{QByteArray("[]")};
@@ -165,7 +165,7 @@ std::vector<QueryCell> cellsOfKey(QueriedValue &value, const QList<QuerySubject>
     const auto isField = [](const QuerySubject &column) {
         return column.kind == QuerySubject::Kind::Field || column.kind == QuerySubject::Kind::Value;
     };
-    const bool hasFields = std::ranges::any_of(columns, isField) && !value.obstacle();
+    const bool hasFields = std::ranges::any_of(columns, isField) && !value.whyUnreadable();
     const std::optional<Datum> secret = hasFields ? value.secretForDisplay() : std::nullopt;
     std::optional<FieldTree> masked;
     if (secret)
@@ -178,8 +178,9 @@ std::vector<QueryCell> cellsOfKey(QueriedValue &value, const QList<QuerySubject>
             cell = cellOfFact(value, column.kind, maxBytes);
         } else if (column.kind == QuerySubject::Kind::Field && &value.inUtf8() != &value) {
             cell = cellOfRecodedField(value.inUtf8(), column, maxBytes);
-        } else if (const auto obstacle = column.kind == QuerySubject::Kind::Field ? value.obstacleToFields()
-                                                                                  : value.obstacle()) {
+        } else if (const auto obstacle = column.kind == QuerySubject::Kind::Field
+                                             ? value.whyFieldsUnreadable()
+                                             : value.whyUnreadable()) {
             cell.obstacle = obstacle;
         } else if (!kubectlHeading(column.path).isEmpty()) {
             const std::optional<QByteArray> text = kubectlCell(secret ? *secret : value.datum(), column.path);

@@ -33,7 +33,7 @@ QueryVerdict evaluateFormat(QueriedValue &value, FieldComparison &comparison, bo
 {
     const auto join = comparison.isNegative() ? bothVerdicts : eitherVerdict;
     // An encrypted value has the format "encrypted". The formats inside it are unknown.
-    if (const std::optional<QueryVerdict> obstacle = value.obstacle())
+    if (const std::optional<QueryVerdict> obstacle = value.whyUnreadable())
         return *obstacle == QueryVerdict::Encrypted ? join(comparison.compareText("encrypted"), *obstacle)
                                                     : *obstacle;
     const Encoding &encoding = value.encoding();
@@ -54,10 +54,10 @@ QueryVerdict evaluateFormat(QueriedValue &value, FieldComparison &comparison, bo
 /// Compares two texts of each problem: the ID of its check, such as "syntax", and its summary.
 QueryVerdict evaluateProblems(QueriedValue &value, FieldComparison &comparison)
 {
-    if (const std::optional<QueryVerdict> obstacle = value.problemObstacle())
+    if (const std::optional<QueryVerdict> obstacle = value.whyNotValidated())
         return *obstacle;
     const auto join = comparison.isNegative() ? bothVerdicts : eitherVerdict;
-    QueryVerdict verdict = value.isAppUnread() ? QueryVerdict::AppUnread : QueryVerdict::No;
+    QueryVerdict verdict = value.hasUnreadAppDefinitionKeys() ? QueryVerdict::AppUnread : QueryVerdict::No;
     for (const Problem &problem : value.problems()) {
         verdict = eitherVerdict(verdict, join(comparison.compareText(asStdView(checkId(problem.kind))),
                                               comparison.compareText(problemSummary(problem).toStdString())));
@@ -68,12 +68,12 @@ QueryVerdict evaluateProblems(QueriedValue &value, FieldComparison &comparison)
 QueryVerdict evaluateFields(const FieldTree &tree, FieldFinder &finder, FieldComparison &comparison)
 {
     QueryVerdict verdict = QueryVerdict::No;
-    for (const quint32 at : finder.find(tree, comparison.opensLists())) {
+    for (const quint32 at : finder.find(tree, comparison.comparesListElements())) {
         verdict = eitherVerdict(verdict, comparison.compareField(tree, at));
         if (verdict == QueryVerdict::Yes)
             break;
     }
-    return finder.metAlias() ? eitherVerdict(verdict, QueryVerdict::Undecodable) : verdict;
+    return finder.metUnresolvedYamlAlias() ? eitherVerdict(verdict, QueryVerdict::Undecodable) : verdict;
 }
 
 bool dependsOnCharset(const QueryNode &node)
@@ -131,7 +131,7 @@ QueryVerdict QueryCondition::compareRecoded(QueriedValue &stored, QueriedValue &
         verdict = isFound ? verdict : QueryVerdict::Undecodable;
     }
     // A short binary ID may look like text by chance, so its hexadecimal form is compared too.
-    if (!isField && !stored.obstacle() && stored.bytes().size() <= RecodedText::maxIdBytes)
+    if (!isField && !stored.whyUnreadable() && stored.bytes().size() <= RecodedText::maxIdBytes)
         verdict = (isNegative ? bothVerdicts : eitherVerdict)(verdict, compareValue(stored));
     return verdict;
 }
@@ -139,7 +139,8 @@ QueryVerdict QueryCondition::compareRecoded(QueriedValue &stored, QueriedValue &
 QueryVerdict QueryCondition::compareValue(QueriedValue &value)
 {
     const bool isField = m_node->subject.kind == QuerySubject::Kind::Field;
-    if (const std::optional<QueryVerdict> obstacle = isField ? value.obstacleToFields() : value.obstacle())
+    if (const std::optional<QueryVerdict> obstacle =
+            isField ? value.whyFieldsUnreadable() : value.whyUnreadable())
         return *obstacle;
     return evaluateFields(isField ? value.fields() : value.tree(), *m_finder, *m_comparison);
 }
@@ -184,7 +185,7 @@ QueryVerdict QueryCondition::evaluateChildren(QueriedValue &value)
 QueryVerdict QueryCondition::evaluateFact(QueriedValue &value, FieldComparison &comparison) const
 {
     using enum QuerySubject::Kind;
-    if (m_node->subject.isOfObject()) {
+    if (m_node->subject.isKubernetesObjectProperty()) {
         const QueryCell fact = objectFact(value, m_node->subject.kind);
         return fact.text ? comparison.compareText(asStdView(*fact.text), true)
                          : fact.obstacle.value_or(QueryVerdict::No);

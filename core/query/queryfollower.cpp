@@ -29,7 +29,7 @@ QueryFollower::QueryFollower(const QuerySources &sources)
 {
     sources.index.addListener(*this);
     connect(&sources.feed, &LiveFeed::stateChanged, this, &QueryFollower::handleFeedState);
-    connect(&sources.feed, &LiveFeed::historyReplaced, this, &QueryFollower::outdated);
+    connect(&sources.feed, &LiveFeed::historyReplaced, this, &QueryFollower::searchRestartNeeded);
     connect(&sources.feed, &QObject::destroyed, this, [this] { // the index is destroyed right after the feed
         reset();
         m_sources.index.removeListener(*this);
@@ -37,7 +37,7 @@ QueryFollower::QueryFollower(const QuerySources &sources)
     });
     m_due.setSingleShot(true);
     m_due.setTimerType(Qt::PreciseTimer);
-    connect(&m_due, &QTimer::timeout, this, &QueryFollower::due);
+    connect(&m_due, &QTimer::timeout, this, &QueryFollower::searchUpdateDue);
     handleFeedState();
 }
 
@@ -162,7 +162,7 @@ void QueryFollower::markChangesMissed()
     m_changed.clear();
     scheduleNextRound();
     if (!wasBehind)
-        emit fellBehind();
+        emit resultsFellBehindChanges();
 }
 
 void QueryFollower::keyChanged(const Change &change)
@@ -186,7 +186,7 @@ void QueryFollower::directoryDeleted(qint64 revision)
 
 void QueryFollower::keysForgotten()
 {
-    emit outdated();
+    emit searchRestartNeeded();
 }
 
 /// Marks changes as missed after the feed has listed the keys again, unless the index was complete
@@ -207,7 +207,7 @@ void QueryFollower::handleFeedState()
     }
     const bool isReloaded = isListing && before == FeedListing::None && !feed.isPolling() && isStalled();
     if (std::exchange(m_ranges, feed.ranges()) != feed.ranges() || isReloaded)
-        emit outdated();
+        emit searchRestartNeeded();
 }
 
 } // namespace etcdscope

@@ -33,7 +33,7 @@ public:
     void beginFullRound(Position since);
     /// These keys have a TTL that counts down, so they are matched again about every second.
     void addExpiringKeys(const std::vector<QByteArray> &keys);
-    /// Call it after due(). Returns the keys to match again; std::nullopt = all keys.
+    /// Call it after searchUpdateDue(). Returns the keys to match again; std::nullopt = all keys.
     [[nodiscard]] std::optional<std::vector<QByteArray>> beginDueRound();
     /// Begins an update that leaves the changed keys for later, such as rereading the matches for a new sort.
     void beginRound();
@@ -42,17 +42,17 @@ public:
     void abandonRound();
 
     /// Above this number of keys, a pass over all keys is used instead of reading them by name.
-    [[nodiscard]] qsizetype maxKeysByName() const { return m_maxNames; }
+    [[nodiscard]] qsizetype maxKeysToReadIndividually() const { return m_maxNames; }
     [[nodiscard]] bool hasChanges() const { return hasMissedChanges() || !m_changed.isEmpty(); }
     [[nodiscard]] bool isBehind() const { return m_state != State::Live; }
 
 signals:
     /// It is time for beginDueRound(). Never emitted during a round.
-    void due();
-    void fellBehind();
+    void searchUpdateDue();
+    void resultsFellBehindChanges();
     /// The search must restart: the store's history or the feed's ranges have changed, or the user has
     /// reloaded a stalled search. The slot must not use the index.
-    void outdated();
+    void searchRestartNeeded();
 
 private:
     enum class State {

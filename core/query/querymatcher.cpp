@@ -110,9 +110,9 @@ public:
                 {QueryRemark::Kind::NotChecked, {QuerySubject::Kind::Problem}, printable(value.key().key)});
         if (verdict == QueryVerdict::Undecodable && value.inUtf8().isCharsetGuessed())
             tally.addRemark({QueryRemark::Kind::UnknownCharset});
-        if (verdict == QueryVerdict::No && namesFields && value.isRead()) {
+        if (verdict == QueryVerdict::No && namesFields && value.isParsed()) {
             QueriedValue &readable = value.inUtf8();
-            tally.withoutFields += int(!readable.obstacleToFields() && !readable.fields()[0].hasItems());
+            tally.withoutFields += int(!readable.whyFieldsUnreadable() && !readable.fields()[0].hasItems());
         }
     }
 
@@ -133,7 +133,7 @@ public:
     {
         const QList<QuerySubject> &subjects = query.subjects();
         const bool areAllFound = !tally.isPresent.isEmpty() && absent.empty();
-        if (areAllFound || subjects.isEmpty() || (namesFields && value.inUtf8().obstacleToFields()))
+        if (areAllFound || subjects.isEmpty() || (namesFields && value.inUtf8().whyFieldsUnreadable()))
             return;
         if (tally.isPresent.isEmpty()) {
             for (const QuerySubject &subject : subjects) {
@@ -144,7 +144,7 @@ public:
         }
         bool hasNews = false;
         for (auto &[index, finder] : absent) {
-            if (!finder.find(value.inUtf8().fields(), false).empty() || finder.metAlias())
+            if (!finder.find(value.inUtf8().fields(), false).empty() || finder.metUnresolvedYamlAlias())
                 tally.isPresent[index] = hasNews = true;
         }
         if (hasNews)
@@ -156,7 +156,7 @@ public:
     {
         const bool isSeen = seen.shouldSample(value) || hasNewField;
         const bool isFound = isMatch && found.shouldSample(value);
-        if ((!isSeen && !isFound) || value.obstacle())
+        if ((!isSeen && !isFound) || value.whyUnreadable())
             return;
         QueriedValue &readable = value.inUtf8();
         std::optional<FieldTree> masked;
@@ -237,7 +237,7 @@ std::vector<QueryCell> QueryMatcher::cells(const QueriedKey &key, const QList<Qu
     return cellsOfKey(d->value, columns);
 }
 
-std::vector<MatchingLine> QueryMatcher::lines(const QueriedKey &key, qsizetype most)
+std::vector<MatchingLine> QueryMatcher::matchingLines(const QueriedKey &key, qsizetype most)
 {
     d->beginKey(key);
     if (!d->value.isKnown())

@@ -105,7 +105,7 @@ public:
     /// One for each of `columns`, which need not be in the query.
     [[nodiscard]] std::vector<QueryCell> cells(const QueriedKey &key, const QList<QuerySubject> &columns);
     /// The lines that make the key match, and those of their parent fields. If none do, the first lines.
-    [[nodiscard]] std::vector<MatchingLine> lines(const QueriedKey &key, qsizetype most = 200);
+    [[nodiscard]] std::vector<MatchingLine> matchingLines(const QueriedKey &key, qsizetype most = 200);
     /// For plain text: one line of the value around its first match; empty if only the name matches.
     [[nodiscard]] MatchingLine excerpt(const QueriedKey &key);
 

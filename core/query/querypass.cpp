@@ -120,13 +120,13 @@ void QueryPass::advanceStage()
     case Stage::Index:
         if (isQueueFull())
             break;
-        if (!(m_isByName ? walkNames() : walkRanges()))
+        if (!(m_isByName ? queueListedKeysFromIndex() : queueRangeKeysFromIndex()))
             m_stage = Stage::Store;
         m_step.start();
         break;
     case Stage::Store:
         if (isJudged) // the keys to read are known only when all queued batches are matched
-            m_isByName ? readNames() : startScan();
+            m_isByName ? readListedKeysFromStore() : startScan();
         break;
     case Stage::Scanning:
         m_scan.setPaused(isQueueFull());
@@ -168,11 +168,11 @@ void QueryPass::beginMatching(Position position)
     if (m_stage == Stage::Store)
         m_rangesToRead.assign(m_ranges.begin(), m_ranges.end());
     m_step.start();
-    emit began(position);
+    emit rangeSearchBegan(position);
 }
 
 /// Queues the next batch of keys from the index. Returns false when all ranges are done.
-bool QueryPass::walkRanges()
+bool QueryPass::queueRangeKeysFromIndex()
 {
     if (m_walked == m_ranges.size())
         return false;
@@ -196,7 +196,7 @@ bool QueryPass::walkRanges()
     return true;
 }
 
-bool QueryPass::walkNames()
+bool QueryPass::queueListedKeysFromIndex()
 {
     const bool isWhole = m_sources.hasWholeIndex();
     const auto entries = std::make_shared<EntryBatch>();
@@ -221,7 +221,7 @@ void QueryPass::startScan()
     m_scan.start(KeyRanges(std::exchange(m_rangesToRead, {})));
 }
 
-void QueryPass::readNames()
+void QueryPass::readListedKeysFromStore()
 {
     if (m_namesRead == m_namesToRead.size()) {
         m_stage = Stage::Read;
@@ -288,7 +288,7 @@ void QueryPass::finishTask(Task task, const Result<Judged> &result)
         std::ranges::copy(result->toRead, std::back_inserter(m_rangesToRead));
     startWaitingTasks();
     m_step.start();
-    emit judged(*result);
+    emit keyBatchSearched(*result);
 }
 
 } // namespace etcdscope

@@ -38,14 +38,14 @@ public:
     /// While paused, no further batch is given to a worker.
     void setPaused(bool paused);
 
-    [[nodiscard]] bool isByName() const { return m_isByName; }
+    [[nodiscard]] bool searchesListedKeys() const { return m_isByName; }
     /// After an error: a key of the range that could not be read, if that is known.
-    [[nodiscard]] std::optional<QByteArray> failedAt() const { return m_failedAt; }
+    [[nodiscard]] std::optional<QByteArray> unreadableKey() const { return m_failedAt; }
 
 signals:
     /// A pass over ranges has begun. It sees every key as of revision `position` or later; invalid = unknown.
-    void began(etcdscope::Position position);
-    void judged(const etcdscope::Judged &part);
+    void rangeSearchBegan(etcdscope::Position position);
+    void keyBatchSearched(const etcdscope::Judged &part);
     /// The slot may destroy the pass.
     void finished(const std::optional<etcdscope::Error> &error);
 
@@ -67,10 +67,10 @@ private:
     void advanceStage();
     void findPosition();
     void beginMatching(Position position);
-    [[nodiscard]] bool walkRanges();
-    [[nodiscard]] bool walkNames();
+    [[nodiscard]] bool queueRangeKeysFromIndex();
+    [[nodiscard]] bool queueListedKeysFromIndex();
     void startScan();
-    void readNames();
+    void readListedKeysFromStore();
     void enqueueBatch(std::shared_ptr<const EntryBatch> entries, bool hasValues);
     void startWaitingTasks();
     void finishTask(Task task, const Result<Judged> &result);

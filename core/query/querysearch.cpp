@@ -23,7 +23,8 @@ namespace etcdscope {
 
 namespace {
 
-constexpr qint64 searchReportInterval = 50; // the usual time between two progressed() signals, in ms
+constexpr qint64 searchReportInterval =
+    50; // the usual time between two resultsOrStateChanged() signals, in ms
 constexpr qint64 longestProgressInterval = 400;
 constexpr int searchRetryInterval = 2'000;
 constexpr qint64 maxShownRows = 1'000;
@@ -47,10 +48,10 @@ public:
     void addPassResults(const Judged &part);
     void endPass();
     void handlePassError(const Error &failure);
-    void publishSoon(qint64 interval = searchReportInterval);
+    void publishResultsSoon(qint64 interval = searchReportInterval);
     void publishProgress();
-    void publishIfPaced();
-    void publish();
+    void publishResultsIfUiIsReady();
+    void publishResults();
     void loadShownCells();
     [[nodiscard]] bool isWorkDone() const { return !pass && !hits.isBusy(); }
     /// Whether to publish without delay, because the first rows or the final result are ready.
@@ -102,28 +103,28 @@ QuerySearch::Private::Private(QuerySearch &search, KeyStore &store, KeyIndex &in
 {
     for (QTimer *const timer : {&publishing, &retrying, &restarting})
         timer->setSingleShot(true);
-    connect(&publishing, &QTimer::timeout, &q, [this] { publishIfPaced(); });
-    connect(&pacer, &BatchPacer::wake, &q, [this] { publishSoon(); });
+    connect(&publishing, &QTimer::timeout, &q, [this] { publishResultsIfUiIsReady(); });
+    connect(&pacer, &BatchPacer::wake, &q, [this] { publishResultsSoon(); });
     connect(&retrying, &QTimer::timeout, &q, [this] { pass->resume(); });
     connect(&restarting, &QTimer::timeout, &q, [this] { restartSearch(); });
-    connect(&follower, &QueryFollower::due, &q,
+    connect(&follower, &QueryFollower::searchUpdateDue, &q,
             [this] { startPass(Purpose::Changes, follower.beginDueRound()); });
-    connect(&follower, &QueryFollower::outdated, &q, [this] { scheduleRestart(); });
+    connect(&follower, &QueryFollower::searchRestartNeeded, &q, [this] { scheduleRestart(); });
     connect(&feed, &LiveFeed::stateChanged, &q, [this] {
         // A reload or a new login makes the feed list the keys again. Then restart a failed or denied search.
         const LiveFeed::State now = sources.feed.state();
         const bool isListing = now == LiveFeed::State::Loading || now == LiveFeed::State::Comparing;
         isListing && !sources.feed.isPolling() && (error || !refused.isEmpty()) ? scheduleRestart()
-                                                                                : publishSoon();
+                                                                                : publishResultsSoon();
     });
-    connect(&hits, &HitList::sorted, &q, [this] {
+    connect(&hits, &HitList::sortedTableReady, &q, [this] {
         if (pass)
             pass->setPaused(hits.isFull());
-        table->isLarge() ? publishSoon() : publishProgress();
+        table->isLarge() ? publishResultsSoon() : publishProgress();
     });
-    const auto report = [this] { publishSoon(); };
-    connect(&follower, &QueryFollower::fellBehind, &q, report);
-    connect(&cells, &RowCells::changed, &q, report);
+    const auto report = [this] { publishResultsSoon(); };
+    connect(&follower, &QueryFollower::resultsFellBehindChanges, &q, report);
+    connect(&cells, &RowCells::visibleCellsChanged, &q, report);
     connect(&feed, &LiveFeed::positionChanged, &q, report);
     connect(&feed, &LiveFeed::lagChanged, &q, report);
     connect(&feed, &QObject::destroyed, &q, [this] { // the index and the store go with the feed
@@ -134,7 +135,7 @@ QuerySearch::Private::Private(QuerySearch &search, KeyStore &store, KeyIndex &in
     sincePublished.start();
 }
 
-/// Cancels all work. The old rows stay visible until publish().
+/// Cancels all work. The old rows stay visible until publishResults().
 void QuerySearch::Private::cancelWork()
 {
     pass.reset();
@@ -162,7 +163,7 @@ void QuerySearch::Private::restartSearch()
     tallyPosition = {};
     if (state != State::Idle)
         startPass(Purpose::First, std::nullopt);
-    publish();
+    publishResults();
 }
 
 void QuerySearch::Private::scheduleRestart()
@@ -185,19 +186,20 @@ void QuerySearch::Private::startPass(Purpose why, std::optional<std::vector<QByt
         pass = std::make_unique<QueryPass>(sources, plan, std::move(*keys));
     } else {
         nextTally = {};
-        hits.beginPass();
+        hits.beginSearchPass();
         const KeyRanges ranges = sources.feed.ranges().minus(refused);
         const QByteArray &prefix = plan.names.prefix;
         pass = std::make_unique<QueryPass>(
             sources, plan, prefix.isEmpty() ? ranges : ranges.within(KeyRange::prefix(prefix)));
     }
-    connect(pass.get(), &QueryPass::began, &q, [this](Position since) {
+    connect(pass.get(), &QueryPass::rangeSearchBegan, &q, [this](Position since) {
         follower.beginFullRound(since);
         passPosition = since;
         if (purpose == Purpose::First)
             position = tallyPosition = since;
     });
-    connect(pass.get(), &QueryPass::judged, &q, [this](const Judged &part) { addPassResults(part); });
+    connect(pass.get(), &QueryPass::keyBatchSearched, &q,
+            [this](const Judged &part) { addPassResults(part); });
     connect(pass.get(), &QueryPass::finished, &q,
             [this](const std::optional<Error> &failure) { failure ? handlePassError(*failure) : endPass(); });
 }
@@ -206,14 +208,14 @@ void QuerySearch::Private::addPassResults(const Judged &part)
 {
     if (purpose == Purpose::First)
         tally.merge(part.tally);
-    else if (pass->isByName()) // a changed key may have a field that no value had before
+    else if (pass->searchesListedKeys()) // a changed key may have a field that no value had before
         tally.merge({.isPresent = part.tally.isPresent, .remarks = part.tally.remarks});
     else
         nextTally.merge(part.tally);
     if (purpose == Purpose::Layout)
         layoutProgress.first += part.tally.searched;
     tally.matches = qint64(table->byName.size());
-    if (deadlines.countsDown())
+    if (deadlines.leaseTtlsCountDown())
         follower.addExpiringKeys(part.timed);
     hits.add(part.findings);
     pass->setPaused(hits.isFull());
@@ -223,31 +225,31 @@ void QuerySearch::Private::addPassResults(const Judged &part)
 
 void QuerySearch::Private::endPass()
 {
-    if (purpose == Purpose::Changes && !pass->isByName()) {
+    if (purpose == Purpose::Changes && !pass->searchesListedKeys()) {
         nextTally.matches = tally.matches;
         tally = std::exchange(nextTally, {});
         tallyPosition = passPosition;
-        hits.endPass();
+        hits.endSearchPass();
     } else if (purpose != Purpose::Changes) {
         hits.sortWithoutPause();
     }
     pass.reset();
     hasFailed = false;
     follower.endRound();
-    publishSoon();
+    publishResultsSoon();
 }
 
 void QuerySearch::Private::handlePassError(const Error &failure)
 {
     const KeyRanges ranges = sources.feed.ranges().minus(refused);
     const bool isDenied = failure.kind == ErrorKind::PermissionDenied;
-    const std::optional<QByteArray> key = pass->failedAt();
+    const std::optional<QByteArray> key = pass->unreadableKey();
     if (const KeyRange *const range = isDenied && key && ranges.size() > 1 ? ranges.find(*key) : nullptr) {
         refused = refused.with(*range);
         return restartSearch();
     }
     // A pass by name does not say which range was denied, so fall back to a pass over all keys.
-    if (isDenied && pass->isByName() && state == State::Complete) {
+    if (isDenied && pass->searchesListedKeys() && state == State::Complete) {
         pass.reset();
         follower.abandonRound();
     } else if (failure.mayPass() && state == State::Complete) {
@@ -257,10 +259,10 @@ void QuerySearch::Private::handlePassError(const Error &failure)
         error = failure;
         state = State::Stopped;
     }
-    publishSoon();
+    publishResultsSoon();
 }
 
-void QuerySearch::Private::publishSoon(qint64 interval)
+void QuerySearch::Private::publishResultsSoon(qint64 interval)
 {
     if (state == State::Idle || restarting.isActive())
         return;
@@ -273,21 +275,21 @@ void QuerySearch::Private::publishSoon(qint64 interval)
 void QuerySearch::Private::publishProgress()
 {
     const qint64 reading = state == State::Reading ? sinceBegan.elapsed() : 0;
-    publishSoon(std::clamp(reading / 2, searchReportInterval, longestProgressInterval));
+    publishResultsSoon(std::clamp(reading / 2, searchReportInterval, longestProgressInterval));
 }
 
-void QuerySearch::Private::publishIfPaced()
+void QuerySearch::Private::publishResultsIfUiIsReady()
 {
     if (!mustPublishNow() && !pacer.ready())
         return;
     pacer.batchStarted();
-    // End the pacer's batch before publish(), whose slots may destroy the search. The pacer still measures
-    // publish(), because it measures until the next event loop iteration.
+    // End the pacer's batch before publishResults(), whose slots may destroy the search. The pacer still
+    // measures publishResults(), because it measures until the next event loop iteration.
     pacer.batchApplied();
-    publish();
+    publishResults();
 }
 
-void QuerySearch::Private::publish()
+void QuerySearch::Private::publishResults()
 {
     publishing.stop();
     sincePublished.start();
@@ -303,7 +305,7 @@ void QuerySearch::Private::publish()
         const bool isCurrent = !follower.hasChanges() && sources.feed.state() == LiveFeed::State::Live;
         position = std::max({position, passPosition, isCurrent ? sources.feed.position() : Position()});
     }
-    emit q.progressed();
+    emit q.resultsOrStateChanged();
 }
 
 void QuerySearch::Private::loadShownCells()
@@ -354,7 +356,7 @@ void QuerySearch::setLayout(const QueryLayout &layout)
     }
     const std::vector<const Hit *> &matches = d->hits.table()->byName;
     if (d->state != State::Complete || !d->isWorkDone() ||
-        qsizetype(matches.size()) > d->follower.maxKeysByName())
+        qsizetype(matches.size()) > d->follower.maxKeysToReadIndividually())
         return d->restartSearch();
     std::vector<QByteArray> keys;
     keys.reserve(matches.size());
@@ -367,7 +369,7 @@ void QuerySearch::setLayout(const QueryLayout &layout)
     d->state = State::Reading;
     d->follower.beginRound();
     d->startPass(Private::Purpose::Layout, std::move(keys));
-    d->publish();
+    d->publishResults();
 }
 
 void QuerySearch::stop()
@@ -376,7 +378,7 @@ void QuerySearch::stop()
         return;
     d->pass->stop();
     d->state = State::Stopped;
-    d->publish();
+    d->publishResults();
 }
 
 void QuerySearch::resume()
@@ -386,7 +388,7 @@ void QuerySearch::resume()
     d->error.reset();
     d->state = State::Reading;
     d->pass->resume();
-    d->publishSoon();
+    d->publishResultsSoon();
 }
 
 void QuerySearch::showRows(qint64 first, qint64 last)

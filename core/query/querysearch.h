@@ -62,7 +62,8 @@ struct QueryRow
 /// Finds all keys that match a query, and keeps the result up to date. It uses the metadata in the index
 /// where it can, and reads only the values of keys that may still match.
 ///
-/// It stores the name of every match, but cells only for visible rows. Rows change only at progressed().
+/// It stores the name of every match, but cells only for visible rows. Rows change only at
+/// resultsOrStateChanged().
 class QuerySearch final : public QObject
 {
     Q_OBJECT
@@ -92,7 +93,7 @@ public:
     void setLayout(const QueryLayout &layout);
     void stop(); ///< stops immediately, and keeps the results so far
     void resume();
-    /// Reads the cells of these rows. progressed() follows.
+    /// Reads the cells of these rows. resultsOrStateChanged() follows.
     void showRows(qint64 first, qint64 last);
     void showRows(const std::vector<qint64> &rows); ///< loads the cells of the first 1,000 of `rows`
     /// Whether start() would read the store for this query.
@@ -121,10 +122,10 @@ public:
     [[nodiscard]] const std::vector<QueryGroup> &groups() const;
 
 signals:
-    /// Emitted just before the rows or groups change. progressed() follows synchronously.
+    /// Emitted just before the rows or groups change. resultsOrStateChanged() follows synchronously.
     void aboutToChangeRows();
     /// Rows, cells, counts or the state have changed. At most some 20 times a second.
-    void progressed();
+    void resultsOrStateChanged();
 
 private:
     class Private;

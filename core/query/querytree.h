@@ -49,11 +49,11 @@ struct QuerySubject
     [[nodiscard]] QString text() const;
     /// std::nullopt unless all of `text` is a fact or a path.
     [[nodiscard]] static std::optional<QuerySubject> read(const QString &text);
-    [[nodiscard]] bool isOfObject() const { return kind >= Kind::ObjectKind; }
+    [[nodiscard]] bool isKubernetesObjectProperty() const { return kind >= Kind::ObjectKind; }
     [[nodiscard]] bool needsValue() const
     {
         return kind == Kind::Field || kind == Kind::Size || kind == Kind::Format || kind == Kind::Value ||
-               kind == Kind::Problem || isOfObject();
+               kind == Kind::Problem || isKubernetesObjectProperty();
     }
 
     friend bool operator==(const QuerySubject &, const QuerySubject &) = default;

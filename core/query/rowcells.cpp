@@ -14,7 +14,7 @@ RowCells::RowCells(const QuerySources &sources)
     connect(&m_again, &QTimer::timeout, this, [this] {
         for (Shown &shown : m_rows)
             shown.isDue = shown.isDue || shown.isTimed;
-        readNext();
+        loadOutdatedCells();
     });
 }
 
@@ -47,7 +47,7 @@ void RowCells::setVisibleRows(const std::vector<QueryRow> &rows)
         m_rows.insert(row.key, shown);
         m_keys.push_back(row.key);
     }
-    readNext();
+    loadOutdatedCells();
 }
 
 void RowCells::fillRow(QueryRow &row) const
@@ -59,7 +59,7 @@ void RowCells::fillRow(QueryRow &row) const
     }
 }
 
-void RowCells::readNext()
+void RowCells::loadOutdatedCells()
 {
     if (m_reading.isActive() || m_making.isActive())
         return;
@@ -127,12 +127,12 @@ void RowCells::storeCells(const Result<Rows> &rows)
             continue;
         made.row.modRevision = shown->row.modRevision;
         made.isDue = m_asked.value(made.row.key) != made.row.modRevision;
-        if (made.isTimed && m_sources.deadlines.countsDown() && !m_again.isActive())
+        if (made.isTimed && m_sources.deadlines.leaseTtlsCountDown() && !m_again.isActive())
             m_again.start();
         *shown = std::move(made);
     }
-    readNext();
-    emit changed();
+    loadOutdatedCells();
+    emit visibleCellsChanged();
 }
 
 } // namespace etcdscope

@@ -34,7 +34,7 @@ public:
     void fillRow(QueryRow &row) const;
 
 signals:
-    void changed();
+    void visibleCellsChanged();
 
 private:
     struct Shown
@@ -45,7 +45,7 @@ private:
     };
     using Rows = std::vector<Shown>;
 
-    void readNext();
+    void loadOutdatedCells();
     void computeCells(NamedKeyReader::Batch entries, bool hasValues);
     void storeCells(const Result<Rows> &rows);
 

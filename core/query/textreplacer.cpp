@@ -176,7 +176,7 @@ void TextReplacer::parseReplacement(const QStringList &groupNames)
     m_parts.back().text += replacement.sliced(from);
 }
 
-QString TextReplacer::expand(const QRegularExpressionMatch &match) const
+QString TextReplacer::expandReplacement(const QRegularExpressionMatch &match) const
 {
     QString text;
     for (const Part &part : m_parts) {
@@ -252,7 +252,7 @@ TextReplacer::Matches TextReplacer::findInJson(const QByteArray &json)
         match.to = unescaped.toStored(match.to);
         const QByteArrayView stored = QByteArrayView(json).sliced(match.from, match.to - match.from);
         if (matches.status == Status::Complete)
-            match.text = wholeText(style.respelled(stored, match.text.toUtf8(), quotes % 2 == 1));
+            match.text = wholeText(style.withStoredEscapeStyle(stored, match.text.toUtf8(), quotes % 2 == 1));
     }
     return matches;
 }
@@ -288,7 +288,7 @@ TextReplacer::Matches TextReplacer::findAsWritten(const QString &text)
         }
         // Building the replacement does not count against the time budget. Its size is limited instead.
         matches.items.push_back(
-            {found.begin, found.end, m_budget.exempt([&] { return expand(*found.groups); })});
+            {found.begin, found.end, m_budget.exempt([&] { return expandReplacement(*found.groups); })});
         inserted += matches.items.back().text.size();
         if (std::ssize(matches.items) == maxMatches || inserted > maxInserted)
             matches.status = Status::TooLarge;

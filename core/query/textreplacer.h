@@ -66,7 +66,7 @@ private:
     };
 
     void parseReplacement(const QStringList &groupNames);
-    [[nodiscard]] QString expand(const QRegularExpressionMatch &match) const;
+    [[nodiscard]] QString expandReplacement(const QRegularExpressionMatch &match) const;
     [[nodiscard]] Matches findLiteral(const QString &text) const;
     [[nodiscard]] Matches findAsWritten(const QString &text);
     [[nodiscard]] Matches findInBytesAsWritten(QByteArrayView bytes);

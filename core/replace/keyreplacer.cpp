@@ -141,7 +141,7 @@ std::optional<KeyMatches> KeyReplacer::searchText(QByteArrayView text)
                                                                     : ReplaceSkip::TooLarge};
     if (matches.items.empty()) {
         // A value search would find this key by resolving its escapes. List it as skipped, to explain why.
-        if ((!m_context.search.isRegex && text.contains('\\') && mayMatchField()) || mayMatchResolved(text))
+        if ((!m_context.search.isRegex && text.contains('\\') && mayMatchField()) || mayMatchUnescaped(text))
             return KeyMatches{.skip = ReplaceSkip::Escaped};
         return std::nullopt;
     }
@@ -164,7 +164,7 @@ bool KeyReplacer::mayMatch(QByteArrayView text)
     return !matches.items.empty() || matches.status != TextReplacer::Status::Complete;
 }
 
-bool KeyReplacer::mayMatchResolved(QByteArrayView text)
+bool KeyReplacer::mayMatchUnescaped(QByteArrayView text)
 {
     // Search the text with its escapes resolved. Skip JSON, where TextReplacer has done that already.
     const std::optional<QByteArray> resolved = resolveEscapes(asStdView(text));

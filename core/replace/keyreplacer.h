@@ -82,7 +82,7 @@ private:
     [[nodiscard]] std::optional<KeyMatches> searchDecoded();
     [[nodiscard]] std::optional<KeyMatches> searchText(QByteArrayView text);
     [[nodiscard]] bool mayMatch(QByteArrayView text);
-    [[nodiscard]] bool mayMatchResolved(QByteArrayView text);
+    [[nodiscard]] bool mayMatchUnescaped(QByteArrayView text);
     [[nodiscard]] bool mayMatchField();
     [[nodiscard]] std::optional<ReplaceSkip> reasonToSkip(const KeyMatches &found,
                                                           const SharedChange &staged) const;

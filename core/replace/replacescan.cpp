@@ -141,7 +141,7 @@ void ReplaceScan::addResults(const QList<KeyMatches> &keys)
         m_bytes += memoryOf(key);
     }
     if (!keys.isEmpty())
-        emit found(keys);
+        emit matchesFound(keys);
     if (!keys.isEmpty() && keys.last().skip == ReplaceSkip::TooSlow)
         finish(State::TooSlow);
     else if (m_matches > TextReplacer::maxMatches || m_bytes >= maxBytes)

@@ -51,7 +51,7 @@ public:
 
 signals:
     /// Each list is sorted by key, but the lists arrive in any order.
-    void found(const QList<etcdscope::KeyMatches> &keys);
+    void matchesFound(const QList<etcdscope::KeyMatches> &keys);
     void finished();
 
 private:

@@ -18,14 +18,14 @@ ClockProbe::ClockProbe(KeyStore &store, LiveFeed &feed, const StorePulse &pulse,
     connect(&pulse, &StorePulse::changed, this, &ClockProbe::recordPolledRevision);
 }
 
-bool ClockProbe::isHistoryConfirmed() const
+bool ClockProbe::isFeedLiveOrPolling() const
 {
     return m_feed.state() == LiveFeed::State::Live || m_feed.isPolling();
 }
 
 void ClockProbe::startOrCancelRead()
 {
-    if (isHistoryConfirmed())
+    if (isFeedLiveOrPolling())
         return readRevisionIfDue();
     m_read.cancel(); // the feed is not live, so the response might come from a restored cluster
     m_isRefused = false;
@@ -35,7 +35,7 @@ void ClockProbe::startOrCancelRead()
 
 void ClockProbe::recordPolledRevision()
 {
-    if (!isHistoryConfirmed() || m_pulse.error())
+    if (!isFeedLiveOrPolling() || m_pulse.error())
         return;
     if (const std::optional<MemberStatus> &status = m_pulse.status())
         m_feed.clock().addMark({.revision = status->position.value, .seenBy = m_feed.clock().now()});

@@ -26,7 +26,7 @@ public:
     ClockProbe(KeyStore &store, LiveFeed &feed, const StorePulse &pulse, QObject *parent = nullptr);
 
 private:
-    [[nodiscard]] bool isHistoryConfirmed() const;
+    [[nodiscard]] bool isFeedLiveOrPolling() const;
     void startOrCancelRead();
     void recordPolledRevision();
     void readRevisionIfDue();

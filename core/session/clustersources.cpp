@@ -254,7 +254,7 @@ ClusterSources clusterSourcesOf(Session &session)
         .fetchAlarms = [&session](const QUrl &endpoint) { return fetchAlarms(session, endpoint); },
         .configured = session.settings().endpoints.urls(),
         .clusterId = [&session] { return session.identity().id(); },
-        .splitOff = session.identity().splitOff(),
+        .splitOff = session.identity().splitOffEndpoints(),
         .reconnect = [&session](const QUrl &address) { session.network().dropSilentConnection(address); },
         .isBusy =
             [&session, &link, isUploading](const QUrl &address) {
@@ -287,7 +287,9 @@ ClusterSources clusterSourcesOf(Session &session)
         .pinsServer = !session.settings().tls.serverName.isEmpty() ||
                       !session.settings().tls.acceptedFingerprints.isEmpty(),
         .foreignId =
-            [&session](const QUrl &endpoint) { return session.identity().foreign().value(endpoint); },
+            [&session](const QUrl &endpoint) {
+                return session.identity().endpointsOfOtherClusters().value(endpoint);
+            },
         .isExpected = [&session](quint64 clusterId) { return session.identity().isExpected(clusterId); },
         .isTunnelDown =
             [&session] { return session.tunnel() && session.tunnel()->state() != Tunnel::State::Up; },

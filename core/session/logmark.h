@@ -15,7 +15,7 @@ struct LogMark
     qint64 leastIndex = 0; ///< the raft entries up to this index produced no revision above `revision`
     quint64 term = 0;      ///< the raft term at `leastIndex`; 0 = unknown
 
-    [[nodiscard]] static bool canUse(const MemberStatus &status)
+    [[nodiscard]] static bool canBeMadeFrom(const MemberStatus &status)
     {
         return status.appliedIndex > 0 && status.leaderId != 0;
     }

@@ -188,7 +188,7 @@ void MemberVersions::updateHazard()
                             : membersWithoutVersion().empty() ? V2Hazard::None
                                                               : V2Hazard::UnknownVersion;
     if (std::exchange(m_hazard, hazard) != hazard)
-        emit hazardChanged();
+        emit v2HazardChanged();
 }
 
 } // namespace etcdscope

@@ -32,18 +32,18 @@ class MemberVersions final : public QObject
     Q_DISABLE_COPY_MOVE(MemberVersions)
 
 public:
-    /// Makes the writes and quorum reads of `client` wait until hazard() is up to date.
+    /// Makes the writes and quorum reads of `client` wait until v2Hazard() is up to date.
     MemberVersions(v2::Client &client, Members &members, const StorePulse &pulse);
     ~MemberVersions() override;
 
-    [[nodiscard]] V2Hazard hazard() const { return m_hazard; }
+    [[nodiscard]] V2Hazard v2Hazard() const { return m_hazard; }
     /// The names of the members that cause V2Hazard::UnknownVersion. Empty if the members cannot be listed.
     [[nodiscard]] QStringList unknownMembers() const;
     /// Treats the members of unknown version as safe, on the user's word, until each reports a version.
     void acceptUnknown();
 
 signals:
-    void hazardChanged();
+    void v2HazardChanged();
 
 private:
     [[nodiscard]] bool isOldCluster() const;

@@ -91,8 +91,8 @@ public:
     void renewConnections();
     /// The session stays with the cluster that it has opened, and fails over only within it.
     [[nodiscard]] ClusterIdentity &identity() const { return *m_identity; }
-    /// Continues with one of ClusterIdentity::foreign(). The session becomes read-only, so that no waiting
-    /// write reaches a cluster that it was not meant for.
+    /// Continues with one of ClusterIdentity::endpointsOfOtherClusters(). The session becomes read-only, so
+    /// that no waiting write reaches a cluster that it was not meant for.
     void switchToCluster(quint64 clusterId);
     /// A read-only session sends only calls that are known to change nothing. It refuses all others with
     /// ErrorKind::ReadOnly. Writes that are under way are not stopped, but streams that go on writing are

@@ -191,8 +191,8 @@ void Session::addV2()
     m_v2->client()->setQuorumReads(m_settings.quorumReads);
     auto link = std::make_unique<V2Link>(m_v2->client(), scopeOf(Api::V2));
     m_memberVersions = &link->versions();
-    connect(m_memberVersions, &MemberVersions::hazardChanged, this, [this] {
-        m_policy.setV2Hazard(m_memberVersions->hazard());
+    connect(m_memberVersions, &MemberVersions::v2HazardChanged, this, [this] {
+        m_policy.setV2Hazard(m_memberVersions->v2Hazard());
         emit v2HazardChanged();
     });
     addLink(std::move(link));

@@ -42,7 +42,7 @@ V3Link::~V3Link() = default;
 void V3Link::compareWithLog(const MemberStatus &status)
 {
     LiveFeed &feed = keys().feed();
-    if (!LogMark::canUse(status) || feed.state() == LiveFeed::State::Idle ||
+    if (!LogMark::canBeMadeFrom(status) || feed.state() == LiveFeed::State::Idle ||
         feed.state() == LiveFeed::State::Failed)
         return;
     if (m_wasInterrupted && m_marked && m_mark.isContradictedBy(status)) {

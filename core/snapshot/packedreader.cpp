@@ -47,7 +47,7 @@ PackedReader::~PackedReader()
         archive_read_free(m_archive);
 }
 
-QString PackedReader::packing() const
+QString PackedReader::formatName() const
 {
     const QString &compression = m_stream.compression();
     if (m_format == Format::Single)
@@ -119,14 +119,14 @@ void PackedReader::setFaultFromLibarchive()
     m_fault = {isCutOff    ? Truncated
                : isUnknown ? UnknownPacking
                            : Damaged,
-               packing() + QLatin1String(": ") + words};
+               formatName() + QLatin1String(": ") + words};
 }
 
 std::optional<PackedReader::Entry> PackedReader::next()
 {
     const bool isFirst = !std::exchange(m_isStarted, true);
     if (m_format == Format::Single) {
-        if (isFirst && !packing().isEmpty())
+        if (isFirst && !formatName().isEmpty())
             return Entry{.size = m_stream.declaredSize()};
         return std::nullopt;
     }

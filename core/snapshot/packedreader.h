@@ -34,7 +34,7 @@ public:
     ~PackedReader();
 
     /// Such as "zip", "gzip" or "tar.zst". Empty for a plain file, for which next() finds no entries.
-    [[nodiscard]] QString packing() const;
+    [[nodiscard]] QString formatName() const;
     [[nodiscard]] bool isArchive() const { return m_format != Format::Single; }
 
     /// Advances to the next file. Empty after a fault, or at the end, where the last checksum is verified.

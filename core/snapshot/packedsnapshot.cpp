@@ -136,7 +136,7 @@ std::optional<SnapshotFault> unpackSnapshot(RawFile &file, SnapshotFacts &facts,
         progress.done = offset;
         return !progress.isCancelled;
     });
-    facts.packing = reader.packing();
+    facts.packing = reader.formatName();
     if (facts.packing.isEmpty())
         return std::nullopt;
     facts.packedSize = file.size();

@@ -72,7 +72,7 @@ public:
 
     std::optional<SnapshotFault> run()
     {
-        if (auto fault = readBetterTree())
+        if (auto fault = readLessDamagedTree())
             return fault;
         TreeSurvey::Findings &findings = m_survey->findings;
         const bool hasChecksum = m_loss.missingBytes == 0 && m_contents.hasChecksum();
@@ -104,9 +104,9 @@ public:
         if (!m_contents.order.build(m_progress.isCancelled))
             return SnapshotFault{SnapshotFault::Kind::Cancelled};
         if (!hasChecksum || looksDamaged())
-            checkHistories();
+            checkVersionChainOfEachKey();
         if (looksDamaged())
-            m_contents.facts.loss = finishLoss();
+            m_contents.facts.loss = buildLossReport();
         if (m_progress.isCancelled)
             return SnapshotFault{SnapshotFault::Kind::Cancelled};
         return std::nullopt;
@@ -127,7 +127,7 @@ private:
             m_survey->findings.detail = detail;
     }
 
-    std::optional<SnapshotFault> readBetterTree()
+    std::optional<SnapshotFault> readLessDamagedTree()
     {
         FileWindow window(m_file);
         std::array<bolt::Meta, 2> metas = bolt::metasOf(window);
@@ -147,7 +147,7 @@ private:
         m_progress.total = std::min(size, m_file.size());
 
         m_survey = std::make_unique<TreeSurvey>(m_file, newer, m_progress);
-        if (auto fault = m_survey->read())
+        if (auto fault = m_survey->readAllBuckets())
             return fault;
         if (!older.isIntact) {
             recordBadMetaPages(window, newer);
@@ -160,7 +160,7 @@ private:
         // Try the older meta page: if the last commit only partly reached the disk, the previous tree may be
         // intact. If a later commit has reused that tree's pages, the survey reports them as misplaced.
         auto other = std::make_unique<TreeSurvey>(m_file, older, m_progress);
-        if (other->read() || !(damageRankOf(other->findings) < damageRankOf(first)))
+        if (other->readAllBuckets() || !(damageRankOf(other->findings) < damageRankOf(first)))
             return std::nullopt;
         TreeSurvey::Findings &second = other->findings;
         second.hasLost = true; // the older tree lacks at least the last commit
@@ -175,9 +175,10 @@ private:
     /// A sort key for choosing between the trees of the two meta pages. Smaller means more certain data.
     static std::tuple<qint64, bool, bool> damageRankOf(const TreeSurvey::Findings &findings)
     {
-        const bool hasNoCertain = findings.isEndLost() || findings.hasChanged || findings.hasMisplaced;
-        return {hasNoCertain ? TreeSurvey::noEnd.first : findings.uncertainUpTo(), findings.isMetaDamaged(),
-                !findings.holes.empty()};
+        const bool hasNoCertain =
+            findings.areNewestRevisionsLost() || findings.hasChanged || findings.hasMisplaced;
+        return {hasNoCertain ? TreeSurvey::noEnd.first : findings.lastUncertainRevision(),
+                findings.isMetaDamaged(), !findings.holes.empty()};
     }
 
     /// Records that one or both meta pages are invalid. `left` is the one in use. Even if it is intact, the
@@ -201,11 +202,11 @@ private:
     }
 
     /// Sets isGarbled if a key's version cannot follow its previous one. Gaps and compactions are exempt.
-    void checkHistories()
+    void checkVersionChainOfEachKey()
     {
         constexpr size_t ahead = 16;
         TreeSurvey::Findings &findings = m_survey->findings;
-        if (findings.isEndLost() || findings.isMetaDamaged())
+        if (findings.areNewestRevisionsLost() || findings.isMetaDamaged())
             return;
         const VersionLog &log = m_contents.log;
         const qint64 lastLost = findings.holes.empty() ? -1 : findings.holes.back().lastRevision();
@@ -289,15 +290,15 @@ private:
         }
     }
 
-    DatabaseLoss finishLoss()
+    DatabaseLoss buildLossReport()
     {
         markValueAtTrailingZeros();
         const TreeSurvey::Findings &findings = m_survey->findings;
         DatabaseLoss loss = m_loss;
         loss.isGarbled = loss.isGarbled || findings.hasChanged || findings.hasMisplaced;
-        loss.isEndLost = findings.isEndLost();
-        loss.uncertainUpTo =
-            loss.isGarbled || loss.isEndLost ? m_contents.facts.position.value : findings.uncertainUpTo();
+        loss.isEndLost = findings.areNewestRevisionsLost();
+        loss.uncertainUpTo = loss.isGarbled || loss.isEndLost ? m_contents.facts.position.value
+                                                              : findings.lastUncertainRevision();
         loss.gaps = rangesOf(findings.holes, {});
         loss.gaps.resize(std::min(loss.gaps.size(), maxGaps));
         loss.doubted = rangesOf(findings.holes, findings.zeroed);

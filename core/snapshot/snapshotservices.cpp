@@ -37,7 +37,7 @@ public:
     {
         return {.changes = false, .completeness = m_contents->facts.completeness()};
     }
-    [[nodiscard]] bool knowsPosition(Position at) const override
+    [[nodiscard]] bool reportsTrueRevisionAt(Position at) const override
     {
         const SnapshotFacts &facts = m_contents->facts;
         return !facts.loss || !facts.loss->isEndLost || (at.isValid() && at < facts.position);

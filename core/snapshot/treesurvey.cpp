@@ -56,7 +56,7 @@ void TreeSurvey::Findings::addDamage(const BoltSalvager::Damage &damage)
         detail = QStringLiteral("%1, at byte %2").arg(QLatin1String(damage.what)).arg(damage.offset);
 }
 
-qint64 TreeSurvey::Findings::uncertainUpTo() const
+qint64 TreeSurvey::Findings::lastUncertainRevision() const
 {
     const qint64 last = holes.empty() ? 0 : holes.back().lastRevision();
     return last > finishedCompaction ? last : 0;
@@ -72,7 +72,7 @@ TreeSurvey::TreeSurvey(const RawFile &file, const bolt::Meta &meta, SnapshotProg
     m_read.makeEmpty();
 }
 
-std::optional<SnapshotFault> TreeSurvey::read()
+std::optional<SnapshotFault> TreeSurvey::readAllBuckets()
 {
     Buckets buckets;
     if (m_meta.isIntact && !readRoot(buckets))
@@ -96,7 +96,7 @@ std::optional<SnapshotFault> TreeSurvey::read()
         else if (found)
             goesFurther = readRecords(found.key(), found.mapped());
         else if (hasKeys)
-            openHole();
+            beginRevisionHole();
         else if (isRootDamaged)
             markBucketDamaged(known);
         if (!goesFurther)
@@ -249,15 +249,15 @@ void TreeSurvey::addKeyLeaf(const BoltSalvager::Leaf &leaf)
         findings.addDamage(*damage);
         findings.hasBadStructure = true;
         if (damage->hidesItems)
-            openHole(damage->kind == DamageKind::Lost ? leaf.firstKey : QByteArrayView());
+            beginRevisionHole(damage->kind == DamageKind::Lost ? leaf.firstKey : QByteArrayView());
         collectSpareVersions(leaf, false);
         return;
     }
     bool isFirst = true;
     for (const auto &[place, version] : m_decoded) {
         if (version)
-            checkSequence(place, leaf.offset);
-        if (findings.isEndLost()) {
+            checkRevisionSequence(place, leaf.offset);
+        if (findings.areNewestRevisionsLost()) {
             Hole &hole = findings.holes.back();
             hole.end = place;
             hole.begin = std::min(hole.begin, place);
@@ -278,10 +278,11 @@ void TreeSurvey::addKeyLeaf(const BoltSalvager::Leaf &leaf)
 
 /// Records damage if versions are missing just before `place`. Above the compaction revision, every revision
 /// exists, and its sub revisions count up from 0.
-void TreeSurvey::checkSequence(Place place, qint64 offset)
+void TreeSurvey::checkRevisionSequence(Place place, qint64 offset)
 {
     const qint64 compacted = std::max<qint64>(m_read.facts.compacted.value, 1);
-    if (findings.isEndLost() || place.first <= compacted || place == Place(m_last.first, m_last.second + 1) ||
+    if (findings.areNewestRevisionsLost() || place.first <= compacted ||
+        place == Place(m_last.first, m_last.second + 1) ||
         place == Place(std::max(m_last.first, compacted) + 1, 0))
         return;
     if (m_isMetaDamaged) { // assume a compaction whose revision was lost with the bucket "meta"
@@ -289,12 +290,12 @@ void TreeSurvey::checkSequence(Place place, qint64 offset)
         return;
     }
     findings.addDamage({DamageKind::Misplaced, "revisions are missing", offset});
-    openHole();
+    beginRevisionHole();
 }
 
-void TreeSurvey::openHole(QByteArrayView firstKey)
+void TreeSurvey::beginRevisionHole(QByteArrayView firstKey)
 {
-    if (findings.isEndLost())
+    if (findings.areNewestRevisionsLost())
         return;
     Place begin = std::max(Place(m_last.first, m_last.second + 1), Place(2, 0));
     if (const std::optional<stored::Revision> first = stored::revision(firstKey))

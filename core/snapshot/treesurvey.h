@@ -53,18 +53,21 @@ public:
 
         void addDamage(const BoltSalvager::Damage &damage);
         [[nodiscard]] bool hasDamage() const { return hasLost || hasMisplaced || hasChanged; }
-        [[nodiscard]] bool isEndLost() const { return !holes.empty() && holes.back().end == noEnd; }
+        [[nodiscard]] bool areNewestRevisionsLost() const
+        {
+            return !holes.empty() && holes.back().end == noEnd;
+        }
         [[nodiscard]] bool isMetaDamaged() const { return damagedBuckets.contains("meta"); }
         /// The last revision that may be missing; older keys are uncertain. 0 if only compacted history is
         /// missing, because that cannot hide a change to a key that was read.
-        [[nodiscard]] qint64 uncertainUpTo() const;
+        [[nodiscard]] qint64 lastUncertainRevision() const;
     };
 
-    /// If `meta` is not intact, read() finds nothing, and only readLoosePages() can find versions.
+    /// If `meta` is not intact, readAllBuckets() finds nothing, and only readLoosePages() can find versions.
     TreeSurvey(const RawFile &file, const bolt::Meta &meta, SnapshotProgress &progress);
 
     /// Reads all buckets. Call it first, and once.
-    [[nodiscard]] std::optional<SnapshotFault> read();
+    [[nodiscard]] std::optional<SnapshotFault> readAllBuckets();
     /// Searches unreferenced ("loose") pages for versions of the missing revisions. False if cancelled.
     [[nodiscard]] bool readLoosePages();
     /// Moves all that was read into `contents`, including recovered versions. Does not build its KeyOrder.
@@ -89,8 +92,8 @@ private:
     void markBucketDamaged(const QByteArray &name);
     void addKeyLeaf(const BoltSalvager::Leaf &leaf);
     [[nodiscard]] std::optional<BoltSalvager::Damage> decodeKeys(const BoltSalvager::Leaf &leaf);
-    void checkSequence(Place place, qint64 offset);
-    void openHole(QByteArrayView firstKey = {});
+    void checkRevisionSequence(Place place, qint64 offset);
+    void beginRevisionHole(QByteArrayView firstKey = {});
     void collectSpareVersions(const BoltSalvager::Leaf &leaf, bool isLoose);
     [[nodiscard]] const Hole *holeAt(Place place) const;
 

@@ -29,7 +29,7 @@ struct LeaseCountdown
                 .due = now + std::clamp(std::min(full / 4, left), minInterval, maxInterval)};
     }
 
-    [[nodiscard]] bool exists() const { return granted > 0; }
+    [[nodiscard]] bool isLeaseKnownToExist() const { return granted > 0; }
     /// Never negative. Rounded up, because the server has already rounded the TTL down.
     [[nodiscard]] qint64 secondsLeft(qint64 now) const
     {

@@ -18,7 +18,7 @@ public:
 
     /// Whether a read at `at` (invalid = the newest) reports a revision that is true for the cluster. If the
     /// newest changes are lost, the store's newest revision is only the highest that survived.
-    [[nodiscard]] virtual bool knowsPosition(Position at) const = 0;
+    [[nodiscard]] virtual bool reportsTrueRevisionAt(Position at) const = 0;
 };
 
 } // namespace etcdscope

@@ -44,8 +44,8 @@ public:
     /// Cancels the request. The sink may still be busy with a piece. finished() does not follow.
     void stop();
 
-    [[nodiscard]] qint64 received() const { return m_received; } ///< bytes
-    [[nodiscard]] qint64 total() const { return m_total; }       ///< bytes; 0 = not known yet
+    [[nodiscard]] qint64 receivedBytes() const { return m_received; } ///< bytes
+    [[nodiscard]] qint64 totalBytes() const { return m_total; }       ///< bytes; 0 = not known yet
     [[nodiscard]] const Error &error() const { return m_error; }
 
 signals:

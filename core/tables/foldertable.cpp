@@ -42,7 +42,7 @@ FolderTable::FolderTable(KeySpace &keys)
         m_isSlow = true;
         emit changed();
     });
-    connect(&m_expiries, &TableExpiryReader::changed, this, &FolderTable::schedule);
+    connect(&m_expiries, &TableExpiryReader::expiriesChangedOrStale, this, &FolderTable::schedule);
     connect(&keys.stage(), &Stage::changed, this, &FolderTable::schedule);
     connect(&keys.preferences(), &Preferences::changed, this, &FolderTable::schedule);
 }

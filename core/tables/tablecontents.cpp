@@ -362,7 +362,7 @@ TableContents TableContents::updated(const Update &update,
         next.newest = std::max(next.newest, row->entry.modRevision);
         next.stagedRows += bool(staged);
     }
-    next.outcome.mergeFields(matcher.takeTally());
+    next.outcome.mergeTallyWithoutCounts(matcher.takeTally());
     const auto reading = next.outcome.showsText() ? &FilterVerdict::byText : &FilterVerdict::byQuery;
     for (size_t i = 0; i < next.rows.size() && !*isCancelled; ++i) {
         if (next.rows[i]->verdict.*reading == QueryVerdict::Yes)

@@ -33,7 +33,7 @@ TableExpiryReader::TableExpiryReader(KeySpace &keys)
     : m_keys(keys)
 {
     m_fresh.setSingleShot(true);
-    connect(&m_fresh, &QTimer::timeout, this, &TableExpiryReader::changed);
+    connect(&m_fresh, &QTimer::timeout, this, &TableExpiryReader::expiriesChangedOrStale);
 }
 
 TableExpiryReader::~TableExpiryReader() = default;
@@ -68,7 +68,7 @@ void TableExpiryReader::refresh(const QByteArray &prefix, const std::vector<qint
         m_expiries = next;
         // Read again after 2 s plus 10 ms per lease, which averages at most 100 requests a second.
         m_fresh.start(2'000 + 10 * int(next->leases.size()));
-        emit changed();
+        emit expiriesChangedOrStale();
     });
 }
 

@@ -46,7 +46,7 @@ public:
 
 signals:
     /// There is a new answer, or the last one has become old.
-    void changed();
+    void expiriesChangedOrStale();
 
 private:
     KeySpace &m_keys;

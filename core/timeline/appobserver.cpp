@@ -43,7 +43,7 @@ AppObserver::AppObserver(KeySpace &keys, std::function<void(TimelineEvent &)> pu
     , m_apps(Apps::of(keys))
     , m_publish(std::move(publish))
 {
-    connect(&m_apps, &Apps::changed, this, &AppObserver::updateInstallations);
+    connect(&m_apps, &Apps::installationsChanged, this, &AppObserver::updateInstallations);
     connect(&keys.feed(), &LiveFeed::stateChanged, this, [this] {
         // While the feed reloads the keys it delivers no changes, so the cached leaders may become stale.
         if (const LiveFeed::State state = m_keys.feed().state();
@@ -112,7 +112,7 @@ AppObserver::Place AppObserver::findAppObject(QByteArrayView key, AppObjectType:
         const auto found = m_installations.constFind(QByteArray::fromRawData(key.data(), end));
         app = found == m_installations.cend() ? app : &*found;
     }
-    const auto place = app ? app->placeOf(key.toByteArray()) : std::nullopt;
+    const auto place = app ? app->locateObjectOfKey(key.toByteArray()) : std::nullopt;
     if (!place || place->type->role != role)
         return {};
     if (role == AppObjectType::Role::Instance)
@@ -124,7 +124,7 @@ void AppObserver::addChanges(const WatchedChanges &changes, qint64 now, bool isL
 {
     using Role = AppObjectType::Role;
     if (now < m_periodBegan || now - m_periodBegan >= period) {
-        flush();
+        publishQueuedEvents();
         m_periodBegan = now;
         m_eventsOfKey.clear();
         m_eventsOfApp.clear();
@@ -224,7 +224,7 @@ void AppObserver::queueEvent(const Place &place, qint64 revision, TimelineEvent 
     m_found.push_back({std::move(event)});
 }
 
-void AppObserver::flush()
+void AppObserver::publishQueuedEvents()
 {
     const qint64 omittedBefore = m_omitted.count;
     for (auto &[event, arrived, isLate] : std::exchange(m_found, {})) {
@@ -257,7 +257,7 @@ void AppObserver::flush()
 
 void AppObserver::forgetHistory()
 {
-    flush();
+    publishQueuedEvents();
     m_installations.clear();
     m_leaders.clear();
     m_omitted = {};

@@ -35,10 +35,10 @@ public:
     /// Call this right after the index has applied `changes`. Times are milliseconds since 1970.
     void addChanges(const WatchedChanges &changes, qint64 now, bool isLate);
     /// Publishes the events from addChanges(). Call it a moment later, when RevisionClock can date them.
-    void flush();
+    void publishQueuedEvents();
     /// Publishes the queued events, and forgets all apps and leaders. Call it after the cluster was restored.
     void forgetHistory();
-    [[nodiscard]] bool isReading() const { return m_reading.isActive(); }
+    [[nodiscard]] bool isReadingLeaders() const { return m_reading.isActive(); }
 
 private:
     struct Leader

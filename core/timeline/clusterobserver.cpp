@@ -75,7 +75,7 @@ void ClusterObserver::addState(const ClusterState &state, Moment now, Connection
     for (const MemberState &one : state.members)
         answeredAt = hasFreshAnswer(one) ? std::max(answeredAt, one.answeredAt) : answeredAt;
     if (answeredAt == 0) {
-        requestConfirmation(m_answersSince);
+        requestConfirmingPoll(m_answersSince);
         if (std::ranges::none_of(state.members, &MemberState::isKnownToRun))
             detectLostConnection(state, connection.answers || (state.link.isRemote && state.link.isBusy));
         return;
@@ -83,13 +83,13 @@ void ClusterObserver::addState(const ClusterState &state, Moment now, Connection
     m_silentSince = 0;
     const qint64 lastReached = m_known.reachedAt;
     markClusterReached(answeredAt);
-    if (hasOtherHistory(state)) {
+    if (wasClusterRestoredOrReplaced(state)) {
         addRestoreEvent(m_known.revision, lastReached - ClusterMonitor::readingInterval);
         m_restoreSeenAt = now.steady;
         return;
     }
     const bool isFirstAfterRestore = m_restoredAt != 0 && m_known.revision == 0;
-    if (!isAheadOfKeys())
+    if (!hasSeenRestoreBeforeFeed())
         m_known.revision = std::max(m_known.revision, connection.revision);
     for (const MemberState &one : state.members) {
         if (!hasFreshAnswer(one) || !one.answers())
@@ -190,7 +190,7 @@ void ClusterObserver::expectOwnChange(const Request &request)
     m_requests.push_back(request);
 }
 
-void ClusterObserver::dropLastRequest()
+void ClusterObserver::dropLastExpectedChange()
 {
     if (!m_requests.empty())
         m_requests.pop_back();
@@ -251,7 +251,7 @@ void ClusterObserver::endOngoingEvent(quint64 &id, qint64 end)
     }
 }
 
-void ClusterObserver::requestConfirmation(qint64 since)
+void ClusterObserver::requestConfirmingPoll(qint64 since)
 {
     m_isInDoubt |= since != 0 && m_now.steady - since < longestDoubt;
 }
@@ -320,7 +320,7 @@ void ClusterObserver::detectLostConnection(const ClusterState &state, bool isEnd
             m_unansweredAt = std::max(m_unansweredAt, one.unansweredAt);
     }
     if (!state.members.empty())
-        requestConfirmation(m_silentSince);
+        requestConfirmingPoll(m_silentSince);
     constexpr qint64 endpointDelay = 4'000; // ms; the session needs up to 3 s to notice a dead endpoint
     if (isEndpointAnswering) {
         if (state.members.empty() || m_now.steady - m_silentSince > endpointDelay) {
@@ -345,7 +345,7 @@ void ClusterObserver::detectLostConnection(const ClusterState &state, bool isEnd
 
 /// Whether the cluster was restored or replaced. A member's term and raft index never decrease, except that a
 /// restore starts the raft log anew.
-bool ClusterObserver::hasOtherHistory(const ClusterState &state)
+bool ClusterObserver::wasClusterRestoredOrReplaced(const ClusterState &state)
 {
     bool hasOtherId = false;
     bool hasSameId = false;
@@ -445,8 +445,8 @@ void ClusterObserver::addChartPoints(const ClusterState &state)
                                            {Kind::Commit, Figure::Commit},
                                            {Kind::Calls, Figure::Calls},
                                            {Kind::RoundTrip, Figure::RoundTrip}})
-            m_timeline.addFigure(kind, nameOf(one.member.id), figure >= Figure::Calls ? ofMetrics : span,
-                                 reading[figure]);
+            m_timeline.addChartPoint(kind, nameOf(one.member.id), figure >= Figure::Calls ? ofMetrics : span,
+                                     reading[figure]);
     }
     if (quota > 0)
         m_timeline.setQuota(quota);
@@ -455,7 +455,8 @@ void ClusterObserver::addChartPoints(const ClusterState &state)
     const TimeSpan span = advance(m_readingAt, readingAt);
     const qint64 writes = m_known.revision - std::exchange(m_readingRevision, m_known.revision);
     if (span.end > span.begin)
-        m_timeline.addFigure(Kind::Writes, {}, span, double(writes) * 1'000 / double(span.end - span.begin));
+        m_timeline.addChartPoint(Kind::Writes, {}, span,
+                                 double(writes) * 1'000 / double(span.end - span.begin));
 }
 
 } // namespace etcdscope

@@ -16,7 +16,7 @@ namespace etcdscope {
 /// points, and the periods that were observed. It reads no clock and sends no requests.
 ///
 /// The first state creates events only for active alarms and failed checks. One failed request creates none,
-/// see needsConfirmation(). While no member answers, there are no events about individual members.
+/// see needsConfirmingPoll(). While no member answers, there are no events about individual members.
 class ClusterObserver final
 {
     Q_DISABLE_COPY_MOVE(ClusterObserver)
@@ -54,17 +54,17 @@ public:
     /// Call this with each new state. More than 8 s between two calls count as a gap in the recording.
     void addState(const ClusterState &state, Moment now, Connection connection);
     /// Whether the last state was ambiguous, so the caller should poll again. This lasts only seconds.
-    [[nodiscard]] bool needsConfirmation() const { return m_isInDoubt; }
+    [[nodiscard]] bool needsConfirmingPoll() const { return m_isInDoubt; }
 
     /// Records a restore that was detected from the keys. The old history had reached `revision`, and was
     /// last seen at `seenAt`. Adds no second event if addState() has detected the same restore.
     void recordRestore(qint64 revision, qint64 seenAt, Moment now);
     /// Whether addState() has detected a restore that the LiveFeed may not have noticed yet.
-    [[nodiscard]] bool isAheadOfKeys() const { return m_restoreSeenAt != 0; }
+    [[nodiscard]] bool hasSeenRestoreBeforeFeed() const { return m_restoreSeenAt != 0; }
 
     /// Announces a change by this tab. If the matching event occurs within a minute, it gets Source::You.
     void expectOwnChange(const Request &request);
-    void dropLastRequest();
+    void dropLastExpectedChange();
     /// Call this when this tab starts to defragment a member, so that the shrinking gets no second event.
     void beginDefragmentation(quint64 memberId, Moment now);
     /// `freedBytes` is empty unless the defragmentation is known to have succeeded.
@@ -91,7 +91,7 @@ private:
         quint64 joinEvent = 0;
     };
 
-    // How long needsConfirmation() may ask for extra polls, in milliseconds.
+    // How long needsConfirmingPoll() may ask for extra polls, in milliseconds.
     static constexpr qint64 longestDoubt = 6'000;
     static constexpr qint64 longestExactSpan = 20'000; // ms; events with a vaguer time get no revision
 
@@ -107,13 +107,13 @@ private:
     quint64 addEvent(TimelineEvent event);
     void extendOngoingEvent(quint64 id);
     void endOngoingEvent(quint64 &id, qint64 end = 0);
-    void requestConfirmation(qint64 since);
+    void requestConfirmingPoll(qint64 since);
 
     void advanceClock(Moment now);
     void interruptRecording();
     void markClusterReached(qint64 answeredAt);
     void detectLostConnection(const ClusterState &state, bool isEndpointAnswering);
-    [[nodiscard]] bool hasOtherHistory(const ClusterState &state);
+    [[nodiscard]] bool wasClusterRestoredOrReplaced(const ClusterState &state);
     void addRestoreEvent(qint64 revision, qint64 seenAt);
     void detectFailedChecks(const ClusterState &state);
     void addChartPoints(const ClusterState &state);
@@ -131,7 +131,8 @@ private:
     void detectStoppedMember(const ClusterState &state, const MemberState &one, KnownMember &known);
     void markMemberRunning(KnownMember &known, qint64 trueAt, qint64 seenAt);
     void detectRestart(const MemberState &one, KnownMember &known);
-    [[nodiscard]] bool isOtherProcess(const Metrics &metrics, const KnownMember &known, bool wasAway) const;
+    [[nodiscard]] bool hasMemberRestarted(const Metrics &metrics, const KnownMember &known,
+                                          bool wasAway) const;
     void detectDefragmentation(const MemberState &one, KnownMember &known);
     void detectNearQuota(const MemberState &one, KnownMember &known);
 

@@ -27,7 +27,7 @@ void ClusterObserver::detectMembershipChanges(const ClusterState &state)
     using enum TimelineEvent::Kind;
     const bool isListNew = state.isListed && state.listedAt > m_restoredAt;
     if (!isListNew && state.isListed && !state.listError)
-        return requestConfirmation(m_restoredAt); // the member list predates the restore; poll again
+        return requestConfirmingPoll(m_restoredAt); // the member list predates the restore; poll again
     // A member without a leader may have an outdated member list.
     const bool isCutOff = state.leaderId == 0 && std::ranges::any_of(state.members, &MemberState::answers);
     const qint64 earliest = m_known.listAt;
@@ -167,7 +167,7 @@ void ClusterObserver::detectStoppedMember(const ClusterState &state, const Membe
     // After a gap in the recording, such as sleep, each member gets 3 s to reconnect.
     const qint64 judgedFrom = m_wasInterrupted ? m_reachedSince + 3'000 : 0;
     if ((isAsked ? one.unansweredAt : m_now.steady) < judgedFrom)
-        return requestConfirmation(known.presence == Away ? 0 : m_reachedSince);
+        return requestConfirmingPoll(known.presence == Away ? 0 : m_reachedSince);
 
     if (known.presence != Away) {
         if (track.silenceNoticedAt == 0) {
@@ -179,7 +179,7 @@ void ClusterObserver::detectStoppedMember(const ClusterState &state, const Membe
         });
         const qint64 patience = isAsked ? 500 : ClusterMonitor::readingInterval + 500;
         if (!hasWitness || m_now.steady - track.silenceNoticedAt < patience)
-            return requestConfirmation(isAsked && known.presence == Runs ? track.silenceNoticedAt : 0);
+            return requestConfirmingPoll(isAsked && known.presence == Runs ? track.silenceNoticedAt : 0);
         if (known.presence == Runs) {
             TimelineEvent stopped =
                 makeEventSince(TimelineEvent::Kind::MemberStopped, known.presenceAt, known.id);
@@ -232,7 +232,7 @@ void ClusterObserver::detectRestart(const MemberState &one, KnownMember &known)
         const bool isDoneWaiting = known.processAt == 0 || m_now.steady - track.backAt >= metricsPatience;
         if (track.comeback && isDoneWaiting)
             track.returnEvent = addEvent(*std::exchange(track.comeback, std::nullopt));
-        requestConfirmation(track.comeback ? track.backAt : 0);
+        requestConfirmingPoll(track.comeback ? track.backAt : 0);
         if (track.backAt != 0 && one.metrics.empty() && !track.comeback && isDoneWaiting)
             track.backAt = known.size = 0; // no metrics: assume a restart, so forget the DB size
         return;
@@ -243,7 +243,7 @@ void ClusterObserver::detectRestart(const MemberState &one, KnownMember &known)
     const TimelineEvent *const returned = m_timeline.find(std::exchange(track.returnEvent, 0));
     std::optional<TimelineEvent> back = std::exchange(track.comeback, std::nullopt);
     const bool hasRestarted =
-        known.processAt != 0 && isOtherProcess(*metrics, known, backAt != 0 || returned);
+        known.processAt != 0 && hasMemberRestarted(*metrics, known, backAt != 0 || returned);
     if (hasRestarted && returned) {
         TimelineEvent mended = *returned;
         mended.kind = MemberRestarted;
@@ -272,7 +272,7 @@ void ClusterObserver::detectRestart(const MemberState &one, KnownMember &known)
 
 /// Whether the member has restarted. A new start time alone is no proof, because the start time also moves
 /// when the server's clock is set.
-bool ClusterObserver::isOtherProcess(const Metrics &metrics, const KnownMember &known, bool wasAway) const
+bool ClusterObserver::hasMemberRestarted(const Metrics &metrics, const KnownMember &known, bool wasAway) const
 {
     const bool countsAnew = metrics.calls < known.calls;
     if (metrics.startTime == 0 || known.startTime == 0)

@@ -85,7 +85,7 @@ void ClusterObserver::detectLostLeader(qint64 saidAt)
     if (m_leaderlessSince == 0)
         m_leaderlessSince = m_now.steady;
     if (!m_wasLeaderless && saidAt - m_leaderlessSince < 1'500)
-        return requestConfirmation(m_leaderlessSince);
+        return requestConfirmingPoll(m_leaderlessSince);
     if (!std::exchange(m_wasLeaderless, true) && m_known.leaderAt != 0) {
         TimelineEvent lost =
             makeEventSince(TimelineEvent::Kind::LeaderLost, m_known.leaderAt, m_known.leaderId);

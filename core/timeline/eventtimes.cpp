@@ -51,7 +51,8 @@ bool usuallyPrecedes(const TimelineEvent &first, const TimelineEvent &second)
 /// that order. Each time stays between its `earliest` and `latest`. Returns whether it moved them.
 bool putInUsualOrder(TimelineEvent &first, TimelineEvent &second)
 {
-    const bool canReorder = first.earliest < second.latest && first.hasCloseTime() && second.hasCloseTime();
+    const bool canReorder =
+        first.earliest < second.latest && first.hasPreciseStartTime() && second.hasPreciseStartTime();
     if (first.likely < second.likely || !canReorder || !usuallyPrecedes(first, second))
         return false;
     first.likely = std::max(first.earliest, second.likely - 1);
@@ -62,7 +63,7 @@ bool putInUsualOrder(TimelineEvent &first, TimelineEvent &second)
 void sortByLikelyTimes(std::vector<TimelineEvent> &events)
 {
     for (TimelineEvent &event : events)
-        event.likely = event.hasCloseTime() ? (event.earliest + event.latest) / 2 : event.latest;
+        event.likely = event.hasPreciseStartTime() ? (event.earliest + event.latest) / 2 : event.latest;
     constexpr int longestChain = 3;
     bool hasMoved = true;
     for (int round = 0; hasMoved; ++round) {
@@ -91,7 +92,7 @@ bool marksEndOfEvent(const TimelineEvent &event, const TimelineEvent &lasting)
 void setEndsFromLogs(std::vector<TimelineEvent> &events)
 {
     for (TimelineEvent &lasting : events) {
-        if (lasting.isOngoing || lasting.ending() != TimelineEvent::Ending::AtTheLatest)
+        if (lasting.isOngoing || lasting.endTimeCertainty() != TimelineEvent::Ending::AtTheLatest)
             continue;
         auto one = std::ranges::upper_bound(events, lasting.end, {}, &TimelineEvent::likely);
         for (size_t i = 0; i < maxEventNeighbours && one != events.begin(); ++i) {
@@ -127,7 +128,7 @@ void setRevisionsFromClock(std::vector<TimelineEvent> &events, const RevisionClo
             event.kind == TimelineEvent::Kind::NamespaceDeleted)
             continue;
         const bool isWatched = event.source != TimelineEvent::Source::Log;
-        event.firstRevision = event.hasCloseTime() ? lowestAt(event.likely, isWatched) : 0;
+        event.firstRevision = event.hasPreciseStartTime() ? lowestAt(event.likely, isWatched) : 0;
         event.lastRevision = event.firstRevision == 0 || event.end <= event.latest
                                  ? event.firstRevision
                                  : std::max(event.firstRevision, lowestAt(event.end, isWatched));

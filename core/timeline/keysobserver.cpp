@@ -174,17 +174,17 @@ void KeysObserver::tick(qint64 now, qint64 undecidedSince)
            (m_queue.pending().front().arrived < undecidedSince || m_queue.pending().front().arrived > now))
         processOldestRevision();
     m_ownWrites.flush(now, publishOwn);
-    m_apps.flush();
+    m_apps.publishQueuedEvents();
     m_puts.tick(now, wasWatched);
     m_deletes.tick(now, wasWatched);
-    checkLeases(now);
+    countEndedLeasesOfSurge(now);
 
     const KeyRange everything =
         m_keys.store().features().explicitDirectories ? KeyRange::prefix("/") : KeyRange::all();
     if (!wasWatched || !m_isMain || !m_keys.feed().ranges().covers(everything))
         return resetWrittenBytes();
     addChartBoundary();
-    addWrittenBytes();
+    addWrittenBytesToChart();
 }
 
 void KeysObserver::resetWrittenBytes()
@@ -214,7 +214,7 @@ void KeysObserver::addChartBoundary()
         m_cuts.push_back({time, mark.revision});
 }
 
-void KeysObserver::addWrittenBytes()
+void KeysObserver::addWrittenBytesToChart()
 {
     const qint64 judged =
         m_queue.pending().empty() ? m_keys.feed().position().value : m_queue.pending().front().revision - 1;
@@ -225,8 +225,8 @@ void KeysObserver::addWrittenBytes()
         for (; !m_written.empty() && m_written.front().revision <= to.revision; m_written.pop_front())
             bytes += m_written.front().revision > from.revision ? m_written.front().bytes : 0;
         m_countedAfter = to.revision;
-        m_timeline.addFigure(TimelineChart::Kind::WrittenBytes, {}, {from.time, to.time},
-                             double(bytes) * 1'000 / double(to.time - from.time));
+        m_timeline.addChartPoint(TimelineChart::Kind::WrittenBytes, {}, {from.time, to.time},
+                                 double(bytes) * 1'000 / double(to.time - from.time));
     }
 }
 
@@ -252,8 +252,8 @@ void KeysObserver::updateDeletionSurge(const Surge &surge)
         m_deletions.push_back({surge});
     else
         m_deletions.back().surge = surge;
-    // If the deleted keys had many different leases, wait until checkLeases() knows whether these have ended.
-    // That decides whether the event is LeasesEnded or LargeDeletion.
+    // If the deleted keys had many different leases, wait until countEndedLeasesOfSurge() knows whether these
+    // have ended. That decides whether the event is LeasesEnded or LargeDeletion.
     Deletions &deletions = m_deletions.back();
     if (deletions.eventId != 0 || qint64(surge.changes.leases.size()) < minEndedLeases || !m_keys.leases() ||
         surge.changes.leases.size() == deletions.askedLeases)
@@ -261,7 +261,7 @@ void KeysObserver::updateDeletionSurge(const Surge &surge)
 }
 
 /// Finds out which leases of a surge of deletions have ended, with one request that lists all leases.
-void KeysObserver::checkLeases(qint64 now)
+void KeysObserver::countEndedLeasesOfSurge(qint64 now)
 {
     constexpr qint64 minInterval = 4'500;
     const auto needsCheck = [this](const Deletions &deletions) {
@@ -373,7 +373,7 @@ void KeysObserver::forgetHistory()
     m_leaseCheck.cancel();
     m_deletions.clear();
     m_ownRevisions.clear();
-    m_ownWrites.finish();
+    m_ownWrites.closeOpenEvents();
     m_rangeDeletions.clear();
 }
 

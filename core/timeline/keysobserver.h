@@ -70,10 +70,10 @@ private:
     void processOldestRevision();
     void resetWrittenBytes();
     void addChartBoundary();
-    void addWrittenBytes();
+    void addWrittenBytesToChart();
     void publishBurst(const Surge &surge);
     void updateDeletionSurge(const Surge &surge);
-    void checkLeases(qint64 now);
+    void countEndedLeasesOfSurge(qint64 now);
     void publishDeletions(Deletions &deletions);
     void publishDeletedNamespaces(const RevisionChanges &changes);
     void publishAppEvent(TimelineEvent &event);

@@ -44,7 +44,7 @@ void LogSet::addText(const QString &name, const QByteArray &text)
     read();
 }
 
-void LogSet::update(const LogSource &source)
+void LogSet::updateSourceSettings(const LogSource &source)
 {
     const auto found = std::ranges::find(m_wanted, source.path, &LogSource::path);
     if (found == m_wanted.end() || (found->member == source.member && found->utcOffset == source.utcOffset &&

@@ -28,7 +28,7 @@ public:
     /// Adds pasted text, which stays in memory. If `name` is already in use, a number is appended to it.
     void addText(const QString &name, const QByteArray &text);
     /// Copies the member, time zone and year of `source` to the log with the same path, and rereads the logs.
-    void update(const LogSource &source);
+    void updateSourceSettings(const LogSource &source);
     void remove(const QString &path);
     /// Cancels the reading, and undoes the additions, removals and updates that it was reading.
     void stop();
@@ -41,9 +41,9 @@ public:
     /// The logs that digest() was made from, in the order of its `files`.
     [[nodiscard]] const std::vector<LogSource> &sources() const { return m_sources; }
     /// The paths that the last reading skipped, because another log contains all of their text.
-    [[nodiscard]] const QStringList &copies() const { return m_copies; }
+    [[nodiscard]] const QStringList &pathsSkippedAsDuplicates() const { return m_copies; }
     /// The paths that the user added again for the last reading, although they were already in the set.
-    [[nodiscard]] const QStringList &repeats() const { return m_repeats; }
+    [[nodiscard]] const QStringList &pathsAddedAgain() const { return m_repeats; }
 
 signals:
     void changed();

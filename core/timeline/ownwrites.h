@@ -32,7 +32,7 @@ public:
     /// Calls `publish` for each new or grown event. A new event has the id 0, and `publish` may set it.
     void flush(qint64 now, const std::function<void(TimelineEvent &)> &publish);
     /// Closes all events, so that later writes start new ones.
-    void finish() { m_open.clear(); }
+    void closeOpenEvents() { m_open.clear(); }
 
 private:
     struct Growth

@@ -32,7 +32,7 @@ TimelineRecorder *SessionObservers::recorder()
     if (!m_recorder && m_session.monitor()) {
         m_recorder = std::make_unique<TimelineRecorder>(m_session, usage(), m_timelineStore.get());
         if (VisitLog *const log = visits())
-            QObject::connect(m_recorder.get(), &TimelineRecorder::otherHistoryFound, log,
+            QObject::connect(m_recorder.get(), &TimelineRecorder::clusterRestoredOrReplaced, log,
                              &VisitLog::markLastVisitRestored);
     }
     return m_recorder.get();

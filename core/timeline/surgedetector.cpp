@@ -70,7 +70,8 @@ void SurgeDetector::add(const RevisionChanges &changes, ChangeAmount amount)
         (changes.isLate ? m_late : m_second).add(changes, amount);
 }
 
-SurgeDetector::Excess SurgeDetector::excessOf(ChangeAmount amount, double seconds, double share) const
+SurgeDetector::Excess SurgeDetector::excessOverSurgeThreshold(ChangeAmount amount, double seconds,
+                                                              double share) const
 {
     if (m_usualSeconds < surgeWindow)
         return {};
@@ -82,7 +83,8 @@ SurgeDetector::Excess SurgeDetector::excessOf(ChangeAmount amount, double second
             isHigh(amount.weight, m_minimum.weight, m_usualWeight)};
 }
 
-SurgeDetector::Excess SurgeDetector::lastingExcessOf(ChangeAmount amount, double seconds, double share) const
+SurgeDetector::Excess SurgeDetector::excessOverLastingThreshold(ChangeAmount amount, double seconds,
+                                                                double share) const
 {
     if (!m_lastingMinimum || m_usualSeconds < lastingRiseSeconds)
         return {};
@@ -117,7 +119,7 @@ void SurgeDetector::tick(qint64 now, bool wasWatched)
 bool SurgeDetector::evaluateLateChanges()
 {
     const double seconds = std::max<double>(double(m_late.end - m_late.begin.earliest) / 1'000, surgeWindow);
-    const Excess excess = excessOf(m_late.folders.total(), seconds, 1);
+    const Excess excess = excessOverSurgeThreshold(m_late.folders.total(), seconds, 1);
     const bool isTaken = !m_late.isEmpty() && (excess || m_isLateHigh);
     if (isTaken) {
         beginOrExtendSurge(std::exchange(m_late, emptyStretch()), excess);
@@ -147,10 +149,10 @@ bool SurgeDetector::evaluateLastSecond(bool wasWatched)
     ChangeAmount sum;
     for (const Second &second : m_window)
         sum += second.changes.folders.total();
-    const Excess toBegin = excessOf(sum, surgeWindow, 1);
+    const Excess toBegin = excessOverSurgeThreshold(sum, surgeWindow, 1);
     const auto goesOn = [this](ChangeAmount amount, double seconds) {
-        return excessOf(amount, seconds, 0.5) ||
-               (m_surge && m_isLasting && lastingExcessOf(amount, seconds, 0.5));
+        return excessOverSurgeThreshold(amount, seconds, 0.5) ||
+               (m_surge && m_isLasting && excessOverLastingThreshold(amount, seconds, 0.5));
     };
     const bool isHigh = m_surge ? goesOn(sum, surgeWindow) : bool(toBegin);
     bool hasGrown = false;
@@ -172,13 +174,13 @@ bool SurgeDetector::evaluateLastSecond(bool wasWatched)
 /// Starts a surge and returns true once a moderately raised rate has lasted 15 s. `sum` covers the last 5 s.
 bool SurgeDetector::detectLastingRise(ChangeAmount sum, bool wasWatched)
 {
-    const Excess excess = lastingExcessOf(sum, surgeWindow, 1);
+    const Excess excess = excessOverLastingThreshold(sum, surgeWindow, 1);
     if (m_surge || !wasWatched || !excess) {
         m_rise.reset();
         return false;
     }
     const auto isRaised = [this](const Second &second) {
-        return bool(lastingExcessOf(second.changes.folders.total(), 1, 0.5));
+        return bool(excessOverLastingThreshold(second.changes.folders.total(), 1, 0.5));
     };
     auto second = m_rise ? m_window.end() - 1 : std::ranges::find_if(m_window, isRaised);
     if (!m_rise)

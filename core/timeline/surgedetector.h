@@ -88,8 +88,8 @@ private:
 
     [[nodiscard]] ChangeStretch emptyStretch() const { return {FolderTally(m_separator)}; }
     /// Whether `amount` in `seconds` reaches the rate that begins a surge, scaled by `share` (0.5 = half).
-    [[nodiscard]] Excess excessOf(ChangeAmount amount, double seconds, double share) const;
-    [[nodiscard]] Excess lastingExcessOf(ChangeAmount amount, double seconds, double share) const;
+    [[nodiscard]] Excess excessOverSurgeThreshold(ChangeAmount amount, double seconds, double share) const;
+    [[nodiscard]] Excess excessOverLastingThreshold(ChangeAmount amount, double seconds, double share) const;
     [[nodiscard]] bool detectLastingRise(ChangeAmount sum, bool wasWatched);
     [[nodiscard]] bool evaluateLateChanges();
     [[nodiscard]] bool evaluateLastSecond(bool wasWatched);

@@ -155,7 +155,7 @@ void Timeline::remove(quint64 id)
     }
 }
 
-void Timeline::addFigure(TimelineChart::Kind kind, const QString &member, TimeSpan span, double value)
+void Timeline::addChartPoint(TimelineChart::Kind kind, const QString &member, TimeSpan span, double value)
 {
     if (!qIsFinite(value) || span.end < span.begin)
         return;
@@ -209,7 +209,7 @@ quint64 Timeline::addEarlierContents(TimelineContents earlier)
         d->addObservedSpan(span);
     for (const TimelineContents::Series &series : own.series) {
         for (const TimelineChart::Point &point : series.line.points)
-            addFigure(series.kind, series.line.member, point.span, point.value);
+            addChartPoint(series.kind, series.line.member, point.span, point.value);
     }
     if (own.quota > 0)
         d->contents.quota = own.quota;
@@ -238,7 +238,7 @@ qint64 Timeline::droppedEvents() const
     return d->contents.droppedEvents;
 }
 
-const std::vector<TimeSpan> &Timeline::seen() const
+const std::vector<TimeSpan> &Timeline::observedSpans() const
 {
     return d->contents.seen;
 }

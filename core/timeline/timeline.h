@@ -87,7 +87,7 @@ public:
     void update(const TimelineEvent &event);
     void remove(quint64 id);
     /// Adds a chart point. `member` is empty for a chart of the whole cluster.
-    void addFigure(TimelineChart::Kind kind, const QString &member, TimeSpan span, double value);
+    void addChartPoint(TimelineChart::Kind kind, const QString &member, TimeSpan span, double value);
     void addObservedSpan(TimeSpan span);
     /// The lowest quota of the members, in bytes.
     void setQuota(double bytes);
@@ -104,7 +104,7 @@ public:
     [[nodiscard]] const std::vector<TimelineEvent> &events() const; ///< sorted by `latest`
     [[nodiscard]] qint64 droppedEvents() const;
     /// The periods in which a tab observed the cluster, oldest first. Nothing was recorded outside them.
-    [[nodiscard]] const std::vector<TimeSpan> &seen() const;
+    [[nodiscard]] const std::vector<TimeSpan> &observedSpans() const;
     /// The charts that have a point in `span`. Each line is reduced to at most about `points` points.
     [[nodiscard]] std::vector<TimelineChart> charts(TimeSpan span, int points) const;
 

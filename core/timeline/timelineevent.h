@@ -100,10 +100,10 @@ struct TimelineEvent
     bool isForeign = false; ///< from a log that seems to be another cluster's; set only in a TimelineExcerpt
 
     /// Whether the start time is known to within `closeSpan` ms, so that it can be shown as a single time.
-    [[nodiscard]] bool hasCloseTime() const { return earliest != 0 && latest - earliest <= closeSpan; }
+    [[nodiscard]] bool hasPreciseStartTime() const { return earliest != 0 && latest - earliest <= closeSpan; }
     /// Where the list, the charts and the report place the event. It lies between `earliest` and `latest`.
     [[nodiscard]] qint64 time() const { return likely != 0 ? likely : latest; }
-    [[nodiscard]] Ending ending() const
+    [[nodiscard]] Ending endTimeCertainty() const
     {
         const bool isPolled =
             source != Source::Log &&

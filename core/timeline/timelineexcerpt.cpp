@@ -243,7 +243,8 @@ void addExcerptEvents(TimelineExcerpt &excerpt, const TimelineSources &sources)
 /// The sorted periods that the tab has observed or a log covers. `lag` extends the last observed period.
 std::vector<TimeSpan> coveredSpans(const TimelineSources &sources, qint64 lag)
 {
-    std::vector<TimeSpan> covered = sources.timeline ? sources.timeline->seen() : std::vector<TimeSpan>();
+    std::vector<TimeSpan> covered =
+        sources.timeline ? sources.timeline->observedSpans() : std::vector<TimeSpan>();
     if (!covered.empty())
         covered.back().end += lag;
     if (sources.logs) {
@@ -316,7 +317,8 @@ TimeSpan wholeSpanOf(const TimelineSources &sources)
 
 TimelineExcerpt excerptOf(const TimelineSources &sources, TimeSpan span, int points)
 {
-    constexpr qint64 seenLag = 7'000; // ms; seen() trails the present by a few seconds, which is no gap
+    constexpr qint64 seenLag =
+        7'000; // ms; observedSpans() trails the present by a few seconds, which is no gap
     TimelineExcerpt excerpt{.span = span, .unseen = unseenIn(span, coveredSpans(sources, seenLag))};
     addExcerptEvents(excerpt, sources);
     if (sources.timeline) {

@@ -37,14 +37,14 @@ TimelineKeeper::TimelineKeeper(TimelineStore &store, Timeline &timeline, Cluster
     , m_keys(keys)
 {
     connect(&store, &TimelineStore::opened, this, &TimelineKeeper::load);
-    connect(&store, &TimelineStore::tookOver, this, &TimelineKeeper::addPreviousWritersEvents);
-    connect(&keys.feed(), &LiveFeed::stateChanged, this, &TimelineKeeper::checkHistory);
+    connect(&store, &TimelineStore::tookOverAsFileWriter, this, &TimelineKeeper::addPreviousWritersEvents);
+    connect(&keys.feed(), &LiveFeed::stateChanged, this, &TimelineKeeper::checkForRestoreSinceSave);
     connect(&m_timer, &QTimer::timeout, this, &TimelineKeeper::saveIfDue);
     m_timer.start(60'000);
     m_nextSave.setSingleShot(true);
     connect(&m_nextSave, &QTimer::timeout, this, &TimelineKeeper::saveWhenReady);
     connect(&keys.feed(), &LiveFeed::positionChanged, this, &TimelineKeeper::scheduleSave);
-    connect(&store, &TimelineStore::tookOver, this, [this] { m_nextSave.start(0); });
+    connect(&store, &TimelineStore::tookOverAsFileWriter, this, [this] { m_nextSave.start(0); });
     store.open();
 }
 
@@ -73,8 +73,8 @@ void TimelineKeeper::load(SavedTimeline &saved)
     m_knownUntil = saved.savedAt;
     m_loadedAt = QDateTime::currentMSecsSinceEpoch();
     m_isLoaded = true;
-    emit loaded();
-    checkHistory();
+    emit savedTimelineLoaded();
+    checkForRestoreSinceSave();
 }
 
 /// Called when this tab takes over saving the file from another tab. Copies only the events that this tab
@@ -101,7 +101,7 @@ void TimelineKeeper::dropEarlierRevisions()
 
 /// Checks whether the cluster was restored since the file was saved. This waits until the feed is live or
 /// polls, because until then the feed may still clear its RevisionClock.
-void TimelineKeeper::checkHistory()
+void TimelineKeeper::checkForRestoreSinceSave()
 {
     const LiveFeed &feed = m_keys.feed();
     if (!m_earlier || m_check.isActive() || (feed.state() != LiveFeed::State::Live && !feed.isPolling()))
@@ -113,17 +113,17 @@ void TimelineKeeper::checkHistory()
                              : isSameHistory(m_keys.store(), witness, feed.readableKey(), this);
     m_check.then(this, [this](const Result<bool> &isSame) {
         if (isSame)
-            applyHistoryCheck(*isSame);
+            applyRestoreCheck(*isSame);
         else if (!isSame.error().mayPass())
             m_earlier.reset();
     });
 }
 
-void TimelineKeeper::applyHistoryCheck(bool isSame)
+void TimelineKeeper::applyRestoreCheck(bool isSame)
 {
     const Earlier earlier = *std::exchange(m_earlier, std::nullopt);
     if (!isSame)
-        return emit otherHistoryFound(earlier.witness);
+        return emit clusterRestoredOrReplaced(earlier.witness);
     m_keys.feed().clock().addEarlierMarks(earlier.marks);
     m_timeline.changeEvents([&earlier](TimelineEvent &event) {
         if (const EventRevisions revisions = earlier.revisionsOf(event.id);
@@ -157,7 +157,7 @@ void TimelineKeeper::saveWhenReady()
 
 void TimelineKeeper::saveIfDue()
 {
-    checkHistory();
+    checkForRestoreSinceSave();
     const qint64 events = qint64(m_timeline.events().size()) + m_timeline.droppedEvents();
     if (std::exchange(m_savedEvents, events) != events || ++m_unsavedMinutes >= 10)
         save();
@@ -168,7 +168,7 @@ void TimelineKeeper::save()
     m_unsavedMinutes = 0;
     const LiveFeed &feed = m_keys.feed();
     const bool isEmpty =
-        m_timeline.seen().empty() && m_timeline.events().empty() && feed.clock().marks().empty();
+        m_timeline.observedSpans().empty() && m_timeline.events().empty() && feed.clock().marks().empty();
     if (!m_isLoaded || !m_store.isWriter() || isEmpty)
         return;
     const qint64 now = QDateTime::currentMSecsSinceEpoch();
@@ -181,7 +181,7 @@ void TimelineKeeper::save()
             event.firstRevision = m_earlier->revisionsOf(event.id).first;
             event.lastRevision = m_earlier->revisionsOf(event.id).last;
         }
-    } else if (!m_observer.isAheadOfKeys() && !feed.isFromCache()) {
+    } else if (!m_observer.hasSeenRestoreBeforeFeed() && !feed.isFromCache()) {
         saved.witness = {.clusterId = feed.clusterId(),
                          .revision = feed.position().value,
                          .seenAt = now - feed.staleFor() - StorePulse::longestSilence,

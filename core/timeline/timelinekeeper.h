@@ -37,9 +37,9 @@ public:
     void saveWhenReady();
 
 signals:
-    void loaded();
+    void savedTimelineLoaded();
     /// The cluster was restored or replaced since the file was saved.
-    void otherHistoryFound(const etcdscope::HistoryWitness &witness);
+    void clusterRestoredOrReplaced(const etcdscope::HistoryWitness &witness);
 
 private:
     struct EventRevisions
@@ -60,8 +60,8 @@ private:
 
     void load(SavedTimeline &saved);
     void addPreviousWritersEvents(const SavedTimeline &saved);
-    void checkHistory();
-    void applyHistoryCheck(bool isSame);
+    void checkForRestoreSinceSave();
+    void applyRestoreCheck(bool isSame);
     void scheduleSave();
     void saveIfDue();
     void save();

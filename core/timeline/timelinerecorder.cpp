@@ -71,13 +71,14 @@ public:
     void connectStore()
     {
         keeper.emplace(*store, timeline, observer, link.keys());
-        connect(store, &TimelineStore::keptChanged, &q, &TimelineRecorder::keptChanged);
-        connect(&*keeper, &TimelineKeeper::loaded, &q, [this] { passStateToObserver(); });
-        connect(&*keeper, &TimelineKeeper::otherHistoryFound, &q, [this](const HistoryWitness &witness) {
-            observer.recordRestore(witness.revision, witness.seenAt, presentMoment());
-            emit q.otherHistoryFound();
-            scheduleConfirmation();
-        });
+        connect(store, &TimelineStore::savingToDiskChanged, &q, &TimelineRecorder::savingToDiskChanged);
+        connect(&*keeper, &TimelineKeeper::savedTimelineLoaded, &q, [this] { passStateToObserver(); });
+        connect(&*keeper, &TimelineKeeper::clusterRestoredOrReplaced, &q,
+                [this](const HistoryWitness &witness) {
+                    observer.recordRestore(witness.revision, witness.seenAt, presentMoment());
+                    emit q.clusterRestoredOrReplaced();
+                    scheduleConfirmation();
+                });
     }
 
     void connectMonitor()
@@ -86,7 +87,7 @@ public:
         connect(&monitor, &ClusterMonitor::recorded, &q, [this] { passStateToObserver(); });
         confirming.setSingleShot(true);
         connect(&confirming, &QTimer::timeout, &q, [this] {
-            if (session.state() != Session::State::Open || !observer.needsConfirmation())
+            if (session.state() != Session::State::Open || !observer.needsConfirmingPoll())
                 return;
             confirmedAt = steadyNow();
             monitor.confirm();
@@ -136,7 +137,7 @@ public:
         });
         connect(&monitor, &ClusterMonitor::requestRefused, &q, [this] {
             if (std::exchange(isRequestExpected, false))
-                observer.dropLastRequest();
+                observer.dropLastExpectedChange();
         });
     }
 
@@ -179,7 +180,7 @@ public:
     void dropFailedDisarmRequest(const MaintenanceStep &step)
     {
         if (step.error && !step.error->mayHaveHappened())
-            observer.dropLastRequest();
+            observer.dropLastExpectedChange();
     }
 
     void passStateToObserver()
@@ -193,7 +194,7 @@ public:
         observer.addState(
             monitor.state(), presentMoment(),
             {.answers = answers, .revision = feed.state() == LiveFeed::State::Live ? liveRevision : 0});
-        if (keeper && observer.isAheadOfKeys())
+        if (keeper && observer.hasSeenRestoreBeforeFeed())
             keeper->dropEarlierRevisions();
         scheduleConfirmation();
     }
@@ -201,7 +202,7 @@ public:
     void scheduleConfirmation()
     {
         constexpr qint64 interval = 800; // the least time between two extra polls, in milliseconds
-        if (observer.needsConfirmation() && !confirming.isActive())
+        if (observer.needsConfirmingPoll() && !confirming.isActive())
             confirming.start(int(std::max<qint64>(20, confirmedAt + interval - steadyNow())));
     }
 
@@ -256,9 +257,9 @@ void TimelineRecorder::saveSoon()
         d->keeper->saveWhenReady();
 }
 
-bool TimelineRecorder::isKept() const
+bool TimelineRecorder::isSavingToDisk() const
 {
-    return d->store && d->store->isKept();
+    return d->store && d->store->isSavingToDisk();
 }
 
 } // namespace etcdscope

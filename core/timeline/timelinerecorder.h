@@ -34,14 +34,14 @@ public:
     /// The pointers in the result are valid until control returns to the event loop.
     [[nodiscard]] TimelineSources sources() const;
     /// Whether the timeline is being saved to disk, so that the next session can continue it.
-    [[nodiscard]] bool isKept() const;
+    [[nodiscard]] bool isSavingToDisk() const;
     /// Saves without the usual delay, if there is a store. Call it after adding marks to the RevisionClock.
     void saveSoon();
 
 signals:
-    void keptChanged();
+    void savingToDiskChanged();
     /// The saved timeline is of another cluster, or from before a restore.
-    void otherHistoryFound();
+    void clusterRestoredOrReplaced();
 
 private:
     class Private;

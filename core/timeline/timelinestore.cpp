@@ -24,7 +24,7 @@ struct TimelineStore::Attempt
 TimelineStore::Attempt TimelineStore::load(StoredFile &file, bool readsAnyway)
 {
     const auto guard = file.lock();
-    if (!file.hasConsent())
+    if (!file.isSavingAllowed())
         return {};
     const QString &path = file.path();
     const FileClaim::Outcome outcome = file.acquireWriteLock();
@@ -76,7 +76,7 @@ void TimelineStore::tryToBecomeWriter()
         [this, readsAnyway](const std::shared_ptr<Attempt> &attempt) {
             if (attempt->isOurs || attempt->problem || readsAnyway)
                 applyLoadAttempt(*attempt);
-            if (!m_isWriter && (!m_isOpen || m_file->hasConsent()))
+            if (!m_isWriter && (!m_isOpen || m_file->isSavingAllowed()))
                 m_retry.start(m_isOpen ? 3'000 : 150);
         });
 }
@@ -86,11 +86,11 @@ void TimelineStore::applyLoadAttempt(Attempt &attempt)
     if (!std::exchange(m_isOpen, true))
         emit opened(attempt.saved);
     else if (attempt.isOurs)
-        emit tookOver(attempt.saved);
-    if (attempt.isOurs && m_file->hasConsent()) {
+        emit tookOverAsFileWriter(attempt.saved);
+    if (attempt.isOurs && m_file->isSavingAllowed()) {
         m_isWriter = true;
         m_hasFailed = false;
-        emit keptChanged();
+        emit savingToDiskChanged();
     }
     if (attempt.problem == Problem::NotWritten)
         reportWriteFailure(attempt.detail);
@@ -102,7 +102,7 @@ void TimelineStore::reportWriteFailure(const QString &detail)
 {
     if (std::exchange(m_hasFailed, true))
         return;
-    emit keptChanged();
+    emit savingToDiskChanged();
     emit problemFound(Problem::NotWritten, detail);
 }
 
@@ -123,18 +123,18 @@ void TimelineStore::save(SavedTimeline saved)
             if (!written)
                 reportWriteFailure(m_file->path() + QLatin1String(": ") + written.error().detail);
             else if (std::exchange(m_hasFailed, false))
-                emit keptChanged();
+                emit savingToDiskChanged();
         });
 }
 
 void TimelineStore::withdrawConsent()
 {
-    if (!m_file->hasConsent())
+    if (!m_file->isSavingAllowed())
         return;
-    m_file->withdrawConsent();
+    m_file->disallowSaving();
     QThreadPool::globalInstance()->start([file = m_file] { file->remove(); });
     if (std::exchange(m_isWriter, false))
-        emit keptChanged();
+        emit savingToDiskChanged();
 }
 
 } // namespace etcdscope

@@ -34,14 +34,14 @@ public:
 
     [[nodiscard]] bool isWriter() const { return m_isWriter; }
     /// Whether this store is the file's writer, and its last write has not failed.
-    [[nodiscard]] bool isKept() const { return m_isWriter && !m_hasFailed; }
+    [[nodiscard]] bool isSavingToDisk() const { return m_isWriter && !m_hasFailed; }
 
 signals:
     /// Emitted once. `saved` is empty if there was no usable file. The receiver may move from it.
     void opened(etcdscope::SavedTimeline &saved);
     /// The previous writer has ended, and this store takes over. `saved` is the file as that writer left it.
-    void tookOver(const etcdscope::SavedTimeline &saved);
-    void keptChanged();
+    void tookOverAsFileWriter(const etcdscope::SavedTimeline &saved);
+    void savingToDiskChanged();
     /// `detail` names the file. For Damaged and Newer the file was renamed, and `detail` has the new name.
     /// NotWritten is emitted once for consecutive failures.
     void problemFound(etcdscope::TimelineStore::Problem problem, const QString &detail);

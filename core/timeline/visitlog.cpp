@@ -49,7 +49,7 @@ VisitLog::VisitLog(Link &link, const QString &path)
     , m_begunAt(QDateTime::currentMSecsSinceEpoch())
 {
     if (path.isEmpty())
-        m_file->withdrawConsent();
+        m_file->disallowSaving();
     const LiveFeed &feed = link.keys().feed();
     connect(&feed, &LiveFeed::stateChanged, this, &VisitLog::applyFeedState);
     connect(&feed, &LiveFeed::positionChanged, this, &VisitLog::updatePresentVisit);
@@ -78,9 +78,9 @@ std::vector<Visit> VisitLog::earlier() const
     return visits;
 }
 
-bool VisitLog::isKept() const
+bool VisitLog::isSavingToDisk() const
 {
-    return m_file->hasConsent();
+    return m_file->isSavingAllowed();
 }
 
 void VisitLog::markLastVisitRestored()
@@ -91,12 +91,12 @@ void VisitLog::markLastVisitRestored()
 
 void VisitLog::withdrawConsent()
 {
-    if (!isKept())
+    if (!isSavingToDisk())
         return;
-    m_file->withdrawConsent();
+    m_file->disallowSaving();
     QThreadPool::globalInstance()->start([file = m_file] { file->remove(); });
     m_earlier.clear();
-    emit changed();
+    emit visitsChanged();
 }
 
 /// The only place that changes m_state. Returns false if `trigger` has no effect in the present state.
@@ -159,7 +159,7 @@ void VisitLog::synchronizeFile()
         this,
         [file = m_file, own = m_present, restored] {
             const auto guard = file->lock();
-            return file->hasConsent() ? mergeIntoFile(*file, own, restored) : Exchange();
+            return file->isSavingAllowed() ? mergeIntoFile(*file, own, restored) : Exchange();
         },
         [this](const Exchange &result) { applyFileResult(result); });
 }
@@ -173,11 +173,11 @@ void VisitLog::applyFileResult(const Exchange &result)
         return;
     m_readAt = QDateTime::currentMSecsSinceEpoch();
     for (const SavedVisit &visit : result.saved.visits) {
-        if (isKept() && visit.id != m_present.id)
+        if (isSavingToDisk() && visit.id != m_present.id)
             m_earlier.push_back(visit);
     }
     checkEarlierVisits();
-    emit changed();
+    emit visitsChanged();
 }
 
 void VisitLog::applyFeedState()
@@ -196,7 +196,7 @@ void VisitLog::applyFeedState()
     updatePresentVisit();
     checkEarlierVisits();
     if (isOtherScope)
-        emit changed();
+        emit visitsChanged();
 }
 
 void VisitLog::applyMemberStatus()
@@ -207,7 +207,7 @@ void VisitLog::applyMemberStatus()
     ++m_answers;
     m_status = pulse.status();
     updatePresentVisit();
-    if (!m_unpaired && m_status && LogMark::canUse(*m_status)) {
+    if (!m_unpaired && m_status && LogMark::canBeMadeFrom(*m_status)) {
         m_unpaired = m_status;
         m_unpairedAt = QDateTime::currentMSecsSinceEpoch();
     }
@@ -218,7 +218,7 @@ void VisitLog::applyMemberStatus()
 void VisitLog::beginNewVisit()
 {
     synchronizeFile();
-    if (isKept() && m_present.revision > 0)
+    if (isSavingToDisk() && m_present.revision > 0)
         m_earlier.insert(m_earlier.begin(), m_present);
     for (SavedVisit &visit : m_earlier) {
         if (visit.history != Visit::History::Restored)
@@ -232,7 +232,7 @@ void VisitLog::beginNewVisit()
     m_unpaired.reset();
     m_answers = 0;
     advanceState(Trigger::HistoryReplaced);
-    emit changed();
+    emit visitsChanged();
 }
 
 void VisitLog::updatePresentVisit()
@@ -250,7 +250,7 @@ void VisitLog::updatePresentVisit()
     else if (revision != m_present.revision)
         m_present.keyCount.reset();
     m_present.revision = revision;
-    const qint64 age = std::max({m_link.silence(), feed.staleFor(), feed.lag().milliseconds()});
+    const qint64 age = std::max({m_link.silence(), feed.staleFor(), feed.lag().lagMilliseconds()});
     m_present.time = std::max(QDateTime::currentMSecsSinceEpoch() - age, m_begunAt);
     m_present.clusterId = feed.clusterId();
 
@@ -277,7 +277,7 @@ std::optional<qint64> VisitLog::revisionAfter(qint64 time) const
 }
 
 /// Whether the member reports a lower revision, raft index or term than `visit` saw: lag, or a restore.
-bool VisitLog::isBehind(const SavedVisit &visit) const
+bool VisitLog::isClusterBehindVisit(const SavedVisit &visit) const
 {
     return m_status && (m_status->position.value < std::max(visit.revision, visit.last.revision) ||
                         m_status->raftIndex < visit.log.leastIndex || m_status->term < visit.log.term);
@@ -295,11 +295,11 @@ Visit::History VisitLog::historyOf(const SavedVisit &visit, quint64 clusterId) c
     const std::optional<qint64> reached = revisionAfter(std::max(seenAt, m_begunAt));
     if (reached && *reached < std::max(visit.revision, visit.last.revision))
         return Restored;
-    if (!m_status || !LogMark::canUse(*m_status) || visit.log.revision == 0)
+    if (!m_status || !LogMark::canBeMadeFrom(*m_status) || visit.log.revision == 0)
         return Unchecked;
     if (visit.log.isContradictedBy(*m_status))
         return Restored;
-    if (!isBehind(visit))
+    if (!isClusterBehindVisit(visit))
         return Same;
     // The member is behind the visit. That proves a restore only if the member cannot be lagging: it is the
     // leader, and has caught up with a linearizable read. The first status may be older than that read.
@@ -331,7 +331,7 @@ void VisitLog::checkEarlierVisits()
             isRestored = true;
             history = Restored;
         }
-        isInDoubt = isInDoubt || (history == Unchecked && isBehind(visit));
+        isInDoubt = isInDoubt || (history == Unchecked && isClusterBehindVisit(visit));
         if (isInDoubt && visit.history == Unchecked && history == Same)
             history = Unchecked;
         if (visit.history == Same && history != Same)
@@ -347,7 +347,7 @@ void VisitLog::checkEarlierVisits()
     if (m_answers >= (isInDoubt ? patience : 1) && advanceState(Trigger::VisitsChecked))
         isChanged = true;
     if (isChanged)
-        emit changed();
+        emit visitsChanged();
 }
 
 void VisitLog::addVisitsToClock()

@@ -34,10 +34,10 @@ public:
     /// The visits of earlier sessions, newest first.
     [[nodiscard]] std::vector<Visit> earlier() const;
     /// Whether visits are saved to disk.
-    [[nodiscard]] bool isKept() const;
+    [[nodiscard]] bool isSavingToDisk() const;
     /// Whether earlier() is ready: the file is read, and the first status request was answered or refused. If
     /// that status is behind a visit, it takes up to 6 s longer, to tell a restore from a lagging member.
-    [[nodiscard]] bool isSettled() const { return m_state == State::Settled; }
+    [[nodiscard]] bool areEarlierVisitsChecked() const { return m_state == State::Settled; }
 
     /// Call this when the key cache or the saved timeline shows a restore. The newest earlier visit that had
     /// the same key ranges as the present one becomes Restored, and so do all older visits of that cluster.
@@ -46,7 +46,7 @@ public:
     void withdrawConsent();
 
 signals:
-    void changed();
+    void visitsChanged();
     /// `detail` names the file. For Damaged and Newer the file was renamed, and `detail` has the new name.
     /// NotWritten is emitted at most once.
     void problemFound(etcdscope::VisitLog::Problem problem, const QString &detail);
@@ -70,7 +70,7 @@ private:
     void beginNewVisit();
     void updatePresentVisit();
     [[nodiscard]] std::optional<qint64> revisionAfter(qint64 time) const;
-    [[nodiscard]] bool isBehind(const SavedVisit &visit) const;
+    [[nodiscard]] bool isClusterBehindVisit(const SavedVisit &visit) const;
     [[nodiscard]] Visit::History historyOf(const SavedVisit &visit, quint64 clusterId) const;
     void checkEarlierVisits();
     void addVisitsToClock();

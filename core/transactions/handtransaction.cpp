@@ -206,7 +206,7 @@ Call<TransactionResult> keepAndCommit(KeyStore &store, Journal &journal, const T
         std::move(reading), &journal, [&store, &journal, tag, sent](Result<std::vector<Write>> possible) {
             if (!possible) {
                 if (journal.log())
-                    emit journal.log()->failed(possible.error().toString());
+                    emit journal.log()->appendFailed(possible.error().toString());
                 possible = std::vector<Write>();
             }
             std::vector<std::vector<Write>> groups;

@@ -88,7 +88,7 @@ Call<void> examineRange(KeyStore &store, WriteGuard &guard, const KeyRange &rang
                      [=, seen = qint64(0)](quint32, const EntryBatch &batch) mutable {
                          for (qsizetype i = 0; i < batch.size(); ++i) {
                              if (seen++ >= keysCountedInRange && examiner->hasEffects()) {
-                                 examiner->setPartial();
+                                 examiner->markEffectsIncomplete();
                                  stop();
                                  return promise.finish({});
                              }
@@ -121,7 +121,7 @@ Call<void> checkTransaction(KeyStore &store, WriteGuard &guard, const Transactio
             [&store, &guard, range, examiner] { return examineRange(store, guard, range, examiner); });
     return chained<void>(inSequence(&store, reads), &store, [&store, examiner](const Result<void> &read) {
         if (read)
-            return examiner->finish(store, {});
+            return examiner->sampleFoldersAndConfirm(store, {});
         Error error = read.error();
         error.fate = RequestFate::NotSent; // the failed request was our read; the transaction was not sent
         return answered<void>(error);

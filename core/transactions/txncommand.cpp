@@ -36,7 +36,7 @@ public:
         else if (line.contains(u'|'))
             readPipe(printing.match(m_text.first(m_end)));
         else
-            readTyped(line);
+            readInteractiveInput(line);
         const bool isRead = m_command.problem == ParsedTxn::Problem::None;
         m_command.linesBefore = int(m_text.first(isRead ? m_inputAt : m_begin).count(u'\n'));
         return m_command;
@@ -144,7 +144,7 @@ private:
         requireEnd(m_end);
     }
 
-    void readTyped(const QString &line)
+    void readInteractiveInput(const QString &line)
     {
         static const QRegularExpression answer(QStringLiteral("^(SUCCESS|FAILURE)$"),
                                                QRegularExpression::MultilineOption);

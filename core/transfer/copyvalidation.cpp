@@ -84,7 +84,8 @@ CopyValidation::Outcome CopyValidation::outcomeOf(const CopyChoices &choices) co
     return outcome;
 }
 
-void CopyValidation::checkApps(KeySpace &destination, const QList<SharedPair> &rows, bool hasAllRows)
+void CopyValidation::checkAgainstAppDefinitions(KeySpace &destination, const QList<SharedPair> &rows,
+                                                bool hasAllRows)
 {
     const KeyRange bounds = KeyRange::span(m_firstKey, successorOf(m_lastKey));
     if (!hasAllRows)
@@ -126,7 +127,7 @@ void CopyValidation::collectReport(ProblemReport &into, Call<ProblemReport> vali
     });
 }
 
-void CopyValidation::whenPending(int maxPending, std::function<void()> next)
+void CopyValidation::callWhenPendingAtMost(int maxPending, std::function<void()> next)
 {
     m_maxPending = maxPending;
     m_next = std::move(next);

@@ -47,10 +47,11 @@ public:
     /// Starts to check the whole copy against the app definitions, once for each distinct set of writes that
     /// the user's CopyChoices can lead to. `rows` are the pairs that differ. If `hasAllRows` is false, the
     /// result is "not checked".
-    void checkApps(KeySpace &destination, const QList<std::shared_ptr<const KeyPair>> &rows, bool hasAllRows);
+    void checkAgainstAppDefinitions(KeySpace &destination, const QList<std::shared_ptr<const KeyPair>> &rows,
+                                    bool hasAllRows);
     /// Calls `next` as soon as at most `maxPending` batches are still being validated, which may be at once.
     /// A new `next` replaces one that is still waiting. `next` may destroy this object.
-    void whenPending(int maxPending, std::function<void()> next);
+    void callWhenPendingAtMost(int maxPending, std::function<void()> next);
     [[nodiscard]] ProblemReport report(const CopyChoices &choices) const;
 
 private:

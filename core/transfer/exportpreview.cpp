@@ -24,7 +24,7 @@ ExportPreview::ExportPreview(QObject *parent)
     connect(&m_walk, &Slicer::finished, this, &ExportPreview::finish);
     connect(&m_follow, &QTimer::timeout, this, [this] {
         if (isIndexCurrent() && m_keySet != m_keys->index().keySet())
-            count();
+            startCountingKeys();
         else
             m_follow.start();
     });
@@ -40,7 +40,7 @@ void ExportPreview::start(KeySpace &keys, const SourceChoice &choice)
     m_choice.namesOnly = true;
     m_outcome.reset();
     connect(&keys, &KeySpace::closing, this, &ExportPreview::cancel);
-    count();
+    startCountingKeys();
 }
 
 void ExportPreview::cancel()
@@ -63,7 +63,7 @@ bool ExportPreview::isIndexCurrent() const
            (feed.state() == LiveFeed::State::Live || !m_keys->store().features().changes);
 }
 
-void ExportPreview::count()
+void ExportPreview::startCountingKeys()
 {
     const StoreFeatures features = m_keys->store().features();
     const KeyIndex &index = m_keys->index();
@@ -180,7 +180,7 @@ void ExportPreview::finish()
     m_outcome = std::exchange(m_found, {});
     if (!m_choice.at.isValid() && !m_choice.isFiltered())
         m_follow.start();
-    emit changed();
+    emit keyCountUpdated();
 }
 
 } // namespace etcdscope

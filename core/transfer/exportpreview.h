@@ -55,7 +55,7 @@ public:
 
     /// Discards the previous outcome and counts again. Closing `keys` cancels the count.
     void start(KeySpace &keys, const SourceChoice &choice);
-    /// Ends all work and keeps outcome(). changed() is not emitted.
+    /// Ends all work and keeps outcome(). keyCountUpdated() is not emitted.
     void cancel();
 
     /// Empty until the first count after start() has ended.
@@ -64,11 +64,11 @@ public:
 
 signals:
     /// There is a new outcome(). Never emitted inside start().
-    void changed();
+    void keyCountUpdated();
 
 private:
     [[nodiscard]] bool isIndexCurrent() const;
-    void count();
+    void startCountingKeys();
     [[nodiscard]] bool countNextKeysInIndex();
     void requestNextRange();
     void countListedKeys(const std::optional<Error> &error);

@@ -49,14 +49,14 @@ void FileComparison::comparePart(size_t side, const Result<SharedPart> &part)
     }
     m_parts[side] = *part;
     for (const UnequalKey &key : m_diff.add(side, *part))
-        add(key);
+        recordChangedKey(key);
     if (size_t(m_changes.keys.size()) > mostRestored || m_bytes > Survey::mostBytes)
         emit finished(Error{.kind = ErrorKind::TooLarge});
     else
         readNext();
 }
 
-void FileComparison::add(const UnequalKey &key)
+void FileComparison::recordChangedKey(const UnequalKey &key)
 {
     std::optional<Entry> then = key.values[0] ? std::optional(entryOf(0, key.key)) : std::nullopt;
     const std::optional<Entry> now = key.values[1] ? std::optional(entryOf(1, key.key)) : std::nullopt;

@@ -29,7 +29,7 @@ public:
     [[nodiscard]] qint64 progress() const { return m_diff.equalKeys() + m_changes.keys.size() + m_leftOut; }
     /// How many keys are missing from the file although they are older than the file and unchanged. They are
     /// not listed as changes.
-    [[nodiscard]] qint64 leftOut() const { return m_leftOut; }
+    [[nodiscard]] qint64 countOfKeysOmittedFromFile() const { return m_leftOut; }
     /// Whether finished() reported an error because of the file. For the cause, see file().failure() and
     /// ImportFacts::hasNoValues.
     [[nodiscard]] bool hasFileFailed() const { return m_hasFileFailed; }
@@ -41,7 +41,7 @@ signals:
 private:
     void readNext();
     void comparePart(size_t side, const Result<SharedPart> &part);
-    void add(const UnequalKey &key);
+    void recordChangedKey(const UnequalKey &key);
     [[nodiscard]] Entry entryOf(size_t side, const QByteArray &key) const;
 
     KeySpace &m_present;

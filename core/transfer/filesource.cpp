@@ -40,8 +40,11 @@ struct FileSource::Reading
             }
             const RepeatCheck::Verdict verdict = repeats->checkKey(*key);
             if (verdict == RepeatCheck::Verdict::Conflicting)
-                return fail(
-                    {TransferFailure::Cause::RepeatedKey, {}, key->line, repeats->firstLine(), key->key});
+                return fail({TransferFailure::Cause::RepeatedKey,
+                             {},
+                             key->line,
+                             repeats->lineOfFirstOccurrence(),
+                             key->key});
             if (verdict == RepeatCheck::Verdict::New)
                 append(*key, *part);
             else

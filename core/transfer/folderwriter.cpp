@@ -124,7 +124,7 @@ FolderWriter::Failure FolderWriter::finishPlan()
         if (!m_hasKey[i] && (!m_order.isListed || m_order.isListed(m_order.prefix + file.key)))
             m_plan.unmatched += file.path;
     }
-    const QByteArrayList paths = names.assign(m_newKeys);
+    const QByteArrayList paths = names.assignPathsToKeys(m_newKeys);
     for (qsizetype i = 0; i < paths.size(); ++i) {
         m_targets.insert(m_newKeys[i], {paths[i]});
         note(paths[i]);

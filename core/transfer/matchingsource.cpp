@@ -188,7 +188,7 @@ void MatchingSource::returnNextPart()
         return std::exchange(m_asked, std::nullopt)->finish(m_failure.error);
     if (m_waiting.empty() && m_isRead) {
         if (m_pass == Pass::Names && !m_stretches.empty())
-            return readStretches();
+            return readValuesOfMatchingRanges();
         return std::exchange(m_asked, std::nullopt)->finish(SharedPart());
     }
     if (m_waiting.empty() || !m_waiting.front().judged)
@@ -196,7 +196,7 @@ void MatchingSource::returnNextPart()
     if (m_pass != Pass::Values)
         recordVerdicts(m_waiting.front());
     if (m_pass == Pass::Names)
-        extendStretches(m_waiting.front());
+        extendMatchingRanges(m_waiting.front());
     const SharedPart wanted = matchingKeysOf(m_waiting.front());
     m_waiting.pop_front();
     readAhead();
@@ -218,7 +218,7 @@ void MatchingSource::recordVerdicts(const Waiting &one)
     }
 }
 
-void MatchingSource::extendStretches(const Waiting &one)
+void MatchingSource::extendMatchingRanges(const Waiting &one)
 {
     for (qsizetype i = 0; i < one.part->keys.size(); ++i) {
         if (one.judged->verdicts[std::size_t(i)] != QueryVerdict::Yes) {
@@ -261,7 +261,7 @@ SharedPart MatchingSource::matchingKeysOf(const Waiting &one) const
     return wanted;
 }
 
-void MatchingSource::readStretches()
+void MatchingSource::readValuesOfMatchingRanges()
 {
     m_pass = Pass::Values;
     m_choice.picks = std::move(m_picksOfStretches);

@@ -51,9 +51,9 @@ private:
     [[nodiscard]] MatchedBatch matchByPicksOrNames(const SourcePart &part);
     void returnNextPart();
     void recordVerdicts(const Waiting &one);
-    void extendStretches(const Waiting &one);
+    void extendMatchingRanges(const Waiting &one);
     [[nodiscard]] SharedPart matchingKeysOf(const Waiting &one) const;
-    void readStretches();
+    void readValuesOfMatchingRanges();
     void fail(const TransferFailure &failure);
 
     SourceChoice m_choice;

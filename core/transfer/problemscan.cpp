@@ -13,14 +13,14 @@ Problems allProblemsOf(QueriedValue &value, const StoredAppProblems *apps, Check
 {
     // Report an encrypted value as not checked. The validator would miss the encryption if a format rule
     // applies to the key. Testing the prefix first avoids decoding all other values.
-    if (value.bytes().startsWith("k8s:enc:") && value.obstacle() == QueryVerdict::Encrypted)
+    if (value.bytes().startsWith("k8s:enc:") && value.whyUnreadable() == QueryVerdict::Encrypted)
         return {{.kind = Problem::Kind::NotChecked, .error = {.problem = DecodingProblem::Encrypted}}};
     Problems problems = checkedProblems(value.bytes().toByteArray(), value.chosenEncoding(), mode);
     if (!apps)
         return problems;
     if (const auto ofApp = apps->keys.find(value.key().key.toByteArray()); ofApp != apps->keys.end())
         problems = withAppProblems(problems, ofApp->second.problems);
-    if (value.isAppUnread())
+    if (value.hasUnreadAppDefinitionKeys())
         problems += {.kind = Problem::Kind::NotChecked, .app = {AppFinding::Cause::Unread}};
     return problems;
 }

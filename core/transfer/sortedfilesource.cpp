@@ -28,11 +28,11 @@ Call<SharedPart> SortedFileSource::next()
         m_facts = m_file->facts();
         m_failure = m_file->failure();
         m_finishedPasses += part && !*part ? 1 : 0;
-        return part ? Result<SharedPart>(processPart(*part)) : part;
+        return part ? Result<SharedPart>(countOrCollectKeysInRange(*part)) : part;
     });
 }
 
-SharedPart SortedFileSource::processPart(const SharedPart &part)
+SharedPart SortedFileSource::countOrCollectKeysInRange(const SharedPart &part)
 {
     const auto wanted = std::make_shared<SourcePart>();
     for (qsizetype i = 0; part && i < part->keys.size(); ++i) {

@@ -23,10 +23,10 @@ public:
     SortedFileSource(QString path, QByteArray prefix, KeyRanges ranges);
 
     [[nodiscard]] Call<SharedPart> next() override;
-    [[nodiscard]] const Counts &counts() const { return m_counts; } ///< valid after the last part
+    [[nodiscard]] const Counts &keyCounts() const { return m_counts; } ///< valid after the last part
 
 private:
-    [[nodiscard]] SharedPart processPart(const SharedPart &part);
+    [[nodiscard]] SharedPart countOrCollectKeysInRange(const SharedPart &part);
 
     const QString m_path;
     const QByteArray m_prefix;

@@ -93,7 +93,7 @@ StoreSource::StoreSource(const SourceChoice &choice, KeySpace *keys)
     m_facts = {.api = keys->store().api(), .clusterId = keys->feed().clusterId(), .notFound = choice.hidden};
     m_facts.completeness = keys->store().features().completeness;
     if (const auto *const salvaged = dynamic_cast<const SalvagedStore *>(&keys->store()))
-        m_facts.isPositionKnown = salvaged->knowsPosition(choice.at);
+        m_facts.isPositionKnown = salvaged->reportsTrueRevisionAt(choice.at);
     m_readsValues = !choice.namesOnly || readsValues(Query(choice.query), keys->store().features());
     const KeyRanges ranges = choice.ranges.within(keys->feed().ranges());
     if (!keys->store().features().pages) {

@@ -212,7 +212,7 @@ void Survey::follow(std::unique_ptr<Pairing> pairing)
     connect(m_pairing.get(), &Pairing::paired, this, &Survey::take);
     connect(m_pairing.get(), &Pairing::ended, this, [this] {
         if (m_validation && m_to)
-            m_validation->checkApps(*m_to, m_rows, m_hasAllRows);
+            m_validation->checkAgainstAppDefinitions(*m_to, m_rows, m_hasAllRows);
         afterValidation(0, [this] { endPass(); });
     });
     connect(m_pairing.get(), &Pairing::failed, this, &Survey::end);
@@ -273,7 +273,7 @@ void Survey::take(std::vector<KeyPair> &pairs)
 
 void Survey::afterValidation(int maxPending, const std::function<void()> &next)
 {
-    m_validation ? m_validation->whenPending(maxPending, next) : next();
+    m_validation ? m_validation->callWhenPendingAtMost(maxPending, next) : next();
 }
 
 /// False for a pair that an earlier pass has counted, that is not selected, or that the query matches on

@@ -22,7 +22,7 @@ public:
     /// that the user has cancelled. The call is cancelled when ssh stops waiting.
     [[nodiscard]] virtual Call<QString> answer(const SshQuestion &question, bool mayAskUser) = 0;
     /// Called once for each ssh process, when it has logged in or has ended without a login.
-    virtual void finish(bool isLoggedIn) = 0;
+    virtual void endLoginAttempt(bool isLoggedIn) = 0;
 };
 
 } // namespace etcdscope

@@ -90,7 +90,7 @@ SshConversation::Pointer SshConversation::open(const QString &folder, std::share
     return conversation;
 }
 
-void SshConversation::serve(TunnelProcess &ssh)
+void SshConversation::acceptPromptsFrom(TunnelProcess &ssh)
 {
     m_ssh = &ssh;
 }
@@ -106,7 +106,7 @@ void SshConversation::finishLogin()
     m_mayAskUser = false;
     m_answer.cancel();
     if (!std::exchange(m_isFinished, true))
-        m_answerer->finish(true);
+        m_answerer->endLoginAttempt(true);
 }
 
 void SshConversation::acceptCaller(QLocalSocket *caller)
@@ -137,7 +137,7 @@ void SshConversation::acceptCaller(QLocalSocket *caller)
             return;
         m_waiting = nullptr;
         m_answer.cancel();
-        emit resumed();
+        emit waitForAnswerEnded();
     });
 }
 
@@ -189,7 +189,7 @@ void SshConversation::forwardToAnswerer(QLocalSocket *caller, SshQuestion questi
     question.isRepeated = !question.id.isEmpty() && m_answered.contains(question.id);
     m_answered.insert(question.id);
     m_waiting = caller;
-    emit paused();
+    emit waitForAnswerStarted();
     m_answer = m_answerer->answer(question, m_mayAskUser);
     m_answer.then(this, [this, caller, id = question.id](const Result<QString> &answer) {
         if (caller != m_waiting)
@@ -213,7 +213,7 @@ void SshConversation::End::operator()(SshConversation *conversation) const
     for (QObject *caller : conversation->m_server.children())
         caller->disconnect(conversation);
     if (!std::exchange(conversation->m_isFinished, true))
-        conversation->m_answerer->finish(false);
+        conversation->m_answerer->endLoginAttempt(false);
     conversation->deleteLater();
 }
 

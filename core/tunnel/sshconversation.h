@@ -44,7 +44,7 @@ public:
                                       bool mayAskUser);
 
     [[nodiscard]] QString socketPath() const { return m_server.fullServerName(); }
-    void serve(TunnelProcess &ssh);
+    void acceptPromptsFrom(TunnelProcess &ssh);
     /// Keeps the passwords and passphrases of the first login in memory, for serveLaterLogin().
     void rememberAnswers() { m_keepsAnswers = true; }
     /// Serves another ssh process for the same route. It gets each remembered answer once. Any other prompt
@@ -53,9 +53,9 @@ public:
     void finishLogin();
 
 signals:
-    /// A prompt is waiting for its answer, so timeouts should pause until resumed().
-    void paused();
-    void resumed();
+    /// A prompt is waiting for its answer, so timeouts should pause until waitForAnswerEnded().
+    void waitForAnswerStarted();
+    void waitForAnswerEnded();
     /// A prompt gets no answer. The receiver must kill ssh, which would otherwise send an empty password.
     void failed(etcdscope::TunnelFailure::Cause cause);
 

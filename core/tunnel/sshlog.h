@@ -21,7 +21,7 @@ public:
     /// The server has connected to the address of -W.
     [[nodiscard]] bool isForwarding() const { return m_stage >= Stage::Forwarding; }
     /// The target of -W has closed the connection, and ssh has written out all the bytes from it.
-    [[nodiscard]] bool isDrained() const { return m_stage == Stage::Drained; }
+    [[nodiscard]] bool isForwardedOutputDrained() const { return m_stage == Stage::Drained; }
     /// Whether this ssh is known to prefix a server's prompts with "(user@host) ". OpenSSH 8.1 in Windows 10
     /// does not, so there a server can imitate ssh's prompt for the passphrase of a key.
     [[nodiscard]] bool marksServerPrompts() const { return m_version >= 806; }

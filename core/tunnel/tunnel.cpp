@@ -108,11 +108,11 @@ void Tunnel::launch(bool mayAskUser)
 
 void Tunnel::followQuestions()
 {
-    m_conversation->serve(*m_process);
+    m_conversation->acceptPromptsFrom(*m_process);
     if (m_exit.carrierTo)
         m_conversation->rememberAnswers();
-    connect(m_conversation.get(), &SshConversation::paused, this, [this] { m_limit.stop(); });
-    connect(m_conversation.get(), &SshConversation::resumed, this, [this] {
+    connect(m_conversation.get(), &SshConversation::waitForAnswerStarted, this, [this] { m_limit.stop(); });
+    connect(m_conversation.get(), &SshConversation::waitForAnswerEnded, this, [this] {
         if (m_state == State::Starting)
             m_limit.start();
     });

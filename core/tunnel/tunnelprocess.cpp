@@ -97,7 +97,7 @@ void TunnelProcess::readComplaints()
         emit ready();
     // ssh runs on until its server closes the channel, which not all do. Its output is still read before
     // ended().
-    if (m_mode == Mode::Carrier && m_log->isDrained())
+    if (m_mode == Mode::Carrier && m_log->isForwardedOutputDrained())
         kill();
 }
 

@@ -44,7 +44,8 @@ QByteArray sharedFolder(const QByteArray &one, const QByteArray &other, char sep
 
 struct DeletedSearch : std::enable_shared_from_this<DeletedSearch>
 {
-    /// A run of SurvivorCounts::sections(), from `first` to before `last`, and its number of deleted keys.
+    /// A run of SurvivorCounts::keySpaceSections(), from `first` to before `last`, and its number of deleted
+    /// keys.
     struct Stretch
     {
         size_t first;
@@ -68,11 +69,11 @@ struct DeletedSearch : std::enable_shared_from_this<DeletedSearch>
                              });
     }
 
-    [[nodiscard]] Position bestRevision() const { return {counts.probes()[best]}; }
+    [[nodiscard]] Position revisionWithMostDeletedKeys() const { return {counts.probedRevisions()[best]}; }
 
     [[nodiscard]] KeyRange rangeOf(size_t first, size_t last) const
     {
-        const auto &all = counts.sections();
+        const auto &all = counts.keySpaceSections();
         return last == all.size() ? KeyRange::from(all[first].begin)
                                   : KeyRange::span(all[first].begin, all[last].begin);
     }
@@ -81,29 +82,30 @@ struct DeletedSearch : std::enable_shared_from_this<DeletedSearch>
     {
         qint64 sum = 0;
         for (size_t i = first; i < last; ++i)
-            sum += counts.sections()[i].survivors[probe];
+            sum += counts.keySpaceSections()[i].survivors[probe];
         return sum;
     }
 
     Call<void> countDeletedFromProbe(size_t probe)
     {
-        const size_t all = counts.sections().size();
-        const auto &probes = counts.probes();
+        const size_t all = counts.keySpaceSections().size();
+        const auto &probes = counts.probedRevisions();
         if (probe >= probes.size())
             return most > 0 ? bisectSections({0, all, most}) : answered<void>({});
-        return listPageThen({.at = {probes[probe]}, .countOnly = true}, [this, probe,
-                                                                         all](const ListedPage &page) {
-            const qint64 deleted = page.total - survivorsOf(0, all, probe);
-            if (deleted > most) {
-                most = deleted;
-                best = probe;
-            }
-            if (deleted > 0) {
-                firstSeen = std::min(firstSeen, probe);
-                lastSeen = probe;
-            }
-            return countDeletedFromProbe(probe + (std::max(counts.keys(), page.total) > largeStore ? 3 : 1));
-        });
+        return listPageThen(
+            {.at = {probes[probe]}, .countOnly = true}, [this, probe, all](const ListedPage &page) {
+                const qint64 deleted = page.total - survivorsOf(0, all, probe);
+                if (deleted > most) {
+                    most = deleted;
+                    best = probe;
+                }
+                if (deleted > 0) {
+                    firstSeen = std::min(firstSeen, probe);
+                    lastSeen = probe;
+                }
+                return countDeletedFromProbe(
+                    probe + (std::max(counts.currentKeyCount(), page.total) > largeStore ? 3 : 1));
+            });
     }
 
     /// Bisects `whole` by counting keys, and lists the deleted keys in the sections that have many of them.
@@ -113,56 +115,57 @@ struct DeletedSearch : std::enable_shared_from_this<DeletedSearch>
             return answered<void>({});
         const KeyRange range = rangeOf(whole.first, whole.last);
         if (whole.last - whole.first == 1) {
-            return listPageThen({.range = range, .at = {counts.newest()}, .keysOnly = true},
+            return listPageThen({.range = range, .at = {counts.newestRevision()}, .keysOnly = true},
                                 [this, range](const ListedPage &page) {
                                     survivors.clear();
                                     firstDeleted.clear();
                                     for (qsizetype i = 0; i < page.entries.size(); ++i) {
-                                        if (page.entries.at(i).createRevision <= bestRevision().value)
+                                        if (page.entries.at(i).createRevision <=
+                                            revisionWithMostDeletedKeys().value)
                                             survivors.insert(page.entries.key(i).toByteArray());
                                     }
                                     return readDeletedNames(range, pagesInSection);
                                 });
         }
         const size_t middle = std::midpoint(whole.first, whole.last);
-        return listPageThen({.range = rangeOf(whole.first, middle), .at = bestRevision(), .countOnly = true},
-                            [this, whole, middle](const ListedPage &page) {
-                                const qint64 before = page.total - survivorsOf(whole.first, middle, best);
-                                const auto half = [self = shared_from_this()](Stretch part) {
-                                    return [self, part] { return self->bisectSections(part); };
-                                };
-                                return inSequence(owner,
-                                                  {half({whole.first, middle, before}),
-                                                   half({middle, whole.last, whole.deleted - before})});
-                            });
+        return listPageThen(
+            {.range = rangeOf(whole.first, middle), .at = revisionWithMostDeletedKeys(), .countOnly = true},
+            [this, whole, middle](const ListedPage &page) {
+                const qint64 before = page.total - survivorsOf(whole.first, middle, best);
+                const auto half = [self = shared_from_this()](Stretch part) {
+                    return [self, part] { return self->bisectSections(part); };
+                };
+                return inSequence(owner, {half({whole.first, middle, before}),
+                                          half({middle, whole.last, whole.deleted - before})});
+            });
     }
 
     Call<void> readDeletedNames(const KeyRange &range, int pagesLeft)
     {
         if (range.isEmpty() || pagesLeft == 0)
             return answered<void>({});
-        return listPageThen({.range = range, .limit = namesInPage, .at = bestRevision(), .keysOnly = true},
-                            [this, range, pagesLeft](const ListedPage &page) {
-                                std::vector<Entry> deleted;
-                                for (qsizetype i = 0; i < page.entries.size(); ++i) {
-                                    if (Entry entry = page.entries.entry(i); !survivors.contains(entry.key))
-                                        deleted.push_back(std::move(entry));
-                                }
-                                if (deleted.empty())
-                                    return answered<void>({});
-                                if (firstDeleted.isEmpty())
-                                    firstDeleted = deleted.front().key;
-                                const QByteArray &last = deleted.back().key;
-                                if (!page.more) {
-                                    groupByFolder(deleted, deleted.size());
-                                    return answered<void>({});
-                                }
-                                // On the last page, put all keys into one common folder. Counting the rest of
-                                // that folder then covers all its subfolders.
-                                const size_t folder = groupByFolder(deleted, deleted.size(), pagesLeft == 1);
-                                return countRestOfFolder(range.startingAt(successorOf(last)), folder,
-                                                         pagesLeft - 1);
-                            });
+        return listPageThen(
+            {.range = range, .limit = namesInPage, .at = revisionWithMostDeletedKeys(), .keysOnly = true},
+            [this, range, pagesLeft](const ListedPage &page) {
+                std::vector<Entry> deleted;
+                for (qsizetype i = 0; i < page.entries.size(); ++i) {
+                    if (Entry entry = page.entries.entry(i); !survivors.contains(entry.key))
+                        deleted.push_back(std::move(entry));
+                }
+                if (deleted.empty())
+                    return answered<void>({});
+                if (firstDeleted.isEmpty())
+                    firstDeleted = deleted.front().key;
+                const QByteArray &last = deleted.back().key;
+                if (!page.more) {
+                    groupByFolder(deleted, deleted.size());
+                    return answered<void>({});
+                }
+                // On the last page, put all keys into one common folder. Counting the rest of
+                // that folder then covers all its subfolders.
+                const size_t folder = groupByFolder(deleted, deleted.size(), pagesLeft == 1);
+                return countRestOfFolder(range.startingAt(successorOf(last)), folder, pagesLeft - 1);
+            });
     }
 
     /// Counts the deleted keys of `folder` beyond the page just read, then lists the keys after the folder.
@@ -173,7 +176,7 @@ struct DeletedSearch : std::enable_shared_from_this<DeletedSearch>
         if (inside.isEmpty())
             return readDeletedNames(rest, pagesLeft);
         return listPageThen(
-            {.range = inside.front(), .at = bestRevision(), .countOnly = true},
+            {.range = inside.front(), .at = revisionWithMostDeletedKeys(), .countOnly = true},
             [this, rest, all, inside, folder, pagesLeft](const ListedPage &page) {
                 const auto isInside = [&inside](const QByteArray &key) { return inside.contains(key); };
                 found[folder].keys +=
@@ -208,14 +211,15 @@ struct DeletedSearch : std::enable_shared_from_this<DeletedSearch>
 
     void addFolder(const QByteArray &prefix, const std::vector<Entry> &keys)
     {
-        const auto &probes = counts.probes();
+        const auto &probes = counts.probedRevisions();
         // If earlier and later probe revisions also show deleted keys, keys are deleted continuously.
         const bool isTurnover = firstSeen < best && best < lastSeen;
         DeletedFolder folder{.prefix = prefix,
                              .keys = double(keys.size()),
                              .puts = 0,
                              .from = probes[isTurnover ? firstSeen : best],
-                             .to = lastSeen + 1 < probes.size() ? probes[lastSeen + 1] : counts.newest()};
+                             .to = lastSeen + 1 < probes.size() ? probes[lastSeen + 1]
+                                                                : counts.newestRevision()};
         QSet<qint64> revisions;
         for (const Entry &key : keys) {
             // Count one put for a key created before the oldest revision: its earlier puts may be compacted.
@@ -227,8 +231,8 @@ struct DeletedSearch : std::enable_shared_from_this<DeletedSearch>
         const size_t count = std::min(valuesSampled, keys.size());
         for (size_t i = 0; i < count; ++i)
             samples.push_back({keys[i * keys.size() / count].key, found.size(), 1 / double(count)});
-        folder.lifetime =
-            double(bestRevision().value - std::max(keys.front().createRevision, probes.front()) + 1);
+        folder.lifetime = double(revisionWithMostDeletedKeys().value -
+                                 std::max(keys.front().createRevision, probes.front()) + 1);
         witnesses.push_back(keys.front());
         found.push_back(folder);
     }
@@ -242,7 +246,7 @@ struct DeletedSearch : std::enable_shared_from_this<DeletedSearch>
             prefix.first(prefix.isEmpty() ? 0 : directorySize(prefix.chopped(1), separator));
         if (parent.isEmpty() || firstSeen == lastSeen || found[folder].keys > fewKeys)
             return answered<void>({});
-        const Position other{counts.probes()[best == lastSeen ? firstSeen : lastSeen]};
+        const Position other{counts.probedRevisions()[best == lastSeen ? firstSeen : lastSeen]};
         return listPageThen({.range = KeyRange::prefix(prefix), .at = other, .countOnly = true},
                             [this, folder, parent](const ListedPage &page) {
                                 if (page.total > 0)
@@ -259,17 +263,17 @@ struct DeletedSearch : std::enable_shared_from_this<DeletedSearch>
     }
 
     /// Estimates how long a folder's keys live: checks whether its sample key still existed `distance`
-    /// revisions after bestRevision(), and halves the distance until it did.
+    /// revisions after revisionWithMostDeletedKeys(), and halves the distance until it did.
     Call<void> measureLifetime(size_t folder, qint64 distance)
     {
-        if (distance <= (counts.newest() - counts.probes().front()) / shortLife)
+        if (distance <= (counts.newestRevision() - counts.probedRevisions().front()) / shortLife)
             return answered<void>({});
         return listPageThen({.range = KeyRange::single(witnesses[folder].key),
-                             .at = {bestRevision().value + distance},
+                             .at = {revisionWithMostDeletedKeys().value + distance},
                              .keysOnly = true},
                             [this, folder, distance](const ListedPage &page) {
                                 if (page.entries.size() == 0 ||
-                                    page.entries.at(0).createRevision > bestRevision().value)
+                                    page.entries.at(0).createRevision > revisionWithMostDeletedKeys().value)
                                     return measureLifetime(folder, distance / 2);
                                 found[folder].lifetime += double(distance);
                                 return answered<void>({});
@@ -279,7 +283,8 @@ struct DeletedSearch : std::enable_shared_from_this<DeletedSearch>
     Call<void> measureLifetimes()
     {
         return forEachCall(found.size(), 1, owner, [self = shared_from_this()](size_t i) {
-            return self->measureLifetime(i, (self->counts.newest() - self->bestRevision().value) / 2);
+            return self->measureLifetime(
+                i, (self->counts.newestRevision() - self->revisionWithMostDeletedKeys().value) / 2);
         });
     }
 
@@ -287,7 +292,7 @@ struct DeletedSearch : std::enable_shared_from_this<DeletedSearch>
     {
         return forEachCall(samples.size(), 1, owner, [self = shared_from_this()](size_t i) {
             const Sample sample = self->samples[i];
-            return withoutValue(self->store.get(sample.key, {.at = self->bestRevision()}),
+            return withoutValue(self->store.get(sample.key, {.at = self->revisionWithMostDeletedKeys()}),
                                 [self, sample](const ReadResult &read) {
                                     if (read.entry)
                                         self->found[sample.folder].valueSize +=
@@ -311,8 +316,9 @@ struct DeletedSearch : std::enable_shared_from_this<DeletedSearch>
     size_t best = 0;
     size_t firstSeen = SurvivorCounts::probeCount; // index of the first probed revision with deleted keys
     size_t lastSeen = 0;
-    QSet<QByteArray> survivors; // keys of the current section that existed at bestRevision() and still do
-    QByteArray firstDeleted;    // the first deleted key of the current section
+    QSet<QByteArray>
+        survivors; // keys of the current section that existed at revisionWithMostDeletedKeys() and still do
+    QByteArray firstDeleted; // the first deleted key of the current section
     std::vector<DeletedFolder> found;
     std::vector<Entry> witnesses; // one sample key for each folder in `found`
     std::vector<Sample> samples;

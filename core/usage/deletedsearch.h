@@ -48,10 +48,13 @@ public:
     /// Call this after the last add(). The sections are in order then, and cover all keys.
     void finish();
 
-    [[nodiscard]] const std::array<qint64, probeCount> &probes() const { return m_probes; } ///< ascending
-    [[nodiscard]] const std::vector<Section> &sections() const { return m_sections; }
-    [[nodiscard]] qint64 keys() const { return m_keys; }
-    [[nodiscard]] qint64 newest() const { return m_newest; }
+    [[nodiscard]] const std::array<qint64, probeCount> &probedRevisions() const
+    {
+        return m_probes;
+    } ///< ascending
+    [[nodiscard]] const std::vector<Section> &keySpaceSections() const { return m_sections; }
+    [[nodiscard]] qint64 currentKeyCount() const { return m_keys; }
+    [[nodiscard]] qint64 newestRevision() const { return m_newest; }
 
 private:
     std::array<qint64, probeCount> m_probes = {};

@@ -65,7 +65,7 @@ public:
 private:
     using Batch = std::shared_ptr<VersionedBatch>;
 
-    [[nodiscard]] bool readsThePast() const { return m_freshStarts < maxFreshStarts; }
+    [[nodiscard]] bool mayReadOldRevisions() const { return m_freshStarts < maxFreshStarts; }
 
     /// Calls `next` when `call` succeeds. If `call` fails, the attempt is restarted or fails.
     template<class Next> void runStep(Call<void> call, Next next)
@@ -115,14 +115,14 @@ private:
         m_isScanned = false;
         using enum RangeScan::Consistency;
         m_scan = std::make_unique<RangeScan>(m_keys.store(), m_keys.index(),
-                                             readsThePast() ? OnePosition : Newest);
+                                             mayReadOldRevisions() ? OnePosition : Newest);
         m_scan->setGentle(true);
         connect(m_scan.get(), &RangeScan::received, this, &Private::enqueueBatch);
         connect(m_scan.get(), &RangeScan::finished, this, [this](const std::optional<Error> &error) {
             m_isScanned = !error;
             error ? retryOrFail(*error, m_scan->failedAt()) : processBatches();
         });
-        m_scan->start(m_choice.ranges, {readsThePast() ? m_span.newest : 0});
+        m_scan->start(m_choice.ranges, {mayReadOldRevisions() ? m_span.newest : 0});
     }
 
     void enqueueBatch(EntryBatch &entries)
@@ -131,7 +131,7 @@ private:
         batch->entries.swap(entries);
         m_keysRead += batch->entries.size();
         m_heldBytes += batch->entries.memorySize();
-        if (readsThePast())
+        if (mayReadOldRevisions())
             m_unversioned.push_back(batch);
         else
             m_uncounted.push_back(batch);
@@ -186,14 +186,15 @@ private:
                         estimate->hotKeys()[i].past = past;
                 });
         };
-        runStep(forEachCall(readsThePast() ? m_estimate->hotKeys().size() : 0, 2, this, sample), [this] {
-            runStep(onWorker<void>(this,
-                                   [estimate = m_estimate] {
-                                       estimate->addHotKeys();
-                                       return Result<void>();
-                                   }),
-                    [this] { countLeases(); });
-        });
+        runStep(forEachCall(mayReadOldRevisions() ? m_estimate->hotKeys().size() : 0, 2, this, sample),
+                [this] {
+                    runStep(onWorker<void>(this,
+                                           [estimate = m_estimate] {
+                                               estimate->addHotKeys();
+                                               return Result<void>();
+                                           }),
+                            [this] { countLeases(); });
+                });
     }
 
     /// Counts the leases by listing their IDs, which transfers a sixth of their size. Ignores an error.
@@ -229,11 +230,11 @@ private:
     void findDeleted()
     {
         m_deleted.clear();
-        if (!readsThePast() || !m_estimate->hasMuchUnexplainedSpace()) {
+        if (!mayReadOldRevisions() || !m_estimate->hasMuchUnexplainedSpace()) {
             checkForCompaction();
             return;
         }
-        runStep(withoutValue(findDeletedKeys(m_keys.store(), m_estimate->survivors(),
+        runStep(withoutValue(findDeletedKeys(m_keys.store(), m_estimate->survivingKeyCounts(),
                                              m_keys.index().separator(), this),
                              [this](const std::vector<DeletedFolder> &found) { m_deleted = found; }),
                 [this] { checkForCompaction(); });
@@ -242,7 +243,7 @@ private:
     /// Reads at the oldest revision again, to detect a compaction that has removed history already counted.
     void checkForCompaction()
     {
-        if (!readsThePast()) {
+        if (!mayReadOldRevisions()) {
             finish();
             return;
         }

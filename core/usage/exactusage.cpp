@@ -185,7 +185,7 @@ void ExactUsage::stop()
 qint64 ExactUsage::progress() const
 {
     if (step() == Step::Receiving)
-        return d->receiver->received();
+        return d->receiver->receivedBytes();
     if (!d->work)
         return state() == State::Finished ? total() : 0;
     const auto partOf = [](const SnapshotProgress &progress, qint64 whole) {
@@ -198,7 +198,7 @@ qint64 ExactUsage::progress() const
 
 qint64 ExactUsage::total() const
 {
-    return step() == Step::Receiving ? d->receiver->total() : 1'000;
+    return step() == Step::Receiving ? d->receiver->totalBytes() : 1'000;
 }
 
 } // namespace etcdscope

@@ -117,9 +117,10 @@ public:
             gain = {report.at.value, gain.bytes + keptBytes};
         }
         appendGainSample(report.gains, gain, true);
-        report.defragmentedBytes = fileBytesWith(whole, report.fileBytes) - report.spareLeaseBytes();
-        report.compactedBytes = std::min(
-            fileBytesWith(compacted, report.fileBytes) - report.spareLeaseBytes(), report.defragmentedBytes);
+        report.defragmentedBytes = fileBytesWith(whole, report.fileBytes) - report.reclaimableLeaseBytes();
+        report.compactedBytes =
+            std::min(fileBytesWith(compacted, report.fileBytes) - report.reclaimableLeaseBytes(),
+                     report.defragmentedBytes);
     }
 
 private:

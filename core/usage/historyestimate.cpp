@@ -133,7 +133,7 @@ void HistoryEstimate::add(const VersionedBatch &batch)
         if (!deferIfHotKey(entries, i, past))
             addKey(QueriedKey::of(entries, i), {&past, 1});
     }
-    m_collector.endRun();
+    m_collector.endRunOfSortedKeys();
 }
 
 bool HistoryEstimate::deferIfHotKey(const EntryBatch &batch, qsizetype i, const PastVersion &past)
@@ -147,10 +147,10 @@ bool HistoryEstimate::deferIfHotKey(const EntryBatch &batch, qsizetype i, const 
     // Replace the last hot key only with one that weighs 25 % more, because each endRun() costs memory.
     if (isFull && weight < 1.25 * m_hot.back().weight)
         return false;
-    m_collector.endRun();
+    m_collector.endRunOfSortedKeys();
     if (isFull) {
         addKey(QueriedKey::of(m_hot.back().entry), m_hot.back().past);
-        m_collector.endRun();
+        m_collector.endRunOfSortedKeys();
         m_hot.pop_back();
     }
     m_hot.push_back({batch.entry(i), {past}, weight});
@@ -162,7 +162,7 @@ void HistoryEstimate::addHotKeys()
 {
     for (const HotKey &key : std::exchange(m_hot, {})) {
         addKey(QueriedKey::of(key.entry), key.past);
-        m_collector.endRun();
+        m_collector.endRunOfSortedKeys();
     }
     m_survivors.finish();
 }
@@ -232,11 +232,11 @@ void HistoryEstimate::addDeleted(const DeletedFolder &folder)
     const double puts = folder.keys * folder.puts;
     const double overhead = addHistory(puts, folder.nameSize, folder.valueSize, folder.from, folder.to) +
                             addHistory(folder.keys, folder.nameSize, 0, folder.from, folder.to);
-    m_collector.addUnnamed(folder.prefix, {.deletedBytes = qRound64(puts * folder.valueSize),
-                                           .overheadBytes = qRound64(overhead),
-                                           .deletedKeys = qRound64(folder.keys),
-                                           .oldRevisions = qRound64(puts),
-                                           .deletedRevisions = qRound64(puts)});
+    m_collector.addKeysOfUnknownName(folder.prefix, {.deletedBytes = qRound64(puts * folder.valueSize),
+                                                     .overheadBytes = qRound64(overhead),
+                                                     .deletedKeys = qRound64(folder.keys),
+                                                     .oldRevisions = qRound64(puts),
+                                                     .deletedRevisions = qRound64(puts)});
 }
 
 double HistoryEstimate::unexplainedBytes() const
@@ -327,7 +327,7 @@ UsageReport HistoryEstimate::finish(std::vector<DeletedFolder> found)
     report.leaseBytes = std::clamp<qint64>(report.unexplainedBytes(), 0, qint64(m_leaseBytes));
     report.gains = compactionGains(report);
     if (slackBytes() > 0 && report.freeBytes) {
-        report.defragmentedBytes = m_usedBytes - qint64(slackBytes()) - report.spareLeaseBytes();
+        report.defragmentedBytes = m_usedBytes - qint64(slackBytes()) - report.reclaimableLeaseBytes();
         report.compactedBytes = report.defragmentedBytes - report.gains.back().bytes;
     }
     return report;

@@ -36,9 +36,9 @@ public:
     void add(const VersionedBatch &batch);
     /// After the last add(), the caller may replace HotKey::past.
     [[nodiscard]] std::vector<HotKey> &hotKeys() { return m_hot; }
-    /// Counts the hot keys, and completes survivors(). Call it once, after the last add().
+    /// Counts the hot keys, and completes survivingKeyCounts(). Call it once, after the last add().
     void addHotKeys();
-    [[nodiscard]] const SurvivorCounts &survivors() const { return m_survivors; }
+    [[nodiscard]] const SurvivorCounts &survivingKeyCounts() const { return m_survivors; }
     /// Call this after addHotKeys(), and before hasMuchUnexplainedSpace() and finish().
     void addLeases(qint64 count);
     /// Notes that a proxy hides keys of the file. Call it before hasMuchUnexplainedSpace() and finish().

@@ -25,7 +25,7 @@ KnownManagers::KnownManagers(KeySpace &keys, bool isFile)
 {
 }
 
-QByteArray KnownManagers::of(const QByteArray &key)
+QByteArray KnownManagers::lastFieldManagerOf(const QByteArray &key)
 {
     if (key.isEmpty())
         return {};
@@ -45,7 +45,7 @@ QByteArray KnownManagers::of(const QByteArray &key)
         });
     known.call.then(this, [this, &known](const Result<QByteArray> &name) {
         if (name && std::exchange(known.name, *name) != *name)
-            emit changed();
+            emit cachedManagerChanged();
     });
     return known.name;
 }

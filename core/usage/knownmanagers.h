@@ -22,11 +22,12 @@ public:
     KnownManagers(KeySpace &keys, bool isFile);
     ~KnownManagers() override = default;
 
-    /// Returns the cached manager, or empty. If necessary it starts a read, which may emit changed().
-    [[nodiscard]] QByteArray of(const QByteArray &key);
+    /// Returns the cached manager, or empty. If necessary it starts a read, which may emit
+    /// cachedManagerChanged().
+    [[nodiscard]] QByteArray lastFieldManagerOf(const QByteArray &key);
 
 signals:
-    void changed();
+    void cachedManagerChanged();
 
 private:
     struct Known

@@ -119,10 +119,10 @@ public:
         if (followsCompactions) {
             if (steadyNow() - probedTime >= compactionProbeInterval && !compactionProbe.isActive())
                 probeCompaction();
-            emit q.ticked();
+            emit q.liveStatisticsUpdated();
             return;
         }
-        const MemberState *const member = q.fullestMember();
+        const MemberState *const member = q.memberWithLargestDatabase();
         const qint64 inUse = member ? member->status->databaseInUse : 0;
         mostInUse = std::max(mostInUse, inUse);
         const bool hasShrunk = inUse > 0 && mostInUse - inUse > std::max(mostInUse / 10, noticeableBytes);
@@ -131,11 +131,11 @@ public:
                                      : waited >= spanCheckInterval && keys.feed().position() != checkedAt;
         if (isDue && !spanCheck.isActive() && keys.feed().state() == LiveFeed::State::Live)
             requestHistorySpan(false);
-        emit q.ticked();
+        emit q.liveStatisticsUpdated();
     }
 
     /// Whether the feed is connected. While it is not, the cluster could be restored or replaced unnoticed.
-    [[nodiscard]] bool isHistoryConfirmed() const
+    [[nodiscard]] bool isFeedConnected() const
     {
         const LiveFeed &feed = keys.feed();
         return (feed.state() == LiveFeed::State::Live || feed.isPolling()) && !feed.ranges().isEmpty();
@@ -143,7 +143,7 @@ public:
 
     void probeCompaction()
     {
-        if (spanCheck.isActive() || !isHistoryConfirmed())
+        if (spanCheck.isActive() || !isFeedConnected())
             return;
         probedTime = steadyNow();
         if (oldest == 0)
@@ -153,7 +153,7 @@ public:
             {.at = {oldest}, .serializable = true, .isAutomatic = true, .positionOnly = true});
         compactionProbe.then(&q, [this, probed = oldest, askedAt = QDateTime::currentMSecsSinceEpoch()](
                                      const Result<ReadResult> &read) {
-            if (!isHistoryConfirmed())
+            if (!isFeedConnected())
                 return;
             if (read)
                 emit q.historySpanRead(probed, read->position.value, askedAt);
@@ -175,7 +175,7 @@ public:
             if (!span)
                 return;
             updateOldestRevision(span->oldest);
-            if (isHistoryConfirmed())
+            if (isFeedConnected())
                 emit q.historySpanRead(span->oldest, span->newest, askedAt);
             if (refreshesIfMoved && !isSurveying() && isStale())
                 q.refreshIfQuick();
@@ -214,7 +214,7 @@ public:
                (std::abs(now.databaseSize - whole->fileBytes) > tolerance || isUseOther);
     }
 
-    [[nodiscard]] ExactUsage::Choice exactChoice(const UsageRequest &wanted, quint64 memberId) const
+    [[nodiscard]] ExactUsage::Choice exactUsageOptions(const UsageRequest &wanted, quint64 memberId) const
     {
         return {wanted, keys.index().separator(), keys.preferences().rules(), memberId};
     }
@@ -222,12 +222,12 @@ public:
     void startSurvey(const UsageRequest &wanted)
     {
         if (contents) {
-            setSurvey(
-                std::make_unique<ExactUsage>(contents, exactChoice(wanted, whole ? whole->memberId : 0)),
-                wanted);
+            setSurvey(std::make_unique<ExactUsage>(contents,
+                                                   exactUsageOptions(wanted, whole ? whole->memberId : 0)),
+                      wanted);
             return;
         }
-        const MemberState *const member = q.fullestMember();
+        const MemberState *const member = q.memberWithLargestDatabase();
         const QUrl address = member && member->answers() ? member->endpoint : QUrl();
         surveyedRanges = keys.feed().ranges();
         EstimatedUsage::Choice choice{.request = wanted,
@@ -293,7 +293,7 @@ public:
         dropSurvey();
         if (!q.isFile())
             updateOldestRevision(report->oldest.value);
-        if (surveyed.isPlain()) {
+        if (surveyed.hasNoFilterOrGrouping()) {
             whole = report;
             culprit = culpritOf(*report);
             reportedTime = steadyNow();
@@ -301,7 +301,7 @@ public:
         } else {
             forRequest = report;
         }
-        const bool goesOn = surveyed.isPlain() && !request.isPlain();
+        const bool goesOn = surveyed.hasNoFilterOrGrouping() && !request.hasNoFilterOrGrouping();
         if (goesOn)
             startSurvey(request);
         emit q.reportChanged();
@@ -317,7 +317,7 @@ public:
     std::optional<WriteRates> rates;
     QTimer timer;
 
-    SharedContents contents;       // the opened snapshot file, or the one downloaded by measure()
+    SharedContents contents; // the opened snapshot file, or the one downloaded by measureUsageFromSnapshot()
     UsageSurvey *survey = nullptr; // a child of q
     UsageRequest request;
     UsageRequest surveyed;
@@ -346,7 +346,7 @@ public:
 SessionUsage::SessionUsage(Session &session)
     : d(std::make_unique<Private>(*this, session))
 {
-    connect(&d->managers, &KnownManagers::changed, this, &SessionUsage::ticked);
+    connect(&d->managers, &KnownManagers::cachedManagerChanged, this, &SessionUsage::liveStatisticsUpdated);
 }
 
 SessionUsage::~SessionUsage()
@@ -365,7 +365,7 @@ const ClusterState *SessionUsage::cluster() const
     return d->monitor ? &d->monitor->state() : nullptr;
 }
 
-const MemberState *SessionUsage::fullestMember() const
+const MemberState *SessionUsage::memberWithLargestDatabase() const
 {
     if (!cluster())
         return nullptr;
@@ -393,11 +393,11 @@ void SessionUsage::refresh()
     d->startSurvey({});
 }
 
-qint64 SessionUsage::slowEstimateTime() const
+qint64 SessionUsage::estimateDurationIfSlow() const
 {
     constexpr qint64 maxUnaskedTime = 10'000;
     constexpr qint64 assumedKeyBytes = 1'024; // per key, if no member reports its DB size
-    const MemberState *const member = fullestMember();
+    const MemberState *const member = memberWithLargestDatabase();
     const std::optional<MemberStatus> &status = member ? member->status : d->link.pulse().status();
     qint64 bytes = d->keys.feed().totalKeys() * assumedKeyBytes;
     if (status && status->databaseSize > 0)
@@ -412,7 +412,7 @@ void SessionUsage::refreshIfQuick()
     const StorePulse &pulse = d->link.pulse();
     const bool awaitsSize = d->keys.store().linkSpeed().isSlow() && !pulse.status() &&
                             d->keys.feed().totalKeys() == 0 && !d->keys.feed().isComplete();
-    if (!awaitsSize && slowEstimateTime() == 0)
+    if (!awaitsSize && estimateDurationIfSlow() == 0)
         refresh();
 }
 
@@ -426,7 +426,7 @@ void SessionUsage::refreshIfStale()
         d->requestHistorySpan(true);
 }
 
-void SessionUsage::measure()
+void SessionUsage::measureUsageFromSnapshot()
 {
     Maintenance *const maintenance = isFile() ? nullptr : d->link.maintenance();
     std::unique_ptr<SnapshotStream> stream = maintenance ? maintenance->snapshot() : nullptr;
@@ -434,8 +434,8 @@ void SessionUsage::measure()
         return;
     const std::optional<MemberStatus> &status = d->link.pulse().status();
     d->contents.reset(); // frees the previous snapshot, so that the disk need not hold two
-    auto survey =
-        std::make_unique<ExactUsage>(std::move(stream), d->exactChoice({}, status ? status->memberId : 0));
+    auto survey = std::make_unique<ExactUsage>(std::move(stream),
+                                               d->exactUsageOptions({}, status ? status->memberId : 0));
     d->measuredEndpoint = d->session.endpointInUse();
     d->session.jobs().add(*survey, nullptr);
     d->setSurvey(std::move(survey), {});
@@ -444,17 +444,18 @@ void SessionUsage::measure()
 void SessionUsage::setRequest(const UsageRequest &request)
 {
     const bool isSame = std::exchange(d->request, request) == request;
-    const bool hasReport = request.isPlain() || (d->forRequest && d->forRequest->request == request);
+    const bool hasReport =
+        request.hasNoFilterOrGrouping() || (d->forRequest && d->forRequest->request == request);
     if (isSame && (hasReport || d->isSurveying()))
         return;
-    if (!request.isPlain()) {
+    if (!request.hasNoFilterOrGrouping()) {
         // If the unfiltered survey runs or awaits refresh(), storeFinishedReport() starts this one later.
-        const bool waits = !d->whole && !d->isSurveying() && slowEstimateTime() > 0;
-        if (!waits && (!d->isSurveying() || !d->surveyed.isPlain()))
+        const bool waits = !d->whole && !d->isSurveying() && estimateDurationIfSlow() > 0;
+        if (!waits && (!d->isSurveying() || !d->surveyed.hasNoFilterOrGrouping()))
             d->startSurvey(request);
         return;
     }
-    if (d->survey && !d->surveyed.isPlain()) {
+    if (d->survey && !d->surveyed.hasNoFilterOrGrouping()) {
         d->dropSurvey();
         emit surveyChanged();
     }
@@ -472,7 +473,7 @@ UsageSurvey *SessionUsage::survey() const
     return d->survey;
 }
 
-std::shared_ptr<const UsageReport> SessionUsage::wholeReport() const
+std::shared_ptr<const UsageReport> SessionUsage::unfilteredReport() const
 {
     return d->whole;
 }
@@ -482,12 +483,12 @@ std::shared_ptr<const UsageReport> SessionUsage::shownReport() const
     return d->forRequest ? d->forRequest : d->whole;
 }
 
-UsageCulprit SessionUsage::culprit() const
+UsageCulprit SessionUsage::largestSpaceConsumer() const
 {
     return d->culprit;
 }
 
-bool SessionUsage::isMeasured() const
+bool SessionUsage::hasExactClusterReport() const
 {
     return !isFile() && d->whole && d->whole->isExact && !d->isOfOtherHistory;
 }
@@ -497,7 +498,7 @@ bool SessionUsage::isCompactedSince() const
     return d->whole && d->oldest > d->whole->oldest.value;
 }
 
-std::optional<MemberStatus> SessionUsage::changedSizes() const
+std::optional<MemberStatus> SessionUsage::memberStatusIfDbSizeChanged() const
 {
     const MemberState *const member = d->whole && cluster() ? cluster()->find(d->whole->memberId) : nullptr;
     if (!member || !member->status || member->answeredAt <= d->reportedTime || !d->whole->freeBytes)
@@ -509,9 +510,9 @@ std::optional<MemberStatus> SessionUsage::changedSizes() const
     return change > std::max(4 * noticeableBytes, file / 10) ? member->status : std::nullopt;
 }
 
-QByteArray SessionUsage::managerOf(const QByteArray &key)
+QByteArray SessionUsage::lastFieldManagerOf(const QByteArray &key)
 {
-    return d->managers.of(key);
+    return d->managers.lastFieldManagerOf(key);
 }
 
 qint64 SessionUsage::lastCompaction() const

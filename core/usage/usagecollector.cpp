@@ -55,14 +55,14 @@ public:
     /// Whether this key's value may reveal a new prefix. Only one value per folder is inspected.
     [[nodiscard]] bool wantsValueOf(QByteArrayView key) const
     {
-        return isInNewFolder(key) && mayShowPrefix(key);
+        return isInNewFolder(key) && mayRevealNewApiServerPrefix(key);
     }
 
     void add(const QueriedKey &key)
     {
         if (!isInNewFolder(key.key))
             return;
-        if (mayShowPrefix(key.key)) {
+        if (mayRevealNewApiServerPrefix(key.key)) {
             if (!key.value)
                 return;
             --m_probesLeft;
@@ -82,7 +82,7 @@ private:
         return key.startsWith('/') && (!key.startsWith(folder) || key.indexOf('/', folder.size()) >= 0);
     }
 
-    [[nodiscard]] bool mayShowPrefix(QByteArrayView key) const
+    [[nodiscard]] bool mayRevealNewApiServerPrefix(QByteArrayView key) const
     {
         const std::optional<ResourcePath> path = m_probesLeft > 0 ? ResourcePath::guessed(key) : std::nullopt;
         return path && !isKnown(path->prefix);
@@ -134,7 +134,7 @@ public:
     }
 
     /// Whether to check this value for `managedFields`. The first few of each resource are, until one has it.
-    [[nodiscard]] bool isSample(QByteArrayView key) const
+    [[nodiscard]] bool shouldSampleValueOf(QByteArrayView key) const
     {
         if (samplesLeft == 0)
             return false;
@@ -209,7 +209,7 @@ UsageCollector::~UsageCollector() = default;
 
 bool UsageCollector::wantsValueOf(QByteArrayView key) const
 {
-    return d->needsValues || d->isSample(key) || d->prefixes.wantsValueOf(key);
+    return d->needsValues || d->shouldSampleValueOf(key) || d->prefixes.wantsValueOf(key);
 }
 
 void UsageCollector::add(const QueriedKey &key, const UsageFigures &figures)
@@ -218,7 +218,7 @@ void UsageCollector::add(const QueriedKey &key, const UsageFigures &figures)
     if (figures.keys == 1)
         d->largestValues.addIfHighEnough(figures.currentBytes, key.key, figures);
     d->prefixes.add(key);
-    if (key.value && d->isSample(key.key))
+    if (key.value && d->shouldSampleValueOf(key.key))
         d->inspectSample(key);
     if (d->isFiltered && d->matcher.match(key) != QueryVerdict::Yes)
         return;
@@ -228,21 +228,22 @@ void UsageCollector::add(const QueriedKey &key, const UsageFigures &figures)
         d->groups->add(d->groupOf(key), key.key, figures);
 }
 
-void UsageCollector::addUnnamed(const QByteArray &folder, const UsageFigures &figures)
+void UsageCollector::addKeysOfUnknownName(const QByteArray &folder, const UsageFigures &figures)
 {
-    d->whole.addUnnamed(folder, figures);
+    d->whole.addKeysOfUnknownName(folder, figures);
     if (d->isFiltered || !d->groups)
         return;
     const bool isByName = d->request.grouping.kind != UsageGrouping::Kind::Subject;
     const QueryCell group = isByName ? d->groupOf({.key = folder}) : QueryCell();
-    d->groups->addUnnamed(group.text ? group : QueryCell{.obstacle = QueryVerdict::LacksFact}, figures);
+    d->groups->addKeysOfUnknownName(group.text ? group : QueryCell{.obstacle = QueryVerdict::LacksFact},
+                                    figures);
 }
 
-void UsageCollector::endRun()
+void UsageCollector::endRunOfSortedKeys()
 {
-    d->whole.endRun();
+    d->whole.endRunOfSortedKeys();
     if (d->matching)
-        d->matching->endRun();
+        d->matching->endRunOfSortedKeys();
 }
 
 void UsageCollector::finish(UsageReport &report)

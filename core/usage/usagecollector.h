@@ -27,15 +27,15 @@ public:
 
     /// Whether add() needs this key's value. Without a filter or grouping, it needs only a few samples.
     [[nodiscard]] bool wantsValueOf(QByteArrayView key) const;
-    /// Add each key once. Keys come in runs: a run is consecutive keys in byte order, and ends with endRun().
-    /// Runs may come in any order. `key` has the metadata of the key's newest put.
+    /// Add each key once. Keys come in runs: a run is consecutive keys in byte order, and ends with
+    /// endRunOfSortedKeys(). Runs may come in any order. `key` has the metadata of the key's newest put.
     void add(const QueriedKey &key, const UsageFigures &figures);
     /// Adds keys of which only the folder is known (empty = the root), to that folder's "more keys" row. They
     /// match no filter. Call it after the last add(). If the folder was already dropped as too small, its
     /// named keys stay in the remainder row of its parent.
-    void addUnnamed(const QByteArray &folder, const UsageFigures &figures);
+    void addKeysOfUnknownName(const QByteArray &folder, const UsageFigures &figures);
     /// Ends a run of consecutive keys, so the next key may be anywhere. A run's end folders stay in memory.
-    void endRun();
+    void endRunOfSortedKeys();
     /// Fills in the report's request, separator, total, root, tally, largest… lists and Kubernetes fields.
     void finish(UsageReport &report);
 

@@ -36,7 +36,7 @@ UsageGroups::Group &UsageGroups::addToGroup(const QueryCell &group, const UsageF
     return sums;
 }
 
-void UsageGroups::addUnnamed(const QueryCell &group, const UsageFigures &figures)
+void UsageGroups::addKeysOfUnknownName(const QueryCell &group, const UsageFigures &figures)
 {
     addToGroup(group, figures);
 }

@@ -28,7 +28,7 @@ public:
 
     /// `group.text` is the name of the key's group. Without it, the key counts as ungrouped.
     void add(const QueryCell &group, QByteArrayView key, const UsageFigures &figures);
-    void addUnnamed(const QueryCell &group, const UsageFigures &figures);
+    void addKeysOfUnknownName(const QueryCell &group, const UsageFigures &figures);
     [[nodiscard]] UsageRow finish();
 
 private:

@@ -37,7 +37,7 @@ qint64 UsageReport::overheadBytes() const
     return std::max<qint64>(0, fileBytes - freeBytes.value_or(0) - total.valueBytes());
 }
 
-qint64 UsageReport::spareLeaseBytes() const
+qint64 UsageReport::reclaimableLeaseBytes() const
 {
     // Report no saving for leases that take less than this, because rounding to pages would outweigh it.
     constexpr qint64 leastBytes = qint64(64) * 1024;
@@ -71,7 +71,7 @@ std::optional<qint64> UsageReport::sizeAfterDefragmenting(qint64 revision) const
     }
     if (fileBytes == 0 || !freeBytes)
         return std::nullopt;
-    const qint64 inUse = fileBytes - *freeBytes - spareLeaseBytes();
+    const qint64 inUse = fileBytes - *freeBytes - reclaimableLeaseBytes();
     // An estimated gain can be too high, so never predict less than the size of the current values.
     return std::max(inUse - (revision > 0 ? compactionGain(revision) : 0),
                     std::min(inUse, total.currentBytes));

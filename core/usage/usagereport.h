@@ -86,7 +86,7 @@ struct UsageRequest
     QueryText filter = {}; ///< only the keys that match appear in the rows
     UsageGrouping grouping = {};
 
-    [[nodiscard]] bool isPlain() const { return *this == UsageRequest(); }
+    [[nodiscard]] bool hasNoFilterOrGrouping() const { return *this == UsageRequest(); }
     friend bool operator==(const UsageRequest &, const UsageRequest &) = default;
 };
 
@@ -153,7 +153,7 @@ struct UsageReport
         return overheadBytes() - total.overheadBytes - leaseBytes;
     }
     /// The part of leaseBytes that a defragmentation would free.
-    [[nodiscard]] qint64 spareLeaseBytes() const;
+    [[nodiscard]] qint64 reclaimableLeaseBytes() const;
     [[nodiscard]] qint64 compactionGain(qint64 revision) const;
     /// The size of the file after a defragmentation; std::nullopt = not known. With a revision above 0, a
     /// compaction to it comes first.

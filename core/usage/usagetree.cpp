@@ -47,7 +47,7 @@ UsageTree::OpenFolder &UsageTree::openFoldersOf(QByteArrayView key)
 {
     while (m_depth > 0 && !key.startsWith(QByteArrayView(m_path.data(), m_open[m_depth].nameSize)))
         closeDeepestFolder();
-    while (const qsizetype size = nextFolderSize(key)) {
+    while (const qsizetype size = nextFolderPrefixLength(key)) {
         const qsizetype known = m_open[m_depth].nameSize;
         std::memcpy(m_path.data() + known, key.data() + known, size_t(size - known));
         OpenFolder &opened = m_open[++m_depth];
@@ -58,13 +58,13 @@ UsageTree::OpenFolder &UsageTree::openFoldersOf(QByteArrayView key)
     return m_open[m_depth];
 }
 
-void UsageTree::addUnnamed(QByteArrayView folder, const UsageFigures &figures)
+void UsageTree::addKeysOfUnknownName(QByteArrayView folder, const UsageFigures &figures)
 {
-    endRun();
+    endRunOfSortedKeys();
     Sums &sums = openFoldersOf(folder).folder.sums;
     sums.ofKeys += figures;
     sums.keys += keysCountedIn(figures);
-    endRun();
+    endRunOfSortedKeys();
 }
 
 void UsageTree::add(QByteArrayView key, const UsageFigures &figures)
@@ -80,7 +80,7 @@ void UsageTree::add(QByteArrayView key, const UsageFigures &figures)
 }
 
 /// Returns the length of the prefix of `key` that is one level below the deepest open folder; 0 = none.
-qsizetype UsageTree::nextFolderSize(QByteArrayView key) const
+qsizetype UsageTree::nextFolderPrefixLength(QByteArrayView key) const
 {
     if (isInSlot(key, m_separator))
         return m_depth == 0 ? slotLabelSize : 0;
@@ -92,7 +92,7 @@ qsizetype UsageTree::nextFolderSize(QByteArrayView key) const
     return found == nullptr ? 0 : static_cast<const char *>(found) - key.data() + 1;
 }
 
-void UsageTree::endRun()
+void UsageTree::endRunOfSortedKeys()
 {
     while (m_depth > 0) {
         m_open[m_depth].folder.sums.isAtRunEnd = true;
@@ -234,7 +234,7 @@ void UsageTree::unpinRunEndFolders(Folder &folder)
 
 UsageTree::Rows UsageTree::finish()
 {
-    endRun();
+    endRunOfSortedKeys();
     Folder &root = m_open[0].folder;
     storeLargestKeys(m_open[0]);
     Rows rows{.largestKeys = m_largestKeys.rows(UsageRow::Kind::Key)};
@@ -252,7 +252,8 @@ UsageTree::Rows UsageTree::finish()
     }
     rows.root = rowOf({}, root);
 
-    // Skip duplicates: a folder is ranked twice if addUnnamed() has reopened it after it was closed.
+    // Skip duplicates: a folder is ranked twice if addKeysOfUnknownName() has reopened it after it was
+    // closed.
     QSet<QByteArray> names;
     for (UsageRow &folder : m_largestFolders.rows(UsageRow::Kind::Folder)) {
         if (names.contains(folder.name))

@@ -40,8 +40,8 @@ public:
 
     void add(QByteArrayView key, const UsageFigures &figures);
     /// Adds keys of which only the folder is known. This ends the current run.
-    void addUnnamed(QByteArrayView folder, const UsageFigures &figures);
-    void endRun();
+    void addKeysOfUnknownName(QByteArrayView folder, const UsageFigures &figures);
+    void endRunOfSortedKeys();
     [[nodiscard]] Rows finish();
 
 private:
@@ -78,7 +78,7 @@ private:
     /// A size threshold. Larger rows pass, and so does a limited number of rows of exactly that size.
     class Cutoff;
 
-    [[nodiscard]] qsizetype nextFolderSize(QByteArrayView key) const;
+    [[nodiscard]] qsizetype nextFolderPrefixLength(QByteArrayView key) const;
     OpenFolder &openFoldersOf(QByteArrayView key);
     void closeDeepestFolder();
     void storeLargestKeys(OpenFolder &open);

@@ -87,7 +87,7 @@ const WriteCounter *WriteCounters::find(QByteArrayView name, quint64 hash) const
     return way == ways ? nullptr : set.counters[way].get();
 }
 
-qint64 WriteCounters::uncertainWrites(quint64 hash, qint64 time) const
+qint64 WriteCounters::maxUncountedWrites(quint64 hash, qint64 time) const
 {
     if (m_sets.empty())
         return 0;
@@ -96,7 +96,7 @@ qint64 WriteCounters::uncertainWrites(quint64 hash, qint64 time) const
     return qint64(hours <= 1 ? set.mostDropped[0] : 0) + (hours == 0 ? set.mostDropped[1] : 0);
 }
 
-bool WriteCounters::hasDropped(quint64 hash) const
+bool WriteCounters::hasEvictedFromSetOf(quint64 hash) const
 {
     return !m_sets.empty() && m_sets[setIndexOf(hash)].hasDropped;
 }

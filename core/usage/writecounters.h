@@ -117,13 +117,13 @@ public:
     explicit WriteCounters(size_t count);
 
     /// Returns the counter of `name`, evicting another name if needed, and adds `weight` to it. A weight of 0
-    /// never evicts, so the result may be null. `isWrite` counts the change for uncertainWrites().
+    /// never evicts, so the result may be null. `isWrite` counts the change for maxUncountedWrites().
     WriteCounter *acquireCounter(QByteArrayView name, quint64 hash, float weight, bool isWrite, qint64 time);
     [[nodiscard]] const WriteCounter *find(QByteArrayView name, quint64 hash) const;
     /// The most writes that a name without a counter can have had in the last hour.
-    [[nodiscard]] qint64 uncertainWrites(quint64 hash, qint64 time) const;
+    [[nodiscard]] qint64 maxUncountedWrites(quint64 hash, qint64 time) const;
     /// Whether this hash's set has ever evicted a name. If not, the counts of its names are complete.
-    [[nodiscard]] bool hasDropped(quint64 hash) const;
+    [[nodiscard]] bool hasEvictedFromSetOf(quint64 hash) const;
 
     template<class Visitor> void visit(const Visitor &visitor) const
     {

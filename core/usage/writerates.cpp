@@ -194,7 +194,7 @@ void WriteRates::Private::countDelete(QByteArrayView key, bool isNow, qint64 tim
     QByteArrayView parent;
     const quint64 hash = visitFolders(key, [&](QByteArrayView folder, quint64 folderHash) {
         parent = folder;
-        if (!folders.hasDropped(folderHash))
+        if (!folders.hasEvictedFromSetOf(folderHash))
             // No counts of this folder were evicted, so do not fall back on the parent's average size.
             usual = {};
         note(*folders.acquireCounter(folder, folderHash, 1, false, time));
@@ -202,7 +202,7 @@ void WriteRates::Private::countDelete(QByteArrayView key, bool isNow, qint64 tim
     const bool isCounted = key.size() <= longestCountedName;
     WriteCounter *const counter = isCounted ? keys.acquireCounter(key, hash, 0, false, time) : nullptr;
     if (!counter) {
-        if (usual.puts > 0 && (!isCounted || keys.hasDropped(hash)))
+        if (usual.puts > 0 && (!isCounted || keys.hasEvictedFromSetOf(hash)))
             ledger.add(parent, usual, time);
         return;
     }
@@ -312,7 +312,7 @@ void WriteRates::clear()
     d->isWatching = isWatching;
 }
 
-qint64 WriteRates::began() const
+qint64 WriteRates::countingStartTime() const
 {
     return d->began.value_or(0);
 }
@@ -354,7 +354,7 @@ WriteRate WriteRates::of(const QByteArray &name, bool isFolder, qint64 now) cons
     WriteRate rate = d->rateOf(none, isFolder, time);
     rate.name = name;
     rate.uncertainWrites =
-        isCounted ? std::min(mostWrites, counters.uncertainWrites(hash, time)) : mostWrites;
+        isCounted ? std::min(mostWrites, counters.maxUncountedWrites(hash, time)) : mostWrites;
     return rate;
 }
 

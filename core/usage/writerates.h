@@ -72,7 +72,7 @@ public:
     void clear();
 
     /// When counting began, as steadyNow(); 0 = not yet.
-    [[nodiscard]] qint64 began() const;
+    [[nodiscard]] qint64 countingStartTime() const;
     [[nodiscard]] qint64 watchedFor(qint64 now) const; ///< milliseconds
     [[nodiscard]] WriteRate total(qint64 now) const;
     /// Returns zero rates for a name that has no counter. It is cheap enough to call for each visible row.

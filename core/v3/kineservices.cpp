@@ -90,7 +90,7 @@ public:
     }
     /// Sends one list request. If kine refuses keysOnly, as it does before 0.14, repeats it with values.
     [[nodiscard]] Call<ListedPage> readPage(ListQuery query);
-    [[nodiscard]] bool hasKeysOnly() const { return m_hasKeysOnly; }
+    [[nodiscard]] bool supportsKeysOnly() const { return m_hasKeysOnly; }
     [[nodiscard]] Channel &channel() const { return *m_channel; }
 
 private:
@@ -157,7 +157,7 @@ private:
         if (m_isPaused)
             return;
         const bool keysOnly = m_query.keysOnly || m_wanted == 0;
-        qint64 limit = std::min<qint64>(m_wanted + 2, keysOnly && m_store.hasKeysOnly() ? 5'000 : 500);
+        qint64 limit = std::min<qint64>(m_wanted + 2, keysOnly && m_store.supportsKeysOnly() ? 5'000 : 500);
         if (m_range.end != m_request.end) { // a page may overshoot the range, so start with small ones
             limit = std::min(limit, m_pageSize);
             m_pageSize = 4 * limit;

@@ -299,8 +299,8 @@ Problem::Type Document::typeOf(const Datum &part) const
     if (part.kind != Datum::Kind::Text || part.text.find("${") != std::string::npos ||
         part.text.find("{{") != std::string::npos)
         return Type::Unknown;
-    const bool isBare =
-        (isUntyped() || syntax == TextSyntax::Yaml) && tokenOf(part).size() == qsizetype(part.text.size());
+    const bool isBare = (hasOnlyStringValues() || syntax == TextSyntax::Yaml) &&
+                        tokenOf(part).size() == qsizetype(part.text.size());
     if (!isBare || part.text.size() > 32)
         return Type::String;
     const QByteArray word = part.bytes().toLower();

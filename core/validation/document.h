@@ -41,7 +41,10 @@ struct Document
     [[nodiscard]] bool isText() const { return syntax != TextSyntax::Notation; }
     [[nodiscard]] bool isStructured() const { return !error && !tree.isScalar(); }
     /// Whether all values are just text, as in INI or XML, so that their types have to be inferred.
-    [[nodiscard]] bool isUntyped() const { return syntax == TextSyntax::Plain || syntax > TextSyntax::Toml; }
+    [[nodiscard]] bool hasOnlyStringValues() const
+    {
+        return syntax == TextSyntax::Plain || syntax > TextSyntax::Toml;
+    }
     /// Whether the key has a file extension for which we have no parser, as in "README.md".
     [[nodiscard]] bool isNamedAsFile() const;
     /// The text of a part of `tree`; empty in a binary format.

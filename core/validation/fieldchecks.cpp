@@ -259,7 +259,7 @@ std::optional<Problem> checkType(const Document &document, const Datum &part, Pr
         token.size() > 2 && (token[0] == '"' || token[0] == '\'') && token.back() == token[0];
     const Datum inner = isQuoted ? inferredScalar(token.sliced(1, token.size() - 2)) : Datum();
     const bool isOnlyQuoted = inner.kind != Datum::Kind::Text && document.typeOf(inner) == expected;
-    if (document.isUntyped()) {
+    if (document.hasOnlyStringValues()) {
         // In a format without types, any text is a valid string, and 0 and 1 are valid booleans. The quotes
         // of INI and .env are not part of the value, so "80" in quotes is a valid number.
         const bool isSwitch = expected == Type::Boolean && (part.text == "0" || part.text == "1");

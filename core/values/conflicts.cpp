@@ -68,7 +68,7 @@ Conflicts opaqueConflicts(const ThreeVersions &values)
 
 } // namespace
 
-EncodedValue Conflicts::encode(const QByteArray &text) const
+EncodedValue Conflicts::encodeResolvedText(const QByteArray &text) const
 {
     if (isOpaque)
         return {text};

@@ -16,7 +16,7 @@ struct Conflicts
     ValueText model = {};     ///< the version whose format, compression and encryption the result gets
     bool isFormatted = false; ///< the texts are laid out by textOfValue(), and are not the stored text
 
-    [[nodiscard]] EncodedValue encode(const QByteArray &text) const;
+    [[nodiscard]] EncodedValue encodeResolvedText(const QByteArray &text) const;
 };
 
 /// Finds the conflicts of mergeValues(). Call it on a worker.

@@ -95,7 +95,8 @@ QByteArray EscapeStyle::spellInStyle(const JsonCharacter &character) const
     return escapes;
 }
 
-QByteArray EscapeStyle::respelled(QByteArrayView stored, QByteArrayView edited, bool beginsInString) const
+QByteArray EscapeStyle::withStoredEscapeStyle(QByteArrayView stored, QByteArrayView edited,
+                                              bool beginsInString) const
 {
     if (m_votes.empty() || edited.isEmpty())
         return edited.toByteArray();

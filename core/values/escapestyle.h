@@ -21,8 +21,8 @@ public:
     /// Returns `edited`, the new form of the JSON fragment `stored`, with escapes in this style. Unchanged
     /// characters keep their stored spelling, and escapes that the user typed stay. `beginsInString` says
     /// whether the fragment begins inside a string.
-    [[nodiscard]] QByteArray respelled(QByteArrayView stored, QByteArrayView edited,
-                                       bool beginsInString = false) const;
+    [[nodiscard]] QByteArray withStoredEscapeStyle(QByteArrayView stored, QByteArrayView edited,
+                                                   bool beginsInString = false) const;
 
 private:
     [[nodiscard]] QByteArray spellInStyle(const JsonCharacter &character) const;

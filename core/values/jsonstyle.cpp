@@ -258,8 +258,8 @@ QByteArray jsonWithEscapesOf(const QByteArray &stored, const QByteArray &edited)
         if (origin >= 0 && shown.token(origin) == after.token(i))
             json.append(before.token(origin));
         else
-            json.append(
-                style.respelled(origin >= 0 ? before.token(origin) : QByteArrayView(), after.token(i)));
+            json.append(style.withStoredEscapeStyle(origin >= 0 ? before.token(origin) : QByteArrayView(),
+                                                    after.token(i)));
     }
     return json.append(after.space(after.size()));
 }

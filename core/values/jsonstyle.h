@@ -11,7 +11,7 @@ namespace etcdscope {
 [[nodiscard]] QByteArray jsonInStyleOf(const QByteArray &stored, const QByteArray &edited);
 
 /// `edited` is an edit of UnescapedJson(stored), in any layout. Returns it with the escapes of `stored`; see
-/// EscapeStyle::respelled(). `stored` must be valid.
+/// EscapeStyle::withStoredEscapeStyle(). `stored` must be valid.
 [[nodiscard]] QByteArray jsonWithEscapesOf(const QByteArray &stored, const QByteArray &edited);
 
 /// Lays out a text with one member a line, also if it is not valid JSON.

@@ -411,7 +411,7 @@ std::vector<SecretSpan> SecretFinder::find(const QByteArray &text) const
     return spans.empty() && !isScanned && hasSecretParts(stored, encoding) ? all : spans;
 }
 
-bool SecretFinder::isQuick(const QByteArray &text) const
+bool SecretFinder::canScanOnGuiThread(const QByteArray &text) const
 {
     constexpr qsizetype maxScanned = qsizetype(64) * 1024;
     const QByteArray &stored = value ? *value : text;

@@ -23,7 +23,7 @@ struct SecretFinder
     /// the text, as in Base64, the whole text is returned as one secret.
     [[nodiscard]] std::vector<SecretSpan> find(const QByteArray &text) const;
     /// Whether find() is quick enough for the GUI thread.
-    [[nodiscard]] bool isQuick(const QByteArray &text) const;
+    [[nodiscard]] bool canScanOnGuiThread(const QByteArray &text) const;
 };
 
 } // namespace etcdscope

@@ -53,7 +53,7 @@ public:
     [[nodiscard]] qsizetype bytesRead() const { return m_at; }
     /// The first line that Import and LiteralImport read differently, and the first with a bare backtick.
     [[nodiscard]] qint64 ambiguousLine() const { return m_ambiguousLine; }
-    [[nodiscard]] qint64 backtickLine() const { return m_backtickLine; }
+    [[nodiscard]] qint64 firstLineWithBareBacktick() const { return m_backtickLine; }
 
 private:
     [[nodiscard]] QByteArrayView rest() const { return m_text.sliced(m_at); }

@@ -50,7 +50,7 @@ public:
 
     [[nodiscard]] bool isEmpty() const { return m_masks.isEmpty(); }
     /// Whether hideInValue() has made the whole text one mask. Such a text must not be edited.
-    [[nodiscard]] bool isWhole() const { return m_isWhole; }
+    [[nodiscard]] bool isWholeTextMasked() const { return m_isWhole; }
     /// Null if no mask begins there. `at` may be outside the text.
     [[nodiscard]] const Mask *maskAt(QStringView text, qsizetype at) const;
     [[nodiscard]] qsizetype indexOfMask(QStringView text, qsizetype from = 0) const;

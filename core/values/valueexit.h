@@ -25,7 +25,7 @@ public:
     void maskOrCountSecrets(DecodedValue &value, const QByteArray &bytes, const Encoding &encoding);
 
     /// The number of values that were copied or saved with unmasked secrets.
-    [[nodiscard]] qint64 exposedCount() const { return m_exposed; }
+    [[nodiscard]] qint64 exposedSecretValueCount() const { return m_exposed; }
     [[nodiscard]] qint64 maskedCount() const { return m_masked; }
 
 private:

@@ -67,7 +67,7 @@ void ChangeJudge::matchBatch()
         }
         m_verdicts = std::move(matched->verdicts);
         m_isBusy = false;
-        emit finished();
+        emit batchMatched();
     });
 }
 

@@ -29,15 +29,16 @@ public:
     ChangeJudge(const Query &query, KeySpace *keys);
     ~ChangeJudge() override;
 
-    /// Emits finished() when the batch is matched. If a lease's TTL cannot be read, it retries every second.
+    /// Emits batchMatched() when the batch is matched. If a lease's TTL cannot be read, it retries every
+    /// second.
     void start(std::shared_ptr<const EntryBatch> batch);
     [[nodiscard]] bool isBusy() const { return m_isBusy; }
-    /// After finished(): whether the key matches before or after change `i` of the batch. The deletion of a
-    /// v2 directory matches if it may have held a matching key.
+    /// After batchMatched(): whether the key matches before or after change `i` of the batch. The deletion of
+    /// a v2 directory matches if it may have held a matching key.
     [[nodiscard]] QueryVerdict verdictOf(qsizetype i);
 
 signals:
-    void finished();
+    void batchMatched();
     void matchingFailed(const etcdscope::Error &error);
 
 private:

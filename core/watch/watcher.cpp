@@ -50,7 +50,7 @@ void Watcher::connectJudge()
         if (state() == State::Running)
             setState(State::Running, error);
     });
-    connect(m_judge.get(), &ChangeJudge::finished, this, [this] {
+    connect(m_judge.get(), &ChangeJudge::batchMatched, this, [this] {
         m_slicer.start([this] { return addNext(); });
         if (state() == State::Running && error())
             setState(State::Running);

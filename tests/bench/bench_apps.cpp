@@ -111,7 +111,7 @@ void measureRecognition(const QString &endpoint)
                             {u"open_ms"_s, opening},
                             {u"search_ms"_s, search},
                             {u"added_percent"_s, 100 * search / opening},
-                            {u"values"_s, apps.valuesRead()},
+                            {u"values"_s, apps.sampledValueCount()},
                             {u"found"_s, apps.installations().size()},
                             {u"gap_ms"_s, bench.longestGap()}});
 }

@@ -19,10 +19,10 @@ int main(int argc, char **argv)
     bench.begin();
     usage->refresh();
     const double time = bench.waitFor([&usage] { return !usage->survey() || !usage->survey()->isActive(); });
-    if (!usage->wholeReport())
+    if (!usage->unfilteredReport())
         qFatal("there is no estimate");
     WorkspaceBench::report({{u"bench"_s, u"estimate"_s},
                             {u"ms"_s, time},
-                            {u"keys"_s, usage->wholeReport()->total.keys},
+                            {u"keys"_s, usage->unfilteredReport()->total.keys},
                             {u"longest_gap_ms"_s, bench.longestGap()}});
 }

@@ -73,7 +73,8 @@ double timeOfManifests(WorkspaceBench &bench, const QByteArrayList &prefixes, qi
     bench.begin();
     Call<SharedPlan> planning = planNamespace(keys.store(), {.prefixes = prefixes}, numbered("team-", 100));
     planning.then(&keys, [&printed](const Result<SharedPlan> &plan) {
-        printed = plan ? manifestFile(**plan, (*plan)->advised(), SecretValues::Shown).objects : 0;
+        printed =
+            plan ? manifestFile(**plan, (*plan)->objectsAdvisedToRestore(), SecretValues::Shown).objects : 0;
     });
     const double time = bench.waitFor([&printed] { return printed.has_value(); });
     if (*printed != objects)
@@ -97,7 +98,7 @@ void check(const QString &path, qint64 pods)
     KeySpace &keys = bench.link().keys();
     bench.begin();
     const ApiServerPrefixes found(keys);
-    bench.waitFor([&found] { return found.isKnown(); });
+    bench.waitFor([&found] { return found.hasScanSucceeded(); });
     const ObjectCheck job(keys, {.prefixes = found.prefixes()});
     const double time = bench.waitFor([&job] { return !job.isActive(); });
     if (job.report().checked != pods + namespaceCount || job.report().findingCount() != 0)

@@ -77,7 +77,7 @@ void measureKeys(WorkspaceBench &bench, const QString &name, const QString &text
     figures[u"ms"_s] = bench.waitFor([stage] { return stage->isEnabled(); });
     figures[u"gap_ms"_s] = bench.longestGap();
     figures[u"keys"_s] = expected;
-    if (window.findChild<ReplaceList *>(u"replaceMatches"_s)->keys().counts().keys != expected)
+    if (window.findChild<ReplaceList *>(u"replaceMatches"_s)->replaceModel().counts().keys != expected)
         figures[u"error"_s] = u"the preview and the search found different keys"_s;
     WorkspaceBench::report(figures);
 }

@@ -155,7 +155,7 @@ void measureSimilarNames(KeyIndex &index, const char *typed)
     SimilarNames similar(index);
     QEventLoop loop;
     QElapsedTimer clock;
-    QObject::connect(&similar, &SimilarNames::finished, &loop, &QEventLoop::quit);
+    QObject::connect(&similar, &SimilarNames::nameSearchFinished, &loop, &QEventLoop::quit);
     clock.start();
     similar.start(typed);
     loop.exec();
@@ -221,11 +221,11 @@ void measureSorting(KeyBrowser &browser)
         heartbeat.start();
         clock.start();
         model.sortBy(0);
-        runUntil([&] { return results.listsAll() && model.keyAt(0) == keyOf(first); });
+        runUntil([&] { return results.listsAllMatches() && model.keyAt(0) == keyOf(first); });
         const double time = double(clock.nsecsElapsed()) / 1e6;
         runFor(300); // the new rows are painted
         report({{QStringLiteral("bench"), QStringLiteral("sorting")},
-                {QStringLiteral("descending"), model.order().isDescending},
+                {QStringLiteral("descending"), model.sortOrder().isDescending},
                 {QStringLiteral("rows"), model.rowCount()},
                 {QStringLiteral("ms"), time},
                 {QStringLiteral("longest_gap_us"), heartbeat.longestGap()}});

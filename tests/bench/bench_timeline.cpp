@@ -32,7 +32,8 @@ void measureWeek(QJsonObject &figures)
         cluster.run();
         const qint64 now = cluster.now.wall;
         revisions.addMark({.revision = cluster.revision, .seenBy = now, .notBeyondAt = now});
-        cluster.timeline->addFigure(TimelineChart::Kind::WrittenBytes, {}, {now - 5'000, now}, round % 1'000);
+        cluster.timeline->addChartPoint(TimelineChart::Kind::WrittenBytes, {}, {now - 5'000, now},
+                                        round % 1'000);
         if (round % 12 == 0) {
             cluster.timeline->add({.kind = TimelineEvent::Kind::Burst,
                                    .latest = now,
@@ -67,7 +68,7 @@ void measureBackground(QJsonObject &figures)
     bench.live(30'000);
     figures[u"processor_percent"] =
         double(std::clock() - before) * 1e5 / CLOCKS_PER_SEC / double(clock.elapsed());
-    if (recorder->timeline().seen().empty())
+    if (recorder->timeline().observedSpans().empty())
         qFatal("nothing was recorded");
 }
 

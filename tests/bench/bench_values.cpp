@@ -27,7 +27,7 @@ struct Search
         : feed(store, index)
         , search(store, index, feed, nullptr)
     {
-        QObject::connect(&search, &QuerySearch::progressed, &search, [this] { report(); });
+        QObject::connect(&search, &QuerySearch::resultsOrStateChanged, &search, [this] { report(); });
         QObject::connect(&feed, &LiveFeed::stateChanged, &search, [this, text] {
             if (feed.state() != LiveFeed::State::Live || clock.isValid())
                 return;

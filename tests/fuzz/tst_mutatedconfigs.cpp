@@ -58,15 +58,16 @@ private slots:
                                     SecretPatterns{.fields = {QStringLiteral("c"), QStringLiteral("t")}})};
         parseMutations(seed, [&](const QByteArray &text) {
             const RuledValue value(text, encoding, encoding, rules);
-            (void)rules.words.withNeutralWords(value.outline({}));
+            (void)rules.words.withNeutralWords(value.textWithoutIgnoredParts({}));
             const RuledValue whole(seed, encoding, encoding, rules);
-            for (const RuledValue::Part &part : whole.parts())
+            for (const RuledValue::Part &part : whole.ignoredParts())
                 (void)textsWithMember(value, whole, part.id, rules.words);
-            for (const RuledValue::Part &part : value.parts())
+            for (const RuledValue::Part &part : value.ignoredParts())
                 (void)textsWithMember(whole, value, part.id, rules.words);
-            if (std::ranges::all_of(value.parts(), [&](const auto &part) { return value.find(part.id); }))
-                [&] { QCOMPARE(value.spliced(value, {}, 1), text); }();
-            return value.isUnderstood();
+            if (std::ranges::all_of(value.ignoredParts(),
+                                    [&](const auto &part) { return value.find(part.id); }))
+                [&] { QCOMPARE(value.withIgnoredPartsFrom(value, {}, 1), text); }();
+            return value.areAllIgnoredPartsLocated();
         });
     }
 

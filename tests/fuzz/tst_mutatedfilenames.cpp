@@ -34,7 +34,7 @@ private slots:
                        [](const QByteArray &path) {
                            const std::optional<QByteArray> key = keyOf(path);
                            if (key) {
-                               const QByteArray again = FileNames().assign({*key}).first();
+                               const QByteArray again = FileNames().assignPathsToKeys({*key}).first();
                                const QByteArray framed = '/' + again + '/';
                                if ((again != hashedNameOf(*key) && keyOf(again) != key) ||
                                    framed.contains("/../") || framed.contains("//") || framed.contains('\0'))

@@ -26,7 +26,7 @@ class TestMutatedLogs : public QObject
             const std::vector<char> exact(text.begin(), text.end());
             line = reader.read({exact.data(), qsizetype(exact.size())});
             [&line, &reader] {
-                QVERIFY(maskedLogLine(reader.text(), line).size() <= 1'003);
+                QVERIFY(maskedLogLine(reader.textOfLastLine(), line).size() <= 1'003);
                 QVERIFY(line.words.size() <= 200);
                 QVERIFY(!line.warning ||
                         (line.warning->message.size() <= 200 && line.warning->cause.size() <= 401));

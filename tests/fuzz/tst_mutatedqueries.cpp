@@ -62,7 +62,7 @@ private slots:
               "<?xml version='1.0' encoding='GBK'?><a>\xa8\xa6</a>", "b=1\na=caf\xe9\n"}) {
             parseMutations(seed, [&matcher](const QByteArray &bytes) {
                 const QueriedKey key{.key = "/k", .value = bytes};
-                (void)matcher.lines(key);
+                (void)matcher.matchingLines(key);
                 return matcher.match(key) == QueryVerdict::Yes;
             });
         }
@@ -77,7 +77,7 @@ private slots:
             const UnescapedJson unescaped(bytes);
             const ValueText shown = formattedText(bytes, {"json"});
             (void)formattedText(bytes, {"json"}, {}, NestedJson::Expanded);
-            (void)matcher.lines({.key = "/k", .value = bytes});
+            (void)matcher.matchingLines({.key = "/k", .value = bytes});
             const TextReplacer::Matches matches =
                 TextReplacer(
                     {.text = QStringLiteral("(?s)."), .replacement = QStringLiteral("$0"), .isRegex = true})

@@ -44,7 +44,7 @@ class TestLiveApps : public QObject
 
     [[nodiscard]] QString checked(const AppChanges &changes) const
     {
-        const Result<AppProblems> problems = awaited(Apps::of(keys()).check(changes));
+        const Result<AppProblems> problems = awaited(Apps::of(keys()).checkAgainstAppRules(changes));
         return problems ? appdumps::textOf(*problems, {}) : u"no answer"_s;
     }
 
@@ -79,7 +79,7 @@ private slots:
         QCOMPARE(apps.installations().size(), 2);
         QCOMPARE(appAt(apps, "traefik/http/"), u"Traefik"_s);
         QCOMPARE(appAt(apps, "/service/orders/leader"), u"Patroni"_s);
-        QCOMPARE(apps.valuesRead(), 0);
+        QCOMPARE(apps.sampledValueCount(), 0);
 
         for (int round = 0; round < 2; ++round) {
             QVERIFY(put(appdumps::dump("coredns")));
@@ -98,7 +98,7 @@ private slots:
             instances.push_back({"svc" + QByteArray::number(i) + "/1", "192.0.2.1:9000"});
         QVERIFY(put(instances, leaseWithKeys(m_server, 600, {})));
         Apps &apps = searchedWith("svc399/1");
-        QCOMPARE(apps.valuesRead(), Apps::maxValues);
+        QCOMPARE(apps.sampledValueCount(), Apps::maxValues);
         QCOMPARE(appAt(apps, "svc100/"), u"go-zero"_s);
         QCOMPARE(appAt(apps, "svc399/"), QString());
         QVERIFY(awaited(apps.recognizeAppsOnPath("svc399/")));
@@ -145,7 +145,7 @@ private slots:
     void ignoredAppsAreNotChecked()
     {
         Apps &apps = searchedWith("/service/orders/leader");
-        const QSignalSpy changed(&apps, &Apps::changed);
+        const QSignalSpy changed(&apps, &Apps::installationsChanged);
         for (const QByteArray root : {"/service/orders/", ""}) {
             apps.setIgnored(root, true);
             QCOMPARE(apps.installations().size(), root.isEmpty() ? 0 : 1);
@@ -162,7 +162,7 @@ private slots:
         const QPointer<Apps> apps = &searchedWith("/service/orders/leader");
         m_server.freeze();
         bool isAnswered = false;
-        Call<AppProblems> check = apps->check(m_leaderRemoved);
+        Call<AppProblems> check = apps->checkAgainstAppRules(m_leaderRemoved);
         check.then(this, [&isAnswered](const Result<AppProblems> &) { isAnswered = true; });
         const QPointer<AppReader> reader =
             &apps->reader(apps->at("/service/orders/").value_or(AppInstallation()));

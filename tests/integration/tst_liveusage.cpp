@@ -104,7 +104,7 @@ class TestLiveUsage final : public QObject
         const auto hasEnded = [this] { return !m_usage->survey() || !m_usage->survey()->isActive(); };
         if (QTest::qWaitFor(hasEnded, 60'000) && m_usage->survey() && m_usage->survey()->error())
             qWarning() << m_usage->survey()->error()->toString();
-        return !m_usage->survey() && m_usage->wholeReport();
+        return !m_usage->survey() && m_usage->unfilteredReport();
     }
 
     [[nodiscard]] bool estimated()
@@ -189,10 +189,10 @@ private slots:
         QVERIFY(look());
         m_calls.clear();
         QVERIFY(estimated());
-        const UsageReport report = *m_usage->wholeReport();
-        QCOMPARE(int(m_usage->culprit().kind), kind);
-        QCOMPARE(m_usage->culprit().name, name);
-        QCOMPARE(m_usage->culprit().isFolder, name.endsWith('/'));
+        const UsageReport report = *m_usage->unfilteredReport();
+        QCOMPARE(int(m_usage->largestSpaceConsumer().kind), kind);
+        QCOMPARE(m_usage->largestSpaceConsumer().name, name);
+        QCOMPARE(m_usage->largestSpaceConsumer().isFolder, name.endsWith('/'));
         QVERIFY(!report.isExact && !report.isPartial && fits(report));
         QCOMPARE(report.fileBytes, before.databaseSize);
         QVERIFY(!m_calls.contains("etcdserverpb.Watch/Watch") &&
@@ -219,7 +219,7 @@ private slots:
         }
         (void)settled();
         QVERIFY(look() && estimated());
-        const UsageCulprit culprit = m_usage->culprit();
+        const UsageCulprit culprit = m_usage->largestSpaceConsumer();
         QVERIFY2(culprit.kind == Kind::Unexplained || culprit.name == "/jobs/", culprit.name.constData());
     }
 
@@ -229,7 +229,8 @@ private slots:
         const qint64 before = settled().databaseSize;
         QVERIFY(look() && estimated() && awaited(maintenance().defragment({m_server->url()})));
         const qint64 freed = before - settled().databaseSize;
-        const qint64 predicted = before - m_usage->wholeReport()->sizeAfterDefragmenting().value_or(before);
+        const qint64 predicted =
+            before - m_usage->unfilteredReport()->sizeAfterDefragmenting().value_or(before);
         QVERIFY2(std::abs(predicted - freed) <= freed / 10,
                  qPrintable(u"%1 predicted, %2 freed"_s.arg(predicted).arg(freed)));
     }
@@ -244,7 +245,7 @@ private slots:
         for (int i = 0; i < 3; ++i) // etcd counts the freed pages as used until it writes again
             QVERIFY(rewrite("/late", 1, 100) && settled().databaseInUse > 0);
         const qint64 freed = before - settled().databaseInUse;
-        const qint64 predicted = m_usage->wholeReport()->compactionGain(between.value + 8);
+        const qint64 predicted = m_usage->unfilteredReport()->compactionGain(between.value + 8);
         QVERIFY2(std::abs(predicted - freed) <= freed / 10,
                  qPrintable(u"%1 predicted, %2 freed"_s.arg(predicted).arg(freed)));
     }
@@ -287,7 +288,7 @@ private slots:
             QVERIFY(fill("/grown/", 1, round < 19 ? 1 : 10'000));
         const MemberStatus status = settled();
         QVERIFY(look() && estimated());
-        const UsageReport &report = *m_usage->wholeReport();
+        const UsageReport &report = *m_usage->unfilteredReport();
         QVERIFY(fits(report));
         QCOMPARE(report.fileBytes, status.databaseSize);
         QCOMPARE(report.total.currentBytes, 1'000'000);
@@ -320,7 +321,7 @@ private slots:
         ETCDSCOPE_SOON(!rewrite("/app/hot", 8, 20'000));
         QVERIFY(m_server->etcdctl({"alarm", "list"}).contains("NOSPACE"));
         QVERIFY(look() && estimated());
-        QCOMPARE(m_usage->culprit().name, "/app/hot");
+        QCOMPARE(m_usage->largestSpaceConsumer().name, "/app/hot");
     }
 
     void aUserGetsTheFiguresOfTheKeysHeMayRead()
@@ -339,9 +340,9 @@ private slots:
             m_usage->refresh(); // before the rights are known
         });
         m_session->open();
-        ETCDSCOPE_SOON(m_usage && m_usage->wholeReport());
-        const UsageReport &report = *m_usage->wholeReport();
-        QCOMPARE(m_usage->culprit().kind, Kind::Uncounted);
+        ETCDSCOPE_SOON(m_usage && m_usage->unfilteredReport());
+        const UsageReport &report = *m_usage->unfilteredReport();
+        QCOMPARE(m_usage->largestSpaceConsumer().kind, Kind::Uncounted);
         QVERIFY(report.isPartial && report.ranges == KeyRanges(KeyRange::prefix("/app/")));
         QCOMPARE(report.total.currentBytes, 1'000);
         QCOMPARE(report.total.oldBytes, 19'000);
@@ -352,7 +353,7 @@ private slots:
         ETCDSCOPE_SOON(!survey.isActive());
         QVERIFY(survey.report() && survey.report()->ranges == report.ranges);
 
-        m_usage->measure();
+        m_usage->measureUsageFromSnapshot();
         QVERIFY(!surveyed());
         QCOMPARE(m_usage->survey()->error().value().kind, ErrorKind::PermissionDenied);
     }
@@ -365,12 +366,13 @@ private slots:
         m_usage->refresh();
         m_usage->setRequest(byLevel);
         QVERIFY(surveyed());
-        QVERIFY(m_usage->wholeReport()->request.isPlain() && m_usage->shownReport()->request == byLevel);
+        QVERIFY(m_usage->unfilteredReport()->request.hasNoFilterOrGrouping() &&
+                m_usage->shownReport()->request == byLevel);
         QCOMPARE(m_usage->shownReport()->root.children.size(), 2U);
 
-        m_usage->measure();
+        m_usage->measureUsageFromSnapshot();
         QVERIFY(m_session->jobs().isRunning(Job::Type::Usage));
-        QVERIFY(surveyed() && m_usage->wholeReport()->isExact && m_usage->shownReport()->isExact);
+        QVERIFY(surveyed() && m_usage->unfilteredReport()->isExact && m_usage->shownReport()->isExact);
         m_calls.clear();
         m_usage->setRequest({.grouping = {.kind = UsageGrouping::Kind::Level, .level = 2}});
         QVERIFY(surveyed() && m_usage->shownReport()->isExact);
@@ -379,11 +381,11 @@ private slots:
                 !m_calls.contains("etcdserverpb.Maintenance/Snapshot"));
 
         m_usage->setRequest({});
-        QVERIFY(!m_usage->survey() && m_usage->shownReport() == m_usage->wholeReport());
+        QVERIFY(!m_usage->survey() && m_usage->shownReport() == m_usage->unfilteredReport());
         m_usage->refresh();
         m_usage->survey()->stop();
-        QVERIFY(m_usage->survey()->state() == Job::State::Stopped && m_usage->wholeReport()->isExact);
-        QVERIFY(estimated() && !m_usage->wholeReport()->isExact);
+        QVERIFY(m_usage->survey()->state() == Job::State::Stopped && m_usage->unfilteredReport()->isExact);
+        QVERIFY(estimated() && !m_usage->unfilteredReport()->isExact);
     }
 
     void itCountsWritesButReadsOnlyWhenAsked()
@@ -391,22 +393,22 @@ private slots:
         QVERIFY(begin() && rewrite("/before", 5, 10) && look());
         m_calls.clear();
         QVERIFY(rewrite("/app/hot", 20, 1'000));
-        const QSignalSpy ticks(m_usage.get(), &SessionUsage::ticked);
-        ETCDSCOPE_SOON(ticks.size() >= 2 && m_usage->fullestMember());
+        const QSignalSpy ticks(m_usage.get(), &SessionUsage::liveStatisticsUpdated);
+        ETCDSCOPE_SOON(ticks.size() >= 2 && m_usage->memberWithLargestDatabase());
         QVERIFY(m_usage->rates()->of("/app/hot", false, steadyNow()).now.writes > 0);
         QCOMPARE(m_usage->rates()->of("/before", false, steadyNow()).now.writes, 0.0);
-        QVERIFY(!m_usage->wholeReport() && !m_calls.contains("etcdserverpb.KV/Range"));
+        QVERIFY(!m_usage->unfilteredReport() && !m_calls.contains("etcdserverpb.KV/Range"));
 
         (void)settled();
         m_usage->refreshIfStale();
         QVERIFY(surveyed());
-        const auto first = m_usage->wholeReport();
+        const auto first = m_usage->unfilteredReport();
         QCOMPARE(m_usage->lastCompaction(), 0);
         QVERIFY(compact(newest()));
         m_usage->refreshIfStale();
-        ETCDSCOPE_SOON(m_usage->wholeReport() != first);
+        ETCDSCOPE_SOON(m_usage->unfilteredReport() != first);
         QVERIFY(m_usage->lastCompaction() > 0);
-        QCOMPARE(m_usage->wholeReport()->total.oldRevisions, 0);
+        QCOMPARE(m_usage->unfilteredReport()->total.oldRevisions, 0);
     }
 
 private:

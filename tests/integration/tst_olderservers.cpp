@@ -205,9 +205,9 @@ private slots:
         QCOMPARE(history.versions().size(), 3U);
 
         SessionUsage usage(session);
-        usage.measure();
-        ETCDSCOPE_SOON(usage.isMeasured());
-        QCOMPARE(usage.wholeReport()->total.keys, count + 1);
+        usage.measureUsageFromSnapshot();
+        ETCDSCOPE_SOON(usage.hasExactClusterReport());
+        QCOMPARE(usage.unfilteredReport()->total.keys, count + 1);
         const ClusterState &state = session.monitor()->state();
         ETCDSCOPE_SOON(state.members.size() == 1 && state.members.front().answers() && state.leaderId != 0);
     }

@@ -347,7 +347,7 @@ private slots:
         QCOMPARE(search.rowOf(manyKey(flood - 1)), 0);
         bool wasBehind = false;
         QObject context;
-        connect(&search, &QuerySearch::progressed, &context,
+        connect(&search, &QuerySearch::resultsOrStateChanged, &context,
                 [&] { wasBehind = wasBehind || !search.isLive(); });
         m_server.etcdctl({"del", "--prefix", "/many/"});
         put("/t/b", R"({"team":"red","n":9})");

@@ -255,7 +255,7 @@ private slots:
     {
         HealthCheck check(settings());
         std::optional<bool> isExamined;
-        connect(&check, &HealthCheck::examined, this, [&] { isExamined = true; });
+        connect(&check, &HealthCheck::clusterExamined, this, [&] { isExamined = true; });
         connect(&check, &HealthCheck::failed, this, [&] { isExamined = false; });
         check.start();
         ETCDSCOPE_SOON(isExamined.has_value());

@@ -48,14 +48,14 @@ private slots:
 
         SessionUsage usage(session);
         usage.refresh();
-        ETCDSCOPE_SOON(usage.wholeReport());
-        const std::shared_ptr<const UsageReport> report = usage.wholeReport();
+        ETCDSCOPE_SOON(usage.unfilteredReport());
+        const std::shared_ptr<const UsageReport> report = usage.unfilteredReport();
         QCOMPARE(report->total.keys, hasNamespace ? 1 : 6);
         QCOMPARE(report->isNamespaced, hasNamespace);
         QCOMPARE(report->isPartial, hasNamespace);
         QCOMPARE(report->compactionGain(report->at.value), 0);
         if (hasNamespace)
-            QCOMPARE(usage.culprit().kind, UsageCulprit::Kind::Uncounted);
+            QCOMPARE(usage.largestSpaceConsumer().kind, UsageCulprit::Kind::Uncounted);
     }
 };
 

@@ -29,8 +29,8 @@ qint64 settledTime(UploadWindow &window, qint64 baseTime, qint64 bytesPerSecond)
 {
     qint64 time = 0;
     for (int round = 0; round < 30; ++round) {
-        time = std::max(baseTime, window.bytes() * 1'000 / bytesPerSecond);
-        window.recordResponseTime(window.bytes(), time);
+        time = std::max(baseTime, window.maxBytesInFlight() * 1'000 / bytesPerSecond);
+        window.recordResponseTime(window.maxBytesInFlight(), time);
     }
     return time;
 }
@@ -74,17 +74,17 @@ std::shared_ptr<const BulkPlan> TestSlowBulk::planOf(const QByteArray &folder) c
 void TestSlowBulk::uploadWindowFollowsTheLink()
 {
     UploadWindow window({.roundTrip = 300, .bytesPerSecond = 5'000'000, .isRemote = true});
-    QCOMPARE(window.bytes(), 150'000); // fast downloads promise nothing
+    QCOMPARE(window.maxBytesInFlight(), 150'000); // fast downloads promise nothing
     QCOMPARE(settledTime(window, 300, 2'500'000), 600);
-    QCOMPARE(window.bytes(), 1'500'000);
+    QCOMPARE(window.maxBytesInFlight(), 1'500'000);
     QCOMPARE(settledTime(window, 300, 100'000), 600);
-    QCOMPARE(window.bytes(), 60'000);
+    QCOMPARE(window.maxBytesInFlight(), 60'000);
     window.recordResponseTime(100, 300);
-    QCOMPARE(window.bytes(), 60'000);
+    QCOMPARE(window.maxBytesInFlight(), 60'000);
 
     UploadWindow slowDisk({.roundTrip = 20, .isRemote = true});
     QVERIFY(settledTime(slowDisk, 400, 1'000'000) >= 499);
-    QVERIFY(slowDisk.bytes() >= 499'000);
+    QVERIFY(slowDisk.maxBytesInFlight() >= 499'000);
 }
 
 void TestSlowBulk::onlyRemoteReadsWithProgressAreRetried()
@@ -263,7 +263,7 @@ void TestSlowBulk::valuesAreNotScannedUnasked()
     QVERIFY(m_cluster->connectRemote(50, 2));
 
     SessionUsage usage(*m_cluster->session);
-    QVERIFY(usage.slowEstimateTime() > 10'000);
+    QVERIFY(usage.estimateDurationIfSlow() > 10'000);
     usage.refreshIfStale();
     usage.refreshIfQuick();
     QVERIFY(!usage.survey());

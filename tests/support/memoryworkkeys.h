@@ -23,11 +23,12 @@ public:
     State state = State::Open;
     int requests = 0;
 
-    [[nodiscard]] Call<void> load(const QUuid &id) override
+    [[nodiscard]] Call<void> loadKeyFromKeychain(const QUuid &id) override
     {
-        return id == key.id() ? provideKey() : answered<void>(Error{.kind = ErrorKind::NotFound});
+        return id == key.id() ? loadOrCreateEncryptionKey()
+                              : answered<void>(Error{.kind = ErrorKind::NotFound});
     }
-    [[nodiscard]] Call<void> provideKey() override
+    [[nodiscard]] Call<void> loadOrCreateEncryptionKey() override
     {
         ++requests;
         if (state == State::Absent || state == State::Locked)
@@ -37,8 +38,8 @@ public:
                 this, [this] { open(); }, Qt::QueuedConnection);
         return m_waiting.emplace_back().call();
     }
-    [[nodiscard]] bool isLocked() const override { return state == State::Locked; }
-    [[nodiscard]] Call<void> unlock() override
+    [[nodiscard]] bool isKeychainLocked() const override { return state == State::Locked; }
+    [[nodiscard]] Call<void> unlockKeychain() override
     {
         open();
         return answered<void>({});

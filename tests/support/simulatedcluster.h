@@ -61,7 +61,7 @@ public:
         for (int i = 0; i < rounds; ++i) {
             const qint64 end = now.steady + ClusterMonitor::readingInterval;
             ask(true);
-            while (observer->needsConfirmation() && now.steady + 800 < end)
+            while (observer->needsConfirmingPoll() && now.steady + 800 < end)
                 ask(false);
             pass(end - now.steady);
         }

@@ -82,7 +82,7 @@ ApplyBar::ApplyBar(KeySpace &keys, WriteTarget &target, SheetStack &sheets, Stag
 
     m_soon.setSingleShot(true);
     connect(&m_soon, &QTimer::timeout, this, &ApplyBar::follow);
-    connect(progress, &JobBar::ticked, this, &ApplyBar::showProgress);
+    connect(progress, &JobBar::progressRefreshed, this, &ApplyBar::showProgress);
     connect(&keys.stage(), &Stage::changed, this, [this] { m_soon.start(2); });
     connect(&target, &WriteTarget::changed, this, &ApplyBar::follow);
     connect(&keys.apply(), &StageApply::stateChanged, this, &ApplyBar::follow);
@@ -186,7 +186,7 @@ void ApplyBar::showProgress()
 
 void ApplyBar::ask()
 {
-    m_problems.recheckApps();
+    m_problems.revalidateIfKnownAppAffected();
     askOrApply();
 }
 

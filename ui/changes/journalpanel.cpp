@@ -76,7 +76,7 @@ JournalPanel::JournalPanel(KeySpace &keys, Undoer &undoer, QWidget *parent)
     framePage(*this,
               {.header = m_head, .facts = stacked({m_note, m_reading}, nullptr, this), .content = m_list});
 
-    connect(m_reading, &ReadingLine::changed, this, &JournalPanel::refresh);
+    connect(m_reading, &ReadingLine::effectiveFilterChanged, this, &JournalPanel::refresh);
     connect(m_filter, &FilterField::listRequested, this,
             [this] { m_list->setFocus(Qt::ShortcutFocusReason); });
     connect(m_filter, &FilterField::left, m_list, qOverload<>(&QWidget::setFocus));

@@ -56,7 +56,7 @@ StagePanel::StagePanel(Link &link, WriteTarget &target, SheetStack &sheets, QWid
     m_head->parts().addWidget(m_title, 1);
     m_list->setObjectName(QStringLiteral("stageList"));
     m_list->setAccessibleName(tr("Staged changes"));
-    connect(m_lines, &LineCache::decoded, m_list, &GroupedList::refresh);
+    connect(m_lines, &LineCache::lineDecoded, m_list, &GroupedList::refresh);
     connect(&m_keys.drafts(), &DraftStore::keptChanged, m_list, &GroupedList::refresh);
     m_list->setHeaderHidden(true);
     m_list->setUniformRowHeights(true);

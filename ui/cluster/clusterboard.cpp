@@ -70,15 +70,16 @@ ClusterBoard::ClusterBoard(const Session &session, const ClusterMonitor &monitor
     buildLayout(actions);
     m_charts->advance(); // what was recorded before the board was first shown
 
-    connect(m_pane, &HealthPane::rowsAdded, this, [this] { orderTabsByLayout(*this); });
+    connect(m_pane, &HealthPane::findingRowsAdded, this, [this] { orderTabsByLayout(*this); });
     connect(m_members, &GroupedList::activated, actions.showMember, &QAction::trigger);
     connect(m_members, &GroupedList::chosen, this, [this] {
         m_charts->setSelected(selected());
         m_pane->mapView().setSelected(selected());
         emit selectionChanged();
     });
-    connect(&m_pane->mapView(), &ClusterMapView::chosen, this, &ClusterBoard::select);
-    connect(&m_pane->mapView(), &ClusterMapView::activated, actions.showMember, &QAction::trigger);
+    connect(&m_pane->mapView(), &ClusterMapView::memberChosen, this, &ClusterBoard::select);
+    connect(&m_pane->mapView(), &ClusterMapView::selectedMemberActivated, actions.showMember,
+            &QAction::trigger);
     connect(m_pane, &HealthPane::metricsRequested, actions.metrics, &QAction::trigger);
     connect(m_work, &NoteLine::linkClicked, actions.showWork, &QAction::trigger);
     connect(m_metricsNote, &NoteLine::linkClicked, actions.metrics, &QAction::trigger);

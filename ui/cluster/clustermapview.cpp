@@ -111,22 +111,22 @@ void ClusterMapView::keyPressEvent(QKeyEvent *event)
     if (m_map.nodes.empty() || hasModifier || !(isArrow || isEnter))
         return QWidget::keyPressEvent(event);
     if (isEnter)
-        return emit activated();
+        return emit selectedMemberActivated();
     const auto node = std::ranges::find(m_map.nodes, m_selected, &ClusterMap::Node::id);
     const qsizetype index = node == m_map.nodes.end() ? 0 : node - m_map.nodes.begin() + (isNext ? 1 : -1);
-    emit chosen(m_map.nodes[size_t(std::clamp<qsizetype>(index, 0, std::ssize(m_map.nodes) - 1))].id);
+    emit memberChosen(m_map.nodes[size_t(std::clamp<qsizetype>(index, 0, std::ssize(m_map.nodes) - 1))].id);
 }
 
 void ClusterMapView::mousePressEvent(QMouseEvent *event)
 {
     if (const ClusterMap::Node *const node = nodeAt(event->position()))
-        emit chosen(node->id);
+        emit memberChosen(node->id);
 }
 
 void ClusterMapView::mouseDoubleClickEvent(QMouseEvent *event)
 {
     if (event->button() == Qt::LeftButton && nodeAt(event->position()))
-        emit activated();
+        emit selectedMemberActivated();
 }
 
 void ClusterMapView::paintEvent(QPaintEvent *)

@@ -26,8 +26,8 @@ public:
 
 signals:
     /// The user has chosen a member. The view highlights it only when its owner calls setSelected().
-    void chosen(quint64 member);
-    void activated();
+    void memberChosen(quint64 member);
+    void selectedMemberActivated();
 
 protected:
     bool event(QEvent *event) override;

@@ -77,7 +77,7 @@ void ClusterWorkspace::send(MemberSheet &sheet)
                   QString why = changeFailureText(error);
                   if (error.serverMessage.contains(u"unhealthy cluster") ||
                       error.serverMessage.contains(u"not enough started members")) {
-                      const QString missing = QuorumText::obstacles(state(), change.id);
+                      const QString missing = QuorumText::whyMemberChangeMayFail(state(), change.id);
                       why = missing.isEmpty() ? tr("To protect quorum, etcd requires the voting members to "
                                                    "be connected for five seconds first.")
                                               : missing;

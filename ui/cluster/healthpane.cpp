@@ -208,7 +208,7 @@ void HealthPane::showHealth(const Health &health, std::vector<FindingText> probl
     m_problems->setFindings(std::move(problems));
     m_notes->setFindings(std::move(notes));
     if (hasNewRows)
-        emit rowsAdded();
+        emit findingRowsAdded();
     showChecks(health);
     showEvidence(health);
     autoExpandChecks();

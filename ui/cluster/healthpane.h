@@ -53,7 +53,7 @@ signals:
     void timelineRequested();
     void metricsRequested();
     /// New findings were added. The owner has to put their buttons into the tab order.
-    void rowsAdded();
+    void findingRowsAdded();
 
 private:
     [[nodiscard]] QWidget *newChecks();

@@ -101,7 +101,7 @@ void MemberPage::buildFilter(QAction *setMetricsUrls)
     m_reading->setContentsMargins(16, 2, 12, 2);
     body().addWidget(m_reading);
     const auto focusTable = [this] { m_table->setFocus(Qt::OtherFocusReason); };
-    connect(m_reading, &ReadingLine::changed, this, &MemberPage::showRows);
+    connect(m_reading, &ReadingLine::effectiveFilterChanged, this, &MemberPage::showRows);
     connect(m_filter, &QLineEdit::returnPressed, this, focusTable);
     connect(m_filter, &FilterField::listRequested, this, focusTable);
     connect(m_filter, &FilterField::left, this, focusTable);

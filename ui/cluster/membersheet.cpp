@@ -149,7 +149,7 @@ EffectSheet::Effect MemberSheet::effect() const
         warnings += tr("Whether writes work afterwards is unknown. %1")
                         .arg(QuorumText::whyPredictionIsUnknown(state));
     if (isChecked)
-        warnings += QuorumText::obstacles(state, 0);
+        warnings += QuorumText::whyMemberChangeMayFail(state, 0);
     return {lines.join(u'\n'), problem(), danger(), warnings.join(u'\n').trimmed()};
 }
 

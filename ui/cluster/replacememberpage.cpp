@@ -152,11 +152,11 @@ QString ReplaceMemberPage::whyStepIsBlocked() const
     if (predictWrites(state.graph(), {Scenario::Kind::Remove, m_oldId}) == Prediction::No)
         return tr("Without %1, too few voting members are up and connected to keep the quorum.")
                    .arg(m_oldName) +
-               u' ' + QuorumText::obstacles(state, m_oldId);
+               u' ' + QuorumText::whyMemberChangeMayFail(state, m_oldId);
     const auto missing = state.missingVoters();
     if (std::ranges::count(missing, old) > 0)
         return {}; // removing a dead voter does no harm
-    if (QString obstacles = QuorumText::obstacles(state, m_oldId); !obstacles.isEmpty())
+    if (QString obstacles = QuorumText::whyMemberChangeMayFail(state, m_oldId); !obstacles.isEmpty())
         return obstacles;
     if (std::ranges::any_of(state.members, &Member::isLearner, &MemberState::member))
         return tr("By default, etcd allows only one learner. Promote or remove the existing learner first.");

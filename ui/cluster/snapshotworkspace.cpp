@@ -204,8 +204,8 @@ QWidget *SnapshotWorkspace::withHead(const QString &title, QWidget *body)
 QWidget *SnapshotWorkspace::buildLoss(QWidget *parent)
 {
     auto *const panel = new StatusPanel(QStringLiteral("snapshotLoss"), StatusPanel::Form::Banner, parent);
-    panel->parts().addSpacing(8);
-    panel->parts().addWidget(newActionButton(m_saveSnapshot, panel));
+    panel->horizontalLayout().addSpacing(8);
+    panel->horizontalLayout().addWidget(newActionButton(m_saveSnapshot, panel));
     const auto update = [this, panel] {
         const std::optional<DatabaseLoss> &loss = m_link.snapshot()->facts().loss;
         const SnapshotInfo::Checksum checksum = m_link.snapshot()->checksum();
@@ -214,12 +214,12 @@ QWidget *SnapshotWorkspace::buildLoss(QWidget *parent)
         const qint64 extraBytes = bytesAfterChecksum(*m_link.snapshot());
         const bool isDamaged = loss || isCut || differs || extraBytes > 0;
         if (loss)
-            panel->setContent(
-                {.glyph = Glyph::Warning,
-                 .tone = Tone::Warning,
-                 .title = LossText::headline(*loss, m_files.get()),
-                 .sentence = LossText::shownKeys(*loss),
-                 .note = LossText::meaning(*loss) + u'\n' + LossText::details(*loss).join(u' ')});
+            panel->setContent({.glyph = Glyph::Warning,
+                               .tone = Tone::Warning,
+                               .title = LossText::headline(*loss, m_files.get()),
+                               .sentence = LossText::shownKeys(*loss),
+                               .note = LossText::keyCertaintyExplanation(*loss) + u'\n' +
+                                       LossText::details(*loss).join(u' ')});
         else if (isDamaged)
             panel->setContent({.glyph = Glyph::Warning,
                                .tone = Tone::Warning,

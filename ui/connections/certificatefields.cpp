@@ -158,12 +158,12 @@ bool CertificateFields::eventFilter(QObject *watched, QEvent *event)
     drop->setDropAction(Qt::CopyAction); // with MoveAction, the source would delete the files
     drop->accept();
     if (event->type() == QEvent::Drop) {
-        emit dropped();
+        emit filesDropped();
         // A single dropped file may be the key for the certificate already entered, so search both.
         const bool isOneFile = paths.size() == 1 && !QFileInfo(paths.first()).isDir();
         if (isOneFile && files().keyFile.isEmpty() && !files().certificateFile.isEmpty())
             paths += files().certificateFile;
-        search(paths);
+        searchForCertificates(paths);
     }
     return true;
 }
@@ -174,11 +174,12 @@ void CertificateFields::chooseFolder()
     dialog->setObjectName(QStringLiteral("form.files"));
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setFileMode(QFileDialog::Directory);
-    connect(dialog, &QFileDialog::fileSelected, this, [this](const QString &folder) { search({folder}); });
+    connect(dialog, &QFileDialog::fileSelected, this,
+            [this](const QString &folder) { searchForCertificates({folder}); });
     dialog->open();
 }
 
-void CertificateFields::search(const QStringList &paths)
+void CertificateFields::searchForCertificates(const QStringList &paths)
 {
     m_searchNote->explain(tr("Reading files…"));
     inBackground(
@@ -236,7 +237,7 @@ void CertificateFields::useClient(const CertificateSearch::Client &client)
 void CertificateFields::describeFiles()
 {
     m_rest.stop();
-    emit readingStarted();
+    emit fileReadingStarted();
     TlsSettings typed = files();
     typed.isOnSshHost = m_isRemote && !typed.files().isEmpty();
     if (!typed.certificateFile.isEmpty() || !typed.keyFile.isEmpty())

@@ -49,15 +49,15 @@ public:
 
 signals:
     void changed();
-    void readingStarted();
-    void dropped();
+    void fileReadingStarted();
+    void filesDropped();
 
 protected:
     bool eventFilter(QObject *watched, QEvent *event) override;
 
 private:
     void chooseFolder();
-    void search(const QStringList &paths);
+    void searchForCertificates(const QStringList &paths);
     void showSearchResult(const CertificateSearch &found);
     void useClient(const CertificateSearch::Client &client);
 

@@ -87,7 +87,7 @@ ConnectAttempt::ConnectAttempt(Session &session, QObject *parent)
         const LiveFeed &feed = m_session.firstLink()->keys().feed();
         connect(&feed, &LiveFeed::stateChanged, this, &ConnectAttempt::updateAdmission);
         connect(&feed, &LiveFeed::firstRows, this, &ConnectAttempt::updateAdmission);
-        if (!usesInput())
+        if (!isForEnteredSettings())
             m_test.reset();
     });
 }
@@ -99,7 +99,7 @@ ConnectAttempt::~ConnectAttempt()
     wipe(m_tried.proxyPassword);
 }
 
-void ConnectAttempt::setAutomatic(bool isAutomatic)
+void ConnectAttempt::setTestsAutomatically(bool isAutomatic)
 {
     if (std::exchange(m_isAutomatic, isAutomatic) != isAutomatic && isAutomatic)
         updateFromSession();
@@ -197,9 +197,11 @@ void ConnectAttempt::updateFromSession()
 {
     if (m_session.firstLink())
         return;
-    if (m_session.state() == Session::State::Retrying && !usesInput() && (m_isAutomatic || awaitsResult())) {
+    if (m_session.state() == Session::State::Retrying && !isForEnteredSettings() &&
+        (m_isAutomatic || awaitsResult())) {
         diagnoseError(m_session.lastError().value_or(Error()));
-    } else if (m_session.state() == Session::State::Connecting && m_explained.isEmpty() && !usesInput()) {
+    } else if (m_session.state() == Session::State::Connecting && m_explained.isEmpty() &&
+               !isForEnteredSettings()) {
         const bool awaitsTunnel = m_session.tunnel() && m_session.tunnel()->state() != Tunnel::State::Up;
         m_result = blankResult(m_session.endpointInUse());
         m_result.stages[size_t(ConnectionTest::Stage::Tunnel)].state = ConnectionTest::State::Passed;
@@ -219,7 +221,7 @@ void ConnectAttempt::updateAdmission()
         changeState(Event::Admitted);
         if (m_phase == Phase::Retrying) {
             changeState(Event::Ended);
-            emit worked();
+            emit settingsWorked();
         }
     } else if (feed.state() == LiveFeed::State::Failed) {
         const Error error = feed.lastError().value_or(Error());
@@ -273,9 +275,9 @@ void ConnectAttempt::updateFromTest()
         return;
     if (std::ranges::any_of(m_test->results(), isReached)) {
         m_test.reset();
-        if (usesInput()) {
+        if (isForEnteredSettings()) {
             changeState(Event::Ended);
-            emit worked();
+            emit settingsWorked();
         } else if (!m_session.firstLink()) {
             m_session.refresh(); // the test has succeeded, so let the session retry now
         }
@@ -287,15 +289,16 @@ void ConnectAttempt::updateFromTest()
                                                              .tunnel = {}};
         reportFailure(result);
     } else if (const auto failed = furthest->failedStage();
-               failed && (!m_test->isRunning() || (*failed > ConnectionTest::Stage::Tcp && !usesInput()))) {
+               failed &&
+               (!m_test->isRunning() || (*failed > ConnectionTest::Stage::Tcp && !isForEnteredSettings()))) {
         const bool isReported = m_result.failedStage() == failed && m_result.chain == furthest->chain &&
                                 m_result.stage(*failed).cause == furthest->stage(*failed).cause;
         if (!isReported || awaitsResult() || m_patience.isActive())
             reportFailure(*furthest);
-    } else if (!failed && (usesInput() || m_patience.isActive())) {
+    } else if (!failed && (isForEnteredSettings() || m_patience.isActive())) {
         m_result = *furthest;
     }
-    const bool hasVerdict = m_test && !m_test->isRunning() && !usesInput();
+    const bool hasVerdict = m_test && !m_test->isRunning() && !isForEnteredSettings();
     if (hasVerdict && std::ranges::all_of(m_test->deciding(), needsOtherTlsSettings)) {
         m_explained.clear();
         m_session.closeKeepingTunnel();
@@ -324,7 +327,7 @@ void ConnectAttempt::changeState(Event event)
         m_phase = Phase::TestingInput;
         break;
     case Event::Ended:
-        m_phase = usesInput() ? Phase::InputTested : Phase::Watching;
+        m_phase = isForEnteredSettings() ? Phase::InputTested : Phase::Watching;
         break;
     case Event::LoginRefused:
         m_admission = Admission::LockedOut;

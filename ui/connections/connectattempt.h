@@ -28,13 +28,14 @@ public:
     ~ConnectAttempt() override;
 
     /// `make` creates the object that answers ssh's prompts in a test. Without it, ssh cannot prompt.
-    void setAnswerer(MakeAnswerer make) { m_makeAnswerer = std::move(make); }
+    void setSshAnswererFactory(MakeAnswerer make) { m_makeAnswerer = std::move(make); }
     /// Tests start by themselves only while this is true. Turn it off while the user is not looking, and
     /// once the user has begun to type.
-    void setAutomatic(bool isAutomatic);
+    void setTestsAutomatically(bool isAutomatic);
 
-    /// Tries the settings that the user has entered, and later emits worked() or failed(). The session's
-    /// password or token is not reused for another address. Returns an error if the settings are invalid.
+    /// Tries the settings that the user has entered, and later emits settingsWorked() or failed(). The
+    /// session's password or token is not reused for another address. Returns an error if the settings are
+    /// invalid.
     [[nodiscard]] Result<void> start(const Profile &profile, const ProfileSecrets &typed);
     /// Stops the test. Also closes the session, unless it is already open.
     void stop();
@@ -46,7 +47,7 @@ public:
     /// The session is open, but has shown no keys because its login was refused.
     [[nodiscard]] bool isLockedOut() const { return m_admission == Admission::LockedOut; }
     [[nodiscard]] bool isTesting() const { return m_test && m_test->isRunning(); }
-    [[nodiscard]] const SessionSettings &tried() const { return m_tried; }
+    [[nodiscard]] const SessionSettings &triedSettings() const { return m_tried; }
     [[nodiscard]] const ConnectionTest::EndpointResult &result() const { return m_result; }
     /// Null before the first test, and after a test has succeeded or was stopped.
     [[nodiscard]] const ConnectionTest *test() const { return m_test.get(); }
@@ -56,8 +57,8 @@ signals:
     void changed();
     /// result() now has a failed stage. `isAsked` is true if this is the outcome of a call of start().
     void failed(bool isAsked);
-    /// The settings of start() work; they are in tried().
-    void worked();
+    /// The settings of start() work; they are in triedSettings().
+    void settingsWorked();
     void lockoutChanged();
 
 private:
@@ -78,7 +79,7 @@ private:
     {
         return m_phase == Phase::Retrying || m_phase == Phase::TestingInput;
     }
-    [[nodiscard]] bool usesInput() const
+    [[nodiscard]] bool isForEnteredSettings() const
     {
         return m_phase == Phase::TestingInput || m_phase == Phase::InputTested;
     }

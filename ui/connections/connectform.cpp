@@ -59,7 +59,7 @@ ConnectForm::ConnectForm(const Profile &profile, QWidget &page)
     connect(m_method, &QComboBox::currentIndexChanged, this, &ConnectForm::updateLoginFields);
     connect(m_token, &QLineEdit::textChanged, this, &ConnectForm::updateLoginFields);
     connect(m_certificates, &CertificateFields::changed, this, &ConnectForm::edited);
-    connect(m_certificates, &CertificateFields::dropped, this, [this] {
+    connect(m_certificates, &CertificateFields::filesDropped, this, [this] {
         if (!m_asked.contains(Part::Certificates))
             showParts(m_asked + QList{Part::Certificates});
     });

@@ -115,7 +115,7 @@ void Connections::keepSshAnswers(SecretStore &secrets, const QUuid &id,
 {
     std::erase_if(m_keychainCalls, [](const auto &call) { return !call.isActive(); });
     auto *const store = new SshAnswerStore(secrets, id, this);
-    auto call = store->change(changes);
+    auto call = store->saveAnswerChanges(changes);
     call.then(this, [this, store, proceed](const Result<std::monostate> &changed) {
         store->deleteLater();
         if (!changed)
@@ -256,7 +256,7 @@ std::shared_ptr<SshAnswerer> Connections::sshAnswerer(const SessionSettings &set
         window);
     inquiry->restrictPrompts(first, std::move(isAttended));
     // The keychain may take longer than a connection test lives.
-    connect(inquiry.get(), &SshInquiry::changesWanted, this,
+    connect(inquiry.get(), &SshInquiry::savedAnswerChangesRequested, this,
             [this, id, secrets, keeping, currentKeeping](const SshAnswerStore::Changes &changes) {
                 if (currentKeeping() == keeping)
                     keepSshAnswers(*secrets, id, changes, [] {});

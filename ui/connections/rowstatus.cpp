@@ -80,7 +80,7 @@ RowStatus RowStatus::of(const KnownHealth &health, const QDateTime &now)
     return {.mark = Mark::Neutral, .health = RowStatusText::tr("Not checked yet")};
 }
 
-void RowStatus::setWork(qsizetype staged, qsizetype edited)
+void RowStatus::setUnsavedWorkCounts(qsizetype staged, qsizetype edited)
 {
     work.clear();
     if (staged > 0)

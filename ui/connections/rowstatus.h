@@ -24,7 +24,7 @@ struct RowStatus
 
     /// After an hour, "Healthy" becomes a grey "Was healthy". A warning or an error keeps its mark.
     [[nodiscard]] static RowStatus of(const KnownHealth &health, const QDateTime &now);
-    void setWork(qsizetype staged, qsizetype edited);
+    void setUnsavedWorkCounts(qsizetype staged, qsizetype edited);
 
     bool operator==(const RowStatus &) const = default;
 };

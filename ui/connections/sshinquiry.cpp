@@ -91,7 +91,7 @@ Call<QString> SshInquiry::promptUser(const SshQuestion &question, bool mayAskUse
     return promise.call();
 }
 
-void SshInquiry::finish(bool isLoggedIn)
+void SshInquiry::endLoginAttempt(bool isLoggedIn)
 {
     m_prompting = Prompting::Allowed;
     SshAnswerStore::Changes remembered = std::exchange(m_sent, {});
@@ -103,7 +103,7 @@ void SshInquiry::finish(bool isLoggedIn)
         return;
     for (const auto &[id, answer] : changes.asKeyValueRange())
         m_refused.remove(id);
-    emit changesWanted(changes);
+    emit savedAnswerChangesRequested(changes);
 }
 
 } // namespace etcdscope

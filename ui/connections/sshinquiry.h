@@ -37,11 +37,11 @@ public:
     void restrictPrompts(Prompting first, std::function<bool()> isAttended);
 
     [[nodiscard]] Call<QString> answer(const SshQuestion &question, bool mayAskUser) override;
-    void finish(bool isLoggedIn) override;
+    void endLoginAttempt(bool isLoggedIn) override;
 
 signals:
     /// The receiver should apply `changes` to the saved answers.
-    void changesWanted(const etcdscope::SshAnswerStore::Changes &changes);
+    void savedAnswerChangesRequested(const etcdscope::SshAnswerStore::Changes &changes);
     /// ssh has logged in. `remembered` has the answers that it used and that are, or will be, saved.
     void loggedIn(const etcdscope::SshAnswerStore::Changes &remembered);
 

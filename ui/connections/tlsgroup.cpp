@@ -72,7 +72,7 @@ TlsGroup::TlsGroup(QWidget *parent)
     layout->addRow(QString(), m_pinNote);
 
     connect(m_files, &CertificateFields::changed, this, &TlsGroup::changed);
-    connect(m_files, &CertificateFields::readingStarted, this, [this] {
+    connect(m_files, &CertificateFields::fileReadingStarted, this, [this] {
         showPlace();
         offerKnownFiles();
     });

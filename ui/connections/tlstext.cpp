@@ -221,7 +221,7 @@ TlsFacts tlsFacts(const TlsSettings &settings, const QString &passphrase)
         facts.authority = authorityFacts(files.authority);
     if (files.key.path.isEmpty())
         return facts;
-    const Result<TlsFiles::Client> client = files.client();
+    const Result<TlsFiles::Client> client = files.findClientCertificateAndKey();
     const bool hasCertificate = !files.certificate.certificates.isEmpty();
     if (!settings.certificateFile.isEmpty() || hasCertificate)
         facts.certificate = certificateFacts(files.certificate, client, bool(files.key.keyError));

@@ -81,7 +81,7 @@ QString LiveSurvivors::warningText() const
     return sentences.join(u'\n');
 }
 
-void LiveSurvivors::findKeys()
+void LiveSurvivors::findDifferingKeys()
 {
     Link &link = *m_session.firstLink();
     MemberDiff::Plan plan = MemberDiff::Plan::of(m_session.monitor()->state());
@@ -113,7 +113,7 @@ const Job *LiveSurvivors::keySearchJob() const
     return m_diff.get();
 }
 
-void LiveSurvivors::addKeys(SurvivorLoss &loss, const Survivor &source, const Survivor &chosen) const
+void LiveSurvivors::addLostKeys(SurvivorLoss &loss, const Survivor &source, const Survivor &chosen) const
 {
     const bool areBothRunning = source.path.isEmpty() && chosen.path.isEmpty();
     if (!m_diff || m_diff->isActive() || !loss.isAgreed || !areBothRunning)

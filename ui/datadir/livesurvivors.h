@@ -32,12 +32,12 @@ public:
     [[nodiscard]] bool hasLeader() const;
 
     /// Reads all keys of each member that answers. changed() follows.
-    void findKeys();
+    void findDifferingKeys();
     void stopKeySearch();
-    /// The job that findKeys() started. Null before that, and after a member's revision has changed.
+    /// The job that findDifferingKeys() started. Null before that, and after a member's revision has changed.
     [[nodiscard]] const Job *keySearchJob() const;
-    /// Fills `loss.keys` from the result of findKeys(), if both survivors are running members.
-    void addKeys(SurvivorLoss &loss, const Survivor &source, const Survivor &chosen) const;
+    /// Fills `loss.keys` from the result of findDifferingKeys(), if both survivors are running members.
+    void addLostKeys(SurvivorLoss &loss, const Survivor &source, const Survivor &chosen) const;
 
 signals:
     void changed();

@@ -92,7 +92,7 @@ MemberCards::MemberCards(OpenTabs &openTabs, std::shared_ptr<const MemberFiles> 
 
     StatusPanel *const saved = m_cards.back();
     auto *const apply = new MenuButton(
-        QStringLiteral("applyRequests"), [this](QMenu &menu) { fillChoices(menu); }, saved);
+        QStringLiteral("applyRequests"), [this](QMenu &menu) { fillWalReplayMenu(menu); }, saved);
     const SnapshotFacts &facts = m_files->facts();
     apply->setWords(facts.appliedRequests > 0
                         ? tr("%Ln request(s) applied", nullptr, int(facts.appliedRequests))
@@ -103,8 +103,8 @@ MemberCards::MemberCards(OpenTabs &openTabs, std::shared_ptr<const MemberFiles> 
     m_buttons->setSpacing(2);
     m_buttons->addWidget(newActionButton(saveSnapshot, saved));
     m_buttons->addWidget(apply, 0, Qt::AlignHCenter);
-    saved->parts().addSpacing(8);
-    saved->parts().addLayout(m_buttons);
+    saved->horizontalLayout().addSpacing(8);
+    saved->horizontalLayout().addLayout(m_buttons);
     orderTabsByLayout(*saved);
     setNarrow(false);
 }
@@ -121,7 +121,7 @@ void MemberCards::setNarrow(bool isNarrow)
         line->setVisible(!isNarrow);
 }
 
-void MemberCards::fillChoices(QMenu &menu)
+void MemberCards::fillWalReplayMenu(QMenu &menu)
 {
     using Apply = RecoveryChoice::Apply;
     const RecoveryChoice chosen = m_files->facts().choice;

@@ -37,7 +37,7 @@ signals:
     void revisionRequested(qint64 revision);
 
 private:
-    void fillChoices(QMenu &menu);
+    void fillWalReplayMenu(QMenu &menu);
 
     OpenTabs &m_openTabs;
     const std::shared_ptr<const MemberFiles> m_files;

@@ -87,25 +87,25 @@ MemberFilesPage::MemberFilesPage(OpenTabs &openTabs, Session &session, OutcomeMa
         m_list->focusFilter();
     });
     connect(m_cards, &MemberCards::revisionRequested, this, &MemberFilesPage::showRevision);
-    connect(m_list, &RequestList::filtered, m_pane, &RequestPane::setFilter);
-    connect(m_list, &RequestList::chosen, m_pane,
+    connect(m_list, &RequestList::aboutToShowFilteredRows, m_pane, &RequestPane::setFilter);
+    connect(m_list, &RequestList::currentPositionChanged, m_pane,
             [this](int position) { m_pane->showPosition(m_list->rows(), position); });
     connect(m_list, &RequestList::messageRequested, this, &MemberFilesPage::messageRequested);
     connect(&m_list->table(), &RequestTable::revisionRequested, this, &MemberFilesPage::showRevision);
-    connect(&m_list->table(), &RequestTable::opened, this, [this] {
+    connect(&m_list->table(), &RequestTable::requestActivated, this, [this] {
         m_parts->turnToPage();
         m_pane->focusFirst();
     });
     connect(m_pane, &RequestPane::revisionRequested, this, &MemberFilesPage::showRevision);
     connect(m_pane, &RequestPane::rowRequested, this, &MemberFilesPage::showRow);
     connect(m_pane, &RequestPane::backRequested, this, &MemberFilesPage::showList);
-    connect(m_pane, &RequestPane::whatToDoRequested, actions.whatToDo, &QAction::trigger);
+    connect(m_pane, &RequestPane::recoveryAdviceRequested, actions.whatToDo, &QAction::trigger);
 
     const auto takeOutcomes = [this, &matching] {
         m_list->setOutcomes(matching.outcomes());
         m_pane->setOutcomes(matching.outcomes());
     };
-    connect(&matching, &OutcomeMatching::finished, this, takeOutcomes);
+    connect(&matching, &OutcomeMatching::requestOutcomesMatched, this, takeOutcomes);
     takeOutcomes();
 }
 

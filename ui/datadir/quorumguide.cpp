@@ -53,7 +53,7 @@ QuorumGuide::QuorumGuide(OpenTabs &openTabs, Session &session, QWidget *parent)
     scroller->setFocusPolicy(Qt::NoFocus);
     scroller->setWidgetResizable(true);
     scroller->setWidget(m_survivors);
-    m_pages->addWidget(newSafeWayPage());
+    m_pages->addWidget(newSafestOptionPage());
     m_pages->addWidget(scroller);
     m_pages->addWidget(newCommandsPage());
 
@@ -76,7 +76,7 @@ QuorumGuide::QuorumGuide(OpenTabs &openTabs, Session &session, QWidget *parent)
     connect(m_back, &QPushButton::clicked, this, [this] { showPage(m_pages->currentIndex() - 1); });
     connect(m_next, &QPushButton::clicked, this, [this] {
         if (m_pages->currentIndex() == CommandsPage)
-            findFiles();
+            readOrAskForDataDirectory();
         else
             showPage(m_pages->currentIndex() + 1);
     });
@@ -90,7 +90,7 @@ QuorumGuide::~QuorumGuide()
     delete m_saveDialog;
 }
 
-QWidget *QuorumGuide::newSafeWayPage()
+QWidget *QuorumGuide::newSafestOptionPage()
 {
     auto *const page = new QWidget(this);
     page->setObjectName(u"quorumSafeWay"_s);
@@ -138,7 +138,7 @@ void QuorumGuide::showPage(int page)
 {
     m_opening.reset();
     if (page == CommandsPage) {
-        const std::optional<size_t> chosen = m_survivors->chosen();
+        const std::optional<size_t> chosen = m_survivors->selectedSurvivorIndex();
         if (!chosen)
             return;
         const SurvivorComparison &comparison = m_survivors->comparison();
@@ -174,7 +174,7 @@ void QuorumGuide::refresh()
     const int page = m_pages->currentIndex();
     m_back->setVisible(page != SafeWayPage);
     m_next->setVisible(page != CommandsPage || m_task.goal == RestoreTask::Goal::SaveSurvivor);
-    m_next->setEnabled(page != ComparisonPage || m_survivors->chosen());
+    m_next->setEnabled(page != ComparisonPage || m_survivors->selectedSurvivorIndex());
     if (!m_survivors->hasLeader()) {
         m_hasLeader->dismiss();
     } else if (m_hasLeader->isHidden()) {
@@ -184,7 +184,7 @@ void QuorumGuide::refresh()
     }
 }
 
-void QuorumGuide::findFiles()
+void QuorumGuide::readOrAskForDataDirectory()
 {
     if (!m_path.isEmpty())
         return readFiles(m_path);

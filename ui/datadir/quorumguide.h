@@ -35,11 +35,11 @@ public:
     ~QuorumGuide() override;
 
 private:
-    [[nodiscard]] QWidget *newSafeWayPage();
+    [[nodiscard]] QWidget *newSafestOptionPage();
     [[nodiscard]] QWidget *newCommandsPage();
     void showPage(int page);
     void refresh();
-    void findFiles();
+    void readOrAskForDataDirectory();
     void readFiles(const QString &path);
     void checkFiles();
     void showSaveDialog();

@@ -92,7 +92,7 @@ void RequestList::buildLayout()
     m_field->setPlaceholderText(tr("Find a key or user"));
     m_field->setAccessibleName(m_field->placeholderText());
     m_field->showFindShortcut();
-    m_reading = m_field->makeReadingLine(this);
+    m_reading = m_field->makeInterpretationLine(this);
     m_group->setObjectName(QStringLiteral("requestGroup"));
     m_group->setAccessibleName(tr("Request type"));
     for (const RequestGroup group : {RequestGroup::All, RequestGroup::Deletes, RequestGroup::Writes,
@@ -151,8 +151,8 @@ void RequestList::connectFilter()
             searchNow();
     });
     connect(m_group, &QComboBox::currentIndexChanged, this, searchNow);
-    connect(m_reading, &ReadingLine::changed, this, searchNow, Qt::QueuedConnection);
-    connect(m_stop, &QPushButton::clicked, this, &RequestList::stop);
+    connect(m_reading, &ReadingLine::effectiveFilterChanged, this, searchNow, Qt::QueuedConnection);
+    connect(m_stop, &QPushButton::clicked, this, &RequestList::stopSearch);
     connect(m_line, &QueryLine::queryProposed, this, [this](const QueryText &text) {
         m_field->setFocus(Qt::OtherFocusReason);
         m_field->setQuery(text);
@@ -202,7 +202,7 @@ void RequestList::detectUserNames()
 
 RequestFilter RequestList::typedFilter() const
 {
-    return {.query = m_field->reading(),
+    return {.query = m_field->interpretedQuery(),
             .group = RequestGroup(m_group->currentData().toInt()),
             .rules = m_preferences.rules().withAppProblems({})};
 }
@@ -244,7 +244,7 @@ void RequestList::search(const RequestFilter &filter)
         m_stop->hide();
         if (!searched.rows)
             return;
-        emit filtered(takesAll ? RequestFilter() : filter);
+        emit aboutToShowFilteredRows(takesAll ? RequestFilter() : filter);
         m_model->setFilter(takesAll ? RequestFilter() : filter);
         showRows(searched.rows);
         if (!takesAll)
@@ -264,21 +264,21 @@ void RequestList::showProgress()
     m_bar->setValue(int(m_progress->rows));
     m_bar->show();
     m_stop->show();
-    m_line->setFacts({.query = m_field->reading(),
+    m_line->setFacts({.query = m_field->interpretedQuery(),
                       .isComplete = false,
                       .scope = tr("Searching: %1 found in %2 of %3 requests so far.")
                                    .arg(formatNumber(m_progress->matches), formatNumber(m_progress->rows),
                                         formatNumber(m_files->log->size()))});
 }
 
-void RequestList::stop()
+void RequestList::stopSearch()
 {
     if (m_stop->hasFocus())
         focusFilter();
     search({});
     m_isStopped = true;
     m_line->setFacts(
-        {.query = m_field->reading(),
+        {.query = m_field->interpretedQuery(),
          .isComplete = false,
          .warning = tr("The search was stopped, so the list shows all requests. Press Enter in the "
                        "field to search again.")});
@@ -302,9 +302,10 @@ void RequestList::showFound(const RequestFilter &filter, const FilteredRequests 
                       .asText = query.couldBeText() ? tr("Search as text") : QString(),
                       .warning = warnings.join(u' ').trimmed(),
                       .meaning = requestQueryMeaning(query)});
-    if (found.tally.seen.sampled() > 0)
+    if (found.tally.seen.sampledValueCount() > 0)
         m_field->setCatalog(found.tally.seen);
-    if (query.text() == m_field->reading().text()) // skip this if the user has edited the query since
+    if (query.text() ==
+        m_field->interpretedQuery().text()) // skip this if the user has edited the query since
         m_reading->reportMatches(matches > 0);
 }
 
@@ -323,7 +324,7 @@ void RequestList::applyCurrentPosition(int position)
     m_chosenRow = rows().rowAt(position);
     ActionRegistry::setUnavailableIf(m_showKeys, {{m_model->linkedRevision(position) == 0,
                                                    tr("This tab has no revision of this request.")}});
-    emit chosen(position);
+    emit currentPositionChanged(position);
 }
 
 void RequestList::setOutcomes(std::shared_ptr<const RequestOutcomes> outcomes)
@@ -386,7 +387,7 @@ void RequestList::focusTable()
 void RequestList::keyPressEvent(QKeyEvent *event)
 {
     if (event->key() == Qt::Key_Escape && m_clock.isActive())
-        stop();
+        stopSearch();
     else
         QWidget::keyPressEvent(event);
 }

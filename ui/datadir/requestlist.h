@@ -53,9 +53,9 @@ public:
 
 signals:
     /// Emitted just before rows() changes to the result of `filter`.
-    void filtered(const etcdscope::RequestFilter &filter);
+    void aboutToShowFilteredRows(const etcdscope::RequestFilter &filter);
     /// The current position in rows() has changed; -1 = none.
-    void chosen(int position);
+    void currentPositionChanged(int position);
     void messageRequested(const QString &text);
 
 protected:
@@ -67,7 +67,7 @@ private:
     void detectUserNames();
     [[nodiscard]] RequestFilter typedFilter() const;
     void search(const RequestFilter &filter);
-    void stop();
+    void stopSearch();
     void showProgress();
     void showRows(const std::shared_ptr<const RequestRows> &rows);
     void showFound(const RequestFilter &filter, const FilteredRequests &found, qint64 matches);

@@ -123,7 +123,7 @@ ListCell RequestModel::revisionCell(const MemberFiles &files, const RequestOutco
 
 ListCell RequestModel::cell(int position, int column) const
 {
-    if (const RequestRows::Mark *const mark = m_rows->markAt(position))
+    if (const RequestRows::Mark *const mark = m_rows->headingOrFaultAt(position))
         return RequestPaneText::markCell(*m_files, *mark);
     const std::optional<qsizetype> row = m_rows->rowAt(position);
     if (!row)
@@ -187,7 +187,7 @@ Call<QString> RequestModel::textOf(std::vector<int> positions)
                                     line.request,
                                     line.subject.joined(),
                                     line.size ? QString::number(*line.size) : QString()};
-            } else if (const RequestRows::Mark *const mark = rows->markAt(position)) {
+            } else if (const RequestRows::Mark *const mark = rows->headingOrFaultAt(position)) {
                 const ListCell shown = RequestPaneText::markCell(*files, *mark);
                 cells = QStringList{shown.text, shown.second};
             }
@@ -213,7 +213,7 @@ QVariant RequestModel::data(const QModelIndex &index, int role) const
         (role != Qt::DisplayRole && role != Qt::AccessibleTextRole && role != Qt::ToolTipRole))
         return {};
     // Headings and WAL faults are painted across all columns. Display text would widen the Index column.
-    if (m_rows->markAt(index.row()) && (role == Qt::DisplayRole || index.column() > 0))
+    if (m_rows->headingOrFaultAt(index.row()) && (role == Qt::DisplayRole || index.column() > 0))
         return {};
     const ListCell shown = cell(index.row(), index.column());
     const QString both = QString(shown.text + u' ' + shown.second).trimmed();

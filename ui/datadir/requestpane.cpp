@@ -50,7 +50,7 @@ int indexOfKeyToSelect(const RowKeys &found, const RequestFilter &filter,
     std::vector<size_t> places(found.keys.size());
     std::iota(places.begin(), places.end(), size_t(0));
     std::stable_partition(places.begin(), places.end(),
-                          [&found](size_t place) { return found.keys[place].touch.isPossible(); });
+                          [&found](size_t place) { return found.keys[place].touch.mayHaveTakenEffect(); });
     QByteArrayList names;
     for (const size_t place : places)
         names += found.keys[place].touch.key;
@@ -165,7 +165,7 @@ void RequestPane::buildLayout()
 void RequestPane::connectParts()
 {
     connect(m_back, &QToolButton::clicked, this, &RequestPane::backRequested);
-    connect(m_nothing, &EmptyView::activated, this, &RequestPane::whatToDoRequested);
+    connect(m_nothing, &EmptyView::activated, this, &RequestPane::recoveryAdviceRequested);
     connect(m_facts, &FactsLabel::linkClicked, this, &RequestPane::revisionRequested);
     connect(m_banner, &StatusPanel::linkClicked, this, [this] {
         const int key = m_table->currentIndex().row();
@@ -173,7 +173,7 @@ void RequestPane::connectParts()
             emit rowRequested(*row);
     });
     connect(m_side, &QButtonGroup::idClicked, this, [this](int side) {
-        m_keys->setWantsFormer(side == 1);
+        m_keys->setShowsPreviousValues(side == 1);
         showCurrentKey();
     });
     connect(m_table->selectionModel(), &QItemSelectionModel::currentRowChanged, this,
@@ -251,7 +251,7 @@ void RequestPane::showPosition(const RequestRows &rows, int position)
         part->hide();
     m_facts->setSentence({});
     setKey({});
-    const RequestRows::Mark *const mark = rows.markAt(position);
+    const RequestRows::Mark *const mark = rows.headingOrFaultAt(position);
     const ListCell cell = mark ? RequestPaneText::markCell(*m_files, *mark) : ListCell();
     m_title->setText(cell.text);
     if (!mark)
@@ -377,7 +377,7 @@ void RequestPane::showCurrentKey()
     const RowKeys::Key &key = m_keys->keys()[size_t(current)];
     const FoundValue found = m_keys->valueAt(current);
     setKey(key.touch.key);
-    StatusPanel::Content banner = RequestPaneText::banner(key, found);
+    StatusPanel::Content banner = RequestPaneText::valueCertaintyBanner(key, found);
     const bool isOfBranch =
         key.touch.fate == KeyTouch::Fate::BranchUnknown || key.touch.fate == KeyTouch::Fate::OtherBranch;
     if (!found.isFormer && !key.touch.keepsValue && !isOfBranch && !m_doubt->isHidden())
@@ -402,7 +402,7 @@ void RequestPane::readPreviousValue(int key)
         [this, key](const std::optional<RowKeys> &found) {
             const bool isRead = found && !found->keys.empty() && found->keys.front().former.value;
             if (isRead)
-                m_keys->setFormer(key, found->keys.front().former);
+                m_keys->setPreviousValue(key, found->keys.front().former);
             if (m_table->currentIndex().row() == key)
                 isRead ? showCurrentKey() : showMessage(tr("The value cannot be read"));
         });

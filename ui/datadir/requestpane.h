@@ -60,7 +60,7 @@ public:
 signals:
     void rowRequested(qsizetype row);
     void revisionRequested(qint64 revision);
-    void whatToDoRequested();
+    void recoveryAdviceRequested();
     void backRequested();
 
 private:

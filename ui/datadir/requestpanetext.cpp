@@ -268,7 +268,7 @@ QString RequestPaneText::uncertaintyReason(KeyTouch::Fate fate)
 
 ListCell RequestPaneText::keyStatus(const RowKeys::Key &key, const FoundValue &found)
 {
-    if (!key.touch.isPossible())
+    if (!key.touch.mayHaveTakenEffect())
         return {.text = tr("not applied"), .toolTip = uncertaintyReason(key.touch.fate), .tone = Tone::Muted};
     if (found.isUnread)
         return {.text = tr("select to load"), .tone = Tone::Muted};
@@ -301,15 +301,16 @@ QString RequestPaneText::previousValueNote(const FormerValue &former, bool isCer
     return {};
 }
 
-StatusPanel::Content RequestPaneText::banner(const RowKeys::Key &key, const FoundValue &found)
+StatusPanel::Content RequestPaneText::valueCertaintyBanner(const RowKeys::Key &key, const FoundValue &found)
 {
     const FormerValue &former = key.former;
     StatusPanel::Content content{.glyph = found.isCertain ? Glyph::Check : Glyph::Warning,
                                  .tone = found.isCertain ? Tone::Good : Tone::Warning};
     if (!found.isFormer) {
-        content.title = found.isCertain          ? tr("This value was written.")
-                        : key.touch.isPossible() ? tr("It is uncertain whether this value was written.")
-                                                 : tr("This value was not written.");
+        content.title = found.isCertain ? tr("This value was written.")
+                        : key.touch.mayHaveTakenEffect()
+                            ? tr("It is uncertain whether this value was written.")
+                            : tr("This value was not written.");
         content.sentence = key.touch.keepsValue ? tr("The request keeps the previous value.") : QString();
         content.note = found.isCertain ? QString() : uncertaintyReason(key.touch.fate);
         return content;

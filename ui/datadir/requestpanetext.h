@@ -57,7 +57,8 @@ public:
     /// A few words for the Status column: "not applied", "value found", "value uncertain".
     [[nodiscard]] static ListCell keyStatus(const RowKeys::Key &key, const FoundValue &found);
     /// Says how certain the shown value is. The link leads to the WAL entry FormerValue::row.
-    [[nodiscard]] static StatusPanel::Content banner(const RowKeys::Key &key, const FoundValue &found);
+    [[nodiscard]] static StatusPanel::Content valueCertaintyBanner(const RowKeys::Key &key,
+                                                                   const FoundValue &found);
 
 private:
     [[nodiscard]] static QString comparison(const LoggedRequest::Comparison &one);

@@ -30,7 +30,7 @@ RequestRows::RequestRows(const MemberFiles &files, std::optional<std::vector<qui
         m_marks.push_back({.position = size(), .fault = fault});
 }
 
-const RequestRows::Mark *RequestRows::markAt(int position) const
+const RequestRows::Mark *RequestRows::headingOrFaultAt(int position) const
 {
     const auto found = std::ranges::lower_bound(m_marks, position, {}, &Mark::position);
     return found != m_marks.end() && found->position == position ? &*found : nullptr;
@@ -38,7 +38,7 @@ const RequestRows::Mark *RequestRows::markAt(int position) const
 
 std::optional<qsizetype> RequestRows::rowAt(int position) const
 {
-    if (position < 0 || position >= size() || markAt(position))
+    if (position < 0 || position >= size() || headingOrFaultAt(position))
         return std::nullopt;
     const qsizetype listed =
         position - (std::ranges::lower_bound(m_marks, position, {}, &Mark::position) - m_marks.begin());

@@ -29,8 +29,8 @@ public:
     RequestRows(const MemberFiles &files, std::optional<std::vector<quint32>> matches);
 
     [[nodiscard]] int size() const { return m_requests + int(m_marks.size()); }
-    [[nodiscard]] const std::vector<Mark> &marks() const { return m_marks; }
-    [[nodiscard]] const Mark *markAt(int position) const;
+    [[nodiscard]] const std::vector<Mark> &headingsAndFaults() const { return m_marks; }
+    [[nodiscard]] const Mark *headingOrFaultAt(int position) const;
     /// The RaftLog row at this position. Empty for a heading or fault, and outside the list.
     [[nodiscard]] std::optional<qsizetype> rowAt(int position) const;
     [[nodiscard]] std::optional<int> positionOf(qsizetype row) const;

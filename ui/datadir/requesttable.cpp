@@ -32,7 +32,7 @@ public:
         ListCell cell = m_model.cell(index.row(), index.column());
         const QString note = std::exchange(cell.second, {});
         QStyleOptionViewItem look = option;
-        const RequestRows::Mark *const mark = m_model.rows().markAt(index.row());
+        const RequestRows::Mark *const mark = m_model.rows().headingOrFaultAt(index.row());
         if (mark) {
             const QColor ground = mark->head
                                       ? option.palette.color(QPalette::Window)
@@ -97,14 +97,14 @@ RequestTable::RequestTable(RequestModel &model, QWidget *parent)
         if (m_isAtEnd)
             bar->setValue(end);
     });
-    connect(&model, &QAbstractItemModel::modelReset, this, &RequestTable::spanMarks);
-    connect(this, &QAbstractItemView::doubleClicked, this, &RequestTable::opened);
+    connect(&model, &QAbstractItemModel::modelReset, this, &RequestTable::spanHeadingAndFaultRows);
+    connect(this, &QAbstractItemView::doubleClicked, this, &RequestTable::requestActivated);
 }
 
-void RequestTable::spanMarks()
+void RequestTable::spanHeadingAndFaultRows()
 {
     clearSpans();
-    for (const RequestRows::Mark &mark : m_model.rows().marks())
+    for (const RequestRows::Mark &mark : m_model.rows().headingsAndFaults())
         setSpan(mark.position, 0, 1, RequestModel::ColumnCount);
 }
 
@@ -136,7 +136,7 @@ void RequestTable::mousePressEvent(QMouseEvent *event)
 void RequestTable::keyPressEvent(QKeyEvent *event)
 {
     if (event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter)
-        emit opened();
+        emit requestActivated();
     else
         RowTable::keyPressEvent(event);
 }

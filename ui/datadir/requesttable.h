@@ -26,14 +26,14 @@ public:
 signals:
     void revisionRequested(qint64 revision);
     /// The user has pressed Enter or double-clicked.
-    void opened();
+    void requestActivated();
 
 protected:
     void mousePressEvent(QMouseEvent *event) override;
     void keyPressEvent(QKeyEvent *event) override;
 
 private:
-    void spanMarks();
+    void spanHeadingAndFaultRows();
 
     RequestModel &m_model;
     bool m_isAtEnd = true;

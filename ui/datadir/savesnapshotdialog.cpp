@@ -69,7 +69,7 @@ SaveSnapshotDialog::SaveSnapshotDialog(OpenTabs &openTabs, const SnapshotInfo &s
     m_save->setDefault(true);
     connect(buttons, &QDialogButtonBox::accepted, this, &SaveSnapshotDialog::chooseFile);
     connect(buttons, &QDialogButtonBox::rejected, this, &SaveSnapshotDialog::reject);
-    connect(m_progress, &JobBar::ticked, this, &SaveSnapshotDialog::showStep);
+    connect(m_progress, &JobBar::progressRefreshed, this, &SaveSnapshotDialog::showStep);
     connect(&source, &SnapshotInfo::checked, this, &SaveSnapshotDialog::showWarning);
 
     auto *const layout = new QVBoxLayout(this);

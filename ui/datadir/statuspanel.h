@@ -43,7 +43,7 @@ public:
     [[nodiscard]] const Content &content() const { return m_content; }
     void setForm(Form form);
     /// The panel's horizontal layout, to which the caller may add buttons.
-    [[nodiscard]] QHBoxLayout &parts() const { return *m_parts; }
+    [[nodiscard]] QHBoxLayout &horizontalLayout() const { return *m_parts; }
 
 signals:
     void linkClicked();

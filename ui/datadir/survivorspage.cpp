@@ -73,16 +73,16 @@ SurvivorsPage::SurvivorsPage(OpenTabs &openTabs, Session &session, QWidget *pare
     layOut();
     const auto complain = [this](const QString &text) { m_message->showMessage(Severity::Critical, text); };
     if (session.snapshot()) {
-        m_list->read(session.snapshot()->facts().path);
+        m_list->queueDataDirectoryRead(session.snapshot()->facts().path);
     } else if (session.monitor()) {
         m_live = new LiveSurvivors(session, *m_list, this);
         connect(m_live, &LiveSurvivors::changed, this, &SurvivorsPage::showSurvivors);
         connect(m_live, &LiveSurvivors::failed, this, complain);
-        connect(m_keysOffer, &NoteLine::linkClicked, m_live, &LiveSurvivors::findKeys);
+        connect(m_keysOffer, &NoteLine::linkClicked, m_live, &LiveSurvivors::findDifferingKeys);
         connect(m_stop, &QPushButton::clicked, m_live, &LiveSurvivors::stopKeySearch);
     }
     connect(m_list, &SurvivorList::changed, this, &SurvivorsPage::showSurvivors);
-    connect(m_list, &SurvivorList::refused, this,
+    connect(m_list, &SurvivorList::dataDirectoryRejected, this,
             [complain](const QString &path, SurvivorList::Refusal why, const QString &detail) {
                 complain(SurvivorText::refusal(QDir::toNativeSeparators(path), why, detail));
             });
@@ -90,7 +90,7 @@ SurvivorsPage::SurvivorsPage(OpenTabs &openTabs, Session &session, QWidget *pare
         if (m_isSelecting)
             return;
         m_usersChoice = id;
-        showLoss();
+        showLostWrites();
     });
     connect(m_remove, &QPushButton::clicked, this, [this] {
         if (const std::optional<size_t> row = rowOf(m_table->current()))
@@ -159,7 +159,7 @@ const SurvivorComparison &SurvivorsPage::comparison() const
     return m_list->comparison();
 }
 
-std::optional<size_t> SurvivorsPage::chosen() const
+std::optional<size_t> SurvivorsPage::selectedSurvivorIndex() const
 {
     return m_list->isBusy() ? std::nullopt : rowOf(m_table->current());
 }
@@ -186,7 +186,7 @@ void SurvivorsPage::chooseFilesToAdd(bool isFolder)
     connect(dialog, &QFileDialog::filesSelected, this, [this](const QStringList &paths) {
         m_message->dismiss();
         for (const QString &path : paths)
-            m_list->read(path);
+            m_list->queueDataDirectoryRead(path);
     });
     dialog->open();
 }
@@ -199,7 +199,7 @@ void SurvivorsPage::listOpenTabs()
             continue;
         const QString path = session->snapshot()->facts().path;
         connect(m_tabs->addAction(withPlainAmpersands(QDir::toNativeSeparators(path))), &QAction::triggered,
-                this, [this, path] { m_list->read(path); });
+                this, [this, path] { m_list->queueDataDirectoryRead(path); });
     }
     if (m_tabs->isEmpty())
         m_tabs->addAction(tr("No data directory is open"))->setEnabled(false);
@@ -208,9 +208,9 @@ void SurvivorsPage::listOpenTabs()
 void SurvivorsPage::showSurvivors()
 {
     const SurvivorComparison &now = comparison();
-    m_headline->setText(!m_list->reading().isEmpty() ? tr("Reading %1…").arg(m_list->reading())
-                        : m_list->isBusy()           ? tr("Comparing members…")
-                                                     : SurvivorText::headline(now));
+    m_headline->setText(!m_list->pathBeingRead().isEmpty() ? tr("Reading %1…").arg(m_list->pathBeingRead())
+                        : m_list->isBusy()                 ? tr("Comparing members…")
+                                                           : SurvivorText::headline(now));
     QStringList doubts = SurvivorText::caveats(now);
     if (m_live)
         doubts += m_live->warningText();
@@ -225,13 +225,13 @@ void SurvivorsPage::showSurvivors()
     if (!rowOf(m_usersChoice) && (now.recommended || now.newest))
         m_table->select(ids[now.recommended ? *now.recommended : *now.newest]);
     showProgress();
-    showLoss();
+    showLostWrites();
 }
 
 void SurvivorsPage::showProgress()
 {
     const Job *const finding = m_live ? m_live->keySearchJob() : nullptr;
-    const bool isReading = !m_list->reading().isEmpty();
+    const bool isReading = !m_list->pathBeingRead().isEmpty();
     const bool isFinding = finding && finding->isActive();
     m_progress->setValue(isReading   ? int(100 * m_list->progress())
                          : isFinding ? int(100 * finding->progress() / std::max<qint64>(finding->total(), 1))
@@ -244,7 +244,7 @@ void SurvivorsPage::showProgress()
         m_clock.start();
 }
 
-void SurvivorsPage::showLoss()
+void SurvivorsPage::showLostWrites()
 {
     const SurvivorComparison &now = comparison();
     const std::optional<size_t> row = rowOf(m_table->current());
@@ -265,7 +265,7 @@ void SurvivorsPage::showLoss()
         for (SurvivorLoss loss : now.losses[*row]) {
             const Survivor &source = now.survivors[loss.source];
             if (m_live && loss.mayLackKeys && source.path.isEmpty() && selected.path.isEmpty()) {
-                m_live->addKeys(loss, source, selected);
+                m_live->addLostKeys(loss, source, selected);
                 canFindKeys |= loss.mayLackKeys && std::ranges::all_of(loss.keys, [](const LostKey &key) {
                                    return key.foundOn.has_value();
                                });

@@ -39,11 +39,11 @@ public:
 
     [[nodiscard]] const SurvivorComparison &comparison() const;
     /// The selected survivor. Empty while the comparison is not complete.
-    [[nodiscard]] std::optional<size_t> chosen() const;
+    [[nodiscard]] std::optional<size_t> selectedSurvivorIndex() const;
     [[nodiscard]] bool hasLeader() const;
 
 signals:
-    /// chosen() or hasLeader() may have changed.
+    /// selectedSurvivorIndex() or hasLeader() may have changed.
     void changed();
 
 private:
@@ -51,7 +51,7 @@ private:
     void chooseFilesToAdd(bool isFolder);
     void listOpenTabs();
     void showSurvivors();
-    void showLoss();
+    void showLostWrites();
     void showProgress();
     [[nodiscard]] std::optional<size_t> rowOf(const QByteArray &id) const;
     [[nodiscard]] ListCell survivorCell(const QByteArray &id, int column) const;

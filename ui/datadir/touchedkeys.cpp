@@ -25,14 +25,14 @@ void TouchedKeys::setKeys(qsizetype logRow, std::vector<RowKeys::Key> keys)
     endResetModel();
 }
 
-void TouchedKeys::setWantsFormer(bool wantsFormer)
+void TouchedKeys::setShowsPreviousValues(bool wantsFormer)
 {
     m_wantsFormer = wantsFormer;
     resetTicks();
     emitAllDataChanged();
 }
 
-void TouchedKeys::setFormer(int row, const FormerValue &former)
+void TouchedKeys::setPreviousValue(int row, const FormerValue &former)
 {
     m_keys[size_t(row)].former = former;
     emit dataChanged(index(row, 0), index(row, columnCount() - 1));
@@ -43,14 +43,14 @@ void TouchedKeys::resetTicks()
     m_ticks.resize(m_keys.size());
     for (size_t i = 0; i < m_keys.size(); ++i) {
         const FoundValue found = valueAt(int(i));
-        m_ticks[i] = found.value && found.isCertain && m_keys[i].touch.isPossible();
+        m_ticks[i] = found.value && found.isCertain && m_keys[i].touch.mayHaveTakenEffect();
     }
 }
 
 void TouchedKeys::tickAll(bool isTicked)
 {
     for (size_t i = 0; i < m_keys.size(); ++i)
-        m_ticks[i] = isTicked && m_keys[i].touch.isPossible() && valueAt(int(i)).value;
+        m_ticks[i] = isTicked && m_keys[i].touch.mayHaveTakenEffect() && valueAt(int(i)).value;
     emitAllDataChanged();
 }
 

@@ -23,9 +23,9 @@ public:
 
     void setKeys(qsizetype logRow, std::vector<RowKeys::Key> keys);
     /// Switches between the written and the previous values, and resets the checkboxes to their defaults.
-    void setWantsFormer(bool wantsFormer);
+    void setShowsPreviousValues(bool wantsFormer);
     /// Sets a previous value that keysOfRow() had skipped and that was loaded on demand.
-    void setFormer(int row, const FormerValue &former);
+    void setPreviousValue(int row, const FormerValue &former);
     void tickAll(bool isTicked);
 
     [[nodiscard]] const std::vector<RowKeys::Key> &keys() const { return m_keys; }

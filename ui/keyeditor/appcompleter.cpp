@@ -71,7 +71,7 @@ void AppCompleter::start(QWidget *field)
             setWidget(field);
             popup()->setObjectName(QStringLiteral("appCompletions"));
             popup()->setAccessibleName(tr("Completions"));
-            m_analysis = reader->staged();
+            m_analysis = reader->stagedAnalysis();
             showCompletions();
         });
 }

@@ -56,8 +56,8 @@ void AppLinks::setKey(const QByteArray &key)
     Apps *const apps = Apps::find(m_keys);
     if (!apps || std::exchange(m_key, key) == key)
         return;
-    connect(apps, &Apps::changed, this, &AppLinks::connectToReader, Qt::UniqueConnection);
-    connect(apps, &Apps::changed, this, &AppLinks::appChanged, Qt::UniqueConnection);
+    connect(apps, &Apps::installationsChanged, this, &AppLinks::connectToReader, Qt::UniqueConnection);
+    connect(apps, &Apps::installationsChanged, this, &AppLinks::appChanged, Qt::UniqueConnection);
     connectToReader();
 }
 
@@ -69,16 +69,17 @@ void AppLinks::connectToReader()
         m_reader->disconnect(this);
     m_reader = installation ? &apps.reader(*installation) : nullptr;
     if (m_reader)
-        connect(m_reader, &AppReader::changed, this, &AppLinks::refresh);
+        connect(m_reader, &AppReader::analysisChanged, this, &AppLinks::refresh);
     m_reader ? refresh() : hide();
 }
 
 void AppLinks::refresh()
 {
     constexpr qsizetype maxLinks = 100;
-    const SharedAnalysis analysis = !m_reader                             ? nullptr
-                                    : m_reader->staged()->objectOf(m_key) ? m_reader->staged()
-                                                                          : m_reader->stored();
+    const SharedAnalysis analysis = !m_reader ? nullptr
+                                    : m_reader->stagedAnalysis()->objectOf(m_key)
+                                        ? m_reader->stagedAnalysis()
+                                        : m_reader->storedAnalysis();
     const AppObject none;
     const AppObject &object = analysis && analysis->objectOf(m_key) ? *analysis->objectOf(m_key) : none;
     m_targets.links.clear();

@@ -43,7 +43,7 @@ bool EditorStack::showEditor(const QByteArray &key)
     return isKnown;
 }
 
-void EditorStack::release(const QByteArray &key)
+void EditorStack::releaseEditor(const QByteArray &key)
 {
     ValueEditor *editor = m_editors.take(key);
     if (!editor)

@@ -23,7 +23,7 @@ public:
     /// Shows the editor of this key. Returns false if the key had none, so that its value has to be opened.
     bool showEditor(const QByteArray &key);
     /// Frees the key's editor. One editor is kept for reuse, because browsing needs a new one for each key.
-    void release(const QByteArray &key);
+    void releaseEditor(const QByteArray &key);
 
 signals:
     /// An editor was created. Not emitted for the first one, which the constructor makes.

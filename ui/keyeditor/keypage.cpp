@@ -96,7 +96,8 @@ KeyPage::KeyPage(OpenTabs &openTabs, OpenKey &key, WriteTarget &target, const Co
     m_lock = new LockNote(link.lockObserver(), this);
     m_format = new KeyFormat(key, *m_editor, *actions.actionAt(CommandPlace::ShowTable), this);
     m_links = new AppLinks(key.keys(), this);
-    connect(m_links, &AppLinks::appChanged, this, [this] { m_editor->problems().recheckApps(); });
+    connect(m_links, &AppLinks::appChanged, this,
+            [this] { m_editor->problems().revalidateAfterAppKeysChange(); });
     new AppCompleter(key.keys(), *m_editors, [&key] { return key.key(); });
     buildLayout(link);
     connectEditor();
@@ -127,7 +128,7 @@ KeyPage::KeyPage(OpenTabs &openTabs, OpenKey &key, WriteTarget &target, const Co
             m_key.reload();
     });
     connect(m_save, &SaveSheet::cancelled, this, &KeyPage::backToEditor);
-    connect(new TypingGuard(*m_save), &TypingGuard::typed, this, &KeyPage::resumeTyping);
+    connect(new TypingGuard(*m_save), &TypingGuard::typedTextIntercepted, this, &KeyPage::resumeTyping);
     connect(m_save, &SaveSheet::staged, this, [this] {
         if (m_save->overwrites() && !refusesEdit())
             m_key.rebase();
@@ -187,8 +188,12 @@ void KeyPage::buildLayout(Link &link)
     auto *const stale = new Remark(QStringLiteral("keyStale"), this, Severity::Warning);
     connect(&link.pulse(), &StorePulse::changed, stale,
             [stale, &link] { stale->setText(localReadText(link)); });
-    QList<QWidget *> notes{object,          m_links,          m_lock->bar(),
-                           m_format->bar(), object->defect(), (new ChangeNote(m_key, this))->bar(),
+    QList<QWidget *> notes{object,
+                           m_links,
+                           m_lock->bar(),
+                           m_format->bar(),
+                           object->invalidQuantityBar(),
+                           (new ChangeNote(m_key, this))->bar(),
                            stale->bar()};
     if (m_leaseNote)
         notes += m_leaseNote->bar();
@@ -576,7 +581,7 @@ void KeyPage::releaseEditor(const QByteArray &key)
     flush();
     if (key == m_key.key()) // it may be reopened in the same editor
         m_editor->setShowsSecrets(false);
-    m_editors->release(key);
+    m_editors->releaseEditor(key);
     emit released(key);
 }
 

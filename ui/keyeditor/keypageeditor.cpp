@@ -69,7 +69,7 @@ void KeyPage::openEditor()
     else
         m_editor->openValue(m_key.value(), m_viewers.value(m_key.key()), m_format->encoding());
     if (isKnown && AppCheck{KeyRange::single(m_key.key())}.mayAffectKnownApp(m_key.keys()))
-        m_editor->problems().recheckApps();
+        m_editor->problems().revalidateAfterAppKeysChange();
     m_body->setCurrentIndex(EditorPage);
     showDraft();
     if (takesFocus)

@@ -42,7 +42,7 @@ KeyTabBar::KeyTabBar(KeySpace &keys, QWidget *parent)
     setMouseTracking(true);
     connect(this, &QTabBar::currentChanged, this, [this](int index) {
         if (!m_isChanging) // the user switched tabs with an arrow key, the wheel or a screen reader
-            emit chosen(keyAt(index), !hasFocus());
+            emit keyTabSelected(keyAt(index), !hasFocus());
     });
     connect(&keys.drafts(), &DraftStore::changed, this, [this](const QByteArray &key) {
         if (key == m_preview && m_keys.drafts().contains(key))
@@ -78,7 +78,7 @@ void KeyTabBar::select(const QByteArray &key)
         } else {
             setTabData(indexOf(former), key);
             updateTitles();
-            emit released(former);
+            emit keyTabRemoved(former);
         }
     }
     const QScopedValueRollback changing(m_isChanging, true);
@@ -110,7 +110,7 @@ void KeyTabBar::remove(const QByteArray &key)
         m_preview.clear();
     removeTab(indexOf(key));
     updateTitles();
-    emit released(key);
+    emit keyTabRemoved(key);
     emit countChanged();
 }
 
@@ -238,7 +238,7 @@ void KeyTabBar::keyPressEvent(QKeyEvent *event)
     if (event->key() != Qt::Key_Return && event->key() != Qt::Key_Enter)
         return QTabBar::keyPressEvent(event);
     pin(keyAt(currentIndex()));
-    emit chosen(keyAt(currentIndex()), true);
+    emit keyTabSelected(keyAt(currentIndex()), true);
 }
 
 void KeyTabBar::mousePressEvent(QMouseEvent *event)
@@ -252,7 +252,7 @@ void KeyTabBar::mousePressEvent(QMouseEvent *event)
         emit closeRequested(keyAt(index));
     } else {
         m_isDragging = isLeft;
-        emit chosen(keyAt(index), true);
+        emit keyTabSelected(keyAt(index), true);
     }
 }
 

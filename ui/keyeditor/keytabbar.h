@@ -38,10 +38,10 @@ public:
 
 signals:
     /// The user has selected a tab. `focusesValue` = the value's editor should get the focus.
-    void chosen(const QByteArray &key, bool focusesValue);
+    void keyTabSelected(const QByteArray &key, bool focusesValue);
     void closeRequested(const QByteArray &key);
     /// The key has no tab any more.
-    void released(const QByteArray &key);
+    void keyTabRemoved(const QByteArray &key);
     void countChanged();
 
 protected:

@@ -387,7 +387,7 @@ bool NewKeyPage::hasProblems() const
 {
     return make() != Make::Directory &&
            (std::ranges::any_of(m_value->problems().result().problems, &Problem::interrupts) ||
-            m_value->problems().otherKeys().interrupts());
+            m_value->problems().problemsInOtherKeys().interrupts());
 }
 
 /// The form names the cluster, and lists the problems of the value.
@@ -396,7 +396,7 @@ Consent NewKeyPage::consent() const
     const ValueProblems &problems = m_value->problems();
     if (make() == Make::Directory || !problems.isCurrent())
         return {.isConfirmed = true};
-    ProblemReport report = problems.otherKeys();
+    ProblemReport report = problems.problemsInOtherKeys();
     report.add(typedWrite().key, problems.result().problems);
     return {report, true};
 }

@@ -75,7 +75,7 @@ ObjectPanel::ObjectPanel(OpenKey &key, QWidget *parent)
     connect(&key.keys().feed(), &LiveFeed::stateChanged, this, scheduleRecheck);
 }
 
-MessageBar *ObjectPanel::defect() const
+MessageBar *ObjectPanel::invalidQuantityBar() const
 {
     return m_defect->bar();
 }

@@ -33,7 +33,7 @@ public:
     ObjectPanel(OpenKey &key, QWidget *parent);
 
     /// The bar that warns of an invalid Kubernetes quantity, such as "2GB". The caller adds it to a layout.
-    [[nodiscard]] MessageBar *defect() const;
+    [[nodiscard]] MessageBar *invalidQuantityBar() const;
 
 private:
     void updateFromOpenKey();

@@ -88,10 +88,11 @@ SaveSheet::SaveSheet(WriteTarget &target, KeySpace &keys, QWidget *parent)
     m_apiServer->setObjectName(QStringLiteral("saveApiServer"));
     m_apiServer->setClosable(false);
     m_secret->trackEncoding(m_encoding);
-    connect(m_secret, &SecretButton::switched, this, &SaveSheet::compare);
+    connect(m_secret, &SecretButton::maskingChanged, this, &SaveSheet::compare);
     addWide(m_stack);
-    m_difference->rows()->setAccessibleDescription(tr("Alt+Down and Alt+Up move between changes."));
-    m_difference->rows()->setPlaceholderText(tr("No difference"));
+    m_difference->unifiedOrLeftView()->setAccessibleDescription(
+        tr("Alt+Down and Alt+Up move between changes."));
+    m_difference->unifiedOrLeftView()->setPlaceholderText(tr("No difference"));
     QPushButton *const stage = addStageButton(QStringLiteral("save"));
     connect(stage, &QPushButton::clicked, this, &SaveSheet::staged);
     buildHeader();
@@ -112,10 +113,12 @@ void SaveSheet::buildHeader()
     head.addWidget(copyButton);
     head.addLayout(newSegments(
         *m_layout, {{tr("Unified"), "saveUnified"}, {tr("Side by Side"), "saveSideBySide"}}, this));
-    QAction *const copy = DiffCopier::addCopyActionsTo({this, m_difference, m_difference->rows()}, [this] {
-        return ComparedValues::of(m_write.expected ? std::optional(m_write.expected->value) : std::nullopt,
-                                  m_write.value, m_encoding);
-    });
+    QAction *const copy =
+        DiffCopier::addCopyActionsTo({this, m_difference, m_difference->unifiedOrLeftView()}, [this] {
+            return ComparedValues::of(m_write.expected ? std::optional(m_write.expected->value)
+                                                       : std::nullopt,
+                                      m_write.value, m_encoding);
+        });
     connect(copyButton, &QToolButton::clicked, copy, &QAction::trigger);
     connect(m_layout, &QButtonGroup::idClicked, this, &SaveSheet::compare);
 }

@@ -66,7 +66,7 @@ bool TypingGuard::interceptKeyPress(const QKeyEvent &key, const QWidget &receive
     if (!isText || !(isOnButton || (m_mayBeTyping && hasTabbed)))
         return false;
     const QString before = m_mayBeTyping ? std::exchange(m_pending, {}) : QString();
-    emit typed(before + (isBackspace ? QStringLiteral("\b") : key.text()));
+    emit typedTextIntercepted(before + (isBackspace ? QStringLiteral("\b") : key.text()));
     return true;
 }
 

@@ -24,7 +24,7 @@ public:
 
 signals:
     /// `text` may contain '\t' for Tab and '\b' for Backspace.
-    void typed(const QString &text);
+    void typedTextIntercepted(const QString &text);
 
 protected:
     bool eventFilter(QObject *watched, QEvent *event) override;

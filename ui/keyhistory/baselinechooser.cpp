@@ -60,13 +60,14 @@ BaselineChooser::BaselineChooser(KeySpace &keys, const VisitLog *visits, OpenTab
         emit changed();
     });
     if (m_log)
-        connect(m_log, &VisitLog::changed, this, &BaselineChooser::updateVisits);
+        connect(m_log, &VisitLog::visitsChanged, this, &BaselineChooser::updateVisits);
     updateVisits();
 }
 
 void BaselineChooser::updateVisits()
 {
-    const std::vector<Visit> visits = m_log && m_log->isSettled() ? m_log->earlier() : std::vector<Visit>();
+    const std::vector<Visit> visits =
+        m_log && m_log->areEarlierVisitsChecked() ? m_log->earlier() : std::vector<Visit>();
     if (!std::ranges::equal(visits, m_visits, {}, &Visit::time, &Visit::time)) {
         m_visit->clear();
         for (const Visit &visit : visits) {
@@ -80,7 +81,7 @@ void BaselineChooser::updateVisits()
     setFirstFocus(*this, visits.empty() ? static_cast<QWidget *>(m_revision) : m_visit);
     const auto same = std::ranges::find(visits, m_baseline.visit.time, &Visit::time);
     m_visit->setCurrentIndex(same == visits.end() ? -1 : int(same - visits.begin()));
-    if (!isWaiting() && !std::exchange(m_wasSettled, true) && m_baseline.isEmpty())
+    if (!isLoadingVisits() && !std::exchange(m_wasSettled, true) && m_baseline.isEmpty())
         choose(visits.empty() ? Baseline() : Baseline{.visit = visits.front()});
     else if (same != visits.end() && !same->isComparable() && same->history != m_baseline.visit.history)
         choose({.visit = *same});
@@ -149,17 +150,17 @@ QString BaselineChooser::baselineText() const
         .arg(momentText(visit.time, TimeDetail::Minutes), revisionText(visit.revision));
 }
 
-bool BaselineChooser::isWaiting() const
+bool BaselineChooser::isLoadingVisits() const
 {
-    return m_log && !m_log->isSettled();
+    return m_log && !m_log->areEarlierVisitsChecked();
 }
 
 QString BaselineChooser::whyNoVisit() const
 {
     if (!m_log)
         return tr("Only a saved connection remembers your visits.");
-    return m_log->isKept() ? tr("No earlier visit is known.")
-                           : tr("Visits are turned off for this connection.");
+    return m_log->isSavingToDisk() ? tr("No earlier visit is known.")
+                                   : tr("Visits are turned off for this connection.");
 }
 
 } // namespace etcdscope

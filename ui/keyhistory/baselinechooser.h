@@ -41,7 +41,7 @@ public:
     /// Returns a time with its revision, a typed revision such as "revision 48,213", or the file's name.
     [[nodiscard]] QString baselineText() const;
     /// Whether the list of earlier visits is still loading.
-    [[nodiscard]] bool isWaiting() const;
+    [[nodiscard]] bool isLoadingVisits() const;
     /// Explains to the user why no visit is offered. For a baseline that isEmpty().
     [[nodiscard]] QString whyNoVisit() const;
     void openFileDialog();

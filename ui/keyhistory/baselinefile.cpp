@@ -30,7 +30,7 @@ BaselineFile::BaselineFile(QString path, KeySpace &present, QByteArray folder)
 
 BaselineFile::~BaselineFile() = default;
 
-qint64 BaselineFile::progress() const
+qint64 BaselineFile::comparedKeyCount() const
 {
     return m_comparison ? m_comparison->progress() : 0;
 }
@@ -109,7 +109,7 @@ QString BaselineFile::limitsText() const
         sentences += tr("The file is from another cluster.");
     else if (facts.position > m_now)
         sentences += tr("The file is newer than these keys, but its values are shown under “Then”.");
-    if (const qint64 leftOut = m_comparison->leftOut(); leftOut > 0)
+    if (const qint64 leftOut = m_comparison->countOfKeysOmittedFromFile(); leftOut > 0)
         sentences += tr("%Ln key(s) are not in the file, but are not listed because they have not changed "
                         "since the export.",
                         nullptr, int(leftOut));

@@ -29,7 +29,7 @@ public:
     BaselineFile(QString path, KeySpace &present, QByteArray folder);
     ~BaselineFile() override;
 
-    [[nodiscard]] qint64 progress() const;
+    [[nodiscard]] qint64 comparedKeyCount() const;
     /// After finished(): sentences about what the file does not cover. Empty if there is nothing to say.
     [[nodiscard]] QString limitsText() const;
 

@@ -99,7 +99,7 @@ void ChangesSincePage::addControls()
     m_panel->addFilter(m_leased);
     m_reading = ReadingLine::forPlainField(*m_filter, this);
     m_panel->addFilterLine(m_reading);
-    connect(m_reading, &ReadingLine::changed, this, &ChangesSincePage::filter);
+    connect(m_reading, &ReadingLine::effectiveFilterChanged, this, &ChangesSincePage::filter);
     connect(m_filter, &FilterField::listRequested, m_panel, &RestorePanel::focusList);
     connect(m_filter, &FilterField::left, m_panel, &RestorePanel::focusList);
     connect(m_leased, &QCheckBox::toggled, this, &ChangesSincePage::filter);
@@ -115,9 +115,9 @@ void ChangesSincePage::addControls()
     auto *const mark = new QPushButton(tr("Mark in Tree"), this);
     mark->setObjectName(QStringLiteral("sinceMark"));
     connect(mark, &QPushButton::clicked, this, [this] {
-        emit marksRequested(m_panel->model().changes(),
-                            tr("Marked: changes from %1 to %2.")
-                                .arg(m_chooser->baselineText(), revisionText(m_result.now.value)));
+        emit markInTreeRequested(m_panel->model().changes(),
+                                 tr("Marked: changes from %1 to %2.")
+                                     .arg(m_chooser->baselineText(), revisionText(m_result.now.value)));
     });
     for (QPushButton *const button : {copy, mark}) {
         m_panel->addButton(button);
@@ -133,7 +133,7 @@ void ChangesSincePage::buildLayout()
     m_empty->setObjectName(QStringLiteral("sinceEmpty"));
     m_message->setObjectName(QStringLiteral("sinceMessage"));
     QToolButton *const back = newBackButton("sinceBack", tr("Back to Keys"), this);
-    connect(back, &QToolButton::clicked, this, &ChangesSincePage::left);
+    connect(back, &QToolButton::clicked, this, &ChangesSincePage::backToTreeRequested);
     auto *const head = new FrameRow(FrameRow::Kind::Head, this);
     auto *const widen = new QPushButton(tr("All Keys"), this);
     widen->setObjectName(QStringLiteral("sinceAllKeys"));
@@ -177,7 +177,7 @@ void ChangesSincePage::compare()
     const QString what = m_folder.isEmpty() ? tr("Changes") : tr("Changes in %1").arg(shortName(m_folder));
     m_title->setText(since.isEmpty() ? what : tr("%1 since %2").arg(what, m_chooser->baselineText()));
     const auto askForFile = [this] { m_chooser->openFileDialog(); };
-    if (since.isEmpty() && m_chooser->isWaiting())
+    if (since.isEmpty() && m_chooser->isLoadingVisits())
         return showEmpty(tr("Looking for your last visit…"), {});
     if (since.isEmpty())
         return showEmpty(tr("Since when?"),
@@ -213,7 +213,7 @@ void ChangesSincePage::compare()
 
 void ChangesSincePage::showProgress()
 {
-    const qint64 keys = m_sinceFile ? m_sinceFile->progress() : m_sinceRevision->progress();
+    const qint64 keys = m_sinceFile ? m_sinceFile->comparedKeyCount() : m_sinceRevision->progress();
     showEmpty(tr("Comparing…"), keys == 0 ? QString() : tr("Keys checked: %1").arg(formatNumber(keys)),
               tr("Stop"), [this] {
                   stop();
@@ -370,7 +370,7 @@ void ChangesSincePage::copyDiff()
 void ChangesSincePage::keyPressEvent(QKeyEvent *event)
 {
     if (event->key() == Qt::Key_Escape)
-        emit left();
+        emit backToTreeRequested();
     else
         QWidget::keyPressEvent(event);
 }

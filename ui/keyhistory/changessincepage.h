@@ -49,9 +49,9 @@ public:
 
 signals:
     /// The user wants to go back to the key tree.
-    void left();
+    void backToTreeRequested();
     /// The user has chosen Mark in Tree. The arguments are for ChangeMarks::setChanges().
-    void marksRequested(const QList<etcdscope::PastChange> &changes, const QString &meaning);
+    void markInTreeRequested(const QList<etcdscope::PastChange> &changes, const QString &meaning);
 
 protected:
     void keyPressEvent(QKeyEvent *event) override;

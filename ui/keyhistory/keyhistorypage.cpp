@@ -158,7 +158,7 @@ void KeyHistoryPage::buildLayout()
         m_request = new NoteLine(Glyph::History, QStringLiteral("historyRequest"), this);
         notes.prepend(m_request);
         connect(m_request, &NoteLine::linkClicked, this,
-                [this] { Workspace::lead(this, ToWalEntry{m_log->stepOf(*chosen())->row}); });
+                [this] { Workspace::lead(this, ToWalEntry{m_log->walRequestOf(*chosen())->row}); });
         footer = m_recovered =
             new RecoveredKeysBar(m_openTabs, QStringLiteral("historyRecovered"), files->clusterId, this);
     } else {
@@ -246,7 +246,7 @@ size_t KeyHistoryPage::previousPlace() const
 {
     size_t previous = size_t(m_slider->value()) - 1;
     while (previous < m_versions.size() && m_versions[previous].source == KeyVersion::Source::Log &&
-           (m_versions[previous].isVoid || m_log->stepOf(m_versions[previous])->touch.keepsValue ||
+           (m_versions[previous].isVoid || m_log->walRequestOf(m_versions[previous])->touch.keepsValue ||
             (chosen()->isDeletion && m_versions[previous].isDeletion)))
         --previous;
     return previous;
@@ -300,8 +300,9 @@ void KeyHistoryPage::showVersions(const std::vector<Entry> &stored, qint64 oldes
         m_other->addItem(tr("Compare with previous"), withPrevious);
         for (auto one = m_versions.rbegin(); one != m_versions.rend(); ++one) {
             if (one->source == KeyVersion::Source::Log)
-                m_other->addItem(tr("Compare with entry %1").arg(formatNumber(m_log->stepOf(*one)->index)),
-                                 choiceOf(*one));
+                m_other->addItem(
+                    tr("Compare with entry %1").arg(formatNumber(m_log->walRequestOf(*one)->index)),
+                    choiceOf(*one));
             else if (one->revision > 0)
                 m_other->addItem(tr("Compare with %1")
                                      .arg(one->version > 0 && one->source == KeyVersion::Source::Store
@@ -379,7 +380,7 @@ bool KeyHistoryPage::hasValue(size_t place)
 bool KeyHistoryPage::hasLoggedValue(size_t place)
 {
     const KeyVersion &one = m_versions[place];
-    if (one.value || one.isDeletion || m_log->stepOf(one)->touch.keepsValue)
+    if (one.value || one.isDeletion || m_log->walRequestOf(one)->touch.keepsValue)
         return true;
     m_readingLog = m_log->readValue(one);
     m_readingLog.then(this, [this, place](const Result<std::optional<QByteArray>> &value) {
@@ -395,7 +396,7 @@ bool KeyHistoryPage::hasLoggedValue(size_t place)
 QString KeyHistoryPage::titleOf(const KeyVersion &version) const
 {
     QStringList parts{VersionSlider::nameOf(version)};
-    if (const TrailStep *const step = m_log ? m_log->stepOf(version) : nullptr) {
+    if (const TrailStep *const step = m_log ? m_log->walRequestOf(version) : nullptr) {
         parts += tr("entry %1").arg(formatNumber(step->index));
         if (!step->user.isEmpty())
             parts += printable(step->user);
@@ -432,7 +433,7 @@ void KeyHistoryPage::showChosen()
                                        ? tr("The cluster only knows how many versions there were.")
                                        : tr("The snapshot only has the number of these versions."));
 
-    if (one->source == KeyVersion::Source::Log && m_log->stepOf(*one)->touch.keepsValue)
+    if (one->source == KeyVersion::Source::Log && m_log->walRequestOf(*one)->touch.keepsValue)
         return m_view->showNothing(tr("Value unchanged"), tr("It only sets the key's lease."));
 
     const auto place = size_t(m_slider->value());
@@ -503,7 +504,7 @@ void KeyHistoryPage::showRequest()
 {
     const KeyVersion *const one = chosen();
     m_request->setText(one ? m_log->describeVersion(*one) : QString(),
-                       one && m_log->stepOf(*one) ? tr("Show in WAL") : QString());
+                       one && m_log->walRequestOf(*one) ? tr("Show in WAL") : QString());
     QList<RecoveredKey> keys;
     if (const KeyVersion *const version = offered(); version && version->value)
         keys += RecoveredKey{m_key.key(), *version->value, !m_log->isCertain(*version),
@@ -538,7 +539,7 @@ void KeyHistoryPage::copyValue()
     ValueExit exit;
     exit.countIfSecret(*version.value, m_key.keys().preferences().rules().ruleOf(m_key.key()).encoding);
     const QString which = version.source == KeyVersion::Source::Log
-                              ? tr("entry %1").arg(formatNumber(m_log->stepOf(version)->index))
+                              ? tr("entry %1").arg(formatNumber(m_log->walRequestOf(version)->index))
                               : positionText(m_key.features(), version.revision);
     emit noted(copyValues(QString::fromUtf8(*version.value), exit, tr("Value of %1 copied").arg(which)));
 }

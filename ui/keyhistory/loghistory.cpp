@@ -87,7 +87,7 @@ LogHistory::LogHistory(std::shared_ptr<const MemberFiles> files, OutcomeMatching
     if (matching.outcomes())
         read();
     else
-        connect(&matching, &OutcomeMatching::finished, this, &LogHistory::read);
+        connect(&matching, &OutcomeMatching::requestOutcomesMatched, this, &LogHistory::read);
 }
 
 LogHistory::~LogHistory()
@@ -122,8 +122,9 @@ KeyVersion LogHistory::versionOf(size_t step) const
             .isDeletion = one.touch.isDelete,
             .lease = one.touch.lease,
             .logStep = qsizetype(step),
-            .isVoid = !one.touch.isPossible(),
-            .isInDoubt = one.touch.isPossible() && (!isDone || one.status == RequestStatus::NotKnown)};
+            .isVoid = !one.touch.mayHaveTakenEffect(),
+            .isInDoubt =
+                one.touch.mayHaveTakenEffect() && (!isDone || one.status == RequestStatus::NotKnown)};
 }
 
 std::vector<KeyVersion> LogHistory::joinedWith(std::vector<KeyVersion> stored) const
@@ -154,7 +155,7 @@ std::vector<KeyVersion> LogHistory::joinedWith(std::vector<KeyVersion> stored) c
     return all;
 }
 
-const TrailStep *LogHistory::stepOf(const KeyVersion &version) const
+const TrailStep *LogHistory::walRequestOf(const KeyVersion &version) const
 {
     return version.logStep < 0 ? nullptr : &m_trail.steps[size_t(version.logStep)];
 }
@@ -162,7 +163,7 @@ const TrailStep *LogHistory::stepOf(const KeyVersion &version) const
 Call<std::optional<QByteArray>> LogHistory::readValue(const KeyVersion &version)
 {
     return onWorker<std::optional<QByteArray>>(
-        this, [files = m_files, step = *stepOf(version)] { return valueOf(*files, step); });
+        this, [files = m_files, step = *walRequestOf(version)] { return valueOf(*files, step); });
 }
 
 bool LogHistory::isCertain(const KeyVersion &version) const
@@ -175,7 +176,7 @@ bool LogHistory::isCertain(const KeyVersion &version) const
 
 QString LogHistory::describeVersion(const KeyVersion &version) const
 {
-    const TrailStep *const step = stepOf(version);
+    const TrailStep *const step = walRequestOf(version);
     if (!step)
         return m_isFinished && version.source == KeyVersion::Source::Store && !m_trail.steps.empty()
                    ? tr("No WAL entry is known to have written this version.")

@@ -32,8 +32,8 @@ public:
     /// Returns `stored` with each version linked to its WAL request, and the other requests in between.
     [[nodiscard]] std::vector<KeyVersion> joinedWith(std::vector<KeyVersion> stored) const;
     /// Null if no request is known for the version.
-    [[nodiscard]] const TrailStep *stepOf(const KeyVersion &version) const;
-    /// Reads the value of a version for which stepOf() is not null. Empty if the WAL file has changed.
+    [[nodiscard]] const TrailStep *walRequestOf(const KeyVersion &version) const;
+    /// Reads the value of a version for which walRequestOf() is not null. Empty if the WAL file has changed.
     [[nodiscard]] Call<std::optional<QByteArray>> readValue(const KeyVersion &version);
     /// Whether the key is known to have had this version.
     [[nodiscard]] bool isCertain(const KeyVersion &version) const;

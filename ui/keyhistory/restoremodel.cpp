@@ -40,7 +40,7 @@ RestoreModel::RestoreModel(Wording wording, const Preferences &preferences, cons
     , m_clock(clock)
     , m_lines(new LineCache(this))
 {
-    connect(m_lines, &LineCache::decoded, this, [this] {
+    connect(m_lines, &LineCache::lineDecoded, this, [this] {
         emit dataChanged(index(0, ThenColumn), index(rowCount() - 1, NowColumn), {Qt::DisplayRole});
     });
 }

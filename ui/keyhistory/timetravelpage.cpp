@@ -79,7 +79,8 @@ TimeTravelPage::TimeTravelPage(KeySpace &present, const QByteArray &folder, qint
     m_slider->setSeesChanges(present.store().features().changes);
     if (visits) {
         m_slider->setVisits(visits->earlier());
-        connect(visits, &VisitLog::changed, this, [this, visits] { m_slider->setVisits(visits->earlier()); });
+        connect(visits, &VisitLog::visitsChanged, this,
+                [this, visits] { m_slider->setVisits(visits->earlier()); });
     }
     connect(m_slider, &QAbstractSlider::valueChanged, this, [this] { choose(m_slider->revision(), 150); });
     connect(m_outdated, &NoteLine::linkClicked, this, [this] { choose(m_revision, 0); });

@@ -189,7 +189,7 @@ void KeyBrowser::connectApps(KeySpace *present)
                    ? app->definition->name
                    : QString();
     });
-    connect(&apps, &Apps::changed, m_tree->viewport(), qOverload<>(&QWidget::update));
+    connect(&apps, &Apps::installationsChanged, m_tree->viewport(), qOverload<>(&QWidget::update));
     auto *const rest = new QTimer(this); // walking through the tree reads nothing
     rest->setSingleShot(true);
     connect(this, &KeyBrowser::targetChanged, rest, [rest] { rest->start(250); });
@@ -372,7 +372,7 @@ KeyTarget KeyBrowser::currentTarget() const
     if (m_stack->currentIndex() == TreePage)
         return m_tree->currentTarget();
     if (const QByteArray key = m_queryPage->table().currentKey();
-        isWide() && m_conditions->isCurrent() && !key.isEmpty())
+        isWide() && m_conditions->isSearchForTypedQuery() && !key.isEmpty())
         return {.kind = KeyTarget::Kind::Key, .bytes = key};
     const QByteArray key =
         m_stack->currentIndex() == ResultsPage ? m_matches->highlightedKey() : QByteArray();

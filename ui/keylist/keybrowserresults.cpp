@@ -38,12 +38,12 @@ void KeyBrowser::connectResults()
 {
     for (const ResultTable *const table : {m_matches, &m_queryPage->table()}) {
         connect(table, &ResultTable::chosen, this, &KeyBrowser::keyActivated);
-        connect(table, &ResultTable::left, this, &KeyBrowser::leaveResults);
-        connect(table, &ResultTable::leftUp, m_search, &SearchBar::focusEnd);
+        connect(table, &ResultTable::escapePressed, this, &KeyBrowser::leaveResults);
+        connect(table, &ResultTable::upPressedOnFirstRow, m_search, &SearchBar::focusEnd);
         connect(table, &ResultTable::menuRequested, this, &KeyBrowser::menuRequested);
-        connect(table, &ResultTable::placeChanged, this, &KeyBrowser::updateSelection);
+        connect(table, &ResultTable::selectionOrRowsChanged, this, &KeyBrowser::updateSelection);
     }
-    connect(m_bar, &ResultBar::menuFilled, this,
+    connect(m_bar, &ResultBar::moreMenuAboutToShow, this,
             [this](QMenu &menu) { resultTable().results().addSortMenu(menu); });
     connect(m_bar, &ResultBar::selectAllRequested, this, [this] {
         ResultTable &table = resultTable();
@@ -59,7 +59,7 @@ void KeyBrowser::connectResults()
         m_search->setQuery(text, true);
         m_search->focusEnd();
     });
-    connect(m_status, &QueryStatus::outdated, this, &KeyBrowser::updateResults);
+    connect(m_status, &QueryStatus::columnWarningChanged, this, &KeyBrowser::updateResults);
     auto *const copier = new NameCopier(m_keys.index(), this);
     connect(copier, &NameCopier::statusMessageRequested, this, &KeyBrowser::noted);
     connect(m_bar, &ResultBar::requested, this, [this, copier](ResultAction action) {
@@ -85,7 +85,7 @@ bool KeyBrowser::isWide() const
 
 bool KeyBrowser::isConditionRun() const
 {
-    return m_conditions->isCurrent();
+    return m_conditions->isSearchForTypedQuery();
 }
 
 /// Whether to list the condition's results. Text such as `env=prod` may be a condition or plain text, so its
@@ -94,21 +94,23 @@ bool KeyBrowser::showsCondition() const
 {
     const bool hasTextMatches = m_found->rowCount() > 0;
     return m_search->isCondition() &&
-           (m_conditions->isCurrent() || !m_search->query().couldBeText() || !hasTextMatches);
+           (m_conditions->isSearchForTypedQuery() || !m_search->query().couldBeText() || !hasTextMatches);
 }
 
 void KeyBrowser::updateResults()
 {
     if (m_search->isCondition())
-        m_status->showCondition(
-            m_found->isSearching() || !m_search->query().couldBeText() ? 0 : m_found->search().matches(),
-            !isWide());
+        m_status->showCondition(m_found->isSearching() || !m_search->query().couldBeText()
+                                    ? 0
+                                    : m_found->loadedKeySearch().matches(),
+                                !isWide());
     else // pass the text exactly as typed, because the status line's hints refer to that
-        m_status->showText(m_search->exactQuery(), m_found->fullSearch(), m_found->search().matches());
+        m_status->showTextSearchStatus(m_search->exactQuery(), m_found->fullSearch(),
+                                       m_found->loadedKeySearch().matches());
     if (isWide())
         m_queryPage->showSearchState();
     m_layoutButtons->setVisible(isWide());
-    m_layoutButtons->setEnabled(m_conditions->isCurrent());
+    m_layoutButtons->setEnabled(m_conditions->isSearchForTypedQuery());
     if (m_listButtons)
         m_listButtons->setVisible(!isWide());
     m_bar->setScope(resultScope());
@@ -136,7 +138,7 @@ ResultTable &KeyBrowser::resultTable() const
 
 bool KeyBrowser::showsResults() const
 {
-    return isWide() ? m_conditions->isCurrent() : m_stack->currentIndex() == ResultsPage;
+    return isWide() ? m_conditions->isSearchForTypedQuery() : m_stack->currentIndex() == ResultsPage;
 }
 
 bool KeyBrowser::hasSelectedResults() const
@@ -188,7 +190,8 @@ ResultScope KeyBrowser::conditionScope() const
     ResultScope scope{.query = m_search->query().text()};
     if (m_search->query().mistake())
         scope.refusal = queryMistakeSentence(m_search->query());
-    else if (!m_conditions->isCurrent() || m_conditions->search().state() != QuerySearch::State::Complete)
+    else if (!m_conditions->isSearchForTypedQuery() ||
+             m_conditions->search().state() != QuerySearch::State::Complete)
         scope.refusal = tr("The search is not complete.");
     else
         scope.count = m_conditions->search().rowCount();
@@ -202,18 +205,19 @@ ResultScope KeyBrowser::textScope() const
     ResultScope scope{.query = m_search->query().text()};
     scope.query.isLiteral = m_search->isCondition() || scope.query.isLiteral;
     if (m_found->source() == SearchResults::Source::Server) {
-        scope = {.prefix = m_found->server().prefix(), .count = m_found->server().total()};
-        if (m_found->isSearching() || !m_found->server().position().isValid() || m_found->server().error())
+        scope = {.prefix = m_found->serverSearch().prefix(), .count = m_found->serverSearch().total()};
+        if (m_found->isSearching() || !m_found->serverSearch().position().isValid() ||
+            m_found->serverSearch().error())
             scope.refusal = unfinished;
     } else if (KeyMatcher(scope.query.pattern).fault()) {
         scope.refusal = tr("Invalid regular expression.");
-    } else if (m_found->isSearching() || m_found->search().gaveUp() ||
+    } else if (m_found->isSearching() || m_found->loadedKeySearch().gaveUp() ||
                (m_found->searchesValues() && !hasAll)) {
         scope.refusal = unfinished;
     } else if (hasAll) {
         scope.count = m_found->fullSearch().rowCount();
     } else if (m_keys.feed().isComplete()) {
-        scope.count = m_found->search().matches();
+        scope.count = m_found->loadedKeySearch().matches();
     } else {
         scope.hasUnloaded = true;
     }
@@ -232,7 +236,7 @@ void KeyBrowser::copyNames(NameCopier &copier)
     if (isServer ? scope.count != m_found->rowCount() : scope.hasUnloaded)
         return emit noted(tr("Nothing was copied: some keys are not loaded. Export the results instead."));
     if (!isServer)
-        return copier.copy({}, m_found->search().matcher().pattern());
+        return copier.copy({}, m_found->loadedKeySearch().matcher().pattern());
     QByteArrayList keys;
     for (int row = 0; row < m_found->rowCount(); ++row)
         keys.append(m_found->keyAt(row));

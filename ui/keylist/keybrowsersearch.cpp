@@ -47,7 +47,7 @@ void KeyBrowser::connectSearch()
         // The user moves from the search field into the list, so select a row. Other ways of focusing the
         // list select nothing, because a selection changes which keys the result bar acts on.
         if (showsResults())
-            resultTable().highlightRow();
+            resultTable().ensureRowSelected();
         focusList();
     });
     connect(m_search, &SearchBar::left, this, &KeyBrowser::focusList);
@@ -56,7 +56,7 @@ void KeyBrowser::connectSearch()
 /// A match opens only when the user moves to it, not when the rows change under the selection.
 void KeyBrowser::connectMatches()
 {
-    connect(m_matches, &ResultTable::moved, this, [this] {
+    connect(m_matches, &ResultTable::selectionMovedByUser, this, [this] {
         const QByteArray key = m_matches->highlightedKey();
         if (key.isEmpty() || key == m_highlighted || m_stack->currentIndex() != ResultsPage)
             return;
@@ -66,7 +66,7 @@ void KeyBrowser::connectMatches()
         if (hasSelectedResults()) // make the panel show the selection instead of this one key
             QMetaObject::invokeMethod(this, &KeyBrowser::selectionSettled, Qt::QueuedConnection);
     });
-    connect(m_matches, &ResultTable::placeChanged, this,
+    connect(m_matches, &ResultTable::selectionOrRowsChanged, this,
             [this] { m_highlighted = m_matches->highlightedKey(); });
     connect(m_matches, &ResultTable::chosen, this, [this](const QByteArray &key) { m_chosen = key; });
 }

@@ -28,8 +28,8 @@ NoKeysNotice::NoKeysNotice(KeySpace &keys, const SearchResults &found, SearchBar
     , m_view(view)
     , m_similar(new SimilarNames(keys.index(), this))
 {
-    connect(m_similar, &SimilarNames::finished, this, &NoKeysNotice::showSimilarNames);
-    connect(&found, &SearchResults::restarted, this,
+    connect(m_similar, &SimilarNames::nameSearchFinished, this, &NoKeysNotice::showSimilarNames);
+    connect(&found, &SearchResults::searchRestarted, this,
             [this] { m_similar->start({}); }); // it would slow the search
     connect(&view, &EmptyView::linkActivated, this,
             [this](qsizetype index) { m_search.goTo(m_similar->names().value(index)); });
@@ -74,7 +74,7 @@ void NoKeysNotice::update()
     const bool isName = m_search.isActive() && !isServer &&
                         m_search.query().text().pattern.kind != KeyPattern::Kind::RegularExpression;
     if (const QByteArray typed = isName ? m_search.typedKey().bytes : QByteArray();
-        typed != m_similar->typed())
+        typed != m_similar->searchedName())
         m_similar->start(typed);
     showSimilarNames();
     if (m_keys.index().rowCount(rootDirectory) > 0 || isServer)

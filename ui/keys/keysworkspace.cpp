@@ -62,7 +62,7 @@ KeysWorkspace::KeysWorkspace(const TabContext &tab, QWidget *parent)
     offerNamespaces();
     connect(&tab.session, &Session::linkAdded, this, &KeysWorkspace::addJoined);
     connect(m_api, &ApiSwitch::currentIndexChanged, this, &KeysWorkspace::open);
-    connect(m_api, &ApiSwitch::activated, this, &KeysWorkspace::focusFirst);
+    connect(m_api, &ApiSwitch::apiButtonClicked, this, &KeysWorkspace::focusFirst);
     m_api->syncWhileHidden();
     openWhereKeysAre();
 }
@@ -175,9 +175,9 @@ void KeysWorkspace::showChangesSince(const QByteArray &folder)
                                              .visits = m_tab.observers.visits(),
                                              .namesFile = names ? names->path() : QString()},
                                             folder, this);
-    connect(page, &ChangesSincePage::left, this, &KeysWorkspace::leavePast);
-    connect(page, &ChangesSincePage::marksRequested, &view.marks(), &ChangeMarks::setChanges);
-    connect(page, &ChangesSincePage::marksRequested, this, &KeysWorkspace::leavePast);
+    connect(page, &ChangesSincePage::backToTreeRequested, this, &KeysWorkspace::leavePast);
+    connect(page, &ChangesSincePage::markInTreeRequested, &view.marks(), &ChangeMarks::setChanges);
+    connect(page, &ChangesSincePage::markInTreeRequested, this, &KeysWorkspace::leavePast);
     showPast(*page);
 }
 
@@ -352,7 +352,7 @@ void KeysWorkspace::add(Link &link)
         return !namespaceOfKey(objectPrefixes(), context.target.bytes).isEmpty();
     });
     if (link.api() == Api::V3)
-        connect(&m_tab.observers.apiServerPrefixes(link.keys()), &ApiServerPrefixes::changed, this,
+        connect(&m_tab.observers.apiServerPrefixes(link.keys()), &ApiServerPrefixes::scanResultChanged, this,
                 &KeysWorkspace::offerNamespaces);
     connect(&link.keys().feed(), &LiveFeed::stateChanged, this, &KeysWorkspace::openWhereKeysAre);
     if (m_views.size() == 1)

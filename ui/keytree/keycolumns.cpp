@@ -96,7 +96,7 @@ KeyColumns::KeyColumns(KeyTreeView &tree, const StoreFeatures &features, QAction
         m_policy.setUserWidth(KeyTreeModel::NameColumn,
                               fits ? 0 : m_header.sectionSize(KeyTreeModel::NameColumn));
     });
-    connect(&m_policy, &ColumnPolicy::dragged, this, [this](int column) {
+    connect(&m_policy, &ColumnPolicy::columnResizedByUser, this, [this](int column) {
         if (column == KeyTreeModel::NameColumn)
             m_fitNames.setChecked(false);
     });

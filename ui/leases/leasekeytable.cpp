@@ -35,7 +35,7 @@ LeaseKeyTable::LeaseKeyTable(const QString &name, QWidget *parent)
     m_list =
         new GroupedList({{tr("Key")}, {tr("Value")}, {.title = tr("Size"), .digits = 9, .isNumber = true}},
                         GroupedList::Lines::One, cell, this);
-    connect(m_lines, &LineCache::decoded, m_list, &GroupedList::refresh);
+    connect(m_lines, &LineCache::lineDecoded, m_list, &GroupedList::refresh);
     m_list->setObjectName(name);
     m_list->setAccessibleName(tr("Attached keys"));
     setFirstFocus(*this, m_list);

@@ -66,7 +66,7 @@ LeasesWorkspace::LeasesWorkspace(Session &session, ActionRegistry &registry, QWi
     connect(&m_board, &LeaseBoard::changed, this,
             [this](bool isReordered) { isReordered ? rowsChanged() : cellsChanged(); });
     connect(&m_search, &LeaseSearch::finished, this, &LeasesWorkspace::rowsChanged);
-    connect(&m_board.finder(), &LeaseFinder::finished, &m_search, &LeaseSearch::restart);
+    connect(&m_board.finder(), &LeaseFinder::leaseSearchFinished, &m_search, &LeaseSearch::restart);
     connect(&m_board, &LeaseBoard::holdEnded, this, [this](qint64 id, const Error &error) {
         const QString text = tr("The lease %1 is no longer kept alive.").arg(leaseText(id));
         sayFailed(text, error);

@@ -161,7 +161,7 @@ void LogPanel::connectFilter()
     auto *const report = new QTimer(this);
     report->setSingleShot(true);
     connect(report, &QTimer::timeout, this, [this] { m_reading->reportMatches(m_filtered->rowCount() > 0); });
-    connect(m_reading, &ReadingLine::changed, this, [this, report] {
+    connect(m_reading, &ReadingLine::effectiveFilterChanged, this, [this, report] {
         m_filtered->setFilter(m_reading->filter());
         report->start();
     });

@@ -12,32 +12,32 @@
 
 namespace etcdscope {
 
-QString ObjectAdvice::keyText(const std::optional<EncryptedBy> &by)
+QString ObjectAdvice::encryptionKeyText(const std::optional<EncryptedBy> &by)
 {
     return by ? EncryptionText::name(*by) : tr("not encrypted");
 }
 
-QString ObjectAdvice::missingKeyStep(const std::optional<EncryptedBy> &by)
+QString ObjectAdvice::missingEncryptionKeyAdvice(const std::optional<EncryptedBy> &by)
 {
     return tr("If the API servers use another file, choose that one. Otherwise add %1 at the end of the "
               "providers "
               "for this resource, on every API server, and restart them.")
-        .arg(by ? keyText(by) : QStringLiteral("“identity: {}”"));
+        .arg(by ? encryptionKeyText(by) : QStringLiteral("“identity: {}”"));
 }
 
 ObjectAdvice ObjectAdvice::of(const EncryptionUse &use, const ObjectReport &report, Scope scope)
 {
     const QString count = objectsText(use.keys.count);
     const bool needsFolder = use.resource.isEmpty() || report.prefixes.size() > 1;
-    ObjectAdvice advice{
-        .title = tr("%1 · %2").arg(shortName(needsFolder ? use.folder : use.resource), keyText(use.by)),
-        .heading = use.folder,
-        .key = use.folder,
-        .facts = {{QStringLiteral("%1"), keyText(use.by)},
-                  {QStringLiteral("%1"), count},
-                  {tr("last written at revision %1"), formatNumber(use.newest.value),
-                   scope.hasHistory ? use.newest.value : 0}},
-        .objects = use.keys};
+    ObjectAdvice advice{.title = tr("%1 · %2").arg(shortName(needsFolder ? use.folder : use.resource),
+                                                   encryptionKeyText(use.by)),
+                        .heading = use.folder,
+                        .key = use.folder,
+                        .facts = {{QStringLiteral("%1"), encryptionKeyText(use.by)},
+                                  {QStringLiteral("%1"), count},
+                                  {tr("last written at revision %1"), formatNumber(use.newest.value),
+                                   scope.hasHistory ? use.newest.value : 0}},
+                        .objects = use.keys};
     QString status;
     QStringList effects;
     bool needsRewriting = false;
@@ -52,7 +52,7 @@ ObjectAdvice ObjectAdvice::of(const EncryptionUse &use, const ObjectReport &repo
         effects += use.writtenWith
                        ? tr("An API server with the chosen file encrypts this resource with %1. These "
                             "objects were written before that.")
-                             .arg(keyText(use.writtenWith))
+                             .arg(encryptionKeyText(use.writtenWith))
                        : tr("An API server with the chosen file no longer encrypts this resource. "
                             "These objects were written before that.");
         advice.glyph = Glyph::Warning;
@@ -61,7 +61,7 @@ ObjectAdvice ObjectAdvice::of(const EncryptionUse &use, const ObjectReport &repo
     case EncryptionUse::Status::Missing:
         status = tr("unreadable with this configuration");
         effects += tr("An API server with the chosen file cannot read these objects, so listing them fails.");
-        advice.nextStep = missingKeyStep(use.by);
+        advice.nextStep = missingEncryptionKeyAdvice(use.by);
         advice.glyph = Glyph::Error;
         advice.offersFile = true;
         break;
@@ -108,13 +108,13 @@ ObjectAdvice ObjectAdvice::of(const EncryptionFileFlaw &flaw)
             .offersFile = true};
 }
 
-ObjectAdvice ObjectAdvice::ofUnusedKey(const EncryptedBy &key, Scope scope)
+ObjectAdvice ObjectAdvice::ofUnusedEncryptionKey(const EncryptedBy &key, Scope scope)
 {
     return {
-        .title = keyText(key),
+        .title = encryptionKeyText(key),
         .summary = tr("No object uses this key."),
         .glyph = Glyph::Information,
-        .heading = keyText(key).toUtf8(),
+        .heading = encryptionKeyText(key).toUtf8(),
         .effect = tr("The chosen file has this key, but no object is encrypted with it, and nothing is "
                      "written with it."),
         .nextStep = scope.isSnapshot

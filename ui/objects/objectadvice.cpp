@@ -73,7 +73,7 @@ ObjectAdvice ObjectAdvice::of(const ObjectFinding &finding, const ObjectReport &
         advice.facts.append(
             {tr("changed at revision %1"), formatNumber(revision), scope.hasHistory ? revision : 0});
     if (finding.encryptedBy)
-        advice.facts.append({tr("encrypted with %1"), keyText(finding.encryptedBy)});
+        advice.facts.append({tr("encrypted with %1"), encryptionKeyText(finding.encryptedBy)});
     if (breaksLists && finding.resource.isEmpty())
         advice.effect =
             tr("This is one of the API server's own records. An API server that cannot read it may "
@@ -93,7 +93,7 @@ ObjectAdvice ObjectAdvice::of(const ObjectFinding &finding, const ObjectReport &
     else if (finding.fault == ObjectFault::Misnamed)
         advice.explainMisnamed(finding);
     else if (finding.fault == ObjectFault::NamespaceGone)
-        advice.explainGone(finding);
+        advice.explainMissingNamespace(finding);
     else if (finding.resource == "namespaces")
         advice.explainStuckNamespace(finding, report.isComplete);
     else
@@ -156,7 +156,7 @@ void ObjectAdvice::explainUndecryptable(const ObjectFinding &finding)
         effect += u'\n' + tr("This applies if the API servers run with the chosen file.");
     if (finding.problem == DecryptionProblem::MissingKey) {
         offersHistory = false;
-        nextStep = missingKeyStep(finding.encryptedBy);
+        nextStep = missingEncryptionKeyAdvice(finding.encryptedBy);
     } else if (finding.isKeyMisplaced) {
         offersHistory = false;
         nextStep = tr("The object is intact. List that key first for this resource, on every API server, and "
@@ -277,7 +277,7 @@ void ObjectAdvice::explainStuckNamespace(const ObjectFinding &finding, bool isCo
         command.clear();
 }
 
-void ObjectAdvice::explainGone(const ObjectFinding &finding)
+void ObjectAdvice::explainMissingNamespace(const ObjectFinding &finding)
 {
     key.clear();
     title = shortName(finding.name);

@@ -34,7 +34,7 @@ public:
     [[nodiscard]] static ObjectAdvice of(const EncryptionFileFlaw &flaw);
     /// The advice for an object in ObjectReport::deleting, whose deletion is not overdue yet.
     [[nodiscard]] static ObjectAdvice ofDeletion(const ObjectFinding &finding);
-    [[nodiscard]] static ObjectAdvice ofUnusedKey(const EncryptedBy &key, Scope scope);
+    [[nodiscard]] static ObjectAdvice ofUnusedEncryptionKey(const EncryptedBy &key, Scope scope);
 
     [[nodiscard]] static QString objectsText(qint64 objects);
 
@@ -63,11 +63,11 @@ private:
     void explainMisnamed(const ObjectFinding &finding);
     void explainStuck(const ObjectFinding &finding);
     void explainStuckNamespace(const ObjectFinding &finding, bool isComplete);
-    void explainGone(const ObjectFinding &finding);
+    void explainMissingNamespace(const ObjectFinding &finding);
 
     /// "key2 (aesgcm)", or "not encrypted".
-    [[nodiscard]] static QString keyText(const std::optional<EncryptedBy> &by);
-    [[nodiscard]] static QString missingKeyStep(const std::optional<EncryptedBy> &by);
+    [[nodiscard]] static QString encryptionKeyText(const std::optional<EncryptedBy> &by);
+    [[nodiscard]] static QString missingEncryptionKeyAdvice(const std::optional<EncryptedBy> &by);
     /// The kubectl command that rewrites all objects of a resource. Empty unless isPlainName(resource).
     [[nodiscard]] static QString rewriteCommand(const QByteArray &resource);
     /// Whether a resource or namespace name has only DNS characters, and cannot be mistaken for an option.

@@ -56,9 +56,9 @@ ObjectCheckPage::ObjectCheckPage(Session &session, const ApiServerPrefixes &pref
     connect(m_run, &QPushButton::clicked, this,
             [this] { m_check && m_check->isActive() ? m_check->stop() : start(); });
     connect(m_nothing, &EmptyView::activated, this, &ObjectCheckPage::start);
-    connect(m_progress, &JobBar::ticked, this, &ObjectCheckPage::showProgress);
+    connect(m_progress, &JobBar::progressRefreshed, this, &ObjectCheckPage::showProgress);
     connect(m_gaps, &NoteLine::linkClicked, m_chooser, &EncryptionChooser::chooseFile);
-    connect(m_view, &ObjectReportView::fileRequested, m_chooser, &EncryptionChooser::chooseFile);
+    connect(m_view, &ObjectReportView::encryptionFileRequested, m_chooser, &EncryptionChooser::chooseFile);
     connect(m_view, &ObjectReportView::messageRequested, this, &ObjectCheckPage::messageRequested);
     connect(&m_link.keys().preferences(), &Preferences::changed, this,
             &ObjectCheckPage::recheckIfConfigurationChanged);
@@ -68,7 +68,7 @@ ObjectCheckPage::ObjectCheckPage(Session &session, const ApiServerPrefixes &pref
     });
     connect(&session, &Session::refreshed, this, [this] {
         if (isVisible())
-            check();
+            startCheckOrAskFirst();
     });
 }
 
@@ -111,7 +111,7 @@ void ObjectCheckPage::buildLayout(QAction *back)
                       .content = stacked({m_gaps, m_remarks, m_belowNotes, report}, report, this)});
 }
 
-void ObjectCheckPage::check()
+void ObjectCheckPage::startCheckOrAskFirst()
 {
     if (m_check ? !m_check->isActive() : !showConfirmationIfLarge())
         start();
@@ -139,7 +139,7 @@ bool ObjectCheckPage::showConfirmationIfLarge()
     m_nothing->setContent(tr("The check reads every object in the cluster"), sentences.join(u'\n'),
                           tr("Start Check"));
     m_run->hide();
-    showBody(false);
+    showReportOrEmptyView(false);
     return true;
 }
 
@@ -160,7 +160,7 @@ void ObjectCheckPage::start()
     m_run->show();
     m_gaps->setText({});
     m_remarks->setText({});
-    showBody(false);
+    showReportOrEmptyView(false);
     m_nothing->setContent({}, tr("Objects that break or block an API server will be listed here."));
     showProgress();
 }
@@ -224,7 +224,7 @@ void ObjectCheckPage::showOutcome()
     const bool isClean = report.isComplete && report.notChecked.count() == 0 && report.checked > 0;
     m_nothing->setContent({}, isClean ? tr("No object breaks or blocks an API server, and none is encrypted.")
                                       : tr("Unchecked objects may have problems."));
-    showBody(!m_view->isEmpty());
+    showReportOrEmptyView(!m_view->isEmpty());
     if (isVisible())
         announce(*m_title, m_title->text());
     else
@@ -265,7 +265,7 @@ void ObjectCheckPage::showNotes(const ObjectReport &report)
     m_remarks->setText(remarks.join(u'\n'));
 }
 
-void ObjectCheckPage::showBody(bool hasRows)
+void ObjectCheckPage::showReportOrEmptyView(bool hasRows)
 {
     const QWidget *const focus = window()->focusWidget();
     const bool takesFocus = focus && isAncestorOf(focus) && !m_chooser->isAncestorOf(focus);

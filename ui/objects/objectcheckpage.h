@@ -45,7 +45,7 @@ public:
     ~ObjectCheckPage() override;
 
     /// Starts a check unless one is running. Before the first check of a large cluster, it asks the user.
-    void check();
+    void startCheckOrAskFirst();
 
 signals:
     void messageRequested(const QString &text);
@@ -62,7 +62,7 @@ private:
     void showProgress();
     void showOutcome();
     void showNotes(const ObjectReport &report);
-    void showBody(bool hasRows);
+    void showReportOrEmptyView(bool hasRows);
     [[nodiscard]] QString verdict(const ObjectReport &report) const;
 
     const ApiServerPrefixes &m_prefixes;

@@ -25,8 +25,8 @@ ObjectCheckTool::ObjectCheckTool(Session &session, ApiServerPrefixes &prefixes, 
                                          .effect = ActionRegistry::Effect::Reads,
                                          .section = MenuSection::Kubernetes}))
 {
-    connect(m_action, &QAction::triggered, this, &ObjectCheckTool::check);
-    connect(&m_prefixes, &ApiServerPrefixes::changed, this, &ObjectCheckTool::updateAction);
+    connect(m_action, &QAction::triggered, this, &ObjectCheckTool::openPageAndCheckObjects);
+    connect(&m_prefixes, &ApiServerPrefixes::scanResultChanged, this, &ObjectCheckTool::updateAction);
     connect(this, &ObjectCheckTool::messageRequested, &workspace, &Workspace::messageRequested);
     updateAction();
 }
@@ -39,7 +39,7 @@ void ObjectCheckTool::updateAction()
     QString reason;
     if (m_prefixes.error())
         reason = errorSentence(*m_prefixes.error());
-    else if (!m_prefixes.isKnown())
+    else if (!m_prefixes.hasScanSucceeded())
         reason = tr("It is not known yet whether there are Kubernetes objects.");
     else if (m_session.firstLink()->keys().feed().mode() == LoadMode::OnDemand)
         reason = tr("No Kubernetes objects were found so far. If there are any, open their folder first.");
@@ -58,7 +58,7 @@ QWidget *ObjectCheckTool::newOffer(QWidget *parent)
         offer->setText(prefixes->prefixes().isEmpty() ? QString() : tr("Contains Kubernetes objects."),
                        tr("Check Objects"));
     };
-    connect(&m_prefixes, &ApiServerPrefixes::changed, offer, update);
+    connect(&m_prefixes, &ApiServerPrefixes::scanResultChanged, offer, update);
     connect(offer, &NoteLine::linkClicked, m_action, &QAction::trigger);
     update();
     return offer;
@@ -69,13 +69,13 @@ QWidget *ObjectCheckTool::page() const
     return m_page;
 }
 
-void ObjectCheckTool::check()
+void ObjectCheckTool::openPageAndCheckObjects()
 {
     if (!m_page) {
         m_page = new ObjectCheckPage(m_session, m_prefixes, m_back);
         connect(m_page, &ObjectCheckPage::messageRequested, this, &ObjectCheckTool::messageRequested);
     }
-    m_page->check();
+    m_page->startCheckOrAskFirst();
     emit pageRequested(m_page);
 }
 

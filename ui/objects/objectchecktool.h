@@ -38,7 +38,7 @@ signals:
     void messageRequested(const QString &text);
 
 private:
-    void check();
+    void openPageAndCheckObjects();
     void updateAction();
 
     Session &m_session;

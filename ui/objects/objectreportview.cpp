@@ -40,7 +40,8 @@ ObjectReportView::ObjectReportView(Api api, QWidget *parent)
     const AdvicePage::Actions actions{
         .open = add("adviceOpen", tr("Open Key"), [this] { open(m_page->advice().key); }),
         .history = add("adviceHistory", tr("Show History"), [this] { open(m_page->advice().key, true); }),
-        .chooseFile = add("adviceFile", EncryptionText::chooseFileLabel(), [this] { emit fileRequested(); }),
+        .chooseFile =
+            add("adviceFile", EncryptionText::chooseFileLabel(), [this] { emit encryptionFileRequested(); }),
         .copy = add("adviceCopy", tr("Copy Command"), copy)};
     actions.open->setIcon(glyphIcon(Glyph::Keys));
     m_page = new AdvicePage(actions);
@@ -123,7 +124,7 @@ void ObjectReportView::setReport(const ObjectReport &report, ObjectAdvice::Scope
     }
     for (const EncryptedBy &key : std::as_const(m_report.unusedKeys))
         addRow("key " + key.provider + ':' + key.keyName,
-               [key, scope] { return ObjectAdvice::ofUnusedKey(key, scope); });
+               [key, scope] { return ObjectAdvice::ofUnusedEncryptionKey(key, scope); });
     noteRest(qint64(m_report.encryption.size()) + m_report.unusedKeys.size());
 
     m_list->setGroups(std::move(groups));

@@ -36,7 +36,7 @@ public:
     void focusList();
 
 signals:
-    void fileRequested(); ///< the user wants to choose an EncryptionConfiguration
+    void encryptionFileRequested(); ///< the user wants to choose an EncryptionConfiguration
     void messageRequested(const QString &text);
 
 protected:

@@ -26,14 +26,14 @@ void CatalogSample::markOutdated()
     m_isRead = false;
 }
 
-void CatalogSample::read()
+void CatalogSample::sampleValuesOnce()
 {
     if (m_listing || std::exchange(m_isRead, true))
         return;
     m_isOld = true;
     m_bytes = 0;
     m_ranges = rangesToRead();
-    readNext();
+    readNextRange();
 }
 
 /// Descends until a level of the tree has enough folders. Returns its largest folders, and then the root.
@@ -95,7 +95,7 @@ std::vector<KeyRange> CatalogSample::rangesToRead() const
     return ranges;
 }
 
-void CatalogSample::readNext()
+void CatalogSample::readNextRange()
 {
     constexpr qint64 maxSlowTime = 2'000; // on a slow link, reading stops after about this many ms
     if (m_ranges.empty() || m_bytes > maxBytes ||
@@ -110,7 +110,7 @@ void CatalogSample::readNext()
         if (error) // stop silently: only completions are lost, and a real search reports the error
             return;
         addToCatalog(done->pending());
-        readNext();
+        readNextRange();
     });
 }
 
@@ -139,7 +139,7 @@ void CatalogSample::addToCatalog(EntryBatch &batch)
             if (std::exchange(m_isOld, false))
                 m_catalog = {};
             m_catalog.merge(catalog);
-            emit changed();
+            emit catalogChanged();
         });
 }
 

@@ -28,18 +28,18 @@ public:
     CatalogSample(KeySpace &keys, QObject *parent);
 
     /// Reads the sample. Does nothing the second time, until markOutdated().
-    void read();
-    /// Lets the next read() take a new sample. The catalog stays until then.
+    void sampleValuesOnce();
+    /// Lets the next sampleValuesOnce() take a new sample. The catalog stays until then.
     void markOutdated();
     [[nodiscard]] const FieldCatalog &catalog() const { return m_catalog; }
 
 signals:
-    void changed();
+    void catalogChanged();
 
 private:
     [[nodiscard]] QByteArrayList foldersToSample() const;
     [[nodiscard]] std::vector<KeyRange> rangesToRead() const;
-    void readNext();
+    void readNextRange();
     void addToCatalog(EntryBatch &batch);
 
     KeySpace &m_keys;

@@ -48,7 +48,7 @@ public:
     using QStyledItemDelegate::QStyledItemDelegate;
 
     /// Sets the columns for the rows of `list`, and returns the width that they want.
-    int measure(const QListWidget &list)
+    int measureColumnWidths(const QListWidget &list)
     {
         m_nameFont = list.font();
         m_nameFont.setFamilies({monospaceFont().family()});
@@ -229,7 +229,8 @@ void CompletionPopup::showCompletions(const QList<QueryCompletion> &completions,
             m_isEntered = true;
         }
     }
-    moveNextToField(x, static_cast<CompletionDelegate *>(m_list->itemDelegate())->measure(*m_list));
+    moveNextToField(x,
+                    static_cast<CompletionDelegate *>(m_list->itemDelegate())->measureColumnWidths(*m_list));
     raise();
     show();
     m_list->setCurrentRow(current);

@@ -63,7 +63,7 @@ QueryField::QueryField(QWidget *parent)
     // textEdited() comes before textChanged(), and query() must be current for the receivers of both.
     connect(this, &QLineEdit::textEdited, this, [this] {
         m_isTyping = true;
-        readText();
+        updateQueryFromTypedText();
         startCompleting(Completing::ByItself);
     });
     connect(this, &QLineEdit::textChanged, this, [this] {
@@ -71,7 +71,7 @@ QueryField::QueryField(QWidget *parent)
             return;
         m_isTyping = false;
         stopCompleting();
-        readText();
+        updateQueryFromTypedText();
     });
     connect(this, &QLineEdit::cursorPositionChanged, this, [this] {
         if (cursorPosition() != m_completesAt)
@@ -92,15 +92,15 @@ void QueryField::setQuery(const QueryText &text)
     m_isTyping = false;
     stopCompleting();
     m_isGiven = true;
-    const QueryText oldReading = reading().text();
+    const QueryText oldReading = interpretedQuery().text();
     const Query old = std::exchange(m_query, Query(Query(text).inLanguage(QLocale())));
-    restartReading();
+    reinterpretQuery();
     const QString shown = m_query.text().pattern.text;
     setMaxLength(std::max(maxLength(), int(shown.size())));
     if (shown != this->text())
         setText(shown);
     recolour();
-    if (m_query.text() != old.text() || (m_readingLine && reading().text() != oldReading))
+    if (m_query.text() != old.text() || (m_readingLine && interpretedQuery().text() != oldReading))
         emit queryChanged();
 }
 
@@ -115,7 +115,7 @@ void QueryField::setOptions(const QueryText &options)
     applyQueryText(text);
 }
 
-void QueryField::readText()
+void QueryField::updateQueryFromTypedText()
 {
     QueryText typed = m_query.text();
     if (typed.pattern.text == text())
@@ -133,34 +133,34 @@ void QueryField::readText()
 void QueryField::applyQueryText(const QueryText &text)
 {
     m_query = Query(text);
-    restartReading();
+    reinterpretQuery();
     recolour();
     emit queryChanged();
 }
 
-ReadingLine *QueryField::makeReadingLine(QWidget *parent, ReadingLine::Choice choice)
+ReadingLine *QueryField::makeInterpretationLine(QWidget *parent, ReadingLine::Choice choice)
 {
     m_choice = choice;
     m_readingLine = new ReadingLine(*this, parent);
-    connect(m_readingLine, &ReadingLine::changed, this, [this] {
+    connect(m_readingLine, &ReadingLine::effectiveFilterChanged, this, [this] {
         m_reading = m_readingLine->query();
         emit queryChanged();
     });
     return m_readingLine;
 }
 
-void QueryField::restartReading()
+void QueryField::reinterpretQuery()
 {
     if (!m_readingLine)
         return;
-    m_readingLine->setTyped(m_query, m_isGiven ? ReadingLine::Choice::Exact : m_choice);
+    m_readingLine->setTypedQuery(m_query, m_isGiven ? ReadingLine::Choice::Exact : m_choice);
     m_reading = m_readingLine->query();
 }
 
-QWidget *QueryField::makeStar(Preferences &preferences, QWidget *parent)
+QWidget *QueryField::makeSavedQueriesButton(Preferences &preferences, QWidget *parent)
 {
     m_star = new QueryStar(*this, preferences, parent);
-    connect(m_star, &QueryStar::chosen, this, [this](const QueryText &text) {
+    connect(m_star, &QueryStar::savedQueryChosen, this, [this](const QueryText &text) {
         setFocus(Qt::OtherFocusReason);
         setQuery(text);
         emit savedQueryChosen();
@@ -269,9 +269,9 @@ void QueryField::startCompleting(Completing how)
     }
     m_completing = isAsked ? Completing::OnRequest : Completing::ByItself;
     m_completesAt = cursorPosition();
-    if (m_catalog.sampled() == 0 &&
+    if (m_catalog.sampledValueCount() == 0 &&
         (how == Completing::OnRequest || (isParsed(m_query) && !std::exchange(m_hasAskedForCatalog, true))))
-        emit catalogWanted();
+        emit fieldCatalogRequested();
     updateCompletions(false);
     if (how == Completing::ByItself && (!m_popup || !m_popup->isVisible()))
         m_completing = isCondition ? Completing::ByItself : Completing::No;
@@ -304,7 +304,8 @@ void QueryField::updateCompletions(bool keepsChoice)
     const QString typed = text().left(cursorPosition()).mid(completions.first().replaces.begin);
     const int begin = cursorRect().center().x() -
                       QFontMetrics(isParsed(m_query) ? conditionFont() : font()).horizontalAdvance(typed);
-    m_popup->showCompletions(completions, m_catalog.sampled(), std::min(begin, width()), keepsChoice);
+    m_popup->showCompletions(completions, m_catalog.sampledValueCount(), std::min(begin, width()),
+                             keepsChoice);
 }
 
 void QueryField::stopCompleting()

@@ -35,13 +35,13 @@ public:
 
     [[nodiscard]] const Query &query() const { return m_query; }
     /// The query that is searched and saved: query(), or another interpretation, such as a wildcard pattern.
-    [[nodiscard]] const Query &reading() const { return m_reading ? *m_reading : m_query; }
+    [[nodiscard]] const Query &interpretedQuery() const { return m_reading ? *m_reading : m_query; }
     /// Creates the ReadingLine, which chooses how the text is interpreted and says so. The caller adds it to
     /// a layout. A new interpretation emits queryChanged(). A query from setQuery() is never reinterpreted.
-    [[nodiscard]] ReadingLine *makeReadingLine(QWidget *parent,
-                                               ReadingLine::Choice choice = ReadingLine::Choice::FirstMatch);
-    /// Sets reading(), for an owner that chooses the text's interpretation without a ReadingLine.
-    void setReading(const std::optional<Query> &reading) { m_reading = reading; }
+    [[nodiscard]] ReadingLine *
+    makeInterpretationLine(QWidget *parent, ReadingLine::Choice choice = ReadingLine::Choice::FirstMatch);
+    /// Sets interpretedQuery(), for an owner that chooses the text's interpretation without a ReadingLine.
+    void setInterpretedQuery(const std::optional<Query> &reading) { m_reading = reading; }
     /// The span of the mistake to underline. None while the user is typing an unfinished query at its end.
     [[nodiscard]] std::optional<QuerySpan> underlinedSpan() const;
     /// Sets the text and the options. QueryText::isLiteral and the Wildcard and Words modes last until the
@@ -52,14 +52,14 @@ public:
     void setCatalog(const FieldCatalog &catalog);
     /// Creates the star button, which saves and lists named queries in `preferences` (borrowed). The caller
     /// adds it to a layout. Alt+Down opens its menu.
-    [[nodiscard]] QWidget *makeStar(Preferences &preferences, QWidget *parent);
+    [[nodiscard]] QWidget *makeSavedQueriesButton(Preferences &preferences, QWidget *parent);
 
 signals:
     void queryChanged();
     /// The user has chosen a saved query, which is now in the field. Treat it like Enter.
     void savedQueryChosen();
     /// Completion needs fields, but the catalog is empty. The receiver should call setCatalog().
-    void catalogWanted();
+    void fieldCatalogRequested();
 
 protected:
     bool event(QEvent *event) override;
@@ -68,9 +68,9 @@ protected:
 private:
     enum class Completing { No, ByItself, OnRequest };
 
-    void readText();
+    void updateQueryFromTypedText();
     void applyQueryText(const QueryText &text);
-    void restartReading();
+    void reinterpretQuery();
     void endTyping();
     [[nodiscard]] QFont conditionFont() const;
     [[nodiscard]] QList<QInputMethodEvent::Attribute> textFormats(qsizetype composed) const;

@@ -59,7 +59,7 @@ QString QueryStar::currentName() const
 {
     if (m_kept.isEmpty())
         return {};
-    const QJsonObject current = m_field.reading().text().toJson();
+    const QJsonObject current = m_field.interpretedQuery().text().toJson();
     for (const KeptQuery &kept : m_kept) {
         if (kept.text.toJson() == current || Query(kept.text).inLanguage(QLocale()).toJson() == current)
             return kept.name;
@@ -88,7 +88,7 @@ void QueryStar::showQueryMenu()
     menu->setAccessibleName(accessibleName());
     menu->setAttribute(Qt::WA_DeleteOnClose);
     menu->setToolTipsVisible(true);
-    const Query query = m_field.reading();
+    const Query query = m_field.interpretedQuery();
     const QString current = currentName();
     if (current.isEmpty()) {
         QAction *const keep = menu->addAction(tr("&Save Query…"), this, [this, query] {
@@ -101,8 +101,8 @@ void QueryStar::showQueryMenu()
         menu->addSeparator();
     }
     for (const KeptQuery &kept : std::as_const(m_kept)) {
-        QAction *const run =
-            menu->addAction(withPlainAmpersands(kept.name), this, [this, kept] { emit chosen(kept.text); });
+        QAction *const run = menu->addAction(withPlainAmpersands(kept.name), this,
+                                             [this, kept] { emit savedQueryChosen(kept.text); });
         run->setToolTip(plainToolTip(kept.text.pattern.text));
         run->setCheckable(kept.name == current);
         run->setChecked(kept.name == current);

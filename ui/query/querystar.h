@@ -28,7 +28,7 @@ public:
     QueryStar(QueryField &field, Preferences &preferences, QWidget *parent);
 
 signals:
-    void chosen(const etcdscope::QueryText &text);
+    void savedQueryChosen(const etcdscope::QueryText &text);
 
 private:
     void readSavedQueries();

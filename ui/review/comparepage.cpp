@@ -110,7 +110,7 @@ ComparePage::ComparePage(QWidget *parent)
     connect(close, &QPushButton::clicked, this, &ComparePage::left);
     head->parts().addWidget(m_summary, 1);
     head->parts().addWidget(m_secret);
-    connect(m_secret, &SecretButton::switched, this, &ComparePage::compare);
+    connect(m_secret, &SecretButton::maskingChanged, this, &ComparePage::compare);
     head->parts().addWidget(close);
     auto *const content = new QWidget(this);
     auto *const sides = new QHBoxLayout(content);

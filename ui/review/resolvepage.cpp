@@ -117,10 +117,10 @@ ResolvePage::ResolvePage(const StoreFeatures &features, QWidget *parent)
 {
     setObjectName(QStringLiteral("resolvePage"));
     buildLayout();
-    new FormKeys(*this, [this] { finish(false); });
+    new FormKeys(*this, [this] { submitResolvedDraft(false); });
     m_result->installEventFilter(this);
     new StageKey(*this, *m_stage);
-    connect(m_secret, &SecretButton::switched, this, &ResolvePage::updateMasks);
+    connect(m_secret, &SecretButton::maskingChanged, this, &ResolvePage::updateMasks);
     connect(m_result, &CodeEditor::commandRefused, this,
             [this](const QString &reason) { showHint(*m_result, reason); });
     connect(&m_result->masks(), &EditorMasks::showAllRequested, this,
@@ -130,7 +130,7 @@ ResolvePage::ResolvePage(const StoreFeatures &features, QWidget *parent)
         if (!m_pause.isActive())
             m_pause.start();
     });
-    connect(m_result, &ResultEditor::changed, this, [this] {
+    connect(m_result, &ResultEditor::resolutionChanged, this, [this] {
         m_isBegun = true;
         m_message->dismiss();
         m_result->markProblems({});
@@ -153,7 +153,7 @@ ResolvePage::ResolvePage(const StoreFeatures &features, QWidget *parent)
     connect(&m_pause, &QTimer::timeout, this, [this] {
         const QByteArray text = m_result->resolution().draftText();
         m_encoding = onWorker(
-            this, [conflicts = m_conflicts, text] { return conflicts.encode(text); },
+            this, [conflicts = m_conflicts, text] { return conflicts.encodeResolvedText(text); },
             [this, text](const EncodedValue &encoded) { updateDraft(text, encoded); });
     });
 }
@@ -221,11 +221,11 @@ void ResolvePage::buildLayout()
     m_next = newButton(
         tr("Next"), "resolveNext", [this] { goTo(m_current + 1); }, Qt::Key_F7);
     m_back = newBackButton("resolveBack", tr("Back to Value"), this);
-    connect(m_back, &QToolButton::clicked, this, &ResolvePage::left);
+    connect(m_back, &QToolButton::clicked, this, &ResolvePage::backRequested);
     m_overwrite =
         newButton(tr("Overwrite Theirs…"), "resolveOverwrite", [this] { emit overwriteRequested(); });
-    m_stage = newButton(tr("Stage"), "resolveStage", [this] { finish(true); });
-    m_save = newButton(tr("Save…"), "resolveSave", [this] { finish(false); });
+    m_stage = newButton(tr("Stage"), "resolveStage", [this] { submitResolvedDraft(true); });
+    m_save = newButton(tr("Save…"), "resolveSave", [this] { submitResolvedDraft(false); });
     setButtonRole(*m_save, ButtonRole::Main);
     m_stack->addWidget(m_notice);
     m_stack->addWidget(buildPanes());
@@ -285,7 +285,7 @@ void ResolvePage::setCause(const QString &cause)
     m_cause->setText(tr("%1 Your edit is kept but not saved.").arg(cause));
 }
 
-void ResolvePage::setFocusesBack(bool focusesBack)
+void ResolvePage::setBackButtonGetsFocus(bool focusesBack)
 {
     if (std::exchange(m_focusesBack, focusesBack) != focusesBack)
         showPanesOrNotice();
@@ -296,7 +296,7 @@ std::optional<Draft> ResolvePage::result()
     const Resolution &resolution = m_result->resolution();
     if (!m_isBegun || resolution.openCount() > 0)
         return {};
-    const EncodedValue encoded = m_conflicts.encode(resolution.text());
+    const EncodedValue encoded = m_conflicts.encodeResolvedText(resolution.text());
     return encoded.error ? std::nullopt
                          : std::optional(Draft{.key = m_draft.key, .base = m_theirs, .value = encoded.bytes});
 }
@@ -330,7 +330,7 @@ void ResolvePage::updateSecretFinder()
 void ResolvePage::updateMasks()
 {
     updateSecretFinder();
-    m_result->masks().update();
+    m_result->masks().reapplyMasks();
     showPanesOrNotice();
 }
 
@@ -430,7 +430,7 @@ void ResolvePage::updateState()
     m_result->setPlaceholderText(whole);
 }
 
-void ResolvePage::flush()
+void ResolvePage::flushPendingDraftUpdate()
 {
     const Resolution &result = m_result->resolution();
     if (!m_pause.isActive() && !m_encoding.isActive())
@@ -438,7 +438,7 @@ void ResolvePage::flush()
     m_pause.stop();
     m_encoding.cancel();
     const QByteArray text = result.draftText();
-    updateDraft(text, m_conflicts.encode(text));
+    updateDraft(text, m_conflicts.encodeResolvedText(text));
 }
 
 void ResolvePage::updateDraft(const QByteArray &text, const EncodedValue &encoded)
@@ -449,12 +449,12 @@ void ResolvePage::updateDraft(const QByteArray &text, const EncodedValue &encode
     emit draftChanged();
 }
 
-void ResolvePage::finish(bool stages)
+void ResolvePage::submitResolvedDraft(bool stages)
 {
     const Resolution &result = m_result->resolution();
     if (m_isMerging || result.openCount() > 0)
         return m_message->showMessage(Severity::Note, tr("Resolve all conflicts first."));
-    const EncodedValue encoded = m_conflicts.encode(result.text());
+    const EncodedValue encoded = m_conflicts.encodeResolvedText(result.text());
     if (const auto &error = encoded.error) {
         m_result->markProblems({{error->line, error->column}});
         m_result->goTo(error->line, error->column);
@@ -468,11 +468,11 @@ void ResolvePage::finish(bool stages)
 bool ResolvePage::event(QEvent *event)
 {
     if (event->type() == QEvent::Hide) {
-        flush();
+        flushPendingDraftUpdate();
         if (m_secret->hideValues() || (!m_secret->isHidden() && m_result->masks().mayShowSecrets()))
             updateMasks();
     } else if (event->type() == QEvent::HideToParent) {
-        emit replaced();
+        emit replacedByAnotherPage();
     }
     return QWidget::event(event);
 }
@@ -489,7 +489,7 @@ bool ResolvePage::eventFilter(QObject *, QEvent *event)
 void ResolvePage::keyPressEvent(QKeyEvent *event)
 {
     if (event->key() == Qt::Key_Escape)
-        emit left();
+        emit backRequested();
     else
         QWidget::keyPressEvent(event);
 }

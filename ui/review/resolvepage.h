@@ -42,14 +42,14 @@ public:
     void showMerge(const Draft &mine, const Entry &theirs, const Encoding &encoding);
     void setCause(const QString &cause);
     /// If true, the Back button gets the focus instead of the result, because the user may still be typing.
-    void setFocusesBack(bool focusesBack);
+    void setBackButtonGetsFocus(bool focusesBack);
     /// The resolved draft, whose base is theirs. Empty before the user has begun, while a conflict is open,
     /// and if the text cannot be encoded.
     [[nodiscard]] std::optional<Draft> result();
     /// The draft from showMerge(), with the result editor's text as its value. Its base is unchanged.
     [[nodiscard]] const Draft &draft() const { return m_draft; }
     /// Emits a pending draftChanged() now.
-    void flush();
+    void flushPendingDraftUpdate();
 
 signals:
     void draftChanged();
@@ -59,9 +59,9 @@ signals:
     void overwriteRequested();
     void discardRequested();
     /// The user has clicked Back or pressed Escape.
-    void left();
+    void backRequested();
     /// Another page has taken the place of this one.
-    void replaced();
+    void replacedByAnotherPage();
 
 protected:
     bool event(QEvent *event) override;
@@ -93,7 +93,7 @@ private:
     void accept(Resolution::Choice choice);
     void updateState();
     void updateDraft(const QByteArray &text, const EncodedValue &encoded);
-    void finish(bool stages);
+    void submitResolvedDraft(bool stages);
 
     const StoreFeatures m_features;
     Draft m_draft;

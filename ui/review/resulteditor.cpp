@@ -50,7 +50,7 @@ void ResultEditor::updateResolution()
     m_pause.stop();
     m_current = m_loaded.afterEdit(bytes());
     findConflictLines();
-    emit changed();
+    emit resolutionChanged();
 }
 
 void ResultEditor::accept(qsizetype conflict, Resolution::Choice choice)
@@ -69,7 +69,7 @@ void ResultEditor::undoOrRedo(QList<Resolution> &from, QList<Resolution> &to)
         return;
     to += resolution();
     load(from.takeLast());
-    emit changed();
+    emit resolutionChanged();
 }
 
 void ResultEditor::load(const Resolution &loaded)

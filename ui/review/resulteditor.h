@@ -19,7 +19,7 @@ public:
 
     /// A binary merge shows no text, and can only be resolved with accept().
     void setMerge(const Merge &merge);
-    /// First applies any pending typing, so it may emit changed().
+    /// First applies any pending typing, so it may emit resolutionChanged().
     [[nodiscard]] const Resolution &resolution();
     void accept(qsizetype conflict, Resolution::Choice choice);
     void goToConflict(qsizetype conflict);
@@ -28,7 +28,7 @@ public:
 
 signals:
     /// The user has changed resolution(). In a large text, this waits until typing pauses.
-    void changed();
+    void resolutionChanged();
 
 protected:
     void paintEvent(QPaintEvent *event) override;

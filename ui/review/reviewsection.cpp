@@ -52,9 +52,9 @@ ReviewSection::ReviewSection(QWidget *parent)
     connect(m_act, &QPushButton::clicked, this, [this] { std::function(m_item.headAct.run)(); });
     m_act->installEventFilter(this);
     m_secret->trackEncoding(m_source.encoding);
-    connect(m_secret, &SecretButton::switched, this, [this] { compare(false); });
+    connect(m_secret, &SecretButton::maskingChanged, this, [this] { compare(false); });
     connect(m_diff, &DiffView::compared, this, &ReviewSection::onCompared);
-    DiffCopier::addCopyActionsTo({m_diff, m_diff->rows()}, [this] {
+    DiffCopier::addCopyActionsTo({m_diff, m_diff->unifiedOrLeftView()}, [this] {
         ReviewItem shown = m_item;
         shown.encoding = m_source.encoding; // it has the present rules for secrets
         return shown.values();

@@ -66,11 +66,11 @@ AppPanel::AppPanel(KeySpace &keys, bool isPast, QWidget *parent)
 {
     buildLayout();
     addCommands();
-    connect(&Apps::of(keys), &Apps::changed, this, &AppPanel::chooseTable);
+    connect(&Apps::of(keys), &Apps::installationsChanged, this, &AppPanel::chooseTable);
     connect(m_filter, &QueryField::queryChanged, this, [this] {
-        m_source.filter = m_filter->reading();
+        m_source.filter = m_filter->interpretedQuery();
         cancelBuild();
-        rebuild();
+        rebuildTable();
     });
     const auto focusRows = [this] { m_view->setFocus(Qt::OtherFocusReason); };
     for (const auto signal : {&FilterField::listRequested, &FilterField::left})
@@ -79,17 +79,17 @@ AppPanel::AppPanel(KeySpace &keys, bool isPast, QWidget *parent)
     // Do not rebuild during a cell edit, so that the edit is based on the row that the user saw.
     connect(m_view, &TableView::editingChanged, this, [this](bool isEditing) {
         m_isEditing = isEditing;
-        isEditing ? cancelBuild() : rebuild();
+        isEditing ? cancelBuild() : rebuildTable();
     });
     connect(m_view, &TableView::linkClicked, this, &AppPanel::goToLinkTarget, Qt::QueuedConnection);
     connect(m_view->horizontalHeader(), &QHeaderView::sectionClicked, this, &AppPanel::sortBy);
-    connect(m_model, &RowModel::typed, this, &AppPanel::stageCells);
+    connect(m_model, &RowModel::cellEdited, this, &AppPanel::stageCells);
     connect(&m_stager, &RowStager::refused, this,
             [this](const RowStager::Refusal &refusal, const RowStager::Edit &edit) {
                 warn(TableActions::refusalText(refusal, edit.layout));
             });
     connect(&m_stager, &RowStager::staged, m_message, &MessageBar::dismiss);
-    connect(m_problems, &ProblemList::keyRequested, this, &AppPanel::request);
+    connect(m_problems, &ProblemList::openKeyRequested, this, &AppPanel::request);
     connect(m_problems, &ProblemList::stageRequested, this,
             [this, focusRows](const QByteArray &key, const ProblemFix &fix) {
                 const AppTable &table = *m_model->table();
@@ -100,7 +100,7 @@ AppPanel::AppPanel(KeySpace &keys, bool isPast, QWidget *parent)
             });
     connect(m_note, &NoteLine::linkClicked, this, [this] {
         if (m_reader)
-            m_reader->retry();
+            m_reader->retryReadingKeys();
     });
     connect(m_staged, &NoteLine::linkClicked, this,
             [this] { Workspace::lead(this, ToStage{.api = m_keys.store().api()}); });
@@ -123,7 +123,7 @@ void AppPanel::buildLayout()
     m_view->setAccessibleDescription(
         tr("Enter opens the row. Ctrl+Enter follows a link. F2 edits the cell."));
     m_filter->setObjectName(QStringLiteral("appFilter"));
-    m_reading = m_filter->makeReadingLine(this);
+    m_reading = m_filter->makeInterpretationLine(this);
     m_filter->setAccessibleName(tr("Search rows"));
     m_filter->setPlaceholderText(tr("Text, or field > 5"));
     m_problems->setContentsMargins(16, 4, 12, 4);
@@ -151,7 +151,7 @@ void AppPanel::hideHeader()
     m_header->hide();
 }
 
-QWidget &AppPanel::facts() const
+QWidget &AppPanel::factsWidget() const
 {
     return *m_facts->parentWidget();
 }
@@ -250,8 +250,8 @@ void AppPanel::connectToReader()
         m_reader->disconnect(this);
     m_reader = m_source.type && isVisible() ? &Apps::of(m_keys).reader(*m_app) : nullptr;
     if (m_reader)
-        connect(m_reader, &AppReader::changed, this, &AppPanel::rebuild);
-    rebuild();
+        connect(m_reader, &AppReader::analysisChanged, this, &AppPanel::rebuildTable);
+    rebuildTable();
 }
 
 void AppPanel::showEvent(QShowEvent *)
@@ -272,7 +272,7 @@ void AppPanel::cancelBuild()
 }
 
 /// Builds the table on a worker. A running build finishes first, or constant changes would never show rows.
-void AppPanel::rebuild()
+void AppPanel::rebuildTable()
 {
     m_isStale = true;
     const bool hasReaderForTable = m_reader && m_source.type && m_reader->installation() == m_app;
@@ -280,8 +280,8 @@ void AppPanel::rebuild()
         return;
     m_isStale = false;
     AppTable::Source source = m_source;
-    source.analysis = m_reader->staged();
-    source.stored = m_reader->stored();
+    source.analysis = m_reader->stagedAnalysis();
+    source.stored = m_reader->storedAnalysis();
     source.staged = m_keys.stage().changes();
     source.rules = m_keys.preferences().rules();
     m_building = onWorker(
@@ -292,7 +292,7 @@ void AppPanel::rebuild()
             if (const int row = table->places.value(std::exchange(m_awaited, {}), -1); row >= 0)
                 m_view->setCurrentIndex(m_model->index(row, 0));
             if (m_isStale)
-                QMetaObject::invokeMethod(this, &AppPanel::rebuild, Qt::QueuedConnection);
+                QMetaObject::invokeMethod(this, &AppPanel::rebuildTable, Qt::QueuedConnection);
             m_reading->reportMatches(!table->rows.empty(), !isLoading);
         });
 }
@@ -365,19 +365,19 @@ void AppPanel::request(const QByteArray &path)
 /// Opens the target. If it is a folder that is an app object, selects its row in the parent's table instead.
 void AppPanel::goToLinkTarget(const QByteArray &target)
 {
-    const auto place = m_app ? m_app->placeOf(target) : std::nullopt;
+    const auto place = m_app ? m_app->locateObjectOfKey(target) : std::nullopt;
     if (!place || !place->type->path.isFolder || place->type->columns.empty())
         return request(target);
     m_awaited = target;
     request(m_awaited.left(m_awaited.lastIndexOf('/', -2) + 1));
     m_filter->clear();
-    rebuild();
+    rebuildTable();
 }
 
 void AppPanel::openCurrentLink()
 {
     QByteArrayList targets;
-    for (const CellSpan &span : m_model->spansAt(m_view->currentIndex())) {
+    for (const CellSpan &span : m_model->linkAndProblemSpansAt(m_view->currentIndex())) {
         if (!span.isFault())
             targets += span.target;
     }
@@ -397,7 +397,7 @@ void AppPanel::sortBy(int column)
         return emit statusMessageRequested(
             tr("TTLs are only loaded for visible rows, so they cannot be sorted"));
     m_source.isDescending = std::exchange(m_source.sortedColumn, column) == column && !m_source.isDescending;
-    rebuild();
+    rebuildTable();
 }
 
 void AppPanel::stageCells(const QModelIndex &cell, const QString &text)

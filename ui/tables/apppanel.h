@@ -38,10 +38,10 @@ public:
     void open(const QByteArray &folder);
     /// "Traefik Routers"; empty if the folder has no table.
     [[nodiscard]] QString title() const;
-    /// Hides the header row. Call it after moving filter() and facts() into another layout.
+    /// Hides the header row. Call it after moving filter() and factsWidget() into another layout.
     void hideHeader();
     [[nodiscard]] QueryField &filter() const { return *m_filter; }
-    [[nodiscard]] QWidget &facts() const;
+    [[nodiscard]] QWidget &factsWidget() const;
     void focusFilter();
     /// The key or the folder of the current row if the table has the focus; otherwise empty.
     [[nodiscard]] QByteArray focusedRow() const;
@@ -61,7 +61,7 @@ private:
     void addCommands();
     void chooseTable();
     void connectToReader();
-    void rebuild();
+    void rebuildTable();
     void cancelBuild();
     void showFacts(bool isLoading);
     void request(const QByteArray &path);
@@ -74,7 +74,7 @@ private:
     KeySpace &m_keys;
     const bool m_isEditable;
     std::optional<AppInstallation> m_app;
-    AppTable::Source m_source;    // folder, table, filter and sorting; rebuild() adds the data
+    AppTable::Source m_source;    // folder, table, filter and sorting; rebuildTable() adds the data
     QPointer<AppReader> m_reader; // null while the panel is hidden
     RowStager m_stager;
     FrameRow *m_header;

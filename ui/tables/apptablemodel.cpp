@@ -50,7 +50,7 @@ const AppCell *AppTableModel::cellAt(const QModelIndex &index) const
     return entryAt(index.row()) ? &m_table->rows[index.row()].cells[index.column()] : nullptr;
 }
 
-std::span<const CellSpan> AppTableModel::spansAt(const QModelIndex &index) const
+std::span<const CellSpan> AppTableModel::linkAndProblemSpansAt(const QModelIndex &index) const
 {
     return cellAt(index) ? cellAt(index)->spans : std::span<const CellSpan>();
 }

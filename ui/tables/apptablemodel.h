@@ -21,9 +21,15 @@ public:
     [[nodiscard]] const AppCell *cellAt(const QModelIndex &index) const;
 
     [[nodiscard]] QByteArray keyAt(int row) const override;
-    [[nodiscard]] int placeOf(const QByteArray &key) const override { return m_table->places.value(key, -1); }
-    [[nodiscard]] QString searched() const override { return m_table->source.filter.text().pattern.text; }
-    [[nodiscard]] std::span<const CellSpan> spansAt(const QModelIndex &index) const override;
+    [[nodiscard]] int rowOfKey(const QByteArray &key) const override
+    {
+        return m_table->places.value(key, -1);
+    }
+    [[nodiscard]] QString highlightedSearchText() const override
+    {
+        return m_table->source.filter.text().pattern.text;
+    }
+    [[nodiscard]] std::span<const CellSpan> linkAndProblemSpansAt(const QModelIndex &index) const override;
 
     [[nodiscard]] int columnCount(const QModelIndex &parent = {}) const override
     {

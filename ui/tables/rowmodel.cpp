@@ -51,7 +51,7 @@ void RowModel::updateRows(int count, bool keepsPlaces, const std::function<void(
         take();
         QModelIndexList to;
         for (qsizetype i = 0; i < from.size(); ++i)
-            to += index(placeOf(keys[i]), from[i].column());
+            to += index(rowOfKey(keys[i]), from[i].column());
         changePersistentIndexList(from, to);
         emit layoutChanged({}, VerticalSortHint);
     }
@@ -93,7 +93,7 @@ bool RowModel::setData(const QModelIndex &index, const QVariant &value, int role
 {
     if (role != Qt::EditRole || !flags(index).testFlag(Qt::ItemIsEditable))
         return false;
-    emit typed(index, value.toString());
+    emit cellEdited(index, value.toString());
     return true;
 }
 

@@ -30,12 +30,15 @@ public:
     /// Empty for a row that does not exist.
     [[nodiscard]] virtual QByteArray keyAt(int row) const = 0;
     /// -1 for a key that has no row.
-    [[nodiscard]] virtual int placeOf(const QByteArray &key) const = 0;
+    [[nodiscard]] virtual int rowOfKey(const QByteArray &key) const = 0;
     /// The text to highlight in the cells.
-    [[nodiscard]] virtual QString searched() const = 0;
+    [[nodiscard]] virtual QString highlightedSearchText() const = 0;
     /// Whether the column headers have a second line, which shows typeRole.
-    [[nodiscard]] virtual bool hasTypes() const { return false; }
-    [[nodiscard]] virtual std::span<const CellSpan> spansAt(const QModelIndex &) const { return {}; }
+    [[nodiscard]] virtual bool showsColumnTypes() const { return false; }
+    [[nodiscard]] virtual std::span<const CellSpan> linkAndProblemSpansAt(const QModelIndex &) const
+    {
+        return {};
+    }
     /// Requests the remaining time of the leases in these rows, instead of those from the last call.
     void requestLeaseTimes(int first, int last);
 
@@ -43,12 +46,12 @@ public:
     {
         return parent.isValid() ? 0 : m_rows;
     }
-    /// Changes no data. It emits typed() for an edited cell.
+    /// Changes no data. It emits cellEdited() for an edited cell.
     bool setData(const QModelIndex &index, const QVariant &value, int role) override;
 
 signals:
     void rowsAboutToMove(); ///< emitted before layoutAboutToBeChanged()
-    void typed(const QModelIndex &cell, const QString &text);
+    void cellEdited(const QModelIndex &cell, const QString &text);
 
 protected:
     RowModel(KeySpace &keys, QObject *parent);

@@ -116,11 +116,12 @@ TableActions::TableActions(const Parts &parts, ActionRegistry &registry)
 
 void TableActions::connectEdits()
 {
-    connect(&m_parts.model, &TableModel::typed, this, [this](const QModelIndex &cell, const QString &text) {
-        stage({.path = m_parts.model.columns()[cell.column()].path,
-               .typed = text.toUtf8(),
-               .isText = m_parts.model.kindOf(cell.column()) == Datum::Kind::Text});
-    });
+    connect(&m_parts.model, &TableModel::cellEdited, this,
+            [this](const QModelIndex &cell, const QString &text) {
+                stage({.path = m_parts.model.columns()[cell.column()].path,
+                       .typed = text.toUtf8(),
+                       .isText = m_parts.model.kindOf(cell.column()) == Datum::Kind::Text});
+            });
     connect(&m_stager, &RowStager::refused, this,
             [this](const RowStager::Refusal &refusal, const RowStager::Edit &edit) {
                 warn(refusalText(refusal, m_parts.model.contents()->layout));

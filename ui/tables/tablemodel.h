@@ -36,9 +36,12 @@ public:
     {
         return entryAt(row) ? entryAt(row)->key : QByteArray();
     }
-    [[nodiscard]] int placeOf(const QByteArray &key) const override { return m_contents->placeOf(key); }
-    [[nodiscard]] QString searched() const override { return m_contents->query.filter.pattern.text; }
-    [[nodiscard]] bool hasTypes() const override { return true; }
+    [[nodiscard]] int rowOfKey(const QByteArray &key) const override { return m_contents->placeOf(key); }
+    [[nodiscard]] QString highlightedSearchText() const override
+    {
+        return m_contents->query.filter.pattern.text;
+    }
+    [[nodiscard]] bool showsColumnTypes() const override { return true; }
 
     [[nodiscard]] int columnCount(const QModelIndex &parent = {}) const override
     {

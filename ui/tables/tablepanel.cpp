@@ -129,7 +129,7 @@ QWidget *TablePanel::makePreview()
     head->parts().addWidget(m_name, 1);
     head->parts().addWidget(m_format);
     head->parts().addWidget(m_secret);
-    connect(m_secret, &SecretButton::switched, this, &TablePanel::showValue);
+    connect(m_secret, &SecretButton::maskingChanged, this, &TablePanel::showValue);
     head->parts().addWidget(button);
     m_value->setObjectName(QStringLiteral("tableValue"));
     m_value->setAccessibleName(tr("Row value"));

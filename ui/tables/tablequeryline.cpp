@@ -52,7 +52,7 @@ TableQueryLine::TableQueryLine(FolderTable &table, QueryField &field, QWidget *p
     }
     links->addStretch(1);
     QVBoxLayout *const column = newColumn(this);
-    ReadingLine *const reading = field.makeReadingLine(this);
+    ReadingLine *const reading = field.makeInterpretationLine(this);
     column->addWidget(reading);
     column->addLayout(lineRow);
     column->addLayout(links);

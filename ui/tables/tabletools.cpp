@@ -37,14 +37,15 @@ TableTools::TableTools(FolderTable &table, Preferences &preferences, QWidget *pa
     m_columns->setWords(tr("Columns"));
     QHBoxLayout *const search = newRow(this, 4);
     search->addWidget(m_filter, 1);
-    search->addWidget(m_filter->makeStar(preferences, this));
+    search->addWidget(m_filter->makeSavedQueriesButton(preferences, this));
     QHBoxLayout *const choices = newRow(m_choices, styleSpacing);
     for (QWidget *const button : {m_keyType, m_format, m_columns})
         choices->addWidget(button);
     connect(m_filter, &QueryField::queryChanged, this, [this] {
-        m_table.setQuery({m_filter->reading().text(), m_table.query().sorted, m_table.query().isDescending});
+        m_table.setQuery(
+            {m_filter->interpretedQuery().text(), m_table.query().sorted, m_table.query().isDescending});
     });
-    connect(m_filter, &QueryField::catalogWanted, this,
+    connect(m_filter, &QueryField::fieldCatalogRequested, this,
             [this] { m_filter->setCatalog(m_table.contents()->catalog); });
     connect(&table, &FolderTable::changed, this, &TableTools::refresh);
 }
@@ -58,7 +59,7 @@ void TableTools::refresh()
                            : tr("Values: %1").arg(formatName(encodingName(layout.encoding))));
     if (!m_filter->hasFocus() || m_table.contents()->rows.empty()) // the offers stay while the user types
         m_filter->setCatalog(m_table.contents()->catalog);
-    if (m_filter->reading().text().pattern.text != m_table.query().filter.pattern.text)
+    if (m_filter->interpretedQuery().text().pattern.text != m_table.query().filter.pattern.text)
         m_filter->setQuery(QueryText(m_table.query().filter));
 }
 

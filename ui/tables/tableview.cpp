@@ -56,7 +56,7 @@ public:
 
     [[nodiscard]] QSize sizeHint() const override
     {
-        return {0, (m_model.hasTypes() ? 2 : 1) * fontMetrics().height() + 7};
+        return {0, (m_model.showsColumnTypes() ? 2 : 1) * fontMetrics().height() + 7};
     }
 
 protected:
@@ -107,7 +107,7 @@ public:
         const QRect area = textArea(option);
         option.icon.paint(painter, QRect(option.rect.left() + cellPadding, area.top(), 14, area.height()));
         const QString text = QFontMetrics(option.font).elidedText(option.text, Qt::ElideRight, area.width());
-        const QString searched = m_model.searched().trimmed();
+        const QString searched = m_model.highlightedSearchText().trimmed();
         const bool isRemark = index.data(RowModel::remarkRole).toBool();
         if (const qsizetype at = text.indexOf(searched, 0, Qt::CaseInsensitive);
             at >= 0 && !searched.isEmpty() && !isRemark)
@@ -120,7 +120,7 @@ public:
             painter->setPen(colour);
             drawInOwnDirection(*painter, area, int(option.displayAlignment), text);
         };
-        for (const CellSpan &span : m_model.spansAt(index)) {
+        for (const CellSpan &span : m_model.linkAndProblemSpansAt(index)) {
             const QRect place = placeOf(option, span.begin, span.end);
             draw(rest & place.adjusted(0, 0, 0, 2),
                  readable(span.isFault() ? toneText(palette, Tone::Warning) : palette.color(QPalette::Link),
@@ -138,7 +138,7 @@ public:
                                     const QPoint &place) const
     {
         initStyleOption(&option, index);
-        for (const CellSpan &span : m_model.spansAt(index)) {
+        for (const CellSpan &span : m_model.linkAndProblemSpansAt(index)) {
             if (placeOf(option, span.begin, span.end).contains(place))
                 return span.target;
         }
@@ -220,12 +220,12 @@ TableView::TableView(RowModel &model, QWidget *parent)
     setContextMenuPolicy(Qt::CustomContextMenu);
     horizontalHeader()->setSectionsClickable(true);
     connect(horizontalScrollBar(), &QScrollBar::valueChanged, viewport(), qOverload<>(&QWidget::update));
-    ColumnPolicy::of(*this)->setScrolls(true);
+    ColumnPolicy::of(*this)->setScrollsHorizontally(true);
     connect(&model, &RowModel::modelAboutToBeReset, this,
             [this] { m_current = m_model.keyAt(currentIndex().row()); });
     connect(&model, &RowModel::modelReset, this, [this] {
         measureColumns();
-        setCurrentIndex(m_model.index(std::max(m_model.placeOf(m_current), hasFocus() ? 0 : -1), 0));
+        setCurrentIndex(m_model.index(std::max(m_model.rowOfKey(m_current), hasFocus() ? 0 : -1), 0));
         tick();
     });
     // Qt moves a selection row by row, and keeps a large one of all rows whichever keys these are then.
@@ -321,7 +321,7 @@ void TableView::widenForNames()
 QByteArray TableView::linkAt(const QPoint &place) const
 {
     const QModelIndex cell = indexAt(place);
-    if (m_model.spansAt(cell).empty())
+    if (m_model.linkAndProblemSpansAt(cell).empty())
         return {};
     QStyleOptionViewItem option;
     initViewItemOption(&option);

@@ -23,10 +23,10 @@ struct ImportFaultText
 public:
     static QString of(const ImportFault &fault);
     static QString of(const TransferFailure &failure);
-    static QString separators(const QString &characters);
+    static QString separatorNames(const QString &characters);
 };
 
-QString ImportFaultText::separators(const QString &characters)
+QString ImportFaultText::separatorNames(const QString &characters)
 {
     QStringList names;
     for (const QChar separator : characters)
@@ -145,7 +145,7 @@ QString ImportFaultText::of(const ImportFault &fault)
 
     case UnclearSeparator:
         return tr("Several separators fit this table (%1). Choose one under Separator.")
-            .arg(separators(fault.detail));
+            .arg(separatorNames(fault.detail));
     case UnclearColumns:
         return tr("It is unclear which columns hold keys and values. Choose them under Key column and Value "
                   "column.");

@@ -98,8 +98,8 @@ QString lagText(const LiveFeed &feed)
     const FeedLag &lag = feed.lag();
     if (lag.isBehind())
         return StoreWords::tr("%1 behind", "a duration")
-            .arg(formatDuration(std::chrono::milliseconds(lag.milliseconds())));
-    if (lag.isUnknown())
+            .arg(formatDuration(std::chrono::milliseconds(lag.lagMilliseconds())));
+    if (lag.isWatchLagUnknown())
         return StoreWords::tr("lag unknown");
     return lag.isCatchingUp() ? StoreWords::tr("catching up") : QString();
 }
@@ -111,7 +111,7 @@ QString lagReason(const LiveFeed &feed)
                               "open key are polled until the load drops.");
     if (feed.isPolling())
         return heldBackText();
-    if (feed.lag().isUnknown())
+    if (feed.lag().isWatchLagUnknown())
         return StoreWords::tr("The server has not reported its revision lately, so changes may arrive late.");
     return StoreWords::tr("Changes are arriving late. The cluster is at revision %1.")
         .arg(formatNumber(feed.lag().storePosition().value));

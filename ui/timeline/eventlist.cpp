@@ -119,17 +119,17 @@ EventList::EventList(const PastKeys &past, QAction *slowRequests, const QList<QA
     setTabOrder(m_field, &m_reading->link());
     setTabOrder(&m_reading->link(), m_table);
 
-    connect(m_empty, &EmptyView::activated, this, &EventList::emptyButtonClicked);
+    connect(m_empty, &EmptyView::activated, this, &EventList::emptyViewButtonClicked);
     const auto search = [this] {
         showRows();
         emit selectionChanged();
     };
     m_search.setSingleShot(true);
     connect(&m_search, &QTimer::timeout, this, search);
-    connect(m_reading, &ReadingLine::changed, this, search);
+    connect(m_reading, &ReadingLine::effectiveFilterChanged, this, search);
     connect(m_field, &FilterField::listRequested, this, &EventList::focusRows);
     connect(m_field, &FilterField::left, this, &EventList::focusRows);
-    connect(&past, &PastKeys::changed, m_table->viewport(), qOverload<>(&QWidget::update));
+    connect(&past, &PastKeys::oldestRevisionChanged, m_table->viewport(), qOverload<>(&QWidget::update));
     showRows();
 }
 
@@ -152,7 +152,7 @@ void EventList::buildTable(const QList<QAction *> &menu)
     });
     connect(m_table, &QAbstractItemView::activated, this, [this](const QModelIndex &index) {
         m_table->selectRow(index.row());
-        emit activated();
+        emit eventActivated();
     });
     connect(m_table, &QAbstractItemView::entered, this, [this](const QModelIndex &index) {
         m_table->viewport()->setCursor(linkedRevisionAt(index) != 0 ? Qt::PointingHandCursor
@@ -280,10 +280,10 @@ void EventList::fitTimeColumn()
     int widest = fontMetrics().horizontalAdvance(QStringLiteral("00:00:00"));
     const std::vector<TimelineEvent> &events = m_excerpt->events;
     const auto dated = std::ranges::find_if(events, [](const TimelineEvent &one) { return one.latest != 0; });
-    const auto rough =
-        std::find_if(dated, events.end(), [](const TimelineEvent &one) { return !one.hasCloseTime(); });
+    const auto rough = std::find_if(dated, events.end(),
+                                    [](const TimelineEvent &one) { return !one.hasPreciseStartTime(); });
     const auto close = std::find_if(dated, events.end(), [](const TimelineEvent &one) {
-        return one.hasCloseTime() && one.latest - one.earliest > exactEventSpan;
+        return one.hasPreciseStartTime() && one.latest - one.earliest > exactEventSpan;
     });
     for (const auto event : {events.begin(), dated, rough, close}) {
         if (event != events.end())
@@ -326,7 +326,7 @@ ListCell EventList::cellOf(const QByteArray &id, int column) const
         return {.text = text.source, .tone = Tone::Muted};
     const bool isCritical = text.severity == Severity::Critical;
     QStringList details;
-    if (event->earliest != 0 && !event->hasCloseTime())
+    if (event->earliest != 0 && !event->hasPreciseStartTime())
         details += eventBeginText(*event);
     if (!text.detail.isEmpty())
         details += text.detail;

@@ -56,9 +56,9 @@ public:
 signals:
     /// Emitted when the selection or the filter changes, but not by setExcerpt().
     void selectionChanged();
-    void activated();
+    void eventActivated();
     void revisionClicked(qint64 revision);
-    void emptyButtonClicked();
+    void emptyViewButtonClicked();
 
 private:
     void buildTable(const QList<QAction *> &menu);

@@ -103,7 +103,7 @@ QString shortEventBeginText(const TimelineEvent &event)
 {
     if (event.latest == 0)
         return EventLook::tr("no time");
-    if (!event.hasCloseTime())
+    if (!event.hasPreciseStartTime())
         return EventLook::tr("before %1").arg(momentText(event.latest));
     return event.latest - event.earliest <= exactEventSpan
                ? momentText(event.time())

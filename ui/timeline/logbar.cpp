@@ -130,7 +130,7 @@ QString LogBar::pasteInto(LogSet &logs)
     return {};
 }
 
-void LogBar::setForeignLogs(const QStringList &paths)
+void LogBar::setLogsOfOtherClusters(const QStringList &paths)
 {
     if (std::exchange(m_foreignLogs, paths) != paths && !m_logs.isReading())
         showNextMessage();
@@ -168,7 +168,7 @@ void LogBar::refresh()
     // Forget dismissed messages, so that they appear again when the same log is added again.
     if (m_logs.sources().empty())
         m_closedMessages.clear();
-    for (const QString &path : m_logs.repeats())
+    for (const QString &path : m_logs.pathsAddedAgain())
         m_closedMessages.remove(repeatSentence(path));
     showChips();
     showNextMessage();
@@ -299,12 +299,12 @@ void LogBar::showNextMessage()
                  EventText::damagedLinesOf(LogDialog::nameOf(file.path), file.cutLines, file.wrappedLines)))
             return;
     }
-    for (const QString &copy : m_logs.copies()) {
+    for (const QString &copy : m_logs.pathsSkippedAsDuplicates()) {
         if (tell(Severity::Note,
                  tr("%1 was skipped, because another log contains all of it.").arg(LogDialog::nameOf(copy))))
             return;
     }
-    for (const QString &path : m_logs.repeats()) {
+    for (const QString &path : m_logs.pathsAddedAgain()) {
         if (tell(Severity::Note, repeatSentence(path)))
             return;
     }

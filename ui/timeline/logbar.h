@@ -34,7 +34,7 @@ public:
     [[nodiscard]] QAction *addFileAction() const { return m_addFile; }
     [[nodiscard]] QAction *pasteAction() const { return m_paste; }
     /// Shows a warning that these logs seem to come from another cluster.
-    void setForeignLogs(const QStringList &paths);
+    void setLogsOfOtherClusters(const QStringList &paths);
 
     /// Adds the clipboard's text or copied files to `logs`. Returns an error message, or nothing on success.
     [[nodiscard]] static QString pasteInto(LogSet &logs);

@@ -108,10 +108,11 @@ LogDialog::LogDialog(LogSet &logs, size_t index, QWidget *parent)
         logs.remove(path);
     });
     connect(this, &QDialog::accepted, &logs, [&logs, path = source.path, member, zone, year] {
-        logs.update({.path = path,
-                     .member = member ? member->text().trimmed() : QString(),
-                     .utcOffset = zone ? std::optional(zone->currentData().toInt()) : std::nullopt,
-                     .year = year ? year->value() : 0});
+        logs.updateSourceSettings(
+            {.path = path,
+             .member = member ? member->text().trimmed() : QString(),
+             .utcOffset = zone ? std::optional(zone->currentData().toInt()) : std::nullopt,
+             .year = year ? year->value() : 0});
     });
 }
 

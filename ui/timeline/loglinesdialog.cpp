@@ -85,7 +85,7 @@ LogLinesDialog::LogLinesDialog(const LogSet &logs, const LogFilter &filter, bool
     layout->addWidget(m_text, 1);
     layout->addLayout(buttons);
     connect(close, &QPushButton::clicked, this, &QDialog::reject);
-    connect(m_values, &SecretButton::switched, this, &LogLinesDialog::showLines);
+    connect(m_values, &SecretButton::maskingChanged, this, &LogLinesDialog::showLines);
 
     m_reading = onWorker(
         this,

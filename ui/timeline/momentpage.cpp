@@ -102,11 +102,12 @@ void MomentPage::displayEvent(const TimelineEvent &event, const TimelineEvent *n
     if (event.isOngoing)
         facts += Fact{tr("last seen at %1"), spanEndText(extentOf(event))};
     else if (lasts)
-        facts += Fact{event.ending() == TimelineEvent::Ending::AtTheLatest ? tr("ended by %1")
-                      : event.ending() == TimelineEvent::Ending::OrLater   ? tr("lasted at least until %1")
-                      : beginsInSpan                                       ? tr("ended at %1")
-                                                                           : tr("to %1", "the end of a span"),
-                      spanEndText({event.latest, event.end})};
+        facts +=
+            Fact{event.endTimeCertainty() == TimelineEvent::Ending::AtTheLatest ? tr("ended by %1")
+                 : event.endTimeCertainty() == TimelineEvent::Ending::OrLater ? tr("lasted at least until %1")
+                 : beginsInSpan                                               ? tr("ended at %1")
+                                : tr("to %1", "the end of a span"),
+                 spanEndText({event.latest, event.end})};
     if (event.firstRevision != 0)
         facts += revision(alone, event.firstRevision);
     if (event.firstRevision != 0 && event.lastRevision > event.firstRevision)
@@ -128,7 +129,7 @@ void MomentPage::displayEvent(const TimelineEvent &event, const TimelineEvent *n
     // Mention the next event only if it certainly began after this one, and within five minutes.
     constexpr qint64 soon = 5 * 60'000;
     const bool isCertainlyLater =
-        next && event.hasCloseTime() && next->hasCloseTime() && next->earliest >= event.latest;
+        next && event.hasPreciseStartTime() && next->hasPreciseStartTime() && next->earliest >= event.latest;
     if (isCertainlyLater && next->time() - event.time() <= soon) {
         const std::chrono::seconds later(std::max<qint64>(next->time() / 1'000 - event.time() / 1'000, 1));
         lines += tr("About %1 later: %2").arg(formatDuration(later), EventText::of(*next).title);
@@ -156,7 +157,7 @@ void MomentPage::displayTime(qint64 time, qint64 lowest, qint64 highest)
              false);
 }
 
-void MomentPage::displaySpan(TimeSpan requests, bool hasCharts)
+void MomentPage::displaySlowRequestsInSpan(TimeSpan requests, bool hasCharts)
 {
     if (requests.end == 0) {
         m_facts->setFacts({});

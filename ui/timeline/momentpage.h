@@ -36,7 +36,7 @@ public:
     /// At `time`, the cluster's revision was between `lowest` and `highest`; 0 = not known.
     void displayTime(qint64 time, qint64 lowest, qint64 highest);
     /// Ranks the slow requests in the span `requests`. An empty span means that no log covers the range.
-    void displaySpan(TimeSpan requests, bool hasCharts);
+    void displaySlowRequestsInSpan(TimeSpan requests, bool hasCharts);
     /// Shows why the "Keys at This Time" button is disabled. An empty `reason` hides the note.
     void setKeysUnavailableReason(const QString &reason);
     /// Pass true if this pane replaces the event list, as in a narrow window. It then has a Back button.

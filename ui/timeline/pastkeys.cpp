@@ -45,7 +45,7 @@ void PastKeys::refreshOldestRevision()
     m_asking.then(this, [this](const Result<HistorySpan> &span) {
         // Ignore a failed request: the revision links stay enabled, and the Time Travel page reports errors.
         if (span && std::exchange(m_oldest, span->oldest) != span->oldest)
-            emit changed();
+            emit oldestRevisionChanged();
     });
 }
 

@@ -30,7 +30,7 @@ public:
     [[nodiscard]] QString unavailableReason(qint64 revision, qint64 time) const;
 
 signals:
-    void changed();
+    void oldestRevisionChanged();
 
 private:
     KeySpace *m_keys;

@@ -109,7 +109,7 @@ SlowRequestView::SlowRequestView(LogSet &logs, QWidget *parent)
 
 SlowRequestView::~SlowRequestView()
 {
-    cancel();
+    cancelRanking();
 }
 
 void SlowRequestView::setEvent(const TimelineEvent &event)
@@ -158,7 +158,7 @@ void SlowRequestView::setFilter(const LogFilter &filter, bool isOfRequests)
 
 void SlowRequestView::startRanking()
 {
-    cancel();
+    cancelRanking();
     m_digest = m_logs.digest();
     const bool hasLogs = m_digest && m_filter;
     const bool hasTable = hasLogs && m_isOfRequests;
@@ -177,7 +177,7 @@ void SlowRequestView::startRanking()
 
 void SlowRequestView::rereadAndRank()
 {
-    cancel();
+    cancelRanking();
     m_isCancelled = std::make_shared<std::atomic<bool>>();
     m_incomplete->setText(tr("Reading logs…"), tr("Stop"));
     const LogOptions options{.isCancelled = m_isCancelled, .requestTimes = m_filter};
@@ -201,7 +201,7 @@ void SlowRequestView::rereadAndRank()
         });
 }
 
-void SlowRequestView::cancel()
+void SlowRequestView::cancelRanking()
 {
     if (const auto isCancelled = std::exchange(m_isCancelled, {}))
         *isCancelled = true;

@@ -41,7 +41,7 @@ private:
     void setFilter(const LogFilter &filter, bool isOfRequests);
     void startRanking();
     void rereadAndRank();
-    void cancel();
+    void cancelRanking();
     void showRanking(SlowRequestRanking ranking);
     [[nodiscard]] QString summary() const;
     [[nodiscard]] ListCell cellOf(const QByteArray &id, int column) const;

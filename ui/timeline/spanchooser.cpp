@@ -73,7 +73,7 @@ void SpanChooser::zoomTo(TimeSpan span)
     const qint64 more = std::max<qint64>(shortest - (span.end - span.begin), 0) / 2;
     m_dragged.push_back({span.begin - more, span.end + more});
     updateButtonText();
-    emit changed();
+    emit timeSpanChanged();
 }
 
 void SpanChooser::zoomOut()
@@ -81,7 +81,7 @@ void SpanChooser::zoomOut()
     if (isZoomedIn())
         m_dragged.pop_back();
     updateButtonText();
-    emit changed();
+    emit timeSpanChanged();
 }
 
 void SpanChooser::extendSpanBackTo(qint64 time)
@@ -114,7 +114,7 @@ void SpanChooser::setMinutes(int minutes)
     m_showsLogs = false;
     m_dragged.clear();
     updateButtonText();
-    emit changed();
+    emit timeSpanChanged();
 }
 
 QString SpanChooser::durationLabel(int minutes)
@@ -139,7 +139,7 @@ void SpanChooser::fillMenu(QMenu &menu)
         m_dragged.clear();
         m_showsLogs = true;
         updateButtonText();
-        emit changed();
+        emit timeSpanChanged();
     });
 }
 

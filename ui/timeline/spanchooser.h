@@ -47,7 +47,7 @@ public:
 
 signals:
     /// Emitted when the chosen range changes, except by adjustToLogs().
-    void changed();
+    void timeSpanChanged();
 
 private:
     void fillMenu(QMenu &menu);

@@ -155,7 +155,8 @@ void TimelineCharts::rebuild()
         if (row.highest)
             m_rows.push_back(row);
     }
-    for (size_t row = 0; row < m_rows.size(); ++row) // set all titles first: namesWidth() reads them
+    for (size_t row = 0; row < m_rows.size();
+         ++row) // set all titles first: chartNameColumnWidth() reads them
         m_names[row]->setWords(EventText::titleOf(m_rows[row].chart->kind));
     for (size_t row = 0; row < m_names.size(); ++row) {
         MenuButton &name = *m_names[row];
@@ -163,11 +164,12 @@ void TimelineCharts::rebuild()
             name.hide();
             continue;
         }
-        name.setGeometry(10, int(row) * rowHeight() + 4, std::min(name.sizeHint().width(), namesWidth() - 10),
+        name.setGeometry(10, int(row) * rowHeight() + 4,
+                         std::min(name.sizeHint().width(), chartNameColumnWidth() - 10),
                          fontMetrics().height() + 6);
         name.show();
     }
-    setFixedHeight(marksArea().bottom() + fontMetrics().height() + 11);
+    setFixedHeight(eventMarksArea().bottom() + fontMetrics().height() + 11);
     placeMarks();
     updateDescription();
 }
@@ -178,7 +180,7 @@ void TimelineCharts::placeMarks()
     std::map<std::tuple<TimelineEvent::Kind, TimelineEvent::Source, bool>, Severity> severities;
     const std::vector<TimelineEvent> &events = m_excerpt->events;
     const TimeAxis line = axis();
-    const int distance = markWidth();
+    const int distance = eventMarkWidth();
     m_marks.clear();
     for (size_t i = 0; i < events.size(); ++i) {
         const TimelineEvent &event = events[i];
@@ -309,11 +311,11 @@ void TimelineCharts::updateDescription()
 
 const TimelineCharts::Mark *TimelineCharts::markAt(const QPointF &place) const
 {
-    if (m_marks.empty() || place.y() < marksArea().top() || place.y() > marksArea().bottom())
+    if (m_marks.empty() || place.y() < eventMarksArea().top() || place.y() > eventMarksArea().bottom())
         return nullptr;
     const auto distance = [&place](const Mark &mark) { return std::abs(mark.x - place.x()); };
     const Mark &nearest = *std::ranges::min_element(m_marks, {}, distance);
-    return distance(nearest) <= markWidth() * 0.7 ? &nearest : nullptr;
+    return distance(nearest) <= eventMarkWidth() * 0.7 ? &nearest : nullptr;
 }
 
 QString TimelineCharts::tipAt(const QPoint &place) const
@@ -359,7 +361,7 @@ bool TimelineCharts::event(QEvent *event)
 void TimelineCharts::mousePressEvent(QMouseEvent *event)
 {
     const double x = event->position().x();
-    if (m_excerpt->span.end == 0 || x < axis().left - markWidth())
+    if (m_excerpt->span.end == 0 || x < axis().left - eventMarkWidth())
         return;
     m_drag.reset();
     if (event->button() == Qt::LeftButton)
@@ -457,7 +459,7 @@ void TimelineCharts::keyPressEvent(QKeyEvent *event)
         if (const std::optional<TimeSpan> drag = std::exchange(m_drag, {}))
             emit spanChosen({std::min(drag->begin, drag->end), std::max(drag->begin, drag->end)});
         else
-            emit activated();
+            emit enterPressed();
         return;
     case Qt::Key_Escape:
         m_pressX.reset();

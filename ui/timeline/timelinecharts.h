@@ -53,7 +53,7 @@ signals:
     void timeChosen(qint64 time);
     void spanChosen(etcdscope::TimeSpan span);
     /// Enter was pressed while no time range was being selected.
-    void activated();
+    void enterPressed();
 
 protected:
     bool event(QEvent *event) override;
@@ -103,13 +103,13 @@ private:
 
     // Defined in timelinechartspainting.cpp.
     [[nodiscard]] int rowHeight() const;
-    [[nodiscard]] int namesWidth() const;
-    [[nodiscard]] int markWidth() const;
-    [[nodiscard]] QRect marksArea() const;
-    void paintBands(QPainter &painter) const;
+    [[nodiscard]] int chartNameColumnWidth() const;
+    [[nodiscard]] int eventMarkWidth() const;
+    [[nodiscard]] QRect eventMarksArea() const;
+    void paintTimeRangeBackgrounds(QPainter &painter) const;
     void paintScale(QPainter &painter, const Row &row, const QRectF &plot) const;
     void paintChart(QPainter &painter, const Row &row, int top) const;
-    void paintMarks(QPainter &painter) const;
+    void paintEventMarks(QPainter &painter) const;
     void paintAxis(QPainter &painter) const;
 
     std::shared_ptr<const TimelineExcerpt> m_excerpt = std::make_shared<TimelineExcerpt>();

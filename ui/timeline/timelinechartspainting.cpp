@@ -55,7 +55,7 @@ int TimelineCharts::rowHeight() const
     return 3 * fontMetrics().height() + 19;
 }
 
-int TimelineCharts::namesWidth() const
+int TimelineCharts::chartNameColumnWidth() const
 {
     int needed = std::min(23 * fontMetrics().horizontalAdvance(u'0'), width() / 4);
     for (size_t row = 0; row < m_rows.size(); ++row)
@@ -63,19 +63,19 @@ int TimelineCharts::namesWidth() const
     return std::min(needed, width() / 3);
 }
 
-int TimelineCharts::markWidth() const
+int TimelineCharts::eventMarkWidth() const
 {
     return fontMetrics().height();
 }
 
-QRect TimelineCharts::marksArea() const
+QRect TimelineCharts::eventMarksArea() const
 {
     return {0, int(m_rows.size()) * rowHeight(), width(), fontMetrics().height() + 12};
 }
 
 TimeAxis TimelineCharts::axis() const
 {
-    const int left = namesWidth() + 8 * fontMetrics().horizontalAdvance(u'0');
+    const int left = chartNameColumnWidth() + 8 * fontMetrics().horizontalAdvance(u'0');
     return {m_excerpt->span, double(left), double(std::max(width() - timelineMargin, left + 1))};
 }
 
@@ -84,27 +84,27 @@ void TimelineCharts::paintEvent(QPaintEvent *)
     QPainter painter(this);
     painter.setLayoutDirection(Qt::LeftToRight); // time always runs from left to right
     painter.fillRect(rect(), palette().base());
-    paintBands(painter);
+    paintTimeRangeBackgrounds(painter);
     if (cursorTime() != 0)
-        painter.fillRect(QRectF(qRound(axis().xOf(cursorTime())), 0, 1, marksArea().bottom() + 4),
+        painter.fillRect(QRectF(qRound(axis().xOf(cursorTime())), 0, 1, eventMarksArea().bottom() + 4),
                          toneText(palette(), Tone::Muted));
     for (size_t i = 0; i < m_rows.size(); ++i)
         paintChart(painter, m_rows[i], int(i) * rowHeight());
-    paintMarks(painter);
+    paintEventMarks(painter);
     paintAxis(painter);
     painter.fillRect(0, height() - 1, width(), 1, palette().midlight());
     if (hasFocus())
         painter.fillRect(0, 0, 2, height(), palette().link());
 }
 
-void TimelineCharts::paintBands(QPainter &painter) const
+void TimelineCharts::paintTimeRangeBackgrounds(QPainter &painter) const
 {
     const TimeAxis line = axis();
     const auto band = [&](TimeSpan span, double leastWidth) {
         const double left = line.xOf(std::min(span.begin, span.end));
         const double width = line.xOf(std::max(span.begin, span.end)) - left;
         const double more = std::max(leastWidth - width, 0.0);
-        return QRectF(left - more / 2, 0, width + more, marksArea().bottom());
+        return QRectF(left - more / 2, 0, width + more, eventMarksArea().bottom());
     };
     const auto tint = [](QColor colour, int alpha) {
         colour.setAlpha(alpha);
@@ -121,9 +121,9 @@ void TimelineCharts::paintBands(QPainter &painter) const
     const auto hatch = [&](TimeSpan span, const QString &words, bool isLogged) {
         const QBrush brush(tint(palette().color(QPalette::Mid), 170), Qt::BDiagPattern);
         const QRectF place = band(span, 1);
-        painter.fillRect(place.adjusted(0, marksArea().top(), 0, 0), brush);
+        painter.fillRect(place.adjusted(0, eventMarksArea().top(), 0, 0), brush);
         // The label goes into the topmost hatched chart that has no quota label, or else into the Events row.
-        double wordsY = marksArea().center().y();
+        double wordsY = eventMarksArea().center().y();
         for (size_t row = m_rows.size(); row-- > 0;) {
             if (isLogged && m_rows[row].chart->kind == TimelineChart::Kind::SlowestRequest)
                 continue;
@@ -135,7 +135,7 @@ void TimelineCharts::paintBands(QPainter &painter) const
         QRectF label(0, 0, painter.fontMetrics().horizontalAdvance(words) + 8,
                      painter.fontMetrics().height());
         label.moveCenter({place.center().x(), wordsY});
-        if (label.width() + 2 * markWidth() <= place.width()) {
+        if (label.width() + 2 * eventMarkWidth() <= place.width()) {
             painter.fillRect(label, palette().base());
             painter.drawText(label, Qt::AlignCenter, words);
         }
@@ -180,7 +180,7 @@ void TimelineCharts::paintChart(QPainter &painter, const Row &row, int top) cons
     painter.fillRect(0, top + rowHeight() - 1, width(), 1, palette().midlight());
     paintScale(painter, row, plot);
 
-    const QRect words(timelineMargin, top + text + 10, namesWidth() - timelineMargin, text);
+    const QRect words(timelineMargin, top + text + 10, chartNameColumnWidth() - timelineMargin, text);
     QFont bold = font();
     bold.setBold(true);
     painter.setFont(bold);
@@ -225,9 +225,9 @@ void TimelineCharts::paintChart(QPainter &painter, const Row &row, int top) cons
     painter.restore();
 }
 
-void TimelineCharts::paintMarks(QPainter &painter) const
+void TimelineCharts::paintEventMarks(QPainter &painter) const
 {
-    const QRect area = marksArea();
+    const QRect area = eventMarksArea();
     painter.setFont(font());
     painter.setPen(toneText(palette(), Tone::Muted));
     painter.drawText(area.adjusted(timelineMargin, 0, 0, 0), Qt::AlignLeft | Qt::AlignVCenter, tr("Events"));
@@ -241,7 +241,7 @@ void TimelineCharts::paintMarks(QPainter &painter) const
         const bool isSelected = selected && selected >= &first && selected <= &m_excerpt->events[mark.last];
         const QColor colour = isSelected ? palette().color(QPalette::Link)
                                          : toneText(palette(), eventTone(severity).value_or(Tone::Muted));
-        QRectF place(0, 0, markWidth(), markWidth());
+        QRectF place(0, 0, eventMarkWidth(), eventMarkWidth());
         place.moveCenter({mark.x, area.center().y() + 0.5});
         if (mark.first == mark.last) {
             paintGlyph(painter, place, eventGlyph(first, severity), colour);
@@ -264,7 +264,7 @@ void TimelineCharts::paintMarks(QPainter &painter) const
 void TimelineCharts::paintAxis(QPainter &painter) const
 {
     const TimeAxis line = axis();
-    const int top = marksArea().bottom();
+    const int top = eventMarksArea().bottom();
     painter.fillRect(QRectF(line.left, top, line.right - line.left, 1), palette().mid());
     if (line.span.end == 0)
         return;
@@ -280,7 +280,7 @@ void TimelineCharts::paintAxis(QPainter &painter) const
     if (m_isLive && !nowPlace.intersects(cursorPlace))
         painter.drawText(nowPlace, Qt::AlignCenter, tr("now"));
     if (const QDate day = QDateTime::fromMSecsSinceEpoch(line.span.begin).date(); day != QDate::currentDate())
-        painter.drawText(QRectF(timelineMargin, top + 4, namesWidth(), fontMetrics().height() + 2),
+        painter.drawText(QRectF(timelineMargin, top + 4, chartNameColumnWidth(), fontMetrics().height() + 2),
                          Qt::AlignVCenter, day.toString(Qt::ISODate));
     for (const TimeAxis::Tick &tick : line.ticks(12 * fontMetrics().horizontalAdvance(u'0'))) {
         const QRectF place = placeOf(line.xOf(tick.time), tick.label);

@@ -162,8 +162,8 @@ void TimelinePage::connectParts()
     m_timer.setSingleShot(true);
     connect(&m_timer, &QTimer::timeout, this, &TimelinePage::refresh);
     connect(&m_logs, &LogSet::changed, this, &TimelinePage::refreshSoon);
-    connect(m_span, &SpanChooser::changed, this, &TimelinePage::refresh);
-    connect(m_past, &PastKeys::changed, this, &TimelinePage::refreshSoon);
+    connect(m_span, &SpanChooser::timeSpanChanged, this, &TimelinePage::refresh);
+    connect(m_past, &PastKeys::oldestRevisionChanged, this, &TimelinePage::refreshSoon);
 
     connect(m_find, &QAction::triggered, this, [this] {
         m_parts->turnToList();
@@ -183,13 +183,13 @@ void TimelinePage::connectParts()
     connect(m_charts, &TimelineCharts::spanChosen, m_span, &SpanChooser::zoomTo);
     connect(m_charts, &TimelineCharts::timeChosen, this, &TimelinePage::chooseTime);
     connect(m_charts, &TimelineCharts::eventChosen, m_list, &EventList::select);
-    connect(m_charts, &TimelineCharts::activated, this, [this] {
+    connect(m_charts, &TimelineCharts::enterPressed, this, [this] {
         m_keys && m_keys->isEnabled() && m_chosenTime != 0 ? m_keys->trigger() : openDetailsPane();
     });
     connect(m_list, &EventList::selectionChanged, this, &TimelinePage::showSelection);
-    connect(m_list, &EventList::activated, this, &TimelinePage::openDetailsPane);
+    connect(m_list, &EventList::eventActivated, this, &TimelinePage::openDetailsPane);
     connect(m_list, &EventList::revisionClicked, this, &TimelinePage::showKeysAt);
-    connect(m_list, &EventList::emptyButtonClicked, this,
+    connect(m_list, &EventList::emptyViewButtonClicked, this,
             [this] { m_span->isZoomedIn() ? m_span->zoomOut() : m_logBar->addFileAction()->trigger(); });
     connect(m_page, &MomentPage::revisionClicked, this, &TimelinePage::showKeysAt);
     connect(m_page, &MomentPage::backRequested, this, &TimelinePage::closeDetailsPane);
@@ -253,11 +253,11 @@ void TimelinePage::refresh()
     m_charts->setExcerpt(m_excerpt, m_span->endsNow());
     m_charts->setVisible(span().end != 0);
     m_list->setExcerpt(m_excerpt);
-    m_logBar->setForeignLogs(m_excerpt->foreignLogs);
+    m_logBar->setLogsOfOtherClusters(m_excerpt->foreignLogs);
     ActionRegistry::setUnavailableIf(m_back,
                                      {{!m_span->isZoomedIn(), tr("Drag in the charts to zoom in first.")}});
     ActionRegistry::setUnavailableIf(m_requests,
-                                     {{spanOfRequests().end == 0, tr("The timeline shows no log.")}});
+                                     {{shownSpanWithinLogs().end == 0, tr("The timeline shows no log.")}});
     if (!m_session)
         ActionRegistry::setUnavailableIf(m_report, {{!m_digest, tr("The timeline shows no log.")}});
     updateRecordingTexts();
@@ -268,11 +268,11 @@ void TimelinePage::refresh()
 void TimelinePage::updateRecordingTexts()
 {
     const std::vector<TimeSpan> none;
-    const std::vector<TimeSpan> &seen = m_recorder ? m_recorder->timeline().seen() : none;
+    const std::vector<TimeSpan> &seen = m_recorder ? m_recorder->timeline().observedSpans() : none;
     m_since->setText(seen.empty() ? QString() : tr("recorded since %1").arg(momentText(seen.front().begin)));
     if (m_recorder)
         m_since->setToolTip(
-            plainToolTip(m_recorder->isKept()
+            plainToolTip(m_recorder->isSavingToDisk()
                              ? tr("Recorded while this tab is connected, and saved as local data.")
                              : tr("Recorded while this tab is connected, and discarded when it closes.")));
 
@@ -294,7 +294,7 @@ void TimelinePage::updateRecordingTexts()
 
 /// The part of the visible range that the logs cover. A live range is rounded to whole minutes, because each
 /// change of the range makes the slow requests be ranked again.
-TimeSpan TimelinePage::spanOfRequests() const
+TimeSpan TimelinePage::shownSpanWithinLogs() const
 {
     const TimeSpan logs = wholeSpanOf({.logs = m_digest.get()});
     TimeSpan shown = span();
@@ -314,9 +314,9 @@ void TimelinePage::showSelection()
     const RevisionClock::Revisions then = clock && time != 0
                                               ? clock->revisionAt(time).value_or(RevisionClock::Revisions())
                                               : RevisionClock::Revisions();
-    m_revision = event && event->firstRevision != 0 ? event->firstRevision
-                 : !event || event->hasCloseTime()  ? then.lowest
-                                                    : 0;
+    m_revision = event && event->firstRevision != 0       ? event->firstRevision
+                 : !event || event->hasPreciseStartTime() ? then.lowest
+                                                          : 0;
     // If the event itself changed keys, open the revision just before it, which still has the old values.
     const bool isBefore = event && isChangeOfKeys(*event);
     if (isBefore)
@@ -344,7 +344,7 @@ void TimelinePage::showSelection()
     } else if (time != 0) {
         m_page->displayTime(time, then.lowest, then.highest);
     } else {
-        m_page->displaySpan(spanOfRequests(), !m_excerpt->charts.empty());
+        m_page->displaySlowRequestsInSpan(shownSpanWithinLogs(), !m_excerpt->charts.empty());
     }
 }
 

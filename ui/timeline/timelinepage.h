@@ -75,7 +75,7 @@ private:
     void buildParts(ActionRegistry &registry);
     void connectParts();
     [[nodiscard]] TimelineSources sources() const;
-    [[nodiscard]] TimeSpan spanOfRequests() const;
+    [[nodiscard]] TimeSpan shownSpanWithinLogs() const;
     void refreshSoon();
     void refresh();
     void updateRecordingTexts();

@@ -80,7 +80,7 @@ DifferenceModel::DifferenceModel(QObject *parent)
     : QAbstractTableModel(parent)
     , m_lines(new LineCache(this))
 {
-    connect(m_lines, &LineCache::decoded, this, [this] {
+    connect(m_lines, &LineCache::lineDecoded, this, [this] {
         if (rowCount() > 0)
             emit dataChanged(index(0, ChangeColumn), index(rowCount() - 1, ChangeColumn));
     });
@@ -111,12 +111,12 @@ void DifferenceModel::setPending(PendingInTarget pending)
     emit checksChanged();
 }
 
-PromotedValue DifferenceModel::promotedOf(const ComparedKey &key) const
+PromotedValue DifferenceModel::valueForTarget(const ComparedKey &key) const
 {
     return m_pending.edits.value(key.name, key.promoted);
 }
 
-void DifferenceModel::setLook(const ComparisonLook &look)
+void DifferenceModel::setDisplaySettings(const ComparisonLook &look)
 {
     m_look = look;
     countChecks();
@@ -264,7 +264,7 @@ ListCell DifferenceModel::changeCell(int row) const
     const QString pending = state == Staged   ? tr("staged")
                             : state == Edited ? tr("edited in %1").arg(m_look.target)
                                               : tr("another change is staged");
-    if (!promotedOf(key).refusal && (state == Staged || m_pending.edits.contains(key.name)))
+    if (!valueForTarget(key).refusal && (state == Staged || m_pending.edits.contains(key.name)))
         return {
             .text = pending, .tone = Tone::Changed, .glyph = state == Staged ? Glyph::Check : Glyph::Edit};
     ListCell cell = comparedCell(row);
@@ -275,7 +275,7 @@ ListCell DifferenceModel::changeCell(int row) const
 ListCell DifferenceModel::comparedCell(int row) const
 {
     const ComparedKey &key = keyAt(row);
-    if (const std::optional<PromotionRefusal> refusal = promotedOf(key).refusal)
+    if (const std::optional<PromotionRefusal> refusal = valueForTarget(key).refusal)
         return {.text = refusalText(*refusal), .tone = Tone::Warning, .glyph = Glyph::Warning};
     switch (key.kind) {
     case ComparedKey::Kind::Different:
@@ -294,7 +294,7 @@ ListCell DifferenceModel::comparedCell(int row) const
     return {.text = key.pair ? tr("ignored") : tr("same"), .tone = Tone::Muted};
 }
 
-QString DifferenceModel::editText(const ComparedKey &key) const
+QString DifferenceModel::editLinkText(const ComparedKey &key) const
 {
     const bool canEdit = key.promoted.refusal && key.promoted.value && m_look.isTargetWritable;
     return canEdit ? tr("Edit for %1…").arg(m_look.target) : QString();
@@ -302,7 +302,7 @@ QString DifferenceModel::editText(const ComparedKey &key) const
 
 ReviewItem DifferenceModel::reviewItem(const RuledComparison &result, const ComparedKey &key) const
 {
-    const PromotedValue promoted = promotedOf(key);
+    const PromotedValue promoted = valueForTarget(key);
     ReviewItem item{.key = result.targetKey(key),
                     .before = valueInTarget(key),
                     .after = valueAfterStaging(key, promoted),
@@ -362,7 +362,7 @@ QVariant DifferenceModel::data(const QModelIndex &index, int role) const
     case Qt::ToolTipRole:
         return plainToolTip(text());
     case Qt::AccessibleDescriptionRole:
-        return editText(key);
+        return editLinkText(key);
     case Qt::CheckStateRole:
         if (!isKey)
             return {};

@@ -81,11 +81,11 @@ public:
     [[nodiscard]] const CheckedComparison &comparison() const { return m_comparison; }
     /// `pending` must have been made for the current comparison.
     void setPending(PendingInTarget pending);
-    [[nodiscard]] const PendingInTarget &pending() const { return m_pending; }
+    [[nodiscard]] const PendingInTarget &pendingChangesInTarget() const { return m_pending; }
     /// The value that the target would get: the user's edit if there is one, or else ComparedKey::promoted.
-    [[nodiscard]] PromotedValue promotedOf(const ComparedKey &key) const;
-    void setLook(const ComparisonLook &look);
-    [[nodiscard]] const ComparisonLook &look() const { return m_look; }
+    [[nodiscard]] PromotedValue valueForTarget(const ComparedKey &key) const;
+    void setDisplaySettings(const ComparisonLook &look);
+    [[nodiscard]] const ComparisonLook &displaySettings() const { return m_look; }
     void setShownKinds(const Kinds &kinds);
 
     /// The index of a row's key in RuledComparison::keys(), which filtering and sorting do not change.
@@ -97,7 +97,7 @@ public:
     }
     [[nodiscard]] ListCell changeCell(int row) const;
     /// The text of the key's edit link, such as "Edit for production…"; empty if the key cannot be edited.
-    [[nodiscard]] QString editText(const ComparedKey &key) const;
+    [[nodiscard]] QString editLinkText(const ComparedKey &key) const;
     /// Returns the key's diff for the review pane, without buttons. The key's kind must not be Same.
     [[nodiscard]] ReviewItem reviewItem(const RuledComparison &result, const ComparedKey &key) const;
 

@@ -77,7 +77,7 @@ DifferencesPage::DifferencesPage(OpenPlaces &places, Session &session, FrameRow 
                  session);
     m_source->queryRows()->setRemark(tr("A key is compared if it matches on either side."));
     m_ignore = new IgnoreForm(*m_source, *m_destination, this);
-    m_body = newPane({.notices = {m_ignore->question()},
+    m_body = newPane({.notices = {m_ignore->wordOrderQuestionBar()},
                       .content = m_view,
                       .notes = {m_unmatched, m_omissions, m_outdated}},
                      this);
@@ -98,11 +98,11 @@ DifferencesPage::DifferencesPage(OpenPlaces &places, Session &session, FrameRow 
     });
     connect(m_pick, &QPushButton::clicked, this, &DifferencesPage::compareCurrent);
     connect(m_stage, &QPushButton::clicked, this, &DifferencesPage::stageChecked);
-    connect(m_view, &DifferenceView::changed, this, &DifferencesPage::updateButtons);
+    connect(m_view, &DifferenceView::rowsOrSelectionChanged, this, &DifferencesPage::updateButtons);
     connect(m_view, &DifferenceView::editRequested, this, &DifferencesPage::editInTarget);
-    connect(m_ignore, &IgnoreForm::changed, this, &DifferencesPage::showSides);
-    connect(m_ignore, &IgnoreForm::changed, this, &DifferencesPage::refresh);
-    connect(m_ignore, &IgnoreForm::entered, this, [this] {
+    connect(m_ignore, &IgnoreForm::rulesChanged, this, &DifferencesPage::showSides);
+    connect(m_ignore, &IgnoreForm::rulesChanged, this, &DifferencesPage::refresh);
+    connect(m_ignore, &IgnoreForm::enterPressed, this, [this] {
         m_rulesButton->setOpen(false);
         if (!survey())
             m_compare->click();
@@ -177,7 +177,8 @@ void DifferencesPage::applyFormats()
     const auto nameOf = [this](const PlaceForm &side) {
         return fontMetrics().elidedText(side.title(), Qt::ElideMiddle, 20 * fontMetrics().averageCharWidth());
     };
-    m_view->setLook({nameOf(source()), nameOf(target()), formats(), whyTargetIsReadOnly().isEmpty()});
+    m_view->setDisplaySettings(
+        {nameOf(source()), nameOf(target()), formats(), whyTargetIsReadOnly().isEmpty()});
     updateButtons();
 }
 
@@ -414,7 +415,7 @@ void DifferencesPage::updatePending()
 /// The user stages an edit in the target's tab and may never come back here, so that tab warns too.
 void DifferencesPage::showPending(const PendingInTarget &pending)
 {
-    const QSet<QByteArray> unfilled = pending.unfilled - m_view->model().pending().unfilled;
+    const QSet<QByteArray> unfilled = pending.unfilled - m_view->model().pendingChangesInTarget().unfilled;
     if (const std::optional<Place> place = target().place(); place && !isVisible() && !unfilled.isEmpty())
         emit place->workspace->messageRequested(
             tr("“%1” is staged, but still needs a value.").arg(shortName(*unfilled.begin())));
@@ -479,7 +480,7 @@ void DifferencesPage::updateButtons()
 
     const qint64 checked = model.checkCounts().checked;
     m_stage->setText(
-        tr("Stage %1 in %2").arg(formatNumber(checked), withPlainAmpersands(model.look().target)));
+        tr("Stage %1 in %2").arg(formatNumber(checked), withPlainAmpersands(model.displaySettings().target)));
     m_stage->setVisible(hasRows && isWritable);
     setObjection(*m_stage, checked > 0 ? QString() : tr("Check the keys to stage first."));
 
@@ -503,7 +504,7 @@ void DifferencesPage::stageChecked()
     for (int row = 0; row < model.rowCount(); ++row) {
         const ComparedKey &key = model.keyAt(row);
         if (key.promoted.refusal && key.promoted.value)
-            unfinished += model.promotedOf(key).refusal.has_value();
+            unfinished += model.valueForTarget(key).refusal.has_value();
     }
     message().dismiss();
     stage(

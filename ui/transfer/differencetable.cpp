@@ -54,7 +54,7 @@ public:
         option.widget->style()->drawPrimitive(QStyle::PE_PanelItemViewItem, &option, painter, option.widget);
         if (index.column() == DifferenceModel::KeyColumn)
             return paintKey(*painter, withIndentedBox(option), index);
-        const QString link = m_model.editText(m_model.keyAt(index.row()));
+        const QString link = m_model.editLinkText(m_model.keyAt(index.row()));
         QStyleOptionViewItem part = option;
         part.rect = editLinkRect(option.rect, link, *option.widget);
         if (!link.isEmpty())
@@ -229,7 +229,7 @@ void DifferenceTable::keyPressEvent(QKeyEvent *event)
     if (isPlain && event->key() == Qt::Key_Space)
         m_model.toggleChecks(selectionModel()->hasSelection() ? selectedRowNumbers()
                                                               : std::vector{currentIndex().row()});
-    else if (isPlain && isEnter && !m_model.editText(m_model.keyAt(currentIndex().row())).isEmpty())
+    else if (isPlain && isEnter && !m_model.editLinkText(m_model.keyAt(currentIndex().row())).isEmpty())
         emit editRequested(currentIndex().row());
     else
         RowTable::keyPressEvent(event);
@@ -240,7 +240,7 @@ bool DifferenceTable::hasLinkAt(const QPoint &position) const
     const QModelIndex cell = indexAt(position);
     if (cell.column() != DifferenceModel::ChangeColumn)
         return false;
-    const QRect link = editLinkRect(visualRect(cell), m_model.editText(m_model.keyAt(cell.row())), *this);
+    const QRect link = editLinkRect(visualRect(cell), m_model.editLinkText(m_model.keyAt(cell.row())), *this);
     return !link.isEmpty() && link.contains(position);
 }
 

@@ -52,11 +52,11 @@ DifferenceView::DifferenceView(QWidget *parent)
 
     connect(m_filters, &QButtonGroup::idToggled, this, &DifferenceView::applyFilters);
     connect(m_model, &DifferenceModel::modelReset, this, &DifferenceView::updateVisibleParts);
-    connect(m_model, &DifferenceModel::checksChanged, this, &DifferenceView::changed);
+    connect(m_model, &DifferenceModel::checksChanged, this, &DifferenceView::rowsOrSelectionChanged);
     connect(m_table->selectionModel(), &QItemSelectionModel::selectionChanged, this,
             &DifferenceView::reviewSelection);
     connect(m_table->selectionModel(), &QItemSelectionModel::currentRowChanged, this,
-            &DifferenceView::changed);
+            &DifferenceView::rowsOrSelectionChanged);
     connect(m_table, &DifferenceTable::editRequested, this,
             [this](int row) { emit editRequested(m_model->keyAt(row)); });
     updateVisibleParts();
@@ -79,15 +79,16 @@ void DifferenceView::showComparison(CheckedComparison comparison, const Counts &
 
 void DifferenceView::setPending(PendingInTarget pending)
 {
-    const bool concernsReview = !pending.edits.isEmpty() || !m_model->pending().edits.isEmpty();
+    const bool concernsReview =
+        !pending.edits.isEmpty() || !m_model->pendingChangesInTarget().edits.isEmpty();
     m_model->setPending(std::move(pending));
     if (concernsReview)
         reviewSelection();
 }
 
-void DifferenceView::setLook(const ComparisonLook &look)
+void DifferenceView::setDisplaySettings(const ComparisonLook &look)
 {
-    m_model->setLook(look);
+    m_model->setDisplaySettings(look);
     m_review->setTitle(tr("What changes in %1").arg(look.target));
     labelFilters();
     reviewSelection();
@@ -100,7 +101,7 @@ const ComparedKey *DifferenceView::currentKey() const
 
 void DifferenceView::labelFilters()
 {
-    const ComparisonLook &look = m_model->look();
+    const ComparisonLook &look = m_model->displaySettings();
     const bool hasOneName = look.source == look.target;
     const std::array titles{
         tr("Different"), hasOneName ? tr("Only in source") : tr("Only in %1").arg(look.source),
@@ -132,7 +133,7 @@ void DifferenceView::updateVisibleParts()
     m_review->setVisible(hasRows);
     if (!hasRows) // clear the diff too: a model reset drops the selection without a signal
         reviewSelection();
-    emit changed();
+    emit rowsOrSelectionChanged();
 }
 
 void DifferenceView::reviewSelection()
@@ -152,7 +153,7 @@ void DifferenceView::reviewSelection()
             if (const auto alive = weak.lock(); alive && alive == m_model->comparison().result)
                 emit editRequested(*key);
         };
-        if (const QString text = m_model->editText(*key); !text.isEmpty())
+        if (const QString text = m_model->editLinkText(*key); !text.isEmpty())
             item.remedies += ReviewItem::Act{withPlainAmpersands(text), "differencesEditForTarget", edit};
         return item;
     });

@@ -33,14 +33,14 @@ public:
     void showComparison(CheckedComparison comparison, const Counts &counts, const QString &title,
                         const QString &explanation);
     void setPending(PendingInTarget pending);
-    void setLook(const ComparisonLook &look);
+    void setDisplaySettings(const ComparisonLook &look);
 
     [[nodiscard]] const DifferenceModel &model() const { return *m_model; }
     [[nodiscard]] const ComparedKey *currentKey() const;
 
 signals:
     /// The shown rows, their checks or the current row have changed.
-    void changed();
+    void rowsOrSelectionChanged();
     void editRequested(const etcdscope::ComparedKey &key);
 
 protected:

@@ -80,7 +80,7 @@ QStringList exportedFiles(QByteArrayList keys, const QByteArray &prefix)
     for (QByteArray &key : keys)
         key = key.mid(prefix.size());
     QStringList files;
-    for (const QByteArray &path : FileNames().assign(keys))
+    for (const QByteArray &path : FileNames().assignPathsToKeys(keys))
         files += shortName(path);
     return files;
 }
@@ -170,16 +170,17 @@ ExportPage::ExportPage(OpenTabs &openTabs, OpenPlaces &places, Session &session,
         m_mayReadValues = false;
         startPreview();
     });
-    connect(m_source->queryRows(), &QueryRows::entered, this, &ExportPage::count);
-    connect(&m_preview, &ExportPreview::changed, this, &ExportPage::showPreview);
+    connect(m_source->queryRows(), &QueryRows::querySubmitted, this, &ExportPage::count);
+    connect(&m_preview, &ExportPreview::keyCountUpdated, this, &ExportPage::showPreview);
     connect(m_count, &NoteLine::linkClicked, this,
             [this] { m_preview.isCounting() ? stopCounting() : count(); });
     connect(m_format, &QComboBox::currentIndexChanged, this, &ExportPage::refresh);
     connect(m_format, &QComboBox::currentIndexChanged, this, &ExportPage::showPreview);
-    connect(m_plan, &FolderPlanView::changed, this, &ExportPage::refresh);
+    connect(m_plan, &FolderPlanView::deleteOptionToggled, this, &ExportPage::refresh);
     connect(m_cancel, &QPushButton::clicked, this, &ExportPage::dropFolder);
     connect(m_proceed, &QPushButton::clicked, this, [this] {
-        runFolder(m_plan->deletes() ? FolderExport::Step::WriteAndDelete : FolderExport::Step::Write);
+        runFolder(m_plan->deletesUnmatchedFiles() ? FolderExport::Step::WriteAndDelete
+                                                  : FolderExport::Step::Write);
     });
     connect(m_source, &PlaceForm::entered, m_export, &QPushButton::click);
     connect(m_export, &QPushButton::clicked, this, &ExportPage::askForFile);

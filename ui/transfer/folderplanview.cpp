@@ -48,7 +48,7 @@ FolderPlanView::FolderPlanView(QWidget *parent)
     for (QWidget *const part : QList<QWidget *>{m_note, m_files, m_deletes})
         column->addWidget(part);
     connect(m_deletes, &QCheckBox::toggled, m_files, &GroupedList::refresh);
-    connect(m_deletes, &QCheckBox::toggled, this, &FolderPlanView::changed);
+    connect(m_deletes, &QCheckBox::toggled, this, &FolderPlanView::deleteOptionToggled);
 }
 
 void FolderPlanView::showPlan(const FolderPlan &plan, const QString &folder)
@@ -70,7 +70,7 @@ void FolderPlanView::showPlan(const FolderPlan &plan, const QString &folder)
     if (!plan.mayDelete)
         sentences += tr("The keys come from a damaged database. No file is deleted, and the folder will not "
                         "tell the salvaged keys from the others.");
-    if (plan.exit.exposedCount() > 0)
+    if (plan.exit.exposedSecretValueCount() > 0)
         sentences += exitText(plan.exit);
     sentences += tr("Changes to files cannot be undone here.");
     m_note->setText(sentences.join(u' '));
@@ -80,7 +80,7 @@ void FolderPlanView::showPlan(const FolderPlan &plan, const QString &folder)
     m_files->setFixedHeight(std::min(rows, maxShownRows) * listRowHeight(fontMetrics()));
 }
 
-bool FolderPlanView::deletes() const
+bool FolderPlanView::deletesUnmatchedFiles() const
 {
     return m_deletes->isChecked();
 }
@@ -96,8 +96,8 @@ ListCell FolderPlanView::cell(const QByteArray &row, int column) const
         return {.text = printable(paths.value(place)), .isFixed = true};
     if (isReplaced)
         return {.text = tr("will be overwritten"), .tone = Tone::Changed};
-    return deletes() ? ListCell{.text = tr("no key, will be deleted"), .tone = Tone::Removed}
-                     : ListCell{.text = tr("no key, will be kept"), .tone = Tone::Muted};
+    return deletesUnmatchedFiles() ? ListCell{.text = tr("no key, will be deleted"), .tone = Tone::Removed}
+                                   : ListCell{.text = tr("no key, will be kept"), .tone = Tone::Muted};
 }
 
 QString FolderPlanView::outcomeText(const FolderPlan &plan)

@@ -26,14 +26,14 @@ public:
 
     /// Shows the plan, and unchecks the box for deleting files.
     void showPlan(const FolderPlan &plan, const QString &folder);
-    [[nodiscard]] bool deletes() const;
-    [[nodiscard]] bool changesFiles() const { return m_plan.writes() > 0 || deletes(); }
+    [[nodiscard]] bool deletesUnmatchedFiles() const;
+    [[nodiscard]] bool changesFiles() const { return m_plan.writes() > 0 || deletesUnmatchedFiles(); }
 
     [[nodiscard]] static QString outcomeText(const FolderPlan &plan);
     [[nodiscard]] static QString unfinishedText(const FolderPlan &plan);
 
 signals:
-    void changed();
+    void deleteOptionToggled();
 
 private:
     [[nodiscard]] ListCell cell(const QByteArray &row, int column) const;

@@ -69,9 +69,9 @@ IgnoreForm::IgnoreForm(const PlaceForm &source, const PlaceForm &target, QWidget
         connect(m_lists[i], &QLineEdit::textEdited, this, [this, i] {
             if (i == Words && m_askedPair) // pairs may have moved: ask again about each one
                 m_askedPair = 0;
-            save();
+            saveRulesToPreferences();
         });
-        connect(m_lists[i], &QLineEdit::returnPressed, this, &IgnoreForm::entered);
+        connect(m_lists[i], &QLineEdit::returnPressed, this, &IgnoreForm::enterPressed);
     }
     m_wordOrder = new FieldNote(m_lists[Words]);
     form->addRow(QString(), m_wordOrder);
@@ -79,20 +79,20 @@ IgnoreForm::IgnoreForm(const PlaceForm &source, const PlaceForm &target, QWidget
     m_isOn->setObjectName(u"ignoreOn"_s);
     for (QCheckBox *const box : {m_secrets, m_isOn}) {
         form->addRow(QString(), box);
-        connect(box, &QCheckBox::clicked, this, &IgnoreForm::save);
+        connect(box, &QCheckBox::clicked, this, &IgnoreForm::saveRulesToPreferences);
     }
     m_question->setObjectName(u"ignoreDirection"_s);
     m_question->setClosable(false);
     setFirstFocus(*this, m_lists[Keys]);
     for (const PlaceForm *const side : m_sides)
-        connect(side, &PlaceForm::changed, this, &IgnoreForm::load);
-    load();
+        connect(side, &PlaceForm::changed, this, &IgnoreForm::loadRulesFromPreferences);
+    loadRulesFromPreferences();
 }
 
 void IgnoreForm::setSides(const PlaceForm &source, const PlaceForm &target)
 {
     m_sides = {&source, &target};
-    load();
+    loadRulesFromPreferences();
 }
 
 IgnoreRules IgnoreForm::typedRules() const
@@ -116,7 +116,7 @@ QString IgnoreForm::title() const
     return m_isOn->isChecked() ? tr("Ignore rules (%1)").arg(count) : tr("Ignore rules (off)");
 }
 
-bool IgnoreForm::needsDirection() const
+bool IgnoreForm::hasOpenWordOrderQuestion() const
 {
     const IgnoreRules used = rules();
     return m_askedPair && used.mistake.isEmpty() && *m_askedPair < used.words.all().size();
@@ -124,7 +124,7 @@ bool IgnoreForm::needsDirection() const
 
 QString IgnoreForm::problem() const
 {
-    if (needsDirection())
+    if (hasOpenWordOrderQuestion())
         return tr("Answer the question above to see the differences.");
     const QString mistake = rules().mistake;
     return mistake.isEmpty()
@@ -149,7 +149,7 @@ QString IgnoreForm::nameOfSide(size_t side) const
 
 /// Returns an id for each side, saved with the word pairs (`stg=prod`) to record whose word comes first. If
 /// both sides are one connection, the ids add the API and the prefix, so a subfolder's extends its parent's.
-QStringList IgnoreForm::wordOwners() const
+QStringList IgnoreForm::sourceAndTargetIds() const
 {
     QStringList owners;
     for (const size_t side : {0, 1}) {
@@ -162,12 +162,12 @@ QStringList IgnoreForm::wordOwners() const
     return owners;
 }
 
-void IgnoreForm::load()
+void IgnoreForm::loadRulesFromPreferences()
 {
-    Loaded now{{}, wordOwners(), m_sides[0]->keys()};
+    Loaded now{{}, sourceAndTargetIds(), m_sides[0]->keys()};
     for (const size_t side : {1, 0}) {
         if (KeySpace *const keys = m_sides[side]->keys()) {
-            connect(&keys->preferences(), &Preferences::changed, this, &IgnoreForm::load,
+            connect(&keys->preferences(), &Preferences::changed, this, &IgnoreForm::loadRulesFromPreferences,
                     Qt::UniqueConnection);
             const QVariant own = keys->preferences().tableChoice(idOfSide(1 - side), ignoreRulesGroup);
             now.json = own.isValid() ? own.toString() : now.json;
@@ -197,7 +197,7 @@ void IgnoreForm::load()
 
 /// Until the user has said which side each word of `stg=prod` belongs to, the rules are saved as version 1,
 /// without "owners". Loading them then asks again.
-void IgnoreForm::save()
+void IgnoreForm::saveRulesToPreferences()
 {
     if (m_askedPair && *m_askedPair >= size_t(IgnoreRules::entriesOf(m_lists[Words]->text()).size()))
         m_askedPair.reset();
@@ -207,10 +207,11 @@ void IgnoreForm::save()
     for (size_t i = 0; i < m_lists.size(); ++i)
         json[ignoreListNames[i]] = m_lists[i]->text();
     if (!m_askedPair)
-        json["owners"_L1] = QJsonArray::fromStringList(wordOwners());
+        json["owners"_L1] = QJsonArray::fromStringList(sourceAndTargetIds());
     const QString text = QString::fromUtf8(QJsonDocument(json).toJson(QJsonDocument::Compact));
     m_loaded.json = text;
-    // Save the source first. Each save triggers load(), which prefers the source's copy of the rules.
+    // Save the source first. Each save triggers loadRulesFromPreferences(), which prefers the source's copy
+    // of the rules.
     for (const size_t side : {0, 1}) {
         if (KeySpace *const keys = m_sides[side]->keys())
             keys->preferences().setTableChoice(idOfSide(1 - side), ignoreRulesGroup, text);
@@ -218,7 +219,7 @@ void IgnoreForm::save()
     reportChangedRules();
 }
 
-void IgnoreForm::showDirectionQuestion()
+void IgnoreForm::showWordOrderQuestion()
 {
     const WordPairs::Pair pair = rules().words.all()[*m_askedPair];
     m_question->showMessage(Severity::Warning,
@@ -230,30 +231,31 @@ void IgnoreForm::showDirectionQuestion()
                                   side == 0 ? u"ignoreFirstWord"_s : u"ignoreSecondWord"_s);
         // Queued, because the next question deletes the button.
         connect(
-            answer, &QPushButton::clicked, this, [this, side] { assignWord(side); }, Qt::QueuedConnection);
+            answer, &QPushButton::clicked, this, [this, side] { answerWordOrderQuestion(side); },
+            Qt::QueuedConnection);
     }
 }
 
 /// Applies the user's answer: the first (`side` 0) or second word of the pair belongs to the source.
-void IgnoreForm::assignWord(size_t side)
+void IgnoreForm::answerWordOrderQuestion(size_t side)
 {
-    if (!needsDirection())
+    if (!hasOpenWordOrderQuestion())
         return;
     if (side == 1)
         m_lists[Words]->setText(withSwappedWords(m_lists[Words]->text(), m_askedPair));
     ++*m_askedPair;
-    save();
+    saveRulesToPreferences();
 }
 
 void IgnoreForm::reportChangedRules()
 {
     m_wordOrder->explain(
         tr("The first word belongs to %1, and the second to %2.").arg(nameOfSide(0), nameOfSide(1)));
-    if (needsDirection())
-        showDirectionQuestion();
+    if (hasOpenWordOrderQuestion())
+        showWordOrderQuestion();
     else
         m_question->dismiss();
-    emit changed();
+    emit rulesChanged();
 }
 
 void IgnoreForm::showCounts(const RuledComparison::Counts &counts)

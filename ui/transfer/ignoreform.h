@@ -34,7 +34,7 @@ public:
     /// Sets which of the constructor's two forms is now the source, and which the target.
     void setSides(const PlaceForm &source, const PlaceForm &target);
     /// The bar that asks which word of `stg=prod` is the source's, if that is not saved. The page places it.
-    [[nodiscard]] MessageBar *question() const { return m_question; }
+    [[nodiscard]] MessageBar *wordOrderQuestionBar() const { return m_question; }
     /// The text for the button that opens this form, such as "Ignore rules (4)".
     [[nodiscard]] QString title() const;
     /// Empty while the user has turned the rules off.
@@ -48,14 +48,14 @@ public:
     [[nodiscard]] static QString unmatchedText(const QStringList &rules);
 
 signals:
-    void changed();
+    void rulesChanged();
     /// The user has pressed Enter in a field.
-    void entered();
+    void enterPressed();
 
 private:
     enum List { Keys, Fields, Words };
 
-    /// The data that load() last filled the fields from.
+    /// The data that loadRulesFromPreferences() last filled the fields from.
     struct Loaded
     {
         QString json;
@@ -68,12 +68,12 @@ private:
     [[nodiscard]] IgnoreRules typedRules() const;
     [[nodiscard]] QByteArray idOfSide(size_t side) const;
     [[nodiscard]] QString nameOfSide(size_t side) const;
-    [[nodiscard]] QStringList wordOwners() const;
-    [[nodiscard]] bool needsDirection() const;
-    void load();
-    void save();
-    void showDirectionQuestion();
-    void assignWord(size_t side);
+    [[nodiscard]] QStringList sourceAndTargetIds() const;
+    [[nodiscard]] bool hasOpenWordOrderQuestion() const;
+    void loadRulesFromPreferences();
+    void saveRulesToPreferences();
+    void showWordOrderQuestion();
+    void answerWordOrderQuestion(size_t side);
     void reportChangedRules();
 
     std::array<const PlaceForm *, 2> m_sides;

@@ -197,7 +197,7 @@ void ImportOptions::chooseColumn(int ImportChoice::*chosen, int ImportChoice::*o
 void ImportOptions::applyChoice()
 {
     updateFields();
-    emit changed();
+    emit choiceChanged();
 }
 
 /// Unless `isComplete`, `facts` cover only the start of the file, so they are merged with the earlier ones.

@@ -31,9 +31,9 @@ public:
 
     /// Holds only the options that the user has chosen. The reader detects the others again.
     [[nodiscard]] const ImportChoice &choice() const { return m_choice; }
-    /// Forgets all that is known of the file. changed() is not emitted.
+    /// Forgets all that is known of the file. choiceChanged() is not emitted.
     void reset(const ImportChoice &choice = {});
-    /// Sets the options as if the user had chosen them, and emits changed().
+    /// Sets the options as if the user had chosen them, and emits choiceChanged().
     void choose(const ImportChoice &choice);
 
     /// Shows what a reader has found at the start of the file, or in all of it if `isComplete`.
@@ -42,7 +42,7 @@ public:
     void showFault(const ImportFault &fault);
 
 signals:
-    void changed();
+    void choiceChanged();
 
 private:
     template<class Field> Field *addField(QBoxLayout &line, const QString &name, const QString &label);

@@ -43,7 +43,7 @@ public:
         : QAbstractTableModel(parent)
         , m_lines(new LineCache(this))
     {
-        connect(m_lines, &LineCache::decoded, this, [this] {
+        connect(m_lines, &LineCache::lineDecoded, this, [this] {
             emit dataChanged(index(0, SourceColumn), index(int(rows.size()) - 1, DestinationColumn));
         });
     }

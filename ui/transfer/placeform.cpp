@@ -81,7 +81,7 @@ PlaceForm::PlaceForm(const QString &name, const QString &placeLabel, const QStri
         m_file = addPath(tr("F&ile"), name + QLatin1String("File"), false);
         m_options = new ImportOptions(name, this);
         m_options->hide();
-        connect(m_options, &ImportOptions::changed, this, &PlaceForm::takeFile);
+        connect(m_options, &ImportOptions::choiceChanged, this, &PlaceForm::takeFile);
         connect(m_file, &FileField::changed, this, [this] {
             m_options->reset();
             m_options->hide();
@@ -163,7 +163,7 @@ void PlaceForm::addQuery(const QString &name)
     }
     m_query = new QueryRows(name, *form, m_queryForm ? m_queryForm : this);
     connect(m_query, &QueryRows::changed, this, &PlaceForm::changed);
-    connect(m_query, &QueryRows::sampleWanted, this, [this] {
+    connect(m_query, &QueryRows::completionSampleRequested, this, [this] {
         if (problemOfPlace().isEmpty())
             m_query->loadCompletionSample(choiceOfPlace(), keys());
     });

@@ -43,23 +43,23 @@ QueryRows::QueryRows(const QString &name, FormLayout &form, QWidget *parent)
     m_field->installEventFilter(this);
     m_line->setObjectName(name + QLatin1String("QueryLine"));
     form.addRow(tr("Only keys that &match"), m_field);
-    m_reading = m_field->makeReadingLine(parent);
+    m_reading = m_field->makeInterpretationLine(parent);
     m_reading->setContentsMargins({});
     form.addRow(QString(), m_reading);
     form.addRow(QString(), m_options);
     form.addRow(QString(), m_line);
     connect(m_field, &QueryField::queryChanged, this, &QueryRows::applyChangedQuery);
-    connect(m_field, &QueryField::returnPressed, this, &QueryRows::entered);
-    connect(m_field, &QueryField::savedQueryChosen, this, &QueryRows::entered);
-    connect(m_reading, &ReadingLine::changed, this, &QueryRows::entered);
-    connect(m_field, &QueryField::catalogWanted, this, [this] {
+    connect(m_field, &QueryField::returnPressed, this, &QueryRows::querySubmitted);
+    connect(m_field, &QueryField::savedQueryChosen, this, &QueryRows::querySubmitted);
+    connect(m_reading, &ReadingLine::effectiveFilterChanged, this, &QueryRows::querySubmitted);
+    connect(m_field, &QueryField::fieldCatalogRequested, this, [this] {
         if (!m_hasSample)
-            emit sampleWanted();
+            emit completionSampleRequested();
     });
-    connect(m_options, &NoteLine::linkClicked, this, &QueryRows::changeOptions);
+    connect(m_options, &NoteLine::linkClicked, this, &QueryRows::toggleOrResetSearchOptions);
     connect(m_line, &QueryLine::queryProposed, this, [this](const QueryText &text) {
         setQuery(text);
-        emit entered();
+        emit querySubmitted();
     });
 }
 
@@ -67,12 +67,12 @@ QueryRows::~QueryRows() = default;
 
 void QueryRows::enableSavedQueries(Preferences &preferences)
 {
-    m_field->setControls(m_field->makeStar(preferences, m_field));
+    m_field->setControls(m_field->makeSavedQueriesButton(preferences, m_field));
 }
 
 const Query &QueryRows::query() const
 {
-    return m_field->reading();
+    return m_field->interpretedQuery();
 }
 
 void QueryRows::setQuery(const QueryText &text)
@@ -125,7 +125,7 @@ void QueryRows::showOptions()
                                                                        : tr("Include Values"));
 }
 
-void QueryRows::changeOptions()
+void QueryRows::toggleOrResetSearchOptions()
 {
     QueryText text = m_field->query().text();
     const bool searchesValues = text.inValues && m_field->query().kind() == Query::Kind::Plain;
@@ -146,7 +146,7 @@ void QueryRows::showTally(const std::optional<QueryTally> &tally)
                       .tally = tally,
                       .scope = QString(m_remark + u' ' + searched).trimmed(),
                       .asText = findsNothing && query().couldBeText() ? tr("Search as text") : QString()});
-    if (tally && tally->seen.sampled() > 0)
+    if (tally && tally->seen.sampledValueCount() > 0)
         m_field->setCatalog(tally->seen);
     if (tally) { // Queue reportMatches(), which may change the query: the page is still showing this result.
         QMetaObject::invokeMethod(

@@ -46,7 +46,7 @@ public:
     void setQuery(const QueryText &text);
     [[nodiscard]] QString problem() const;
     /// Shows how many keys a finished read has searched and skipped; std::nullopt = no such read. If nothing
-    /// matched, the field may then interpret its text differently, and emit changed() and entered().
+    /// matched, the field may then interpret its text differently, and emit changed() and querySubmitted().
     void showTally(const std::optional<QueryTally> &tally);
 
     /// Reads the first values of this source, and offers their field names as completions. `keys` is as for
@@ -58,9 +58,9 @@ public:
 signals:
     void changed();
     /// The user has pressed Enter or chosen a saved query, or the text is now interpreted differently.
-    void entered();
+    void querySubmitted();
     /// The field needs completions. The receiver should call loadCompletionSample().
-    void sampleWanted();
+    void completionSampleRequested();
 
 protected:
     /// Passes Escape on to the page instead of clearing the field, since an empty query selects all keys.
@@ -69,7 +69,7 @@ protected:
 private:
     void applyChangedQuery();
     void showOptions();
-    void changeOptions();
+    void toggleOrResetSearchOptions();
     void reportMatches(const QueryText &searched, bool hasMatches);
     void readSample();
 

@@ -52,7 +52,7 @@ void SurveyPage::connectSides(PlaceForm *source, PlaceForm *destination, Session
     m_source = source;
     m_destination = destination;
     source->queryRows()->enableSavedQueries(session.firstLink()->keys().preferences());
-    connect(source->queryRows(), &QueryRows::entered, source, &PlaceForm::enter);
+    connect(source->queryRows(), &QueryRows::querySubmitted, source, &PlaceForm::enter);
     connect(source, &PlaceForm::changed, this, [this] {
         if (sharesPrefix())
             m_destination->propose(m_source->prefix());

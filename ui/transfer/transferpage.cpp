@@ -66,7 +66,7 @@ TransferPage::TransferPage(const QString &name, QWidget *parent)
     m_stop->hide();
     m_column->addWidget(m_card);
     framePage(*this, {.notices = {m_message}, .content = m_column->parentWidget()});
-    connect(m_progress, &JobBar::ticked, this, &TransferPage::showProgress);
+    connect(m_progress, &JobBar::progressRefreshed, this, &TransferPage::showProgress);
     connect(m_stop, &QPushButton::clicked, this, &TransferPage::stop);
     connect(m_edit, &QPushButton::clicked, this, [this] {
         expandForms();

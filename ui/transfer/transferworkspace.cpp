@@ -78,7 +78,7 @@ void TransferWorkspace::addPlaces()
         lookForCopy(keys);
         if (link->api() == Api::V3) {
             m_objectKeys = &keys;
-            connect(&m_tab.observers.apiServerPrefixes(keys), &ApiServerPrefixes::changed, this,
+            connect(&m_tab.observers.apiServerPrefixes(keys), &ApiServerPrefixes::scanResultChanged, this,
                     &TransferWorkspace::offerNamespacePage);
         }
     }

@@ -70,8 +70,8 @@ class UsageBreakdown::Private final : public QObject
 public:
     Private(UsageBreakdown &owner, KeySpace &keys, SessionUsage &sessionUsage, ActionRegistry &registry);
 
-    void startFilter();
-    void submitRequest();
+    void applyTypedFilter();
+    void applyFilterAndGrouping();
     void showLatestReport();
     void restoreSelection(bool scrolls);
     void fillMenu(QMenu &menu);
@@ -135,21 +135,21 @@ UsageBreakdown::Private::Private(UsageBreakdown &owner, KeySpace &keys, SessionU
         part->installEventFilter(this);
 
     connectFilter(registry);
-    connect(groups, &UsageGroupBar::chosen, this, &Private::startFilter);
-    connect(groups, &UsageGroupBar::neededChanged, this, &Private::updateHeaderVisibility);
-    connect(groups, &UsageGroupBar::left, table, qOverload<>(&QWidget::setFocus));
+    connect(groups, &UsageGroupBar::groupingChosen, this, &Private::applyTypedFilter);
+    connect(groups, &UsageGroupBar::fieldVisibilityChanged, this, &Private::updateHeaderVisibility);
+    connect(groups, &UsageGroupBar::escapePressed, table, qOverload<>(&QWidget::setFocus));
     connect(table, &UsageTable::menuRequested, this, [this](const QPoint &place) { showMenu(place, false); });
     connect(table->selectionModel(), &QItemSelectionModel::currentChanged, this, &Private::updateSelectedRow);
     connect(table, &UsageTable::clicked, this, &Private::updateSelectedRow);
     connect(table, &UsageTable::openRequested, m_actions, &UsageRowActions::open);
     connect(m_map, &UsageTreemap::openRequested, m_actions, &UsageRowActions::open);
-    connect(m_map, &UsageTreemap::chosen, table, &UsageTable::showRow);
+    connect(m_map, &UsageTreemap::tileChosen, table, &UsageTable::showRow);
     connect(&usage, &SessionUsage::reportChanged, this, &Private::showLatestReport);
     connect(&usage, &SessionUsage::surveyChanged, this, &Private::updateFilterStatus);
-    connect(&usage, &SessionUsage::ticked, this, [this] {
+    connect(&usage, &SessionUsage::liveStatisticsUpdated, this, [this] {
         if (!q.isVisible() || !model->hasRates())
             return;
-        table->updateRates();
+        table->updateVisibleWriteRates();
         if (!table->currentIndex().isValid()) {
             restoreSelection(true);
             updateFilterStatus();
@@ -169,7 +169,7 @@ QWidget *UsageBreakdown::Private::makeTablePane()
     m_tableHead->parts().addWidget(field, 2);
     m_tableHead->parts().addWidget(groups, 3);
     m_tableHead->hide();
-    m_reading = field->makeReadingLine(&q);
+    m_reading = field->makeInterpretationLine(&q);
     m_line = new QueryLine(&q);
     m_line->setObjectName(QStringLiteral("usageFilterLine"));
     m_line->setContentsMargins(16, 4, 12, 4);
@@ -258,8 +258,8 @@ bool UsageBreakdown::Private::eventFilter(QObject *watched, QEvent *event)
         m_mapPane->setVisible(q.width() >= minForMap);
     }
     if (event->type() == QEvent::Show && watched == &q) {
-        submitRequest();
-        table->updateRates();
+        applyFilterAndGrouping();
+        table->updateVisibleWriteRates();
     }
     return false;
 }
@@ -279,15 +279,17 @@ void UsageBreakdown::Private::connectFilter(ActionRegistry &registry)
         field->setFocus(Qt::ShortcutFocusReason);
         field->selectAll();
     });
-    connect(field, &QueryField::catalogWanted, m_sample, &CatalogSample::read);
-    connect(m_sample, &CatalogSample::changed, this, [this] { field->setCatalog(m_sample->catalog()); });
-    connect(field, &QueryField::returnPressed, this, &Private::startFilter);
-    connect(m_reading, &ReadingLine::changed, this, &Private::startFilter, Qt::QueuedConnection);
+    connect(field, &QueryField::fieldCatalogRequested, m_sample, &CatalogSample::sampleValuesOnce);
+    connect(m_sample, &CatalogSample::catalogChanged, this,
+            [this] { field->setCatalog(m_sample->catalog()); });
+    connect(field, &QueryField::returnPressed, this, &Private::applyTypedFilter);
+    connect(m_reading, &ReadingLine::effectiveFilterChanged, this, &Private::applyTypedFilter,
+            Qt::QueuedConnection);
     connect(field, &QueryField::queryChanged, this, [this] {
         m_isFiltering = field->hasFocus();
         updateHeaderVisibility();
         if (field->text().isEmpty())
-            startFilter();
+            applyTypedFilter();
         else
             updateFilterStatus();
     });
@@ -300,21 +302,21 @@ void UsageBreakdown::Private::connectFilter(ActionRegistry &registry)
     connect(m_line, &QueryLine::queryProposed, this, [this](const QueryText &text) {
         field->setFocus(Qt::OtherFocusReason);
         field->setQuery(text);
-        startFilter();
+        applyTypedFilter();
     });
 }
 
-void UsageBreakdown::Private::startFilter()
+void UsageBreakdown::Private::applyTypedFilter()
 {
-    const Query query = field->reading();
+    const Query query = field->interpretedQuery();
     if (!query.mistake())
         filter = query.kind() == Query::Kind::Empty ? QueryText() : query.text();
     updateHeaderVisibility();
-    submitRequest();
+    applyFilterAndGrouping();
 }
 
 /// Passes the filter and grouping to SessionUsage, which reads all keys. Does so only while visible.
-void UsageBreakdown::Private::submitRequest()
+void UsageBreakdown::Private::applyFilterAndGrouping()
 {
     const UsageRequest wanted{.filter = filter, .grouping = groups->grouping()};
     if (q.isVisible() && wanted != usage.request())
@@ -326,7 +328,7 @@ void UsageBreakdown::Private::updateFilterStatus()
 {
     if (!q.isVisible())
         return;
-    const Query query = field->reading();
+    const Query query = field->interpretedQuery();
     const bool isAnswered = m_shown && m_shown->request == usage.request();
     QueryLine::Facts facts{.query = query};
     if (query.kind() != Query::Kind::Empty && !query.mistake()) {
@@ -365,7 +367,7 @@ void UsageBreakdown::Private::showLatestReport()
 {
     if (!q.isVisible())
         return;
-    if (const auto whole = usage.wholeReport()) {
+    if (const auto whole = usage.unfilteredReport()) {
         groups->setReport(whole);
     }
     if (const auto shown = usage.shownReport(); shown && shown != m_shown) {
@@ -375,7 +377,7 @@ void UsageBreakdown::Private::showLatestReport()
             m_sample->markOutdated();
         const QScopedValueRollback selecting(m_isSelecting, true);
         model->setReport(shown, usage.rates());
-        table->updateRates();
+        table->updateVisibleWriteRates();
         restoreSelection(isOtherRequest);
     } else if (revealed) {
         restoreSelection(true);
@@ -386,11 +388,11 @@ void UsageBreakdown::Private::showLatestReport()
 void UsageBreakdown::Private::restoreSelection(bool scrolls)
 {
     const QScopedValueRollback selecting(m_isSelecting, true);
-    const bool isPlain = m_shown && m_shown->request.isPlain();
-    const UsageCulprit culprit = isPlain ? usage.culprit() : UsageCulprit();
+    const bool isPlain = m_shown && m_shown->request.hasNoFilterOrGrouping();
+    const UsageCulprit culprit = isPlain ? usage.largestSpaceConsumer() : UsageCulprit();
     if (revealed && isPlain) {
         const auto [name, isFolder] = *std::exchange(revealed, std::nullopt);
-        table->updateRates();
+        table->updateVisibleWriteRates();
         chosenPath =
             name == culprit.name ? QByteArrayList() : UsageModel::pathOf(model->nearestNode(name, isFolder));
         scrolls = true;
@@ -446,7 +448,7 @@ void UsageBreakdown::reveal(const QByteArray &name, bool isFolder)
     d->groups->setGrouping({});
     d->filter = {};
     d->field->setQuery({});
-    d->submitRequest();
+    d->applyFilterAndGrouping();
 }
 
 QJsonObject UsageBreakdown::saveState() const
@@ -477,7 +479,7 @@ void UsageBreakdown::restoreState(const QJsonObject &state)
     d->field->setQuery(QueryText::fromJson(state.value(QLatin1String("filter")).toObject()));
     d->table->setAddedColumns(
         state.value(QLatin1String("columns")).toString().split(u' ', Qt::SkipEmptyParts));
-    d->startFilter();
+    d->applyTypedFilter();
 }
 
 } // namespace etcdscope

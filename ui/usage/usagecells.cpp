@@ -178,7 +178,7 @@ QString UsageCells::details(const UsageNode &node, const Rate &rate, UsageColumn
     return isExact || column == UsageColumn::Current ? size : tr("%1, estimated").arg(size);
 }
 
-QString UsageCells::mainPart(const UsageFigures &figures)
+QString UsageCells::largestPartText(const UsageFigures &figures)
 {
     const qint64 most =
         std::max({figures.currentBytes, figures.oldBytes, figures.deletedBytes, figures.overheadBytes});

@@ -29,7 +29,7 @@ public:
     [[nodiscard]] static QString details(const UsageNode &node, const Rate &rate, UsageColumn column,
                                          bool isExact);
     /// Describes the largest part of a row's size, such as "6,300 old revisions".
-    [[nodiscard]] static QString mainPart(const UsageFigures &figures);
+    [[nodiscard]] static QString largestPartText(const UsageFigures &figures);
 
 private:
     [[nodiscard]] static QString sizeDetails(const UsageNode &node, bool isExact);

@@ -37,7 +37,7 @@ QString factRate(double perSecond)
 QList<Fact> writeFacts(SessionUsage &usage, const WriteRates &rates)
 {
     const qint64 now = steadyNow();
-    const UsageCulprit culprit = usage.culprit();
+    const UsageCulprit culprit = usage.largestSpaceConsumer();
     const bool isKey = !culprit.name.isEmpty() && !culprit.isFolder;
     const WriteRate rate =
         culprit.name.isEmpty() ? rates.total(now) : rates.of(culprit.name, culprit.isFolder, now);
@@ -59,11 +59,11 @@ QList<Fact> writeFacts(SessionUsage &usage, const WriteRates &rates)
                       formatDuration(std::chrono::milliseconds(rate.missed))};
     // Say "or earlier" if the writes were there in the first minute of counting.
     if (rate.now.writes > 0 && rate.since > 0)
-        facts += Fact{rate.since - rates.began() < 60'000 ? UsageFacts::tr("since %1 or earlier")
-                                                          : UsageFacts::tr("since %1"),
+        facts += Fact{rate.since - rates.countingStartTime() < 60'000 ? UsageFacts::tr("since %1 or earlier")
+                                                                      : UsageFacts::tr("since %1"),
                       momentText(rate.since, TimeDetail::Minutes)};
-    const bool mayHaveManager = isKey && usage.wholeReport()->isKubernetes;
-    if (const QByteArray manager = mayHaveManager ? usage.managerOf(culprit.name) : QByteArray();
+    const bool mayHaveManager = isKey && usage.unfilteredReport()->isKubernetes;
+    if (const QByteArray manager = mayHaveManager ? usage.lastFieldManagerOf(culprit.name) : QByteArray();
         !manager.isEmpty())
         facts += Fact{UsageFacts::tr("writer %1"), shortName(manager)};
     else if (isKey && rate.lease != 0)
@@ -74,7 +74,7 @@ QList<Fact> writeFacts(SessionUsage &usage, const WriteRates &rates)
 QList<Fact> compactionFacts(const SessionUsage &usage)
 {
     using namespace std::chrono;
-    const std::shared_ptr<const UsageReport> report = usage.wholeReport();
+    const std::shared_ptr<const UsageReport> report = usage.unfilteredReport();
     if (usage.lastCompaction() > 0) {
         const milliseconds age(
             std::max<qint64>(1'000, QDateTime::currentMSecsSinceEpoch() - usage.lastCompaction()));
@@ -95,7 +95,8 @@ QList<Fact> usageFacts(SessionUsage &usage)
 {
     QList<Fact> facts = usage.rates() ? writeFacts(usage, *usage.rates()) : QList<Fact>();
     facts += compactionFacts(usage);
-    if (const std::shared_ptr<const UsageReport> report = usage.wholeReport(); report && report->leases > 0)
+    if (const std::shared_ptr<const UsageReport> report = usage.unfilteredReport();
+        report && report->leases > 0)
         facts += Fact{UsageFacts::tr("leases: %1"), formatNumber(report->leases.value_or(0))};
     if (!usage.cluster())
         return facts;

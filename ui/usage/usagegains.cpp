@@ -51,7 +51,7 @@ UsageGains::UsageGains(const SessionUsage &usage, const WriteTarget &target, QWi
     connect(m_revision, &QLineEdit::textChanged, this, &UsageGains::refresh);
     connect(&target, &WriteTarget::changed, this, &UsageGains::refresh);
     connect(m_compact, &QAction::triggered, this, [this] {
-        const std::shared_ptr<const UsageReport> report = m_usage.wholeReport();
+        const std::shared_ptr<const UsageReport> report = m_usage.unfilteredReport();
         Workspace::lead(this, ToCluster{.task = ToCluster::Task::Compact,
                                         .keepSince = report ? chosenRevision(*report).value_or(0) : 0});
     });
@@ -83,7 +83,7 @@ QString UsageGains::refillWarning(const UsageReport &report, qint64 revision) co
 
 void UsageGains::refresh()
 {
-    const std::shared_ptr<const UsageReport> report = m_usage.wholeReport();
+    const std::shared_ptr<const UsageReport> report = m_usage.unfilteredReport();
     const QString refusal = m_target.refusal();
     const auto offer = [&refusal](QAction *task, bool isPossible, const QString &gain) {
         task->setEnabled(refusal.isEmpty() && isPossible);
@@ -107,7 +107,7 @@ void UsageGains::refresh()
                                                      : QString(typed.note + u' ' + m_compactGain->text()));
     if (m_usage.isCompactedSince())
         m_compactGain->setText(tr("The gain from another compaction is unknown."));
-    const std::optional<MemberStatus> now = m_usage.changedSizes();
+    const std::optional<MemberStatus> now = m_usage.memberStatusIfDbSizeChanged();
     if (now)
         m_defragmentGain->setText(defragmentationSentence(now->databaseSize - now->databaseInUse));
     else if (m_usage.isCompactedSince())

@@ -29,7 +29,7 @@ public:
     UsageGains(const SessionUsage &usage, const WriteTarget &target, QWidget *parent);
 
     void refresh();
-    [[nodiscard]] QList<QAction *> tasks() const { return {m_compact, m_defragment}; }
+    [[nodiscard]] QList<QAction *> maintenanceActions() const { return {m_compact, m_defragment}; }
 
 private:
     /// The typed revision, or by default the newest; std::nullopt if it is outside the report's history.

@@ -53,7 +53,7 @@ UsageGroupBar::UsageGroupBar(CatalogSample &sample, QWidget *parent)
     , m_report(std::make_shared<UsageReport>())
 {
     makeField();
-    connect(&sample, &CatalogSample::changed, this, [this] {
+    connect(&sample, &CatalogSample::catalogChanged, this, [this] {
         const bool isOffering = m_field->completer()->popup()->isVisible();
         listFields();
         if (isOffering)
@@ -95,7 +95,7 @@ void UsageGroupBar::setGrouping(const UsageGrouping &grouping)
     setVisible(isTyped);
     if (isTyped)
         m_field->setText(grouping.subject.text());
-    emit neededChanged();
+    emit fieldVisibilityChanged();
 }
 
 void UsageGroupBar::setReport(std::shared_ptr<const UsageReport> report)
@@ -106,7 +106,7 @@ void UsageGroupBar::setReport(std::shared_ptr<const UsageReport> report)
 void UsageGroupBar::choose(const UsageGrouping &grouping)
 {
     setGrouping(grouping);
-    emit chosen();
+    emit groupingChosen();
 }
 
 void UsageGroupBar::fillMenu(QMenu &menu)
@@ -141,7 +141,7 @@ void UsageGroupBar::fillMenu(QMenu &menu)
     menu.addSeparator();
     addChoice(menu, tr("Field or Metadata…"), m_grouping.kind == UsageGrouping::Kind::Subject, [this] {
         show();
-        emit neededChanged();
+        emit fieldVisibilityChanged();
         m_field->setFocus(Qt::OtherFocusReason);
         m_field->selectAll();
         listFields();
@@ -154,7 +154,7 @@ void UsageGroupBar::fillMenu(QMenu &menu)
 
 void UsageGroupBar::listFields()
 {
-    m_sample.read();
+    m_sample.sampleValuesOnce();
     QStringList names;
     for (const FieldCatalog::Field &field : m_sample.catalog().fieldsBelow({})) {
         if (!field.hasFields)
@@ -193,7 +193,7 @@ bool UsageGroupBar::eventFilter(QObject *, QEvent *event)
         listFields();
     if (event->type() != QEvent::KeyPress || static_cast<QKeyEvent *>(event)->key() != Qt::Key_Escape)
         return false;
-    emit left();
+    emit escapePressed();
     setGrouping(m_grouping);
     return true;
 }

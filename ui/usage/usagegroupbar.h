@@ -29,17 +29,17 @@ public:
 
     void fillMenu(QMenu &menu);
     [[nodiscard]] const UsageGrouping &grouping() const { return m_grouping; }
-    /// Does not emit chosen().
+    /// Does not emit groupingChosen().
     void setGrouping(const UsageGrouping &grouping);
     /// Sets the unfiltered report, which determines the groupings that the menu offers.
     void setReport(std::shared_ptr<const UsageReport> report);
 
 signals:
-    void chosen();
+    void groupingChosen();
     /// The user has pressed Escape in the field.
-    void left();
+    void escapePressed();
     /// This widget may have been shown or hidden, because its text field is now needed or no longer needed.
-    void neededChanged();
+    void fieldVisibilityChanged();
 
 protected:
     bool eventFilter(QObject *watched, QEvent *event) override;

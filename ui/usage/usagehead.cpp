@@ -70,13 +70,13 @@ UsageHead::UsageHead(SessionUsage &usage, const UsageActions &actions, const QLi
     setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
 
     connect(&usage, &SessionUsage::surveyChanged, this, [this] { m_bar->setJob(m_usage.survey()); });
-    connect(m_bar, &JobBar::ticked, this, &UsageHead::showAge);
+    connect(m_bar, &JobBar::progressRefreshed, this, &UsageHead::showReportAgeOrProgress);
     m_bar->setJob(usage.survey());
 }
 
 bool UsageHead::isOutdated(const SessionUsage &usage)
 {
-    return usage.wholeReport() && (usage.changedSizes() || usage.isCompactedSince());
+    return usage.unfilteredReport() && (usage.memberStatusIfDbSizeChanged() || usage.isCompactedSince());
 }
 
 void UsageHead::resizeEvent(QResizeEvent *event)
@@ -93,15 +93,15 @@ void UsageHead::resizeEvent(QResizeEvent *event)
 void UsageHead::refresh()
 {
     showSize();
-    showAge();
+    showReportAgeOrProgress();
 }
 
 void UsageHead::showSize()
 {
-    const std::shared_ptr<const UsageReport> report = m_usage.wholeReport();
+    const std::shared_ptr<const UsageReport> report = m_usage.unfilteredReport();
     const ClusterState *const cluster = m_usage.cluster();
     const MemberState *const member =
-        report && cluster ? cluster->find(report->memberId) : m_usage.fullestMember();
+        report && cluster ? cluster->find(report->memberId) : m_usage.memberWithLargestDatabase();
     // Prefer the member's current DB size to the report's, which may be old, to agree with the Cluster page.
     const qint64 size = member && member->status ? member->status->databaseSize
                         : report                 ? report->fileBytes
@@ -113,7 +113,7 @@ void UsageHead::showSize()
     QStringList lines{tr("DB size: %1").arg(formatExactSize(size))};
     if (member) {
         lines += quota > 0 ? tr("Quota: %1").arg(formatExactSize(qint64(quota))) : tr("Quota unknown");
-        const bool isLargest = cluster->members.size() > 1 && member == m_usage.fullestMember();
+        const bool isLargest = cluster->members.size() > 1 && member == m_usage.memberWithLargestDatabase();
         lines += (isLargest ? tr("Member: %1 (largest)") : tr("Member: %1"))
                      .arg(MemberText::name(*cluster, member->member.id));
     }
@@ -121,9 +121,9 @@ void UsageHead::showSize()
     m_size->setAccessibleDescription(size == 0 ? QString() : lines.join(u'\n'));
 }
 
-void UsageHead::showAge()
+void UsageHead::showReportAgeOrProgress()
 {
-    const std::shared_ptr<const UsageReport> report = m_usage.wholeReport();
+    const std::shared_ptr<const UsageReport> report = m_usage.unfilteredReport();
     const UsageSurvey *const survey = m_usage.survey();
     const bool isReading = survey && survey->isActive();
     for (QWidget *const part : QList<QWidget *>{m_step, m_bar, m_stop})

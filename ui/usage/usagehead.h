@@ -45,7 +45,7 @@ protected:
 
 private:
     void showSize();
-    void showAge();
+    void showReportAgeOrProgress();
 
     SessionUsage &m_usage;
     QLabel *m_size;

@@ -70,7 +70,7 @@ void UsageModel::setReport(std::shared_ptr<const UsageReport> report, const Writ
     beginResetModel();
     m_heldPositions.clear();
     const bool keepsOrder = m_isHeld && report->request == m_report->request;
-    for (const UsageNode *parent : keepsOrder ? filledNodes() : QList<UsageNode *>()) {
+    for (const UsageNode *parent : keepsOrder ? instantiatedNodes() : QList<UsageNode *>()) {
         for (const auto &child : parent->children)
             m_heldPositions.insert(child->id(), child->position);
     }
@@ -83,7 +83,7 @@ void UsageModel::setReport(std::shared_ptr<const UsageReport> report, const Writ
     m_now = steadyNow();
     m_total = m_rates ? m_rates->total(m_now) : WriteRate();
     for (const UsageRow &row : unlisted)
-        addUnlisted(row.name, row.kind == UsageRow::Kind::Folder, false);
+        addRowMissingFromReport(row.name, row.kind == UsageRow::Kind::Folder, false);
     endResetModel();
 }
 
@@ -145,7 +145,7 @@ UsageNode &UsageModel::nodeAtPath(const QByteArrayList &path) const
     }
 }
 
-QList<UsageNode *> UsageModel::filledNodes() const
+QList<UsageNode *> UsageModel::instantiatedNodes() const
 {
     QList<UsageNode *> nodes{m_root.get()};
     for (qsizetype i = 0; i < nodes.size(); ++i) {
@@ -162,21 +162,21 @@ const std::optional<WriteRate> &UsageModel::rateOf(UsageNode &node) const
 {
     if (!m_rates || std::exchange(node.rateTick, m_tick) == m_tick)
         return node.rate;
-    if (node.isKey() || (node.isFolder() && m_report->request.isPlain()))
+    if (node.isKey() || (node.isFolder() && m_report->request.hasNoFilterOrGrouping()))
         node.rate = m_rates->of(node.row->name, node.isFolder(), m_now);
-    else if (m_report->request.isPlain())
-        node.rate = node.parent ? rateOfRest(node) : std::optional(m_total);
+    else if (m_report->request.hasNoFilterOrGrouping())
+        node.rate = node.parent ? writeRateOfRemainderRow(node) : std::optional(m_total);
     return node.rate;
 }
 
 /// The rate of a "more keys" or "more folders" row: its parent's minus its siblings'. Unknown if both exist.
-std::optional<WriteRate> UsageModel::rateOfRest(UsageNode &rest) const
+std::optional<WriteRate> UsageModel::writeRateOfRemainderRow(UsageNode &rest) const
 {
     std::optional<WriteRate> left = rateOf(*rest.parent);
     for (const auto &sibling : rest.parent->children) {
         if (sibling.get() == &rest)
             continue;
-        if (!left || sibling->isRest() || !rateOf(*sibling) || sibling->rate->uncertainWrites > 0)
+        if (!left || sibling->isRemainderRow() || !rateOf(*sibling) || sibling->rate->uncertainWrites > 0)
             return std::nullopt;
         subtractRates(left->now, sibling->rate->now);
         subtractRates(left->hour, sibling->rate->hour);
@@ -188,7 +188,7 @@ std::optional<WriteRate> UsageModel::rateOfRest(UsageNode &rest) const
     return left;
 }
 
-void UsageModel::updateRates(const QModelIndexList &onScreen, const QModelIndex &kept)
+void UsageModel::updateWriteRates(const QModelIndexList &onScreen, const QModelIndex &kept)
 {
     if (!m_rates)
         return;
@@ -232,13 +232,13 @@ void UsageModel::updateUnlistedRows(const UsageNode *kept)
     }
     for (const WriteRate &leader : leaders) {
         if (m_unlisted.size() < maxUnlisted)
-            addUnlisted(leader.name, leader.isFolder, true);
+            addRowMissingFromReport(leader.name, leader.isFolder, true);
     }
 }
 
-void UsageModel::addUnlisted(const QByteArray &name, bool isFolder, bool signalsIt)
+void UsageModel::addRowMissingFromReport(const QByteArray &name, bool isFolder, bool signalsIt)
 {
-    if (!m_report->request.isPlain())
+    if (!m_report->request.hasNoFilterOrGrouping())
         return;
     UsageNode &parent = nearestNode(name, isFolder);
     if (parent.parent && parent.row->name == name && parent.isFolder() == isFolder)
@@ -254,7 +254,7 @@ void UsageModel::addUnlisted(const QByteArray &name, bool isFolder, bool signals
     node->parent = &parent;
     node->isFilled = true;
     const auto place = std::ranges::find_if(
-        siblings, [&](const auto &one) { return m_isHeld ? one->isRest() : isBefore(*node, *one); });
+        siblings, [&](const auto &one) { return m_isHeld ? one->isRemainderRow() : isBefore(*node, *one); });
     const auto position = int(place - siblings.begin());
     if (signalsIt)
         beginInsertRows(indexOf(parent), position, position);
@@ -267,8 +267,8 @@ void UsageModel::addUnlisted(const QByteArray &name, bool isFolder, bool signals
 
 bool UsageModel::isBefore(UsageNode &one, UsageNode &other) const
 {
-    if (one.isRest() || other.isRest())
-        return other.isRest() && one.row->kind < other.row->kind;
+    if (one.isRemainderRow() || other.isRemainderRow())
+        return other.isRemainderRow() && one.row->kind < other.row->kind;
     if (!m_heldPositions.isEmpty()) {
         const int first = m_heldPositions.value(one.id(), INT_MAX);
         if (const int second = m_heldPositions.value(other.id(), INT_MAX); first != second)
@@ -320,7 +320,7 @@ void UsageModel::holdOrder(bool isHeld)
 {
     m_isHeld = isHeld;
     if (!isHeld && !std::exchange(m_heldPositions, {}).isEmpty())
-        reorder(filledNodes());
+        reorder(instantiatedNodes());
 }
 
 void UsageModel::sort(int column, Qt::SortOrder order)
@@ -328,7 +328,7 @@ void UsageModel::sort(int column, Qt::SortOrder order)
     m_sortColumn = column < usageColumnCount ? column : -1;
     m_sortOrder = order;
     m_heldPositions.clear();
-    reorder(filledNodes());
+    reorder(instantiatedNodes());
     emit headerDataChanged(Qt::Horizontal, 0, usageColumnCount - 1);
 }
 

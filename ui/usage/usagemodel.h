@@ -33,7 +33,7 @@ public:
     [[nodiscard]] bool hasRates() const { return m_rates != nullptr; }
     /// Updates the rates without emitting dataChanged(), so the view must repaint. Only the siblings and
     /// ancestors of `onScreen` are re-sorted. The row `kept` is not removed, even if its writes have stopped.
-    void updateRates(const QModelIndexList &onScreen, const QModelIndex &kept);
+    void updateWriteRates(const QModelIndexList &onScreen, const QModelIndex &kept);
     /// While `isHeld` is true, rows are neither moved nor removed, except by sort().
     void holdOrder(bool isHeld);
 
@@ -61,13 +61,13 @@ public:
     [[nodiscard]] int sortColumn() const { return m_sortColumn; }
 
 private:
-    [[nodiscard]] std::optional<WriteRate> rateOfRest(UsageNode &rest) const;
+    [[nodiscard]] std::optional<WriteRate> writeRateOfRemainderRow(UsageNode &rest) const;
     [[nodiscard]] bool isBefore(UsageNode &one, UsageNode &other) const;
     void sortChildren(UsageNode &parent) const;
     void reorder(const QList<UsageNode *> &parents);
-    [[nodiscard]] QList<UsageNode *> filledNodes() const;
+    [[nodiscard]] QList<UsageNode *> instantiatedNodes() const;
     void updateUnlistedRows(const UsageNode *kept);
-    void addUnlisted(const QByteArray &name, bool isFolder, bool signalsIt);
+    void addRowMissingFromReport(const QByteArray &name, bool isFolder, bool signalsIt);
 
     std::shared_ptr<const UsageReport> m_report;
     const WriteRates *m_rates = nullptr;

@@ -45,7 +45,7 @@ struct UsageNode
 
     [[nodiscard]] bool isKey() const { return row->kind == UsageRow::Kind::Key; }
     [[nodiscard]] bool isFolder() const { return row->kind == UsageRow::Kind::Folder; }
-    [[nodiscard]] bool isRest() const { return row->kind >= UsageRow::Kind::MoreFolders; }
+    [[nodiscard]] bool isRemainderRow() const { return row->kind >= UsageRow::Kind::MoreFolders; }
     /// The start of the row's name that its parent folder's row already shows.
     [[nodiscard]] QByteArray prefix() const
     {
@@ -55,7 +55,7 @@ struct UsageNode
     [[nodiscard]] QByteArray id() const
     {
         const QByteArray obstacle = row->obstacle ? QByteArray::number(int(*row->obstacle)) : QByteArray();
-        return char('a' + int(row->kind)) + (isRest() ? parent->row->name : row->name) + obstacle;
+        return char('a' + int(row->kind)) + (isRemainderRow() ? parent->row->name : row->name) + obstacle;
     }
 };
 

@@ -59,7 +59,7 @@ UsagePage::UsagePage(Session &session, SessionUsage &usage, const WriteTarget &t
         menu.addSeparator();
         menu.addAction(m_details);
     };
-    m_head = new UsageHead(usage, actions, m_gains->tasks(), fillMenu, this);
+    m_head = new UsageHead(usage, actions, m_gains->maintenanceActions(), fillMenu, this);
 
     auto *const facts = new FrameRow(FrameRow::Kind::Second, this);
     m_facts->setObjectName(QStringLiteral("usageFacts"));
@@ -88,7 +88,7 @@ UsagePage::UsagePage(Session &session, SessionUsage &usage, const WriteTarget &t
                       .content = newPane({.facts = m_bar, .notices = notices, .content = m_breakdown}, this),
                       .footer = m_gains});
     for (const auto signal :
-         {&SessionUsage::surveyChanged, &SessionUsage::reportChanged, &SessionUsage::ticked})
+         {&SessionUsage::surveyChanged, &SessionUsage::reportChanged, &SessionUsage::liveStatisticsUpdated})
         connect(&usage, signal, this, &UsagePage::refresh);
 }
 
@@ -105,13 +105,13 @@ void UsagePage::refresh()
     m_head->refresh();
     m_facts->setFacts(usageFacts(m_usage));
     m_gains->refresh();
-    if (const std::shared_ptr<const UsageReport> report = m_usage.wholeReport())
+    if (const std::shared_ptr<const UsageReport> report = m_usage.unfilteredReport())
         m_bar->setReport(*report);
     const QList<Notice> notices = findings();
     // Among equally severe notices, the one shown last is in front. So show the headline, at index 0, last.
     for (qsizetype i = m_findings.size() - 1; i >= 0; --i)
         showNotice(*m_findings[i], notices.value(i));
-    showNotice(*m_reading, readingNotice());
+    showNotice(*m_reading, surveyStatusNotice());
 }
 
 /// Returns the notices. The first is the headline, with any NOSPACE alarm and the largest consumer.
@@ -136,8 +136,8 @@ QList<UsagePage::Notice> UsagePage::findings() const
             notices += noticeOf(note);
     }
     const bool isFull = !notices.first().text.isEmpty();
-    if (const std::shared_ptr<const UsageReport> report = m_usage.wholeReport()) {
-        const UsageCulprit culprit = m_usage.culprit();
+    if (const std::shared_ptr<const UsageReport> report = m_usage.unfilteredReport()) {
+        const UsageCulprit culprit = m_usage.largestSpaceConsumer();
         if (culprit.kind != UsageCulprit::Kind::Nothing || report->isDamaged) {
             CulpritSentence sentence = culpritSentence(*report, culprit, 0);
             // Elide a long key name, because it has no spaces at which the line could wrap.
@@ -164,9 +164,9 @@ QList<UsagePage::Notice> UsagePage::findings() const
     return notices;
 }
 
-UsagePage::Notice UsagePage::readingNotice() const
+UsagePage::Notice UsagePage::surveyStatusNotice() const
 {
-    const bool hasReport = m_usage.wholeReport() != nullptr;
+    const bool hasReport = m_usage.unfilteredReport() != nullptr;
     const UsageSurvey *const survey = m_usage.survey();
     Notice notice{.button = tr("Refresh")};
     if (survey && survey->isActive())
@@ -174,7 +174,7 @@ UsagePage::Notice UsagePage::readingNotice() const
     if (survey && survey->state() == Job::State::Stopped)
         notice.append(hasReport ? tr("Reading was stopped. These are the previous results.")
                                 : tr("Reading was stopped."));
-    const qint64 slowTime = m_usage.slowEstimateTime();
+    const qint64 slowTime = m_usage.estimateDurationIfSlow();
     if (slowTime > 0 && (!hasReport || !notice.text.isEmpty() || UsageHead::isOutdated(m_usage))) {
         // Round the time to 5 seconds or a minute, because the measured link speed varies.
         const qint64 step = slowTime < 60'000 ? 5'000 : 60'000;

@@ -43,7 +43,7 @@ private:
 
     void refresh();
     [[nodiscard]] QList<Notice> findings() const;
-    [[nodiscard]] Notice readingNotice() const;
+    [[nodiscard]] Notice surveyStatusNotice() const;
     void showNotice(MessageBar &bar, const Notice &notice);
 
     Session &m_session;

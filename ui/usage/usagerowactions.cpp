@@ -69,7 +69,7 @@ void UsageRowActions::open()
 UsageNode &UsageRowActions::row() const
 {
     UsageNode &node = m_model.nodeAt(m_selection.currentIndex());
-    return node.isRest() ? *node.parent : node;
+    return node.isRemainderRow() ? *node.parent : node;
 }
 
 void UsageRowActions::refresh()
@@ -101,7 +101,7 @@ std::optional<Destination> UsageRowActions::destination(Target target) const
                      .show = target == Target::History ? ToKey::Show::History : ToKey::Show::Value};
     std::optional<QueryText> query = node.parent ? queryOfRow(report, *node.row) : report.request.filter;
     // ToWatch and ToPast have a field for the folder, so their query is only the report's filter.
-    if (node.isFolder() && (target != Target::Keys || (!query && report.request.isPlain())))
+    if (node.isFolder() && (target != Target::Keys || (!query && report.request.hasNoFilterOrGrouping())))
         query = report.request.filter;
     if (!query)
         return std::nullopt;

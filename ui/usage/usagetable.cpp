@@ -86,14 +86,14 @@ protected:
         QStyledItemDelegate::initStyleOption(option, index);
         const UsageNode &node = m_model.nodeAt(index);
         const bool isName = UsageColumn(index.column()) == UsageColumn::Name;
-        const bool hasNoName = node.isRest() || node.row->kind == UsageRow::Kind::Ungrouped;
+        const bool hasNoName = node.isRemainderRow() || node.row->kind == UsageRow::Kind::Ungrouped;
         if (isName && !hasNoName) {
             option->font = m_keyFont;
             option->font.setBold(option->state.testFlag(QStyle::State_Selected));
             option->font.setStrikeOut(node.isKey() && !node.unlisted && node.row->figures.keys == 0);
             option->fontMetrics = QFontMetrics(option->font);
         }
-        if (node.isRest() || (isName && hasNoName)) {
+        if (node.isRemainderRow() || (isName && hasNoName)) {
             const QColor muted = option->palette.color(QPalette::PlaceholderText);
             option->palette.setColor(QPalette::Text, muted);
             option->palette.setColor(QPalette::HighlightedText, muted);
@@ -194,13 +194,13 @@ void UsageTable::restoreExpandedRows(UsageNode &parent)
     }
 }
 
-void UsageTable::updateRates()
+void UsageTable::updateVisibleWriteRates()
 {
     QModelIndexList onScreen;
     for (QModelIndex row = indexAt({1, 1}); row.isValid() && visualRect(row).top() < viewport()->height();
          row = indexBelow(row))
         onScreen += row;
-    m_model.updateRates(onScreen, currentIndex());
+    m_model.updateWriteRates(onScreen, currentIndex());
     viewport()->update();
 }
 

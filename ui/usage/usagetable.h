@@ -23,7 +23,7 @@ class UsageTable final : public QTreeView
 public:
     UsageTable(UsageModel &model, QWidget *parent);
 
-    void updateRates();
+    void updateVisibleWriteRates();
     void showRow(const UsageNode &node);
     /// Adds the Sort By and Columns submenus. Sort By also lists the columns that are hidden.
     void addMenus(QMenu &menu);

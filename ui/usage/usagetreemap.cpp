@@ -166,7 +166,7 @@ void UsageTreemap::goBack()
     const UsageNode &left = m_model.nodeAtPath(m_trail.takeLast());
     layOut();
     if (placeOf(m_model.nodeAt(m_selection.currentIndex())).isEmpty())
-        emit chosen(left);
+        emit tileChosen(left);
 }
 
 void UsageTreemap::selectAdjacentTile(const QPoint &direction)
@@ -197,7 +197,7 @@ void UsageTreemap::selectAdjacentTile(const QPoint &direction)
         }
     }
     if (best)
-        emit chosen(*best->node);
+        emit tileChosen(*best->node);
 }
 
 bool UsageTreemap::event(QEvent *event)
@@ -224,7 +224,7 @@ void UsageTreemap::mousePressEvent(QMouseEvent *event)
     if (event->button() == Qt::BackButton)
         goBack();
     else if (const Tile *const tile = tileAt(event->position().toPoint()))
-        emit chosen(*tile->node);
+        emit tileChosen(*tile->node);
 }
 
 void UsageTreemap::mouseDoubleClickEvent(QMouseEvent *event)
@@ -233,7 +233,7 @@ void UsageTreemap::mouseDoubleClickEvent(QMouseEvent *event)
     if (!tile || event->button() != Qt::LeftButton)
         return;
     UsageNode &node = *tile->node;
-    emit chosen(node);
+    emit tileChosen(node);
     goInto(node);
 }
 
@@ -317,11 +317,11 @@ void UsageTreemap::paintTile(QPainter &painter, const Tile &tile, const QByteArr
     if (isLarge)
         sizeFont.setPointSizeF(font().pointSizeF() * 1.8);
     painter.setPen(palette().color(QPalette::Text));
-    write(usageRowName(*tile.node->row, prefix), isLarge && !tile.node->isRest() ? monospaceFont() : font(),
-          true);
+    write(usageRowName(*tile.node->row, prefix),
+          isLarge && !tile.node->isRemainderRow() ? monospaceFont() : font(), true);
     write(formatSize(figures.storedBytes()), sizeFont, false);
-    if (isLarge && !tile.node->isRest())
-        write(UsageCells::mainPart(figures), font(), false);
+    if (isLarge && !tile.node->isRemainderRow())
+        write(UsageCells::largestPartText(figures), font(), false);
 }
 
 } // namespace etcdscope

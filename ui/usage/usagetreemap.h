@@ -38,7 +38,7 @@ public:
 signals:
     void folderChanged();
     /// The user has chosen a tile. The receiver selects its row.
-    void chosen(const etcdscope::UsageNode &node);
+    void tileChosen(const etcdscope::UsageNode &node);
     /// The user has pressed Enter on, or double-clicked, a tile that the map cannot zoom into.
     void openRequested();
 

@@ -43,7 +43,7 @@ UsageWorkspace::UsageWorkspace(Session &session, SessionObservers &observers, Ac
     connect(m_sheets, &SheetStack::sheetLeft, this, &UsageWorkspace::focusFirst);
     connect(m_usage, &SessionUsage::surveyChanged, this, &UsageWorkspace::showSurveyState);
     connect(m_usage, &SessionUsage::reportChanged, this, &UsageWorkspace::updateActions);
-    connect(m_usage, &SessionUsage::ticked, this, &UsageWorkspace::refreshAfterMaintenance);
+    connect(m_usage, &SessionUsage::liveStatisticsUpdated, this, &UsageWorkspace::refreshAfterMaintenance);
     connect(&session, &Session::rightsChanged, this, &UsageWorkspace::updateActions);
     connect(&session, &Session::stateChanged, this, &UsageWorkspace::updateActions);
     connect(&session, &Session::refreshed, this, [this] {
@@ -73,7 +73,7 @@ void UsageWorkspace::buildActions()
         connect(action, &QAction::triggered, this, act);
         return action;
     };
-    m_actions.measure = add("measure", tr("&Measure Exactly…"), Reads, [this] { measure(); });
+    m_actions.measure = add("measure", tr("&Measure Exactly…"), Reads, [this] { requestExactMeasurement(); });
     m_actions.refresh = add("refresh", tr("&Refresh"), Reads, [this] { refresh(); });
     m_actions.stop = add("stop", tr("&Stop"), Local, [this] {
         if (isSurveying())
@@ -99,7 +99,7 @@ void UsageWorkspace::updateActions()
                                tr("This requires the root role. Sign in as a user who has it.")}});
     offer(m_actions.refresh, {closed, measuring});
     offer(m_actions.stop, {{!isSurveying(), tr("Nothing is being read.")}});
-    offer(m_actions.culprit, {{m_usage->culprit().name.isEmpty(),
+    offer(m_actions.culprit, {{m_usage->largestSpaceConsumer().name.isEmpty(),
                                tr("No key or folder is known to take a third of the file.")}});
 }
 
@@ -119,7 +119,8 @@ void UsageWorkspace::showEvent(QShowEvent *event)
 {
     Workspace::showEvent(event);
     buildPage();
-    if (!event->spontaneous() && m_session.state() == Session::State::Open && !m_usage->isMeasured())
+    if (!event->spontaneous() && m_session.state() == Session::State::Open &&
+        !m_usage->hasExactClusterReport())
         m_usage->refreshIfStale();
 }
 
@@ -142,7 +143,7 @@ void UsageWorkspace::focusFirst()
 
 void UsageWorkspace::showItem(const Destination &destination)
 {
-    if (!m_usage->isMeasured() && m_usage->changedSizes() && !isSurveying())
+    if (!m_usage->hasExactClusterReport() && m_usage->memberStatusIfDbSizeChanged() && !isSurveying())
         refreshIfQuick();
     if (const auto *const to = std::get_if<ToUsage>(&destination))
         selectRow(to->item, to->isFolder);
@@ -209,11 +210,12 @@ void UsageWorkspace::refreshIfQuick()
 /// polls because a compaction frees its pages only some time after it was requested.
 void UsageWorkspace::refreshAfterMaintenance()
 {
-    if (isVisible() && !m_usage->survey() && !m_usage->wholeReport())
+    if (isVisible() && !m_usage->survey() && !m_usage->unfilteredReport())
         refreshIfQuick(); // no report yet, as the cluster was unreachable when the page was shown
-    const MemberState *const member = m_usage->fullestMember();
+    const MemberState *const member = m_usage->memberWithLargestDatabase();
     // survey() stays set after a failure or a stop, so such a survey is not restarted automatically.
-    const bool hasFinishedEstimate = !m_usage->survey() && m_usage->wholeReport() && !m_usage->isMeasured();
+    const bool hasFinishedEstimate =
+        !m_usage->survey() && m_usage->unfilteredReport() && !m_usage->hasExactClusterReport();
     if (!isVisible() || !hasFinishedEstimate || !member || !member->status)
         return;
     const MemberStatus &status = *member->status;
@@ -222,7 +224,7 @@ void UsageWorkspace::refreshAfterMaintenance()
     m_peak.file = std::max(m_peak.file, status.databaseSize);
     m_peak.inUse = std::max(m_peak.inUse, status.databaseInUse);
     const qint64 compaction = m_usage->lastCompaction();
-    const bool isCompacted = compaction > m_knownCompaction && compaction > m_usage->wholeReport()->time;
+    const bool isCompacted = compaction > m_knownCompaction && compaction > m_usage->unfilteredReport()->time;
     const qint64 freed = std::max(m_peak.file - status.databaseSize, m_peak.inUse - status.databaseInUse);
     // A smaller drop of the DB size causes no refresh, because it varies by a few pages with each write.
     constexpr qint64 noise = 64 * 1'024;
@@ -230,7 +232,7 @@ void UsageWorkspace::refreshAfterMaintenance()
         refreshIfQuick();
 }
 
-void UsageWorkspace::measure()
+void UsageWorkspace::requestExactMeasurement()
 {
     if (!m_hasAgreedToMeasure || m_target->environment().isProduction()) {
         showMeasureSheet();
@@ -242,7 +244,7 @@ void UsageWorkspace::measure()
             if (!room.isEnough)
                 showMeasureSheet();
             else if (m_actions.measure->isEnabled())
-                m_usage->measure();
+                m_usage->measureUsageFromSnapshot();
         });
 }
 
@@ -254,7 +256,7 @@ void UsageWorkspace::showMeasureSheet()
         m_hasAgreedToMeasure = true;
         m_sheets->closeSheet();
         if (m_actions.measure->isEnabled())
-            m_usage->measure();
+            m_usage->measureUsageFromSnapshot();
     });
     m_sheets->present(sheet);
 }

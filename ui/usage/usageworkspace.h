@@ -59,7 +59,7 @@ private:
     void refresh();
     void refreshIfQuick();
     void refreshAfterMaintenance();
-    void measure();
+    void requestExactMeasurement();
     void showMeasureSheet();
     [[nodiscard]] bool isSurveying() const;
 

@@ -93,7 +93,7 @@ ChangeSummary ChangeSummary::of(const QByteArray &before, const QByteArray &afte
     return summary;
 }
 
-void ChangeSummary::addSecrets(const Difference &masked)
+void ChangeSummary::addRemarksOnChangedSecrets(const Difference &masked)
 {
     const auto isUnnamed = [this](SecretChange kind, qsizetype count) {
         return count > std::ranges::count(std::as_const(fields), kind, &FieldChange::secret);

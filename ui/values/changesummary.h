@@ -28,7 +28,7 @@ public:
     [[nodiscard]] static ChangeSummary of(const QByteArray &before, const QByteArray &after,
                                           const Encoding &encoding, const Difference &difference);
     /// Adds remarks on the secrets that differ in a masked diff, unless `fields` already name them.
-    void addSecrets(const Difference &masked);
+    void addRemarksOnChangedSecrets(const Difference &masked);
     /// The note beside a changed field, such as "removed" or "secret changed". Empty for an ordinary edit.
     [[nodiscard]] static QString changeLabel(const FieldChange &change);
 };

@@ -36,7 +36,7 @@ public:
     /// Also cancels compare().
     void clear();
     /// The view that shows the unified diff, or the old side of a side-by-side diff.
-    [[nodiscard]] RowTextView *rows() const { return m_left; }
+    [[nodiscard]] RowTextView *unifiedOrLeftView() const { return m_left; }
 
 signals:
     /// The result of compare() is shown.

@@ -18,8 +18,9 @@ struct ExitText
 
 QString exitText(const ValueExit &exit)
 {
-    if (exit.exposedCount() > 0)
-        return ExitText::tr("Secrets are in the clear in %Ln value(s).", nullptr, int(exit.exposedCount()));
+    if (exit.exposedSecretValueCount() > 0)
+        return ExitText::tr("Secrets are in the clear in %Ln value(s).", nullptr,
+                            int(exit.exposedSecretValueCount()));
     return exit.maskedCount() > 0
                ? ExitText::tr("Secrets are masked in %Ln value(s).", nullptr, int(exit.maskedCount()))
                : QString();

@@ -30,7 +30,7 @@ GoToLineBar::GoToLineBar(QWidget *parent)
     close->setAccessibleName(close->toolTip());
     close->setIcon(glyphIcon(Glyph::Close));
     close->setAutoRaise(true);
-    connect(close, &QToolButton::clicked, this, &GoToLineBar::finished);
+    connect(close, &QToolButton::clicked, this, &GoToLineBar::closeRequested);
     parts().addWidget(plainLabel(m_field->accessibleName(), this));
     parts().addWidget(m_field, 1);
     parts().addWidget(close);
@@ -53,7 +53,7 @@ void GoToLineBar::keyPressEvent(QKeyEvent *event)
         const QStringList numbers = m_field->text().split(u':');
         emit chosen(std::max(1, numbers.first().toInt()), std::max(1, numbers.value(1).toInt()));
     }
-    emit finished();
+    emit closeRequested();
 }
 
 } // namespace etcdscope

@@ -19,10 +19,10 @@ public:
     void open(int lineCount);
 
 signals:
-    /// Both count from 1. The line may be beyond the end of the text. finished() follows.
+    /// Both count from 1. The line may be beyond the end of the text. closeRequested() follows.
     void chosen(int line, int column);
     /// The user has confirmed or closed the bar. The receiver must take the focus back and hide the bar.
-    void finished();
+    void closeRequested();
 
 protected:
     void keyPressEvent(QKeyEvent *event) override;

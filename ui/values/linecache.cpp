@@ -63,7 +63,7 @@ void LineCache::decodeNext()
         [this, id = row.id, encoding = row.encoding](const ChangeLine &line) {
             m_lines.insert(id, {encoding, line});
             decodeNext();
-            emit decoded();
+            emit lineDecoded();
         });
 }
 

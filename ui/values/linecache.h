@@ -34,13 +34,14 @@ public:
     explicit LineCache(QObject *parent);
     ~LineCache() override = default;
 
-    /// While a worker decodes the row, each side of the line is "…". decoded() is emitted when it is ready.
+    /// While a worker decodes the row, each side of the line is "…". lineDecoded() is emitted when it is
+    /// ready.
     [[nodiscard]] ChangeLine line(const Row &row);
     void clear();
 
 signals:
     /// A line has come from the worker. Paint the list again.
-    void decoded();
+    void lineDecoded();
 
 private:
     struct Known

@@ -37,7 +37,7 @@ ReviewRows ReviewRows::of(const Source &source)
     rows.changedSecrets = masked ? masked->changedSecrets : 0;
     rows.summary = ChangeSummary::of(source.before, source.after, encoding, difference);
     if (masked)
-        rows.summary.addSecrets(*masked);
+        rows.summary.addRemarksOnChangedSecrets(*masked);
     ShownLines lines = source.lines;
     if (!lines.notes.isEmpty() && difference.right.count('\n') != source.after.count('\n')) {
         // The diff shows reformatted text, so notes would land on wrong lines. Put them in the summary.
@@ -48,13 +48,13 @@ ReviewRows ReviewRows::of(const Source &source)
     }
     rows.left = unifiedRows(difference, source.context, source.maxRows, &lines);
     if (source.theirs)
-        rows.addTheirs(source, *source.theirs);
+        rows.addConcurrentChangeDiff(source, *source.theirs);
     if (source.isSideBySide)
         rows.splitSides();
     return rows;
 }
 
-void ReviewRows::addTheirs(const Source &source, const QByteArray &theirs)
+void ReviewRows::addConcurrentChangeDiff(const Source &source, const QByteArray &theirs)
 {
     if (const ValueMerge merge = mergeValues(source.before, source.after, theirs, source.encoding);
         merge.isWhole)

@@ -46,7 +46,7 @@ public:
     void splitSides();
 
 private:
-    void addTheirs(const Source &source, const QByteArray &theirs);
+    void addConcurrentChangeDiff(const Source &source, const QByteArray &theirs);
 };
 
 } // namespace etcdscope

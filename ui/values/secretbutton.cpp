@@ -15,7 +15,7 @@ SecretButton::SecretButton(const QString &name, QWidget *parent)
     hide();
     connect(this, &QPushButton::clicked, this, [this] {
         setShowsValues(!m_showsValues);
-        emit switched();
+        emit maskingChanged();
     });
 }
 
@@ -34,7 +34,7 @@ void SecretButton::replaceRules(const std::shared_ptr<const SecretRules> &former
     if (m_followed != nullptr)
         m_followed->secrets = present;
     setShowsValues(false);
-    emit switched();
+    emit maskingChanged();
 }
 
 void SecretButton::setShowsValues(bool shows)

@@ -26,13 +26,13 @@ public:
     /// Registers the view's own `encoding`, so that replaceRules() can put new secret rules into it.
     void trackEncoding(Encoding &encoding) { m_followed = &encoding; }
     /// Call it when the secret rules change. If the view uses the `former` rules, or is visible and has no
-    /// tracked encoding, this hides the values and emits switched().
+    /// tracked encoding, this hides the values and emits maskingChanged().
     void replaceRules(const std::shared_ptr<const SecretRules> &former,
                       const std::shared_ptr<const SecretRules> &present);
 
 signals:
     /// The user has toggled the button or changed the secret rules, so the view must mask its values anew.
-    void switched();
+    void maskingChanged();
 
 private:
     void setShowsValues(bool shows);

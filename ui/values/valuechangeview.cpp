@@ -58,16 +58,16 @@ ValueChangeView::ValueChangeView(const QString &name, QWidget *parent)
         arrange();
     });
     m_secret->trackEncoding(m_encoding);
-    connect(m_secret, &SecretButton::switched, this, &ValueChangeView::arrange);
+    connect(m_secret, &SecretButton::maskingChanged, this, &ValueChangeView::arrange);
     connect(m_diff, &DiffView::compared, this, [this](const ReviewRows &rows) {
         // In a low view, the lines before the first change would be all that is seen.
         const auto change =
             std::ranges::find_if(rows.left, [](const TextRow &row) { return row.kind > RowKind::Heading; });
         if (change != rows.left.end())
-            m_diff->rows()->goToRow(int(change - rows.left.begin()));
+            m_diff->unifiedOrLeftView()->goToRow(int(change - rows.left.begin()));
         m_secret->setVisible(rows.hasSecret);
     });
-    QAction *const copy = DiffCopier::addCopyActionsTo({this, m_diff->rows()}, [this] {
+    QAction *const copy = DiffCopier::addCopyActionsTo({this, m_diff->unifiedOrLeftView()}, [this] {
         return ComparedValues::of(m_isReversed ? m_after : m_before, m_isReversed ? m_before : m_after,
                                   m_encoding);
     });
@@ -152,7 +152,7 @@ void ValueChangeView::showValue()
         this, [value, encoding = m_encoding] { return maskedValueRows(value, encoding); },
         [this](const QList<TextRow> &rows) {
             m_secret->setVisible(!rows.isEmpty());
-            rows.isEmpty() ? openEditor() : m_diff->rows()->setRows(rows);
+            rows.isEmpty() ? openEditor() : m_diff->unifiedOrLeftView()->setRows(rows);
         });
 }
 

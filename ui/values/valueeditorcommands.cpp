@@ -77,7 +77,7 @@ void ValueEditor::askForLine()
             CodeEditor *const text = shownText();
             text->goTo(text->isLoading() ? line : std::min(line, text->lineCount()), column);
         });
-        connect(m_lineBar, &GoToLineBar::finished, this, [this] {
+        connect(m_lineBar, &GoToLineBar::closeRequested, this, [this] {
             focusViewer();
             m_lineBar->hide();
         });

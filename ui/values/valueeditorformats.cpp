@@ -146,7 +146,7 @@ void ValueEditor::setEncoding(const Encoding &encoding)
     m_chosen = encoding;
     updateSecretFinders();
     if (m_filled.contains(textViewer))
-        m_text->masks().update(); // the new format may have secrets
+        m_text->masks().reapplyMasks(); // the new format may have secrets
     m_analysis->forget();
     analyse();
     m_filled -= {decodedViewer, recodedViewer};

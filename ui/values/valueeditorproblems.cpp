@@ -100,7 +100,7 @@ void ValueEditor::showProblems()
     const Problems problems = shownProblems();
     const bool isOnScreen = m_isBlocked || showsCheckedText();
     m_problemList->setProblems(m_newKey ? m_newKey->key : m_chosen.key, problems,
-                               isOnScreen && !shownText()->isReadOnly(), m_problems->otherKeys());
+                               isOnScreen && !shownText()->isReadOnly(), m_problems->problemsInOtherKeys());
     if (!m_problems->isCurrent() && !m_isBlocked && !problems.isEmpty())
         return; // keep the old marks, which move with the text, until the new result arrives
     std::vector<ProblemMark> marks;

@@ -20,7 +20,7 @@ void ValueEditor::connectMasks()
     m_cover->masks().setFinder(SecretFinder{.masksEverything = true});
     for (const CodeEditor *const text : std::initializer_list<CodeEditor *>{m_text, m_reader, m_cover}) {
         connect(&text->masks(), &EditorMasks::showAllRequested, this, &ValueEditor::setShowsSecrets);
-        connect(&text->masks(), &EditorMasks::recognitionChanged, this, &ValueEditor::updateNote);
+        connect(&text->masks(), &EditorMasks::hasUnrecognizedMaskChanged, this, &ValueEditor::updateNote);
         connect(&text->masks(), &EditorMasks::changed, this, [this] {
             m_finder->lookAgain();
             showProblems();
@@ -70,8 +70,8 @@ void ValueEditor::updateSecretFinders()
 void ValueEditor::updateMasks()
 {
     updateSecretFinders();
-    m_text->masks().update();
-    m_reader->masks().update();
+    m_text->masks().reapplyMasks();
+    m_reader->masks().reapplyMasks();
     showViewerWidget();
     updateNote();
     emit statusChanged();
@@ -88,7 +88,7 @@ bool ValueEditor::fillCover()
         return false;
     const SecretFinder finder{m_chosen};
     const auto hasSecret = [finder, value = m_value] { return !finder.find(value).empty(); };
-    if (!m_hasSecret && finder.isQuick(m_value))
+    if (!m_hasSecret && finder.canScanOnGuiThread(m_value))
         m_hasSecret = hasSecret();
     if (m_hasSecret == false)
         return false;
@@ -105,7 +105,7 @@ bool ValueEditor::fillCover()
 
 bool ValueEditor::isWhollyMasked() const
 {
-    return textEditor() && textEditor()->masks().table().isWhole();
+    return textEditor() && textEditor()->masks().table().isWholeTextMasked();
 }
 
 void ValueEditor::explainRefusedEdit(RefusedEditEvent &event)

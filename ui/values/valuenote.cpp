@@ -191,7 +191,7 @@ void ValueNote::sayPasteLevelled()
 void ValueNote::sayMasked()
 {
     if (say(tr("This value is masked. To edit it, choose Show Secret (%1).")
-                .arg(MaskView::shortcut().toString(QKeySequence::NativeText))))
+                .arg(MaskView::revealSecretShortcut().toString(QKeySequence::NativeText))))
         connect(m_bar.addButton(tr("Show Secret"), QStringLiteral("noteShowSecret")), &QPushButton::clicked,
                 this, &ValueNote::showSecretRequested);
 }

@@ -47,7 +47,7 @@ void ValueProblems::setLease(qint64 lease)
         checkSoon();
 }
 
-void ValueProblems::recheckApps()
+void ValueProblems::revalidateAfterAppKeysChange()
 {
     m_hasAppChanged = true;
     if (isCurrent())
@@ -107,7 +107,8 @@ void ValueProblems::check()
         const AppCheck apps{KeyRange::single(input.encoding.key)};
         // Run the app definitions' checks. A new key gets them outside known apps too: it may create one.
         if (m_keys && (input.previous ? apps.mayAffectKnownApp(*m_keys) : apps.isWorthRunning(*m_keys))) {
-            checkApps(input, result); // the old problems stay listed meanwhile, to avoid flicker
+            validateAgainstKnownApps(input,
+                                     result); // the old problems stay listed meanwhile, to avoid flicker
         } else {
             m_result = result;
             m_otherKeys = {};
@@ -123,7 +124,7 @@ void ValueProblems::check()
     emit changed();
 }
 
-void ValueProblems::checkApps(const Validation &input, const ValidationResult &general)
+void ValueProblems::validateAgainstKnownApps(const Validation &input, const ValidationResult &general)
 {
     const QByteArray key = input.encoding.key;
     const QByteArray shown = input.shownText.value_or(input.value);
@@ -155,7 +156,7 @@ void ValueProblems::checkApps(const Validation &input, const ValidationResult &g
         m_checkedText = shown;
         emit changed();
         if (m_hasAppChanged)
-            recheckApps();
+            revalidateAfterAppKeysChange();
     });
 }
 

@@ -26,7 +26,7 @@ public:
     /// Sets the lease that the key will have after the write. An app definition may require one.
     void setLease(qint64 lease);
     /// Validates again, because other keys of the app have changed. A running check finishes first.
-    void recheckApps();
+    void revalidateAfterAppKeysChange();
 
     void checkSoon();
     /// Validates a small value synchronously, and a large one on a worker. Unlike checkSoon(), it also
@@ -39,7 +39,7 @@ public:
     [[nodiscard]] bool isCurrent() const;
     [[nodiscard]] const ValidationResult &result() const { return m_result; }
     /// The problems that the edit would cause in other keys of its app.
-    [[nodiscard]] const ProblemReport &otherKeys() const { return m_otherKeys; }
+    [[nodiscard]] const ProblemReport &problemsInOtherKeys() const { return m_otherKeys; }
     /// The text that the positions in result() refer to.
     [[nodiscard]] const QByteArray &checkedText() const { return m_checkedText; }
     [[nodiscard]] const Siblings &siblings() const { return m_siblings; }
@@ -49,7 +49,7 @@ signals:
 
 private:
     void check();
-    void checkApps(const Validation &input, const ValidationResult &general);
+    void validateAgainstKnownApps(const Validation &input, const ValidationResult &general);
     void readSiblingsOf(const QByteArray &key);
 
     const std::function<Validation()> m_source;

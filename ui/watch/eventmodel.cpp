@@ -41,7 +41,7 @@ EventModel::EventModel(const EventLog &log, QObject *parent)
     , m_log(log)
     , m_lines(new LineCache(this))
 {
-    connect(m_lines, &LineCache::decoded, this, [this] {
+    connect(m_lines, &LineCache::lineDecoded, this, [this] {
         if (rowCount() > 0)
             emit dataChanged(index(0, ValueColumn), index(rowCount() - 1, ValueColumn));
     });
@@ -169,7 +169,7 @@ void EventModel::matchNext()
 void EventModel::take(const std::vector<qint64> &numbers, const Judged &judged)
 {
     const bool showedText = m_outcome.showsText();
-    m_outcome.mergeFields(judged.tally);
+    m_outcome.mergeTallyWithoutCounts(judged.tally);
     for (const std::optional<FilterVerdict> &verdict : judged.verdicts) {
         if (verdict)
             m_outcome.count(*verdict);
@@ -250,7 +250,7 @@ QString EventModel::objectText(const WatchEvent &event)
     const bool isRead = value && (value->size() <= maxParsedBytes ||
                                   value->startsWith(kubernetesProtobufMagic) || isEncrypted(*value));
     const auto path = isRead ? pathOfObject(event.key, *value) : ResourcePath::guessed(event.key);
-    if (!path || path->isRecord())
+    if (!path || path->isApiServerInternal())
         return {};
     const bool isUsual = usualApiServerPrefixes().contains(path->prefix.toByteArray());
     // Without its value, "/app/jobs/mail/7" must not pass for a Job.

@@ -64,7 +64,7 @@ EventPanel::EventPanel(const EventLog &log, const QList<MessageBar *> &notices, 
     m_filter->setObjectName(QStringLiteral("eventFilter"));
     m_filter->setPlaceholderText(tr("Search keys and values"));
     m_filter->showFindShortcut();
-    m_reading = m_filter->makeReadingLine(this);
+    m_reading = m_filter->makeInterpretationLine(this);
     m_filter->setAccessibleName(m_filter->placeholderText());
     m_line->setObjectName(QStringLiteral("eventQueryLine"));
     m_line->setContentsMargins(12, 4, 12, 4);
@@ -115,15 +115,15 @@ void EventPanel::connectFilter()
 {
     connect(m_filter, &QueryField::queryChanged, this, [this] {
         const bool isEmpty = m_filter->text().isEmpty();
-        m_model->setFilter(
-            {m_model->filter().source, isEmpty ? QueryText() : m_filter->reading().text(), firstShown()});
+        m_model->setFilter({m_model->filter().source,
+                            isEmpty ? QueryText() : m_filter->interpretedQuery().text(), firstShown()});
         if (isEmpty)
             m_filter->setCatalog({}); // the next query gets the fields of newer events
     });
-    connect(m_filter, &QueryField::catalogWanted, this, [this] {
+    connect(m_filter, &QueryField::fieldCatalogRequested, this, [this] {
         m_sampling = m_model->sampleFields();
         m_sampling.then(this, [this](const Result<FieldCatalog> &catalog) {
-            if (catalog && catalog->sampled() > 0)
+            if (catalog && catalog->sampledValueCount() > 0)
                 m_filter->setCatalog(*catalog);
         });
     });
@@ -167,7 +167,7 @@ void EventPanel::keepQueriesIn(Preferences &preferences)
 {
     if (m_star)
         return;
-    m_star = m_filter->makeStar(preferences, m_head);
+    m_star = m_filter->makeSavedQueriesButton(preferences, m_head);
     m_head->parts().insertWidget(m_head->parts().indexOf(m_filter) + 1, m_star);
     setTabOrder(m_filter, m_star);
     connect(&preferences, &Preferences::changed, this,

@@ -63,11 +63,11 @@ QueryField *WatchSheet::addQuery()
     field->setAccessibleName(tr("Query"));
     field->setPlaceholderText(tr("none, or e.g. status = down"));
     addRow(tr("&Query"), "watchQuery", field);
-    ReadingLine *const reading = field->makeReadingLine(this, ReadingLine::Choice::Widest);
+    ReadingLine *const reading = field->makeInterpretationLine(this, ReadingLine::Choice::Widest);
     reading->setContentsMargins({});
     addField({}, reading);
     connect(field, &QueryField::queryChanged, this, &WatchSheet::follow);
-    connect(field, &QueryField::catalogWanted, this, &WatchSheet::sampleFields);
+    connect(field, &QueryField::fieldCatalogRequested, this, &WatchSheet::sampleFields);
     for (QLineEdit *const line : {m_key, m_end}) {
         connect(line, &QLineEdit::textChanged, field, [this, field] {
             m_sample.reset();
@@ -134,7 +134,7 @@ Watcher::Options WatchSheet::options() const
         key.prepend('/');
     const QByteArray end = readTypedKey(m_end->text()).bytes;
     const qint64 from = firstRevision();
-    QueryText query = m_query->text().trimmed().isEmpty() ? QueryText() : m_query->reading().text();
+    QueryText query = m_query->text().trimmed().isEmpty() ? QueryText() : m_query->interpretedQuery().text();
     query.inValues = true;
     return {.range = std::array{KeyRange::prefix(key), KeyRange::single(key),
                                 end.isEmpty() ? KeyRange::from(key)

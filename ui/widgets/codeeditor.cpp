@@ -115,7 +115,7 @@ void CodeEditor::setBytes(const QByteArray &bytes)
     m_bytes = bytes;
     if (m_editable)
         indentWithTab();
-    m_masks->load(bytes);
+    m_masks->loadAndMaskText(bytes);
     if (m_masks->isLoading()) {
         updateReadOnly();
         emit loading();
@@ -286,7 +286,7 @@ void CodeEditor::setEditable(bool editable)
 
 void CodeEditor::updateReadOnly()
 {
-    setReadOnly(!m_editable || !canEditValue() || m_masks->table().isWhole());
+    setReadOnly(!m_editable || !canEditValue() || m_masks->table().isWholeTextMasked());
     // The cursor shows where copying starts, also in a text that cannot be changed.
     if (isReadOnly())
         setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);

@@ -25,7 +25,8 @@ bool CodeEditor::event(QEvent *event)
         const auto &key = *static_cast<QKeyEvent *>(event);
         const auto command = editorCommandFor(key);
         // On a masked value, Delete and Paste must not turn into the commands for keys.
-        if ((command && !needsValueEditor(*command)) || (m_masks->table().isWhole() && wouldEdit(key))) {
+        if ((command && !needsValueEditor(*command)) ||
+            (m_masks->table().isWholeTextMasked() && wouldEdit(key))) {
             event->accept();
             return true;
         }
@@ -61,7 +62,7 @@ void CodeEditor::keyPressEvent(QKeyEvent *event)
         return;
     }
     // The window answers the other keys, but a captured Enter does not get there.
-    const bool endsHere = m_masks->table().isWhole() || (enter && capturesTab(*this));
+    const bool endsHere = m_masks->table().isWholeTextMasked() || (enter && capturesTab(*this));
     if (isReadOnly() && endsHere && wouldEdit(*event))
         return answerRefusedEdit(*this);
     if (!isReadOnly() && (!admitsTyped(event->text()) || typeClosingBracket(event->text())))

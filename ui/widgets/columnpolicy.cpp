@@ -73,7 +73,7 @@ void ColumnPolicy::setWanted(int column, bool isWanted)
         setRule(column, rule);
 }
 
-void ColumnPolicy::setScrolls(bool scrolls)
+void ColumnPolicy::setScrollsHorizontally(bool scrolls)
 {
     m_scrolls = scrolls;
     layOutColumns();
@@ -198,7 +198,7 @@ void ColumnPolicy::recordUserResize(int column, int before, int now)
         return;
     }
     m_userWidths[column] = now;
-    emit dragged(column);
+    emit columnResizedByUser(column);
     layOutColumns();
 }
 

@@ -47,7 +47,7 @@ public:
     void setRule(int column, const ColumnRule &rule);
     void setWanted(int column, bool isWanted);
     /// The list scrolls sideways rather than make a column narrower than its minimum.
-    void setScrolls(bool scrolls);
+    void setScrollsHorizontally(bool scrolls);
     /// Sets how a cell's text is obtained for measuring. Needed if the list's delegate formats the numbers.
     void setCellText(std::function<QString(const QModelIndex &)> text) { m_cellText = std::move(text); }
     /// Sets a width as if the user had dragged the column. 0 returns to the column's rule.
@@ -62,7 +62,7 @@ public:
     void restoreState(const QByteArray &state);
 
 signals:
-    void dragged(int column);
+    void columnResizedByUser(int column);
 
 protected:
     bool eventFilter(QObject *watched, QEvent *event) override;

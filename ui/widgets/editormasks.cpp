@@ -105,7 +105,8 @@ MaskUpdate maskUpdateOf(const TextSnapshot &document, const std::optional<Secret
                                    ? withAddedMasks(document, *finder)
                                    : maskedValueOf(document.bytes(), finder, document.masks);
     const TextForm form = toTextForm(masked.text);
-    if (masked.table.isWhole() || !form.exact || form.text.count(u'\n') != document.text().count(u'\n'))
+    if (masked.table.isWholeTextMasked() || !form.exact ||
+        form.text.count(u'\n') != document.text().count(u'\n'))
         return {};
     std::vector<TextReplacement> replacements = replacementsFor(document, form.text);
     qsizetype size = 0;
@@ -124,7 +125,7 @@ EditorMasks::EditorMasks(CodeEditor &editor)
 {
     m_pause.setSingleShot(true);
     m_pause.setInterval(recognitionPause);
-    connect(&m_pause, &QTimer::timeout, this, &EditorMasks::checkRecognition);
+    connect(&m_pause, &QTimer::timeout, this, &EditorMasks::checkForUnrecognizedMasks);
     connect(&editor, &CodeEditor::edited, this, [this] {
         m_isEdited = true;
         m_updating.cancel(); // the pending update has positions in the text before this edit
@@ -135,7 +136,7 @@ EditorMasks::EditorMasks(CodeEditor &editor)
 }
 
 /// Shows `bytes` with masks. If a worker has to search for the secrets, the editor is empty until it is done.
-void EditorMasks::load(const QByteArray &bytes)
+void EditorMasks::loadAndMaskText(const QByteArray &bytes)
 {
     m_loading.cancel();
     m_updating.cancel();
@@ -151,7 +152,7 @@ void EditorMasks::load(const QByteArray &bytes)
         m_table = masked.table;
         m_editor.loadText(masked.text);
     };
-    if (!m_finder || m_finder->isQuick(bytes))
+    if (!m_finder || m_finder->canScanOnGuiThread(bytes))
         return show(work());
     m_loading = onWorker(this, work, show);
     m_editor.clearForLoading();
@@ -162,7 +163,7 @@ QByteArray EditorMasks::hideSecrets(const QByteArray &bytes)
     return m_table.hide(bytes, m_finder ? m_finder->find(bytes) : std::vector<SecretSpan>());
 }
 
-void EditorMasks::update()
+void EditorMasks::reapplyMasks()
 {
     m_updating.cancel();
     if (!m_finder && m_table.isEmpty() && !isLoading())
@@ -172,7 +173,7 @@ void EditorMasks::update()
         std::exchange(m_appliedRules, rules) == rules && (m_isEdited || m_hasUnrecognizedMask);
     m_showsSecrets = !m_finder;
     m_isEdited = false;
-    if (!m_editor.canEditValue() || m_table.isWhole())
+    if (!m_editor.canEditValue() || m_table.isWholeTextMasked())
         return m_editor.updateBytes(m_editor.bytes());
     const auto work = [document = m_editor.snapshot(), finder = m_finder, keepsMasks] {
         return maskUpdateOf(document, finder, keepsMasks);
@@ -187,7 +188,7 @@ void EditorMasks::update()
         emit changed();
     };
     if (m_editor.document()->characterCount() <= maxShownInPlace &&
-        (!m_finder || m_finder->isQuick(m_editor.bytes())))
+        (!m_finder || m_finder->canScanOnGuiThread(m_editor.bytes())))
         return apply(work());
     m_updating = onWorker(this, work, apply);
 }
@@ -228,7 +229,7 @@ std::pair<int, int> EditorMasks::secretAround(int position) const
 
 void EditorMasks::showSecretAt(int position)
 {
-    if (m_table.isWhole())
+    if (m_table.isWholeTextMasked())
         return emit showAllRequested(true);
     std::vector<TextReplacement> replacements;
     const auto [first, end] = secretAround(position);
@@ -249,14 +250,14 @@ void EditorMasks::showSecretAt(int position)
     emit changed();
 }
 
-void EditorMasks::checkRecognition()
+void EditorMasks::checkForUnrecognizedMasks()
 {
     const auto check = [document = m_editor.snapshot(), finder = m_finder] {
         return finder && !recognizesAllMasks(*finder, document);
     };
     m_checking = onWorker(this, check, [this](bool hasOne) {
         if (std::exchange(m_hasUnrecognizedMask, hasOne) != hasOne)
-            emit recognitionChanged();
+            emit hasUnrecognizedMaskChanged();
     });
 }
 

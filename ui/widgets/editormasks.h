@@ -29,12 +29,12 @@ class EditorMasks final : public QObject
 public:
     explicit EditorMasks(CodeEditor &editor);
 
-    /// Takes effect with the next text or the next update(). Without a finder, nothing is masked.
+    /// Takes effect with the next text or the next reapplyMasks(). Without a finder, nothing is masked.
     void setFinder(const std::optional<SecretFinder> &finder) { m_finder = finder; }
     /// Masks the secrets that the finder detects in the current text, and reveals all others. While the
     /// secret rules are the same, a mask stays even if an edit has hidden its secret from the finder. The
     /// value's bytes do not change. The undo history is kept, unless the text has to be reloaded.
-    void update();
+    void reapplyMasks();
     /// Reveals the secret of the mask at this document position. Undo masks it again.
     void showSecretAt(int position);
     /// Changes the text to these bytes as one step of undo, and touches only what differs.
@@ -54,26 +54,27 @@ public:
     [[nodiscard]] const TextMasks::Mask *maskAt(int position) const;
 
 signals:
-    /// The user wants to reveal or hide all secrets. The receiver calls setFinder() and update().
+    /// The user wants to reveal or hide all secrets. The receiver calls setFinder() and reapplyMasks().
     void showAllRequested(bool shows);
     /// Secrets were masked or revealed. The value's bytes have not changed.
     void changed();
-    void recognitionChanged();
+    void hasUnrecognizedMaskChanged();
 
 private:
     friend class CodeEditor;
 
-    void load(const QByteArray &bytes);
+    void loadAndMaskText(const QByteArray &bytes);
     [[nodiscard]] bool isLoading() const { return m_loading.isActive(); }
     [[nodiscard]] QByteArray hideSecrets(const QByteArray &bytes);
-    void checkRecognition();
+    void checkForUnrecognizedMasks();
     [[nodiscard]] QMimeData *newMimeData(const QString &selected);
     [[nodiscard]] static std::optional<UnmaskedText> copiedTextOf(const QMimeData &data);
     void addTextToClipboard();
 
     CodeEditor &m_editor;
     std::optional<SecretFinder> m_finder;
-    std::shared_ptr<const SecretRules> m_appliedRules; // the secret rules of the last load() or update()
+    std::shared_ptr<const SecretRules>
+        m_appliedRules; // the secret rules of the last loadAndMaskText() or reapplyMasks()
     TextMasks m_table;
     Call<void> m_loading;
     Call<void> m_updating;

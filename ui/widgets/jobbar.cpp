@@ -14,7 +14,7 @@ JobBar::JobBar(const QString &name, QWidget *parent)
     connect(&m_clock, &QTimer::timeout, this, [this] {
         refresh();
         if (m_clock.isActive())
-            emit ticked();
+            emit progressRefreshed();
     });
 }
 

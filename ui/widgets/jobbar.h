@@ -23,7 +23,7 @@ public:
 
 signals:
     /// Emitted ten times a second while the job is active, so that labels can update their progress text.
-    void ticked();
+    void progressRefreshed();
 
 private:
     void refresh();

@@ -53,9 +53,10 @@ MaskView::MaskView(CodeEditor &editor)
     connect(&editor, &QPlainTextEdit::cursorPositionChanged, this, [this] {
         if (m_editor.masks().table().isEmpty() || !m_editor.hasFocus())
             return;
-        announce(m_editor, maskAtCursor() < 0 ? QString()
-                                              : tr("This line has a masked secret. %1 shows it.")
-                                                    .arg(shortcut().toString(QKeySequence::NativeText)));
+        announce(m_editor, maskAtCursor() < 0
+                               ? QString()
+                               : tr("This line has a masked secret. %1 shows it.")
+                                     .arg(revealSecretShortcut().toString(QKeySequence::NativeText)));
     });
 }
 
@@ -163,7 +164,8 @@ void MaskView::showMenu(const QContextMenuEvent &event)
     menu->setAttribute(Qt::WA_DeleteOnClose);
     menu->addSeparator();
     if (mask >= 0) {
-        menu->addAction(tr("Show Secret"), shortcut(), this, [&masks, mask] { masks.showSecretAt(mask); });
+        menu->addAction(tr("Show Secret"), revealSecretShortcut(), this,
+                        [&masks, mask] { masks.showSecretAt(mask); });
         menu->addAction(tr("Copy Secret"), this, [this, mask] {
             if (!m_editor.masks().maskAt(mask)) // the value has changed since the menu opened
                 return;
@@ -172,7 +174,7 @@ void MaskView::showMenu(const QContextMenuEvent &event)
             m_editor.copy();
         });
     }
-    if (masks.hasMasks() && !masks.table().isWhole())
+    if (masks.hasMasks() && !masks.table().isWholeTextMasked())
         menu->addAction(tr("Show All Secrets"), this, [&masks] { emit masks.showAllRequested(true); });
     if (masks.showsSecrets())
         menu->addAction(tr("Hide Secrets"), this, [&masks] { emit masks.showAllRequested(false); });
@@ -190,7 +192,7 @@ bool MaskView::eventFilter(QObject *watched, QEvent *event)
         return watched != &m_editor && isInUse() && handleMouse(*static_cast<QMouseEvent *>(event));
     case QEvent::ShortcutOverride:
     case QEvent::KeyPress:
-        if (static_cast<QKeyEvent *>(event)->keyCombination() != shortcut()[0])
+        if (static_cast<QKeyEvent *>(event)->keyCombination() != revealSecretShortcut()[0])
             return false;
         event->accept();
         if (event->type() == QEvent::KeyPress)

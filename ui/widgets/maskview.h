@@ -16,7 +16,7 @@ namespace etcdscope {
 class CodeEditor;
 
 /// Paints the masks of a CodeEditor, which owns it. All masks have the same width, and an eye icon. A click
-/// on the eye, the context menu or shortcut() reveals the secret.
+/// on the eye, the context menu or revealSecretShortcut() reveals the secret.
 class MaskView final : public QObject
 {
     Q_DECLARE_TR_FUNCTIONS(MaskView)
@@ -25,7 +25,7 @@ class MaskView final : public QObject
 public:
     explicit MaskView(CodeEditor &editor);
 
-    [[nodiscard]] static QKeySequence shortcut() { return Qt::CTRL | Qt::SHIFT | Qt::Key_M; }
+    [[nodiscard]] static QKeySequence revealSecretShortcut() { return Qt::CTRL | Qt::SHIFT | Qt::Key_M; }
 
     /// Returns the formats that hide the mask characters of a block and widen them to a painted mask.
     [[nodiscard]] QList<QTextLayout::FormatRange> formatsOf(const QTextBlock &block) const;

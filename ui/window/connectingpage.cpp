@@ -87,8 +87,8 @@ ConnectingPage::ConnectingPage(Session &session, QWidget *parent)
 
     connect(m_attempt, &ConnectAttempt::changed, this, &ConnectingPage::showState);
     connect(m_attempt, &ConnectAttempt::failed, this, &ConnectingPage::showFailure);
-    connect(m_attempt, &ConnectAttempt::worked, this, [this] {
-        emit worked(SessionSettings(m_attempt->tried()), !m_save->isHidden() && m_save->isChecked());
+    connect(m_attempt, &ConnectAttempt::settingsWorked, this, [this] {
+        emit worked(SessionSettings(m_attempt->triedSettings()), !m_save->isHidden() && m_save->isChecked());
     });
     connect(m_stop, &QPushButton::clicked, this, [this] {
         m_attempt->stop();
@@ -135,7 +135,7 @@ void ConnectingPage::makeForm()
     m_formPlace->addWidget(m_form);
     connect(m_form, &ConnectForm::edited, this, [this] {
         m_isEdited = true;
-        m_attempt->setAutomatic(false);
+        m_attempt->setTestsAutomatically(false);
         m_problem->hide();
         showState();
     });
@@ -144,7 +144,7 @@ void ConnectingPage::makeForm()
 void ConnectingPage::setConnections(Connections &connections)
 {
     m_connections = &connections;
-    m_attempt->setAnswerer(
+    m_attempt->setSshAnswererFactory(
         [this](const SessionSettings &settings) { return m_connections->sshAnswerer(settings, window()); });
 }
 
@@ -168,7 +168,7 @@ void ConnectingPage::showState()
 {
     const bool isTrying = m_attempt->isTesting() || m_session.state() == Session::State::Connecting ||
                           m_session.state() == Session::State::Retrying;
-    const SessionSettings &tried = m_attempt->tried();
+    const SessionSettings &tried = m_attempt->triedSettings();
     const QString place = addressVia(endpointText(m_attempt->result().endpoint), tried.tunnel);
     m_title->setText(
         (isTrying || m_attempt->isLockedOut() ? tr("Connecting to %1") : tr("Not connected to %1"))
@@ -200,14 +200,14 @@ void ConnectingPage::showFailure(bool isAsked)
     const bool hadFocus = isAncestorOf(window()->focusWidget());
     if (!m_form)
         makeForm();
-    m_advice = adviceFor(result, m_attempt->tried());
+    m_advice = adviceFor(result, m_attempt->triedSettings());
     m_cause->setText(m_advice.cause);
     m_remedy->setText(m_advice.remedy);
     m_remedy->setVisible(!m_advice.remedy.isEmpty());
     announce(*m_cause, m_advice.cause);
 
     QList<ConnectForm::Part> parts = m_advice.parts;
-    if (m_advice.mayNeedTunnel && m_attempt->tried().tunnel.isSet())
+    if (m_advice.mayNeedTunnel && m_attempt->triedSettings().tunnel.isSet())
         parts += ConnectForm::Part::Tunnel;
     if (m_isEdited && !isAsked) // a late verdict takes no field from under the user's hands
         parts += m_form->shownParts();
@@ -215,7 +215,7 @@ void ConnectingPage::showFailure(bool isAsked)
     m_form->certificates().setServerChain(result.chain);
     m_form->showParts(parts);
     if (m_connections && parts.contains(ConnectForm::Part::Login)) {
-        const auto [login, note] = m_connections->offeredLogin(m_attempt->tried());
+        const auto [login, note] = m_connections->offeredLogin(m_attempt->triedSettings());
         m_form->prefillLogin(login, note);
     }
     const auto failed = result.failedStage().value_or(ConnectionTest::Stage::Tcp);
@@ -232,7 +232,7 @@ void ConnectingPage::showFailure(bool isAsked)
 void ConnectingPage::showCertificate()
 {
     showServerCertificate(*m_attempt->test(), m_attempt->result(),
-                          m_attempt->tried().tls.acceptedFingerprints, this,
+                          m_attempt->triedSettings().tls.acceptedFingerprints, this,
                           [this](const QByteArrayList &fingerprints) {
                               Profile accepting = m_form->profile();
                               accepting.tls.acceptedFingerprints = fingerprints;
@@ -244,12 +244,12 @@ void ConnectingPage::showCertificate()
 /// An address that the user has changed since is not the one that the fix was for.
 bool ConnectingPage::offersFix() const
 {
-    return m_advice.fix && profile().endpoints == profileOf(m_attempt->tried()).endpoints;
+    return m_advice.fix && profile().endpoints == profileOf(m_attempt->triedSettings()).endpoints;
 }
 
 void ConnectingPage::submit()
 {
-    const Profile before = profileOf(m_attempt->tried());
+    const Profile before = profileOf(m_attempt->triedSettings());
     Profile wanted = profile();
     if (offersFix()) {
         m_advice.fix(wanted);
@@ -279,13 +279,13 @@ void ConnectingPage::focusFirst()
 
 void ConnectingPage::showEvent(QShowEvent *event)
 {
-    m_attempt->setAutomatic(!m_isEdited);
+    m_attempt->setTestsAutomatically(!m_isEdited);
     QWidget::showEvent(event);
 }
 
 void ConnectingPage::hideEvent(QHideEvent *event)
 {
-    m_attempt->setAutomatic(false);
+    m_attempt->setTestsAutomatically(false);
     QWidget::hideEvent(event);
 }
 

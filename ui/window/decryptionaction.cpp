@@ -58,10 +58,10 @@ DecryptionAction::DecryptionAction(SessionView &view, ActionRegistry &actions)
         if (Preferences *const preferences = preferencesToDecrypt(m_view.session()))
             askForEncryptionFile(*preferences, m_view);
     });
-    connect(&view.session(), &Session::opened, this, &DecryptionAction::connectLinks);
-    connect(&view.session(), &Session::linkAdded, this, &DecryptionAction::connectLinks);
+    connect(&view.session(), &Session::opened, this, &DecryptionAction::watchEncryptionPreferences);
+    connect(&view.session(), &Session::linkAdded, this, &DecryptionAction::watchEncryptionPreferences);
     connect(&actions, &ActionRegistry::aboutToBeListed, this, &DecryptionAction::updateApplicability);
-    connectLinks();
+    watchEncryptionPreferences();
     updateApplicability();
 }
 
@@ -84,7 +84,7 @@ bool DecryptionAction::useFile(const QString &path)
     return true;
 }
 
-void DecryptionAction::connectLinks()
+void DecryptionAction::watchEncryptionPreferences()
 {
     const std::vector<Link *> links = m_view.session().links();
     ActionRegistry::setUnavailable(m_action, links.empty() ? tr("The cluster is not open yet.") : QString());

@@ -26,7 +26,7 @@ public:
     [[nodiscard]] bool useFile(const QString &path);
 
 private:
-    void connectLinks();
+    void watchEncryptionPreferences();
     void updateApplicability();
     void showEncryptionFileStatus(Preferences &preferences);
 

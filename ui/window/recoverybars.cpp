@@ -99,10 +99,11 @@ void RecoveryBars::addSalvageBar(const SnapshotFacts &facts, const MemberFiles *
 {
     const DatabaseLoss &loss = *facts.loss;
     const bool hasPages = !member || !member->databaseName.isEmpty();
-    MessageBar &bar =
-        addBar("session.salvaged", Severity::Warning,
-               LossText::headline(loss, member) + u' ' + LossText::shownKeys(loss),
-               hasPages ? LossText::meaning(loss) + u'\n' + LossText::details(loss).join(u'\n') : QString());
+    MessageBar &bar = addBar("session.salvaged", Severity::Warning,
+                             LossText::headline(loss, member) + u' ' + LossText::shownKeys(loss),
+                             hasPages ? LossText::keyCertaintyExplanation(loss) + u'\n' +
+                                            LossText::details(loss).join(u'\n')
+                                      : QString());
     bar.setClosable(false);
     if (!hasPages)
         return;
@@ -133,7 +134,7 @@ void RecoveryBars::addWalBars(const SnapshotFacts &facts, const MemberFiles &mem
     if (facts.appliedRequests > 0) {
         const bool hasUnagreed = facts.appliedRequests > agreed.requests;
         MessageBar &bar = addBar("session.applied", hasUnagreed ? Severity::Warning : Severity::Note,
-                                 LossText::applied(facts));
+                                 LossText::appliedWalRequestsNote(facts));
         bar.setClosable(false);
         other.apply = Apply::None;
         other.ignoresDatabase = false;

@@ -107,15 +107,16 @@ void SessionMessages::updateTlsMessage()
 void SessionMessages::updateOtherClusterMessage()
 {
     const ClusterIdentity &identity = m_session.identity();
-    const bool isStranded = !identity.foreign().isEmpty() &&
-                            identity.needsVerifying(m_session.endpointInUse()) &&
-                            (m_session.lastError() || identity.foreign().contains(m_session.endpointInUse()));
-    const QUrl endpoint = isStranded ? identity.foreign().begin().key() : QUrl();
+    const bool isStranded =
+        !identity.endpointsOfOtherClusters().isEmpty() &&
+        identity.needsVerifying(m_session.endpointInUse()) &&
+        (m_session.lastError() || identity.endpointsOfOtherClusters().contains(m_session.endpointInUse()));
+    const QUrl endpoint = isStranded ? identity.endpointsOfOtherClusters().begin().key() : QUrl();
     if (std::exchange(m_foreignEndpoint, endpoint) == endpoint && isStranded)
         return;
     if (!isStranded)
         return m_messages.dismiss(topic::identity);
-    const quint64 other = identity.foreign().value(endpoint);
+    const quint64 other = identity.endpointsOfOtherClusters().value(endpoint);
     m_messages.show(
         topic::identity,
         {.severity = identity.isExpected(other) ? Severity::Note : Severity::Critical,

@@ -108,9 +108,9 @@ void SessionStatus::showAlerts(int sourceIndex)
                                         .clicked = [this] {
                                             m_alerting->showItem(ToCluster{ToCluster::Task::RecoverQuorum});
                                         }}}});
-    const Alert &elsewhere = m_alerting->alertElsewhere();
+    const Alert &elsewhere = m_alerting->alertForOtherPages();
     for (int i = 0; i < m_pages.size(); ++i) {
-        const Alert shown = i == sourceIndex                    ? m_alerting->alertHere()
+        const Alert shown = i == sourceIndex                    ? m_alerting->alertForThisPage()
                             : m_pages[i] == elsewhere.workspace ? elsewhere
                                                                 : Alert();
         if (shown)

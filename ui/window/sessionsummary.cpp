@@ -131,7 +131,7 @@ void describeLive(SpaceWords &words, Link &link)
         words.detail =
             pulse.error() ? errorText(*pulse.error()) : SessionWords::tr("The server is not responding.");
     } else if (!feed.isCurrent()) {
-        words.level = feed.lag().isBehind() || feed.lag().isUnknown() ? Level::Warning : Level::Busy;
+        words.level = feed.lag().isBehind() || feed.lag().isWatchLagUnknown() ? Level::Warning : Level::Busy;
         words.state = (words.api == Api::V2 ? SessionWords::tr("index %1, %2", "an index, the lag")
                                             : SessionWords::tr("revision %1, %2", "a revision, the lag"))
                           .arg(formatNumber(position.value), lagText(feed));

@@ -24,10 +24,11 @@ public:
     {
         return m_elsewhere.severity <= m_here.severity ? m_elsewhere : m_here;
     }
-    /// The worst finding whose details are on another page. alert() is the worse of this and alertHere().
-    [[nodiscard]] const Alert &alertElsewhere() const { return m_elsewhere; }
+    /// The worst finding whose details are on another page. alert() is the worse of this and
+    /// alertForThisPage().
+    [[nodiscard]] const Alert &alertForOtherPages() const { return m_elsewhere; }
     /// The worst finding whose details are on this page.
-    [[nodiscard]] const Alert &alertHere() const { return m_here; }
+    [[nodiscard]] const Alert &alertForThisPage() const { return m_here; }
     virtual void showFindings() = 0;
 
 signals:

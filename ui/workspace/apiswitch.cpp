@@ -37,7 +37,7 @@ ApiSwitch::ApiSwitch(Session &session, const QString &name, QWidget *parent)
         emit currentIndexChanged(index);
         m_session.setProperty(chosenApiProperty, index);
     });
-    connect(m_buttons, &QButtonGroup::idClicked, this, &ApiSwitch::activated);
+    connect(m_buttons, &QButtonGroup::idClicked, this, &ApiSwitch::apiButtonClicked);
     session.installEventFilter(this);
 }
 

@@ -37,7 +37,7 @@ public:
 signals:
     void currentIndexChanged(int index);
     /// A button was clicked or pressed, as opposed to reached with an arrow key.
-    void activated();
+    void apiButtonClicked();
 
 protected:
     void showEvent(QShowEvent *event) override;

@@ -63,7 +63,7 @@ ListWorkspace::ListWorkspace(Look look, Session &session, ActionRegistry &regist
                {QKeySequence::Find});
     connect(m_target, &WriteTarget::unlockRequested, this, &Workspace::unlockRequested);
     connect(m_target, &WriteTarget::changed, this, &ListWorkspace::rowsChanged);
-    connect(m_reading, &ReadingLine::changed, this, &ListWorkspace::rowsChanged);
+    connect(m_reading, &ReadingLine::effectiveFilterChanged, this, &ListWorkspace::rowsChanged);
     connect(m_filter, &QLineEdit::returnPressed, this, &ListWorkspace::focusFirst);
     connect(m_filter, &FilterField::listRequested, this, &ListWorkspace::focusFirst);
     connect(m_filter, &FilterField::left, this, &ListWorkspace::focusFirst);

@@ -37,18 +37,18 @@ public:
     /// SnapshotFacts::choice. A new session later replaces the tab, on the same page and key, and destroys
     /// `part`. If `choice` switches between certain and uncertain keys, those open in a second tab, which is
     /// reused. Keys::Best and Keys::Both never switch. The tab shows progress and errors.
-    void reopenFiles(QWidget &part, const RecoveryChoice &choice) { emit reopenRequested(part, choice); }
+    void reopenFiles(QWidget &part, const RecoveryChoice &choice) { emit reopenFilesRequested(part, choice); }
 
     /// Opens a snapshot, a data directory or an archive in a new tab, which comes to the front.
-    void openAsTab(const QString &path) { emit pathRequested(path); }
+    void openAsTab(const QString &path) { emit openPathInTabRequested(path); }
 
 signals:
     void changed();
 
     // Only the window and the application connect to these.
     void navigationRequested(etcdscope::Session &session, const etcdscope::Destination &destination);
-    void reopenRequested(QWidget &part, const etcdscope::RecoveryChoice &choice);
-    void pathRequested(const QString &path);
+    void reopenFilesRequested(QWidget &part, const etcdscope::RecoveryChoice &choice);
+    void openPathInTabRequested(const QString &path);
     void problemFound(const QString &text); ///< the window shows `text` in the current tab
     void warningFound(const QString &text); ///< the window shows `text` in the current tab
 

@@ -168,7 +168,7 @@ QWidget *ProblemList::makeRow(qsizetype index)
         addLink("ProblemStage", tr("Stage Fix"),
                 [this](const auto &one) { emit stageRequested(one.key, *one.problem.fix); });
     if (m_mode >= Mode::Stored)
-        addLink("ProblemOpen", tr("Open Key"), [this](const auto &one) { emit keyRequested(one.key); });
+        addLink("ProblemOpen", tr("Open Key"), [this](const auto &one) { emit openKeyRequested(one.key); });
     const QString place = m_mode >= Mode::Stored ? QString() : ProblemText::locationText(problem);
     if (!place.isEmpty() && m_mode <= Mode::ReadOnlyEditor)
         addLink("ProblemPlace", place, [this](const auto &one) { emit activated(one.problem); });

@@ -43,7 +43,7 @@ public:
 signals:
     void activated(const etcdscope::Problem &problem);
     void fixRequested(const etcdscope::Problem &problem);
-    void keyRequested(const QByteArray &key);
+    void openKeyRequested(const QByteArray &key);
     void stageRequested(const QByteArray &key, const etcdscope::ProblemFix &fix);
 
 protected:

@@ -38,8 +38,9 @@ ReadingLine *ReadingLine::forPlainField(QLineEdit &field, QWidget *parent)
 {
     auto *const line = new ReadingLine(field, parent);
     connect(&field, &QLineEdit::textChanged, line, [line](const QString &text) {
-        line->setTyped(Query(QueryText{.pattern = {.text = text}, .isLiteral = true}), Choice::FirstMatch);
-        emit line->changed();
+        line->setTypedQuery(Query(QueryText{.pattern = {.text = text}, .isLiteral = true}),
+                            Choice::FirstMatch);
+        emit line->effectiveFilterChanged();
     });
     return line;
 }
@@ -52,27 +53,27 @@ ReadingLine::ReadingLine(QLineEdit &field, QWidget *parent)
     connect(this, &NoteLine::linkClicked, this, &ReadingLine::onLinkClicked);
 }
 
-void ReadingLine::setTyped(const Query &typed, Choice choice)
+void ReadingLine::setTypedQuery(const Query &typed, Choice choice)
 {
     m_typed = typed.text();
     m_readings = choice == Choice::Exact ? std::vector<SearchReading>{{.pattern = m_typed.pattern}}
                                          : readingsOfFilter(typed);
     m_isFixed = false;
-    useReading(choice == Choice::Widest ? m_readings.size() - 1 : 0);
+    useQueryInterpretation(choice == Choice::Widest ? m_readings.size() - 1 : 0);
 }
 
 bool ReadingLine::reportMatches(bool hasMatches, bool isComplete)
 {
     m_isFixed = m_isFixed || hasMatches;
     if (!m_isFixed && isComplete && m_index + 1 < m_readings.size()) {
-        useReading(m_index + 1);
-        emit changed();
+        useQueryInterpretation(m_index + 1);
+        emit effectiveFilterChanged();
         return true;
     }
     const bool isText = m_query.kind() == Query::Kind::Plain && !m_filter.isEmpty();
     const bool findsNothing = isText && isComplete && !hasMatches;
     if (std::exchange(m_findsNothing, findsNothing) != findsNothing)
-        showText();
+        showInterpretationNote();
     return false;
 }
 
@@ -81,7 +82,7 @@ QPushButton &ReadingLine::link() const
     return *findChild<QPushButton *>();
 }
 
-void ReadingLine::useReading(size_t index)
+void ReadingLine::useQueryInterpretation(size_t index)
 {
     const bool isPasted = m_readings.back().kind == SearchReading::Kind::Pasted;
     QueryText text = m_typed;
@@ -92,10 +93,10 @@ void ReadingLine::useReading(size_t index)
     m_query = Query(text);
     m_filter = TextFilter(text.pattern);
     m_findsNothing = false;
-    showText();
+    showInterpretationNote();
 }
 
-void ReadingLine::showText()
+void ReadingLine::showInterpretationNote()
 {
     const SearchReading &reading = m_readings[m_index];
     // A filter only trims a pasted key and does not look it up, so the note describes it as trimmed text.
@@ -116,8 +117,8 @@ void ReadingLine::onLinkClicked()
     if (m_findsNothing)
         return m_field.clear();
     m_isFixed = true;
-    useReading(0);
-    emit changed();
+    useQueryInterpretation(0);
+    emit effectiveFilterChanged();
 }
 
 } // namespace etcdscope

@@ -34,23 +34,25 @@ public:
     /// `field` must already have its object name. The line's label gets that name + "Reading".
     ReadingLine(QLineEdit &field, QWidget *parent);
 
-    /// Sets the filter text, and starts choosing its interpretation anew. Does not emit changed().
-    void setTyped(const Query &typed, Choice choice);
+    /// Sets the filter text, and starts choosing its interpretation anew. Does not emit
+    /// effectiveFilterChanged().
+    void setTypedQuery(const Query &typed, Choice choice);
     [[nodiscard]] const Query &query() const { return m_query; }
     [[nodiscard]] const TextFilter &filter() const { return m_filter; }
     /// Call this after each filtering. `isComplete` is false while more rows are about to be searched.
-    /// Returns true if it has switched to the next interpretation of the text, and emitted changed().
+    /// Returns true if it has switched to the next interpretation of the text, and emitted
+    /// effectiveFilterChanged().
     bool reportMatches(bool hasMatches, bool isComplete = true);
     /// The line's link button, for a page that sets its tab order by hand.
     [[nodiscard]] QPushButton &link() const;
 
 signals:
     /// The filter or its interpretation has changed, so the page must filter again.
-    void changed();
+    void effectiveFilterChanged();
 
 private:
-    void useReading(size_t index);
-    void showText();
+    void useQueryInterpretation(size_t index);
+    void showInterpretationNote();
     void onLinkClicked();
 
     QLineEdit &m_field;

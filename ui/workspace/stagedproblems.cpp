@@ -63,7 +63,7 @@ void StagedProblems::invalidate()
         m_list->setReport({});
 }
 
-void StagedProblems::recheckApps()
+void StagedProblems::revalidateIfKnownAppAffected()
 {
     if (AppCheck::of(m_keys.stage().changes()).mayAffectKnownApp(m_keys))
         invalidate();

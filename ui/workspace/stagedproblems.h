@@ -31,7 +31,7 @@ public:
     /// If there is no report(), makes one even while the list is hidden. validated() follows.
     void validate();
     /// Validates again if a staged key may belong to a recognized app, whose other keys may have changed.
-    void recheckApps();
+    void revalidateIfKnownAppAffected();
 
 signals:
     void validated();

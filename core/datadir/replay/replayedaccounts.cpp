@@ -101,13 +101,13 @@ std::optional<StoredMessage> ReplayedAccounts::readRecord(const QByteArray &buck
 
 void ReplayedAccounts::storeUser(const StoredMessage &user)
 {
-    m_records["authUsers"][user.bytes(authpb::name)] = user.written();
+    m_records["authUsers"][user.bytes(authpb::name)] = user.serialized();
     m_accounts.users[user.bytes(authpb::name)] = user.items(authpb::roles);
 }
 
 void ReplayedAccounts::storeRole(const StoredMessage &role)
 {
-    const QByteArray &record = m_records["authRoles"][role.bytes(authpb::name)] = role.written();
+    const QByteArray &record = m_records["authRoles"][role.bytes(authpb::name)] = role.serialized();
     m_accounts.roles[role.bytes(authpb::name)] = stored::permissionsOfRole(record).value_or(PermissionList());
 }
 
@@ -239,7 +239,7 @@ ReplayVerdict ReplayedAccounts::grantPermission(const StoredMessage &request)
     const std::optional<StoredMessage> permission = StoredMessage::read(request.bytes(2));
     if (!role || !permission || !request.hasItems(2))
         return ReplayVerdict::Refused;
-    const QByteArray granted = permission->written();
+    const QByteArray granted = permission->serialized();
     const std::pair<QByteArray, QByteArray> range = rangeOfPermission(granted);
     if (range.first.isEmpty() ||
         requestedRange(range.first, range.second).isEmpty()) // etcd before 3.6 may accept an empty range

@@ -164,7 +164,7 @@ void ReplayedCluster::applyToAlarms(const LoggedRequest &request)
     if (kind == 0)
         return;
     const QByteArray key =
-        StoredMessage().setNumber(1, qint64(request.memberId)).setNumber(2, kind).written();
+        StoredMessage().setNumber(1, qint64(request.memberId)).setNumber(2, kind).serialized();
     if (request.name == "alarm-activate")
         m_records["alarm"][key] = {};
     else if (request.name == "alarm-deactivate")

@@ -39,7 +39,7 @@ std::optional<StoredVersion> ReplayedKeys::storedVersion(const QByteArray &key) 
     return lives.empty() ? std::nullopt : std::optional(m_database.log.at(lives.back().number));
 }
 
-bool ReplayedKeys::isRangeCertain(const KeyRange &range) const
+bool ReplayedKeys::isRangeFreeOfDataLoss(const KeyRange &range) const
 {
     if (!m_hasDoubts || range.isEmpty())
         return true;

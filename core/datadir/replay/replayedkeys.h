@@ -27,12 +27,12 @@ public:
     explicit ReplayedKeys(const SnapshotContents &database);
 
     [[nodiscard]] qint64 revision() const { return m_revision; }
-    [[nodiscard]] qint64 count() const { return m_count; }
-    [[nodiscard]] VersionNumber changes() const { return m_changes.size(); }
+    [[nodiscard]] qint64 keyCount() const { return m_count; }
+    [[nodiscard]] VersionNumber changeCount() const { return m_changes.size(); }
 
     /// False if a damaged database may have lost a change in the range. The results of find() and within()
     /// are reliable only if this is true.
-    [[nodiscard]] bool isRangeCertain(const KeyRange &range) const;
+    [[nodiscard]] bool isRangeFreeOfDataLoss(const KeyRange &range) const;
     [[nodiscard]] std::optional<StoredVersion> find(const QByteArray &key) const;
     /// The existing keys in the range, sorted by key.
     [[nodiscard]] std::vector<StoredVersion> within(const KeyRange &range) const;

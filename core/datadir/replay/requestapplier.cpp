@@ -119,7 +119,7 @@ ReplayVerdict RequestApplier::verdictIfDenied() const
 
 /// etcd 3.7 always makes the stricter checks of a transaction. Before that, the permission checks depend on
 /// the patch release, and only the member that answers the client checks a top-level range's revision.
-ReplayVerdict RequestApplier::verdictOfStricterCheck() const
+ReplayVerdict RequestApplier::verdictIfOnlyNewEtcdRejects() const
 {
     return m_cluster.isAtLeast(7) ? ReplayVerdict::Refused : ReplayVerdict::DependsOnServer;
 }
@@ -179,7 +179,7 @@ std::optional<ReplayVerdict> RequestApplier::permissionVerdict(const LoggedReque
         if (!isPermitted)
             return std::nullopt;
         if (!*isPermitted)
-            return checks == Checks::OfAllServers ? verdictIfDenied() : verdictOfStricterCheck();
+            return checks == Checks::OfAllServers ? verdictIfDenied() : verdictIfOnlyNewEtcdRejects();
     }
     return ReplayVerdict::Allowed;
 }
@@ -187,7 +187,7 @@ std::optional<ReplayVerdict> RequestApplier::permissionVerdict(const LoggedReque
 std::optional<bool> RequestApplier::evaluateComparison(const LoggedRequest::Comparison &comparison) const
 {
     const KeyRange range = requestedRange(comparison.key, comparison.rangeEnd);
-    if (!m_keys.isRangeCertain(range))
+    if (!m_keys.isRangeFreeOfDataLoss(range))
         return std::nullopt;
     const bool isOfValue = comparison.target == LoggedRequest::Comparison::Target::Value;
     const std::vector<StoredVersion> versions = m_keys.within(range);
@@ -240,7 +240,7 @@ bool RequestApplier::write(const Step &step)
             version.valueOffset = former->valueOffset;
             version.valueSize = former->valueSize;
         } else if (!step.value.isEmpty()) {
-            const RaftLog::Place place = m_reader.place();
+            const RaftLog::Place place = m_reader.locationOfLastRead();
             version.valueOffset = m_keys.valueOffsetOf(place.file, place.offset + step.valueOffset);
             version.valueSize = step.value.size();
         }
@@ -274,10 +274,10 @@ RequestApplier::Result RequestApplier::changeKeys(const LoggedRequest &request)
                 continue;
             const bool isOwn =
                 std::ranges::any_of(ownSteps, [step](const Step &own) { return &own == step; });
-            verdict = std::max(verdict, isOwn ? verdictOfStricterCheck() : ReplayVerdict::Refused);
+            verdict = std::max(verdict, isOwn ? verdictIfOnlyNewEtcdRejects() : ReplayVerdict::Refused);
         } else if (step->lease != 0 && !hasLease(step->lease)) {
             verdict = ReplayVerdict::Refused;
-        } else if (!m_keys.isRangeCertain(requestedRange(step->key, step->rangeEnd))) {
+        } else if (!m_keys.isRangeFreeOfDataLoss(requestedRange(step->key, step->rangeEnd))) {
             // The key's old state may be lost. Even a put needs it, for its version and create revision.
             return needsLostData;
         } else if ((step->keepsValue || step->keepsLease) && !m_keys.find(step->key)) {
@@ -322,7 +322,7 @@ RequestApplier::Result RequestApplier::grantLease(const LoggedRequest &request)
             StoredMessage()
                 .setNumber(1, request.lease)
                 .setNumber(2, std::max<qint64>(1, request.number))
-                .written();
+                .serialized();
     return resultOfVerdict(verdict);
 }
 
@@ -353,7 +353,7 @@ void RequestApplier::checkpointLeases(const LoggedRequest &request)
     for (const auto &[id, secondsLeft] : request.checkpoints) {
         const QByteArray *const record = recordIn(m_records, "lease", storedNumber(id));
         if (std::optional<StoredMessage> lease = record ? StoredMessage::read(*record) : std::nullopt)
-            m_records["lease"][storedNumber(id)] = lease->setNumber(3, secondsLeft).written();
+            m_records["lease"][storedNumber(id)] = lease->setNumber(3, secondsLeft).serialized();
     }
 }
 

@@ -67,7 +67,7 @@ private:
     [[nodiscard]] bool hasLease(qint64 id) const;
     [[nodiscard]] ReplayVerdict verdictIfDenied() const;
     /// The verdict for a transaction that 3.7 rejects, but that only some older servers reject.
-    [[nodiscard]] ReplayVerdict verdictOfStricterCheck() const;
+    [[nodiscard]] ReplayVerdict verdictIfOnlyNewEtcdRejects() const;
     [[nodiscard]] bool write(const Step &step);
 
     const RaftLog &m_log;

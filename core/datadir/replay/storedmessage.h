@@ -83,7 +83,7 @@ public:
     }
 
     /// Serializes the message as etcd does: sorted by field number, and without numbers that are 0.
-    [[nodiscard]] QByteArray written() const
+    [[nodiscard]] QByteArray serialized() const
     {
         QByteArray bytes;
         const auto add = [&bytes](quint64 number) { wire::appendVarint(bytes, number); };

@@ -54,7 +54,7 @@ WriteExaminer examinerFor(WriteGuard &guard, const CheckedWrites &writes)
 {
     WriteExaminer examiner(guard);
     if (writes.isPart || !writes.writes->hasValues())
-        examiner.setPartial();
+        examiner.markEffectsIncomplete();
     if (writes.isRevocation)
         examiner.setRevocation();
     return examiner;
@@ -85,7 +85,7 @@ public:
         m_stride *= 2;
     }
 
-    [[nodiscard]] std::vector<quint32> groups() const
+    [[nodiscard]] std::vector<quint32> sampledWriteGroups() const
     {
         std::vector<quint32> all = m_spread;
         for (const auto &[folder, group] : m_ofResources) {
@@ -146,7 +146,7 @@ private:
 
     void readSamples()
     {
-        const std::vector<quint32> groups = m_samples.groups();
+        const std::vector<quint32> groups = m_samples.sampledWriteGroups();
         m_step =
             forEachCall((groups.size() + samplesInRead - 1) / samplesInRead, 1, this, [=, this](size_t i) {
                 std::map<QByteArray, quint32> byKey;
@@ -165,7 +165,7 @@ private:
         m_step.then(this, [this](const Result<void> &read) {
             if (!read)
                 return end(markedNotSent(read.error()));
-            m_step = m_examiner.finish(m_store, m_known);
+            m_step = m_examiner.sampleFoldersAndConfirm(m_store, m_known);
             m_step.then(this, [this](const Result<void> &confirmed) { end(confirmed); });
         });
     }
@@ -238,7 +238,7 @@ void WriteExaminer::add(const Write &write)
     }
 }
 
-Call<void> WriteExaminer::finish(KeyStore &store, const WriteGuard::Case &known) const
+Call<void> WriteExaminer::sampleFoldersAndConfirm(KeyStore &store, const WriteGuard::Case &known) const
 {
     std::vector<ReadStep> steps;
     std::set<QByteArray> prefixes;
@@ -298,7 +298,7 @@ Call<void> checkWrites(KeyStore &store, WriteGuard &guard, const CheckedWrites &
     WriteExaminer examiner = examinerFor(guard, checked);
     for (const Write &write : few)
         examiner.add(write);
-    return examiner.hasFindings() ? examiner.finish(store, known) : guard.confirm({}, known);
+    return examiner.hasFindings() ? examiner.sampleFoldersAndConfirm(store, known) : guard.confirm({}, known);
 }
 
 } // namespace etcdscope

@@ -23,15 +23,15 @@ public:
 
     void add(const Write &write);
     [[nodiscard]] bool hasEffects() const { return !m_effects.isEmpty(); }
-    /// Whether finish() has something to read, or has effects to report.
+    /// Whether sampleFoldersAndConfirm() has something to read, or has effects to report.
     [[nodiscard]] bool hasFindings() const { return hasEffects() || !m_strangers.empty(); }
-    void setPartial() { m_effects.isPartial = true; }
+    void markEffectsIncomplete() { m_effects.isPartial = true; }
     void setRevocation() { m_effects.revokesLease = true; }
 
     /// Asks the guard to confirm the effects. If plain values are written to a usualResourceFolder(), it
     /// first reads a few keys there to see whether the folder holds Kubernetes objects. For a built-in
     /// resource, objects anywhere below the prefix are enough.
-    [[nodiscard]] Call<void> finish(KeyStore &store, const WriteGuard::Case &known) const;
+    [[nodiscard]] Call<void> sampleFoldersAndConfirm(KeyStore &store, const WriteGuard::Case &known) const;
 
 private:
     WriteGuard &m_guard;

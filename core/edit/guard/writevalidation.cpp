@@ -127,7 +127,7 @@ AppCheck AppCheck::ofRemoval(const KeyRanges &keys)
 bool AppCheck::mayAffectKnownApp(const KeySpace &keys) const
 {
     const AppChecker *const checker = keys.appChecker();
-    return checker && checker->mayOwn(bounds);
+    return checker && checker->knownAppMayOwnKeys(bounds);
 }
 
 bool AppCheck::isWorthRunning(const KeySpace &keys) const
@@ -143,7 +143,7 @@ Call<AppProblems> AppCheck::run(KeySpace &keys) const
     if (checker && count <= maxCount && !bounds.isEmpty())
         return chained<AppProblems>(
             onWorker<AppChanges>(checker, changes), checker,
-            [checker](Result<AppChanges> made) { return checker->check(std::move(*made)); });
+            [checker](Result<AppChanges> made) { return checker->checkAgainstAppRules(std::move(*made)); });
     AppProblems problems;
     if (mayAffectKnownApp(keys))
         problems[bounds.front().begin] +=

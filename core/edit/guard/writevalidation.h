@@ -36,7 +36,7 @@ struct AppCheck
     [[nodiscard]] bool mayAffectKnownApp(const KeySpace &keys) const;
     /// True if mayAffectKnownApp(), or if the changes are few and may create an app.
     [[nodiscard]] bool isWorthRunning(const KeySpace &keys) const;
-    /// See AppChecker::check(). Finds nothing if the key space has no AppChecker.
+    /// See AppChecker::checkAgainstAppRules(). Finds nothing if the key space has no AppChecker.
     [[nodiscard]] Call<AppProblems> run(KeySpace &keys) const;
 };
 

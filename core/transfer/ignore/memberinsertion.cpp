@@ -68,16 +68,17 @@ public:
     {
         if (isXml()) {
             const qsizetype tagEnd = m_text.indexOf('>', map.begin);
-            insert(tagEnd + 1, m_member);
-            insert(tagEnd > 0 && m_text[tagEnd - 1] == '/' ? tagEnd - 1 : tagEnd, ' ' + m_member);
+            addCandidateWithInsertion(tagEnd + 1, m_member);
+            addCandidateWithInsertion(tagEnd > 0 && m_text[tagEnd - 1] == '/' ? tagEnd - 1 : tagEnd,
+                                      ' ' + m_member);
             return;
         }
         if (map.end > 0)
-            insert(m_text.lastIndexOf('}', map.end - 1), m_member);
-        insert(endOfLine(m_text, map.begin), m_lineBreak + m_lines);
+            addCandidateWithInsertion(m_text.lastIndexOf('}', map.end - 1), m_member);
+        addCandidateWithInsertion(endOfLine(m_text, map.begin), m_lineBreak + m_lines);
     }
 
-    [[nodiscard]] const QByteArrayList &texts() const { return m_texts; }
+    [[nodiscard]] const QByteArrayList &candidateTexts() const { return m_texts; }
 
 private:
     /// The offset at which an entry begins. That is the start of its line after the indentation, to include
@@ -99,8 +100,8 @@ private:
         const qsizetype begin = startOfEntry(m_source, neighbor.begin);
         const qsizetype lineBegin = startOfLine(m_text, begin);
         const QByteArray newLine = m_lineBreak + m_text.mid(lineBegin, begin - lineBegin).replace('-', ' ');
-        isAfter ? insert(endOfLine(m_text, neighbor.end), newLine + m_lines)
-                : insert(begin, m_lines + newLine);
+        isAfter ? addCandidateWithInsertion(endOfLine(m_text, neighbor.end), newLine + m_lines)
+                : addCandidateWithInsertion(begin, m_lines + newLine);
     }
 
     /// Inserts the member beside `neighbor` with a comma (none in XML) and the neighbor's indentation.
@@ -110,10 +111,11 @@ private:
         while (gapBegin > 0 && QByteArrayView(" \t\r\n").contains(m_text[gapBegin - 1]))
             --gapBegin;
         const QByteArray separator = (isXml() ? "" : ",") + m_text.mid(gapBegin, neighbor.begin - gapBegin);
-        isAfter ? insert(neighbor.end, separator + m_member) : insert(neighbor.begin, m_member + separator);
+        isAfter ? addCandidateWithInsertion(neighbor.end, separator + m_member)
+                : addCandidateWithInsertion(neighbor.begin, m_member + separator);
     }
 
-    void insert(qsizetype at, const QByteArray &piece)
+    void addCandidateWithInsertion(qsizetype at, const QByteArray &piece)
     {
         if (at >= 0)
             m_texts += QByteArray(m_text).insert(at, piece);
@@ -163,7 +165,7 @@ QByteArrayList textsWithMember(const RuledValue &source, const RuledValue &targe
             inserter.insertBeside(*neighbor, isAfter);
     }
     inserter.insertInto(*map);
-    return inserter.texts();
+    return inserter.candidateTexts();
 }
 
 } // namespace etcdscope

@@ -26,7 +26,7 @@ bool addsOnlyMember(const RuledValue &source, const RuledValue &extended, const 
     const auto areEqual = [](const RuledValue::Member &one, const RuledValue::Member &other) {
         return one.id == other.id && one.scalar == other.scalar;
     };
-    return extended.isUnderstood() && extended.find(id) &&
+    return extended.areAllIgnoredPartsLocated() && extended.find(id) &&
            std::ranges::equal(others, source.members(), areEqual);
 }
 
@@ -36,7 +36,7 @@ bool insertTargetPart(RuledSides &sides, size_t to, const QByteArray &id)
     RuledValue &source = sides.values[1 - to];
     for (const QByteArray &text : textsWithMember(source, sides.values[to], id, sides.rules.words)) {
         const std::optional<QByteArray> value = source.encoded(text);
-        RuledValue extended = value ? sides.read(1 - to, *value) : RuledValue();
+        RuledValue extended = value ? sides.parseValueOfSide(1 - to, *value) : RuledValue();
         if (addsOnlyMember(source, extended, id, sides.rules.words)) {
             source = std::move(extended);
             return true;
@@ -49,7 +49,7 @@ bool insertTargetPart(RuledSides &sides, size_t to, const QByteArray &id)
 std::optional<PromotionRefusal> missingValues(const RuledValue &source, const RuledValue &target)
 {
     QByteArrayList fields;
-    for (const RuledValue::Part &part : source.parts()) {
+    for (const RuledValue::Part &part : source.ignoredParts()) {
         if (!source.find(part.id) || !target.find(part.id))
             fields += part.field;
     }
@@ -76,10 +76,11 @@ bool isFaithful(RuledSides sides, size_t to, const RuledValue &result)
         return kept && kept->datum == part.datum && result.bytesOf(*kept) == target.bytesOf(part);
     };
     const bool keepsFormat = result.format() == sides.values[1 - to].format() &&
-                             (target.parts().empty() || result.format() == target.format());
-    const bool keepsParts =
-        result.fieldValues() == target.fieldValues() && std::ranges::all_of(target.parts(), isKept);
-    return result.isUnderstood() && keepsFormat && keepsParts && sides.rules.words.areAlike(sides.outlines());
+                             (target.ignoredParts().empty() || result.format() == target.format());
+    const bool keepsParts = result.ignoredFieldValues() == target.ignoredFieldValues() &&
+                            std::ranges::all_of(target.ignoredParts(), isKept);
+    return result.areAllIgnoredPartsLocated() && keepsFormat && keepsParts &&
+           sides.rules.words.areEqualExceptForPairedWords(sides.textsWithoutIgnoredParts());
 }
 
 std::vector<PromotionNote> notesOfPromotion(const RuledSides &sides, size_t to, const RuledValue &result)
@@ -98,7 +99,7 @@ std::vector<PromotionNote> notesOfPromotion(const RuledSides &sides, size_t to, 
         if (replaced.contains(match.pair))
             byPlace[match.at] = {.inSource = (*match.pair)[1 - to], .targetWord = match.text()};
     }
-    for (const RuledValue::Part &part : result.parts()) {
+    for (const RuledValue::Part &part : result.ignoredParts()) {
         byPlace.erase(byPlace.lower_bound(part.span.begin), byPlace.lower_bound(part.span.end));
         const RuledValue::Part *const own = source.find(part.id);
         if (sides.values[to].find(part.id) && (!own || source.bytesOf(*own) != result.bytesOf(part)))
@@ -119,21 +120,21 @@ std::vector<PromotionNote> notesOfPromotion(const RuledSides &sides, size_t to, 
 
 } // namespace
 
-RuledValue RuledSides::read(size_t side, const QByteArray &value) const
+RuledValue RuledSides::parseValueOfSide(size_t side, const QByteArray &value) const
 {
     return {value, encodings[side], encodings[1 - side], rules};
 }
 
-std::array<QByteArray, 2> RuledSides::outlines() const
+std::array<QByteArray, 2> RuledSides::textsWithoutIgnoredParts() const
 {
-    return {values[0].outline(values[1]), values[1].outline(values[0])};
+    return {values[0].textWithoutIgnoredParts(values[1]), values[1].textWithoutIgnoredParts(values[0])};
 }
 
-bool RuledSides::differIn(bool secrets) const
+bool RuledSides::differInSecretsOrIgnoredFields(bool secrets) const
 {
     std::array<QByteArrayList, 2> bytes;
     for (const size_t side : {0, 1}) {
-        for (const RuledValue::Part &part : values[side].parts()) {
+        for (const RuledValue::Part &part : values[side].ignoredParts()) {
             if (part.isSecret == secrets)
                 bytes[side] += values[side].bytesOf(part);
         }
@@ -141,27 +142,28 @@ bool RuledSides::differIn(bool secrets) const
     return bytes[0] != bytes[1];
 }
 
-PromotedValue RuledSides::promote(size_t to) const
+PromotedValue RuledSides::valueToCopyToSide(size_t to) const
 {
     using enum PromotionRefusal::Cause;
     const size_t from = 1 - to;
-    if (!values[0].isUnderstood() || !values[1].isUnderstood())
+    if (!values[0].areAllIgnoredPartsLocated() || !values[1].areAllIgnoredPartsLocated())
         return {.refusal = PromotionRefusal{Unreadable}};
     PromotedValue promoted{.refusal = missingValues(values[from], values[to])};
     const auto refuse = [&promoted](const PromotionRefusal &refusal) {
         promoted.refusal = promoted.refusal.value_or(refusal);
     };
     RuledSides extended = *this;
-    for (const RuledValue::Part &part : values[to].parts()) {
+    for (const RuledValue::Part &part : values[to].ignoredParts()) {
         if (!extended.values[from].find(part.id) && !insertTargetPart(extended, to, part.id))
             refuse({CannotKeep, part.field});
     }
-    if (const QByteArray word = rules.words.ambiguousWord(outlines(), from); !word.isEmpty())
+    if (const QByteArray word = rules.words.ambiguousWord(textsWithoutIgnoredParts(), from); !word.isEmpty())
         refuse({AmbiguousWord, word});
-    promoted.value = extended.values[from].spliced(values[to], rules.words, to, &promoted.beforeGap);
+    promoted.value =
+        extended.values[from].withIgnoredPartsFrom(values[to], rules.words, to, &promoted.beforeGap);
     if (!promoted.value)
         return {.refusal = PromotionRefusal{Unverified}};
-    const RuledValue result = read(to, *promoted.value);
+    const RuledValue result = parseValueOfSide(to, *promoted.value);
     // A result that fails this check may still contain a secret or an ignored field of the source. So return
     // the refusal without the value, which the user could otherwise edit and stage.
     if (!promoted.refusal && !isFaithful(extended, to, result))
@@ -172,19 +174,19 @@ PromotedValue RuledSides::promote(size_t to) const
 
 /// Ignored fields and secrets are counted by field path and not by id, because an edit can change an id. For
 /// example, the id of a password in a URL contains the user name before it.
-std::optional<PromotionRefusal> RuledSides::unfilledParts(size_t to, const QByteArray &edit) const
+std::optional<PromotionRefusal> RuledSides::refusalForUnfilledParts(size_t to, const QByteArray &edit) const
 {
-    const RuledValue edited = read(to, edit);
+    const RuledValue edited = parseValueOfSide(to, edit);
     QMap<QByteArray, int> missing;
-    for (const RuledValue::Part &part : values[1 - to].parts()) {
+    for (const RuledValue::Part &part : values[1 - to].ignoredParts()) {
         const RuledValue::Part *const kept = values[to].find(part.id);
         missing[rules.words.translated(part.field, to)] +=
             kept ? isPartFilled(values[to], *kept) : isPartFilled(values[1 - to], part);
     }
-    for (const RuledValue::Part &part : edited.parts())
+    for (const RuledValue::Part &part : edited.ignoredParts())
         missing[part.field] -= isPartFilled(edited, part);
     missing.removeIf([](QMap<QByteArray, int>::iterator field) { return field.value() <= 0; });
-    if (missing.isEmpty() || !edited.isUnderstood())
+    if (missing.isEmpty() || !edited.areAllIgnoredPartsLocated())
         return std::nullopt;
     missing.remove(QByteArray());
     return PromotionRefusal{PromotionRefusal::Cause::NeedsValue, missing.keys().join(", ")};

@@ -57,16 +57,17 @@ struct RuledSides
     std::array<Encoding, 2> encodings;
     std::array<RuledValue, 2> values = {};
 
-    [[nodiscard]] RuledValue read(size_t side, const QByteArray &value) const;
-    [[nodiscard]] std::array<QByteArray, 2> outlines() const;
+    [[nodiscard]] RuledValue parseValueOfSide(size_t side, const QByteArray &value) const;
+    [[nodiscard]] std::array<QByteArray, 2> textsWithoutIgnoredParts() const;
     /// Whether the two sides differ in their secrets (`secrets` is true) or in their ignored fields (false).
-    [[nodiscard]] bool differIn(bool secrets) const;
+    [[nodiscard]] bool differInSecretsOrIgnoredFields(bool secrets) const;
     /// Returns the value to write to the side `to`: the other side's value, with WordPairs translated (`stg`
     /// to `prod`), and with the ignored fields and secrets of `to` kept. The result is parsed and verified.
-    [[nodiscard]] PromotedValue promote(size_t to) const;
+    [[nodiscard]] PromotedValue valueToCopyToSide(size_t to) const;
     /// Returns a refusal that names the ignored fields and secrets that are empty or missing in `edit`, the
     /// user's value for the side `to`. Returns std::nullopt if there are none, or `edit` cannot be parsed.
-    [[nodiscard]] std::optional<PromotionRefusal> unfilledParts(size_t to, const QByteArray &edit) const;
+    [[nodiscard]] std::optional<PromotionRefusal> refusalForUnfilledParts(size_t to,
+                                                                          const QByteArray &edit) const;
 };
 
 } // namespace etcdscope

@@ -63,7 +63,7 @@ PromotedValue RuledComparison::checkEdit(const ComparedKey &key, const QByteArra
 {
     if (key.promoted.refusal->cause == PromotionRefusal::Cause::NeedsValue && value == key.promoted.value)
         return key.promoted;
-    return {.value = value, .refusal = sidesOf(*key.pair).unfilledParts(m_input.target, value)};
+    return {.value = value, .refusal = sidesOf(*key.pair).refusalForUnfilledParts(m_input.target, value)};
 }
 
 QByteArray RuledComparison::nameOf(const KeyPair &row) const
@@ -89,7 +89,7 @@ RuledSides RuledComparison::sidesOf(const KeyPair &row) const
     RuledSides sides{m_input.rules, {encodingOf(0, keysOfSides(row)), encodingOf(1, keysOfSides(row))}};
     for (const size_t side : {0, 1}) {
         if (const Entry *const entry = entryOfSide(row, side))
-            sides.values[side] = sides.read(side, entry->value);
+            sides.values[side] = sides.parseValueOfSide(side, entry->value);
     }
     return sides;
 }
@@ -140,7 +140,7 @@ ComparedKey RuledComparison::applyRules(const SharedPair &row)
         markMatchedRules(*row, sides);
         if (isIgnored || (row->there && differsOnlyInIgnoredParts(*row, sides)))
             return key;
-        key.promoted = promote(key, sides);
+        key.promoted = valueToCopyToTarget(key, sides);
         const bool keepsValue =
             row->there && !key.promoted.refusal && key.promoted.value == key.target->value;
         if (keepsValue && !row->hasOtherExpiry)
@@ -192,11 +192,11 @@ void RuledComparison::markMatchedRules(const KeyPair &row, const RuledSides &sid
 bool RuledComparison::differsOnlyInIgnoredParts(const KeyPair &row, const RuledSides &sides)
 {
     const WordPairs &words = m_input.rules.words;
-    const std::array<QByteArray, 2> texts = sides.outlines();
-    const bool areAlike = words.areAlike(texts);
+    const std::array<QByteArray, 2> texts = sides.textsWithoutIgnoredParts();
+    const bool areAlike = words.areEqualExceptForPairedWords(texts);
     const bool hasOwnWords = words.hasOnlyOwnWords(0, texts[0]) && words.hasOnlyOwnWords(1, texts[1]);
-    const bool inFields = sides.differIn(false);
-    const bool inSecrets = sides.differIn(true);
+    const bool inFields = sides.differInSecretsOrIgnoredFields(false);
+    const bool inSecrets = sides.differInSecretsOrIgnoredFields(true);
     const bool inWords =
         areAlike ? texts[0] != texts[1] : hasOwnWords && words.withNeutralWords(texts[0]) != texts[0];
     m_counts.inFields += inFields;
@@ -209,17 +209,17 @@ bool RuledComparison::differsOnlyInIgnoredParts(const KeyPair &row, const RuledS
     return areAlike && sides.values[0].format() == sides.values[1].format();
 }
 
-PromotedValue RuledComparison::promote(const ComparedKey &key, const RuledSides &sides) const
+PromotedValue RuledComparison::valueToCopyToTarget(const ComparedKey &key, const RuledSides &sides) const
 {
     using enum PromotionRefusal::Cause;
     if (m_uncertainNames.contains(key.pair))
         return {.refusal = PromotionRefusal{UnknownName}};
     if (key.source)
-        return sides.promote(m_input.target);
+        return sides.valueToCopyToSide(m_input.target);
     const RuledValue &deleted = sides.values[m_input.target];
-    if (!deleted.isUnderstood())
+    if (!deleted.areAllIgnoredPartsLocated())
         return {.refusal = PromotionRefusal{Unreadable}};
-    if (!deleted.parts().empty() || !deleted.fieldValues().isEmpty())
+    if (!deleted.ignoredParts().empty() || !deleted.ignoredFieldValues().isEmpty())
         return {.refusal = PromotionRefusal{HasIgnoredParts}};
     return {};
 }

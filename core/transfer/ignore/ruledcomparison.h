@@ -86,7 +86,7 @@ private:
     [[nodiscard]] bool matchesPattern(const KeyPair &row);
     void markMatchedRules(const KeyPair &row, const RuledSides &sides);
     [[nodiscard]] bool differsOnlyInIgnoredParts(const KeyPair &row, const RuledSides &sides);
-    [[nodiscard]] PromotedValue promote(const ComparedKey &key, const RuledSides &sides) const;
+    [[nodiscard]] PromotedValue valueToCopyToTarget(const ComparedKey &key, const RuledSides &sides) const;
     void prepareChange(ComparedKey &key) const;
 
     Input m_input;

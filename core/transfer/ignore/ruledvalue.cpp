@@ -59,7 +59,7 @@ public:
     std::vector<Member> members = {};
 
     /// Adds `node` and its children to `members`, and the ignored fields and secrets among them to `parts`.
-    void walk(const Datum &node, Part place, bool isIgnored)
+    void collectMembersAndIgnoredParts(const Datum &node, Part place, bool isIgnored)
     {
         isIgnored = isIgnored || fields.contains(&node);
         place.span = {node.begin, node.end};
@@ -69,7 +69,7 @@ public:
         const bool hasName = place.nameBegin >= 0;
         const qsizetype begin = hasName ? place.nameBegin : place.span.begin;
         members.push_back({place.id, {begin, std::max(begin, place.span.end)}, hasName, node.text});
-        if (isIgnored && (node.isScalar() || (!place.isSecret && isInOnePiece(node)))) {
+        if (isIgnored && (node.isScalar() || (!place.isSecret && hasContiguousText(node)))) {
             place.datum = node;
             return parts.push_back(std::move(place));
         }
@@ -84,12 +84,13 @@ public:
             const bool isCopyOfSecret = rules.secrets && name.endsWith("/last-applied-configuration") &&
                                         looksLikeSecret(node.items[i].bytes());
             const bool isData = isSecretData || isCopyOfSecret;
-            walk(node.items[i],
-                 {.field = place.field + (isMap && !place.field.isEmpty() ? "." : "") + name,
-                  .id = place.id + '\n' + (isMap ? name : labelOf(node, i)),
-                  .isSecret = place.isSecret || isData,
-                  .nameBegin = isMap ? qsizetype(node.items[i - 1].begin) : -1},
-                 isIgnored || isData);
+            collectMembersAndIgnoredParts(
+                node.items[i],
+                {.field = place.field + (isMap && !place.field.isEmpty() ? "." : "") + name,
+                 .id = place.id + '\n' + (isMap ? name : labelOf(node, i)),
+                 .isSecret = place.isSecret || isData,
+                 .nameBegin = isMap ? qsizetype(node.items[i - 1].begin) : -1},
+                isIgnored || isData);
         }
     }
 
@@ -109,7 +110,7 @@ public:
 private:
     /// Whether the node's span covers all of its content. The span of an INI or TOML section is only its
     /// heading, and repeated XML elements may have other elements between them.
-    [[nodiscard]] bool isInOnePiece(const Datum &node) const
+    [[nodiscard]] bool hasContiguousText(const Datum &node) const
     {
         if (shown.syntax == TextSyntax::Toml)
             return shown.text.mid(node.begin, 2) != "[[" && node.kind == Datum::Kind::List;
@@ -196,7 +197,7 @@ RuledValue::RuledValue(const QByteArray &value, const Encoding &encoding, const 
     });
     const bool hasTree = !decoded.error && !decoded.datum.isScalar();
     if (hasTree)
-        finder.walk(decoded.datum, {}, false);
+        finder.collectMembersAndIgnoredParts(decoded.datum, {}, false);
     // Also add the secrets that are in no field: those in comments, and those in unstructured text.
     for (const SecretSpan span : finder.secrets)
         finder.addEmbeddedSecret(span, {});
@@ -238,7 +239,7 @@ const RuledValue::Part *RuledValue::find(const QByteArray &id) const
     return m_byId.count(id) == 1 ? &m_parts[m_byId.find(id)->second] : nullptr;
 }
 
-QByteArray RuledValue::outline(const RuledValue &other) const
+QByteArray RuledValue::textWithoutIgnoredParts(const RuledValue &other) const
 {
     constexpr QByteArrayView separators(" ,\t\r\n");
     const QByteArray &text = m_shown.text;
@@ -265,8 +266,9 @@ QByteArray RuledValue::outline(const RuledValue &other) const
     return result + text.sliced(done);
 }
 
-std::optional<QByteArray> RuledValue::spliced(const RuledValue &target, const WordPairs &words, size_t side,
-                                              std::optional<QByteArray> *beforeGap) const
+std::optional<QByteArray> RuledValue::withIgnoredPartsFrom(const RuledValue &target, const WordPairs &words,
+                                                           size_t side,
+                                                           std::optional<QByteArray> *beforeGap) const
 {
     QByteArray text;
     qsizetype done = 0;

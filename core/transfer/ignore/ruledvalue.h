@@ -44,7 +44,10 @@ public:
     RuledValue(const QByteArray &value, const Encoding &encoding, const Encoding &ofOtherSide,
                const IgnoreRules &rules);
 
-    [[nodiscard]] const std::vector<Part> &parts() const { return m_parts; } ///< in order, without overlap
+    [[nodiscard]] const std::vector<Part> &ignoredParts() const
+    {
+        return m_parts;
+    } ///< in order, without overlap
     [[nodiscard]] const std::vector<Member> &members() const { return m_members; }
     [[nodiscard]] const QByteArray &text() const { return m_shown.text; }
     [[nodiscard]] TextSyntax syntax() const { return m_shown.syntax; }
@@ -53,22 +56,22 @@ public:
     /// Null unless exactly one part has this id.
     [[nodiscard]] const Part *find(const QByteArray &id) const;
     /// False if the value may have ignored fields or secrets that were not located, as after a parse error.
-    [[nodiscard]] bool isUnderstood() const { return m_isUnderstood; }
+    [[nodiscard]] bool areAllIgnoredPartsLocated() const { return m_isUnderstood; }
     [[nodiscard]] QString format() const { return encodingName(m_shown.value.encoding); }
     /// The sorted values of the ignored fields. Like a query, this follows YAML aliases and JSON in strings.
-    [[nodiscard]] const QByteArrayList &fieldValues() const { return m_fieldValues; }
+    [[nodiscard]] const QByteArrayList &ignoredFieldValues() const { return m_fieldValues; }
     [[nodiscard]] bool hasField(const FieldPath &path) const { return m_foundFields.contains(path); }
 
     /// Returns the text with a placeholder for each ignored field and secret, for comparing the sides.
     /// Ignored fields that `other` lacks are removed completely.
-    [[nodiscard]] QByteArray outline(const RuledValue &other) const;
+    [[nodiscard]] QByteArray textWithoutIgnoredParts(const RuledValue &other) const;
     [[nodiscard]] std::optional<QByteArray> encoded(const QByteArray &text) const;
     /// Returns this value, encoded, with its ignored fields and secrets replaced by those of `target`, and
     /// `words` translated for `side` (`stg` to `prod`). A field that `target` lacks becomes empty.
     /// `beforeGap`, if given, receives the new text up to the first such field.
-    [[nodiscard]] std::optional<QByteArray> spliced(const RuledValue &target, const WordPairs &words,
-                                                    size_t side,
-                                                    std::optional<QByteArray> *beforeGap = nullptr) const;
+    [[nodiscard]] std::optional<QByteArray>
+    withIgnoredPartsFrom(const RuledValue &target, const WordPairs &words, size_t side,
+                         std::optional<QByteArray> *beforeGap = nullptr) const;
 
 private:
     class Finder;

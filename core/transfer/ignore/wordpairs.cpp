@@ -77,7 +77,7 @@ QByteArray WordPairs::withNeutralWords(const QByteArray &text) const
         text, [](const Match &match) -> QByteArray { return (*match.pair)[0] + "↔" + (*match.pair)[1]; });
 }
 
-bool WordPairs::areAlike(const std::array<QByteArray, 2> &texts) const
+bool WordPairs::areEqualExceptForPairedWords(const std::array<QByteArray, 2> &texts) const
 {
     const auto fit = [](const Match &one, const Match &other) {
         return one.side == other.side || one.side == 0;

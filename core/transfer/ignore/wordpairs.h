@@ -38,7 +38,7 @@ public:
     /// Replaces both words of each pair with one token: "stg" and "prod" each become "stg↔prod".
     [[nodiscard]] QByteArray withNeutralWords(const QByteArray &text) const;
     /// Whether the texts are equal, except where texts[0] has a pair's first word and texts[1] its second.
-    [[nodiscard]] bool areAlike(const std::array<QByteArray, 2> &texts) const;
+    [[nodiscard]] bool areEqualExceptForPairedWords(const std::array<QByteArray, 2> &texts) const;
     [[nodiscard]] bool hasOnlyOwnWords(size_t side, const QByteArray &text) const;
     /// Returns a word of `texts[from]` whose translation is doubtful, because that text has both words of the
     /// pair (`stg` and `prod`), or the other side's text has the same word. Empty if there is none.

@@ -81,11 +81,11 @@ private:
                 details.read();
                 lease = details.text("lease");
             } else {
-                m_entry.add();
+                m_entry.readCurrentMember();
             }
         }
         if (!name || !value)
-            return m_entry.failWithout(name ? "value" : "key");
+            return m_entry.failForMissingMember(name ? "value" : "key");
         ImportedKey key{
             .key = m_namespace.value_or(QByteArray()) + *name, .value = *value, .line = m_entry.line()};
         setLease(key, lease);
@@ -103,7 +103,7 @@ private:
         JsonRecord record(json, {"encoding", "data"});
         record.read();
         if (!record.find("encoding") || !record.find("data"))
-            return record.failWithout(record.find("data") ? "encoding" : "data");
+            return record.failForMissingMember(record.find("data") ? "encoding" : "data");
         const QByteArray encoding = record.text("encoding");
         if (encoding != "utf8" && encoding != "base64")
             return record.fail(ImportFault::Cause::UnknownEncoding, encoding);

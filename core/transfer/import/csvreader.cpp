@@ -38,7 +38,7 @@ public:
 
     std::optional<ImportedKey> next() override
     {
-        if (m_fault || (!m_input && !begin()))
+        if (m_fault || (!m_input && !openAndReadHeader()))
             return std::nullopt;
         while (std::exchange(m_isRowUnread, false) || readRow()) {
             if (!isRepeatedHeader() && !isMarkdownRule())
@@ -57,7 +57,7 @@ private:
     }
 
     /// Reads up to the header, or up to the first row of data.
-    bool begin()
+    bool openAndReadHeader()
     {
         ImportChoice &used = m_facts.used;
         openImportedText(m_input, m_path, used,

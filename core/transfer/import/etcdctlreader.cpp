@@ -61,7 +61,7 @@ private:
                 m_facts.head.revision = wholeJsonNumber(header.text("revision")).value_or(0);
             }
         } else {
-            m_top.add();
+            m_top.readCurrentMember();
         }
     }
 
@@ -79,20 +79,21 @@ private:
     std::optional<ImportedKey> keyOf(JsonRecord &record)
     {
         if (!record.find("key"))
-            return record.failWithout("key");
+            return record.failForMissingMember("key");
         ImportedKey key{
             .key = record.decoded("key"), .value = record.decoded("value"), .line = record.line()};
         setLease(key, record.text("lease"));
         const QStringList unused = record.unused();
         if (!record.find("value") && !unused.isEmpty())
-            return record.failWithout("value");
+            return record.failForMissingMember("value");
         recordUnusedMembers(unused);
-        if (!key.value.isEmpty() && canBeHalfDecoded())
-            updateHalfDecoded(key.value.size() % 3 == 0 && key.value.size() <= 24, !key.value.isValidUtf8());
+        if (!key.value.isEmpty() && mayBePartlyBase64Decoded())
+            updatePartlyBase64DecodedGuess(key.value.size() % 3 == 0 && key.value.size() <= 24,
+                                           !key.value.isValidUtf8());
         ++m_keysOfAnswer;
         if (!key.value.isEmpty())
             m_answerWithValue = m_answer;
-        if (m_answerWithValue != m_answer && !m_isScout && !findValueAhead()) {
+        if (m_answerWithValue != m_answer && !m_isScout && !scanResponseForAnyValue()) {
             m_facts.hasNoValues = true;
             key.lacksValue = !m_facts.used.emptiesKeys;
         }
@@ -102,7 +103,7 @@ private:
     /// Whether a later key of this response has a value. If none has, the response probably comes from
     /// `--keys-only`, and its values are missing rather than empty. A second reader looks ahead. It only
     /// moves forward, so the file is read at most twice.
-    bool findValueAhead()
+    bool scanResponseForAnyValue()
     {
         if (!m_scout) {
             m_scout = std::make_unique<EtcdctlReader>(m_origin, m_facts.used, true);

@@ -80,7 +80,7 @@ void ExactShell::skipBlanks(bool skipsLineEnds)
 
 /// Skips a prompt, etcdctl's "OK", or a setup line from Etcdscope's "Copy As" menu. This is only called where
 /// a command may begin, so it never removes a line from a value.
-bool ExactShell::skipDecoration()
+bool ExactShell::skipPromptReplyOrSetupLine()
 {
     static const QRegularExpression decoration(
         u"^(?:(?<prompt>"_s + promptPattern() +
@@ -113,7 +113,7 @@ void ExactShell::refuse(ImportFault::Cause cause, qsizetype place, qsizetype len
 ExactShell::Command ExactShell::next()
 {
     skipBlanks(true);
-    while (isReading() && ((m_isPowerShell && skip(";")) || skipDecoration()))
+    while (isReading() && ((m_isPowerShell && skip(";")) || skipPromptReplyOrSetupLine()))
         skipBlanks(true);
     m_commandLine = lineAt(m_place);
     const Command command = readPipeline();
@@ -143,7 +143,7 @@ QList<ExactShell::Word> ExactShell::readCommand()
     QList<Word> words;
     // Replace a group `{ …; }` with one printf command that has the same output.
     if (!m_isPowerShell && skip("{ ")) {
-        words = {{"printf"}, {"%s"}, {readOutput('}', ImportFault::Cause::ShellPipe)}};
+        words = {{"printf"}, {"%s"}, {readCommandsAndPredictOutput('}', ImportFault::Cause::ShellPipe)}};
         skipBlanks();
         return words;
     }
@@ -173,7 +173,7 @@ QList<ExactShell::Word> ExactShell::readCommand()
 }
 
 /// Returns the output of the commands up to `closing`. Fails with `cause` if that output cannot be known.
-QByteArray ExactShell::readOutput(char closing, ImportFault::Cause cause)
+QByteArray ExactShell::readCommandsAndPredictOutput(char closing, ImportFault::Cause cause)
 {
     constexpr int maxDepth = 8;
     const qsizetype start = m_place;
@@ -194,7 +194,7 @@ QByteArray ExactShell::readOutput(char closing, ImportFault::Cause cause)
 QByteArray ExactShell::readSubstitution()
 {
     const qsizetype start = m_place;
-    QByteArray text = readOutput(')', ImportFault::Cause::ShellSubstitution);
+    QByteArray text = readCommandsAndPredictOutput(')', ImportFault::Cause::ShellSubstitution);
     if (text.contains('\0'))
         refuse(ImportFault::Cause::ShellSubstitution, start);
     while (text.endsWith('\n'))

@@ -54,13 +54,13 @@ private:
     bool skip(QByteArrayView expected);
     bool skipContinuation();
     void skipBlanks(bool skipsLineEnds = false);
-    bool skipDecoration();
+    bool skipPromptReplyOrSetupLine();
     qint64 lineAt(qsizetype place);
     void refuse(ImportFault::Cause cause, qsizetype place, qsizetype length = 0);
 
     [[nodiscard]] Command readPipeline();
     [[nodiscard]] QList<Word> readCommand();
-    [[nodiscard]] QByteArray readOutput(char closing, ImportFault::Cause cause);
+    [[nodiscard]] QByteArray readCommandsAndPredictOutput(char closing, ImportFault::Cause cause);
     [[nodiscard]] QByteArray readSubstitution();
     [[nodiscard]] Word readWord();
     void readUnquoted(Word &word);
@@ -74,7 +74,7 @@ private:
     qsizetype m_counted = 0; // the offset up to which m_line has counted the lines
     qint64 m_line = 1;
     qint64 m_commandLine = 1;
-    int m_depth = 0; // the recursion depth of readOutput()
+    int m_depth = 0; // the recursion depth of readCommandsAndPredictOutput()
     // The variables of the current subshell, by the text that expands them, such as "${a%.}".
     QHash<QByteArray, QByteArray> m_expansions;
     bool m_isPowerShell = false;

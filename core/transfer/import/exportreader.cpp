@@ -65,17 +65,17 @@ private:
         const std::optional<QByteArray> value = bytesOf("value", "valueBase64");
         const bool isDirectory = m_record.text("directory") == "true";
         if (!name || (!value && !isDirectory))
-            return m_record.failWithout(name ? "value" : "key");
+            return m_record.failForMissingMember(name ? "value" : "key");
         ImportedKey key{.key = *name,
                         .value = value.value_or(QByteArray()),
                         .isDirectory = isDirectory,
                         .line = m_record.line()};
         if (isDirectory && (!key.key.endsWith('/') || !key.value.isEmpty()))
             return m_record.fail(BadMember, "directory");
-        if (!key.value.isEmpty() && canBeHalfDecoded()) {
+        if (!key.value.isEmpty() && mayBePartlyBase64Decoded()) {
             const std::optional<QByteArray> decoded = m_hasHead ? std::nullopt : fromPaddedBase64(key.value);
-            updateHalfDecoded(decoded.has_value(),
-                              decoded && (key.value.endsWith('=') || decoded->isValidUtf8()));
+            updatePartlyBase64DecodedGuess(decoded.has_value(),
+                                           decoded && (key.value.endsWith('=') || decoded->isValidUtf8()));
         }
         readExpiry(key);
         recordUnusedMembers(m_record.unused());
@@ -144,14 +144,14 @@ private:
             return std::nullopt;
         const JsonRecord::Member *const name = m_record.find("key");
         if (!name)
-            return m_record.failWithout("key");
+            return m_record.failForMissingMember("key");
         if (name->kind != JsonStream::Kind::String)
             return m_record.fail(ImportFault::Cause::BadMember, "key");
         if (const QByteArray flags = m_record.text("flags"); !flags.isEmpty() && flags != "0")
             recordUnusedMembers({QStringLiteral("flags")});
         // A missing value is fine, as Consul writes an empty one as null, unless a member may be a typo.
         if (!m_record.find("value") && !m_record.unused().isEmpty())
-            return m_record.failWithout("value");
+            return m_record.failForMissingMember("value");
         recordUnusedMembers(m_record.unused());
         return ImportedKey{.key = name->text, .value = m_record.decoded("value"), .line = m_record.line()};
     }
@@ -195,7 +195,7 @@ private:
                 const bool isEmpty = m_json.kind() == JsonStream::Kind::Object && m_json.readValue() == "{}";
                 m_place = !isEmpty && enterList() ? Place::InList : Place::InAnswer;
             } else {
-                m_answer.add();
+                m_answer.readCurrentMember();
             }
         }
         m_facts.isPartial = m_keys < m_total; // pages are missing
@@ -206,7 +206,7 @@ private:
     {
         const JsonRecord::Member *const name = item.find("key");
         if (!name || !item.find("value"))
-            return item.failWithout(name ? "value" : "key");
+            return item.failForMissingMember(name ? "value" : "key");
         if (name->kind != JsonStream::Kind::String)
             return item.fail(ImportFault::Cause::BadMember, "key");
         recordUnusedMembers(item.unused());

@@ -133,7 +133,7 @@ void FileNames::reserveFolder(const QByteArray &path, const QByteArray &prefix)
         m_folders.insert(prefix, path + '/');
 }
 
-QByteArrayList FileNames::assign(const QByteArrayList &keys)
+QByteArrayList FileNames::assignPathsToKeys(const QByteArrayList &keys)
 {
     QList<std::optional<QByteArray>> folders;
     for (const QByteArray &key : keys)

@@ -46,7 +46,7 @@ public:
 
     /// Returns an unused path for each key. The keys must be distinct. If both `a` and `a/b` are keys, the
     /// folder is called `a`, and the file `%key=a`.
-    [[nodiscard]] QByteArrayList assign(const QByteArrayList &keys);
+    [[nodiscard]] QByteArrayList assignPathsToKeys(const QByteArrayList &keys);
 
 private:
     [[nodiscard]] std::optional<QByteArray> folderOf(const QByteArray &key);

@@ -72,7 +72,7 @@ void JsonKeyReader::proposePrefix(const QByteArray &prefix)
         m_facts.head.prefix = prefix;
 }
 
-void JsonKeyReader::updateHalfDecoded(bool fits, bool isTelling)
+void JsonKeyReader::updatePartlyBase64DecodedGuess(bool fits, bool isTelling)
 {
     m_canBeHalfDecoded = m_canBeHalfDecoded && fits;
     m_facts.mayBeHalfDecoded = m_canBeHalfDecoded && (m_facts.mayBeHalfDecoded || isTelling);

@@ -38,8 +38,8 @@ protected:
 
     /// Updates ImportFacts::mayBeHalfDecoded for one non-empty value. It ends up set if every value could be
     /// half decoded (`fits`), and at least one value strongly suggests it (`isTelling`).
-    void updateHalfDecoded(bool fits, bool isTelling);
-    [[nodiscard]] bool canBeHalfDecoded() const { return m_canBeHalfDecoded; }
+    void updatePartlyBase64DecodedGuess(bool fits, bool isTelling);
+    [[nodiscard]] bool mayBePartlyBase64Decoded() const { return m_canBeHalfDecoded; }
 
     const JsonOrigin m_origin;
     JsonStream m_json;

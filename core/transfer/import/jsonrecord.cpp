@@ -40,7 +40,7 @@ bool JsonRecord::begin()
     return true;
 }
 
-void JsonRecord::add()
+void JsonRecord::readCurrentMember()
 {
     if (m_json.kind() == JsonStream::Kind::Null)
         return;
@@ -60,7 +60,7 @@ void JsonRecord::add()
 bool JsonRecord::read()
 {
     for (begin(); m_json.next();)
-        add();
+        readCurrentMember();
     return !m_json.fault();
 }
 
@@ -108,7 +108,7 @@ std::nullopt_t JsonRecord::fail(ImportFault::Cause cause, QByteArrayView name)
     return std::nullopt;
 }
 
-std::nullopt_t JsonRecord::failWithout(QByteArrayView name)
+std::nullopt_t JsonRecord::failForMissingMember(QByteArrayView name)
 {
     if (!m_unknown.isEmpty())
         m_json.fail(ImportFault::Cause::UnknownMember, m_unknown.first(), m_line);

@@ -33,8 +33,8 @@ public:
 
     /// Enters the stream's current value, and forgets the previous object. False if it is not an object.
     bool begin();
-    void add();
-    /// Reads the whole object with begin() and add(). Returns false after a fault.
+    void readCurrentMember();
+    /// Reads the whole object with begin() and readCurrentMember(). Returns false after a fault.
     bool read();
 
     /// Returns the member and marks it as used, or returns null if it is absent.
@@ -49,7 +49,7 @@ public:
     /// Reports a fault of this object. Returns std::nullopt, so that a reader can return the result.
     std::nullopt_t fail(ImportFault::Cause cause, QByteArrayView name);
     /// Reports that `name` is missing. An unknown member is reported instead, because it may be a typo.
-    std::nullopt_t failWithout(QByteArrayView name);
+    std::nullopt_t failForMissingMember(QByteArrayView name);
 
 private:
     JsonStream &m_json;

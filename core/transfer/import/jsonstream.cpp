@@ -123,7 +123,7 @@ bool JsonStream::next()
     if (m_fault)
         return false;
     if (m_open.empty())
-        return nextText();
+        return nextTopLevelValue();
     Level &level = m_open.back();
     int c = peekAfterSpace();
     if (c == level.closer) {
@@ -145,7 +145,7 @@ bool JsonStream::next()
     return level.closer == ']' ? beginValue(c) : readName(c) && beginValue(peekAfterSpace());
 }
 
-bool JsonStream::nextText()
+bool JsonStream::nextTopLevelValue()
 {
     // Skip what tools put between JSON texts: byte order marks of concatenated files, RS (0x1e) from `jq
     // --seq`, and SUB (0x1a) from the `copy` command of Windows.

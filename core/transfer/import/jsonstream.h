@@ -66,7 +66,7 @@ private:
     [[nodiscard]] int peek() { return m_at != m_end || refill() ? uchar(*m_at) : -1; }
     [[nodiscard]] bool refill();
     [[nodiscard]] int peekAfterSpace();
-    [[nodiscard]] bool nextText();
+    [[nodiscard]] bool nextTopLevelValue();
     [[nodiscard]] bool readName(int first);
     [[nodiscard]] bool beginValue(int first);
     [[nodiscard]] bool readWord();

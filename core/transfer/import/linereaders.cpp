@@ -37,7 +37,7 @@ public:
             isEnv ? m_settings->nextEnvSetting() : m_settings->nextProperty();
         m_facts.bytesRead = m_settings->bytesRead();
         m_facts.doubtfulLine = m_settings->ambiguousLine();
-        m_facts.backtickLine = m_settings->backtickLine();
+        m_facts.backtickLine = m_settings->firstLineWithBareBacktick();
         if (m_other) {
             const std::optional<Setting> other = isEnv ? m_other->nextProperty() : m_other->nextEnvSetting();
             if (setting ? !other || other->name != setting->name || other->value != setting->value
@@ -209,11 +209,11 @@ public:
                              {.charset = m_facts.used.charset, .isCancelled = m_isCancelled});
         ImportedKey key;
         while (key.key.isEmpty()) {
-            if (!readBytes(key.key))
+            if (!readHexLine(key.key))
                 return std::nullopt;
         }
         key.line = m_input->line();
-        if (readBytes(key.value))
+        if (readHexLine(key.value))
             return key;
         return m_fault ? std::nullopt : fail({ImportFault::Cause::KeyWithoutValue, key.line});
     }
@@ -221,7 +221,7 @@ public:
 private:
     static constexpr qsizetype maxLineBytes = 64 * 1024 * 1024;
 
-    bool readBytes(QByteArray &bytes)
+    bool readHexLine(QByteArray &bytes)
     {
         const bool isRead = !m_fault && m_input->readLine(bytes, maxLineBytes);
         m_facts.text = m_input->facts();

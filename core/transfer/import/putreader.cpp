@@ -93,7 +93,7 @@ public:
     std::optional<ImportedKey> next() override
     {
         if (!m_shell)
-            begin();
+            loadScriptText();
         while (!m_fault) {
             const auto [words, input] = m_shell->next();
             m_facts.bytesRead = m_shell->bytesRead();
@@ -108,7 +108,7 @@ public:
 private:
     static constexpr qint64 maxFileBytes = 64 * 1024 * 1024;
 
-    void begin()
+    void loadScriptText()
     {
         const WholeText whole = readAllText(m_path, maxFileBytes);
         m_facts.text = whole.facts;

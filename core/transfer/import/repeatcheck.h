@@ -22,7 +22,7 @@ public:
     enum class Verdict {
         New,
         Repeated,    ///< the key appeared before with the same value and expiry, as in two joined exports
-        Conflicting, ///< the key appeared before with another value or expiry; see firstLine()
+        Conflicting, ///< the key appeared before with another value or expiry; see lineOfFirstOccurrence()
     };
 
     /// `reopen` returns a reader that gives the same keys from the start.
@@ -30,7 +30,7 @@ public:
 
     /// Call this for each key, in the order of the file.
     [[nodiscard]] Verdict checkKey(const ImportedKey &key);
-    [[nodiscard]] qint64 firstLine() const { return m_firstLine; }
+    [[nodiscard]] qint64 lineOfFirstOccurrence() const { return m_firstLine; }
 
 private:
     struct Hashes

@@ -37,7 +37,7 @@ public:
     }
 
     /// Whether the first line that is no comment matches.
-    [[nodiscard]] bool begins(const QRegularExpression &pattern) const
+    [[nodiscard]] bool firstLineMatches(const QRegularExpression &pattern) const
     {
         return !content.isEmpty() && pattern.match(content.first()).hasMatch();
     }
@@ -116,8 +116,8 @@ std::optional<ImportFormat> certainSettings(const FirstLines &lines, std::option
     if (named == ImportFormat::Env || named == ImportFormat::Properties)
         return named;
     const LinePatterns &is = linePatterns();
-    const bool isEnv =
-        lines.count(is.exported) > 0 || (lines.begins(is.upperCaseName) && lines.count(is.otherName) == 0);
+    const bool isEnv = lines.count(is.exported) > 0 ||
+                       (lines.firstLineMatches(is.upperCaseName) && lines.count(is.otherName) == 0);
     return isEnv ? std::optional(ImportFormat::Env) : std::nullopt;
 }
 
@@ -127,14 +127,15 @@ std::optional<ImportFormat> formatOfSections(QByteArrayView start, const FirstLi
 {
     using enum ImportFormat;
     const LinePatterns &is = linePatterns();
-    if (named == Toml && !lines.begins(is.yamlEntry))
+    if (named == Toml && !lines.firstLineMatches(is.yamlEntry))
         return Toml;
-    if (!lines.begins(is.section) && !lines.begins(is.assignment) && !lines.begins(is.iniComment))
+    if (!lines.firstLineMatches(is.section) && !lines.firstLineMatches(is.assignment) &&
+        !lines.firstLineMatches(is.iniComment))
         return std::nullopt;
     if (named == Toml || named == Ini)
         return named;
     const bool mayHaveSections = !named && lines.count(is.section) > 0 && lines.count(is.assignment) > 0;
-    if (!mayHaveSections || (lines.begins(is.assignment) && certainSettings(lines, named)))
+    if (!mayHaveSections || (lines.firstLineMatches(is.assignment) && certainSettings(lines, named)))
         return std::nullopt;
     constexpr qsizetype cutSize = 60'000; // an error after this offset may be due to `start` being cut off
     Coding coding(start.toByteArray());
@@ -147,9 +148,9 @@ std::optional<ImportFormat> formatOfNames(const FirstLines &lines, std::optional
 {
     using enum ImportFormat;
     const LinePatterns &is = linePatterns();
-    if (lines.begins(is.assignment))
+    if (lines.firstLineMatches(is.assignment))
         return certainSettings(lines, named).value_or(lines.count(is.dottedName) > 0 ? Properties : Env);
-    if (!lines.begins(is.yamlEntry))
+    if (!lines.firstLineMatches(is.yamlEntry))
         return std::nullopt;
     // `name: value` is valid in .properties too, so trust that extension unless the text is nested.
     if (named == Properties) {
@@ -185,9 +186,11 @@ bool hasEtcdctlCommands(QByteArrayView start, const QString &fileName)
     // Without `etcdctl put` in `start`, the text only counts if it is cut off and prints a value, as `echo`
     // does. A long value may have pushed the put command out of `start`.
     if (!start.contains("etcdctl") || !QString::fromLatin1(start).contains(put))
-        return isCut && (start.contains("ETCDCTL_") ? lines.count(printing) > 0 : lines.begins(printing));
-    return lines.begins(indented) || lines.begins(printing) ||
-           (!lines.begins(linePatterns().yamlEntry) && lines.count(unindented) + lines.count(printing) > 0);
+        return isCut &&
+               (start.contains("ETCDCTL_") ? lines.count(printing) > 0 : lines.firstLineMatches(printing));
+    return lines.firstLineMatches(indented) || lines.firstLineMatches(printing) ||
+           (!lines.firstLineMatches(linePatterns().yamlEntry) &&
+            lines.count(unindented) + lines.count(printing) > 0);
 }
 
 std::optional<ImportFormat> recogniseTextFormat(QByteArrayView start, const QString &fileName)
@@ -197,7 +200,7 @@ std::optional<ImportFormat> recogniseTextFormat(QByteArrayView start, const QStr
         return Yaml;
     const FirstLines lines(start);
     const std::optional<ImportFormat> named = formatNamedBy(fileName);
-    if (lines.begins(linePatterns().fieldsOrHexOutput))
+    if (lines.firstLineMatches(linePatterns().fieldsOrHexOutput))
         return EtcdctlPlain;
     if (isWorkbenchText(lines))
         return Workbench;
@@ -224,7 +227,8 @@ std::optional<ImportFormat> recogniseTextFormat(QByteArrayView start, const QStr
     if (named == Properties && !lines.content.value(0).startsWith(u'/'))
         return named; // trust the extension, because nearly any text is valid .properties
     const bool isTable = table.isRegular && (table.hasPaths || named == Csv);
-    if (!isTable && (lines.begins(linePatterns().path) || (!named && hasAlternatingKeyLines(lines))))
+    if (!isTable &&
+        (lines.firstLineMatches(linePatterns().path) || (!named && hasAlternatingKeyLines(lines))))
         return EtcdctlPlain;
     // If the content fits no format, go by the extension. That format's reader then reports the bad line.
     return isTable || (table.isRegular && !table.hasTitle && !named) ? Csv : named;

@@ -39,9 +39,9 @@ private:
             if (m_open.empty()) {
                 if (!nextRecord(m_json))
                     break;
-                open();
+                enterNode();
             } else if (m_json.next()) {
-                m_open.back().isInNodes ? open() : readMember(m_open.back());
+                m_open.back().isInNodes ? enterNode() : readMember(m_open.back());
             } else if (m_open.back().isInNodes) {
                 m_open.back().isInNodes = false;
             } else {
@@ -54,7 +54,7 @@ private:
         return std::nullopt;
     }
 
-    void open()
+    void enterNode()
     {
         const qint64 inherited = m_open.empty() ? 0 : m_open.back().secondsBelow;
         if (!m_open.empty())
@@ -68,15 +68,15 @@ private:
     void readMember(Node &node)
     {
         if (m_json.name() == "node" && m_open.size() == 1) {
-            open();
+            enterNode();
         } else if (m_json.name() == "nodes") {
             node.isInNodes = enterList();
             const bool isLate = node.record.find("expiration") && !node.record.find("ttl");
-            node.secondsBelow =
-                isLate ? shorterTtl(node.inherited, findLateTtl(node.number)) : secondsOf(node);
+            node.secondsBelow = isLate ? shorterTtl(node.inherited, findTtlListedAfterChildren(node.number))
+                                       : effectiveTtlOf(node);
             proposePrefix(node.record.find("key") ? directoryKey(node) : QByteArray());
         } else {
-            node.record.add();
+            node.record.readCurrentMember();
         }
     }
 
@@ -86,7 +86,7 @@ private:
         ImportedKey key{.key = record.text("key"),
                         .value = record.text("value"),
                         .isDirectory = record.text("dir") == "true",
-                        .seconds = secondsOf(node),
+                        .seconds = effectiveTtlOf(node),
                         .line = record.line()};
         static_cast<void>(record.find("expiration"));
         recordUnusedMembers(record.unused());
@@ -98,7 +98,7 @@ private:
         if (node.hasChildren || (key.isDirectory && directoryKey(node) == "/"))
             return std::nullopt;
         if (!record.find("key") || (!key.isDirectory && !record.find("value")))
-            return record.failWithout(record.find("key") ? "value" : "key");
+            return record.failForMissingMember(record.find("key") ? "value" : "key");
         if (key.isDirectory) {
             key.key = directoryKey(node);
             key.value.clear();
@@ -117,7 +117,7 @@ private:
         return one == 0 ? other : other == 0 ? one : std::min(one, other);
     }
 
-    static qint64 secondsOf(Node &node)
+    static qint64 effectiveTtlOf(Node &node)
     {
         const JsonRecord::Member *const ttl = node.record.find("ttl");
         if (!ttl)
@@ -130,7 +130,7 @@ private:
 
     /// Returns the TTL of a directory whose "ttl" member comes after its "nodes", as `jq -S` sorts them. The
     /// children inherit that TTL, so the first call reads the whole file with a second reader.
-    qint64 findLateTtl(qint64 node)
+    qint64 findTtlListedAfterChildren(qint64 node)
     {
         if (!m_hasScouted) {
             V2DumpReader scout(m_origin, m_facts.used, true);
@@ -148,7 +148,7 @@ private:
 
     std::deque<Node> m_open;
     qint64 m_nodes = 0;
-    std::map<qint64, qint64> m_lateSeconds; // the results of findLateTtl(), by Node::number
+    std::map<qint64, qint64> m_lateSeconds; // the results of findTtlListedAfterChildren(), by Node::number
     bool m_hasScouted;
     const bool m_isScout;
 };

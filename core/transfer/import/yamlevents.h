@@ -37,7 +37,10 @@ public:
     /// Expands an alias: next() returns the events of the anchored node, and then continues with the file.
     void replay(const YamlEvent &alias);
     /// The offset in the text of the node that `alias` refers to.
-    [[nodiscard]] qsizetype beginOf(const YamlEvent &alias) const { return m_kept[alias.anchored].begin; }
+    [[nodiscard]] qsizetype anchoredNodeOffset(const YamlEvent &alias) const
+    {
+        return m_kept[alias.anchored].begin;
+    }
 
     [[nodiscard]] const std::optional<ImportFault> &fault() const { return m_fault; }
     [[nodiscard]] qsizetype offset() const { return m_parser.offset(); } ///< for progress

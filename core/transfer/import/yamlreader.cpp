@@ -83,10 +83,10 @@ private:
         m_text = std::move(whole.utf8);
         m_facts.bytes = m_text.size();
         m_events.emplace(m_text);
-        readHead();
+        readExportHeader();
     }
 
-    void readHead()
+    void readExportHeader()
     {
         using namespace Qt::StringLiterals;
         // Look for the export's header in any line. A tool may have put lines above it, or removed it.

@@ -75,7 +75,7 @@ std::optional<QByteArray> writtenYaml(YamlEvents &events, const YamlEvent &start
     YamlEvent last = start;
     for (qsizetype depth = 1; depth > 0;) {
         const std::optional<YamlEvent> event = events.next();
-        if (event && event->type == Alias && events.beginOf(*event) < start.begin)
+        if (event && event->type == Alias && events.anchoredNodeOffset(*event) < start.begin)
             strayAlias = event;
         if (!event || strayAlias)
             return std::nullopt;

@@ -24,7 +24,8 @@ QByteArray jsonTokens(Coding &coding, const EscapeStyle &style, const Datum &wan
         return coding.sourceOf(*former).toByteArray();
     const bool isMap = wanted.kind == Datum::Kind::Map;
     if (wanted.kind == Datum::Kind::Text)
-        return style.respelled(former ? coding.sourceOf(*former) : QByteArrayView(), notationLine(wanted));
+        return style.withStoredEscapeStyle(former ? coding.sourceOf(*former) : QByteArrayView(),
+                                           notationLine(wanted));
     if (!isMap && wanted.kind != Datum::Kind::List)
         return asJson(wanted) == wanted ? notationLine(wanted) : coding.refuse(wanted);
     QByteArray text;

@@ -229,7 +229,8 @@ private:
             return checkItems(value, former, nullptr);
         if (value.kind == Datum::Kind::Integer ? !value.toSigned() : value.isNumber() && !value.toDouble())
             return fail(DecodingProblem::CannotStore, value);
-        return m_yaml.isEmpty() || !isAmbiguous(value, former) || fail(DecodingProblem::NeedsQuotes, value);
+        return m_yaml.isEmpty() || !needsYamlQuotes(value, former) ||
+               fail(DecodingProblem::NeedsQuotes, value);
     }
 
     [[nodiscard]] bool isUnquotedText(const Datum &value) const
@@ -240,7 +241,7 @@ private:
 
     /// Whether an unquoted YAML value of unknown type needs quotes, like `yes` or `1.10`. A string that
     /// becomes a number or boolean does too, unless only its quotes were removed or it was a percentage.
-    [[nodiscard]] bool isAmbiguous(const Datum &value, const Datum *former) const
+    [[nodiscard]] bool needsYamlQuotes(const Datum &value, const Datum *former) const
     {
         if (value.kind == Datum::Kind::Text || value.kind == Datum::Kind::Null)
             return isUnquotedText(value) && isTypedInOldYaml(value.text);

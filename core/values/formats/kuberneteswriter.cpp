@@ -34,7 +34,7 @@ struct FormerPart
     [[nodiscard]] bool isShownAs(const Datum &wanted) const { return shown && stored && wanted == *shown; }
 
     /// Returns each item of `wanted` as it was before the edit. `shown` and `stored` have the same order.
-    [[nodiscard]] std::vector<FormerPart> partsOfItems(const Datum &wanted) const
+    [[nodiscard]] std::vector<FormerPart> previousPartOfEachItem(const Datum &wanted) const
     {
         const bool isAlike = shown && stored && shown->items.size() == stored->items.size();
         std::vector<FormerPart> parts;
@@ -127,7 +127,7 @@ private:
         if (!field.isRepeated)
             return convertElement(*wanted, former, field);
         Datum all = placed({wanted->kind}, wanted->begin, wanted->end);
-        const std::vector<FormerPart> parts = former.partsOfItems(*wanted);
+        const std::vector<FormerPart> parts = former.previousPartOfEachItem(*wanted);
         for (size_t i = 0; i < parts.size(); ++i)
             all.items.push_back(convertElement(wanted->items[i], parts[i], fieldOfItem(field, i)));
         return all;
@@ -211,7 +211,7 @@ Datum storedCbor(const Datum &wanted, const FormerPart &former, const MessageTyp
         return {former.stored && former.stored->kind == Text ? Text : Bytes, wanted.text};
     }
     Datum all{wanted.kind, wanted.text};
-    const std::vector<FormerPart> parts = former.partsOfItems(wanted);
+    const std::vector<FormerPart> parts = former.previousPartOfEachItem(wanted);
     for (size_t i = 0; i < parts.size(); ++i) {
         const MessageField *inner = field;
         if (wanted.kind == Map && i % 2 == 0)

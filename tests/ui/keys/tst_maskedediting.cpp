@@ -390,7 +390,7 @@ private slots:
         open(value, key);
         editor().chooseViewer(viewer);
         editor().focusViewer();
-        QVERIFY(!shows() && text().masks().table().isWhole() && f->hex()->data().isEmpty());
+        QVERIFY(!shows() && text().masks().table().isWholeTextMasked() && f->hex()->data().isEmpty());
         f->press(Qt::Key_Escape);
         f->press(Qt::Key_Return); // it opens the key, and is no edit
         QVERIFY(text().hasFocus() && note().isEmpty());

@@ -112,7 +112,7 @@ void TestSearchResults::matches()
     look({text});
     QTRY_VERIFY(!m_results->isSearching());
     QCOMPARE(found(), keys);
-    QCOMPARE(m_results->search().matches(), keys.size());
+    QCOMPARE(m_results->loadedKeySearch().matches(), keys.size());
 }
 
 /// The search skips keys by their folders and by what earlier keystrokes have missed.
@@ -159,9 +159,9 @@ void TestSearchResults::moreThanTheBoundAreCounted()
         batch.append("/many/" + QByteArray::number(100'000 + i), {}, {.modRevision = 1, .version = 1});
     m_keys->index().insertListing(batch, 0, batch.size());
     look({QStringLiteral("many")});
-    QTRY_COMPARE(m_results->search().matches(), 12'000);
+    QTRY_COMPARE(m_results->loadedKeySearch().matches(), 12'000);
     QCOMPARE(m_model->rowCount(), int(KeySearch::mostHits));
-    QCOMPARE(m_results->search().searched(), 12'000);
+    QCOMPARE(m_results->loadedKeySearch().searched(), 12'000);
 }
 
 void TestSearchResults::anotherTextDropsTheSearchUnderWay()
@@ -214,7 +214,7 @@ void TestSearchResults::manyChangesAtOnceAreRight()
     }
     QTRY_COMPARE(found().first(), QStringLiteral("/many/my1000"));
     QStringList expected;
-    for (const KeyHit &hit : m_results->search().hits())
+    for (const KeyHit &hit : m_results->loadedKeySearch().hits())
         expected += QString::fromUtf8(hit.key);
     QCOMPARE(found(), expected);
     QCOMPARE(m_model->rowCount(), 1'000);
@@ -320,13 +320,13 @@ void TestSearchResults::theServersKeysCanBeShown()
     QVERIFY(m_results->isSearching());
     QTRY_VERIFY(!m_results->isSearching());
     QCOMPARE(found(), QStringList{QStringLiteral("/app/alpha/one")});
-    QCOMPARE(m_results->server().total(), 1);
-    QCOMPARE(m_results->server().position().value, m_store->revision());
+    QCOMPARE(m_results->serverSearch().total(), 1);
+    QCOMPARE(m_results->serverSearch().position().value, m_store->revision());
     QVERIFY(m_model->index(0, 0).data(Qt::FontRole).value<QFont>().italic());
     const auto marks = m_model->index(0, 0).data(ResultModel::MarksRole).value<QList<TextRange>>();
     QCOMPARE(marks.size(), 1);
     QCOMPARE(marks.first().end, 6);
-    m_results->showLoaded();
+    m_results->showMatchesInLoadedKeys();
     QCOMPARE(m_model->rowCount(), 0);
     QCOMPARE(m_results->source(), SearchResults::Source::Loaded);
 }
@@ -336,14 +336,14 @@ void TestSearchResults::theServersKeysCanBeStoppedAndFail()
     m_store->holdListings(true);
     m_results->searchServer("/app/");
     QVERIFY(m_results->isSearching());
-    m_results->cancelServer();
+    m_results->cancelServerSearch();
     QVERIFY(!m_results->isSearching());
     m_store->holdListings(false);
     m_results->searchServer("/app/");
     QTRY_COMPARE(m_model->rowCount(), 3);
     m_store->setOnline(false);
     m_results->searchServer("/app/");
-    QTRY_VERIFY(m_results->server().error());
+    QTRY_VERIFY(m_results->serverSearch().error());
     QCOMPARE(m_model->rowCount(), 0);
     QVERIFY(!m_results->isSearching());
 }

@@ -26,7 +26,7 @@ class TestValueMatches : public QObject
     void find(const QString &text)
     {
         QVERIFY(!m_search->start({text}, {.pattern = {text}}));
-        QTRY_VERIFY(m_search->listsAll());
+        QTRY_VERIFY(m_search->listsAllMatches());
     }
 
     std::optional<KeySpace> m_keys;

@@ -170,7 +170,7 @@ private slots:
             ETCDSCOPE_SOON(space.feed().state() == LiveFeed::State::Live && !space.feed().isReading());
             const int loading = store.listings;
             const ApiServerPrefixes found(space);
-            ETCDSCOPE_SOON(found.isKnown());
+            ETCDSCOPE_SOON(found.hasScanSucceeded());
             QVERIFY(found.prefixes().isEmpty());
             QCOMPARE(store.listings, loading);
 

@@ -117,7 +117,7 @@ private slots:
             const ProgramRun run(*m_folder, withEndpoint());
             ETCDSCOPE_SOON(run.window->currentSession() &&
                            run.window->currentSession()->session().firstLink());
-            ETCDSCOPE_SOON(prefixesOf(run).isKnown());
+            ETCDSCOPE_SOON(prefixesOf(run).hasScanSucceeded());
             QVERIFY(!run.said().contains(u"Kubernetes"_s));
             server->etcdctl({"put", "/registry/pods/shop/web"}, protobufObject("Pod", "shop", "web"));
             QVERIFY(isOffered(run));

@@ -93,7 +93,7 @@ public:
     Preferences preferences;
     QueryField *field = new QueryField(this);
     QLineEdit *next = new QLineEdit(this);
-    QWidget *star = field->makeStar(preferences, this);
+    QWidget *star = field->makeSavedQueriesButton(preferences, this);
     QueryLine *line = new QueryLine(this);
     QList<int> keys;
     QString link;
@@ -406,7 +406,7 @@ private slots:
 
     void completesFieldsAndValues()
     {
-        const QSignalSpy wanted(&field(), &QueryField::catalogWanted);
+        const QSignalSpy wanted(&field(), &QueryField::fieldCatalogRequested);
         type(u"kind = Pod and status."_s);
         QCOMPARE(wanted.size(), 1);
         giveCatalog();

@@ -84,16 +84,16 @@ private slots:
         const QAbstractItemModelTester tester(list->model(),
                                               QAbstractItemModelTester::FailureReportingMode::Fatal);
         for (const int row : {2, 4}) {
-            list->setCurrentIndex(list->keys().index(row));
+            list->setCurrentIndex(list->replaceModel().index(row));
             QTest::keyClick(list, Qt::Key_Space);
         }
-        QCOMPARE(list->keys().index(0).data(Qt::CheckStateRole).toInt(), int(Qt::PartiallyChecked));
+        QCOMPARE(list->replaceModel().index(0).data(Qt::CheckStateRole).toInt(), int(Qt::PartiallyChecked));
         QVERIFY(w->type("replaceWith", "z") && !w->part("replaceStage")->isEnabled());
         QVERIFY(shows("replaceSummary", "4 match") && w->select("replaceMatches", "/a"));
         ETCDSCOPE_SOON(textOf("replaceDiffRows").contains("z,x,z"));
         for (const Qt::Key key : {Qt::Key_Left, Qt::Key_Right, Qt::Key_Left}) {
             QTest::keyClick(list, key);
-            QCOMPARE(list->keys().rowCount(), key == Qt::Key_Left ? 3 : 6);
+            QCOMPARE(list->replaceModel().rowCount(), key == Qt::Key_Left ? 3 : 6);
         }
         QVERIFY(stage() && apply());
         QCOMPARE(all(), "/a z,x,z /b x");

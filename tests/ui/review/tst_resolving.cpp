@@ -243,7 +243,7 @@ private slots:
                 if (!git.waitForStarted())
                     QSKIP("git is not installed");
                 QVERIFY(git.waitForFinished());
-                QCOMPARE(found.encode(result.text()).bytes, git.readAllStandardOutput());
+                QCOMPARE(found.encodeResolvedText(result.text()).bytes, git.readAllStandardOutput());
             }
         }
         QVERIFY(conflicts > 100);

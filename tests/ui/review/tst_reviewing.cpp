@@ -97,7 +97,7 @@ private slots:
         DiffView view(u"diff"_s, DiffView::Height::Available, nullptr);
         view.setRows(source, ReviewRows::of(source));
         view.show();
-        RowTextView *const rows = view.rows();
+        RowTextView *const rows = view.unifiedOrLeftView();
         const auto current = [rows] { return rows->rows()[rows->currentRow()].text; };
         QCOMPARE(current(), u"16 unchanged line(s)"_s);
         QTest::keyClick(rows, Qt::Key_Space);

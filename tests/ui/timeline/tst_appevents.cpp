@@ -132,12 +132,12 @@ private slots:
         AppObserver observer(keys(), [&timeline](TimelineEvent &event) { event.id = timeline.add(event); });
         connect(&keys().feed(), &LiveFeed::changesTaken, &observer,
                 [&observer](const WatchedChanges &changes) { observer.addChanges(changes, 1, false); });
-        ETCDSCOPE_SOON(!observer.isReading());
+        ETCDSCOPE_SOON(!observer.isReadingLeaders());
         for (int i = 2; i < AppObserver::maxEventsOfKey + 7; ++i)
             QVERIFY(put("/pg/b/leader", "pg" + QByteArray::number(i)));
         QVERIFY(put("/pg/b/done", "yes"));
         ETCDSCOPE_SOON(keys().index().find("/pg/b/done"));
-        observer.flush();
+        observer.publishQueuedEvents();
         QCOMPARE(lines().size(), AppObserver::maxEventsOfKey + 1);
         QCOMPARE(lines().first(), u"Patroni leader changed: from pg1 to pg2, /pg/b/leader"_s);
         const TimelineEvent rest = events().back();

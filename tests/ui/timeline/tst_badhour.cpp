@@ -101,7 +101,7 @@ private slots:
         for (const TimelineEvent &event : events())
             qInfo().noquote() << describe(event);
         QVERIFY2(faults.isEmpty(), qPrintable(faults.join(u'\n')));
-        QCOMPARE(m_recorder->timeline().seen().size(), 1);
+        QCOMPARE(m_recorder->timeline().observedSpans().size(), 1);
     }
 
     void theLogsNameTheSlowClient()
@@ -334,7 +334,7 @@ private:
                (truth.key.isEmpty() || event.key.startsWith(truth.key)) &&
                (truth.count == 0 || event.count == truth.count) && event.latest >= truth.begin - 1'000 &&
                event.earliest != 0 &&
-               (event.hasCloseTime() ? event.time() : event.earliest) >= truth.begin - tolerance &&
+               (event.hasPreciseStartTime() ? event.time() : event.earliest) >= truth.begin - tolerance &&
                event.time() <= truth.end + tolerance;
     }
 

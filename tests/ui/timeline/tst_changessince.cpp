@@ -314,8 +314,8 @@ private:
         session->cacheKeysIn(m_folder->filePath(u"a.names"_s));
         w->view = w->window.addSession(std::move(session));
         w->view->observers().setVisitsPath(m_folder->filePath(u"a.visits"_s));
-        ETCDSCOPE_SOON(w->view->workspace("changes") && w->view->observers().visits()->isSettled() &&
-                       keys().feed().isCurrent());
+        ETCDSCOPE_SOON(w->view->workspace("changes") &&
+                       w->view->observers().visits()->areEarlierVisitsChecked() && keys().feed().isCurrent());
     }
     void leave()
     {

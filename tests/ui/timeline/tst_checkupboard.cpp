@@ -35,12 +35,13 @@ private slots:
         open(settingsAt(server.port()));
         QVERIFY(w->trigger("view.cluster"));
         QVERIFY(!w->part("clusterNotes"));
-        const Releases &releases = Releases::known();
+        const Releases &releases = Releases::builtInCatalog();
         const QVersionNumber version =
-            releases.identify(QString::fromUtf8(state().members.at(0).status->version));
-        if (releases.nextStep(version).isNull())
+            releases.parseKnownVersion(QString::fromUtf8(state().members.at(0).status->version));
+        if (releases.nextUpgradeVersion(version).isNull())
             QSKIP("there is no upgrade for this etcd");
-        ETCDSCOPE_SOON(w->hasNote("upgrade is to etcd " + releases.nextStep(version).toString().toUtf8()));
+        ETCDSCOPE_SOON(
+            w->hasNote("upgrade is to etcd " + releases.nextUpgradeVersion(version).toString().toUtf8()));
         QCOMPARE(w->hasNote("of support"), !releases.isSupported(version, QDate::currentDate()));
         ETCDSCOPE_SOON(w->says("clusterVerdict", "Healthy") && tabWord().isEmpty());
         QVERIFY(!w->hasNote("TLS") && state().authentication == AuthenticationState::Unknown);

@@ -222,9 +222,9 @@ private Q_SLOTS:
         bar.show();
         logs.addText(u"first"_s, logOfMember("one", {"a"}));
         QTRY_VERIFY(!logs.isReading());
-        bar.setForeignLogs({u"first"_s});
+        bar.setLogsOfOtherClusters({u"first"_s});
         QVERIFY(!bar.messageBar()->isHidden() && bar.messageBar()->text().contains(u"from another cluster"));
-        bar.setForeignLogs({});
+        bar.setLogsOfOtherClusters({});
         QVERIFY(bar.messageBar()->isHidden());
     }
 

@@ -72,7 +72,7 @@ private slots:
     {
         openTimeline();
         QVERIFY(w->click("clusterShowMembers"));
-        ETCDSCOPE_SOON(!state().members.front().metrics.empty() && !timeline().seen().empty());
+        ETCDSCOPE_SOON(!state().members.front().metrics.empty() && !timeline().observedSpans().empty());
         const TimeSpan whenHidden = page()->span();
         m_server.kill();
         QVERIFY(m_server.restart());
@@ -371,8 +371,8 @@ private:
             timeline().addObservedSpan(seen);
             for (const TimelineChart::Kind kind : {DatabaseSize, Memory, LogSync, Commit, Calls}) {
                 for (qint64 time = seen.begin; time < seen.end; time += 5'000)
-                    timeline().addFigure(kind, u"old"_s, {time, time + 5'000},
-                                         kind == DatabaseSize ? 3 << 20 : 1);
+                    timeline().addChartPoint(kind, u"old"_s, {time, time + 5'000},
+                                             kind == DatabaseSize ? 3 << 20 : 1);
             }
         }
         addDeletion(begin + 10 * minute, "/first/");

@@ -97,7 +97,7 @@ private slots:
         EtcdServer &third = cluster.at((leader + 2) % 3);
         Tab tab({cluster.at(leader).url()}, {});
         QVERIFY(tab.looks());
-        QVERIFY(!tab.recorder->isKept());
+        QVERIFY(!tab.recorder->isSavingToDisk());
         ClusterMonitor &monitor = *tab.session.monitor();
         const Member next = tab.memberAt(heir.url()).member;
         const QString name = tab.memberAt(third.url()).member.name;
@@ -150,7 +150,7 @@ private slots:
         const QTemporaryDir folder;
         const QString path = folder.filePath(u"timelines/a.timeline"_s);
         auto tab = std::make_unique<Tab>(QList{server.url()}, path);
-        QVERIFY(tab->looks() && tab->recorder->isKept());
+        QVERIFY(tab->looks() && tab->recorder->isSavingToDisk());
         server.etcdctl({"put", "/a", "2"});
         QTRY_COMPARE(tab->feed().position().value, 3);
         tab->recorder->timeline().add({.kind = TimelineEvent::Kind::Burst, .latest = 1, .firstRevision = 3});
@@ -160,7 +160,7 @@ private slots:
 
         server.etcdctl({"put", "/a", "3"});
         tab = std::make_unique<Tab>(QList{server.url()}, path);
-        QTRY_VERIFY(tab->recorder->isKept());
+        QTRY_VERIFY(tab->recorder->isSavingToDisk());
         QTRY_COMPARE(tab->recorder->timeline().events().at(0).firstRevision, 3);
         QCOMPARE(tab->feed().clock().marks().at(0).seenBy, firstMark);
         QCOMPARE(tab->told(), u""_s);
@@ -190,7 +190,7 @@ private slots:
         using enum Profile::ApiChoice;
         for (const Profile::ApiChoice api : {V2, V3, V2}) {
             auto tab = std::make_unique<Tab>(QList{server.url()}, path, api);
-            QTRY_VERIFY(tab->recorder->isKept());
+            QTRY_VERIFY(tab->recorder->isSavingToDisk());
             QVERIFY(tab->looks());
             QTest::qWait(300); // for the check of the saved history
             QCOMPARE(tab->told(), u""_s);
@@ -214,13 +214,13 @@ private slots:
                 {.kind = TimelineEvent::Kind::OwnWrites, .latest = key.size(), .key = key});
         };
         auto first = std::make_unique<Tab>(QList{server.url()}, path);
-        QTRY_VERIFY(first->recorder->isKept());
+        QTRY_VERIFY(first->recorder->isSavingToDisk());
         auto second = std::make_unique<Tab>(QList{server.url()}, path);
-        QVERIFY(second->looks() && !second->recorder->isKept());
+        QVERIFY(second->looks() && !second->recorder->isSavingToDisk());
         noteOwn(*first, "first");
         noteOwn(*second, "second");
         close(first);
-        QTRY_VERIFY_WITH_TIMEOUT(second->recorder->isKept(), patience);
+        QTRY_VERIFY_WITH_TIMEOUT(second->recorder->isSavingToDisk(), patience);
         close(second);
         const Result<SavedTimeline> saved = SavedTimeline::fromBytes(bytesOf(path));
         QVERIFY(saved);
@@ -233,12 +233,12 @@ private slots:
         const QTemporaryDir folder;
         TimelineStore store(folder.filePath(u"a.timeline"_s));
         store.open();
-        QTRY_VERIFY(store.isKept());
+        QTRY_VERIFY(store.isSavingToDisk());
         store.save({});
         store.withdrawConsent();
         store.save({});
         QThreadPool::globalInstance()->waitForDone();
-        QVERIFY(QDir(folder.path()).isEmpty() && !store.isKept());
+        QVERIFY(QDir(folder.path()).isEmpty() && !store.isSavingToDisk());
     }
 
     void theProgramKeepsItAndSaysWhatItCannotRead()
@@ -267,7 +267,7 @@ private slots:
                 const auto hasLooked = [&] {
                     auto *const view = run.window->findChild<SessionView *>();
                     return view && view->workspace("cluster") && view->observers().isRecording() &&
-                           !view->observers().recorder()->timeline().seen().empty();
+                           !view->observers().recorder()->timeline().observedSpans().empty();
                 };
                 said = QTest::qWaitFor(hasLooked, patience) ? run.said() : u"nothing was recorded"_s;
                 run.window->close(); // which saves the tabs

@@ -53,7 +53,8 @@ class TestVisits : public QObject
         /// The keys are live, and the clock has its first sample of this session.
         [[nodiscard]] bool isReady() const
         {
-            return log && log->isSettled() && feed().state() == LiveFeed::State::Live && hasSample();
+            return log && log->areEarlierVisitsChecked() && feed().state() == LiveFeed::State::Live &&
+                   hasSample();
         }
         [[nodiscard]] bool hasSample() const
         {
@@ -119,7 +120,7 @@ private slots:
         QVERIFY(m_server->start());
         put(2);
         arrive();
-        QVERIFY(m_tab->log->isKept() && m_tab->log->earlier().empty());
+        QVERIFY(m_tab->log->isSavingToDisk() && m_tab->log->earlier().empty());
         QCOMPARE(savedIn(path()).visits.size(), 1); // as after a crash
         m_server->etcdctl({"del", "/private/1"});
         ETCDSCOPE_SOON(m_tab->feed().position().value == 4);
@@ -363,7 +364,7 @@ private slots:
         ETCDSCOPE_SOON(log.earlier().size() == 2);
         profile.keepVisits = false;
         QVERIFY(store.replace(profile) && store.saveNow());
-        ETCDSCOPE_SOON(!log.isKept() && log.earlier().empty() && QFileInfo(file).dir().isEmpty());
+        ETCDSCOPE_SOON(!log.isSavingToDisk() && log.earlier().empty() && QFileInfo(file).dir().isEmpty());
     }
 
     void wideSpansAreSaidInMinutes()

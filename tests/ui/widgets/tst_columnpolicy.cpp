@@ -94,7 +94,7 @@ private slots:
         QTRY_COMPARE(widths(), QList({29, 0, 0, 10}));
         resize(26);
         QTRY_COMPARE(m_table->horizontalHeader()->length(), 26 * digit());
-        policy().setScrolls(true);
+        policy().setScrollsHorizontally(true);
         QCOMPARE(widths(), QList({20, 0, 0, 10}));
     }
 

@@ -40,8 +40,8 @@ private slots:
         QCOMPARE(lineOf("traefik/http/"), u"22"_s);
         QVERIFY(w->says("folderApp", "Traefik Routers"));
         QVERIFY(has("admin|Host(`admin.test`)|admin-svc|web|staff|10|") && has("|api-svc␣|") && has("|20↵|"));
-        QVERIFY(model().spansAt(model().index(1, 2))[0].isFault());
-        QVERIFY(model().spansAt(model().index(1, 3)).empty());
+        QVERIFY(model().linkAndProblemSpansAt(model().index(1, 2))[0].isFault());
+        QVERIFY(model().linkAndProblemSpansAt(model().index(1, 3)).empty());
 
         QVERIFY(w->click("appProblemStage"));
         ETCDSCOPE_SOON(has("|api-svc|") && w->says("appFacts", "1 problem") &&
@@ -78,7 +78,7 @@ private slots:
         ctl("put traefik/http/routers/a/middlewares staff,token");
         ETCDSCOPE_SOON(names() == "a admin api shop" && has("|staff,token|9|"));
         QCOMPARE(rows()->currentIndex().data().toString(), u"shop"_s);
-        QCOMPARE(model().spansAt(model().index(0, 4)).size(), 2U);
+        QCOMPARE(model().linkAndProblemSpansAt(model().index(0, 4)).size(), 2U);
         emit rows()->horizontalHeader()->sectionClicked(5);
         emit rows()->horizontalHeader()->sectionClicked(5);
         ETCDSCOPE_SOON(names().endsWith(" a"));

@@ -194,8 +194,8 @@ private slots:
         MemorySecretStore keychain;
         WorkKeyring one(keychain, m_folder->path());
         WorkKeyring other(keychain, m_folder->path());
-        Call<void> first = one.provideKey();
-        QVERIFY(endsWell(other.provideKey()) && endsWell(std::move(first)));
+        Call<void> first = one.loadOrCreateEncryptionKey();
+        QVERIFY(endsWell(other.loadOrCreateEncryptionKey()) && endsWell(std::move(first)));
         QCOMPARE(idIn(one), idIn(other));
     }
 
@@ -203,11 +203,12 @@ private slots:
     {
         MemorySecretStore keychain;
         WorkKeyring first(keychain, m_folder->path());
-        QVERIFY(endsWell(first.provideKey()));
+        QVERIFY(endsWell(first.loadOrCreateEncryptionKey()));
         const SecretId entry{idIn(first), SecretKind::WorkKey};
         QVERIFY(endsWell(keychain.write(entry, WorkKey::generate().toText())));
         WorkKeyring second(keychain, m_folder->path());
-        QVERIFY(!endsWell(second.load(entry.profile)) && endsWell(second.provideKey()));
+        QVERIFY(!endsWell(second.loadKeyFromKeychain(entry.profile)) &&
+                endsWell(second.loadOrCreateEncryptionKey()));
         QVERIFY(idIn(second) != entry.profile);
     }
 
@@ -221,13 +222,13 @@ private slots:
         file.close();
         MemorySecretStore keychain;
         WorkKeyring keyring(keychain, m_folder->path());
-        QVERIFY(!filesWithPassword().isEmpty() && endsWell(keyring.provideKey()));
+        QVERIFY(!filesWithPassword().isEmpty() && endsWell(keyring.loadOrCreateEncryptionKey()));
         QThreadPool::globalInstance()->waitForDone();
         QCOMPARE(filesWithPassword(), QStringList());
         WorkKeys none;
         QVERIFY(!discardWaitingWork(shelf(), u"lab"_s, none));
         QCOMPARE(countWaitingWork(shelf(), {}).value(file.fileName()).edited, 1);
-        WorkKeys known = keyring.known();
+        WorkKeys known = keyring.loadedKeys();
         QVERIFY(discardWaitingWork(shelf(), u"lab"_s, known));
         const SavedWork rest = WorkKeeper::peek(file.fileName(), &known).value_or(SavedWork());
         QVERIFY(rest.key && rest.drafts.isEmpty() && rest.templates.size() == 1);
@@ -408,7 +409,7 @@ private:
     [[nodiscard]] QString shelf() const { return m_folder->filePath(u"work"_s); }
     static QUuid idIn(const WorkKeyring &keyring)
     {
-        const std::optional<WorkKey> key = keyring.known().latest();
+        const std::optional<WorkKey> key = keyring.loadedKeys().latest();
         return key ? key->id() : QUuid();
     }
     void openWith(WorkKeySource &source)

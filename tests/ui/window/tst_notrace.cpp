@@ -149,7 +149,7 @@ class TestNoTrace : public QObject
         QSignalSpy tested(&test, &ConnectionTest::finished);
         HealthCheck check(place.settings); // of the start page
         bool isExamined = false;
-        connect(&check, &HealthCheck::examined, &check, [&isExamined] { isExamined = true; });
+        connect(&check, &HealthCheck::clusterExamined, &check, [&isExamined] { isExamined = true; });
         test.start();
         check.start();
         QTRY_VERIFY2_WITH_TIMEOUT(tested.size() == 1 && isExamined, place.name, 60'000);

@@ -74,7 +74,7 @@ private slots:
         fill(server, [](int) { return QByteArray("/app/hot"); });
         open(server);
         ETCDSCOPE_SOON(w->says("window.tabAlert", "Full"));
-        QVERIFY(!w->view->observers().usage()->wholeReport());
+        QVERIFY(!w->view->observers().usage()->unfilteredReport());
         QVERIFY(w->click("window.tabAlert") && isInFront("usage"));
         ETCDSCOPE_SOON(w->says("usageSentence", "/app/hot"));
         ETCDSCOPE_SOON(isInFront("cluster") || takeStep(u"Clear NOSPACE Alarm…"_s));
@@ -131,7 +131,7 @@ private slots:
         QVERIFY(w->says("planDanger", "before revision 4") && !w->says("planEffect", "frees"));
 
         QVERIFY(w->trigger("maintenance.space") && isInFront("usage"));
-        ETCDSCOPE_SOON(w->view->observers().usage()->wholeReport());
+        ETCDSCOPE_SOON(w->view->observers().usage()->unfilteredReport());
         lead(ToCluster{.task = ToCluster::Task::Compact, .keepSince = 5});
         QVERIFY(w->says("planEffect", "revision 5 frees about 4."));
         QVERIFY(w->click("planCancel"));

@@ -226,7 +226,7 @@ private slots:
         QVERIFY(w->view->showWorkspace("keys"));
         const QSignalSpy inserted(&hidden, &UsageModel::rowsInserted);
         put("/app/later", QByteArray(1'000, 'l'));
-        const QSignalSpy ticks(w->view->observers().usage(), &SessionUsage::ticked);
+        const QSignalSpy ticks(w->view->observers().usage(), &SessionUsage::liveStatisticsUpdated);
         ETCDSCOPE_SOON(ticks.size() >= 2);
         QVERIFY(inserted.isEmpty() && w->view->showWorkspace("usage"));
         ETCDSCOPE_SOON(has("/app/later"));
@@ -285,9 +285,9 @@ private slots:
         ETCDSCOPE_SOON(selected() == "/app/state/hot");
         QVERIFY(!w->part("usageFilter"));
         filter("has a and {");
-        QVERIFY(lineSays(u"Expected"_s) && model().report().request.isPlain());
+        QVERIFY(lineSays(u"Expected"_s) && model().report().request.hasNoFilterOrGrouping());
         QVERIFY(w->type("usageFilter", "team = red") && lineSays(u"Press Enter"_s));
-        QVERIFY(w->view->observers().usage()->request().isPlain());
+        QVERIFY(w->view->observers().usage()->request().hasNoFilterOrGrouping());
         filter("team = red");
         ETCDSCOPE_SOON(!has("/app/state/hot") && has("/app/users/ann") && lineSays(u"1 key"_s));
         filter("teem = red");
@@ -313,7 +313,8 @@ private slots:
         ETCDSCOPE_SOON(rows().contains("configmaps namespaces"));
         QVERIFY(choose(u"usageByWriter"_s));
         ETCDSCOPE_SOON(rows() == "reporter");
-        ETCDSCOPE_SOON(w->view->observers().usage()->managerOf("/registry/configmaps/shop/a") == "reporter");
+        ETCDSCOPE_SOON(w->view->observers().usage()->lastFieldManagerOf("/registry/configmaps/shop/a") ==
+                       "reporter");
     }
 
     void rowsLeadToTheirKeys()

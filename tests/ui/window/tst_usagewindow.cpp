@@ -87,10 +87,10 @@ private slots:
     void countsFromTheStartAndEstimatesWhenShown()
     {
         open(settingsAt(m_server->port()));
-        ETCDSCOPE_SOON(usage()->rates()->began() > 0);
+        ETCDSCOPE_SOON(usage()->rates()->countingStartTime() > 0);
         writeHotKey(1);
         ETCDSCOPE_SOON(w->view->session().firstLink()->keys().feed().position().value == 44);
-        QVERIFY(!usage()->survey() && !usage()->wholeReport() &&
+        QVERIFY(!usage()->survey() && !usage()->unfilteredReport() &&
                 !w->view->findChild<QWidget *>(u"usagePage"_s));
         QCOMPARE(action("view.usage")->shortcut(), QKeySequence(u"Ctrl+0"_s));
         QCOMPARE(action("view.log")->shortcut(), QKeySequence(u"Ctrl+3"_s));
@@ -134,7 +134,8 @@ private slots:
         ETCDSCOPE_SOON(w->says("usageSentence", "NOSPACE") && w->says("usageSentence", "Old revisions"));
         ETCDSCOPE_SOON(
             w->says("usageMark", "outdated") &&
-            w->says("usageFile", formatSize(usage()->fullestMember()->status->databaseSize).toUtf8()));
+            w->says("usageFile",
+                    formatSize(usage()->memberWithLargestDatabase()->status->databaseSize).toUtf8()));
         QStringList sizes;
         for (const QLabel *const label : w->part("usagePage")->findChildren<QLabel *>()) {
             if (label->isVisible() && !label->visibleRegion().isEmpty() && label->text().contains(u"MiB"))
@@ -163,7 +164,7 @@ private slots:
         m_server->etcdctl({"compact", "--physical", "43"});
         m_server->etcdctl({"defrag"});
         ETCDSCOPE_SOON(legendHas(u"Old revisions 0 B"_s) &&
-                       usage()->wholeReport()->fileBytes < 10 * valueSize);
+                       usage()->unfilteredReport()->fileBytes < 10 * valueSize);
         QVERIFY(w->click("usageDefragment"));
         ETCDSCOPE_SOON(w->part("planConfirm"));
     }
@@ -250,7 +251,7 @@ private slots:
         open(settings);
         show();
         ETCDSCOPE_SOON(w->says("usageSentence", "Only keys that ada may read") && isHotKeySelected());
-        QCOMPARE(usage()->wholeReport()->total.keys, 2);
+        QCOMPARE(usage()->unfilteredReport()->total.keys, 2);
         QVERIFY(w->says("usageCompactGain", "unknown amount") &&
                 !w->says("usageDefragmentGain", "Compact first"));
         QVERIFY(ActionRegistry::reasonOf(action("usage.measure")).contains(u"root"));

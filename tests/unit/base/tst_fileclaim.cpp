@@ -79,7 +79,7 @@ void TestFileClaim::aStoredFileTakesNewerSavesWhileItHasConsent()
     QVERIFY(save(file, overtaken, "older"));
     QVERIFY(!save(other, other.nextVersion(), "other"));
     const quint64 waiting = file.nextVersion();
-    file.withdrawConsent();
+    file.disallowSaving();
     QVERIFY(save(file, waiting, "late"));
     QCOMPARE(StoredFile::readBytes(file.path(), 5).value(), "newer");
     QVERIFY(!StoredFile::readBytes(file.path(), 4));

@@ -30,7 +30,7 @@ class TestCheckUp : public QObject
 private slots:
     void init()
     {
-        m_now = Releases::known().date.startOfDay();
+        m_now = Releases::builtInCatalog().date.startOfDay();
         m_state = {};
         m_state.isListed = true;
         m_state.leaderId = 1;
@@ -40,13 +40,13 @@ private slots:
             one.member.id = id;
             one.reach = MemberState::Reach::Answers;
         }
-        run(Releases::known().lines.back().newest.toString().toUtf8());
+        run(Releases::builtInCatalog().lines.back().newest.toString().toUtf8());
         QVERIFY(findingsOf(m_state, m_now).empty());
     }
 
     void theDataIsWhole()
     {
-        const Releases &releases = Releases::known();
+        const Releases &releases = Releases::builtInCatalog();
         for (const ReleaseLine &line : releases.lines) {
             const bool isLast = &line == &releases.lines.back();
             QCOMPARE(releases.lineAfter(line.newest), isLast ? nullptr : &line + 1);
@@ -59,7 +59,8 @@ private slots:
         for (const ReleaseFault &fault : releases.faults) {
             QVERIFY(fault.source.startsWith(u"https://") && !fault.spans.empty());
             for (const ReleaseFault::Span &span : fault.spans)
-                QVERIFY(span.first < span.fixed && releases.identify(span.fixed.toString()) == span.fixed);
+                QVERIFY(span.first < span.fixed &&
+                        releases.parseKnownVersion(span.fixed.toString()) == span.fixed);
         }
     }
 
@@ -72,7 +73,7 @@ private slots:
             QVERIFY2(all.size() == 1 && all[0].kind == UnknownRelease && all[0].severity == Severity::Note,
                      version);
         }
-        QCOMPARE(Releases::known().identify(u"3.5.13-k3s1"_s), QVersionNumber(3, 5, 13));
+        QCOMPARE(Releases::builtInCatalog().parseKnownVersion(u"3.5.13-k3s1"_s), QVersionNumber(3, 5, 13));
     }
 
     void aFaultIsToldForExactlyItsReleases()
@@ -146,10 +147,10 @@ private slots:
 
     void anUpgradeSkipsNothing()
     {
-        const Releases &releases = Releases::known();
+        const Releases &releases = Releases::builtInCatalog();
         QVersionNumber version(3, 4, 23);
         for (const int minor : {4, 5, 6, 7}) {
-            version = releases.nextStep(version);
+            version = releases.nextUpgradeVersion(version);
             QCOMPARE(version, releases.lineOf({3, minor})->newest);
         }
     }
@@ -249,7 +250,7 @@ private:
         Faults found;
         for (const ClusterFinding &one : findingsOf(m_state, m_now)) {
             if (one.kind == kind)
-                found.push_back(Releases::known().faults.at(size_t(one.figure)).kind);
+                found.push_back(Releases::builtInCatalog().faults.at(size_t(one.figure)).kind);
         }
         return found;
     }

@@ -27,7 +27,7 @@ private slots:
         QCOMPARE(start(60, 40).secondsLeft(99'000), 0);
         QCOMPARE(start(60, 62).secondsLeft(1'000), 60);
         QCOMPARE(start(60, -3).ends, 1'000);
-        QVERIFY(!start(0, -1).exists());
+        QVERIFY(!start(0, -1).isLeaseKnownToExist());
         QCOMPARE(start(60, 40).due, 16'000);
         QCOMPARE(start(60, 0).due, 3'000);
         QCOMPARE(start(3'600, 3'000).due, 61'000);

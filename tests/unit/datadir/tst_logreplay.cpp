@@ -175,7 +175,7 @@ private slots:
         QFETCH(int, commit);
         QFETCH(int, agreed);
         const Replay run = Replay().run(logOf(entries, 1, commit), Apply::Agreed);
-        QCOMPARE(run.replay->agreedIndex(), agreed);
+        QCOMPARE(run.replay->committedIndex(), agreed);
         QCOMPARE(run.contents->facts.appliedIndex, agreed);
         QVERIFY(!run.replay->resultOfApplying(Apply::Agreed).isCutShort);
     }
@@ -188,7 +188,7 @@ private slots:
             QVERIFY(run.contents->addRecord("members", QByteArray::number(self, 16), "{}"));
             QVERIFY(run.contents->addRecord("members", "2", isAlone ? R"({"isLearner":true})" : "{}"));
             run.run(logOf({made::put("a", "1"), made::put("a", "2")}, 10, 10));
-            QCOMPARE(run.replay->agreedIndex(), isAlone ? 11 : 10);
+            QCOMPARE(run.replay->committedIndex(), isAlone ? 11 : 10);
         }
     }
 

@@ -72,7 +72,7 @@ void checkTouch(const KeyTouch &touch, const TracingClient::Truth &truth)
     const bool hasHappened =
         isTaken && truth.changes(touch.key) && touch.isDelete != truth.after.contains(touch.key);
     QVERIFY2(touch.fate != KeyTouch::Fate::Done || hasHappened, touch.key.constData());
-    QVERIFY2(touch.isPossible() || !hasHappened, touch.key.constData());
+    QVERIFY2(touch.mayHaveTakenEffect() || !hasHappened, touch.key.constData());
 }
 
 void checkRequest(const MatchedMember &member, size_t request, const TracingClient::Truth &truth,
@@ -138,8 +138,8 @@ MatchedShare checkedShare(const MatchedMember &member, const TracingClient &clie
                 checkTouch(step.touch, client.truths.at(request));
                 seen.insert(request);
             }
-            for (size_t request = 0; request < member.rows.size() && member.outcomes->beginsEmpty();
-                 ++request)
+            for (size_t request = 0;
+                 request < member.rows.size() && member.outcomes->storeWasEmptyAtWalStart(); ++request)
                 QVERIFY(!client.truths[request].changes(key) || seen.contains(request));
         }
     }();

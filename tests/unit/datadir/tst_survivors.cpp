@@ -22,7 +22,7 @@ class TestSurvivors : public QObject
     {
         SurvivorList list;
         for (const QString &path : paths)
-            list.read(path);
+            list.queueDataDirectoryRead(path);
         const bool isDone = QTest::qWaitFor([&] { return !list.isBusy(); }, 60'000);
         return isDone && list.comparison().survivors.size() == size_t(paths.size()) ? list.comparison()
                                                                                     : SurvivorComparison();
@@ -171,9 +171,9 @@ private slots:
                  folder.path(), m_behind->path(), m_follower->path()}),
             0);
         SurvivorList list;
-        const QSignalSpy refused(&list, &SurvivorList::refused);
-        list.read(folder.path());
-        list.read(folder.filePath(u"all.tar"_s));
+        const QSignalSpy refused(&list, &SurvivorList::dataDirectoryRejected);
+        list.queueDataDirectoryRead(folder.path());
+        list.queueDataDirectoryRead(folder.filePath(u"all.tar"_s));
         QTRY_VERIFY_WITH_TIMEOUT(!list.isBusy(), 30'000);
         QCOMPARE(list.comparison().survivors.size(), 2U);
         QCOMPARE(list.comparison().survivors[1].path, folder.filePath(u"b"_s));
@@ -249,12 +249,12 @@ private slots:
     {
         const QTemporaryDir empty;
         SurvivorList list;
-        QSignalSpy refused(&list, &SurvivorList::refused);
-        list.read(m_leader->path());
+        QSignalSpy refused(&list, &SurvivorList::dataDirectoryRejected);
+        list.queueDataDirectoryRead(m_leader->path());
         list.stopReading();
         QVERIFY(!list.isBusy());
-        list.read(empty.path());
-        list.read(m_behind->path());
+        list.queueDataDirectoryRead(empty.path());
+        list.queueDataDirectoryRead(m_behind->path());
         QTRY_VERIFY_WITH_TIMEOUT(!list.isBusy(), 30'000);
         QCOMPARE(refused.size(), 1);
         QCOMPARE(refused[0][1].value<SurvivorList::Refusal>(), SurvivorList::Refusal::NoMember);

@@ -155,9 +155,9 @@ private slots:
         qputenv("KDE_SESSION_VERSION", "5");
         CountingService wallet(QStringLiteral("org.kde.kwalletd5"));
         KeychainProbe probe;
-        QVERIFY(endsLocked(probe.check({})));
+        QVERIFY(endsLocked(probe.checkAccessNeedsNoPrompt({})));
         wallet.isWalletOpen = true;
-        QVERIFY(wait(probe.check({}))->ok());
+        QVERIFY(wait(probe.checkAccessNeedsNoPrompt({}))->ok());
         QCOMPARE(wallet.refused.load(), 0);
     }
 

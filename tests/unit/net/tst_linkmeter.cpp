@@ -21,7 +21,7 @@ class TestLinkMeter : public QObject
     void download(int roundTrip, qint64 capacity, int seconds)
     {
         for (int step = 0; step < seconds * 100; ++step) {
-            const qint64 window = m_meter.window().value_or(qint64(1) << 30);
+            const qint64 window = m_meter.receiveWindowBytes().value_or(qint64(1) << 30);
             m_now += 10;
             m_meter.addReceivedBytes(std::min(capacity, window * 1000 / roundTrip) / 100, m_now);
             if (step % 100 == 0)
@@ -44,14 +44,14 @@ private slots:
         respond(1);
         respond(900);
         QVERIFY(!m_meter.speed(m_now).isRemote);
-        QVERIFY(!m_meter.window());
+        QVERIFY(!m_meter.receiveWindowBytes());
     }
 
     void aBusyThreadIsNoSlowLink()
     {
         m_meter.addResponseTime({.total = 120, .waiting = 3}, m_now);
         QVERIFY(!m_meter.speed(m_now).isRemote);
-        QVERIFY(m_meter.window()); // credit cannot be taken back
+        QVERIFY(m_meter.receiveWindowBytes()); // credit cannot be taken back
     }
 
     void theWindowFillsTheLinkWithAShortQueue_data()
@@ -75,7 +75,7 @@ private slots:
         QCOMPARE(speed.bytesPerSecond, capacity);
         QCOMPARE(speed.isSlow(), capacity < 12'000'000);
         const qint64 pipe = capacity * roundTrip / 1000;
-        QVERIFY(m_meter.window() > pipe && m_meter.window() < 2 * pipe);
+        QVERIFY(m_meter.receiveWindowBytes() > pipe && m_meter.receiveWindowBytes() < 2 * pipe);
         QVERIFY(speed.isBusy && !m_meter.speed(m_now + 3'000).isBusy);
     }
 

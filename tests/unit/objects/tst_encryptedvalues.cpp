@@ -110,7 +110,7 @@ private slots:
         const auto merged = [&](const QByteArray &theirs, const Encoding &encoding = decrypting(key)) {
             const ValueMerge merge = mergeValues(base, mine, theirs, encoding);
             const Conflicts found = findConflicts(base, mine, theirs, encoding);
-            const QByteArray resolved = found.encode(mergedOverTheirs(found.merge)).bytes;
+            const QByteArray resolved = found.encodeResolvedText(mergedOverTheirs(found.merge)).bytes;
             return QByteArray(
                 (merge.isWhole ? "whole " : "conflict ") +
                 encryptedBy(merge.bytes).value_or(EncryptedBy()).keyName +

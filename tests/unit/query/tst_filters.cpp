@@ -111,9 +111,9 @@ private slots:
             QVERIFY(cell.text.find("LEAK") == std::string::npos);
         QVERIFY(!table.catalog.find({"pin"}).values.contains(u"LEAK"_s));
         QVERIFY(!tableText(table, {0}, TableFormat::Markdown)->text.contains("LEAK"));
-        QCOMPARE(tableText(table, {0}, TableFormat::Csv)->exit.exposedCount(), 1);
+        QCOMPARE(tableText(table, {0}, TableFormat::Csv)->exit.exposedSecretValueCount(), 1);
         const TableText copied = cellText(table, 0, {"pin"});
-        QVERIFY(copied.text == "LEAK" && copied.exit.exposedCount() == 1);
+        QVERIFY(copied.text == "LEAK" && copied.exit.exposedSecretValueCount() == 1);
         QCOMPARE(table.unsearchedFolders, 0);
         QCOMPARE(matching(u"@size < 9"_s).unsearchedFolders, 2);
     }

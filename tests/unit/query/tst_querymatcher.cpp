@@ -302,7 +302,7 @@ private slots:
                 const QueriedKey key{.key = "/app", .value = value};
                 QCOMPARE(matcher.match(key), Yes);
                 QByteArray shown = matcher.excerpt(key).text;
-                for (const MatchingLine &line : matcher.lines(key))
+                for (const MatchingLine &line : matcher.matchingLines(key))
                     shown += marked(line);
                 for (const QueryCell &cell :
                      matcher.cells(key, subjects({"db.password", "db.url", "db", "@value"})))
@@ -380,7 +380,7 @@ private slots:
             const QueriedKey key{.key = "/app", .value = value};
             QCOMPARE(matcher.match(key), Yes);
             QByteArray shown = matcher.excerpt(key).text;
-            for (const MatchingLine &line : matcher.lines(key))
+            for (const MatchingLine &line : matcher.matchingLines(key))
                 shown += line.text;
             for (const QueryCell &cell : matcher.cells(key, subjects({"credentials.a", "n.token", "n.host"})))
                 shown += cell.text.value_or("-");
@@ -488,7 +488,7 @@ private slots:
         QCOMPARE(tally.seen.similarPaths(mistyped), meant);
         QCOMPARE(tally.seen.similarPaths({"team"}), meant);
         QVERIFY(tally.seen.similarPaths({"nothing"}).isEmpty());
-        QVERIFY(tally.seen.sampled() < 400);
+        QVERIFY(tally.seen.sampledValueCount() < 400);
         QCOMPARE(tally.found.find({"A"}).values, (QStringList{QStringLiteral("1"), QStringLiteral("2")}));
     }
 
@@ -698,7 +698,8 @@ private:
     static QByteArray lines(const char *text, const QByteArray &value)
     {
         QByteArrayList all;
-        for (const MatchingLine &line : QueryMatcher(query(text), {}).lines({.key = "/k", .value = value}))
+        for (const MatchingLine &line :
+             QueryMatcher(query(text), {}).matchingLines({.key = "/k", .value = value}))
             all += marked(line);
         return all.join('|');
     }

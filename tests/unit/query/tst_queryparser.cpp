@@ -353,10 +353,10 @@ void TestQueryParser::aValueWithAJoinHasAnotherReading()
              {"not has a and s ~ up or down", "not has a and (s ~ up or s ~ down)"},
          }) {
         const Query query = parsedQuery(text);
-        QVERIFY2(!query.mistake() && query.joinedValues().size() == 1, text);
-        QCOMPARE(query.joinedValues().front().otherReading, QString::fromUtf8(other));
+        QVERIFY2(!query.mistake() && query.literalsContainingAndOr().size() == 1, text);
+        QCOMPARE(query.literalsContainingAndOr().front().otherReading, QString::fromUtf8(other));
     }
-    QVERIFY(parsedQuery("a = \"x and y\"").joinedValues().empty());
+    QVERIFY(parsedQuery("a = \"x and y\"").literalsContainingAndOr().empty());
 }
 
 void TestQueryParser::anUnfinishedLastPartIsIgnored()

@@ -154,7 +154,7 @@ private slots:
         rules.setSecrets(std::make_shared<const SecretRules>());
         const auto lastLine = [&rules](const QString &query, const QByteArray &value) {
             const std::vector<MatchingLine> lines =
-                QueryMatcher(queryOf(query), rules).lines({.key = "/k", .value = value});
+                QueryMatcher(queryOf(query), rules).matchingLines({.key = "/k", .value = value});
             return lines.empty() || lines.back().marks.empty() ? QByteArray() : lines.back().text;
         };
         const auto excerpt = [&rules](const QString &query, const QByteArray &value) {

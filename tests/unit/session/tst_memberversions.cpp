@@ -31,8 +31,8 @@ struct MixedCluster
             servers[i].onRequest = [this, i](int request) { answer(i, request); };
         }
         network.setCallPolicy(&policy);
-        QObject::connect(&watched, &MemberVersions::hazardChanged, &watched,
-                         [this] { policy.setV2Hazard(watched.hazard()); });
+        QObject::connect(&watched, &MemberVersions::v2HazardChanged, &watched,
+                         [this] { policy.setV2Hazard(watched.v2Hazard()); });
     }
 
     void answer(size_t member, int request)
@@ -75,7 +75,7 @@ struct MixedCluster
         return QTest::qWaitFor(
             [this, wanted] {
                 emit pulse.changed();
-                return watched.hazard() == wanted;
+                return watched.v2Hazard() == wanted;
             },
             30'000);
     }

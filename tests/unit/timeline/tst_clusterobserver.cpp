@@ -57,7 +57,7 @@ private slots:
     {
         QCOMPARE(told(), u""_s);
         QCOMPARE(c->questions, 20);
-        QCOMPARE(c->timeline->seen().size(), 1);
+        QCOMPARE(c->timeline->observedSpans().size(), 1);
     }
 
     void theFirstLookTellsOnlyOfAlarms()
@@ -75,7 +75,7 @@ private slots:
         QCOMPARE(told(), u"alarm m1, returned m3, cleared"_s);
         QCOMPARE(noted(1).seconds, 0);
         QCOMPARE(noted(0).end, noted(2).latest);
-        QVERIFY(noted(0).ending() == TimelineEvent::Ending::AtTheLatest);
+        QVERIFY(noted(0).endTimeCertainty() == TimelineEvent::Ending::AtTheLatest);
     }
 
     void aKilledLeader()
@@ -143,7 +143,7 @@ private slots:
         c->servers[1].answers = false;
         c->leaderId = 0;
         c->ask(true);
-        QVERIFY(c->observer->needsConfirmation());
+        QVERIFY(c->observer->needsConfirmingPoll());
         c->servers[1].answers = true;
         c->elect(1);
         c->run(3);
@@ -195,8 +195,8 @@ private slots:
         setAnswering(true);
         c->run(3);
         QCOMPARE(told(), u"lost"_s);
-        QCOMPARE(c->timeline->seen().size(), 2);
-        QVERIFY(c->timeline->seen()[1].begin - c->timeline->seen()[0].end > 95'000);
+        QCOMPARE(c->timeline->observedSpans().size(), 2);
+        QVERIFY(c->timeline->observedSpans()[1].begin - c->timeline->observedSpans()[0].end > 95'000);
     }
 
     void aFullRemoteLinkIsNoLostConnection()
@@ -278,7 +278,7 @@ private slots:
         c->observer->expectOwnChange(
             {.kind = Kind::MemberJoined, .peerUrls = {u"http://m4"_s}, .sentAt = c->now.wall});
         c->observer->expectOwnChange({.kind = Kind::MemberRemoved, .memberId = 1, .sentAt = c->now.wall});
-        c->observer->dropLastRequest();
+        c->observer->dropLastExpectedChange();
         c->alarms.clear();
         c->elect(3);
         c->add();
@@ -363,8 +363,8 @@ private slots:
         for (size_t i = 2; i < 7; ++i)
             QVERIFY(noted(i).earliest <= leftAt && noted(i).latest >= leftAt + 3'600'000);
         QVERIFY(noted(1).end <= leftAt && noted(5).firstRevision == 0);
-        QVERIFY(noted(1).ending() == TimelineEvent::Ending::OrLater);
-        QCOMPARE(c->timeline->seen().size(), 2);
+        QVERIFY(noted(1).endTimeCertainty() == TimelineEvent::Ending::OrLater);
+        QCOMPARE(c->timeline->observedSpans().size(), 2);
     }
 
     void theClockIsSet_data()
@@ -382,7 +382,7 @@ private slots:
         c->run(4);
         QCOMPARE(told(), u"leader m2"_s);
         QVERIFY(noted(0).earliest > 0 && noted(0).earliest <= electedAt && electedAt <= noted(0).latest);
-        QCOMPARE(c->timeline->seen().size(), 2);
+        QCOMPARE(c->timeline->observedSpans().size(), 2);
         QVERIFY(SavedTimeline::fromBytes(SavedTimeline{.contents = c->timeline->contents()}.toBytes()));
     }
 
@@ -411,7 +411,7 @@ private slots:
 
     void aWeekIsKeptWithItsPeaks()
     {
-        const qint64 begin = c->timeline->seen().front().begin;
+        const qint64 begin = c->timeline->observedSpans().front().begin;
         c->revision += 5'000;
         c->run(8 * 17'280);
         size_t points = 0;

@@ -82,14 +82,14 @@ private slots:
                       .formerWords = u"over"_s});
         timeline.add({.kind = Kind::LeaderChanged, .earliest = at(46), .latest = at(53), .term = 3});
         QCOMPARE(eventsOf({&timeline}).at(0).end, at(53));
-        QVERIFY(eventsOf({&timeline}).at(0).ending() == TimelineEvent::Ending::AtTheLatest);
+        QVERIFY(eventsOf({&timeline}).at(0).endTimeCertainty() == TimelineEvent::Ending::AtTheLatest);
         LogDigest logs;
         logs.events = {
             {.kind = LogEvent::Kind::LeaderElected, .begin = at(51), .file = u"a.log"_s, .term = 3}};
         const RevisionClock clock = clockUntil(60);
         const TimelineEvent lost = eventsOf({&timeline, &logs, &clock}).at(0);
         QCOMPARE(lost.end, at(51));
-        QVERIFY(lost.ending() == TimelineEvent::Ending::Exact);
+        QVERIFY(lost.endTimeCertainty() == TimelineEvent::Ending::Exact);
         QCOMPARE(lost.firstRevision, 37);
         QCOMPARE(lost.lastRevision, 51);
     }

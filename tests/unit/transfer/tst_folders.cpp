@@ -187,7 +187,7 @@ private slots:
     {
         QFETCH(const QByteArrayList, keys);
         QFETCH(const QByteArrayList, paths);
-        QCOMPARE(FileNames().assign(keys), paths);
+        QCOMPARE(FileNames().assignPathsToKeys(keys), paths);
         Keys all;
         for (const QByteArray &key : keys)
             all[key] = "of " + key;
@@ -231,9 +231,9 @@ private slots:
     void aShortNameOfWindowsGetsAMark()
     {
         const QByteArrayList keys = "SETTIN~1.JSO|progra~2/x|a~b|backup.txt~1|a-long-name~1"_ba.split('|');
-        QCOMPARE(FileNames(PathRules::Windows).assign(keys).join('|'),
+        QCOMPARE(FileNames(PathRules::Windows).assignPathsToKeys(keys).join('|'),
                  "%key=SETTIN~1.JSO|%key=progra~2/x|a~b|backup.txt~1|a-long-name~1");
-        QCOMPARE(FileNames(PathRules::Posix).assign(keys), keys);
+        QCOMPARE(FileNames(PathRules::Posix).assignPathsToKeys(keys), keys);
     }
 
     void keysThatWindowsWouldMisreadStayInsideAndApart()

@@ -51,7 +51,7 @@ struct FixedAnswerer final : SshAnswerer
         questions += question;
         return answered(Result<QString>(u"pä\"ß 密码"_s));
     }
-    void finish(bool) override {}
+    void endLoginAttempt(bool) override {}
 
     QList<SshQuestion> questions;
 };

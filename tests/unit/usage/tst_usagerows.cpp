@@ -87,7 +87,7 @@ class TestUsageRows : public QObject
         for (const auto &run : runs) {
             for (const auto *key : run)
                 collector.add({.key = key->first}, key->second);
-            collector.endRun();
+            collector.endRunOfSortedKeys();
         }
         UsageReport report;
         collector.finish(report);
@@ -330,7 +330,8 @@ private slots:
             UsageCollector collector(request, '/', {});
             for (const char *key : {"/a/x", "/jobs/x", "/z/x"})
                 collector.add({.key = key}, live(10));
-            collector.addUnnamed("/jobs/", {.deletedBytes = 9'000, .deletedKeys = 90, .oldRevisions = 90});
+            collector.addKeysOfUnknownName("/jobs/",
+                                           {.deletedBytes = 9'000, .deletedKeys = 90, .oldRevisions = 90});
             UsageReport report;
             collector.finish(report);
             return report;

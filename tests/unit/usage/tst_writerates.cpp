@@ -88,7 +88,7 @@ private slots:
         QVERIFY(rate.history[0] == 1'000 && std::isnan(rate.history[1]) && std::isnan(rate.history[2]));
 
         m_rates->clear();
-        QCOMPARE(m_rates->began(), 0);
+        QCOMPARE(m_rates->countingStartTime(), 0);
         run(2, 100, [this] { put("/k", 1); });
         QCOMPARE(key("/k").hour.bytes, 10.0);
     }

@@ -23,7 +23,7 @@ class TestResolution : public QObject
             return QByteArray::number(result.openCount()) + " conflicts";
         for (qsizetype i = 0; i < choices.size(); ++i)
             result.accept(i, choices[i]);
-        return found.encode(result.text()).bytes;
+        return found.encodeResolvedText(result.text()).bytes;
     }
 
 private slots:

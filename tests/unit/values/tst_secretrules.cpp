@@ -172,7 +172,7 @@ private slots:
             exit.countIfSecret("{\"port\":1}", rulesOf("/b"));
             const bool isData = purpose == ValueExit::Purpose::Data;
             QCOMPARE(decoded.datum == decodeValue(value, {}).datum, isData);
-            QCOMPARE(exit.exposedCount(), isData ? 1 : 0);
+            QCOMPARE(exit.exposedSecretValueCount(), isData ? 1 : 0);
             QCOMPARE(exit.maskedCount(), isData ? 0 : 1);
         }
     }

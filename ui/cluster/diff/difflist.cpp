@@ -75,10 +75,10 @@ ListCell DiffList::cell(const QByteArray &id, int column) const
         return {};
     if (column == DiffKeyColumn)
         return {.text = shortName(key->key),
-                .second = tr("Differs in: %1").arg(DiffText::aspects(*key)),
+                .second = tr("Differs in: %1").arg(DiffText::differingFieldNames(*key)),
                 .isFixed = true};
     if (column == DiffOddColumn)
-        return {.text = DiffText::oddMembers(m_job->result(), *key), .isBold = key->majority() >= 0};
+        return {.text = DiffText::oddMembers(m_job->result(), *key), .isBold = key->majorityVariant() >= 0};
     const auto member = size_t(column - FirstDiffMemberColumn);
     ListCell shown{.text = DiffText::summary(key->members[member]),
                    .second = DiffText::details(key->members[member])};
@@ -98,7 +98,7 @@ void DiffList::fillMemberPairs()
         std::vector<int> variants;
         for (int member = 0; member < int(key->members.size()); ++member) {
             if (key->members[size_t(member)].variant == member)
-                variants.insert(member == key->majority() ? variants.begin() : variants.end(), member);
+                variants.insert(member == key->majorityVariant() ? variants.begin() : variants.end(), member);
         }
         const auto name = [this](int member) {
             return shortName(m_job->result().members[size_t(member)].name.toUtf8());
@@ -158,7 +158,7 @@ QByteArray differingKeysAsCsv(const DifferingKeys &result, char separator)
                 cells += "unknown";
             } else {
                 cells += one.state == KeyOnMember::State::Missing ? "missing" : "present";
-                cells += key.majority() < 0 ? "none" : key.isOutlier(member) ? "differs" : "agrees";
+                cells += key.majorityVariant() < 0 ? "none" : key.isOutlier(member) ? "differs" : "agrees";
                 cells += QByteArray::number(one.at.value);
             }
             if (one.state == KeyOnMember::State::Present) {

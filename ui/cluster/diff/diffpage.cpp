@@ -61,7 +61,7 @@ DiffPage::DiffPage(OpenTabs &openTabs, Session &session, QAction *back)
     connect(m_run, &QPushButton::clicked, this,
             [this] { m_job && m_job->isActive() ? m_job->stop() : start(false); });
     connect(m_nothing, &EmptyView::activated, this, [this] { start(false); });
-    connect(m_progress, &JobBar::ticked, this, &DiffPage::showProgress);
+    connect(m_progress, &JobBar::progressRefreshed, this, &DiffPage::showProgress);
     connect(m_copy, &QPushButton::clicked, this, &DiffPage::copy);
     connect(m_export, &QPushButton::clicked, this, &DiffPage::exportList);
     showIntroduction();
@@ -123,7 +123,7 @@ void DiffPage::showIntroduction()
                           sentences.join(u'\n'), tr("Start Comparison"));
     m_facts->hide();
     m_buttons->hide();
-    showBody();
+    showListOrPlaceholder();
 }
 
 void DiffPage::start(bool usesOwnRevisions)
@@ -151,7 +151,7 @@ void DiffPage::start(bool usesOwnRevisions)
     m_gaps->dismiss();
     m_conclusions->setText({});
     m_nothing->setContent({}, tr("Differing keys appear here."));
-    showBody();
+    showListOrPlaceholder();
     showProgress();
 }
 
@@ -169,7 +169,7 @@ void DiffPage::showOutcome()
     m_state->setText(DiffText::scope(result));
     m_run->setText(tr("Compare Again"));
 
-    QStringList gaps = DiffText::gaps(result);
+    QStringList gaps = DiffText::notComparedSentences(result);
     QString link;
     if (const QList<QUrl> addresses = untrustedAddresses(); !addresses.isEmpty()) {
         gaps += tr("Your credentials were not sent to %1, which this connection does not include.")
@@ -193,7 +193,7 @@ void DiffPage::showOutcome()
         m_result->insertWidget(0, m_list, 1);
         orderTabsByLayout(*this);
     }
-    showBody();
+    showListOrPlaceholder();
     if (m_list && m_run->hasFocus())
         m_list->setFocus(Qt::OtherFocusReason);
     if (isVisible())
@@ -202,7 +202,7 @@ void DiffPage::showOutcome()
         emit messageRequested(tr("Find Differing Keys: %1").arg(m_title->text()));
 }
 
-void DiffPage::showBody()
+void DiffPage::showListOrPlaceholder()
 {
     m_result->parentWidget()->setVisible(m_list);
     m_nothing->setVisible(!m_list);

@@ -51,7 +51,7 @@ private:
     void start(bool usesOwnRevisions);
     void showProgress();
     void showOutcome();
-    void showBody();
+    void showListOrPlaceholder();
     /// Member addresses that demand a login, but that the user has not trusted with the credentials.
     [[nodiscard]] QList<QUrl> untrustedAddresses() const;
     void restartWithSuggestedFix();

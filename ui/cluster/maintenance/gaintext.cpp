@@ -23,7 +23,8 @@ qint64 GainText::quotaOf(const ClusterState &state)
     return quota > 0 ? qint64(quota) : 0;
 }
 
-GainText GainText::ofRecovery(const ClusterState &state, const UsageReport *report, qint64 revision)
+GainText GainText::describeQuotaRecovery(const ClusterState &state, const UsageReport *report,
+                                         qint64 revision)
 {
     const auto limit = qint64(double(quotaOf(state)) * MaintenancePlan::mostQuotaShare);
     if (limit == 0)

@@ -17,8 +17,8 @@ struct GainText
 
 public:
     /// For a plan that compacts to `revision`. `report` is null if the usage was not estimated or measured.
-    [[nodiscard]] static GainText ofRecovery(const ClusterState &state, const UsageReport *report,
-                                             qint64 revision);
+    [[nodiscard]] static GainText describeQuotaRecovery(const ClusterState &state, const UsageReport *report,
+                                                        qint64 revision);
     /// The smallest quota of the members, in bytes; 0 = no member reports it.
     [[nodiscard]] static qint64 quotaOf(const ClusterState &state);
 

@@ -115,7 +115,7 @@ void PlanSheet::showEvent(QShowEvent *event)
     EffectSheet::showEvent(event);
     if (m_purpose != Purpose::Recover || isSurveying(m_usage))
         return;
-    const std::shared_ptr<const UsageReport> report = m_usage.wholeReport();
+    const std::shared_ptr<const UsageReport> report = m_usage.unfilteredReport();
     if (report && !report->isExact && report->at.value < newestRevision(m_state))
         m_usage.refreshIfQuick();
     else
@@ -125,13 +125,13 @@ void PlanSheet::showEvent(QShowEvent *event)
 
 void PlanSheet::showCulprit()
 {
-    const std::shared_ptr<const UsageReport> report = m_usage.wholeReport();
+    const std::shared_ptr<const UsageReport> report = m_usage.unfilteredReport();
     const UsageSurvey *const survey = m_usage.survey();
     QString text = tr("Database usage is unknown.");
     if (isSurveying(m_usage))
         text = tr("Analyzing database usage…");
     else if (report)
-        text = culpritSentence(*report, m_usage.culprit(), GainText::quotaOf(m_state)).text();
+        text = culpritSentence(*report, m_usage.largestSpaceConsumer(), GainText::quotaOf(m_state)).text();
     else if (survey && survey->state() == Job::State::Failed)
         text += u' ' + surveyFailureSentence(*survey);
     m_culprit->setText(text, tr("Show Usage"));
@@ -139,12 +139,12 @@ void PlanSheet::showCulprit()
 
 void PlanSheet::sayGain(Effect &effect, Position position) const
 {
-    std::shared_ptr<const UsageReport> report = m_usage.wholeReport();
+    std::shared_ptr<const UsageReport> report = m_usage.unfilteredReport();
     if (report && (m_usage.isCompactedSince() || (m_culprit && isSurveying(m_usage))))
         report.reset(); // it no longer fits
     GainText gain;
     if (m_purpose == Purpose::Recover)
-        gain = GainText::ofRecovery(m_state, report.get(), position.value);
+        gain = GainText::describeQuotaRecovery(m_state, report.get(), position.value);
     else if (report)
         gain.text = compactionSentence(*report, position.value);
     else

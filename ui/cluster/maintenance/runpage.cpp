@@ -28,7 +28,7 @@ RunPage::RunPage(MaintenanceRun &run, const ClusterState &state, const ClusterAc
 
     JobBar *const progress = addProgress();
     progress->setJob(&run);
-    connect(progress, &JobBar::ticked, this, &RunPage::refresh);
+    connect(progress, &JobBar::progressRefreshed, this, &RunPage::refresh);
     connect(&run, &Job::stateChanged, this, &RunPage::refresh);
     refresh();
 }

@@ -39,7 +39,7 @@ SnapshotPage::SnapshotPage(OpenTabs &openTabs, SnapshotSave &save, const QString
     m_clock.start();
     JobBar *const progress = addProgress();
     progress->setJob(&save);
-    connect(progress, &JobBar::ticked, this, &SnapshotPage::refresh);
+    connect(progress, &JobBar::progressRefreshed, this, &SnapshotPage::refresh);
     connect(&save, &Job::finished, this, &SnapshotPage::refresh);
     refresh();
 }

@@ -22,7 +22,7 @@ class ReplaceDelegate final : public QStyledItemDelegate
 public:
     explicit ReplaceDelegate(ReplaceList &list)
         : QStyledItemDelegate(&list)
-        , m_model(list.keys())
+        , m_model(list.replaceModel())
     {
     }
 

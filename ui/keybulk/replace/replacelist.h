@@ -16,7 +16,7 @@ class ReplaceList final : public QTableView
 public:
     ReplaceList(const QString &name, const QString &label, QWidget *parent);
 
-    [[nodiscard]] ReplaceModel &keys() const { return *m_model; }
+    [[nodiscard]] ReplaceModel &replaceModel() const { return *m_model; }
 
 protected:
     void keyPressEvent(QKeyEvent *event) override;

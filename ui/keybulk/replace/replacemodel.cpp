@@ -54,7 +54,7 @@ void ReplaceModel::add(const QList<KeyMatches> &keys, bool takesSkipped)
             restoreChecks(key);
             ++m_counts.keys;
             m_counts.matches += key.matches.size();
-            countChecked(key, 1);
+            adjustCheckedCounts(key, 1);
             for (int match = -1; match < key.matches.size(); ++match)
                 rows.push_back({&key, match});
         }
@@ -101,7 +101,7 @@ void ReplaceModel::restoreChecks(KeyMatches &key)
         match.isChecked = isSameText && checked.contains(match.replacement.from);
 }
 
-void ReplaceModel::countChecked(const KeyMatches &key, int sign)
+void ReplaceModel::adjustCheckedCounts(const KeyMatches &key, int sign)
 {
     const qsizetype checked = key.checkedCount();
     m_counts.checkedMatches += sign * checked;
@@ -110,12 +110,12 @@ void ReplaceModel::countChecked(const KeyMatches &key, int sign)
 
 void ReplaceModel::setRowChecked(const Row &row, bool isChecked)
 {
-    countChecked(*row.key, -1);
+    adjustCheckedCounts(*row.key, -1);
     for (int match = 0; match < row.key->matches.size(); ++match) {
         if (row.match < 0 || match == row.match)
             row.key->matches[match].isChecked = isChecked;
     }
-    countChecked(*row.key, 1);
+    adjustCheckedCounts(*row.key, 1);
 }
 
 void ReplaceModel::setAllChecked(bool isChecked)

@@ -43,7 +43,7 @@ public:
     /// Removes all rows, but remembers the unchecked matches, which stay unchecked when they are added again.
     /// If such a key's text has changed by then, all its matches are unchecked.
     void clear();
-    void forgetUnchecked() { m_unchecked.clear(); }
+    void forgetUncheckedMatches() { m_unchecked.clear(); }
     /// The excerpts are masked by these rules; null = not at all.
     void setSecrets(std::shared_ptr<const SecretRules> secrets);
     void setAllChecked(bool isChecked);
@@ -78,7 +78,7 @@ private:
     [[nodiscard]] QByteArray maskedPart(const KeyMatches &key, qsizetype begin, qsizetype end) const;
     void restoreChecks(KeyMatches &key);
     void setRowChecked(const Row &row, bool isChecked);
-    void countChecked(const KeyMatches &key, int sign);
+    void adjustCheckedCounts(const KeyMatches &key, int sign);
     void insert(int position, const std::vector<Row> &rows);
 
     std::deque<KeyMatches> m_keys;

@@ -72,33 +72,36 @@ void ReplacePage::connectParts()
     connect(&m_pause, &QTimer::timeout, this, &ReplacePage::search);
     connect(&m_progress, &QTimer::timeout, this, &ReplacePage::updateStatus);
     for (const PatternField *const field : {m_text, m_replacement, m_prefix})
-        connect(field, &PatternField::changed, this, &ReplacePage::invalidate);
+        connect(field, &PatternField::changed, this, &ReplacePage::discardScanAndScheduleSearch);
     connect(m_text, &QLineEdit::textChanged, this, [this] {
-        m_matches->keys().clear();
-        m_matches->keys().forgetUnchecked();
+        m_matches->replaceModel().clear();
+        m_matches->replaceModel().forgetUncheckedMatches();
     });
-    connect(m_limited, &QCheckBox::toggled, this, &ReplacePage::invalidate);
-    connect(&m_keys.stage(), &Stage::changed, this, &ReplacePage::invalidate);
-    connect(&m_keys.drafts(), &DraftStore::changed, this, &ReplacePage::invalidate);
+    connect(m_limited, &QCheckBox::toggled, this, &ReplacePage::discardScanAndScheduleSearch);
+    connect(&m_keys.stage(), &Stage::changed, this, &ReplacePage::discardScanAndScheduleSearch);
+    connect(&m_keys.drafts(), &DraftStore::changed, this, &ReplacePage::discardScanAndScheduleSearch);
     connect(&m_keys, &KeySpace::closing, this, [this] {
         m_scan.reset();
         cancelStaging();
     });
-    connect(&m_keys.preferences(), &Preferences::changed, this, &ReplacePage::validate);
-    const auto takeSecrets = [this] { m_matches->keys().setSecrets(m_keys.preferences().rules().secrets()); };
+    connect(&m_keys.preferences(), &Preferences::changed, this, &ReplacePage::validateCheckedReplacements);
+    const auto takeSecrets = [this] {
+        m_matches->replaceModel().setSecrets(m_keys.preferences().rules().secrets());
+    };
     connect(&m_keys.preferences(), &Preferences::changed, this, takeSecrets);
     takeSecrets();
-    connect(&m_matches->keys(), &ReplaceModel::dataChanged, this, &ReplacePage::validate);
+    connect(&m_matches->replaceModel(), &ReplaceModel::dataChanged, this,
+            &ReplacePage::validateCheckedReplacements);
     // Expanding or collapsing a key shifts the rows, so restart a validation that is still collecting them.
     for (const auto signal : {&ReplaceModel::rowsInserted, &ReplaceModel::rowsRemoved})
-        connect(&m_matches->keys(), signal, this, [this] {
+        connect(&m_matches->replaceModel(), signal, this, [this] {
             if (m_collectingToValidate.isActive())
-                validate();
+                validateCheckedReplacements();
         });
     for (const ReplaceList *const list : {m_matches, m_skipped})
         connect(list->selectionModel(), &QItemSelectionModel::currentChanged, this,
                 &ReplacePage::showCurrent);
-    connect(&m_matches->keys(), &ReplaceModel::dataChanged, this, [this] {
+    connect(&m_matches->replaceModel(), &ReplaceModel::dataChanged, this, [this] {
         updateStatus();
         showCurrent();
     });
@@ -108,7 +111,7 @@ void ReplacePage::connectParts()
         showCurrent();
     });
     connect(m_all, &QCheckBox::clicked, this, [this] {
-        ReplaceModel &model = m_matches->keys();
+        ReplaceModel &model = m_matches->replaceModel();
         model.setAllChecked(model.counts().checkedMatches < model.counts().matches);
     });
     connect(m_stop, &QToolButton::clicked, this, [this] { m_scan->stop(); });
@@ -134,7 +137,7 @@ void ReplacePage::setScope(const QByteArray &prefix, const std::optional<Replace
                            .replacement = m_replacement->text(),
                            .matchCase = pattern.matchCase,
                            .isRegex = pattern.kind == KeyPattern::Kind::RegularExpression});
-    invalidate();
+    discardScanAndScheduleSearch();
 }
 
 void ReplacePage::focusSearch()
@@ -147,7 +150,7 @@ void ReplacePage::focusSearch()
 void ReplacePage::showEvent(QShowEvent *event)
 {
     if (!event->spontaneous())
-        invalidate();
+        discardScanAndScheduleSearch();
 }
 
 void ReplacePage::hideEvent(QHideEvent *event)
@@ -158,8 +161,8 @@ void ReplacePage::hideEvent(QHideEvent *event)
     m_progress.stop();
     m_scan.reset();
     cancelStaging();
-    m_matches->keys().clear();
-    m_skipped->keys().clear();
+    m_matches->replaceModel().clear();
+    m_skipped->replaceModel().clear();
 }
 
 void ReplacePage::keyPressEvent(QKeyEvent *event)
@@ -177,7 +180,7 @@ void ReplacePage::keyPressEvent(QKeyEvent *event)
 }
 
 /// Marks the results as outdated. The rows stay until the next search begins, but cannot be staged.
-void ReplacePage::invalidate()
+void ReplacePage::discardScanAndScheduleSearch()
 {
     if (!isVisible())
         return;
@@ -193,8 +196,8 @@ void ReplacePage::search()
     m_pause.stop();
     m_scan.reset();
     cancelStaging();
-    m_matches->keys().clear();
-    m_skipped->keys().clear();
+    m_matches->replaceModel().clear();
+    m_skipped->replaceModel().clear();
     m_showSkipped->setChecked(false);
     const TextSearch wanted = m_text->search();
     m_problem = ValueFinder::markMistake(TextReplacer(wanted).mistake(), *m_text, *m_replacement);
@@ -204,9 +207,9 @@ void ReplacePage::search()
                                        ? ReplaceScope{m_limit.ranges.within(range), m_limit.query}
                                        : ReplaceScope{range};
         m_scan = std::make_unique<ReplaceScan>(m_keys, scope, wanted, m_link.rights().rights());
-        connect(m_scan.get(), &ReplaceScan::found, this, &ReplacePage::addFoundKeys);
+        connect(m_scan.get(), &ReplaceScan::matchesFound, this, &ReplacePage::addFoundKeys);
         connect(m_scan.get(), &ReplaceScan::finished, this, &ReplacePage::updateStatus);
-        connect(m_scan.get(), &ReplaceScan::finished, this, &ReplacePage::validate);
+        connect(m_scan.get(), &ReplaceScan::finished, this, &ReplacePage::validateCheckedReplacements);
         m_progress.start();
         m_scanning.start();
     }
@@ -217,9 +220,9 @@ void ReplacePage::search()
 void ReplacePage::addFoundKeys(const QList<KeyMatches> &keys)
 {
     for (ReplaceList *const list : {m_matches, m_skipped}) {
-        list->keys().add(keys, list == m_skipped);
+        list->replaceModel().add(keys, list == m_skipped);
         if (!list->currentIndex().isValid())
-            list->setCurrentIndex(list->keys().index(0));
+            list->setCurrentIndex(list->replaceModel().index(0));
     }
 }
 
@@ -231,7 +234,7 @@ ReplaceList &ReplacePage::shownList() const
 void ReplacePage::showCurrent()
 {
     const QModelIndex current = shownList().currentIndex();
-    m_diff->showKey(current.isValid() ? &shownList().keys().keyAt(current.row()) : nullptr,
+    m_diff->showKey(current.isValid() ? &shownList().replaceModel().keyAt(current.row()) : nullptr,
                     m_keys.preferences().rules().secrets());
 }
 
@@ -251,7 +254,7 @@ QString ReplacePage::problem() const
     case ReplaceScan::State::TooLarge:
         return tr("There are too many matches for one preview. Choose a smaller folder.");
     default:
-        if (m_scan->state() == ReplaceScan::State::Complete && m_matches->keys().rowCount() == 0 &&
+        if (m_scan->state() == ReplaceScan::State::Complete && m_matches->replaceModel().rowCount() == 0 &&
             !m_prefix->text().isEmpty())
             return tr("Only keys below %1 were searched. Clear that field to search all keys.")
                 .arg(m_prefix->text());
@@ -261,7 +264,7 @@ QString ReplacePage::problem() const
 
 void ReplacePage::updateStatus()
 {
-    const ReplaceModel::Counts &counts = m_matches->keys().counts();
+    const ReplaceModel::Counts &counts = m_matches->replaceModel().counts();
     const bool isRunning = m_scan && m_scan->state() == ReplaceScan::State::Running;
     if (isRunning)
         m_isSlow = m_scanning.hasExpired(10'000) && m_keys.store().linkSpeed().isSlow();
@@ -284,7 +287,7 @@ void ReplacePage::updateStatus()
     m_note->setText(note);
     m_note->setVisible(!note.isEmpty());
     m_stop->setVisible(isRunning);
-    const int skipped = m_skipped->keys().rowCount();
+    const int skipped = m_skipped->replaceModel().rowCount();
     m_showSkipped->setText(tr("%Ln key(s) skipped", nullptr, skipped));
     m_showSkipped->setVisible(skipped > 0);
     m_matches->setEnabled(!isStaging);
@@ -301,7 +304,7 @@ void ReplacePage::collectChecked(Slicer &slicer,
                                  const std::function<void(std::shared_ptr<std::deque<KeyMatches>>)> &done)
 {
     slicer.start([this, done, checked = std::make_shared<std::deque<KeyMatches>>(), row = 0]() mutable {
-        const ReplaceModel &model = m_matches->keys();
+        const ReplaceModel &model = m_matches->replaceModel();
         if (row >= model.rowCount()) {
             done(checked);
             return false;
@@ -313,7 +316,7 @@ void ReplacePage::collectChecked(Slicer &slicer,
     });
 }
 
-void ReplacePage::validate()
+void ReplacePage::validateCheckedReplacements()
 {
     m_collectingToValidate.cancel();
     m_validating.cancel();
@@ -346,7 +349,7 @@ void ReplacePage::cancelStaging()
 {
     m_collecting.cancel();
     m_staging.cancel();
-    validate(); // without a scan, this only cancels the validation and clears its problems
+    validateCheckedReplacements(); // without a scan, this only cancels the validation and clears its problems
 }
 
 void ReplacePage::finishStaging(const StagedChanges &changes, const QString &refusal)
@@ -371,9 +374,9 @@ void ReplacePage::finishStaging(const StagedChanges &changes, const QString &ref
             return updateStatus();
         }
     }
-    m_matches->keys().clear();
-    m_matches->keys().forgetUnchecked();
-    emit staged();
+    m_matches->replaceModel().clear();
+    m_matches->replaceModel().forgetUncheckedMatches();
+    emit replacementsStaged();
 }
 
 } // namespace etcdscope

@@ -43,7 +43,7 @@ public:
     void focusSearch();
 
 signals:
-    void staged();
+    void replacementsStaged();
     void cancelled();
     void openRequested(const QByteArray &key);
 
@@ -56,7 +56,7 @@ private:
     void buildLayout();
     [[nodiscard]] QLayout *buildFields();
     void connectParts();
-    void invalidate();
+    void discardScanAndScheduleSearch();
     void search();
     void addFoundKeys(const QList<KeyMatches> &keys);
     [[nodiscard]] ReplaceList &shownList() const;
@@ -65,7 +65,7 @@ private:
     void updateStatus();
     void collectChecked(Slicer &slicer,
                         const std::function<void(std::shared_ptr<std::deque<KeyMatches>>)> &done);
-    void validate();
+    void validateCheckedReplacements();
     void stage();
     void cancelStaging();
     void finishStaging(const StagedChanges &changes, const QString &refusal);

@@ -25,7 +25,7 @@ ColumnCheck::ColumnCheck(KeySpace &keys, ConditionSearch &search, QObject *paren
 {
     connect(&search, &ConditionSearch::restarted, this, [this] { m_present.clear(); });
     connect(&search, &ConditionSearch::changed, this, &ColumnCheck::checkColumns);
-    connect(&m_cells, &RowCells::changed, this, &ColumnCheck::checkColumns);
+    connect(&m_cells, &RowCells::visibleCellsChanged, this, &ColumnCheck::checkColumns);
     connect(&keys.feed(), &QObject::destroyed, this, [this] { // stop reading: the store is going too
         m_search.disconnect(this);
         m_cells.reset({}, {});

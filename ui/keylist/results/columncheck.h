@@ -27,7 +27,7 @@ public:
     ColumnCheck(KeySpace &keys, ConditionSearch &search, QObject *parent);
 
     /// "No result has the field data.usrname. Did you mean data.username?" Empty until that is known.
-    [[nodiscard]] const QString &sentences() const { return m_sentences; }
+    [[nodiscard]] const QString &missingFieldsWarning() const { return m_sentences; }
 
 signals:
     void changed();

@@ -54,7 +54,7 @@ ConditionModel::ConditionModel(KeySpace &keys, ConditionSearch &search, QObject 
     , m_search(search.search())
 {
     connect(&m_search, &QuerySearch::aboutToChangeRows, this, &ConditionModel::aboutToChange);
-    connect(&m_search, &QuerySearch::progressed, this, &ConditionModel::updateRows);
+    connect(&m_search, &QuerySearch::resultsOrStateChanged, this, &ConditionModel::updateRows);
     connect(&search, &ConditionSearch::layoutChanged, this, [this] {
         emit aboutToChange();
         updateRows();
@@ -64,7 +64,7 @@ ConditionModel::ConditionModel(KeySpace &keys, ConditionSearch &search, QObject 
 
 void ConditionModel::resetForNewSearch()
 {
-    emit restarted();
+    emit searchRestarted();
     setRowCount(0);
     beginResetModel();
     m_heads.clear();
@@ -72,13 +72,13 @@ void ConditionModel::resetForNewSearch()
     m_numberColumns.clear();
     resetFolding();
     if (m_search.query().kind() == Query::Kind::Condition)
-        collectMarkers(m_search.query().root());
+        collectHighlightPatterns(m_search.query().root());
     endResetModel();
     updateRows();
 }
 
 /// Collects the patterns to highlight in cells: substring and regex tests, unless they are negated.
-void ConditionModel::collectMarkers(const QueryNode &node)
+void ConditionModel::collectHighlightPatterns(const QueryNode &node)
 {
     KeyPattern pattern{.text = node.literal, .matchCase = m_search.query().text().pattern.matchCase};
     if (node.kind == QueryNode::Kind::Matches)
@@ -90,7 +90,7 @@ void ConditionModel::collectMarkers(const QueryNode &node)
             m_markers.emplace_back(QuerySubject{kind}, KeyMatcher(pattern));
     } else if (node.kind != QueryNode::Kind::Not) {
         for (const QueryNode &child : node.children)
-            collectMarkers(child);
+            collectHighlightPatterns(child);
     }
 }
 
@@ -186,13 +186,13 @@ qint64 ConditionModel::resultAt(int row) const
     return result < m_search.rowCount() ? result : -1;
 }
 
-bool ConditionModel::isHead(int row) const
+bool ConditionModel::isGroupHeader(int row) const
 {
     const qsizetype group = groupAt(row);
     return group >= 0 && m_heads[size_t(group)] == row;
 }
 
-int ConditionModel::headsIn(int first, int last) const
+int ConditionModel::countGroupHeaders(int first, int last) const
 {
     return int(std::ranges::upper_bound(m_heads, last) - std::ranges::lower_bound(m_heads, first));
 }
@@ -209,9 +209,10 @@ qint64 ConditionModel::revisionAt(int row) const
     return result < 0 ? 0 : m_search.row(result).modRevision;
 }
 
-ConditionModel::Mark ConditionModel::markOf(int row) const
+ConditionModel::Mark ConditionModel::rowIdentityAt(int row) const
 {
-    return isHead(row) ? Mark{groupId(m_search.groups()[size_t(groupAt(row))]), true} : Mark{keyAt(row)};
+    return isGroupHeader(row) ? Mark{groupId(m_search.groups()[size_t(groupAt(row))]), true}
+                              : Mark{keyAt(row)};
 }
 
 int ConditionModel::rowOf(const Mark &mark) const
@@ -238,19 +239,19 @@ bool ConditionModel::isGroupFolded(const QueryGroup &group) const
 
 bool ConditionModel::isFolded(int head) const
 {
-    return isHead(head) && isGroupFolded(m_search.groups()[size_t(groupAt(head))]);
+    return isGroupHeader(head) && isGroupFolded(m_search.groups()[size_t(groupAt(head))]);
 }
 
 void ConditionModel::setFolded(int head, bool isFolded)
 {
-    if (!isHead(head))
+    if (!isGroupHeader(head))
         return;
     emit aboutToChange();
     m_isFoldingChosen = true;
     if (isFolded != m_startsFolded)
-        m_toggled.insert(markOf(head).id);
+        m_toggled.insert(rowIdentityAt(head).id);
     else
-        m_toggled.remove(markOf(head).id);
+        m_toggled.remove(rowIdentityAt(head).id);
     updateRows();
 }
 
@@ -265,7 +266,7 @@ void ConditionModel::setVisibleRows(int first, int last)
         m_search.showRows(results);
 }
 
-ResultModel::Order ConditionModel::order() const
+ResultModel::Order ConditionModel::sortOrder() const
 {
     const QueryLayout &layout = m_search.layout();
     return {int(m_columns.indexOf(layout.sortedBy)) + 1, layout.isDescending};
@@ -287,7 +288,7 @@ void ConditionModel::setColumnRules(ColumnPolicy &columns, int) const
                             .max = isNumber ? 14 : 36,
                             .priority = areChosen || column == 1 ? ColumnRule::essential : -column};
     }
-    columns.setScrolls(areChosen);
+    columns.setScrollsHorizontally(areChosen);
     columns.setRules(rules);
 }
 
@@ -356,7 +357,7 @@ QVariant ConditionModel::data(const QModelIndex &index, int role) const
     if (!index.isValid())
         return {};
     const int column = index.column();
-    if (isHead(index.row()))
+    if (isGroupHeader(index.row()))
         return column == 0 ? headData(index.row(), role) : QVariant();
     const qint64 result = resultAt(index.row());
     if (result < 0)

@@ -30,16 +30,16 @@ public:
 
     [[nodiscard]] QByteArray keyAt(int row) const override;
     [[nodiscard]] qint64 revisionAt(int row) const;
-    [[nodiscard]] Mark markOf(int row) const override;
+    [[nodiscard]] Mark rowIdentityAt(int row) const override;
     [[nodiscard]] int rowOf(const Mark &mark) const override;
     void setVisibleRows(int first, int last) override;
 
-    [[nodiscard]] bool isHead(int row) const override;
-    [[nodiscard]] int headsIn(int first, int last) const override;
+    [[nodiscard]] bool isGroupHeader(int row) const override;
+    [[nodiscard]] int countGroupHeaders(int first, int last) const override;
     [[nodiscard]] bool isFolded(int head) const override;
     void setFolded(int head, bool isFolded) override;
 
-    [[nodiscard]] Order order() const override;
+    [[nodiscard]] Order sortOrder() const override;
     void sortBy(int column) override;
     void setColumnRules(ColumnPolicy &columns, int width) const override;
 
@@ -55,7 +55,7 @@ private:
     void updateColumns();
     void findCommonFolder();
     void findNumberColumns();
-    void collectMarkers(const QueryNode &node);
+    void collectHighlightPatterns(const QueryNode &node);
     [[nodiscard]] QuerySubject subjectAt(int column) const;
     [[nodiscard]] bool isGroupFolded(const QueryGroup &group) const;
     [[nodiscard]] qsizetype groupAt(int row) const;

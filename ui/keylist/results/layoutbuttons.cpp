@@ -146,8 +146,8 @@ void LayoutButtons::addSubjects(QMenu &menu, const QList<QuerySubject> &checked,
     for (const QuerySubject &fact : m_facts)
         add(subjectTitle(fact), fact);
     // Offer Kubernetes columns only for objects, or if nothing was sampled, as with encrypted values.
-    if (catalog.find({"apiVersion"}).count == 0 && catalog.sampled() > 0 &&
-        std::ranges::none_of(candidates, &QuerySubject::isOfObject))
+    if (catalog.find({"apiVersion"}).count == 0 && catalog.sampledValueCount() > 0 &&
+        std::ranges::none_of(candidates, &QuerySubject::isKubernetesObjectProperty))
         return;
     using enum QuerySubject::Kind;
     menu.addSeparator();

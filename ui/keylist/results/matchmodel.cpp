@@ -31,9 +31,9 @@ MatchModel::MatchModel(KeySpace &keys, SearchResults &results, QObject *parent)
 {
     connect(&results, &SearchResults::aboutToChangeRows, this, &MatchModel::aboutToChange);
     connect(&results, &SearchResults::rowsChanged, this, &MatchModel::updateRows);
-    connect(&results, &SearchResults::restarted, this, [this] {
+    connect(&results, &SearchResults::searchRestarted, this, [this] {
         m_longestName = 0;
-        emit restarted();
+        emit searchRestarted();
     });
 }
 
@@ -61,7 +61,7 @@ void MatchModel::setVisibleRows(int first, int last)
     m_results.setVisibleRows(first, last);
 }
 
-ResultModel::Order MatchModel::order() const
+ResultModel::Order MatchModel::sortOrder() const
 {
     const std::optional<QueryLayout> &layout = m_results.order();
     if (!layout)
@@ -71,7 +71,7 @@ ResultModel::Order MatchModel::order() const
 
 void MatchModel::sortBy(int column)
 {
-    m_results.sortBy(subjectOfMatchColumn(column), column == order().column && !order().isDescending);
+    m_results.sortBy(subjectOfMatchColumn(column), column == sortOrder().column && !sortOrder().isDescending);
 }
 
 /// The key column gets half of the width. Long names get more, but the value column keeps a minimum.

@@ -39,19 +39,19 @@ QueryPage::QueryPage(KeySpace &keys, ConditionSearch &search, QWidget *parent)
     framePage(*this, {.content = m_stack});
     connect(m_empty, &EmptyView::activated, &search, &ConditionSearch::run);
     connect(m_preview, &ResultPreview::openRequested, m_table, &ResultTable::chooseCurrent);
-    connect(m_table, &ResultTable::placeChanged, this, &QueryPage::updateCurrentKey);
+    connect(m_table, &ResultTable::selectionOrRowsChanged, this, &QueryPage::updateCurrentKey);
 }
 
 bool QueryPage::hasResults() const
 {
-    return m_search.isCurrent() && m_table->model()->rowCount() > 0;
+    return m_search.isSearchForTypedQuery() && m_table->model()->rowCount() > 0;
 }
 
 void QueryPage::showSearchState()
 {
-    const bool isCurrent = m_search.isCurrent();
+    const bool isCurrent = m_search.isSearchForTypedQuery();
     const QuerySearch::State state = m_search.search().state();
-    const bool canRun = !isCurrent && m_search.typed().kind() == Query::Kind::Condition;
+    const bool canRun = !isCurrent && m_search.typedQuery().kind() == Query::Kind::Condition;
     const QString title = !isCurrent                              ? tr("Not searched yet")
                           : state == QuerySearch::State::Complete ? tr("No matching keys")
                           : state == QuerySearch::State::Stopped  ? tr("The search was stopped")
@@ -59,7 +59,7 @@ void QueryPage::showSearchState()
     m_empty->setContent(title, {}, canRun ? tr("Search") : QString());
     const bool hasRows = m_search.search().rowCount() > 0;
     if (!hasRows && m_stack->widget(1)->isAncestorOf(window()->focusWidget()))
-        emit m_table->leftUp();
+        emit m_table->upPressedOnFirstRow();
     m_stack->setCurrentIndex(hasRows ? 1 : 0);
     m_stack->widget(1)->setEnabled(isCurrent);
 }
@@ -70,7 +70,8 @@ void QueryPage::updateCurrentKey()
     if (!isVisible())
         return;
     const QByteArray key = m_table->currentKey();
-    m_preview->showKey(key, m_model->revisionAt(m_table->currentIndex().row()), m_search.search().query());
+    m_preview->showCurrentValue(key, m_model->revisionAt(m_table->currentIndex().row()),
+                                m_search.search().query());
     if (std::exchange(m_key, key) != key)
         emit currentKeyChanged(key);
 }

@@ -45,7 +45,7 @@ QueryStatus::QueryStatus(KeySpace &keys, ConditionSearch &search, QWidget *paren
     row->addWidget(m_progress);
     row->addWidget(m_stop);
     connect(m_line, &QueryLine::queryProposed, this, &QueryStatus::queryProposed);
-    connect(m_columns, &ColumnCheck::changed, this, &QueryStatus::outdated);
+    connect(m_columns, &ColumnCheck::changed, this, &QueryStatus::columnWarningChanged);
     connect(m_stop, &QPushButton::clicked, this, [this] {
         if (m_search.search().state() == QuerySearch::State::Reading)
             m_search.stop();
@@ -55,7 +55,7 @@ QueryStatus::QueryStatus(KeySpace &keys, ConditionSearch &search, QWidget *paren
     hide();
 }
 
-void QueryStatus::showText(const Query &query, const QuerySearch &values, qint64 names)
+void QueryStatus::showTextSearchStatus(const Query &query, const QuerySearch &values, qint64 names)
 {
     if (query.kind() != Query::Kind::Plain)
         return showFacts({}, false);
@@ -74,12 +74,13 @@ void QueryStatus::showText(const Query &query, const QuerySearch &values, qint64
 void QueryStatus::showCondition(qint64 names, bool listsText)
 {
     const QuerySearch &search = m_search.search();
-    QueryLine::Facts facts{.query = m_search.typed()};
+    QueryLine::Facts facts{.query = m_search.typedQuery()};
     if (facts.query.couldBeText() && names > 0 && !listsText)
         facts.asText = tr("%Ln name(s) contain this text", nullptr, int(names));
-    else if (facts.query.couldBeText() && !listsText && (!m_search.isCurrent() || search.rowCount() == 0))
+    else if (facts.query.couldBeText() && !listsText &&
+             (!m_search.isSearchForTypedQuery() || search.rowCount() == 0))
         facts.asText = tr("Search as text");
-    if (!m_search.isCurrent()) {
+    if (!m_search.isSearchForTypedQuery()) {
         facts.scope = waitingText(listsText);
         return showFacts(facts, false);
     }
@@ -88,7 +89,7 @@ void QueryStatus::showCondition(qint64 names, bool listsText)
     facts.count =
         facts.isComplete ? keysText(search.rowCount()) : tr("%1 so far").arg(formatNumber(search.rowCount()));
     facts.scope = searchedText();
-    QStringList warnings{rightsText(search.deniedRanges()), m_columns->sentences()};
+    QStringList warnings{rightsText(search.deniedRanges()), m_columns->missingFieldsWarning()};
     if (m_keys.leases() && !m_keys.store().features().changes) // a snapshot with leases: warn about @ttl
         warnings += snapshotTimeText(search.query());
     warnings.removeAll(QString());
@@ -98,7 +99,7 @@ void QueryStatus::showCondition(qint64 names, bool listsText)
 
 QString QueryStatus::waitingText(bool listsText) const
 {
-    const Query &typed = m_search.typed();
+    const Query &typed = m_search.typedQuery();
     QStringList sentences;
     if (typed.kind() == Query::Kind::Condition)
         sentences += listsText             ? tr("Press Enter to search the field.")

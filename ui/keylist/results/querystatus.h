@@ -28,20 +28,21 @@ public:
     QueryStatus(KeySpace &keys, ConditionSearch &search, QWidget *parent);
 
     /// Shows the status of a text search. `names` counts the matching names; `values` is the value search.
-    void showText(const Query &query, const QuerySearch &values, qint64 names);
+    void showTextSearchStatus(const Query &query, const QuerySearch &values, qint64 names);
     /// Shows the status of the typed condition. `names` counts the key names that contain it as plain text.
     /// `listsText` is true if those keys are listed instead of the condition's results.
     void showCondition(qint64 names, bool listsText);
     /// The cluster serves another API too, whose keys are not searched.
     void setHasOtherApi() { m_hasOthers = true; }
-    /// Sets whether the user may read only some keys. The next showText() or showCondition() warns of that.
+    /// Sets whether the user may read only some keys. The next showTextSearchStatus() or showCondition()
+    /// warns of that.
     void setLimitedByRights(bool isLimited) { m_isLimitedByRights = isLimited; }
     [[nodiscard]] bool isLimitedByRights() const { return m_isLimitedByRights; }
 
 signals:
     void queryProposed(const etcdscope::QueryText &text);
     /// Call showCondition() again: a warning about the columns has changed.
-    void outdated();
+    void columnWarningChanged();
 
 protected:
     void paintEvent(QPaintEvent *event) override;

@@ -145,7 +145,7 @@ void ResultBar::fillMoreMenu(QMenu &menu)
     }
     menu.addActions(QWidget::actions()); // actions that other features have added to this bar
     menu.addSeparator();
-    emit menuFilled(menu);
+    emit moreMenuAboutToShow(menu);
 }
 
 void ResultBar::updateButtons()
@@ -158,7 +158,7 @@ void ResultBar::updateButtons()
         button->setToolTip(plainToolTip(refusal));
     }
     hideOverflowingButtons();
-    emit refusalsChanged();
+    emit actionAvailabilityChanged();
 }
 
 void ResultBar::hideOverflowingButtons()

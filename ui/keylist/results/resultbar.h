@@ -36,10 +36,10 @@ public:
 
 signals:
     void requested(etcdscope::ResultAction action);
-    void refusalsChanged();
+    void actionAvailabilityChanged();
     void selectAllRequested();
     /// The menu "⋯" is about to open, and a receiver may add to it.
-    void menuFilled(QMenu &menu);
+    void moreMenuAboutToShow(QMenu &menu);
 
 protected:
     void resizeEvent(QResizeEvent *event) override;

@@ -159,7 +159,7 @@ void ResultDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option
     QStyleOptionViewItem item = option;
     if (!item.state.testFlag(QStyle::State_Enabled)) // a disabled row is unreadable if painted selected
         item.state.setFlag(QStyle::State_Selected, false);
-    if (model.isHead(index.row()))
+    if (model.isGroupHeader(index.row()))
         return paintGroupHead(*painter, item, index.siblingAtColumn(0), model.isFolded(index.row()));
     const auto marks = index.data(ResultModel::MarksRole).value<QList<TextRange>>();
     const int mutedLength = index.data(ResultModel::MutedLengthRole).toInt();

@@ -66,23 +66,23 @@ QVariant ResultModel::keyData(const QModelIndex &index, int role) const
 
 QString ResultModel::withSortArrow(const QString &title, int column) const
 {
-    if (column != order().column)
+    if (column != sortOrder().column)
         return title;
-    return title + sortArrow(order().isDescending ? Qt::DescendingOrder : Qt::AscendingOrder);
+    return title + sortArrow(sortOrder().isDescending ? Qt::DescendingOrder : Qt::AscendingOrder);
 }
 
 void ResultModel::addSortMenu(QMenu &menu)
 {
     QMenu &choices = *menu.addMenu(tr("Sort By"));
-    const Order current = order();
+    const Order current = sortOrder();
     for (int column = 0; column < columnCount(); ++column)
         addChoice(choices, headerData(column, Qt::Horizontal, Qt::AccessibleTextRole).toString(),
                   column == current.column, [this, column] { sortBy(column); });
     choices.addSeparator();
     addChoice(choices, tr("Descending"), current.isDescending, [this] {
-        if (order().column < 0)
+        if (sortOrder().column < 0)
             sortBy(0);
-        sortBy(order().column);
+        sortBy(sortOrder().column);
     });
 }
 

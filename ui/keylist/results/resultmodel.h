@@ -15,8 +15,9 @@ class KeySpace;
 /// has a header row, its *head*.
 ///
 /// Comparing a million rows at each change is too slow. So rows are only inserted and removed at the end, and
-/// all rows get dataChanged(). A view calls markOf() at aboutToChange(), and rowOf() at changed() to restore
-/// its selection. The model also has KeyBytesRole, DraftRole, StagedRole and RecentRole of KeyTreeModel.
+/// all rows get dataChanged(). A view calls rowIdentityAt() at aboutToChange(), and rowOf() at changed() to
+/// restore its selection. The model also has KeyBytesRole, DraftRole, StagedRole and RecentRole of
+/// KeyTreeModel.
 class ResultModel : public QAbstractTableModel
 {
     Q_OBJECT
@@ -44,17 +45,17 @@ public:
     };
 
     [[nodiscard]] virtual QByteArray keyAt(int row) const = 0; ///< empty for a group header
-    [[nodiscard]] virtual Mark markOf(int row) const { return {keyAt(row)}; }
+    [[nodiscard]] virtual Mark rowIdentityAt(int row) const { return {keyAt(row)}; }
     [[nodiscard]] virtual int rowOf(const Mark &mark) const = 0; ///< -1 = gone, or in a folded group
     /// Tells the model which rows are on screen, so that it reads their cells.
     virtual void setVisibleRows(int first, int last) = 0;
 
-    [[nodiscard]] virtual bool isHead(int /*row*/) const { return false; }
-    [[nodiscard]] virtual int headsIn(int /*first*/, int /*last*/) const { return 0; }
+    [[nodiscard]] virtual bool isGroupHeader(int /*row*/) const { return false; }
+    [[nodiscard]] virtual int countGroupHeaders(int /*first*/, int /*last*/) const { return 0; }
     [[nodiscard]] virtual bool isFolded(int /*head*/) const { return false; }
     virtual void setFolded(int /*head*/, bool /*isFolded*/) {}
 
-    [[nodiscard]] virtual Order order() const = 0;
+    [[nodiscard]] virtual Order sortOrder() const = 0;
     /// Sorts in ascending order. The same column again reverses the order.
     virtual void sortBy(int column) = 0;
     /// Adds "Sort By", which does by keyboard what a click on a header does.
@@ -66,7 +67,7 @@ public:
 
 signals:
     /// Another search has begun, so the view should drop its selection and scroll position.
-    void restarted();
+    void searchRestarted();
     void aboutToChange();
     /// Follows aboutToChange(). It also comes without that signal if only the contents of cells have changed.
     void changed();

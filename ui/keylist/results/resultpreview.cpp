@@ -69,7 +69,7 @@ ResultPreview::~ResultPreview()
     *m_isCancelled = true;
 }
 
-void ResultPreview::showKey(const QByteArray &key, qint64 modRevision, const Query &query)
+void ResultPreview::showCurrentValue(const QByteArray &key, qint64 modRevision, const Query &query)
 {
     const bool isSame = key == m_title->key() && (key.isEmpty() || query.text() == m_query.text());
     if (std::exchange(m_revision, modRevision) == modRevision && isSame)
@@ -115,7 +115,7 @@ void ResultPreview::findLines(Entry entry)
         this,
         [entry = std::move(entry), query = m_query, rules = m_keys.preferences().rules(),
          isCancelled = m_isCancelled] {
-            Lines found{QueryMatcher(query, rules, isCancelled).lines(QueriedKey::of(entry))};
+            Lines found{QueryMatcher(query, rules, isCancelled).matchingLines(QueriedKey::of(entry))};
             if (!*isCancelled)
                 found.syntax = textOfValue(entry.value, rules.ruleOf(entry.key).encoding).syntax;
             return found;

@@ -32,7 +32,7 @@ public:
     ~ResultPreview() override;
 
     /// Reads and shows the value, unless all arguments are unchanged. An empty key clears the pane.
-    void showKey(const QByteArray &key, qint64 modRevision, const Query &query);
+    void showCurrentValue(const QByteArray &key, qint64 modRevision, const Query &query);
 
 signals:
     void openRequested();

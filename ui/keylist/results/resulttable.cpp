@@ -39,7 +39,7 @@ ResultTable::ResultTable(ResultModel &model, int indent, QWidget *parent)
     });
     connect(&model, &ResultModel::aboutToChange, this, &ResultTable::rememberSelection);
     connect(&model, &ResultModel::changed, this, &ResultTable::restoreSelection);
-    connect(&model, &ResultModel::restarted, this, [this] {
+    connect(&model, &ResultModel::searchRestarted, this, [this] {
         m_place.reset();
         selectionModel()->clear();
         scrollToTop();
@@ -101,7 +101,7 @@ qint64 ResultTable::selectedCount() const
     qint64 count = 0;
     const QItemSelection selection = selectionModel()->selection();
     for (const QItemSelectionRange &range : selection)
-        count += range.height() - m_model.headsIn(range.top(), range.bottom());
+        count += range.height() - m_model.countGroupHeaders(range.top(), range.bottom());
     return count;
 }
 
@@ -128,17 +128,17 @@ void ResultTable::selectAdjacentKey(bool forward, const QByteArray &from)
         row = rows;
     else if (currentIndex().isValid() && !selectionModel()->hasSelection())
         row += forward ? -1 : 1; // step onto the current row itself, since it is not selected yet
-    const bool hasKeys = m_model.headsIn(0, rows - 1) < rows;
+    const bool hasKeys = m_model.countGroupHeaders(0, rows - 1) < rows;
     for (int tried = 0; tried < rows; ++tried) {
         row = (row + (forward ? 1 : -1) + rows) % rows;
-        if (!hasKeys || !m_model.isHead(row))
+        if (!hasKeys || !m_model.isGroupHeader(row))
             break;
     }
     selectionModel()->setCurrentIndex(m_model.index(row, 0),
                                       QItemSelectionModel::ClearAndSelect | QItemSelectionModel::Rows);
 }
 
-void ResultTable::highlightRow()
+void ResultTable::ensureRowSelected()
 {
     if (!selectionModel()->hasSelection())
         selectAdjacentKey(true);
@@ -161,18 +161,19 @@ void ResultTable::rememberSelection()
     if (m_place)
         return;
     const int top = verticalScrollBar()->value();
-    Place place{.current = m_model.markOf(currentIndex().row()),
+    Place place{.current = m_model.rowIdentityAt(currentIndex().row()),
                 .currentRow = currentIndex().row(),
-                .top = top > 0 ? m_model.markOf(top) : ResultModel::Mark(),
+                .top = top > 0 ? m_model.rowIdentityAt(top) : ResultModel::Mark(),
                 .isAll = isAllSelected()};
     const bool isEach = selectedCount() <= maxSelected;
     const QItemSelection selection = place.isAll ? QItemSelection() : selectionModel()->selection();
     for (const QItemSelectionRange &range : selection) {
         if (!isEach)
-            place.selected.emplace_back(m_model.markOf(range.top()), m_model.markOf(range.bottom()));
+            place.selected.emplace_back(m_model.rowIdentityAt(range.top()),
+                                        m_model.rowIdentityAt(range.bottom()));
         for (int row = range.top(); isEach && row <= range.bottom(); ++row) {
-            if (!m_model.isHead(row) || row == place.currentRow)
-                place.selected.emplace_back(m_model.markOf(row), ResultModel::Mark());
+            if (!m_model.isGroupHeader(row) || row == place.currentRow)
+                place.selected.emplace_back(m_model.rowIdentityAt(row), ResultModel::Mark());
         }
     }
     m_place = std::move(place);
@@ -223,15 +224,15 @@ void ResultTable::restoreSelection()
         }
         m_place.reset();
     }
-    emit placeChanged();
+    emit selectionOrRowsChanged();
 }
 
-void ResultTable::reportMove()
+void ResultTable::reportSelectionMove()
 {
     if (m_place)
         return;
-    emit moved();
-    emit placeChanged();
+    emit selectionMovedByUser();
+    emit selectionOrRowsChanged();
 }
 
 void ResultTable::currentChanged(const QModelIndex &current, const QModelIndex &previous)
@@ -239,7 +240,7 @@ void ResultTable::currentChanged(const QModelIndex &current, const QModelIndex &
     RowTable::currentChanged(current, previous);
     // On a mouse press, Qt makes a row current before selecting it. Leave the report to selectionChanged().
     if (QGuiApplication::mouseButtons() == Qt::NoButton || selectionModel()->isSelected(current))
-        reportMove();
+        reportSelectionMove();
 }
 
 void ResultTable::selectionChanged(const QItemSelection &selected, const QItemSelection &deselected)
@@ -250,7 +251,7 @@ void ResultTable::selectionChanged(const QItemSelection &selected, const QItemSe
         viewport()->update();
     else
         RowTable::selectionChanged(selected, deselected);
-    reportMove();
+    reportSelectionMove();
 }
 
 void ResultTable::keyPressEvent(QKeyEvent *event)
@@ -258,18 +259,18 @@ void ResultTable::keyPressEvent(QKeyEvent *event)
     const int row = currentIndex().row();
     const int key = event->key();
     const bool isEnter = key == Qt::Key_Return || key == Qt::Key_Enter;
-    if (m_model.isHead(row) && (isEnter || key == Qt::Key_Space))
+    if (m_model.isGroupHeader(row) && (isEnter || key == Qt::Key_Space))
         m_model.setFolded(row, !m_model.isFolded(row));
-    else if (m_model.isHead(row) && (key == Qt::Key_Left || key == Qt::Key_Right))
+    else if (m_model.isGroupHeader(row) && (key == Qt::Key_Left || key == Qt::Key_Right))
         m_model.setFolded(row, (key == Qt::Key_Left) != isRightToLeft());
     else if (isEnter)
         chooseCurrent();
     else if (key == Qt::Key_Down && event->modifiers() == Qt::NoModifier && !selectionModel()->hasSelection())
-        highlightRow();
+        ensureRowSelected();
     else if (key == Qt::Key_Escape)
-        emit left();
+        emit escapePressed();
     else if (key == Qt::Key_Up && row <= 0 && !(event->modifiers() & Qt::ShiftModifier))
-        emit leftUp();
+        emit upPressedOnFirstRow();
     else
         RowTable::keyPressEvent(event);
 }
@@ -288,7 +289,7 @@ void ResultTable::contextMenuEvent(QContextMenuEvent *event)
 {
     if (event->reason() != QContextMenuEvent::Keyboard)
         return emit menuRequested(event->globalPos());
-    highlightRow();
+    ensureRowSelected();
     scrollTo(currentIndex());
     emit menuRequested(viewport()->mapToGlobal(visualRect(currentIndex()).bottomLeft()));
 }

@@ -42,7 +42,7 @@ public:
     /// between their headers. Without a current row, it starts at the key `from`.
     void selectAdjacentKey(bool forward, const QByteArray &from = {});
     /// Selects the current or the first row, unless the user has selected one.
-    void highlightRow();
+    void ensureRowSelected();
     /// Paints the rows again, and reads the cells of those that have changed.
     void refresh();
     /// Selects only the current key, and emits chosen().
@@ -51,12 +51,12 @@ public:
 
 signals:
     /// The current key or the selection has changed, or the rows have.
-    void placeChanged();
-    /// The user has moved or selected. placeChanged() follows.
-    void moved();
+    void selectionOrRowsChanged();
+    /// The user has moved or selected. selectionOrRowsChanged() follows.
+    void selectionMovedByUser();
     void chosen(const QByteArray &key);
-    void left();   ///< the user pressed Escape
-    void leftUp(); ///< the user pressed Up on the first row
+    void escapePressed();       ///< the user pressed Escape
+    void upPressedOnFirstRow(); ///< the user pressed Up on the first row
     void menuRequested(const QPoint &globalPosition);
 
 protected:
@@ -79,7 +79,7 @@ private:
     };
 
     void updateColumnRules();
-    void reportMove();
+    void reportSelectionMove();
     void rememberSelection();
     void restoreSelection();
     [[nodiscard]] QItemSelection selectionAt(const Place &place) const;

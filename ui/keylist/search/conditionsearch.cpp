@@ -25,7 +25,7 @@ ConditionSearch::ConditionSearch(KeySpace &keys, QObject *parent)
     , m_keys(keys)
     , m_search(keys.store(), keys.index(), keys.feed(), keys.leases(), this)
 {
-    connect(&m_search, &QuerySearch::progressed, this, &ConditionSearch::updateDefaultColumns);
+    connect(&m_search, &QuerySearch::resultsOrStateChanged, this, &ConditionSearch::updateDefaultColumns);
     connect(&keys.feed(), &LiveFeed::stateChanged, this, &ConditionSearch::runIfNoReadIsNeeded,
             Qt::QueuedConnection);
     connect(&keys.preferences(), &Preferences::changed, this, &ConditionSearch::restartIfRulesChanged);
@@ -37,11 +37,12 @@ void ConditionSearch::restartIfRulesChanged()
     const FormatRules &rules = m_keys.preferences().rules();
     const bool differs = m_started.needsValues() ? m_rules.withAppProblems({}) != rules.withAppProblems({})
                                                  : m_rules.secrets() != rules.secrets();
-    if (isCurrent() && (differs || (showsProblems() && m_rules.appProblems() != rules.appProblems())))
+    if (isSearchForTypedQuery() &&
+        (differs || (showsProblems() && m_rules.appProblems() != rules.appProblems())))
         start();
 }
 
-bool ConditionSearch::isCurrent() const
+bool ConditionSearch::isSearchForTypedQuery() const
 {
     return m_typed.kind() == Query::Kind::Condition && m_started.kind() == Query::Kind::Condition &&
            m_typed.text().pattern.matchCase == m_started.text().pattern.matchCase &&
@@ -51,7 +52,7 @@ bool ConditionSearch::isCurrent() const
 const FieldCatalog &ConditionSearch::catalog() const
 {
     const QueryTally &tally = m_search.tally();
-    return tally.found.sampled() > 0 ? tally.found : tally.seen;
+    return tally.found.sampledValueCount() > 0 ? tally.found : tally.seen;
 }
 
 void ConditionSearch::setTyped(const Query &query)
@@ -68,16 +69,16 @@ void ConditionSearch::setTyped(const Query &query)
 
 void ConditionSearch::runIfNoReadIsNeeded()
 {
-    if (m_typed.kind() == Query::Kind::Condition && !isCurrent() && !m_search.wouldRead(m_typed))
+    if (m_typed.kind() == Query::Kind::Condition && !isSearchForTypedQuery() && !m_search.wouldRead(m_typed))
         start();
 }
 
 void ConditionSearch::run()
 {
-    if (isCurrent() && m_search.state() == QuerySearch::State::Stopped) {
+    if (isSearchForTypedQuery() && m_search.state() == QuerySearch::State::Stopped) {
         m_search.resume();
         emit changed();
-    } else if (!isCurrent() && m_typed.kind() == Query::Kind::Condition) {
+    } else if (!isSearchForTypedQuery() && m_typed.kind() == Query::Kind::Condition) {
         start();
     }
 }
@@ -116,7 +117,7 @@ void ConditionSearch::start()
 void ConditionSearch::updateDefaultColumns()
 {
     constexpr qint64 enoughSamples = 20;
-    const qint64 sampled = m_search.tally().found.sampled();
+    const qint64 sampled = m_search.tally().found.sampledValueCount();
     const bool isReading = m_search.state() == QuerySearch::State::Reading;
     if (!m_hasChosenColumns && !m_hasUsualColumns && sampled >= (isReading ? enoughSamples : 1)) {
         m_hasUsualColumns = true;
@@ -156,7 +157,7 @@ void ConditionSearch::sortBy(const QuerySubject &subject)
 
 void ConditionSearch::applyLayout()
 {
-    if (isCurrent())
+    if (isSearchForTypedQuery())
         AppRules::setProblemsWanted(m_keys, this, showsProblems());
     m_search.setLayout(m_layout);
     emit layoutChanged();

@@ -30,11 +30,11 @@ public:
     void run();
     void stop();
 
-    [[nodiscard]] const Query &typed() const { return m_typed; }
+    [[nodiscard]] const Query &typedQuery() const { return m_typed; }
     [[nodiscard]] QuerySearch &search() { return m_search; }
     [[nodiscard]] const QuerySearch &search() const { return m_search; }
-    /// Whether search() belongs to typed(). An unfinished last term, such as "and status.", is ignored.
-    [[nodiscard]] bool isCurrent() const;
+    /// Whether search() belongs to typedQuery(). An unfinished last term, such as "and status.", is ignored.
+    [[nodiscard]] bool isSearchForTypedQuery() const;
     /// The fields seen in the results or, if there are none, in all searched values. It may be empty.
     [[nodiscard]] const FieldCatalog &catalog() const;
 

@@ -34,7 +34,7 @@ void ReadingChooser::setTyped(const QueryText &typed)
         m_choice.readings = readingsOf(typed.pattern, m_choice.pasted);
 }
 
-QueryText ReadingChooser::restore(const QueryText &reading)
+QueryText ReadingChooser::restoreQuery(const QueryText &reading)
 {
     const auto former = std::ranges::find(m_history, reading, &Choice::text);
     m_isGiven = former == m_history.end();

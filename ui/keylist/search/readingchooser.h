@@ -21,7 +21,7 @@ public:
     void setTyped(const QueryText &typed);
     /// Sets a query that needs no interpretation, such as a saved query or an earlier text(). Returns the
     /// text for the search field. If the query comes from a recent search, that is what the user typed then.
-    [[nodiscard]] QueryText restore(const QueryText &reading);
+    [[nodiscard]] QueryText restoreQuery(const QueryText &reading);
     /// Switches to the next interpretation of the text if the search for this one has ended without a match.
     /// Returns whether it did, so that text() has to be searched.
     [[nodiscard]] bool tryNextReading(const SearchResults &results);
@@ -30,7 +30,7 @@ public:
     [[nodiscard]] QueryText text() const { return m_choice.text(); }
     [[nodiscard]] SearchReading::Kind kind() const { return m_choice.readings.at(m_choice.index).kind; }
     [[nodiscard]] const QueryText &typed() const { return m_choice.typed; }
-    [[nodiscard]] const std::optional<NamedKey> &pasted() const { return m_choice.pasted; }
+    [[nodiscard]] const std::optional<NamedKey> &pastedKey() const { return m_choice.pasted; }
     [[nodiscard]] bool canTryNextReading() const
     {
         return !m_isSettled && m_choice.index + 1 < m_choice.readings.size();
@@ -48,9 +48,9 @@ private:
     };
 
     Choice m_choice;
-    std::deque<Choice> m_history; // recent non-literal interpretations, newest first, for restore()
+    std::deque<Choice> m_history; // recent non-literal interpretations, newest first, for restoreQuery()
     bool m_isSettled = false;
-    bool m_isGiven = false; // restore() set this text, so it is not reinterpreted when an option changes
+    bool m_isGiven = false; // restoreQuery() set this text, so it is not reinterpreted when an option changes
 };
 
 } // namespace etcdscope

@@ -68,7 +68,7 @@ QList<QuerySubject> defaultColumns(const Query &query, const FieldCatalog &found
             return column.text().compare(field.text(), Qt::CaseInsensitive) == 0 ||
                    fieldOfObjectFact(column.kind) == field.path;
         });
-        if (columns.size() < wanted && isNew && 2 * found.find(field.path).count >= found.sampled())
+        if (columns.size() < wanted && isNew && 2 * found.find(field.path).count >= found.sampledValueCount())
             columns.append(field);
     }
     columns.append({QuerySubject::Kind::Modified});

@@ -79,30 +79,30 @@ SearchBar::SearchBar(KeySpace &keys, SearchResults &results, ConditionSearch &co
     buildModes();
     for (QToolButton *button : {m_case, m_expression, m_fuzzy, m_values, m_modeMenu})
         line->addWidget(button);
-    m_star = m_field->makeStar(kept, m_controls);
+    m_star = m_field->makeSavedQueriesButton(kept, m_controls);
     m_star->installEventFilter(this);
     line->addWidget(m_star);
     line->addWidget(m_clear);
 
     connect(m_field, &QueryField::queryChanged, this, &SearchBar::startSearch);
-    connect(&Apps::of(keys), &Apps::changed, this, [this] {
+    connect(&Apps::of(keys), &Apps::installationsChanged, this, [this] {
         if (isActive() && !isCondition())
             startSearch();
     });
     connect(m_field, &QueryField::savedQueryChosen, this,
             [this] { setQuery(QueryText(m_field->query().text()), true); });
-    connect(m_field, &QueryField::catalogWanted, m_sample, &CatalogSample::read);
-    connect(m_sample, &CatalogSample::changed, this, &SearchBar::updateCatalog);
+    connect(m_field, &QueryField::fieldCatalogRequested, m_sample, &CatalogSample::sampleValuesOnce);
+    connect(m_sample, &CatalogSample::catalogChanged, this, &SearchBar::updateCatalog);
     connect(m_field, &FilterField::listRequested, this, &SearchBar::listRequested);
     connect(m_field, &FilterField::left, this, &SearchBar::left);
     connect(m_note, &SearchNote::serverRequested, this, &SearchBar::actOnServer);
     connect(m_note, &SearchNote::loadedRequested, this, [this] {
-        m_results.showLoaded();
+        m_results.showMatchesInLoadedKeys();
         focusText();
     });
     connect(m_note, &SearchNote::valuesToggled, this, &SearchBar::toggleFullSearch);
     connect(m_note, &SearchNote::exactTextRequested, this, &SearchBar::searchExactText);
-    connect(&results, &SearchResults::progressed, this, [this] {
+    connect(&results, &SearchResults::searchProgressed, this, [this] {
         tryNextReading();
         updateScope();
         emit changed();
@@ -225,7 +225,7 @@ bool SearchBar::isCondition() const
 void SearchBar::setQuery(const QueryText &text, bool runs)
 {
     m_address.reset();
-    m_field->setQuery(m_reading.restore(text));
+    m_field->setQuery(m_reading.restoreQuery(text));
     startSearch();
     if (runs)
         m_conditions.run();
@@ -251,7 +251,7 @@ void SearchBar::goTo(const QByteArray &name)
 
 bool SearchBar::stopReading()
 {
-    if (m_conditions.isCurrent() && m_conditions.search().state() == QuerySearch::State::Reading)
+    if (m_conditions.isSearchForTypedQuery() && m_conditions.search().state() == QuerySearch::State::Reading)
         m_conditions.stop();
     else if (m_results.fullSearch().state() == QuerySearch::State::Reading)
         toggleFullSearch();
@@ -303,8 +303,8 @@ void SearchBar::focusAddress(const QByteArray &key)
 
 TypedKey SearchBar::typedKey() const
 {
-    if (reading() == SearchReading::Kind::Pasted && !m_reading.pasted()->bytes.isEmpty())
-        return readTypedKey(printable(m_reading.pasted()->bytes));
+    if (reading() == SearchReading::Kind::Pasted && !m_reading.pastedKey()->bytes.isEmpty())
+        return readTypedKey(printable(m_reading.pastedKey()->bytes));
     return readTypedKey(reading() == SearchReading::Kind::Trimmed ? m_query.text().pattern.text
                                                                   : m_field->text());
 }
@@ -371,7 +371,8 @@ void SearchBar::tryNextReading()
 void SearchBar::searchReading()
 {
     m_query = Query(m_reading.text());
-    m_field->setReading(reading() == SearchReading::Kind::Exact ? std::nullopt : std::optional(m_query));
+    m_field->setInterpretedQuery(reading() == SearchReading::Kind::Exact ? std::nullopt
+                                                                         : std::optional(m_query));
     updateLook();
     m_conditions.setTyped(isCondition() ? m_query : Query());
     searchAsText();
@@ -383,7 +384,7 @@ void SearchBar::searchReading()
 void SearchBar::searchAsText()
 {
     const QueryText text = isCondition() && !m_query.couldBeText() ? QueryText() : m_query.text();
-    const bool isRunAsCondition = isCondition() && m_conditions.isCurrent();
+    const bool isRunAsCondition = isCondition() && m_conditions.isSearchForTypedQuery();
     const auto fault = m_results.start(withDnsRecords(text.pattern, m_keys),
                                        text.inValues && !isRunAsCondition ? text : QueryText());
     m_note->setFault(fault ? tr("Invalid regular expression: %1 (at character %2)")
@@ -401,7 +402,8 @@ void SearchBar::toggleFullSearch()
 
 void SearchBar::updateCatalog()
 {
-    m_field->setCatalog(m_conditions.catalog().sampled() > 0 ? m_conditions.catalog() : m_sample->catalog());
+    m_field->setCatalog(m_conditions.catalog().sampledValueCount() > 0 ? m_conditions.catalog()
+                                                                       : m_sample->catalog());
 }
 
 // --- the server ---
@@ -410,7 +412,7 @@ void SearchBar::updateCatalog()
 /// that begins with it.
 QByteArray SearchBar::serverPrefix() const
 {
-    const QByteArray typed = m_results.search().matcher().literalPrefix();
+    const QByteArray typed = m_results.loadedKeySearch().matcher().literalPrefix();
     const KeyRanges meant = m_keys.feed().ranges().within(KeyRange::prefix(typed));
     const bool isOne = meant.size() == 1 && meant.front() == KeyRange::prefix(meant.front().begin);
     return isOne ? meant.front().begin : typed;
@@ -431,10 +433,10 @@ void SearchBar::searchServer()
 void SearchBar::actOnServer()
 {
     const bool isServer = m_results.source() == SearchResults::Source::Server;
-    if (isServer && m_results.server().isActive())
-        m_results.cancelServer();
+    if (isServer && m_results.serverSearch().isActive())
+        m_results.cancelServerSearch();
     else if (isServer)
-        m_results.searchServer(m_results.server().prefix());
+        m_results.searchServer(m_results.serverSearch().prefix());
     else
         searchServer();
 }
@@ -451,7 +453,7 @@ void SearchBar::updateScope()
     m_note->setScope(scopeText(m_keys, m_results, reading(), pattern));
     m_note->setOffersExactText(!isExact && m_results.rowCount() > 0 && !isServer);
     if (isServer)
-        m_note->setServer(m_results.server().isActive() ? tr("Cancel") : tr("Reload"), {}, true);
+        m_note->setServer(m_results.serverSearch().isActive() ? tr("Cancel") : tr("Reload"), {}, true);
     else if (canSearchServer())
         m_note->setServer(tr("Search Server for “%1…”").arg(shortPrefix(serverPrefix())),
                           tr("Loads up to %1 keys that start with exactly this text")

@@ -37,7 +37,7 @@ QString KeyCommands::needsStoredKey(const KeyContext &context)
     return context.target.isDirectory() ? tr("This is a folder, not a key.") : needsStoredRow(context);
 }
 
-QString KeyCommands::needsEditor(const KeyContext &context)
+QString KeyCommands::refusalIfValueUnreadable(const KeyContext &context)
 {
     return context.page.refusals().read;
 }
@@ -51,7 +51,7 @@ QList<KeyCommand> KeyCommands::withDefaults(QList<KeyCommand> commands, MenuSect
     return commands;
 }
 
-KeyCommand KeyCommands::alsoForResults(ResultAction action, KeyCommand command)
+KeyCommand KeyCommands::extendToSearchResults(ResultAction action, KeyCommand command)
 {
     command.whyNot = [action, otherwise = command.whyNot](const KeyContext &context) {
         if (context.targetsResults(action))

@@ -83,13 +83,13 @@ private:
     static QString needsStoredRow(const KeyContext &context);
     /// Like needsStoredRow(), but refuses a single folder.
     static QString needsStoredKey(const KeyContext &context);
-    static QString needsEditor(const KeyContext &context);
+    static QString refusalIfValueUnreadable(const KeyContext &context);
 
     /// Returns `commands`, with `section` and `effect` filled in where a command has not set them.
     static QList<KeyCommand> withDefaults(QList<KeyCommand> commands, MenuSection section,
                                           Effect effect = Effect::Local);
     /// Returns `command`, changed to run `action` on the search results whenever those are the target.
-    static KeyCommand alsoForResults(ResultAction action, KeyCommand command);
+    static KeyCommand extendToSearchResults(ResultAction action, KeyCommand command);
 };
 
 } // namespace etcdscope

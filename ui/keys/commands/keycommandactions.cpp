@@ -94,7 +94,7 @@ void KeyCommandActions::bind(const KeyContext &context)
     connect(&context.key, &OpenKey::factsChanged, this, &KeyCommandActions::updateActions);
     connect(&context.page, &KeyPage::refusalsChanged, this, &KeyCommandActions::updateActions);
     connect(&context.tabs, &KeyTabs::changed, this, &KeyCommandActions::updateActions);
-    connect(&context.browser.resultBar(), &ResultBar::refusalsChanged, this,
+    connect(&context.browser.resultBar(), &ResultBar::actionAvailabilityChanged, this,
             &KeyCommandActions::updateActions);
     connect(&context.keys().feed(), &LiveFeed::stateChanged, this, &KeyCommandActions::updateActions);
     updateActions();

@@ -13,7 +13,7 @@ KeyContext KeyContext::forChecking() const
 {
     KeyContext context = *this;
     context.target = navigator.currentTarget();
-    context.hasSeveral = navigator.hasSeveral();
+    context.hasSeveral = navigator.hasSeveralRowsSelected();
     return context;
 }
 

@@ -53,34 +53,34 @@ QList<KeyCommand> KeyCommands::transferCommands()
          .section = MenuSection::Transfer,
          .places = {MenuBar, ListMenu},
          .run = [](const KeyContext &c) { startTransfer(c, Kind::Import); }},
-        alsoForResults(ResultAction::Export, {.id = "keys.export",
-                                              .text = tr("E&xport…"),
-                                              .icon = Glyph::Download,
-                                              .effect = Effect::Reads,
-                                              .section = MenuSection::Transfer,
-                                              .places = {MenuBar, KeyMenuUnderMore, ListMenu, FolderMenu},
-                                              .run =
-                                                  [](const KeyContext &c) {
-                                                      if (!c.tableRows.isEmpty() ||
-                                                          !c.panel.exportTableMatches())
-                                                          startTransfer(c, Kind::Export);
-                                                  }}),
-        alsoForResults(ResultAction::CopyTo,
-                       {.id = "keys.copyTo",
-                        .text = tr("Copy To…"),
-                        .terms = tr("migrate from v2 to v3"),
-                        .effect = Effect::Reads,
-                        .section = MenuSection::MoreKeys,
-                        .places = {MenuBar, KeyMenu},
-                        .run = [](const KeyContext &c) { startTransfer(c, Kind::CopyTo); }}),
-        alsoForResults(ResultAction::Compare,
-                       {.id = "keys.differences",
-                        .text = tr("Compare Folder With…"),
-                        .terms = tr("differences, compare clusters"),
-                        .effect = Effect::Reads,
-                        .section = MenuSection::MoreKeys,
-                        .places = {MenuBar, KeyMenu},
-                        .run = [](const KeyContext &c) { startTransfer(c, Kind::Compare); }}),
+        extendToSearchResults(ResultAction::Export,
+                              {.id = "keys.export",
+                               .text = tr("E&xport…"),
+                               .icon = Glyph::Download,
+                               .effect = Effect::Reads,
+                               .section = MenuSection::Transfer,
+                               .places = {MenuBar, KeyMenuUnderMore, ListMenu, FolderMenu},
+                               .run =
+                                   [](const KeyContext &c) {
+                                       if (!c.tableRows.isEmpty() || !c.panel.exportTableMatches())
+                                           startTransfer(c, Kind::Export);
+                                   }}),
+        extendToSearchResults(ResultAction::CopyTo,
+                              {.id = "keys.copyTo",
+                               .text = tr("Copy To…"),
+                               .terms = tr("migrate from v2 to v3"),
+                               .effect = Effect::Reads,
+                               .section = MenuSection::MoreKeys,
+                               .places = {MenuBar, KeyMenu},
+                               .run = [](const KeyContext &c) { startTransfer(c, Kind::CopyTo); }}),
+        extendToSearchResults(ResultAction::Compare,
+                              {.id = "keys.differences",
+                               .text = tr("Compare Folder With…"),
+                               .terms = tr("differences, compare clusters"),
+                               .effect = Effect::Reads,
+                               .section = MenuSection::MoreKeys,
+                               .places = {MenuBar, KeyMenu},
+                               .run = [](const KeyContext &c) { startTransfer(c, Kind::Compare); }}),
     };
 }
 

@@ -51,7 +51,7 @@ void ConflictResolver::open(const QByteArray &key, bool isBySave)
         return keyPage.editor().goToProblem();
     }
     keyPage.setResolving(true);
-    page.setFocusesBack(isBySave);
+    page.setBackButtonGetsFocus(isBySave);
     showConflict(page);
     m_navigator.turnToPanel().showPage(&page);
     ListAndPage::setFullWidth(page);
@@ -66,7 +66,7 @@ ResolvePage &ConflictResolver::pageOf(const QByteArray &key)
     page->hide();
     m_pages.insert(key, page);
     PendingChanges &pending = m_key.keys().pending();
-    connect(&pending.drafts(), &DraftStore::collecting, page, &ResolvePage::flush);
+    connect(&pending.drafts(), &DraftStore::collecting, page, &ResolvePage::flushPendingDraftUpdate);
     connect(page, &ResolvePage::draftChanged, this, [this, page, &pending] {
         if (const Draft *const before = pending.drafts().find(page->draft().key); before && m_edited != page)
             pending.rememberEdit(*before);
@@ -74,16 +74,17 @@ ResolvePage &ConflictResolver::pageOf(const QByteArray &key)
         m_edited = page;
     });
     // When the page is left, pass all its edits to the key's editor as one undo step.
-    connect(page, &ResolvePage::replaced, this, [this, page, key, &pending] {
+    connect(page, &ResolvePage::replacedByAnotherPage, this, [this, page, key, &pending] {
         m_panel.page().setResolving(false);
         if (std::exchange(m_edited, nullptr) == page && pending.drafts().contains(key))
             pending.replaceEdit(Draft(*pending.drafts().find(key)));
     });
-    connect(page, &ResolvePage::left, this, [this, page] { leaveWithResult(*page); });
-    connect(new TypingGuard(*page), &TypingGuard::typed, this, [this, page](const QString &text) {
-        leaveWithResult(*page);
-        m_panel.page().resumeTyping(text);
-    });
+    connect(page, &ResolvePage::backRequested, this, [this, page] { leaveWithResult(*page); });
+    connect(new TypingGuard(*page), &TypingGuard::typedTextIntercepted, this,
+            [this, page](const QString &text) {
+                leaveWithResult(*page);
+                m_panel.page().resumeTyping(text);
+            });
     connect(page, &ResolvePage::overwriteRequested, this, [this] {
         returnToEditor();
         m_panel.page().startOverwrite();
@@ -141,7 +142,7 @@ void ConflictResolver::saveOrStageResult(const Draft &result, bool stages)
 
 void ConflictResolver::leaveWithResult(ResolvePage &page)
 {
-    page.flush();
+    page.flushPendingDraftUpdate();
     const std::optional<Draft> result = page.result();
     if (result)
         m_edited = nullptr;

@@ -222,8 +222,8 @@ ExternalEdit *ExternalEditor::addEdit(const std::shared_ptr<ExternalFile> &file,
 {
     auto *const edit = new ExternalEdit(m_key.keys(), file, record, this);
     m_edits += edit;
-    connect(edit, &ExternalEdit::aboutToApply, &m_page, &KeyPage::flush);
-    connect(edit, &ExternalEdit::finished, this, [this, edit] { endEdit(edit); });
+    connect(edit, &ExternalEdit::aboutToApplyFileToDraft, &m_page, &KeyPage::flush);
+    connect(edit, &ExternalEdit::recoveryFinished, this, [this, edit] { endEdit(edit); });
     connect(edit, &ExternalEdit::problemChanged, this, [this, edit] {
         updateStatusBar();
         if (edit->problem() != ExternalEdit::Problem::None && edit != m_shown)
@@ -265,7 +265,7 @@ void ExternalEditor::recoverEdits()
             for (const ExternalFile::Recovered &one : found) {
                 emit statusMessageRequested(
                     tr("Recovered the external edit of %1").arg(printable(one.record.draft.key.left(200))));
-                addEdit(one.file, one.record)->recover();
+                addEdit(one.file, one.record)->recoverDraftAfterCrash();
             }
         });
 }
@@ -293,7 +293,7 @@ void ExternalEditor::close()
     for (ExternalEdit *edit : std::exchange(m_edits, {})) {
         edit->disconnect(this);
         edit->readNow();
-        edit->file()->setKept(outlivesTab(*edit));
+        edit->file()->setKeepsFolderOnDisk(outlivesTab(*edit));
         const Draft draft = edit->record().draft;
         delete edit;
         if (!draft.isNew && draft.value == draft.base.value && !m_key.keys().stage().find(draft.key))

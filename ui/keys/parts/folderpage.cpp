@@ -117,7 +117,7 @@ void FolderPage::buildLayout(const CommandPlaces &actions, QAction *recognizeApp
     facts->parts().addWidget(m_slot);
     facts->parts().addWidget(m_title);
     facts->parts().addWidget(m_facts, 1);
-    facts->parts().addWidget(&m_app->facts(), 1);
+    facts->parts().addWidget(&m_app->factsWidget(), 1);
     m_footer->parts().addWidget(&m_table->tools().choices());
     m_footer->parts().addStretch(1);
     if (m_directory) {
@@ -203,7 +203,7 @@ void FolderPage::chooseView()
         button->setVisible(hasApp);
 
     QList<QWidget *> shown{m_table, &m_table->tools(), &m_table->tools().choices(), m_facts};
-    QList<QWidget *> hidden{m_app, &m_app->filter(), &m_app->facts()};
+    QList<QWidget *> hidden{m_app, &m_app->filter(), &m_app->factsWidget()};
     if (showsApp)
         shown.swap(hidden);
     setFirstFocus(*this, shown.first());

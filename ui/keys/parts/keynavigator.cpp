@@ -41,7 +41,7 @@ KeyNavigator::KeyNavigator(OpenKey &key, KeyBrowser &browser, KeyPanel &panel, K
     , m_parts(parts)
 {
     connect(&parts, &ListAndPage::coversListChanged, this, [this] {
-        m_history.setListCovered(m_parts.coversList());
+        m_history.setListHiddenByPanel(m_parts.coversList());
         updateSelection();
     });
     connectList();
@@ -58,7 +58,7 @@ void KeyNavigator::connectList()
     for (const QAbstractItemView *const list : m_browser.lists()->findChildren<QAbstractItemView *>())
         connect(list, &QAbstractItemView::clicked, this, &KeyNavigator::openClickedRow);
     connect(&m_browser, &KeyBrowser::keyActivated, this, [this](const QByteArray &key) {
-        goToListedKey(key, arrivalInList(false));
+        goToListedKey(key, historyArrivalKindForListedKey(false));
         focusValue();
     });
     connect(&m_browser, &KeyBrowser::keyTyped, this, &KeyNavigator::openTyped);
@@ -113,7 +113,7 @@ void KeyNavigator::connectTabs()
                         Arrival::Redirect);
         showInList();
     });
-    connect(&m_tabs, &KeyTabs::lastClosed, this, [this] {
+    connect(&m_tabs, &KeyTabs::lastTabClosed, this, [this] {
         m_isMovingList = true; // focusing a list makes its first row current; do not open that row
         focusList();
         m_isMovingList = false;
@@ -152,7 +152,7 @@ void KeyNavigator::connectKeys()
 KeyTarget KeyNavigator::shownTarget() const
 {
     const Location &at = location();
-    if (KeyTarget row = m_browser.currentTarget(); at.isRow(row))
+    if (KeyTarget row = m_browser.currentTarget(); at.pointsToRow(row))
         return row;
     if (at.kind == Location::Kind::Folder)
         return {.kind = KeyTarget::Kind::Directory, .bytes = at.name, .isExplicit = isDirectory(at.name)};
@@ -169,7 +169,7 @@ bool KeyNavigator::usesShownTarget() const
         return !m_panel.showsSeveral();
     if (m_panel.showsRun()) // the panel shows a bulk operation, which may have deleted the location's key
         return false;
-    return !m_parts.showsOnlyList() && !location().isRow(m_browser.currentTarget()) &&
+    return !m_parts.showsOnlyList() && !location().pointsToRow(m_browser.currentTarget()) &&
            m_browser.selectedRows(2).size() < 2;
 }
 
@@ -268,7 +268,7 @@ void KeyNavigator::showFromHistory()
     const bool wasInPanel = m_parts.coversList() || m_panel.isAncestorOf(m_panel.window()->focusWidget());
     showInList();
     showInPanel();
-    const bool hasRow = shownTarget().isKey() && location().isRow(m_browser.currentTarget());
+    const bool hasRow = shownTarget().isKey() && location().pointsToRow(m_browser.currentTarget());
     if (!location().query.isEmpty() && !hasRow)
         turnToList().search().focusEnd();
     else if (!wasInPanel || m_parts.showsOnlyList())
@@ -305,7 +305,7 @@ QueryText KeyNavigator::listedQuery() const
 }
 
 /// While results fill the whole view, moving between their rows adds no entry to the history.
-KeyNavigator::Arrival KeyNavigator::arrivalInList(bool isStep) const
+KeyNavigator::Arrival KeyNavigator::historyArrivalKindForListedKey(bool isStep) const
 {
     if (m_parts.showsOnlyList() && !location().query.isEmpty() && location().query == listedQuery())
         return Arrival::Redirect;
@@ -322,8 +322,8 @@ void KeyNavigator::goToRow(const KeyTarget &row)
     const bool isStep =
         isResult ? QGuiApplication::mouseButtons() == Qt::NoButton : m_browser.tree().isStepping();
     // If the row is the current location already, leave the panel alone: it may show a form by now.
-    const bool isShown = location().isRow(row);
-    m_history.visit(Location::ofRow(row, listedQuery()), arrivalInList(isStep));
+    const bool isShown = location().pointsToRow(row);
+    m_history.visit(Location::ofRow(row, listedQuery()), historyArrivalKindForListedKey(isStep));
     isShown ? updateSelection() : showInPanel();
 }
 
@@ -434,7 +434,7 @@ void KeyNavigator::resumeEdit(const QByteArray &key)
 
 void KeyNavigator::showHistory(const QByteArray &key)
 {
-    goToListedKey(key, arrivalInList(false));
+    goToListedKey(key, historyArrivalKindForListedKey(false));
     turnToPanel().showHistory();
 }
 

@@ -43,7 +43,7 @@ public:
     [[nodiscard]] bool usesShownTarget() const;
     [[nodiscard]] KeyTarget currentTarget() const;
     [[nodiscard]] SelectedKeys selection() const;
-    [[nodiscard]] bool hasSeveral() const { return m_hasSeveral; }
+    [[nodiscard]] bool hasSeveralRowsSelected() const { return m_hasSeveral; }
     void emitTargetChanged() { emit targetChanged(currentTarget()); }
 
     /// Whether the command for `action` now applies to the search results instead of currentTarget().
@@ -72,7 +72,7 @@ public:
     void focusValue();
 
 signals:
-    /// currentTarget(), hasSeveral() or history() may have changed.
+    /// currentTarget(), hasSeveralRowsSelected() or history() may have changed.
     void targetChanged(const etcdscope::KeyTarget &target);
     void statusMessageRequested(const QString &text);
     /// The user has changed the search, which has changed history().
@@ -89,7 +89,7 @@ private:
     [[nodiscard]] QueryText listedQuery() const;
     [[nodiscard]] Location locationOfKey(const QByteArray &key) const;
     [[nodiscard]] bool isDirectory(const QByteArray &key) const;
-    [[nodiscard]] Arrival arrivalInList(bool isStep) const;
+    [[nodiscard]] Arrival historyArrivalKindForListedKey(bool isStep) const;
 
     void goTo(const Location &destination, Arrival arrival = Arrival::Choice);
     void goToListedKey(const QByteArray &key, Arrival arrival = Arrival::Choice);

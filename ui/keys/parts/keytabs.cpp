@@ -32,10 +32,10 @@ KeyTabs::KeyTabs(KeyPanel &panel, OpenKey &key, const CommandPlaces &actions, QO
         menu->addActions(actions.actionsAt(CommandPlace::TabMenu));
         menu->popup(m_bar.mapToGlobal(place));
     });
-    connect(&m_bar, &KeyTabBar::chosen, this, &KeyTabs::showRequested);
+    connect(&m_bar, &KeyTabBar::keyTabSelected, this, &KeyTabs::showRequested);
     connect(&m_bar, &KeyTabBar::closeRequested, this, [this](const QByteArray &name) { close({name}); });
     connect(&m_bar, &KeyTabBar::countChanged, this, &KeyTabs::updateUndoState);
-    connect(&m_bar, &KeyTabBar::released, this, [this, &page = panel.page()](const QByteArray &name) {
+    connect(&m_bar, &KeyTabBar::keyTabRemoved, this, [this, &page = panel.page()](const QByteArray &name) {
         page.releaseEditor(name);
         m_entries.remove(name);
     });
@@ -123,7 +123,7 @@ void KeyTabs::close(const QByteArrayList &keys)
     if (m_bar.count() > 0)
         emit showRequested(m_bar.keyAt(m_bar.currentIndex()), true);
     else
-        emit lastClosed();
+        emit lastTabClosed();
 }
 
 void KeyTabs::renameTabs(const Stage::Renames &renames)

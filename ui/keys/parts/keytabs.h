@@ -47,7 +47,7 @@ public:
 signals:
     /// Asks the navigator to show this key. The navigator then calls open().
     void showRequested(const QByteArray &key, bool focusesValue);
-    void lastClosed();
+    void lastTabClosed();
     /// The open key was renamed to `key` while the panel showed something else.
     void openKeyRenamed(const QByteArray &key);
     /// The tabs, canReopen() or canUndoDiscard() may have changed.

@@ -16,7 +16,7 @@ Location Location::ofRow(const KeyTarget &row, const QueryText &query)
     return {.kind = row.isKey() ? Kind::Key : Kind::Folder, .name = row.bytes, .query = query};
 }
 
-bool Location::isRow(const KeyTarget &row) const
+bool Location::pointsToRow(const KeyTarget &row) const
 {
     return isSamePlace(ofRow(row, query));
 }

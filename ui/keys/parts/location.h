@@ -26,7 +26,7 @@ struct Location
 
     [[nodiscard]] static Location ofRow(const KeyTarget &row, const QueryText &query = {});
     /// Whether `row` is the key or folder of this location.
-    [[nodiscard]] bool isRow(const KeyTarget &row) const;
+    [[nodiscard]] bool pointsToRow(const KeyTarget &row) const;
     /// Whether both locations show the same key or folder and the same search. `origin` is ignored.
     [[nodiscard]] bool isSamePlace(const Location &other) const;
     [[nodiscard]] bool isNowhere() const { return kind == Kind::Nothing && query.isEmpty(); }
@@ -48,7 +48,7 @@ public:
     [[nodiscard]] bool canGoBack() const { return m_isListCovered || !m_back.isEmpty(); }
     [[nodiscard]] bool canGoForward() const { return !m_forward.isEmpty(); }
     /// While the panel covers the list, Back can lead to that list even without an earlier location.
-    void setListCovered(bool isCovered) { m_isListCovered = isCovered; }
+    void setListHiddenByPanel(bool isCovered) { m_isListCovered = isCovered; }
 
     /// Makes `location` current. A different place clears the Forward history, except for a Redirect. Empty
     /// locations (isNowhere()) are never added to the history.

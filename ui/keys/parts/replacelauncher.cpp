@@ -53,7 +53,7 @@ void ReplaceLauncher::createPage()
     m_page = new ReplacePage(m_link, &m_navigator.panel());
     m_page->hide();
     connect(m_page, &ReplacePage::cancelled, &m_navigator.panel(), &KeyPanel::leavePage);
-    connect(m_page, &ReplacePage::staged, this, [this] {
+    connect(m_page, &ReplacePage::replacementsStaged, this, [this] {
         m_navigator.panel().leavePage();
         Workspace::lead(m_page, ToStage{.api = m_link.keys().store().api()});
     });

@@ -18,19 +18,21 @@ ValueHit::ValueHit(KeyBrowser &browser, const OpenKey &key, KeyPage &page, QObje
     , m_page(page)
 {
     // Queued, so that the key's page has created its editor and shows the value first.
-    connect(&browser, &KeyBrowser::targetChanged, this, &ValueHit::requestHit, Qt::QueuedConnection);
-    connect(&browser, &KeyBrowser::keyActivated, this, &ValueHit::requestHit, Qt::QueuedConnection);
-    connect(&key, &OpenKey::opened, this, &ValueHit::showPendingHit, Qt::QueuedConnection);
+    connect(&browser, &KeyBrowser::targetChanged, this, &ValueHit::selectSearchMatchWhenLoaded,
+            Qt::QueuedConnection);
+    connect(&browser, &KeyBrowser::keyActivated, this, &ValueHit::selectSearchMatchWhenLoaded,
+            Qt::QueuedConnection);
+    connect(&key, &OpenKey::opened, this, &ValueHit::selectPendingSearchMatch, Qt::QueuedConnection);
 }
 
-void ValueHit::requestHit()
+void ValueHit::selectSearchMatchWhenLoaded()
 {
     m_key.clear();
     m_isPending = true;
-    showPendingHit();
+    selectPendingSearchMatch();
 }
 
-void ValueHit::showPendingHit()
+void ValueHit::selectPendingSearchMatch()
 {
     if (!m_key.isEmpty() && m_key == m_open.key()) // the match was shown already; keep the cursor on a reload
         return;

@@ -22,8 +22,8 @@ public:
     ValueHit(KeyBrowser &browser, const OpenKey &key, KeyPage &page, QObject *parent);
 
 private:
-    void requestHit();
-    void showPendingHit();
+    void selectSearchMatchWhenLoaded();
+    void selectPendingSearchMatch();
 
     KeyBrowser &m_browser;
     const OpenKey &m_open;

@@ -184,7 +184,7 @@ ClusterMap ClusterMap::of(const ClusterState &state, const QUrl &inUse, TunnelSe
 {
     ClusterMap map;
     const ClusterGraph graph = state.graph();
-    if (!graph.isComplete() || state.members.empty())
+    if (!graph.hasAllMembers() || state.members.empty())
         return map;
     for (const MemberState &one : state.members)
         map.nodes.push_back(mapNodeOf(state, graph, one));

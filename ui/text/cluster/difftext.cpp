@@ -46,7 +46,7 @@ QString DiffText::scope(const DifferingKeys &result)
         .arg(keys, formatNumber(result.at.value), formatNumber(result.lastAt.value));
 }
 
-QStringList DiffText::gaps(const DifferingKeys &result)
+QStringList DiffText::notComparedSentences(const DifferingKeys &result)
 {
     QStringList sentences;
     if (result.error)
@@ -110,7 +110,7 @@ QString DiffText::oddMembers(const DifferingKeys &result, const DifferingKey &ke
     return names.isEmpty() ? tr("No majority") : names.join(tr(", "));
 }
 
-QString DiffText::aspects(const DifferingKey &key)
+QString DiffText::differingFieldNames(const DifferingKey &key)
 {
     using enum KeyOnMember::State;
     const auto first = std::ranges::find(key.members, Present, &KeyOnMember::state);

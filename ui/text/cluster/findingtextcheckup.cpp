@@ -91,8 +91,8 @@ FindingText FindingText::ofCertificate(const ClusterFinding &finding, const Clus
 
 FindingText FindingText::ofRelease(const ClusterFinding &finding)
 {
-    const Releases &releases = Releases::known();
-    const QVersionNumber version = releases.identify(finding.words);
+    const Releases &releases = Releases::builtInCatalog();
+    const QVersionNumber version = releases.parseKnownVersion(finding.words);
     if (finding.kind == ClusterFinding::Kind::UnknownRelease)
         return {
             .headline =
@@ -165,9 +165,9 @@ QString FindingText::effectOf(const ReleaseFault &fault)
 
 FindingText FindingText::ofUpgrade(const ClusterFinding &finding, const ClusterState &state)
 {
-    const Releases &releases = Releases::known();
-    const QVersionNumber version = releases.identify(finding.words);
-    const QVersionNumber target = releases.nextStep(version);
+    const Releases &releases = Releases::builtInCatalog();
+    const QVersionNumber version = releases.parseKnownVersion(finding.words);
+    const QVersionNumber target = releases.nextUpgradeVersion(version);
     const ReleaseLine *const line = releases.lineOf(version);
     const ReleaseLine *const next = releases.lineAfter(version);
     QStringList advice{tr("Save a snapshot, then upgrade one member at a time.")};

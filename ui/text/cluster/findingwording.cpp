@@ -35,7 +35,7 @@ FindingText FindingText::wording(const ClusterFinding &finding, const ClusterSta
     const QString running = tr("%1 of %2 voting members are up, and quorum needs %3.")
                                 .arg(quorum.up)
                                 .arg(quorum.voters)
-                                .arg(quorum.needed());
+                                .arg(quorum.votesNeeded());
     const auto limit = [](double seconds) { return MemberText::figure(Figure::LogSync, seconds); };
     const auto called = [](const QString &word, const QString &meaning, FindingText text) {
         text.word = word;
@@ -53,10 +53,11 @@ FindingText FindingText::wording(const ClusterFinding &finding, const ClusterSta
         return FindingText{.headline = headline,
                            .advice = advice,
                            .step = Step::CopySource,
-                           .source = Releases::known().securitySource};
+                           .source = Releases::builtInCatalog().securitySource};
     };
     const auto dated = [](FindingText text) {
-        text.advice += u' ' + tr("(Release data of %1.)").arg(Releases::known().date.toString(Qt::ISODate));
+        text.advice +=
+            u' ' + tr("(Release data of %1.)").arg(Releases::builtInCatalog().date.toString(Qt::ISODate));
         text.step = Step::CopySource;
         return text;
     };

@@ -33,13 +33,13 @@ QString QuorumText::summary(const ClusterState &state, const Scenario &scenario)
         quorum.unknown == 0
             ? tr("%n voting member(s), %1 up, quorum is %2.", nullptr, quorum.voters)
                   .arg(quorum.up)
-                  .arg(quorum.needed())
+                  .arg(quorum.votesNeeded())
             : tr("%n voting member(s), %1 up, %2 unknown, quorum is %3.", nullptr, quorum.voters)
                   .arg(quorum.up)
                   .arg(quorum.unknown)
-                  .arg(quorum.needed());
+                  .arg(quorum.votesNeeded());
     if (quorum.writes == Prediction::No)
-        return (quorum.up < quorum.needed()
+        return (quorum.up < quorum.votesNeeded()
                     ? tr("%1 Without quorum, writes fail until more members are up.")
                     : tr("%1 Writes fail until enough of them are connected and have a leader."))
             .arg(counts);
@@ -65,7 +65,7 @@ QString QuorumText::criticalMembers(const ClusterState &state)
 QString QuorumText::whyPredictionIsUnknown(const ClusterState &state)
 {
     const ClusterGraph graph = state.graph();
-    if (!graph.isComplete())
+    if (!graph.hasAllMembers())
         return tr("The member list is unavailable.");
     const std::vector<quint64> ids = votersWithUnknownLinks(graph);
     if (ids.empty())
@@ -105,7 +105,7 @@ QString QuorumText::peerUrls(const ClusterState &state, const ClusterGraph::Ends
     return sentences.join(u' ');
 }
 
-QString QuorumText::obstacles(const ClusterState &state, quint64 except)
+QString QuorumText::whyMemberChangeMayFail(const ClusterState &state, quint64 except)
 {
     std::vector<quint64> missing;
     for (const MemberState *one : state.missingVoters()) {

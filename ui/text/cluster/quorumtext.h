@@ -32,7 +32,7 @@ public:
     [[nodiscard]] static QString peerUrls(const ClusterState &state, const ClusterGraph::Ends &ends);
     /// Explains why etcd may reject a membership change, and how to fix that: voters that are down, or else a
     /// broken link. The member `except` is ignored. Empty if there is no obstacle.
-    [[nodiscard]] static QString obstacles(const ClusterState &state, quint64 except);
+    [[nodiscard]] static QString whyMemberChangeMayFail(const ClusterState &state, quint64 except);
     [[nodiscard]] static QString names(const ClusterState &state, const std::vector<quint64> &ids);
 };
 

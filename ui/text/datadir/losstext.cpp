@@ -61,7 +61,7 @@ QString LossText::shownKeys(const DatabaseLoss &loss)
                : tr("Certain keys (%1) and uncertain ones (%2) are shown together.").arg(certain, uncertain);
 }
 
-QString LossText::meaning(const DatabaseLoss &loss)
+QString LossText::keyCertaintyExplanation(const DatabaseLoss &loss)
 {
     QStringList sentences;
     if (loss.certainKeys > 0)
@@ -123,7 +123,7 @@ QString LossText::lostChecksum()
     return tr("The file is truncated. If it had a checksum, that is lost.");
 }
 
-QString LossText::applied(const SnapshotFacts &facts)
+QString LossText::appliedWalRequestsNote(const SnapshotFacts &facts)
 {
     if (facts.appliedRequests == 0)
         return {};
@@ -142,7 +142,7 @@ QString LossText::summary(const SnapshotFacts &facts, const MemberFiles *member)
     if (facts.loss)
         sentences << headline(*facts.loss, member) << shownKeys(*facts.loss);
     if (facts.appliedRequests > 0)
-        sentences += applied(facts);
+        sentences += appliedWalRequestsNote(facts);
     return sentences.join(u' ');
 }
 

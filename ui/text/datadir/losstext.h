@@ -32,14 +32,14 @@ public:
     /// Says whether the certain or the uncertain keys are shown, how many, and how many are hidden.
     [[nodiscard]] static QString shownKeys(const DatabaseLoss &loss);
     /// Explains what certain and uncertain keys of a damaged database are, and that keys may be missing.
-    [[nodiscard]] static QString meaning(const DatabaseLoss &loss);
+    [[nodiscard]] static QString keyCertaintyExplanation(const DatabaseLoss &loss);
     /// One sentence for each thing that is lost: bytes, pages, revisions, users, leases.
     [[nodiscard]] static QStringList details(const DatabaseLoss &loss);
     /// Says how many WAL requests were applied in memory. Empty if none were.
-    [[nodiscard]] static QString applied(const SnapshotFacts &facts);
+    [[nodiscard]] static QString appliedWalRequestsNote(const SnapshotFacts &facts);
 
-    /// Joins headline(), shownKeys() and applied(), for a message bar or a subcommand's stderr. Empty for an
-    /// intact database to which no WAL requests were applied.
+    /// Joins headline(), shownKeys() and appliedWalRequestsNote(), for a message bar or a subcommand's
+    /// stderr. Empty for an intact database to which no WAL requests were applied.
     [[nodiscard]] static QString summary(const SnapshotFacts &facts, const MemberFiles *member = nullptr);
 };
 

@@ -224,7 +224,7 @@ MemberFilesText::Card MemberFilesText::savedCard(const MemberFiles &files)
     return card;
 }
 
-MemberFilesText::Card MemberFilesText::asReported(Card card)
+MemberFilesText::Card MemberFilesText::withReportWording(Card card)
 {
     card.title.replace(u"The WAL"_s, u"The log"_s)
         .replace(u"is no WAL"_s, u"is no log"_s)

@@ -72,7 +72,7 @@ public:
     /// it counts the tab's certain and uncertain keys separately.
     [[nodiscard]] static Card savedCard(const MemberFiles &files);
     /// Restores the older phrases ("The log" for "The WAL") for a report, because scripts match them.
-    [[nodiscard]] static Card asReported(Card card);
+    [[nodiscard]] static Card withReportWording(Card card);
 };
 
 } // namespace etcdscope

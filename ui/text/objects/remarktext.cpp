@@ -27,7 +27,7 @@ public:
     {
     }
 
-    [[nodiscard]] QString ofOne() const
+    [[nodiscard]] QString textForOneObject() const
     {
         switch (m_object.remark) {
         case Remark::None:
@@ -101,7 +101,7 @@ public:
         return tr("The file's %1 does not decrypt it").arg(m_keyName);
     }
 
-    [[nodiscard]] QString ofSeveral() const
+    [[nodiscard]] QString textForSeveralObjects() const
     {
         switch (m_object.remark) {
         case Remark::None:
@@ -158,7 +158,7 @@ public:
         case Remark::NamespaceGone:
             break;
         }
-        return ofOne();
+        return textForOneObject();
     }
 
     [[nodiscard]] QString advice() const
@@ -247,12 +247,12 @@ private:
 
 QString remarkText(const PlannedObject &object)
 {
-    return RemarkText(object).ofOne();
+    return RemarkText(object).textForOneObject();
 }
 
 QString sharedRemarkText(const PlannedObject &object)
 {
-    return RemarkText(object).ofSeveral();
+    return RemarkText(object).textForSeveralObjects();
 }
 
 QString remarkAdvice(const PlannedObject &object)

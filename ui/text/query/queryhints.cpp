@@ -172,7 +172,7 @@ QList<QueryHint> queryHints(const Query &query, const QueryTally &tally)
             "The values are plain text or bytes, which have no fields. @value is the whole value.")};
     if (tally.matches > 0)
         return hints;
-    for (const JoinedValue &joined : query.joinedValues())
+    for (const JoinedValue &joined : query.literalsContainingAndOr())
         hints += hintWithQuery(HintWords::tr("“%1” was read as one value.").arg(shownQueryText(joined.value)),
                                query, joined.otherReading);
     if (comparesSecretData(query.root(), tally.seen))

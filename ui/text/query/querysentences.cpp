@@ -112,7 +112,8 @@ bool comparesNumbers(const QueryNode &node)
 {
     using enum QuerySubject::Kind;
     const QuerySubject::Kind kind = node.subject.kind;
-    const bool isAlwaysText = kind == Key || kind == Format || kind == Problem || node.subject.isOfObject();
+    const bool isAlwaysText =
+        kind == Key || kind == Format || kind == Problem || node.subject.isKubernetesObjectProperty();
     return !node.number.empty() && !isAlwaysText;
 }
 

@@ -80,7 +80,7 @@ QString undecidedText(const KeySearch &search)
 QString namesAndValuesText(const SearchResults &results, bool hasWords)
 {
     const qint64 all = results.fullSearch().rowCount();
-    const qint64 names = std::min(results.search().matches(), all);
+    const qint64 names = std::min(results.loadedKeySearch().matches(), all);
     return (hasWords ? SearchWords::tr("%1 and %2 have all words", "2 names, 3 values")
                      : SearchWords::tr("%1 and %2 match", "2 names, 3 values"))
         .arg(SearchWords::tr("%Ln name(s)", nullptr, int(names)),
@@ -169,7 +169,7 @@ QString scopeText(KeySpace &keys, const SearchResults &results, SearchReading::K
         parts +=
             SearchWords::tr("values as of %1, F5 reloads").arg(positionText(features, full.position().value));
     if (results.source() == SearchResults::Source::Server) {
-        parts << serverText(features, results.server()) << fullSearchText(keys, results);
+        parts << serverText(features, results.serverSearch()) << fullSearchText(keys, results);
     } else if (isComplete && !keys.feed().isComplete()) {
         parts << readingText(reading, pattern) << fullSearchText(keys, results) << limitText(keys);
     } else if (isComplete && results.searchesValues() && !results.isSearching()) {
@@ -177,11 +177,12 @@ QString scopeText(KeySpace &keys, const SearchResults &results, SearchReading::K
               << namesAndValuesText(results, hasWords);
         if (results.rowCount() < full.rowCount())
             parts += SearchWords::tr("%1 shown").arg(formatNumber(results.rowCount()));
-        parts << undecidedText(results.search()) << limitText(keys);
+        parts << undecidedText(results.loadedKeySearch()) << limitText(keys);
     } else {
-        parts << readingText(reading, pattern) << matchesText(results.search(), results.listsAll())
-              << (isComplete ? QString() : fullSearchText(keys, results)) << undecidedText(results.search())
-              << partText(keys) << limitText(keys);
+        parts << readingText(reading, pattern)
+              << matchesText(results.loadedKeySearch(), results.listsAllMatches())
+              << (isComplete ? QString() : fullSearchText(keys, results))
+              << undecidedText(results.loadedKeySearch()) << partText(keys) << limitText(keys);
     }
     parts.removeAll(QString());
     return parts.join(QStringLiteral(" · "));
@@ -209,7 +210,7 @@ QString noResultTitle(KeySpace &keys, const SearchResults &results)
     if (results.source() == SearchResults::Source::Loaded)
         return keys.feed().isComplete() ? SearchWords::tr("No matching keys")
                                         : SearchWords::tr("No matching loaded keys");
-    const PrefixSearch &server = results.server();
+    const PrefixSearch &server = results.serverSearch();
     if (server.error())
         return SearchWords::tr("The server could not be searched");
     return server.position().isValid() ? SearchWords::tr("No matching keys on the server")
@@ -219,7 +220,7 @@ QString noResultTitle(KeySpace &keys, const SearchResults &results)
 QString noResultText(KeySpace &keys, const SearchResults &results)
 {
     if (results.source() == SearchResults::Source::Server) {
-        const PrefixSearch &server = results.server();
+        const PrefixSearch &server = results.serverSearch();
         if (server.error())
             return errorText(*server.error());
         if (!server.position().isValid())
@@ -228,10 +229,10 @@ QString noResultText(KeySpace &keys, const SearchResults &results)
             .arg(shortPrefix(server.prefix()),
                  positionText(keys.store().features(), server.position().value));
     }
-    const QString searched = formatNumber(results.search().searched());
-    const QString text = shortenedSearch(results.search().matcher().pattern().text);
+    const QString searched = formatNumber(results.loadedKeySearch().searched());
+    const QString text = shortenedSearch(results.loadedKeySearch().matcher().pattern().text);
     QStringList sentences{SearchWords::tr("Searched for “%1”. Keys searched: %2.").arg(text, searched)};
-    if (const QString undecided = undecidedText(results.search()); !undecided.isEmpty())
+    if (const QString undecided = undecidedText(results.loadedKeySearch()); !undecided.isEmpty())
         sentences += undecided;
     if (!keys.feed().isComplete()) {
         sentences += partText(keys);

@@ -39,7 +39,7 @@ public:
         m_drawing.inWords.columns = {
             {tr("Figure")}, {tr("Member")}, {tr("Highest"), true}, {tr("First reached")}, {tr("Last"), true}};
         findTicks();
-        findMarks();
+        placeEventMarks();
         addLegend();
         for (const TimelineChart &chart : m_timeline.charts)
             addChart(chart);
@@ -110,7 +110,7 @@ private:
             m_ticks.push_back(time);
     }
 
-    void findMarks()
+    void placeEventMarks()
     {
         const double room = 16 + 14 * double(QString::number(m_timeline.events.size()).size());
         for (size_t i = 0; i < m_timeline.events.size(); ++i) {

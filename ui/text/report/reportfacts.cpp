@@ -95,7 +95,7 @@ void ReportFacts::captureSession(Session &session)
 void ReportFacts::captureLogs(const LogSet &set)
 {
     logs = set.digest();
-    logCopies = set.copies();
+    logCopies = set.pathsSkippedAsDuplicates();
     isReadingLogs = set.isReading();
     for (const LogSource &source : set.sources())
         logZones.insert(source.path, source.utcOffset.value_or(0));
@@ -117,9 +117,9 @@ void ReportFacts::captureTimeline(const TimelineSources &sources, TimeSpan span)
 
 void ReportFacts::captureUsage(const SessionUsage &of)
 {
-    usage = of.wholeReport();
+    usage = of.unfilteredReport();
     usageNotes = of.notes();
-    isUsageOld = of.isCompactedSince() || of.changedSizes();
+    isUsageOld = of.isCompactedSince() || of.memberStatusIfDbSizeChanged();
     usageFailure = of.survey() ? surveyFailureSentence(*of.survey()) : QString();
     if (hasTunnel && !usageFailure.isEmpty() && of.survey()->error())
         usageFailure.remove(withRawError({}, of.survey()->error()->detail));
@@ -164,7 +164,7 @@ QString ReportFacts::memberName(const QString &logged) const
 
 TimelineEvent ReportFacts::redactedEvent(TimelineEvent event) const
 {
-    event.isFolder = event.isFolder || !keyLevel.allows(event.key);
+    event.isFolder = event.isFolder || !keyLevel.showsWholeKey(event.key);
     event.key = keyLevel.cut(event.key);
     using enum TimelineEvent::Kind;
     // Remove the name of an app's leader: it comes from a key's value, and a report must not contain values.

@@ -62,14 +62,14 @@ std::vector<ReportFinding> storedFileFindings(const ReportFacts &facts)
                             ReportFilesText::tr("Extract the snapshot from this file before restoring it.")});
     if (file.loss) {
         QStringList sentences{LossText::headline(*file.loss, member.get()), LossText::shownKeys(*file.loss),
-                              LossText::meaning(*file.loss)};
+                              LossText::keyCertaintyExplanation(*file.loss)};
         if (!member) // for a data directory, one of the findings above already has these details
             sentences << LossText::details(*file.loss)
                       << ReportFilesText::tr("Details: %1.").arg(file.loss->detail);
         findings.push_back({u"db-loss"_s, member ? Warning : Critical, joinedSentences(sentences)});
     }
     if (file.appliedRequests > 0)
-        findings.push_back({u"requests-applied"_s, Note, LossText::applied(file)});
+        findings.push_back({u"requests-applied"_s, Note, LossText::appliedWalRequestsNote(file)});
     return findings;
 }
 
@@ -90,8 +90,9 @@ void addMemberFilesSection(ReportDocument &document, const ReportFacts &facts)
     ReportDocument::Table parts{
         {{ReportFilesText::tr("Files")}, {.title = ReportFilesText::tr("Details"), .isProse = true}}};
     for (const MemberFilesText::Card &card :
-         {MemberFilesText::databaseCard(files), MemberFilesText::asReported(MemberFilesText::logCard(files)),
-          MemberFilesText::asReported(MemberFilesText::savedCard(files))})
+         {MemberFilesText::databaseCard(files),
+          MemberFilesText::withReportWording(MemberFilesText::logCard(files)),
+          MemberFilesText::withReportWording(MemberFilesText::savedCard(files))})
         parts.rows += {card.title, joinedSentences({card.line, card.note}, u" · "_s)};
     document.addTable(parts);
 }

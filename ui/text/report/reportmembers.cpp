@@ -94,7 +94,8 @@ public:
         constexpr qsizetype maxRows = 100;
         std::map<std::tuple<QByteArray, QString, QString>, qint64> groups;
         for (const DifferingKey &key : result.keys)
-            ++groups[{level.elided(key.key), DiffText::oddMembers(result, key), DiffText::aspects(key)}];
+            ++groups[{level.elided(key.key), DiffText::oddMembers(result, key),
+                      DiffText::differingFieldNames(key)}];
         ReportDocument::Table table{{{.title = tr("Name"), .isProse = true},
                                      {tr("Keys"), true},
                                      {tr("Members that differ")},
@@ -120,7 +121,8 @@ public:
             document.addHeading(3, tr("Last comparison of the keys"));
             for (const QString &text :
                  {DiffText::verdict(*result), DiffText::scope(*result),
-                  QStringList(DiffText::gaps(*result) + DiffText::conclusions(*result)).join(u' ')}) {
+                  QStringList(DiffText::notComparedSentences(*result) + DiffText::conclusions(*result))
+                      .join(u' ')}) {
                 if (!text.isEmpty())
                     document.addParagraph(text);
             }

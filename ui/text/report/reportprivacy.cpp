@@ -37,14 +37,14 @@ QByteArray KeyLevel::cut(const QByteArray &key) const
     return name.left(allowedPrefixLength(name, *this));
 }
 
-bool KeyLevel::allows(const QByteArray &key) const
+bool KeyLevel::showsWholeKey(const QByteArray &key) const
 {
     return cut(key) == nameWithoutLogins(key);
 }
 
 QByteArray KeyLevel::elided(const QByteArray &key) const
 {
-    return allows(key) ? cut(key) : QByteArray(cut(key) + u"…"_s.toUtf8());
+    return showsWholeKey(key) ? cut(key) : QByteArray(cut(key) + u"…"_s.toUtf8());
 }
 
 QString KeyLevel::elidedMessage(const QString &message) const

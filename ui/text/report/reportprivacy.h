@@ -18,7 +18,7 @@ struct KeyLevel
 
     /// Keeps the first `levels` segments: 2 turns "/a/b/c" into "/a/b/". Returns nothing if `levels` is 0.
     [[nodiscard]] QByteArray cut(const QByteArray &key) const;
-    [[nodiscard]] bool allows(const QByteArray &key) const;
+    [[nodiscard]] bool showsWholeKey(const QByteArray &key) const;
     /// cut(), with "…" in place of the rest: "/a/b/…".
     [[nodiscard]] QByteArray elided(const QByteArray &key) const;
     /// Applies elided() to a log message that may contain a key, from the first word with a separator to the

@@ -37,10 +37,10 @@ public:
     static QString endTimeText(const ReportFacts &facts, const TimelineEvent &event)
     {
         QString time = facts.timeText(event.end);
-        if (event.ending() == TimelineEvent::Ending::Exact)
+        if (event.endTimeCertainty() == TimelineEvent::Ending::Exact)
             return time;
-        return (event.ending() == TimelineEvent::Ending::AtTheLatest ? tr("%1 at the latest")
-                                                                     : tr("%1 or later"))
+        return (event.endTimeCertainty() == TimelineEvent::Ending::AtTheLatest ? tr("%1 at the latest")
+                                                                               : tr("%1 or later"))
             .arg(time);
     }
 

@@ -34,7 +34,7 @@ public:
     static UsageCulprit culpritWithinKeyLevel(UsageReport report, KeyLevel level)
     {
         UsageRow *row = &report.root;
-        while (!row->children.empty() && level.allows(row->children.front().name))
+        while (!row->children.empty() && level.showsWholeKey(row->children.front().name))
             row = &row->children.front();
         row->children.clear();
         UsageCulprit culprit = culpritOf(report);
@@ -90,7 +90,8 @@ public:
                                      {tr("History"), true},
                                      {tr("Versions"), true}}};
         for (const UsageRow &row : rows) {
-            if (table.rows.size() < maxRows && (row.kind == UsageRow::Kind::Key || level.allows(row.name)))
+            if (table.rows.size() < maxRows &&
+                (row.kind == UsageRow::Kind::Key || level.showsWholeKey(row.name)))
                 table.rows += {shortName(level.elided(row.name)), formatSize(row.figures.currentBytes),
                                formatSize(row.figures.historyBytes()), formatNumber(row.figures.versions())};
         }

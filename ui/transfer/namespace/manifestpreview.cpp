@@ -104,8 +104,9 @@ ManifestPreview::ManifestPreview(QWidget *parent)
 {
     buildLayout();
     connect(m_forms, &QButtonGroup::idClicked, this, &ManifestPreview::refresh);
-    connect(m_showValues, &SecretButton::switched, this, &ManifestPreview::refresh);
-    connect(m_view, &ManifestView::masksCopied, this, &ManifestPreview::masksCopied);
+    connect(m_showValues, &SecretButton::maskingChanged, this, &ManifestPreview::refresh);
+    connect(m_view, &ManifestView::textWithMaskedSecretsCopied, this,
+            &ManifestPreview::textWithMaskedSecretsCopied);
     connect(m_nothing, &EmptyView::activated, this, &ManifestPreview::encryptionFileRequested);
     connect(m_facts, &FactsLabel::linkClicked, this, [this](qint64 revision) {
         if (object())
@@ -188,7 +189,7 @@ const PlannedObject *ManifestPreview::object() const
     return m_plan && m_selected.count == 1 ? &m_plan->objects[size_t(m_selected.first)] : nullptr;
 }
 
-bool ManifestPreview::showsStored() const
+bool ManifestPreview::showsObjectsAsStored() const
 {
     return m_forms->checkedId() == 1;
 }
@@ -202,14 +203,14 @@ void ManifestPreview::refresh()
         m_showValues->hide();
         m_dropped->setText(m_plan ? tr("Select an object to see which fields its manifest omits.")
                                   : QString());
-        if (m_plan && showsStored())
+        if (m_plan && showsObjectsAsStored())
             return showNothing(tr("No object selected"), tr("Expand a kind and select an object."));
         return showFile(m_file.get());
     }
-    showFile(showsStored() || !m_ticked.testBit(m_selected.first) ? nullptr : m_file.get());
+    showFile(showsObjectsAsStored() || !m_ticked.testBit(m_selected.first) ? nullptr : m_file.get());
     m_readingObject = onWorker(
         this,
-        [plan = m_plan, index = m_selected.first, ticked = m_ticked, isStored = showsStored(),
+        [plan = m_plan, index = m_selected.first, ticked = m_ticked, isStored = showsObjectsAsStored(),
          showsValues = m_showValues->showsValues()] {
             return isStored ? previewOfStored(*plan, index, showsValues)
                             : previewOfManifest(*plan, index, showsValues, ticked);
@@ -227,7 +228,8 @@ void ManifestPreview::showHead()
                                        : one->name);
     m_name->setVisible(one != nullptr);
     const bool canRestore = one && one->advice != PlannedObject::Advice::Impossible;
-    m_advice->setText(canRestore || (one && showsStored() && !one->problem) ? remarkAdvice(*one) : QString());
+    m_advice->setText(canRestore || (one && showsObjectsAsStored() && !one->problem) ? remarkAdvice(*one)
+                                                                                     : QString());
     QList<Fact> facts;
     if (one && !m_ticked.testBit(m_selected.first))
         facts.append({tr("not in the file"), {}});

@@ -47,7 +47,7 @@ public:
 signals:
     /// The file for the last setFile() has been generated. Secret values are masked in its text.
     void fileMade(const etcdscope::ManifestFile &file);
-    void masksCopied();
+    void textWithMaskedSecretsCopied();
     void encryptionFileRequested();
     void revisionRequested(const QByteArray &key, qint64 revision);
 
@@ -60,7 +60,7 @@ private:
     void showObject(const PreviewedObject &shown);
     void showNothing(const QString &title, const QString &explanation, const QString &button = {});
     [[nodiscard]] const PlannedObject *object() const;
-    [[nodiscard]] bool showsStored() const;
+    [[nodiscard]] bool showsObjectsAsStored() const;
 
     const RevisionClock *m_clock = nullptr;
     QLabel *m_kind;

@@ -177,7 +177,7 @@ void ManifestView::copy()
         text.prepend(QLatin1String("# ") + tr("Secret values are masked.") + u'\n');
     copyShownText(text);
     if (hasMasks)
-        emit masksCopied();
+        emit textWithMaskedSecretsCopied();
 }
 
 void ManifestView::paintEvent(QPaintEvent *event)

@@ -42,7 +42,7 @@ public:
     void copy();
 
 signals:
-    void masksCopied();
+    void textWithMaskedSecretsCopied();
 
 protected:
     void paintEvent(QPaintEvent *event) override;

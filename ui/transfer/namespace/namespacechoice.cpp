@@ -89,7 +89,7 @@ void NamespaceChoice::buildSourceRow()
     open->setObjectName(QStringLiteral("namespaceOpenSnapshot"));
     open->setAutoDefault(true);
     row->parts().addWidget(open);
-    connect(open, &QPushButton::clicked, this, &NamespaceChoice::snapshotWanted);
+    connect(open, &QPushButton::clicked, this, &NamespaceChoice::openSnapshotRequested);
 }
 
 void NamespaceChoice::buildNameRow()
@@ -176,8 +176,8 @@ void NamespaceChoice::showReaderState()
 void NamespaceChoice::fillNames()
 {
     const QSignalBlocker quiet(m_name);
-    const QByteArrayList lost = m_reader.lostNames();
-    QByteArrayList others = m_reader.otherNames();
+    const QByteArrayList lost = m_reader.lostNamespaces();
+    QByteArrayList others = m_reader.namespacesNotLost();
     const QByteArray &chosen = m_reader.name();
     if (!chosen.isEmpty() && !lost.contains(chosen) && !others.contains(chosen))
         others += chosen;

@@ -42,7 +42,7 @@ public:
     void setCount(qsizetype ticked, qsizetype all);
 
 signals:
-    void snapshotWanted();
+    void openSnapshotRequested();
 
 private:
     void buildSourceRow();

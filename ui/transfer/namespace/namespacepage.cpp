@@ -65,20 +65,20 @@ NamespacePage::NamespacePage(OpenTabs &openTabs, KeySpace &keys, const ApiServer
     connect(&m_progress, &QTimer::timeout, this, &NamespacePage::explainEmptyList);
     connect(m_reader, &NamespaceReader::changed, this, &NamespacePage::showReaderState);
     connect(m_model, &PlanModel::tickedChanged, this, &NamespacePage::showCheckedObjects);
-    connect(m_list, &PlanView::chosen, m_preview, &ManifestPreview::select);
+    connect(m_list, &PlanView::objectsSelected, m_preview, &ManifestPreview::select);
     connect(m_empty, &EmptyView::activated, this, &NamespacePage::runNextStep);
-    connect(m_choice, &NamespaceChoice::snapshotWanted, this, &NamespacePage::openSnapshotDialog);
+    connect(m_choice, &NamespaceChoice::openSnapshotRequested, this, &NamespacePage::openSnapshotDialog);
     connect(m_preview, &ManifestPreview::fileMade, m_saveBar, &ManifestSaveBar::showFileFacts);
     connect(m_preview, &ManifestPreview::encryptionFileRequested, m_encryption,
             &EncryptionChooser::chooseFile);
-    connect(m_preview, &ManifestPreview::masksCopied, this, [this] {
+    connect(m_preview, &ManifestPreview::textWithMaskedSecretsCopied, this, [this] {
         m_message->showMessage(Severity::Warning,
                                tr("Secret values were copied masked. Save the file to get them."));
     });
     connect(m_preview, &ManifestPreview::revisionRequested, this, [this](const QByteArray &key, qint64 at) {
         Workspace::lead(this, ToPast{.item = key, .revision = at});
     });
-    connect(&prefixes, &ApiServerPrefixes::changed, this, &NamespacePage::applyPrefixes);
+    connect(&prefixes, &ApiServerPrefixes::scanResultChanged, this, &NamespacePage::applyPrefixes);
     connect(&keys.preferences(), &Preferences::changed, this, &NamespacePage::reloadIfEncryptionChanged);
     connect(&keys.preferences(), &Preferences::encryptionFileChanged, this, &NamespacePage::updateLayout);
     connect(&keys.feed(), &LiveFeed::historyReplaced, this, [this] { showRequest({}); });
@@ -187,7 +187,8 @@ void NamespacePage::showReaderState()
         m_progress.stop();
     }
     if (plan != m_model->plan()) {
-        m_model->setPlan(plan, m_reader->existing(), m_reader->clusterName(), m_reader->isCompared());
+        m_model->setPlan(plan, m_reader->objectsStillInCluster(), m_reader->clusterName(),
+                         m_reader->isComparedWithLiveCluster());
         warnOfPlan();
     }
     const bool hasObjects = plan && !plan->objects.empty();
@@ -211,7 +212,7 @@ void NamespacePage::showCheckedObjects()
         const PlannedObject &one = plan->objects[size_t(i)];
         const bool lacksKey =
             one.problem == DecryptionProblem::NoKeys || one.problem == DecryptionProblem::MissingKey;
-        if (one.advice == PlannedObject::Advice::Impossible && !m_reader->existing().testBit(i))
+        if (one.advice == PlannedObject::Advice::Impossible && !m_reader->objectsStillInCluster().testBit(i))
             ++(lacksKey ? missing.withoutKey : missing.others);
     }
     m_choice->setCount(ticked.count(true), ticked.size());
@@ -256,8 +257,8 @@ void NamespacePage::explainEmptyList()
     using enum NamespaceReader::State;
     const QString name = shortName(m_reader->name());
     if (m_reader->prefixes().isEmpty()) {
-        showEmptyMessage(m_apiServerPrefixes.isKnown() ? tr("No Kubernetes objects found")
-                                                       : tr("Looking for Kubernetes objects…"),
+        showEmptyMessage(m_apiServerPrefixes.hasScanSucceeded() ? tr("No Kubernetes objects found")
+                                                                : tr("Looking for Kubernetes objects…"),
                          m_apiServerPrefixes.error() ? errorText(*m_apiServerPrefixes.error()) : QString());
     } else if (m_reader->state() == Reading) {
         const qint64 objects = m_reader->objectsRead();
@@ -275,7 +276,7 @@ void NamespacePage::explainEmptyList()
         showEmptyMessage(tr("Namespace %1 not found").arg(name),
                          tr("Choose a revision or a snapshot from before its deletion."),
                          NextStep::OpenSnapshot);
-    } else if (const QByteArrayList lost = m_reader->lostNames(); !lost.isEmpty()) {
+    } else if (const QByteArrayList lost = m_reader->lostNamespaces(); !lost.isEmpty()) {
         showEmptyMessage(
             tr("No namespace selected"),
             tr("The history still has %Ln deleted namespace(s), at the top of the list. Save the file "

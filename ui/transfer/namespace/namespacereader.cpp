@@ -103,8 +103,9 @@ void NamespaceReader::read()
     m_plan.reset();
     std::vector<std::function<Call<void>()>> steps;
     for (const auto step :
-         {&NamespaceReader::findDeleted, &NamespaceReader::findRevision, &NamespaceReader::listNames,
-          &NamespaceReader::findCluster, &NamespaceReader::compareNames, &NamespaceReader::readPlan,
+         {&NamespaceReader::lookUpDeletedNamespaces, &NamespaceReader::lookUpRevisionBeforeDeletion,
+          &NamespaceReader::listNames, &NamespaceReader::findMatchingLiveCluster,
+          &NamespaceReader::compareNamespacesWithCluster, &NamespaceReader::readPlan,
           &NamespaceReader::compareObjects})
         steps.emplace_back(std::bind_front(step, this));
     m_reading = inSequence(this, steps).then(this, [this](const Result<void> &outcome) { finish(outcome); });
@@ -172,7 +173,7 @@ Call<void> NamespaceReader::readHistory()
                         [this](const HistorySpan &span) { m_history = span; });
 }
 
-Call<void> NamespaceReader::findDeleted()
+Call<void> NamespaceReader::lookUpDeletedNamespaces()
 {
     if (m_deleted || !isLive())
         return skippedStep();
@@ -184,7 +185,7 @@ Call<void> NamespaceReader::findDeleted()
     return optionalStep(inSequence(this, {[this] { return readHistory(); }, find}));
 }
 
-Call<void> NamespaceReader::findRevision()
+Call<void> NamespaceReader::lookUpRevisionBeforeDeletion()
 {
     if (!m_seenAt.isValid())
         return skippedStep();
@@ -218,7 +219,7 @@ Call<void> NamespaceReader::listNames()
 
 /// Finds the open tab that has the same Kubernetes cluster as this snapshot. A tab whose server does not
 /// respond counts as a different cluster.
-Call<void> NamespaceReader::findCluster()
+Call<void> NamespaceReader::findMatchingLiveCluster()
 {
     if (m_isListed || isLive())
         return skippedStep();
@@ -239,7 +240,7 @@ Call<void> NamespaceReader::findCluster()
     return chained<void>(readClusterUid(m_keys.store(), sourceAt(m_revision)), this, ask);
 }
 
-Call<void> NamespaceReader::compareNames()
+Call<void> NamespaceReader::compareNamespacesWithCluster()
 {
     if (m_isListed)
         return skippedStep();
@@ -255,7 +256,7 @@ Call<void> NamespaceReader::compareNames()
 Call<void> NamespaceReader::readPlan()
 {
     m_isListed = true;
-    const QByteArrayList lost = m_name.isEmpty() && m_phases ? lostNames() : QByteArrayList();
+    const QByteArrayList lost = m_name.isEmpty() && m_phases ? lostNamespaces() : QByteArrayList();
     if (const auto first = std::ranges::find_first_of(lost, m_names); first != lost.end())
         m_name = *first;
     emit changed();
@@ -296,7 +297,7 @@ NamespaceReader::Fate NamespaceReader::statusInCluster(const QByteArray &name) c
                                                   : Fate::Lost;
 }
 
-QByteArrayList NamespaceReader::lostNames() const
+QByteArrayList NamespaceReader::lostNamespaces() const
 {
     QByteArrayList names = m_names + (m_deleted ? m_deleted->keys() : QByteArrayList());
     names.removeIf([this](const QByteArray &name) { return statusInCluster(name) < Fate::Terminating; });
@@ -305,7 +306,7 @@ QByteArrayList NamespaceReader::lostNames() const
     return names;
 }
 
-QByteArrayList NamespaceReader::otherNames() const
+QByteArrayList NamespaceReader::namespacesNotLost() const
 {
     QByteArrayList names = m_names;
     names.removeIf([this](const QByteArray &name) { return statusInCluster(name) >= Fate::Terminating; });

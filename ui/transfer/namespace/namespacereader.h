@@ -41,8 +41,8 @@ public:
 
     // The next five functions cancel any running read and start a new one.
 
-    /// Discards all earlier results. `revision` 0 = the newest. If `name` is empty, the first of lostNames()
-    /// that exists at that revision is chosen. See TransferRequest for `isBeforeDeletion`.
+    /// Discards all earlier results. `revision` 0 = the newest. If `name` is empty, the first of
+    /// lostNamespaces() that exists at that revision is chosen. See TransferRequest for `isBeforeDeletion`.
     void start(const QByteArrayList &prefixes, qint64 revision, const QByteArray &name,
                bool isBeforeDeletion = false);
     void refresh();
@@ -66,10 +66,10 @@ public:
     [[nodiscard]] const Error &error() const { return m_error; }
     [[nodiscard]] HistorySpan history() const { return m_history; }
 
-    /// lostNames() are the namespaces that are deleted or terminating in the live cluster, and otherNames()
-    /// are the rest. Both are in byte order.
-    [[nodiscard]] QByteArrayList lostNames() const;
-    [[nodiscard]] QByteArrayList otherNames() const;
+    /// lostNamespaces() are the namespaces that are deleted or terminating in the live cluster, and
+    /// namespacesNotLost() are the rest. Both are in byte order.
+    [[nodiscard]] QByteArrayList lostNamespaces() const;
+    [[nodiscard]] QByteArrayList namespacesNotLost() const;
     [[nodiscard]] Fate statusInCluster(const QByteArray &name) const;
     /// The tab name of the live cluster that is compared with; empty if none is open.
     [[nodiscard]] const QString &clusterName() const { return m_clusterName; }
@@ -79,9 +79,12 @@ public:
     /// Null unless the state is Finished and a namespace is chosen.
     [[nodiscard]] SharedPlan plan() const { return m_state == State::Finished ? m_plan : nullptr; }
     /// A bit for each object of plan(), set if it exists in the live cluster and is not about to be deleted.
-    [[nodiscard]] const QBitArray &existing() const { return m_existing; }
-    /// Whether the comparison with the live cluster succeeded, so that existing() is reliable.
-    [[nodiscard]] bool isCompared() const { return m_cluster && m_phases && !m_comparisonError; }
+    [[nodiscard]] const QBitArray &objectsStillInCluster() const { return m_existing; }
+    /// Whether the comparison with the live cluster succeeded, so that objectsStillInCluster() is reliable.
+    [[nodiscard]] bool isComparedWithLiveCluster() const
+    {
+        return m_cluster && m_phases && !m_comparisonError;
+    }
 
 signals:
     /// The state or a result has changed. It is not emitted when only objectsRead() grows.
@@ -97,11 +100,11 @@ private:
 
     // The steps of read(). Each does nothing if its result is known or not needed.
     [[nodiscard]] Call<void> readHistory();
-    [[nodiscard]] Call<void> findDeleted();
-    [[nodiscard]] Call<void> findRevision();
+    [[nodiscard]] Call<void> lookUpDeletedNamespaces();
+    [[nodiscard]] Call<void> lookUpRevisionBeforeDeletion();
     [[nodiscard]] Call<void> listNames();
-    [[nodiscard]] Call<void> findCluster();
-    [[nodiscard]] Call<void> compareNames();
+    [[nodiscard]] Call<void> findMatchingLiveCluster();
+    [[nodiscard]] Call<void> compareNamespacesWithCluster();
     [[nodiscard]] Call<void> readPlan();
     [[nodiscard]] Call<void> compareObjects();
 
@@ -113,15 +116,17 @@ private:
     QByteArrayList m_prefixes;
     qint64 m_revision = 0;
     QByteArray m_name;
-    // A revision at which the namespace existed. Valid until findRevision() has searched from there.
+    // A revision at which the namespace existed. Valid until lookUpRevisionBeforeDeletion() has searched from
+    // there.
     Position m_seenAt;
-    bool m_isRevisionFound = false; // findRevision() chose m_revision; the user did not type it
+    bool m_isRevisionFound =
+        false; // lookUpRevisionBeforeDeletion() chose m_revision; the user did not type it
 
     HistorySpan m_history;
     std::optional<QMap<QByteArray, Position>> m_deleted;
     bool m_isListed = false;
     QByteArrayList m_names;
-    QList<KeySpace *> m_asked; // the clusters that findCluster() has asked; never dereferenced
+    QList<KeySpace *> m_asked; // the clusters that findMatchingLiveCluster() has asked; never dereferenced
     QPointer<KeySpace> m_cluster;
     QString m_clusterName;
     std::optional<NamespacePhases> m_phases;

@@ -125,7 +125,7 @@ void PlanView::currentChanged(const QModelIndex &current, const QModelIndex &pre
         return;
     m_selectedKey =
         current.parent().isValid() ? m_model.plan()->objects[size_t(objects.first)].key : QByteArray();
-    emit chosen(objects);
+    emit objectsSelected(objects);
 }
 
 /// Repaints the viewport if several rows change. QTreeView would look up each row, slow for thousands.

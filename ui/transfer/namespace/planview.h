@@ -19,7 +19,7 @@ public:
     PlanView(PlanModel &model, QWidget *parent);
 
 signals:
-    void chosen(etcdscope::PlanRange objects);
+    void objectsSelected(etcdscope::PlanRange objects);
 
 protected:
     void drawRow(QPainter *painter, const QStyleOptionViewItem &option,
