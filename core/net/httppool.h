@@ -30,7 +30,7 @@ private:
     explicit HttpPool(QNetworkAccessManager &owner);
     [[nodiscard]] bool isFreeFor(const QByteArray &origin) const;
 
-    QHash<QByteArray, QPointer<QNetworkReply>> m_lastReplies; // by origin
+    QHash<QByteArray, QPointer<QNetworkReply>> m_lastReplies; // by "host:port"
 };
 
 } // namespace etcdscope

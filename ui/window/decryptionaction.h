@@ -33,7 +33,7 @@ private:
     SessionView &m_view;
     QAction *m_action;
     QAction *m_stop;
-    bool m_saysSuccess = false; // the user has just chosen a file, so confirm it once it is loaded
+    bool m_saysSuccess = false; // the user has asked to decrypt, so confirm the next file that loads
 };
 
 } // namespace etcdscope
