@@ -34,7 +34,8 @@ public:
 private:
     [[nodiscard]] Call<void> loadKeyFromKeychain(const QUuid &id, Prompting prompting);
     [[nodiscard]] Call<void> loadOrCreateEncryptionKey(Prompting prompting);
-    /// Calls `begin`, or joins the running request with the same `id`. provideKey() uses the null id.
+    /// Calls `begin`, or joins the running request with the same `id`. loadOrCreateEncryptionKey() uses the
+    /// null id.
     [[nodiscard]] Call<void> startOrJoinKeyRequest(const QUuid &id, const std::function<void()> &begin);
     void finishKeyRequest(const QUuid &id, const Result<void> &result);
     /// Fails with NotFound if the keychain answers but does not have this key.

@@ -248,7 +248,8 @@ std::vector<MatchingLine> QueryMatcher::matchingLines(const QueriedKey &key, qsi
     d->budget.restart();
     // The position of a problem refers to the stored bytes, so @problem does not use the UTF-8 copy.
     QueriedValue &shown = d->query.uses(QuerySubject::Kind::Problem) ? d->value : d->value.inUtf8();
-    return matchingLines(shown, d->plain && d->searchesValues ? &*d->plain : nullptr, reasons, most);
+    return etcdscope::matchingLines(shown, d->plain && d->searchesValues ? &*d->plain : nullptr, reasons,
+                                    most);
 }
 
 MatchingLine QueryMatcher::excerpt(const QueriedKey &key)

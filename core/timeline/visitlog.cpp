@@ -51,14 +51,14 @@ VisitLog::VisitLog(Link &link, const QString &path)
     if (path.isEmpty())
         m_file->disallowSaving();
     const LiveFeed &feed = link.keys().feed();
-    connect(&feed, &LiveFeed::stateChanged, this, &VisitLog::applyFeedState);
+    connect(&feed, &LiveFeed::stateChanged, this, &VisitLog::updateLastSeenFromFeed);
     connect(&feed, &LiveFeed::positionChanged, this, &VisitLog::updatePresentVisit);
     connect(&feed, &LiveFeed::historyReplaced, this, &VisitLog::beginNewVisit);
     connect(&link.pulse(), &StorePulse::changed, this, &VisitLog::applyMemberStatus);
     connect(&m_timer, &QTimer::timeout, this, &VisitLog::synchronizeFile);
     m_timer.start(30'000);
     synchronizeFile();
-    applyFeedState();
+    updateLastSeenFromFeed();
     applyMemberStatus();
 }
 
@@ -180,7 +180,7 @@ void VisitLog::applyFileResult(const Exchange &result)
     emit visitsChanged();
 }
 
-void VisitLog::applyFeedState()
+void VisitLog::updateLastSeenFromFeed()
 {
     const LiveFeed &feed = m_link.keys().feed();
     const QByteArray scope = scopeOfRanges(feed.ranges());

@@ -65,7 +65,7 @@ private:
                                                 const QSet<QUuid> &restored);
     void synchronizeFile();
     void applyFileResult(const Exchange &result);
-    void applyFeedState();
+    void updateLastSeenFromFeed();
     void applyMemberStatus();
     void beginNewVisit();
     void updatePresentVisit();

@@ -144,7 +144,8 @@ bool HistoryEstimate::deferIfHotKey(const EntryBatch &batch, qsizetype i, const 
     // Rank keys by estimated history size. Add a page per version, as a small value may once have been large.
     const double weight = double(revisions) * (double(batch.at(i).valueSize) + assumedPageBytes);
     const bool isFull = m_hot.size() == maxHotKeys;
-    // Replace the last hot key only with one that weighs 25 % more, because each endRun() costs memory.
+    // Replace the last hot key only with one that weighs 25 % more, because each endRunOfSortedKeys() costs
+    // memory.
     if (isFull && weight < 1.25 * m_hot.back().weight)
         return false;
     m_collector.endRunOfSortedKeys();

@@ -45,7 +45,7 @@ QByteArray KnownManagers::lastFieldManagerOf(const QByteArray &key)
         });
     known.call.then(this, [this, &known](const Result<QByteArray> &name) {
         if (name && std::exchange(known.name, *name) != *name)
-            emit cachedManagerChanged();
+            emit lastFieldManagerChanged();
     });
     return known.name;
 }

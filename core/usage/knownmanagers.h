@@ -23,11 +23,11 @@ public:
     ~KnownManagers() override = default;
 
     /// Returns the cached manager, or empty. If necessary it starts a read, which may emit
-    /// cachedManagerChanged().
+    /// lastFieldManagerChanged().
     [[nodiscard]] QByteArray lastFieldManagerOf(const QByteArray &key);
 
 signals:
-    void cachedManagerChanged();
+    void lastFieldManagerChanged();
 
 private:
     struct Known

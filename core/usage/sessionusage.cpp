@@ -346,7 +346,8 @@ public:
 SessionUsage::SessionUsage(Session &session)
     : d(std::make_unique<Private>(*this, session))
 {
-    connect(&d->managers, &KnownManagers::cachedManagerChanged, this, &SessionUsage::liveStatisticsUpdated);
+    connect(&d->managers, &KnownManagers::lastFieldManagerChanged, this,
+            &SessionUsage::liveStatisticsUpdated);
 }
 
 SessionUsage::~SessionUsage()

@@ -60,7 +60,7 @@ UsageCulprit culpritOf(const UsageReport &report)
            standsOut(row->children.front().figures.storedBytes()))
         row = &row->children.front();
     if (report.isKubernetes && isOnlyApiServerPrefix(report, row->name))
-        row = &report.root; // a folder such as /registry/ holds everything, so do not name it
+        row = &report.root; // the API server's prefix, such as /registry/, holds all objects
     UsageCulprit culprit = largestPartOf(row == &report.root ? report.total : row->figures);
     culprit.name = row->name;
     culprit.isFolder = row->kind == UsageRow::Kind::Folder;

@@ -211,7 +211,7 @@ void KeyBrowser::keyPressEvent(QKeyEvent *event)
     if (event->key() == Qt::Key_F3)
         step(!(event->modifiers() & Qt::ShiftModifier));
     else if (event->key() == Qt::Key_Escape && m_keys.feed().state() == LiveFeed::State::Loading)
-        m_keys.feed().cancelReading(); // Escape stops the loading even while the search field has the focus
+        m_keys.feed().cancelReading(); // Escape also stops the loading from an empty search field
     else
         QWidget::keyPressEvent(event);
 }
