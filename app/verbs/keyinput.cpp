@@ -72,7 +72,7 @@ KeyInput::KeyInput(Request request, Console &console, InputAccount &account, std
     } else if (PipeCopy::canCopy(path)) {
         m_pipe = std::make_shared<PipeCopy>();
         m_opening = onWorker(
-            this, [pipe = m_pipe, path] { return pipe->fill(path); },
+            this, [pipe = m_pipe, path] { return pipe->copyPipeToFile(path); },
             [this, path](const std::optional<SnapshotFault> &fault) {
                 fault ? m_console.fail(verbFaultSentence(*fault, path)) : openPath(m_pipe->path());
             });

@@ -73,9 +73,7 @@ QList<KeyCommand> KeyCommands::findCommands()
          .shortcut = Qt::CTRL | Qt::Key_R,
          .places = {MenuBar},
          .whyNot =
-             [](const KeyContext &c) {
-                 return c.features().changes ? refusalIfValueUnreadable(c) : unchangeableText();
-             },
+             [](const KeyContext &c) { return c.features().changes ? needsEditor(c) : unchangeableText(); },
          .run = [](const KeyContext &c) { c.replace.replaceInValue(); }},
         {.id = "keys.replaceInKeys",
          .text = tr("Replace in Keys…"),

@@ -37,7 +37,7 @@ QString KeyCommands::needsStoredKey(const KeyContext &context)
     return context.target.isDirectory() ? tr("This is a folder, not a key.") : needsStoredRow(context);
 }
 
-QString KeyCommands::refusalIfValueUnreadable(const KeyContext &context)
+QString KeyCommands::needsEditor(const KeyContext &context)
 {
     return context.page.refusals().read;
 }

@@ -83,7 +83,7 @@ private:
     static QString needsStoredRow(const KeyContext &context);
     /// Like needsStoredRow(), but refuses a single folder.
     static QString needsStoredKey(const KeyContext &context);
-    static QString refusalIfValueUnreadable(const KeyContext &context);
+    static QString needsEditor(const KeyContext &context);
 
     /// Returns `commands`, with `section` and `effect` filled in where a command has not set them.
     static QList<KeyCommand> withDefaults(QList<KeyCommand> commands, MenuSection section,
