@@ -118,3 +118,14 @@ etcdscope_bench(bench_salvage etcdscope_snapshot)
 foreach(bench apps changes coordination estimate keeping objects tables time)
   target_link_libraries(bench_${bench} PRIVATE etcdscope_timeline)
 endforeach()
+
+# For the script `instructions`. It needs no cluster, and prints no figures itself.
+etcdscope_bench(bench_instructions etcdscope_transfer etcdscope_query etcdscope_keys etcdscope_snapshot etcdscope_rpc
+                etcdscope_values)
+if(ETCDSCOPE_LINKS_WITH_MOLD) # Valgrind 3.19 can fail to read the symbols of a program that mold has linked
+  target_link_options(bench_instructions PRIVATE -fuse-ld=bfd)
+endif()
+file(CONFIGURE OUTPUT "${CMAKE_BINARY_DIR}/toolchain.json" CONTENT [[
+{"compiler": "@CMAKE_CXX_COMPILER_ID@ @CMAKE_CXX_COMPILER_VERSION@", "qt": "@Qt6_VERSION@",
+ "architecture": "@CMAKE_SYSTEM_PROCESSOR@"}
+]] @ONLY)
