@@ -5,6 +5,7 @@
 
 #include <QByteArrayList>
 #include <QObject>
+#include <QPointer>
 #include <QSet>
 #include <QTimer>
 
@@ -55,7 +56,7 @@ private:
     WorkspaceRail &m_rail;
     const QByteArrayList m_pages;
     QSet<int> m_marked; // the indexes of the rail entries that show an alert from m_alerting
-    AlertingWorkspace *m_alerting = nullptr;
+    QPointer<AlertingWorkspace> m_alerting; // a closing tab deletes its pages before this object
     Alert m_filesAlert; // about a damaged snapshot or data directory; hides m_alerting's alert
     SessionSummary m_summary;
     QTimer m_update;
