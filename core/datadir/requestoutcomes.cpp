@@ -144,7 +144,8 @@ private:
     }
 
     /// The first pass: narrows the revision bounds from the newest entry to the oldest. It also visits
-    /// unapplied entries, as etcd 3.4 stores alarm and user changes without raising its applied index.
+    /// unapplied entries, as etcd 3.4 stores alarms, and user changes before 3.4.8, without raising its
+    /// applied index.
     [[nodiscard]] bool narrowRevisionBoundsBackwards()
     {
         const Accounts &accounts = m_files.contents->accounts;
