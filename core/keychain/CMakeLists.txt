@@ -11,3 +11,9 @@ etcdscope_room(
   LIBRARIES
   Qt6Keychain::Qt6Keychain
   $<$<BOOL:${ETCDSCOPE_FREEDESKTOP}>:Qt6::DBus>)
+# Before 0.14.2, QtKeychain does not know Plasma 6, and uses the Secret Service there instead of KWallet.
+if(Qt6Keychain_VERSION VERSION_LESS 0.14.2)
+  target_compile_definitions(etcdscope_keychain PRIVATE ETCDSCOPE_NEWEST_KWALLET=5)
+else()
+  target_compile_definitions(etcdscope_keychain PRIVATE ETCDSCOPE_NEWEST_KWALLET=6)
+endif()

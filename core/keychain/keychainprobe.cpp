@@ -101,7 +101,7 @@ Call<void> checkSecretService(QObject *context, const KeychainProbe::Query &quer
 Call<void> checkDesktop(QObject *context, const KeychainProbe::Query &query)
 {
     const int plasma = qEnvironmentVariableIntValue("KDE_SESSION_VERSION");
-    if (plasma == 0)
+    if (plasma == 0 || plasma > ETCDSCOPE_NEWEST_KWALLET)
         return checkSecretService(context, query);
     const auto walletCall = [daemon = u"kwalletd%1"_s.arg(plasma)](const QString &method) {
         return QDBusMessage::createMethodCall(u"org.kde."_s + daemon, u"/modules/"_s + daemon,

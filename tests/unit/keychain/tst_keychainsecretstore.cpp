@@ -161,6 +161,19 @@ private slots:
         QCOMPARE(wallet.refused.load(), 0);
     }
 
+    /// Whether QtKeychain uses KWallet on Plasma 6 depends on its version, so the library is the judge.
+    void plasma6AsksTheKeychainThatIsUsed()
+    {
+        qputenv("XDG_CURRENT_DESKTOP", "KDE");
+        qputenv("KDE_SESSION_VERSION", "6");
+        const CountingService wallet(QStringLiteral("org.kde.kwalletd6"));
+        KeychainProbe probe;
+        const bool asksWallet = endsLocked(probe.checkAccessNeedsNoPrompt({}));
+        KeychainSecretStore store;
+        QVERIFY(wait(store.with(Prompting::Allowed).read({QUuid::createUuid(), SecretKind::Password})));
+        QCOMPARE(asksWallet, wallet.refused > 0);
+    }
+
     void secretsAreKept()
     {
         QProcess daemon;
@@ -220,6 +233,7 @@ private slots:
     void secretsAreKept();
     void onlyARequestedCallPrompts();
     void aClosedWalletIsLocked() { runOnABus("aClosedWalletIsLocked"); }
+    void plasma6AsksTheKeychainThatIsUsed() { runOnABus("plasma6AsksTheKeychainThatIsUsed"); }
 
 private:
     void runOnABus(const char *function);
