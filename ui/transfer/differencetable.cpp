@@ -72,7 +72,8 @@ protected:
     }
 
 private:
-    /// Paints the key with its folder path in a muted color. A narrow column elides the start of the path.
+    /// Paints the key with its folder path in a muted color. A narrow column shortens the path and the name
+    /// apart, because keys such as `web/config.yaml` and `db/config.yaml` differ only in their folder.
     void paintKey(QPainter &painter, QStyleOptionViewItem option, const QModelIndex &index) const
     {
         initStyleOption(&option, index);
@@ -91,18 +92,20 @@ private:
         const QFontMetrics metrics(monospaceFont());
         QRect room =
             style.subElementRect(QStyle::SE_ItemViewItemText, &option, option.widget).adjusted(4, 0, -4, 0);
-        const QString text = metrics.elidedText(option.text, Qt::ElideLeft, room.width());
-        const qsizetype nameBegin = text.lastIndexOf(u'/') + 1;
+        const qsizetype nameBegin = option.text.lastIndexOf(u'/') + 1;
+        const QString wholeName = option.text.sliced(nameBegin);
+        const int pathWidth =
+            std::max(room.width() - metrics.horizontalAdvance(wholeName) - 1, room.width() * 3 / 5);
+        const QString path = metrics.elidedText(option.text.first(nameBegin), Qt::ElideMiddle, pathWidth);
         const auto behind =
             option.state.testFlag(QStyle::State_Selected) ? QPalette::Highlight : QPalette::Base;
         painter.setFont(monospaceFont());
         painter.setPen(toneText(option.palette, Tone::Muted, behind));
-        drawInOwnDirection(painter, room, Qt::AlignLeft | Qt::AlignAbsolute | Qt::AlignVCenter,
-                           text.first(nameBegin));
-        room.setLeft(room.left() + metrics.horizontalAdvance(text.first(nameBegin)));
+        drawInOwnDirection(painter, room, Qt::AlignLeft | Qt::AlignAbsolute | Qt::AlignVCenter, path);
+        room.setLeft(room.left() + metrics.horizontalAdvance(path));
         painter.setPen(readable(option.palette.color(QPalette::Text), option.palette.color(behind)));
         drawInOwnDirection(painter, room, Qt::AlignLeft | Qt::AlignAbsolute | Qt::AlignVCenter,
-                           text.sliced(nameBegin));
+                           metrics.elidedText(wholeName, Qt::ElideMiddle, room.width()));
         painter.restore();
     }
 
