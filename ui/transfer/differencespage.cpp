@@ -428,7 +428,8 @@ std::pair<QString, QString> DifferencesPage::wordsForNoDifferences(const QString
     const Survey &found = *survey();
     const std::optional<Place> from = source().place();
     const std::optional<Place> to = target().place();
-    if (from && to && from->keys == to->keys && source().prefix() == target().prefix())
+    const bool isSameRevision = source().choice().at == target().choice().at;
+    if (from && to && from->keys == to->keys && source().prefix() == target().prefix() && isSameRevision)
         return {
             tr("No differences"),
             tr("The source and the target are the same keys. Choose another target, or change its prefix.")};

@@ -106,6 +106,9 @@ private slots:
         QVERIFY(compare("source", "source") && w->type("leftPrefix", "/stg/") &&
                 w->type("rightPrefix", "/stg/") && w->click("differencesStart"));
         QVERIFY(tells("differencesEmpty", "Choose another target"));
+        ctl("put /other 1");
+        QVERIFY(w->type("leftRevision", "2") && w->click("differencesStart"));
+        QVERIFY(tells("differencesEmpty", "same names and values"));
     }
 
     void aNewServiceWithASecretTakesTwelveSteps()
