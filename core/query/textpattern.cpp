@@ -97,9 +97,14 @@ bool MatchBudget::allowsAttempts(qsizetype starts)
 bool MatchBudget::hasTimeLeft()
 {
     constexpr qint64 maxNanoseconds = 300'000'000;
-    const qint64 now = threadTime();
     m_starts = 0;
+    // Reading the thread's clock is a system call. That clock cannot run faster than the cheap steady one.
+    const auto steadyTime = std::chrono::steady_clock::now();
+    if (m_deadline != 0 && steadyTime < m_earliestEnd)
+        return !isCancelled();
+    const qint64 now = threadTime();
     m_deadline = m_deadline == 0 ? now + maxNanoseconds : m_deadline;
+    m_earliestEnd = steadyTime + std::chrono::nanoseconds(m_deadline - now);
     m_isSpent = now > m_deadline;
     return !m_isSpent && !isCancelled();
 }

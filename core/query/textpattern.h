@@ -12,6 +12,7 @@
 
 #include <array>
 #include <atomic>
+#include <chrono>
 #include <memory>
 #include <optional>
 #include <string>
@@ -40,6 +41,7 @@ public:
         m_isSpent = false;
     }
     /// Runs `work`, such as decoding, without charging its time to the budget. Returns its result.
+    /// This costs two system calls.
     template<class Work> auto exempt(const Work &work)
     {
         const qint64 begin = m_deadline == 0 ? 0 : threadTime();
@@ -49,7 +51,7 @@ public:
     }
     /// Call it before a regex is tried at `starts` positions. Returns false if the time is used up.
     [[nodiscard]] bool allowsAttempts(qsizetype starts);
-    /// Like allowsAttempts(), but always reads the clock, which costs a system call.
+    /// Like allowsAttempts(), but always checks the time.
     [[nodiscard]] bool hasTimeLeft();
     [[nodiscard]] bool isCancelled() const { return m_isCancelled && *m_isCancelled; }
 
@@ -57,6 +59,7 @@ private:
     std::shared_ptr<std::atomic<bool>> m_isCancelled;
     qsizetype m_starts = 0; // start positions tried since the clock was last read
     qint64 m_deadline = 0;
+    std::chrono::steady_clock::time_point m_earliestEnd; // the budget cannot be spent before this
     bool m_isSpent = false;
 };
 

@@ -272,12 +272,25 @@ TextReplacer::Matches TextReplacer::findAsWritten(const QString &text)
     m_nonEmpty->setSubject(subject);
     Matches matches;
     qsizetype inserted = 0;
+    // Building replacements does not count against the time budget. Their size is limited instead. They are
+    // built in batches, because each exemption from the budget costs system calls.
+    constexpr size_t batchSize = 256;
+    std::vector<QRegularExpressionMatch> batch;
+    const auto addBatchToMatches = [&] {
+        for (const QRegularExpressionMatch &match : std::exchange(batch, {})) {
+            matches.items.push_back({match.capturedStart(), match.capturedEnd(), expandReplacement(match)});
+            inserted += matches.items.back().text.size();
+            if (std::ssize(matches.items) == maxMatches || inserted > maxInserted)
+                return Status::TooLarge;
+        }
+        return Status::Complete;
+    };
     bool wasEmpty = false;
+    bool isTooSlow = false;
     for (qsizetype from = 0; from <= subject.size() && matches.status == Status::Complete;) {
         const TextPattern::Found found = wasEmpty ? m_nonEmpty->matchAt(from) : m_pattern->search(from);
-        if (found.verdict == QueryVerdict::TooCostly)
-            return {.status = Status::TooSlow};
-        if (!found.groups && !wasEmpty)
+        isTooSlow = found.verdict == QueryVerdict::TooCostly;
+        if (isTooSlow || (!found.groups && !wasEmpty))
             break;
         // Skip an unusable match: \C can match half a character, and \K can move the start anywhere.
         const bool isForwardMatch = found.groups && found.begin >= from && found.end >= found.begin;
@@ -286,15 +299,16 @@ TextReplacer::Matches TextReplacer::findAsWritten(const QString &text)
             wasEmpty = false;
             continue;
         }
-        // Building the replacement does not count against the time budget. Its size is limited instead.
-        matches.items.push_back(
-            {found.begin, found.end, m_budget.exempt([&] { return expandReplacement(*found.groups); })});
-        inserted += matches.items.back().text.size();
-        if (std::ssize(matches.items) == maxMatches || inserted > maxInserted)
-            matches.status = Status::TooLarge;
+        batch.push_back(*found.groups);
+        if (batch.size() == batchSize)
+            matches.status = m_budget.exempt(addBatchToMatches);
         from = found.end;
         wasEmpty = found.begin == found.end;
     }
+    if (!batch.empty())
+        matches.status = addBatchToMatches();
+    if (isTooSlow && matches.status == Status::Complete)
+        return {.status = Status::TooSlow};
     return matches;
 }
 

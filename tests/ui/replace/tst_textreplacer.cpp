@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "core/base/threadclock.h"
 #include "core/query/textreplacer.h"
 #include "core/values/valuetext.h"
 #include "tests/support/testclass.h"
@@ -12,6 +13,7 @@
 #include <QProcess>
 #include <QTest>
 #include <QTextBlock>
+#include <QThread>
 
 using namespace etcdscope;
 using namespace Qt::StringLiterals;
@@ -136,6 +138,50 @@ private slots:
             QCOMPARE(matches.status, TextReplacer::Status::TooSlow);
             QVERIFY(matches.items.empty());
         }
+    }
+
+    void eachOfManyMatchesKeepsItsGroups()
+    {
+        for (const int count : {255, 256, 257, 600}) {
+            QByteArray before;
+            QByteArray after;
+            for (int i = 0; i < count; ++i) {
+                before += QByteArray::number(i) + "-old\n";
+                after += "new-" + QByteArray::number(i) + '\n';
+            }
+            check(before, regex(u"(\\d+)-old"_s, u"new-$1"_s), after);
+        }
+    }
+
+    void theMatchThatExceedsTheSizeLimitIsTheLast()
+    {
+        const QString replacement(TextReplacer::maxInserted / 4, u'x');
+        for (const int count : {10, 600}) {
+            const auto matches = TextReplacer(regex(u"a"_s, replacement)).find(QString(count, u'a'));
+            QCOMPARE(matches.status, TextReplacer::Status::TooLarge);
+            QCOMPARE(matches.items.size(), size_t(5));
+        }
+    }
+
+    void onlyProcessorTimeSpendsTheBudget()
+    {
+        const auto workLongerThanTheBudget = [] {
+            const qint64 end = threadTime() + 400'000'000;
+            while (threadTime() < end) {
+            }
+            return true;
+        };
+        MatchBudget budget(nullptr);
+        QVERIFY(budget.hasTimeLeft());
+        QThread::msleep(400);
+        QVERIFY(budget.hasTimeLeft());
+        QVERIFY(budget.exempt(workLongerThanTheBudget));
+        QVERIFY(budget.hasTimeLeft());
+        workLongerThanTheBudget();
+        QVERIFY(!budget.hasTimeLeft());
+        QVERIFY(!budget.hasTimeLeft());
+        budget.restart();
+        QVERIFY(budget.hasTimeLeft());
     }
 
     void hugeResultsAreRefused()
