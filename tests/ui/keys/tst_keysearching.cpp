@@ -4,6 +4,9 @@
 #include "core/models/keytreemodel.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/keys/keysfixture.h"
+#include "ui/keylist/keybrowser.h"
+#include "ui/keylist/results/resultbar.h"
+#include "ui/keys/keyspaceview.h"
 #include "ui/widgets/emptyview.h"
 #include "ui/widgets/palette.h"
 
@@ -33,6 +36,7 @@ private slots:
     void matchesAreMarkedInEveryRow();
     void aPartialLoadIsNeverTakenForTheWhole();
     void theServerIsSearchedForAPrefix();
+    void replaceInKeysKeepsThePrefixOfAServerSearch();
     void aKeyThatIsNotLoadedOpens();
     void aServerSearchCanBeCanceledAndFails();
     void theServerIsNotOfferedWhenAllIsLoaded();
@@ -246,6 +250,19 @@ void TestKeySearching::theServerIsSearchedForAPrefix()
     auto *const empty = f->find<EmptyView>("browserEmpty");
     QTRY_COMPARE(empty->title(), QStringLiteral("No matching keys on the server"));
     QVERIFY(empty->explanation().contains(QLatin1String("revision 204")));
+}
+
+void TestKeySearching::replaceInKeysKeepsThePrefixOfAServerSearch()
+{
+    stopHalfway();
+    search(QStringLiteral("/app/many/100"));
+    QTRY_VERIFY(f->isShown("searchServer"));
+    f->click("searchServer");
+    QTRY_COMPARE(shown().size(), 10);
+    const ResultBar &bar = f->workspace->openView().browser().resultBar();
+    QTRY_VERIFY(bar.scope().count == 10 && bar.scope().refusal.isEmpty());
+    f->action("keys.replaceInKeys")->trigger();
+    QCOMPARE(f->find<QLineEdit>("replacePrefix")->text(), QStringLiteral("/app/many/100"));
 }
 
 void TestKeySearching::aKeyThatIsNotLoadedOpens()

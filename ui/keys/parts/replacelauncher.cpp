@@ -74,6 +74,10 @@ bool ReplaceLauncher::setScopeFromSelection()
         emit m_navigator.statusMessageRequested(results.refusal);
         return false;
     }
+    if (!results.prefix.isEmpty()) { // the results of a server search, which has no query
+        m_page->setScope(results.prefix, {});
+        return true;
+    }
     const SelectedKeys selected =
         results.query.isEmpty() ? m_navigator.selection() : searchedKeys(results, m_link.keys());
     if (results.query.isEmpty() && selected.rows <= 1) {
@@ -85,7 +89,7 @@ bool ReplaceLauncher::setScopeFromSelection()
     ranges.reserve(selected.parts.size());
     for (const BulkPart &part : selected.parts)
         ranges.push_back(part.range);
-    m_page->setScope(results.prefix, ReplaceScope{KeyRanges(std::move(ranges)), results.query});
+    m_page->setScope({}, ReplaceScope{KeyRanges(std::move(ranges)), results.query});
     return true;
 }
 
