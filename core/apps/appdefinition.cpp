@@ -5,6 +5,19 @@
 
 namespace etcdscope {
 
+namespace {
+
+bool canHaveObjectsInFolder(AppPattern path, const QByteArray &folder, bool ignoresCase)
+{
+    if (!ignoresCase)
+        return path.canMatchInsideFolder(folder);
+    for (QByteArray &segment : path.segments)
+        segment = segment.toLower();
+    return path.canMatchInsideFolder(folder.toLower());
+}
+
+} // namespace
+
 const AppField *AppField::member(QByteArrayView memberName, bool ignoresCase) const
 {
     const AppField *any = nullptr;
@@ -40,7 +53,7 @@ std::vector<const AppObjectType *> AppInstallation::tablesAt(const QByteArray &f
     std::vector<const AppObjectType *> tables;
     for (const AppObjectType &type : definition->types) {
         if (!type.columns.empty() && folder.startsWith(root) &&
-            type.path.canMatchInsideFolder(folder.mid(root.size())))
+            canHaveObjectsInFolder(type.path, folder.mid(root.size()), definition->ignoresCase))
             tables.push_back(&type);
     }
     return tables;

@@ -52,6 +52,21 @@ class TestDefinitions : public QObject
 private slots:
     void allBuiltInFilesAreRead() { QCOMPARE(builtInDefinitions().size(), 8); }
 
+    void tablesFollowIgnoreCase()
+    {
+        for (const bool ignoresCase : {false, true}) {
+            const auto parsed = parseDefinition(
+                "version: 1\nname: Own\nignore-case: "_ba + (ignoresCase ? "true" : "false") +
+                "\nrecognize: {prefix: /own}\nobjects:\n  items:\n    path: http/myRouters/*/\n"
+                "    columns:\n      Rule: rule\n");
+            QVERIFY(std::holds_alternative<SharedDefinition>(parsed));
+            const AppInstallation app{std::get<SharedDefinition>(parsed), "/own/"};
+            QCOMPARE(app.tablesAt("/own/http/myRouters/").size(), size_t(1));
+            QCOMPARE(app.tablesAt("/own/HTTP/myrouters/").size(), size_t(ignoresCase ? 1 : 0));
+            QVERIFY(app.tablesAt("/own/HTTP/services/").empty());
+        }
+    }
+
     void errorsHaveTheirLines_data()
     {
         QTest::addColumn<QByteArray>("file");
