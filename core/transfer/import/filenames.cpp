@@ -36,8 +36,10 @@ QByteArray foldedPath(const QByteArray &path)
 /// Whether the name is a Windows device (with any extension), is special to git, or begins with our `%key`.
 bool isReservedName(const QByteArray &name)
 {
-    static constexpr std::array<std::string_view, 5> ofGit{".git", "git~1", ".gitignore", ".gitattributes",
-                                                           ".gitmodules"};
+    // This must have every name that `check` and `diff` leave out of a folder (app/verbs/inputfiles.cpp).
+    static constexpr std::array<std::string_view, 8> ofGit{
+        ".git",        "git~1",    ".gitignore", ".gitattributes",
+        ".gitmodules", ".gitkeep", ".mailmap",   ".git-blame-ignore-revs"};
     const QByteArray lower = name.toLower();
     return std::ranges::find(ofGit, std::string_view(lower.constData(), size_t(lower.size()))) !=
                ofGit.end() ||

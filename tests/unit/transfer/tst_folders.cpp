@@ -169,6 +169,8 @@ private slots:
         add("empty segments", "|/a|b/|c//d", "%key2=|%key=/a|b/%key=|c/%key=/d");
         add("also a folder", "a|a-b|a/b", "%key=a|a-b|a/b");
         add("git", ".git/config|.gitignore|x/GIT~1", "%key=.git/config|%key=.gitignore|x/%key=GIT~1");
+        add("left out by diff and check", "a/.gitkeep|.mailmap|.git-blame-ignore-revs",
+            "a/%key=.gitkeep|%key=.mailmap|%key=.git-blame-ignore-revs");
         add("bytes", "a\0b|\xff|50%\n"_ba, "%key=a%00b|%key=%FF|%key=50%25%0A");
         add("Windows", "a:b|c\\d|NUL.txt|com1|console",
             "%key=a%3Ab|%key=c%5Cd|%key=NUL.txt|%key=com1|console");
