@@ -4,6 +4,7 @@
 #include "core/base/background.h"
 #include "core/edit/keyspace.h"
 #include "core/values/secret.h"
+#include "core/values/secretrules.h"
 #include "ui/tables/rowsheet.h"
 #include "ui/tables/tablemodel.h"
 #include "ui/tables/tableview.h"
@@ -36,6 +37,22 @@
 #include <numeric>
 
 namespace etcdscope {
+
+namespace {
+
+/// Whether the editor of this cell would show a secret that the table masks.
+bool hasMaskedSecret(const TableModel &model, const QModelIndex &cell)
+{
+    const TableRow *const row = model.rowAt(cell);
+    const SecretRules *const secrets = row ? model.contents()->layout.rules.secrets().get() : nullptr;
+    if (!secrets)
+        return false;
+    const QByteArray text = cell.data(Qt::EditRole).toString().toUtf8();
+    return secrets->maskedField(row->entry.key, model.columns().value(cell.column()).path.join('.'), text) !=
+           text;
+}
+
+} // namespace
 
 TableActions::TableActions(const Parts &parts, ActionRegistry &registry)
     : QObject(&parts.view)
@@ -174,6 +191,8 @@ void TableActions::refresh()
              {action == m_edit && !isField, tr("Select a value cell first. To rename a key, use the tree.")},
              {action == m_edit && !(current.flags() & Qt::ItemIsEditable),
               tr("This cell cannot be edited here. Open the key instead.")},
+             {action == m_edit && hasMaskedSecret(m_parts.model, current),
+              tr("This cell has a masked secret. Open the key, or choose Reveal Secrets.")},
              {action == m_undo && !staged.canUndoLast(),
               tr("Nothing to undo here. To undo an applied change, go to Changes.")},
              {action == m_redo && !staged.canRedo(), tr("Nothing to redo.")},

@@ -274,6 +274,32 @@ private slots:
         ETCDSCOPE_SOON(w->says("tableMessage", "“1,5” is not a number"));
     }
 
+    void aMaskedCellIsEditedOnlyAfterRevealing()
+    {
+        ctl(R"(put /f/a {"password":"hunter2"})");
+        open();
+        QVERIFY(goTo("/f/") && w->select("tableRows", "a|••••••••|"));
+        rows()->setCurrentIndex(rows()->currentIndex().siblingAtColumn(1));
+        QTest::keyClick(rows(), Qt::Key_F2);
+        QVERIFY(!w->part("tableCell"));
+        ETCDSCOPE_SOON(w->says("tableMessage", "Reveal Secrets"));
+
+        QVERIFY(w->trigger("view.revealSecrets") && editCell("a|hunter2|", 1, "hunter3"));
+        ETCDSCOPE_SOON(keys().stage().find("/f/a") && has("a|hunter3|"));
+    }
+
+    void doubleClickingAMaskedCellOpensItsKey()
+    {
+        ctl(R"(put /f/a {"password":"hunter2"})");
+        open();
+        QVERIFY(goTo("/f/") && w->select("tableRows", "a|••••••••|"));
+        const QPoint place = rows()->visualRect(rows()->model()->index(0, 1)).center();
+        QTest::mouseClick(rows()->viewport(), Qt::LeftButton, {}, place);
+        QTest::mouseDClick(rows()->viewport(), Qt::LeftButton, {}, place);
+        QVERIFY(!w->part("tableCell"));
+        ETCDSCOPE_SOON(w->view->findChild<KeysWorkspace *>()->current().key() == "/f/a");
+    }
+
     void aPickleThatRepeatsItselfIsNotUnfolded()
     {
         QVERIFY(python("l = [1]\nfor i in range(60): l = [l, l]\netcd.put('/f/a', pickle.dumps(l, 2))"));
