@@ -21,6 +21,11 @@ def install_files(release):
             path.chmod(0o700 if path.is_dir() else 0o600)
 
 
+def files_set_aside():
+    """The program renames a file that it cannot read."""
+    return [path.name for suffix in ("damaged", "newer", "unreadable") for path in Path.home().rglob(f"*.{suffix}*")]
+
+
 def apply_one_change(person, key, value):
     person.sees("Apply 1 Change")
     person.presses("ctrl+Return")
@@ -68,4 +73,8 @@ def go_on_with_the_work_of(me, release):
     me.presses("ctrl+k")
     me.types("kept-cluster")
     me.sees_cell("Commands", "*kept-cluster*")
-    me.presses("Escape")
+    me.presses("Return")  # the saved connection has files of its own, such as its visits
+    me.sees("kept-cluster - *", "frame")
+    me.is_live()
+    me.closes_the_window()
+    assert not files_set_aside(), f"these files could not be read: {files_set_aside()}"

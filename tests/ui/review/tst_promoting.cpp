@@ -361,6 +361,21 @@ private slots:
         QVERIFY(comparePrefixes("/c/", "/d/") && w->part("ignoreDirection"));
     }
 
+    /// Release 1.3.0 saved `stg=prod` while it compared /a/ with /b/.
+    void rulesOfVersion2KeepTheirDirection()
+    {
+        QVERIFY(QFile::copy(dataPath(u"../stored/1.3.0/preferences.ini"_s), path("preferences.ini")));
+        putAll(*server, {{"/a/url", "x.stg"}, {"/b/url", "x.prod"}});
+        settings.profile = QUuid(u"e4510708-b80c-46ee-a48b-2ae9751a9670"_s);
+        openTransfer();
+        keys().preferences().keepIn(path("preferences.ini"), false);
+        QVERIFY(w->trigger("view.transfer") && w->click("transferDifferences"));
+        QVERIFY(w->type("leftPrefix", "/b/") && w->type("rightPrefix", "/a/") &&
+                w->click("differencesStart"));
+        QVERIFY(w->compares("0 0 0 1") && !w->part("ignoreDirection") && w->says("ignoreRules", "(6)"));
+        QCOMPARE(words(), "prod=stg");
+    }
+
     /// The expected values are built from the same parts as the two sides, without the code of the rules.
     void randomPromotionsWriteWhatIsExpected()
     {

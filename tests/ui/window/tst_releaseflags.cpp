@@ -93,6 +93,7 @@ private slots:
         QTest::newRow(
             "--endpoint URL --api auto --transport gateway --workspace cluster --screenshot-delay 1")
             << false;
+        QTest::newRow("--endpoint URL/etcd --api v3 --transport grpc") << false; // gRPC ignores the path
     }
 
     void screenshots()

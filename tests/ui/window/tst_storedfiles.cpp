@@ -120,7 +120,7 @@ private slots:
             QJsonDocument::fromJson(bytesOf(encrypted + u"/key.json"_s))[u"secret"].toString());
         QVERIFY(key);
         for (const QString &folder : {dataPath(u"stored/1.1.0"_s), encrypted, dataPath(u"stored/1.2.0"_s),
-                                      dataPath(u"stored/8fef83c"_s)}) {
+                                      dataPath(u"stored/8fef83c"_s), dataPath(u"stored/1.3.0"_s)}) {
             QList<UnreadField> unread;
             const auto saved =
                 ProfileDocument::fromBytes(bytesOf(folder + u"/config/profiles.json"_s), &unread);
@@ -342,6 +342,15 @@ private slots:
         }
     }
 
+    void workOfRelease130NamesItsWithheldKeys()
+    {
+        const auto work = SavedWork::fromBytes(bytesOf(storedPath(u"1.3.0/withheld.work"_s)));
+        QVERIFY(work && work->drafts.size() == 1 && work->staged.size() == 1 && work->runs.size() == 1);
+        QCOMPARE(work->withheld.keys, (QByteArrayList{"/secret/draft", "/secret/staged"}));
+        QCOMPARE(work->withheld.changes, 1);
+        QCOMPARE(work->origin.otherClusters, QStringList());
+    }
+
     void copyJobOfVersion3()
     {
         const auto job = CopyJob::fromBytes(bytesOf(storedPath(u"af243ec/copy.job"_s)));
@@ -357,6 +366,13 @@ private slots:
         QVERIFY(bytes.startsWith("etcdscope copy 4\n") && job);
         QVERIFY(job->source.import.takesTtl && job->source.import.lastWins && job->passed == 50);
         QCOMPARE(job->source.query.pattern.text, u"status = active"_s);
+    }
+
+    void copyJobOfRelease130ReadsPutCommands()
+    {
+        const auto job = CopyJob::fromBytes(bytesOf(storedPath(u"1.3.0/copy.job"_s)));
+        QVERIFY(job && job->source.import.format == ImportFormat::EtcdctlPuts);
+        QVERIFY(job->source.file.endsWith(u"/puts.sh") && job->total == 60'000);
     }
 
     void timelineOfVersion5()
@@ -423,6 +439,17 @@ private slots:
             QJsonDocument::fromJson(choices.tableChoice(plain.id.toByteArray(), "ignoreRules").toByteArray());
         QVERIFY(rules[u"keys"] == u"*/leader"_s && rules[u"fields"] == u"replicas, db.host"_s);
         QVERIFY(rules[u"words"] == u"stg=prod"_s && rules[u"secrets"].toBool() && rules[u"on"].toBool());
+    }
+
+    /// tst_promoting opens the ignore rules of this file.
+    void queriesOfRelease130KeepTheirKinds()
+    {
+        Preferences choices;
+        choices.readOnly(storedPath(u"1.3.0/preferences.ini"_s));
+        const KeyPattern pattern = QueryText::fromJson(choices.query(u"pattern"_s)).pattern;
+        QVERIFY(pattern.kind == KeyPattern::Kind::Wildcard && pattern.text == u"/keep/s*");
+        const KeyPattern words = QueryText::fromJson(choices.query(u"words"_s)).pattern;
+        QVERIFY(words.kind == KeyPattern::Kind::Words && words.text == u"draft keep");
     }
 
     void otherFilesOfTheThirdRelease()
