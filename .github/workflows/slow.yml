@@ -39,6 +39,19 @@ jobs:
           persist-credentials: false
       - run: ./dev test --slow faults-1 faults-2 recovery
 
+  graphs:
+    runs-on: ubuntu-24.04
+    container:
+      image: debian:13
+      options: --init --shm-size=4g
+    timeout-minutes: 240
+    steps:
+      - run: apt-get update && apt-get install -y git ca-certificates
+      - uses: actions/checkout@v4
+        with:
+          persist-credentials: false
+      - run: ./dev test --slow graphs
+
   sanitized:
     runs-on: ubuntu-24.04
     container:
@@ -64,3 +77,16 @@ jobs:
         with:
           persist-credentials: false
       - run: ./dev test --slow gcc-build gcc lint
+
+  instructions:
+    runs-on: ubuntu-24.04
+    container:
+      image: debian:12 # the record is for its GCC and Qt; any other build gets no verdict
+      options: --init --shm-size=4g
+    timeout-minutes: 240
+    steps:
+      - run: apt-get update && apt-get install -y git ca-certificates
+      - uses: actions/checkout@v4
+        with:
+          persist-credentials: false
+      - run: ./dev test --slow instructions
