@@ -41,24 +41,37 @@ namespace etcdscope {
 
 namespace {
 
+/// Returns the offset after the string whose first quote is at `at`. It may lie beyond the text. A string
+/// that is invalid needs no care, because toml++ reads nothing after it.
+qsizetype endOfTomlString(QByteArrayView text, qsizetype at)
+{
+    const char quote = text[at];
+    const bool isMultiline = text.sliced(at).startsWith(quote == '"' ? R"(""")" : "'''");
+    const QByteArrayView delimiter = text.sliced(at, isMultiline ? 3 : 1);
+    at += delimiter.size();
+    while (at < text.size() && !text.sliced(at).startsWith(delimiter))
+        at += quote == '"' && text[at] == '\\' ? 2 : 1;
+    at += delimiter.size();
+    while (isMultiline && at < text.size() && text[at] == quote) // its content may end with quotes
+        ++at;
+    return at;
+}
+
 /// Returns the offset of a dotted key with too many parts, or -1. toml++ does not limit them, and its
 /// recursive destructor would overflow the stack.
 qsizetype overlongTomlKey(const QByteArray &text)
 {
     int dots = 0;
-    char quote = 0;
-    for (qsizetype at = 0; at < text.size(); ++at) {
+    for (qsizetype at = 0; at >= 0 && at < text.size();) {
         const char c = text[at];
-        if (c == '\n' || (quote == 0 && (c == '=' || c == ','))) {
+        if (c == '\n' || c == '=' || c == ',')
             dots = 0;
-            quote = 0;
-        } else if (c == '\\' && quote == '"') {
-            ++at;
-        } else if (c == quote || (quote == 0 && (c == '"' || c == '\''))) {
-            quote = quote == 0 ? c : '\0';
-        } else if (c == '.' && quote == 0 && ++dots > DecodingLimits::depth) {
+        else if (c == '.' && ++dots > DecodingLimits::depth)
             return at;
-        }
+        if (c == '#')
+            at = text.indexOf('\n', at);
+        else
+            at = c == '"' || c == '\'' ? endOfTomlString(text, at) : at + 1;
     }
     return -1;
 }

@@ -365,6 +365,21 @@ private slots:
             QStringLiteral("changed-type: string instead of number a"));
     }
 
+    void onlyTheDotsOfTomlKeysCountAsLevels()
+    {
+        const auto stored = [](QByteArray value, const QByteArray &dots) {
+            return summaries(storedProblems(value.replace('@', dots), {.key = "/k.toml"}), false);
+        };
+        for (const char *const value : {"# @\na = 1\n", "a = 1 # @", "a = \"@\"\n", "a = '''\n@\n'''\n",
+                                        "a = \"\"\"\n\\\"\"\"\n@\n\"\"\"\n"})
+            QCOMPARE(stored(value, QByteArray(300, '.')), QString());
+        for (const char *const value :
+             {"# it's\n@a = 1\n", "\"#\".@a = 1\n", "t = {s = '\\', @a = 1}\n",
+              "t = {s = \"\"\"\nx\"\"\", @a = 1}\n", "t = {s = '''x'''', @a = 1}\n"})
+            QCOMPARE(stored(value, QByteArray("a.").repeated(200'000)),
+                     QStringLiteral("not-checked: nested too deeply"));
+    }
+
     void limitsAndTemplatesAreNamed()
     {
         const auto stored = [](const QByteArray &value, const char *key) {
