@@ -34045,6 +34045,14 @@ Nicht verfügbar: %2</translation>
         <source>Cancels the start</source>
         <translation>Bricht den Start ab</translation>
     </message>
+    <message>
+        <source>This list is incomplete. It shows the newest keys while the file is being read.</source>
+        <translation>Diese Liste ist unvollständig. Sie zeigt die neuesten Schlüssel, während die Datei gelesen wird.</translation>
+    </message>
+    <message>
+        <source>Incomplete list of keys</source>
+        <translation>Unvollständige Liste der Schlüssel</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::StatusLine</name>
@@ -34460,6 +34468,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Staging</source>
         <translation>Vormerken</translation>
+    </message>
+    <message>
+        <source>This cell has a masked secret. Open the key, or choose Reveal Secrets.</source>
+        <translation>Diese Zelle enthält ein maskiertes Secret. Öffnen Sie den Schlüssel, oder wählen Sie „Secrets zeigen“.</translation>
     </message>
 </context>
 <context>

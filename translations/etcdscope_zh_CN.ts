@@ -33760,6 +33760,14 @@ Not available: %2</source>
         <source>Cancels the start</source>
         <translation>取消启动</translation>
     </message>
+    <message>
+        <source>This list is incomplete. It shows the newest keys while the file is being read.</source>
+        <translation>此列表不完整。读取文件期间，它只显示最新的键。</translation>
+    </message>
+    <message>
+        <source>Incomplete list of keys</source>
+        <translation>不完整的键列表</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::StatusLine</name>
@@ -34170,6 +34178,10 @@ Not available: %2</source>
     <message>
         <source>Staging</source>
         <translation>暂存</translation>
+    </message>
+    <message>
+        <source>This cell has a masked secret. Open the key, or choose Reveal Secrets.</source>
+        <translation>该单元格含有已遮盖的机密信息。请打开该键，或选择“显示机密信息”。</translation>
     </message>
 </context>
 <context>

@@ -8,6 +8,7 @@
 #include "core/datadir/snapshotopening.h"
 #include "core/logs/logfile.h"
 #include "core/session/session.h"
+#include "core/snapshot/newestkeys.h"
 #include "core/timeline/sessionobservers.h"
 #include "core/timeline/timelinerecorder.h"
 #include "core/transfer/import/importchoice.h"
@@ -45,7 +46,7 @@ namespace etcdscope {
 
 namespace {
 
-constexpr std::chrono::milliseconds timeWithoutProgress(400);
+constexpr std::chrono::milliseconds timeWithoutProgress(200);
 constexpr std::chrono::milliseconds progressInterval(100);
 constexpr qint64 largeFileBytes = qint64(32) * 1024 * 1024;
 
@@ -326,12 +327,24 @@ void FileOpener::readSnapshot(const RecognisedFile &file)
 {
     m_file = file;
     m_name = nameOfFile(file.path);
+    if (file.kind == RecognisedFile::Kind::Snapshot) // a data directory's WAL may delete those keys
+        m_readingFirstKeys = onWorker(
+            this, [path = file.path] { return newestKeysOfSnapshot(path); },
+            [this](const QByteArrayList &keys) { showFirstKeys(keys); });
     m_opening = std::make_unique<SnapshotOpening>(file.path, RecoveryChoice{.salvages = true});
     connect(m_opening.get(), &SnapshotOpening::finished, this, &FileOpener::finishSnapshot);
 }
 
+void FileOpener::showFirstKeys(const QByteArrayList &keys)
+{
+    m_firstKeys = keys;
+    if (m_page)
+        showProgress();
+}
+
 void FileOpener::finishSnapshot()
 {
+    m_readingFirstKeys.cancel();
     const std::unique_ptr<SnapshotOpening> opening = std::move(m_opening);
     const std::optional<SnapshotFault> &fault = opening->fault();
     fault ? stop() : m_progress.stop(); // on success, the progress shows until the tab appears
@@ -363,6 +376,8 @@ void FileOpener::showProgress()
     }
     m_page->setFileReading(m_name, m_opening ? m_opening->progress() : 0,
                            m_opening && m_opening->isUnpacking());
+    if (!m_firstKeys.isEmpty())
+        m_page->setFirstKeys(std::exchange(m_firstKeys, {}));
 }
 
 /// Opens the pending file of keys or recording in the current tab, once that tab has a cluster.
@@ -406,10 +421,13 @@ void FileOpener::stop()
     disconnect(m_workspaceAdded);
     m_recognising.cancel();
     m_recognisingAll.cancel();
+    m_readingFirstKeys.cancel();
+    m_firstKeys.clear();
     m_opening.reset();
     if (m_page) {
         m_page->disconnect(&m_progress);
         m_page->setFileReading({});
+        m_page->setFirstKeys({});
         m_page->setFileWaiting({});
     }
     m_page.clear();

@@ -4,6 +4,7 @@
 #include "app/common/filekind.h"
 #include "core/base/call.h"
 
+#include <QByteArrayList>
 #include <QObject>
 #include <QPointer>
 #include <QString>
@@ -31,8 +32,8 @@ class StartPage;
 /// - A file or folder of keys opens an import preview, and a recording is replayed. Both use the current
 ///   tab's cluster, or wait until the user opens one. Neither writes to the cluster.
 ///
-/// If reading takes more than a moment, the start page shows the progress and offers to cancel. Closing that
-/// page cancels too.
+/// If reading takes more than a moment, the start page shows the progress and a snapshot's newest keys, and
+/// offers to cancel. Closing that page cancels too.
 class FileOpener final : public QObject
 {
     Q_OBJECT
@@ -70,6 +71,7 @@ private:
     /// `add` adds logs to the LogSet. It returns an error message, or an empty text on success.
     void addToTimeline(const std::function<QString(LogSet &)> &add);
     void readSnapshot(const RecognisedFile &file);
+    void showFirstKeys(const QByteArrayList &keys);
     void finishSnapshot();
     void showProgress();
     void showProgressAtStart();
@@ -84,6 +86,8 @@ private:
     RecognisedFile m_file;
     Call<RecognisedFile> m_recognising;
     Call<void> m_recognisingAll;
+    Call<void> m_readingFirstKeys;
+    QByteArrayList m_firstKeys; // until the start page has them
     std::unique_ptr<SnapshotOpening> m_opening;
     QPointer<StartPage> m_page; // set while that page shows the progress or the waiting file
     QTimer m_progress;

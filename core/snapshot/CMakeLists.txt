@@ -14,6 +14,8 @@ etcdscope_room(
   footprints.h
   keyorder.cpp
   keyorder.h
+  newestkeys.cpp
+  newestkeys.h
   packedreader.cpp
   packedreader.h
   packedsnapshot.cpp

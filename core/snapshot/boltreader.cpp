@@ -3,6 +3,7 @@
 
 #include "core/snapshot/boltlayout.h"
 
+#include <algorithm>
 #include <utility>
 
 namespace etcdscope {
@@ -110,7 +111,7 @@ Fault BoltReader::readPage(quint64 id, QByteArrayView &page)
     return m_progress(m_bytesRead) ? Fault() : SnapshotFault{SnapshotFault::Kind::Cancelled};
 }
 
-Fault BoltReader::walk(const Bucket &bucket, const Visitor &visit)
+Fault BoltReader::walk(const Bucket &bucket, const Visitor &visit, Order order)
 {
     if (bucket.rootPage == 0) {
         if (bucket.size < bolt::pageHeadSize)
@@ -139,6 +140,8 @@ Fault BoltReader::walk(const Bucket &bucket, const Visitor &visit)
         for (qint64 i = count - 1; i >= 0; --i)
             waiting.emplace_back(
                 bolt::numberAt<quint64>(page, bolt::pageHeadSize + i * bolt::elementSize + 8), depth + 1);
+        if (order == Order::LastLeafFirst)
+            std::reverse(waiting.end() - count, waiting.end());
     }
     return std::nullopt;
 }

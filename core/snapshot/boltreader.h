@@ -34,6 +34,9 @@ public:
         std::optional<Bucket> bucket = {};
     };
 
+    /// The order of a bucket's leaves. The items of one leaf always come as they are stored.
+    enum class Order { FirstLeafFirst, LastLeafFirst };
+
     /// Returns a fault to end the walk with it. It must not use the reader.
     using Visitor = std::function<std::optional<SnapshotFault>(const Item &)>;
     /// Gets the number of bytes that all walks have read so far. Returns false to cancel.
@@ -51,8 +54,9 @@ public:
     [[nodiscard]] qint64 pageSize() const { return m_pageSize; }
     /// The size of the pages that all walks have read so far.
     [[nodiscard]] qint64 bytesRead() const { return m_bytesRead; }
-    /// Visits the items of a bucket in their stored order. Each bucket can be walked once.
-    [[nodiscard]] std::optional<SnapshotFault> walk(const Bucket &bucket, const Visitor &visit);
+    /// Visits the items of a bucket. Each bucket can be walked once.
+    [[nodiscard]] std::optional<SnapshotFault> walk(const Bucket &bucket, const Visitor &visit,
+                                                    Order order = Order::FirstLeafFirst);
 
 private:
     [[nodiscard]] std::optional<SnapshotFault> readPage(quint64 id, QByteArrayView &page);

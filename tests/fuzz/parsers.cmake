@@ -44,7 +44,7 @@ etcdscope_sanitized_sources(
 etcdscope_sanitized_sources(rpc fieldscanner gatewayjson grpcframes gzip hotdecoder status)
 etcdscope_sanitized_sources(snapshot boltreader keyorder packedreader packedsnapshot packedstream rawfile scratchfile
                             snapshotcontents snapshotreader storedrecords versionlog boltlayout boltsalvager chosenkeys
-                            salvage snapshotrecords treesurvey)
+                            newestkeys salvage snapshotrecords treesurvey)
 etcdscope_sanitized_sources(store)
 etcdscope_sanitized_sources(text)
 etcdscope_sanitized_sources(timeline savedtimeline savedvisits)

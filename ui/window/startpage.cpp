@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/window/startpage.h"
 
+#include "core/base/printable.h"
 #include "ui/connections/connectionspage.h"
 #include "ui/widgets/glyphs.h"
 #include "ui/widgets/layouts.h"
 #include "ui/widgets/messagebar.h"
+#include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/window/connectcard.h"
 #include "ui/window/startcard.h"
@@ -13,12 +15,14 @@
 #include <QGuiApplication>
 #include <QIcon>
 #include <QLabel>
+#include <QListWidget>
 #include <QProgressBar>
 #include <QPushButton>
 #include <QScrollArea>
 
 #include <algorithm>
 #include <initializer_list>
+#include <utility>
 
 namespace etcdscope {
 
@@ -44,6 +48,29 @@ QProgressBar *cardProgress(const char *name, const QString &accessibleName, Star
     bar->setTextVisible(false);
     card.controls().addWidget(bar, 1);
     return bar;
+}
+
+QWidget *newFirstKeys(const QByteArrayList &keys, QWidget *parent)
+{
+    auto *const part = new QWidget(parent);
+    QLabel *const note = plainLabel(
+        StartPage::tr("This list is incomplete. It shows the newest keys while the file is being read."),
+        part);
+    note->setWordWrap(true);
+    auto *const list = new QListWidget(part);
+    list->setObjectName(QStringLiteral("start.firstKeys"));
+    list->setAccessibleName(StartPage::tr("Incomplete list of keys"));
+    list->setFont(monospaceFont());
+    list->setUniformItemSizes(true);
+    list->setSelectionMode(QAbstractItemView::NoSelection);
+    constexpr qsizetype longestShownKey = 300;
+    for (const QByteArray &key : keys)
+        list->addItem(printable(key.size() > longestShownKey ? key.left(longestShownKey) + "…" : key));
+    auto *const column = new QVBoxLayout(part);
+    column->setContentsMargins({});
+    column->addWidget(note);
+    column->addWidget(list);
+    return part;
 }
 
 } // namespace
@@ -156,7 +183,7 @@ void StartPage::setConnections(ConnectionsPage *connections)
 /// The column has a greatest width. The cards stand below each other where they do not fit side by side.
 void StartPage::arrange()
 {
-    const bool hasList = m_connections && !m_connections->isEmpty();
+    const bool hasList = m_firstKeys || (m_connections && !m_connections->isEmpty());
     m_hero->setVisible(!hasList);
     m_column->setStretch(0, hasList ? 0 : 2);
     m_column->setStretch(m_column->count() - 1, hasList ? 0 : 3);
@@ -219,6 +246,20 @@ void StartPage::setFileReading(const QString &name, double share, bool isUnpacki
     } else if (hadFocus && !isReading) {
         m_file->setFocus();
     }
+}
+
+void StartPage::setFirstKeys(const QByteArrayList &keys)
+{
+    if (!m_firstKeys && keys.isEmpty())
+        return;
+    delete std::exchange(m_firstKeys, nullptr);
+    if (!keys.isEmpty()) {
+        m_firstKeys = newFirstKeys(keys, m_content);
+        m_column->insertWidget(m_column->count() - 1, m_firstKeys, 1);
+    }
+    if (m_connections)
+        m_connections->setVisible(!m_firstKeys);
+    arrange();
 }
 
 void StartPage::setFileWaiting(const QString &text)

@@ -3,6 +3,7 @@
 
 #include "core/net/endpointset.h"
 
+#include <QByteArrayList>
 #include <QWidget>
 
 class QBoxLayout;
@@ -38,6 +39,9 @@ public:
     /// Shows how much of the file with this name is read or unpacked, from 0 to 1, and offers to cancel that.
     /// An empty name ends this.
     void setFileReading(const QString &name, double share = 0, bool isUnpacking = false);
+    /// Lists some keys of the file that is being read in place of the connections, and says that the list is
+    /// incomplete. It offers no command. An empty list ends this.
+    void setFirstKeys(const QByteArrayList &keys);
     /// Says that a file waits for a cluster, and offers to cancel that. An empty text ends this.
     void setFileWaiting(const QString &text);
 
@@ -71,6 +75,7 @@ private:
     MessageBar *m_problem;
     MessageBar *m_waiting;
     QWidget *m_hero = nullptr;
+    QWidget *m_firstKeys = nullptr; // exists only while it is shown
     ConnectCard *m_connect;
     StartCard *m_fileCard = nullptr;
     QPushButton *m_file = nullptr;

@@ -16,8 +16,10 @@
 #include <QDirIterator>
 #include <QFileDialog>
 #include <QLabel>
+#include <QListWidget>
 #include <QPlainTextEdit>
 #include <QProcess>
+#include <QScopeGuard>
 #include <QSemaphore>
 #include <QTcpServer>
 #include <QTextEdit>
@@ -280,6 +282,29 @@ private slots:
         QVERIFY(workers.waitForDone(1'000));
         QCoreApplication::sendPostedEvents();
         QVERIFY(!view());
+    }
+
+    void aLargeFileListsItsNewestKeysUntilItsTabOpens()
+    {
+        const QString path = copyWith(u"large.db"_s, [](const QByteArray &bytes) {
+            return bytes + QByteArray(qsizetype(32) * 1024 * 1024, '\0');
+        });
+        // With one worker, the newest keys arrive before the whole file.
+        QThreadPool &workers = *QThreadPool::globalInstance();
+        const auto restore =
+            qScopeGuard([&workers, count = workers.maxThreadCount()] { workers.setMaxThreadCount(count); });
+        workers.setMaxThreadCount(1);
+        start({u"--snapshot"_s, path});
+        const QDeadlineTimer deadline(30'000);
+        while (!part("start.firstKeys") && !view() && !deadline.hasExpired())
+            QCoreApplication::processEvents();
+        const auto *const list = part<QListWidget>("start.firstKeys");
+        QVERIFY(list && !view() && shows(u"This list is incomplete."_s));
+        QCOMPARE(list->count(), 2);
+        QCOMPARE(list->item(0)->text(), u"/app/colour"_s);
+        QCOMPARE(list->item(1)->text(), u"/app/leased"_s);
+        ETCDSCOPE_SOON(isOpen());
+        QVERIFY(!part("start.firstKeys"));
     }
 
     void aSavedSnapshotIsOfferedToBeOpened()

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "core/snapshot/newestkeys.h"
 #include "core/snapshot/snapshotreader.h"
 #include "tests/support/testclass.h"
 #include "tests/unit/snapshot/boltfile.h"
@@ -164,6 +165,45 @@ private slots:
         QCOMPARE(contents.facts.alarms, (std::vector<Alarm>{{10, "NOSPACE"}}));
         QCOMPARE(readAll(contents)->steps[0].count, 3);
         QCOMPARE(readAll(contents, {2}).error().kind, ErrorKind::Compacted);
+    }
+
+    void theNewestKeysExistAtTheLastRevision()
+    {
+        QRandomGenerator random(testSeed(1));
+        for (const int names : {5, 150, 2'000}) {
+            B file;
+            std::vector<quint64> leaves;
+            for (qint64 at = 2; leaves.size() < 60;) {
+                std::vector<B::Item> items;
+                for (; items.size() < 20; ++at) {
+                    const QByteArray key = "/k" + QByteArray::number(random.bounded(names));
+                    items.push_back(random.bounded(3) == 0 ? B::deletion(at, key) : B::put(at, key, "v"));
+                }
+                leaves.push_back(file.addLeaf(items));
+            }
+            const quint64 older = file.addBranch({leaves.begin(), leaves.begin() + 55});
+            const quint64 newer = file.addBranch({leaves.begin() + 55, leaves.end()});
+            const quint64 top = file.addBranch({older, newer});
+            SnapshotContents contents;
+            QVERIFY(!read(withKeys(file, top), contents));
+            const Result<TransactionResult> whole = readAll(contents);
+            QByteArrayList all;
+            for (const Entry &entry : whole->steps[0].entries)
+                all += entry.key;
+            const QByteArrayList newest = newestKeysOfSnapshot(m_file.fileName());
+            QVERIFY(std::ranges::includes(all, newest));
+            QVERIFY(names < 200 ? newest == all : newest.size() > 50 && newest.size() < all.size());
+        }
+    }
+
+    void aDamagedEndGivesNoNewestKeys()
+    {
+        SnapshotContents whole;
+        QVERIFY(!read(sound(), whole));
+        QCOMPARE(newestKeysOfSnapshot(m_file.fileName()), (QByteArrayList{"/a", "/folder/long/c", "/large"}));
+        SnapshotContents damaged; // the lost leaf has the deletion of a key
+        QVERIFY(read(patched(5 * B::pageSize, QByteArray(B::pageSize, '\0')), damaged));
+        QCOMPARE(newestKeysOfSnapshot(m_file.fileName()), QByteArrayList());
     }
 
     void oneIntactMetaPageIsEnough()
@@ -399,7 +439,9 @@ private slots:
             contents.facts.choice = {.salvages = true,
                                      .readsLoosePages = random.bounded(2) == 0,
                                      .keys = RecoveryChoice::Keys(random.bounded(4))};
-            if (const std::optional<SnapshotFault> fault = read(bytes, contents)) {
+            const std::optional<SnapshotFault> fault = read(bytes, contents);
+            QVERIFY(newestKeysOfSnapshot(m_file.fileName()).size() < 20);
+            if (fault) {
                 QVERIFY(fault->kind == Kind::NoDatabase || fault->kind == Kind::NotOfEtcd);
                 continue;
             }
