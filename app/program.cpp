@@ -23,7 +23,9 @@
 #include <QSettings>
 #include <QStandardPaths>
 #include <QTemporaryDir>
+#include <QTimer>
 
+#include <chrono>
 #include <cstdio>
 #include <thread>
 
@@ -72,6 +74,21 @@ ProgramSettings savedSettings(const CommandLine &commandLine)
     return commandLine.runsAnErrand()
                ? ProgramSettings()
                : ProgramSettings::read(QSettings(settingsFileIn(folder), QSettings::IniFormat));
+}
+
+/// Reading the system's CAs takes a core for a while, which a snapshot or a plain endpoint needs for its
+/// keys.
+void prepareTlsInTime(const CommandLine &commandLine)
+{
+#ifndef Q_OS_WIN // there, a plain request waits for them too
+    const bool isPlain =
+        !commandLine.endpoints.isEmpty() && commandLine.endpoints.current().scheme() == u"http";
+    if (isPlain || !commandLine.snapshot.isEmpty())
+        return QTimer::singleShot(std::chrono::seconds(5), &prepareTls);
+#else
+    Q_UNUSED(commandLine)
+#endif
+    prepareTls();
 }
 
 /// A link can be combined with no other options than these two.
@@ -141,7 +158,7 @@ int runAsAsked(int argc, char **argv)
     // Fontconfig reads its files while this thread decodes the icons and begins the window.
     const std::jthread fonts([] { (void)QFontDatabase::families(); });
 #endif
-    prepareTls();
+    prepareTlsInTime(parsed.commandLine);
     QApplication::setApplicationDisplayName(QStringLiteral("Etcdscope"));
     QApplication::setApplicationVersion(version);
     QApplication::setDesktopFileName(QStringLiteral("io.github.etcdscope.Etcdscope"));

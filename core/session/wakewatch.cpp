@@ -44,7 +44,7 @@ WakeWatch::WakeWatch(QObject *parent)
     connect(&m_timer, &QTimer::timeout, this, &WakeWatch::check);
     m_timer.start(interval);
     // Asking the system takes a moment. Wait, so that it does not delay a session that is being opened now.
-    QTimer::singleShot(interval, this, &WakeWatch::followNetwork);
+    QTimer::singleShot(3 * interval, this, &WakeWatch::followNetwork);
 }
 
 WakeWatch::WakeWatch(Clocks clocks, QObject *parent)

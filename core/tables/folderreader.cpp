@@ -79,7 +79,8 @@ void FolderReader::setPaused(bool paused)
 
 void FolderReader::keyChanged(const Change &change)
 {
-    if (m_needsPass)
+    const bool isReading = m_isBusy && m_isInPass;
+    if (m_needsPass || (m_next == m_scope.prefix && !isReading)) // all rows are still to be read
         return;
     // A load tells of a million keys in order, and most of them lie in the subfolder of the one before.
     const char separator = m_keys.index().separator();
@@ -89,7 +90,7 @@ void FolderReader::keyChanged(const Change &change)
     if ((isSubfolder && change.key.startsWith(last)) || !change.key.startsWith(m_scope.prefix))
         return;
     const QByteArrayView row = m_scope.rowOf(change.key, separator);
-    if (m_next && row >= QByteArrayView(*m_next) && !(m_isBusy && m_isInPass))
+    if (m_next && row >= QByteArrayView(*m_next) && !isReading)
         return;
     m_changed.insert(row.toByteArray());
     m_needsPass = m_changed.size() > mostChanged;

@@ -385,11 +385,13 @@ bool KeyTreeView::maySettle()
 {
     if (m_settle.isActive())
         return false;
-    if (!m_sinceSettled.isValid() || m_sinceSettled.elapsed() >= settleInterval) {
+    // Directories are joined once all keys are there. Until then, painting delays the rest of them.
+    const int interval = m_joins ? settleInterval : 3 * settleInterval;
+    if (!m_sinceSettled.isValid() || m_sinceSettled.elapsed() >= interval) {
         m_sinceSettled.start();
         return true;
     }
-    m_settle.start(int(settleInterval - m_sinceSettled.elapsed()));
+    m_settle.start(int(interval - m_sinceSettled.elapsed()));
     return false;
 }
 

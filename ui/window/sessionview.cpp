@@ -46,8 +46,10 @@
 #include <QPointer>
 #include <QSettings>
 #include <QSplitter>
+#include <QTimer>
 
 #include <algorithm>
+#include <chrono>
 
 namespace etcdscope {
 
@@ -419,7 +421,8 @@ void SessionView::followSession()
     connect(m_session.get(), &Session::opened, this, &SessionView::makeWorkspaces);
     connect(m_session.get(), &Session::linkAdded, this, [this](Link *link) {
         followKeys(link->keys());
-        makeEntries();
+        makeEntry(m_current);
+        makeEntriesFrom(1);
         m_status->scheduleUpdate();
     });
     connect(m_unsaved, &UnsavedEdits::statusReported, m_statusLine, &StatusLine::showNote);
@@ -480,8 +483,9 @@ void SessionView::adopt(Entry &entry, Workspace *workspace)
 
 void SessionView::makeWorkspaces()
 {
-    setUpdatesEnabled(false); // the first request leaves before anything is painted
-    makeEntries();
+    makeOtherEntriesAfterFirstRows();
+    makeEntry(0);
+    makeEntry(m_current);
     for (Link *link : m_session->links())
         followKeys(link->keys());
 
@@ -500,18 +504,31 @@ void SessionView::makeWorkspaces()
             });
 }
 
-/// Makes the workspace in front now, and the others in later turns of the event loop.
-void SessionView::makeEntries()
+/// The first rows take two round trips. On a fast link, each would wait longer for painting and for the other
+/// workspaces than for the server. So those wait for the rows, but only for a moment.
+void SessionView::makeOtherEntriesAfterFirstRows()
 {
-    makeEntry(0);
-    makeEntry(m_current);
-    makeEntriesFrom(1);
+    constexpr std::chrono::milliseconds longestWait(25);
+    setUpdatesEnabled(false);
+    auto *const wait = new QTimer(this);
+    const auto endWait = [this, wait] {
+        wait->stop();
+        wait->deleteLater();
+        m_session->firstLink()->keys().feed().disconnect(wait);
+        inOwnTurn(this, [this] { setUpdatesEnabled(true); });
+        makeEntriesFrom(1);
+    };
+    connect(&m_session->firstLink()->keys().feed(), &LiveFeed::firstRows, wait, endWait);
+    connect(wait, &QTimer::timeout, wait, endWait);
+    // The moment begins once the workspace in front has been made.
+    QMetaObject::invokeMethod(
+        wait, [wait, longestWait] { wait->start(longestWait); }, Qt::QueuedConnection);
 }
 
+/// Makes each of these workspaces in its own turn of the event loop.
 void SessionView::makeEntriesFrom(int index)
 {
     inOwnTurn(this, [this, index] {
-        setUpdatesEnabled(true);
         if (index < int(m_entries.size())) {
             makeEntry(index);
             makeEntriesFrom(index + 1);

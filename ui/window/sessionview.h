@@ -142,7 +142,7 @@ private:
     void adopt(Entry &entry, Workspace *workspace);
     void restoreState(const Entry &entry);
     void makeWorkspaces();
-    void makeEntries();
+    void makeOtherEntriesAfterFirstRows();
     void makeEntriesFrom(int index);
     void makeEntry(int index);
     void followKeys(KeySpace &space);
