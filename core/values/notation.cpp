@@ -6,17 +6,27 @@
 #include "core/values/textconversion.h"
 
 #include <algorithm>
+#include <array>
 #include <string>
 
 namespace etcdscope {
 
 namespace {
 
+/// Whether a byte stands for itself in a JSON string. A table, because every byte of a value is looked up.
+constexpr std::array<bool, 256> isPlainInString = [] {
+    std::array<bool, 256> table{};
+    for (size_t byte = 0x20; byte < table.size(); ++byte)
+        table[byte] = byte != '"' && byte != '\\';
+    return table;
+}();
+
 void appendQuoted(std::string &out, std::string_view text)
 {
-    const auto isPlain = [](char c) { return uchar(c) >= 0x20 && c != '"' && c != '\\'; };
+    const auto isPlain = [](char c) { return isPlainInString[uchar(c)]; };
     const size_t plain = std::ranges::find_if_not(text, isPlain) - text.begin();
-    (out += '"').append(text, 0, plain);
+    out += '"';
+    out.append(text.data(), plain);
     for (const char c : text.substr(plain)) {
         if (isPlain(c))
             out += c;
@@ -88,7 +98,7 @@ struct NotationWriter
         out += brackets[0];
         for (size_t i = 0; i < datum.items.size() && out.size() <= most; ++i) {
             if (i > 0)
-                out += breaks ? "," : ", ";
+                out += std::string_view(", ", breaks ? 1 : 2);
             if (breaks)
                 breakLine(level + 1);
             if (datum.kind == Datum::Kind::Map) {
@@ -105,14 +115,14 @@ struct NotationWriter
     void writeIndented(std::string_view text, int level)
     {
         for (size_t end = 0; level > 1 && (end = text.find('\n')) != std::string_view::npos;) {
-            out += text.substr(0, end);
-            breakLine(level - 1);
+            out += text.substr(0, end + 1);
+            out.append(2 * size_t(level - 1), ' ');
             text.remove_prefix(end + 1);
         }
         out += text;
     }
 
-    void breakLine(int level) { out.append(1, '\n').append(2 * size_t(level), ' '); }
+    void breakLine(int level) { (out += '\n').append(2 * size_t(level), ' '); }
 };
 
 class NotationParser

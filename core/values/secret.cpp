@@ -407,7 +407,7 @@ std::vector<SecretSpan> SecretFinder::find(const QByteArray &text) const
     std::vector<SecretSpan> spans;
     if (isText && encoding.secrets)
         spans = secretsInText(text, encoding);
-    const bool isScanned = !value && isPlainlyReadable(text, encoding);
+    const bool isScanned = value ? isText && text.isSharedWith(notation) : isPlainlyReadable(text, encoding);
     return spans.empty() && !isScanned && hasSecretParts(stored, encoding) ? all : spans;
 }
 

@@ -18,6 +18,9 @@ struct SecretFinder
     Encoding encoding = {};               ///< supplies the etcd key and the secret rules
     std::optional<QByteArray> value = {}; ///< the stored bytes, if the text is decoded from them
     bool masksEverything = false;
+    /// The text of `value` in a binary format, if it was decoded without an error. It shows all that the
+    /// value has, so find() need not decode the value again when it gets this very text.
+    QByteArray notation = {};
 
     /// Returns the secrets in order and without overlap. If the value has secrets that cannot be located in
     /// the text, as in Base64, the whole text is returned as one secret.

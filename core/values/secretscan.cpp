@@ -63,7 +63,9 @@ bool endsWithOneOf(std::string_view text, Words words)
 
 bool startsWithOneOf(std::string_view text, Words words)
 {
-    return std::ranges::any_of(words, [text](std::string_view word) { return text.starts_with(word); });
+    return std::ranges::any_of(words, [text](std::string_view word) {
+        return !text.empty() && text.front() == word.front() && text.starts_with(word);
+    });
 }
 
 /// The letters among a name's last 32 bytes, in lower case, so that `DB_PASSWORD_2` equals `dbPassword`.
@@ -150,7 +152,7 @@ public:
             at = isNameByte(m_text[at]) ? scanWord(at) : scanPunctuation(at);
         const auto named = std::ptrdiff_t(m_found.size());
         for (size_t at = 0; at < m_text.size();)
-            at = formStarts[uchar(m_text[at])] ? scanSecretByForm(at) : at + 1;
+            at = mayBeginForm(at) ? scanSecretByForm(at) : at + 1;
         std::ranges::inplace_merge(m_found, m_found.begin() + named, {}, &SecretSpan::begin);
         std::vector<SecretSpan> merged;
         for (const SecretSpan span : m_found) {
@@ -213,6 +215,14 @@ private:
     [[nodiscard]] bool beginsUrl(size_t at) const
     {
         return byte(at) == ':' && startsWithOneOf(textFrom(at), {"://", R"(:\/\/)"});
+    }
+    /// False for most of the many "e" and ":" in a text, which cannot begin a JWT or a URL.
+    [[nodiscard]] bool mayBeginForm(size_t at) const
+    {
+        const char c = m_text[at];
+        if (!formStarts[uchar(c)])
+            return false;
+        return c == 'e' ? byte(at + 1) == 'y' : c != ':' || byte(at + 1) == '/' || byte(at + 1) == '\\';
     }
     [[nodiscard]] size_t endOfName(size_t at) const
     {
@@ -303,7 +313,7 @@ private:
         --m_brackets;
     }
 
-    size_t scanPunctuation(size_t at)
+    [[gnu::flatten]] size_t scanPunctuation(size_t at)
     {
         const char c = m_text[at];
         if (c == '\n' || (c == '\\' && byte(at + 1) == 'n')) {
@@ -311,7 +321,7 @@ private:
             m_isFirstWord = true;
             m_lineStart = at + (c == '\n' ? 1 : 2);
             m_firstInLine = skip(m_lineStart, " \t");
-            return m_lineStart;
+            return m_firstInLine;
         }
         if (c == '\\')
             return at + (byte(at + 1) == '\n' ? 1 : 2);
@@ -349,7 +359,9 @@ private:
         return isData ? end + 2 : end;
     }
 
-    size_t scanWord(size_t begin)
+    // It runs for every word. At -O2, GCC would call the helpers above, and compare their literals at run
+    // time.
+    [[gnu::flatten]] size_t scanWord(size_t begin)
     {
         size_t end = endOfName(begin);
         std::string_view name = textBetween(begin, end);
@@ -537,7 +549,7 @@ private:
             const size_t colon = textBetween(user, at).find(':');
             if (colon != nowhere)
                 addSecret(NameRole::Secret, user + colon + 1, at);
-        } else if (c == '-' && textFrom(at).starts_with("-----BEGIN ")) {
+        } else if (c == '-' && byte(at + 1) == '-' && textFrom(at).starts_with("-----BEGIN ")) {
             const std::string_view label = textFrom(at + 11).substr(0, 48);
             if (label.substr(0, label.find('-')).find("PRIVATE KEY") != nowhere) {
                 const size_t begin = skip(findAny(at + 11, "-\r\n"), "-");
@@ -611,19 +623,20 @@ private:
     bool m_isInTag = false;
 };
 
-NameRole roleOfName(std::string_view name, std::string_view parent)
+[[gnu::flatten]] NameRole roleOfName(std::string_view name, std::string_view parent)
 {
     const Letters letters(name);
     const std::string_view all = letters.all();
-    if (endsWithOneOf(all, {"password", "passwords", "passwd", "passphrase", "passwordhash", "secret",
-                            "token", "credential", "credentials", "authorization", "requirepass",
-                            "masterauth", "secretkeybase", "clientkeydata", "webhookurl", "slackapiurl",
-                            "authheader", "dockerconfigjson"}))
+    static const Words secretNames{
+        "password",      "passwords",     "passwd",      "passphrase",    "passwordhash", "secret",
+        "token",         "credential",    "credentials", "authorization", "requirepass",  "masterauth",
+        "secretkeybase", "clientkeydata", "webhookurl",  "slackapiurl",   "authheader",   "dockerconfigjson"};
+    if (endsWithOneOf(all, secretNames))
         return NameRole::Secret;
     if (isOneOf(letters.lastWord(), {"pass", "pwd", "pw", "psk"}))
         return endsWithOneOf(all, {"proxypass", "cgipass"}) ? NameRole::None : NameRole::KeyOrPath;
-    for (const std::string_view noun : {"key", "keys", "users"}) {
-        if (!all.ends_with(noun))
+    for (const std::string_view noun : Words{"key", "keys", "users"}) {
+        if (!endsWithOneOf(all, {noun}))
             continue;
         const Letters above(parent);
         const std::string_view kind = all == noun ? above.all() : all.substr(0, all.size() - noun.size());

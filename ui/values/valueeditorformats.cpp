@@ -61,6 +61,8 @@ void ValueEditor::connectFormats()
             showIn(textViewer);
         else if (m_proposal != m_analysis->proposal())
             updateNote();
+        if (shownWidget() == m_cover && !m_hasSecret && !m_findingSecrets.isActive())
+            showViewerWidget(); // fillCover() has waited for the format
     });
     connect(m_bar, &ValueBar::formatsRequested, this, [this](QMenu *menu) {
         fillFormatMenu(*menu, encoding(), m_chosen.isAutomatic(),

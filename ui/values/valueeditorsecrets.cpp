@@ -3,6 +3,7 @@
 #include "ui/values/valueeditor.h"
 
 #include "core/base/onworker.h"
+#include "ui/values/valueanalysis.h"
 #include "ui/values/valuefinder.h"
 #include "ui/values/valuenote.h"
 #include "ui/values/valuereader.h"
@@ -93,7 +94,9 @@ bool ValueEditor::fillCover()
     if (m_hasSecret == false)
         return false;
     m_cover->setBytes(m_hasSecret ? m_value : QByteArray());
-    if (!m_hasSecret) {
+    // Once the format is known, a large binary value usually leaves this view. The check would delay the
+    // next.
+    if (!m_hasSecret && !m_analysis->encoding().isAutomatic()) {
         m_findingSecrets = onWorker(this, hasSecret, [this](bool has) {
             m_hasSecret = has;
             showViewerWidget();

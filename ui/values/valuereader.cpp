@@ -4,6 +4,7 @@
 #include "core/base/background.h"
 #include "core/values/secret.h"
 #include "core/values/syntaxdetection.h"
+#include "ui/widgets/editormasks.h"
 #include "ui/widgets/maskcopier.h"
 #include "ui/widgets/valueclipboard.h"
 
@@ -27,6 +28,14 @@ qsizetype lineOfManagedFields(const QByteArray &yaml)
             break;
     }
     return 0;
+}
+
+bool isNotationFor(const SecretFinder &finder, const ValueText &decoded)
+{
+    const DecodedValue &value = decoded.value;
+    const bool isDecoded =
+        decoded.syntax == TextSyntax::Notation && !value.error && value.encoding.format != "binary";
+    return isDecoded && finder.value && finder.value->isSharedWith(value.layers.first());
 }
 
 } // namespace
@@ -85,6 +94,10 @@ void ValueReader::present(const ValueText &decoded)
                                  : detectSyntax(decoded.value.encoding.key, decoded.text, decoded.syntax));
     setCharset(charsetOf(decoded.value.encoding));
     m_showsManagedFields = m_hasManagedFields && !isAutomaticFoldClosed();
+    if (std::optional<SecretFinder> finder = masks().finder(); finder && isNotationFor(*finder, decoded)) {
+        finder->notation = decoded.text;
+        masks().setFinder(finder);
+    }
     updateBytes(decoded.text);
 }
 

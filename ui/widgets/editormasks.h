@@ -31,6 +31,7 @@ public:
 
     /// Takes effect with the next text or the next reapplyMasks(). Without a finder, nothing is masked.
     void setFinder(const std::optional<SecretFinder> &finder) { m_finder = finder; }
+    [[nodiscard]] const std::optional<SecretFinder> &finder() const { return m_finder; }
     /// Masks the secrets that the finder detects in the current text, and reveals all others. While the
     /// secret rules are the same, a mask stays even if an edit has hidden its secret from the finder. The
     /// value's bytes do not change. The undo history is kept, unless the text has to be reloaded.

@@ -48,13 +48,17 @@ private:
     Datum item(int depth)
     {
         const qint64 begin = m_stream.currentOffset();
-        if (!isSound() || !m_coding.admit(depth, begin))
-            return {};
-        Datum datum = m_stream.isContainer()                          ? container(depth)
+        const bool isAdmitted = isSound() && m_coding.admit(depth, begin);
+        Datum datum = !isAdmitted                                     ? Datum()
+                      : m_stream.isContainer()                        ? container(depth)
                       : m_stream.isString() || m_stream.isByteArray() ? string()
                       : m_stream.isTag()                              ? tag(depth)
                                                                       : scalar();
-        return placed(std::move(datum), begin, m_stream.currentOffset());
+        if (isAdmitted) { // without placed(), whose two moves are a tenth of the decoding
+            datum.begin = quint32(begin);
+            datum.end = quint32(m_stream.currentOffset());
+        }
+        return datum;
     }
 
     Datum container(int depth)
@@ -83,19 +87,26 @@ private:
     {
         Datum datum{m_stream.isString() ? Datum::Kind::Text : Datum::Kind::Bytes};
         const qint64 begin = m_stream.currentOffset();
-        for (auto state = QCborStreamReader::Ok; state == QCborStreamReader::Ok;) {
-            const qsizetype size = m_stream.currentStringChunkSize();
-            if (size < 0 || size > m_coding.source.size() - m_stream.currentOffset())
-                return m_coding.fail(DecodingProblem::InvalidLength, begin);
-            const size_t known = datum.text.size();
-            datum.text.resize(known + size_t(size));
-            state = m_stream.readStringChunk(datum.text.data() + known, size).status;
-            if (state == QCborStreamReader::Error)
-                return m_coding.fail(DecodingProblem::InvalidLength, begin);
-        }
-        if (datum.kind == Datum::Kind::Text && firstInvalidUtf8(datum.text) >= 0)
+        if (!readChunks(datum.text))
+            datum = m_coding.fail(DecodingProblem::InvalidLength, begin);
+        else if (datum.kind == Datum::Kind::Text && firstInvalidUtf8(datum.text) >= 0)
             m_coding.fail(DecodingProblem::InvalidUtf8, begin);
         return datum;
+    }
+
+    bool readChunks(std::string &text)
+    {
+        auto state = QCborStreamReader::Ok;
+        while (state == QCborStreamReader::Ok) {
+            const qsizetype size = m_stream.currentStringChunkSize();
+            if (size < 0 || (size > 0 && size > m_coding.source.size() - m_stream.currentOffset()))
+                return false;
+            const size_t known = text.size();
+            if (size > 0)
+                text.resize(known + size_t(size));
+            state = m_stream.readStringChunk(text.data() + known, size).status;
+        }
+        return state != QCborStreamReader::Error;
     }
 
     Datum scalar()

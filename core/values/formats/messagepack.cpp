@@ -37,7 +37,9 @@ private:
     {
         const qsizetype begin = m_at;
         Datum datum = m_coding.admit(depth, begin) ? content(int(number(0)), depth) : Datum();
-        return placed(std::move(datum), begin, m_at);
+        datum.begin = quint32(begin); // without placed(), whose two moves are a tenth of the decoding
+        datum.end = quint32(m_at);
+        return datum;
     }
 
     Datum content(int type, int depth)

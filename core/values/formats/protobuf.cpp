@@ -156,9 +156,10 @@ private:
 
     Datum element(const WireRecord &record, const MessageField &field, int depth)
     {
-        return m_coding.admit(depth, record.begin)
-                   ? placed(content(record, field, depth), record.content, record.end)
-                   : Datum();
+        Datum datum = m_coding.admit(depth, record.begin) ? content(record, field, depth) : Datum();
+        datum.begin = quint32(record.content);
+        datum.end = quint32(record.end);
+        return datum;
     }
 
     Datum content(const WireRecord &record, const MessageField &field, int depth)

@@ -435,6 +435,32 @@ private slots:
         QCOMPARE(editor().value(), "db_" + value);
     }
 
+    void aLargeBinaryValueIsMaskedInEachView_data()
+    {
+        QTest::addColumn<bool>("hasSecret");
+        QTest::newRow("with a secret") << true;
+        QTest::newRow("without") << false;
+    }
+
+    void aLargeBinaryValueIsMaskedInEachView()
+    {
+        QFETCH(const bool, hasSecret);
+        Datum map{Datum::Kind::Map};
+        map.add(Datum::ofText(hasSecret ? "password" : "hobby"), Datum::ofText("hunter2"));
+        map.add(Datum::ofText("list"),
+                {.kind = Datum::Kind::List, .items = {20'000, Datum::ofText("some words")}});
+        const QByteArray value = encodeValue({.encoding = {"cbor"}}, map).bytes;
+        open(value);
+        QTRY_VERIFY(editor().textEditor() && text().toPlainText().contains(u"some words"));
+        QCOMPARE(text().toPlainText().contains(u"hunter"), !hasSecret);
+        // This view is chosen before the format is known.
+        editor().openValue(value, hexViewer, editor().chosenEncoding());
+        if (hasSecret)
+            QTRY_VERIFY(text().masks().table().isWholeTextMasked() && f->hex()->data().isEmpty());
+        else
+            QTRY_VERIFY(f->hex()->isVisible() && f->hex()->data() == value);
+    }
+
     void readOnlyViewsAnswerAKeystroke()
     {
         open("1");
