@@ -16,6 +16,7 @@
 #include "ui/window/sessionview.h"
 
 #include <QAction>
+#include <QApplication>
 #include <QDateTime>
 #include <QEvent>
 #include <QJsonDocument>
@@ -25,13 +26,42 @@
 #include <algorithm>
 #include <chrono>
 #include <cstdio>
+#include <functional>
 #include <utility>
 
 namespace etcdscope {
 
 namespace {
+
 constexpr std::chrono::minutes longestLoad(5);
-}
+
+/// Calls `painted` once the start page has painted the incomplete list of a snapshot's keys.
+class FirstKeysWatcher final : public QObject
+{
+public:
+    FirstKeysWatcher(std::function<void()> painted, QObject *parent)
+        : QObject(parent)
+        , m_painted(std::move(painted))
+    {
+        qApp->installEventFilter(this); // that list is created later
+    }
+
+protected:
+    bool eventFilter(QObject *watched, QEvent *event) override
+    {
+        if (event->type() == QEvent::Paint && watched->parent() &&
+            watched->parent()->objectName() == u"start.firstKeys") {
+            qApp->removeEventFilter(this);
+            QMetaObject::invokeMethod(this, m_painted, Qt::QueuedConnection);
+        }
+        return false;
+    }
+
+private:
+    const std::function<void()> m_painted;
+};
+
+} // namespace
 
 Measurement::Measurement(Application &program, const CommandLine &commandLine)
     : QObject(&program)
@@ -48,6 +78,8 @@ Measurement::Measurement(Application &program, const CommandLine &commandLine)
     m_patience.setInterval(longestLoad);
     connect(&m_patience, &QTimer::timeout, this, [this] { giveUp(QStringLiteral("not live in time")); });
     connect(&program, &Application::arriving, this, &Measurement::follow);
+    if (!commandLine.snapshot.isEmpty())
+        new FirstKeysWatcher([this] { m_result.insert(QStringLiteral("first_keys_ms"), elapsed()); }, this);
     begin();
 }
 
@@ -142,6 +174,8 @@ void Measurement::mark(const QString &stretch)
     const qint64 gap = m_heartbeat.longestGap();
     const int gaps = m_heartbeat.gapsAboveAim();
     m_heartbeat.reset();
+    if (stretch == u"first_rows")
+        m_result.insert(QStringLiteral("gap_until_rows_us"), m_sincePaint.longestGap());
     m_result.insert(stretch + QStringLiteral("_ms"), elapsed());
     m_result.insert(stretch + QStringLiteral("_longest_gap_us"), gap);
     write({{QStringLiteral("stretch"), stretch},

@@ -32,7 +32,8 @@ struct CommandLine;
 /// for what the command line asks to be done then, act by act, "after" for the seconds that follow. Times are
 /// milliseconds since the process started; gaps are microseconds. At the end also the longest gap since the
 /// first paint began, how many changes the feed has applied and when it applied the last one, by the clock of
-/// the wall. With --measure-state, also how long it takes to close the tab and to keep its key names.
+/// the wall; and when the start page listed a snapshot's newest keys. With --measure-state, also how long it
+/// takes to close the tab and to keep its key names.
 class Measurement final : public QObject
 {
     Q_OBJECT

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/base/foreachcall.h"
 #include "core/values/notation.h"
+#include "core/values/secretrules.h"
 #include "tests/bench/workspacebench.h"
 #include "ui/tables/tablepanel.h"
 #include "ui/values/valueeditor.h"
@@ -19,6 +20,7 @@
 #include <QTableView>
 
 #include <functional>
+#include <memory>
 
 using namespace etcdscope;
 using namespace Qt::StringLiterals;
@@ -107,6 +109,19 @@ void measureTable(WorkspaceBench &bench, QJsonObject &figures)
     figures[u"growth_mib"] = WorkspaceBench::peakMebibytes() - before;
 }
 
+/// As in the window, where a value is searched for secrets before it is shown.
+double timeToShowWithMasks(WorkspaceBench &bench, const QByteArray &value)
+{
+    ValueEditor editor(u"value"_s);
+    editor.maskSecrets();
+    editor.resize(900, 700);
+    editor.show();
+    const auto *const reader = editor.findChild<ValueReader *>();
+    bench.begin();
+    editor.openValue(value, {}, {.secrets = std::make_shared<SecretRules>()});
+    return bench.waitFor([reader] { return reader->blockCount() > 50; });
+}
+
 void measureEditor(WorkspaceBench &bench, QJsonObject &figures)
 {
     constexpr size_t mebibyte = 1024 * 1024;
@@ -140,6 +155,7 @@ void measureEditor(WorkspaceBench &bench, QJsonObject &figures)
             bench.waitFor([&] { return reader->blockCount() > 50; });
         bench.waitFor([&] { return !reader->isLoading(); });
         figures[QString::fromLatin1(format + "_gap_ms")] = bench.longestGap();
+        figures[QString::fromLatin1(format + "_masked_ms")] = timeToShowWithMasks(bench, value);
     }
 }
 
