@@ -407,7 +407,9 @@ std::vector<SecretSpan> SecretFinder::find(const QByteArray &text) const
     std::vector<SecretSpan> spans;
     if (isText && encoding.secrets)
         spans = secretsInText(text, encoding);
-    const bool isScanned = value ? isText && text.isSharedWith(notation) : isPlainlyReadable(text, encoding);
+    // hasSecretParts() searches the bytes of a value that reads as text, and otherwise its notation.
+    const bool isScanned =
+        isPlainlyReadable(stored, encoding) ? !value : isText && text.isSharedWith(notation);
     return spans.empty() && !isScanned && hasSecretParts(stored, encoding) ? all : spans;
 }
 

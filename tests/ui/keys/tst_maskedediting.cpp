@@ -461,6 +461,16 @@ private slots:
             QTRY_VERIFY(f->hex()->isVisible() && f->hex()->data() == value);
     }
 
+    void aSecretInBytesThatReadAsTextIsNotShownAsHex()
+    {
+        const QByteArray field = "postgres://app:hunter2@db/orders\x01";
+        open('\n' + (char(field.size()) + field));
+        editor().chooseViewer(decodedViewer);
+        QCOMPARE(editor().encoding().format, "protobuf");
+        QVERIFY(text().masks().table().isWholeTextMasked());
+        QVERIFY(!shows() && !shows(QString::fromLatin1("hunter"_ba.toHex())));
+    }
+
     void readOnlyViewsAnswerAKeystroke()
     {
         open("1");
