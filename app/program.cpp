@@ -76,11 +76,11 @@ ProgramSettings savedSettings(const CommandLine &commandLine)
                : ProgramSettings::read(QSettings(settingsFileIn(folder), QSettings::IniFormat));
 }
 
-/// Reading the system's CAs takes a core for a while, which a snapshot or a plain endpoint needs for its
-/// keys.
+/// Reading the CAs of SSL_CERT_FILE or SSL_CERT_DIR takes a core for a while, so a snapshot or a plain
+/// endpoint gets its keys first. A TLS connection that is opened before the delay ends reads them itself.
 void prepareTlsInTime(const CommandLine &commandLine)
 {
-#ifndef Q_OS_WIN // there, a plain request waits for them too
+#ifndef Q_OS_WIN // there, any first use of TLS reads the system's CAs; see prepareTls()
     const bool isPlain =
         !commandLine.endpoints.isEmpty() && commandLine.endpoints.current().scheme() == u"http";
     if (isPlain || !commandLine.snapshot.isEmpty())

@@ -18,8 +18,8 @@ struct SecretFinder
     Encoding encoding = {};               ///< supplies the etcd key and the secret rules
     std::optional<QByteArray> value = {}; ///< the stored bytes, if the text is decoded from them
     bool masksEverything = false;
-    /// The text of `value` in a binary format, if it was decoded without an error. It shows all that the
-    /// value has, so find() need not decode the value again when it gets this very text.
+    /// What textOfValue() gives for `value`, if that is a binary format without an error. When find() gets
+    /// this very text, it need not decode the value again.
     QByteArray notation = {};
 
     /// Returns the secrets in order and without overlap. If the value has secrets that cannot be located in
