@@ -53,6 +53,13 @@ QString nameOf(const QJsonValue &object)
            object[u"metadata"][u"name"].toString();
 }
 
+/// The API server checks the addresses of Services by itself, and reports one that it finds half created.
+bool isEventOfAddressCheck(const QJsonValue &object)
+{
+    return object[u"kind"] == "Event"_L1 &&
+           object[u"reportingComponent"].toString().endsWith(u"-repair-controller");
+}
+
 /// What only one of two objects has, without the lines that match `ignored`.
 QStringList differencesOf(const QJsonValue &got, const QJsonValue &expected,
                           const QRegularExpression &ignored)
@@ -239,7 +246,11 @@ private slots:
         const std::map<QByteArray, QByteArray> before = stored();
         const QJsonArray theirs = m_api.objects();
         const std::map<QByteArray, QByteArray> after = stored();
-        QSet<QString> renewed; // the API server renews its own lease
+        QSet<QString> renewed; // the API server renews its own lease, and may add an Event at any time
+        for (const auto &[key, value] : after) {
+            if (!before.contains(key))
+                renewed += nameOf(jsonOf(decodeValue(value, encodingFor(key)).datum));
+        }
         for (const auto &[key, value] : before) {
             const QJsonObject object = jsonOf(decodeValue(value, encodingFor(key)).datum);
             ours[nameOf(object)] = object;
@@ -382,6 +393,8 @@ private slots:
                 after.contains(name) ? differencesOf(after.at(name), object, assigned) : QStringList{name};
         // Apart from the namespace, only its definition and the addresses of its Services are new.
         for (const auto &[name, object] : byName(m_api.objects())) {
+            if (isEventOfAddressCheck(object))
+                continue;
             if (!before.contains(name) && !others.contains(name) && !name.startsWith(u"IPAddress ") &&
                 !name.endsWith(u"example.org"))
                 differences += name + u" is new"_s;
