@@ -15,6 +15,7 @@
 #include <QStandardPaths>
 #include <QTemporaryDir>
 #include <QTest>
+#include <QThread>
 
 #include <atomic>
 
@@ -61,9 +62,16 @@ public:
 
     explicit CountingService(const QString &name)
     {
+        moveToThread(&m_thread);
+        m_thread.start();
         QDBusConnection bus = QDBusConnection::connectToBus(QDBusConnection::SessionBus, name);
         bus.registerVirtualObject(QStringLiteral("/"), this, QDBusConnection::SubPath);
         bus.registerService(name);
+    }
+    ~CountingService() override
+    {
+        m_thread.quit();
+        m_thread.wait();
     }
 
     QString introspect(const QString &) const override { return {}; }
@@ -76,6 +84,9 @@ public:
         ++refused;
         return bus.send(call.createErrorReply(QDBusError::Failed, QStringLiteral("refused")));
     }
+
+private:
+    QThread m_thread; // QtKeychain blocks the main thread while it asks whether KWallet is there
 };
 
 template<class T> bool endsLocked(Call<T> call)
@@ -121,7 +132,7 @@ private slots:
 
     void onlyARequestedCallPrompts()
     {
-        const CountingService prompter(QStringLiteral("org.gnome.keyring.SystemPrompter"));
+        CountingService prompter(QStringLiteral("org.gnome.keyring.SystemPrompter"));
         KeychainSecretStore store;
         const SecretId id{QUuid::createUuid(), SecretKind::Password};
         QProcess daemon;
@@ -166,7 +177,7 @@ private slots:
     {
         qputenv("XDG_CURRENT_DESKTOP", "KDE");
         qputenv("KDE_SESSION_VERSION", "6");
-        const CountingService wallet(QStringLiteral("org.kde.kwalletd6"));
+        CountingService wallet(QStringLiteral("org.kde.kwalletd6"));
         KeychainProbe probe;
         const bool asksWallet = endsLocked(probe.checkAccessNeedsNoPrompt({}));
         KeychainSecretStore store;
