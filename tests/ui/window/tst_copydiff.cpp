@@ -64,6 +64,13 @@ class TestCopyDiff : public QObject, ChangesFixture
                 menu->close();
         });
     }
+    /// Since version 2.8, `patch` refuses to write a file with a line break in its name.
+    static bool patchAllowsLineBreaks()
+    {
+        QProcess patch;
+        patch.start(u"patch"_s, {u"--version"_s});
+        return patch.waitForFinished() && patch.readLine().startsWith("GNU patch 2.7");
+    }
     static QByteArray config(int version)
     {
         return "port: " + QByteArray::number(version) + "\npassword: hunter" + QByteArray::number(version) +
@@ -92,7 +99,8 @@ private slots:
 #ifdef Q_OS_WIN
         const QByteArrayList endings{"", " with spaces", " ü"};
 #else
-        const QByteArrayList endings{"", " with spaces", " ü", " ", "\t\"a\\b\"", "\\ b", "\n"};
+        const QByteArrayList endings{
+            "", " with spaces", " ü", " ", "\t\"a\\b\"", "\\ b", patchAllowsLineBreaks() ? "\n" : "\r"};
 #endif
         const QTemporaryDir folder;
         std::vector<ComparedValues> keys;

@@ -149,10 +149,12 @@ private slots:
         QCOMPARE(order.size(), 4);
         QCOMPARE(order.last(), cluster.at(cluster.leader()).endpoint());
 
-        // The sheet has not noticed yet, so the run itself has to.
+        // No event is handled between the kill and the click. So the sheet has not noticed, and the run has
+        // to.
         QVERIFY(w->trigger("maintenance.defragment"));
+        ETCDSCOPE_SOON(w->part("planConfirm") && w->part("planConfirm")->isEnabled());
         frozen->kill();
-        QVERIFY(w->confirm("plan"));
+        w->part<QAbstractButton>("planConfirm")->click();
         ETCDSCOPE_SOON(w->says("runState", "Waiting for") && state().runningVoters().size() == 2);
         QVERIFY(w->click("runStop") && w->trigger("maintenance.defragment") &&
                 w->says("planProblem", "must be healthy"));
