@@ -4,6 +4,7 @@
 #include "app/verbs/spool.h"
 #include "core/base/filepaths.h"
 #include "core/base/onworker.h"
+#include "core/transfer/import/filenames.h"
 #include "core/transfer/import/folderlisting.h"
 #include "ui/text/format.h"
 #include "ui/text/importfaulttext.h"
@@ -21,8 +22,7 @@ namespace {
 /// exported under an escaped file name, and must still be read.
 bool isGitFile(QByteArrayView path)
 {
-    static const Exclusions names({u".git"_s, u".gitattributes"_s, u".gitignore"_s, u".gitkeep"_s,
-                                   u".gitmodules"_s, u".git-blame-ignore-revs"_s, u".mailmap"_s});
+    static const Exclusions names(gitFileNames());
     return names.matches(path);
 }
 

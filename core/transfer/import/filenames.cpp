@@ -10,10 +10,11 @@
 #include <QString>
 
 #include <algorithm>
-#include <array>
 #include <string_view>
 
 namespace etcdscope {
+
+using namespace Qt::StringLiterals;
 
 namespace {
 
@@ -36,14 +37,10 @@ QByteArray foldedPath(const QByteArray &path)
 /// Whether the name is a Windows device (with any extension), is special to git, or begins with our `%key`.
 bool isReservedName(const QByteArray &name)
 {
-    // This must have every name that `check` and `diff` leave out of a folder (app/verbs/inputfiles.cpp).
-    static constexpr std::array<std::string_view, 8> ofGit{
-        ".git",        "git~1",    ".gitignore", ".gitattributes",
-        ".gitmodules", ".gitkeep", ".mailmap",   ".git-blame-ignore-revs"};
     const QByteArray lower = name.toLower();
-    return std::ranges::find(ofGit, std::string_view(lower.constData(), size_t(lower.size()))) !=
-               ofGit.end() ||
-           isWindowsDeviceName(name) || lower.startsWith(nameMark);
+    const bool isOfGit =
+        gitFileNames().contains(QLatin1StringView(lower)) || lower == "git~1"; // .git in 8.3 form
+    return isOfGit || isWindowsDeviceName(name) || lower.startsWith(nameMark);
 }
 
 /// Whether the name looks like the 8.3 alias that Windows gives a long name, such as `SETTIN~1.JSO`. Writing
@@ -77,6 +74,14 @@ QByteArray escapedSegment(const QByteArray &segment, bool escapesPercent)
 }
 
 } // namespace
+
+const QStringList &gitFileNames()
+{
+    static const QStringList names{u".git"_s,     u".gitattributes"_s, u".gitignore"_s,
+                                   u".gitkeep"_s, u".gitmodules"_s,    u".git-blame-ignore-revs"_s,
+                                   u".mailmap"_s};
+    return names;
+}
 
 std::optional<QByteArray> segmentOfName(const QByteArray &name)
 {

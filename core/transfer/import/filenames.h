@@ -7,6 +7,7 @@
 #include <QByteArrayList>
 #include <QHash>
 #include <QSet>
+#include <QStringList>
 
 #include <optional>
 
@@ -14,6 +15,9 @@ namespace etcdscope {
 
 // Maps keys to relative paths in a folder, with '/' between the names; see docs/file-formats.md. A file name
 // equals its segment of the key, unless it begins with a marker such as `%key=`: then it is percent-encoded.
+
+/// The names of git's own files. `check` and `diff` leave them out of a folder, so no key gets such a name.
+[[nodiscard]] const QStringList &gitFileNames();
 
 /// Returns the key segment for a file name, or std::nullopt if it begins with `%key=` but is malformed.
 [[nodiscard]] std::optional<QByteArray> segmentOfName(const QByteArray &name);
