@@ -38,6 +38,31 @@ void completeProcessMetrics(Metrics &answer, const MemberState &member)
     answer.maxOpenFiles = answer.openFiles;
 }
 
+void setRates(Reading &reading, const Metrics &before, const Metrics &after, double seconds)
+{
+    using enum Figure;
+    for (const auto &[figure, counter] : {std::pair{Calls, &Metrics::calls},
+                                          {Committed, &Metrics::committed},
+                                          {Applied, &Metrics::applied},
+                                          {FailedProposals, &Metrics::failedProposals},
+                                          {Sent, &Metrics::sentBytes},
+                                          {Received, &Metrics::receivedBytes}})
+        reading[figure] = std::max(after.*counter - before.*counter, 0.0) / seconds;
+}
+
+/// Sets the rates over all metrics since the member's last reading. While a link is in doubt, several arrive
+/// between two readings, and the rate of the last two alone would miss what happened before them.
+void setRatesSinceLastReading(Reading &reading, const MemberState &member)
+{
+    const qint64 lastReading = member.history.empty() ? 0 : member.history.back().time;
+    auto first = member.metrics.begin();
+    while (first + 1 != member.metrics.end() && first[1].first <= lastReading)
+        ++first;
+    const auto &[time, last] = member.metrics.back();
+    if (time > first->first)
+        setRates(reading, first->second, last, double(time - first->first) / 1'000);
+}
+
 std::vector<CallRate> mostFrequentFirst(const std::map<QByteArray, double> &rates)
 {
     std::vector<CallRate> sorted;
@@ -140,7 +165,9 @@ void MemberState::record(qint64 time, bool isStatusPending)
     const bool hasMetrics = !isUnreachable() && !metrics.empty() && isNew(metrics.back().first);
     Reading reading = now;
     reading.time = time;
-    if (!hasMetrics)
+    if (hasMetrics)
+        setRatesSinceLastReading(reading, *this);
+    else
         std::fill(reading.values.begin() + size_t(Calls), reading.values.end(), qQNaN());
     if (!hasStatus)
         reading[RoundTrip] = reading[Behind] = qQNaN();
@@ -181,13 +208,7 @@ void MemberState::takeMetrics(Metrics answer, qint64 time)
         const double seconds = double(time - metrics.back().first) / 1'000;
         if (seconds < 0.5) // the same member at a second address
             return;
-        for (const auto &[figure, counter] : {std::pair{Calls, &Metrics::calls},
-                                              {Committed, &Metrics::committed},
-                                              {Applied, &Metrics::applied},
-                                              {FailedProposals, &Metrics::failedProposals},
-                                              {Sent, &Metrics::sentBytes},
-                                              {Received, &Metrics::receivedBytes}})
-            now[figure] = std::max(answer.*counter - metrics.back().second.*counter, 0.0) / seconds;
+        setRates(now, metrics.back().second, answer, seconds);
         disk.add(metrics.back().second.logSync, answer.logSync, time - metrics.back().first, time);
         const Metrics &first = metrics.front().second;
         const double errors =

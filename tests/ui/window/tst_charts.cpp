@@ -76,6 +76,24 @@ private slots:
         QVERIFY(std::isnan(one.history.back()[Figure::RoundTrip]));
     }
 
+    void aReadingCountsAllWritesSinceTheLastOne()
+    {
+        MemberState one;
+        one.reach = MemberState::Reach::Answers;
+        Metrics metrics;
+        one.takeMetrics(metrics, 1'000);
+        one.takeMetrics(metrics, 2'000);
+        one.record(2'600, false);
+        metrics.committed = 50;
+        for (qint64 time = 3'000; time <= 7'000; time += 1'000)
+            one.takeMetrics(metrics, time);
+        one.record(7'600, false);
+        QCOMPARE(one.history.back()[Figure::Committed], 10);
+        one.takeMetrics(metrics, 12'000);
+        one.record(12'600, false);
+        QCOMPARE(one.history.back()[Figure::Committed], 0);
+    }
+
     void chartsBeginBehindAnotherWorkspace()
     {
         ETCDSCOPE_NEEDS_ETCD();

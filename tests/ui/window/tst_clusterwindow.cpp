@@ -78,6 +78,8 @@ private slots:
         QVERIFY(w->trigger("cluster.compareHashes"));
         ETCDSCOPE_SOON(w->says("clusterMessage", "3 of 3 voting members") &&
                        w->says("chartTime", "values at"));
+        // A write before the member's first metrics would be in no rate.
+        ETCDSCOPE_SOON(!state().members[0].metrics.empty());
         QTest::keyClick(w->part("clusterCharts"), Qt::Key_Space);
         const QByteArray paused = w->part<QLabel>("chartTime")->text().toUtf8();
         m_cluster.at(0).etcdctl({"put", "/key", "1"});
