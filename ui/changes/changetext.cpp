@@ -110,6 +110,8 @@ QString ChangeText::title(const JournalRun &run, const Journal &journal, char se
         return tr("Renamed %1 → %2").arg(what, place(sum.newPrefix));
     if (sum.created == keys || sum.deleted == keys)
         return (sum.created == keys ? tr("Created %1") : tr("Deleted %1")).arg(what);
+    if (!run.withheld.isEmpty()) // the work file has only the names of these keys, not what happened to them
+        return tr("Wrote or deleted %1").arg(what);
     if (run.tag.kind == Staged || sum.changed != keys)
         return tr("Changed %1").arg(what);
     return (run.at(0).after == run.at(0).before->value ? tr("Changed the TTL of %1") : tr("Saved %1"))

@@ -67,10 +67,26 @@ private slots:
 
         openKept();
         QVERIFY(!isOnDisk() && keys().stage().counts().changes == 1);
-        QVERIFY(w->trigger("view.changes") && w->select("journalList", "Changed /a/db"));
-        const QByteArray row = w->row("journalList", "Changed /a/db");
+        QVERIFY(w->trigger("view.changes") && w->select("journalList", "Wrote or deleted /a/db"));
+        const QByteArray row = w->row("journalList", "Wrote or deleted /a/db");
         QVERIFY2(row.contains("cannot be undone") && row.contains("not on disk") && !row.contains("Undo…"),
                  row.constData());
+    }
+
+    void aCreatedOrDeletedSecretIsNotCalledChanged()
+    {
+        server->etcdctl({"put", "/a/old"}, manifest("hunter2"));
+        openKept();
+        QVERIFY(w->trigger("view.changes"));
+        keys().writer().start(Write::create("/a/new", manifest("hunter3")));
+        ETCDSCOPE_SOON(w->row("journalList", "/a/new").contains("Created /a/new"));
+        keys().writer().start(Write::remove(entry("/a/old")));
+        ETCDSCOPE_SOON(w->row("journalList", "/a/old").contains("Deleted /a/old"));
+
+        openKept();
+        QVERIFY(!isOnDisk() && w->trigger("view.changes"));
+        QVERIFY(w->select("journalList", "Wrote or deleted /a/new"));
+        QVERIFY(w->select("journalList", "Wrote or deleted /a/old"));
     }
 
     void withTheConsentItComesBack()
