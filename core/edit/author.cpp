@@ -5,11 +5,26 @@
 
 namespace etcdscope {
 
+namespace {
+
+/// Whether `own` only passed on a state that differs from `before`, as a rename or a new TTL does. Anybody
+/// may have made that difference.
+bool passesOnEarlierChange(const JournalEntry &own, const Entry &before)
+{
+    if (!own.after)
+        return false;
+    if (!own.partner.isEmpty())
+        return before.modRevision != 0;
+    return own.before && own.before->value == *own.after && *own.after != before.value;
+}
+
+} // namespace
+
 Author authorOf(KeySpace &keys, const Entry &before, const std::optional<Entry> &now)
 {
     const JournalEntry *const own = keys.journal().lastWriteOf(before.key, before.modRevision);
     if (own != nullptr && (now ? own->position.value == now->modRevision : !own->after))
-        return Author::You;
+        return passesOnEarlierChange(*own, before) ? Author::Unknown : Author::You;
     if (!now && before.modRevision > 0 && keys.index().expiredAt(before.key) >= before.modRevision)
         return Author::Expiry;
     // This tab may be the author: a watch event can precede the write's response, and the journal does not

@@ -169,6 +169,12 @@ WorkKeeper::WorkKeeper(PendingChanges &pending, Journal &journal, TemplateStore 
     connect(&pending.stage(), &Stage::changed, this, &WorkKeeper::changed);
     connect(&templates, &TemplateStore::changed, this, &WorkKeeper::changed);
     connect(m_log.get(), &WriteAheadLog::writeRunEnded, this, &WorkKeeper::changed);
+    // Pending work has moved to new names, which the log does not record. Save it as soon as the run has
+    // ended.
+    connect(&pending, &PendingChanges::renamed, this, [this] {
+        if (m_log->unfinishedIntentNumbers().isEmpty())
+            (void)save();
+    });
     connect(m_log.get(), &WriteAheadLog::appendFailed, this, &WorkKeeper::undoNotKept);
     connect(m_conflicts.get(), &WorkConflicts::conflictsResolved, this, [this] { (void)save(); });
 }

@@ -406,7 +406,8 @@ void WriteRun::conclude(Flight *flight, const TransactionResult &read)
     answeredAt(at);
     if (!left.items.empty())
         m_again.push_back(std::move(left));
-    if (isConflict && m_persistence == Persistence::AllOrNothing && !isStopping())
+    const bool hasOpenGroups = progress() < total(); // otherwise there is nothing to resume
+    if (isConflict && hasOpenGroups && m_persistence == Persistence::AllOrNothing && !isStopping())
         rest(State::Stopped);
     else
         pump();

@@ -29,6 +29,18 @@ namespace etcdscope {
 using Outcome = BulkRun::Outcome;
 using State = BulkRun::State;
 
+namespace {
+
+/// Whether a rename or duplicate has ended without a write, for a reason that a new preview can get past.
+bool needsNewPreview(const BulkRun &run)
+{
+    const bool wroteNothing = run.state() == State::Finished && run.count(Outcome::Done) == 0;
+    const bool wasOvertaken = run.count(Outcome::Changed) > 0 || run.count(Outcome::Occupied) > 0;
+    return run.kind() != BulkKind::Delete && wroteNothing && wasOvertaken;
+}
+
+} // namespace
+
 BulkRunView::BulkRunView(BulkRunner &runner, WriteTarget &target, QWidget *parent)
     : QWidget(parent)
     , m_runner(runner)
@@ -131,9 +143,10 @@ void BulkRunView::update()
         m_message->showMessage(severity, text);
     m_undo->setVisible(resting && m_run->count(Outcome::Done) > 0 && m_run->plan().hasValues());
     const bool resumes = m_run->canResume();
-    m_action->setVisible(!resting || resumes);
-    m_action->setText(resumes ? tr("Continue") : tr("Stop"));
-    const QString refusal = resumes ? m_target.refusal() : QString();
+    const bool previewsAgain = needsNewPreview(*m_run);
+    m_action->setVisible(!resting || resumes || previewsAgain);
+    m_action->setText(previewsAgain ? tr("Preview Again") : resumes ? tr("Continue") : tr("Stop"));
+    const QString refusal = resumes || previewsAgain ? m_target.refusal() : QString();
     m_action->setEnabled(m_run->state() != State::Stopping && refusal.isEmpty());
     m_action->setToolTip(plainToolTip(refusal));
     m_close->setToolTip(
@@ -189,7 +202,14 @@ void BulkRunView::act()
 {
     if (!m_run)
         return;
-    m_run->isActive() ? m_run->stop() : m_run->resume();
+    if (needsNewPreview(*m_run)) {
+        m_runner.dismiss();
+        emit previewRequested();
+    } else if (m_run->isActive()) {
+        m_run->stop();
+    } else {
+        m_run->resume();
+    }
 }
 
 void BulkRunView::focusFirst()

@@ -31,6 +31,8 @@ public:
 
 signals:
     void undoRequested(quint64 run);
+    /// A rename or duplicate has written nothing, and the user wants to begin it again.
+    void previewRequested();
     /// The outcome was read, or Escape: back to the list.
     void left();
 
@@ -51,7 +53,7 @@ private:
     JobBar *m_progress;
     QLabel *m_text;
     RowTextView *m_exceptions;
-    QPushButton *m_action; // Stop or Go On
+    QPushButton *m_action; // Stop, Continue or Preview Again
     QPushButton *m_close;
     QPushButton *m_undo;
 };

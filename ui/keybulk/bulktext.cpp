@@ -171,7 +171,8 @@ QString runText(const BulkRun &run)
     case State::Stopping:
         return BulkText::tr("%1. Stopping…").arg(progress);
     case State::Stopped:
-        if (run.count(Outcome::Done) == 0 && run.count(Outcome::Unknown) == 0 && !run.exceptions().empty())
+        if (run.count(Outcome::Done) == 0 && run.count(Outcome::Unknown) == 0 &&
+            run.count(Outcome::Pending) > 0 && !run.exceptions().empty())
             return BulkText::tr("Nothing was written yet: %1 Continue to write the other keys.").arg(rest);
         return BulkText::tr("Stopped. Finished steps are not undone. %1").arg(sum);
     case State::Failed:
@@ -181,6 +182,8 @@ QString runText(const BulkRun &run)
                        : BulkText::tr("The remaining writes were canceled. %1").arg(sum);
         return BulkText::tr("Not finished. %1 %2").arg(why, sum);
     case State::Finished:
+        if (run.count(Outcome::Done) == 0 && run.kind() != BulkKind::Delete && !rest.isEmpty())
+            return BulkText::tr("Nothing was written. %1").arg(rest);
         return isAllDone(run) ? verifiedText(run) : sum;
     }
     return progress;

@@ -131,6 +131,12 @@ void RenameSheet::resume()
     read();
 }
 
+void RenameSheet::presentLastStarted()
+{
+    present(m_lastStarted.selection, m_lastStarted.kind, m_lastStarted.pastedAs);
+    m_name->setText(m_lastStarted.name);
+}
+
 QString RenameSheet::typed() const
 {
     return m_name->text() == suggestion() ? QString() : tr("The new name “%1” is kept.").arg(m_name->text());
@@ -458,6 +464,7 @@ void RenameSheet::confirm()
     QString problem;
     const QByteArray renamed = m_selection.isOne() ? typedName(&problem) : QByteArray();
     const Consent seen = consent();
+    m_lastStarted = {m_selection, m_kind, m_pastedAs, m_name->text()};
     abandon();
     m_runner.copy(plan, *m_mapping, m_kind, occupied, atOnce, seen);
     emit started(renamed);

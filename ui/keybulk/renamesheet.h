@@ -42,6 +42,8 @@ public:
                  const std::optional<QByteArray> &pastedAs = {});
     /// Goes on with the name that was typed before the user left the sheet. Reads the preview again.
     void resume();
+    /// Reads a new preview of the operation that was started last, with the name that it had.
+    void presentLastStarted();
     /// Drops what is being read.
     void abandon();
     void focusFirst();
@@ -60,6 +62,14 @@ protected:
     [[nodiscard]] QString typed() const override;
 
 private:
+    struct Operation
+    {
+        SelectedKeys selection;
+        BulkKind kind = BulkKind::Rename;
+        std::optional<QByteArray> pastedAs;
+        QString name;
+    };
+
     void read();
     void previewEnded();
     void nameChanged();
@@ -85,6 +95,7 @@ private:
     SelectedKeys m_selection;
     BulkKind m_kind = BulkKind::Rename;
     std::optional<QByteArray> m_pastedAs;
+    Operation m_lastStarted; // the sheet may show other keys before presentLastStarted()
     std::unique_ptr<BulkPreview> m_preview;
     std::unique_ptr<BulkTargets> m_targets;
     std::optional<BulkMapping> m_mapping; // of the name that is typed, when it is one

@@ -1,7 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "core/edit/author.h"
 #include "core/edit/bulk/bulkrun.h"
 #include "core/edit/openkey.h"
+#include "core/edit/savedwork.h"
+#include "core/edit/workkeeper.h"
 #include "tests/support/journalentries.h"
+#include "tests/support/putonstage.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/keys/keysfixture.h"
 #include "ui/widgets/codeeditor.h"
@@ -11,9 +15,12 @@
 #include <QAction>
 #include <QApplication>
 #include <QCheckBox>
+#include <QFile>
 #include <QLineEdit>
 #include <QPushButton>
+#include <QTemporaryDir>
 #include <QTest>
+#include <QThreadPool>
 
 using namespace etcdscope;
 
@@ -37,6 +44,12 @@ private slots:
     void writingIsAllowedAgainAfterARename();
     void unsavedEditsGoAlongWithARenamedKey();
     void unsavedEditsGoAlongWithARenamedDirectory();
+    void aRenameDoesNotClaimTheChangeOfAnotherClient();
+    void aNewTimeToLiveDoesNotClaimTheChangeOfAnotherClient();
+    void aRenameSavesTheMovedWorkAtOnce();
+    void aRunWithNoKeysLeftOffersANewPreview_data();
+    void aRunWithNoKeysLeftOffersANewPreview();
+    void aRunWithKeysLeftOffersToContinue();
     void aDirectoryKeepsItsSeparator();
     void aRenamedDirectoryStaysSelected();
     void escapeKeepsTheNewName();
@@ -50,6 +63,7 @@ private slots:
     void whatTheSessionDoesNotShowIsLeftAlone();
 
 private:
+    void previewRename(const QByteArray &row, const QString &name);
     void clickRow(const QByteArray &key, Qt::KeyboardModifiers modifiers);
     [[nodiscard]] QString label(const char *name) const { return f->find<QLabel>(name)->text(); }
     [[nodiscard]] bool ready(const char *button) const
@@ -79,6 +93,15 @@ void TestBulkOperations::init()
 void TestBulkOperations::cleanup()
 {
     f.reset();
+}
+
+void TestBulkOperations::previewRename(const QByteArray &row, const QString &name)
+{
+    f->select(row);
+    f->tree()->setFocus();
+    f->press(Qt::Key_F2);
+    f->find<QLineEdit>("renameName")->setText(name);
+    QTRY_VERIFY(ready("renameConfirm"));
 }
 
 void TestBulkOperations::clickRow(const QByteArray &key, Qt::KeyboardModifiers modifiers)
@@ -298,6 +321,101 @@ void TestBulkOperations::unsavedEditsGoAlongWithARenamedDirectory()
     f->select("/moved/12");
     QCOMPARE(f->text()->toPlainText(), QStringLiteral("edited"));
     QVERIFY(!f->message()->isVisible());
+}
+
+void TestBulkOperations::aRenameDoesNotClaimTheChangeOfAnotherClient()
+{
+    QCOMPARE(putOnStage(*f->keys, {Write::save(*f->store->entry("/zoo/lion"), "purrs")}), 0);
+    f->store->put("/zoo/lion", "theirs");
+    previewRename("/zoo/", QStringLiteral("/park/"));
+    f->click("renameConfirm");
+    const Stage &stage = f->keys->stage();
+    QTRY_VERIFY(stage.find("/park/lion") && stage.find("/park/lion")->isOvertaken);
+    const SharedChange change = stage.find("/park/lion");
+    QCOMPARE(change->theirs->value, QByteArray("theirs"));
+    QCOMPARE(authorOf(*f->keys, *change->write.expected, change->theirs), Author::Unknown);
+}
+
+void TestBulkOperations::aNewTimeToLiveDoesNotClaimTheChangeOfAnotherClient()
+{
+    const Entry staged = *f->store->entry("/zoo/lion");
+    f->store->put("/zoo/lion", "theirs", 77);
+    const Entry theirs = *f->store->entry("/zoo/lion");
+    f->keys->writer().start(Write::setLease(theirs, LeaseChoice::of(0)));
+    QTRY_COMPARE(f->keys->journal().runs().size(), size_t(1));
+    const Entry permanent = *f->store->entry("/zoo/lion");
+    QCOMPARE(authorOf(*f->keys, staged, permanent), Author::Unknown);
+    QCOMPARE(authorOf(*f->keys, theirs, permanent), Author::You);
+
+    f->keys->writer().start(Write::save(permanent, "mine"));
+    QTRY_COMPARE(f->keys->journal().runs().size(), size_t(2));
+    QCOMPARE(authorOf(*f->keys, staged, f->store->entry("/zoo/lion")), Author::You);
+}
+
+void TestBulkOperations::aRenameSavesTheMovedWorkAtOnce()
+{
+    const QTemporaryDir folder;
+    WorkKeeper &keeper = f->keys->keepWork(folder.filePath(QStringLiteral("a.work")));
+    keeper.setPause(600'000);
+    keeper.start();
+    QTRY_VERIFY(f->keys->drafts().isKept());
+    QCOMPARE(putOnStage(*f->keys, {Write::save(*f->store->entry("/zoo/lion"), "purrs")}), 0);
+    previewRename("/zoo/", QStringLiteral("/park/"));
+    f->click("renameConfirm");
+    QFile file(keeper.path());
+    QTRY_VERIFY(file.exists() && !QFile::exists(keeper.path() + QStringLiteral(".wal")));
+    QVERIFY(file.open(QIODevice::ReadOnly));
+    const Result<SavedWork> work = SavedWork::fromBytes(file.readAll());
+    file.close();
+    QVERIFY(work && work->openIntents.isEmpty() && work->staged.size() == 1);
+    QCOMPARE(work->staged.first()->write.key, QByteArray("/park/lion"));
+    f.reset();
+    QThreadPool::globalInstance()->waitForDone();
+}
+
+void TestBulkOperations::aRunWithNoKeysLeftOffersANewPreview_data()
+{
+    QTest::addColumn<QByteArray>("action");
+    QTest::newRow("rename") << QByteArray("keys.rename");
+    QTest::newRow("duplicate") << QByteArray("keys.duplicate");
+}
+
+void TestBulkOperations::aRunWithNoKeysLeftOffersANewPreview()
+{
+    QFETCH(const QByteArray, action);
+    f->select("/zoo/lion");
+    f->action(action.constData())->trigger();
+    f->find<QLineEdit>("renameName")->setText(QStringLiteral("/zoo/tiger"));
+    QTRY_VERIFY(ready("renameConfirm"));
+    f->store->put("/zoo/lion", "theirs");
+    f->click("renameConfirm");
+    QTRY_VERIFY(f->isShown("bulkRunMessage"));
+    const QString text = f->find<MessageBar>("bulkRunMessage")->text();
+    QVERIFY2(text.startsWith(u"Nothing was written. 1 key"), qPrintable(text));
+    QVERIFY2(text.endsWith(u"skipped (changed since the preview)."), qPrintable(text));
+    QVERIFY(!f->keys->bulk().current()->canResume());
+    QCOMPARE(f->find<QPushButton>("bulkRunAction")->text(), QStringLiteral("Preview Again"));
+
+    f->click("bulkRunAction");
+    QTRY_VERIFY(ready("renameConfirm"));
+    QVERIFY(!f->isShown("renameMessage") && !f->isShown("bulkRunView"));
+    QVERIFY(!f->store->entry("/zoo/tiger"));
+    f->click("renameConfirm");
+    QTRY_VERIFY(f->store->entry("/zoo/tiger"));
+    QCOMPARE(f->store->entry("/zoo/tiger")->value, QByteArray("theirs"));
+    QCOMPARE(f->store->entry("/zoo/lion").has_value(), action == "keys.duplicate");
+}
+
+void TestBulkOperations::aRunWithKeysLeftOffersToContinue()
+{
+    previewRename("/app/", QStringLiteral("/new/"));
+    f->store->put("/app/12", "theirs");
+    f->click("renameConfirm");
+    QTRY_VERIFY(f->isShown("bulkRunMessage"));
+    QVERIFY(f->find<MessageBar>("bulkRunMessage")->text().endsWith(u"Continue to write the other keys."));
+    f->click("bulkRunAction");
+    QTRY_VERIFY(f->store->entry("/new/39"));
+    QVERIFY(!f->store->entry("/new/12"));
 }
 
 void TestBulkOperations::aDirectoryKeepsItsSeparator()

@@ -408,6 +408,14 @@ void KeyPanel::showRun()
         connect(m_run, &BulkRunView::undoRequested, this, [this](quint64 run) {
             Workspace::lead(this, ToUndo{run, m_keys.store().api()});
         });
+        connect(m_run, &BulkRunView::previewRequested, this, [this] {
+            emit sheetLeft(); // the sheet must not lie over the dismissed run
+            if (!m_rename)
+                return;
+            m_rename->presentLastStarted();
+            show(m_rename);
+            m_rename->focusFirst();
+        });
         connect(m_run, &BulkRunView::left, this, &KeyPanel::sheetLeft);
     }
     show(m_run);
