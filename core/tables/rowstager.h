@@ -55,6 +55,8 @@ public:
 
     /// staged() or refused() follows from the event loop.
     void stage(Edit edit);
+    /// The number of edits that are neither staged nor refused yet.
+    [[nodiscard]] int editsUnderWay() const { return int(m_edits.size()); }
     /// Samples the slots. An index whose field was found once stays known.
     void lookForIndexes(const std::function<void(const std::optional<Error> &)> &then = {});
     [[nodiscard]] QList<TableIndex> indexes() const { return m_indexes.values(); }

@@ -19,6 +19,7 @@
 #include "ui/keys/keyfinder.h"
 #include "ui/keys/parts/conflictresolver.h"
 #include "ui/keys/parts/externaleditor.h"
+#include "ui/keys/parts/folderpage.h"
 #include "ui/keys/parts/keynavigator.h"
 #include "ui/keys/parts/keypanel.h"
 #include "ui/keys/parts/keyplaces.h"
@@ -270,7 +271,8 @@ int KeySpaceView::unsavedCount() const
 {
     m_panel->flush();
     const int unapplied = m_external->countEditsAtRisk();
-    return unapplied + int(m_keys.draftsInMemoryOnly());
+    const int cells = m_panel->hasFolderPage() ? m_panel->folderPage().unstagedCellCount() : 0;
+    return unapplied + cells + int(m_keys.draftsInMemoryOnly());
 }
 
 KeyTarget KeySpaceView::currentTarget() const

@@ -27,6 +27,7 @@
 #include "ui/workspace/pageframe.h"
 #include "ui/workspace/transferrequest.h"
 
+#include <QComboBox>
 #include <QJsonArray>
 #include <QKeyEvent>
 #include <QLayout>
@@ -71,13 +72,19 @@ KeysWorkspace::~KeysWorkspace() = default;
 
 /// Ctrl+L works on every page of the tab. A second shortcut for the whole tab would be ambiguous within this
 /// page, so the key is taken only when nothing else has wanted it.
-bool KeysWorkspace::eventFilter(QObject *, QEvent *event)
+bool KeysWorkspace::eventFilter(QObject *watched, QEvent *event)
 {
-    if (event->type() != QEvent::KeyPress)
+    if (event->type() != QEvent::KeyPress && event->type() != QEvent::ShortcutOverride)
         return false;
     QAction *const goTo = openView().commands().actionAt(CommandPlace::GoToKey);
     if (goTo->shortcut() != QKeySequence(static_cast<QKeyEvent *>(event)->keyCombination()))
         return false;
+    if (event->type() == QEvent::ShortcutOverride) {
+        // A combo box would use the key press to search its items, and not pass it on to the tab.
+        if (auto *const box = qobject_cast<QComboBox *>(window()->focusWidget()); box && box != watched)
+            box->installEventFilter(this);
+        return false;
+    }
     goTo->trigger(); // the window turns to the page of a chosen action
     return true;
 }

@@ -230,11 +230,12 @@ void AppPanel::chooseTable()
     const auto found = std::ranges::find(tables, chosen, &AppObjectType::id);
     const AppObjectType *const type = tables.empty() ? nullptr : found == tables.end() ? tables[0] : *found;
     if (std::exchange(m_app, app) != app || type != m_source.type || !type) {
+        m_message->dismiss();
+        m_view->commitCell();
         cancelBuild();
         m_source = {.type = type, .folder = m_source.folder};
         m_model->setTable(std::make_shared<const AppTable>());
         m_filter->clear();
-        m_message->dismiss();
         m_tables->setWords(type ? ProblemText::appText(type->title) : QString());
         m_tables->setVisible(tables.size() > 1);
         m_stagedProblems->setPrefix(m_source.folder);
@@ -348,6 +349,11 @@ void AppPanel::focusFilter()
     m_filter->selectAll();
 }
 
+int AppPanel::unstagedEditCount() const
+{
+    return m_stager.editsUnderWay() + (m_view->hasEditedCell() ? 1 : 0);
+}
+
 QByteArray AppPanel::focusedRow() const
 {
     return m_view->isVisible() && window()->focusWidget() == m_view
@@ -413,7 +419,7 @@ void AppPanel::stageCells(const QModelIndex &cell, const QString &text)
                         .arg(formatNumber(RowStager::mostRows)));
     // A format in the app's definition overrides the user's format rules, as it does when values are read.
     const QByteArray format = type.path.isFolder ? QByteArray("text") : type.format;
-    RowStager::Edit edit{.layout = {.scope = {m_source.folder},
+    RowStager::Edit edit{.layout = {.scope = {table.source.folder},
                                     .rules = format.isEmpty() ? table.source.rules : FormatRules(),
                                     .encoding = {format}},
                          .path = format == "properties" ? FieldPath{path.join('.')} : path,
@@ -430,6 +436,8 @@ void AppPanel::stageCells(const QModelIndex &cell, const QString &text)
 void AppPanel::warn(const QString &text)
 {
     m_message->showMessage(Severity::Warning, text);
+    if (!isVisible()) // an edit can be refused after the user has left the table
+        Workspace::say(this, text);
 }
 
 } // namespace etcdscope

@@ -43,6 +43,8 @@ public:
     [[nodiscard]] QueryField &filter() const { return *m_filter; }
     [[nodiscard]] QWidget &factsWidget() const;
     void focusFilter();
+    /// The number of cell edits that are not staged yet.
+    [[nodiscard]] int unstagedEditCount() const;
     /// The key or the folder of the current row if the table has the focus; otherwise empty.
     [[nodiscard]] QByteArray focusedRow() const;
 

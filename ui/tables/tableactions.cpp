@@ -22,6 +22,7 @@
 #include "ui/workspace/actionregistry.h"
 #include "ui/workspace/commandoffer.h"
 #include "ui/workspace/sheetstack.h"
+#include "ui/workspace/workspace.h"
 
 #include <QAction>
 #include <QHeaderView>
@@ -141,7 +142,7 @@ void TableActions::connectEdits()
             });
     connect(&m_stager, &RowStager::refused, this,
             [this](const RowStager::Refusal &refusal, const RowStager::Edit &edit) {
-                warn(refusalText(refusal, m_parts.model.contents()->layout));
+                warn(refusalText(refusal, edit.layout));
                 // What was typed comes back, if the user is still there.
                 const QModelIndex cell = m_parts.view.currentIndex();
                 if (edit.kind != RowStager::Edit::Kind::SetField || !m_parts.view.hasFocus() ||
@@ -149,8 +150,10 @@ void TableActions::connectEdits()
                     std::ranges::count(edit.rows, m_parts.model.rowAt(cell)->entry) == 0)
                     return;
                 m_edit->trigger();
-                if (auto *const line = qobject_cast<QLineEdit *>(m_parts.view.indexWidget(cell)))
+                if (auto *const line = qobject_cast<QLineEdit *>(m_parts.view.indexWidget(cell))) {
                     line->setText(QString::fromUtf8(edit.typed));
+                    line->setModified(true);
+                }
             });
     connect(&m_stager, &RowStager::staged, this, [this](qint64 rows, qint64 indexRows, bool isNewRow) {
         if (isNewRow)
@@ -325,6 +328,8 @@ void TableActions::copyCell()
 void TableActions::warn(const QString &text)
 {
     m_parts.sheets.message().showMessage(Severity::Warning, text);
+    if (!m_parts.view.isVisible()) // an edit can be refused after the user has left the table
+        Workspace::say(&m_parts.view, text);
 }
 
 QString TableActions::refusalText(const RowStager::Refusal &refusal, const TableLayout &layout)

@@ -202,6 +202,7 @@ void TablePanel::open(const TableScope &scope)
     } else if (m_sheets->message().severity() == Severity::Warning) {
         m_sheets->message().dismiss();
     }
+    m_view->commitCell();
     m_awaited.clear();
     m_table.open(scope);
     m_problems->setPrefix(scope.prefix);
@@ -211,6 +212,7 @@ void TablePanel::open(const TableScope &scope)
 
 void TablePanel::includeSubfolders(bool includes)
 {
+    m_view->commitCell();
     const TableQuery query = m_table.query();
     m_table.open({.prefix = m_table.scope().prefix, .isDeep = includes});
     m_table.setQuery(query);
@@ -225,6 +227,11 @@ void TablePanel::focusFilter()
 {
     m_tools->filter().setFocus(Qt::ShortcutFocusReason);
     m_tools->filter().selectAll();
+}
+
+int TablePanel::unstagedEditCount() const
+{
+    return m_actions->stager().editsUnderWay() + (m_view->hasEditedCell() ? 1 : 0);
 }
 
 /// Transfer knows neither the table's names of keys nor its staged values. So it gets the very rows, where

@@ -46,6 +46,8 @@ public:
     /// Sorts the table that is open. The order ends when another table is opened.
     void sortBy(const TableColumn &column, bool isDescending);
     void focusFilter();
+    /// The number of cell edits that are not staged yet.
+    [[nodiscard]] int unstagedEditCount() const;
     /// Returns false if no filter runs.
     [[nodiscard]] bool stopFilter() { return m_table.stopFilter(); }
     /// Leads to the export of the rows that match the filter, or says why it cannot. Returns false and does

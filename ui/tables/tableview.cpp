@@ -5,9 +5,11 @@
 #include "ui/widgets/columnpolicy.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/textdirection.h"
+#include "ui/workspace/question.h"
 
 #include <QAbstractItemModel>
 #include <QAction>
+#include <QApplication>
 #include <QColor>
 #include <QEvent>
 #include <QFocusEvent>
@@ -43,6 +45,22 @@ constexpr int maxNameLength = 80; // in characters; a longer name is cut
 int widthOfName(const QString &name)
 {
     return QFontMetrics(monospaceFont()).horizontalAdvance(name.left(maxNameLength)) + 20;
+}
+
+/// Whether `event` is about the shortcut of Save or of Stage.
+bool isSaveOrStageKey(const QEvent &event)
+{
+    if (event.type() != QEvent::ShortcutOverride && event.type() != QEvent::KeyPress)
+        return false;
+    const auto &key = static_cast<const QKeyEvent &>(event);
+    return key.key() == Qt::Key_S && (key.modifiers() & ~Qt::ShiftModifier) == Qt::ControlModifier;
+}
+
+bool isInQuestion(const QWidget *widget)
+{
+    while (widget && !dynamic_cast<const QuestionSheet *>(widget))
+        widget = widget->parentWidget();
+    return widget != nullptr;
 }
 
 class ColumnHead final : public QHeaderView
@@ -181,6 +199,19 @@ public:
     }
 
 private:
+    bool eventFilter(QObject *editor, QEvent *event) override
+    {
+        // The question before closing is about this text, so Keep Editing must find the editor still open.
+        if (event->type() == QEvent::FocusOut && isInQuestion(QApplication::focusWidget()))
+            return false;
+        if (!isSaveOrStageKey(*event))
+            return QStyledItemDelegate::eventFilter(editor, event);
+        event->accept();
+        if (event->type() == QEvent::KeyPress)
+            m_view.commitCell();
+        return true;
+    }
+
     [[nodiscard]] QRect textArea(const QStyleOptionViewItem &option) const
     {
         QRect area = option.rect.adjusted(cellPadding + (option.icon.isNull() ? 0 : 18), 0, -cellPadding, 0);
@@ -262,6 +293,20 @@ QModelIndex TableView::selectedCell() const
         return current;
     const std::vector<int> places = selectedPlaces();
     return places.empty() ? QModelIndex() : current.siblingAtRow(places.front());
+}
+
+bool TableView::hasEditedCell() const
+{
+    const auto *const editor = qobject_cast<QLineEdit *>(indexWidget(currentIndex()));
+    return editor && editor->isModified();
+}
+
+void TableView::commitCell()
+{
+    if (QWidget *const editor = indexWidget(currentIndex())) {
+        commitData(editor);
+        closeEditor(editor, QAbstractItemDelegate::NoHint);
+    }
 }
 
 /// Times run down, and the counts of subfolders change.

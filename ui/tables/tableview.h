@@ -38,6 +38,10 @@ public:
     [[nodiscard]] QModelIndex selectedCell() const;
     /// Makes a key trigger an action here, whatever it is the shortcut of elsewhere. `action` is borrowed.
     void bindKey(const QKeySequence &key, QAction *action) { m_bound[key] = action; }
+    /// Whether the editor of a cell is open and its text was changed.
+    [[nodiscard]] bool hasEditedCell() const;
+    /// Ends the editing of a cell as Enter does. Does nothing if no editor is open.
+    void commitCell();
 
 signals:
     /// The editor of a cell was opened or closed.

@@ -321,7 +321,14 @@ void SessionView::buildLayout()
     layout->addWidget(m_frame[2]);
     layout->addWidget(m_statusLine);
 
-    connect(m_rail, &WorkspaceRail::chosen, this, &SessionView::setCurrent);
+    connect(m_rail, &WorkspaceRail::chosen, this, [this](int index) {
+        const Workspace *const page = m_entries[size_t(index)].workspace;
+        const bool remembersFocus = page && page->focusWidget();
+        setCurrent(index);
+        // Qt has given the focus to the first control of the page, which can be a button like Discard All.
+        if (!remembersFocus && m_stack->isAncestorOf(window()->focusWidget()))
+            focusFirst();
+    });
     connect(&m_connecting->attempt(), &ConnectAttempt::lockoutChanged, this, &SessionView::followLockout);
     connect(m_connecting, &ConnectingPage::logRequested, this,
             [this] { m_entries.back().action->trigger(); });

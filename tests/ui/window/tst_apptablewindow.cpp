@@ -70,6 +70,20 @@ private slots:
                        rows()->currentIndex().siblingAtColumn(0).data() == u"staff"_s);
     }
 
+    void anOpenCellIsNotLost()
+    {
+        QVERIFY(openWith(u"traefik"_s, "traefik/http/services/") && w->select("appTable", "api-svc|"));
+        QVERIFY(goTo("traefik/http/routers/") && w->select("appTable", "shop|"));
+        rows()->setCurrentIndex(rows()->currentIndex().siblingAtColumn(5));
+        QTest::keyClick(rows(), Qt::Key_F2);
+        QVERIFY(w->type("tableCell", "77") && !w->window.close());
+        QVERIFY(w->says("unsavedText", "1 unsaved edit") && w->click("unsaved.keep"));
+        QVERIFY(w->says("tableCell", "77") && w->trigger("keys.back"));
+        const QByteArray key = "traefik/http/routers/shop/priority";
+        ETCDSCOPE_SOON(keys().stage().find(key));
+        QCOMPARE(keys().stage().find(key)->write.value, "77");
+    }
+
     void rowsAreFilteredSortedAndCopied()
     {
         QVERIFY(openWith(u"traefik"_s, "traefik/http/routers/") && w->select("appTable", "shop|"));

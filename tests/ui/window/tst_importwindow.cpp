@@ -251,6 +251,16 @@ private slots:
         QTRY_COMPARE(w->part("fromPlace")->visibleRegion().boundingRect(), w->part("fromPlace")->rect());
     }
 
+    void controlLWorksInAComboBox()
+    {
+        ctl("put /a 0");
+        QVERIFY(previewOf("a.csv", "key,value\n/a,1\n") && w->choose("copyExisting", "Overwrite always"));
+        QVERIFY(QTest::qWaitForWindowActive(&w->window));
+        w->part("copyExisting")->setFocus();
+        QTest::keyClick(w->part("copyExisting"), Qt::Key_L, Qt::ControlModifier);
+        QVERIFY(w->part("keyFilter") && w->part("keyFilter")->hasFocus());
+    }
+
     void aDumpWithoutValuesEmptiesNoKeyUnasked()
     {
         ctl("put /a 1");

@@ -274,6 +274,73 @@ private slots:
         ETCDSCOPE_SOON(w->says("tableMessage", "“1,5” is not a number"));
     }
 
+    void closingAsksAboutAnOpenCell_data()
+    {
+        QTest::addColumn<bool>("closesWindow");
+        QTest::newRow("tab") << false;
+        QTest::newRow("window") << true;
+    }
+
+    void closingAsksAboutAnOpenCell()
+    {
+        QFETCH(const bool, closesWindow);
+        const auto asksBeforeClosing = [&] {
+            if (closesWindow)
+                w->window.close();
+            else
+                QTest::keyClick(w->window.focusWidget(), Qt::Key_W, Qt::ControlModifier);
+            return w->says("unsavedText", "1 unsaved edit") && w->click("unsaved.keep");
+        };
+        QVERIFY(openCellWith("1,5") && asksBeforeClosing());
+        QVERIFY(w->says("tableCell", "1,5") && w->part("tableCell")->hasFocus());
+        QTest::keyClick(w->part("tableCell"), Qt::Key_Return);
+        ETCDSCOPE_SOON(w->says("tableMessage", "not a number") && w->says("tableCell", "1,5"));
+        QVERIFY(asksBeforeClosing() && w->type("tableCell", "7"));
+        QTest::keyClick(w->part("tableCell"), Qt::Key_S, Qt::ControlModifier);
+        QVERIFY(asksBeforeClosing()); // the edit is still on its way to the stage
+        ETCDSCOPE_SOON(has("a|7|"));
+    }
+
+    void leavingAnOpenCellStagesItOrSaysWhyNot_data()
+    {
+        QTest::addColumn<QByteArray>("command");
+        QTest::newRow("another folder") << "keys.back"_ba;
+        QTest::newRow("another page") << "view.changes"_ba;
+        QTest::newRow("with subfolders") << "table.subfolders"_ba;
+    }
+
+    void leavingAnOpenCellStagesItOrSaysWhyNot()
+    {
+        QFETCH(const QByteArray, command);
+        QVERIFY(openCellWith("7") && w->trigger(command.constData()));
+        ETCDSCOPE_SOON(keys().stage().find("/f/a"));
+        QCOMPARE(keys().stage().find("/f/a")->write.value, R"({"n":7})");
+
+        QVERIFY(openCellWith("1,5") && w->trigger(command.constData()));
+        ETCDSCOPE_SOON(std::ranges::any_of(w->window.findChildren<QLabel *>(), [](const QLabel *label) {
+            return label->isVisible() && label->text().contains("is not a number"_L1);
+        }));
+    }
+
+    void controlSStagesAnOpenCell()
+    {
+        QVERIFY(openCellWith("7"));
+        QTest::keyClick(w->part("tableCell"), Qt::Key_S, Qt::ControlModifier);
+        ETCDSCOPE_SOON(has("a|7|") && w->says("tableStaged", "1 row") && rows()->hasFocus());
+        QVERIFY(!w->says("keysWorkspace", "No key is open"));
+        QCOMPARE(entry("/f/a").value, R"({"n":1})");
+    }
+
+    void theRailPutsTheFocusOnTheStagedChanges()
+    {
+        QVERIFY(openCellWith("7"));
+        QTest::keyClick(w->part("tableCell"), Qt::Key_Return);
+        ETCDSCOPE_SOON(has("a|7|"));
+        QTest::mouseClick(w->part("session.rail.changes"), Qt::LeftButton);
+        QVERIFY(w->part("stageList"));
+        QCOMPARE(w->window.focusWidget(), w->part("stageList"));
+    }
+
     void aMaskedCellIsEditedOnlyAfterRevealing()
     {
         ctl(R"(put /f/a {"password":"hunter2"})");
@@ -402,6 +469,20 @@ private:
         for (int row = 0; rows() && row < std::min(10, rows()->model()->rowCount()); ++row)
             all += rows()->model()->index(row, 0).data().toByteArray();
         return all.join(' ');
+    }
+
+    /// Opens a new window, goes to /e/ and then to /f/, and types into the number of /f/a.
+    [[nodiscard]] bool openCellWith(const QByteArray &text)
+    {
+        ctl(R"(put /e/b {"n":2})");
+        ctl(R"(put /f/a {"n":1})");
+        open();
+        if (!QTest::qWaitForWindowActive(&w->window) || !goTo("/e/") || !w->select("tableRows", "b|2|"))
+            return false;
+        if (!goTo("/f/") || !w->select("tableRows", "a|1|"))
+            return false;
+        rows()->setCurrentIndex(rows()->currentIndex().siblingAtColumn(1));
+        return w->trigger("table.edit") && w->type("tableCell", text);
     }
 
     [[nodiscard]] bool typeCell(const QByteArray &text) const

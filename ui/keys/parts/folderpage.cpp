@@ -217,6 +217,11 @@ void FolderPage::chooseView()
     m_footer->setVisible(!showsApp || m_isExplicit);
 }
 
+int FolderPage::unstagedCellCount() const
+{
+    return m_table->unstagedEditCount() + m_app->unstagedEditCount();
+}
+
 void FolderPage::focusFilter()
 {
     m_app->isHidden() ? m_table->focusFilter() : m_app->focusFilter();

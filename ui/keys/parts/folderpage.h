@@ -49,6 +49,8 @@ public:
     void leave();
     [[nodiscard]] TablePanel &table() const { return *m_table; }
     [[nodiscard]] AppPanel &app() const { return *m_app; }
+    /// The number of cell edits in both tables that are not staged yet.
+    [[nodiscard]] int unstagedCellCount() const;
     void focusFilter();
     /// Shows the table of the keys, also in an app's folder, in ascending order. With `reverses`, a table
     /// that is sorted so already gets the descending order. A Field without a path stands for the first

@@ -95,6 +95,7 @@ public:
     [[nodiscard]] KeyPage &page() { return *m_page; }
     /// It is made when it is first needed.
     [[nodiscard]] FolderPage &folderPage();
+    [[nodiscard]] bool hasFolderPage() const { return m_folder != nullptr; }
     [[nodiscard]] ActionRegistry &registry() const { return m_tab.actions; }
     [[nodiscard]] WriteTarget &writeTarget() const { return m_target; }
     [[nodiscard]] KeyTabBar &tabBar() const { return *m_tabBar; }
