@@ -765,6 +765,10 @@
         <source>Stopped because the cluster&apos;s data was replaced, for example by a backup. %1 Select the remaining keys again.</source>
         <translation>Gestoppt, weil die Daten des Clusters ersetzt wurden, etwa durch ein Backup. %1 Wählen Sie die übrigen Schlüssel erneut aus.</translation>
     </message>
+    <message>
+        <source>Nothing was written. %1</source>
+        <translation>Nichts wurde geschrieben. %1</translation>
+    </message>
 </context>
 <context>
     <name>ChangeSummary</name>
@@ -1184,6 +1188,10 @@
     <message>
         <source>Canceled. Your changes are still staged.</source>
         <translation>Abgebrochen. Ihre Änderungen sind weiterhin vorgemerkt.</translation>
+    </message>
+    <message>
+        <source>Wrote or deleted %1</source>
+        <translation>%1 geschrieben oder gelöscht</translation>
     </message>
 </context>
 <context>
@@ -17457,6 +17465,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Progress</source>
         <translation>Fortschritt</translation>
+    </message>
+    <message>
+        <source>Preview Again</source>
+        <translation>Neue Vorschau</translation>
     </message>
 </context>
 <context>

@@ -764,6 +764,10 @@
         <source>Stopped because the cluster&apos;s data was replaced, for example by a backup. %1 Select the remaining keys again.</source>
         <translation>集群数据已被替换（例如从备份恢复），操作已停止。%1 请重新选择其余的键。</translation>
     </message>
+    <message>
+        <source>Nothing was written. %1</source>
+        <translation>未写入任何内容。%1</translation>
+    </message>
 </context>
 <context>
     <name>ChangeSummary</name>
@@ -1170,6 +1174,10 @@
     <message>
         <source>Canceled. Your changes are still staged.</source>
         <translation>已取消。你的变更仍处于暂存状态。</translation>
+    </message>
+    <message>
+        <source>Wrote or deleted %1</source>
+        <translation>写入或删除了 %1</translation>
     </message>
 </context>
 <context>
@@ -17298,6 +17306,10 @@ Not available: %2</source>
     <message>
         <source>Progress</source>
         <translation>进度</translation>
+    </message>
+    <message>
+        <source>Preview Again</source>
+        <translation>重新预览</translation>
     </message>
 </context>
 <context>
