@@ -59,6 +59,8 @@ void checkRows(const KeyIndex &index)
 
 QByteArrayView IndexModel::labelOf(QByteArrayView key) const
 {
+    if (isInSlot(key, m_separator))
+        return key.sliced(slotLabelSize);
     const qsizetype cut = key.lastIndexOf(m_separator);
     return cut > 0 ? key.sliced(cut + 1) : key;
 }
