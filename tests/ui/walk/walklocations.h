@@ -54,6 +54,8 @@ protected:
         if (!w->type("keyFilter", text) || !soon([this] { return hasResults(); }, 300))
             return;
         QAbstractItemView &list = *visible<QAbstractItemView>("searchResults");
+        if (!view().browser().isAncestorOf(&list))
+            return; // the keys of an earlier revision have a search of their own
         const int way = dice.bounded(3);
         if (way == 0) {
             pressKey(Qt::Key_Return);
