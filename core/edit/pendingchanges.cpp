@@ -289,7 +289,10 @@ void PendingChanges::discard(const QByteArray &key)
 {
     if (const SharedChange staged = m_stage.find(key); decidesValue(staged)) {
         // Turn the staged value into a draft first, typed or not, so that Undo Discard can restore it.
-        if (const auto draft = draftOfChange(*staged, m_stage.changes()); draft && draft->key == key)
+        // The value of a staged rename is with its new name.
+        const SharedChange partner = m_stage.find(staged->write.partner);
+        const StagedChange &withValue = partner && partner->isNewName() ? *partner : *staged;
+        if (const auto draft = draftOfChange(withValue, m_stage.changes()); draft && draft->key == key)
             keepAsDraft(*draft, m_drafts);
         unstage([&staged](const StagedChange &change) { return &change == staged.get(); });
     }

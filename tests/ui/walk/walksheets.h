@@ -282,6 +282,8 @@ private:
             count("restore");
         if (shows("historyReplace") && chance(50)) {
             forgivePending(key);
+            if (const SharedChange staged = keys().stage().find(key))
+                forgivePending(staged->write.partner); // a staged rename is one change
             press("historyReplace");
         }
         if (QuestionSheet *const question = askedQuestion(w->window, "historyQuestion"))

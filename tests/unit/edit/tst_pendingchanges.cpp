@@ -104,6 +104,21 @@ private slots:
         QCOMPARE(editedValue(), m_both);
     }
 
+    void undoDiscardBringsBackTheValueOfAStagedRename()
+    {
+        m_pending.emplace(m_journal, m_preferences);
+        Write from = Write::remove(m_stored);
+        Write to = Write::create("/b", m_both); // not typed, as after Replace in Keys
+        from.partner = to.key;
+        to.partner = from.key;
+        QCOMPARE(m_pending->add({sharedChange({from}), sharedChange({to})}), 0);
+        m_pending->discard(m_stored.key);
+        QVERIFY(m_pending->stage().changes().isEmpty() && m_pending->drafts().size() == 0);
+        m_pending->undoDiscard(m_stored.key);
+        QVERIFY(m_pending->drafts().contains(m_stored.key));
+        QCOMPARE(editedValue(), m_both);
+    }
+
     void undoKeepsTheTypedTextInTheEdit()
     {
         m_pending->undoStaging();
