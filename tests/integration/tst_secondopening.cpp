@@ -281,9 +281,15 @@ private slots:
         QCOMPARE(visit(), "Live");
         const auto opened = open();
         QTRY_VERIFY_WITH_TIMEOUT(isLive(*opened->session), 30'000);
-        const KnownLease *known =
-            opened->session->firstLink()->leaseBoard()->find(lease.toLongLong(nullptr, 16));
-        QVERIFY(known && known->keyCount == 1);
+        const auto isKnown = [&] {
+            const KnownLease *known =
+                opened->session->firstLink()->leaseBoard()->find(lease.toLongLong(nullptr, 16));
+            return known && known->keyCount == 1;
+        };
+        // etcd 3.7 lists keys without their leases, so the session asks for those once it is live.
+        if (opened->keys().index().hasUnknownLeases())
+            QTRY_VERIFY_WITH_TIMEOUT(isKnown(), 30'000);
+        QVERIFY(isKnown());
     }
 
     void aDamagedFileIsIgnored()
