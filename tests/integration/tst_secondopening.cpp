@@ -64,7 +64,7 @@ class TestSecondOpening : public QObject
         if (!m_settings.login.user.isEmpty())
             qputenv("ETCDCTL_USER", "root:rootpw");
         const auto unset = qScopeGuard([] { qunsetenv("ETCDCTL_USER"); });
-        // Just after another user was changed, etcd 3.4 and 3.5 can read an outdated record of root, and refuse it.
+        // Just after a user was changed, etcd 3.4 and 3.5 can read an outdated record of root and refuse it.
         QByteArray text;
         (void)QTest::qWaitFor([&] { return !(text = textOf(*m_server, prefix)).isEmpty(); });
         return text;
