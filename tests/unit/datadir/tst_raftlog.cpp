@@ -332,6 +332,8 @@ private slots:
     {
         EtcdServer server(testing::quickMember());
         QVERIFY(server.start());
+        // etcd 3.7 can serve clients for four seconds before it sets the version.
+        QTRY_VERIFY_WITH_TIMEOUT(server.log().contains("initial cluster version"), 30'000);
         QVERIFY(testing::enableAuthentication(server));
         server.etcdctl({testing::asAlice, "put", "/app/a", "one"});
         server.etcdctl({testing::asAlice, "del", "/app/", "--prefix"});
