@@ -15,6 +15,9 @@ etcdscope_replay_seed(sanitized_mutatedobjects 616471 sanitized "${CMAKE_COMMAND
 # A Shift+click in the tree comes before the edit of a cell.
 etcdscope_replay_seed(tst_randomwalk 616471 ui "${CMAKE_COMMAND}" -E env ETCDSCOPE_WALK=8,50 $<TARGET_FILE:test_ui_walk>
                       tst_randomwalk nothingIsLostOrWrittenUnseen:v3)
+# A cell of a v2 key with a TTL is edited at an outdated revision, and the key is then deleted and recreated.
+etcdscope_replay_seed(tst_randomwalk 970405 ui "${CMAKE_COMMAND}" -E env ETCDSCOPE_WALK=7,50 $<TARGET_FILE:test_ui_walk>
+                      tst_randomwalk nothingIsLostOrWrittenUnseen:v2)
 # An alias without an anchor is a name, and an inline table has a line break.
 etcdscope_replay_seed(syntax_agreement 616471 unit /usr/bin/python3 -B
                       "${CMAKE_SOURCE_DIR}/tests/unit/validation/agreement.py" $<TARGET_FILE:validate_cases>)

@@ -62,8 +62,8 @@ void noteTimesToLive(PendingChanges &pending, const KeyIndex &index)
         const bool mayLackIt =
             write.wanted == Write::Wanted::Value && write.expected && !write.expected->timeToLive;
         const auto row = mayLackIt ? index.find(write.key) : std::nullopt;
-        if (!row || index.row(*row).expires == 0 ||
-            index.row(*row).modRevision != write.expected->modRevision)
+        // A newer revision counts too, because the TTL of the edited one cannot be read any more.
+        if (!row || index.row(*row).expires == 0 || index.row(*row).modRevision < write.expected->modRevision)
             continue;
         StagedChange known = *change;
         known.write.expected->timeToLive =
