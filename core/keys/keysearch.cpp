@@ -154,6 +154,7 @@ void KeySearch::start(KeyMatcher matcher)
     m_found.clear();
     m_counts = {};
     m_firstPass = !m_matcher.isEmpty();
+    m_isCatchingUp = false;
     if (m_firstPass)
         startPass();
 }
@@ -257,6 +258,7 @@ void KeySearch::publish()
 void KeySearch::finishPass()
 {
     m_firstPass = false;
+    m_isCatchingUp = m_isCatchingUp && m_keySet < m_wantedKeySet;
     const QPointer<KeySearch> alive(this);
     publish();
     if (alive)
@@ -268,7 +270,15 @@ void KeySearch::keysChanged()
     if (m_matcher.isEmpty() || m_slicer.isActive() || m_again.isActive() || m_keySet == m_index.keySet())
         return;
     const qint64 pause = std::clamp(4 * m_cost / 1'000'000, shortestPause, longestBreak);
-    m_again.start(int(pause));
+    m_again.start(m_isCatchingUp ? 0 : int(pause));
+}
+
+void KeySearch::catchUp()
+{
+    m_wantedKeySet = m_index.keySet();
+    m_isCatchingUp = !m_matcher.isEmpty() && (m_slicer.isActive() || m_keySet != m_wantedKeySet);
+    m_again.stop();
+    keysChanged();
 }
 
 } // namespace etcdscope

@@ -33,12 +33,17 @@ public:
     void start(KeyMatcher matcher);
     /// Call this when keys may have been added or removed. Costs little if none were.
     void keysChanged();
+    /// Searches the index as it is now, without the usual pause before a later pass. Does nothing if the
+    /// results already cover its keys.
+    void catchUp();
 
     [[nodiscard]] const KeyMatcher &matcher() const { return m_matcher; }
     /// Whether a pass is running, the first or a later one.
     [[nodiscard]] bool isActive() const { return m_slicer.isActive(); }
     /// Whether the first pass is still running, so that hits() and the counts cover only part of the index.
     [[nodiscard]] bool isFirstPass() const { return m_firstPass; }
+    /// Whether the pass that catchUp() has asked for has not ended yet.
+    [[nodiscard]] bool isCatchingUp() const { return m_isCatchingUp; }
     /// The best hits if they are ranked, otherwise the first in byte order.
     [[nodiscard]] const std::vector<KeyHit> &hits() const { return m_hits; }
     [[nodiscard]] qint64 matches() const { return m_counts.matches; } ///< all, also those not in hits()
@@ -82,6 +87,8 @@ private:
     std::vector<KeyHit> m_hits;
     Counts m_counts;
     bool m_firstPass = false;
+    bool m_isCatchingUp = false;
+    quint64 m_wantedKeySet = 0; // KeyIndex::keySet() when catchUp() was called
 
     // These belong to the running pass, or to the last one.
     KeyHits m_found;

@@ -22,14 +22,15 @@ SearchResults::SearchResults(KeySpace &keys, QObject *parent)
     , m_server(keys.store(), this)
     , m_full(keys.store(), keys.index(), keys.feed(), keys.leases(), this)
     , m_rules(keys.preferences().rules())
+    , m_hasAllKeys(keys.feed().isComplete())
     , m_values({keys.store(), keys.index(), keys.feed(), m_noDeadlines})
 {
     connect(&m_search, &KeySearch::progressed, this, &SearchResults::listFoundNames);
     connect(&m_server, &PrefixSearch::progressed, this, &SearchResults::listFoundNames);
     connect(&m_server, &PrefixSearch::finished, this, &SearchResults::listFoundNames);
-    connect(&keys.feed(), &LiveFeed::applied, &m_search, &KeySearch::keysChanged);
-    connect(&keys.feed(), &LiveFeed::progressed, &m_search, &KeySearch::keysChanged);
-    connect(&keys.feed(), &LiveFeed::stateChanged, &m_search, &KeySearch::keysChanged);
+    connect(&keys.feed(), &LiveFeed::applied, this, &SearchResults::followKeys);
+    connect(&keys.feed(), &LiveFeed::progressed, this, &SearchResults::followKeys);
+    connect(&keys.feed(), &LiveFeed::stateChanged, this, &SearchResults::followKeys);
     connect(&m_full, &QuerySearch::aboutToChangeRows, this, [this] {
         m_hasNewFullRows = true;
         if (m_listsAll)
@@ -90,7 +91,19 @@ void SearchResults::cancelServerSearch()
 
 bool SearchResults::isSearching() const
 {
-    return m_isOutdated || (m_source == Source::Server ? m_server.isActive() : m_search.isFirstPass());
+    if (m_source == Source::Server)
+        return m_isOutdated || m_server.isActive();
+    return m_isOutdated || m_search.isFirstPass() || m_search.isCatchingUp();
+}
+
+/// Once all keys are loaded, the results are presented as complete, so they must not be those of a part.
+void SearchResults::followKeys()
+{
+    const bool hadAllKeys = std::exchange(m_hasAllKeys, m_space.feed().isComplete());
+    if (m_hasAllKeys && !hadAllKeys)
+        m_search.catchUp();
+    else
+        m_search.keysChanged();
 }
 
 void SearchResults::restart(Source source)

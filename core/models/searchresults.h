@@ -85,6 +85,7 @@ signals:
     void searchProgressed();
 
 private:
+    void followKeys();
     void restart(Source source);
     void startFullSearch();
     void listFoundNames();
@@ -110,6 +111,7 @@ private:
     bool m_listsAll = false;
     bool m_isOutdated = false; // the rows still belong to the previous search
     bool m_hasNewFullRows = false;
+    bool m_hasAllKeys; // whether the feed was complete when it last reported
 
     LeaseDeadlines m_noDeadlines{nullptr};
     RowCells m_values;

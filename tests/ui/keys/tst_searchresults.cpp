@@ -34,6 +34,7 @@ private slots:
     void moreThanTheBoundAreCounted();
     void anotherTextDropsTheSearchUnderWay();
     void aKeyIsFoundAgainAfterChanges();
+    void aSearchBegunWhileLoadingEndsWithAllKeys();
     void manyChangesAtOnceAreRight_data();
     void manyChangesAtOnceAreRight();
     void anUnusablePatternChangesNothing();
@@ -190,6 +191,26 @@ void TestSearchResults::aKeyIsFoundAgainAfterChanges()
                                        QStringLiteral("/app/beta"), QStringLiteral("/app/z")}));
     QCOMPARE(m_results->rowOf("/app/z"), 3);
     QCOMPARE(m_results->rowOf("/app/alpha/one"), -1);
+}
+
+void TestSearchResults::aSearchBegunWhileLoadingEndsWithAllKeys()
+{
+    look({QStringLiteral("alpha")});
+    QTRY_VERIFY(!m_results->isSearching());
+    QCOMPARE(found(), QStringList());
+
+    bool hasClaimedTooFew = false;
+    const auto check = [&] {
+        hasClaimedTooFew |= m_keys->feed().isComplete() && !m_results->isSearching() && found().size() != 2;
+    };
+    const QObject receiver;
+    connect(&m_keys->feed(), &LiveFeed::stateChanged, &receiver, check);
+    connect(&m_keys->feed(), &LiveFeed::progressed, &receiver, check);
+    connect(m_results.get(), &SearchResults::searchProgressed, &receiver, check);
+    m_keys->feed().start(KeyRange::all());
+    QTRY_VERIFY(m_keys->feed().isComplete() && !m_results->isSearching());
+    QCOMPARE(found().size(), 2);
+    QVERIFY(!hasClaimedTooFew);
 }
 
 void TestSearchResults::manyChangesAtOnceAreRight_data()
