@@ -86,7 +86,7 @@ AppPanel::AppPanel(KeySpace &keys, bool isPast, QWidget *parent)
     connect(m_model, &RowModel::cellEdited, this, &AppPanel::stageCells);
     connect(&m_stager, &RowStager::refused, this,
             [this](const RowStager::Refusal &refusal, const RowStager::Edit &edit) {
-                warn(TableActions::refusalText(refusal, edit.layout));
+                refuse(QString::fromUtf8(edit.typed), TableActions::refusalText(refusal, edit.layout));
             });
     connect(&m_stager, &RowStager::staged, m_message, &MessageBar::dismiss);
     connect(m_problems, &ProblemList::openKeyRequested, this, &AppPanel::request);
@@ -415,8 +415,8 @@ void AppPanel::stageCells(const QModelIndex &cell, const QString &text)
     if (!std::ranges::binary_search(places, cell.row()))
         places = {cell.row()};
     if (std::ssize(places) > RowStager::mostRows)
-        return warn(tr("Nothing was staged. At most %1 rows can be changed at once.")
-                        .arg(formatNumber(RowStager::mostRows)));
+        return refuse(text, tr("Nothing was staged. At most %1 rows can be changed at once.")
+                                .arg(formatNumber(RowStager::mostRows)));
     // A format in the app's definition overrides the user's format rules, as it does when values are read.
     const QByteArray format = type.path.isFolder ? QByteArray("text") : type.format;
     RowStager::Edit edit{.layout = {.scope = {table.source.folder},
@@ -427,10 +427,16 @@ void AppPanel::stageCells(const QModelIndex &cell, const QString &text)
     for (const int place : places) {
         const AppSpot &spot = table.rows[place].cells[cell.column()].spot;
         if (spot.key.isEmpty() || spot.path != path)
-            return warn(tr("Nothing was staged. This cell cannot be edited in all selected rows."));
+            return refuse(text, tr("Nothing was staged. This cell cannot be edited in all selected rows."));
         edit.rows.push_back(table.storedEntry(spot.key));
     }
     m_stager.stage(std::move(edit));
+}
+
+void AppPanel::refuse(const QString &typed, const QString &reason)
+{
+    warn(reason);
+    m_view->reopenCell(typed);
 }
 
 void AppPanel::warn(const QString &text)

@@ -71,6 +71,7 @@ private:
     void openCurrentLink();
     void sortBy(int column);
     void stageCells(const QModelIndex &cell, const QString &text);
+    void refuse(const QString &typed, const QString &reason);
     void warn(const QString &text);
 
     KeySpace &m_keys;

@@ -27,7 +27,6 @@
 #include <QAction>
 #include <QHeaderView>
 #include <QKeySequence>
-#include <QLineEdit>
 #include <QMenu>
 #include <QModelIndex>
 #include <QPoint>
@@ -142,18 +141,7 @@ void TableActions::connectEdits()
             });
     connect(&m_stager, &RowStager::refused, this,
             [this](const RowStager::Refusal &refusal, const RowStager::Edit &edit) {
-                warn(refusalText(refusal, edit.layout));
-                // What was typed comes back, if the user is still there.
-                const QModelIndex cell = m_parts.view.currentIndex();
-                if (edit.kind != RowStager::Edit::Kind::SetField || !m_parts.view.hasFocus() ||
-                    !m_edit->isEnabled() || m_parts.model.columns()[cell.column()].path != edit.path ||
-                    std::ranges::count(edit.rows, m_parts.model.rowAt(cell)->entry) == 0)
-                    return;
-                m_edit->trigger();
-                if (auto *const line = qobject_cast<QLineEdit *>(m_parts.view.indexWidget(cell))) {
-                    line->setText(QString::fromUtf8(edit.typed));
-                    line->setModified(true);
-                }
+                refuse(edit, refusalText(refusal, edit.layout));
             });
     connect(&m_stager, &RowStager::staged, this, [this](qint64 rows, qint64 indexRows, bool isNewRow) {
         if (isNewRow)
@@ -237,12 +225,12 @@ QString TableActions::whyMatchesAreUnknown() const
 void TableActions::stage(RowStager::Edit edit)
 {
     if (const QString why = whyRowsAreUnknown(); !why.isEmpty())
-        return warn(tr("Nothing was staged. %1").arg(why));
+        return refuse(edit, tr("Nothing was staged. %1").arg(why));
     const TableContents &table = *m_parts.model.contents();
     const std::vector<int> places = m_parts.view.selectedPlaces();
     if (qsizetype(places.size()) > RowStager::mostRows)
-        return warn(tr("Nothing was staged. At most %1 rows can be changed at once.")
-                        .arg(formatNumber(RowStager::mostRows)));
+        return refuse(edit, tr("Nothing was staged. At most %1 rows can be changed at once.")
+                                .arg(formatNumber(RowStager::mostRows)));
     edit.layout = table.layout;
     for (const int place : places) {
         if (const TableRow &row = *table.rows[table.shown[place]]; !row.isFolder())
@@ -323,6 +311,13 @@ void TableActions::copyCell()
                 return warn(tr("Nothing was copied. This row has no such field."));
             emit noted(copyValues(QString::fromUtf8(copied.text), copied.exit, tr("Value copied")));
         });
+}
+
+void TableActions::refuse(const RowStager::Edit &edit, const QString &reason)
+{
+    warn(reason);
+    if (edit.kind == RowStager::Edit::Kind::SetField)
+        m_parts.view.reopenCell(QString::fromUtf8(edit.typed));
 }
 
 void TableActions::warn(const QString &text)

@@ -75,6 +75,7 @@ private:
     void sortBy(int column);
     void copy(TableFormat format);
     void copyCell();
+    void refuse(const RowStager::Edit &edit, const QString &reason);
     void warn(const QString &text);
 
     const Parts m_parts;

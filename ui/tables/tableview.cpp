@@ -259,6 +259,10 @@ TableView::TableView(RowModel &model, QWidget *parent)
         setCurrentIndex(m_model.index(std::max(m_model.rowOfKey(m_current), hasFocus() ? 0 : -1), 0));
         tick();
     });
+    connect(&model, &RowModel::cellEdited, this, [this](const QModelIndex &cell, const QString &text) {
+        m_editedCell = cell;
+        m_editedText = text;
+    });
     // Qt moves a selection row by row, and keeps a large one of all rows whichever keys these are then.
     connect(&model, &RowModel::rowsAboutToMove, this, [this] {
         if (const size_t count = selectedPlaces().size();
@@ -307,6 +311,25 @@ void TableView::commitCell()
         commitData(editor);
         closeEditor(editor, QAbstractItemDelegate::NoHint);
     }
+}
+
+void TableView::reopenCell(const QString &refusedText)
+{
+    const auto reopen = [this, refusedText] {
+        const QModelIndex cell = currentIndex();
+        if (!hasFocus() || m_editedCell != cell || m_editedText != refusedText ||
+            !cell.flags().testFlag(Qt::ItemIsEditable))
+            return;
+        edit(cell);
+        if (auto *const line = qobject_cast<QLineEdit *>(indexWidget(cell))) {
+            line->setText(refusedText);
+            line->setModified(true);
+        }
+    };
+    if (state() == EditingState) // text can be refused before its editor has closed
+        QTimer::singleShot(0, this, reopen);
+    else
+        reopen();
 }
 
 /// Times run down, and the counts of subfolders change.

@@ -8,6 +8,7 @@
 #include <QKeySequence>
 #include <QList>
 #include <QMap>
+#include <QPersistentModelIndex>
 #include <QWidget>
 
 #include <vector>
@@ -42,6 +43,9 @@ public:
     [[nodiscard]] bool hasEditedCell() const;
     /// Ends the editing of a cell as Enter does. Does nothing if no editor is open.
     void commitCell();
+    /// Opens the editor of the last edited cell again, with `refusedText`. Does nothing if the user has left
+    /// that cell, or has entered other text since.
+    void reopenCell(const QString &refusedText);
 
 signals:
     /// The editor of a cell was opened or closed.
@@ -68,6 +72,8 @@ private:
     ColumnRule m_nameRule;
     QByteArray m_current; // the key, during a reset
     QByteArray m_pressed; // the target of the link under the mouse button
+    QPersistentModelIndex m_editedCell;
+    QString m_editedText;
 };
 
 } // namespace etcdscope

@@ -84,6 +84,23 @@ private slots:
         QCOMPARE(keys().stage().find(key)->write.value, "77");
     }
 
+    void refusedTextReturnsToItsCell()
+    {
+        QVERIFY(openWith(u"coredns"_s, "/skydns/") && w->type("appFilter", "www.shop.test."));
+        ETCDSCOPE_SOON(names() == "x1.www.shop.test x2.www.shop.test");
+        QVERIFY(editCell(0, 4, "90"));
+        const QByteArray key = "/skydns/test/shop/www/x1";
+        ETCDSCOPE_SOON(keys().stage().find(key) && has("|90|"));
+        rows()->setFocus();
+        QTest::keyClick(rows(), Qt::Key_F2);
+        QVERIFY(w->type("tableCell", "1,5"));
+        QTest::keyClick(w->part("tableCell"), Qt::Key_Return);
+        ETCDSCOPE_SOON(w->says("appMessage", "Nothing was staged") && w->says("tableCell", "1,5"));
+        QVERIFY(w->part("tableCell")->hasFocus() && w->type("tableCell", "15"));
+        QTest::keyClick(w->part("tableCell"), Qt::Key_Return);
+        ETCDSCOPE_SOON(keys().stage().find(key)->write.value.endsWith("\"ttl\":15}"));
+    }
+
     void rowsAreFilteredSortedAndCopied()
     {
         QVERIFY(openWith(u"traefik"_s, "traefik/http/routers/") && w->select("appTable", "shop|"));
