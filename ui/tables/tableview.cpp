@@ -253,14 +253,14 @@ TableView::TableView(RowModel &model, QWidget *parent)
     connect(horizontalScrollBar(), &QScrollBar::valueChanged, viewport(), qOverload<>(&QWidget::update));
     ColumnPolicy::of(*this)->setScrollsHorizontally(true);
     connect(&model, &RowModel::modelAboutToBeReset, this,
-            [this] { m_current = m_model.keyAt(currentIndex().row()); });
+            [this] { m_cellBeforeReset = nameOf(currentIndex()); });
     connect(&model, &RowModel::modelReset, this, [this] {
         measureColumns();
-        setCurrentIndex(m_model.index(std::max(m_model.rowOfKey(m_current), hasFocus() ? 0 : -1), 0));
+        restoreCurrentCell();
         tick();
     });
     connect(&model, &RowModel::cellEdited, this, [this](const QModelIndex &cell, const QString &text) {
-        m_editedCell = cell;
+        m_editedCell = nameOf(cell);
         m_editedText = text;
     });
     // Qt moves a selection row by row, and keeps a large one of all rows whichever keys these are then.
@@ -317,7 +317,7 @@ void TableView::reopenCell(const QString &refusedText)
 {
     const auto reopen = [this, refusedText] {
         const QModelIndex cell = currentIndex();
-        if (!hasFocus() || m_editedCell != cell || m_editedText != refusedText ||
+        if (!hasFocus() || m_editedCell != nameOf(cell) || m_editedText != refusedText ||
             !cell.flags().testFlag(Qt::ItemIsEditable))
             return;
         edit(cell);
@@ -330,6 +330,23 @@ void TableView::reopenCell(const QString &refusedText)
         QTimer::singleShot(0, this, reopen);
     else
         reopen();
+}
+
+TableView::CellName TableView::nameOf(const QModelIndex &cell) const
+{
+    return {m_model.keyAt(cell.row()),
+            m_model.headerData(cell.column(), Qt::Horizontal, Qt::DisplayRole).toString()};
+}
+
+/// Another client's write can add or remove columns, which resets the model. The user stays in the same cell.
+void TableView::restoreCurrentCell()
+{
+    const int row = m_model.rowOfKey(m_cellBeforeReset.key);
+    for (int column = 0; row >= 0 && column < m_model.columnCount(); ++column) {
+        if (const QModelIndex cell = m_model.index(row, column); nameOf(cell) == m_cellBeforeReset)
+            return setCurrentIndex(cell);
+    }
+    setCurrentIndex(m_model.index(std::max(row, hasFocus() ? 0 : -1), 0));
 }
 
 /// Times run down, and the counts of subfolders change.

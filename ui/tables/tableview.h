@@ -8,7 +8,6 @@
 #include <QKeySequence>
 #include <QList>
 #include <QMap>
-#include <QPersistentModelIndex>
 #include <QWidget>
 
 #include <vector>
@@ -62,6 +61,17 @@ protected:
     void selectionChanged(const QItemSelection &selected, const QItemSelection &deselected) override;
 
 private:
+    /// Identifies a cell while rows and columns change.
+    struct CellName
+    {
+        QByteArray key;
+        QString columnTitle;
+
+        bool operator==(const CellName &) const = default;
+    };
+
+    [[nodiscard]] CellName nameOf(const QModelIndex &cell) const;
+    void restoreCurrentCell();
     void measureColumns();
     void widenForNames();
     void tick();
@@ -70,9 +80,9 @@ private:
     RowModel &m_model;
     QMap<QKeySequence, QAction *> m_bound;
     ColumnRule m_nameRule;
-    QByteArray m_current; // the key, during a reset
+    CellName m_cellBeforeReset;
     QByteArray m_pressed; // the target of the link under the mouse button
-    QPersistentModelIndex m_editedCell;
+    CellName m_editedCell;
     QString m_editedText;
 };
 

@@ -274,6 +274,26 @@ private slots:
         ETCDSCOPE_SOON(w->says("tableMessage", "“1,5” is not a number"));
     }
 
+    void theCellAndItsRefusedTextOutlastOtherColumns()
+    {
+        ctl(R"(put /f/a {"n":1})");
+        open();
+        QVERIFY(QTest::qWaitForWindowActive(&w->window) && goTo("/f/") && w->select("tableRows", "a|1|"));
+        rows()->setFocus();
+        rows()->setCurrentIndex(rows()->currentIndex().siblingAtColumn(1));
+        auto *const model = qobject_cast<TableModel *>(rows()->model());
+        const SharedContents oneField = model->contents();
+        ctl(R"(put /f/a {"k":5,"n":1})");
+        ETCDSCOPE_SOON(has("a|5|1|"));
+        QCOMPARE(rows()->currentIndex(), model->index(0, 2));
+
+        // Only a direct call makes sure that the columns change before the refusal arrives.
+        QVERIFY(model->setData(rows()->currentIndex(), u"1,5"_s, Qt::EditRole));
+        model->setContents(oneField);
+        ETCDSCOPE_SOON(w->says("tableMessage", "not a number") && w->says("tableCell", "1,5"));
+        QCOMPARE(w->part("tableCell")->accessibleName(), u"n"_s);
+    }
+
     void closingAsksAboutAnOpenCell_data()
     {
         QTest::addColumn<bool>("closesWindow");
