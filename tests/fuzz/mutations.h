@@ -27,8 +27,11 @@ inline void parseMutations(const QByteArray &seed, const std::function<bool(cons
     QRandomGenerator random(testSeed(1));
     QByteArrayList parents(64, seed);
     const int runs = std::max(1'000, qEnvironmentVariableIntValue("ETCDSCOPE_FUZZ_RUNS"));
+    const int leastAccepted = runs / 200 + 1;
     int accepted = 0;
-    for (int run = 0; run < runs; ++run) {
+    int run = 0;
+    // Compressed data survives few mutations, so some seeds need more runs to get that many accepted.
+    for (; run < runs || (accepted < leastAccepted && run < 4 * runs); ++run) {
         const QByteArray bytes =
             mutatedBytes(random.bounded(2) == 0 ? seed : parents[random.bounded(64)], random);
         const bool isAccepted = parse(bytes);
@@ -40,8 +43,8 @@ inline void parseMutations(const QByteArray &seed, const std::function<bool(cons
         if (isAccepted && bytes.size() < 2 * seed.size())
             parents[random.bounded(64)] = bytes;
     }
-    qInfo("%d of %d mutations were accepted", accepted, runs);
-    QVERIFY(accepted > runs / 200 && accepted < runs);
+    qInfo("%d of %d mutations were accepted", accepted, run);
+    QVERIFY(accepted >= leastAccepted && accepted < run);
 #ifdef ETCDSCOPE_HAS_LIBFUZZER
     QVERIFY(survivesLibFuzzer(seed, parse));
 #endif
