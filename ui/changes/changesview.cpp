@@ -339,7 +339,7 @@ void ChangesView::askToForget()
 
 int ChangesView::unsavedCount() const
 {
-    return int(m_keys.changesInMemoryOnly()) + (m_transaction && m_transaction->hasUnsaved());
+    return m_transaction && m_transaction->hasUnsaved() ? 1 : 0;
 }
 
 bool ChangesView::showsTransaction() const

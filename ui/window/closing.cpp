@@ -109,12 +109,10 @@ ClosingLoss ClosingLoss::of(const QList<SessionView *> &views)
     for (SessionView *view : views) {
         if (view->session().settings().isTemporary)
             continue; // saving or releasing would keep nothing
-        int unsaved = 0;
         int claims = 0;
         int leases = 0;
         const auto workspaces = view->workspaces();
         for (const Workspace *workspace : workspaces) {
-            unsaved += workspace->unsavedCount();
             claims += workspace->claimCount();
             leases += workspace->heldLeaseCount();
         }
@@ -123,7 +121,7 @@ ClosingLoss ClosingLoss::of(const QList<SessionView *> &views)
             if (count > 0)
                 names += name;
         };
-        add(unsaved, loss.unsaved, loss.unsavedIn);
+        add(view->unsavedCount(), loss.unsaved, loss.unsavedIn);
         add(claims, loss.claims, loss.claimsIn);
         add(leases, loss.leases, loss.leasesIn);
     }

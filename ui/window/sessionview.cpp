@@ -229,6 +229,9 @@ int SessionView::unsavedCount() const
     int count = 0;
     for (const Entry &entry : m_entries)
         count += entry.workspace ? entry.workspace->unsavedCount() : 0;
+    // A tab can have staged changes before its Changes page is built, so that page does not count them.
+    for (Link *link : m_session->links())
+        count += int(link->keys().changesInMemoryOnly());
     return count;
 }
 
