@@ -5662,8 +5662,8 @@ Exit-Status: 0, wenn ein Schlüssel gefunden wurde, 1, wenn keiner, 2 nach einem
         <translation>%1 ist unter seiner Peer-URL nicht erreichbar.</translation>
     </message>
     <message>
-        <source>It connects to its peers, but they cannot connect to %1. If it has a new address, update its peer URLs. Otherwise check the firewall and its peer certificate. Until then, etcd may refuse to add members.</source>
-        <translation>Er erreicht seine Peers, aber sie erreichen %1 nicht. Hat er eine neue Adresse, ändern Sie seine Peer-URLs. Prüfen Sie sonst die Firewall und sein Peer-Zertifikat. Bis dahin kann etcd neue Member ablehnen.</translation>
+        <source>It connects to its peers, but they cannot connect to %1. If it has a new address, update its peer URLs. Otherwise check the firewall and its peer certificate. If both are fine, restart it. Until then, etcd may refuse to add members.</source>
+        <translation>Er erreicht seine Peers, aber sie erreichen %1 nicht. Hat er eine neue Adresse, ändern Sie seine Peer-URLs. Prüfen Sie sonst die Firewall und sein Peer-Zertifikat. Stimmt beides, starten Sie ihn neu. Bis dahin kann etcd neue Member ablehnen.</translation>
     </message>
     <message>
         <source>Link down</source>

@@ -5630,8 +5630,8 @@ Exit status: 0 if a key was found, 1 if none was, 2 after an error.</source>
         <translation>无法通过 Peer URL 访问 %1。</translation>
     </message>
     <message>
-        <source>It connects to its peers, but they cannot connect to %1. If it has a new address, update its peer URLs. Otherwise check the firewall and its peer certificate. Until then, etcd may refuse to add members.</source>
-        <translation>它能连接其他成员，但其他成员无法连接 %1。如果它有了新地址，请更新其 Peer URL；否则请检查防火墙和它的 Peer 证书。在此之前，etcd 可能拒绝添加成员。</translation>
+        <source>It connects to its peers, but they cannot connect to %1. If it has a new address, update its peer URLs. Otherwise check the firewall and its peer certificate. If both are fine, restart it. Until then, etcd may refuse to add members.</source>
+        <translation>它能连接其他成员，但其他成员无法连接 %1。如果它有了新地址，请更新其 Peer URL；否则请检查防火墙和它的 Peer 证书。如果两者都正常，请重启该成员。在此之前，etcd 可能拒绝添加成员。</translation>
     </message>
     <message>
         <source>Link down</source>

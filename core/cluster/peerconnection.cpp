@@ -60,6 +60,54 @@ bool missesHangingLinks(const MemberState &member)
     return std::max(own, member.metrics.back().second.clusterVersion) >= QVersionNumber(3, 5);
 }
 
+/// How many peers a follower has heard in an interval. etcd reports received heartbeat bytes only as one
+/// total. Each peer should send as many as this follower sends to another follower, so dividing the total by
+/// that amount gives the number of peers heard.
+struct HeardPeers
+{
+    enum class Interval {
+        Useless, ///< the member is no follower, or sends to no other follower
+        Changed, ///< a connection or the leader has changed in it
+        TooShort,
+        Short, ///< gives only a rough count
+        Long,
+    };
+
+    Interval interval = Interval::Useless;
+    double count = 0;
+    /// `count` can be off by this factor. Links send their heartbeats at different moments, so one may have
+    /// an extra heartbeat in the interval.
+    double error = 1;
+};
+
+/// The interval is Long if it can distinguish `peers` from one less.
+HeardPeers heardPeersOf(const MemberState &follower, qint64 peers)
+{
+    using enum HeardPeers::Interval;
+    const auto &[time, now] = follower.metrics.back();
+    const TimedMetrics *const distant = readingBefore(follower, 2 * peers * heartbeatInterval + 1'000);
+    const auto &[since, before] = distant ? *distant : follower.metrics.front();
+    if (now.isLeader > 0 || now.hasLeader == 0)
+        return {Useless};
+    if (before.hasLeader == 0 || now.leaderChanges != before.leaderChanges)
+        return {Changed};
+    double sent = 0; // the most bytes sent to one follower; a lower figure could hide a silent peer
+    for (const auto &[id, counters] : now.peers) {
+        const PeerCounters then = before.peer(id);
+        if (counters.active != then.active || counters.losses != then.losses)
+            return {Changed};
+        if (counters.receivedBytes == then.receivedBytes && counters.sentBytes > then.sentBytes)
+            sent = std::max(sent, counters.sentBytes - then.sentBytes);
+    }
+    if (time - since < twoHeartbeats)
+        return {TooShort};
+    if (sent == 0)
+        return {Useless};
+    constexpr qint64 jitter = 500;
+    const double beats = std::floor(double(time - since - jitter) / heartbeatInterval);
+    return {distant ? Long : Short, (now.heartbeatBytes - before.heartbeatBytes) / sent, (beats + 1) / beats};
+}
+
 /// How many of a follower's active peers send it no heartbeats.
 struct SilentPeers
 {
@@ -68,38 +116,17 @@ struct SilentPeers
     bool isMeasured = false;
 };
 
-/// Counts the peers that send this follower no heartbeats. etcd reports received heartbeat bytes only as one
-/// total. Each peer should send as many as this follower sends to another follower, so dividing the total by
-/// that amount gives the number of peers heard.
 SilentPeers silentPeersOf(const MemberState &follower)
 {
-    const auto &[time, now] = follower.metrics.back();
-    const auto peers = qint64(now.activePeerCount());
-    // Distinguishing n peers from n - 1 takes an interval of 2n heartbeats.
-    const TimedMetrics *const distant = readingBefore(follower, 2 * peers * heartbeatInterval + 1'000);
-    const auto &[since, before] = distant ? *distant : follower.metrics.front();
-    if (!missesHangingLinks(follower) || now.isLeader > 0 || now.hasLeader == 0)
+    using enum HeardPeers::Interval;
+    const auto peers = qint64(follower.metrics.back().second.activePeerCount());
+    const HeardPeers heard = heardPeersOf(follower, peers);
+    if (!missesHangingLinks(follower) || heard.interval == Useless)
         return {};
-    if (time - since < twoHeartbeats || before.hasLeader == 0 || now.leaderChanges != before.leaderChanges)
-        return {.needsMoreTime = true};
-    double sent = 0; // the most bytes sent to one follower; a lower figure could hide a silent peer
-    for (const auto &[id, counters] : now.peers) {
-        const PeerCounters then = before.peer(id);
-        if (counters.active != then.active || counters.losses != then.losses)
-            return {.needsMoreTime = true};
-        if (counters.receivedBytes == then.receivedBytes && counters.sentBytes > then.sentBytes)
-            sent = std::max(sent, counters.sentBytes - then.sentBytes);
-    }
-    if (sent == 0)
-        return {};
-    const double heard = (now.heartbeatBytes - before.heartbeatBytes) / sent;
-    if (!distant)
-        return {.needsMoreTime = heard < double(peers) - 0.25};
-    // Links send their heartbeats at different moments, so one may have an extra heartbeat in the interval.
-    constexpr qint64 jitter = 500;
-    const double beats = std::floor(double(time - since - jitter) / heartbeatInterval);
-    const bool isAnySilent = heard < double(peers) * beats / (beats + 1) - 0.01;
-    return {.count = isAnySilent ? std::max(1, int(std::lround(double(peers) - heard))) : 0,
+    if (heard.interval != Long)
+        return {.needsMoreTime = heard.interval != Short || heard.count < double(peers) - 0.25};
+    const bool isAnySilent = heard.count < double(peers) / heard.error - 0.01;
+    return {.count = isAnySilent ? std::max(1, int(std::lround(double(peers) - heard.count))) : 0,
             .isMeasured = true};
 }
 
@@ -161,6 +188,28 @@ PeerConnection connectionBySentBytes(const MemberState &witness, quint64 peerId)
     return longer && longer->sentBytes == 0 ? Disconnected : NeedsAnotherReading;
 }
 
+/// Judges a link that the active peers gauge of `witness` shows as lost. A request that fails after the
+/// streams have connected clears the gauge, and nothing sets it again. Then a follower hears more peers than
+/// it counts.
+PeerConnection connectionOfInactivePeer(const MemberState &witness, const MemberState &peer)
+{
+    using enum PeerConnection;
+    using enum HeardPeers::Interval;
+    const Metrics &now = witness.metrics.back().second;
+    const quint64 id = peer.member.id;
+    const bool isHeard = hasHeard(witness, id, aboutOneHeartbeat);
+    const PeerConnection byGauge = isHeard ? OnlyReceives : Disconnected;
+    const std::optional<PeerCounters> traffic = trafficWith(witness, id, twoHeartbeats);
+    if (now.peer(id).losses == 0 || (traffic && traffic->sentBytes == 0))
+        return byGauge;
+    const auto active = double(now.activePeerCount());
+    const HeardPeers heard = heardPeersOf(witness, qint64(active) + 1);
+    if (heard.count / heard.error > active + 0.01)
+        return isHeard ? Connected : Unconfirmed;
+    const bool mayHearMore = heard.interval == TooShort || heard.interval == Short;
+    return mayHearMore && !peer.isUnreachable() ? NeedsAnotherReading : byGauge;
+}
+
 } // namespace
 
 PeerConnection peerConnection(const ClusterState &state, const MemberState &witness, const MemberState &peer)
@@ -168,11 +217,10 @@ PeerConnection peerConnection(const ClusterState &state, const MemberState &witn
     using enum PeerConnection;
     const Metrics &metrics = witness.metrics.back().second;
     const quint64 id = peer.member.id;
-    const std::optional<PeerCounters> recent = trafficWith(witness, id, aboutOneHeartbeat);
-    const bool isHeard = recent && recent->receivedBytes > 0;
     if (metrics.peer(id).active == 0)
-        return isHeard ? OnlyReceives : Disconnected;
-    if (isHeard)
+        return connectionOfInactivePeer(witness, peer);
+    const std::optional<PeerCounters> recent = trafficWith(witness, id, aboutOneHeartbeat);
+    if (recent && recent->receivedBytes > 0)
         return Connected;
     if (isSilentFollower(witness, peer) || (recent && metrics.hasLeader == 0 && id == state.leaderId))
         return Disconnected;

@@ -18,7 +18,8 @@ enum class PeerConnection {
 ///
 /// The gauge etcd_network_active_peers is not enough. A member that has joined later can count a peer twice,
 /// so that the gauge falls from 2 to 1 when the peer dies. And since 3.5, etcd does not notice that a peer is
-/// frozen or that a link drops all packets. The byte counters reveal both cases.
+/// frozen or that a link drops all packets. The gauge can also stay 0 for a link that works. The byte
+/// counters reveal these cases.
 [[nodiscard]] PeerConnection peerConnection(const ClusterState &state, const MemberState &witness,
                                             const MemberState &peer);
 

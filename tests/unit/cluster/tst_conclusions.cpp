@@ -302,6 +302,67 @@ private slots:
         QCOMPARE(run(4), (Kinds{MemberDown, QuorumAtRisk}));
     }
 
+    void aWorkingLinkThatEtcdCountsAsLostIsNotDown_data() { aMemberAtANewPeerAddressIsFound_data(); }
+
+    void aWorkingLinkThatEtcdCountsAsLostIsNotDown()
+    {
+        QFETCH(bool, isForwarded);
+        for (int phase = 0; phase < 1'667; phase += 50) {
+            init();
+            m_now += phase;
+            if (isForwarded)
+                forwardPortOf(2);
+            m_servers[2].peers[3] = m_servers[3].peers[2] = {.losses = 1};
+            for (int second = 0; second < 20; ++second) {
+                run(1);
+                QCOMPARE(m_state.graph().link(2, 3).state, State::Unknown);
+            }
+            QCOMPARE(m_everSeen, Kinds());
+            QCOMPARE(ifStopped().front(), '?');
+            QVERIFY(!m_state.isLinkInDoubt());
+        }
+    }
+
+    void aPeerThatOnlyOneFollowerCountsAsLostIsConnected_data()
+    {
+        QTest::addColumn<quint64>("peer");
+        QTest::newRow("the leader") << quint64(1);
+        QTest::newRow("a follower") << quint64(3);
+    }
+
+    void aPeerThatOnlyOneFollowerCountsAsLostIsConnected()
+    {
+        QFETCH(quint64, peer);
+        m_servers[2].peers[peer] = {.losses = 1};
+        run(20);
+        QCOMPARE(m_everSeen, Kinds());
+        QCOMPARE(ifStopped(), "yyy");
+    }
+
+    void aFirstLookFindsALinkThatWasLost_data()
+    {
+        QTest::addColumn<bool>("isHanging");
+        QTest::newRow("closed") << false;
+        QTest::newRow("hanging") << true;
+    }
+
+    void aFirstLookFindsALinkThatWasLost()
+    {
+        QFETCH(bool, isHanging);
+        for (int phase = 0; phase < 1'667; phase += 50) {
+            init();
+            m_now += phase;
+            forwardPortOf(2);
+            m_servers[2].peers[3] = {.losses = 1};
+            (isHanging ? m_servers[2].hangingPeers : m_servers[2].silentPeers) = {3};
+            run(isHanging ? 9 : 5);
+            for (int second = 0; second < 15; ++second) {
+                QCOMPARE(m_state.graph().link(2, 3).state, State::Down);
+                run(1);
+            }
+        }
+    }
+
     void aPeerThatHasComeBackIsConnected()
     {
         forwardPortOf(2);

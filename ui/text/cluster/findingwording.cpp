@@ -159,8 +159,8 @@ FindingText FindingText::wording(const ClusterFinding &finding, const ClusterSta
         return ofMember(
             tr("Peer URL unreachable"), tr("%1 cannot be reached at its peer URL."),
             tr("It connects to its peers, but they cannot connect to %1. If it has a new address, update "
-               "its peer URLs. Otherwise check the firewall and its peer certificate. Until then, etcd "
-               "may refuse to add members.")
+               "its peer URLs. Otherwise check the firewall and its peer certificate. If both are fine, "
+               "restart it. Until then, etcd may refuse to add members.")
                 .arg(shortName(one.member.peerUrls.value(0).toUtf8())),
             Step::UpdatePeerUrls);
     case LinkDown: {
