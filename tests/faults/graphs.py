@@ -20,8 +20,8 @@ import sys
 import time
 from concurrent.futures import ThreadPoolExecutor
 
-from graphs_cases import cases
-from graphs_cluster import Cluster
+from graphs_cases import cases, links_between
+from graphs_cluster import STREAMS_PER_LINK, Cluster
 from graphs_oracle import Outcome, judge_writes, remove
 from observers import start_product
 from processes import INTERRUPTED, SetupError, pause
@@ -101,6 +101,8 @@ class Case:
         if error := cluster.members["m1"].etcdctl("put", "k", "v"):
             raise SetupError(f"the sound cluster takes no write: {error}")
         pause(1)
+        if graph.miscounted:
+            cluster.miscount_link(*graph.miscounted)
         cluster.cut_links(graph.cut)
         for name in graph.dead:
             cluster.members[name].kill()
@@ -124,10 +126,16 @@ class Case:
 
     def ask_product(self):
         program, cluster = self.options.etcdscope, self.cluster
+        streams = {link: cluster.streams_between(*link) for link in links_between(self.graph.names) if self.graph.linked(*link)}
         with cluster.all_in_view():
             whole = View(program, cluster, "all in view", [member.address for member in cluster.members.values()])
         witness = self.dice.choice(cluster.running())
-        return [whole, View(program, cluster, f"only {witness.name} in view", [witness.endpoint])]
+        partial = View(program, cluster, f"only {witness.name} in view", [witness.endpoint])
+        # Overloaded relays break links that the graph has whole. The product would be right to call those down.
+        for link, before in streams.items():
+            if len(before & cluster.streams_between(*link)) < STREAMS_PER_LINK:
+                raise SetupError(f"the link {'-'.join(link)} broke by itself")
+        return [whole, partial]
 
     def act(self):
         """Returns whether the cluster is as before."""

@@ -11,10 +11,12 @@ class Graph(NamedTuple):
     names: tuple
     dead: tuple
     cut: tuple  # sorted pairs of living members
+    miscounted: tuple = ()  # two followers whose link works, although each counts the other as lost
 
     def __str__(self):
         cut = " ".join("-".join(link) for link in self.cut)
-        return f"{len(self.names)} members, dead: {' '.join(self.dead) or 'none'}, cut: {cut or 'none'}"
+        miscounted = f", counted as lost: {'-'.join(self.miscounted)}" if self.miscounted else ""
+        return f"{len(self.names)} members, dead: {' '.join(self.dead) or 'none'}, cut: {cut or 'none'}{miscounted}"
 
     def linked(self, one, other):
         return not {one, other} & set(self.dead) and tuple(sorted((one, other))) not in self.cut
@@ -71,6 +73,11 @@ CHOSEN_GRAPHS = [
     five_with_only("m1-m2 m2-m3 m3-m4 m4-m5 m1-m5"),  # a ring, in which everyone could lead
 ]
 
+MISCOUNTED_GRAPHS = [
+    Graph(names_of(3), (), (), ("m2", "m3")),
+    Graph(names_of(5), ("m2",), (("m3", "m5"),), ("m4", "m5")),  # without m1, m4 needs that link to lead
+]
+
 
 def seeded_graphs(seed):
     dice, names = random.Random(seed), names_of(5)
@@ -84,4 +91,4 @@ def seeded_graphs(seed):
 
 
 def cases(seed):
-    return dict(enumerate(graphs_of_three() + CHOSEN_GRAPHS + seeded_graphs(seed), 1))
+    return dict(enumerate(graphs_of_three() + CHOSEN_GRAPHS + seeded_graphs(seed) + MISCOUNTED_GRAPHS, 1))

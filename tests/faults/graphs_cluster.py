@@ -3,6 +3,7 @@
 import contextlib
 import http.client
 import json
+import signal
 import subprocess
 import tempfile
 import time
@@ -11,9 +12,10 @@ from pathlib import Path
 
 from cluster import memory_folder, reserve_port
 from graphs_relay import PeerRelay, Relay
-from processes import SetupError, start, wait_until
+from processes import SetupError, pause, start, wait_until
 
 DIRECT = urllib.request.build_opener(urllib.request.ProxyHandler({}))
+STREAMS_PER_LINK = 4
 
 
 class Member:
@@ -61,6 +63,10 @@ class Member:
     def has_dropped(self, other):
         listed = self.call("cluster/member/list").get("members")
         return bool(listed) and str(other.id) not in [entry["ID"] for entry in listed]
+
+    def counts_as_lost(self, other):
+        with DIRECT.open(f"{self.endpoint}/metrics", timeout=10) as answer:
+            return f'etcd_network_active_peers{{Local="{self.id:x}",Remote="{other.id:x}"}} 0' in answer.read().decode()
 
     def leads(self):
         return self.status().get("leader") == str(self.id)
@@ -124,6 +130,40 @@ class Cluster:
         if not self.hanging:
             for member in self.members.values():
                 member.relay.close_cut_connections()
+
+    def streams_between(self, one, other):
+        return self.members[one].relay.streams_of(other) | self.members[other].relay.streams_of(one)
+
+    def miscount_link(self, one, other):
+        """Lets a post of each end fail after the streams have connected. etcd then counts the working link as lost."""
+        leader, ends = self.leader(), (self.members[one], self.members[other])
+        ends[0].relay.blocked_sender, ends[1].relay.blocked_sender = other, one
+        for end in ends:
+            end.relay.close_cut_connections()
+        wait_until(lambda: ends[0].counts_as_lost(ends[1]) and ends[1].counts_as_lost(ends[0]), "the link is not lost")
+        pause(4)  # until a heartbeat has failed on each stream
+        with self.frozen([member for member in self.running() if member not in ends]):
+            # Both ends campaign. Without a stream, they post their requests for a vote.
+            wait_until(lambda: all(end.relay.held_posts for end in ends), "the ends do not campaign")
+        for end in ends:
+            end.relay.blocked_sender = None
+        wait_until(lambda: len(self.streams_between(one, other)) == STREAMS_PER_LINK, "the streams do not connect")
+        pause(0.5)
+        for end in ends:
+            end.relay.fail_held_posts()
+        wait_until(lambda: self.hand_over(leader), "the leadership does not move")
+        pause(0.5)
+        if not (ends[0].counts_as_lost(ends[1]) and ends[1].counts_as_lost(ends[0])):
+            raise SetupError(f"{one} or {other} counts the link as active")
+
+    @staticmethod
+    @contextlib.contextmanager
+    def frozen(members):
+        with contextlib.ExitStack() as thaw:
+            for member in members:
+                member.process.send_signal(signal.SIGSTOP)
+                thaw.callback(member.process.send_signal, signal.SIGCONT)
+            yield
 
     @contextlib.contextmanager
     def all_in_view(self):

@@ -86,17 +86,24 @@ def swallow(end):
             pass
 
 
+def shut_down(ends):
+    for end in ends:
+        with contextlib.suppress(OSError):
+            end.shutdown(socket.SHUT_RDWR)
+
+
 class PeerRelay(Relay):
     """Stands at a member's peer URL. The cluster's `cut` has sets of two names, and `hanging` says how they are cut."""
 
     def __init__(self, port, target, cluster, name):
         self.cluster, self.name = cluster, name
-        self.connections = {}
+        self.connections, self.streams, self.held_posts = {}, {}, []
+        self.blocked_sender = None  # its streams are refused, and its posts get no answer
         super().__init__(port, target)
 
-    def name_of(self, caller):
+    def name_of(self, caller, request):
         """Raft traffic names its sender in a header. A probe does not, so its socket is looked up."""
-        header = re.search(rb"\r\nX-PeerURLs: (\S+)", caller.recv(4096, socket.MSG_PEEK), re.IGNORECASE)
+        header = re.search(rb"\r\nX-PeerURLs: (\S+)", request, re.IGNORECASE)
         members = list(self.cluster.members.values())
         if header:
             return next((member.name for member in members if member.peer_url.encode() == header[1]), None)
@@ -108,31 +115,45 @@ class PeerRelay(Relay):
         return sender is None or frozenset((sender, self.name)) in self.cluster.cut
 
     def close_cut_connections(self):
-        for caller, sender in list(self.connections.items()):
-            if self.is_cut(sender):
-                with contextlib.suppress(OSError):
-                    caller.shutdown(socket.SHUT_RDWR)
+        shut_down(caller for caller, sender in list(self.connections.items())
+                  if self.is_cut(sender) or sender == self.blocked_sender)
+
+    def fail_held_posts(self):
+        shut_down(self.held_posts)
+
+    def streams_of(self, sender):
+        """The open streams that `sender` has dialed. A sound link has two from each end."""
+        return {caller for caller, name in list(self.streams.items()) if name == sender}
 
     def serve(self, caller):
-        sender = self.name_of(caller)
+        request = caller.recv(4096, socket.MSG_PEEK)
+        sender = self.name_of(caller, request)
+        if sender and sender == self.blocked_sender:
+            if request.startswith(b"POST "):
+                self.held_posts.append(caller)
+                swallow(caller)
+            return
         # The second attempt keeps the refusal true. A late one would make etcd take a peer that has just started for inactive.
         for delay in (0, REFUSAL_DELAY):
             time.sleep(delay)
             if not self.is_cut(sender):
                 with contextlib.suppress(ConnectionRefusedError):
-                    return self.connect(caller, sender)
+                    return self.connect(caller, sender, request.startswith(b"GET /raft/stream/"))
         # A reset leaves no socket in TIME_WAIT, where thousands would pile up.
         caller.setsockopt(socket.SOL_SOCKET, socket.SO_LINGER, struct.pack("ii", 1, 0))
         if self.cluster.hanging and self.is_cut(sender):
             swallow(caller)
 
-    def connect(self, caller, sender):
+    def connect(self, caller, sender, is_stream):
         with socket.create_connection(("127.0.0.1", self.target), IDLE_SECONDS) as member:
             self.connections[caller] = sender
+            if is_stream:
+                self.streams[caller] = sender
             try:
                 self.pass_on(caller, member, lambda: self.is_cut(sender))
             finally:
                 del self.connections[caller]
+                self.streams.pop(caller, None)
             if self.cluster.hanging and self.is_cut(sender):
                 # Neither end learns that the other one has given up.
                 swallow(caller)
