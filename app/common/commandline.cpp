@@ -33,7 +33,7 @@ struct CommandLineText
 /// The options, each once; what is read from them is said beside it.
 struct Options
 {
-    QCommandLineOption endpoint{QStringLiteral("endpoint"),
+    QCommandLineOption endpoint{{QStringLiteral("endpoint"), QStringLiteral("endpoints")},
                                 CommandLineText::tr("Opens this cluster: host, host:port or URL, also "
                                                     "unix:///path and unixs:///path. Repeat it or use "
                                                     "commas for several members."),
@@ -288,7 +288,7 @@ QString firstOptionOfClusters(const QCommandLineParser &parser, const Options &o
          {&options.endpoint, &options.profile, &options.playground, &options.prefix, &options.load,
           &options.api, &options.transport, &options.basePath, &options.versionPrefix, &options.quorum}) {
         if (parser.isSet(*option))
-            return option->names().constLast();
+            return option->names().constFirst();
     }
     return {};
 }

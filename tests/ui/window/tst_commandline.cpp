@@ -93,6 +93,8 @@ void TestCommandLine::apiAndItsPathsAreChosen()
     QCOMPARE(usual.commandLine.api, Profile::ApiChoice::Auto);
     // Where etcd listened once, beside what was typed: a v3 session never goes there.
     QCOMPARE(usual.commandLine.endpoints.size(), 2);
+    QCOMPARE(parse(QStringLiteral("--endpoints=a,b:1")).commandLine.endpoints.urls(),
+             usual.commandLine.endpoints.urls());
     QCOMPARE(usual.commandLine.olderEndpoints, QList<QUrl>{QUrl(QStringLiteral("http://a:4001"))});
     QVERIFY(parse(QStringLiteral("--endpoint a --api v3")).commandLine.olderEndpoints.isEmpty());
 
