@@ -9,7 +9,9 @@ running voters to make a majority with itself.
 import argparse
 import collections
 import contextlib
+import functools
 import json
+import multiprocessing
 import os
 import random
 import resource
@@ -18,13 +20,13 @@ import signal
 import subprocess
 import sys
 import time
-from concurrent.futures import ThreadPoolExecutor
+from concurrent.futures import ProcessPoolExecutor
 
 from graphs_cases import cases, links_between
 from graphs_cluster import STREAMS_PER_LINK, Cluster
 from graphs_oracle import Outcome, judge_writes, remove
 from observers import start_product
-from processes import INTERRUPTED, SetupError, pause
+from processes import INTERRUPTED, SetupError, pause, prepare_child
 
 # etcd's guard on removals trusts a link after 5 s.
 LINK_SECONDS = 6
@@ -135,6 +137,8 @@ class Case:
         for link, before in streams.items():
             if len(before & cluster.streams_between(*link)) < STREAMS_PER_LINK:
                 raise SetupError(f"the link {'-'.join(link)} broke by itself")
+        if self.now.kind == "works" and cluster.leadership() != self.leadership:
+            raise SetupError("there was an election during the reports")
         return [whole, partial]
 
     def act(self):
@@ -245,25 +249,34 @@ def parse_options():
     return options
 
 
-def play_cases(options):
-    def play(number):
-        case = Case(number, options.cases[number], options).play()
-        lines = [f"{'FAIL' if case.failed else 'ok  '} {number:2} {case.graph}", *case.lines]
-        if case.failed:
-            lines.append(f"replay with --seed {options.seed} --case {number}")
-        if not INTERRUPTED.is_set():
-            sys.stdout.write(f"\n     {number:2} ".join(lines) + "\n")
-        return case
+def play_case(options, number):
+    """Returns whether the case has failed, and its counts."""
+    case = Case(number, options.cases[number], options).play()
+    lines = [f"{'FAIL' if case.failed else 'ok  '} {number:2} {case.graph}", *case.lines]
+    if case.failed:
+        lines.append(f"replay with --seed {options.seed} --case {number}")
+    if not INTERRUPTED.is_set():
+        sys.stdout.write(f"\n     {number:2} ".join(lines) + "\n")
+    return case.failed, case.counts
 
+
+def interrupt(*_):
+    INTERRUPTED.set()
+    for worker in multiprocessing.active_children():
+        worker.terminate()
+
+
+def play_cases(options):
     began = time.monotonic()
     print(f"seed {options.seed}, {options.etcd}", *options.flag)
-    with ThreadPoolExecutor(options.jobs) as pool:
-        played = list(pool.map(play, options.cases))
-    counts = sum((case.counts for case in played), collections.Counter())
+    # In one process, the relays of all cases would wait for one interpreter lock, and links would time out.
+    with ProcessPoolExecutor(options.jobs, multiprocessing.get_context("fork"), prepare_child) as pool:
+        played = list(pool.map(functools.partial(play_case, options), options.cases))
+    counts = sum((case_counts for _, case_counts in played), collections.Counter())
     for view, subject in sorted({key[:2] for key in counts}):
         results = (f"{result} {counts[view, subject, result]}" for result in ("right", "wrong", "unknown", "refused"))
         print(f"{view}, {subject}:", ", ".join(results))
-    failures = sum(case.failed for case in played)
+    failures = sum(failed for failed, _ in played)
     print(f"cases: {len(played)}, failed: {failures}, minutes: {(time.monotonic() - began) / 60:.1f}")
     return "interrupted" if INTERRUPTED.is_set() else int(failures > 0)
 
@@ -279,7 +292,7 @@ def main():
     # The relays of five members hold about 200 sockets.
     resource.setrlimit(resource.RLIMIT_NOFILE, (resource.getrlimit(resource.RLIMIT_NOFILE)[1],) * 2)
     for number in (signal.SIGINT, signal.SIGTERM):
-        signal.signal(number, lambda *_: INTERRUPTED.set())
+        signal.signal(number, interrupt)
     return play_cases(options)
 
 
