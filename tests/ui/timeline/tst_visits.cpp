@@ -242,6 +242,10 @@ private slots:
         arrive();
         QVERIFY(m_server->restoreBackup());
         ETCDSCOPE_SOON(m_tab->verdicts() == QList({Restored, Restored}) && m_tab->isReady());
+        // The first status may come before the election. A visit that has no later one cannot be checked.
+        StorePulse &pulse = m_tab->session.firstLink()->pulse();
+        pulse.beat();
+        ETCDSCOPE_SOON(pulse.status() && LogMark::canBeMadeFrom(*pulse.status()));
         arrive();
         QCOMPARE(m_tab->verdicts(), QList({Same, Restored, Restored}));
     }
