@@ -34,7 +34,9 @@ private slots:
             return QJsonDocument::fromJson(json)[0][u"Status"][u"raftIndex"].toInteger();
         };
         const auto rounds = [this] { return state().members[0].history.size(); };
-        ETCDSCOPE_SOON(rounds() >= 3); // the members are listed once more when their status is known
+        // The members are listed again when their status is known, and while a link is in doubt. Counting the
+        // heartbeats of the links can take 8 s, and the fourth round comes after 10 s.
+        ETCDSCOPE_SOON(rounds() >= 4 && !state().isLinkInDoubt());
 
         for (const bool isBusy : {false, true}) {
             QMap<QByteArray, QByteArrayList> calls; // by member
