@@ -3,8 +3,10 @@
 
 #include "core/query/querytext.h"
 #include "core/store/api.h"
+#include "core/store/keyrange.h"
 
 #include <QByteArray>
+#include <QList>
 
 #include <memory>
 #include <variant>
@@ -72,12 +74,16 @@ struct ToWatch
     Api api = Api::V3;
     bool isFolder = false;
     QueryText query = {};
+    QList<KeyRange> several = {}; ///< keys and folders that get one watch each, in place of `item`
 };
 
 struct ToLease
 {
+    enum class Task { Show, KeepAlive, Revoke };
+
     static constexpr const char *page = "leases";
     qint64 id = 0;
+    Task task = Task::Show;
 };
 
 struct ToLock

@@ -4,6 +4,7 @@
 #include "core/store/api.h"
 #include "ui/text/destination.h"
 
+#include <QByteArrayList>
 #include <QIcon>
 #include <QJsonObject>
 #include <QWidget>
@@ -15,6 +16,15 @@ namespace etcdscope {
 
 class Finder;
 class Job;
+struct Location;
+
+/// The keys that are selected on a page other than Keys.
+struct PageSelection
+{
+    Api api = Api::V3;
+    QByteArrayList keys = {};
+    QString refusal = {}; ///< translated; why no command can take the selected rows
+};
 
 /// One entry of a session's rail, with its page. Usually a list on the left and the selected item on the
 /// right.
@@ -43,6 +53,13 @@ public:
 
     /// Finds things in the view that is in front, for the command palette; null if there is nothing to find.
     [[nodiscard]] virtual Finder *finder() const { return nullptr; }
+
+    /// Adds what the page shows to `location`, so that Back can return there.
+    virtual void fillLocation(Location & /*location*/) const {}
+    /// Shows a location from fillLocation() again. The page is in front by then.
+    virtual void showLocation(const Location & /*location*/) {}
+    /// The keys that the Key menu acts on while this page is in front. Emit selectionChanged() for them.
+    [[nodiscard]] virtual PageSelection selectedKeys() const { return {}; }
 
     /// Selects the item, as soon as it is known.
     virtual void showItem(const Destination &) {}
@@ -93,7 +110,8 @@ signals:
     void itemRequested(const etcdscope::Destination &destination);
     /// The result of isInFront() may have changed.
     void frontChanged();
-    void claimsChanged(); ///< claimCount() may have changed
+    void claimsChanged();    ///< claimCount() may have changed
+    void selectionChanged(); ///< selectedKeys() may have changed
 
     /// A short message for the status line, which disappears by itself. Not for anything important.
     void messageRequested(const QString &text);
