@@ -61,6 +61,13 @@ LeasesWorkspace::LeasesWorkspace(Session &session, ActionRegistry &registry, QWi
     , m_search(m_link.keys().index())
 {
     frameList(nullptr, nullptr, nullptr);
+    list().setSelectionMode(QAbstractItemView::ExtendedSelection);
+    list().setCopiedText([this](const QByteArray &id) {
+        QStringList cells{leaseText(id.toLongLong())};
+        for (int column = 0; column < list().model()->columnCount(); ++column)
+            cells += cell(id, column).text;
+        return cells.join(u'\t');
+    });
     buildActions();
     updateActions();
     connect(&m_board, &LeaseBoard::changed, this,

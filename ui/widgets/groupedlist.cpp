@@ -15,12 +15,15 @@
 #include <QFrame>
 #include <QHeaderView>
 #include <QItemSelectionModel>
+#include <QKeyEvent>
 #include <QMenu>
 #include <QMouseEvent>
 #include <QPainter>
 #include <QPalette>
 #include <QRect>
 #include <QScrollBar>
+#include <QSet>
+#include <QSignalBlocker>
 #include <QSize>
 #include <QStringList>
 #include <QStyle>
@@ -32,6 +35,8 @@
 namespace etcdscope {
 
 namespace {
+
+constexpr auto onlyThisRow = QItemSelectionModel::ClearAndSelect | QItemSelectionModel::Rows;
 
 class ListCellDelegate final : public QStyledItemDelegate
 {
@@ -99,6 +104,8 @@ GroupedList::GroupedList(const QList<Column> &columns, Lines lines, GroupedListM
     }
     m_model = new GroupedListModel(titles, std::bind_front(&GroupedList::cellOf, this), this);
     setModel(m_model);
+    connect(m_model, &GroupedListModel::aboutToRefill, this, &GroupedList::saveSelection);
+    connect(m_model, &GroupedListModel::refilled, this, &GroupedList::restoreSelection);
     setItemDelegate(new ListCellDelegate(*m_model, lines));
     setRootIsDecorated(false);
     setAllColumnsShowFocus(true);
@@ -187,9 +194,58 @@ QByteArray GroupedList::current() const
 bool GroupedList::select(const QByteArray &id)
 {
     const int row = m_model->rowOf(id);
-    if (row >= 0)
-        setCurrentIndex(m_model->index(row, 0));
-    return row >= 0;
+    if (row < 0)
+        return false;
+    setCurrentIndex(m_model->index(row, 0));
+    // With Ctrl or Shift held down, setCurrentIndex() has only extended the selection.
+    selectionModel()->select(currentIndex(), onlyThisRow);
+    return true;
+}
+
+QByteArrayList GroupedList::selectedIds() const
+{
+    QItemSelection ranges = selectionModel()->selection();
+    std::ranges::sort(ranges, {}, &QItemSelectionRange::top);
+    QByteArrayList ids;
+    int row = 0;
+    for (const QItemSelectionRange &range : std::as_const(ranges)) {
+        for (row = std::max(row, range.top()); row <= range.bottom(); ++row) {
+            if (const QByteArray id = m_model->idAt(row); !id.isEmpty())
+                ids += id;
+        }
+    }
+    return ids;
+}
+
+/// Qt would keep the selection by a persistent index for each cell, which is too slow for thousands of rows.
+void GroupedList::saveSelection()
+{
+    m_savedSelection = selectedIds();
+    const QSignalBlocker silent(selectionModel());
+    selectionModel()->clearSelection();
+}
+
+void GroupedList::restoreSelection()
+{
+    const QSet<QByteArray> saved(m_savedSelection.cbegin(), m_savedSelection.cend());
+    m_savedSelection.clear();
+    QItemSelection ranges;
+    qsizetype found = 0;
+    for (int row = 0; found < saved.size() && row < m_model->rowCount(); ++row) {
+        const int top = row;
+        while (saved.contains(m_model->idAt(row)))
+            ++row;
+        if (row > top)
+            ranges.select(m_model->index(top, 0), m_model->index(row - 1, m_model->columnCount() - 1));
+        found += row - top;
+    }
+    QSignalBlocker silent(selectionModel());
+    selectionModel()->select(ranges, QItemSelectionModel::Select);
+    if (found > 0 && !currentIndex().isValid())
+        selectionModel()->setCurrentIndex(ranges.constFirst().topLeft(), QItemSelectionModel::NoUpdate);
+    silent.unblock();
+    if (found < saved.size())
+        emit selectedIdsChanged();
 }
 
 std::vector<QByteArray> GroupedList::onScreen() const
@@ -211,9 +267,35 @@ void GroupedList::currentChanged(const QModelIndex &current, const QModelIndex &
     const QByteArray id = m_model->idAt(current.row());
     if (id.isEmpty() || current.row() == previous.row())
         return;
-    // When the list gets the focus, Qt makes its first row the current one without selecting it.
-    selectionModel()->select(current, QItemSelectionModel::ClearAndSelect | QItemSelectionModel::Rows);
+    if (selectionMode() != ExtendedSelection)
+        selectionModel()->select(current, onlyThisRow);
     emit chosen(id);
+}
+
+void GroupedList::selectionChanged(const QItemSelection &selected, const QItemSelection &deselected)
+{
+    QTreeView::selectionChanged(selected, deselected);
+    emit selectedIdsChanged();
+}
+
+void GroupedList::focusInEvent(QFocusEvent *event)
+{
+    const bool hadCurrent = currentIndex().isValid();
+    QTreeView::focusInEvent(event);
+    // Qt makes the first row the current one without selecting it.
+    if (!hadCurrent && currentIndex().isValid())
+        selectionModel()->select(currentIndex(), onlyThisRow);
+}
+
+void GroupedList::keyPressEvent(QKeyEvent *event)
+{
+    if (!m_copiedText || !event->matches(QKeySequence::Copy))
+        return QTreeView::keyPressEvent(event);
+    QStringList lines;
+    for (const QByteArray &id : selectedIds())
+        lines += m_copiedText(id);
+    if (!lines.isEmpty())
+        copyShownText(lines.join(u'\n'));
 }
 
 void GroupedList::drawRow(QPainter *painter, const QStyleOptionViewItem &option,

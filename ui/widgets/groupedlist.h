@@ -3,16 +3,20 @@
 
 #include "ui/widgets/groupedlistmodel.h"
 
+#include <QByteArrayList>
 #include <QList>
 #include <QModelIndex>
 #include <QStyleOptionViewItem>
 #include <QTreeView>
 #include <QWidget>
 
+#include <functional>
 #include <vector>
 
 class QAction;
 class QContextMenuEvent;
+class QFocusEvent;
+class QKeyEvent;
 class QMouseEvent;
 class QPainter;
 
@@ -22,7 +26,8 @@ class HeaderSort;
 
 /// A table for things that come and go by themselves, such as leases. The owner says which rows there are, by
 /// ids, and is asked for the cells on screen. Selection and scroll position stay with their rows. A click
-/// on a header sorts the rows within their groups.
+/// on a header sorts the rows within their groups. One row can be selected, or several after
+/// `setSelectionMode(ExtendedSelection)`.
 class GroupedList final : public QTreeView
 {
     Q_OBJECT
@@ -51,26 +56,38 @@ public:
     void fitToRows();
     [[nodiscard]] bool isEmpty() const { return m_model->rowCount() == 0; }
     [[nodiscard]] QByteArray current() const; ///< empty = no row
-    /// Returns false if there is no such row.
+    /// The selected rows in list order, without group headings. If several rows can be selected, current()
+    /// need not be among them.
+    [[nodiscard]] QByteArrayList selectedIds() const;
+    /// Makes the row the current one, and the only selected one. Returns false if there is no such row.
     bool select(const QByteArray &id);
     [[nodiscard]] std::vector<QByteArray> onScreen() const;
     /// The context menu of a row. The actions are borrowed.
     void setMenuActions(const QList<QAction *> &actions) { m_menuActions = actions; }
+    /// Makes Ctrl+C copy the selected rows, one per line, in place of the current cell.
+    void setCopiedText(std::function<QString(const QByteArray &id)> text) { m_copiedText = std::move(text); }
 
 signals:
-    /// Another row has become the current one.
+    /// Another row has become the current one. A refill or a sort never emits this.
     void chosen(const QByteArray &id);
+    /// Other rows are selected. A refill emits this only if it has removed a selected row, and a sort never.
+    void selectedIdsChanged();
     void linkClicked();
 
 protected:
     void drawRow(QPainter *painter, const QStyleOptionViewItem &option,
                  const QModelIndex &index) const override;
     void currentChanged(const QModelIndex &current, const QModelIndex &previous) override;
+    void selectionChanged(const QItemSelection &selected, const QItemSelection &deselected) override;
+    void focusInEvent(QFocusEvent *event) override;
+    void keyPressEvent(QKeyEvent *event) override;
     void mousePressEvent(QMouseEvent *event) override;
     void contextMenuEvent(QContextMenuEvent *event) override;
 
 private:
     [[nodiscard]] ListCell cellOf(const QByteArray &id, int column) const;
+    void saveSelection();
+    void restoreSelection();
 
     QList<Column> m_columns;
     const Lines m_lines;
@@ -78,6 +95,8 @@ private:
     GroupedListModel *m_model;
     HeaderSort *m_sort = nullptr; // null if the order is fixed
     QList<QAction *> m_menuActions;
+    std::function<QString(const QByteArray &id)> m_copiedText;
+    QByteArrayList m_savedSelection; // during a refill
 };
 
 } // namespace etcdscope

@@ -58,8 +58,6 @@ std::vector<ListGroup> GroupedListModel::shownGroups() const
     return groups;
 }
 
-/// Thousands of rows may come, go and move at once. So the table only grows or shrinks at its end, and one
-/// change of layout does the rest.
 void GroupedListModel::showGroups(std::vector<ListGroup> groups)
 {
     std::vector<QByteArray> ids;
@@ -73,7 +71,15 @@ void GroupedListModel::showGroups(std::vector<ListGroup> groups)
         m_groups = std::move(groups);
         return;
     }
+    emit aboutToRefill();
+    replaceRows(std::move(ids), std::move(groups));
+    emit refilled();
+}
 
+/// Thousands of rows may come, go and move at once. So the table only grows or shrinks at its end, and one
+/// change of layout does the rest.
+void GroupedListModel::replaceRows(std::vector<QByteArray> ids, std::vector<ListGroup> groups)
+{
     constexpr size_t many = 20'000;
     if (ids.size() + m_ids.size() > many &&
         (ids.empty() || m_ids.empty())) { // no row stays, and a reset costs half

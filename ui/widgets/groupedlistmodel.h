@@ -67,8 +67,14 @@ public:
     [[nodiscard]] QVariant data(const QModelIndex &index, int role) const override;
     [[nodiscard]] QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
 
+signals:
+    /// These two enclose all other signals of a change of the rows or of their order.
+    void aboutToRefill();
+    void refilled();
+
 private:
     void showGroups(std::vector<ListGroup> groups);
+    void replaceRows(std::vector<QByteArray> ids, std::vector<ListGroup> groups);
     [[nodiscard]] std::vector<ListGroup> shownGroups() const;
 
     const QStringList m_titles;

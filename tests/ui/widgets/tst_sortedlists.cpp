@@ -9,6 +9,7 @@
 #include <QContextMenuEvent>
 #include <QHeaderView>
 #include <QMenu>
+#include <QSignalSpy>
 #include <QTest>
 #include <QToolTip>
 
@@ -64,6 +65,49 @@ private slots:
         QCOMPARE(names(), "A api new web-10");
         QCOMPARE(m_list->current(), "web-10 900");
         QCOMPARE(m_list->selectionModel()->selectedRows().value(0).data().toString(), u"web-10"_s);
+    }
+
+    void severalSelectedRowsSurviveRefillsAndSorting()
+    {
+        const QAbstractItemModelTester tester(m_list->model(),
+                                              QAbstractItemModelTester::FailureReportingMode::Fatal);
+        m_list->setSelectionMode(QAbstractItemView::ExtendedSelection);
+        m_list->setGroups({{.title = u"A"_s, .rows = {"c 1", "b 2"}}, {.title = u"B"_s, .rows = {"a 3"}}});
+        for (const int row : {4, 1})
+            QTest::mouseClick(m_list->viewport(), Qt::LeftButton, Qt::ControlModifier,
+                              m_list->visualRect(m_list->model()->index(row, 0)).center());
+        QCOMPARE(m_list->selectedIds().join(','), "c 1,a 3");
+
+        const QSignalSpy chosen(m_list.get(), &GroupedList::chosen);
+        const QSignalSpy changed(m_list.get(), &GroupedList::selectedIdsChanged);
+        m_list->setRows({"new 4", "c 1", "b 2", "a 3"});
+        QCOMPARE(m_list->selectedIds().join(','), "c 1,a 3");
+        click(0);
+        QCOMPARE(m_list->selectedIds().join(','), "a 3,c 1");
+        QCOMPARE(changed.size(), 0);
+
+        m_list->setRows({"b 2", "a 3"});
+        QCOMPARE(m_list->selectedIds().join(','), "a 3");
+        QCOMPARE(m_list->current(), "a 3");
+        QCOMPARE(changed.size(), 1);
+        QCOMPARE(chosen.size(), 0);
+    }
+
+    void selectAllLeavesOutHeadingsAndLaterRows()
+    {
+        std::vector<QByteArray> ids;
+        ids.reserve(50'000);
+        for (int i = 0; i < 50'000; ++i)
+            ids.push_back("n" + QByteArray::number(i) + " 1");
+        m_list->setSelectionMode(QAbstractItemView::ExtendedSelection);
+        m_list->setGroups({{.title = u"A"_s, .rows = ids}});
+        QTest::keySequence(m_list.get(), QKeySequence::SelectAll);
+        QCOMPARE(m_list->selectedIds().size(), 50'000);
+        ids[7] = "new 1";
+        m_list->setGroups({{.title = u"A"_s, .rows = ids}});
+        QCOMPARE(m_list->selectedIds().size(), 49'999);
+        QVERIFY(m_list->select("new 1"));
+        QCOMPARE(m_list->selectedIds().join(','), "new 1");
     }
 
     void theKeyboardSortsAndRestoresTheDefaultOrder()
