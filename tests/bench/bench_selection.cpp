@@ -6,9 +6,11 @@
 #include "core/models/keytreemodel.h"
 #include "tests/bench/workspacebench.h"
 #include "ui/keys/keyspaceview.h"
+#include "ui/keys/keysworkspace.h"
 #include "ui/keys/parts/keynavigator.h"
 #include "ui/keytree/keytreeview.h"
 #include "ui/text/format.h"
+#include "ui/workspace/tablocation.h"
 
 #include <QAction>
 #include <QPushButton>
@@ -37,9 +39,11 @@ int main(int argc, char *argv[])
 {
     const QApplication application(argc, argv);
     WorkspaceBench bench({QApplication::arguments().last()});
-    KeySpaceView view(bench.tab, bench.link());
-    view.resize(1'280, 800);
-    view.show();
+    KeysWorkspace page(bench.tab);
+    page.resize(1'280, 800);
+    page.show();
+    bench.location.setPage("keys", &page);
+    KeySpaceView &view = page.openView();
     KeyTreeView &tree = view.tree();
     const qint64 keys = bench.link().keys().index().keyCount();
     tree.expand(tree.keys().indexOfDirectory(QByteArrayView("/flat/")));
@@ -91,6 +95,11 @@ int main(int argc, char *argv[])
     const auto keyOnLine = [&tree](int line) { return tree.targetAt(tree.indexOnLine(line)).bytes; };
     const QByteArray first = keyOnLine(1);
     const QByteArray last = keyOnLine(tree.lineCount() - 1);
+    view.goToKey(keyOnLine(2));
+    bench.live(500);
+    measure(QStringLiteral("click"), [&] {
+        QTest::mouseClick(tree.viewport(), Qt::LeftButton, {}, tree.visualRect(tree.indexOnLine(3)).center());
+    });
     view.navigator().goToFolder("/flat/");
     bench.live(500);
     view.goToKey(first);
@@ -102,7 +111,7 @@ int main(int argc, char *argv[])
     for (const char *const place : {"search", "key", "folder"}) {
         bench.begin();
         const double processorTime = processorMilliseconds();
-        view.findChild<QAction *>(QStringLiteral("keys.back"))->trigger();
+        view.navigator().tab().backAction()->trigger();
         const double time = bench.waitFor([] { return true; });
         slowestBack = std::max(slowestBack, time);
         figures.insert(QStringLiteral("back_to_%1_ms").arg(QLatin1String(place)), time);

@@ -7,6 +7,7 @@
 #include "ui/widgets/flatstyle.h"
 #include "ui/workspace/actionregistry.h"
 #include "ui/workspace/opentabs.h"
+#include "ui/workspace/tablocation.h"
 #include "ui/workspace/workspacespec.h"
 
 #include <QApplication>
@@ -90,7 +91,9 @@ public:
     SessionObservers observers{session};
     ActionRegistry actions;
     OpenTabs openTabs;
-    const TabContext tab{session, observers, actions, openTabs};
+    QWidget tabWidget;
+    TabLocation location{tabWidget, actions};
+    const TabContext tab{session, observers, actions, openTabs, location};
     qint64 firstRowsTime = 0; ///< milliseconds from opening the session until it had keys
 
 private:

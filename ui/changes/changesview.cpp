@@ -107,14 +107,20 @@ void ChangesView::addActions(ActionRegistry &registry)
                                  .group = tr("Changes"),
                                  .effect = verb == "apply" ? ActionRegistry::Effect::Writes
                                                            : ActionRegistry::Effect::Local,
-                                 .shortcuts = shortcuts});
+                                 .shortcuts = shortcuts,
+                                 .onOtherPages = verb == "apply" ? ActionRegistry::OnOtherPages::Decides
+                                                                 : ActionRegistry::OnOtherPages::Off});
         connect(action, &QAction::triggered, this, act);
         return action;
     };
     GroupedList *const list = &m_stage->list();
     m_actions = {
         .apply = add(m_sides, "apply", tr("&Apply"),
-                     [this] { m_applyBar->isVisible() ? m_applyBar->ask() : showStage(); },
+                     [this] { // only changes that are on the screen are applied
+                         m_applyBar->isVisible()
+                             ? m_applyBar->ask()
+                             : Workspace::lead(this, ToStage{.api = m_keys.store().api()});
+                     },
                      {QKeySequence(Qt::CTRL | Qt::Key_Return)}),
         .drop = add(list, "drop", tr("U&nstage"), [this, list] { m_stage->drop(list->current()); },
                     {QKeySequence(Qt::Key_Delete)}),
@@ -137,6 +143,7 @@ void ChangesView::addActions(ActionRegistry &registry)
             m_journal->filter().selectAll();
         },
         {QKeySequence::Find});
+    ActionRegistry::offerOnAllPages({m_actions.forget, m_actions.transaction});
     m_actions.undoLast->setIcon(glyphIcon(Glyph::Undo));
     m_actions.discard->setIcon(glyphIcon(Glyph::Close));
     list->setMenuActions({m_actions.open, m_actions.drop});
@@ -230,6 +237,8 @@ void ChangesView::connectParts()
             m_review->scrollTo(std::max(staged->currentIndex().row(), 0));
         });
     }
+    connect(staged, &GroupedList::selectedIdsChanged, this, &ChangesView::selectionChanged);
+    connect(m_stack, &QStackedWidget::currentChanged, this, &ChangesView::selectionChanged);
     connect(staged, &QAbstractItemView::activated, m_actions.open, &QAction::trigger);
 }
 
@@ -335,6 +344,11 @@ void ChangesView::askToForget()
          .text =
              tr("Its previous values are deleted from this computer. These changes can no longer be undone."),
          .answers = {{tr("Clear History"), "journalForget", [this] { m_keys.journal().clear(); }}}});
+}
+
+QByteArrayList ChangesView::selectedKeys() const
+{
+    return m_stack->currentWidget() == m_sides ? m_stage->list().selectedIds() : QByteArrayList();
 }
 
 int ChangesView::unsavedCount() const

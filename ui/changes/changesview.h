@@ -51,6 +51,11 @@ public:
     /// Shows the stage, with the change of this key if there is one.
     void showStage(const QByteArray &key = {});
     void showTransaction();
+    /// The key of the selected staged change; empty if there is none.
+    [[nodiscard]] QByteArrayList selectedKeys() const;
+
+signals:
+    void selectionChanged();
 
 protected:
     void showEvent(QShowEvent *event) override;

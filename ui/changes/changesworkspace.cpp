@@ -96,6 +96,7 @@ void ChangesWorkspace::followKeys(ChangesView &view)
         m_spaces->setCount(int(m_views.indexOf(&view)), changes);
         emit badgeChanged();
     };
+    connect(&view, &ChangesView::selectionChanged, this, &Workspace::selectionChanged);
     connect(&keys.stage(), &Stage::changed, this, showCount);
     showCount();
     connect(&keys.stage(), &Stage::edited, this, [this, &view] {
@@ -242,6 +243,7 @@ void ChangesWorkspace::turnTo(ChangesView &view)
         m_spaces->setFocus(Qt::OtherFocusReason);
     m_spaces->setCurrentIndex(m_stack->currentIndex());
     emit frontChanged();
+    emit selectionChanged();
 }
 
 void ChangesWorkspace::focusFirst()
@@ -268,6 +270,11 @@ void ChangesWorkspace::showItem(const Destination &destination)
         turnTo(viewOf(to->api));
         openView().showStage(to->key);
     }
+}
+
+PageSelection ChangesWorkspace::selectedKeys() const
+{
+    return {.api = openView().keys().store().api(), .keys = openView().selectedKeys()};
 }
 
 void ChangesWorkspace::showJob(const Job &job)

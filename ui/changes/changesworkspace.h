@@ -36,6 +36,7 @@ public:
     [[nodiscard]] bool isInFront(const QWidget &part) const override;
     void bringToFront(const QWidget &part) override;
     void showItem(const Destination &destination) override;
+    [[nodiscard]] PageSelection selectedKeys() const override;
     void showJob(const Job &job) override;
     bool actUnseen(const Destination &destination) override;
     [[nodiscard]] qint64 badge() const override;

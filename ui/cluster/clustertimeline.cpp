@@ -41,6 +41,7 @@ ClusterTimeline::ClusterTimeline(OpenTabs &openTabs, Session &session, SessionOb
     m_page->addToHead(newSwitch(true, m_page));
     m_page->notice().setObjectName(QStringLiteral("timelineFinding"));
     m_page->notice().setClosable(false);
+    ActionRegistry::offerOnAllPages({m_show});
     m_show->setIcon(glyphIcon(Glyph::Clock));
     connect(m_show, &QAction::triggered, this, [this] { emit pageRequested(m_page); });
 }

@@ -171,6 +171,9 @@ void ClusterWorkspace::buildActions(ActionRegistry &registry)
                                       std::bind_front(historyAsCsv, state().members));
                          }),
         .exportPng = add("exportPng", tr("Export Charts as P&NG…"), Local, exportPng)};
+    ActionRegistry::offerOnAllPages({m_actions.add, m_actions.compareHashes, m_actions.findDifferingKeys,
+                                     m_actions.recoverQuorum, m_actions.readLocally, m_actions.metrics,
+                                     m_actions.exportCsv, m_actions.exportPng});
     m_actions.readLocally->setCheckable(true);
     m_actions.pause->setCheckable(true);
     m_actions.add->setIcon(glyphIcon(Glyph::Add));

@@ -72,6 +72,7 @@ SnapshotWorkspace::SnapshotWorkspace(OpenTabs &openTabs, Session &session, Sessi
     , m_pages(new PageStack(this))
 {
     setObjectName(QStringLiteral("snapshotWorkspace"));
+    ActionRegistry::offerOnAllPages({m_showUsage, m_saveReport, m_saveSnapshot, m_showCommands});
     m_showUsage->setIcon(glyphIcon(Glyph::Usage));
     m_saveReport->setIcon(glyphIcon(Glyph::Download));
     m_showCommands->setIcon(glyphIcon(Glyph::Undo));
@@ -130,6 +131,7 @@ void SnapshotWorkspace::addMemberPages(Session &session, OutcomeMatching &matchi
     QAction *const whatToDo = add("datadir.whatToDo", tr("How to Fi&x"));
     QAction *const details = add("datadir.details", tr("&Metadata and Members"));
     QAction *const guide = add("datadir.recoverQuorum", tr("Recover from Lost &Quorum…"));
+    ActionRegistry::offerOnAllPages({whatToDo, details, guide});
     whatToDo->setIcon(glyphIcon(Glyph::Information, Tone::Muted));
     ActionRegistry::setUnavailableIf(
         m_showCommands, {{m_files->members.size() < 2, tr("These files name no other member.")}});

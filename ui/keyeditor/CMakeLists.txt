@@ -54,6 +54,8 @@ etcdscope_room(
   targetname.h
   timetolivepanel.cpp
   timetolivepanel.h
+  timetolivesheet.cpp
+  timetolivesheet.h
   typingguard.cpp
   typingguard.h
   USES

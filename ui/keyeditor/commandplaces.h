@@ -10,8 +10,6 @@ class QWidget;
 
 namespace etcdscope {
 
-struct KeyTarget;
-
 /// Where the Keys page shows a command. The command palette always lists every command.
 enum class CommandPlace {
     // Menus, with any number of commands.
@@ -57,8 +55,8 @@ public:
     /// Returns the actions in the order of KeyCommands::all().
     [[nodiscard]] virtual QList<QAction *> actionsAt(CommandPlace place) const = 0;
     [[nodiscard]] QAction *actionAt(CommandPlace place) const { return actionsAt(place).constFirst(); }
-    /// Fills `menu` with the KeyMenu commands. They act on `tableRows` if given, else on the current target.
-    virtual void fillKeyMenu(QMenu &menu, const QList<KeyTarget> &tableRows) const = 0;
+    /// Fills `menu` with the KeyMenu commands.
+    virtual void fillKeyMenu(QMenu &menu) const = 0;
     /// Makes the "…" button that opens the KeyMenu.
     [[nodiscard]] virtual QToolButton *makeMenuButton(QWidget *parent) const = 0;
 };

@@ -520,7 +520,7 @@ void KeyPage::setResolving(bool isResolving)
 {
     m_isResolving = isResolving;
     updateRefusals();
-    emit refusalsChanged();
+    emit resolvingChanged();
 }
 
 void KeyPage::editTimeToLive()

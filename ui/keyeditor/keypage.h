@@ -93,8 +93,8 @@ public:
     [[nodiscard]] ValueEditor &editor() { return *m_editor; }
 
 signals:
-    /// Also emitted when isResolving() changes.
     void refusalsChanged();
+    void resolvingChanged();
     /// The person pressed Escape to go back to the list.
     void left();
     /// The user wants Resolve Conflicts. If `isBySave`, a save has met the conflict, and the user may be

@@ -579,6 +579,23 @@ bool NewKeyPage::eventFilter(QObject *watched, QEvent *event)
     return true;
 }
 
+void NewKeyPage::requestStage()
+{
+    if (m_stageButton->isVisible())
+        m_stageButton->click();
+}
+
+void NewKeyPage::editTimeToLive()
+{
+    m_timeToLive->setFocus(Qt::OtherFocusReason);
+    m_timeToLive->lineEdit()->selectAll();
+}
+
+void NewKeyPage::loadFile()
+{
+    m_files->askLoad();
+}
+
 void NewKeyPage::cancel()
 {
     if (!isEmpty())

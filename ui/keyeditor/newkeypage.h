@@ -49,6 +49,11 @@ public:
     void flush();
     /// Puts the cursor where the user probably stopped typing.
     void resume();
+    // These do for the form what the commands of the same name do for the open key.
+    void save() { create(false); }
+    void requestStage();
+    void editTimeToLive();
+    void loadFile();
     /// Says that this key is still to be created.
     [[nodiscard]] static QString keptText(const QString &name);
 

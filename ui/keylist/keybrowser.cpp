@@ -38,7 +38,6 @@
 
 #include <QApplication>
 #include <QHeaderView>
-#include <QScopedValueRollback>
 #include <QSignalBlocker>
 #include <QTreeView>
 
@@ -91,15 +90,20 @@ KeyBrowser::KeyBrowser(KeySpace &keys, const Environment &environment, QWidget *
     sizeColumns(*m_tree, m_tree->header(), features);
     buildLayout();
     connectSearch();
-    connectMatches();
     connectResults();
-    connect(m_tree, &KeyTreeView::targetChanged, this, [this](const KeyTarget &target) {
-        m_awaited.clear();
-        emit targetChanged(target);
+    connect(m_tree, &KeyTreeView::targetChanged, this, [this] {
+        if (m_stack->currentIndex() == TreePage)
+            reportRow();
     });
-    // The row that was current before something else was looked at can be clicked again.
-    connect(m_tree->selectionModel(), &QItemSelectionModel::selectionChanged, this,
-            &KeyBrowser::selectionChanged, Qt::QueuedConnection);
+    const auto reportSelection = [this] {
+        emit selectionSettled();
+        // Select All changes the selection without moving to a row.
+        if (!m_awaited.bytes.isEmpty() && m_stack->currentIndex() == TreePage &&
+            m_tree->selectionModel()->hasSelection())
+            reportRow();
+    };
+    connect(m_tree->selectionModel(), &QItemSelectionModel::selectionChanged, this, reportSelection,
+            Qt::QueuedConnection);
     connect(m_tree, &KeyTreeView::keyActivated, this, &KeyBrowser::keyActivated);
     connect(m_tree, &KeyTreeView::menuRequested, this, &KeyBrowser::menuRequested);
     connect(m_load, &LoadLine::refreshRequested, this, &KeyBrowser::refreshRequested);
@@ -110,10 +114,7 @@ KeyBrowser::KeyBrowser(KeySpace &keys, const Environment &environment, QWidget *
     connect(m_notice, &NoKeysNotice::searchContinued, this, &KeyBrowser::focusList);
     if (m_hidden) {
         m_hidden->hide();
-        connect(m_hidden, &HiddenKeys::keyActivated, this, [this](const QByteArray &key) {
-            await(key);
-            emit keyActivated(key);
-        });
+        connect(m_hidden, &HiddenKeys::keyActivated, this, &KeyBrowser::keyActivated);
         connect(m_hidden, &HiddenKeys::left, this, &KeyBrowser::focusList);
     }
     connectFeed();
@@ -192,7 +193,9 @@ void KeyBrowser::connectApps(KeySpace *present)
     connect(&apps, &Apps::installationsChanged, m_tree->viewport(), qOverload<>(&QWidget::update));
     auto *const rest = new QTimer(this); // walking through the tree reads nothing
     rest->setSingleShot(true);
-    connect(this, &KeyBrowser::targetChanged, rest, [rest] { rest->start(250); });
+    rest->setInterval(250);
+    connect(this, &KeyBrowser::targetChanged, rest, qOverload<>(&QTimer::start));
+    connect(m_tree, &KeyTreeView::targetChanged, rest, qOverload<>(&QTimer::start));
     connect(rest, &QTimer::timeout, &apps,
             [this, &apps] { m_lookingForApp = apps.recognizeAppsOnPath(currentTarget().bytes); });
 }
@@ -236,9 +239,8 @@ void KeyBrowser::changeStagedRows(void (KeyTreeModel::*change)())
     const KeyTarget before = m_tree->currentTarget();
     (m_model->*change)();
     if (before.isStaged && m_tree->currentTarget().kind == KeyTarget::Kind::None && before.isKey())
-        await(before.bytes);
-    if (!m_awaited.isEmpty() && !m_search->isActive() && m_model->indexOf(m_awaited).isValid())
-        reveal(QByteArray(m_awaited));
+        m_awaited = m_awaited.bytes.isEmpty() ? before : m_awaited;
+    showAwaited();
 }
 
 void KeyBrowser::applied()
@@ -253,13 +255,8 @@ void KeyBrowser::applied()
     if (m_keys.feed().state() == LiveFeed::State::Live || m_keys.feed().isPolling() ||
         m_keys.feed().isFromCache())
         m_tree->setJoinsDirectories(true);
-    const bool isWaiting = !m_awaited.isEmpty() && !m_search->isActive(); // reveal() would end the search
-    if (isWaiting && (m_keys.index().find(m_awaited) || m_keys.index().findDirectory(m_awaited)))
-        reveal(QByteArray(m_awaited));
-    if (m_keys.feed().mode() == LoadMode::OnDemand) {
+    if (m_keys.feed().mode() == LoadMode::OnDemand)
         m_opener->readWanted();
-        m_opener->readTowards(m_awaited);
-    }
     if (m_search->isActive())
         m_search->updateScope();
     m_matches->refresh();
@@ -311,26 +308,13 @@ void KeyBrowser::turnTo(Page page)
     const bool hadFocus = m_stack->currentWidget()->hasFocus() ||
                           m_queryPage->isAncestorOf(QApplication::focusWidget()) || standsIn;
     const bool wasWide = isWide();
-    const bool wereResults = m_hadResults || m_stack->currentIndex() == ResultsPage || wasWide;
-    m_hadResults = wereResults && page != TreePage;
     m_stack->setCurrentIndex(page);
+    showAwaited();
     if (wasWide != isWide())
         emit wideChanged(isWide());
-    if (page == TreePage && wereResults) {
-        m_lastFound = std::exchange(m_chosen, {});
-        if (!m_lastFound.isEmpty() && !m_revealing)
-            reveal(m_lastFound);
-    }
     if (hadFocus)
         focusList();
-    if (!wereResults || page != TreePage || m_revealing)
-        return;
-    if (isElsewhere())
-        emit targetChanged({.kind = KeyTarget::Kind::Key, .bytes = m_awaited});
-    else if (m_tree->currentTarget().kind != KeyTarget::Kind::None)
-        emit targetChanged(m_tree->currentTarget());
-    else if (wasWide)
-        emit targetChanged({});
+    QMetaObject::invokeMethod(this, &KeyBrowser::selectionSettled, Qt::QueuedConnection);
 }
 
 void KeyBrowser::setWritable(bool writable)
@@ -350,15 +334,10 @@ void KeyBrowser::setHasOthers()
 
 bool KeyBrowser::openFolder(const QByteArray &prefix)
 {
-    const QModelIndex folder = m_model->indexOfDirectory(prefix);
-    if (!folder.isValid())
+    if (!m_model->indexOfDirectory(prefix).isValid())
         return false;
-    const QScopedValueRollback guard(m_revealing, true);
-    m_search->clear();
-    updatePage();
-    m_awaited.clear();
-    m_tree->reveal(prefix, true);
-    m_tree->expand(folder);
+    showItem({.kind = KeyTarget::Kind::Directory, .bytes = prefix}, {});
+    reportRow();
     return true;
 }
 
@@ -371,11 +350,7 @@ KeyTarget KeyBrowser::currentTarget() const
 {
     if (m_stack->currentIndex() == TreePage)
         return m_tree->currentTarget();
-    if (const QByteArray key = m_queryPage->table().currentKey();
-        isWide() && m_conditions->isSearchForTypedQuery() && !key.isEmpty())
-        return {.kind = KeyTarget::Kind::Key, .bytes = key};
-    const QByteArray key =
-        m_stack->currentIndex() == ResultsPage ? m_matches->highlightedKey() : QByteArray();
+    const QByteArray key = showsResults() ? resultTable().highlightedKey() : QByteArray();
     if (key.isEmpty())
         return {};
     const bool isGone = m_keys.feed().isComplete() && !indexedItem(m_keys.index(), key);
@@ -403,31 +378,65 @@ QList<KeyTarget> KeyBrowser::selectedRows(int most) const
     return m_stack->currentIndex() == TreePage ? rowsOf(*m_tree, most) : QList{currentTarget()};
 }
 
+QueryText KeyBrowser::listedQuery() const
+{
+    return m_search->isActive() && !m_search->isAddress() ? m_search->query().text() : QueryText();
+}
+
 void KeyBrowser::reveal(const QByteArray &key)
 {
-    const QScopedValueRollback guard(m_revealing, true);
-    m_search->clear();
+    showItem({.kind = KeyTarget::Kind::Key, .bytes = key}, {});
+    if (m_awaited.bytes.isEmpty())
+        reportRow();
+}
+
+void KeyBrowser::showItem(const KeyTarget &item, const QueryText &query)
+{
+    m_awaited = {};
+    if (query.isEmpty())
+        m_search->clear();
+    else if (listedQuery() != query)
+        m_search->setQuery(query, true);
     updatePage();
-    m_awaited.clear();
-    if (!m_tree->reveal(key)) {
-        await(key);
-        m_opener->readTowards(m_awaited);
+    const QSignalBlocker quiet(this);
+    // A hidden list of results keeps its current row, so that Back can return to it.
+    if (ResultTable &list = resultTable(); !query.isEmpty() && list.isVisible()) {
+        if (const int row = item.isKey() ? list.results().rowOf({item.bytes}) : -1; row >= 0)
+            list.selectionModel()->setCurrentIndex(
+                list.model()->index(row, 0), QItemSelectionModel::ClearAndSelect | QItemSelectionModel::Rows);
+        else
+            list.clearSelection();
     }
+    m_awaited = item;
+    if (item.bytes.isEmpty())
+        m_tree->selectionModel()->clearSelection();
+    showAwaited();
 }
 
-void KeyBrowser::await(const QByteArray &key)
+void KeyBrowser::showAwaited()
 {
-    m_tree->selectionModel()->clearSelection();
-    m_awaited = key;
-}
-
-void KeyBrowser::selectionChanged()
-{
-    emit selectionSettled();
-    if (!isElsewhere() || !m_tree->selectionModel()->hasSelection())
+    if (m_awaited.bytes.isEmpty() || m_search->isActive())
         return;
-    m_awaited.clear();
-    emit targetChanged(m_tree->currentTarget());
+    const QSignalBlocker quiet(this);
+    const KeyTarget item = std::exchange(m_awaited, {});
+    if (m_tree->reveal(item.bytes, item.isDirectory())) {
+        m_tree->expand(item.isDirectory() ? m_tree->currentIndex() : QModelIndex());
+        return;
+    }
+    m_tree->selectionModel()->clearSelection();
+    m_awaited = item;
+    m_opener->readTowards(item.bytes);
+}
+
+/// The tree goes to a row that was chosen among the results when the search ends.
+void KeyBrowser::reportRow()
+{
+    const KeyTarget row = currentTarget();
+    if (m_stack->currentIndex() == TreePage)
+        m_awaited = {};
+    else if (row.isKey())
+        m_awaited = row;
+    emit targetChanged(row);
 }
 
 void KeyBrowser::focusList()
@@ -436,11 +445,11 @@ void KeyBrowser::focusList()
     case TreePage:
         if (!m_tree->currentIndex().isValid()) {
             // The first row must not take the place of a key that is still to be loaded.
-            const QByteArray awaited = m_awaited;
-            const QSignalBlocker quiet(awaited.isEmpty() ? nullptr : this);
+            const KeyTarget awaited = m_awaited;
+            const QSignalBlocker quiet(awaited.bytes.isEmpty() ? nullptr : this);
             m_tree->setCurrentIndex(m_model->index(0, 0));
-            if (!awaited.isEmpty())
-                await(awaited);
+            m_awaited = awaited;
+            showAwaited();
         }
         m_tree->setFocus(Qt::OtherFocusReason);
         break;

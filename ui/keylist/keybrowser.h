@@ -75,13 +75,18 @@ public:
     [[nodiscard]] SelectedKeys selection() const;
     /// The same rows one by one; no more than `most`.
     [[nodiscard]] QList<KeyTarget> selectedRows(int most) const;
-    /// Shows the key in the tree. A key that is not loaded yet appears as soon as it is. Until then no row is
-    /// selected and isElsewhere() is true. Choosing another row ends the wait.
+    /// The search whose results are listed. A key name that is typed after Ctrl+L is not a search.
+    [[nodiscard]] QueryText listedQuery() const;
+    /// Lists the results of `query`, or the tree if it is empty, and selects only `item`. Emits no
+    /// targetChanged(). The tree selects the item once it is shown and has loaded it, unless the user
+    /// chooses another row first.
+    void showItem(const KeyTarget &item, const QueryText &query);
+    /// Shows the key in the tree. If it is loaded, that counts as a choice of the user.
     void reveal(const QByteArray &key);
-    /// Opens the folder with this prefix and selects it. False when it is not loaded.
+    /// The same for the folder with this prefix. Does nothing and returns false when it is not loaded.
     bool openFolder(const QByteArray &prefix);
-    /// Whether the open key has no row, so that currentTarget() is another key.
-    [[nodiscard]] bool isElsewhere() const { return !m_awaited.isEmpty(); }
+    /// All results of the search, whichever rows are selected.
+    [[nodiscard]] ResultScope allResults() const;
     void focusList();
     /// Gives the focus to the field, for a search. It offers the text of the last one.
     void focusFilter();
@@ -104,6 +109,7 @@ public:
     void setHasOthers();
 
 signals:
+    /// The user has moved to another row.
     void targetChanged(const etcdscope::KeyTarget &target);
     /// Other rows may be selected. Emitted from the event loop.
     void selectionSettled();
@@ -132,7 +138,6 @@ private:
 
     void buildLayout();
     void connectSearch();
-    void connectMatches();
     void connectResults();
     void connectFeed();
     void connectApps(KeySpace *present);
@@ -160,8 +165,8 @@ private:
     [[nodiscard]] bool meansExactKey() const;
     void enter(bool exactly);
     void step(bool forward);
-    void await(const QByteArray &key);
-    void selectionChanged();
+    void showAwaited();
+    void reportRow();
 
     KeySpace &m_keys;
     KeyTreeModel *m_model;
@@ -185,18 +190,14 @@ private:
     QWidget *m_listButtons = nullptr;
     QHBoxLayout *m_head = nullptr;
     Call<void> m_lookingForApp;
-    QTimer m_purge;       // deleted rows are seen to go
-    QByteArray m_awaited; // to be shown when it is loaded
+    QTimer m_purge;      // deleted rows are seen to go
+    KeyTarget m_awaited; // the tree has yet to select it
     QString m_missingText;
-    QString m_entered;        // with Enter, while nothing was found yet
-    QByteArray m_highlighted; // among the matches
-    QByteArray m_chosen;      // the match that was opened with Enter; the tree shows it when the search ends
-    QByteArray m_lastFound;   // m_chosen of the last search, for F3
-    std::optional<bool> m_stepAfter; // goes on from there once there are results: forward or back
+    QString m_entered;               // with Enter, while nothing was found yet
+    std::optional<bool> m_stepAfter; // F3 waits for the results: forward or back
     qint64 m_selectedResults = 0;
-    bool m_revealing = false;
-    bool m_hadResults = false;    // since the tree was last shown, so one of them may be open
-    bool m_fieldStandsIn = false; // it has the focus only because there was no list
+    bool m_hasOpenedMatch = false; // so F3 can repeat the search after it has ended
+    bool m_fieldStandsIn = false;  // it has the focus only because there was no list
 };
 
 } // namespace etcdscope

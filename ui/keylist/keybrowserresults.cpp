@@ -37,6 +37,14 @@ QByteArrayList namesFoundBy(const QuerySearch &search)
 void KeyBrowser::connectResults()
 {
     for (const ResultTable *const table : {m_matches, &m_queryPage->table()}) {
+        // A result opens only when the user moves to it, not when the rows change under the selection.
+        connect(table, &ResultTable::selectionMovedByUser, this, [this, table] {
+            if (table != &resultTable() || !currentTarget().isKey())
+                return;
+            reportRow();
+            if (hasSelectedResults()) // make the panel show the selection instead of this one key
+                QMetaObject::invokeMethod(this, &KeyBrowser::selectionSettled, Qt::QueuedConnection);
+        });
         connect(table, &ResultTable::chosen, this, &KeyBrowser::keyActivated);
         connect(table, &ResultTable::escapePressed, this, &KeyBrowser::leaveResults);
         connect(table, &ResultTable::upPressedOnFirstRow, m_search, &SearchBar::focusEnd);
@@ -50,10 +58,6 @@ void KeyBrowser::connectResults()
         table.setFocus(Qt::OtherFocusReason); // the focused Select All link is about to be hidden
         // Select All clears the selection if there is one row: selected, it would not mean "all results".
         table.results().rowCount() > 1 ? table.selectAll() : table.clearSelection();
-    });
-    connect(m_queryPage, &QueryPage::currentKeyChanged, this, [this] {
-        m_awaited.clear();
-        emit targetChanged(currentTarget());
     });
     connect(m_status, &QueryStatus::queryProposed, this, [this](const QueryText &text) {
         m_search->setQuery(text, true);
@@ -164,9 +168,7 @@ SelectedKeys KeyBrowser::selectedResults() const
 /// scope is all results, including those that are not listed.
 ResultScope KeyBrowser::resultScope() const
 {
-    if (!m_search->isActive())
-        return {};
-    ResultScope scope = isWide() ? conditionScope() : textScope();
+    ResultScope scope = allResults();
     const ResultTable &table = resultTable();
     const bool hasRows = table.selectedCount() > 0 || table.hasDeliberateSelection();
     if (!showsResults() || !hasRows || table.isAllSelected())
@@ -183,6 +185,13 @@ ResultScope KeyBrowser::resultScope() const
     else if (scope.selected = table.selectedKeys(ResultTable::maxSelected); scope.selected.isEmpty())
         scope.refusal = tr("Only groups are selected. Expand them and select their keys.");
     return scope;
+}
+
+ResultScope KeyBrowser::allResults() const
+{
+    if (!m_search->isActive())
+        return {};
+    return isWide() ? conditionScope() : textScope();
 }
 
 ResultScope KeyBrowser::conditionScope() const

@@ -50,25 +50,8 @@ void KeyBrowser::connectSearch()
             resultTable().ensureRowSelected();
         focusList();
     });
+    connect(m_matches, &ResultTable::chosen, this, [this] { m_hasOpenedMatch = true; });
     connect(m_search, &SearchBar::left, this, &KeyBrowser::focusList);
-}
-
-/// A match opens only when the user moves to it, not when the rows change under the selection.
-void KeyBrowser::connectMatches()
-{
-    connect(m_matches, &ResultTable::selectionMovedByUser, this, [this] {
-        const QByteArray key = m_matches->highlightedKey();
-        if (key.isEmpty() || key == m_highlighted || m_stack->currentIndex() != ResultsPage)
-            return;
-        m_chosen.clear();
-        m_awaited.clear();
-        emit targetChanged(currentTarget());
-        if (hasSelectedResults()) // make the panel show the selection instead of this one key
-            QMetaObject::invokeMethod(this, &KeyBrowser::selectionSettled, Qt::QueuedConnection);
-    });
-    connect(m_matches, &ResultTable::selectionOrRowsChanged, this,
-            [this] { m_highlighted = m_matches->highlightedKey(); });
-    connect(m_matches, &ResultTable::chosen, this, [this](const QByteArray &key) { m_chosen = key; });
 }
 
 void KeyBrowser::setShowsValues(bool showsValues)
@@ -190,14 +173,15 @@ void KeyBrowser::searchChanged()
             enter(false);
     }
     if (m_stepAfter && !m_found->isSearching())
-        m_matches->selectAdjacentKey(*std::exchange(m_stepAfter, std::nullopt), m_lastFound);
+        m_matches->selectAdjacentKey(*std::exchange(m_stepAfter, std::nullopt),
+                                     m_tree->currentTarget().bytes);
 }
 
 /// F3 and Shift+F3 step through the matches, even after a match was opened and the search has closed.
 bool KeyBrowser::event(QEvent *event)
 {
     if (event->type() == QEvent::ShortcutOverride && static_cast<QKeyEvent *>(event)->key() == Qt::Key_F3 &&
-        (m_search->isActive() || !m_lastFound.isEmpty())) {
+        (m_search->isActive() || m_hasOpenedMatch)) {
         event->accept(); // take F3 as a key press here, or it would trigger Find Next in Value
         return true;
     }
@@ -223,7 +207,7 @@ void KeyBrowser::step(bool forward)
             m_queryPage->table().selectAdjacentKey(forward);
     } else if (m_search->isActive()) {
         m_matches->selectAdjacentKey(forward);
-    } else if (!m_lastFound.isEmpty() && m_search->focusLastText()) {
+    } else if (m_hasOpenedMatch && m_search->focusLastText()) {
         m_stepAfter = forward;
     }
 }

@@ -14,7 +14,6 @@ etcdscope_room(
   commands/copycommands.cpp
   commands/editcommands.cpp
   commands/findcommands.cpp
-  commands/gocommands.cpp
   commands/inspectcommands.cpp
   commands/keycommand.cpp
   commands/keycommand.h
@@ -31,6 +30,8 @@ etcdscope_room(
   keyspaceview.h
   keysworkspace.cpp
   keysworkspace.h
+  parts/commandtarget.cpp
+  parts/commandtarget.h
   parts/conflictresolver.cpp
   parts/conflictresolver.h
   parts/directorypage.cpp
@@ -49,8 +50,6 @@ etcdscope_room(
   parts/keyplaces.h
   parts/keytabs.cpp
   parts/keytabs.h
-  parts/location.cpp
-  parts/location.h
   parts/replacelauncher.cpp
   parts/replacelauncher.h
   parts/valuehit.cpp

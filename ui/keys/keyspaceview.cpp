@@ -17,6 +17,7 @@
 #include "ui/keys/clipboard/keydrag.h"
 #include "ui/keys/commands/keycommandactions.h"
 #include "ui/keys/keyfinder.h"
+#include "ui/keys/parts/commandtarget.h"
 #include "ui/keys/parts/conflictresolver.h"
 #include "ui/keys/parts/externaleditor.h"
 #include "ui/keys/parts/folderpage.h"
@@ -40,10 +41,8 @@
 #include "ui/workspace/writetarget.h"
 
 #include <QAction>
-#include <QApplication>
 #include <QHeaderView>
 #include <QMenu>
-#include <QMouseEvent>
 #include <QShortcut>
 #include <QSplitter>
 
@@ -77,12 +76,12 @@ KeySpaceView::KeySpaceView(const TabContext &tab, Link &link, QWidget *parent)
               m_navigator->focusValue();
           },
           this))
-    , m_commands(new KeyCommandActions(*this, *m_browser->lists(), m_keys.store().features(), tab.actions))
+    , m_commands(new KeyCommandActions(*this, *m_browser->lists(), m_keys.store().features(), tab))
     , m_panel(new KeyPanel(tab, link, *m_openKey, *m_commands, *m_target, this))
 {
     setObjectName(QStringLiteral("keySpaceView"));
     buildLayout(tab.actions);
-    makeHelpers(tab.openTabs);
+    makeHelpers(tab);
     connectParts();
     placeCommands();
     offerUndoOfDiscard();
@@ -95,6 +94,8 @@ KeySpaceView::~KeySpaceView()
     m_commands->unbind();
     m_browser->disconnect(m_navigator);
     m_browser->disconnect(this);
+    m_panel->disconnect(m_navigator);
+    QCoreApplication::instance()->disconnect(m_navigator);
     m_external->close();
 }
 
@@ -115,11 +116,11 @@ void KeySpaceView::buildLayout(ActionRegistry &registry)
     framePage(*this, {.content = m_parts});
 }
 
-void KeySpaceView::makeHelpers(OpenTabs &openTabs)
+void KeySpaceView::makeHelpers(const TabContext &tab)
 {
     KeyPage &page = m_panel->page();
     m_tabs = new KeyTabs(*m_panel, *m_openKey, *m_commands, this);
-    m_navigator = new KeyNavigator(*m_openKey, *m_browser, *m_panel, *m_tabs, *m_parts, this);
+    m_navigator = new KeyNavigator(tab.location, *m_openKey, *m_browser, *m_panel, *m_tabs, *m_parts, this);
     m_conflicts = new ConflictResolver(*m_openKey, *m_navigator, this);
     m_external = new ExternalEditor(m_session, m_link, *m_openKey, page, *m_target, this);
     auto *const copier = new KeyCopier(m_session, m_link, this);
@@ -130,11 +131,12 @@ void KeySpaceView::makeHelpers(OpenTabs &openTabs)
     connect(m_navigator, &KeyNavigator::statusMessageRequested, this, &KeySpaceView::messageRequested);
     connect(m_external, &ExternalEditor::statusMessageRequested, this, &KeySpaceView::messageRequested);
     connect(copier, &KeyCopier::noted, this, &KeySpaceView::messageRequested);
-    connect(m_navigator, &KeyNavigator::targetChanged, places, &KeyPlaces::setTarget);
+    connect(m_navigator, &KeyNavigator::targetChanged, places,
+            [this, places] { places->setTarget(m_navigator->shownTarget()); });
     connect(places, &KeyPlaces::chosen, this,
             [this](const QByteArray &key) { m_navigator->openTyped(key, false); });
     m_commands->bind({.session = m_session,
-                      .openTabs = openTabs,
+                      .openTabs = tab.openTabs,
                       .link = m_link,
                       .key = *m_openKey,
                       .navigator = *m_navigator,
@@ -163,12 +165,11 @@ void KeySpaceView::placeCommands()
     connect(backspace, &QShortcut::activated, m_commands->actionAt(CommandPlace::ParentFolder),
             &QAction::trigger);
     connect(m_browser, &KeyBrowser::menuRequested, this, [this](const QPoint &position) {
-        m_navigator->emitTargetChanged();
+        emit m_navigator->targetChanged();
         m_commands->makeKeyMenu(this)->popup(position);
     });
     connect(&tree(), &KeyTreeView::emptySpaceMenuRequested, this,
             [this](const QPoint &position) { m_commands->makeEmptySpaceMenu(this)->popup(position); });
-    qApp->installEventFilter(this); // lists and editors do not pass on the mouse buttons that they ignore
 }
 
 void KeySpaceView::offerUndoOfDiscard()
@@ -182,18 +183,6 @@ void KeySpaceView::offerUndoOfDiscard()
     offerCommand({SharedCommand::Undo, this, action, [this, action] {
                       return UndoStep{m_isDiscardLatest && action->isEnabled() ? tr("Discard") : QString()};
                   }});
-}
-
-bool KeySpaceView::eventFilter(QObject *watched, QEvent *event)
-{
-    if (event->type() != QEvent::MouseButtonPress && event->type() != QEvent::MouseButtonDblClick)
-        return false;
-    const Qt::MouseButton button = static_cast<QMouseEvent *>(event)->button();
-    if ((button != Qt::BackButton && button != Qt::ForwardButton) ||
-        !isAncestorOf(qobject_cast<QWidget *>(watched)))
-        return false;
-    m_commands->actionAt(button == Qt::BackButton ? CommandPlace::Back : CommandPlace::Forward)->trigger();
-    return true;
 }
 
 void KeySpaceView::connectParts()
@@ -277,7 +266,7 @@ int KeySpaceView::unsavedCount() const
 
 KeyTarget KeySpaceView::currentTarget() const
 {
-    return m_navigator->currentTarget();
+    return CommandTarget(*m_navigator).row();
 }
 
 void KeySpaceView::goToKey(const QByteArray &key)

@@ -23,7 +23,6 @@ class KeyTreeView;
 class Link;
 class ListAndPage;
 class OpenKey;
-class OpenTabs;
 class Session;
 class WriteTarget;
 struct QueryText;
@@ -72,12 +71,9 @@ signals:
     void unlockRequested();
     void signInRequested();
 
-protected:
-    bool eventFilter(QObject *watched, QEvent *event) override;
-
 private:
     void buildLayout(ActionRegistry &registry);
-    void makeHelpers(OpenTabs &openTabs);
+    void makeHelpers(const TabContext &tab);
     void placeCommands();
     void offerUndoOfDiscard();
     void connectParts();

@@ -25,6 +25,7 @@
 #include "ui/workspace/actionregistry.h"
 #include "ui/workspace/apiswitch.h"
 #include "ui/workspace/pageframe.h"
+#include "ui/workspace/tablocation.h"
 #include "ui/workspace/transferrequest.h"
 
 #include <QComboBox>
@@ -53,7 +54,8 @@ KeysWorkspace::KeysWorkspace(const TabContext &tab, QWidget *parent)
                .effect = ActionRegistry::Effect::Reads,
                .section = MenuSection::Kubernetes,
                .terms = tr("Kubernetes manifests, undelete a namespace").split(QLatin1String(", "))
-                        << tr("Restore a Namespace")});
+                        << tr("Restore a Namespace"),
+               .onOtherPages = ActionRegistry::OnOtherPages::OpensPage});
     addJoined();
     openView().browser().setApiSwitch(*m_api);
     if (parent)
@@ -70,23 +72,25 @@ KeysWorkspace::KeysWorkspace(const TabContext &tab, QWidget *parent)
 
 KeysWorkspace::~KeysWorkspace() = default;
 
-/// Ctrl+L works on every page of the tab. A second shortcut for the whole tab would be ambiguous within this
-/// page, so the key is taken only when nothing else has wanted it.
+/// The shortcuts of the commands on keys work on every page of the tab. Second shortcuts for the whole tab
+/// would be ambiguous with those of the pages, so keys are taken only when nothing else has wanted them.
 bool KeysWorkspace::eventFilter(QObject *watched, QEvent *event)
 {
     if (event->type() != QEvent::KeyPress && event->type() != QEvent::ShortcutOverride)
         return false;
-    QAction *const goTo = openView().commands().actionAt(CommandPlace::GoToKey);
-    if (goTo->shortcut() != QKeySequence(static_cast<QKeyEvent *>(event)->keyCombination()))
-        return false;
+    KeyCommandActions &commands = viewForCommands().commands();
+    const QKeySequence keys(static_cast<QKeyEvent *>(event)->keyCombination());
+    const bool isGoTo = keys == commands.actionAt(CommandPlace::GoToKey)->shortcut();
+    auto *const box = qobject_cast<QComboBox *>(window()->focusWidget());
     if (event->type() == QEvent::ShortcutOverride) {
-        // A combo box would use the key press to search its items, and not pass it on to the tab.
-        if (auto *const box = qobject_cast<QComboBox *>(window()->focusWidget()); box && box != watched)
+        // A combo box would use Ctrl+L to search its items, and not pass it on to the tab.
+        if (isGoTo && box && box != watched)
             box->installEventFilter(this);
         return false;
     }
-    goTo->trigger(); // the window turns to the page of a chosen action
-    return true;
+    const bool isUnused = !qobject_cast<QComboBox *>(watched);
+    return (isGoTo || (isUnused && !(m_past && isVisible()))) &&
+           commands.runShortcut(keys, window()->focusWidget());
 }
 
 QString KeysWorkspace::title() const
@@ -106,7 +110,39 @@ void KeysWorkspace::focusFirst()
 
 bool KeysWorkspace::isInFront(const QWidget &part) const
 {
-    return &part == this || (!m_past && openView().isAncestorOf(&part));
+    const bool showsPast = m_past && m_tab.location.shows(*this);
+    return &part == this || (!showsPast && viewForCommands().isAncestorOf(&part));
+}
+
+/// The keys that are selected on another page may be of the other API.
+KeySpaceView &KeysWorkspace::viewForCommands() const
+{
+    const PageSelection &selected = m_tab.location.selection();
+    const auto view =
+        std::ranges::find(m_views, selected.api, [](const KeySpaceView *one) { return one->link().api(); });
+    return selected.keys.isEmpty() || view == m_views.end() ? openView() : **view;
+}
+
+void KeysWorkspace::fillLocation(Location &location) const
+{
+    if (m_past)
+        location.past = m_pastDestination;
+    else
+        openView().navigator().fillLocation(location);
+}
+
+void KeysWorkspace::showLocation(const Location &location)
+{
+    if (location.past && (!m_past || location.past != m_pastDestination)) {
+        showItem(*location.past);
+        m_pastDestination = location.past;
+    } else if (!location.past) {
+        const bool turns = m_past || openView().link().api() != location.api;
+        KeyNavigator &navigator = openApi(location.api).navigator();
+        if (turns)
+            focusFirst();
+        navigator.showLocation(location);
+    }
 }
 
 void KeysWorkspace::bringToFront(const QWidget &part)
@@ -124,7 +160,7 @@ void KeysWorkspace::showItem(const Destination &destination)
     else if (const auto *const past = std::get_if<ToPast>(&destination))
         travel(*past);
     else if (const auto *const since = std::get_if<ToChangesSince>(&destination))
-        showChangesSince(since->folder);
+        showChangesSince(*since);
     else if (const auto *const results = std::get_if<ToResults>(&destination))
         openApi(results->api).showQuery(results->query);
     else if (const auto *const originals = std::get_if<ToOriginals>(&destination))
@@ -170,10 +206,10 @@ void KeysWorkspace::travel(const ToPast &destination)
     auto *const page = new TimeTravelPage(keys, destination.isFolder ? destination.item : QByteArray(),
                                           destination.revision, place, m_tab.observers.visits(), this);
     connect(page, &TimeTravelPage::left, this, &KeysWorkspace::leavePast);
-    showPast(*page);
+    showPast(*page, destination);
 }
 
-void KeysWorkspace::showChangesSince(const QByteArray &folder)
+void KeysWorkspace::showChangesSince(const ToChangesSince &destination)
 {
     KeySpaceView &view = openApi(Api::V3);
     const IndexCache *const names = m_tab.session.indexCache();
@@ -181,16 +217,18 @@ void KeysWorkspace::showChangesSince(const QByteArray &folder)
                                              .openTabs = m_tab.openTabs,
                                              .visits = m_tab.observers.visits(),
                                              .namesFile = names ? names->path() : QString()},
-                                            folder, this);
+                                            destination.folder, this);
     connect(page, &ChangesSincePage::backToTreeRequested, this, &KeysWorkspace::leavePast);
     connect(page, &ChangesSincePage::markInTreeRequested, &view.marks(), &ChangeMarks::setChanges);
     connect(page, &ChangesSincePage::markInTreeRequested, this, &KeysWorkspace::leavePast);
-    showPast(*page);
+    showPast(*page, destination);
 }
 
-void KeysWorkspace::showPast(QWidget &page)
+void KeysWorkspace::showPast(QWidget &page, const Destination &destination)
 {
     m_past = &page;
+    m_pastDestination = std::make_shared<const Destination>(destination);
+    m_tab.location.recordMove(TabLocation::Arrival::Choice);
     m_stack->hide();
     layout()->addWidget(m_past);
     m_past->show();
@@ -200,6 +238,7 @@ void KeysWorkspace::showPast(QWidget &page)
 
 void KeysWorkspace::leavePast()
 {
+    m_tab.location.beginJump();
     takeQueryOfPast();
     returnToNow();
     if (isVisible())
@@ -225,6 +264,8 @@ void KeysWorkspace::returnToNow()
     m_past->hide();
     std::exchange(m_past, nullptr)->deleteLater();
     m_stack->show();
+    m_tab.location.recordMove(TabLocation::Arrival::Choice);
+    emit openView().navigator().targetChanged();
     emit frontChanged();
 }
 
@@ -412,6 +453,8 @@ void KeysWorkspace::open(int number)
         m_api->show();
         if (isOnSwitch)
             m_api->setFocus(Qt::OtherFocusReason);
+        m_tab.location.recordMove(TabLocation::Arrival::Choice);
+        emit next.navigator().targetChanged();
         emit frontChanged();
     }
 }

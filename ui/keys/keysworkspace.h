@@ -8,6 +8,7 @@
 #include <QList>
 #include <QPointer>
 
+#include <memory>
 #include <vector>
 
 class QAction;
@@ -40,6 +41,8 @@ public:
     [[nodiscard]] bool isInFront(const QWidget &part) const override;
     void bringToFront(const QWidget &part) override;
     void showItem(const Destination &destination) override;
+    void fillLocation(Location &location) const override;
+    void showLocation(const Location &location) override;
     void showJob(const Job &job) override;
     [[nodiscard]] Finder *finder() const override;
     [[nodiscard]] int unsavedCount() const override;
@@ -68,11 +71,12 @@ protected:
 
 private:
     [[nodiscard]] QJsonObject treeStates(bool withClosedKeys) const;
+    [[nodiscard]] KeySpaceView &viewForCommands() const;
     KeySpaceView &openApi(Api api);
     void showKey(const ToKey &to);
     void travel(const ToPast &destination);
-    void showChangesSince(const QByteArray &folder);
-    void showPast(QWidget &page);
+    void showChangesSince(const ToChangesSince &destination);
+    void showPast(QWidget &page, const Destination &destination);
     void leavePast();
     void takeQueryOfPast();
     void returnToNow();
@@ -88,7 +92,8 @@ private:
     QStackedWidget *m_stack;
     QAction *m_restoreNamespace = nullptr; // not a view's, because it also works in the past
     QWidget *m_past = nullptr; // Time Travel or Changes Since, in place of m_stack; null = the present
-    std::vector<KeySpaceView *> m_views; // in the order of Session::links()
+    std::shared_ptr<const Destination> m_pastDestination; // that has led to m_past
+    std::vector<KeySpaceView *> m_views;                  // in the order of Session::links()
     QList<QPointer<RestoredTree>> m_restoring;
     bool m_hasSeenKeys = false; // of both APIs
 };

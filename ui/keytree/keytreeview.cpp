@@ -273,9 +273,9 @@ KeyTarget KeyTreeView::currentTarget() const
 
 bool KeyTreeView::reveal(const QByteArray &key, bool names)
 {
-    QModelIndex index = m_model.indexOf(key);
+    QModelIndex index = names ? m_model.indexOfDirectory(key) : m_model.indexOf(key);
     if (!index.isValid())
-        index = m_model.indexOfDirectory(key);
+        index = names ? m_model.indexOf(key) : m_model.indexOfDirectory(key);
     const bool isNameOnly = !names && index.isValid() && index.data(KeyTreeModel::IsDirectoryRole).toBool() &&
                             !index.data(KeyTreeModel::IsExplicitRole).toBool();
     if (!index.isValid() || isNameOnly)

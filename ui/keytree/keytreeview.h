@@ -82,7 +82,8 @@ public:
     /// Whether a key press is being handled, so that a targetChanged() comes from the keyboard.
     [[nodiscard]] bool isStepping() const { return m_isStepping; }
     /// Opens what is above this key, or directory that exists by itself, selects it and brings it on screen.
-    /// With `names`, also a directory that is only part of the names of keys. False when it is not loaded.
+    /// With `names`, also a directory that is only part of the names of keys, and rather than a key of the
+    /// same name. False when it is not loaded.
     bool reveal(const QByteArray &key, bool names = false);
 
     /// The width in pixels that the cells on screen need in this column.

@@ -51,7 +51,8 @@ LeasePage::LeasePage(Link &link, const LeaseActions &actions)
     setFirstFocus(*this, m_keys);
 
     m_keys->list().setMenuActions({actions.showKey, actions.attach, actions.detach});
-    connect(&m_keys->list(), &GroupedList::chosen, this, &LeasePage::changed, Qt::QueuedConnection);
+    connect(&m_keys->list(), &GroupedList::selectedIdsChanged, this, &LeasePage::changed,
+            Qt::QueuedConnection);
     connect(&m_keys->list(), &GroupedList::activated, actions.showKey, &QAction::trigger);
     connect(m_trouble, &NoteLine::linkClicked, actions.attach, &QAction::trigger);
     connect(m_lock, &NoteLine::linkClicked, this, [this] { Workspace::lead(this, ToLock{lockId()}); });
@@ -64,7 +65,12 @@ const LeaseContents &LeasePage::contents() const
 
 QByteArray LeasePage::currentKey() const
 {
-    return contents().keys.size() == 1 ? contents().keys.front() : m_keys->list().current();
+    return contents().keys.size() == 1 ? contents().keys.front() : selectedKeys().value(0);
+}
+
+QByteArrayList LeasePage::selectedKeys() const
+{
+    return m_keys->list().selectedIds();
 }
 
 QByteArray LeasePage::lockId() const

@@ -49,7 +49,9 @@ public:
     /// Call this again whenever the lease may have changed. Its keys are read as needed.
     void showLease(const KnownLease &lease);
     [[nodiscard]] const LeaseContents &contents() const;
+    /// The selected key, or else the lease's only key.
     [[nodiscard]] QByteArray currentKey() const;
+    [[nodiscard]] QByteArrayList selectedKeys() const;
 
 signals:
     /// contents() or currentKey() has changed.

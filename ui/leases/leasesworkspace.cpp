@@ -95,15 +95,13 @@ void LeasesWorkspace::buildActions()
                              [this] { setLease(m_page->currentKey(), LeaseChoice::detach()); }),
         .showKey = addCommand("showKey", tr("S&how Key"), Reads,
                               [this] { emit itemRequested(ToKey{m_page->currentKey()}); }),
-        .copy = addCommand("copy", tr("Copy &ID"), Local,
-                           [this] {
-                               QGuiApplication::clipboard()->setText(leaseText(currentId()));
-                               emit messageRequested(tr("Lease ID copied"));
-                           }),
+        .copy = addCommand("copy", tr("Copy &ID"), Local, [this] { copyIds(); }),
         .revoke = addCommand("revoke", tr("&Revoke…"), Writes,
                              [this] { askToRevoke(*this, sheets(), target(), m_link, currentId()); },
                              {QKeySequence(Qt::Key_Delete)}),
         .putBack = addCommand("putBack", tr("R&ecreate Keys…"), Writes, [this] { askToPutBack(); })};
+    removeAction(m_actions.revoke); // among the lease's keys, Delete means the selected key
+    list().addAction(m_actions.revoke);
     m_actions.copy->setIcon(glyphIcon(Glyph::Copy));
     QAction *const clear =
         addCommand("clear", tr("&Clear Ended Leases"), Local, [this] { m_board.clearEnded(); });
@@ -112,6 +110,37 @@ void LeasesWorkspace::buildActions()
     setHeadActions(m_grant, {clear, refresh});
     list().setMenuActions(m_actions.all());
     connect(&list(), &GroupedList::linkClicked, clear, &QAction::trigger);
+}
+
+void LeasesWorkspace::showItem(const Destination &destination)
+{
+    ListWorkspace::showItem(destination);
+    const auto *const to = std::get_if<ToLease>(&destination);
+    if (to && to->task == ToLease::Task::KeepAlive)
+        m_board.setHeld(to->id, true);
+    else if (to && to->task == ToLease::Task::Revoke)
+        askToRevoke(*this, sheets(), target(), m_link, to->id);
+}
+
+qint64 LeasesWorkspace::currentId() const
+{
+    const QByteArrayList ids = list().selectedIds();
+    return ids.size() == 1 ? ids.first().toLongLong() : 0;
+}
+
+PageSelection LeasesWorkspace::selectedKeys() const
+{
+    return {.keys = m_page && m_page->isVisibleTo(this) ? m_page->selectedKeys() : QByteArrayList()};
+}
+
+void LeasesWorkspace::copyIds()
+{
+    QStringList ids;
+    for (const QByteArray &id : list().selectedIds())
+        ids += leaseText(id.toLongLong());
+    QGuiApplication::clipboard()->setText(ids.join(u'\n'));
+    emit messageRequested(ids.size() == 1 ? tr("Lease ID copied")
+                                          : tr("%Ln lease ID(s) copied", nullptr, int(ids.size())));
 }
 
 void LeasesWorkspace::showEvent(QShowEvent *event)
@@ -245,8 +274,10 @@ void LeasesWorkspace::updateActions()
 {
     const KnownLease *const lease = m_board.find(currentId());
     if (!lease) {
+        const bool hasSeveral = list().selectedIds().size() > 1;
         for (QAction *action : m_actions.all())
-            ActionRegistry::setUnavailable(action, tr("Select a lease first."));
+            ActionRegistry::setUnavailableIf(action, {{!hasSeveral, tr("Select a lease first.")},
+                                                      {action != m_actions.copy, tr("Select one lease.")}});
         return;
     }
     const QString ended = lease->hasEnded() ? tr("The lease has ended.") : QString();

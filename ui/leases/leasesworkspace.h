@@ -27,6 +27,8 @@ public:
     LeasesWorkspace(Session &session, ActionRegistry &registry, QWidget *parent = nullptr);
 
     [[nodiscard]] int heldLeaseCount() const override { return m_board.heldCount(); }
+    void showItem(const Destination &destination) override;
+    [[nodiscard]] PageSelection selectedKeys() const override;
 
 protected:
     [[nodiscard]] ListCell cell(const QByteArray &id, int column) const override;
@@ -42,7 +44,9 @@ private:
     void buildActions();
     void updateActions();
     void explainList();
-    [[nodiscard]] qint64 currentId() const { return list().current().toLongLong(); }
+    /// The selected lease; 0 if none or several are selected.
+    [[nodiscard]] qint64 currentId() const;
+    void copyIds();
 
     void askToGrant();
     void askToAttach();

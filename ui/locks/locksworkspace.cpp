@@ -154,6 +154,14 @@ const ObservedLock *LocksWorkspace::find(const QByteArray &id) const
     return link ? &link->lockObserver()->locks().at(id) : nullptr;
 }
 
+PageSelection LocksWorkspace::selectedKeys() const
+{
+    const Contender *const contender = m_page && m_page->isVisibleTo(this) ? m_page->current() : nullptr;
+    if (!contender)
+        return {};
+    return {.api = linkOf(list().current())->api(), .keys = {contender->key}};
+}
+
 /// That of the selected contender, else the first one on the selected lock.
 LockClaim *LocksWorkspace::currentClaim() const
 {

@@ -31,6 +31,7 @@ public:
 
     [[nodiscard]] int claimCount() const override { return int(claims().size()); }
     void releaseClaims() override;
+    [[nodiscard]] PageSelection selectedKeys() const override;
     [[nodiscard]] QJsonObject saveState() const override;
     void restoreState(const QJsonObject &state) override;
 

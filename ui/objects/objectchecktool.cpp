@@ -23,7 +23,8 @@ ObjectCheckTool::ObjectCheckTool(Session &session, ApiServerPrefixes &prefixes, 
                                          .text = tr("Chec&k Objects"),
                                          .group = tr("Kubernetes"),
                                          .effect = ActionRegistry::Effect::Reads,
-                                         .section = MenuSection::Kubernetes}))
+                                         .section = MenuSection::Kubernetes,
+                                         .onOtherPages = ActionRegistry::OnOtherPages::OpensPage}))
 {
     connect(m_action, &QAction::triggered, this, &ObjectCheckTool::openPageAndCheckObjects);
     connect(&m_prefixes, &ApiServerPrefixes::scanResultChanged, this, &ObjectCheckTool::updateAction);

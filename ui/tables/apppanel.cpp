@@ -354,13 +354,6 @@ int AppPanel::unstagedEditCount() const
     return m_stager.editsUnderWay() + (m_view->hasEditedCell() ? 1 : 0);
 }
 
-QByteArray AppPanel::focusedRow() const
-{
-    return m_view->isVisible() && window()->focusWidget() == m_view
-               ? m_model->keyAt(m_view->selectedCell().row())
-               : QByteArray();
-}
-
 void AppPanel::request(const QByteArray &path)
 {
     // Emit a copy of `path`, because the receiver may replace the table that owns it.

@@ -45,8 +45,7 @@ public:
     void focusFilter();
     /// The number of cell edits that are not staged yet.
     [[nodiscard]] int unstagedEditCount() const;
-    /// The key or the folder of the current row if the table has the focus; otherwise empty.
-    [[nodiscard]] QByteArray focusedRow() const;
+    [[nodiscard]] TableView &view() const { return *m_view; }
 
 signals:
     void titleChanged();

@@ -29,6 +29,7 @@ public:
 
     /// Empty for a row that does not exist.
     [[nodiscard]] virtual QByteArray keyAt(int row) const = 0;
+    [[nodiscard]] virtual bool isFolderAt(int row) const { return keyAt(row).endsWith('/'); }
     /// -1 for a key that has no row.
     [[nodiscard]] virtual int rowOfKey(const QByteArray &key) const = 0;
     /// The text to highlight in the cells.

@@ -32,9 +32,8 @@
 #include <QPoint>
 
 #include <functional>
-#include <vector>
-
 #include <numeric>
+#include <vector>
 
 namespace etcdscope {
 
@@ -79,8 +78,7 @@ TableActions::TableActions(const Parts &parts, ActionRegistry &registry)
         add("edit", tr("&Edit Cell"), Qt::Key_F2, [this] { m_parts.view.edit(m_parts.view.currentIndex()); });
     newRow = add("new", tr("&New Row…"), Qt::Key_Insert, [this] { startRow(); });
     newRow->setIcon(glyphIcon(Glyph::Add));
-    m_remove = add("delete", tr("Stage &Deletion"), Qt::Key_Delete,
-                   [this] { stage({RowStager::Edit::Kind::Remove}); });
+    m_remove = add("delete", tr("Stage &Deletion"), {}, [this] { stage({RowStager::Edit::Kind::Remove}); });
     m_undo = add("undo", tr("&Undo Staging"), Qt::CTRL | Qt::Key_Z, [this] {
         m_parts.keys.pending().undoStaging();
         emit noted(tr("Staging undone"));
@@ -110,11 +108,8 @@ TableActions::TableActions(const Parts &parts, ActionRegistry &registry)
     connect(&parts.view, &QWidget::customContextMenuRequested, this, [this](const QPoint &place) {
         auto *const menu = new QMenu(&m_parts.view);
         menu->setAttribute(Qt::WA_DeleteOnClose);
-        QList<const TableRow *> rows;
-        for (const int row : m_parts.view.selectedPlaces())
-            rows += m_parts.model.rowAt(m_parts.model.index(row, 0));
-        if (!rows.isEmpty())
-            emit menuOpening(*menu, rows);
+        if (m_parts.view.selectionModel()->hasSelection())
+            emit menuOpening(*menu);
         QMenu *const own = menu->isEmpty() ? menu : new QMenu(tr("Table"), menu);
         if (own != menu)
             menu->insertMenu(menu->insertSeparator(menu->actions().constFirst()), own);
@@ -190,18 +185,6 @@ void TableActions::refresh()
              {action == subfolders && m_parts.table.scope().isSlot, tr("A slot has no subfolders.")}});
     }
     subfolders->setChecked(m_parts.table.scope().isDeep && !m_parts.table.scope().isSlot);
-}
-
-const TableRow *TableActions::focusedRow() const
-{
-    const TableView &view = m_parts.view;
-    const bool isFocused = view.isVisible() && view.window()->focusWidget() == &view;
-    return isFocused ? m_parts.model.rowAt(view.selectedCell()) : nullptr;
-}
-
-void TableActions::stageDeletion()
-{
-    m_remove->isEnabled() ? m_remove->trigger() : warn(ActionRegistry::reasonOf(m_remove));
 }
 
 QString TableActions::whyRowsAreUnknown() const

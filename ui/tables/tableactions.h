@@ -42,10 +42,6 @@ public:
 
     /// Makes those available that fit the selection.
     void refresh();
-    /// Returns the current row if it is selected and the keyboard is in the table; otherwise null.
-    [[nodiscard]] const TableRow *focusedRow() const;
-    /// Does what the Delete key does in the table.
-    void stageDeletion();
 
     /// Returns a sentence if the rows are not those of the filter, because it runs or was stopped.
     [[nodiscard]] QString whyRowsAreUnknown() const;
@@ -64,9 +60,9 @@ public:
 signals:
     /// For the status line.
     void noted(const QString &text);
-    /// The context menu of these rows is still empty. If a receiver fills it, the table's own commands become
-    /// a submenu.
-    void menuOpening(QMenu &menu, const QList<const etcdscope::TableRow *> &rows);
+    /// The context menu of the selected rows is still empty. If a receiver fills it, the table's own commands
+    /// become a submenu.
+    void menuOpening(QMenu &menu);
 
 private:
     void connectEdits();

@@ -36,6 +36,7 @@ public:
     {
         return entryAt(row) ? entryAt(row)->key : QByteArray();
     }
+    [[nodiscard]] bool isFolderAt(int row) const override { return rowAt(index(row, 0))->isFolder(); }
     [[nodiscard]] int rowOfKey(const QByteArray &key) const override { return m_contents->placeOf(key); }
     [[nodiscard]] QString highlightedSearchText() const override
     {

@@ -210,6 +210,13 @@ void TablePanel::open(const TableScope &scope)
         m_actions->stager().lookForIndexes();
 }
 
+void TablePanel::selectKey(const QByteArray &key)
+{
+    m_awaited = key;
+    m_opensAwaited = false;
+    refresh();
+}
+
 void TablePanel::includeSubfolders(bool includes)
 {
     m_view->commitCell();
@@ -296,7 +303,7 @@ void TablePanel::refresh()
     if (const int place = m_model->contents()->placeOf(m_awaited); place >= 0) {
         m_awaited.clear();
         m_view->setCurrentIndex(m_model->index(place, 0));
-    } else if (!m_awaited.isEmpty() && !m_table.isReading()) {
+    } else if (!m_awaited.isEmpty() && m_opensAwaited && !m_table.isReading()) {
         emit keyRequested(std::exchange(m_awaited, {}));
     }
     m_staged->setText(contents.stagedRows > 0
@@ -378,6 +385,7 @@ void TablePanel::followIndex()
     m_view->setFocus(Qt::OtherFocusReason);
     open(TableScope::ofSlot(index->table));
     m_awaited = key;
+    m_opensAwaited = true;
 }
 
 void TablePanel::showCurrent()

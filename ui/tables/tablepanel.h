@@ -45,6 +45,8 @@ public:
     void open(const TableScope &scope);
     /// Sorts the table that is open. The order ends when another table is opened.
     void sortBy(const TableColumn &column, bool isDescending);
+    /// Selects the row of this key, as soon as it is read.
+    void selectKey(const QByteArray &key);
     void focusFilter();
     /// The number of cell edits that are not staged yet.
     [[nodiscard]] int unstagedEditCount() const;
@@ -54,6 +56,7 @@ public:
     /// nothing while the table is hidden or has no filter.
     [[nodiscard]] bool exportMatches();
     [[nodiscard]] const FolderTable &table() const { return m_table; }
+    [[nodiscard]] TableView &view() const { return *m_view; }
     /// The owner places these.
     [[nodiscard]] TableTools &tools() const { return *m_tools; }
     [[nodiscard]] TableActions &rowActions() const { return *m_actions; }
@@ -99,7 +102,8 @@ private:
     Call<void> m_covering;
     std::optional<std::pair<QByteArray, Encoding>> m_previewed;
     std::function<void()> m_progressLink;
-    QByteArray m_awaited; // the row that an index leads to
+    QByteArray m_awaited;        // the row to select once it is read
+    bool m_opensAwaited = false; // if the table turns out not to have it
 };
 
 } // namespace etcdscope

@@ -442,6 +442,8 @@ void TableView::focusInEvent(QFocusEvent *event)
 {
     if (!currentIndex().isValid() && event->reason() != Qt::MouseFocusReason)
         setCurrentIndex(m_model.index(0, 0));
+    else if (event->reason() == Qt::TabFocusReason && !selectionModel()->hasSelection())
+        selectRow(currentIndex().row());
     RowTable::focusInEvent(event);
 }
 

@@ -31,6 +31,7 @@ public:
     /// `model` is borrowed.
     TableView(RowModel &model, QWidget *parent);
 
+    [[nodiscard]] const RowModel &rows() const { return m_model; }
     /// In their order.
     [[nodiscard]] std::vector<int> selectedPlaces() const;
     /// The current cell if its row is selected, or else that column of the first selected row. Invalid if no

@@ -77,6 +77,7 @@ LogBar::LogBar(LogSet &logs, ActionRegistry &registry, QWidget *parent)
     , m_message(new MessageBar(this))
 {
     setObjectName(u"logBar"_s);
+    ActionRegistry::offerOnAllPages({m_addFile, m_paste});
     m_message->setObjectName(u"logMessage"_s);
     m_progress->setObjectName(u"logProgress"_s);
     m_progress->setAccessibleName(tr("Reading logs"));

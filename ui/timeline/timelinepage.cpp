@@ -115,6 +115,7 @@ void TimelinePage::buildActions(ActionRegistry &registry)
                       .text = tr("Save &Report…"),
                       .group = group,
                       .effect = m_session ? ActionRegistry::Effect::Reads : ActionRegistry::Effect::Local});
+    ActionRegistry::offerOnAllPages({m_report});
     m_report->setIcon(glyphIcon(Glyph::Download));
 }
 

@@ -80,6 +80,7 @@ void UsageWorkspace::buildActions()
             m_usage->survey()->stop();
     });
     m_actions.culprit = add("culprit", tr("Select &Largest"), Local, [this] { selectRow({}, false); });
+    ActionRegistry::offerOnAllPages({m_actions.measure, m_actions.stop, m_actions.culprit});
     m_actions.measure->setIcon(glyphIcon(Glyph::Refresh));
     updateActions();
 }

@@ -2,6 +2,7 @@
 #include "ui/watch/eventpanel.h"
 
 #include "core/base/background.h"
+#include "core/keys/keyindex.h"
 #include "core/preferences/preferences.h"
 #include "ui/query/filterfacts.h"
 #include "ui/query/queryfield.h"
@@ -306,6 +307,30 @@ void EventPanel::clear()
 qint64 EventPanel::firstShown() const
 {
     return m_model->filter().from;
+}
+
+PageSelection EventPanel::selectedKeys() const
+{
+    constexpr int maxRows = 10'000;
+    PageSelection selected;
+    const QItemSelection ranges =
+        m_table->isVisible() ? m_table->selectionModel()->selection() : QItemSelection();
+    for (const QItemSelectionRange &range : ranges) {
+        if (selected.keys.size() + range.height() > maxRows)
+            return {.refusal = tr("Select at most %1 rows.").arg(formatNumber(maxRows))};
+        for (int row = range.top(); row <= range.bottom(); ++row) {
+            const WatchEvent *const event = m_model->eventAt(row);
+            if (!event || event->isMarker())
+                continue;
+            const Api api = event->isOfV2 ? Api::V2 : Api::V3;
+            if (std::exchange(selected.api, api) != api && !selected.keys.isEmpty())
+                return {.refusal = tr("Select events of only one API.")};
+            selected.keys += event->isDirectory ? directoryNamed(event->key, '/') : event->key;
+        }
+    }
+    std::ranges::sort(selected.keys);
+    selected.keys.erase(std::unique(selected.keys.begin(), selected.keys.end()), selected.keys.end());
+    return selected;
 }
 
 void EventPanel::copy()

@@ -25,6 +25,7 @@ class QueryLine;
 class ReadingLine;
 class RowTable;
 class ValueChangeView;
+struct PageSelection;
 
 /// The list of events with its filter, and the difference of the chosen event below it.
 class EventPanel final : public QWidget
@@ -49,6 +50,8 @@ public:
     /// The number of the first event that was not cleared.
     [[nodiscard]] qint64 firstShown() const;
     [[nodiscard]] const std::optional<WatchEvent> &chosen() const { return m_chosen; }
+    /// The keys of the selected events, each once.
+    [[nodiscard]] PageSelection selectedKeys() const;
     /// Copies the selected events as JSON Lines.
     void copy();
     void focusFilter();

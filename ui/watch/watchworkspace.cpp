@@ -117,6 +117,9 @@ WatchWorkspace::WatchWorkspace(OpenTabs &openTabs, Session &session, ActionRegis
         return nullptr;
     });
     connect(m_events, &EventPanel::chosenChanged, this, &WatchWorkspace::follow);
+    connect(m_events->table().selectionModel(), &QItemSelectionModel::selectionChanged, this,
+            &Workspace::selectionChanged);
+    connect(m_events->table().model(), &QAbstractItemModel::modelReset, this, &Workspace::selectionChanged);
     connect(m_sheets, &SheetStack::sheetLeft, this, &WatchWorkspace::focusFirst);
     connect(&m_events->table(), &QAbstractItemView::doubleClicked, this, [this](const QModelIndex &cell) {
         (cell.column() == EventModel::RevisionColumn ? m_actions.travel : m_actions.showKey)->trigger();
@@ -133,6 +136,7 @@ WatchWorkspace::~WatchWorkspace()
 {
     m_list->disconnect(this);
     m_events->disconnect(this);
+    m_events->table().selectionModel()->disconnect(this);
     delete m_sheets->parentWidget(); // the lists look at the log and the sources
 }
 
@@ -176,6 +180,7 @@ void WatchWorkspace::addActions(ActionRegistry &registry)
             emit itemRequested(ToPast{event.key, event.isOfV2 ? Api::V2 : Api::V3, event.revision});
         })};
     add(this, "filter", tr("&Find"), [this] { m_events->focusFilter(); }, {QKeySequence::Find});
+    ActionRegistry::offerOnAllPages({m_actions.create, m_actions.record, m_actions.open});
     m_actions.create->setIcon(glyphIcon(Glyph::Add));
     m_actions.notify->setCheckable(true);
     m_list->setMenuActions({m_actions.pause, m_actions.notify, m_actions.remove});
@@ -264,17 +269,28 @@ void WatchWorkspace::showItem(const Destination &destination)
     if (const Query parsed(query); parsed.mistake())
         return m_sheets->message().showMessage(Severity::Warning, queryMistakeSentence(parsed));
     const QByteArray item = to->item.isEmpty() && to->api == Api::V2 ? QByteArray("/") : to->item;
-    const KeyRange range = to->isFolder ? KeyRange::prefix(item) : KeyRange::single(item);
+    const QList<KeyRange> ranges = !to->several.isEmpty() ? to->several
+                                   : to->isFolder         ? QList{KeyRange::prefix(item)}
+                                                          : QList{KeyRange::single(item)};
     for (Link *const link : m_session.links()) {
         if (link->api() != to->api)
             continue;
         // A user may see a folder and only be allowed to read some of it.
         const KeyRanges loaded = link->keys().feed().ranges();
-        for (const KeyRange &part :
-             to->isFolder && !loaded.covers(range) ? loaded.within(range) : KeyRanges(range))
-            watch(*link, {.range = part, .query = query});
+        for (const KeyRange &range : ranges) {
+            const bool isWhole = range.extent == KeyRange::Extent::Single || loaded.covers(range);
+            for (const KeyRange &part : isWhole ? KeyRanges(range) : loaded.within(range))
+                watch(*link, {.range = part, .query = query});
+        }
     }
+    if (ranges.size() > 1)
+        m_list->select("0");
     focusFirst();
+}
+
+PageSelection WatchWorkspace::selectedKeys() const
+{
+    return m_events->selectedKeys();
 }
 
 QJsonObject WatchWorkspace::saveState() const

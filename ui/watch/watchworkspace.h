@@ -49,6 +49,7 @@ public:
     void focusFirst() override;
     /// Watches the key or the folder from now on; with a query, only the keys that match.
     void showItem(const Destination &destination) override;
+    [[nodiscard]] PageSelection selectedKeys() const override;
     /// The watches that have not ended, without their events.
     [[nodiscard]] QJsonObject saveState() const override;
     /// Starts those watches from now on, each as soon as the session has its API.

@@ -67,13 +67,8 @@ MainWindow::MainWindow(QSettings &settings, std::vector<WorkspaceSpec> workspace
     followOpenTabs();
     buildMenus();
     m_palette = new CommandPalette(this);
-    connect(m_palette, &CommandPalette::chosen, this, &MainWindow::runFromPalette);
+    connect(m_palette, &CommandPalette::chosen, this, [](QAction *action) { action->trigger(); });
     connect(m_palette, &CommandPalette::foundChosen, this, &MainWindow::revealFinder);
-    // A menu can offer what acts in a view that is not in front: whoever chooses it sees where it happens.
-    connect(&m_actions, &ActionRegistry::chosen, this, [this](const QAction *action) {
-        if (SessionView *view = currentSession())
-            view->reveal(qobject_cast<QWidget *>(action->parent()));
-    });
     new KeyboardKeeper(*this);
     restoreWindow();
     tabChanged();
@@ -311,8 +306,9 @@ void MainWindow::followOpenTabs()
                 for (SessionView *const view : sessions()) {
                     if (&view->session() != &session)
                         continue;
+                    m_tabs->setCurrentWidget(view);
                     view->showWorkspace(pageOf(to));
-                    bringToFront(view);
+                    view->focusFirst();
                     if (Workspace *const workspace = view->workspace(pageOf(to)))
                         workspace->showItem(to);
                 }
@@ -498,17 +494,6 @@ void MainWindow::revealFinder(const Finder *finder)
         view->reveal(qobject_cast<QWidget *>(finder->parent()));
 }
 
-void MainWindow::runFromPalette(QAction *action)
-{
-    const auto *owner = qobject_cast<QWidget *>(action->parent());
-    if (SessionView *view = currentSession(); view && owner != this && owner != view) {
-        view->reveal(owner);
-        if (!owner->isAncestorOf(focusWidget()))
-            view->focusFirst();
-    }
-    action->trigger();
-}
-
 void MainWindow::openShortcuts()
 {
     resetUndoAction(SharedCommand::Undo);
@@ -534,14 +519,14 @@ QList<QAction *> MainWindow::reachableActions() const
         const auto *owner = qobject_cast<QWidget *>(action->parent());
         const bool here = owner == this || (current && (owner == current || current->isAncestorOf(owner)));
         // Two key spaces have the same actions: those of the open one are meant. The log can be shown twice
-        // with the same calls: either does.
+        // with the same actions: those on the screen are meant.
         if (!here || (view && !view->isInFront(*owner)))
             continue;
         if (const qsizetype place = places.value(ActionRegistry::idOf(action), -1); place < 0) {
             places.insert(ActionRegistry::idOf(action), found.size());
             found.append(action);
-        } else if (found[place]->parent() == this) {
-            found[place] = action; // a tab's action takes the place of the window's
+        } else if (found[place]->parent() == this || owner->isVisible()) {
+            found[place] = action; // a tab's action also takes the place of the window's
         }
     }
     std::multimap<MenuSection, QAction *> inMenuOrder; // sorting would look each section up many times

@@ -155,7 +155,6 @@ private:
     void updateTitle();
     void stepTab(int step);
     void openPalette();
-    void runFromPalette(QAction *action);
     void revealFinder(const Finder *finder);
     void openShortcuts();
     void openAbout();

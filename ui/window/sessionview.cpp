@@ -36,6 +36,7 @@
 #include "ui/workspace/actionregistry.h"
 #include "ui/workspace/alertingworkspace.h"
 #include "ui/workspace/environmentbadge.h"
+#include "ui/workspace/tablocation.h"
 
 #include <QActionGroup>
 #include <QBoxLayout>
@@ -91,6 +92,7 @@ SessionView::SessionView(OpenTabs &openTabs, std::unique_ptr<Session> session,
     , m_observers(std::make_unique<SessionObservers>(*m_session))
     , m_actions(actions)
     , m_settings(settings)
+    , m_location(new TabLocation(*this, actions))
     , m_log(new OperationLogModel(10'000, this))
     , m_bar(new MessageBar(this))
     , m_messages(new MessageStack(*m_bar, this))
@@ -114,6 +116,13 @@ SessionView::SessionView(OpenTabs &openTabs, std::unique_ptr<Session> session,
     m_decryption = new DecryptionAction(*this, actions);
     new SecretActions(*this, actions);
     followSession();
+    connect(m_stack, &QStackedWidget::currentChanged, this, &SessionView::actionsChanged,
+            Qt::QueuedConnection);
+    connect(m_location, &TabLocation::revealRequested, this, &SessionView::reveal);
+    connect(&actions, &ActionRegistry::chosen, this, [this](const QAction *action) {
+        if (ActionRegistry::onOtherPagesOf(action) != ActionRegistry::OnOtherPages::Decides)
+            reveal(qobject_cast<QWidget *>(action->parent()));
+    });
     if (m_session->state() == Session::State::Open)
         makeWorkspaces();
     if (!m_session->snapshot()) // its first page would be made now, see MainWindow::makeView()
@@ -137,6 +146,8 @@ SessionView::~SessionView()
             link->keys().drafts().disconnect(receiver);
         }
     }
+    m_actions.disconnect(this);
+    m_location->setPage({}, nullptr); // so that it asks no page that is half destroyed
     // The workspaces look at the session's key spaces until their last breath.
     delete m_splitter;
 }
@@ -150,6 +161,7 @@ Workspace *SessionView::workspace(const QByteArray &id) const
 bool SessionView::showWorkspace(const QByteArray &id)
 {
     const auto found = std::ranges::find(m_entries, id, [](const Entry &entry) { return entry.spec.id; });
+    m_location->beginJump();
     if (found != m_entries.end())
         setCurrent(int(found - m_entries.begin()));
     return found != m_entries.end();
@@ -198,8 +210,9 @@ void SessionView::reveal(const QWidget *widget)
         Workspace *workspace = m_entries[i].workspace;
         if (!workspace || (workspace != widget && !workspace->isAncestorOf(widget)))
             continue;
+        m_location->beginJump();
         if (m_current != int(i))
-            setCurrent(int(i));
+            turnToPage(int(i));
         workspace->bringToFront(*widget);
     }
 }
@@ -324,14 +337,7 @@ void SessionView::buildLayout()
     layout->addWidget(m_frame[2]);
     layout->addWidget(m_statusLine);
 
-    connect(m_rail, &WorkspaceRail::chosen, this, [this](int index) {
-        const Workspace *const page = m_entries[size_t(index)].workspace;
-        const bool remembersFocus = page && page->focusWidget();
-        setCurrent(index);
-        // Qt has given the focus to the first control of the page, which can be a button like Discard All.
-        if (!remembersFocus && m_stack->isAncestorOf(window()->focusWidget()))
-            focusFirst();
-    });
+    connect(m_rail, &WorkspaceRail::chosen, this, &SessionView::turnToPage);
     connect(&m_connecting->attempt(), &ConnectAttempt::lockoutChanged, this, &SessionView::followLockout);
     connect(m_connecting, &ConnectingPage::logRequested, this,
             [this] { m_entries.back().action->trigger(); });
@@ -487,6 +493,7 @@ void SessionView::adopt(Entry &entry, Workspace *workspace)
             other->showItem(destination);
         }
     });
+    updatePageActions(entry);
     restoreState(entry);
     emit actionsChanged();
 }
@@ -557,7 +564,7 @@ void SessionView::makeEntry(int index)
     m_rail->setUnavailable(index, reason);
     ActionRegistry::setUnavailable(entry.action, reason);
     if (reason.isEmpty())
-        adopt(entry, entry.spec.make({*m_session, *m_observers, m_actions, m_openTabs}, this));
+        adopt(entry, entry.spec.make({*m_session, *m_observers, m_actions, m_openTabs, *m_location}, this));
     else if (m_current == index && index != 0)
         setCurrent(0);
 }
@@ -591,6 +598,27 @@ void SessionView::setCurrent(int index)
     m_stack->setCurrentWidget(isConnecting ? static_cast<QWidget *>(m_connecting) : entry.workspace);
     for (QWidget *const part : std::as_const(m_frame))
         part->setVisible(!isConnecting);
+    for (const Entry &one : m_entries)
+        updatePageActions(one);
+    m_location->setPage(entry.spec.id, isConnecting ? nullptr : entry.workspace);
+}
+
+void SessionView::turnToPage(int index)
+{
+    const Workspace *const page = m_entries[size_t(index)].workspace;
+    const bool remembersFocus = page && page->focusWidget();
+    setCurrent(index);
+    // Qt has given the focus to the first control of the page, which can be a button like Discard All.
+    if (!remembersFocus && m_stack->isAncestorOf(window()->focusWidget()))
+        focusFirst();
+}
+
+void SessionView::updatePageActions(const Entry &entry)
+{
+    if (entry.workspace)
+        m_actions.setPageHidden(*entry.workspace, m_stack->currentWidget() == entry.workspace
+                                                      ? QString()
+                                                      : tr("Go to the %1 page first.").arg(entry.spec.title));
 }
 
 void SessionView::setLogPinned(bool pinned)

@@ -40,6 +40,7 @@ class RecoveryBars;
 class SessionMessages;
 class SessionStatus;
 class StatusLine;
+class TabLocation;
 class UnsavedEdits;
 class V2Actions;
 class WorkspaceRail;
@@ -63,6 +64,7 @@ public:
     [[nodiscard]] DecryptionAction &decryption() { return *m_decryption; }
     [[nodiscard]] SessionStatus &status() { return *m_status; }
     [[nodiscard]] const SessionSummary &summary() const;
+    [[nodiscard]] TabLocation &location() const { return *m_location; }
     [[nodiscard]] OperationLogModel &log() { return *m_log; }
 
     /// Returns the workspace with this id; null until the session has opened.
@@ -77,7 +79,7 @@ public:
     void restoreWorkspaces(const QJsonObject &states);
 
     /// Shows the workspace that contains `widget`, and the view in it. Does nothing if `widget` is in no
-    /// workspace.
+    /// workspace. With what the caller shows there next, this is one step of Back.
     void reveal(const QWidget *widget);
     /// Calls Workspace::isInFront(). True for widgets that are in no workspace.
     [[nodiscard]] bool isInFront(const QWidget &part) const;
@@ -147,6 +149,8 @@ private:
     void makeEntry(int index);
     void followKeys(KeySpace &space);
     void setCurrent(int index);
+    void turnToPage(int index);
+    void updatePageActions(const Entry &entry);
     void followLockout();
     void setLogPinned(bool pinned);
 
@@ -155,6 +159,7 @@ private:
     const std::unique_ptr<SessionObservers> m_observers;
     ActionRegistry &m_actions;
     QSettings &m_settings;
+    TabLocation *m_location;
     OperationLogModel *m_log;
     MessageBar *m_bar;
     MessageStack *m_messages;

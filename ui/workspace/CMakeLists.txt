@@ -38,6 +38,8 @@ etcdscope_room(
   itempage.h
   listworkspace.cpp
   listworkspace.h
+  location.cpp
+  location.h
   menusection.cpp
   menusection.h
   opentabs.cpp
@@ -63,6 +65,8 @@ etcdscope_room(
   stagedproblems.cpp
   stagedproblems.h
   stagekey.h
+  tablocation.cpp
+  tablocation.h
   targetheader.cpp
   targetheader.h
   timetolivefield.cpp

@@ -27,6 +27,8 @@ constexpr auto SectionProperty = "etcdscopeSection";
 constexpr auto RareProperty = "etcdscopeRare";
 constexpr auto InapplicableProperty = "etcdscopeInapplicable";
 constexpr auto TermsProperty = "etcdscopeTerms";
+constexpr auto OtherPagesProperty = "etcdscopeOnOtherPages";
+constexpr auto HiddenProperty = "etcdscopePageHidden";
 constexpr auto OwnReasonProperty = "etcdscopeOwnReason";
 constexpr auto ReasonProperty = "etcdscopeReason";
 constexpr auto RefusalProperty = "etcdscopeWritesRefused";
@@ -92,22 +94,31 @@ bool overlap(const QAction &a, const QAction &b)
     return reachesInto(a, *ownerOfA, *ownerOfB) || reachesInto(b, *ownerOfB, *ownerOfA);
 }
 
-/// The widget around the action in which nothing may be written; null when the action may write.
-const QObject *refuserOf(const QAction &action)
+/// The innermost widget around the action in which this property is a text; null if there is none.
+const QObject *ownerWith(const QAction &action, const char *property)
 {
-    if (ActionRegistry::effectOf(&action) != ActionRegistry::Effect::Writes)
-        return nullptr;
     for (const QObject *owner = action.parent(); owner; owner = owner->parent()) {
-        if (!owner->property(RefusalProperty).toString().isEmpty())
+        if (!owner->property(property).toString().isEmpty())
             return owner;
     }
     return nullptr;
 }
 
+/// The widget around the action in which nothing may be written; null when the action may write.
+const QObject *refuserOf(const QAction &action)
+{
+    const bool writes = ActionRegistry::effectOf(&action) == ActionRegistry::Effect::Writes;
+    return writes ? ownerWith(action, RefusalProperty) : nullptr;
+}
+
 void applyReason(QAction &action)
 {
-    const QString refusal = ActionRegistry::writeRefusalOf(&action);
-    const QString reason = refusal.isEmpty() ? action.property(OwnReasonProperty).toString() : refusal;
+    const bool needsPage = ActionRegistry::onOtherPagesOf(&action) == ActionRegistry::OnOtherPages::Off;
+    const QObject *const hiddenPage = needsPage ? ownerWith(action, HiddenProperty) : nullptr;
+    QString reason = ActionRegistry::writeRefusalOf(&action);
+    if (reason.isEmpty())
+        reason = (hiddenPage ? hiddenPage->property(HiddenProperty) : action.property(OwnReasonProperty))
+                     .toString();
     const QString usual = action.property(WhatsItProperty).toString();
     action.setProperty(ReasonProperty, reason);
     action.setEnabled(reason.isEmpty());
@@ -138,6 +149,7 @@ QAction *ActionRegistry::add(QWidget *widget, const Spec &spec)
         int(spec.section == MenuSection::Other ? sectionOfPageCommand(spec.id) : spec.section));
     action->setProperty(RareProperty, spec.isRare);
     action->setProperty(TermsProperty, spec.terms);
+    action->setProperty(OtherPagesProperty, int(spec.onOtherPages));
     action->setShortcuts(spec.shortcuts);
 #ifdef Q_OS_WIN
     // There, Redo is Ctrl+Y as well, and that is the key which the Edit menu presses.
@@ -203,6 +215,19 @@ QStringList ActionRegistry::termsOf(const QAction *action)
     return action->property(TermsProperty).toStringList();
 }
 
+ActionRegistry::OnOtherPages ActionRegistry::onOtherPagesOf(const QAction *action)
+{
+    return OnOtherPages(action->property(OtherPagesProperty).toInt());
+}
+
+void ActionRegistry::offerOnAllPages(const QList<QAction *> &actions)
+{
+    for (QAction *const action : actions) {
+        action->setProperty(OtherPagesProperty, int(OnOtherPages::OpensPage));
+        applyReason(*action);
+    }
+}
+
 QString ActionRegistry::plainTextOf(const QAction *action)
 {
     return withoutMnemonic(action->text());
@@ -238,6 +263,17 @@ void ActionRegistry::refuseWrites(QWidget *scope, const QString &reason, QAction
     scope->setProperty(RemedyProperty, QVariant::fromValue(QPointer<QAction>(remedy)));
     for (QAction *action : std::as_const(m_actions)) {
         if (effectOf(action) == Effect::Writes)
+            applyReason(*action);
+    }
+}
+
+void ActionRegistry::setPageHidden(QWidget &page, const QString &reason)
+{
+    if (page.property(HiddenProperty).toString() == reason)
+        return;
+    page.setProperty(HiddenProperty, reason);
+    for (QAction *const action : actionsIn(page)) {
+        if (onOtherPagesOf(action) == OnOtherPages::Off)
             applyReason(*action);
     }
 }

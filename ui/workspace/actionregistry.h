@@ -37,6 +37,13 @@ public:
         GoesOn, ///< renews or gives back what the session holds; a read-only session may do that
     };
 
+    /// What an action of a page does while another page is in front.
+    enum class OnOtherPages {
+        Off,       ///< it is disabled, because the user cannot see what it would act on
+        OpensPage, ///< it needs nothing that is selected, and its page comes to the front first
+        Decides,   ///< it takes its target from the TabLocation, and turns to its page if it needs that
+    };
+
     struct Spec
     {
         QByteArray id = {}; ///< folder of the feature, dot, verb: "keys.save"
@@ -48,6 +55,7 @@ public:
         MenuSection section = MenuSection::Other;
         bool isRare = false;    ///< keeps it out of the menu bar, whatever its section
         QStringList terms = {}; ///< translated; further words under which the palette finds it
+        OnOtherPages onOtherPages = OnOtherPages::Off;
     };
 
     explicit ActionRegistry(QObject *parent = nullptr);
@@ -68,6 +76,9 @@ public:
     [[nodiscard]] static MenuSection sectionOf(const QAction *action);
     [[nodiscard]] static bool isRare(const QAction *action);
     [[nodiscard]] static QStringList termsOf(const QAction *action);
+    [[nodiscard]] static OnOtherPages onOtherPagesOf(const QAction *action);
+    /// Sets OnOtherPages::OpensPage for these actions.
+    static void offerOnAllPages(const QList<QAction *> &actions);
 
     /// Returns the text without its mnemonic.
     [[nodiscard]] static QString plainTextOf(const QAction *action);
@@ -90,6 +101,10 @@ public:
     /// apply again. `remedy` is borrowed: an action that makes writing possible. It is offered with the
     /// reason.
     void refuseWrites(QWidget *scope, const QString &reason, QAction *remedy = nullptr);
+
+    /// Call this when `page` is hidden or shown. While `reason` is not empty, it disables those of the page's
+    /// actions that are OnOtherPages::Off, including actions that are registered later.
+    void setPageHidden(QWidget &page, const QString &reason);
 
     /// The user can press the shortcut of a disabled action while the keyboard focus is in `panel`. Then
     /// `bar` shows the reason. Of several panels around the focus, the innermost one is used. Both are

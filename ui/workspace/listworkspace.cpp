@@ -8,6 +8,7 @@
 #include "ui/widgets/listandpage.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/workspace/itempage.h"
+#include "ui/workspace/location.h"
 #include "ui/workspace/pageframe.h"
 #include "ui/workspace/readingline.h"
 #include "ui/workspace/sheet.h"
@@ -68,6 +69,8 @@ ListWorkspace::ListWorkspace(Look look, Session &session, ActionRegistry &regist
     connect(m_filter, &FilterField::listRequested, this, &ListWorkspace::focusFirst);
     connect(m_filter, &FilterField::left, this, &ListWorkspace::focusFirst);
     connect(m_list, &GroupedList::chosen, this, [this] { cellsChanged(); });
+    connect(m_list, &GroupedList::selectedIdsChanged, this, &ListWorkspace::cellsChanged,
+            Qt::QueuedConnection);
     connect(m_list, &QAbstractItemView::pressed, this, [this] { m_wanted.clear(); });
     connect(m_list, &QAbstractItemView::activated, this, [this] {
         m_parts->turnToPage();
@@ -115,6 +118,7 @@ QAction *ListWorkspace::addCommand(const char *verb, const QString &text, Action
 
 void ListWorkspace::setHeadActions(QAction *main, const QList<QAction *> &more)
 {
+    ActionRegistry::offerOnAllPages(more + QList{main});
     main->setIcon(glyphIcon(Glyph::Add));
     QToolButton *const button = newHeadButton(main, this);
     if (m_look.isCompact)
@@ -175,6 +179,21 @@ void ListWorkspace::showItem(const Destination &destination)
     focusFirst();
 }
 
+void ListWorkspace::fillLocation(Location &location) const
+{
+    location.name = m_wanted.isEmpty() ? m_list->current() : m_wanted;
+    location.query.pattern.text = m_filter->text();
+}
+
+void ListWorkspace::showLocation(const Location &location)
+{
+    if (location.name == m_list->current() && location.query.pattern.text == m_filter->text())
+        return;
+    m_wanted = location.name;
+    m_filter->setText(location.query.pattern.text);
+    rowsChanged();
+}
+
 void ListWorkspace::rowsChanged()
 {
     if (!isVisible())
@@ -202,6 +221,7 @@ void ListWorkspace::cellsChanged()
         return;
     updateCells();
     m_list->refresh();
+    emit selectionChanged();
 }
 
 void ListWorkspace::focusFirst()

@@ -44,6 +44,8 @@ public:
     [[nodiscard]] QIcon icon() const override { return glyphIcon(m_look.glyph); }
     void focusFirst() override;
     void showItem(const Destination &destination) override;
+    void fillLocation(Location &location) const override;
+    void showLocation(const Location &location) override;
 
 protected:
     /// All texts are translated.
@@ -76,7 +78,8 @@ protected:
 
     QAction *addCommand(const char *verb, const QString &text, ActionRegistry::Effect effect,
                         const std::function<void()> &act, const QList<QKeySequence> &shortcuts = {});
-    /// `main` gets a button beside the filter, and is what the button of nothing() does.
+    /// `main` gets a button beside the filter, and is what the button of nothing() does. These actions need
+    /// no selected row, so every page offers them.
     void setHeadActions(QAction *main, const QList<QAction *> &more);
     /// Lays out the pane of the list; call it once. The parts may be null.
     void frameList(QWidget *api, QWidget *facts, QWidget *footer);

@@ -15,6 +15,7 @@ class ActionRegistry;
 class OpenTabs;
 class Session;
 class SessionObservers;
+class TabLocation;
 class Workspace;
 
 /// What the pages of one tab share. All of it outlives them.
@@ -24,6 +25,7 @@ struct TabContext
     SessionObservers &observers;
     ActionRegistry &actions;
     OpenTabs &openTabs;
+    TabLocation &location;
 };
 
 /// Describes a workspace for all sessions, so that the rail can show its entry before the session is open.

@@ -6,6 +6,7 @@
 #include "ui/widgets/codeeditor.h"
 #include "ui/widgets/hexview.h"
 #include "ui/widgets/messagebar.h"
+#include "ui/workspace/tablocation.h"
 
 #include <QApplication>
 #include <QPushButton>
@@ -38,7 +39,9 @@ void KeysFixture::open()
     m_window = std::make_unique<QWidget>();
     m_openTabs.setSessions({session.get()});
     m_observers = std::make_unique<SessionObservers>(*session);
-    workspace = new KeysWorkspace({*session, *m_observers, *registry, m_openTabs}, m_window.get());
+    auto *const location = new TabLocation(*m_window, *registry);
+    workspace = new KeysWorkspace({*session, *m_observers, *registry, m_openTabs, *location}, m_window.get());
+    location->setPage("keys", workspace);
     QObject::connect(workspace, &Workspace::messageRequested, m_window.get(),
                      [this](const QString &text) { messages += text; });
     auto *const layout = new QVBoxLayout(m_window.get());

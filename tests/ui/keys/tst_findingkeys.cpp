@@ -201,8 +201,6 @@ void TestFindingKeys::escapeBringsBackTheTreeAsItWas()
     QVERIFY(scrolled > 0);
     search(QStringLiteral("limit"));
     QTRY_COMPARE(found().size(), 2);
-    f->press(Qt::Key_Down);
-    QTRY_COMPARE(open().key(), QByteArray("/config/payments/limits.json"));
     f->press(Qt::Key_Escape);
     QVERIFY(f->tree()->isVisible());
     QCOMPARE(QApplication::focusWidget(), f->tree());
@@ -210,6 +208,16 @@ void TestFindingKeys::escapeBringsBackTheTreeAsItWas()
     QCOMPARE(f->tree()->verticalScrollBar()->value(), scrolled);
     QVERIFY(!f->tree()->isExpanded(f->tree()->keys().indexOfDirectory("/config/")));
     QTRY_COMPARE(open().key(), QByteArray("/many/key11500"));
+
+    // A match that the user has opened stays open.
+    search(QStringLiteral("limit"));
+    QTRY_COMPARE(found().size(), 2);
+    f->press(Qt::Key_Down);
+    QTRY_COMPARE(open().key(), QByteArray("/config/payments/limits.json"));
+    f->press(Qt::Key_Escape);
+    QCOMPARE(QApplication::focusWidget(), f->tree());
+    QCOMPARE(f->currentKey(), QByteArray("/config/payments/limits.json"));
+    QCOMPARE(open().key(), QByteArray("/config/payments/limits.json"));
 }
 
 void TestFindingKeys::theAddressIsTheCurrentKey()

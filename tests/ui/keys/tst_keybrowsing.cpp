@@ -427,6 +427,7 @@ void TestKeyBrowsing::noTwoActionsShareAShortcut()
     QVERIFY(f->registry->conflicts().isEmpty());
     for (const QAction *action : f->registry->actions())
         QVERIFY(ActionRegistry::idOf(action).startsWith("keys.") ||
+                ActionRegistry::idOf(action).startsWith("go.") ||
                 ActionRegistry::idOf(action).startsWith("table."));
 }
 

@@ -12,6 +12,7 @@
 #include "ui/keytree/keytreeview.h"
 #include "ui/workspace/actionregistry.h"
 #include "ui/workspace/opentabs.h"
+#include "ui/workspace/tablocation.h"
 
 #include <QApplication>
 #include <QHeaderView>
@@ -94,7 +95,9 @@ void TestListedValues::open(Profile::ApiChoice api)
     m_window = std::make_unique<QWidget>();
     m_observers = std::make_unique<SessionObservers>(*m_session);
     (new QVBoxLayout(m_window.get()))
-        ->addWidget(new KeysWorkspace({*m_session, *m_observers, *m_registry, m_openTabs}, m_window.get()));
+        ->addWidget(new KeysWorkspace(
+            {*m_session, *m_observers, *m_registry, m_openTabs, *new TabLocation(*m_window, *m_registry)},
+            m_window.get()));
     m_window->resize(1280, 500);
     m_window->show();
     m_tree = m_window->findChild<KeyTreeView *>(QStringLiteral("keyTree"));

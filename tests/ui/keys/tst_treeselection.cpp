@@ -127,7 +127,7 @@ private slots:
     {
         show();
         perform("arrow /app/, click /app/a, ctrl /app/b");
-        QTRY_VERIFY(!f->action("keys.setTimeToLive")->isEnabled());
+        QTRY_VERIFY(!f->action("keys.history")->isEnabled());
         perform("ctrl /app/b");
         QTRY_COMPARE(f->workspace->current().key(), "/app/a"_ba);
         f->action("keys.copyKeyAs")->trigger();

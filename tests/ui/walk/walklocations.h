@@ -5,9 +5,12 @@
 #include "tests/ui/walk/walkselection.h"
 #include "ui/keylist/keybrowser.h"
 #include "ui/keylist/search/searchbar.h"
+#include "ui/keys/parts/commandtarget.h"
 #include "ui/keys/parts/keynavigator.h"
 #include "ui/keytree/keytreeview.h"
+#include "ui/widgets/groupedlist.h"
 #include "ui/widgets/keylabel.h"
+#include "ui/workspace/tablocation.h"
 
 #include <QHeaderView>
 
@@ -26,9 +29,15 @@ protected:
         if (!view().isVisible() || shows("sheetLayer"))
             return;
         const auto target = [this] { return view().currentTarget().bytes; };
+        if (const QByteArrayList rows = highlightedTableRows(); !rows.isEmpty()) {
+            if (!rows.contains(target()))
+                fail("commands act on another key than the table highlights",
+                     target() + " for " + rows.join(' '));
+            return;
+        }
         if (!soon([&] { return title().isEmpty() || title() == target(); }, 2'000))
             fail("commands act on another key than the panel shows", target() + " for " + title());
-        const SelectedKeys selected = view().navigator().selection();
+        const SelectedKeys selected = CommandTarget(view().navigator()).keys();
         if (!title().isEmpty() && !selected.isEmpty() && selected.only.bytes != title())
             fail("commands act on other rows than the panel shows", title());
         const QByteArrayList rows =
@@ -75,26 +84,64 @@ protected:
             copyHighlightedResults(list);
         if (chance(50))
             goBackAndForth(key);
+        else if (chance(70))
+            clearSearch();
+    }
+
+    /// Turns to another page, where the key of the hidden Keys page must be out of reach, and goes back.
+    void visitPage(const QByteArray &)
+    {
+        const Location from = location();
+        const QByteArray page = std::array{"view.changes", "view.transfer"}[dice.bounded(2)];
+        if (!run(page))
+            return;
+        settle();
+        const auto *const staged = visible<GroupedList>("stageList");
+        const QByteArrayList rows = staged ? staged->selectedIds() : QByteArrayList();
+        QGuiApplication::clipboard()->clear();
+        if (runFromPalette("Copy As: Key") != !rows.isEmpty() ||
+            QGuiApplication::clipboard()->text().toUtf8() != rows.join('\n'))
+            fail("the palette acts on another key than the page highlights", rows.join(' '));
+        QGuiApplication::clipboard()->clear();
+        if (run("keys.save") || run("keys.revert"))
+            fail("a command acts on the editor of a hidden page", page);
+        count("visit a page");
+        if (location().page != from.page && (!run("go.back") || !location().isSamePlace(from)))
+            fail("Back does not return from another page", page);
+    }
+
+    /// Types the whole name of a command, and presses Enter if the palette has it as available.
+    bool runFromPalette(const QString &name)
+    {
+        trace += " palette " + name.toUtf8();
+        w->window.findChild<QAction *>(QStringLiteral("help.palette"))->trigger();
+        auto *const field = visible<QLineEdit>("palette.field");
+        field->setText(name);
+        const auto *const list = visible<QAbstractItemView>("palette.list");
+        const QString chosen = list ? list->currentIndex().data().toString().remove(u'…') : QString();
+        const bool isOffered = chosen == name;
+        QTest::keyClick(field, isOffered ? Qt::Key_Return : Qt::Key_Escape);
+        return isOffered;
     }
 
     void goBackAndForth(const QByteArray &)
     {
-        run("view.keys");
+        if (chance(70))
+            run("view.keys");
         for (int left = 1 + dice.bounded(4); left > 0; --left) {
-            const QByteArray id = chance(60) ? "keys.back" : chance(60) ? "keys.forward" : "keys.parent";
-            const Location from = view().navigator().location();
-            const bool wasCovered = !view().browser().isVisible();
+            const QByteArray id = chance(60) ? "go.back" : chance(60) ? "go.forward" : "keys.parent";
+            const Location from = location();
+            const bool wasCovered = from.coversList;
             if (!run(id))
                 continue;
             settle();
             checkTarget();
-            if (id != "keys.back" || wasCovered)
+            if (id != "go.back" || wasCovered)
                 continue;
             count("go back");
-            if (view().navigator().location().isSamePlace(from))
+            if (location().isSamePlace(from))
                 fail("Back leads to the same place", from.name);
-            if (!from.isNowhere() && chance(50) &&
-                (!run("keys.forward") || !view().navigator().location().isSamePlace(from)))
+            if (!from.isEmpty() && chance(50) && (!run("go.forward") || !location().isSamePlace(from)))
                 fail("Forward does not undo Back", from.name);
         }
     }
@@ -111,6 +158,9 @@ protected:
                           {chance(50) ? 40 : header->length() - 20, 5});
         if (!soon([this] { return title() == "/w/"; }, 2'000))
             fail("a header of the tree does not lead to the folder", title());
+        if (stored.contains(key) && shows("tableRows") &&
+            !soon([&] { return view().currentTarget().bytes == key; }, 2'000))
+            fail("sorting selects another key", view().currentTarget().bytes + " for " + key);
         count("sort");
     }
 
@@ -134,6 +184,28 @@ protected:
     }
 
 private:
+    [[nodiscard]] Location location() const { return w->view->location().current(); }
+
+    void clearSearch()
+    {
+        const QByteArray open = view().current().key();
+        trace += " clear the search";
+        view().navigator().turnToList().search().clear();
+        settle();
+        if (view().current().key() != open)
+            fail("clearing the search opens another key", view().current().key() + " for " + open);
+        count("clear a search");
+    }
+
+    [[nodiscard]] QByteArrayList highlightedTableRows() const
+    {
+        QByteArrayList keys;
+        const auto *const table = visible<QAbstractItemView>("tableRows");
+        for (const QModelIndex &row : table ? table->selectionModel()->selectedRows() : QModelIndexList())
+            keys += title() + row.data().toString().toUtf8();
+        return keys;
+    }
+
     /// Of the key or folder in the panel; empty if it shows something else.
     [[nodiscard]] QByteArray title() const
     {

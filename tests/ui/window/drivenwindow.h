@@ -13,6 +13,7 @@
 #include <QLabel>
 #include <QLineEdit>
 #include <QList>
+#include <QMenu>
 #include <QSettings>
 #include <QTemporaryDir>
 #include <QTest>
@@ -164,7 +165,10 @@ public:
     [[nodiscard]] bool pick(const char *entry) const
     {
         QWidget *const menu = QApplication::activePopupWidget();
-        for (QAction *const action : menu ? menu->findChildren<QAction *>() : QList<QAction *>()) {
+        QList<QAction *> entries = menu ? menu->actions() : QList<QAction *>();
+        for (const QMenu *const submenu : menu ? menu->findChildren<QMenu *>() : QList<QMenu *>())
+            entries += submenu->actions();
+        for (QAction *const action : std::as_const(entries)) {
             if (action->text() == QString::fromUtf8(entry)) {
                 menu->close();
                 action->trigger();

@@ -78,7 +78,7 @@ private slots:
         QTest::keyClick(rows(), Qt::Key_F2);
         QVERIFY(w->type("tableCell", "77") && !w->window.close());
         QVERIFY(w->says("unsavedText", "1 unsaved edit") && w->click("unsaved.keep"));
-        QVERIFY(w->says("tableCell", "77") && w->trigger("keys.back"));
+        QVERIFY(w->says("tableCell", "77") && w->trigger("go.back"));
         const QByteArray key = "traefik/http/routers/shop/priority";
         ETCDSCOPE_SOON(keys().stage().find(key));
         QCOMPARE(keys().stage().find(key)->write.value, "77");

@@ -304,7 +304,7 @@ private slots:
         QTRY_COMPARE(QGuiApplication::clipboard()->text(), u"/app/a"_s);
     }
 
-    void theTreesKeyOpensAgainAfterASearchWithoutMatches()
+    void theOpenResultStaysAfterASearchWithoutMatches()
     {
         QVERIFY(open(u"v3"_s));
         QVERIFY(choose(u"text results"_s));
@@ -315,9 +315,11 @@ private slots:
         QTRY_VERIFY(!m_driven->part("searchResults"));
         QTest::keyClick(m_driven->part("keyFilter"), Qt::Key_Escape);
         QTRY_VERIFY(m_driven->part("keyTree"));
-        QTRY_COMPARE(shown->key(), QByteArray("/app/a"));
+        QTRY_COMPARE(keyTree(*m_driven->view)->currentTarget().bytes, QByteArray("/app/b"));
+        QCOMPARE(shown->key(), QByteArray("/app/b"));
     }
 };
 
 ETCDSCOPE_ETCD_TEST_MAIN(TestKeyCommands, QApplication)
 #include "tst_keycommands.moc"
+#include "ui/keytree/keytreeview.h"

@@ -196,12 +196,12 @@ private slots:
         QCOMPARE(shown(), "/other/f");
         press("Alt+Right");
         QCOMPARE(shown(), "/z/g");
-        QVERIFY(!part("keys.forwardButton")->isEnabled());
-        QTest::mouseClick(part("keys.backButton"), Qt::LeftButton);
+        QVERIFY(!part("go.forwardButton")->isEnabled());
+        QTest::mouseClick(part("go.backButton"), Qt::LeftButton);
         view().findChild<QAction *>(u"keys.copyKey"_s)->trigger();
         ETCDSCOPE_SOON(QApplication::clipboard()->text() == u"/other/f");
         click("/app/b");
-        QVERIFY(!part("keys.forwardButton")->isEnabled());
+        QVERIFY(!part("go.forwardButton")->isEnabled());
     }
 
     void steppingThroughRowsMakesOneEntry()
@@ -261,7 +261,7 @@ private slots:
         QVERIFY(shown() == "/z/g" && part("keyTree"));
         for (int i = 0; i < 3; ++i)
             press("Alt+Right");
-        QVERIFY(shown() == "/sorted/c" && !part("keyTree") && !part("keys.forwardButton")->isEnabled());
+        QVERIFY(shown() == "/sorted/c" && !part("keyTree") && !part("go.forwardButton")->isEnabled());
     }
 
     void aTabBesideResultsTakesTheCommandsAndTheHighlight()
@@ -354,7 +354,8 @@ private slots:
         ETCDSCOPE_SOON(
             view().tree().header()->isVisible()); // the line about the loading has its place at first
         clickHeader(KeyTreeModel::ValueColumn);
-        ETCDSCOPE_SOON(shown() == "/sorted/" && tableNames() == u"c a b");
+        ETCDSCOPE_SOON(tableNames() == u"c a b");
+        QCOMPARE(view().currentTarget().bytes, "/sorted/b");
         clickHeader(KeyTreeModel::SizeColumn);
         ETCDSCOPE_SOON(tableNames() == u"b c a");
         clickHeader(KeyTreeModel::SizeColumn);

@@ -214,12 +214,13 @@ private slots:
              "leases locks changes cluster usage access transfer log"},
             {"session", "refresh pinLog keep signIn readOnly learnEndpoints quorumReads allowV2Writes "
                         "decrypt endDecryption stageAll"},
+            {"go", "back forward"},
             {"objects", "check"},
             {"maintenance", "snapshot"},
             {"timeline", "saveReport"},
             {"help", "manual report tour shortcuts about"},
             {"keys",
-             "closeTab undoDiscard filter find replace replaceInKeys values back forward parent goto places "
+             "closeTab undoDiscard filter find replace replaceInKeys values parent goto places "
              "nextTab previousTab new newHere newDirectory save stage revert resolve rename duplicate "
              "setTimeToLive delete openExternally favourite copyKey copyLink cut paste copyValue copyKeyAs "
              "copyGet copyPut copyDelete copyJson copyYaml copyManifest copyCurl copyGo copyPython copyHex "

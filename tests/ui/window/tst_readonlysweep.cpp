@@ -36,9 +36,9 @@ namespace {
 
 /// What every action of the window does to the cluster. One that stands nowhere fails the sweep.
 const QSet<QByteArray> actionsThatWrite{
-    "keys.save",         "keys.new",       "keys.newHere",       "keys.newDirectory", "keys.delete",
-    "keys.rename",       "keys.duplicate", "keys.setTimeToLive", "changes.apply",     "changes.undoWrite",
-    "changes.redoWrite", "keys.cut",       "keys.paste"};
+    "keys.save",         "keys.new",       "keys.newHere",       "keys.newDirectory",   "keys.delete",
+    "keys.rename",       "keys.duplicate", "keys.setTimeToLive", "changes.apply",       "changes.undoWrite",
+    "changes.redoWrite", "keys.cut",       "keys.paste",         "keys.keepLeaseAlive", "keys.revokeLease"};
 const QSet<QByteArray> editorActionsThatDoNot{
     "editor.duplicateLines", "editor.fold",          "editor.formatJson",   "editor.goToBracket",
     "editor.goToError",      "editor.goToLine",      "editor.indent",       "editor.minifyJson",
@@ -119,8 +119,8 @@ const QSet<QByteArray> actionsThatDoNot{"file.open",
                                         "changes.transaction",
                                         "changes.filter",
                                         "keys.goto",
-                                        "keys.back",
-                                        "keys.forward",
+                                        "go.back",
+                                        "go.forward",
                                         "keys.parent",
                                         "keys.filter",
                                         "keys.stopReading",

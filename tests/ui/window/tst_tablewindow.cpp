@@ -58,7 +58,7 @@ private slots:
         QVERIFY(editCell("|ada|", 1, "eva") && editCell("|eva|", 1, "eve") && editCell("|eve|", 2, "300") &&
                 w->select("tableRows", "|eve|300|"));
         QVERIFY(w->select("tableRows", "|bob|"));
-        QTest::keyClick(rows(), Qt::Key_Delete);
+        QVERIFY(w->trigger("table.delete"));
         ETCDSCOPE_SOON(has("to delete"));
         QVERIFY(w->trigger("table.new") && w->type("rowKey0", "2f03"));
         QVERIFY(!w->part("rowConfirm")->isEnabled());
@@ -237,7 +237,8 @@ private slots:
         open();
         QVERIFY(goTo("/f/") && w->select("tableRows", "b|2|"));
         rows()->setFocus();
-        QVERIFY(w->trigger("keys.delete"));
+        QTest::keyClick(rows(), Qt::Key_Delete);
+        QVERIFY(w->click("bulkDeleteStage"));
         ETCDSCOPE_SOON(keys().stage().find("/f/b") && keys().stage().counts().changes == 1);
         QVERIFY(w->select("tableRows", "a|1|") && w->trigger("keys.rename"));
         ETCDSCOPE_SOON(w->says("renameName", "/f/a"));
@@ -259,7 +260,7 @@ private slots:
         rows()->selectAll();
         QTest::mouseClick(rows()->viewport(), Qt::LeftButton, Qt::ControlModifier,
                           rows()->visualRect(rows()->model()->index(1, 0)).center());
-        QVERIFY(w->trigger("keys.delete") && !w->part("bulkDeleteConfirm"));
+        QVERIFY(w->trigger("keys.delete") && w->click("bulkDeleteStage"));
         ETCDSCOPE_SOON(keys().stage().find("/f/a") && keys().stage().counts().changes == 1);
     }
 
@@ -324,7 +325,7 @@ private slots:
     void leavingAnOpenCellStagesItOrSaysWhyNot_data()
     {
         QTest::addColumn<QByteArray>("command");
-        QTest::newRow("another folder") << "keys.back"_ba;
+        QTest::newRow("another folder") << "go.back"_ba;
         QTest::newRow("another page") << "view.changes"_ba;
         QTest::newRow("with subfolders") << "table.subfolders"_ba;
     }

@@ -75,6 +75,9 @@ MaintenanceTools::MaintenanceTools(OpenTabs &openTabs, Session &session, Cluster
         m_isUnseen = false;
         emit pageRequested(workPage());
     });
+    ActionRegistry::offerOnAllPages({actions.snapshot, actions.compact, actions.defragment, actions.space,
+                                     actions.alarms, actions.recover, actions.raiseAlarm, actions.downgrade,
+                                     actions.enableDowngrade, actions.cancelDowngrade, actions.showWork});
     actions.snapshot->setIcon(glyphIcon(Glyph::Download));
     actions.alarms->setIcon(glyphIcon(Glyph::Bell));
     actions.space->setIcon(glyphIcon(Glyph::Usage));

@@ -13,8 +13,6 @@
 
 #include <QSplitter>
 
-#include <utility>
-
 namespace etcdscope {
 
 QueryPage::QueryPage(KeySpace &keys, ConditionSearch &search, QWidget *parent)
@@ -39,7 +37,7 @@ QueryPage::QueryPage(KeySpace &keys, ConditionSearch &search, QWidget *parent)
     framePage(*this, {.content = m_stack});
     connect(m_empty, &EmptyView::activated, &search, &ConditionSearch::run);
     connect(m_preview, &ResultPreview::openRequested, m_table, &ResultTable::chooseCurrent);
-    connect(m_table, &ResultTable::selectionOrRowsChanged, this, &QueryPage::updateCurrentKey);
+    connect(m_table, &ResultTable::selectionOrRowsChanged, this, &QueryPage::updatePreview);
 }
 
 bool QueryPage::hasResults() const
@@ -64,21 +62,18 @@ void QueryPage::showSearchState()
     m_stack->widget(1)->setEnabled(isCurrent);
 }
 
-/// Does nothing while an open key covers this page, so that changing results do not replace that key.
-void QueryPage::updateCurrentKey()
+void QueryPage::updatePreview()
 {
     if (!isVisible())
         return;
     const QByteArray key = m_table->currentKey();
     m_preview->showCurrentValue(key, m_model->revisionAt(m_table->currentIndex().row()),
                                 m_search.search().query());
-    if (std::exchange(m_key, key) != key)
-        emit currentKeyChanged(key);
 }
 
 void QueryPage::showEvent(QShowEvent *)
 {
-    updateCurrentKey();
+    updatePreview();
 }
 
 } // namespace etcdscope

@@ -31,15 +31,11 @@ public:
     /// Call this when the typed condition has changed.
     void showSearchState();
 
-signals:
-    /// The table's current row has moved to `key`. An empty key means that no key is current.
-    void currentKeyChanged(const QByteArray &key);
-
 protected:
     void showEvent(QShowEvent *event) override;
 
 private:
-    void updateCurrentKey();
+    void updatePreview();
 
     ConditionSearch &m_search;
     QStackedWidget *m_stack;
@@ -47,7 +43,6 @@ private:
     ConditionModel *m_model;
     ResultTable *m_table;
     ResultPreview *m_preview;
-    QByteArray m_key;
 };
 
 } // namespace etcdscope

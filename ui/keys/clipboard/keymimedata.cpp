@@ -2,8 +2,8 @@
 #include "ui/keys/clipboard/keymimedata.h"
 
 #include "core/edit/keyspace.h"
-#include "ui/keylist/keybrowser.h"
 #include "ui/keys/clipboard/keycopier.h"
+#include "ui/keys/parts/commandtarget.h"
 #include "ui/keys/parts/keynavigator.h"
 #include "ui/keytree/keyselection.h"
 #include "ui/workspace/transferrequest.h"
@@ -13,28 +13,21 @@
 
 namespace etcdscope {
 
-std::unique_ptr<KeyMimeData> KeyMimeData::fromSelection(KeyNavigator &navigator, const KeyTarget &tableRow)
+std::unique_ptr<KeyMimeData> KeyMimeData::fromSelection(KeyNavigator &navigator)
 {
     auto data = std::make_unique<KeyMimeData>();
     data->source = &navigator;
-    SelectedKeys &selected = data->selection =
-        tableRow.kind == KeyTarget::Kind::None
-            ? navigator.selection()
-            : within(selectionOf(tableRow, navigator.keys().index().separator()),
-                     navigator.keys().feed().ranges());
+    const CommandTarget target(navigator);
+    SelectedKeys &selected = data->selection = target.keys();
     if (selected.rows > KeyCopier::maxRows) {
         emit navigator.statusMessageRequested(KeyCopier::limitText());
         return nullptr;
     }
-    QList<KeyTarget> rows = navigator.browser().selectedRows(KeyCopier::maxRows);
-    if (selected.isOne()) // a single key may be open without a row in the list
-        rows = {selected.only};
-    else if (rows.size() < 2)
-        rows = {navigator.currentTarget()};
-    if (rows.first().kind == KeyTarget::Kind::None)
+    const QList<KeyTarget> rows = selected.isOne() ? QList{selected.only} : target.rows(KeyCopier::maxRows);
+    if (rows.isEmpty())
         return nullptr;
     std::vector<KeyRange> ranges;
-    for (const KeyTarget &row : std::as_const(rows)) {
+    for (const KeyTarget &row : rows) {
         data->names += row.bytes;
         if (row.isDirectory())
             data->folders += row.bytes;

@@ -22,10 +22,9 @@ class KeyMimeData final : public QMimeData
 
 public:
     KeyMimeData() = default;
-    /// Returns the data for `tableRow` if it is given, and otherwise for the selected rows. Returns null if
-    /// there are no rows or too many. Too many rows are reported in the status line.
-    [[nodiscard]] static std::unique_ptr<KeyMimeData> fromSelection(KeyNavigator &navigator,
-                                                                    const KeyTarget &tableRow = {});
+    /// Returns the data for the CommandTarget. Returns null if there are no rows or too many. Too many rows
+    /// are reported in the status line.
+    [[nodiscard]] static std::unique_ptr<KeyMimeData> fromSelection(KeyNavigator &navigator);
 
     QPointer<KeyNavigator> source; ///< null once its tab is closed
     SelectedKeys selection;

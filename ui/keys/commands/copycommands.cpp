@@ -4,7 +4,6 @@
 #include "core/net/unixendpoint.h"
 #include "core/session/clusterlink.h"
 #include "core/session/session.h"
-#include "ui/keylist/keybrowser.h"
 #include "ui/keys/clipboard/keycopier.h"
 #include "ui/keys/clipboard/keymimedata.h"
 #include "ui/keys/clipboard/keypaste.h"
@@ -26,19 +25,14 @@ namespace {
 /// Returns the names that a copy command acts on. If there are none, the status line says why.
 QByteArrayList keysToCopy(const KeyContext &context, bool alsoFolders)
 {
-    const bool isInTable = !context.tableRows.isEmpty();
-    if (!isInTable && (context.navigator.usesShownTarget() || context.browser.selectedRows(2).size() <= 1)) {
-        const SelectedKeys selected = context.selection();
-        return {selected.isOne() ? selected.only.bytes : context.target.bytes};
-    }
-    if ((isInTable ? context.tableRows.size() : context.browser.selection().rows) > KeyCopier::maxRows) {
+    if (context.selection.isOne())
+        return {context.selection.only.bytes};
+    if (context.selection.rows > KeyCopier::maxRows) {
         context.showStatus(KeyCopier::limitText());
         return {};
     }
     QByteArrayList keys;
-    const QList<KeyTarget> rows =
-        isInTable ? context.tableRows : context.browser.selectedRows(KeyCopier::maxRows);
-    for (const KeyTarget &row : rows) {
+    for (const KeyTarget &row : context.rows) {
         if (row.isKey() || alsoFolders)
             keys += row.bytes;
     }
@@ -53,7 +47,8 @@ KeyCommand copyAs(void (KeyCopier::*copy)(const QByteArrayList &), KeyCommand co
     command.scope = KeyCommand::Scope::Lists;
     command.section = MenuSection::CopyKeyAs;
     command.places += {CommandPlace::MenuBar, CommandPlace::KeyMenu};
-    command.inTable = KeyCommand::InTable::AllRows;
+    command.takes = KeyCommand::Takes::Rows;
+    command.staysOnPage = true;
     command.run = [copy](const KeyContext &context) {
         if (const QByteArrayList keys = keysToCopy(context, copy == &KeyCopier::copyKeys); !keys.isEmpty())
             (context.copier.*copy)(keys);
@@ -63,9 +58,7 @@ KeyCommand copyAs(void (KeyCopier::*copy)(const QByteArrayList &), KeyCommand co
 
 bool showsUnsavedValue(const KeyContext &context)
 {
-    const bool isOpen =
-        !context.hasSeveral && context.target.isKey() && context.target.bytes == context.key.key();
-    return isOpen && (context.key.draft() || context.key.staged());
+    return context.isOpenKey() && (context.key.draft() || context.key.staged());
 }
 
 void copyShownValue(const KeyContext &context)
@@ -78,8 +71,7 @@ void copyShownValue(const KeyContext &context)
 
 void copyRows(const KeyContext &context, bool isCut)
 {
-    std::unique_ptr<KeyMimeData> data =
-        KeyMimeData::fromSelection(context.navigator, context.tableRows.value(0));
+    std::unique_ptr<KeyMimeData> data = KeyMimeData::fromSelection(context.navigator);
     if (!data)
         return;
     data->isCut = isCut;
@@ -107,7 +99,7 @@ QString whyNoLink(const KeyContext &context)
         return KeyCommands::tr("The playground ends with its tab, so a link would not work.");
     if (std::ranges::any_of(context.session.settings().endpoints.urls(), isSocket))
         return KeyCommands::tr("A link cannot lead to a Unix socket.");
-    return context.hasSeveral ? KeyCommands::tr("Select one key or folder.") : QString();
+    return {};
 }
 
 void copyLink(const KeyContext &context)
@@ -155,6 +147,8 @@ QList<KeyCommand> KeyCommands::copyCommands(const StoreFeatures &features)
          .scope = Scope::Lists,
          .section = MenuSection::CopyKey,
          .places = {MenuBar, KeyMenu},
+         .takes = Takes::Rows,
+         .staysOnPage = true,
          .whyNot = needsRow,
          .run = [](const KeyContext &c) { copyRows(c, false); }},
         {.id = "keys.copyValue",
@@ -163,7 +157,8 @@ QList<KeyCommand> KeyCommands::copyCommands(const StoreFeatures &features)
          .effect = Effect::Reads,
          .section = MenuSection::CopyKey,
          .places = {MenuBar, KeyMenu, CopyValue},
-         .inTable = InTable::AllRows,
+         .takes = Takes::Rows,
+         .staysOnPage = true,
          .whyNot = [](const KeyContext &c) { return showsUnsavedValue(c) ? QString() : needsStoredKey(c); },
          .run = copyShownValue},
         {.id = "keys.copyLink",
@@ -172,6 +167,8 @@ QList<KeyCommand> KeyCommands::copyCommands(const StoreFeatures &features)
          .scope = Scope::Lists,
          .section = MenuSection::MoreViews,
          .places = {MenuBar, KeyMenu},
+         .takes = Takes::OneRow,
+         .staysOnPage = true,
          .whyNot = [](const KeyContext &c) { return whyNoLink(c).isEmpty() ? needsRow(c) : whyNoLink(c); },
          .run = copyLink},
         {.id = "keys.cut",
@@ -181,6 +178,8 @@ QList<KeyCommand> KeyCommands::copyCommands(const StoreFeatures &features)
          .effect = Effect::Writes,
          .section = MenuSection::MoveKey,
          .places = {MenuBar, KeyMenu},
+         .takes = Takes::Rows,
+         .staysOnPage = true,
          .whyNot = needsRow,
          .run = [](const KeyContext &c) { copyRows(c, true); }},
         {.id = "keys.paste",
@@ -190,6 +189,7 @@ QList<KeyCommand> KeyCommands::copyCommands(const StoreFeatures &features)
          .effect = Effect::Writes,
          .section = MenuSection::MoveKey,
          .places = {MenuBar, KeyMenu, EmptySpaceMenu},
+         .takes = Takes::Rows,
          .run = pasteRows},
         copyAs(&KeyCopier::copyKeys, {.id = "keys.copyKeyAs", .text = tr("&Key"), .whyNot = needsRow}),
         copyAs(&KeyCopier::copyGet,

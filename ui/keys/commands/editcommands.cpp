@@ -2,8 +2,10 @@
 #include "core/edit/keyspace.h"
 #include "core/edit/openkey.h"
 #include "core/preferences/preferences.h"
+#include "core/query/keybatches.h"
 #include "ui/keyeditor/keypage.h"
 #include "ui/keyeditor/keytabbar.h"
+#include "ui/keyeditor/newkeypage.h"
 #include "ui/keys/commands/keycommand.h"
 #include "ui/keys/commands/keycontext.h"
 #include "ui/keys/parts/conflictresolver.h"
@@ -11,10 +13,14 @@
 #include "ui/keys/parts/keynavigator.h"
 #include "ui/keys/parts/keypanel.h"
 #include "ui/keys/parts/keytabs.h"
+#include "ui/text/format.h"
 #include "ui/text/storetext.h"
 #include "ui/workspace/writetarget.h"
 
 #include <QGuiApplication>
+
+#include <algorithm>
+#include <vector>
 
 namespace etcdscope {
 
@@ -35,20 +41,9 @@ KeyPage &turnToKey(const KeyContext &context)
     return context.page;
 }
 
-/// Returns the folder table's row if that table has the focus, and otherwise the selection.
-SelectedKeys focusedKeys(const KeyContext &context)
-{
-    const KeyTarget row = context.panel.focusedTableRow();
-    return row.kind == KeyTarget::Kind::None || !context.tableRows.isEmpty()
-               ? context.selection()
-               : within(selectionOf(row, context.separator()), context.keys().feed().ranges());
-}
-
 void startDelete(const KeyContext &context)
 {
-    if (context.tableRows.size() != 1 && context.panel.deleteTableRows())
-        return;
-    const SelectedKeys selected = focusedKeys(context);
+    const SelectedKeys &selected = context.selection;
     KeyPanel &panel = context.navigator.turnToPanel();
     if (selected.only.isKey() && !panel.writeTarget().asksToType(1))
         panel.showDeleteKey(selected.only.bytes);
@@ -58,12 +53,52 @@ void startDelete(const KeyContext &context)
 
 void startRename(const KeyContext &context, BulkKind kind)
 {
-    const SelectedKeys selected = focusedKeys(context);
+    const SelectedKeys &selected = context.selection;
     if (!selected.isEmpty() && selected.parts.empty())
         return context.showStatus(KeyCommands::tr("Too many rows selected"));
     KeyPanel &panel = context.navigator.turnToPanel();
     if (!selected.isEmpty())
         panel.showRename(selected, kind);
+}
+
+void editTimeToLive(const KeyContext &context)
+{
+    if (!context.hasSeveral)
+        return turnToKey(context).editTimeToLive();
+    if (context.selection.rows > CommandTarget::maxRows)
+        return context.showStatus(
+            KeyCommands::tr("Select at most %1 rows.").arg(formatNumber(CommandTarget::maxRows)));
+    if (std::ranges::any_of(context.rows, &KeyTarget::isDirectory))
+        return context.showStatus(
+            KeyCommands::tr("Set TTL takes several keys, but no folders. Select only keys."));
+    std::vector<QByteArray> keys;
+    for (const KeyTarget &row : context.rows)
+        keys.push_back(row.bytes);
+    context.navigator.turnToPanel().showTimeToLive(keys);
+}
+
+/// The lease of the target; 0 if it has none.
+qint64 leaseOfTarget(const KeyContext &context)
+{
+    if (context.isOpenKey() && context.key.current())
+        return context.key.current()->lease.idIfKnown();
+    const auto item =
+        context.target.isKey() ? indexedItem(context.keys().index(), context.target.bytes) : std::nullopt;
+    return item ? item->lease.idIfKnown() : 0;
+}
+
+/// Returns `command`, set up to carry out `task` with the target's lease on the Leases page.
+KeyCommand onLease(ToLease::Task task, KeyCommand command)
+{
+    command.effect = ActionRegistry::Effect::Writes;
+    command.section = MenuSection::MoreViews;
+    command.takes = KeyCommand::Takes::OneRow;
+    command.staysOnPage = true;
+    command.whyNot = [](const KeyContext &c) {
+        return leaseOfTarget(c) != 0 ? QString() : KeyCommands::tr("Select a key that has a lease.");
+    };
+    command.run = [task](const KeyContext &c) { c.navigateTo(ToLease{leaseOfTarget(c), task}); };
+    return command;
 }
 
 } // namespace
@@ -76,8 +111,6 @@ QList<KeyCommand> KeyCommands::editCommands(const StoreFeatures &features)
         return tr("The v2 API cannot do this atomically. Create a new key and delete this one.");
     };
     const auto needsOneKey = [](const KeyContext &c) {
-        if (c.hasSeveral && !c.navigator.usesShownTarget())
-            return tr("Select one row.");
         return c.target.isDirectory() ? tr("This is a folder, not a key.") : needsRow(c);
     };
     return {
@@ -86,6 +119,7 @@ QList<KeyCommand> KeyCommands::editCommands(const StoreFeatures &features)
          .effect = Effect::Reads,
          .section = MenuSection::OpenKey,
          .places = {KeyMenu},
+         .takes = Takes::OneRow,
          .whyNot = needsOneKey,
          .run =
              [](const KeyContext &c) {
@@ -99,6 +133,7 @@ QList<KeyCommand> KeyCommands::editCommands(const StoreFeatures &features)
          .effect = Effect::Writes,
          .section = MenuSection::NewKey,
          .places = {MenuBar, EmptySpaceMenu, NewKey},
+         .takes = Takes::Rows,
          .run =
              [](const KeyContext &c) {
                  c.keys().drafts().newKey().isEmpty() ? startNewKeyHere(c, false)
@@ -109,6 +144,7 @@ QList<KeyCommand> KeyCommands::editCommands(const StoreFeatures &features)
          .effect = Effect::Writes,
          .section = MenuSection::NewKey,
          .places = {KeyMenu, NewKeyHere},
+         .takes = Takes::OneRow,
          .whyNot = needsRow,
          .run = [](const KeyContext &c) { startNewKeyHere(c, false); }},
         {.id = "keys.newDirectory",
@@ -117,6 +153,7 @@ QList<KeyCommand> KeyCommands::editCommands(const StoreFeatures &features)
          .section = MenuSection::NewKey,
          .places = features.explicitDirectories ? QList{MenuBar, KeyMenu, EmptySpaceMenu, NewDirectory}
                                                 : QList{NewDirectory},
+         .takes = Takes::Rows,
          .whyNot =
              [](const KeyContext &c) {
                  return c.features().explicitDirectories ? QString()
@@ -130,24 +167,30 @@ QList<KeyCommand> KeyCommands::editCommands(const StoreFeatures &features)
          .effect = Effect::Writes,
          .section = MenuSection::SaveKey,
          .places = {MenuBar, Save},
+         .takes = Takes::OpenKey,
          .whyNot = [](const KeyContext &c) { return c.page.refusals().save; },
-         .run = [](const KeyContext &c) { turnToKey(c).startSave(); }},
+         .run = [](const KeyContext &c) { turnToKey(c).startSave(); },
+         .runInForm = &NewKeyPage::save},
         {.id = "keys.stage",
          .text = tr("Sta&ge"),
          .shortcut = Qt::CTRL | Qt::SHIFT | Qt::Key_S,
          .section = MenuSection::SaveKey,
          .places = {MenuBar, Stage},
+         .takes = Takes::OpenKey,
          .whyNot = [](const KeyContext &c) { return c.page.refusals().save; },
-         .run = [](const KeyContext &c) { c.page.stage(); }},
+         .run = [](const KeyContext &c) { c.page.stage(); },
+         .runInForm = &NewKeyPage::requestStage},
         {.id = "keys.revert",
          .text = tr("Discard &Edit"),
          .section = MenuSection::DiscardEdit,
          .places = {MenuBar, Discard},
+         .takes = Takes::OpenKey,
          .whyNot = [](const KeyContext &c) { return c.page.refusals().discard; },
          .run = [](const KeyContext &c) { c.page.revert(); }},
         {.id = "keys.resolve",
          .text = tr("Resolve Conflicts"),
          .section = MenuSection::DiscardEdit,
+         .takes = Takes::OpenKey,
          .whyNot =
              [](const KeyContext &c) {
                  return c.conflicts.hasConflict() ? QString() : tr("The open key has no conflict.");
@@ -161,6 +204,7 @@ QList<KeyCommand> KeyCommands::editCommands(const StoreFeatures &features)
          .effect = Effect::Writes,
          .section = MenuSection::ChangeKey,
          .places = {MenuBar, KeyMenu},
+         .takes = Takes::Rows,
          .whyNot = needsTransaction,
          .run = [](const KeyContext &c) { startRename(c, BulkKind::Rename); }},
         {.id = "keys.duplicate",
@@ -169,21 +213,24 @@ QList<KeyCommand> KeyCommands::editCommands(const StoreFeatures &features)
          .effect = Effect::Writes,
          .section = MenuSection::ChangeKey,
          .places = {MenuBar, KeyMenu},
+         .takes = Takes::Rows,
          .whyNot = needsTransaction,
          .run = [](const KeyContext &c) { startRename(c, BulkKind::Duplicate); }},
-        {.id = "keys.setTimeToLive",
-         .text = tr("Set &TTL…"),
-         .terms = tr("time to live, expiry, refresh TTL, remove TTL"),
-         .effect = Effect::Writes,
-         .section = MenuSection::ChangeKey,
-         .places = {MenuBar, KeyMenu},
-         .inTable = InTable::OpensKey,
-         .whyNot =
-             [](const KeyContext &c) {
-                 return c.hasSeveral && !c.navigator.usesShownTarget() ? tr("Select one key to set its TTL.")
-                                                                       : c.page.refusals().timeToLive;
-             },
-         .run = [](const KeyContext &c) { turnToKey(c).editTimeToLive(); }},
+        openKeyFirst(
+            {.id = "keys.setTimeToLive",
+             .text = tr("Set &TTL…"),
+             .terms = tr("time to live, expiry, refresh TTL, remove TTL"),
+             .effect = Effect::Writes,
+             .section = MenuSection::ChangeKey,
+             .places = {MenuBar, KeyMenu},
+             .takes = Takes::Rows,
+             .whyNot =
+                 [](const KeyContext &c) { return c.hasSeveral ? QString() : c.page.refusals().timeToLive; },
+             .run = editTimeToLive,
+             .runInForm = &NewKeyPage::editTimeToLive}),
+        onLease(ToLease::Task::KeepAlive,
+                {.id = "keys.keepLeaseAlive", .text = tr("Keep Lease Alive"), .terms = tr("keep alive")}),
+        onLease(ToLease::Task::Revoke, {.id = "keys.revokeLease", .text = tr("Revoke Lease…")}),
         {.id = "keys.favourite",
          .text = tr("&Favorite"),
          .terms = tr("Favourite"),
@@ -191,6 +238,8 @@ QList<KeyCommand> KeyCommands::editCommands(const StoreFeatures &features)
          .shortcut = Qt::CTRL | Qt::Key_D,
          .section = MenuSection::ChangeKey,
          .places = {MenuBar, KeyMenu, FolderMenu, Favorite},
+         .takes = Takes::OneRow,
+         .staysOnPage = true,
          .toggle = Toggle::Off,
          .isChecked = [](const KeyContext &c) { return c.keys().preferences().isFavourite(c.target.bytes); },
          .whyNot = needsRow,
@@ -213,26 +262,27 @@ QList<KeyCommand> KeyCommands::editCommands(const StoreFeatures &features)
                                                      .effect = Effect::Writes,
                                                      .section = MenuSection::DeleteKey,
                                                      .places = {MenuBar, KeyMenu, Delete},
-                                                     .inTable = InTable::AllRows,
+                                                     .takes = Takes::Rows,
                                                      .whyNot = needsStoredRow,
                                                      .run = startDelete}),
-        {.id = "keys.openExternally",
-         .text = tr("Open in Externa&l Editor"),
-         .shortcut = Qt::CTRL | Qt::SHIFT | Qt::Key_E,
-         .section = MenuSection::OpenKey,
-         .places = {KeyMenu},
-         .inTable = InTable::OpensKey,
-         .whyNot =
-             [](const KeyContext &c) {
-                 if (!c.features().changes)
-                     return unchangeableText();
-                 return c.key.hasValue() ? QString() : tr("No value is open.");
-             },
-         .run =
-             [](const KeyContext &c) {
-                 c.panel.tabBar().pin(c.key.key()); // pin the key's tab: closing it would remove the file
-                 c.external.open();
-             }},
+        openKeyFirst({.id = "keys.openExternally",
+                      .text = tr("Open in Externa&l Editor"),
+                      .shortcut = Qt::CTRL | Qt::SHIFT | Qt::Key_E,
+                      .section = MenuSection::OpenKey,
+                      .places = {KeyMenu},
+                      .takes = Takes::OneRow,
+                      .whyNot =
+                          [](const KeyContext &c) {
+                              if (!c.features().changes)
+                                  return unchangeableText();
+                              return c.key.hasValue() ? QString() : tr("No value is open.");
+                          },
+                      .run =
+                          [](const KeyContext &c) {
+                              c.panel.tabBar().pin(
+                                  c.key.key()); // pin the key's tab: closing it would remove the file
+                              c.external.open();
+                          }}),
     };
 }
 

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "core/keys/keyindex.h"
+#include "core/tables/slots.h"
 #include "ui/keyeditor/keypage.h"
 #include "ui/keylist/keybrowser.h"
+#include "ui/keylist/results/resultbar.h"
 #include "ui/keylist/search/searchbar.h"
 #include "ui/keys/commands/keycommand.h"
 #include "ui/keys/commands/keycontext.h"
@@ -12,6 +15,31 @@
 #include "ui/values/valueeditor.h"
 
 namespace etcdscope {
+
+namespace {
+
+/// Returns the prefix of the folder that contains the target; empty at the top level. From a folder's table,
+/// the way up leads out of that folder.
+QByteArray folderAboveTarget(const KeyContext &context)
+{
+    const KeyTarget target =
+        context.source == CommandTarget::Source::Table ? context.navigator.shownTarget() : context.target;
+    if (const QByteArray slot = slotOf(target.bytes); !slot.isEmpty())
+        return target.isKey() ? slot : QByteArray();
+    const QByteArray name = target.isKey() ? target.bytes : target.bytes.left(target.bytes.size() - 1);
+    return name.first(directorySize(name, context.separator()));
+}
+
+/// The user opens a result to look at it, so only several selected rows narrow the search down.
+void startReplaceInKeys(const KeyContext &context)
+{
+    ResultScope results;
+    if (context.source == CommandTarget::Source::List || context.source == CommandTarget::Source::Panel)
+        results = context.hasSeveral ? context.browser.resultBar().scope() : context.browser.allResults();
+    context.replace.replaceInKeys(context.selection, results);
+}
+
+} // namespace
 
 QList<KeyCommand> KeyCommands::findCommands()
 {
@@ -36,6 +64,20 @@ QList<KeyCommand> KeyCommands::findCommands()
                  c.navigator.turnToList().focusFilter();
                  c.browser.search().searchValuesToo();
              }},
+        {.id = "keys.parent",
+         .text = tr("P&arent Folder"),
+         .shortcut = Qt::ALT | Qt::Key_Up,
+         .effect = Effect::Reads,
+         .section = MenuSection::Locations,
+         .places = {MenuBar, ParentFolder},
+         .takes = Takes::Rows,
+         .whyNot =
+             [](const KeyContext &c) {
+                 if (QString reason = needsRow(c); !reason.isEmpty())
+                     return reason;
+                 return folderAboveTarget(c).isEmpty() ? tr("This is the top level.") : QString();
+             },
+         .run = [](const KeyContext &c) { c.navigator.goToFolder(folderAboveTarget(c)); }},
         {.id = "keys.goto",
          .text = tr("&Go to Key…"),
          .shortcut = Qt::CTRL | Qt::Key_L,
@@ -56,22 +98,26 @@ QList<KeyCommand> KeyCommands::findCommands()
         {.id = "keys.find",
          .text = tr("Find in &Value"),
          .places = {MenuBar},
+         .takes = Takes::OpenKey,
          .whyNot = needsEditor,
          .run = [](const KeyContext &c) { c.page.editor().find(); }},
         {.id = "keys.findNext",
          .text = tr("Find &Next in Value"),
          .shortcut = Qt::Key_F3,
+         .takes = Takes::OpenKey,
          .whyNot = needsEditor,
          .run = [](const KeyContext &c) { c.page.editor().findNext(true); }},
         {.id = "keys.findPrevious",
          .text = tr("Find Pr&evious in Value"),
          .shortcut = Qt::SHIFT | Qt::Key_F3,
+         .takes = Takes::OpenKey,
          .whyNot = needsEditor,
          .run = [](const KeyContext &c) { c.page.editor().findNext(false); }},
         {.id = "keys.replace",
          .text = tr("Replace in Value"),
          .shortcut = Qt::CTRL | Qt::Key_R,
          .places = {MenuBar},
+         .takes = Takes::OpenKey,
          .whyNot =
              [](const KeyContext &c) { return c.features().changes ? needsEditor(c) : unchangeableText(); },
          .run = [](const KeyContext &c) { c.replace.replaceInValue(); }},
@@ -81,13 +127,13 @@ QList<KeyCommand> KeyCommands::findCommands()
          .effect = Effect::Reads,
          .section = MenuSection::FindKeys,
          .places = {MenuBar, KeyMenuUnderMore, ResultsMenu},
-         .inTable = InTable::Unlisted,
+         .takes = Takes::Rows,
          .isListed =
              [](const KeyContext &c) {
-                 return c.features().changes && (c.target.isDirectory() || c.selection().rows > 1);
+                 return c.features().changes && (c.target.isDirectory() || c.hasSeveral);
              },
          .whyNot = [](const KeyContext &c) { return c.features().changes ? QString() : unchangeableText(); },
-         .run = [](const KeyContext &c) { c.replace.replaceInKeys(); }},
+         .run = startReplaceInKeys},
     };
     return withDefaults(commands, MenuSection::FindInValue);
 }

@@ -4,7 +4,6 @@
 #include "core/session/link.h"
 #include "core/session/session.h"
 #include "core/tables/slots.h"
-#include "ui/keylist/keybrowser.h"
 #include "ui/keys/commands/keycommand.h"
 #include "ui/keys/commands/keycontext.h"
 #include "ui/keys/parts/keynavigator.h"
@@ -14,6 +13,8 @@
 #include "ui/widgets/systemkeys.h"
 #include "ui/workspace/opentabs.h"
 #include "ui/workspace/writetarget.h"
+
+#include <algorithm>
 
 namespace etcdscope {
 
@@ -44,17 +45,30 @@ QList<ComparePage::Source> comparableKeys(const KeyContext &context)
 
 void startComparison(const KeyContext &context)
 {
-    QList<KeyTarget> rows = context.browser.selectedRows(2);
-    if (rows.size() < 2 || !context.tableRows.isEmpty() || context.navigator.usesShownTarget())
-        rows = {context.target};
+    const QList<KeyTarget> &rows = context.rows;
+    if (rows.size() > 2 || std::ranges::any_of(rows, &KeyTarget::isDirectory))
+        return context.showStatus(KeyCommands::tr("Select one or two keys to compare."));
     context.panel.showComparison(comparableKeys(context), rows.first().bytes, rows.last().bytes);
     context.navigator.focusValue();
 }
 
 void startWatch(const KeyContext &context)
 {
-    context.navigateTo(ToWatch{
-        .item = context.target.bytes, .api = context.link.api(), .isFolder = context.target.isDirectory()});
+    constexpr int maxWatches = 50;
+    if (context.rows.size() > maxWatches)
+        return context.showStatus(
+            KeyCommands::tr("Select at most %1 rows, or watch their folder.").arg(maxWatches));
+    ToWatch watch{
+        .item = context.target.bytes, .api = context.link.api(), .isFolder = context.target.isDirectory()};
+    for (const KeyTarget &row : context.hasSeveral ? context.rows : QList<KeyTarget>()) {
+        // Only the highlighted rows of a partly selected folder are meant.
+        const auto isInside = [&row](const KeyTarget &other) {
+            return row.isDirectory() && other.bytes != row.bytes && other.bytes.startsWith(row.bytes);
+        };
+        if (std::ranges::none_of(context.rows, isInside))
+            watch.several += row.isDirectory() ? KeyRange::prefix(row.bytes) : KeyRange::single(row.bytes);
+    }
+    context.navigateTo(watch);
 }
 
 void showAsTable(const KeyContext &context)
@@ -84,7 +98,7 @@ QList<KeyCommand> KeyCommands::inspectCommands()
          .shortcut = systemkeys::history,
          .section = MenuSection::InspectKey,
          .places = {MenuBar, KeyMenu, FolderMenu, History},
-         .inTable = InTable::OpensKey,
+         .takes = Takes::OneRow,
          .whyNot =
              [](const KeyContext &c) {
                  if (c.target.isStaged)
@@ -103,8 +117,13 @@ QList<KeyCommand> KeyCommands::inspectCommands()
          .terms = tr("keys at a revision, restore a folder"),
          .shortcut = Qt::CTRL | Qt::SHIFT | Qt::Key_H,
          .places = {MenuBar, ListMenu},
+         .takes = Takes::Rows,
+         .staysOnPage = true,
          .whyNot = needsPast,
-         .run = [](const KeyContext &c) { c.navigateTo(ToPast{.item = c.key.key()}); }},
+         .run =
+             [](const KeyContext &c) {
+                 c.navigateTo(ToPast{.item = c.target.isKey() ? c.target.bytes : QByteArray()});
+             }},
         {.id = "keys.changesSince",
          .text = tr("Changes Since…"),
          .terms = tr("what changed, last visit, yesterday, roll back a deploy"),
@@ -114,28 +133,34 @@ QList<KeyCommand> KeyCommands::inspectCommands()
         {.id = "keys.folderChangesSince",
          .text = tr("Changes in Folder Since…"),
          .places = {KeyMenu, FolderMenu},
+         .takes = Takes::OneRow,
+         .staysOnPage = true,
          .isListed = [](const KeyContext &c) { return c.target.isDirectory() && c.features().history; },
          .whyNot =
              [](const KeyContext &c) {
-                 return c.target.isDirectory() ? needsPast(c) : tr("Select a folder first.");
+                 return c.folder().isEmpty() ? tr("Select a folder first.") : needsPast(c);
              },
-         .run = [](const KeyContext &c) { c.navigateTo(ToChangesSince{c.target.bytes}); }},
+         .run = [](const KeyContext &c) { c.navigateTo(ToChangesSince{c.folder()}); }},
         extendToSearchResults(ResultAction::Watch, {.id = "keys.watch",
                                                     .text = tr("&Watch"),
                                                     .terms = tr("Watch This"),
                                                     .section = MenuSection::InspectKey,
                                                     .places = {MenuBar, KeyMenu},
+                                                    .takes = Takes::Rows,
+                                                    .staysOnPage = true,
                                                     .whyNot = needsWatchableRow,
                                                     .run = startWatch}),
         {.id = "keys.compare",
          .text = tr("Compare With…"),
          .section = MenuSection::InspectKey,
          .places = {MenuBar, KeyMenu},
+         .takes = Takes::Rows,
          .whyNot = needsStoredKey,
          .run = startComparison},
         {.id = "keys.table",
          .text = tr("Show as Ta&ble"),
          .places = {MenuBar, KeyMenu, ShowTable},
+         .takes = Takes::OneRow,
          .whyNot = needsRow,
          .run = showAsTable},
     };

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/keys/commands/keycommand.h"
 
+#include "core/edit/openkey.h"
 #include "ui/keyeditor/keypage.h"
 #include "ui/keylist/keybrowser.h"
 #include "ui/keylist/results/resultbar.h"
@@ -11,7 +12,7 @@ namespace etcdscope {
 QList<KeyCommand> KeyCommands::all(const StoreFeatures &features)
 {
     return findCommands() + viewCommands(features) + editCommands(features) + copyCommands(features) +
-           inspectCommands() + transferCommands() + tabCommands() + goCommands();
+           inspectCommands() + transferCommands() + tabCommands();
 }
 
 QString KeyCommands::needsRow(const KeyContext &context)
@@ -60,6 +61,40 @@ KeyCommand KeyCommands::extendToSearchResults(ResultAction action, KeyCommand co
     };
     command.run = [action, otherwise = command.run](const KeyContext &context) {
         context.targetsResults(action) ? context.navigator.actOnResults(action) : otherwise(context);
+    };
+    return command;
+}
+
+KeyCommand KeyCommands::openKeyFirst(KeyCommand command)
+{
+    const auto mustOpen = [](const KeyContext &context) {
+        return context.target.isKey() && !context.hasSeveral && !context.isOpenKey();
+    };
+    const auto runWhenRead = [whyNot = command.whyNot, run = command.run](const KeyContext &context) {
+        context.navigator.goToKey(context.target.bytes);
+        auto *const waiting = new QObject(&context.page);
+        const auto runIfRead = [context, whyNot, run, waiting] {
+            const KeyContext now = context.forRunning(false);
+            const bool isStillMeant = now.isOpenKey() && now.target.bytes == context.target.bytes;
+            if (isStillMeant && now.key.state() == OpenKey::State::Reading)
+                return;
+            now.key.disconnect(waiting);
+            waiting->deleteLater();
+            if (isStillMeant)
+                whyNot(now).isEmpty() ? run(now) : now.showStatus(whyNot(now));
+        };
+        context.navigator.turnToPanel();
+        QObject::connect(&context.key, &OpenKey::opened, waiting, runIfRead);
+        runIfRead();
+    };
+    command.whyNot = [mustOpen, otherwise = command.whyNot](const KeyContext &context) {
+        if (mustOpen(context))
+            return context.target.isGoing ? needsStoredRow(context) : QString();
+        // The open key of a hidden page is no target.
+        return context.isOnOtherPage() && !context.hasSeveral ? needsStoredKey(context) : otherwise(context);
+    };
+    command.run = [mustOpen, runWhenRead, otherwise = command.run](const KeyContext &context) {
+        mustOpen(context) ? runWhenRead(context) : otherwise(context);
     };
     return command;
 }

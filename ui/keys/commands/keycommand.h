@@ -20,6 +20,8 @@
 
 namespace etcdscope {
 
+class NewKeyPage;
+
 /// Describes one command of the Keys page. KeyCommandActions creates its action, its shortcut and its entries
 /// in the menus and the command palette.
 struct KeyCommand
@@ -27,8 +29,13 @@ struct KeyCommand
     /// Where the focus must be for the shortcut. With Window, the main window handles the shortcut itself.
     enum class Scope { View, Lists, Window };
     enum class Toggle { None, Off, OnAndRemembered };
-    /// Which rows the command accepts in a folder table's menu. OpensKey opens the row's key first.
-    enum class InTable { OneRow, AllRows, OpensKey, Unlisted };
+    /// What the command acts on. It is disabled, with the reason, while the user has selected anything else.
+    enum class Takes {
+        Nothing, ///< its context has no target
+        OneRow,
+        Rows,    ///< any number of them
+        OpenKey, ///< the key in the editor, while that is the target
+    };
 
     QByteArray id = {};
     QString text = {};  ///< translated, with mnemonic
@@ -39,7 +46,9 @@ struct KeyCommand
     ActionRegistry::Effect effect = ActionRegistry::Effect::Local;
     MenuSection section = MenuSection::Other;
     QList<CommandPlace> places = {};
-    InTable inTable = InTable::OneRow;
+    Takes takes = Takes::Nothing;
+    /// Whether it can run on another page without bringing the Keys page to the front.
+    bool staysOnPage = false;
     Toggle toggle = Toggle::None; ///< whether it is checkable, and its initial state
     /// Returns the checked state. Set it for a toggle whose state can also change without the action.
     std::function<bool(const KeyContext &)> isChecked = {};
@@ -50,6 +59,8 @@ struct KeyCommand
     std::function<QString(const KeyContext &)> whyNot = {};
     /// Null for a toggle whose widget connects to the action's toggled() signal instead.
     std::function<void(const KeyContext &)> run = {};
+    /// If set, this runs instead while the New Key form is shown.
+    void (NewKeyPage::*runInForm)() = nullptr;
 };
 
 /// The table of all commands of the Keys page. Each group of commands is a function in its own file.
@@ -64,7 +75,7 @@ public:
 private:
     using enum CommandPlace;
     using Effect = ActionRegistry::Effect;
-    using InTable = KeyCommand::InTable;
+    using Takes = KeyCommand::Takes;
     using Scope = KeyCommand::Scope;
     using Toggle = KeyCommand::Toggle;
 
@@ -75,7 +86,6 @@ private:
     static QList<KeyCommand> inspectCommands();
     static QList<KeyCommand> transferCommands();
     static QList<KeyCommand> tabCommands();
-    static QList<KeyCommand> goCommands();
 
     // Common values of KeyCommand::whyNot.
     static QString needsRow(const KeyContext &context);
@@ -90,6 +100,8 @@ private:
                                           Effect effect = Effect::Local);
     /// Returns `command`, changed to run `action` on the search results whenever those are the target.
     static KeyCommand extendToSearchResults(ResultAction action, KeyCommand command);
+    /// Returns `command`, changed to open its target first if that is one key and not open yet.
+    static KeyCommand openKeyFirst(KeyCommand command);
 };
 
 } // namespace etcdscope

@@ -3,16 +3,21 @@
 
 #include "core/edit/keyspace.h"
 #include "core/edit/openkey.h"
+#include "core/preferences/preferences.h"
 #include "ui/keyeditor/keypage.h"
 #include "ui/keylist/keybrowser.h"
 #include "ui/keylist/results/resultbar.h"
 #include "ui/keys/parts/keynavigator.h"
+#include "ui/keys/parts/keypanel.h"
 #include "ui/keys/parts/keytabs.h"
 #include "ui/widgets/glyphs.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/workspace/actionregistry.h"
 #include "ui/workspace/menusection.h"
+#include "ui/workspace/tablocation.h"
+#include "ui/workspace/workspacespec.h"
 
+#include <QAbstractItemView>
 #include <QAction>
 #include <QMenu>
 #include <QToolButton>
@@ -24,21 +29,20 @@ namespace etcdscope {
 
 namespace {
 
-void openKeyAndTrigger(const KeyContext &context, QAction &action)
+/// The New Key form, if it is on the screen and the command has a meaning for it; otherwise null.
+NewKeyPage *formFor(const KeyCommand &command, const KeyContext &context)
 {
-    context.navigator.goToKey(context.target.bytes);
-    auto *const waiting = new QObject(&context.page);
-    const auto triggerIfRead = [context, &action, waiting] {
-        const bool isStillOpen = context.key.key() == context.target.bytes;
-        if (isStillOpen && context.key.state() == OpenKey::State::Reading)
-            return;
-        context.key.disconnect(waiting);
-        waiting->deleteLater();
-        if (isStillOpen)
-            action.isEnabled() ? action.trigger() : context.showStatus(ActionRegistry::reasonOf(&action));
-    };
-    QObject::connect(&context.key, &OpenKey::opened, waiting, triggerIfRead);
-    triggerIfRead();
+    NewKeyPage *const form = command.runInForm ? context.panel.shownForm() : nullptr;
+    return form && context.navigator.tab().shows(*form) ? form : nullptr;
+}
+
+KeyContext withoutTarget(KeyContext context)
+{
+    context.target = {};
+    context.hasSeveral = false;
+    context.rows = {};
+    context.selection = {};
+    return context;
 }
 
 QMenu *newContextMenu(const char *name, QWidget *parent)
@@ -52,12 +56,14 @@ QMenu *newContextMenu(const char *name, QWidget *parent)
 } // namespace
 
 KeyCommandActions::KeyCommandActions(QWidget &view, QWidget &lists, const StoreFeatures &features,
-                                     ActionRegistry &registry)
+                                     const TabContext &tab)
     : QObject(&view)
+    , m_view(view)
+    , m_tab(tab.location)
 {
     const QList<KeyCommand> commands = KeyCommands::all(features);
     for (const KeyCommand &command : commands) {
-        QAction *const action = registry.add(
+        QAction *const action = tab.actions.add(
             command.scope == KeyCommand::Scope::Lists ? &lists : &view,
             {.id = command.id,
              .text = command.text,
@@ -68,7 +74,8 @@ KeyCommandActions::KeyCommandActions(QWidget &view, QWidget &lists, const StoreF
                                                                    : Qt::WidgetWithChildrenShortcut,
              .section = command.section,
              .isRare = !command.places.contains(CommandPlace::MenuBar),
-             .terms = command.terms.split(QLatin1String(", "), Qt::SkipEmptyParts)});
+             .terms = command.terms.split(QLatin1String(", "), Qt::SkipEmptyParts),
+             .onOtherPages = ActionRegistry::OnOtherPages::Decides});
         if (command.icon)
             action->setIcon(glyphIcon(*command.icon));
         action->setCheckable(command.toggle != KeyCommand::Toggle::None);
@@ -76,20 +83,18 @@ KeyCommandActions::KeyCommandActions(QWidget &view, QWidget &lists, const StoreF
             action->setChecked(true);
             action->setProperty("remembered", true);
         }
-        connect(action, &QAction::triggered, this, [this, run = command.run](bool isChecked) {
-            if (run && m_context)
-                run(m_context->forRunning(isChecked));
-        });
+        connect(action, &QAction::triggered, this,
+                [this, index = m_items.size()](bool isChecked) { run(m_items[index].command, isChecked); });
         m_items.push_back({command, action});
     }
-    connect(&registry, &ActionRegistry::aboutToBeListed, this, &KeyCommandActions::updateActions);
+    connect(&tab.actions, &ActionRegistry::aboutToBeListed, this, &KeyCommandActions::updateActions);
 }
 
 void KeyCommandActions::bind(const KeyContext &context)
 {
     m_context.emplace(context);
     connect(&context.navigator, &KeyNavigator::targetChanged, this, &KeyCommandActions::updateActions);
-    connect(&context.navigator, &KeyNavigator::historyChanged, this, &KeyCommandActions::updateActions);
+    connect(&context.keys().preferences(), &Preferences::changed, this, &KeyCommandActions::updateActions);
     connect(&context.key, &OpenKey::opened, this, &KeyCommandActions::updateActions);
     connect(&context.key, &OpenKey::factsChanged, this, &KeyCommandActions::updateActions);
     connect(&context.page, &KeyPage::refusalsChanged, this, &KeyCommandActions::updateActions);
@@ -100,15 +105,74 @@ void KeyCommandActions::bind(const KeyContext &context)
     updateActions();
 }
 
+QString KeyCommandActions::whyNot(const KeyCommand &command, const KeyContext &context)
+{
+    using enum KeyCommand::Takes;
+    if (command.takes == Nothing)
+        return command.whyNot ? command.whyNot(withoutTarget(context)) : QString();
+    if (formFor(command, context))
+        return {};
+    if (command.takes == OpenKey && context.isOnOtherPage())
+        return KeyCommands::tr("Open the key on the Keys page first.");
+    if (!context.refusal.isEmpty())
+        return context.refusal;
+    if (command.takes != Rows && context.hasSeveral)
+        return KeyCommands::tr("Select one row.");
+    if (command.takes == OpenKey && !context.isOpenKey() && !context.key.key().isEmpty())
+        return KeyCommands::tr("Open a key first.");
+    return command.whyNot ? command.whyNot(context) : QString();
+}
+
+void KeyCommandActions::run(const KeyCommand &command, bool isChecked)
+{
+    if (!m_context)
+        return;
+    const KeyContext context = m_context->forRunning(isChecked);
+    if (const QString reason = whyNot(command, context); !reason.isEmpty())
+        return context.showStatus(reason);
+    if (NewKeyPage *const form = formFor(command, context))
+        return (form->*command.runInForm)();
+    const bool hasTarget = command.takes != KeyCommand::Takes::Nothing;
+    if (context.isOnOtherPage() && !command.staysOnPage) {
+        emit m_tab.revealRequested(&m_view);
+        // The page must not highlight another key behind the command's sheet.
+        if (hasTarget && !context.rows.isEmpty())
+            context.navigator.goToKey(context.hasSeveral ? QByteArray() : context.target.bytes);
+    }
+    if (command.run)
+        command.run(hasTarget ? context : withoutTarget(context));
+}
+
+bool KeyCommandActions::runShortcut(const QKeySequence &keys, const QWidget *focus)
+{
+    const auto item = std::ranges::find(m_items, keys, [](const Item &one) { return one.command.shortcut; });
+    if (item == m_items.end() || !m_context || item->command.scope == KeyCommand::Scope::Window)
+        return false;
+    const KeyContext context = m_context->forChecking();
+    QString reason = ActionRegistry::reasonOf(item->action);
+    if (item->command.scope == KeyCommand::Scope::Lists) {
+        // Delete in an editor must not reach the rows, nor Delete in a table without a selection its folder.
+        if (!qobject_cast<const QAbstractItemView *>(focus) ||
+            item->command.takes == KeyCommand::Takes::Nothing)
+            return false;
+        if (context.source != CommandTarget::Source::Table &&
+            (!context.isOnOtherPage() || context.target.bytes.isEmpty()))
+            reason = context.refusal.isEmpty() ? KeyCommands::tr("No key is selected in this list.")
+                                               : context.refusal;
+    }
+    reason.isEmpty() ? item->action->trigger() : context.showStatus(reason);
+    return true;
+}
+
 void KeyCommandActions::updateActions()
 {
     if (!m_context)
         return;
     const KeyContext context = m_context->forChecking();
     for (Item &item : m_items) {
-        const QString whyNot = item.command.whyNot ? item.command.whyNot(context) : QString();
-        if (std::exchange(item.whyNot, whyNot) != whyNot)
-            ActionRegistry::setUnavailable(item.action, whyNot);
+        const QString reason = whyNot(item.command, context);
+        if (std::exchange(item.whyNot, reason) != reason)
+            ActionRegistry::setUnavailable(item.action, reason);
         if (item.command.isChecked)
             item.action->setChecked(item.command.isChecked(context));
     }
@@ -116,6 +180,8 @@ void KeyCommandActions::updateActions()
 
 QList<QAction *> KeyCommandActions::actionsAt(CommandPlace place) const
 {
+    if (place == CommandPlace::Back || place == CommandPlace::Forward)
+        return {place == CommandPlace::Back ? m_tab.backAction() : m_tab.forwardAction()};
     QList<QAction *> actions;
     for (const Item &item : m_items) {
         if (item.command.places.contains(place))
@@ -126,64 +192,32 @@ QList<QAction *> KeyCommandActions::actionsAt(CommandPlace place) const
 
 void KeyCommandActions::addToKeyMenu(QAction &action, const std::function<bool(const KeyContext &)> &isListed)
 {
-    m_pageItems.push_back({{.places = {CommandPlace::KeyMenuUnderMore},
-                            .inTable = KeyCommand::InTable::Unlisted,
-                            .isListed = isListed},
-                           &action});
+    m_pageItems.push_back({{.places = {CommandPlace::KeyMenuUnderMore}, .isListed = isListed}, &action});
 }
 
-void KeyCommandActions::fillKeyMenu(QMenu &menu, const QList<KeyTarget> &tableRows) const
+void KeyCommandActions::fillKeyMenu(QMenu &menu) const
 {
     if (!m_context)
         return;
-    const bool isForTable = !tableRows.isEmpty();
-    const KeyContext context = isForTable ? m_context->withTableRows(tableRows) : m_context->forChecking();
+    const KeyContext context = m_context->forChecking();
     QList<MenuEntry> entries;
     const auto addIfListed = [&](const Item &item) {
         const KeyCommand &command = item.command;
         const bool isUnderMore = command.places.contains(CommandPlace::KeyMenuUnderMore);
         if (!isUnderMore && !command.places.contains(CommandPlace::KeyMenu))
             return;
-        if (isForTable && command.inTable == KeyCommand::InTable::Unlisted)
-            return;
         if (ActionRegistry::isApplicable(item.action) && (!command.isListed || command.isListed(context)))
-            entries += MenuEntry{isForTable ? makeTableAction(item, context, menu) : item.action,
-                                 isUnderMore ? MenuSection::MoreKeys : command.section};
+            entries += MenuEntry{item.action, isUnderMore ? MenuSection::MoreKeys : command.section};
     };
     std::ranges::for_each(m_items, addIfListed);
     std::ranges::for_each(m_pageItems, addIfListed);
     fillMenuWithEntries(menu, entries);
 }
 
-/// Creates an action that targets rows of a folder's table. The view's own action targets the folder.
-QAction *KeyCommandActions::makeTableAction(const Item &item, const KeyContext &context, QMenu &menu) const
-{
-    const KeyCommand &command = item.command;
-    const bool opensKey = command.inTable == KeyCommand::InTable::OpensKey && context.target.isKey();
-    QString reason = ActionRegistry::writeRefusalOf(item.action);
-    if (reason.isEmpty() && context.hasSeveral && command.inTable != KeyCommand::InTable::AllRows)
-        reason = KeyCommands::tr("Select one row.");
-    if (reason.isEmpty() && !opensKey && command.whyNot)
-        reason = command.whyNot(context);
-    auto *const action = new QAction(item.action->icon(), command.text, &menu);
-    action->setEnabled(reason.isEmpty());
-    action->setToolTip(plainToolTip(reason));
-    action->setCheckable(item.action->isCheckable());
-    action->setChecked(command.isChecked && command.isChecked(context));
-    connect(action, &QAction::triggered, this,
-            [this, item, opensKey, rows = context.tableRows](bool isChecked) {
-                if (!m_context)
-                    return;
-                const KeyContext running = m_context->forRunning(isChecked).withTableRows(rows);
-                opensKey ? openKeyAndTrigger(running, *item.action) : item.command.run(running);
-            });
-    return action;
-}
-
 QMenu *KeyCommandActions::makeKeyMenu(QWidget *parent) const
 {
     QMenu *const menu = newContextMenu("keyMenu", parent);
-    fillKeyMenu(*menu, {});
+    fillKeyMenu(*menu);
     return menu;
 }
 

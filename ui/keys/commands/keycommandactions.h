@@ -15,6 +15,9 @@
 
 namespace etcdscope {
 
+class TabLocation;
+struct TabContext;
+
 /// Creates one QAction for each of KeyCommands::all(), runs the commands, and enables each action according
 /// to its KeyCommand::whyNot. The view owns this object.
 class KeyCommandActions final : public QObject, public CommandPlaces
@@ -32,7 +35,7 @@ public:
 
     /// `view` or `lists` owns each action, depending on its KeyCommand::Scope. The actions do nothing until
     /// bind(), which is a separate step because the widgets in the KeyContext are built from the actions.
-    KeyCommandActions(QWidget &view, QWidget &lists, const StoreFeatures &features, ActionRegistry &registry);
+    KeyCommandActions(QWidget &view, QWidget &lists, const StoreFeatures &features, const TabContext &tab);
 
     void bind(const KeyContext &context);
     /// Call this before a part of the context is destroyed.
@@ -40,18 +43,24 @@ public:
 
     [[nodiscard]] const std::vector<Item> &items() const { return m_items; }
     [[nodiscard]] QList<QAction *> actionsAt(CommandPlace place) const override;
-    void fillKeyMenu(QMenu &menu, const QList<KeyTarget> &tableRows) const override;
+    void fillKeyMenu(QMenu &menu) const override;
     [[nodiscard]] QToolButton *makeMenuButton(QWidget *parent) const override;
     /// Creates the context menu of the current target. The menu deletes itself when it closes.
     [[nodiscard]] QMenu *makeKeyMenu(QWidget *parent) const;
     /// Lists an action that is not a KeyCommand under More in the key menu, whenever `isListed` is true.
     void addToKeyMenu(QAction &action, const std::function<bool(const KeyContext &)> &isListed);
     [[nodiscard]] QMenu *makeEmptySpaceMenu(QWidget *parent) const;
+    /// Takes keys that no widget has used, because the focus is outside the Scope of their command, such as
+    /// on another page. Runs that command, or says why it cannot. Returns false if they mean no command.
+    bool runShortcut(const QKeySequence &keys, const QWidget *focus);
 
 private:
-    [[nodiscard]] QAction *makeTableAction(const Item &item, const KeyContext &context, QMenu &menu) const;
+    [[nodiscard]] static QString whyNot(const KeyCommand &command, const KeyContext &context);
+    void run(const KeyCommand &command, bool isChecked);
     void updateActions();
 
+    QWidget &m_view;
+    TabLocation &m_tab;
     std::vector<Item> m_items;
     std::vector<Item> m_pageItems; // the actions from addToKeyMenu()
     std::optional<KeyContext> m_context;

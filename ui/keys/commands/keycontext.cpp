@@ -2,9 +2,11 @@
 #include "ui/keys/commands/keycontext.h"
 
 #include "core/edit/keyspace.h"
+#include "core/edit/openkey.h"
 #include "core/session/link.h"
 #include "ui/keyeditor/keypage.h"
 #include "ui/keys/parts/keynavigator.h"
+#include "ui/keys/parts/keypanel.h"
 #include "ui/workspace/workspace.h"
 
 namespace etcdscope {
@@ -12,8 +14,11 @@ namespace etcdscope {
 KeyContext KeyContext::forChecking() const
 {
     KeyContext context = *this;
-    context.target = navigator.currentTarget();
-    context.hasSeveral = navigator.hasSeveralRowsSelected();
+    const CommandTarget now(navigator);
+    context.source = now.source();
+    context.target = now.row();
+    context.hasSeveral = now.hasSeveral();
+    context.refusal = now.refusal();
     return context;
 }
 
@@ -21,16 +26,10 @@ KeyContext KeyContext::forRunning(bool checked) const
 {
     page.flush();
     KeyContext context = forChecking();
+    const CommandTarget now(navigator);
+    context.rows = now.rows(CommandTarget::maxRows);
+    context.selection = now.keys();
     context.isChecked = checked;
-    return context;
-}
-
-KeyContext KeyContext::withTableRows(const QList<KeyTarget> &rows) const
-{
-    KeyContext context = *this;
-    context.tableRows = rows;
-    context.target = rows.first();
-    context.hasSeveral = rows.size() > 1;
     return context;
 }
 
@@ -49,15 +48,22 @@ char KeyContext::separator() const
     return keys().index().separator();
 }
 
-SelectedKeys KeyContext::selection() const
+bool KeyContext::isOpenKey() const
 {
-    return tableRows.isEmpty() ? navigator.selection()
-                               : within(selectionOf(target, separator()), keys().feed().ranges());
+    return !isOnOtherPage() && !hasSeveral && target.isKey() && target.bytes == key.key() &&
+           !panel.shownForm();
+}
+
+QByteArray KeyContext::folder() const
+{
+    if (target.isDirectory())
+        return target.bytes;
+    return source == CommandTarget::Source::Table ? navigator.location().name : QByteArray();
 }
 
 bool KeyContext::targetsResults(ResultAction action) const
 {
-    return tableRows.isEmpty() && navigator.targetsResults(action);
+    return !isOnOtherPage() && CommandTarget(navigator).isResultsFor(action);
 }
 
 void KeyContext::showStatus(const QString &text) const

@@ -3,6 +3,7 @@
 
 #include "core/store/keystore.h"
 #include "ui/keylist/results/resultscope.h"
+#include "ui/keys/parts/commandtarget.h"
 #include "ui/keytree/keytarget.h"
 #include "ui/keytree/selectedkeys.h"
 #include "ui/text/destination.h"
@@ -46,22 +47,30 @@ struct KeyContext
     ExternalEditor &external;
     ReplaceLauncher &replace;
 
+    // The CommandTarget. It stays as it is when the command turns to the Keys page.
+    CommandTarget::Source source = CommandTarget::Source::Panel;
     KeyTarget target = {};
-    bool hasSeveral = false;         ///< several rows are selected; `target` is one of them
-    bool isChecked = false;          ///< the new state of a toggle that is run
-    QList<KeyTarget> tableRows = {}; ///< set if the command comes from these table rows' menu
+    bool hasSeveral = false; ///< several rows are selected; `target` is one of them
+    QString refusal = {};
+
+    // These are set only for KeyCommand::run.
+    QList<KeyTarget> rows = {}; ///< at most CommandTarget::maxRows
+    SelectedKeys selection = {};
+    bool isChecked = false; ///< the new state of a toggle
 
     /// Returns a copy with the current target, for KeyCommand::whyNot. It has no side effects.
     [[nodiscard]] KeyContext forChecking() const;
     /// Returns a copy for KeyCommand::run, after flushing the editor's pending keystrokes to the draft.
     [[nodiscard]] KeyContext forRunning(bool checked) const;
-    /// The same context, with these rows of a table in place of the target and the selection.
-    [[nodiscard]] KeyContext withTableRows(const QList<KeyTarget> &rows) const;
 
     [[nodiscard]] KeySpace &keys() const;
     [[nodiscard]] StoreFeatures features() const;
     [[nodiscard]] char separator() const;
-    [[nodiscard]] SelectedKeys selection() const;
+    [[nodiscard]] bool isOnOtherPage() const { return source == CommandTarget::Source::OtherPage; }
+    /// Whether the target is the open key and nothing else, so that its editor is meant.
+    [[nodiscard]] bool isOpenKey() const;
+    /// The target if that is a folder, or else the folder whose table has the target; empty otherwise.
+    [[nodiscard]] QByteArray folder() const;
     [[nodiscard]] bool targetsResults(ResultAction action) const;
     void showStatus(const QString &text) const;
     void navigateTo(const Destination &destination) const;

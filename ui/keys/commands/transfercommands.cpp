@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/session/link.h"
 #include "ui/keyeditor/keypage.h"
+#include "ui/keyeditor/newkeypage.h"
 #include "ui/keys/commands/keycommand.h"
 #include "ui/keys/commands/keycontext.h"
 #include "ui/keys/parts/keypanel.h"
@@ -16,8 +17,7 @@ namespace {
 void startTransfer(const KeyContext &context, TransferRequest::Kind kind)
 {
     const auto request = std::make_shared<TransferRequest>(TransferRequest{kind, &context.keys()});
-    const SelectedKeys selected =
-        kind == TransferRequest::Kind::Import ? SelectedKeys() : context.selection();
+    const SelectedKeys &selected = context.selection;
     if (selected.only.isDirectory()) {
         request->prefix = selected.only.bytes;
     } else if (!selected.parts.empty()) {
@@ -33,25 +33,27 @@ QList<KeyCommand> KeyCommands::transferCommands()
 {
     using Kind = TransferRequest::Kind;
     return {
-        {.id = "keys.loadFile",
-         .text = tr("&Load Value from File…"),
-         .section = MenuSection::MoreFiles,
-         .places = {MenuBar, KeyMenu},
-         .inTable = InTable::OpensKey,
-         .whyNot = [](const KeyContext &c) { return c.page.refusals().load; },
-         .run = [](const KeyContext &c) { c.page.loadFile(); }},
-        {.id = "keys.saveFile",
-         .text = tr("Save Value to &File…"),
-         .section = MenuSection::MoreFiles,
-         .places = {MenuBar, KeyMenu, SaveFile},
-         .inTable = InTable::OpensKey,
-         .whyNot = needsEditor,
-         .run = [](const KeyContext &c) { c.page.saveFile(); }},
+        openKeyFirst({.id = "keys.loadFile",
+                      .text = tr("&Load Value from File…"),
+                      .section = MenuSection::MoreFiles,
+                      .places = {MenuBar, KeyMenu},
+                      .takes = Takes::OneRow,
+                      .whyNot = [](const KeyContext &c) { return c.page.refusals().load; },
+                      .run = [](const KeyContext &c) { c.page.loadFile(); },
+                      .runInForm = &NewKeyPage::loadFile}),
+        openKeyFirst({.id = "keys.saveFile",
+                      .text = tr("Save Value to &File…"),
+                      .section = MenuSection::MoreFiles,
+                      .places = {MenuBar, KeyMenu, SaveFile},
+                      .takes = Takes::OneRow,
+                      .whyNot = needsEditor,
+                      .run = [](const KeyContext &c) { c.page.saveFile(); }}),
         {.id = "keys.import",
          .text = tr("&Import…"),
          .effect = Effect::Reads,
          .section = MenuSection::Transfer,
          .places = {MenuBar, ListMenu},
+         .staysOnPage = true,
          .run = [](const KeyContext &c) { startTransfer(c, Kind::Import); }},
         extendToSearchResults(ResultAction::Export,
                               {.id = "keys.export",
@@ -60,9 +62,12 @@ QList<KeyCommand> KeyCommands::transferCommands()
                                .effect = Effect::Reads,
                                .section = MenuSection::Transfer,
                                .places = {MenuBar, KeyMenuUnderMore, ListMenu, FolderMenu},
+                               .takes = Takes::Rows,
+                               .staysOnPage = true,
                                .run =
                                    [](const KeyContext &c) {
-                                       if (!c.tableRows.isEmpty() || !c.panel.exportTableMatches())
+                                       if (c.source == CommandTarget::Source::Table ||
+                                           !c.panel.exportTableMatches())
                                            startTransfer(c, Kind::Export);
                                    }}),
         extendToSearchResults(ResultAction::CopyTo,
@@ -72,6 +77,8 @@ QList<KeyCommand> KeyCommands::transferCommands()
                                .effect = Effect::Reads,
                                .section = MenuSection::MoreKeys,
                                .places = {MenuBar, KeyMenu},
+                               .takes = Takes::Rows,
+                               .staysOnPage = true,
                                .run = [](const KeyContext &c) { startTransfer(c, Kind::CopyTo); }}),
         extendToSearchResults(ResultAction::Compare,
                               {.id = "keys.differences",
@@ -80,6 +87,8 @@ QList<KeyCommand> KeyCommands::transferCommands()
                                .effect = Effect::Reads,
                                .section = MenuSection::MoreKeys,
                                .places = {MenuBar, KeyMenu},
+                               .takes = Takes::Rows,
+                               .staysOnPage = true,
                                .run = [](const KeyContext &c) { startTransfer(c, Kind::Compare); }}),
     };
 }

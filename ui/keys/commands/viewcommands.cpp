@@ -21,14 +21,14 @@ namespace etcdscope {
 
 namespace {
 
-QString needsFolder(const KeyContext &context)
+bool isFolderInTree(const KeyContext &context)
 {
-    return context.target.isDirectory() ? QString() : KeyCommands::tr("Select a folder first.");
+    return context.target.isDirectory() && context.source == CommandTarget::Source::List;
 }
 
-bool isFolderTarget(const KeyContext &context)
+QString needsFolder(const KeyContext &context)
 {
-    return context.target.isDirectory();
+    return isFolderInTree(context) ? QString() : KeyCommands::tr("Select a folder in the tree first.");
 }
 
 /// Returns a command that shows or hides a column of the tree. `exists` is false if the API lacks the column.
@@ -81,6 +81,7 @@ QList<KeyCommand> KeyCommands::viewCommands(const StoreFeatures &features)
          .text = tr("Schema and Key Pattern…"),
          .terms = tr("protobuf, FlatBuffers, format of values"),
          .section = MenuSection::KeyList,
+         .takes = Takes::OpenKey,
          .whyNot = needsEditor,
          .run = [](const KeyContext &c) { c.page.editFormat(); }},
         {.id = "keys.values",
@@ -106,8 +107,8 @@ QList<KeyCommand> KeyCommands::viewCommands(const StoreFeatures &features)
          .scope = Scope::Lists,
          .section = MenuSection::MoreFolders,
          .places = {KeyMenu, ListMenu},
-         .inTable = InTable::Unlisted,
-         .isListed = isFolderTarget,
+         .takes = Takes::OneRow,
+         .isListed = isFolderInTree,
          .whyNot = needsFolder,
          .run =
              [](const KeyContext &c) {
@@ -119,8 +120,8 @@ QList<KeyCommand> KeyCommands::viewCommands(const StoreFeatures &features)
          .scope = Scope::Lists,
          .section = MenuSection::MoreFolders,
          .places = {KeyMenu},
-         .inTable = InTable::Unlisted,
-         .isListed = isFolderTarget,
+         .takes = Takes::OneRow,
+         .isListed = isFolderInTree,
          .whyNot = needsFolder,
          .run = [](const KeyContext &c) { c.browser.tree().collapseAllBelow(); }},
         {.id = "keys.collapseAll",
@@ -176,6 +177,7 @@ QList<KeyCommand> KeyCommands::viewCommands(const StoreFeatures &features)
                                .shortcut = digit <= Qt::Key_9 ? QKeySequence(Qt::ALT | Qt::Key(digit))
                                                               : QKeySequence(),
                                .section = MenuSection::Viewers,
+                               .takes = Takes::OpenKey,
                                .run = [id = viewer.id](const KeyContext &c) {
                                    c.navigator.turnToPanel().page().editor().chooseViewer(id);
                                }};

@@ -10,9 +10,11 @@
 #include "ui/keys/parts/directorypage.h"
 #include "ui/query/queryfield.h"
 #include "ui/tables/apppanel.h"
+#include "ui/tables/rowmodel.h"
 #include "ui/tables/tableactions.h"
 #include "ui/tables/tablepanel.h"
 #include "ui/tables/tabletools.h"
+#include "ui/tables/tableview.h"
 #include "ui/text/format.h"
 #include "ui/text/revisiontext.h"
 #include "ui/widgets/cutlabel.h"
@@ -63,6 +65,12 @@ FolderPage::FolderPage(KeySpace &keys, const CommandPlaces &actions, WriteTarget
         m_directory = new DirectoryPage(keys, actions, target, this);
     buildLayout(actions, recognizeApps);
     connect(&m_table->table(), &FolderTable::changed, this, &FolderPage::refresh);
+    for (const TableView *const view : {&m_table->view(), &m_app->view()}) {
+        connect(view->selectionModel(), &QItemSelectionModel::selectionChanged, this,
+                &FolderPage::selectionChanged);
+        connect(view->model(), &QAbstractItemModel::modelReset, this, &FolderPage::selectionChanged,
+                Qt::QueuedConnection);
+    }
     connect(m_app, &AppPanel::titleChanged, this, &FolderPage::chooseView);
     connect(m_views, &QButtonGroup::idClicked, this, [this](int id) {
         m_keys.preferences().setTableChoice(m_title->key(), "showsKeys", id == 1 ? true : QVariant());
@@ -88,15 +96,7 @@ void FolderPage::buildLayout(const CommandPlaces &actions, QAction *recognizeApp
         QStringLiteral("folderMore"), tr("Table actions"),
         rows.all() + actions.actionsAt(CommandPlace::FolderMenu) + QList{m_recognize, recognizeApps}, this);
     m_directoryMenu = actions.makeMenuButton(this);
-    connect(&rows, &TableActions::menuOpening, this,
-            [&actions](QMenu &menu, const QList<const TableRow *> &selected) {
-                QList<KeyTarget> targets;
-                for (const TableRow *const row : selected)
-                    targets +=
-                        KeyTarget{.kind = row->isFolder() ? KeyTarget::Kind::Directory : KeyTarget::Kind::Key,
-                                  .bytes = row->entry.key};
-                actions.fillKeyMenu(menu, targets);
-            });
+    connect(&rows, &TableActions::menuOpening, this, [&actions](QMenu &menu) { actions.fillKeyMenu(menu); });
     m_app->hideHeader();
     QHBoxLayout &head = m_head->parts();
     head.addWidget(&m_table->tools(), 1);
@@ -215,6 +215,39 @@ void FolderPage::chooseView()
         part->hide();
     }
     m_footer->setVisible(!showsApp || m_isExplicit);
+    emit selectionChanged();
+}
+
+TableView &FolderPage::shownTable() const
+{
+    return m_app->isHidden() ? m_table->view() : m_app->view();
+}
+
+QList<KeyTarget> FolderPage::selectedRows(qsizetype limit) const
+{
+    const RowModel &model = shownTable().rows();
+    QList<KeyTarget> rows;
+    for (const int place : shownTable().selectedPlaces()) {
+        if (rows.size() == limit)
+            break;
+        rows += KeyTarget{.kind = model.isFolderAt(place) ? KeyTarget::Kind::Directory : KeyTarget::Kind::Key,
+                          .bytes = model.keyAt(place)};
+    }
+    return rows;
+}
+
+qint64 FolderPage::selectedRowCount() const
+{
+    qint64 count = 0;
+    for (const QItemSelectionRange &range : shownTable().selectionModel()->selection())
+        count += range.isValid() ? range.height() : 0;
+    return count;
+}
+
+void FolderPage::clearSelection()
+{
+    m_table->view().clearSelection();
+    m_app->view().clearSelection();
 }
 
 int FolderPage::unstagedCellCount() const

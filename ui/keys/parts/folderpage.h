@@ -24,6 +24,7 @@ class FrameRow;
 class KeyLabel;
 class MenuButton;
 class TablePanel;
+class TableView;
 class WriteTarget;
 struct TableColumn;
 
@@ -49,6 +50,10 @@ public:
     void leave();
     [[nodiscard]] TablePanel &table() const { return *m_table; }
     [[nodiscard]] AppPanel &app() const { return *m_app; }
+    /// The selected rows of the table that is shown, in its order; no more than `limit`.
+    [[nodiscard]] QList<KeyTarget> selectedRows(qsizetype limit) const;
+    [[nodiscard]] qint64 selectedRowCount() const;
+    void clearSelection();
     /// The number of cell edits in both tables that are not staged yet.
     [[nodiscard]] int unstagedCellCount() const;
     void focusFilter();
@@ -60,6 +65,8 @@ public:
 signals:
     /// Escape: back to the list.
     void left();
+    /// selectedRows() may have changed.
+    void selectionChanged();
     /// The user has clicked a folder in the path.
     void folderRequested(const QByteArray &prefix);
     /// The user has turned the table to another slot, by the menu or by the link of an index.
@@ -74,6 +81,7 @@ private:
     void present(const TableScope &scope, bool isExplicit);
     void fillSlots(QMenu &menu);
     void chooseView();
+    [[nodiscard]] TableView &shownTable() const;
     [[nodiscard]] QByteArray appRoot() const;
     void refresh();
 

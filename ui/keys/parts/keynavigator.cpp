@@ -11,17 +11,19 @@
 #include "ui/keyeditor/newkeypage.h"
 #include "ui/keylist/keybrowser.h"
 #include "ui/keylist/results/resultbar.h"
-#include "ui/keylist/results/resulttable.h"
 #include "ui/keylist/search/searchbar.h"
+#include "ui/keys/parts/commandtarget.h"
+#include "ui/keys/parts/folderpage.h"
 #include "ui/keys/parts/foldersorter.h"
 #include "ui/keys/parts/keypanel.h"
 #include "ui/keys/parts/keytabs.h"
 #include "ui/keytree/keytreeview.h"
 #include "ui/widgets/listandpage.h"
+#include "ui/workspace/tablocation.h"
 #include "ui/workspace/workspace.h"
 
 #include <QAbstractItemView>
-#include <QGuiApplication>
+#include <QApplication>
 #include <QScopedValueRollback>
 
 #include <chrono>
@@ -30,9 +32,23 @@
 
 namespace etcdscope {
 
-KeyNavigator::KeyNavigator(OpenKey &key, KeyBrowser &browser, KeyPanel &panel, KeyTabs &tabs,
-                           ListAndPage &parts, QObject *parent)
+namespace {
+
+Location locationOfRow(const KeyTarget &row, const QueryText &query = {})
+{
+    if (row.bytes.isEmpty())
+        return {.query = query};
+    return {.kind = row.isKey() ? Location::Kind::Key : Location::Kind::Folder,
+            .name = row.bytes,
+            .query = query};
+}
+
+} // namespace
+
+KeyNavigator::KeyNavigator(TabLocation &tab, OpenKey &key, KeyBrowser &browser, KeyPanel &panel,
+                           KeyTabs &tabs, ListAndPage &parts, QObject *parent)
     : QObject(parent)
+    , m_tab(tab)
     , m_key(key)
     , m_keys(key.keys())
     , m_browser(browser)
@@ -41,9 +57,10 @@ KeyNavigator::KeyNavigator(OpenKey &key, KeyBrowser &browser, KeyPanel &panel, K
     , m_parts(parts)
 {
     connect(&parts, &ListAndPage::coversListChanged, this, [this] {
-        m_history.setListHiddenByPanel(m_parts.coversList());
+        m_tab.recordMove(Arrival::Redirect);
         updateSelection();
     });
+    connect(&tab, &TabLocation::targetChanged, this, &KeyNavigator::targetChanged);
     connectList();
     connectPanel();
     connectTabs();
@@ -65,30 +82,39 @@ void KeyNavigator::connectList()
     connect(&m_browser, &KeyBrowser::newKeyRequested, this,
             [this] { startNewKey(m_keys.feed().ranges().hull().begin); });
     connect(&m_browser, &KeyBrowser::resultsRequested, this, &KeyNavigator::actOnResults);
-    connect(&m_browser.search(), &SearchBar::changed, this, [this] {
-        if (m_browser.search().isActive())
-            addSearchToHistory();
-        else // the search ended; wait until the tree has reported its current row, then record the location
-            QMetaObject::invokeMethod(this, &KeyNavigator::addSearchToHistory, Qt::QueuedConnection);
+    connect(&m_browser.search(), &SearchBar::changed, this, &KeyNavigator::addSearchToHistory);
+    // Selected rows of a table win over their folder, so they must end when the user returns to the folder.
+    connect(qApp, &QApplication::focusChanged, this, [this](const QWidget *, const QWidget *now) {
+        if (m_panel.hasFolderPage() && m_browser.lists()->isAncestorOf(now))
+            m_panel.folderPage().clearSelection();
     });
 }
 
 void KeyNavigator::connectPanel()
 {
     connect(&m_panel, &KeyPanel::left, this, &KeyNavigator::focusList);
-    connect(&m_panel.page(), &KeyPage::left, this,
-            [this] { location().origin == Location::Origin::Table ? goBack() : focusList(); });
-    connect(&m_panel, &KeyPanel::sheetLeft, this, [this] {
-        turnToList();
-        showInPanel();
-        focusList();
+    connect(&m_panel.page(), &KeyPage::left, this, [this] {
+        m_location.origin == Location::Origin::Table ? m_tab.backAction()->trigger() : focusList();
+    });
+    connect(&m_panel.page(), &KeyPage::resolvingChanged, this,
+            [this] { m_tab.recordMove(Arrival::Redirect); });
+    connect(&m_panel, &KeyPanel::sheetLeft, this, &KeyNavigator::leaveSheet);
+    connect(&m_panel, &KeyPanel::tableSelectionChanged, this, &KeyNavigator::targetChanged);
+    connect(&m_panel, &KeyPanel::frontChanged, this, [this] {
+        if (m_isShowing)
+            return;
+        if (QWidget *const tool = m_panel.shownTool(); tool != m_location.tool) {
+            m_location.tool = tool;
+            m_tab.recordMove(tool ? Arrival::Choice : Arrival::Redirect);
+        }
+        emit targetChanged();
     });
     connect(&m_panel, &KeyPanel::newKeyRequested, this,
             [this](const QByteArray &name) { startNewKey(name); });
     connect(&m_panel, &KeyPanel::folderRequested, this, &KeyNavigator::goToFolder);
     connect(&m_panel, &KeyPanel::slotChosen, this, [this](const QByteArray &slot) { showTable(slot, true); });
     connect(&m_panel, &KeyPanel::tableRowOpened, this, [this](const KeyTarget &row) {
-        Location opened = row.isKey() ? locationOfKey(row.bytes) : Location::ofRow(row);
+        Location opened = locationOfRow(row.isKey() ? rowOfName(row.bytes) : row);
         opened.origin = Location::Origin::Table;
         goTo(opened);
         m_panel.focusValue();
@@ -109,15 +135,18 @@ void KeyNavigator::connectTabs()
             m_panel.page().focusValue();
     });
     connect(&m_tabs, &KeyTabs::openKeyRenamed, this, [this](const QByteArray &key) {
-        m_history.visit({.kind = Location::Kind::Key, .name = key, .query = listedQuery()},
-                        Arrival::Redirect);
+        setLocation({.kind = Location::Kind::Key,
+                     .name = key,
+                     .query = m_browser.listedQuery(),
+                     .tool = m_location.tool},
+                    Arrival::Redirect);
         showInList();
     });
     connect(&m_tabs, &KeyTabs::lastTabClosed, this, [this] {
-        m_isMovingList = true; // focusing a list makes its first row current; do not open that row
+        m_isShowing = true; // focusing a list makes its first row current; do not open that row
         focusList();
-        m_isMovingList = false;
-        goTo({.query = listedQuery()});
+        m_isShowing = false;
+        goTo({.query = m_browser.listedQuery()});
     });
     connect(&m_browser.tree(), &KeyTreeView::tabRequested, &m_panel.tabBar(), &KeyTabBar::pin);
 }
@@ -131,7 +160,7 @@ void KeyNavigator::connectKeys()
         if (location().origin == Location::Origin::TypedName)
             redirectToFolder();
         goToRenamed();
-        emitTargetChanged();
+        emit targetChanged();
         if (const KeyTarget folder = shownTarget(); folder.isDirectory())
             m_panel.updateDirectory(folder);
     });
@@ -149,52 +178,62 @@ void KeyNavigator::connectKeys()
     });
 }
 
+void KeyNavigator::fillLocation(Location &location) const
+{
+    location = m_location;
+    location.api = m_keys.store().api();
+    location.coversList = m_parts.coversList() && m_location.origin != Location::Origin::Table;
+    if (m_panel.page().isResolving()) // it has the shortcuts of Back and Forward
+        location.whyNotLeave = tr("Leave Resolve Conflicts first.");
+}
+
+/// The focus stays in the list or in the panel, but goes to the search field if the location is a search
+/// whose current row is not the open key.
+void KeyNavigator::showLocation(const Location &location)
+{
+    const bool wasInPanel = m_parts.coversList() || m_panel.isAncestorOf(m_panel.window()->focusWidget());
+    Location own{
+        .kind = location.kind, .name = location.name, .query = location.query, .tool = location.tool};
+    if (own.isSamePlace(m_location)) // the user returns from another page, which has changed nothing here
+        return;
+    own.origin = location.origin;
+    goTo(own);
+    const bool hasRow = shownTarget().isKey() && isAt(m_browser.currentTarget());
+    if (own.tool)
+        turnToPanel().focusValue();
+    else if (!own.query.isEmpty() && !hasRow)
+        turnToList().search().focusEnd();
+    else if (!wasInPanel || m_parts.showsOnlyList())
+        focusList();
+    else
+        m_panel.focusValue();
+}
+
+bool KeyNavigator::isAt(const KeyTarget &row) const
+{
+    return row.bytes == m_location.name && row.isKey() == (m_location.kind == Location::Kind::Key);
+}
+
 KeyTarget KeyNavigator::shownTarget() const
 {
-    const Location &at = location();
-    if (KeyTarget row = m_browser.currentTarget(); at.pointsToRow(row))
+    if (KeyTarget row = m_browser.currentTarget(); isAt(row))
         return row;
-    if (at.kind == Location::Kind::Folder)
-        return {.kind = KeyTarget::Kind::Directory, .bytes = at.name, .isExplicit = isDirectory(at.name)};
-    if (at.kind == Location::Kind::Key)
+    if (m_location.kind == Location::Kind::Folder)
+        return {.kind = KeyTarget::Kind::Directory,
+                .bytes = m_location.name,
+                .isExplicit = rowOfName(m_location.name).isDirectory()};
+    if (m_location.kind == Location::Kind::Key)
         return {.kind = KeyTarget::Kind::Key,
-                .bytes = at.name,
+                .bytes = m_location.name,
                 .isGoing = m_key.state() == OpenKey::State::Absent && m_key.wasDeleted()};
     return {};
 }
 
-bool KeyNavigator::usesShownTarget() const
+KeyTarget KeyNavigator::rowOfName(const QByteArray &name) const
 {
-    if (m_parts.coversList())
-        return !m_panel.showsSeveral();
-    if (m_panel.showsRun()) // the panel shows a bulk operation, which may have deleted the location's key
-        return false;
-    return !m_parts.showsOnlyList() && !location().pointsToRow(m_browser.currentTarget()) &&
-           m_browser.selectedRows(2).size() < 2;
-}
-
-KeyTarget KeyNavigator::currentTarget() const
-{
-    return usesShownTarget() ? shownTarget() : m_browser.currentTarget();
-}
-
-SelectedKeys KeyNavigator::selection() const
-{
-    const SelectedKeys rows =
-        usesShownTarget() ? selectionOf(shownTarget(), m_keys.index().separator()) : m_browser.selection();
-    return within(rows, m_keys.feed().ranges());
-}
-
-/// Whether `action` applies to the search results. It does while a search is active, unless a key's page
-/// covers the results. Beside text matches, Watch and Delete apply to the open key or folder instead, because
-/// its page has buttons for them.
-bool KeyNavigator::targetsResults(ResultAction action) const
-{
-    if (!m_browser.search().isActive() || m_parts.coversList())
-        return false;
-    const bool isOfferedByPage = action == ResultAction::Watch || action == ResultAction::Delete;
-    return !isOfferedByPage || m_browser.isWide() || m_hasSeveral ||
-           currentTarget().kind == KeyTarget::Kind::None;
+    const bool isDirectory =
+        m_keys.store().features().explicitDirectories && name.endsWith(m_keys.index().separator());
+    return {.kind = isDirectory ? KeyTarget::Kind::Directory : KeyTarget::Kind::Key, .bytes = name};
 }
 
 void KeyNavigator::actOnResults(ResultAction action)
@@ -208,41 +247,34 @@ void KeyNavigator::actOnResults(ResultAction action)
         Workspace::lead(&m_panel, resultDestination(action, scope, m_keys));
 }
 
+void KeyNavigator::setLocation(Location location, Arrival arrival)
+{
+    if (location.isSamePlace(m_location) && location.origin != Location::Origin::TypedName)
+        location.origin = m_location.origin;
+    m_location = std::move(location);
+    m_tab.recordMove(arrival);
+}
+
 void KeyNavigator::goTo(const Location &destination, Arrival arrival)
 {
-    m_history.visit(destination, arrival);
+    setLocation(destination, arrival);
     showInList();
     showInPanel();
 }
 
 void KeyNavigator::showInList()
 {
-    const QScopedValueRollback moving(m_isMovingList, true);
-    const Location &at = location();
-    if (at.query.isEmpty()) {
-        const bool isFolder = at.kind == Location::Kind::Folder || at.kind == Location::Kind::Slot;
-        if (!isFolder || !m_browser.openFolder(at.name))
-            m_browser.reveal(at.name);
-        return;
-    }
-    if (listedQuery() != at.query)
-        m_browser.search().setQuery(at.query, true);
-    for (ResultTable *const list : m_browser.lists()->findChildren<ResultTable *>()) {
-        if (!list->isVisible()) // a hidden list keeps its current row, so that Back can return to it
-            continue;
-        const int row = at.kind == Location::Kind::Key ? list->results().rowOf({at.name}) : -1;
-        if (row >= 0)
-            list->selectionModel()->setCurrentIndex(list->model()->index(row, 0),
-                                                    QItemSelectionModel::ClearAndSelect |
-                                                        QItemSelectionModel::Rows);
-        else
-            list->clearSelection();
-    }
+    const QScopedValueRollback showing(m_isShowing, true);
+    const bool isKey = m_location.kind == Location::Kind::Key;
+    m_browser.showItem(
+        {.kind = isKey ? KeyTarget::Kind::Key : KeyTarget::Kind::Directory, .bytes = m_location.name},
+        m_location.query);
 }
 
 void KeyNavigator::showInPanel()
 {
     const Location at = location();
+    const bool wasShowing = std::exchange(m_isShowing, true);
     m_panel.page().flush();
     if (at.kind == Location::Kind::Key) {
         const RowDetails *const details = m_browser.tree().keys().details();
@@ -258,72 +290,61 @@ void KeyNavigator::showInPanel()
         else
             m_panel.showNothing();
     }
+    if (at.tool)
+        m_panel.showPage(at.tool);
+    m_isShowing = wasShowing;
     updateSelection();
 }
 
-/// Shows the location after Back or Forward. The focus stays in the list or in the panel, but goes to the
-/// search field if the location is a search whose current row is not the open key.
-void KeyNavigator::showFromHistory()
+/// The keyboard returns to the rows that the sheet was about.
+void KeyNavigator::leaveSheet()
 {
-    const bool wasInPanel = m_parts.coversList() || m_panel.isAncestorOf(m_panel.window()->focusWidget());
-    showInList();
+    m_location.tool = nullptr;
+    m_tab.recordMove(Arrival::Redirect);
+    const bool isTable = CommandTarget(*this).source() == CommandTarget::Source::Table;
+    if (!isTable)
+        turnToList();
     showInPanel();
-    const bool hasRow = shownTarget().isKey() && location().pointsToRow(m_browser.currentTarget());
-    if (!location().query.isEmpty() && !hasRow)
-        turnToList().search().focusEnd();
-    else if (!wasInPanel || m_parts.showsOnlyList())
-        focusList();
-    else if (location().kind == Location::Kind::Key)
-        m_panel.page().focusValue();
-    else
-        m_panel.focusValue();
+    isTable ? m_panel.focusValue() : focusList();
 }
 
 /// While several rows are selected, the panel shows their number instead of a key or folder.
 void KeyNavigator::updateSelection()
 {
-    if (m_isMovingList)
+    if (m_isShowing)
         return;
-    const qint64 rows = usesShownTarget() ? 1 : m_browser.selection().rows;
-    m_hasSeveral = rows > 1;
-    if (m_hasSeveral) {
+    const bool isListHidden = m_parts.coversList() && !m_panel.showsSeveral();
+    m_selectedRows = isListHidden ? 1 : m_browser.selection().rows;
+    if (m_selectedRows > 1) {
         m_panel.page().flush();
-        m_panel.showSeveral(rows);
+        m_panel.showSeveral(m_selectedRows);
     } else if (m_panel.showsSeveral()) {
         if (const KeyTarget row = m_browser.currentTarget(); row.kind != KeyTarget::Kind::None)
-            m_history.visit(Location::ofRow(row, listedQuery()), Arrival::Step);
+            setLocation(locationOfRow(row, m_browser.listedQuery()), Arrival::Step);
         return showInPanel();
     }
-    emitTargetChanged();
-}
-
-/// Returns the search whose results are listed. A key name that is typed after Ctrl+L is not a search.
-QueryText KeyNavigator::listedQuery() const
-{
-    const SearchBar &search = m_browser.search();
-    return search.isActive() && !search.isAddress() ? search.query().text() : QueryText();
+    emit targetChanged();
 }
 
 /// While results fill the whole view, moving between their rows adds no entry to the history.
 KeyNavigator::Arrival KeyNavigator::historyArrivalKindForListedKey(bool isStep) const
 {
-    if (m_parts.showsOnlyList() && !location().query.isEmpty() && location().query == listedQuery())
+    if (m_parts.showsOnlyList() && !location().query.isEmpty() && location().query == m_browser.listedQuery())
         return Arrival::Redirect;
     return isStep ? Arrival::Step : Arrival::Choice;
 }
 
 void KeyNavigator::goToRow(const KeyTarget &row)
 {
-    if (m_isMovingList)
+    if (m_isShowing)
         return;
-    const bool isResult = m_browser.search().isActive();
-    if (isResult && row.kind == KeyTarget::Kind::None) // no result row is current: keep showing the open key
-        return emitTargetChanged();
-    const bool isStep =
-        isResult ? QGuiApplication::mouseButtons() == Qt::NoButton : m_browser.tree().isStepping();
+    const bool isStep = m_browser.search().isActive() ? QGuiApplication::mouseButtons() == Qt::NoButton
+                                                      : m_browser.tree().isStepping();
     // If the row is the current location already, leave the panel alone: it may show a form by now.
-    const bool isShown = location().pointsToRow(row);
-    m_history.visit(Location::ofRow(row, listedQuery()), historyArrivalKindForListedKey(isStep));
+    const bool isShown = isAt(row);
+    Location chosen = locationOfRow(row, m_browser.listedQuery());
+    chosen.tool = isShown ? m_location.tool : nullptr;
+    setLocation(chosen, historyArrivalKindForListedKey(isStep));
     isShown ? updateSelection() : showInPanel();
 }
 
@@ -342,45 +363,31 @@ void KeyNavigator::openClickedRow()
 
 void KeyNavigator::addSearchToHistory()
 {
-    const QueryText query = listedQuery();
-    if (m_isMovingList || query == location().query)
+    const QueryText query = m_browser.listedQuery();
+    if (m_isShowing || query == location().query)
         return;
-    m_history.visit({.kind = location().kind, .name = location().name, .query = query},
-                    query.isEmpty() ? Arrival::Choice : Arrival::Typing);
-    emit historyChanged();
-}
-
-bool KeyNavigator::isDirectory(const QByteArray &key) const
-{
-    return m_keys.store().features().explicitDirectories && key.endsWith(m_keys.index().separator());
-}
-
-Location KeyNavigator::locationOfKey(const QByteArray &key) const
-{
-    return Location::ofRow(
-        {.kind = isDirectory(key) ? KeyTarget::Kind::Directory : KeyTarget::Kind::Key, .bytes = key});
+    setLocation({.kind = m_location.kind, .name = m_location.name, .query = query, .tool = m_location.tool},
+                query.isEmpty() ? Arrival::Choice : Arrival::Typing);
 }
 
 void KeyNavigator::goToKey(const QByteArray &key)
 {
-    goTo(locationOfKey(key));
+    goTo(locationOfRow(rowOfName(key)));
 }
 
 /// Opens `key` without ending the search, so that the results stay in the list.
 void KeyNavigator::goToListedKey(const QByteArray &key, Arrival arrival)
 {
-    Location destination = locationOfKey(key);
-    destination.query = listedQuery();
-    goTo(destination, arrival);
+    goTo(locationOfRow(rowOfName(key), m_browser.listedQuery()), arrival);
 }
 
 void KeyNavigator::openTyped(const QByteArray &key, bool exactly)
 {
     const QByteArray folder = directoryNamed(key, m_keys.index().separator());
     const bool isLoadedFolder = m_browser.tree().keys().indexOfDirectory(folder).isValid();
-    if (!exactly && isLoadedFolder && !isDirectory(folder) && !m_keys.index().find(key))
+    if (!exactly && isLoadedFolder && !rowOfName(folder).isDirectory() && !m_keys.index().find(key))
         return goToFolder(folder);
-    Location destination = locationOfKey(key);
+    Location destination = locationOfRow(rowOfName(key));
     destination.origin = exactly ? Location::Origin::Other : Location::Origin::TypedName;
     goTo(destination);
     m_parts.turnToPage();
@@ -393,11 +400,12 @@ void KeyNavigator::redirectToFolder()
     if (m_key.state() != OpenKey::State::Absent || m_key.hasValue())
         return;
     const QByteArray folder = directoryNamed(m_key.key(), m_keys.index().separator());
-    const bool mayBeFolder = isDirectory(folder) || location().origin == Location::Origin::TypedName;
+    const bool mayBeFolder =
+        rowOfName(folder).isDirectory() || location().origin == Location::Origin::TypedName;
     if (!mayBeFolder || !m_keys.index().findDirectory(folder))
         return;
     goTo({.kind = Location::Kind::Folder, .name = folder}, Arrival::Redirect);
-    if (!isDirectory(folder))
+    if (!rowOfName(folder).isDirectory())
         focusList();
 }
 
@@ -407,20 +415,6 @@ void KeyNavigator::goToFolder(const QByteArray &prefix)
     const QByteArray slot = slotOf(prefix);
     goTo({.kind = Location::Kind::Folder, .name = slot.isEmpty() ? prefix : slot});
     focusList();
-}
-
-void KeyNavigator::goBack()
-{
-    if (m_parts.coversList() && location().origin != Location::Origin::Table)
-        focusList();
-    else if (m_history.goBack())
-        showFromHistory();
-}
-
-void KeyNavigator::goForward()
-{
-    if (m_history.goForward())
-        showFromHistory();
 }
 
 void KeyNavigator::resumeEdit(const QByteArray &key)
@@ -434,6 +428,7 @@ void KeyNavigator::resumeEdit(const QByteArray &key)
 
 void KeyNavigator::showHistory(const QByteArray &key)
 {
+    m_tab.beginJump();
     goToListedKey(key, historyArrivalKindForListedKey(false));
     turnToPanel().showHistory();
 }
@@ -461,7 +456,7 @@ void KeyNavigator::goToRenamed()
     if (!row.isValid())
         return;
     const bool hadFocus = m_panel.isAncestorOf(m_panel.window()->focusWidget());
-    goTo(Location::ofRow(tree.targetAt(row), listedQuery()));
+    goTo(locationOfRow(tree.targetAt(row), m_browser.listedQuery()));
     if (hadFocus && !m_browser.search().isActive())
         focusList();
 }

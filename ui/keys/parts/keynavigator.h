@@ -2,9 +2,8 @@
 #pragma once
 
 #include "ui/keylist/results/resultscope.h"
-#include "ui/keys/parts/location.h"
 #include "ui/keytree/keytarget.h"
-#include "ui/keytree/selectedkeys.h"
+#include "ui/workspace/location.h"
 
 #include <QByteArray>
 #include <QObject>
@@ -18,36 +17,40 @@ class KeySpace;
 class KeyTabs;
 class ListAndPage;
 class OpenKey;
+class TabLocation;
 
-/// Holds a view's Location and history, and makes the list, the tabs and the panel show that location. The
-/// location and the selected rows determine the target of commands. Before the panel shows something else,
-/// the navigator flushes the editor's keystrokes to the draft. The view owns it.
+/// Moves one view of the Keys page: makes its list, its tabs and its panel show a location, and tells the
+/// tab about each move. Before the panel shows something else, the navigator flushes the editor's keystrokes
+/// to the draft. The view owns it. CommandTarget says what commands act on.
 class KeyNavigator final : public QObject
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(KeyNavigator)
 
 public:
-    KeyNavigator(OpenKey &key, KeyBrowser &browser, KeyPanel &panel, KeyTabs &tabs, ListAndPage &parts,
-                 QObject *parent);
+    KeyNavigator(TabLocation &tab, OpenKey &key, KeyBrowser &browser, KeyPanel &panel, KeyTabs &tabs,
+                 ListAndPage &parts, QObject *parent);
 
     [[nodiscard]] KeySpace &keys() const { return m_keys; }
     [[nodiscard]] KeyBrowser &browser() const { return m_browser; }
     [[nodiscard]] KeyPanel &panel() const { return m_panel; }
+    [[nodiscard]] const ListAndPage &parts() const { return m_parts; }
+    [[nodiscard]] TabLocation &tab() const { return m_tab; }
 
-    [[nodiscard]] const LocationHistory &history() const { return m_history; }
-    [[nodiscard]] const Location &location() const { return m_history.current(); }
+    /// What this view shows. That is the tab's location while the view is in front.
+    [[nodiscard]] const Location &location() const { return m_location; }
+    /// See Workspace::fillLocation() and Workspace::showLocation().
+    void fillLocation(Location &location) const;
+    void showLocation(const Location &location);
+    /// Whether `row` is the key or folder of location().
+    [[nodiscard]] bool isAt(const KeyTarget &row) const;
     /// Returns the key or folder of location(), with the details of its row if that row is current.
     [[nodiscard]] KeyTarget shownTarget() const;
-    /// Whether commands act on the panel's key or folder, as the list is hidden or has another current row.
-    [[nodiscard]] bool usesShownTarget() const;
-    [[nodiscard]] KeyTarget currentTarget() const;
-    [[nodiscard]] SelectedKeys selection() const;
-    [[nodiscard]] bool hasSeveralRowsSelected() const { return m_hasSeveral; }
-    void emitTargetChanged() { emit targetChanged(currentTarget()); }
+    /// A key, or a directory if the store has explicit ones and the name ends like one.
+    [[nodiscard]] KeyTarget rowOfName(const QByteArray &name) const;
+    /// The number of selected rows in the tree or the results, as last counted.
+    [[nodiscard]] qint64 selectedListRows() const { return m_selectedRows; }
 
-    /// Whether the command for `action` now applies to the search results instead of currentTarget().
-    [[nodiscard]] bool targetsResults(ResultAction action) const;
     void actOnResults(ResultAction action);
 
     /// Opens exactly this key, even if the tree has not loaded it. The tree selects it once it is loaded.
@@ -56,9 +59,6 @@ public:
     void openTyped(const QByteArray &key, bool exactly);
     /// Selects the folder in the tree, and gives the tree the focus.
     void goToFolder(const QByteArray &prefix);
-    /// If the panel covers the list, Back first uncovers the list. At the history's end, nothing happens.
-    void goBack();
-    void goForward();
     /// Continues the unsaved edit of `key`. An empty key reopens the New Key form.
     void resumeEdit(const QByteArray &key);
     void showHistory(const QByteArray &key);
@@ -72,11 +72,9 @@ public:
     void focusValue();
 
 signals:
-    /// currentTarget(), hasSeveralRowsSelected() or history() may have changed.
-    void targetChanged(const etcdscope::KeyTarget &target);
+    /// The CommandTarget may have changed.
+    void targetChanged();
     void statusMessageRequested(const QString &text);
-    /// The user has changed the search, which has changed history().
-    void historyChanged();
 
 private:
     using Arrival = LocationHistory::Arrival;
@@ -86,16 +84,14 @@ private:
     void connectTabs();
     void connectKeys();
 
-    [[nodiscard]] QueryText listedQuery() const;
-    [[nodiscard]] Location locationOfKey(const QByteArray &key) const;
-    [[nodiscard]] bool isDirectory(const QByteArray &key) const;
     [[nodiscard]] Arrival historyArrivalKindForListedKey(bool isStep) const;
 
+    void setLocation(Location location, Arrival arrival);
     void goTo(const Location &destination, Arrival arrival = Arrival::Choice);
     void goToListedKey(const QByteArray &key, Arrival arrival = Arrival::Choice);
     void showInList();
     void showInPanel();
-    void showFromHistory();
+    void leaveSheet();
     void updateSelection();
 
     void goToRow(const KeyTarget &row);
@@ -104,15 +100,16 @@ private:
     void redirectToFolder();
     void goToRenamed();
 
+    TabLocation &m_tab;
     OpenKey &m_key;
     KeySpace &m_keys;
     KeyBrowser &m_browser;
     KeyPanel &m_panel;
     KeyTabs &m_tabs;
     ListAndPage &m_parts;
-    LocationHistory m_history;
-    bool m_isMovingList = false; // the navigator is changing the list, so ignore the list's signals
-    bool m_hasSeveral = false;
+    Location m_location;
+    bool m_isShowing = false; // the navigator is changing the list or the panel, so ignore their signals
+    qint64 m_selectedRows = 0;
     QTimer m_targetUpdate; // limits updates of the target and the folder page to ten a second
 };
 

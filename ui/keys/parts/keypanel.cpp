@@ -16,6 +16,7 @@
 #include "ui/keyeditor/keypage.h"
 #include "ui/keyeditor/keytabbar.h"
 #include "ui/keyeditor/newkeypage.h"
+#include "ui/keyeditor/timetolivesheet.h"
 #include "ui/keyhistory/keyhistorypage.h"
 #include "ui/keys/parts/folderpage.h"
 #include "ui/tables/apppanel.h"
@@ -53,7 +54,8 @@ KeyPanel::KeyPanel(const TabContext &tab, Link &link, OpenKey &key, const Comman
     , m_recognizeApps(tab.actions.add(this, {.id = "keys.recognizeApps",
                                              .text = tr("Detect Apps"),
                                              .group = tr("Keys"),
-                                             .effect = ActionRegistry::Effect::Reads}))
+                                             .effect = ActionRegistry::Effect::Reads,
+                                             .onOtherPages = ActionRegistry::OnOtherPages::OpensPage}))
     , m_header(new FrameRow(FrameRow::Kind::Head, this))
     , m_tabBar(new KeyTabBar(m_keys, this))
     , m_stack(new PageStack(this))
@@ -206,6 +208,7 @@ FolderPage &KeyPanel::folderPage()
     TablePanel *const table = &m_folder->table();
     connect(m_folder, &FolderPage::left, this, &KeyPanel::left);
     connect(m_folder, &FolderPage::folderRequested, this, &KeyPanel::folderRequested);
+    connect(m_folder, &FolderPage::selectionChanged, this, &KeyPanel::tableSelectionChanged);
     connect(m_folder, &FolderPage::slotChosen, this, &KeyPanel::slotChosen);
     connect(&table->rowActions(), &TableActions::noted, this, &KeyPanel::noted);
     connect(&m_folder->app(), &AppPanel::statusMessageRequested, this, &KeyPanel::noted);
@@ -248,29 +251,9 @@ bool KeyPanel::focusTableFilter()
     return hasKeyboard;
 }
 
-bool KeyPanel::deleteTableRows()
-{
-    const bool hasRows = m_folder && m_folder->table().rowActions().focusedRow();
-    if (hasRows)
-        m_folder->table().rowActions().stageDeletion();
-    return hasRows;
-}
-
 bool KeyPanel::exportTableMatches()
 {
     return m_folder && m_folder->table().exportMatches();
-}
-
-KeyTarget KeyPanel::focusedTableRow() const
-{
-    if (const QByteArray path = m_folder ? m_folder->app().focusedRow() : QByteArray(); !path.isEmpty())
-        return {.kind = path.endsWith('/') ? KeyTarget::Kind::Directory : KeyTarget::Kind::Key,
-                .bytes = path};
-    const TableRow *const row = m_folder ? m_folder->table().rowActions().focusedRow() : nullptr;
-    if (!row)
-        return {};
-    return {.kind = row->isFolder() ? KeyTarget::Kind::Directory : KeyTarget::Kind::Key,
-            .bytes = row->entry.key};
 }
 
 void KeyPanel::showComparison(const QList<ComparePage::Source> &sources, const QByteArray &left,
@@ -389,6 +372,20 @@ void KeyPanel::showRename(const SelectedKeys &selection, BulkKind kind,
     m_rename->focusFirst();
 }
 
+void KeyPanel::showTimeToLive(const std::vector<QByteArray> &keys)
+{
+    auto *const sheet = new TimeToLiveSheet(m_keys, m_target, keys);
+    connect(sheet, &Sheet::cancelled, this, &KeyPanel::sheetLeft);
+    connect(sheet, &Sheet::cancelled, sheet, &QObject::deleteLater);
+    connect(sheet, &TimeToLiveSheet::finished, this, &KeyPanel::sheetLeft);
+    connect(sheet, &TimeToLiveSheet::reported, this, [this, sheet](const QString &text, bool isComplete) {
+        isComplete ? emit noted(text) : m_kept->showMessage(Severity::Warning, text);
+        sheet->deleteLater();
+    });
+    show(sheet);
+    sheet->setFocus(Qt::OtherFocusReason);
+}
+
 void KeyPanel::stage(const std::function<StagedChanges()> &changes)
 {
     inBackground(this, changes, [this](const StagedChanges &made) {
@@ -425,6 +422,8 @@ void KeyPanel::showRun()
 void KeyPanel::showPage(QWidget *page)
 {
     m_page->flush();
+    if (page == m_history)
+        return showHistory();
     if (m_stack->indexOf(page) < 0)
         m_stack->addWidget(page);
     show(page);
@@ -450,6 +449,14 @@ void KeyPanel::show(QWidget *page)
     if (isOnTabs && !sheet && m_tabBar->isVisible()) // the arrow keys go on from tab to tab
         m_tabBar->setFocus(Qt::OtherFocusReason);
     updateNote();
+    emit frontChanged();
+}
+
+QWidget *KeyPanel::shownTool() const
+{
+    QWidget *const page = m_stack->currentWidget();
+    const QList<QWidget *> others{m_empty, m_page, m_folder, m_newKey, m_run};
+    return others.contains(page) || m_page->isResolving() ? nullptr : page;
 }
 
 QWidget *KeyPanel::front() const

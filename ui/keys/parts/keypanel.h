@@ -14,6 +14,7 @@
 #include <QWidget>
 
 #include <functional>
+#include <vector>
 
 class QAction;
 class QStackedWidget;
@@ -64,12 +65,8 @@ public:
                         const QByteArray &right);
     /// Gives the focus to the search field of the table, if the focus is on that page.
     [[nodiscard]] bool focusTableFilter();
-    /// Stages the deletion of the selected rows of the table, if the focus is on them.
-    [[nodiscard]] bool deleteTableRows();
     /// Exports what the filter of the table matches, if a filtered table is shown.
     [[nodiscard]] bool exportTableMatches();
-    /// The key or subfolder of the table that has the focus; of the kind None if there is none.
-    [[nodiscard]] KeyTarget focusedTableRow() const;
     void showNothing();
     /// Says how many rows are selected, when there is more than one. Forms and sheets stay.
     void showSeveral(qint64 rows);
@@ -88,6 +85,13 @@ public:
     /// The same for renaming or duplicating them. For `pastedAs`, see RenameSheet::present().
     void showRename(const SelectedKeys &selection, BulkKind kind,
                     const std::optional<QByteArray> &pastedAs = {});
+    /// Asks for the TTL of several keys.
+    void showTimeToLive(const std::vector<QByteArray> &keys);
+    /// The New Key form if it is in front; otherwise null.
+    [[nodiscard]] NewKeyPage *shownForm() const { return front() == m_newKey ? m_newKey : nullptr; }
+    /// The view that stands in place of the key or folder and is a place of its own, such as the history;
+    /// otherwise null. showPage() shows it again.
+    [[nodiscard]] QWidget *shownTool() const;
     /// Shows a page of another feature, and owns it from the first call on. leavePage() goes back.
     void showPage(QWidget *page);
     void leavePage() { emit sheetLeft(); }
@@ -121,6 +125,10 @@ signals:
     void folderRequested(const QByteArray &prefix);
     /// A sheet was left: the location is to be shown again.
     void sheetLeft();
+    /// Another page or sheet may be in front.
+    void frontChanged();
+    /// See FolderPage::selectionChanged().
+    void tableSelectionChanged();
 
 protected:
     void showEvent(QShowEvent *event) override;

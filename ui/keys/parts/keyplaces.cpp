@@ -22,14 +22,12 @@ namespace etcdscope {
 KeyPlaces::KeyPlaces(Preferences &preferences, QAction &star, QWidget &list)
     : QObject(&list)
     , m_preferences(preferences)
-    , m_star(star)
     , m_list(list)
 {
     m_stay.setSingleShot(true);
     connect(&m_stay, &QTimer::timeout, this, [this] { m_preferences.noteRecent(m_current); });
-    connect(&preferences, &Preferences::changed, this, &KeyPlaces::mark);
-    connect(&star, &QAction::toggled, this, [this](bool isOn) {
-        m_star.setIcon(isOn ? glyphIcon(Glyph::Star, Tone::Warning) : glyphIcon(Glyph::Star));
+    connect(&star, &QAction::toggled, this, [&star](bool isOn) {
+        star.setIcon(isOn ? glyphIcon(Glyph::Star, Tone::Warning) : glyphIcon(Glyph::Star));
     });
 }
 
@@ -37,12 +35,6 @@ void KeyPlaces::setTarget(const KeyTarget &target)
 {
     if (std::exchange(m_current, target.bytes) != target.bytes)
         target.isKey() ? m_stay.start(1'000) : m_stay.stop();
-    mark();
-}
-
-void KeyPlaces::mark()
-{
-    m_star.setChecked(m_preferences.isFavourite(m_current));
 }
 
 void KeyPlaces::showMenu()

@@ -10,8 +10,7 @@ namespace etcdscope {
 class Preferences;
 struct KeyTarget;
 
-/// Favourites and recent keys: marks them, and offers them in a menu. A key is recent once it was open for a
-/// second.
+/// Offers favorites and recent keys in a menu. A key is recent once it was open for a second.
 class KeyPlaces final : public QObject
 {
     Q_OBJECT
@@ -22,17 +21,13 @@ public:
     KeyPlaces(Preferences &preferences, QAction &star, QWidget &list);
 
     void setTarget(const KeyTarget &target);
-    /// For the target.
     void showMenu();
 
 signals:
     void chosen(const QByteArray &key);
 
 private:
-    void mark();
-
     Preferences &m_preferences;
-    QAction &m_star;
     QWidget &m_list;
     QByteArray m_current;
     QTimer m_stay;

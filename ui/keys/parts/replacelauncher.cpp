@@ -5,9 +5,7 @@
 #include "core/session/link.h"
 #include "ui/keybulk/replace/replacepage.h"
 #include "ui/keyeditor/keypage.h"
-#include "ui/keylist/keybrowser.h"
-#include "ui/keylist/results/resultbar.h"
-#include "ui/keylist/search/searchbar.h"
+#include "ui/keylist/results/resultscope.h"
 #include "ui/keys/parts/keynavigator.h"
 #include "ui/keys/parts/keypanel.h"
 #include "ui/values/valueeditor.h"
@@ -34,14 +32,13 @@ void ReplaceLauncher::replaceInValue()
     panel.page().editor().findAndReplace();
 }
 
-void ReplaceLauncher::replaceInKeys()
+void ReplaceLauncher::replaceInKeys(const SelectedKeys &selected, const ResultScope &results)
 {
     if (!m_page)
         createPage();
     const QByteArray opened = std::exchange(m_opened, {});
-    const bool returns = !opened.isEmpty() && !m_navigator.browser().search().isActive() &&
-                         m_navigator.selection().only.bytes == opened;
-    if (!m_page->isVisible() && !returns && !setScopeFromSelection())
+    const bool returns = !opened.isEmpty() && results == ResultScope() && selected.only.bytes == opened;
+    if (!m_page->isVisible() && !returns && !setScope(selected, results))
         return;
     m_navigator.turnToPanel().showPage(m_page);
     ListAndPage::setFullWidth(*m_page);
@@ -66,10 +63,8 @@ void ReplaceLauncher::createPage()
 
 /// Limits Replace in Keys to the search results, the selected rows or the selected folder. A single key sets
 /// no limit. Returns false, with a status message, if the search results cannot be used.
-bool ReplaceLauncher::setScopeFromSelection()
+bool ReplaceLauncher::setScope(const SelectedKeys &rows, const ResultScope &results)
 {
-    const ResultScope results =
-        m_navigator.browser().search().isActive() ? m_navigator.browser().resultBar().scope() : ResultScope();
     if (!results.refusal.isEmpty()) {
         emit m_navigator.statusMessageRequested(results.refusal);
         return false;
@@ -78,11 +73,9 @@ bool ReplaceLauncher::setScopeFromSelection()
         m_page->setScope(results.prefix, {});
         return true;
     }
-    const SelectedKeys selected =
-        results.query.isEmpty() ? m_navigator.selection() : searchedKeys(results, m_link.keys());
+    const SelectedKeys selected = results.query.isEmpty() ? rows : searchedKeys(results, m_link.keys());
     if (results.query.isEmpty() && selected.rows <= 1) {
-        const KeyTarget target = selected.isOne() ? selected.only : m_navigator.currentTarget();
-        m_page->setScope(target.isKey() ? QByteArray() : target.bytes, {});
+        m_page->setScope(selected.only.isKey() ? QByteArray() : selected.only.bytes, {});
         return true;
     }
     std::vector<KeyRange> ranges;

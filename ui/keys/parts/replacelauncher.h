@@ -8,6 +8,8 @@ namespace etcdscope {
 class KeyNavigator;
 class Link;
 class ReplacePage;
+struct ResultScope;
+struct SelectedKeys;
 
 /// Opens Replace in Value, or Replace in Keys for the selection or search results. The view owns this object.
 class ReplaceLauncher final : public QObject
@@ -19,11 +21,12 @@ public:
     ReplaceLauncher(Link &link, KeyNavigator &navigator, QObject *parent);
 
     void replaceInValue();
-    void replaceInKeys();
+    /// `results` is empty if no search is active.
+    void replaceInKeys(const SelectedKeys &selected, const ResultScope &results);
 
 private:
     void createPage();
-    [[nodiscard]] bool setScopeFromSelection();
+    [[nodiscard]] bool setScope(const SelectedKeys &rows, const ResultScope &results);
 
     Link &m_link;
     KeyNavigator &m_navigator;

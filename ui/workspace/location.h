@@ -2,14 +2,20 @@
 #pragma once
 
 #include "core/query/querytext.h"
-#include "ui/keytree/keytarget.h"
+#include "core/store/api.h"
+#include "ui/text/destination.h"
 
 #include <QByteArray>
 #include <QList>
+#include <QPointer>
+#include <QString>
+#include <QWidget>
+
+#include <memory>
 
 namespace etcdscope {
 
-/// Where the user is in one key space: the key or folder in the panel, and the search in the list.
+/// Where the user is in a connection's tab: the page, its search, and the item that it shows.
 struct Location
 {
     enum class Kind { Nothing, Key, Folder, Slot };
@@ -19,17 +25,23 @@ struct Location
         Table,     ///< opened from a row of a folder's table, to which Back returns
     };
 
+    QByteArray page = {}; ///< WorkspaceSpec::id
+    Api api = Api::V3;
     Kind kind = Kind::Nothing;
-    QByteArray name = {}; ///< the key, or the prefix of the folder or typed table (Slot)
-    QueryText query = {}; ///< empty = the list shows the tree
-    Origin origin = Origin::Other;
+    /// On Keys, the key, or the prefix of the folder or typed table (Slot). Elsewhere, the id of a row.
+    QByteArray name = {};
+    QueryText query = {};
+    QPointer<QWidget> tool = {}; ///< a view that is shown in place of the item, such as its history
+    std::shared_ptr<const Destination> past = {}; ///< set while Time Travel or Changes Since is shown
 
-    [[nodiscard]] static Location ofRow(const KeyTarget &row, const QueryText &query = {});
-    /// Whether `row` is the key or folder of this location.
-    [[nodiscard]] bool pointsToRow(const KeyTarget &row) const;
-    /// Whether both locations show the same key or folder and the same search. `origin` is ignored.
+    // The members below do not make another place.
+    Origin origin = Origin::Other;
+    bool coversList = false;  ///< the item hides the page's list, so Back first uncovers that
+    QString whyNotLeave = {}; ///< translated; disables Back and Forward
+
     [[nodiscard]] bool isSamePlace(const Location &other) const;
-    [[nodiscard]] bool isNowhere() const { return kind == Kind::Nothing && query.isEmpty(); }
+    /// Whether the page shows no item and no search.
+    [[nodiscard]] bool isEmpty() const { return name.isEmpty() && query.isEmpty() && !tool && !past; }
 };
 
 /// The current location, with those that Back and Forward lead to.
@@ -45,24 +57,22 @@ public:
     };
 
     [[nodiscard]] const Location &current() const { return m_current; }
-    [[nodiscard]] bool canGoBack() const { return m_isListCovered || !m_back.isEmpty(); }
+    [[nodiscard]] bool canGoBack() const { return !m_back.isEmpty(); }
     [[nodiscard]] bool canGoForward() const { return !m_forward.isEmpty(); }
-    /// While the panel covers the list, Back can lead to that list even without an earlier location.
-    void setListHiddenByPanel(bool isCovered) { m_isListCovered = isCovered; }
 
-    /// Makes `location` current. A different place clears the Forward history, except for a Redirect. Empty
-    /// locations (isNowhere()) are never added to the history.
+    /// Makes `location` current. A different place clears the Forward history, except for a Redirect. An
+    /// empty location is kept only if the user leaves it for another page or view.
     void visit(const Location &location, Arrival arrival);
     /// These return false at the ends of the history.
     bool goBack() { return moveCurrent(m_back, m_forward); }
     bool goForward() { return moveCurrent(m_forward, m_back); }
 
 private:
+    [[nodiscard]] bool isWorthKeeping(const Location &next) const;
     bool moveCurrent(QList<Location> &from, QList<Location> &to);
 
     Location m_current;
     Arrival m_arrival = Arrival::Choice;
-    bool m_isListCovered = false;
     QList<Location> m_back;    // Back goes to the last entry
     QList<Location> m_forward; // Forward goes to the last entry
 };

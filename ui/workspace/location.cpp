@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "ui/keys/parts/location.h"
+#include "ui/workspace/location.h"
 
 namespace etcdscope {
 
@@ -9,36 +9,31 @@ constexpr qsizetype maxEarlierLocations = 200;
 
 } // namespace
 
-Location Location::ofRow(const KeyTarget &row, const QueryText &query)
-{
-    if (row.bytes.isEmpty())
-        return {.query = query};
-    return {.kind = row.isKey() ? Kind::Key : Kind::Folder, .name = row.bytes, .query = query};
-}
-
-bool Location::pointsToRow(const KeyTarget &row) const
-{
-    return isSamePlace(ofRow(row, query));
-}
-
 bool Location::isSamePlace(const Location &other) const
 {
-    return name == other.name && (kind == Kind::Key) == (other.kind == Kind::Key) && query == other.query;
+    return page == other.page && api == other.api && name == other.name &&
+           (kind == Kind::Key) == (other.kind == Kind::Key) && query == other.query && tool == other.tool &&
+           past == other.past;
+}
+
+/// Whether the current location stays in the history when the user goes on to `next`.
+bool LocationHistory::isWorthKeeping(const Location &next) const
+{
+    const bool leavesView = next.page != m_current.page || next.past || next.tool;
+    return !m_current.page.isEmpty() && (!m_current.isEmpty() || leavesView);
 }
 
 void LocationHistory::visit(const Location &location, Arrival arrival)
 {
     if (location.isSamePlace(m_current)) {
-        m_current.kind = location.kind;
-        if (location.origin == Location::Origin::TypedName)
-            m_current.origin = location.origin;
+        m_current = location;
         if (arrival == Arrival::Choice)
             m_arrival = arrival;
         return;
     }
     const bool replaces =
         arrival == Arrival::Redirect || (arrival != Arrival::Choice && arrival == m_arrival);
-    if (!replaces && !m_current.isNowhere())
+    if (!replaces && isWorthKeeping(location))
         m_back += m_current;
     m_current = location;
     if (arrival != Arrival::Redirect) {
@@ -57,7 +52,7 @@ bool LocationHistory::moveCurrent(QList<Location> &from, QList<Location> &to)
 {
     if (from.isEmpty())
         return false;
-    if (!m_current.isNowhere())
+    if (isWorthKeeping(from.last()))
         to += m_current;
     m_current = from.takeLast();
     m_arrival = Arrival::Choice;
