@@ -54,6 +54,7 @@ class TestRandomWalk : public QObject, walk::WalkLocations
             {"select rows", 7, &TestRandomWalk::selectRows},
             {"search", 5, &TestRandomWalk::search},
             {"go back, forward and up", 4, &TestRandomWalk::goBackAndForth},
+            {"visit another page", 4, &TestRandomWalk::visitPage},
             {"sort the folder", 2, &TestRandomWalk::sortFolder},
             {"resize the window", 2, &TestRandomWalk::resizeWindow},
             {"apply", 7, &TestRandomWalk::applyStage},
@@ -188,9 +189,11 @@ class TestRandomWalk : public QObject, walk::WalkLocations
         if (id == "keys.revert" || id == "keys.undoDiscard")
             id == "keys.revert" ? forgivePending(view().current().key()) : unwritten.forgiveAll();
         const QByteArray target = view().currentTarget().bytes;
-        if (!run(id))
+        const auto *const action = w->view->findChild<QAction *>(QLatin1String(id));
+        const bool usesPalette = action && chance(25);
+        if (usesPalette ? !runFromPalette(ActionRegistry::fullTextOf(action).remove(u'…')) : !run(id))
             return;
-        count("command");
+        count(usesPalette ? "command from the palette" : "command");
         m_copied = id == "keys.copyKey" || id == "keys.cut" ? target : m_copied;
         pasted = id == "keys.paste" ? m_copied : QByteArray();
         if (!QByteArrayList{"keys.readOnDemand", "keys.stopReading", "keys.typedTables"}.contains(id))
@@ -581,10 +584,27 @@ private slots:
         printf("%s\n", report.constData());
         if (runSeed() != 0) // another sample may miss a rare step by chance
             return;
-        for (const char *const what :
-             {"type", "type beside a mask", "cell", "external save", "save", "apply", "rename", "resolve",
-              "restore", "undo", "import", "promote", "delete a selection", "open a result", "select results",
-              "go back", "sort", "click in half a screen"})
+        for (const char *const what : {"type",
+                                       "type beside a mask",
+                                       "cell",
+                                       "external save",
+                                       "save",
+                                       "apply",
+                                       "rename",
+                                       "resolve",
+                                       "restore",
+                                       "undo",
+                                       "import",
+                                       "promote",
+                                       "delete a selection",
+                                       "open a result",
+                                       "select results",
+                                       "go back",
+                                       "sort",
+                                       "visit a page",
+                                       "clear a search",
+                                       "command from the palette",
+                                       "click in half a screen"})
             QVERIFY2(steps < 500 || counts[what] > 0 || (isV2 && what == "rename"_ba), what);
     }
 };

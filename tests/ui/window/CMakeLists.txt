@@ -129,3 +129,4 @@ etcdscope_test_classes(ui_window CLASSES copiedcommands copysources querytransfe
 etcdscope_test_classes(ui_window CLASSES help settings languages LABELS ui integration TIMEOUT 400)
 etcdscope_test_classes(ui_window CLASSES accessibility LABELS ui integration TIMEOUT 400)
 etcdscope_test_classes(ui_window CLASSES keycommands keysframe locations LABELS ui integration TIMEOUT 400)
+etcdscope_test_classes(ui_window CLASSES commandtargets everycommand LABELS ui integration TIMEOUT 900)
