@@ -74,6 +74,7 @@ etcdscope_room(
   base
   apps
   cluster
+  commands
   datadir
   edit
   history

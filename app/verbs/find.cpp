@@ -215,7 +215,9 @@ private:
             sentences.prepend(m_source.link().keys().store().features().completeness != Completeness::Complete
                                   ? tr("Nothing found among the keys that could be read.")
                                   : nothingFoundSentence(m_query, facts.tally, facts.position));
-            sentences << m_source.omissionNotes() << adviceSentences(m_query);
+            sentences += m_source.omissionNotes();
+            if (m_kept.isEmpty()) // --kept refuses the options that the advice names
+                sentences += adviceSentences(m_query);
         }
         if (m_fields)
             sentences += m_fields->remarks();

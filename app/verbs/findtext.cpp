@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/verbs/findtext.h"
 
+#include "app/verbs/terminaltext.h"
+#include "core/commands/quoting.h"
 #include "core/keys/searchreading.h"
 #include "core/query/query.h"
 #include "core/query/querytally.h"
@@ -25,6 +27,24 @@ struct FindText
 QString asTextAdvice()
 {
     return FindText::tr("To search for the query as plain text, add --text.");
+}
+
+/// Offers the widest reading that the window would try.
+QStringList readingAdvice(const KeyPattern &typed)
+{
+    const SearchReading widest = readingsOf(typed).back();
+    const QString word = withShellQuotes(shellWord(widest.pattern.text));
+    QStringList sentences;
+    if (widest.kind == SearchReading::Kind::Pattern)
+        sentences += FindText::tr("To use * and ? as wildcards, add --pattern and search for: %1").arg(word);
+    else if (widest.kind == SearchReading::Kind::Words)
+        sentences += FindText::tr("To find all words in any order, add --words.");
+    else if (widest.kind == SearchReading::Kind::Trimmed)
+        sentences +=
+            FindText::tr("To ignore the quotes or spaces around it, add --text and search for: %1").arg(word);
+    if (typed.kind == KeyPattern::Kind::Substring && resemblesExpression(typed))
+        sentences += FindText::tr("To use the query as a regular expression, add --regex.");
+    return sentences;
 }
 
 } // namespace
@@ -67,15 +87,8 @@ QStringList adviceSentences(const Query &query)
         sentences += FindText::tr("Only names were searched. To search the values too, add --values.");
     if (query.couldBeText())
         sentences += asTextAdvice();
-    const std::vector<SearchReading> readings = readingsOf(query.text().pattern);
-    const auto canBe = [&](SearchReading::Kind kind) {
-        return query.kind() == Query::Kind::Plain &&
-               std::ranges::count(readings, kind, &SearchReading::kind) > 0;
-    };
-    if (canBe(SearchReading::Kind::Pattern))
-        sentences += FindText::tr("To use * and ? as wildcards for the whole key, add --pattern.");
-    if (canBe(SearchReading::Kind::Words) && query.asSeparateWords().isEmpty())
-        sentences += FindText::tr("To find all words in any order, add --words.");
+    if (query.kind() == Query::Kind::Plain && !query.text().isLiteral && query.asSeparateWords().isEmpty())
+        sentences += readingAdvice(query.text().pattern);
     if (!query.asSeparateWords().isEmpty())
         sentences += FindText::tr("To find each word by itself, search for: %1").arg(query.asSeparateWords());
     return sentences;

@@ -15,6 +15,7 @@ struct QueryTally;
 [[nodiscard]] QString markedMistake(const Query &query);
 /// The message for a query without matches: what was searched, and how the query was interpreted.
 [[nodiscard]] QString nothingFoundSentence(const Query &query, const QueryTally &tally, Position at);
+/// What else to try after a query without matches. Each sentence names options that fit those of the query.
 [[nodiscard]] QStringList adviceSentences(const Query &query);
 
 } // namespace etcdscope

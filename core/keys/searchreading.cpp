@@ -6,6 +6,8 @@
 #include <QRegularExpression>
 #include <QStringList>
 
+#include <algorithm>
+
 namespace etcdscope {
 
 namespace {
@@ -17,6 +19,20 @@ QString withoutSpacesAndQuotes(const QString &text)
     const QString trimmed = text.trimmed();
     const bool isQuoted = trimmed.size() > 2 && pairs.contains(QString(trimmed.front()) + trimmed.back());
     return isQuoted ? trimmed.sliced(1, trimmed.size() - 2) : trimmed;
+}
+
+/// Makes one pattern of words that have wildcards: "prod *.yaml" becomes "*prod*.yaml". An extension goes to
+/// the end, wherever it was typed.
+QString patternOfWords(QStringList words)
+{
+    std::ranges::stable_partition(words, [](const QString &word) { return !word.startsWith(u"*."); });
+    QString pattern = words.join(u'*');
+    if (!pattern.startsWith(u'/'))
+        pattern.prepend(u'*');
+    if (!WildcardPattern::hasWildcards(words.last()))
+        pattern += u'*';
+    static const QRegularExpression stars(QStringLiteral(R"(\*\*+)"));
+    return pattern.replace(stars, QStringLiteral("*"));
 }
 
 } // namespace
@@ -46,9 +62,20 @@ std::vector<SearchReading> readingsOf(const KeyPattern &typed, const std::option
     if (hasWildcards && !bare.startsWith(u'*') && !bare.startsWith(u'/'))
         add(Kind::Pattern, KeyPattern::Kind::Wildcard, u'*' + bare);
     // Search for separate words only if the text is not in quotes.
-    if (bare == typed.text.trimmed() && bare.simplified().contains(u' '))
-        add(Kind::Words, KeyPattern::Kind::Words, bare);
+    if (bare != typed.text.trimmed() || !bare.simplified().contains(u' '))
+        return readings;
+    add(Kind::Words, KeyPattern::Kind::Words, bare);
+    if (hasWildcards)
+        add(Kind::Pattern, KeyPattern::Kind::Wildcard, patternOfWords(typed.words()));
     return readings;
+}
+
+bool resemblesExpression(const KeyPattern &typed)
+{
+    static const QRegularExpression syntax(
+        QStringLiteral(R"(\[.+\]|\\[dsw.]|.\|.|^\^|\$$|\.[*+]|\{\d+,?\d*\})"));
+    return typed.kind != KeyPattern::Kind::RegularExpression && typed.text.contains(syntax) &&
+           QRegularExpression(typed.text).isValid();
 }
 
 KeyPattern patternInValue(const KeyPattern &pattern)

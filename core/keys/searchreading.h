@@ -40,6 +40,9 @@ struct SearchReading
 [[nodiscard]] std::vector<SearchReading> readingsOf(const KeyPattern &typed,
                                                     const std::optional<NamedKey> &pasted = {});
 
+/// Whether the text, such as `user-[12]`, looks like a regular expression but is not searched as one.
+[[nodiscard]] bool resemblesExpression(const KeyPattern &typed);
+
 /// Converts `pattern` to a substring or regular expression that an editor can search for in a value.
 [[nodiscard]] KeyPattern patternInValue(const KeyPattern &pattern);
 

@@ -153,6 +153,9 @@ void NoKeysNotice::sayNoResult()
         text += QLatin1Char(' ') + tr("Only the %1 were searched.", "v3 keys").arg(spaceName(m_keys.store()));
     if (const QString absence = absenceText(m_keys.store().features().completeness); !absence.isEmpty())
         text += QLatin1Char(' ') + absence;
+    if (resemblesExpression(m_search.exactQuery().text().pattern))
+        text += QLatin1Char(' ') +
+                tr("For a regular expression, turn on “Regular expression” (.*) in the search field.");
     const QString title = noResultTitle(m_keys, m_found);
     if (onServer)
         say(title, text, Remedy::SearchServer, tr("Search Server"));

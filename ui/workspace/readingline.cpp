@@ -21,15 +21,7 @@ std::vector<SearchReading> readingsOfFilter(const Query &typed)
     const std::optional<NamedKey> pasted = readPastedKey(pattern.text);
     if (!pasted && (typed.kind() != Query::Kind::Plain || !typed.asSeparateWords().isEmpty()))
         return {{.pattern = pattern}};
-    std::vector<SearchReading> readings = readingsOf(pattern, pasted);
-    // If no interpretation of the text matches, the last one stays active and filters rows that arrive later.
-    // For "/my app/*", that must be the wildcard pattern, not the separate words, so append it again.
-    if (readings.back().kind == SearchReading::Kind::Words) {
-        if (const SearchReading before = readings[readings.size() - 2];
-            before.kind == SearchReading::Kind::Pattern)
-            readings.push_back(before);
-    }
-    return readings;
+    return readingsOf(pattern, pasted);
 }
 
 } // namespace
@@ -55,7 +47,12 @@ ReadingLine::ReadingLine(QLineEdit &field, QWidget *parent)
 
 void ReadingLine::setTypedQuery(const Query &typed, Choice choice)
 {
+    QueryText widened = m_typed;
+    widened.inValues = true;
+    const bool addsValues = !m_typed.inValues && typed.text() == widened;
     m_typed = typed.text();
+    if (addsValues && m_isFixed)
+        return useQueryInterpretation(m_index);
     m_readings = choice == Choice::Exact ? std::vector<SearchReading>{{.pattern = m_typed.pattern}}
                                          : readingsOfFilter(typed);
     m_isFixed = false;

@@ -34,8 +34,8 @@ public:
     /// `field` must already have its object name. The line's label gets that name + "Reading".
     ReadingLine(QLineEdit &field, QWidget *parent);
 
-    /// Sets the filter text, and starts choosing its interpretation anew. Does not emit
-    /// effectiveFilterChanged().
+    /// Sets the filter text, and starts choosing its interpretation anew. One that has matched stays if
+    /// `typed` only adds the values, so that no result is lost. Does not emit effectiveFilterChanged().
     void setTypedQuery(const Query &typed, Choice choice);
     [[nodiscard]] const Query &query() const { return m_query; }
     [[nodiscard]] const TextFilter &filter() const { return m_filter; }

@@ -4,6 +4,8 @@
 #include "tests/ui/keys/keysfixture.h"
 #include "ui/keylist/search/exactrow.h"
 #include "ui/keylist/search/searchbar.h"
+#include "ui/widgets/emptyview.h"
+#include "ui/workspace/readingline.h"
 
 #include <QAbstractItemView>
 #include <QApplication>
@@ -66,6 +68,10 @@ private slots:
         row("/sess/?", "/sess/1", "Pattern");
         row("APP.*", "/payments/app.yaml|/shop/app.json", "Pattern “*APP.*”");
         row("timeout payments", "/payments/timeout", "All words");
+        row("payments *.yaml", "/payments/app.yaml", "Pattern “*payments*.yaml”");
+        row("*.yaml payments", "/payments/app.yaml", "Pattern “*payments*.yaml”");
+        row("pay* time", "/payments/timeout", "Pattern “*pay*time*”");
+        row("odd a*b", "/odd/a*b", "All words");
         row("\"/flags/dark\"", "/flags/dark", "Read as “/flags/dark”");
         row("/flags/dark ", "/flags/dark", "Read as");
         row("a*b", "/odd/a*b", "1 of");
@@ -153,6 +159,73 @@ private slots:
         search(u"pg-*.internal"_s);
         QTRY_VERIFY2(note().startsWith(u"Pattern") && note().contains(u"1 value(s) match"),
                      qPrintable(note()));
+    }
+
+    void valuesOnlyAddResults_data()
+    {
+        QTest::addColumn<QString>("typed");
+        QTest::addColumn<QString>("names");
+        QTest::addColumn<bool>("beginsWithValues");
+        for (const bool begins : {false, true}) {
+            QTest::addRow("pattern %d", begins) << u"sess/*"_s << u"/sess/1|/sess/22"_s << begins;
+            QTest::addRow("words %d", begins) << u"timeout payments"_s << u"/payments/timeout"_s << begins;
+            QTest::addRow("both %d", begins) << u"payments *.yaml"_s << u"/payments/app.yaml"_s << begins;
+            QTest::addRow("quoted %d", begins) << u"'dark'"_s << u"/flags/dark"_s << begins;
+        }
+    }
+
+    void valuesOnlyAddResults()
+    {
+        QFETCH(QString, typed);
+        QFETCH(QString, names);
+        QFETCH(bool, beginsWithValues);
+        f->store->put("/z", "see " + typed.toUtf8());
+        QTRY_VERIFY(f->keys->index().find("/z"));
+        if (beginsWithValues)
+            bar().searchValuesToo();
+        search(typed);
+        if (!beginsWithValues) {
+            QTRY_COMPARE(results(), names);
+            bar().searchValuesToo();
+        }
+        QTRY_COMPARE(results(), QString(names + u"|/z"_s));
+    }
+
+    void withoutAMatchingNameTheExactTextInAValueComesFirst()
+    {
+        f->store->put("/y", "red fox");
+        f->store->put("/z", "fox red");
+        QTRY_VERIFY(f->keys->index().find("/z"));
+        bar().searchValuesToo();
+        search(u"red fox"_s);
+        QTRY_COMPARE(note(), u"0 name(s) and 1 value(s) match"_s);
+        QCOMPARE(results(), u"/y"_s);
+    }
+
+    void aFilterKeepsItsReadingWhenTheValuesAreAdded()
+    {
+        QLineEdit field;
+        ReadingLine line(field, nullptr);
+        QueryText typed{.pattern = {u"/sess/*"_s}};
+        line.setTypedQuery(Query(typed), ReadingLine::Choice::FirstMatch);
+        line.reportMatches(false);
+        line.reportMatches(true);
+        typed.inValues = true;
+        line.setTypedQuery(Query(typed), ReadingLine::Choice::FirstMatch);
+        QCOMPARE(line.query().text().pattern.kind, KeyPattern::Kind::Wildcard);
+        QVERIFY(line.query().text().inValues);
+    }
+
+    void aTextLikeARegularExpressionGetsAHint()
+    {
+        const auto explanation = [this] { return f->find<EmptyView>("browserEmpty")->explanation(); };
+        search(u"sess/[12]"_s);
+        QTRY_VERIFY(explanation().contains(u"Regular expression"));
+        f->click("searchExpression");
+        QTRY_COMPARE(results(), u"/sess/1|/sess/22"_s);
+        search(u"sess/[34]"_s);
+        QTRY_VERIFY(explanation().contains(u"[34]"));
+        QVERIFY(!explanation().contains(u"Regular expression"));
     }
 
     void enterOpensAPastedKey_data()

@@ -13,7 +13,7 @@ QueryText ReadingChooser::Choice::text() const
 {
     QueryText read = typed;
     read.pattern = readings.at(index).pattern;
-    read.isLiteral |= index > 0 || pasted;
+    read.isLiteral |= readings.at(index).kind != SearchReading::Kind::Exact || pasted;
     read.inValues &= !pasted;
     return read;
 }
@@ -22,6 +22,12 @@ void ReadingChooser::setTyped(const QueryText &typed)
 {
     if (typed == m_choice.typed)
         return;
+    QueryText widened = m_choice.typed;
+    widened.inValues = true;
+    if (m_isSettled && typed == widened) {
+        m_choice.typed = typed;
+        return addToHistory();
+    }
     m_isGiven = m_isGiven && typed.pattern.text == m_choice.typed.pattern.text;
     m_isSettled = false;
     m_choice = {.typed = typed, .readings = {{.pattern = typed.pattern}}};
@@ -32,6 +38,11 @@ void ReadingChooser::setTyped(const QueryText &typed)
     // Text like `a or b` is not also searched as separate words. The status line offers it as a condition.
     if (m_choice.pasted || (query.kind() == Query::Kind::Plain && query.asSeparateWords().isEmpty()))
         m_choice.readings = readingsOf(typed.pattern, m_choice.pasted);
+    if (const std::vector<SearchReading> again = m_choice.readings;
+        m_choice.text().inValues && again.size() > 1) {
+        m_choice.nameReadings = again.size();
+        m_choice.readings.insert(m_choice.readings.end(), again.begin(), again.end());
+    }
 }
 
 QueryText ReadingChooser::restoreQuery(const QueryText &reading)
@@ -45,18 +56,25 @@ QueryText ReadingChooser::restoreQuery(const QueryText &reading)
 
 bool ReadingChooser::tryNextReading(const SearchResults &results)
 {
-    constexpr size_t maxHistory = 500; // each keystroke adds up to three entries to m_history
     if (!canTryNextReading() || results.isSearching() || results.source() == SearchResults::Source::Server)
         return false;
+    const bool wasChoosingByName = isChoosingByName();
     m_isSettled = results.hasMatches();
-    if (m_isSettled ||
-        (results.searchesValues() && results.fullSearch().state() != QuerySearch::State::Complete))
+    if (m_isSettled)
+        return wasChoosingByName;
+    if (results.searchesValues() && results.fullSearch().state() != QuerySearch::State::Complete)
         return false;
     ++m_choice.index;
+    addToHistory();
+    return true;
+}
+
+void ReadingChooser::addToHistory()
+{
+    constexpr size_t maxHistory = 500; // a keystroke adds an entry for each reading that it tries
     m_history.push_front(m_choice);
     if (m_history.size() > maxHistory)
         m_history.pop_back();
-    return true;
 }
 
 } // namespace etcdscope

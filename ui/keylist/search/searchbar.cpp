@@ -385,8 +385,8 @@ void SearchBar::searchAsText()
 {
     const QueryText text = isCondition() && !m_query.couldBeText() ? QueryText() : m_query.text();
     const bool isRunAsCondition = isCondition() && m_conditions.isSearchForTypedQuery();
-    const auto fault = m_results.start(withDnsRecords(text.pattern, m_keys),
-                                       text.inValues && !isRunAsCondition ? text : QueryText());
+    const bool inValues = text.inValues && !isRunAsCondition && !m_reading.isChoosingByName();
+    const auto fault = m_results.start(withDnsRecords(text.pattern, m_keys), inValues ? text : QueryText());
     m_note->setFault(fault ? tr("Invalid regular expression: %1 (at character %2)")
                                  .arg(fault->detail, formatNumber(fault->position + 1))
                            : QString());
