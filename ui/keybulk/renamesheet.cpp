@@ -159,6 +159,7 @@ QString RenameSheet::suggestion() const
 
 void RenameSheet::read()
 {
+    dropEarlyEnter();
     m_preview = m_runner.preview(BulkScope(m_selection.parts), m_kind);
     m_message->dismiss();
     m_confirmation->clear();
@@ -399,8 +400,10 @@ void RenameSheet::showFacts()
             facts += tr("No keys are left at %1.").arg(at);
         else
             facts += tr("Keys that change in the meantime are skipped. Existing keys are never overwritten.");
-        if (!m_preview->fitsJournal())
+        if (!m_preview->fitsJournal()) {
             facts += tr("This cannot be undone or staged: the values are too large to keep.");
+            dropEarlyEnter();
+        }
         if (plan->hasUnknownLeases())
             facts += tr("Keys keep their leases.");
         else if (plan->leasedKeys() > 0)
@@ -436,6 +439,11 @@ void RenameSheet::choicesChanged()
     if (isReady() && m_lookedUp)
         m_confirmation->ask(keys - occupied, QString());
     check();
+}
+
+bool RenameSheet::isChecking() const
+{
+    return m_mapping && m_preview && !m_lookedUp && m_message->isHidden();
 }
 
 QString RenameSheet::objection() const

@@ -59,6 +59,7 @@ protected:
     void confirm() override;
     void leave() override { abandon(); }
     [[nodiscard]] QString objection() const override;
+    [[nodiscard]] bool isChecking() const override;
     [[nodiscard]] QString typed() const override;
 
 private:

@@ -175,6 +175,7 @@ void SaveSheet::present(const Write &write, const Encoding &encoding, const Sibl
 {
     const StoreFeatures features = m_keys.store().features();
     showWrite(write, cause);
+    dropEarlyEnter();
     showProblems({});
     if (storedObject(write.value))
         m_apiServer->showMessage(Severity::Warning, ObjectText::bypassWarning());

@@ -54,6 +54,7 @@ signals:
 protected:
     void confirm() override;
     [[nodiscard]] QString objection() const override;
+    [[nodiscard]] bool isChecking() const override { return m_problem.isEmpty() && !m_compared; }
     void keyPressEvent(QKeyEvent *event) override;
 
 private:

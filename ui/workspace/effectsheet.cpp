@@ -117,7 +117,8 @@ void EffectSheet::follow()
     if (!m_effect)
         return;
     Effect now = m_isSending ? Effect{m_text->text(), tr("Waiting for the cluster…")} : m_effect();
-    if (m_expectsProblems && now.problem.isEmpty())
+    m_isChecking = m_expectsProblems && now.problem.isEmpty();
+    if (m_isChecking)
         now.problem = tr("Checking values…");
     for (const auto &[label, text] : {std::pair{m_text, now.text}, {m_problem, now.problem}}) {
         label->setText(text);

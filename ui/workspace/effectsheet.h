@@ -67,6 +67,7 @@ signals:
 protected:
     void confirm() override { emit confirmed(); }
     [[nodiscard]] QString objection() const override;
+    [[nodiscard]] bool isChecking() const override { return m_isChecking; }
     [[nodiscard]] QString typed() const override;
 
 private:
@@ -80,6 +81,7 @@ private:
     ConfirmationField *m_typedName = nullptr;
     bool m_isSending = false;
     bool m_expectsProblems = false;
+    bool m_isChecking = false; // nothing but the expected problems is in the way
     QString m_button;
 };
 

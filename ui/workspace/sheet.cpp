@@ -18,6 +18,7 @@
 #include "ui/workspace/problemlist.h"
 #include "ui/workspace/stagekey.h"
 #include "ui/workspace/targetheader.h"
+#include "ui/workspace/undonote.h"
 #include "ui/workspace/writetarget.h"
 
 #include <QHBoxLayout>
@@ -27,6 +28,7 @@
 #include <QPushButton>
 #include <QToolButton>
 
+#include <algorithm>
 #include <utility>
 
 namespace etcdscope {
@@ -172,10 +174,45 @@ bool Sheet::hasProblems() const
 
 void Sheet::confirmByKey()
 {
-    if (!hasProblems())
+    if (waitsOnlyForCheck())
+        keepEarlyEnter();
+    else if (!hasProblems())
         tryToConfirm();
     else if (!m_confirm->hasFocus())
         m_back->setFocus();
+}
+
+bool Sheet::waitsOnlyForCheck() const
+{
+    const bool isRefused = m_writes && !m_target.refusal().isEmpty();
+    return !isRefused && (isChecking() || (m_appCheck && objection().isEmpty()));
+}
+
+bool Sheet::showsWarning() const
+{
+    return std::ranges::any_of(findChildren<QWidget *>(), [this](const QWidget *part) {
+        return part->isVisible() && (part == m_problems || qobject_cast<const MessageBar *>(part) ||
+                                     qobject_cast<const UndoNote *>(part));
+    });
+}
+
+void Sheet::keepEarlyEnter()
+{
+    m_earlyEnter = std::make_unique<QObject>();
+    const auto drop = [this] { dropEarlyEnter(); };
+    for (const QLineEdit *const field : findChildren<QLineEdit *>())
+        connect(field, &QLineEdit::textChanged, m_earlyEnter.get(), drop);
+    for (const QAbstractButton *const button : findChildren<QAbstractButton *>())
+        connect(button, &QAbstractButton::clicked, m_earlyEnter.get(), drop);
+}
+
+void Sheet::finishEarlyEnter()
+{
+    if (!m_earlyEnter || waitsOnlyForCheck())
+        return;
+    dropEarlyEnter();
+    if (!showsWarning())
+        tryToConfirm();
 }
 
 void Sheet::check()
@@ -189,6 +226,8 @@ void Sheet::check()
         why = m_confirmation->question();
     m_confirm->setEnabled(why.isEmpty());
     m_confirm->setToolTip(plainToolTip(why));
+    if (m_earlyEnter) // queued, because the caller may be about to show more of the check's result
+        QMetaObject::invokeMethod(this, &Sheet::finishEarlyEnter, Qt::QueuedConnection);
 }
 
 void Sheet::askToCancel()
@@ -208,6 +247,7 @@ void Sheet::cancel()
 void Sheet::putAside()
 {
     const QString kept = typed();
+    dropEarlyEnter();
     leave();
     if (kept.isEmpty())
         emit cancelled();
@@ -217,6 +257,7 @@ void Sheet::putAside()
 
 void Sheet::tryToConfirm()
 {
+    dropEarlyEnter();
     check();
     if (m_confirm->isEnabled())
         confirm();
@@ -234,6 +275,12 @@ void Sheet::keyPressEvent(QKeyEvent *event)
         confirmByKey();
     else
         QWidget::keyPressEvent(event);
+}
+
+void Sheet::hideEvent(QHideEvent *event)
+{
+    dropEarlyEnter();
+    QWidget::hideEvent(event);
 }
 
 bool Sheet::eventFilter(QObject *watched, QEvent *event)

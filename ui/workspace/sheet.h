@@ -31,6 +31,8 @@ class WriteTarget;
 /// - Enter presses the button that has the focus. In a form, Enter confirms from every field, and so do
 ///   Ctrl+S and Ctrl+Enter.
 /// - In a field where the user types a confirmation, Enter confirms once the text is right.
+/// - An Enter that comes while the sheet is checking confirms when the check ends. It is dropped if the user
+///   changes anything meanwhile, if the check refuses, or if the sheet then shows a question or a warning.
 class Sheet : public QWidget
 {
     Q_OBJECT
@@ -99,6 +101,12 @@ protected:
     /// Returns why the user cannot confirm now; empty when the user can. Need not check whether the session
     /// is read-only; the sheet does this first.
     [[nodiscard]] virtual QString objection() const { return {}; }
+    /// Whether objection() only says that a check has not ended. Return false while a preview of a
+    /// destructive change is read, because the user has to see that preview.
+    [[nodiscard]] virtual bool isChecking() const { return false; }
+    /// Forgets an Enter that waits for the check. Call this when it would confirm something else than it was
+    /// meant for.
+    void dropEarlyEnter() { m_earlyEnter.reset(); }
     /// Enables the button that confirms, or shows on it why not. Call this when objection() may have changed.
     void check();
     /// Carries out the change. Only called while confirming is possible.
@@ -111,10 +119,15 @@ protected:
 
     bool eventFilter(QObject *watched, QEvent *event) override;
     void keyPressEvent(QKeyEvent *event) override;
+    void hideEvent(QHideEvent *event) override;
 
 private:
     void tryToConfirm();
     void confirmByKey();
+    [[nodiscard]] bool waitsOnlyForCheck() const;
+    [[nodiscard]] bool showsWarning() const;
+    void keepEarlyEnter();
+    void finishEarlyEnter();
     void askToCancel();
     void cancel();
 
@@ -130,6 +143,7 @@ private:
     ProblemList *m_problems = nullptr;
     std::optional<ProblemReport> m_report; // in m_problems
     std::unique_ptr<QObject> m_appCheck;   // the context of the check that is under way
+    std::unique_ptr<QObject> m_earlyEnter; // while an Enter waits: the context of the signals that drop it
 };
 
 } // namespace etcdscope

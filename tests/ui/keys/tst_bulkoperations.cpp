@@ -11,6 +11,8 @@
 #include "ui/widgets/codeeditor.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/rowtextview.h"
+#include "ui/workspace/effectsheet.h"
+#include "ui/workspace/writetarget.h"
 
 #include <QAction>
 #include <QApplication>
@@ -18,6 +20,7 @@
 #include <QFile>
 #include <QLineEdit>
 #include <QPushButton>
+#include <QSignalSpy>
 #include <QTemporaryDir>
 #include <QTest>
 #include <QThreadPool>
@@ -41,6 +44,12 @@ private slots:
     void anErrorIsSaidAndTriedAgain();
     void anotherRowLeavesTheSheet();
     void f2RenamesAKey();
+    void anEarlyEnterIsCarriedOutAfterTheCheck_data();
+    void anEarlyEnterIsCarriedOutAfterTheCheck();
+    void anEarlyEnterIsDropped_data();
+    void anEarlyEnterIsDropped();
+    void anEarlyEnterSavesOnlyAValueWithoutProblems();
+    void anEarlyEnterAnswersNoQuestionThatComesLater();
     void writingIsAllowedAgainAfterARename();
     void unsavedEditsGoAlongWithARenamedKey();
     void unsavedEditsGoAlongWithARenamedDirectory();
@@ -270,6 +279,106 @@ void TestBulkOperations::f2RenamesAKey()
     QVERIFY(!f->store->entry("/zoo/lion"));
     const auto &commits = f->store->commits();
     QCOMPARE(std::ranges::count_if(commits, &Transaction::mutates), 1);
+}
+
+void TestBulkOperations::anEarlyEnterIsCarriedOutAfterTheCheck_data()
+{
+    QTest::addColumn<QByteArray>("command");
+    QTest::newRow("rename") << QByteArray("keys.rename");
+    QTest::newRow("duplicate") << QByteArray("keys.duplicate");
+}
+
+void TestBulkOperations::anEarlyEnterIsCarriedOutAfterTheCheck()
+{
+    QFETCH(const QByteArray, command);
+    f->select("/zoo/lion");
+    f->action(command.constData())->trigger();
+    f->type(QStringLiteral("tiger"));
+    QVERIFY(!ready("renameConfirm"));
+    f->press(Qt::Key_Return);
+    f->press(Qt::Key_Return);
+    QTRY_VERIFY(f->store->entry("/zoo/tiger"));
+    QCOMPARE(f->store->entry("/zoo/lion").has_value(), command == "keys.duplicate");
+    QCOMPARE(std::ranges::count_if(f->store->commits(), &Transaction::mutates), 1);
+}
+
+void TestBulkOperations::anEarlyEnterIsDropped_data()
+{
+    QTest::addColumn<QByteArray>("reason");
+    for (const char *const reason : {"typing", "Escape", "read-only", "a taken name"})
+        QTest::newRow(reason) << QByteArray(reason);
+}
+
+void TestBulkOperations::anEarlyEnterIsDropped()
+{
+    QFETCH(const QByteArray, reason);
+    if (reason == "a taken name")
+        f->store->put("/new/10", "taken");
+    f->select("/app/");
+    f->press(Qt::Key_F2);
+    f->type(QStringLiteral("new"));
+    f->press(Qt::Key_Return);
+    if (reason == "typing") {
+        f->type(QStringLiteral("er"));
+    } else if (reason == "Escape") {
+        f->press(Qt::Key_Escape);
+        f->press(Qt::Key_F2);
+    } else if (reason == "read-only") {
+        f->session->setReadOnly(true);
+        QCoreApplication::sendPostedEvents();
+        f->session->setReadOnly(false);
+    } else {
+        QTRY_VERIFY(f->isShown("renameSkip"));
+        QCoreApplication::sendPostedEvents();
+        f->find<QCheckBox>("renameSkip")->setChecked(true);
+    }
+    QTRY_VERIFY(ready("renameConfirm"));
+    QCoreApplication::sendPostedEvents();
+    QVERIFY(ready("renameConfirm"));
+    QCOMPARE(std::ranges::count_if(f->store->commits(), &Transaction::mutates), 0);
+}
+
+void TestBulkOperations::anEarlyEnterSavesOnlyAValueWithoutProblems()
+{
+    const auto saveAtOnce = [this](const char *text) {
+        f->replaceText(QLatin1String(text));
+        f->press(Qt::Key_S, Qt::ControlModifier);
+        QVERIFY(f->isShown("saveSheet"));
+        f->press(Qt::Key_Return);
+    };
+    f->store->put("/a.json", "1");
+    QTRY_VERIFY(f->keys->index().find("/a.json"));
+    f->select("/a.json");
+    saveAtOnce("2");
+    QTRY_COMPARE(f->store->entry("/a.json")->value, "2");
+    QTRY_VERIFY(!f->isShown("saveSheet"));
+    saveAtOnce("2 x");
+    QTRY_VERIFY(f->isShown("saveProblems"));
+    QCoreApplication::sendPostedEvents();
+    QVERIFY(ready("saveConfirm"));
+    QCOMPARE(f->store->entry("/a.json")->value, "2");
+}
+
+void TestBulkOperations::anEarlyEnterAnswersNoQuestionThatComesLater()
+{
+    const auto confirmations = [this](const EffectSheet::Effect &afterCheck) {
+        WriteTarget target(*f->session, nullptr);
+        EffectSheet sheet(target, QStringLiteral("early"), Sheet::Kind::Form);
+        const QSignalSpy confirmed(&sheet, &EffectSheet::confirmed);
+        EffectSheet::Effect effect;
+        sheet.expectProblems();
+        sheet.showEffect([&effect] { return effect; });
+        sheet.show();
+        QTest::keyClick(&sheet, Qt::Key_Return);
+        effect = afterCheck;
+        sheet.setProblems({}, {});
+        QCoreApplication::sendPostedEvents();
+        return confirmed.size();
+    };
+    QCOMPARE(confirmations({}), 1);
+    QCOMPARE(confirmations({.problem = QStringLiteral("Refused.")}), 0);
+    QCOMPARE(confirmations({.danger = QStringLiteral("Needs the cluster's name.")}), 0);
+    QCOMPARE(confirmations({.warning = QStringLiteral("Overwrites a key.")}), 0);
 }
 
 void TestBulkOperations::writingIsAllowedAgainAfterARename()
