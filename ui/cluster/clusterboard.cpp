@@ -108,7 +108,6 @@ void ClusterBoard::buildMembers(const ClusterActions &actions)
     m_members->setObjectName(QStringLiteral("clusterMembers"));
     m_members->setAccessibleName(tr("Members"));
     m_members->setMenuActions(actions.memberRowMenu());
-    m_members->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
 }
 
 void ClusterBoard::buildCharts(const ClusterActions &actions)

@@ -12,6 +12,7 @@
 #include "ui/query/queryline.h"
 #include "ui/text/format.h"
 #include "ui/text/query/querysentences.h"
+#include "ui/widgets/columnpolicy.h"
 #include "ui/widgets/cutlabel.h"
 #include "ui/widgets/emptyview.h"
 #include "ui/widgets/flatstyle.h"
@@ -29,6 +30,7 @@
 #include <QComboBox>
 #include <QHBoxLayout>
 #include <QKeyEvent>
+#include <QMenu>
 #include <QProgressBar>
 #include <QPushButton>
 
@@ -122,6 +124,7 @@ void RequestList::buildLayout()
     lineRow->addWidget(m_bar);
     lineRow->addWidget(m_stop);
 
+    m_table->addAction(ColumnPolicy::of(*m_table)->menu().menuAction());
     explainFixedOrder(*m_table->horizontalHeader(),
                       tr("Requests are always in the order of the WAL. Use the filter to find some."));
     const bool isEmpty = m_files->log->size() == 0 && m_files->log->facts().faults.empty();

@@ -28,6 +28,7 @@
 #include <QCheckBox>
 #include <QHBoxLayout>
 #include <QItemSelectionModel>
+#include <QMenu>
 #include <QModelIndex>
 #include <QPushButton>
 #include <QResizeEvent>
@@ -68,6 +69,8 @@ RestorePanel::RestorePanel(KeySpace &present, RestoreModel::Wording wording, QWi
         columns.setRule(RestoreModel::NowColumn, {.min = 20, .max = ColumnRule::unlimited});
         columns.setRule(RestoreModel::WrittenColumn, {.min = 34, .priority = 0});
     }
+    m_table->setContextMenuPolicy(Qt::ActionsContextMenu);
+    m_table->addAction(columns.menu().menuAction());
     m_table->setSelectionMode(QAbstractItemView::SingleSelection);
     explainFixedOrder(*m_table->horizontalHeader(), tr("These rows are always in the order of their keys."));
     m_stage->setObjectName(QStringLiteral("restoreStage"));

@@ -19,6 +19,7 @@
 #include <QCheckBox>
 #include <QHeaderView>
 #include <QLocale>
+#include <QMenu>
 #include <QMimeData>
 #include <QPlainTextEdit>
 #include <QPushButton>
@@ -230,6 +231,7 @@ void LogPanel::buildTable()
                       {.min = 13, .priority = 0},
                       {.min = 12, .priority = 1},
                       {.min = 21}});
+    m_table->addAction(ColumnPolicy::of(*m_table)->menu().menuAction());
 
     connect(m_table->selectionModel(), &QItemSelectionModel::selectionChanged, this, [this] {
         updateDetails();

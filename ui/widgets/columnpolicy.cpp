@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/widgets/columnpolicy.h"
 
+#include "ui/widgets/menubutton.h"
+
 #include <QAbstractItemView>
 #include <QEvent>
 #include <QHeaderView>
+#include <QMenu>
 #include <QScopedValueRollback>
 
 #include <algorithm>
@@ -40,6 +43,11 @@ ColumnPolicy::ColumnPolicy(QAbstractItemView &view, QHeaderView &head, const QLi
     head.setStretchLastSection(false);
     head.setSectionResizeMode(QHeaderView::Interactive);
     view.viewport()->installEventFilter(this);
+    head.setContextMenuPolicy(Qt::CustomContextMenu);
+    connect(&head, &QWidget::customContextMenuRequested, this, [this](const QPoint &place) {
+        if (hasPriorities())
+            menu().popup(m_head.mapToGlobal(place));
+    });
     connect(&head, &QHeaderView::sectionResized, this, &ColumnPolicy::recordUserResize);
     connect(&head, &QHeaderView::sectionCountChanged, this, &ColumnPolicy::layOutColumns,
             Qt::QueuedConnection);
@@ -89,6 +97,40 @@ void ColumnPolicy::forgetWidths()
 {
     m_userWidths.clear();
     m_numberWidths.clear();
+    m_userChoices.clear();
+}
+
+bool ColumnPolicy::hasPriorities() const
+{
+    return std::ranges::any_of(m_rules,
+                               [](const ColumnRule &rule) { return rule.priority != ColumnRule::essential; });
+}
+
+QMenu &ColumnPolicy::menu()
+{
+    if (!m_menu) {
+        m_menu = new QMenu(tr("Columns"), &m_view);
+        m_menu->setObjectName(QStringLiteral("columnChoices"));
+        m_menu->setAccessibleName(m_menu->title());
+        connect(m_menu, &QMenu::aboutToShow, this, &ColumnPolicy::fillMenu);
+    }
+    return *m_menu;
+}
+
+void ColumnPolicy::fillMenu()
+{
+    m_menu->clear();
+    for (int column = 0; column < count(); ++column) {
+        if (!m_rules.value(column).isWanted)
+            continue;
+        const bool isShown = !m_head.isSectionHidden(column);
+        const auto toggle = [this, column, isShown] {
+            m_userChoices[column] = !isShown;
+            layOutColumns();
+        };
+        addChoice(*m_menu, m_view.model()->headerData(column, Qt::Horizontal).toString(), isShown, toggle)
+            ->setEnabled(column > 0);
+    }
 }
 
 int ColumnPolicy::digitWidth() const
@@ -113,7 +155,7 @@ QList<ColumnPolicy::Column> ColumnPolicy::columnsThatFit(int room) const
     QList<Column> columns;
     for (int i = 0; i < count(); ++i) {
         const ColumnRule rule = m_rules.value(i);
-        if (!rule.isWanted)
+        if (!rule.isWanted || !m_userChoices.value(i, true))
             continue;
         const QString title =
             m_head.isHidden() ? QString() : m_view.model()->headerData(i, Qt::Horizontal).toString();
@@ -124,11 +166,15 @@ QList<ColumnPolicy::Column> ColumnPolicy::columnsThatFit(int room) const
         columns += Column{i, floor, width, std::max(width, rule.max * digitWidth())};
     }
     const auto priority = [this](const Column &one) { return m_rules.value(one.index).priority; };
-    while (Column::sum(columns, &Column::width) > std::max(room, 0)) {
-        const int lowest = priority(std::ranges::min(columns, {}, priority));
+    QList<Column> fitting = columns;
+    while (Column::sum(fitting, &Column::width) > std::max(room, 0)) {
+        const int lowest = priority(std::ranges::min(fitting, {}, priority));
         if (lowest == ColumnRule::essential)
             break;
-        columns.removeIf([&](const Column &one) { return priority(one) == lowest; });
+        fitting.removeIf([&](const Column &one) { return priority(one) == lowest; });
+        // A column that the user has shown stays, and takes the place of no other.
+        columns.removeIf(
+            [&](const Column &one) { return priority(one) == lowest && !m_userChoices.contains(one.index); });
     }
     return columns;
 }
@@ -142,7 +188,8 @@ void ColumnPolicy::layOutColumns()
     QList<Column> columns = columnsThatFit(room);
 
     int spare = room - Column::sum(columns, &Column::width);
-    if (const int slack = room - spare - Column::sum(columns, &Column::floor); spare < 0 && !m_scrolls) {
+    const bool scrolls = m_scrolls || (spare < 0 && m_userChoices.key(true, -1) >= 0);
+    if (const int slack = room - spare - Column::sum(columns, &Column::floor); spare < 0 && !scrolls) {
         for (Column &one : columns)
             one.width -= (one.width - one.floor) * std::min(-spare, slack) / std::max(slack, 1);
     }
@@ -168,15 +215,15 @@ void ColumnPolicy::layOutColumns()
     };
     for (Column &one : columns) {
         if (const int width = userWidth(one); width > 0 && &one != content)
-            one.width = m_scrolls || !content
+            one.width = scrolls || !content
                             ? width
                             : std::min(width, one.width + std::max(0, rest() - content->floor));
     }
     if (content) {
-        const int width = m_scrolls || content != &columns.last() ? userWidth(*content) : 0;
-        const int least = m_scrolls ? m_rules.value(content->index).min * digitWidth() : 0;
+        const int width = scrolls || content != &columns.last() ? userWidth(*content) : 0;
+        const int least = scrolls ? m_rules.value(content->index).min * digitWidth() : 0;
         const int available = std::max({rest(), content->floor, least});
-        content->width = width == 0 ? available : m_scrolls ? width : std::min(width, available);
+        content->width = width == 0 ? available : scrolls ? width : std::min(width, available);
     }
 
     for (int i = 0; i < count(); ++i) {

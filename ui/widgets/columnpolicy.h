@@ -10,6 +10,7 @@
 
 class QAbstractItemView;
 class QHeaderView;
+class QMenu;
 
 namespace etcdscope {
 
@@ -32,6 +33,9 @@ struct ColumnRule
 ///   shrinks for a scroll bar and for dragged widths. Without such a column, the rest stays empty.
 /// - Widths do not depend on the cells, so they do not change while data arrives. The exception is a column
 ///   with a right-aligned header: it widens rather than cut a number. Only the rows on screen are read.
+/// - If columns can be hidden by priority, the header's context menu lets the user show or hide any column
+/// but
+///   the first. The list scrolls sideways if a column that the user wants does not fit. This is not saved.
 class ColumnPolicy final : public QObject
 {
     Q_OBJECT
@@ -52,10 +56,16 @@ public:
     void setCellText(std::function<QString(const QModelIndex &)> text) { m_cellText = std::move(text); }
     /// Sets a width as if the user had dragged the column. 0 returns to the column's rule.
     void setUserWidth(int column, int pixels);
-    /// Forgets the dragged widths and the measured number widths. Call it when the list gets other columns.
+    /// Forgets the dragged widths, the measured number widths and the columns that the user has shown or
+    /// hidden. Call it when the list gets other columns.
     void forgetWidths();
     /// Converts pixels to digit widths, rounding up.
     [[nodiscard]] int digitsIn(int pixels) const;
+
+    /// Whether a narrow list hides some of its columns.
+    [[nodiscard]] bool hasPriorities() const;
+    /// The header's menu. Add it to the list's context menu too, for keyboard users.
+    [[nodiscard]] QMenu &menu();
 
     /// Returns a QHeaderView state. The resize mode Interactive marks the columns that the user has dragged.
     [[nodiscard]] QByteArray saveState();
@@ -76,12 +86,15 @@ private:
     void layOutColumns();
     void recordUserResize(int column, int before, int now);
     void measureNumbers();
+    void fillMenu();
 
     QAbstractItemView &m_view;
     QHeaderView &m_head;
     QList<ColumnRule> m_rules;
     QHash<int, int> m_userWidths;   // in pixels
     QHash<int, int> m_numberWidths; // the widest number seen in each column, in pixels
+    QHash<int, bool> m_userChoices; // true = the user has shown the column, false = has hidden it
+    QMenu *m_menu = nullptr;        // created at its first use
     std::function<QString(const QModelIndex &)> m_cellText;
     bool m_scrolls = false;
     bool m_isArranging = false;

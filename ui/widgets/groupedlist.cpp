@@ -178,7 +178,10 @@ void GroupedList::refresh()
 void GroupedList::fitToRows()
 {
     constexpr int maxRows = 8;
-    setFixedHeight(fullHeight() - std::max(m_model->rowCount() - maxRows, 0) * sizeHintForRow(0));
+    const QScrollBar *const bar = horizontalScrollBar();
+    connect(bar, &QScrollBar::rangeChanged, this, &GroupedList::fitToRows, Qt::UniqueConnection);
+    setFixedHeight(fullHeight() - std::max(m_model->rowCount() - maxRows, 0) * sizeHintForRow(0) +
+                   (bar->maximum() > 0 ? bar->sizeHint().height() : 0));
 }
 
 int GroupedList::fullHeight() const
@@ -362,6 +365,8 @@ void GroupedList::contextMenuEvent(QContextMenuEvent *event)
     menu->addSeparator();
     if (!cellText.isEmpty())
         menu->addAction(tr("Copy Cell"), this, [cellText] { copyShownText(cellText); });
+    if (ColumnPolicy &columns = *ColumnPolicy::of(*this); columns.hasPriorities() && !isHeaderHidden())
+        menu->addMenu(&columns.menu());
     if (canSort)
         menu->addAction(m_sort->menuAction());
     menu->popup(event->globalPos());

@@ -7,6 +7,7 @@
 #include <QAbstractTableModel>
 #include <QApplication>
 #include <QHeaderView>
+#include <QMenu>
 #include <QScrollBar>
 #include <QTest>
 
@@ -81,6 +82,22 @@ class TestColumnPolicy : public QObject
 private slots:
     void init() { m_model = std::make_unique<CountedCells>(); }
     void cleanup() { m_table.reset(); }
+
+    void theUserShowsAndHidesColumns()
+    {
+        const auto toggle = [this](int column) {
+            emit policy().menu().aboutToShow();
+            policy().menu().actions().at(column)->trigger();
+        };
+        open(44);
+        QCOMPARE(widths(), QList({22, 12, 0, 10}));
+        toggle(2);
+        QCOMPARE(widths(), QList({20, 10, 10, 10}));
+        QTRY_VERIFY(m_table->horizontalScrollBar()->isVisible());
+        toggle(1);
+        QCOMPARE(widths(), QList({24, 0, 10, 10}));
+        QVERIFY(!policy().menu().actions().constFirst()->isEnabled());
+    }
 
     void theLeastImportantColumnLeavesFirst()
     {

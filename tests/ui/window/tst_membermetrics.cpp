@@ -9,7 +9,9 @@
 #include <QApplication>
 #include <QClipboard>
 #include <QContextMenuEvent>
+#include <QHeaderView>
 #include <QMenu>
+#include <QScrollBar>
 #include <QTest>
 #include <QTimer>
 
@@ -65,6 +67,31 @@ private slots:
         ETCDSCOPE_SOON(w->says("memberMetricsNote", "reachable again") && table->model()->rowCount() == 0);
     }
 
+    void theHeaderOfTheMembersOffersColumnsThatDoNotFit()
+    {
+        EtcdServer server;
+        QVERIFY(server.start());
+        open(settingsAt(server.port()));
+        QVERIFY(w->trigger("view.cluster"));
+        QVERIFY(w->select("clusterMembers", "|Up|"));
+        auto *const list = w->part<QTreeView>("clusterMembers");
+        const int last = list->header()->count() - 1;
+        list->setFixedWidth(600);
+        QTRY_VERIFY(list->isColumnHidden(last));
+        const auto toggle = [&] {
+            QContextMenuEvent click(QContextMenuEvent::Mouse, {5, 5}, list->mapToGlobal(QPoint(5, 5)));
+            QApplication::sendEvent(list->header()->viewport(), &click);
+            return w->pick(qUtf8Printable(list->model()->headerData(last, Qt::Horizontal).toString()));
+        };
+        QVERIFY(toggle());
+        QVERIFY(!list->isColumnHidden(last));
+        QTRY_VERIFY(list->horizontalScrollBar()->isVisible());
+        list->horizontalScrollBar()->triggerAction(QAbstractSlider::SliderToMaximum);
+        QTRY_VERIFY(list->viewport()->rect().contains(list->visualRect(list->model()->index(0, last))));
+        QVERIFY(toggle());
+        QVERIFY(list->isColumnHidden(last));
+    }
+
     void idAndUrlsAreCopiedAsEtcdctlListsThem()
     {
         EtcdServer server;
@@ -75,10 +102,10 @@ private slots:
         QVERIFY(w->trigger("view.cluster") && w->select("clusterMembers", "|Up|"));
         QContextMenuEvent event(QContextMenuEvent::Keyboard, {5, 5}, {5, 5});
         QApplication::sendEvent(w->part<QAbstractItemView>("clusterMembers")->viewport(), &event);
-        QCOMPARE(
-            menuEntries(),
-            u"Show Member | Copy ID Copy Client URL Copy Peer URL | Move Leader… Promote… "
-            u"Defragment Member… Update Peer URLs… | Replace Member… Remove Member… | Copy Cell Sort By"_s);
+        QCOMPARE(menuEntries(),
+                 u"Show Member | Copy ID Copy Client URL Copy Peer URL | Move Leader… Promote… "
+                 u"Defragment Member… Update Peer URLs… | Replace Member… Remove Member… | "
+                 u"Copy Cell Columns Sort By"_s);
         QApplication::activePopupWidget()->close();
         for (const auto &[id, field] :
              {std::pair{"cluster.copyId", 0}, {"cluster.copyPeerUrl", 3}, {"cluster.copyClientUrl", 4}}) {
