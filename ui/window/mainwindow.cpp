@@ -286,6 +286,7 @@ void MainWindow::buildTabs()
     m_tabs->setCornerWidget(m_corner, Qt::TopRightCorner);
     setCentralWidget(m_tabs);
     connect(m_tabs, &QTabWidget::currentChanged, this, &MainWindow::tabChanged);
+    connect(&m_tabs->bar(), &QTabBar::tabCloseRequested, this, &MainWindow::closeTab);
     connect(&m_tabs->bar(), &SessionTabBar::menuRequested, this, &MainWindow::showTabMenu);
     connect(&m_tabs->bar(), &SessionTabBar::keysDraggedOver, this, [this] {
         if (SessionView *const view = currentSession())

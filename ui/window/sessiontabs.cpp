@@ -9,6 +9,7 @@
 #include <QDragEnterEvent>
 #include <QEvent>
 #include <QMimeData>
+#include <QMouseEvent>
 #include <QPainter>
 #include <QStyleOption>
 #include <QToolButton>
@@ -48,6 +49,21 @@ void SessionTabBar::contextMenuEvent(QContextMenuEvent *event)
     if (const int index = isByKeyboard ? currentIndex() : tabAt(event->pos()); index >= 0)
         emit menuRequested(index,
                            isByKeyboard ? mapToGlobal(tabRect(index).bottomLeft()) : event->globalPos());
+}
+
+void SessionTabBar::mousePressEvent(QMouseEvent *event)
+{
+    if (event->button() != Qt::MiddleButton)
+        return QTabBar::mousePressEvent(event);
+    m_middlePressedTab = tabAt(event->pos());
+}
+
+void SessionTabBar::mouseReleaseEvent(QMouseEvent *event)
+{
+    if (event->button() != Qt::MiddleButton)
+        return QTabBar::mouseReleaseEvent(event);
+    if (const int index = std::exchange(m_middlePressedTab, -1); index >= 0 && index == tabAt(event->pos()))
+        emit tabCloseRequested(index);
 }
 
 /// QTabBar::changeCurrentOnDrag would also take dragged files away from the window.

@@ -9,7 +9,8 @@ class QToolButton;
 
 namespace etcdscope {
 
-/// The tab bar of the window. Crowded tabs keep some letters of their names, and scroll.
+/// The tab bar of the window. Crowded tabs keep some letters of their names, and scroll. A middle click on a
+/// tab emits tabCloseRequested().
 class SessionTabBar final : public QTabBar
 {
     Q_OBJECT
@@ -28,6 +29,8 @@ protected:
     [[nodiscard]] QSize minimumTabSizeHint(int index) const override;
     void tabLayoutChange() override;
     void contextMenuEvent(QContextMenuEvent *event) override;
+    void mousePressEvent(QMouseEvent *event) override;
+    void mouseReleaseEvent(QMouseEvent *event) override;
     void dragEnterEvent(QDragEnterEvent *event) override;
     void dragMoveEvent(QDragMoveEvent *event) override;
     void dragLeaveEvent(QDragLeaveEvent *event) override;
@@ -35,6 +38,7 @@ protected:
 private:
     QTimer m_dragPause;
     int m_dragTab = -1;
+    int m_middlePressedTab = -1;
 };
 
 /// The tabs of the window. After the last one is a button that adds another.

@@ -392,6 +392,23 @@ private slots:
         QTRY_VERIFY(window().sessions().isEmpty());
     }
 
+    void aMiddleClickClosesAConnectionsTab()
+    {
+        open();
+        auto *const tabs = w->part<QTabBar>("window.tabBar");
+        const auto middleClick = [tabs] {
+            QTest::mouseClick(tabs, Qt::MiddleButton, {}, tabs->tabRect(tabs->currentIndex()).center());
+        };
+        QVERIFY(edit("/a", "unsaved"));
+        middleClick();
+        QTRY_VERIFY(window().findChild<QAbstractButton *>(u"unsaved.keep"_s));
+        window().findChild<QAbstractButton *>(u"unsaved.keep"_s)->click();
+        QCOMPARE(window().sessions().size(), 1);
+        QVERIFY(w->trigger("keys.revert"));
+        middleClick();
+        QTRY_VERIFY(window().sessions().isEmpty());
+    }
+
 #ifndef Q_OS_MACOS // History has other keys there
     void controlHReplacesOnlyInAValue()
     {
