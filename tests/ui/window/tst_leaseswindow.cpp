@@ -7,6 +7,7 @@
 #include "ui/leases/leasesworkspace.h"
 #include "ui/leases/leasetext.h"
 #include "ui/locks/locksworkspace.h"
+#include "ui/text/storetext.h"
 #include "ui/workspace/typedtext.h"
 
 #include <QAction>
@@ -97,6 +98,23 @@ private slots:
         ETCDSCOPE_SOON(w->says("timeToLiveOpen", "no TTL") && !w->part("timeToLiveLeft"));
         QCOMPARE(leaseOf("/plain"), 0);
         QCOMPARE(m_server.etcdctl({"get", "/plain"}), "/plain\n1\n");
+    }
+
+    void severalLeasesAreCopiedWithTheirIds()
+    {
+        const qint64 first = leaseWithKeys(m_server, 600, {"/copied/a"});
+        const qint64 second = leaseWithKeys(m_server, 600, {"/copied/b"});
+        QVERIFY(w->trigger("view.leases"));
+        QVERIFY(w->type("leasesFilter", "/copied/"));
+        ETCDSCOPE_SOON(!w->row("leasesList", "/copied/b").isEmpty());
+        QVERIFY(w->select("leasesList", "/copied/a"));
+        QTest::keyClick(w->part("leasesList"), Qt::Key_Down, Qt::ShiftModifier);
+        QTest::keySequence(w->part("leasesList"), QKeySequence::Copy);
+        QStringList rows = QGuiApplication::clipboard()->text().split(u'\n');
+        for (QString &row : rows)
+            row = row.section(u'\t', 0, 1);
+        QCOMPARE(rows,
+                 QStringList({leaseText(first) + u"\t/copied/a"_s, leaseText(second) + u"\t/copied/b"_s}));
     }
 
     void oneKeyOfALeaseChangesOrAllDo()
