@@ -409,10 +409,10 @@ void WatchWorkspace::follow()
     EventSource *const source = current();
     m_list->refresh();
     m_events->setSource(source ? source->id() : 0);
-    m_events->setWaitingText(
-        m_sources.empty() ? tr("No watches") : tr("No events"),
-        m_sources.empty() ? tr("Click New Watch…, or select a key or folder in Keys and choose Watch This.")
-                          : QString());
+    m_events->setWaitingText(m_sources.empty() ? tr("No watches") : tr("No events"),
+                             m_sources.empty()
+                                 ? tr("Click New Watch…, or select a key or folder in Keys and choose Watch.")
+                                 : QString());
     m_replayBar->setReplay(qobject_cast<Replay *>(source));
     const auto troubled = std::ranges::find_if(m_sources, [source](const auto &one) {
         return (!source || source == one.second.get()) && !SourceText::problem(*one.second).isEmpty();

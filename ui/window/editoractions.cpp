@@ -53,6 +53,7 @@ EditorActions::EditorActions(QWidget &window, ActionRegistry &registry, QSetting
     add(EditorCommand::DuplicateLines, "editor.duplicateLines", tr("Du&plicate Lines"));
     section = MenuSection::FormatValue;
     add(EditorCommand::FormatJson, "editor.formatJson", tr("Format &JSON"));
+    section = MenuSection::Other;
     add(EditorCommand::MinifyJson, "editor.minifyJson", tr("&Minify JSON"));
     section = MenuSection::EditorView;
     add(EditorCommand::WordWrap, "editor.wordWrap", tr("Word Wra&p"))->setCheckable(true);

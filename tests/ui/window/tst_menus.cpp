@@ -6,6 +6,7 @@
 #include "ui/keytree/keytreeview.h"
 #include "ui/usage/usageworkspace.h"
 #include "ui/widgets/editoroptions.h"
+#include "ui/widgets/emptyview.h"
 #include "ui/widgets/plaintext.h"
 
 #include <QClipboard>
@@ -16,6 +17,7 @@
 #include <QRegularExpression>
 #include <QTabBar>
 
+#include <algorithm>
 #include <memory>
 #include <optional>
 
@@ -174,7 +176,7 @@ private slots:
             u"Close Key · Close Connection · Reopen Closed | Settings… | Quit"_s);
         QCOMPARE(entriesOf(menuOfBar(MainMenu::Edit)),
                  u"Undo · Redo | Cut · Copy · Paste · Select All | Search Keys · Replace in Keys… | "
-                 u"Find in Value · Replace in Value | Format JSON · Minify JSON · Lines ▸"_s);
+                 u"Find in Value · Replace in Value | Format JSON · Lines ▸"_s);
         QCOMPARE(entriesOf(menuOfBar(MainMenu::View)),
                  u"Reload | Show Values in List · Columns ▸ · Collapse All | "
                  u"Word Wrap · Show Whitespace · Folding ▸ | Zoom ▸ | Reveal Secrets · Secret Patterns… | "
@@ -244,6 +246,17 @@ private slots:
               {u"Paste Keys"_s, u"Paste"_s},
               {u"Update Endpoints from Member List"_s, u"Update Endpoints"_s}})
             QVERIFY2(paletteRows(formerName).value(1).startsWith(name), qPrintable(formerName));
+    }
+
+    void theEmptyWatchPageNamesTheCommandAsTheMenuDoes()
+    {
+        startProgram();
+        const QString name = withoutMnemonic(action("keys.watch")->text());
+        action("view.watch")->trigger();
+        const auto namesIt = [&name](const EmptyView *view) {
+            return view->explanation().endsWith(u"choose %1."_s.arg(name));
+        };
+        QTRY_VERIFY(std::ranges::any_of(window().findChildren<EmptyView *>(), namesIt));
     }
 
     void mnemonicsAreUnique_data()
