@@ -4538,12 +4538,20 @@ Exit-Status: 0, wenn ein Schlüssel gefunden wurde, 1, wenn keiner, 2 nach einem
         <translation>Bei Revision %1 gibt es keine solchen Schlüssel.</translation>
     </message>
     <message>
-        <source>To use * and ? as wildcards for the whole key, add --pattern.</source>
-        <translation>Mit --pattern sind * und ? Platzhalter für den ganzen Schlüssel.</translation>
-    </message>
-    <message>
         <source>To find all words in any order, add --words.</source>
         <translation>Mit --words werden alle Wörter in beliebiger Reihenfolge gesucht.</translation>
+    </message>
+    <message>
+        <source>To use * and ? as wildcards, add --pattern and search for: %1</source>
+        <translation>Damit * und ? Platzhalter sind, ergänzen Sie --pattern und suchen Sie nach: %1</translation>
+    </message>
+    <message>
+        <source>To ignore the quotes or spaces around it, add --text and search for: %1</source>
+        <translation>Um die umgebenden Anführungszeichen oder Leerzeichen zu ignorieren, ergänzen Sie --text und suchen Sie nach: %1</translation>
+    </message>
+    <message>
+        <source>To use the query as a regular expression, add --regex.</source>
+        <translation>Mit --regex gilt die Abfrage als regulärer Ausdruck.</translation>
     </message>
 </context>
 <context>
@@ -18532,6 +18540,13 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
+    <name>etcdscope::ColumnPolicy</name>
+    <message>
+        <source>Columns</source>
+        <translation>Spalten</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::CommandLineTask</name>
     <message>
         <source>There is no page “%1”.</source>
@@ -28548,6 +28563,10 @@ Nicht verfügbar: %2</translation>
         <source>Similar names:</source>
         <translation>Ähnliche Namen:</translation>
     </message>
+    <message>
+        <source>For a regular expression, turn on “Regular expression” (.*) in the search field.</source>
+        <translation>Für einen regulären Ausdruck schalten Sie im Suchfeld „Regulärer Ausdruck“ (.*) ein.</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::Notifier</name>
@@ -37603,10 +37622,6 @@ Nicht verfügbar: %2</translation>
         <translation>Schlüssel bei dieser &amp;Revision</translation>
     </message>
     <message>
-        <source>Click New Watch…, or select a key or folder in Keys and choose Watch This.</source>
-        <translation>Klicken Sie auf „Neuer Watch…“, oder wählen Sie bei einem Schlüssel oder Ordner „Beobachten“.</translation>
-    </message>
-    <message>
         <source>Record Events and Values</source>
         <translation>Ereignisse und Werte aufzeichnen</translation>
     </message>
@@ -37641,6 +37656,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Event actions</source>
         <translation>Ereignisaktionen</translation>
+    </message>
+    <message>
+        <source>Click New Watch…, or select a key or folder in Keys and choose Watch.</source>
+        <translation>Klicken Sie auf „Neuer Watch…“, oder wählen Sie bei einem Schlüssel oder Ordner „Beobachten“.</translation>
     </message>
 </context>
 <context>

@@ -4506,12 +4506,20 @@ Exit status: 0 if a key was found, 1 if none was, 2 after an error.</source>
         <translation>修订版本 %1 中没有这样的键。</translation>
     </message>
     <message>
-        <source>To use * and ? as wildcards for the whole key, add --pattern.</source>
-        <translation>要将 * 和 ? 用作整个键的通配符，请添加 --pattern。</translation>
-    </message>
-    <message>
         <source>To find all words in any order, add --words.</source>
         <translation>要按任意顺序查找所有词，请添加 --words。</translation>
+    </message>
+    <message>
+        <source>To use * and ? as wildcards, add --pattern and search for: %1</source>
+        <translation>要将 * 和 ? 用作通配符，请添加 --pattern 并搜索：%1</translation>
+    </message>
+    <message>
+        <source>To ignore the quotes or spaces around it, add --text and search for: %1</source>
+        <translation>要忽略两端的引号或空格，请添加 --text 并搜索：%1</translation>
+    </message>
+    <message>
+        <source>To use the query as a regular expression, add --regex.</source>
+        <translation>要将查询用作正则表达式，请添加 --regex。</translation>
     </message>
 </context>
 <context>
@@ -18355,6 +18363,13 @@ Not available: %2</source>
     </message>
 </context>
 <context>
+    <name>etcdscope::ColumnPolicy</name>
+    <message>
+        <source>Columns</source>
+        <translation>列</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::CommandLineTask</name>
     <message>
         <source>There is no page “%1”.</source>
@@ -28303,6 +28318,10 @@ Not available: %2</source>
         <source>Similar names:</source>
         <translation>相似的名称：</translation>
     </message>
+    <message>
+        <source>For a regular expression, turn on “Regular expression” (.*) in the search field.</source>
+        <translation>要使用正则表达式，请在搜索框中开启“正则表达式”（.*）。</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::Notifier</name>
@@ -37298,10 +37317,6 @@ Not available: %2</source>
         <translation>此修订版本的键(&amp;A)</translation>
     </message>
     <message>
-        <source>Click New Watch…, or select a key or folder in Keys and choose Watch This.</source>
-        <translation>请点击“新建监听…”，或在“键”中选中键或文件夹后选择“监听此项”。</translation>
-    </message>
-    <message>
         <source>Record Events and Values</source>
         <translation>录制事件（含值）</translation>
     </message>
@@ -37336,6 +37351,10 @@ Not available: %2</source>
     <message>
         <source>Event actions</source>
         <translation>事件操作</translation>
+    </message>
+    <message>
+        <source>Click New Watch…, or select a key or folder in Keys and choose Watch.</source>
+        <translation>请点击“新建监听…”，或在“键”中选中键或文件夹后选择“监听”。</translation>
     </message>
 </context>
 <context>
