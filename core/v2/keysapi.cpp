@@ -142,6 +142,7 @@ Call<KeysAnswer> KeysApi::remove(const QByteArray &key, const RemoveOptions &opt
     if (!query)
         return answered<KeysAnswer>(query.error());
     Request request = requestFor(Request::Verb::Delete, key, *query, options.deadline);
+    request.isAutomatic = options.isAutomatic;
     request.permit = options.permit;
     return parsed(m_client->send(request));
 }

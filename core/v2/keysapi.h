@@ -92,6 +92,7 @@ struct RemoveOptions
     std::optional<QByteArray> previousValue = {};
     std::optional<qint64> previousIndex = {};
     int deadline = 10'000;
+    bool isAutomatic = false;                      ///< as CallInfo::isAutomatic
     std::shared_ptr<const CallPermit> permit = {}; ///< as CallInfo::permit
 };
 

@@ -278,6 +278,7 @@ void V2LockClaim::removeOwn()
     m_renewAgain.stop();
     v2::RemoveOptions options;
     options.previousValue = m_options.token;
+    options.isAutomatic = m_isOutOfPatience;
     options.permit = m_permit;
     m_step = m_keys.remove(m_key, options);
     m_step.then(this, [this](const Result<v2::KeysAnswer> &answer) { removed(answer); });

@@ -53,6 +53,7 @@ Call<qint64> V3Leases::revoke(qint64 id, std::shared_ptr<const CallPermit> permi
     request.set_id(id);
     CallOptions options;
     options.lease = id;
+    options.isAutomatic = permit != nullptr; // a lock cleans up after itself
     options.permit = std::move(permit);
     return chained<qint64>(
         m_channel->call<Response>(methods::leaseRevoke, request, options), this,

@@ -74,6 +74,7 @@ void V3LockClaim::granted(const Result<LeaseState> &lease)
 Call<TransactionResult> V3LockClaim::commit(const Transaction &transaction) const
 {
     CallOptions options;
+    options.isAutomatic = transaction.isAutomatic;
     options.permit = m_permit;
     return v3::Kv(m_leases.channel())
         .txn(v3messages::txn(transaction), options)
@@ -88,7 +89,8 @@ void V3LockClaim::write()
     m_writing = commit(
         {.conditions = {Condition::absent(m_key)},
          .success = {PutStep{.key = m_key, .value = m_options.token, .lease = LeaseChoice::attach(m_lease)}},
-         .failure = {}});
+         .failure = {},
+         .isAutomatic = m_ahead > 0}); // the lock has become free after a wait
     m_writing.then(this, [this](const Result<TransactionResult> &result) {
         if (result) {
             m_created = result->succeeded ? result->position.value : 0;
@@ -269,7 +271,8 @@ void V3LockClaim::giveBack()
             return answered<TransactionResult>(TransactionResult());
         return commit({.conditions = {Condition::unchangedSince(m_key, now->entry->modRevision)},
                        .success = {RemoveStep{.range = KeyRange::single(m_key)}},
-                       .failure = {}});
+                       .failure = {},
+                       .isAutomatic = m_isOutOfPatience});
     });
     m_writing.then(this, [this](const Result<TransactionResult> &removal) {
         m_revoking = revokeLease();

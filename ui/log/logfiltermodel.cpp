@@ -129,7 +129,9 @@ bool LogFilterModel::filterAcceptsRow(int sourceRow, const QModelIndex &) const
     const Operation &operation = m_log.operation(sourceRow);
     if (!m_showBackground && OperationLogModel::isBackground(operation))
         return false;
-    if (m_writesOnly && (!operation.mutates || operation.isAutomatic))
+    const bool isRenewal = operation.isAutomatic && (operation.method.endsWith("/LeaseKeepAlive") ||
+                                                     operation.method.startsWith("v2 PUT"));
+    if (m_writesOnly && (!operation.mutates || isRenewal))
         return false;
     if (m_filter.isEmpty())
         return true;
