@@ -66,7 +66,7 @@ void measureKeys(WorkspaceBench &bench, const QString &name, const QString &text
     window.openView().showQuery({});
 
     window.findChild<QAction *>(u"keys.replaceInKeys"_s)->trigger();
-    window.findChild<PatternField *>(u"replacePrefix"_s)->clear();
+    window.findChild<QLineEdit *>(u"replacePrefix"_s)->clear();
     bench.live(500);
     auto *const field = window.findChild<PatternField *>(u"replaceText"_s);
     auto *const stage = window.findChild<QAbstractButton *>(u"replaceStage"_s);

@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/access/accessquestion.h"
 
-#include "core/base/printable.h"
 #include "ui/access/accesstext.h"
 #include "ui/text/keytext.h"
+#include "ui/widgets/formlayout.h"
 #include "ui/widgets/glyphs.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/taborder.h"
+#include "ui/workspace/prefixfield.h"
 
 #include <QByteArrayList>
 #include <QComboBox>
@@ -16,7 +17,6 @@
 #include <QHBoxLayout>
 #include <QIcon>
 #include <QLabel>
-#include <QLineEdit>
 #include <QPalette>
 #include <QPushButton>
 #include <QShowEvent>
@@ -41,14 +41,13 @@ AccessQuestion::AccessQuestion(const Realm &realm, QWidget *parent)
     : QWidget(parent)
     , m_realm(realm)
     , m_question(plainLabel({}, this))
-    , m_key(new QLineEdit(this))
+    , m_key(new PrefixField(QStringLiteral("questionKey"), &realm.link.keys(), this))
     , m_extent(new QComboBox(this))
     , m_caveat(makeSentences(QStringLiteral("questionCaveat"), this))
 {
     setAutoFillBackground(true);
     setBackgroundRole(QPalette::Base);
-    m_key->setObjectName(QStringLiteral("questionKey"));
-    m_key->setFont(monospaceFont());
+    m_key->setMode(PrefixField::Mode::Literal);
     m_key->setPlaceholderText(tr("a key, or empty for all keys"));
     m_extent->setObjectName(QStringLiteral("questionExtent"));
     m_extent->setAccessibleName(tr("Keys to check"));
@@ -65,6 +64,7 @@ AccessQuestion::AccessQuestion(const Realm &realm, QWidget *parent)
     grid->setHorizontalSpacing(10);
     grid->setVerticalSpacing(4);
     grid->addLayout(asking, 0, 0, 1, 4);
+    grid->addWidget(m_key->note(), 1, 0, 1, 4);
     grid->setColumnStretch(3, 1);
     for (Row &row : m_rows) {
         const QLatin1String name(row.use == KeyUse::Read ? "mayRead" : "mayWrite");
@@ -86,8 +86,10 @@ AccessQuestion::AccessQuestion(const Realm &realm, QWidget *parent)
         connect(row.give, &QPushButton::clicked, this, [this, &row] { emit roleWanted(row.remedy); });
     }
     grid->addWidget(m_caveat, grid->rowCount(), 0, 1, 4);
-    connect(m_key, &QLineEdit::textChanged, this, &AccessQuestion::answer);
-    connect(m_extent, &QComboBox::currentIndexChanged, this, &AccessQuestion::answer);
+    connect(m_key, &PrefixField::changed, this, &AccessQuestion::answer);
+    connect(m_extent, &QComboBox::currentIndexChanged, this, [this](int row) {
+        m_key->setMode(row == 0 ? PrefixField::Mode::Literal : PrefixField::Mode::Prefix);
+    });
 }
 
 void AccessQuestion::showEvent(QShowEvent *event)
@@ -95,7 +97,7 @@ void AccessQuestion::showEvent(QShowEvent *event)
     QWidget::showEvent(event);
     if (const QByteArray &opened = m_realm.link.keys().lastOpened();
         std::exchange(m_proposed, opened) != opened)
-        m_key->setText(printable(opened));
+        m_key->setBytes(opened);
 }
 
 void AccessQuestion::setAccount(const Account &account)
@@ -109,7 +111,7 @@ void AccessQuestion::setAccount(const Account &account)
 
 QByteArray AccessQuestion::key() const
 {
-    return fromPrintable(m_key->text().trimmed());
+    return m_key->bytes();
 }
 
 void AccessQuestion::answer()

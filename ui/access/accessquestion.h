@@ -10,11 +10,12 @@
 
 class QComboBox;
 class QLabel;
-class QLineEdit;
 class QPushButton;
 class QShowEvent;
 
 namespace etcdscope {
+
+class PrefixField;
 
 /// "What may alice do to this key, and by which role?" It answers while the user types.
 class AccessQuestion final : public QWidget
@@ -56,7 +57,7 @@ private:
     Account m_account;
     QByteArray m_proposed;
     QLabel *m_question;
-    QLineEdit *m_key;
+    PrefixField *m_key;
     QComboBox *m_extent;
     Row m_rows[2]{{KeyUse::Read}, {KeyUse::Write}};
     QLabel *m_caveat;

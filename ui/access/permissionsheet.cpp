@@ -7,6 +7,7 @@
 #include "ui/text/keytext.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/taborder.h"
+#include "ui/workspace/prefixfield.h"
 #include "ui/workspace/writetarget.h"
 
 #include <QByteArrayList>
@@ -74,13 +75,14 @@ void PermissionSheet::addRangeFields()
         addChoice(tr("&Scope"), "permissionExtent", {tr("Key prefix"), tr("Single key"), tr("All keys")});
     if (realm().isV3())
         m_extent->addItem(tr("Key range"));
-    m_key = addLine(tr("Ke&y"), "permissionKey", printable(m_range.begin), tr("/config/"));
+    m_key = addPrefix(tr("Ke&y"), "permissionKey", realm().link.keys(), tr("/config/"));
     m_end = addLine(tr("Range &end (exclusive)"), "permissionEnd", {}, tr("no end"));
-    m_key->setFont(monospaceFont());
     m_end->setFont(monospaceFont());
+    m_key->setBytes(m_range.begin);
     m_key->selectAll();
     setShown(m_end, false);
     connect(m_extent, &QComboBox::currentIndexChanged, this, [this](int row) {
+        m_key->setMode(row == PrefixRow ? PrefixField::Mode::Prefix : PrefixField::Mode::Literal);
         setShown(m_key, row != EveryKeyRow);
         setShown(m_end, row == SpanRow);
     });
@@ -90,7 +92,7 @@ KeyRange PermissionSheet::range() const
 {
     if (!m_extent)
         return m_range;
-    const QByteArray key = fromPrintable(m_key->text().trimmed());
+    const QByteArray key = m_key->bytes();
     const QByteArray end = fromPrintable(m_end->text().trimmed());
     switch (m_extent->currentIndex()) {
     case PrefixRow:
@@ -111,7 +113,7 @@ QString PermissionSheet::problem() const
             return tr("Enter a key.");
         if (!realm().isV3() && !m_key->text().trimmed().startsWith(u'/'))
             return tr("A v2 key must start with a slash.");
-        if (!realm().isV3() && m_key->text().trimmed().endsWith(u'*'))
+        if (!realm().isV3() && m_extent->currentIndex() == SingleRow && m_key->bytes().endsWith('*'))
             return tr("Remove the asterisk and choose “Key prefix” instead.");
     }
     return range().isEmpty() && m_uses->currentIndex() != NothingRow

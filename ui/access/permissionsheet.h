@@ -37,7 +37,7 @@ private:
     // These are null for Edit.
     QComboBox *m_role = nullptr;
     QComboBox *m_extent = nullptr;
-    QLineEdit *m_key = nullptr;
+    PrefixField *m_key = nullptr;
     QLineEdit *m_end = nullptr;
     QComboBox *m_uses;
 };

@@ -3,6 +3,7 @@
 
 #include "core/base/printable.h"
 #include "ui/widgets/palette.h"
+#include "ui/workspace/prefixfield.h"
 
 #include <QComboBox>
 #include <QLineEdit>
@@ -56,7 +57,7 @@ void KeysGroup::present(const Profile &profile)
     const QSignalBlocker quiet(this);
     QStringList lines;
     for (const QByteArray &prefix : profile.prefixes)
-        lines += printable(prefix);
+        lines += PrefixField::textOf(prefix);
     m_prefixes->setPlainText(lines.join(QLatin1Char('\n')));
     m_separator->setText(printable(QByteArray(1, profile.separator)));
     m_loadMode->setCurrentIndex(m_loadMode->findData(int(profile.loadMode)));
@@ -68,10 +69,12 @@ void KeysGroup::apply(Profile &profile) const
     profile.prefixes.clear();
     const QStringList lines = m_prefixes->toPlainText().split(QLatin1Char('\n'), Qt::SkipEmptyParts);
     for (const QString &line : lines) {
-        const QByteArray prefix = fromPrintable(line);
+        const QByteArray prefix = PrefixField::prefixOf(line);
         if (!profile.prefixes.contains(prefix))
             profile.prefixes += prefix;
     }
+    if (profile.prefixes.contains(QByteArray())) // "*"; an empty line would be lost at the next edit
+        profile.prefixes.clear();
     const QByteArray separator = fromPrintable(m_separator->text());
     profile.separator = separator.size() == 1 ? separator.front() : '/';
     profile.loadMode = LoadMode(m_loadMode->currentData().toInt());
@@ -91,8 +94,12 @@ void KeysGroup::focusFirst()
 
 void KeysGroup::check()
 {
-    m_prefixesNote->explain(tr("One per line, or empty for all keys. Only keys with these prefixes are "
-                               "shown. Escape bytes as \\xNN."));
+    QStringList notes{tr("One per line, or empty for all keys. Only keys with these prefixes are "
+                         "shown. Escape bytes as \\xNN.")};
+    for (const QString &line : m_prefixes->toPlainText().split(u'\n'))
+        notes += PrefixField::noteFor(line);
+    notes.removeAll(QString());
+    m_prefixesNote->explain(notes.join(u'\n'));
     if (const QString wrong = problem(); !wrong.isEmpty())
         m_separatorNote->complain(wrong);
     else

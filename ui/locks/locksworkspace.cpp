@@ -44,7 +44,7 @@ LocksWorkspace::LocksWorkspace(Session &session, ActionRegistry &registry, QWidg
                     session, registry, parent)
     , m_network(session.network())
     , m_leases(session.firstLink()->leaseBoard())
-    , m_prefixes(new PrefixRow(this))
+    , m_prefixes(new PrefixRow(session.firstLink()->keys(), this))
 {
     frameList(nullptr, nullptr, m_prefixes);
     buildActions();

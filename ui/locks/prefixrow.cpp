@@ -1,53 +1,62 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/locks/prefixrow.h"
 
-#include "core/base/printable.h"
 #include "ui/widgets/flatstyle.h"
+#include "ui/widgets/formlayout.h"
+#include "ui/widgets/framerow.h"
+#include "ui/widgets/layouts.h"
 #include "ui/widgets/plaintext.h"
+#include "ui/workspace/prefixfield.h"
 
 #include <QHBoxLayout>
 #include <QLabel>
-#include <QLineEdit>
 #include <QPushButton>
 
 namespace etcdscope {
 
-PrefixRow::PrefixRow(QWidget *parent)
-    : FrameRow(Kind::Actions, parent)
+PrefixRow::PrefixRow(KeySpace &keys, QWidget *parent)
+    : QWidget(parent)
     , m_label(plainLabel({}, this))
     , m_link(new QPushButton(tr("Add Prefix…"), this))
-    , m_field(new QLineEdit(this))
+    , m_field(new PrefixField(QStringLiteral("locksPrefixes"), &keys, this))
 {
     m_link->setObjectName(QStringLiteral("locksPrefixLink"));
     setButtonRole(*m_link, ButtonRole::Link);
-    m_field->setObjectName(QStringLiteral("locksPrefixes"));
+    m_field->setMode(PrefixField::Mode::Prefixes);
     m_field->setAccessibleName(tr("Extra prefixes"));
     m_field->setPlaceholderText(tr("Space-separated prefixes"));
-    parts().addWidget(m_label);
-    parts().addWidget(m_link);
-    parts().addWidget(m_field, 1);
-    parts().addStretch(0);
+    m_field->note()->setContentsMargins(16, 4, 8, 4);
+    auto *const row = new FrameRow(FrameRow::Kind::Actions, this);
+    row->parts().addWidget(m_label);
+    row->parts().addWidget(m_link);
+    row->parts().addWidget(m_field, 1);
+    row->parts().addStretch(0);
+    QVBoxLayout *const column = newColumn(this);
+    column->addWidget(m_field->note());
+    column->addWidget(row);
     connect(m_link, &QPushButton::clicked, this, &PrefixRow::edit);
-    connect(m_field, &QLineEdit::editingFinished, this, [this] { setText(m_field->text()); });
+    connect(m_field, &QLineEdit::editingFinished, this, &PrefixRow::commit);
+    connect(m_field, &PrefixField::changed, this, [this] {
+        if (m_field->text().simplified() == m_text) // the server's answer can come after Enter
+            commit();
+    });
     showField(false);
 }
 
 void PrefixRow::setText(const QString &text)
 {
-    if (text.simplified() == m_text)
-        return;
-    m_text = text.simplified();
-    m_field->setText(m_text);
-    showField(true);
-    emit changed();
+    m_field->setText(text.simplified());
+    commit();
 }
 
-QByteArrayList PrefixRow::prefixes() const
+void PrefixRow::commit()
 {
-    QByteArrayList prefixes;
-    for (const QString &word : m_text.split(u' ', Qt::SkipEmptyParts))
-        prefixes += fromPrintable(word);
-    return prefixes;
+    m_text = m_field->text().simplified();
+    if (m_field->prefixes() == m_prefixes)
+        return;
+    m_prefixes = m_field->prefixes();
+    showField(true);
+    emit changed();
 }
 
 void PrefixRow::edit()

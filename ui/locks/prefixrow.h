@@ -1,30 +1,31 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "ui/widgets/framerow.h"
-
 #include <QByteArrayList>
 #include <QWidget>
 
 class QLabel;
-class QLineEdit;
 class QPushButton;
 
 namespace etcdscope {
 
+class KeySpace;
+class PrefixField;
+
 /// The row below the list of locks, in which the user names further prefixes to look under.
-class PrefixRow final : public FrameRow
+class PrefixRow final : public QWidget
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(PrefixRow)
 
 public:
-    explicit PrefixRow(QWidget *parent);
+    /// `keys` is borrowed.
+    PrefixRow(KeySpace &keys, QWidget *parent);
 
     /// The prefixes in printable form, with blanks between them.
     [[nodiscard]] const QString &text() const { return m_text; }
     void setText(const QString &text);
-    [[nodiscard]] QByteArrayList prefixes() const;
+    [[nodiscard]] const QByteArrayList &prefixes() const { return m_prefixes; }
     /// Shows the field and gives it the focus.
     void edit();
 
@@ -32,12 +33,14 @@ signals:
     void changed();
 
 private:
+    void commit();
     void showField(bool isShown);
 
     QString m_text;
+    QByteArrayList m_prefixes;
     QLabel *m_label;
     QPushButton *m_link;
-    QLineEdit *m_field;
+    PrefixField *m_field;
 };
 
 } // namespace etcdscope

@@ -69,7 +69,7 @@ TransactionPage::TransactionPage(KeySpace &keys, WriteTarget &target, std::funct
     , m_keys(keys)
     , m_target(target)
     , m_access(std::move(access))
-    , m_editor(new TxnEditor(keys.store().features(), this))
+    , m_editor(new TxnEditor(keys, this))
     , m_sheets(new SheetStack(QStringLiteral("txn"), this))
     , m_words(new QPlainTextEdit(this))
     , m_outcome(new MessageBar(this))

@@ -21,12 +21,12 @@
 
 namespace etcdscope {
 
-TxnEditor::TxnEditor(const StoreFeatures &features, QWidget *parent)
+TxnEditor::TxnEditor(KeySpace &keys, QWidget *parent)
     : QWidget(parent)
     , m_pages(new QButtonGroup(this))
     , m_note(new NoteLine(Glyph::Information, QStringLiteral("txnNote"), this))
     , m_stack(new QStackedWidget(this))
-    , m_form(new TxnForm(features, this))
+    , m_form(new TxnForm(keys, this))
     , m_text(new QPlainTextEdit(this))
 {
     m_text->setObjectName(QStringLiteral("txnText"));

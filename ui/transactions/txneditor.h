@@ -11,6 +11,7 @@ class QStackedWidget;
 
 namespace etcdscope {
 
+class KeySpace;
 class NoteLine;
 class TxnForm;
 
@@ -21,7 +22,8 @@ class TxnEditor final : public QWidget
     Q_DISABLE_COPY_MOVE(TxnEditor)
 
 public:
-    TxnEditor(const StoreFeatures &features, QWidget *parent);
+    /// `keys` is borrowed.
+    TxnEditor(KeySpace &keys, QWidget *parent);
 
     /// Shows the form if it can show all of the text.
     void setText(const QString &text);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/transactions/txnform.h"
 
+#include "core/edit/keyspace.h"
 #include "ui/transactions/txnrow.h"
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/plaintext.h"
@@ -11,9 +12,9 @@
 
 namespace etcdscope {
 
-TxnForm::TxnForm(const StoreFeatures &features, QWidget *parent)
+TxnForm::TxnForm(KeySpace &keys, QWidget *parent)
     : QFrame(parent)
-    , m_features(features)
+    , m_keys(keys)
 {
     auto *const layout = new QVBoxLayout(this);
     layout->setContentsMargins(16, 8, 8, 8);
@@ -31,7 +32,7 @@ TxnForm::TxnForm(const StoreFeatures &features, QWidget *parent)
         layout->addWidget(title);
         layout->addLayout(m_lists.last());
         layout->addWidget(add, 0, Qt::AlignLeft);
-        if (list == Else && !features.transactions) {
+        if (list == Else && !keys.store().features().transactions) {
             title->hide();
             add->hide();
         }
@@ -61,8 +62,8 @@ void TxnForm::addEmptyRow(List list)
     const Step step = list == Then ? Step(PutStep{.key = key, .lease = LeaseChoice::detach()})
                                    : Step(ReadStep{KeyRange::single(key)});
     TxnRow *const row =
-        list == If ? new TxnRow(m_features, Condition{.key = key, .target = Condition::Target::Value}, this)
-                   : new TxnRow(m_features, step, this);
+        list == If ? new TxnRow(m_keys, Condition{.key = key, .target = Condition::Target::Value}, this)
+                   : new TxnRow(m_keys, step, this);
     addRow(list, row);
     row->setFocus(Qt::OtherFocusReason);
     emit changed();
@@ -80,10 +81,10 @@ void TxnForm::setTransaction(const Transaction &transaction)
 {
     qDeleteAll(rowsOf(If) + rowsOf(Then) + rowsOf(Else));
     for (const Condition &condition : transaction.conditions)
-        addRow(If, new TxnRow(m_features, condition, this));
+        addRow(If, new TxnRow(m_keys, condition, this));
     for (const List list : {Then, Else}) {
         for (const Step &step : list == Then ? transaction.success : transaction.failure)
-            addRow(list, new TxnRow(m_features, step, this));
+            addRow(list, new TxnRow(m_keys, step, this));
     }
 }
 

@@ -12,6 +12,7 @@ class QVBoxLayout;
 
 namespace etcdscope {
 
+class KeySpace;
 class TxnRow;
 
 /// A transaction as three lists of rows: If, Then and Else. It has no fields for rare options, such as the
@@ -22,7 +23,7 @@ class TxnForm final : public QFrame
     Q_DISABLE_COPY_MOVE(TxnForm)
 
 public:
-    TxnForm(const StoreFeatures &features, QWidget *parent);
+    TxnForm(KeySpace &keys, QWidget *parent);
 
     /// Does not emit changed().
     void setTransaction(const Transaction &transaction);
@@ -39,7 +40,7 @@ private:
     void addEmptyRow(List list);
     [[nodiscard]] QList<TxnRow *> rowsOf(List list) const;
 
-    const StoreFeatures m_features;
+    KeySpace &m_keys;
     QList<QVBoxLayout *> m_lists;
     QList<QPushButton *> m_adders;
 };

@@ -2,14 +2,17 @@
 #include "ui/transactions/txnrow.h"
 
 #include "core/base/printable.h"
+#include "core/edit/keyspace.h"
 #include "core/transactions/handtransaction.h"
 #include "ui/text/keytext.h"
 #include "ui/text/storetext.h"
 #include "ui/transactions/txnform.h"
+#include "ui/widgets/formlayout.h"
 #include "ui/widgets/glyphs.h"
 #include "ui/widgets/layouts.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/taborder.h"
+#include "ui/workspace/prefixfield.h"
 #include "ui/workspace/typedtext.h"
 #include "ui/workspace/writetarget.h"
 
@@ -22,22 +25,23 @@
 
 namespace etcdscope {
 
-TxnRow::TxnRow(const StoreFeatures &features, const QList<std::pair<QString, Kind>> &kinds, QWidget *parent)
+TxnRow::TxnRow(KeySpace &keys, const QList<std::pair<QString, Kind>> &kinds, QWidget *parent)
     : QWidget(parent)
-    , m_features(features)
+    , m_keys(keys)
     , m_fields(new QHBoxLayout)
     , m_kind(addBox("txnKind", kinds.first().second == Put ? tr("Operation") : tr("Compare"), {}))
     , m_extent(addBox("txnExtent", tr("Keys"), {tr("key"), tr("prefix"), tr("range"), tr("from")}))
-    , m_key(addLine("txnKey", tr("Key"), 3))
-    , m_end(addLine("txnEnd", tr("Range end"), 2))
+    , m_key(addLine(new PrefixField(QStringLiteral("txnKey"), &keys, this), "txnKey", tr("Key"), 3))
+    , m_end(addLine(new QLineEdit(this), "txnEnd", tr("Range end"), 2))
     , m_relation(
           addBox("txnRelation", tr("Operator"),
                  {QStringLiteral("="), QStringLiteral("!="), QStringLiteral("<"), QStringLiteral(">")}))
-    , m_operand(addLine("txnOperand", tr("Value"), 2))
+    , m_operand(addLine(new QLineEdit(this), "txnOperand", tr("Value"), 2))
     , m_lease(addBox("txnLease", tr("Lease"), {tr("no lease"), tr("keep lease")}))
 {
     for (const auto &[text, kind] : kinds) {
-        if (features.transactions || kind <= Absent || kind == Mod || kind == Put || kind == Delete)
+        if (keys.store().features().transactions || kind <= Absent || kind == Mod || kind == Put ||
+            kind == Delete)
             m_kind->addItem(text, kind);
     }
     m_kind->setMinimumContentsLength(11);
@@ -57,19 +61,21 @@ TxnRow::TxnRow(const StoreFeatures &features, const QList<std::pair<QString, Kin
     m_fields->setSpacing(4);
     QVBoxLayout *const layout = newColumn(this, styleSpacing);
     layout->addLayout(m_fields);
+    layout->addWidget(m_key->note());
     setFirstFocus(*this, m_kind);
     connect(remove, &QToolButton::clicked, this, &TxnRow::removalRequested);
+    connect(m_key, &PrefixField::changed, this, &TxnRow::changed);
     connect(this, &TxnRow::changed, this, &TxnRow::arrange);
 }
 
-TxnRow::TxnRow(const StoreFeatures &features, const Condition &condition, QWidget *parent)
-    : TxnRow(features,
+TxnRow::TxnRow(KeySpace &keys, const Condition &condition, QWidget *parent)
+    : TxnRow(keys,
              {{tr("value"), Value},
               {tr("exists"), Exists},
               {tr("is missing"), Absent},
               {tr("version"), Version},
               {tr("create revision"), Create},
-              {features.history ? tr("mod revision") : tr("index"), Mod},
+              {keys.store().features().history ? tr("mod revision") : tr("index"), Mod},
               {tr("lease"), Lease}},
              parent)
 {
@@ -84,8 +90,8 @@ TxnRow::TxnRow(const StoreFeatures &features, const Condition &condition, QWidge
                             : QString::number(condition.number));
 }
 
-TxnRow::TxnRow(const StoreFeatures &features, const Step &step, QWidget *parent)
-    : TxnRow(features, {{tr("put"), Put}, {tr("get"), Get}, {tr("delete"), Delete}, {tr("nested"), Nested}},
+TxnRow::TxnRow(KeySpace &keys, const Step &step, QWidget *parent)
+    : TxnRow(keys, {{tr("put"), Put}, {tr("get"), Get}, {tr("delete"), Delete}, {tr("nested"), Nested}},
              parent)
 {
     if (const auto *const put = std::get_if<PutStep>(&step)) {
@@ -115,9 +121,8 @@ QComboBox *TxnRow::addBox(const char *name, const QString &words, const QStringL
     return box;
 }
 
-QLineEdit *TxnRow::addLine(const char *name, const QString &words, int stretch)
+template<typename Line> Line *TxnRow::addLine(Line *line, const char *name, const QString &words, int stretch)
 {
-    auto *const line = new QLineEdit(this);
     line->setObjectName(QLatin1String(name));
     line->setAccessibleName(words);
     line->setPlaceholderText(words);
@@ -139,10 +144,10 @@ void TxnRow::present(Kind kind, const KeyRange &range, const QString &operand)
                           : range.extent == KeyRange::Extent::Span ? Span
                                                                    : OpenEnd;
     m_extent->setCurrentIndex(extent);
-    m_key->setText(printable(range.begin));
+    arrange();
+    m_key->setBytes(range.begin);
     m_end->setText(extent == Span ? printable(range.end) : QString());
     m_operand->setText(operand);
-    arrange();
 }
 
 TxnRow::Kind TxnRow::kind() const
@@ -154,7 +159,7 @@ void TxnRow::arrange()
 {
     const Kind now = kind();
     const bool compares = now < Put && now != Exists && now != Absent;
-    m_extent->setVisible(m_features.transactions && now != Put && now != Nested);
+    m_extent->setVisible(m_keys.store().features().transactions && now != Put && now != Nested);
     m_key->setVisible(now != Nested);
     m_end->setVisible(!m_extent->isHidden() && m_extent->currentIndex() == Span);
     m_relation->setVisible(compares);
@@ -163,20 +168,22 @@ void TxnRow::arrange()
                                   : now == Lease             ? tr("Lease ID")
                                                              : tr("Number"));
     m_operand->setAccessibleName(m_operand->placeholderText());
-    m_lease->setVisible(m_features.leases && now == Put);
+    m_lease->setVisible(m_keys.store().features().leases && now == Put);
     if (now == Nested && !m_nested) {
-        m_nested = new TxnForm(m_features, this);
+        m_nested = new TxnForm(m_keys, this);
         m_nested->setFrameShape(QFrame::StyledPanel);
         layout()->addWidget(m_nested);
         connect(m_nested, &TxnForm::changed, this, &TxnRow::changed);
     }
     if (m_nested)
         m_nested->setVisible(now == Nested);
+    const bool isPrefix = !m_extent->isHidden() && m_extent->currentIndex() == Prefix;
+    m_key->setMode(isPrefix ? PrefixField::Mode::Prefix : PrefixField::Mode::Literal);
 }
 
 KeyRange TxnRow::range(QString &problem) const
 {
-    const QByteArray key = readTypedKey(m_key->text()).bytes;
+    const QByteArray key = m_key->bytes();
     const QByteArray end = readTypedKey(m_end->text()).bytes;
     const int extent = m_extent->isHidden() ? Single : m_extent->currentIndex();
     if (extent == Span && end <= key)

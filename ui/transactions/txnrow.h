@@ -13,6 +13,8 @@ class QLineEdit;
 
 namespace etcdscope {
 
+class KeySpace;
+class PrefixField;
 class TxnForm;
 
 /// One comparison or one operation of a TxnForm. Keys and values are typed in their printable form.
@@ -22,8 +24,8 @@ class TxnRow final : public QWidget
     Q_DISABLE_COPY_MOVE(TxnRow)
 
 public:
-    TxnRow(const StoreFeatures &features, const Condition &condition, QWidget *parent);
-    TxnRow(const StoreFeatures &features, const Step &step, QWidget *parent);
+    TxnRow(KeySpace &keys, const Condition &condition, QWidget *parent);
+    TxnRow(KeySpace &keys, const Step &step, QWidget *parent);
 
     /// These set `problem` if a field cannot be read.
     [[nodiscard]] Condition condition(QString &problem) const;
@@ -37,19 +39,19 @@ private:
     enum Kind { Value, Exists, Absent, Version, Create, Mod, Lease, Put, Get, Delete, Nested };
     enum Extent { Single, Prefix, Span, OpenEnd };
 
-    TxnRow(const StoreFeatures &features, const QList<std::pair<QString, Kind>> &kinds, QWidget *parent);
+    TxnRow(KeySpace &keys, const QList<std::pair<QString, Kind>> &kinds, QWidget *parent);
     QComboBox *addBox(const char *name, const QString &words, const QStringList &choices);
-    QLineEdit *addLine(const char *name, const QString &words, int stretch);
+    template<typename Line> Line *addLine(Line *line, const char *name, const QString &words, int stretch);
     void present(Kind kind, const KeyRange &range, const QString &operand);
     void arrange();
     [[nodiscard]] Kind kind() const;
     [[nodiscard]] KeyRange range(QString &problem) const;
 
-    const StoreFeatures m_features;
+    KeySpace &m_keys;
     QHBoxLayout *m_fields;
     QComboBox *m_kind;
     QComboBox *m_extent;
-    QLineEdit *m_key;
+    PrefixField *m_key;
     QLineEdit *m_end;
     QComboBox *m_relation;
     QLineEdit *m_operand;

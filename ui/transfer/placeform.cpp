@@ -22,6 +22,7 @@
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/taborder.h"
 #include "ui/workspace/apiswitch.h"
+#include "ui/workspace/prefixfield.h"
 #include "ui/workspace/transferrequest.h"
 #include "ui/workspace/writetarget.h"
 
@@ -95,8 +96,12 @@ PlaceForm::PlaceForm(const QString &name, const QString &placeLabel, const QStri
         m_folder = addPath(tr("F&older"), name + QLatin1String("Folder"), true);
         connect(m_folder, &FileField::changed, this, &PlaceForm::arrange);
     }
-    m_prefix =
-        addLine(prefixLabel, name + QLatin1String("Prefix"), offer.isSource ? tr("all keys") : tr("none"));
+    m_prefix = new PrefixField(name + QLatin1String("Prefix"), nullptr, this);
+    m_prefix->setPlaceholderText(offer.isSource ? tr("all keys") : tr("none"));
+    addRow(prefixLabel, m_prefix);
+    addRow({}, m_prefix->note());
+    connect(m_prefix, &PrefixField::changed, this, &PlaceForm::changed);
+    connect(m_prefix, &QLineEdit::returnPressed, this, &PlaceForm::enter);
     if (offer.isSource) {
         m_revision = addLine(tr("Re&vision"), name + QLatin1String("Revision"), tr("latest"));
         m_revision->setToolTip(plainToolTip(revisionFieldHint()));
@@ -167,7 +172,7 @@ void PlaceForm::addQuery(const QString &name)
         if (problemOfPlace().isEmpty())
             m_query->loadCompletionSample(choiceOfPlace(), keys());
     });
-    connect(m_prefix, &QLineEdit::textChanged, m_query, &QueryRows::forgetSample);
+    connect(m_prefix, &PrefixField::changed, m_query, &QueryRows::forgetSample);
 }
 
 FileField *PlaceForm::addPath(const QString &label, const QString &name, bool isForFolder)
@@ -260,7 +265,7 @@ void PlaceForm::restore(const KeySpace *keys, const QByteArray &prefix, const So
         readHead();
         keepPrefix();
     }
-    m_prefix->setText(printable(prefix));
+    m_prefix->setBytes(prefix);
     if (m_offer.isSource) {
         m_revision->setText(choice.at.isValid() ? QString::number(choice.at.value) : QString());
         QStringList paths;
@@ -277,7 +282,7 @@ void PlaceForm::restore(const KeySpace *keys, const QByteArray &prefix, const So
 void PlaceForm::propose(const QByteArray &prefix)
 {
     if (!m_prefix->isModified())
-        m_prefix->setText(printable(prefix));
+        m_prefix->setBytes(prefix);
 }
 
 void PlaceForm::takeFile()
@@ -345,6 +350,8 @@ void PlaceForm::arrange()
         m_hidden->setVisible(features && features->hiddenKeys);
         m_query->forgetSample();
     }
+    m_prefix->setKeys(keys());
+    m_prefix->setMode(isFolder() ? PrefixField::Mode::Literal : PrefixField::Mode::Prefix); // no note
     // The page that offers a file is that of a copy, whose preview warns of hidden keys.
     const bool hidesKeys = m_hidden && !m_offer.hasFile && features && features->hiddenKeys;
     if (!m_selection.isEmpty())
@@ -373,7 +380,7 @@ std::optional<Place> PlaceForm::place() const
 
 QByteArray PlaceForm::prefix() const
 {
-    return isFolder() ? QByteArray() : fromPrintable(m_prefix->text().trimmed());
+    return isFolder() ? QByteArray() : m_prefix->bytes();
 }
 
 SourceChoice PlaceForm::choice() const

@@ -20,6 +20,7 @@ class FileField;
 class FormLayout;
 class ImportOptions;
 class NoteLine;
+class PrefixField;
 class QueryRows;
 class Session;
 class SkippedFileList;
@@ -127,7 +128,7 @@ private:
     FileField *m_folder = nullptr;
     ImportOptions *m_options = nullptr;
     SkippedFileList *m_skipped = nullptr;
-    QLineEdit *m_prefix = nullptr;
+    PrefixField *m_prefix = nullptr;
     QLineEdit *m_revision = nullptr;
     RevisionReader m_revisionReader;
     NoteLine *m_revisionNote = nullptr;

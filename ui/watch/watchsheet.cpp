@@ -12,6 +12,7 @@
 #include "ui/text/query/querysentences.h"
 #include "ui/widgets/palette.h"
 #include "ui/workspace/apiswitch.h"
+#include "ui/workspace/prefixfield.h"
 #include "ui/workspace/readingline.h"
 #include "ui/workspace/typedtext.h"
 
@@ -19,12 +20,14 @@
 #include <QComboBox>
 #include <QLineEdit>
 
+#include <array>
+
 namespace etcdscope {
 
 WatchSheet::WatchSheet(WriteTarget &target, Session &session)
     : EffectSheet(target, QStringLiteral("newWatch"), Kind::Form)
     , m_api(addApiSwitch(session))
-    , m_key(addLine(tr("Ke&y"), "watchKey", {}, tr("empty = all keys")))
+    , m_key(addPrefix(tr("Ke&y"), "watchKey", link().keys(), tr("empty = all keys")))
     , m_extent(addChoice(tr("&Watch"), "watchExtent", {tr("Key prefix"), tr("Single key"), tr("Key range")}))
     , m_end(addLine(tr("Range en&d (exclusive)"), "watchEnd", {}, tr("empty = no end")))
     , m_query(addQuery())
@@ -35,15 +38,18 @@ WatchSheet::WatchSheet(WriteTarget &target, Session &session)
     , m_once(addSwitch(tr("St&op after the first change"), "watchOnce", false))
     , m_notify(addSwitch(tr("Show desktop &notifications"), "watchNotify", false))
 {
-    m_key->setFont(monospaceFont());
     m_end->setFont(monospaceFont());
     setWritesNothing();
     setWords(tr("New watch"), tr("Watch"));
     showEffect([this] { return effect(); });
     m_again.setSingleShot(true);
     connect(&m_again, &QTimer::timeout, this, [this] { isVisible() ? readSpan() : m_again.start(); });
+    connect(m_extent, &QComboBox::currentIndexChanged, this, [this](int extent) {
+        m_key->setMode(extent == Prefix ? PrefixField::Mode::Prefix : PrefixField::Mode::Literal);
+    });
     connect(m_api, &ApiSwitch::currentIndexChanged, this, [this] {
         m_span = {};
+        m_key->setKeys(&link().keys());
         readSpan();
         follow();
     });
@@ -68,7 +74,7 @@ QueryField *WatchSheet::addQuery()
     addField({}, reading);
     connect(field, &QueryField::queryChanged, this, &WatchSheet::follow);
     connect(field, &QueryField::fieldCatalogRequested, this, &WatchSheet::sampleFields);
-    for (QLineEdit *const line : {m_key, m_end}) {
+    for (const QLineEdit *const line : std::array<QLineEdit *, 2>{m_key, m_end}) {
         connect(line, &QLineEdit::textChanged, field, [this, field] {
             m_sample.reset();
             m_sampled.clear();
@@ -129,7 +135,7 @@ qint64 WatchSheet::firstRevision() const
 
 Watcher::Options WatchSheet::options() const
 {
-    QByteArray key = readTypedKey(m_key->text()).bytes;
+    QByteArray key = m_key->bytes();
     if (link().keys().store().features().explicitDirectories && !key.startsWith('/'))
         key.prepend('/');
     const QByteArray end = readTypedKey(m_end->text()).bytes;

@@ -19,6 +19,7 @@ namespace etcdscope {
 
 class ApiSwitch;
 class Link;
+class PrefixField;
 class QueryField;
 class Session;
 
@@ -51,7 +52,7 @@ private:
     [[nodiscard]] Effect effectOfStart() const;
 
     ApiSwitch *m_api;
-    QLineEdit *m_key;
+    PrefixField *m_key;
     QComboBox *m_extent;
     QLineEdit *m_end;
     QueryField *m_query;

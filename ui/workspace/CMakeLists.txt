@@ -46,6 +46,8 @@ etcdscope_room(
   opentabs.h
   pageframe.cpp
   pageframe.h
+  prefixfield.cpp
+  prefixfield.h
   problemlist.cpp
   problemlist.h
   question.cpp

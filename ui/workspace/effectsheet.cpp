@@ -2,10 +2,12 @@
 #include "ui/workspace/effectsheet.h"
 
 #include "ui/widgets/flatstyle.h"
+#include "ui/widgets/formlayout.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/taborder.h"
 #include "ui/workspace/confirmationfield.h"
+#include "ui/workspace/prefixfield.h"
 
 #include <QCheckBox>
 #include <QComboBox>
@@ -48,6 +50,18 @@ QLineEdit *EffectSheet::addLine(const QString &label, const char *name, const QS
     m_lines += line;
     connect(line, &QLineEdit::textChanged, this, &EffectSheet::follow);
     return line;
+}
+
+PrefixField *EffectSheet::addPrefix(const QString &label, const char *name, KeySpace &keys,
+                                    const QString &example)
+{
+    auto *const field = new PrefixField(QLatin1String(name), &keys, this);
+    field->setPlaceholderText(example);
+    addRow(label, name, field);
+    addField({}, field->note());
+    m_lines += field;
+    connect(field, &PrefixField::changed, this, &EffectSheet::follow);
+    return field;
 }
 
 QComboBox *EffectSheet::addChoice(const QString &label, const char *name, const QStringList &choices)

@@ -17,6 +17,7 @@ class QLineEdit;
 namespace etcdscope {
 
 class MessageBar;
+class PrefixField;
 
 /// A sheet that says what a change will do, and follows the fields and the cluster while it is open. It can
 /// stay open while the change is sent, so that nothing has to be typed again after a refusal.
@@ -54,6 +55,7 @@ public:
     // These add a field that the effect follows. The first one gets the focus. `label` has a mnemonic.
     QLineEdit *addLine(const QString &label, const char *name, const QString &text = {},
                        const QString &example = {});
+    PrefixField *addPrefix(const QString &label, const char *name, KeySpace &keys, const QString &example);
     QComboBox *addChoice(const QString &label, const char *name, const QStringList &choices);
     QCheckBox *addSwitch(const QString &label, const char *name, bool isOn);
     /// Adds any other field. Call follow() when it changes.

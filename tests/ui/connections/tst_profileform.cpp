@@ -44,6 +44,7 @@ private slots:
     void aConnectionThatBecomesProductionKeepsNothingUnasked();
     void versionPrefixAndRedirectsAreForV2Alone();
     void prefixesAreReadAsTheyAreShown();
+    void anAsteriskIsDroppedUnlessItWasStored();
     void escapeAsksOnlyWhenSomethingChanged();
     void filesOfTlsAreExplained();
     void keysThatCannotBeUsedAreNamed();
@@ -313,6 +314,18 @@ void TestProfileForm::prefixesAreReadAsTheyAreShown()
     QCOMPARE(form->profile().prefixes, profile.prefixes);
     part<QPlainTextEdit>("form.prefixes")->setPlainText(QStringLiteral("/\\x01/\nC:\\temp"));
     QCOMPARE(form->profile().prefixes, (QByteArrayList{"/\x01/", "C:\\temp"}));
+}
+
+void TestProfileForm::anAsteriskIsDroppedUnlessItWasStored()
+{
+    Profile profile;
+    profile.endpoints = {QStringLiteral("a")};
+    profile.prefixes = {"/star/*"};
+    const ProfileForm *form = create(profile);
+    QCOMPARE(form->profile().prefixes, profile.prefixes);
+    part<QPlainTextEdit>("form.prefixes")->setPlainText(QStringLiteral("/db/*"));
+    QCOMPARE(form->profile().prefixes, QByteArrayList{"/db/"});
+    QVERIFY(part<QLabel>("form.prefixes.note")->text().contains(u"Treated as the prefix “/db/”"));
 }
 
 void TestProfileForm::escapeAsksOnlyWhenSomethingChanged()

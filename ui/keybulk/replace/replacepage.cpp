@@ -22,6 +22,7 @@
 #include "ui/widgets/cutlabel.h"
 #include "ui/widgets/patternfield.h"
 #include "ui/widgets/plaintext.h"
+#include "ui/workspace/prefixfield.h"
 #include "ui/workspace/problemlist.h"
 
 #include <QCheckBox>
@@ -71,8 +72,9 @@ void ReplacePage::connectParts()
     m_progress.setInterval(100);
     connect(&m_pause, &QTimer::timeout, this, &ReplacePage::search);
     connect(&m_progress, &QTimer::timeout, this, &ReplacePage::updateStatus);
-    for (const PatternField *const field : {m_text, m_replacement, m_prefix})
+    for (const PatternField *const field : {m_text, m_replacement})
         connect(field, &PatternField::changed, this, &ReplacePage::discardScanAndScheduleSearch);
+    connect(m_prefix, &PrefixField::changed, this, &ReplacePage::discardScanAndScheduleSearch);
     connect(m_text, &QLineEdit::textChanged, this, [this] {
         m_matches->replaceModel().clear();
         m_matches->replaceModel().forgetUncheckedMatches();
@@ -124,7 +126,7 @@ void ReplacePage::setScope(const QByteArray &prefix, const std::optional<Replace
 {
     m_limit = limit.value_or(ReplaceScope());
     const KeyPattern &pattern = m_limit.query.pattern;
-    m_prefix->setText(printable(prefix));
+    m_prefix->setBytes(prefix);
     m_limited->setText(pattern.text.isEmpty() ? tr("Only selected keys") : tr("Only search results"));
     m_limited->setToolTip(plainToolTip(pattern.text));
     m_limited->setChecked(limit.has_value());
@@ -202,7 +204,7 @@ void ReplacePage::search()
     const TextSearch wanted = m_text->search();
     m_problem = ValueFinder::markMistake(TextReplacer(wanted).mistake(), *m_text, *m_replacement);
     if (m_problem.isEmpty() && !wanted.text.isEmpty()) {
-        const KeyRange range = KeyRange::prefix(fromPrintable(m_prefix->text()));
+        const KeyRange range = KeyRange::prefix(m_prefix->bytes());
         const ReplaceScope scope = m_limited->isChecked()
                                        ? ReplaceScope{m_limit.ranges.within(range), m_limit.query}
                                        : ReplaceScope{range};
@@ -255,9 +257,9 @@ QString ReplacePage::problem() const
         return tr("There are too many matches for one preview. Choose a smaller folder.");
     default:
         if (m_scan->state() == ReplaceScan::State::Complete && m_matches->replaceModel().rowCount() == 0 &&
-            !m_prefix->text().isEmpty())
+            !m_prefix->bytes().isEmpty())
             return tr("Only keys below %1 were searched. Clear that field to search all keys.")
-                .arg(m_prefix->text());
+                .arg(printable(m_prefix->bytes()));
         return missingText(m_link.rights());
     }
 }

@@ -23,6 +23,7 @@ namespace etcdscope {
 class CutLabel;
 class Link;
 class PatternField;
+class PrefixField;
 class ProblemList;
 class ReplaceDiff;
 class ReplaceList;
@@ -74,7 +75,7 @@ private:
     KeySpace &m_keys;
     PatternField *m_text;
     PatternField *m_replacement;
-    PatternField *m_prefix;
+    PrefixField *m_prefix;
     QCheckBox *m_limited;
     QLabel *m_note;
     CutLabel *m_summary;

@@ -6,12 +6,14 @@
 #include "ui/keybulk/replace/replacepage.h"
 #include "ui/widgets/cutlabel.h"
 #include "ui/widgets/flatstyle.h"
+#include "ui/widgets/formlayout.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/layouts.h"
 #include "ui/widgets/patternfield.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/taborder.h"
 #include "ui/workspace/pageframe.h"
+#include "ui/workspace/prefixfield.h"
 #include "ui/workspace/problemlist.h"
 #include "ui/workspace/stagekey.h"
 
@@ -29,7 +31,7 @@ ReplacePage::ReplacePage(Link &link, QWidget *parent)
     , m_keys(link.keys())
     , m_text(new PatternField(QStringLiteral("replaceText"), tr("Find in values"), this))
     , m_replacement(new PatternField(QStringLiteral("replaceWith"), tr("Replace with"), this))
-    , m_prefix(new PatternField(QStringLiteral("replacePrefix"), tr("Key prefix"), this))
+    , m_prefix(new PrefixField(QStringLiteral("replacePrefix"), &m_keys, this))
     , m_limited(new QCheckBox(this))
     , m_note(makeSentences(QStringLiteral("replaceProblem"), this))
     , m_summary(new CutLabel(this))
@@ -45,6 +47,7 @@ ReplacePage::ReplacePage(Link &link, QWidget *parent)
 {
     setObjectName(QStringLiteral("replacePage"));
     m_text->pairWith(*m_replacement, QStringLiteral("replace"));
+    m_prefix->setAccessibleName(tr("Key prefix"));
     m_prefix->setPlaceholderText(tr("All keys"));
     m_limited->setObjectName(QStringLiteral("replaceLimited"));
     m_summary->setObjectName(QStringLiteral("replaceSummary"));
@@ -74,7 +77,8 @@ QLayout *ReplacePage::buildFields()
     fields->addWidget(m_prefix, 0, 2);
     fields->addWidget(m_replacement, 1, 0);
     fields->addWidget(m_limited, 1, 1, 1, 2);
-    fields->addWidget(m_note, 2, 0, 1, 3);
+    fields->addWidget(m_prefix->note(), 2, 0, 1, 3);
+    fields->addWidget(m_note, 3, 0, 1, 3);
     fields->setColumnStretch(0, 2);
     fields->setColumnStretch(2, 1);
     return fields;
