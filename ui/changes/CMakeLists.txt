@@ -13,6 +13,8 @@ etcdscope_room(
   journalpanel.h
   stagepanel.cpp
   stagepanel.h
+  undobarrier.cpp
+  undobarrier.h
   undoer.cpp
   undoer.h
   USES
@@ -24,6 +26,7 @@ etcdscope_room(
   edit
   preferences
   tables
+  net
   session
   commands
   kubernetes

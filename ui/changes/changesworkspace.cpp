@@ -4,6 +4,7 @@
 #include "core/session/session.h"
 #include "ui/changes/changesview.h"
 #include "ui/changes/changetext.h"
+#include "ui/changes/undobarrier.h"
 #include "ui/changes/undoer.h"
 #include "ui/text/storetext.h"
 #include "ui/widgets/glyphs.h"
@@ -39,6 +40,7 @@ ChangesWorkspace::ChangesWorkspace(Session &session, ActionRegistry &registry, Q
     , m_spaces(new ApiSwitch(session, QStringLiteral("changesSpaces"), this))
     , m_stack(new PageStack(this))
     , m_offer(new QAction(this))
+    , m_barrier(new UndoBarrier(session, this))
 {
     setObjectName(QStringLiteral("changesWorkspace"));
     framePage(*this, {.content = m_stack});
@@ -57,13 +59,14 @@ ChangesWorkspace::ChangesWorkspace(Session &session, ActionRegistry &registry, Q
         action->setAutoRepeat(false);
         return action;
     };
-    QAction *const undo = add("changes.undoWrite", tr("Undo Last C&hange"), Qt::CTRL | Qt::Key_Z);
+    m_undo = add("changes.undoWrite", tr("Undo Last C&hange"), Qt::CTRL | Qt::Key_Z);
     QAction *const redo = add("changes.redoWrite", tr("Redo &Last Change"), Qt::CTRL | Qt::SHIFT | Qt::Key_Z);
-    offerCommand({SharedCommand::Undo, parent ? parent : this, undo, [this] { return nextUndo(); }});
+    offerCommand({SharedCommand::Undo, parent ? parent : this, m_undo, [this] { return nextUndo(); }});
     offerCommand({SharedCommand::Redo, parent ? parent : this, redo, [this] { return nextRedo(); }});
     connect(redo, &QAction::triggered, this, &ChangesWorkspace::redoLast);
     m_quiet.setInterval(100);
-    connect(undo, &QAction::triggered, this, &ChangesWorkspace::undoLast);
+    connect(m_undo, &QAction::triggered, this, &ChangesWorkspace::undoLast);
+    connect(m_barrier, &UndoBarrier::changed, this, &ChangesWorkspace::updateUndoAction);
     connect(m_offer, &QAction::triggered, this,
             [this] { m_offered.run != 0 ? void(actUnseen(m_offered)) : redoLast(); });
     connect(&m_quiet, &QTimer::timeout, this, &ChangesWorkspace::offerUndo);
@@ -101,6 +104,8 @@ void ChangesWorkspace::followKeys(ChangesView &view)
     showCount();
     connect(&keys.stage(), &Stage::edited, this, [this, &view] {
         m_lastStaged = &view;
+        m_barrier->noteStaging();
+        updateUndoAction();
         if (!view.keys().stage().canRedo())
             return;
         m_offered = {};
@@ -118,6 +123,7 @@ void ChangesWorkspace::followKeys(ChangesView &view)
         m_quiet.start();
         emit offerRequested({}, nullptr); // the offer was about an older write
     });
+    connect(&keys.journal(), &Journal::changed, this, &ChangesWorkspace::updateUndoAction);
     connect(&view.undoer(), &Undoer::declined, this, &Workspace::messageRequested);
     connect(&keys.apply(), &StageApply::finished, this, [this, &keys] {
         if (!isVisible())
@@ -149,6 +155,20 @@ void ChangesWorkspace::offerUndo()
     const QString title = ChangeText::title(*run, keys.journal(), keys.index().separator());
     emit offerRequested(
         run->displaced > 0 ? title + QStringLiteral(" · ") + ChangeText::displaced(*run) : title, m_offer);
+}
+
+void ChangesWorkspace::updateUndoAction()
+{
+    QString reason = irreversibleReason();
+    if (!reason.isEmpty())
+        reason += u' ' + tr("To undo an earlier write, use Change History.");
+    ActionRegistry::setUnavailable(m_undo, reason);
+}
+
+QString ChangesWorkspace::irreversibleReason() const
+{
+    return m_lastStaged ? m_barrier->reasonAfterStaging()
+                        : m_barrier->reasonAfterRun(lastWrittenView().undoer().last());
 }
 
 void ChangesWorkspace::undoLast()
@@ -187,6 +207,8 @@ UndoStep ChangesWorkspace::nextUndo() const
 {
     if (openView().showsTransaction())
         return {};
+    if (!irreversibleReason().isEmpty())
+        return {tr("Last Change")};
     if (m_lastStaged)
         return {m_lastStaged->keys().stage().canUndoLast() ? tr("Staging") : QString()};
     const Journal &journal = lastWrittenView().keys().journal();

@@ -17,10 +17,12 @@ namespace etcdscope {
 class ApiSwitch;
 class ChangesView;
 class JournalRun;
+class UndoBarrier;
 struct UndoStep;
 
 /// What this program has written or is going to write, with one ChangesView for each API. It also offers Undo
-/// to the whole session: in the status line after each write, and as Ctrl+Z, which only stages.
+/// to the whole session: in the status line after each write, and as Ctrl+Z, which only stages. Ctrl+Z does
+/// not go back past a change that cannot be undone.
 class ChangesWorkspace final : public Workspace
 {
     Q_OBJECT
@@ -47,6 +49,9 @@ private:
     void followKeys(ChangesView &view);
     void turnTo(ChangesView &view);
     void offerUndo();
+    void updateUndoAction();
+    /// Empty unless the last thing that the user did cannot be undone.
+    [[nodiscard]] QString irreversibleReason() const;
     void undoLast();
     void redoLast();
     [[nodiscard]] UndoStep nextUndo() const;
@@ -68,6 +73,8 @@ private:
     ToUndo m_written;
     QTimer m_quiet;        // until a run has ended
     int m_ticksOnPage = 0; // of m_quiet, during which a page has shown its own report of m_written
+    UndoBarrier *m_barrier;
+    QAction *m_undo = nullptr;
 };
 
 [[nodiscard]] WorkspaceSpec changesWorkspace();

@@ -178,6 +178,10 @@ void KeySpaceView::offerUndoOfDiscard()
     connect(&m_keys.drafts(), &DraftStore::changed, this, supersede);
     connect(&m_keys.stage(), &Stage::edited, this, supersede);
     connect(&m_keys.journal(), &Journal::added, this, supersede);
+    connect(&m_session.network(), &NetworkAccess::operationStarted, this, [supersede](const Operation &sent) {
+        if (sent.mutates && !sent.isAutomatic)
+            supersede();
+    });
     connect(&m_keys.drafts(), &DraftStore::discarded, this, [this] { m_isDiscardLatest = true; });
     QAction *const action = m_commands->actionAt(CommandPlace::UndoDiscard);
     offerCommand({SharedCommand::Undo, this, action, [this, action] {

@@ -130,4 +130,4 @@ etcdscope_test_classes(ui_window CLASSES help settings languages LABELS ui integ
 etcdscope_test_classes(ui_window CLASSES accessibility LABELS ui integration TIMEOUT 400)
 etcdscope_test_classes(ui_window CLASSES keycommands keysframe locations LABELS ui integration TIMEOUT 400)
 etcdscope_test_classes(ui_window CLASSES commandtargets everycommand LABELS ui integration TIMEOUT 900)
-etcdscope_test_classes(ui_window CLASSES prefixfields LABELS ui integration TIMEOUT 400)
+etcdscope_test_classes(ui_window CLASSES prefixfields undobarrier LABELS ui integration TIMEOUT 400)
