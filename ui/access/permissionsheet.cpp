@@ -35,6 +35,7 @@ Permission chosenPermission(const KeyRange &range, int row)
 
 PermissionSheet::PermissionSheet(Realm &realm, Purpose purpose, const QByteArray &role, const KeyRange &range)
     : AccountSheet(realm, Kind::Form)
+    , m_purpose(purpose)
     , m_range(range)
 {
     if (purpose != Purpose::Edit) {
@@ -46,16 +47,14 @@ PermissionSheet::PermissionSheet(Realm &realm, Purpose purpose, const QByteArray
     m_uses = addChoice(purpose == Purpose::Exclude ? tr("&Deny") : tr("&Allow"), "permissionUses",
                        {tr("Read"), tr("Write and delete"), tr("Read, write and delete")});
     if (purpose == Purpose::Edit) {
-        setWords(tr("Permission of the role %1 for %2 in %3")
-                     .arg(shortName(role), AccessText::range(range), target().text()),
-                 tr("Change"));
         const Permission now = realm.accounts().permissionOf(role, range);
         m_uses->addItem(tr("None (revoke)"));
         m_uses->setCurrentIndex(!now.writes ? ReadRow : now.reads ? BothRow : WriteRow);
+        labelEdit(role, now, now);
     } else if (purpose == Purpose::Add) {
         setWords(tr("Grant a permission in %1").arg(target().text()), tr("Grant"));
     } else {
-        setWords(tr("Deny keys to a role in %1").arg(target().text()), tr("Change Permissions"));
+        setWords(tr("Deny keys to a role in %1").arg(target().text()), tr("Revoke Access"), true);
         m_uses->setCurrentIndex(BothRow);
     }
     propose([this, purpose, role](AccountChanges &changes) {
@@ -94,13 +93,19 @@ KeyRange PermissionSheet::range() const
         return m_range;
     const QByteArray key = m_key->bytes();
     const QByteArray end = fromPrintable(m_end->text().trimmed());
+    // etcd stores a range from the zero byte like one from the start, so it has to match that permission.
+    const auto asStored = [](KeyRange range) {
+        if (range.begin == QByteArray(1, '\0'))
+            range.begin.clear();
+        return range;
+    };
     switch (m_extent->currentIndex()) {
     case PrefixRow:
-        return key == "/" && !realm().isV3() ? KeyRange::all() : KeyRange::prefix(key);
+        return key == "/" && !realm().isV3() ? KeyRange::all() : asStored(KeyRange::prefix(key));
     case SingleRow:
         return KeyRange::single(key);
     case SpanRow:
-        return end.isEmpty() ? KeyRange::from(key) : KeyRange::span(key, end);
+        return asStored(end.isEmpty() ? KeyRange::from(key) : KeyRange::span(key, end));
     default:
         return KeyRange::all();
     }
@@ -121,15 +126,41 @@ QString PermissionSheet::problem() const
                : QString();
 }
 
-EffectSheet::Effect PermissionSheet::permit(AccountChanges &changes, const QByteArray &role) const
+EffectSheet::Effect PermissionSheet::permit(AccountChanges &changes, const QByteArray &role)
 {
-    const Permission wanted = chosenPermission(range(), m_uses->currentIndex());
-    if (wanted == realm().accounts().permissionOf(role, wanted.range))
-        return {.problem = tr("The role already has this permission.")};
+    Permission wanted = chosenPermission(range(), m_uses->currentIndex());
+    const Permission now = realm().accounts().permissionOf(role, wanted.range);
+    if (m_purpose == Purpose::Edit) {
+        labelEdit(role, now, wanted);
+    } else { // etcd's grant replaces the permission for the same range
+        wanted.reads |= now.reads;
+        wanted.writes |= now.writes;
+    }
+    if (wanted == now)
+        return {.problem = m_purpose == Purpose::Edit
+                               ? tr("The role already has this permission.")
+                               : tr("The role already has this access. To take access away, edit the "
+                                    "permission in the Permissions table.")};
     changes = {{.kind = AccountChange::Kind::SetPermission, .role = role, .permission = wanted}};
     return {.text =
                 differenceFor({role, true}) + u'\n' + tr("Matching keys: %1").arg(loadedKeys(wanted.range)),
             .warning = AccessText::pitfall(wanted.range, realm().separator())};
+}
+
+void PermissionSheet::labelEdit(const QByteArray &role, const Permission &now, const Permission &wanted)
+{
+    const bool losesRead = now.reads && !wanted.reads;
+    const bool losesWrite = now.writes && !wanted.writes;
+    QString button = wanted == now ? tr("Change") : tr("Grant");
+    if (losesRead && losesWrite)
+        button = tr("Revoke Permission");
+    else if (losesRead)
+        button = wanted.writes && !now.writes ? tr("Revoke Read, Grant Write") : tr("Revoke Read Access");
+    else if (losesWrite)
+        button = wanted.reads && !now.reads ? tr("Revoke Write, Grant Read") : tr("Revoke Write Access");
+    setWords(tr("Permission of the role %1 for %2 in %3")
+                 .arg(shortName(role), AccessText::range(m_range), target().text()),
+             button, losesRead || losesWrite);
 }
 
 EffectSheet::Effect PermissionSheet::exclude(AccountChanges &changes, const QByteArray &role) const

@@ -8,8 +8,8 @@ class QLineEdit;
 
 namespace etcdscope {
 
-/// Sets the permission of a role for a range, or cuts a range out of its permissions. Shows which of the
-/// loaded keys that concerns.
+/// Adds to the permissions of a role, edits one of them, or cuts a range out of them. Shows which of the
+/// loaded keys that concerns. If the role would lose access, the button says so.
 class PermissionSheet final : public AccountSheet
 {
     Q_OBJECT
@@ -17,7 +17,7 @@ class PermissionSheet final : public AccountSheet
 
 public:
     enum class Purpose {
-        Add,
+        Add,  ///< the role keeps all that it has
         Edit, ///< role and range are fixed
         Exclude,
     };
@@ -29,10 +29,12 @@ private:
     void addRangeFields();
     [[nodiscard]] KeyRange range() const;
     [[nodiscard]] QString problem() const;
-    [[nodiscard]] Effect permit(AccountChanges &changes, const QByteArray &role) const;
+    [[nodiscard]] Effect permit(AccountChanges &changes, const QByteArray &role);
+    void labelEdit(const QByteArray &role, const Permission &now, const Permission &wanted);
     [[nodiscard]] Effect exclude(AccountChanges &changes, const QByteArray &role) const;
     [[nodiscard]] QString loadedKeys(const KeyRanges &ranges) const;
 
+    const Purpose m_purpose;
     const KeyRange m_range;
     // These are null for Edit.
     QComboBox *m_role = nullptr;

@@ -124,6 +124,67 @@ private slots:
         QVERIFY(w->click("matrixByUser") && cell("alice, / (prefix): read").isValid());
     }
 
+    void grantOnlyAdds()
+    {
+        for (const char *command :
+             {"put /app/a 1", "role add editor", "role grant-permission editor --prefix write /app/"})
+            QVERIFY(works(command));
+        open(settingsAt(m_server->port()));
+        QVERIFY(w->select("accessList", "editor"));
+        QVERIFY(w->type("questionKey", "/app/a"));
+        QVERIFY(w->trigger("access.permit"));
+        QTest::keyClick(w->part("permissionKey"), Qt::Key_Return);
+        ETCDSCOPE_SOON(!w->part("accountConfirm"));
+        const QByteArray both =
+            "Role editor KV Read: [/app/, /app0) (prefix /app/) KV Write: [/app/, /app0) (prefix /app/)";
+        QCOMPARE(permissionsOf("editor"), both);
+
+        QVERIFY(w->trigger("access.permit"));
+        for (const char *uses : {"Read", "Write"}) {
+            QVERIFY(w->choose("permissionUses", uses));
+            QVERIFY(w->says("accountProblem", "To take access away"));
+            QVERIFY(!w->part("accountConfirm")->isEnabled());
+        }
+    }
+
+    void anotherSpellingOfAllKeysTakesNothingAway()
+    {
+        QVERIFY(works("role add editor"));
+        m_server->etcdctl({"role", "grant-permission", "editor", "--prefix", "readwrite", ""});
+        open(settingsAt(m_server->port()));
+        QVERIFY(w->select("accessList", "editor"));
+        QVERIFY(w->trigger("access.permit"));
+        QVERIFY(w->choose("permissionExtent", "Key range"));
+        QVERIFY(w->type("permissionKey", "\\x00"));
+        QVERIFY(w->says("accountProblem", "already has"));
+    }
+
+    void theButtonNamesWhatIsTakenAway()
+    {
+        QVERIFY(works("role add editor"));
+        QVERIFY(works("role grant-permission editor --prefix readwrite /app/"));
+        open(settingsAt(m_server->port()));
+        QVERIFY(w->select("accessList", "editor"));
+        const auto buttonFor = [this](const char *uses) {
+            return w->choose("permissionUses", uses) ? w->part<QAbstractButton>("accountConfirm")->text()
+                                                     : QString();
+        };
+        QVERIFY(w->trigger("access.exclude"));
+        QCOMPARE(buttonFor("Read"), u"Revoke Access"_s);
+        QVERIFY(w->click("accountCancel"));
+
+        QVERIFY(press("editor, /app/ (prefix): read, write"));
+        QCOMPARE(buttonFor("None"), u"Revoke Permission"_s);
+        QCOMPARE(buttonFor("Write"), u"Revoke Read Access"_s);
+        QCOMPARE(buttonFor("Read"), u"Revoke Write Access"_s);
+        QVERIFY(w->confirm("account"));
+        QCOMPARE(permissionsOf("editor"), "Role editor KV Read: [/app/, /app0) (prefix /app/) KV Write:");
+
+        QVERIFY(press("editor, /app/ (prefix): read"));
+        QCOMPARE(buttonFor("Write"), u"Revoke Read, Grant Write"_s);
+        QCOMPARE(buttonFor("Read, write"), u"Grant"_s);
+    }
+
     void aRightThatOthersTookStaysAway()
     {
         open(settingsAt(m_server->port()));
@@ -244,6 +305,10 @@ private:
         w->part<QTableView>("matrix")->setCurrentIndex(index);
         QTest::keyClick(w->part("matrix"), Qt::Key_Return);
         return true;
+    }
+    [[nodiscard]] QByteArray permissionsOf(const QByteArray &role) const
+    {
+        return m_server->etcdctl({"role", "get", role}).simplified();
     }
     [[nodiscard]] bool works(const QByteArray &command) const
     {
