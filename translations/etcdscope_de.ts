@@ -17997,6 +17997,10 @@ Nicht verfügbar: %2</translation>
         <source>Staging</source>
         <translation>Vormerken</translation>
     </message>
+    <message>
+        <source>Last Change</source>
+        <translation>Letzte Änderung</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::CharsetBox</name>
@@ -29053,10 +29057,6 @@ Nicht verfügbar: %2</translation>
         <translation>Gewähren</translation>
     </message>
     <message>
-        <source>Change Permissions</source>
-        <translation>Berechtigungen ändern</translation>
-    </message>
-    <message>
         <source>Choose a role.</source>
         <translation>Wählen Sie eine Rolle.</translation>
     </message>
@@ -29187,6 +29187,34 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>at least %1</source>
         <translation>mindestens %1</translation>
+    </message>
+    <message>
+        <source>Revoke Access</source>
+        <translation>Zugriff entziehen</translation>
+    </message>
+    <message>
+        <source>The role already has this access. To take access away, edit the permission in the Permissions table.</source>
+        <translation>Die Rolle hat diesen Zugriff bereits. Um Zugriff zu entziehen, bearbeiten Sie die Berechtigung in der Tabelle „Berechtigungen“.</translation>
+    </message>
+    <message>
+        <source>Revoke Permission</source>
+        <translation>Berechtigung entziehen</translation>
+    </message>
+    <message>
+        <source>Revoke Read, Grant Write</source>
+        <translation>Lesen entziehen, Schreiben gewähren</translation>
+    </message>
+    <message>
+        <source>Revoke Read Access</source>
+        <translation>Lesezugriff entziehen</translation>
+    </message>
+    <message>
+        <source>Revoke Write, Grant Read</source>
+        <translation>Schreiben entziehen, Lesen gewähren</translation>
+    </message>
+    <message>
+        <source>Revoke Write Access</source>
+        <translation>Schreibzugriff entziehen</translation>
     </message>
 </context>
 <context>
@@ -29525,6 +29553,21 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>T&amp;our</source>
         <translation>T&amp;our</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::PrefixField</name>
+    <message>
+        <source>Treated as an empty prefix, which matches all keys. For a literal asterisk, type \x2a.</source>
+        <translation>Gilt als leeres Präfix, das auf alle Schlüssel passt. Für ein Sternchen als Zeichen geben Sie \x2a ein.</translation>
+    </message>
+    <message>
+        <source>Treated as the prefix “%1”. For a literal asterisk, type \x2a.</source>
+        <translation>Gilt als Präfix „%1“. Für ein Sternchen als Zeichen geben Sie \x2a ein.</translation>
+    </message>
+    <message>
+        <source>A key begins with “%1”, so the asterisk is part of the prefix.</source>
+        <translation>Ein Schlüssel beginnt mit „%1“, deshalb gehört das Sternchen zum Präfix.</translation>
     </message>
 </context>
 <context>
@@ -36265,6 +36308,37 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Remove row</source>
         <translation>Zeile entfernen</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::UndoBarrier</name>
+    <message>
+        <source>Changes to leases and locks cannot be undone.</source>
+        <translation>Änderungen an Leases und Sperren lassen sich nicht rückgängig machen.</translation>
+    </message>
+    <message>
+        <source>Changes to users, roles and authentication cannot be undone.</source>
+        <translation>Änderungen an Benutzern, Rollen und der Authentifizierung lassen sich nicht rückgängig machen.</translation>
+    </message>
+    <message>
+        <source>Changes to members cannot be undone.</source>
+        <translation>Änderungen an Membern lassen sich nicht rückgängig machen.</translation>
+    </message>
+    <message>
+        <source>A compaction cannot be undone.</source>
+        <translation>Eine Kompaktierung lässt sich nicht rückgängig machen.</translation>
+    </message>
+    <message>
+        <source>A defragmentation cannot be undone.</source>
+        <translation>Eine Defragmentierung lässt sich nicht rückgängig machen.</translation>
+    </message>
+    <message>
+        <source>Changes to alarms cannot be undone.</source>
+        <translation>Änderungen an Alarmen lassen sich nicht rückgängig machen.</translation>
+    </message>
+    <message>
+        <source>The last change to the cluster cannot be undone.</source>
+        <translation>Die letzte Änderung am Cluster lässt sich nicht rückgängig machen.</translation>
     </message>
 </context>
 <context>

@@ -17831,6 +17831,10 @@ Not available: %2</source>
         <source>Staging</source>
         <translation>暂存</translation>
     </message>
+    <message>
+        <source>Last Change</source>
+        <translation>上次更改</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::CharsetBox</name>
@@ -28804,10 +28808,6 @@ Not available: %2</source>
         <translation>授予</translation>
     </message>
     <message>
-        <source>Change Permissions</source>
-        <translation>修改权限</translation>
-    </message>
-    <message>
         <source>Choose a role.</source>
         <translation>请选择角色。</translation>
     </message>
@@ -28938,6 +28938,34 @@ Not available: %2</source>
     <message>
         <source>at least %1</source>
         <translation>至少有 %1</translation>
+    </message>
+    <message>
+        <source>Revoke Access</source>
+        <translation>收回访问权限</translation>
+    </message>
+    <message>
+        <source>The role already has this access. To take access away, edit the permission in the Permissions table.</source>
+        <translation>该角色已有此访问权限。要收回访问权限，请在“权限”表格中编辑该权限。</translation>
+    </message>
+    <message>
+        <source>Revoke Permission</source>
+        <translation>收回权限</translation>
+    </message>
+    <message>
+        <source>Revoke Read, Grant Write</source>
+        <translation>收回读取，授予写入</translation>
+    </message>
+    <message>
+        <source>Revoke Read Access</source>
+        <translation>收回读取权限</translation>
+    </message>
+    <message>
+        <source>Revoke Write, Grant Read</source>
+        <translation>收回写入，授予读取</translation>
+    </message>
+    <message>
+        <source>Revoke Write Access</source>
+        <translation>收回写入权限</translation>
     </message>
 </context>
 <context>
@@ -29275,6 +29303,21 @@ Not available: %2</source>
     <message>
         <source>T&amp;our</source>
         <translation>导览(&amp;O)</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::PrefixField</name>
+    <message>
+        <source>Treated as an empty prefix, which matches all keys. For a literal asterisk, type \x2a.</source>
+        <translation>视为空前缀，匹配所有键。如需星号本身，请输入 \x2a。</translation>
+    </message>
+    <message>
+        <source>Treated as the prefix “%1”. For a literal asterisk, type \x2a.</source>
+        <translation>视为前缀“%1”。如需星号本身，请输入 \x2a。</translation>
+    </message>
+    <message>
+        <source>A key begins with “%1”, so the asterisk is part of the prefix.</source>
+        <translation>有键以“%1”开头，因此星号是前缀的一部分。</translation>
     </message>
 </context>
 <context>
@@ -35969,6 +36012,37 @@ Not available: %2</source>
     <message>
         <source>Remove row</source>
         <translation>移除行</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::UndoBarrier</name>
+    <message>
+        <source>Changes to leases and locks cannot be undone.</source>
+        <translation>对租约和锁的更改无法撤销。</translation>
+    </message>
+    <message>
+        <source>Changes to users, roles and authentication cannot be undone.</source>
+        <translation>对用户、角色和认证的更改无法撤销。</translation>
+    </message>
+    <message>
+        <source>Changes to members cannot be undone.</source>
+        <translation>对成员的更改无法撤销。</translation>
+    </message>
+    <message>
+        <source>A compaction cannot be undone.</source>
+        <translation>压缩无法撤销。</translation>
+    </message>
+    <message>
+        <source>A defragmentation cannot be undone.</source>
+        <translation>碎片整理无法撤销。</translation>
+    </message>
+    <message>
+        <source>Changes to alarms cannot be undone.</source>
+        <translation>对告警的更改无法撤销。</translation>
+    </message>
+    <message>
+        <source>The last change to the cluster cannot be undone.</source>
+        <translation>对集群的上一次更改无法撤销。</translation>
     </message>
 </context>
 <context>
