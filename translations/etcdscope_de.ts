@@ -18894,6 +18894,17 @@ Nicht verfügbar: %2</translation>
         <source>Update Endpoints from Member List</source>
         <translation>Endpunkte aus Member-Liste aktualisieren</translation>
     </message>
+    <message>
+        <source>delete</source>
+        <translation>löschen</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::CommandTarget</name>
+    <message>
+        <source>Select at most %1 rows.</source>
+        <translation>Wählen Sie höchstens %1 Zeilen.</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ComparePage</name>
@@ -21540,6 +21551,14 @@ Nicht verfügbar: %2</translation>
         <source>Events are always in the order in which they arrived. Use the filter to find some.</source>
         <translation>Ereignisse stehen immer in der Reihenfolge ihres Eintreffens. Nutzen Sie zum Suchen den Filter.</translation>
     </message>
+    <message>
+        <source>Select at most %1 rows.</source>
+        <translation>Wählen Sie höchstens %1 Zeilen.</translation>
+    </message>
+    <message>
+        <source>Select events of only one API.</source>
+        <translation>Wählen Sie nur Ereignisse einer API.</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::EventText</name>
@@ -24104,10 +24123,6 @@ Nicht verfügbar: %2</translation>
         <translation>Ein Link kann nicht zu einem Unix-Socket führen.</translation>
     </message>
     <message>
-        <source>Select one key or folder.</source>
-        <translation>Wählen Sie einen einzelnen Schlüssel oder Ordner.</translation>
-    </message>
-    <message>
         <source>Nothing was copied: the key is too long for a link</source>
         <translation>Nichts kopiert: Der Schlüssel ist zu lang für einen Link</translation>
     </message>
@@ -24134,30 +24149,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Changes in Folder Since…</source>
         <translation>Änderungen im Ordner seit…</translation>
-    </message>
-    <message>
-        <source>Select one key to set its TTL.</source>
-        <translation>Wählen Sie einen einzelnen Schlüssel, um seine TTL zu setzen.</translation>
-    </message>
-    <message>
-        <source>Leave Resolve Conflicts first.</source>
-        <translation>Verlassen Sie zuerst „Konflikte lösen“.</translation>
-    </message>
-    <message>
-        <source>&amp;Back</source>
-        <translation>Zurüc&amp;k</translation>
-    </message>
-    <message>
-        <source>There is nothing to go back to.</source>
-        <translation>Es geht nicht weiter zurück.</translation>
-    </message>
-    <message>
-        <source>&amp;Forward</source>
-        <translation>V&amp;orwärts</translation>
-    </message>
-    <message>
-        <source>There is nothing to go forward to.</source>
-        <translation>Es geht nicht weiter vorwärts.</translation>
     </message>
     <message>
         <source>P&amp;arent Folder</source>
@@ -24242,6 +24233,54 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Added to favorites.</source>
         <translation>Zu den Favoriten hinzugefügt.</translation>
+    </message>
+    <message>
+        <source>Select at most %1 rows.</source>
+        <translation>Wählen Sie höchstens %1 Zeilen.</translation>
+    </message>
+    <message>
+        <source>Set TTL takes several keys, but no folders. Select only keys.</source>
+        <translation>„TTL setzen“ gilt für mehrere Schlüssel, aber nicht für Ordner. Wählen Sie nur Schlüssel.</translation>
+    </message>
+    <message>
+        <source>Select a key that has a lease.</source>
+        <translation>Wählen Sie einen Schlüssel mit Lease.</translation>
+    </message>
+    <message>
+        <source>Keep Lease Alive</source>
+        <translation>Lease aktiv halten</translation>
+    </message>
+    <message>
+        <source>keep alive</source>
+        <translation>aktiv halten</translation>
+    </message>
+    <message>
+        <source>Revoke Lease…</source>
+        <translation>Lease widerrufen…</translation>
+    </message>
+    <message>
+        <source>Select one or two keys to compare.</source>
+        <translation>Wählen Sie einen oder zwei Schlüssel zum Vergleichen.</translation>
+    </message>
+    <message>
+        <source>Select at most %1 rows, or watch their folder.</source>
+        <translation>Wählen Sie höchstens %1 Zeilen, oder beobachten Sie deren Ordner.</translation>
+    </message>
+    <message>
+        <source>Open the key on the Keys page first.</source>
+        <translation>Öffnen Sie den Schlüssel zuerst auf der Seite „Schlüssel“.</translation>
+    </message>
+    <message>
+        <source>Open a key first.</source>
+        <translation>Öffnen Sie zuerst einen Schlüssel.</translation>
+    </message>
+    <message>
+        <source>No key is selected in this list.</source>
+        <translation>In dieser Liste ist kein Schlüssel ausgewählt.</translation>
+    </message>
+    <message>
+        <source>Select a folder in the tree first.</source>
+        <translation>Wählen Sie zuerst einen Ordner im Baum.</translation>
     </message>
 </context>
 <context>
@@ -24774,6 +24813,13 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Nothing was deleted. %1</source>
         <translation>Nichts wurde gelöscht. %1</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::KeyNavigator</name>
+    <message>
+        <source>Leave Resolve Conflicts first.</source>
+        <translation>Verlassen Sie zuerst „Konflikte lösen“.</translation>
     </message>
 </context>
 <context>
@@ -25741,6 +25787,17 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Not in snapshot</source>
         <translation>Nicht im Snapshot</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln lease ID(s) copied</source>
+        <translation>
+            <numerusform>%Ln Lease-ID kopiert</numerusform>
+            <numerusform>%Ln Lease-IDs kopiert</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Select one lease.</source>
+        <translation>Wählen Sie eine einzelne Lease.</translation>
     </message>
 </context>
 <context>
@@ -33053,6 +33110,10 @@ Nicht verfügbar: %2</translation>
         <source>Address copied</source>
         <translation>Adresse kopiert</translation>
     </message>
+    <message>
+        <source>Go to the %1 page first.</source>
+        <translation>Wechseln Sie zuerst zur Seite „%1“.</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::SettingsDialog</name>
@@ -34329,6 +34390,29 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
+    <name>etcdscope::TabLocation</name>
+    <message>
+        <source>&amp;Back</source>
+        <translation>Zurüc&amp;k</translation>
+    </message>
+    <message>
+        <source>Go</source>
+        <translation>Gehe zu</translation>
+    </message>
+    <message>
+        <source>&amp;Forward</source>
+        <translation>V&amp;orwärts</translation>
+    </message>
+    <message>
+        <source>There is nothing to go back to.</source>
+        <translation>Es geht nicht weiter zurück.</translation>
+    </message>
+    <message>
+        <source>There is nothing to go forward to.</source>
+        <translation>Es geht nicht weiter vorwärts.</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::TabOpener</name>
     <message>
         <source>This address belongs to the production connection “%1”. This session is treated as production, too.</source>
@@ -35162,6 +35246,64 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Keep-alive stopped: its TTL was removed.</source>
         <translation>Keep-Alive gestoppt: Die TTL wurde entfernt.</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::TimeToLiveSheet</name>
+    <message>
+        <source>Reading the keys…</source>
+        <translation>Die Schlüssel werden gelesen…</translation>
+    </message>
+    <message>
+        <source>Set the TTL of %1 in %2</source>
+        <translation>TTL für %1 in %2 setzen</translation>
+    </message>
+    <message>
+        <source>Set TTL</source>
+        <translation>TTL setzen</translation>
+    </message>
+    <message>
+        <source>New &amp;TTL</source>
+        <translation>Neue &amp;TTL</translation>
+    </message>
+    <message>
+        <source>The keys could not be read. %1</source>
+        <translation>Die Schlüssel ließen sich nicht lesen. %1</translation>
+    </message>
+    <message>
+        <source>%1 is a lock and must keep its holder&apos;s lease. Select the keys without it.</source>
+        <translation>%1 ist eine Sperre und muss die Lease ihres Inhabers behalten. Wählen Sie die Schlüssel ohne sie.</translation>
+    </message>
+    <message>
+        <source>%1 does not exist. Select the keys without it.</source>
+        <translation>%1 existiert nicht. Wählen Sie die Schlüssel ohne ihn.</translation>
+    </message>
+    <message>
+        <source>The keys are deleted when this time is over. Leave the field empty to remove their TTL.</source>
+        <translation>Nach dieser Zeit werden die Schlüssel gelöscht. Lassen Sie das Feld leer, um ihre TTL zu entfernen.</translation>
+    </message>
+    <message>
+        <source>The keys will not expire.</source>
+        <translation>Die Schlüssel laufen nicht ab.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln key(s) will leave their lease, so its client no longer keeps them alive.</source>
+        <translation>
+            <numerusform>%Ln Schlüssel verlässt seine Lease, sodass deren Client ihn nicht mehr aktiv hält.</numerusform>
+            <numerusform>%Ln Schlüssel verlassen ihre Lease, sodass deren Client sie nicht mehr aktiv hält.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>TTL set for %1</source>
+        <translation>TTL für %1 gesetzt</translation>
+    </message>
+    <message>
+        <source>TTL removed from %1</source>
+        <translation>TTL für %1 entfernt</translation>
+    </message>
+    <message>
+        <source>Staged for %1</source>
+        <translation>Vorgemerkt für %1</translation>
     </message>
 </context>
 <context>

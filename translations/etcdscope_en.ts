@@ -1847,6 +1847,16 @@
     </message>
 </context>
 <context>
+    <name>etcdscope::LeasesWorkspace</name>
+    <message numerus="yes">
+        <source>%Ln lease ID(s) copied</source>
+        <translation>
+            <numerusform>%Ln lease ID copied</numerusform>
+            <numerusform>%Ln lease IDs copied</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::LoadLine</name>
     <message numerus="yes">
         <source>The cluster compacts its history faster than the keys can be loaded. Loading restarted %n time(s).</source>
@@ -2415,6 +2425,16 @@
         <translation>
             <numerusform>Test passed: %n endpoint working.</numerusform>
             <numerusform>Test passed: %n endpoints working.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::TimeToLiveSheet</name>
+    <message numerus="yes">
+        <source>%Ln key(s) will leave their lease, so its client no longer keeps them alive.</source>
+        <translation>
+            <numerusform>%Ln key will leave its lease, so its client no longer keeps it alive.</numerusform>
+            <numerusform>%Ln keys will leave their lease, so its client no longer keeps them alive.</numerusform>
         </translation>
     </message>
 </context>

@@ -18717,6 +18717,17 @@ Not available: %2</source>
         <source>Update Endpoints from Member List</source>
         <translation>根据成员列表更新端点</translation>
     </message>
+    <message>
+        <source>delete</source>
+        <translation>删除</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::CommandTarget</name>
+    <message>
+        <source>Select at most %1 rows.</source>
+        <translation>最多只能选择 %1 行。</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ComparePage</name>
@@ -21339,6 +21350,14 @@ Not available: %2</source>
         <source>Events are always in the order in which they arrived. Use the filter to find some.</source>
         <translation>事件始终按到达顺序排列。请使用筛选框查找。</translation>
     </message>
+    <message>
+        <source>Select at most %1 rows.</source>
+        <translation>最多只能选择 %1 行。</translation>
+    </message>
+    <message>
+        <source>Select events of only one API.</source>
+        <translation>请只选择同一 API 的事件。</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::EventText</name>
@@ -23885,10 +23904,6 @@ Not available: %2</source>
         <translation>链接不能指向 Unix 套接字。</translation>
     </message>
     <message>
-        <source>Select one key or folder.</source>
-        <translation>请只选择一个键或文件夹。</translation>
-    </message>
-    <message>
         <source>Nothing was copied: the key is too long for a link</source>
         <translation>未复制：键太长，无法放入链接</translation>
     </message>
@@ -23915,30 +23930,6 @@ Not available: %2</source>
     <message>
         <source>Changes in Folder Since…</source>
         <translation>查看文件夹的变更…</translation>
-    </message>
-    <message>
-        <source>Select one key to set its TTL.</source>
-        <translation>请只选择一个键来设置其 TTL。</translation>
-    </message>
-    <message>
-        <source>Leave Resolve Conflicts first.</source>
-        <translation>请先退出“解决冲突”。</translation>
-    </message>
-    <message>
-        <source>&amp;Back</source>
-        <translation>后退(&amp;B)</translation>
-    </message>
-    <message>
-        <source>There is nothing to go back to.</source>
-        <translation>无法再后退。</translation>
-    </message>
-    <message>
-        <source>&amp;Forward</source>
-        <translation>前进(&amp;F)</translation>
-    </message>
-    <message>
-        <source>There is nothing to go forward to.</source>
-        <translation>无法再前进。</translation>
     </message>
     <message>
         <source>P&amp;arent Folder</source>
@@ -24023,6 +24014,54 @@ Not available: %2</source>
     <message>
         <source>Added to favorites.</source>
         <translation>已添加到收藏。</translation>
+    </message>
+    <message>
+        <source>Select at most %1 rows.</source>
+        <translation>最多只能选择 %1 行。</translation>
+    </message>
+    <message>
+        <source>Set TTL takes several keys, but no folders. Select only keys.</source>
+        <translation>“设置 TTL”可用于多个键，但不能用于文件夹。请只选择键。</translation>
+    </message>
+    <message>
+        <source>Select a key that has a lease.</source>
+        <translation>请选择一个带租约的键。</translation>
+    </message>
+    <message>
+        <source>Keep Lease Alive</source>
+        <translation>为租约保活</translation>
+    </message>
+    <message>
+        <source>keep alive</source>
+        <translation>保活</translation>
+    </message>
+    <message>
+        <source>Revoke Lease…</source>
+        <translation>吊销租约…</translation>
+    </message>
+    <message>
+        <source>Select one or two keys to compare.</source>
+        <translation>请选择一个或两个键进行比较。</translation>
+    </message>
+    <message>
+        <source>Select at most %1 rows, or watch their folder.</source>
+        <translation>最多只能选择 %1 行，或者监听它们所在的文件夹。</translation>
+    </message>
+    <message>
+        <source>Open the key on the Keys page first.</source>
+        <translation>请先在“键”页面打开该键。</translation>
+    </message>
+    <message>
+        <source>Open a key first.</source>
+        <translation>请先打开一个键。</translation>
+    </message>
+    <message>
+        <source>No key is selected in this list.</source>
+        <translation>此列表中未选择任何键。</translation>
+    </message>
+    <message>
+        <source>Select a folder in the tree first.</source>
+        <translation>请先在树中选择一个文件夹。</translation>
     </message>
 </context>
 <context>
@@ -24547,6 +24586,13 @@ Not available: %2</source>
     <message>
         <source>Nothing was deleted. %1</source>
         <translation>未删除任何内容。%1</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::KeyNavigator</name>
+    <message>
+        <source>Leave Resolve Conflicts first.</source>
+        <translation>请先退出“解决冲突”。</translation>
     </message>
 </context>
 <context>
@@ -25512,6 +25558,16 @@ Not available: %2</source>
     <message>
         <source>Not in snapshot</source>
         <translation>不在快照中</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln lease ID(s) copied</source>
+        <translation>
+            <numerusform>已复制 %Ln 个租约 ID</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Select one lease.</source>
+        <translation>请只选择一个租约。</translation>
     </message>
 </context>
 <context>
@@ -32773,6 +32829,10 @@ Not available: %2</source>
         <source>Address copied</source>
         <translation>已复制地址</translation>
     </message>
+    <message>
+        <source>Go to the %1 page first.</source>
+        <translation>请先转到“%1”页面。</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::SettingsDialog</name>
@@ -34042,6 +34102,29 @@ Not available: %2</source>
     </message>
 </context>
 <context>
+    <name>etcdscope::TabLocation</name>
+    <message>
+        <source>&amp;Back</source>
+        <translation>后退(&amp;B)</translation>
+    </message>
+    <message>
+        <source>Go</source>
+        <translation>转到</translation>
+    </message>
+    <message>
+        <source>&amp;Forward</source>
+        <translation>前进(&amp;F)</translation>
+    </message>
+    <message>
+        <source>There is nothing to go back to.</source>
+        <translation>无法再后退。</translation>
+    </message>
+    <message>
+        <source>There is nothing to go forward to.</source>
+        <translation>无法再前进。</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::TabOpener</name>
     <message>
         <source>This address belongs to the production connection “%1”. This session is treated as production, too.</source>
@@ -34867,6 +34950,63 @@ Not available: %2</source>
     <message>
         <source>Keep-alive stopped: its TTL was removed.</source>
         <translation>保活已停止：它的 TTL 已被移除。</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::TimeToLiveSheet</name>
+    <message>
+        <source>Reading the keys…</source>
+        <translation>正在读取键…</translation>
+    </message>
+    <message>
+        <source>Set the TTL of %1 in %2</source>
+        <translation>设置 %2 中 %1 的 TTL</translation>
+    </message>
+    <message>
+        <source>Set TTL</source>
+        <translation>设置 TTL</translation>
+    </message>
+    <message>
+        <source>New &amp;TTL</source>
+        <translation>新 TTL(&amp;T)</translation>
+    </message>
+    <message>
+        <source>The keys could not be read. %1</source>
+        <translation>无法读取这些键。%1</translation>
+    </message>
+    <message>
+        <source>%1 is a lock and must keep its holder&apos;s lease. Select the keys without it.</source>
+        <translation>%1 是锁，必须保留其持有者的租约。请不要选择它。</translation>
+    </message>
+    <message>
+        <source>%1 does not exist. Select the keys without it.</source>
+        <translation>%1 不存在。请不要选择它。</translation>
+    </message>
+    <message>
+        <source>The keys are deleted when this time is over. Leave the field empty to remove their TTL.</source>
+        <translation>时间一到，这些键就会被删除。留空则移除它们的 TTL。</translation>
+    </message>
+    <message>
+        <source>The keys will not expire.</source>
+        <translation>这些键不会过期。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln key(s) will leave their lease, so its client no longer keeps them alive.</source>
+        <translation>
+            <numerusform>%Ln 个键将脱离其租约，该租约的客户端不再为它们保活。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>TTL set for %1</source>
+        <translation>已为 %1 设置 TTL</translation>
+    </message>
+    <message>
+        <source>TTL removed from %1</source>
+        <translation>已移除 %1 的 TTL</translation>
+    </message>
+    <message>
+        <source>Staged for %1</source>
+        <translation>已为 %1 暂存</translation>
     </message>
 </context>
 <context>
