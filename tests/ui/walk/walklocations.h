@@ -99,7 +99,7 @@ protected:
         const auto *const staged = visible<GroupedList>("stageList");
         const QByteArrayList rows = staged ? staged->selectedIds() : QByteArrayList();
         QGuiApplication::clipboard()->clear();
-        if (runFromPalette("Copy As: Key") != !rows.isEmpty() ||
+        if (runFromPalette(QStringLiteral("Copy As: Key")) != !rows.isEmpty() ||
             QGuiApplication::clipboard()->text().toUtf8() != rows.join('\n'))
             fail("the palette acts on another key than the page highlights", rows.join(' '));
         QGuiApplication::clipboard()->clear();

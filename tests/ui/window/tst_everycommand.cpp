@@ -10,6 +10,7 @@
 #include "ui/keys/parts/keypanel.h"
 #include "ui/widgets/groupedlist.h"
 #include "ui/widgets/keylabel.h"
+#include "ui/workspace/question.h"
 #include "ui/workspace/sheet.h"
 
 #include <QDialog>
@@ -470,4 +471,3 @@ private slots:
 
 ETCDSCOPE_ETCD_TEST_MAIN(TestEveryCommand, QApplication)
 #include "tst_everycommand.moc"
-#include "ui/workspace/question.h"

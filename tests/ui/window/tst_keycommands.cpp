@@ -322,4 +322,3 @@ private slots:
 
 ETCDSCOPE_ETCD_TEST_MAIN(TestKeyCommands, QApplication)
 #include "tst_keycommands.moc"
-#include "ui/keytree/keytreeview.h"
