@@ -29,6 +29,11 @@ def come_back_from_a_search(me):
     me.presses("Down")
     me.sees_value("2")
     me.presses("Escape")
+    me.sees_selected("there")
+    me.sees_value("2")
+    me.presses("alt+Left")
+    me.sees("Matching keys")
+    me.presses("alt+Left")
     me.sees_selected("here")
     me.sees_value("1")
 

@@ -75,7 +75,8 @@ EffectSheet::Effect TimeToLiveSheet::effect() const
             .warning = leased > 0 ? tr("%Ln key(s) will leave their lease, so its client no longer keeps "
                                        "them alive.",
                                        nullptr, int(leased))
-                                  : QString()};
+                                  : QString(),
+            .isChecking = m_reading.isActive()};
 }
 
 std::vector<Write> TimeToLiveSheet::plannedWrites() const

@@ -131,9 +131,11 @@ void EffectSheet::follow()
     if (!m_effect)
         return;
     Effect now = m_isSending ? Effect{m_text->text(), tr("Waiting for the cluster…")} : m_effect();
-    m_isChecking = m_expectsProblems && now.problem.isEmpty();
-    if (m_isChecking)
+    if (m_expectsProblems && now.problem.isEmpty()) {
         now.problem = tr("Checking values…");
+        now.isChecking = true;
+    }
+    m_isChecking = now.isChecking;
     for (const auto &[label, text] : {std::pair{m_text, now.text}, {m_problem, now.problem}}) {
         label->setText(text);
         label->setVisible(!text.isEmpty());

@@ -34,6 +34,7 @@ public:
         QString problem = {}; ///< why the change cannot be confirmed
         QString danger = {};  ///< the user has to type the cluster's name; in production always
         QString warning = {}; ///< stands out as a danger does, but needs no typing
+        bool isChecking = false; ///< `problem` only says that a check has not ended, so an Enter waits for it
     };
 
     /// Besides those of Sheet, the object names of its parts are `name` + "Effect", "Problem", "Danger" and
@@ -83,7 +84,7 @@ private:
     ConfirmationField *m_typedName = nullptr;
     bool m_isSending = false;
     bool m_expectsProblems = false;
-    bool m_isChecking = false; // nothing but the expected problems is in the way
+    bool m_isChecking = false;
     QString m_button;
 };
 

@@ -217,8 +217,9 @@ private slots:
     {
         QVERIFY(openKey("/t/alpha"));
         QVERIFY(click("keyTree", "carol", Qt::ControlModifier));
-        QVERIFY(chooseInMenu(action("keys.setTimeToLive")));
-        QVERIFY(confirm("severalTtlConfirm"));
+        action("keys.setTimeToLive")->trigger();
+        QVERIFY(!part("severalTtlConfirm")->isEnabled()); // the keys are being read, so this Enter has to wait
+        press(Qt::Key_Return);
         ETCDSCOPE_SOON(leaseOf("/t/alpha") > 0);
         QCOMPARE(leaseOf("/t/carol"), leaseOf("/t/alpha"));
         QCOMPARE(leaseOf("/t/bravo"), 0);
