@@ -34034,16 +34034,8 @@ Nicht verfügbar: %2</translation>
         <translation>Hier prüfen Sie vorgemerkte Änderungen, neue Schlüssel, Löschungen und Umbenennungen und wenden sie gemeinsam an.</translation>
     </message>
     <message>
-        <source>lease expired</source>
-        <translation>Lease abgelaufen</translation>
-    </message>
-    <message>
         <source>permission denied</source>
         <translation>Zugriff verweigert</translation>
-    </message>
-    <message>
-        <source>The lease of this key has expired or belongs to another cluster.</source>
-        <translation>Die Lease dieses Schlüssels ist abgelaufen oder gehört zu einem anderen Cluster.</translation>
     </message>
     <message>
         <source>Replace the expired lease of %1</source>
@@ -34084,6 +34076,14 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>A row and its index entries are always unstaged together.</source>
         <translation>Eine Zeile und ihre Indexeinträge werden immer zusammen herausgenommen.</translation>
+    </message>
+    <message>
+        <source>lease ended</source>
+        <translation>Lease beendet</translation>
+    </message>
+    <message>
+        <source>The lease of this key has ended or belongs to another cluster.</source>
+        <translation>Die Lease dieses Schlüssels ist beendet oder gehört zu einem anderen Cluster.</translation>
     </message>
 </context>
 <context>

@@ -33748,16 +33748,8 @@ Not available: %2</source>
         <translation>在这里检查暂存的编辑、新键、删除和重命名，并一起应用。</translation>
     </message>
     <message>
-        <source>lease expired</source>
-        <translation>租约已过期</translation>
-    </message>
-    <message>
         <source>permission denied</source>
         <translation>权限不足</translation>
-    </message>
-    <message>
-        <source>The lease of this key has expired or belongs to another cluster.</source>
-        <translation>此键的租约已过期，或属于其他集群。</translation>
     </message>
     <message>
         <source>Replace the expired lease of %1</source>
@@ -33798,6 +33790,14 @@ Not available: %2</source>
     <message>
         <source>A row and its index entries are always unstaged together.</source>
         <translation>行及其索引条目总是一起取消暂存。</translation>
+    </message>
+    <message>
+        <source>lease ended</source>
+        <translation>租约已结束</translation>
+    </message>
+    <message>
+        <source>The lease of this key has ended or belongs to another cluster.</source>
+        <translation>此键的租约已结束，或属于另一个集群。</translation>
     </message>
 </context>
 <context>

@@ -218,6 +218,7 @@ void ChangesView::connectParts()
     connect(m_undoer, &Undoer::reviewRequested, this, [this](const QString &text) {
         Workspace::lead(this, ToStage{.api = m_keys.store().api()});
         m_sheets->message().showMessage(Severity::Note, text);
+        m_undoMessage = m_keys.stage().changes().isEmpty() ? QString() : text;
     });
 
     // One of the two lists has the selection, and the review shows that one.
@@ -245,6 +246,8 @@ void ChangesView::connectParts()
 void ChangesView::refresh()
 {
     m_stageChanged.stop();
+    if (m_keys.stage().changes().isEmpty() && std::exchange(m_undoMessage, {}) == m_sheets->message().text())
+        m_sheets->message().dismiss();
     if (!isVisible())
         return updateActions();
     if (m_keys.stage().changes().isEmpty() && m_sides->isAncestorOf(window()->focusWidget()) &&

@@ -93,6 +93,7 @@ private:
     } m_actions = {};
     QTimer m_stageChanged;
     QTimer m_journalChanged;
+    QString m_undoMessage; // says that an undo is staged, so it ends when the stage is empty
     bool m_wasBlocked = false;
 };
 

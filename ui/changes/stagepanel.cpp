@@ -171,7 +171,7 @@ ListCell StagePanel::cell(const QByteArray &key, int column) const
         return item.title();
     const Stage &stage = m_keys.stage();
     const QString trouble = stage.isInConflict(*change)    ? tr("conflict")
-                            : stage.hasEndedLease(*change) ? tr("lease expired")
+                            : stage.hasEndedLease(*change) ? tr("lease ended")
                             : change->isUnsure             ? tr("outcome unknown")
                             : isForbidden(change->write)   ? tr("permission denied")
                                                            : QString();
@@ -197,7 +197,7 @@ ReviewItem StagePanel::item(const SharedChange &change)
     } else if (change->isOvertaken) {
         addConflict(item, change);
     } else if (m_keys.stage().hasEndedLease(newName ? *newName : *change)) {
-        item.alert = tr("The lease of this key has expired or belongs to another cluster.");
+        item.alert = tr("The lease of this key has ended or belongs to another cluster.");
         item.remedies = {{tr("Choose TTL…"), "reviewChooseTime", [this] { askForTimeToLive(); }}};
     } else if (isForbidden(change->write)) {
         item.alert = tr("This user may not write this key.");
