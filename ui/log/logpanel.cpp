@@ -191,6 +191,7 @@ void LogPanel::buildActions(ActionRegistry &actions)
                                          .text = tr("&Filter Requests"),
                                          .group = group,
                                          .shortcuts = {QKeySequence::Find}});
+    ActionRegistry::offerOnAllPages({m_clear, filter});
     m_clear->setToolTip(tr("Clears finished requests"));
     connect(m_copy, &QAction::triggered, this, &LogPanel::copyRows);
     connect(m_copyCommand, &QAction::triggered, this, &LogPanel::copyCommand);

@@ -91,7 +91,6 @@ QHash<QByteArray, QStringList> paletteTerms()
         {"leases.revoke", list(CommandPalette::tr("delete"))},
         {"locks.break", list(CommandPalette::tr("delete"))},
         {"cluster.remove", list(CommandPalette::tr("delete"))},
-        {"watch.remove", list(CommandPalette::tr("delete"))},
         {"view.locks", list(CommandPalette::tr("elections"))},
         {"view.log", list(CommandPalette::tr("requests, writes only"))},
         {"maintenance.snapshot", list(CommandPalette::tr("backup"))},

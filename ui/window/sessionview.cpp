@@ -36,6 +36,7 @@
 #include "ui/workspace/actionregistry.h"
 #include "ui/workspace/alertingworkspace.h"
 #include "ui/workspace/environmentbadge.h"
+#include "ui/workspace/sheet.h"
 #include "ui/workspace/tablocation.h"
 
 #include <QActionGroup>
@@ -231,6 +232,10 @@ bool SessionView::isInWorkspace(const QWidget &part) const
 
 void SessionView::focusFirst()
 {
+    for (Sheet *const sheet : m_stack->findChildren<Sheet *>()) {
+        if (sheet->isVisibleTo(this))
+            return (sheet->focusWidget() ? sheet->focusWidget() : sheet)->setFocus(Qt::OtherFocusReason);
+    }
     if (m_stack->currentWidget() == m_connecting)
         m_connecting->focusFirst();
     else
@@ -323,6 +328,7 @@ void SessionView::buildLayout()
     auto *reason = new MessageBar(this); // for panels without a place of their own
     reason->setObjectName(QStringLiteral("session.reason"));
     m_actions.explainIn(this, reason);
+    connect(m_stack, &QStackedWidget::currentChanged, reason, &MessageBar::dismiss);
     middle->addWidget(reason);
     middle->addWidget(m_splitter, 1);
     m_frame = {m_rail, line(Qt::Vertical, this), line(Qt::Horizontal, this), m_statusLine};

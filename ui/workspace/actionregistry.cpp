@@ -354,6 +354,8 @@ void ActionRegistry::explain(const QAction &action, MessageBar &bar)
     const QObject *refuser = refuserOf(action);
     const auto fault =
         refuser ? QPointer<QAction>() : action.property(FaultProperty).value<QPointer<QAction>>();
+    if (m_explained && m_explained->parent() != &bar)
+        qobject_cast<MessageBar *>(m_explained->parent())->dismiss();
     bar.showMessage(fault ? Severity::Critical : Severity::Note, reasonOf(&action));
     if (fault) // once the bar has taken its room
         QMetaObject::invokeMethod(fault.data(), &QAction::trigger, Qt::QueuedConnection);
