@@ -45,6 +45,7 @@ public:
     void retry();
     /// While paused, nothing is read or decoded, and contents() stay as they are.
     void setPaused(bool paused);
+    [[nodiscard]] bool isPaused() const { return m_isPaused; }
 
     [[nodiscard]] const TableQuery &query() const { return m_query; }
     void setQuery(const TableQuery &query);

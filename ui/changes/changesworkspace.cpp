@@ -12,6 +12,7 @@
 #include "ui/workspace/actionregistry.h"
 #include "ui/workspace/apiswitch.h"
 #include "ui/workspace/commandoffer.h"
+#include "ui/workspace/location.h"
 #include "ui/workspace/pageframe.h"
 #include "ui/workspace/undobutton.h"
 
@@ -292,6 +293,12 @@ void ChangesWorkspace::showItem(const Destination &destination)
         turnTo(viewOf(to->api));
         openView().showStage(to->key);
     }
+}
+
+void ChangesWorkspace::fillLocation(Location &location) const
+{
+    if (ChangesView &view = openView(); view.showsTransaction())
+        location.uncover = [&view] { view.showStage(); };
 }
 
 PageSelection ChangesWorkspace::selectedKeys() const

@@ -623,7 +623,13 @@ void NewKeyPage::keyPressEvent(QKeyEvent *event)
 {
     if (event->key() != Qt::Key_Escape || event->modifiers() != Qt::NoModifier)
         QWidget::keyPressEvent(event);
-    else if (isEmpty())
+    else
+        putAside();
+}
+
+void NewKeyPage::putAside()
+{
+    if (isEmpty())
         emit cancelled();
     else
         emit setAside(keptText(m_key->text()));

@@ -56,6 +56,8 @@ public:
     void loadFile();
     /// Says that this key is still to be created.
     [[nodiscard]] static QString keptText(const QString &name);
+    /// Leaves the form as Escape does.
+    void putAside();
 
 signals:
     void created(const QByteArray &key, etcdscope::Position position);

@@ -393,6 +393,7 @@ void KeyBrowser::reveal(const QByteArray &key)
 void KeyBrowser::showItem(const KeyTarget &item, const QueryText &query)
 {
     m_awaited = {};
+    m_awaitedResults = {};
     if (query.isEmpty())
         m_search->clear();
     else if (listedQuery() != query)
@@ -411,6 +412,16 @@ void KeyBrowser::showItem(const KeyTarget &item, const QueryText &query)
     if (item.bytes.isEmpty())
         m_tree->selectionModel()->clearSelection();
     showAwaited();
+}
+
+void KeyBrowser::selectRows(const QList<KeyTarget> &rows)
+{
+    if (!m_search->isActive())
+        return m_tree->selectRows(rows);
+    m_awaitedResults = {listedQuery(), {}};
+    for (const KeyTarget &row : rows)
+        m_awaitedResults.second += row.bytes;
+    selectAwaitedResults();
 }
 
 void KeyBrowser::showAwaited()
@@ -432,6 +443,7 @@ void KeyBrowser::showAwaited()
 void KeyBrowser::reportRow()
 {
     const KeyTarget row = currentTarget();
+    m_awaitedResults = {};
     if (m_stack->currentIndex() == TreePage)
         m_awaited = {};
     else if (row.isKey())

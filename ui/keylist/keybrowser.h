@@ -81,6 +81,8 @@ public:
     /// targetChanged(). The tree selects the item once it is shown and has loaded it, unless the user
     /// chooses another row first.
     void showItem(const KeyTarget &item, const QueryText &query);
+    /// Selects these rows of the list that showItem() has shown. Results are selected as they arrive.
+    void selectRows(const QList<KeyTarget> &rows);
     /// Shows the key in the tree. If it is loaded, that counts as a choice of the user.
     void reveal(const QByteArray &key);
     /// The same for the folder with this prefix. Does nothing and returns false when it is not loaded.
@@ -148,6 +150,7 @@ private:
     void updateHeads();
     void updateResults();
     void updateSelection();
+    void selectAwaitedResults();
     void refreshResults();
     void leaveResults();
     [[nodiscard]] bool showsCondition() const;
@@ -190,8 +193,9 @@ private:
     QWidget *m_listButtons = nullptr;
     QHBoxLayout *m_head = nullptr;
     Call<void> m_lookingForApp;
-    QTimer m_purge;      // deleted rows are seen to go
-    KeyTarget m_awaited; // the tree has yet to select it
+    QTimer m_purge;                                        // deleted rows are seen to go
+    KeyTarget m_awaited;                                   // the tree has yet to select it
+    std::pair<QueryText, QByteArrayList> m_awaitedResults; // to select while this query is listed
     QString m_missingText;
     QString m_entered;               // with Enter, while nothing was found yet
     std::optional<bool> m_stepAfter; // F3 waits for the results: forward or back

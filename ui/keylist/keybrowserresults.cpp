@@ -127,8 +127,17 @@ void KeyBrowser::refreshResults()
     m_queryPage->table().refresh();
 }
 
+void KeyBrowser::selectAwaitedResults()
+{
+    const auto awaited = std::exchange(m_awaitedResults, {}); // selecting leads here again
+    if (!awaited.second.isEmpty() && awaited.first == listedQuery() &&
+        !resultTable().selectKeys(awaited.second))
+        m_awaitedResults = awaited;
+}
+
 void KeyBrowser::updateSelection()
 {
+    selectAwaitedResults();
     m_bar->setScope(resultScope());
     const qint64 selected = hasSelectedResults() ? resultTable().selectedCount() : 0;
     if (std::exchange(m_selectedResults, selected) != selected)

@@ -247,7 +247,7 @@ bool KeySelection::holdDirectories(const QModelIndex &parent, int first, int las
     return false;
 }
 
-bool KeySelection::rowsAboutToBeRemoved(const QModelIndex &parent, int first, int last)
+void KeySelection::rowsAboutToBeRemoved(const QModelIndex &parent, int first, int last)
 {
     const DirectoryId directory = m_model.directoryAt(parent);
     // The row of `parent` in which this index is.
@@ -277,8 +277,7 @@ bool KeySelection::rowsAboutToBeRemoved(const QModelIndex &parent, int first, in
         }
     }
 
-    const bool losesCurrent = goes(rowIn(currentIndex()));
-    if (losesCurrent) {
+    if (goes(rowIn(currentIndex()))) {
         QModelIndex next = parent;
         if (first > 0)
             next = m_model.index(first - 1, 0, parent);
@@ -287,12 +286,11 @@ bool KeySelection::rowsAboutToBeRemoved(const QModelIndex &parent, int first, in
         setCurrentIndex(next, NoUpdate);
     }
     if (lost.empty())
-        return losesCurrent;
+        return;
     select(lost, Deselect);
     // Only a directory that has lost its last selected row can leave a folder without selected rows.
     if (!ranges().contains(directory) && parent.isValid())
         select(withoutEmptied(spans(), rowAndAncestors(parent)), ClearAndSelect);
-    return losesCurrent;
 }
 
 void KeySelection::rowsRemoved(const QModelIndex &parent, int first, int last)

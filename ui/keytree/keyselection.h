@@ -55,9 +55,8 @@ public:
     [[nodiscard]] std::vector<RowRef> rows(int most) const;
 
     void rowsInserted(const QModelIndex &parent, int first, int last);
-    /// Takes the selection off these rows; the current index goes to a neighbour, unselected. True when it
-    /// had to.
-    bool rowsAboutToBeRemoved(const QModelIndex &parent, int first, int last);
+    /// Takes the selection off these rows; the current index goes to a neighbour, unselected.
+    void rowsAboutToBeRemoved(const QModelIndex &parent, int first, int last);
     void rowsRemoved(const QModelIndex &parent, int first, int last);
 
 private:

@@ -55,9 +55,23 @@ void KeyTreeView::goTo(const QModelIndex &row, Reach reach)
     }
     if (!m_extending)
         m_anchor = index;
-    m_leftBehind = false;
     if (wasCurrent && targetIndex() != formerTarget) // otherwise currentChanged() has emitted it
         emit targetChanged(currentTarget());
+}
+
+void KeyTreeView::selectRows(const QList<KeyTarget> &rows)
+{
+    std::vector<ExpandedRows::Span> spans;
+    for (const KeyTarget &row : rows) {
+        const QModelIndex index =
+            row.isDirectory() ? m_model.indexOfDirectory(row.bytes) : m_model.indexOf(row.bytes);
+        for (QModelIndex above = index.parent(); above.isValid(); above = above.parent())
+            setExpanded(above, true);
+        if (index.isValid())
+            spans.push_back({m_model.rowAt(index).directory, index.row(), index.row()});
+    }
+    if (!spans.empty())
+        m_selection->select(spans, QItemSelectionModel::ClearAndSelect);
 }
 
 void KeyTreeView::selectLines(int from, int to, QItemSelectionModel::SelectionFlags command)

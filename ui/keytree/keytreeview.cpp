@@ -250,7 +250,7 @@ KeyTarget KeyTreeView::targetAt(const QModelIndex &index) const
 
 QModelIndex KeyTreeView::targetIndex() const
 {
-    if (m_leftBehind || !m_selection->hasSelection())
+    if (!m_selection->hasSelection())
         return {};
     if (m_selection->holds(m_model.rowAt(currentIndex())))
         return currentIndex();
@@ -318,7 +318,6 @@ void KeyTreeView::reset()
     m_rows.reset(m_model.rowCount());
     m_anchor = QPersistentModelIndex();
     m_offset = 0;
-    m_leftBehind = false;
     m_joins = false;
     QAbstractItemView::reset();
     scheduleDelayedItemsLayout();
@@ -343,8 +342,7 @@ void KeyTreeView::rowsInserted(const QModelIndex &parent, int first, int last)
 void KeyTreeView::rowsAboutToBeRemoved(const QModelIndex &parent, int first, int last)
 {
     const QScopedValueRollback guard(m_removing, true);
-    if (m_selection->rowsAboutToBeRemoved(parent, first, last))
-        m_leftBehind = true;
+    m_selection->rowsAboutToBeRemoved(parent, first, last);
     QAbstractItemView::rowsAboutToBeRemoved(parent, first, last);
 }
 
@@ -407,7 +405,6 @@ void KeyTreeView::currentChanged(const QModelIndex &current, const QModelIndex &
     viewport()->update();
     if (m_removing)
         return; // nobody went there
-    m_leftBehind = false;
     if (!m_extending)
         m_anchor = current;
     QAbstractItemView::currentChanged(current, previous);

@@ -85,6 +85,8 @@ public:
     /// With `names`, also a directory that is only part of the names of keys, and rather than a key of the
     /// same name. False when it is not loaded.
     bool reveal(const QByteArray &key, bool names = false);
+    /// Selects those of `rows` that are loaded, and opens the folders above them. The current row stays.
+    void selectRows(const QList<KeyTarget> &rows);
 
     /// The width in pixels that the cells on screen need in this column.
     [[nodiscard]] int widthOnScreen(int column, bool withFolders) const;
@@ -219,7 +221,6 @@ private:
     bool m_isStepping = false;
     bool m_extending = false;
     bool m_removing = false;
-    bool m_leftBehind = false; // the current row was removed, and the user has not gone elsewhere
     std::optional<QPoint> m_hover;
     QString m_typed;
     QElapsedTimer m_sinceTyped;

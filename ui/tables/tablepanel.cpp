@@ -154,8 +154,7 @@ void TablePanel::connectParts()
     const auto focusRows = [this] { m_view->setFocus(Qt::OtherFocusReason); };
     connect(&m_table, &FolderTable::changed, this, &TablePanel::refresh);
     connect(m_view->selectionModel(), &QItemSelectionModel::currentChanged, this, &TablePanel::showCurrent);
-    connect(m_view->selectionModel(), &QItemSelectionModel::selectionChanged, m_actions,
-            &TableActions::refresh);
+    connect(m_view->selectionModel(), &QItemSelectionModel::selectionChanged, this, &TablePanel::showCurrent);
     // An edit is based on the row as the user saw it when the edit began.
     connect(m_view, &TableView::editingChanged, &m_table,
             [this](bool isEditing) { m_table.setPaused(isEditing || !isVisible()); });
@@ -210,9 +209,9 @@ void TablePanel::open(const TableScope &scope)
         m_actions->stager().lookForIndexes();
 }
 
-void TablePanel::selectKey(const QByteArray &key)
+void TablePanel::selectKeys(const QByteArrayList &keys)
 {
-    m_awaited = key;
+    m_awaited = keys;
     m_opensAwaited = false;
     refresh();
 }
@@ -300,11 +299,17 @@ void TablePanel::refresh()
                              ? std::make_shared<const TableContents>(TableContents{
                                    .layout = contents.layout, .query = m_table.query(), .keepsPlaces = false})
                              : m_table.contents());
-    if (const int place = m_model->contents()->placeOf(m_awaited); place >= 0) {
-        m_awaited.clear();
+    if (const int place = m_model->contents()->placeOf(m_awaited.value(0)); place >= 0) {
+        QItemSelection rows;
+        for (const QByteArray &key : std::exchange(m_awaited, {})) {
+            const QModelIndex row = m_model->index(m_model->contents()->placeOf(key), 0);
+            rows.select(row, row);
+        }
         m_view->setCurrentIndex(m_model->index(place, 0));
+        m_view->selectionModel()->select(rows,
+                                         QItemSelectionModel::ClearAndSelect | QItemSelectionModel::Rows);
     } else if (!m_awaited.isEmpty() && m_opensAwaited && !m_table.isReading()) {
-        emit keyRequested(std::exchange(m_awaited, {}));
+        emit keyRequested(std::exchange(m_awaited, {}).constFirst());
     }
     m_staged->setText(contents.stagedRows > 0
                           ? tr("%Ln row(s) staged, not written yet.", nullptr, int(contents.stagedRows))
@@ -384,7 +389,7 @@ void TablePanel::followIndex()
     const QByteArray key = index->table + row->value();
     m_view->setFocus(Qt::OtherFocusReason);
     open(TableScope::ofSlot(index->table));
-    m_awaited = key;
+    m_awaited = {key};
     m_opensAwaited = true;
 }
 
@@ -392,7 +397,7 @@ void TablePanel::showCurrent()
 {
     m_actions->refresh();
     sayIndexes();
-    const TableRow *const row = m_model->rowAt(m_view->currentIndex());
+    const TableRow *const row = m_model->rowAt(m_view->selectedCell());
     const TableLayout &table = m_model->contents()->layout;
     m_preview->setVisible(m_model->contents()->folders < qint64(m_model->contents()->rows.size()));
     m_name->setText(row ? table.nameOf(row->entry.key).left(400) : tr("Select a row to see its value."));

@@ -45,8 +45,8 @@ public:
     void open(const TableScope &scope);
     /// Sorts the table that is open. The order ends when another table is opened.
     void sortBy(const TableColumn &column, bool isDescending);
-    /// Selects the row of this key, as soon as it is read.
-    void selectKey(const QByteArray &key);
+    /// Selects the rows of these keys, as soon as the first one is read.
+    void selectKeys(const QByteArrayList &keys);
     void focusFilter();
     /// The number of cell edits that are not staged yet.
     [[nodiscard]] int unstagedEditCount() const;
@@ -102,8 +102,8 @@ private:
     Call<void> m_covering;
     std::optional<std::pair<QByteArray, Encoding>> m_previewed;
     std::function<void()> m_progressLink;
-    QByteArray m_awaited;        // the row to select once it is read
-    bool m_opensAwaited = false; // if the table turns out not to have it
+    QByteArrayList m_awaited;    // the rows to select once they are read
+    bool m_opensAwaited = false; // if the table turns out not to have the first
 };
 
 } // namespace etcdscope

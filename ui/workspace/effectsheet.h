@@ -31,9 +31,9 @@ public:
     struct Effect
     {
         QString text = {};
-        QString problem = {}; ///< why the change cannot be confirmed
-        QString danger = {};  ///< the user has to type the cluster's name; in production always
-        QString warning = {}; ///< stands out as a danger does, but needs no typing
+        QString problem = {};    ///< why the change cannot be confirmed
+        QString danger = {};     ///< the user has to type the cluster's name; in production always
+        QString warning = {};    ///< stands out as a danger does, but needs no typing
         bool isChecking = false; ///< `problem` only says that a check has not ended, so an Enter waits for it
     };
 

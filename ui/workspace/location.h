@@ -5,17 +5,20 @@
 #include "core/store/api.h"
 #include "ui/text/destination.h"
 
-#include <QByteArray>
+#include <QByteArrayList>
 #include <QList>
 #include <QPointer>
 #include <QString>
 #include <QWidget>
 
+#include <functional>
 #include <memory>
+#include <utility>
 
 namespace etcdscope {
 
-/// Where the user is in a connection's tab: the page, its search, and the item that it shows.
+/// Where the user is in a connection's tab: the page, its search, the item that it shows, and the selected
+/// rows.
 struct Location
 {
     enum class Kind { Nothing, Key, Folder, Slot };
@@ -36,7 +39,10 @@ struct Location
 
     // The members below do not make another place.
     Origin origin = Origin::Other;
-    bool coversList = false;  ///< the item hides the page's list, so Back first uncovers that
+    QList<std::pair<QByteArray, Kind>> rows = {}; ///< selected in the tree or the results
+    QByteArrayList tableRows = {};                ///< selected in a folder's table
+    /// Set while a form hides the item, or the item hides the list. Back first calls this to undo that.
+    std::function<void()> uncover = {};
     QString whyNotLeave = {}; ///< translated; disables Back and Forward
 
     [[nodiscard]] bool isSamePlace(const Location &other) const;

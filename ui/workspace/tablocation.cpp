@@ -3,12 +3,14 @@
 
 #include "ui/widgets/glyphs.h"
 #include "ui/workspace/actionregistry.h"
+#include "ui/workspace/sheet.h"
 
 #include <QAction>
 #include <QCoreApplication>
 #include <QMouseEvent>
 #include <QScopedValueRollback>
 
+#include <algorithm>
 #include <utility>
 
 namespace etcdscope {
@@ -33,11 +35,15 @@ TabLocation::TabLocation(QWidget &tab, ActionRegistry &registry)
     m_forward->setIcon(glyphIcon(Glyph::ArrowRight));
     connect(m_back, &QAction::triggered, this, &TabLocation::goBack);
     connect(m_forward, &QAction::triggered, this, [this] {
+        putSheetAside();
         if (m_history.goForward())
             showCurrent();
     });
     m_jumpEnd.setSingleShot(true);
-    connect(&m_jumpEnd, &QTimer::timeout, this, [this] { m_jump = Jump::None; });
+    connect(&m_jumpEnd, &QTimer::timeout, this, [this] {
+        recordMove(Arrival::Redirect); // the command may have opened a form
+        m_jump = Jump::None;
+    });
     connect(&registry, &ActionRegistry::aboutToBeListed, this, &TabLocation::updateSelection);
     connect(&registry, &ActionRegistry::chosen, this, [this] {
         m_jump = Jump::None;
@@ -83,6 +89,8 @@ void TabLocation::recordMove(Arrival arrival)
         if (m_jump == Jump::Begun && !location.isSamePlace(current()))
             m_jump = Jump::Moved;
     }
+    if (m_jump != Jump::Moved && location.uncover && !current().uncover)
+        m_isAfterPageJump = false;
     m_history.visit(location, arrival);
     updateActions();
 }
@@ -95,15 +103,29 @@ void TabLocation::beginJump()
     m_jumpEnd.start();
 }
 
-bool TabLocation::backUncoversList() const
+bool TabLocation::backUncovers() const
 {
-    return current().coversList && !m_isAfterPageJump;
+    return current().uncover && !m_isAfterPageJump;
+}
+
+/// Unlike turning to another item, this keeps what was typed into the sheet. Returns false without a sheet.
+bool TabLocation::putSheetAside()
+{
+    const Workspace *const page = m_pages.value(m_pageId);
+    const QList<Sheet *> sheets = page ? page->findChildren<Sheet *>() : QList<Sheet *>();
+    const auto shown = std::ranges::find_if(sheets, [this](const Sheet *one) { return shows(*one); });
+    if (shown != sheets.end())
+        (*shown)->putAside();
+    return shown != sheets.end();
 }
 
 void TabLocation::goBack()
 {
-    if (Workspace *const page = m_pages.value(m_pageId); page && backUncoversList())
-        page->focusFirst();
+    const bool wasAfterPageJump = m_isAfterPageJump;
+    if (putSheetAside() && !wasAfterPageJump)
+        return;
+    if (const auto uncover = current().uncover; backUncovers())
+        uncover();
     else if (m_history.goBack())
         showCurrent();
 }
@@ -134,8 +156,7 @@ void TabLocation::updateActions()
 {
     const std::pair isHeld{!current().whyNotLeave.isEmpty(), current().whyNotLeave};
     ActionRegistry::setUnavailableIf(
-        m_back,
-        {isHeld, {!m_history.canGoBack() && !backUncoversList(), tr("There is nothing to go back to.")}});
+        m_back, {isHeld, {!m_history.canGoBack() && !backUncovers(), tr("There is nothing to go back to.")}});
     ActionRegistry::setUnavailableIf(
         m_forward, {isHeld, {!m_history.canGoForward(), tr("There is nothing to go forward to.")}});
 }

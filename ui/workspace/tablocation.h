@@ -58,7 +58,8 @@ protected:
 private:
     enum class Jump { None, Begun, Moved };
 
-    [[nodiscard]] bool backUncoversList() const;
+    [[nodiscard]] bool backUncovers() const;
+    bool putSheetAside();
     void goBack();
     void showCurrent();
     void updateSelection();

@@ -347,7 +347,8 @@ void TestFindingKeys::aStoppedSearchInValuesSaysHowFarItCameAndGoesOn()
 {
     f->find<QToolButton>("searchValues")->click();
     search(QStringLiteral("value 2999"));
-    QTRY_VERIFY(f->isShown("searchStop"));
+    // The values are searched after the names. QTRY_VERIFY looks too rarely, and could miss the whole search.
+    QVERIFY(QTest::qWaitFor([this] { return f->isShown("searchStop"); }, 30'000));
     f->click("searchStop");
     QTRY_VERIFY(f->isShown("browserEmpty"));
     auto *const empty = f->find<EmptyView>("browserEmpty");

@@ -80,6 +80,107 @@ private slots:
         QCOMPARE(stored("/first"), "host");
     }
 
+    void theRowThatStaysSelectedIsMeantAfterAnotherClientsDeletion()
+    {
+        QVERIFY(openKey("/t/alpha"));
+        QVERIFY(click("keyTree", "carol", Qt::ControlModifier));
+        server.etcdctl({"del", "/t/carol"});
+        ETCDSCOPE_SOON(view().current().key() == "/t/alpha");
+        action("keys.copyKey")->trigger();
+        QCOMPARE(clipboard(), u"/t/alpha"_s);
+    }
+
+    void backRestoresTheSelectedRows_data()
+    {
+        QTest::addColumn<QByteArray>("list");
+        for (const char *const list : {"keyTree", "searchResults", "tableRows"})
+            QTest::newRow(list) << QByteArray(list);
+    }
+
+    void backRestoresTheSelectedRows()
+    {
+        QFETCH(const QByteArray, list);
+        if (list == "searchResults")
+            view().showQuery({.pattern = {u"t/"_s}});
+        else
+            view().navigator().goToFolder("/t/");
+        QVERIFY(click(list.constData(), "alpha"));
+        QVERIFY(click(list.constData(), "carol", Qt::ControlModifier));
+        waitForIdle();
+        QVERIFY(openKey("/u/alpha"));
+        action("go.back")->trigger();
+        ETCDSCOPE_SOON(paintedRows(list.constData()).size() == 2);
+        waitForIdle();
+        action("keys.copyKey")->trigger();
+        QCOMPARE(clipboard().trimmed(), u"/t/alpha\n/t/carol"_s);
+    }
+
+    void aRowOfATableStaysSelectedThroughASearch()
+    {
+        view().navigator().goToFolder("/t/");
+        QVERIFY(click("tableRows", "bravo"));
+        view().browser().focusFilter();
+        type(u"zzz"_s);
+        press(Qt::Key_Escape);
+        ETCDSCOPE_SOON(part("keyTree"));
+        action("keys.copyKey")->trigger();
+        QCOMPARE(clipboard(), u"/t/bravo"_s);
+    }
+
+    void backFirstLeavesASheetOrAFormAndKeepsItsText_data()
+    {
+        QTest::addColumn<QByteArray>("command");
+        for (const char *const command : {"keys.rename", "keys.new"})
+            QTest::newRow(command) << QByteArray(command);
+    }
+
+    void backFirstLeavesASheetOrAFormAndKeepsItsText()
+    {
+        QFETCH(const QByteArray, command);
+        QVERIFY(openKey("/t/alpha"));
+        action(command.constData())->trigger();
+        type(u"typed"_s);
+        action("go.back")->trigger();
+        ETCDSCOPE_SOON(part("keptContinue"));
+        QCOMPARE(view().current().key(), "/t/alpha");
+        action("go.back")->trigger();
+        QCOMPARE(view().current().key(), "/first");
+    }
+
+    void backFromATransactionReturnsToWhereItWasOpened()
+    {
+        showPage("changes");
+        waitForIdle();
+        action("changes.transaction")->trigger();
+        waitForIdle();
+        action("go.back")->trigger();
+        QCOMPARE(page(), "changes");
+        ETCDSCOPE_SOON(part("stageTitle"));
+
+        showPage("keys");
+        action("changes.transaction")->trigger();
+        waitForIdle();
+        action("go.back")->trigger();
+        QCOMPARE(page(), "keys");
+    }
+
+    void anOpenSheetGetsTheFocusWhenItsTabReturns()
+    {
+        action("keys.rename")->trigger();
+        window().menuBar()->setFocus();
+        tab().focusFirst();
+        QVERIFY(part("renameName")->hasFocus());
+    }
+
+    void noUnrelatedKeyIsBehindTheDeletionOfAllResults()
+    {
+        view().showQuery({.pattern = {u"@key ~ /t/"_s}});
+        ETCDSCOPE_SOON(view().browser().isWide() && view().browser().allResults().count == 3);
+        action("keys.delete")->trigger();
+        ETCDSCOPE_SOON(part("bulkDeleteConfirm"));
+        QVERIFY(!part("valueText"));
+    }
+
     void setTtlOnLeasesTakesTheSelectedKey()
     {
         QVERIFY(selectKeyOfLease());
@@ -218,7 +319,8 @@ private slots:
         QVERIFY(openKey("/t/alpha"));
         QVERIFY(click("keyTree", "carol", Qt::ControlModifier));
         action("keys.setTimeToLive")->trigger();
-        QVERIFY(!part("severalTtlConfirm")->isEnabled()); // the keys are being read, so this Enter has to wait
+        QVERIFY(
+            !part("severalTtlConfirm")->isEnabled()); // the keys are being read, so this Enter has to wait
         press(Qt::Key_Return);
         ETCDSCOPE_SOON(leaseOf("/t/alpha") > 0);
         QCOMPARE(leaseOf("/t/carol"), leaseOf("/t/alpha"));

@@ -244,6 +244,7 @@ private slots:
         };
         QVERIFY(w->type("tableFilter", slowQuery));
         QTest::keyClick(w->part("tableFilter"), Qt::Key_Return);
+        w->part<QAbstractItemView>("tableRows")->clearSelection(); // or Export would take the selected row
         QVERIFY(refuses("still running") && tableSays("Searching"));
         QVERIFY(column("tableRows", 0).isEmpty() && !w->says("folderFacts", "match"));
         QTest::keyClick(w->part("tableRows"), Qt::Key_Escape);

@@ -138,6 +138,15 @@ void ResultTable::selectAdjacentKey(bool forward, const QByteArray &from)
                                       QItemSelectionModel::ClearAndSelect | QItemSelectionModel::Rows);
 }
 
+bool ResultTable::selectKeys(const QByteArrayList &keys)
+{
+    m_place = Place{.current = {keys.value(0)}};
+    for (const QByteArray &key : keys)
+        m_place->selected.emplace_back(ResultModel::Mark{key}, ResultModel::Mark());
+    restoreSelection();
+    return selectedCount() == keys.size();
+}
+
 void ResultTable::ensureRowSelected()
 {
     if (!selectionModel()->hasSelection())

@@ -41,6 +41,8 @@ public:
     /// Selects the next or previous key, and wraps around at the ends. If all groups are folded, it moves
     /// between their headers. Without a current row, it starts at the key `from`.
     void selectAdjacentKey(bool forward, const QByteArray &from = {});
+    /// Selects those of `keys` that are listed, and returns whether all are. It is no move of the user.
+    bool selectKeys(const QByteArrayList &keys);
     /// Selects the current or the first row, unless the user has selected one.
     void ensureRowSelected();
     /// Paints the rows again, and reads the cells of those that have changed.

@@ -36,6 +36,8 @@ public:
     /// The selected row, or one of several.
     [[nodiscard]] const KeyTarget &row() const { return m_row; }
     [[nodiscard]] bool hasSeveral() const { return m_count > 1; }
+    /// The number of selected rows of a list or a table.
+    [[nodiscard]] qint64 count() const { return m_count; }
     /// Why no command can take the selected rows; empty if they can.
     [[nodiscard]] QString refusal() const;
     /// The selected rows one by one; no more than `limit`.

@@ -331,7 +331,7 @@ void FolderPage::refresh()
     const qint64 all = std::max(contents.keys, folder ? m_keys.index().keyCount(*folder) : 0);
     facts += Fact{all == 1 ? tr("%1 key") : tr("%1 keys"), formatNumber(all)};
     if (all != contents.keys && contents.keys > 0)
-        facts += source.isComplete() && contents.folders > 0
+        facts += source.isComplete() && !source.isPaused() && contents.folders > 0
                      ? Fact{tr("%1 in subfolders"), formatNumber(all - contents.keys)}
                      : Fact{tr("%1 of them in the table"), formatNumber(contents.keys)};
     if (contents.keys > 0)

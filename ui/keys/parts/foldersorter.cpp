@@ -83,7 +83,7 @@ void FolderSorter::sortBy(int treeColumn)
     FolderPage &page = m_navigator.panel().folderPage();
     page.sortBy({column->inTable}, shown.isDirectory());
     if (shown.isKey())
-        page.table().selectKey(shown.bytes);
+        page.table().selectKeys({shown.bytes});
     // Report the order in the status line, because the sort arrow may be scrolled out of view.
     emit m_navigator.statusMessageRequested(page.table().table().query().isDescending
                                                 ? tr("Sorted by “%1”, descending").arg(title)

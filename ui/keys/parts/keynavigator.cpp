@@ -34,6 +34,8 @@ namespace etcdscope {
 
 namespace {
 
+constexpr int maxRememberedRows = 1'000; // Back does not restore a larger selection
+
 Location locationOfRow(const KeyTarget &row, const QueryText &query = {})
 {
     if (row.bytes.isEmpty())
@@ -84,8 +86,11 @@ void KeyNavigator::connectList()
     connect(&m_browser, &KeyBrowser::resultsRequested, this, &KeyNavigator::actOnResults);
     connect(&m_browser.search(), &SearchBar::changed, this, &KeyNavigator::addSearchToHistory);
     // Selected rows of a table win over their folder, so they must end when the user returns to the folder.
-    connect(qApp, &QApplication::focusChanged, this, [this](const QWidget *, const QWidget *now) {
-        if (m_panel.hasFolderPage() && m_browser.lists()->isAncestorOf(now))
+    // Leaving the search field is no such return.
+    connect(qApp, &QApplication::focusChanged, this, [this](const QWidget *former, const QWidget *now) {
+        const QScopedValueRollback showing(m_isShowing, true); // the history keeps the rows for Back
+        if (m_panel.hasFolderPage() && m_browser.lists()->isAncestorOf(now) &&
+            !m_browser.search().isAncestorOf(former))
             m_panel.folderPage().clearSelection();
     });
 }
@@ -99,7 +104,11 @@ void KeyNavigator::connectPanel()
     connect(&m_panel.page(), &KeyPage::resolvingChanged, this,
             [this] { m_tab.recordMove(Arrival::Redirect); });
     connect(&m_panel, &KeyPanel::sheetLeft, this, &KeyNavigator::leaveSheet);
-    connect(&m_panel, &KeyPanel::tableSelectionChanged, this, &KeyNavigator::targetChanged);
+    connect(&m_panel, &KeyPanel::tableSelectionChanged, this, [this] {
+        if (!m_isShowing)
+            recordSelection();
+        emit targetChanged();
+    });
     connect(&m_panel, &KeyPanel::frontChanged, this, [this] {
         if (m_isShowing)
             return;
@@ -178,11 +187,14 @@ void KeyNavigator::connectKeys()
     });
 }
 
-void KeyNavigator::fillLocation(Location &location) const
+void KeyNavigator::fillLocation(Location &location)
 {
     location = m_location;
     location.api = m_keys.store().api();
-    location.coversList = m_parts.coversList() && m_location.origin != Location::Origin::Table;
+    if (NewKeyPage *const form = m_panel.shownForm())
+        location.uncover = [form] { form->putAside(); };
+    else if (m_parts.coversList() && m_location.origin != Location::Origin::Table)
+        location.uncover = [this] { focusList(); };
     if (m_panel.page().isResolving()) // it has the shortcuts of Back and Forward
         location.whyNotLeave = tr("Leave Resolve Conflicts first.");
 }
@@ -199,7 +211,7 @@ void KeyNavigator::showLocation(const Location &location)
     own.origin = location.origin;
     goTo(own);
     const bool hasRow = shownTarget().isKey() && isAt(m_browser.currentTarget());
-    if (own.tool)
+    if (own.tool || !location.tableRows.isEmpty())
         turnToPanel().focusValue();
     else if (!own.query.isEmpty() && !hasRow)
         turnToList().search().focusEnd();
@@ -207,6 +219,41 @@ void KeyNavigator::showLocation(const Location &location)
         focusList();
     else
         m_panel.focusValue();
+    restoreSelection(location);
+}
+
+void KeyNavigator::restoreSelection(const Location &location)
+{
+    QList<KeyTarget> rows;
+    for (const auto &[name, kind] : location.rows) {
+        rows +=
+            KeyTarget{.kind = kind == Location::Kind::Key ? KeyTarget::Kind::Key : KeyTarget::Kind::Directory,
+                      .bytes = name};
+    }
+    m_browser.selectRows(rows);
+    if (!location.tableRows.isEmpty())
+        m_panel.folderPage().table().selectKeys(location.tableRows);
+}
+
+void KeyNavigator::recordSelection()
+{
+    const CommandTarget target(*this);
+    const bool isTable = target.source() == CommandTarget::Source::Table;
+    const bool isList = target.source() == CommandTarget::Source::List &&
+                        (target.hasSeveral() || m_browser.search().isActive());
+    if (target.source() == CommandTarget::Source::OtherPage)
+        return;
+    m_location.rows.clear();
+    m_location.tableRows.clear();
+    if ((isTable || isList) && target.count() <= maxRememberedRows) {
+        for (const KeyTarget &row : target.rows(maxRememberedRows)) {
+            if (isTable)
+                m_location.tableRows += row.bytes;
+            else
+                m_location.rows.emplace_back(row.bytes, locationOfRow(row).kind);
+        }
+    }
+    m_tab.recordMove(Arrival::Redirect);
 }
 
 bool KeyNavigator::isAt(const KeyTarget &row) const
@@ -241,10 +288,10 @@ void KeyNavigator::actOnResults(ResultAction action)
     const ResultScope scope = m_browser.resultBar().scope();
     if (const QString refusal = m_browser.resultBar().refusalOf(action); !refusal.isEmpty())
         emit statusMessageRequested(refusal);
-    else if (action == ResultAction::Delete)
-        turnToPanel().showDelete(searchedKeys(scope, m_keys), scope.query);
-    else
+    else if (action != ResultAction::Delete)
         Workspace::lead(&m_panel, resultDestination(action, scope, m_keys));
+    else
+        turnToSheet().showDelete(searchedKeys(scope, m_keys), scope.query);
 }
 
 void KeyNavigator::setLocation(Location location, Arrival arrival)
@@ -323,6 +370,7 @@ void KeyNavigator::updateSelection()
             setLocation(locationOfRow(row, m_browser.listedQuery()), Arrival::Step);
         return showInPanel();
     }
+    recordSelection();
     emit targetChanged();
 }
 
@@ -351,6 +399,8 @@ void KeyNavigator::goToRow(const KeyTarget &row)
 void KeyNavigator::openClickedRow()
 {
     const KeyTarget row = m_browser.currentTarget();
+    if (m_panel.hasFolderPage())
+        m_panel.folderPage().clearSelection();
     if (!row.isKey() || QGuiApplication::keyboardModifiers() != Qt::NoModifier)
         return;
     goToRow(row); // a click on the current row emits no targetChanged()
@@ -471,6 +521,16 @@ KeyPanel &KeyNavigator::turnToPanel()
 {
     m_panel.page().flush();
     m_parts.turnToPage();
+    return m_panel;
+}
+
+/// A panel that was hidden may have a key that has nothing to do with the sheet, so it is emptied.
+KeyPanel &KeyNavigator::turnToSheet()
+{
+    const bool wasHidden = m_parts.showsOnlyList();
+    turnToPanel();
+    if (wasHidden && !m_panel.showsSeveral() && !isAt(m_browser.currentTarget()))
+        m_panel.showNothing();
     return m_panel;
 }
 

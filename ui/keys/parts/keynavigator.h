@@ -40,7 +40,7 @@ public:
     /// What this view shows. That is the tab's location while the view is in front.
     [[nodiscard]] const Location &location() const { return m_location; }
     /// See Workspace::fillLocation() and Workspace::showLocation().
-    void fillLocation(Location &location) const;
+    void fillLocation(Location &location);
     void showLocation(const Location &location);
     /// Whether `row` is the key or folder of location().
     [[nodiscard]] bool isAt(const KeyTarget &row) const;
@@ -91,8 +91,11 @@ private:
     void goToListedKey(const QByteArray &key, Arrival arrival = Arrival::Choice);
     void showInList();
     void showInPanel();
+    KeyPanel &turnToSheet();
     void leaveSheet();
     void updateSelection();
+    void recordSelection();
+    void restoreSelection(const Location &location);
 
     void goToRow(const KeyTarget &row);
     void openClickedRow();
