@@ -341,6 +341,8 @@ void TestBulkOperations::anEarlyEnterIsDropped()
 void TestBulkOperations::anEarlyEnterSavesOnlyAValueWithoutProblems()
 {
     const auto saveAtOnce = [this](const char *text) {
+        QTRY_VERIFY(f->text()->isVisible() && !f->text()->isReadOnly());
+        QTRY_COMPARE(f->text()->toPlainText().toUtf8(), f->store->entry("/a.json")->value);
         f->replaceText(QLatin1String(text));
         f->press(Qt::Key_S, Qt::ControlModifier);
         QVERIFY(f->isShown("saveSheet"));

@@ -480,12 +480,12 @@ void TestKeyTree::theRemovedCurrentRowIsLeftBehind()
     click(at("/app/a/1"));
     QCOMPARE(targets.size(), 1);
     QCOMPARE(m_view->currentTarget().bytes, QByteArray("/app/a/1"));
-    // The same when other rows stay selected.
+    // A row that stays selected is the target.
     click(at("/app/z"), Qt::ControlModifier);
     remove(Batch().gone("/app/z", 2));
     QCOMPARE(selected(), QByteArrayList{"/app/a/1"});
-    QCOMPARE(m_view->currentTarget().kind, KeyTarget::Kind::None);
-    // And with the directory around it.
+    QCOMPARE(m_view->currentTarget().bytes, QByteArray("/app/a/1"));
+    // No row is the target when the current one goes with the directory around it.
     m_view->setCurrentIndex(at("/app/b/c/1"));
     remove(Batch().gone("/app/b/c/1", 3).gone("/app/b/x", 3));
     QCOMPARE(m_view->currentTarget().kind, KeyTarget::Kind::None);

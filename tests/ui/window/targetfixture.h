@@ -82,8 +82,8 @@ protected:
         return part(name) ? part(name)->property("text").toString() : QString();
     }
 
-    /// Returns once the requests and the workers that the last act has started are done. Twice, because an
-    /// answer can start more work.
+    /// Returns once the requests and the workers that the last act has started are done, and the tree is
+    /// current. Twice, because an answer can start more work.
     void waitForIdle() const
     {
         for (int calm = 0; calm < 2;) {
@@ -99,7 +99,8 @@ protected:
                 QCoreApplication::processEvents(QEventLoop::WaitForMoreEvents);
             QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
             const bool isBusy = keys().isBeingWritten() || keys().writer().writesUnderWay() > 0 ||
-                                view().current().state() == OpenKey::State::Reading;
+                                view().current().state() == OpenKey::State::Reading ||
+                                keys().feed().position().value < position.value;
             calm = isBusy && !part("writeQuestion") && position.isValid() ? 0 : calm + 1;
         }
     }

@@ -74,12 +74,12 @@ void FolderSorter::sortBy(int treeColumn)
     if (prefix.isEmpty())
         return emit m_navigator.statusMessageRequested(
             tr("The tree is always in byte order. Select a folder to sort its keys."));
-    m_navigator.showTable(prefix, !slot.isEmpty());
     const auto column = std::ranges::find(sortableColumns, treeColumn, &SortableColumn::inTree);
     const QString title = titleOf(treeColumn);
     if (column == sortableColumns.end())
         return emit m_navigator.statusMessageRequested(
             tr("A folder cannot be sorted by “%1”. Choose another column.").arg(title));
+    m_navigator.showTable(prefix, !slot.isEmpty());
     FolderPage &page = m_navigator.panel().folderPage();
     page.sortBy({column->inTable}, shown.isDirectory());
     if (shown.isKey())
