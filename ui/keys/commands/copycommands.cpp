@@ -32,7 +32,7 @@ QByteArrayList keysToCopy(const KeyContext &context, bool alsoFolders)
         return {};
     }
     QByteArrayList keys;
-    for (const KeyTarget &row : context.rows) {
+    for (const KeyTarget &row : context.rows()) {
         if (row.isKey() || alsoFolders)
             keys += row.bytes;
     }

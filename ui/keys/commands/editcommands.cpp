@@ -68,11 +68,12 @@ void editTimeToLive(const KeyContext &context)
     if (context.selection.rows > CommandTarget::maxRows)
         return context.showStatus(
             KeyCommands::tr("Select at most %1 rows.").arg(formatNumber(CommandTarget::maxRows)));
-    if (std::ranges::any_of(context.rows, &KeyTarget::isDirectory))
+    const QList<KeyTarget> rows = context.rows();
+    if (std::ranges::any_of(rows, &KeyTarget::isDirectory))
         return context.showStatus(
             KeyCommands::tr("Set TTL takes several keys, but no folders. Select only keys."));
     std::vector<QByteArray> keys;
-    for (const KeyTarget &row : context.rows)
+    for (const KeyTarget &row : rows)
         keys.push_back(row.bytes);
     context.navigator.turnToPanel().showTimeToLive(keys);
 }

@@ -45,7 +45,7 @@ QList<ComparePage::Source> comparableKeys(const KeyContext &context)
 
 void startComparison(const KeyContext &context)
 {
-    const QList<KeyTarget> &rows = context.rows;
+    const QList<KeyTarget> rows = context.rows(3);
     if (rows.size() > 2 || std::ranges::any_of(rows, &KeyTarget::isDirectory))
         return context.showStatus(KeyCommands::tr("Select one or two keys to compare."));
     context.panel.showComparison(comparableKeys(context), rows.first().bytes, rows.last().bytes);
@@ -55,17 +55,18 @@ void startComparison(const KeyContext &context)
 void startWatch(const KeyContext &context)
 {
     constexpr int maxWatches = 50;
-    if (context.rows.size() > maxWatches)
+    const QList<KeyTarget> rows = context.rows(maxWatches + 1);
+    if (rows.size() > maxWatches)
         return context.showStatus(
             KeyCommands::tr("Select at most %1 rows, or watch their folder.").arg(maxWatches));
     ToWatch watch{
         .item = context.target.bytes, .api = context.link.api(), .isFolder = context.target.isDirectory()};
-    for (const KeyTarget &row : context.hasSeveral ? context.rows : QList<KeyTarget>()) {
+    for (const KeyTarget &row : context.hasSeveral ? rows : QList<KeyTarget>()) {
         // Only the highlighted rows of a partly selected folder are meant.
         const auto isInside = [&row](const KeyTarget &other) {
             return row.isDirectory() && other.bytes != row.bytes && other.bytes.startsWith(row.bytes);
         };
-        if (std::ranges::none_of(context.rows, isInside))
+        if (std::ranges::none_of(rows, isInside))
             watch.several += row.isDirectory() ? KeyRange::prefix(row.bytes) : KeyRange::single(row.bytes);
     }
     context.navigateTo(watch);

@@ -40,7 +40,7 @@ KeyContext withoutTarget(KeyContext context)
 {
     context.target = {};
     context.hasSeveral = false;
-    context.rows = {};
+    context.listedRows = {};
     context.selection = {};
     return context;
 }
@@ -136,7 +136,7 @@ void KeyCommandActions::run(const KeyCommand &command, bool isChecked)
     if (context.isOnOtherPage() && !command.staysOnPage) {
         emit m_tab.revealRequested(&m_view);
         // The page must not highlight another key behind the command's sheet.
-        if (hasTarget && !context.rows.isEmpty())
+        if (hasTarget && !context.listedRows.isEmpty())
             context.navigator.goToKey(context.hasSeveral ? QByteArray() : context.target.bytes);
     }
     if (command.run)

@@ -5,6 +5,7 @@
 #include "core/edit/openkey.h"
 #include "core/session/link.h"
 #include "ui/keyeditor/keypage.h"
+#include "ui/keylist/keybrowser.h"
 #include "ui/keys/parts/keynavigator.h"
 #include "ui/keys/parts/keypanel.h"
 #include "ui/workspace/workspace.h"
@@ -27,10 +28,18 @@ KeyContext KeyContext::forRunning(bool checked) const
     page.flush();
     KeyContext context = forChecking();
     const CommandTarget now(navigator);
-    context.rows = now.rows(CommandTarget::maxRows);
+    // Listing many rows of the tree takes time, and most commands need only their ranges.
+    if (now.source() != CommandTarget::Source::List || !now.hasSeveral())
+        context.listedRows = now.rows(CommandTarget::maxRows);
     context.selection = now.keys();
     context.isChecked = checked;
     return context;
+}
+
+QList<KeyTarget> KeyContext::rows(int limit) const
+{
+    return source == CommandTarget::Source::List && hasSeveral ? browser.selectedRows(limit)
+                                                               : listedRows.mid(0, limit);
 }
 
 KeySpace &KeyContext::keys() const

@@ -54,7 +54,8 @@ struct KeyContext
     QString refusal = {};
 
     // These are set only for KeyCommand::run.
-    QList<KeyTarget> rows = {}; ///< at most CommandTarget::maxRows
+    QList<KeyTarget> listedRows =
+        {}; ///< for rows(); empty if those are several rows of the tree or the results
     SelectedKeys selection = {};
     bool isChecked = false; ///< the new state of a toggle
 
@@ -69,6 +70,8 @@ struct KeyContext
     [[nodiscard]] bool isOnOtherPage() const { return source == CommandTarget::Source::OtherPage; }
     /// Whether the target is the open key and nothing else, so that its editor is meant.
     [[nodiscard]] bool isOpenKey() const;
+    /// The selected rows; no more than `limit`. Only for KeyCommand::run.
+    [[nodiscard]] QList<KeyTarget> rows(int limit = CommandTarget::maxRows) const;
     /// The target if that is a folder, or else the folder whose table has the target; empty otherwise.
     [[nodiscard]] QByteArray folder() const;
     [[nodiscard]] bool targetsResults(ResultAction action) const;
