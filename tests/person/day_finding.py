@@ -34,8 +34,9 @@ def come_back_from_a_search(me):
     me.presses("alt+Left")
     me.sees("Matching keys")
     me.presses("alt+Left")
-    me.sees_selected("here")
     me.sees_value("1")
+    me.presses("alt+Left")
+    me.sees_selected("here")
 
 
 def change_the_address(me):
