@@ -416,8 +416,11 @@ void KeyBrowser::showItem(const KeyTarget &item, const QueryText &query)
 
 void KeyBrowser::selectRows(const QList<KeyTarget> &rows)
 {
-    if (!m_search->isActive())
-        return m_tree->selectRows(rows);
+    if (!m_search->isActive()) {
+        if (m_awaited.bytes.isEmpty()) // otherwise the item is gone, and other rows must not take its place
+            m_tree->selectRows(rows);
+        return;
+    }
     m_awaitedResults = {listedQuery(), {}};
     for (const KeyTarget &row : rows)
         m_awaitedResults.second += row.bytes;

@@ -129,5 +129,8 @@ etcdscope_test_classes(ui_window CLASSES copiedcommands copysources querytransfe
 etcdscope_test_classes(ui_window CLASSES help settings languages LABELS ui integration TIMEOUT 400)
 etcdscope_test_classes(ui_window CLASSES accessibility LABELS ui integration TIMEOUT 400)
 etcdscope_test_classes(ui_window CLASSES keycommands keysframe locations LABELS ui integration TIMEOUT 400)
-etcdscope_test_classes(ui_window CLASSES commandtargets everycommand LABELS ui integration TIMEOUT 900)
+etcdscope_test_classes(ui_window CLASSES commandtargets LABELS ui integration TIMEOUT 400)
+etcdscope_test_classes(ui_window CLASSES everycommand LABELS ui integration TIMEOUT 1800)
+# Qt Test's limit of five minutes is for all rows of a function together.
+set_property(TEST tst_everycommand APPEND PROPERTY ENVIRONMENT QTEST_FUNCTION_TIMEOUT=1800000)
 etcdscope_test_classes(ui_window CLASSES prefixfields undobarrier LABELS ui integration TIMEOUT 400)

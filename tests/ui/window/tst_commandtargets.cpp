@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "core/coordination/leaseboard.h"
 #include "tests/ui/window/targetfixture.h"
 #include "ui/keylist/keybrowser.h"
 #include "ui/keylist/search/searchbar.h"
@@ -113,6 +114,20 @@ private slots:
         waitForIdle();
         action("keys.copyKey")->trigger();
         QCOMPARE(clipboard().trimmed(), u"/t/alpha\n/t/carol"_s);
+    }
+
+    void forwardWorksAfterBackToRowsThatArePartlyDeleted()
+    {
+        QVERIFY(openKey("/t/alpha"));
+        QVERIFY(click("keyTree", "carol", Qt::ControlModifier));
+        waitForIdle();
+        QVERIFY(openKey("/u/alpha"));
+        server.etcdctl({"del", "/t/carol"});
+        ETCDSCOPE_SOON(!keys().index().find("/t/carol"));
+        action("go.back")->trigger();
+        waitForIdle();
+        action("go.forward")->trigger();
+        QCOMPARE(view().current().key(), "/u/alpha");
     }
 
     void aRowOfATableStaysSelectedThroughASearch()

@@ -319,8 +319,10 @@ class TestEveryCommand : public QObject, TargetFixture
 
     void confirmSheet(const Words &painted)
     {
+        // The new names sort last, so that a click does not hit their deleted rows while those are still
+        // shown.
         if (auto *const name = part<QLineEdit>("renameName"))
-            name->setText(painted.size() == 1 ? u"/moved/"_s + *painted.cbegin() : u"/moved/"_s);
+            name->setText(painted.size() == 1 ? u"/zone/"_s + *painted.cbegin() : u"/zone/"_s);
         for (const char *const button :
              {"bulkDeleteConfirm", "renameConfirm", "severalTtlConfirm", "timeToLiveSet"}) {
             if (part(button) && confirm(button))
