@@ -202,8 +202,12 @@ private:
     {
         QByteArrayList keys;
         const auto *const table = visible<QAbstractItemView>("tableRows");
-        for (const QModelIndex &row : table ? table->selectionModel()->selectedRows() : QModelIndexList())
-            keys += title() + row.data().toString().toUtf8();
+        for (const QModelIndex &row :
+             table ? table->selectionModel()->selectedIndexes() : QModelIndexList()) {
+            if (row.column() ==
+                0) // selectedRows() misses a row whose other columns came after it was selected
+                keys += title() + row.data().toString().toUtf8();
+        }
         return keys;
     }
 
