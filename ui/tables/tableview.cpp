@@ -252,8 +252,11 @@ TableView::TableView(RowModel &model, QWidget *parent)
     horizontalHeader()->setSectionsClickable(true);
     connect(horizontalScrollBar(), &QScrollBar::valueChanged, viewport(), qOverload<>(&QWidget::update));
     ColumnPolicy::of(*this)->setScrollsHorizontally(true);
-    connect(&model, &RowModel::modelAboutToBeReset, this,
-            [this] { m_cellBeforeReset = nameOf(currentIndex()); });
+    connect(&model, &RowModel::modelAboutToBeReset, this, [this] {
+        // A row that is not selected must not become the target of commands when the table is refilled.
+        m_cellBeforeReset =
+            nameOf(hasFocus() || selectionModel()->hasSelection() ? currentIndex() : QModelIndex());
+    });
     connect(&model, &RowModel::modelReset, this, [this] {
         measureColumns();
         restoreCurrentCell();

@@ -29,14 +29,15 @@ protected:
         if (!view().isVisible() || shows("sheetLayer"))
             return;
         const auto target = [this] { return view().currentTarget().bytes; };
-        if (const QByteArrayList rows = highlightedTableRows(); !rows.isEmpty()) {
-            if (!rows.contains(target()))
-                fail("commands act on another key than the table highlights",
-                     target() + " for " + rows.join(' '));
-            return;
-        }
-        if (!soon([&] { return title().isEmpty() || title() == target(); }, 2'000))
+        // Both are read at the same moment: a table with the focus selects its first row when that arrives.
+        const auto isShown = [&] {
+            const QByteArrayList rows = highlightedTableRows();
+            return rows.isEmpty() ? title().isEmpty() || title() == target() : rows.contains(target());
+        };
+        if (!soon(isShown, 2'000))
             fail("commands act on another key than the panel shows", target() + " for " + title());
+        if (!highlightedTableRows().isEmpty())
+            return;
         const SelectedKeys selected = CommandTarget(view().navigator()).keys();
         if (!title().isEmpty() && !selected.isEmpty() && selected.only.bytes != title())
             fail("commands act on other rows than the panel shows", title());
