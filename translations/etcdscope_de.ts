@@ -5733,6 +5733,18 @@ Exit-Status: 0, wenn ein Schlüssel gefunden wurde, 1, wenn keiner, 2 nach einem
         <source>Watchers that lag behind: %1. A client may have stopped reading its watch, or may still be catching up. A compaction can cancel such a watch.</source>
         <translation>Watcher im Rückstand: %1. Ein Client liest seinen Watch vielleicht nicht mehr oder holt noch auf. Eine Kompaktierung kann einen solchen Watch abbrechen.</translation>
     </message>
+    <message>
+        <source>Slow member</source>
+        <translation>Langsamer Member</translation>
+    </message>
+    <message>
+        <source>%1 often answers late.</source>
+        <translation>%1 antwortet oft verspätet.</translation>
+    </message>
+    <message>
+        <source>%1 of its last answers to this computer were over %2 late, while another member answered promptly. Check its CPU and its network.</source>
+        <translation>%1 seiner letzten Antworten an diesen Computer kamen über %2 zu spät, während ein anderer Member sofort antwortete. Prüfen Sie seine CPU und sein Netzwerk.</translation>
+    </message>
 </context>
 <context>
     <name>Format</name>
@@ -18497,6 +18509,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Add Mem&amp;ber…</source>
         <translation>Member &amp;hinzufügen…</translation>
+    </message>
+    <message>
+        <source>Waiting for the members to answer.</source>
+        <translation>Die Antworten der Member stehen noch aus.</translation>
     </message>
 </context>
 <context>

@@ -5701,6 +5701,18 @@ Exit status: 0 if a key was found, 1 if none was, 2 after an error.</source>
         <source>Watchers that lag behind: %1. A client may have stopped reading its watch, or may still be catching up. A compaction can cancel such a watch.</source>
         <translation>落后的监听者：%1。客户端可能已停止读取其监听，或仍在追赶。压缩可能会取消这样的监听。</translation>
     </message>
+    <message>
+        <source>Slow member</source>
+        <translation>成员响应慢</translation>
+    </message>
+    <message>
+        <source>%1 often answers late.</source>
+        <translation>%1 经常延迟响应。</translation>
+    </message>
+    <message>
+        <source>%1 of its last answers to this computer were over %2 late, while another member answered promptly. Check its CPU and its network.</source>
+        <translation>它最近对本机的响应中有 %1 次延迟超过 %2，而另一个成员响应及时。请检查其 CPU 和网络。</translation>
+    </message>
 </context>
 <context>
     <name>Format</name>
@@ -18322,6 +18334,10 @@ Not available: %2</source>
     <message>
         <source>Add Mem&amp;ber…</source>
         <translation>添加成员(&amp;B)…</translation>
+    </message>
+    <message>
+        <source>Waiting for the members to answer.</source>
+        <translation>正在等待成员响应。</translation>
     </message>
 </context>
 <context>

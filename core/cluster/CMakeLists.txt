@@ -55,6 +55,7 @@ etcdscope_room(
   peerconnection.h
   peerview.cpp
   peerview.h
+  recentanswers.h
   quorum.cpp
   quorum.h
   releasedata.cpp

@@ -53,6 +53,7 @@ struct EndpointProbe
     qint64 answeredAt = 0;
     qint64 unansweredAt = 0;
     double roundTrip = 0;
+    RecentAnswers recentAnswers;
     quint64 memberId = 0; ///< from the status, or from the metrics if that is refused; 0 = not known
     bool isIdle = false;  ///< polling is paused or being retried, so `status` is outdated
     std::optional<MemberStatus> status; ///< the last status received

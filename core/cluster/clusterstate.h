@@ -5,6 +5,7 @@
 #include "core/cluster/clustergraph.h"
 #include "core/cluster/evidence.h"
 #include "core/cluster/metrics.h"
+#include "core/cluster/recentanswers.h"
 #include "core/store/maintenance.h"
 #include "core/store/members.h"
 
@@ -120,9 +121,10 @@ struct MemberState
     std::optional<Error> error;    ///< why it does not answer
     std::optional<Error> tlsError; ///< why a new client cannot connect to it
     qint64 lateAt = 0;             ///< when it last answered much slower than another member
-    std::vector<qint64> outages;   ///< those that were noticed within outageSpan
-    qint64 restartedAt = 0;        ///< when its metrics last showed a new process
-    double processStart = 0;       ///< as Metrics::startTime
+    RecentAnswers recentAnswers;
+    std::vector<qint64> outages; ///< those that were noticed within outageSpan
+    qint64 restartedAt = 0;      ///< when its metrics last showed a new process
+    double processStart = 0;     ///< as Metrics::startTime
     qint64 processSeenAt = 0;
     Reading now;                                           ///< a member that is down keeps its sizes
     std::deque<Reading> history;                           ///< oldest first

@@ -191,8 +191,14 @@ private:
         add(m_state.leaderChanges.size() >= alertLimits::leaderChanges, LeaderChanges, 0,
             double(m_state.leaderChanges.size()));
 
-        for (const auto &[id, p99] : slowPeersOf(m_state))
+        const std::map<quint64, double> slowPeers = slowPeersOf(m_state);
+        for (const auto &[id, p99] : slowPeers)
             add(true, SlowPeers, id, p99);
+        for (const MemberState &one : m_state.members) {
+            const int late = repeatedLateAnswersOf(m_state, one);
+            add(late > 0 && !slowPeers.contains(one.member.id),
+                {.kind = SlowPeers, .memberId = one.member.id, .lateAnswers = late});
+        }
     }
 
     /// Where the members should be alike, or should differ.

@@ -96,7 +96,7 @@ struct ClusterFinding
         SlowDisk,        ///< p99
         SlowLog,         ///< p99
         SlowCommit,      ///< p99
-        SlowPeers,       ///< p99
+        SlowPeers,       ///< p99, unless it rests on `lateAnswers`
         FailedCalls,     ///< share
         RejectedWrites,  ///< share of the Put and Txn calls
         LeaderChanges,   ///< how many
@@ -140,7 +140,8 @@ struct ClusterFinding
     QString words = {};  ///< from the cluster: an error, an address, or the versions
     QByteArray key = {}; ///< a key or a folder that the finding is about
     bool isFolder = false;
-    double rate = 0; ///< a second: bytes for FillsUp, writes for BusyWriter
+    double rate = 0;     ///< a second: bytes for FillsUp, writes for BusyWriter
+    int lateAnswers = 0; ///< see repeatedLateAnswersOf()
     CertificateDate certificate = {};
     QUrl endpoint = {};
     ClusterGraph::Ends link = {};

@@ -49,6 +49,7 @@ void copyProbe(MemberState &one, const ClusterState &state, const ClusterAnswers
         return;
     one.status = probe->status;
     one.now[Figure::RoundTrip] = probe->roundTrip;
+    one.recentAnswers = one.isBalanced ? RecentAnswers() : probe->recentAnswers;
     for (const auto &[figure, bytes] : {std::pair{Figure::DatabaseSize, one.status->databaseSize},
                                         {Figure::DatabaseInUse, one.status->databaseInUse},
                                         {Figure::Quota, one.status->quota}}) {

@@ -128,12 +128,30 @@ std::map<quint64, double> slowPeersOf(const ClusterState &state)
     return blamed;
 }
 
+int repeatedLateAnswersOf(const ClusterState &state, const MemberState &one)
+{
+    constexpr int enough = RecentAnswers::capacity / 2;
+    const auto isPrompt = [](const MemberState &other) {
+        return other.answers() && other.recentAnswers.count() >= enough &&
+               other.recentAnswers.countLaterThan(alertLimits::peerRoundTrip) <= 1;
+    };
+    const int late = one.answers() ? one.recentAnswers.countLaterThan(alertLimits::peerRoundTrip) : 0;
+    return late >= enough && std::ranges::any_of(state.members, isPrompt) ? late : 0;
+}
+
 /// The peers' counters of slow round trips and lost connections have no timestamps. So they count only if the
 /// member has also answered late, or has just restarted.
 bool needsLongerPolling(const ClusterState &state)
 {
     constexpr double young = 20; // a process younger than this many seconds has just restarted
+    // Far below the limit for a late answer, because two answers of a starved member may differ only a
+    // little.
+    constexpr double unevenSeconds = 0.05;
     for (const MemberState &one : state.members) {
+        const int answers = one.answers() ? one.recentAnswers.count() : 0;
+        if (state.members.size() > 1 && answers > 1 && answers < RecentAnswers::capacity &&
+            2 * one.recentAnswers.countLaterThan(unevenSeconds) >= answers)
+            return true;
         const bool isYoung = std::abs(double(QDateTime::currentSecsSinceEpoch()) - one.processStart) < young;
         for (const MemberState &witness : state.members) {
             if (!isPeerWitness(witness))

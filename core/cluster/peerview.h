@@ -23,6 +23,10 @@ void recordPeerOutages(ClusterState &state, const MemberState &witness);
 /// The members that are to blame for slow round trips in the last minute, each with the worst p99.
 [[nodiscard]] std::map<quint64, double> slowPeersOf(const ClusterState &state);
 
+/// How many of its recent answers to this computer were late, if that shows an overloaded member; otherwise
+/// 0. It takes four late answers, and another member that answers promptly over the same network.
+[[nodiscard]] int repeatedLateAnswersOf(const ClusterState &state, const MemberState &one);
+
 /// Whether a member may be overloaded or in a crash loop, which 30 more seconds of polling would show.
 [[nodiscard]] bool needsLongerPolling(const ClusterState &state);
 

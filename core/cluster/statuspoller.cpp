@@ -123,6 +123,11 @@ void StatusPoller::storeStatus(const QUrl &address, Result<MemberStatus> status,
         m_answers.detectLoadBalancer(address, probe.memberId, status->memberId, m_state);
         probe.memberId = status->memberId;
         probe.roundTrip = roundTrip;
+        // On a remote or busy link, a late answer says nothing about the member.
+        if (const LinkSpeed link = m_sources.link(); link.isRemote || link.isBusy)
+            probe.recentAnswers = {};
+        else
+            probe.recentAnswers.add(roundTrip);
         probe.status = std::move(*status);
     }
     sendTestReadIfDue(address, probe);

@@ -1,4 +1,4 @@
 # Also for core/access and core/maintenance, which have too few classes of tests for a program each.
 etcdscope_tests(cluster USES base store cluster access maintenance)
 etcdscope_test_classes(cluster CLASSES accessrules checkup conclusions evidence findings forecast memberdiff peerview remotemonitor snapshotsave LABELS unit)
-etcdscope_test_classes(cluster CLASSES quorum LABELS unit TIMEOUT 400) # it goes through every graph
+etcdscope_test_classes(cluster CLASSES quorum LABELS unit) # it goes through every graph

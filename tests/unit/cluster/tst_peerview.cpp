@@ -46,6 +46,11 @@ class TestPeerView : public QObject
         }
         member(from).takeMetrics(metrics, 31'000);
     }
+    void answerIn(quint64 id, std::initializer_list<double> times)
+    {
+        for (const double seconds : times)
+            member(id).recentAnswers.add(seconds);
+    }
     [[nodiscard]] Ids blamedFor(ClusterFinding::Kind kind) const
     {
         Ids ids;
@@ -94,6 +99,43 @@ private slots:
         QCOMPARE(blamedFor(SlowPeers), Ids());
         member(3).lateAt = 30'000;
         QCOMPARE(blamedFor(SlowPeers), Ids{3});
+    }
+
+    void aMemberThatOftenAnswersLateIsBlamedWithoutItsPeersWord()
+    {
+        answerIn(1, {0.001, 0.002, 0.001, 0.3, 0.001});
+        answerIn(3, {0.1, 0.7, 0.5, 0.3, 0.1});
+        QCOMPARE(blamedFor(SlowPeers), Ids());
+        QVERIFY(needsLongerPolling(m_state));
+        answerIn(3, {0.7});
+        QCOMPARE(blamedFor(SlowPeers), Ids{3});
+        answerIn(3, {0.001, 0.001, 0.001, 0.001});
+        QCOMPARE(blamedFor(SlowPeers), Ids());
+    }
+
+    void neitherDistanceNorOurOwnNetworkMakesAMemberLate()
+    {
+        answerIn(1, {0.001, 0.002, 0.001, 0.001, 0.001});
+        answerIn(3, {0.6, 0.2, 0.21, 0.2, 0.22, 0.2});
+        QCOMPARE(blamedFor(SlowPeers), Ids());
+        QVERIFY(!needsLongerPolling(m_state));
+        for (quint64 id = 1; id <= 3; ++id)
+            answerIn(id, {0.001, 0.7, 0.5, 0.6, 0.9});
+        QCOMPARE(blamedFor(SlowPeers), Ids());
+    }
+
+    /// A member that runs for 0.1 s in every 0.8 s, and is asked each second, as `report` does.
+    void aStarvedMemberIsFoundWheneverThePollingBegins()
+    {
+        for (int start = 0; start < 800; start += 10) {
+            init();
+            for (int poll = 0; poll < 2 || (needsLongerPolling(m_state) && blamedFor(SlowPeers).empty());
+                 ++poll) {
+                answerIn(1, {0.001});
+                answerIn(3, {0.001 + std::max(700 - (start + 1'000 * poll) % 800, 0) / 1e3});
+            }
+            QVERIFY2(blamedFor(SlowPeers) == Ids{3}, QByteArray::number(start).constData());
+        }
     }
 
     void aWideBucketAloneIsNoSlowPeer()

@@ -237,6 +237,12 @@ FindingText FindingText::wording(const ClusterFinding &finding, const ClusterSta
             tr("Backend commit p99 is at least %1, and the limit is %2. Check for other load on that disk.")
                 .arg(time, limit(alertLimits::commit)));
     case SlowPeers:
+        if (finding.lateAnswers > 0)
+            return ofMember(tr("Slow member"), tr("%1 often answers late."),
+                            tr("%1 of its last answers to this computer were over %2 late, while another "
+                               "member answered promptly. Check its CPU and its network.")
+                                .arg(finding.lateAnswers)
+                                .arg(limit(alertLimits::peerRoundTrip)));
         return ofMember(
             tr("High peer RTT"), tr("Round trips to %1 are slow."),
             (finding.figure > alertLimits::peerRoundTrip

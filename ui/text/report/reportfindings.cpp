@@ -123,7 +123,8 @@ Health reportHealth(const ReportFacts &facts)
     // SlowPeers for a member that answered late, because the subcommand waits for that measurement.
     std::erase_if(found, [&facts](const ClusterFinding &one) {
         const MemberState *const member = facts.cluster->find(one.memberId);
-        const bool isAwaited = one.kind == ClusterFinding::Kind::SlowPeers && member && member->lateAt != 0;
+        const bool isAwaited = one.kind == ClusterFinding::Kind::SlowPeers &&
+                               (one.lateAnswers > 0 || (member && member->lateAt != 0));
         return facts.isOfVerb && one.is(FindingTraits::NeedsTime) && !isAwaited;
     });
     return Health::of(*facts.cluster, std::move(found));
