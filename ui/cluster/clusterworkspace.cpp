@@ -356,7 +356,10 @@ void ClusterWorkspace::updateActions()
                              tr("Without a leader, the members cannot be changed.")}} +
                           more);
     };
-    offerChange(m_actions.add, {});
+    // Without a version, the sheet would offer only a voter, which is the risky way to add a member.
+    const bool awaitsVersion =
+        isSilent && std::ranges::count(state().members, MemberState::Reach::Asking, &MemberState::reach) > 0;
+    offerChange(m_actions.add, {{awaitsVersion, tr("Waiting for the members to answer.")}});
     offerChange(m_actions.moveLeader,
                 {v2, {state().voterCount() < 2, tr("There is no other voting member.")}});
     offerChange(
