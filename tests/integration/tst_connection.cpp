@@ -311,7 +311,7 @@ void TestConnection::grpcPort()
 void TestConnection::bothPortsServeBothApis()
 {
     if (!EtcdServer::hasV2())
-        QSKIP("no etcd with --enable-v2 on PATH");
+        QSKIP("this etcd has no v2 API");
     EtcdServer server(v2Options());
     QVERIFY(server.start());
     const GrpcPort port(server.port());

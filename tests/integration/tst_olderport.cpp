@@ -66,7 +66,7 @@ void TestOlderPort::itIsTestedWhereTheNamedPortIsDead_data()
 void TestOlderPort::itIsTestedWhereTheNamedPortIsDead()
 {
     if (!EtcdServer::hasV2())
-        QSKIP("no etcd with --enable-v2 on PATH");
+        QSKIP("this etcd has no v2 API");
     QFETCH(const Profile::ApiChoice, api);
     const auto test = tested(settingsOf(unusedUrl(), m_server.url(), api));
     QCOMPARE(test->results().size(), size_t(2));

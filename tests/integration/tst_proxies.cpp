@@ -192,7 +192,7 @@ void TestProxies::nginxThatHoldsWatchesBack()
         QSKIP("nginx is not installed");
     QFETCH(const Profile::ApiChoice, api);
     if (api == Profile::ApiChoice::V2 && !EtcdServer::hasV2())
-        QSKIP("no etcd with --enable-v2 on PATH");
+        QSKIP("this etcd has no v2 API");
     EtcdServer server(api == Profile::ApiChoice::V2 ? v2Options() : EtcdOptions());
     QVERIFY(server.start());
     NginxFront front(server.port());

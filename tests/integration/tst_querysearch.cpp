@@ -479,7 +479,7 @@ private slots:
     void v2HasNoVersionsAndItsDirectoriesAreNoResults()
     {
         if (!EtcdServer::hasV2())
-            QSKIP("no etcd with --enable-v2 on PATH");
+            QSKIP("this etcd has no v2 API");
         V2Fixture link;
         link.open({m_server.url()});
         link.put("/q/deep/er/a", R"({"n":1})");

@@ -38,7 +38,7 @@ private:
 void TestV2LockFaults::initTestCase()
 {
     if (!EtcdServer::hasV2())
-        QSKIP("no etcd with --enable-v2 on PATH");
+        QSKIP("this etcd has no v2 API");
     QVERIFY(m_server.start());
 }
 

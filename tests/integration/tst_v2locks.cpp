@@ -55,7 +55,7 @@ private:
 void TestV2Locks::initTestCase()
 {
     if (!EtcdServer::hasV2())
-        QSKIP("no etcd with --enable-v2 on PATH");
+        QSKIP("this etcd has no v2 API");
     QVERIFY(m_server.start());
     m_hasPython = PythonLock::isInstalled();
 }

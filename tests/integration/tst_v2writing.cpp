@@ -82,7 +82,7 @@ private:
 void TestV2Writing::initTestCase()
 {
     if (!EtcdServer::hasV2())
-        QSKIP("no etcd with --enable-v2 on PATH");
+        QSKIP("this etcd has no v2 API");
     QVERIFY(m_server.start());
     m_network = std::make_unique<NetworkAccess>();
     m_polls = std::make_unique<NetworkAccess>();

@@ -9,11 +9,14 @@ etcdscope_quick_build(etcdscope_testmain)
 etcdscope_room(
   testsupport
   SOURCES
+  claim.h
   etcdcluster.cpp
   etcdcluster.h
   etcdserver.cpp
   etcdserver.h
   fulldisk.h
+  idle.cpp
+  idle.h
   opensslfolder.h
   otherclient.h
   processsignals.cpp
@@ -31,6 +34,7 @@ etcdscope_room(
   tlscertificates.h
   USES
   base
+  net
   playground
   LIBRARIES
   etcdscope_proto

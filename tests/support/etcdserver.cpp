@@ -4,6 +4,7 @@
 #include "core/base/childprocess.h"
 #include "core/playground/etcdprogram.h"
 #include "core/playground/loopbackports.h"
+#include "tests/support/idle.h"
 #include "tests/support/processsignals.h"
 #include "tests/support/tlscertificates.h"
 
@@ -346,6 +347,8 @@ QByteArray EtcdServer::etcdctl(const QByteArrayList &arguments, const QByteArray
 {
     if (ok)
         *ok = false;
+    if (arguments.contains("get") || arguments.contains("list") || arguments.contains("status"))
+        waitUntilIdle();
     const QString program = etcdctlPath();
     QByteArrayList line = {QFile::encodeName(program), "--endpoints=" + url().toEncoded()};
     if (const TlsCertificates *tls = m_options.tls) {
@@ -415,7 +418,7 @@ int detail::skipCodeWithoutV2()
     const QCoreApplication application(count, nullptr); // QProcess wants one
     if (EtcdServer::hasV2())
         return 0;
-    fputs("SKIP   : no etcd with --enable-v2 on PATH\n", stdout);
+    fputs("SKIP   : this etcd has no v2 API\n", stdout);
     return 77;
 }
 

@@ -94,6 +94,7 @@ public:
     /// Runs etcdctl (API 3) on this server, with its certificates when there are any. Arguments go out as the
     /// bytes they are (anything but NUL; on Windows only UTF-8). Returns its standard output byte for byte;
     /// on failure empty, `ok` false, and its complaint in the test's output.
+    /// Before it reads, it calls waitUntilIdle(), so that it sees a write that a window is about to make.
     QByteArray etcdctl(const QByteArrayList &arguments, const QByteArray &standardInput = {},
                        bool *ok = nullptr) const;
 

@@ -115,7 +115,4 @@ inline qint64 leaseWithKeys(const EtcdServer &server, int seconds, const QByteAr
     return -1;
 }
 
-/// Waits for a condition for as long as a busy machine may need.
-#define ETCDSCOPE_SOON(...) QVERIFY2(QTest::qWaitFor([&] { return bool(__VA_ARGS__); }, 30'000), #__VA_ARGS__)
-
 } // namespace etcdscope

@@ -4,6 +4,7 @@
 #include <QByteArray>
 #include <QCoreApplication>
 #include <QFileInfo>
+#include <QTimer>
 
 #include <cstdio>
 #include <map>
@@ -29,6 +30,18 @@ RegisteredTest::RegisteredTest(const char *file, Run run)
     const QByteArray name = QFileInfo(QString::fromUtf8(file)).completeBaseName().toUtf8();
     const bool isNew = registeredTests().emplace(name, run).second;
     Q_ASSERT_X(isNew, "RegisteredTest", "two tests of one name");
+}
+
+void ignoreOffscreenWarnings()
+{
+    // Later, because Qt Test has not installed its own handler yet.
+    QTimer::singleShot(0, [] {
+        static const QtMessageHandler next = qInstallMessageHandler(
+            [](QtMsgType type, const QMessageLogContext &context, const QString &text) {
+                if (!text.startsWith(QLatin1String("This plugin does not support")))
+                    next(type, context, text);
+            });
+    });
 }
 
 } // namespace etcdscope

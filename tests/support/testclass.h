@@ -21,10 +21,16 @@ public:
     RegisteredTest(const char *file, Run run);
 };
 
+/// Drops the warnings of the offscreen platform about what it cannot do. They would fill the log, and Qt Test
+/// prints nothing after 2,000 messages.
+void ignoreOffscreenWarnings();
+
 template<class TestClass, class Application> int runTestClass(int argc, char **argv)
 {
     QCoreApplication::setAttribute(Qt::AA_Use96Dpi);
     Application application(argc, argv);
+    if (application.inherits("QApplication"))
+        ignoreOffscreenWarnings();
     TestClass test;
     return QTest::qExec(&test, argc, argv);
 }

@@ -1,9 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include <QScopedValueRollback>
 #include <QTest>
 
+#include <functional>
 #include <utility>
+
+namespace etcdscope::detail {
+
+/// Whether this thread is inside qWaitFor(). Helpers that would wait by themselves then only look once.
+inline thread_local bool isWaiting = false;
+/// Describes what the current wait saw when it last looked. Empty if its condition does not tell.
+inline thread_local std::function<QByteArray()> describeLastLook;
+
+} // namespace etcdscope::detail
 
 namespace QTest {
 
@@ -12,8 +23,12 @@ namespace QTest {
 template<class Predicate, class... Timeout>
 [[nodiscard]] bool waitAndLogTimeout(Predicate predicate, Timeout... timeout)
 {
+    const QScopedValueRollback waiting(etcdscope::detail::isWaiting, true);
+    const QScopedValueRollback lastLook(etcdscope::detail::describeLastLook, {});
     if (qWaitFor(std::move(predicate), timeout...))
         return true;
+    if (etcdscope::detail::describeLastLook)
+        qInfo("%s", etcdscope::detail::describeLastLook().constData());
     qInfo("a wait ran out");
     return false;
 }
@@ -22,3 +37,16 @@ template<class Predicate, class... Timeout>
 
 // Most waits are inside helpers, so the line of a failed check does not show them. This catches every one.
 #define qWaitFor waitAndLogTimeout // NOLINT(readability-identifier-naming): it replaces a name of Qt
+
+namespace etcdscope {
+
+/// Waits for a condition for as long as a busy machine may need. Returns whether it came true.
+[[nodiscard]] inline bool soon(const std::function<bool()> &condition)
+{
+    return QTest::qWaitFor(condition, 30'000);
+}
+
+} // namespace etcdscope
+
+/// Verifies that all of a condition is soon true at the same time.
+#define ETCDSCOPE_SOON(...) QVERIFY2(etcdscope::soon([&] { return bool(__VA_ARGS__); }), #__VA_ARGS__)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "tests/support/claim.h"
 #include "tests/ui/window/programrun.h"
 #include "ui/window/sessionview.h"
 
@@ -62,7 +63,11 @@ public:
         texts.removeAll(QString());
         return texts.join(u'|');
     }
-    [[nodiscard]] bool shows(const char *text) const { return shown().contains(QString::fromUtf8(text)); }
+    Claim shows(const char *text) const
+    {
+        return Claim::ofText(
+            "the window", [this] { return shown().toUtf8(); }, text);
+    }
 
     /// The last hundred rows of a list at most, as a screen reader gets them.
     [[nodiscard]] QStringList rows(const char *list) const

@@ -57,10 +57,10 @@ class TestQuorumGuide : public QObject, ClusterFixture
 
     void verifyLostKeys() const
     {
-        ETCDSCOPE_SOON(w->row("survivorsKeys", "/new").contains("Written at revision"));
-        QVERIFY(w->row("survivorsKeys", "/changed").contains("Written at revision"));
-        QVERIFY(w->row("survivorsKeys", "/gone").contains("Deleted"));
-        QVERIFY(w->row("survivorsKeys", "/same").isEmpty());
+        ETCDSCOPE_SOON(w->lists("survivorsKeys", "/new", "Written at revision"));
+        QVERIFY(w->lists("survivorsKeys", "/changed", "Written at revision"));
+        QVERIFY(w->lists("survivorsKeys", "/gone", "Deleted"));
+        QVERIFY(!w->lists("survivorsKeys", "/same"));
     }
 
     void audit(const char *view) const
@@ -97,7 +97,7 @@ private slots:
         ETCDSCOPE_SOON(w->says("findings", "The cluster has no quorum."));
         QVERIFY(w->says("findings", "If they are lost, compare the survivors"));
         QVERIFY(w->click("findingStep"));
-        QVERIFY(w->says("quorumSafeWay", "No data is lost.") && !w->part("quorumHasLeader"));
+        QVERIFY(w->says("quorumSafeWay", "No data is lost.") && !w->has("quorumHasLeader"));
         audit("quorum-safe-way");
         QVERIFY(w->click("quorumNext"));
         ETCDSCOPE_SOON(w->says("survivorsHeadline", "m2 is the only survivor"));
@@ -106,12 +106,12 @@ private slots:
         QVERIFY(addFolder(testing::dataDirectoryOf(cluster.at(0))));
         ETCDSCOPE_SOON(w->says("survivorsHeadline", "m2 has the newest data"));
         QVERIFY(w->says("survivorsDoubts", "possibly newer: m3."));
-        QVERIFY(w->row("survivors", "m1").contains("Revisions behind: 3"));
+        QVERIFY(w->lists("survivors", "m1", "Revisions behind: 3"));
         QVERIFY(w->select("survivors", "m1") && w->click("quorumNext"));
         QVERIFY(w->says("quorumWarning", "Recovering from m1 loses committed requests"));
         QVERIFY(w->says("quorumWarning", "The revision goes back."));
         QVERIFY(w->click("quorumBack") && w->select("survivors", "Recommended"));
-        QVERIFY(w->click("quorumNext") && w->says("quorumChosen", "m2") && !w->part("quorumWarning"));
+        QVERIFY(w->click("quorumNext") && w->says("quorumChosen", "m2") && !w->has("quorumWarning"));
         QVERIFY(w->says("restoreNote", "runs none of these commands"));
 
         audit("quorum-commands");
@@ -173,7 +173,7 @@ private slots:
             QVERIFY(w->click("quorumNext"));
         };
         showCommands(u"stopped"_s);
-        QVERIFY(w->says("restoreSteps", "this keeps v2 keys") && !w->part("quorumNext"));
+        QVERIFY(w->says("restoreSteps", "this keeps v2 keys") && !w->has("quorumNext"));
         QVERIFY(w->choose("restoreInstallation", "kubeadm"));
         const QList<QLabel *> advice =
             w->part("restoreSteps")->findChildren<QLabel *>(u"restoreStepAdvice"_s);
@@ -184,7 +184,7 @@ private slots:
         showCommands(u"killed"_s);
         QVERIFY(w->says("restoreSteps", "Do not use --force-new-cluster") && w->click("quorumNext"));
         ETCDSCOPE_SOON(w->part("quorumV2Question"));
-        QVERIFY(!w->part("saveSnapshotDialog") && w->click("quorumWithoutV2"));
+        QVERIFY(!w->has("saveSnapshotDialog") && w->click("quorumWithoutV2"));
         ETCDSCOPE_SOON(w->part("saveSnapshotDialog"));
     }
 

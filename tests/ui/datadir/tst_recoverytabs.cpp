@@ -4,6 +4,7 @@
 #include "core/session/session.h"
 #include "core/transfer/exportformat.h"
 #include "core/transfer/folderexport.h"
+#include "tests/support/claim.h"
 #include "tests/support/etcdserver.h"
 #include "tests/support/otherclient.h"
 #include "tests/support/realmember.h"
@@ -60,7 +61,11 @@ class TestRecoveryTabs : public QObject
         texts.removeAll(QString());
         return texts.join(u'|');
     }
-    [[nodiscard]] bool shows(const char *text) const { return shown().contains(QString::fromUtf8(text)); }
+    Claim shows(const char *text) const
+    {
+        return Claim::ofText(
+            "the window", [this] { return shown().toUtf8(); }, text);
+    }
 
     [[nodiscard]] bool click(const char *name) const
     {

@@ -179,7 +179,7 @@ void TestListedValues::aRenewedLeaseGetsItsTimeBack()
 void TestListedValues::v2KeysShowValuesAndTimes()
 {
     if (!EtcdServer::hasV2())
-        QSKIP("no etcd with --enable-v2 on PATH");
+        QSKIP("this etcd has no v2 API");
     open(Profile::ApiChoice::V2);
     KeyStore &store = m_session->firstLink()->keys().store();
     const auto put = [&store, this](const PutStep &step) {

@@ -46,10 +46,6 @@ protected:
     {
         return QTest::qWaitFor([&] { return textOf(view).contains(text); }, 30'000);
     }
-    [[nodiscard]] bool tells(const char *label, const QByteArray &text) const
-    {
-        return QTest::qWaitFor([&] { return w->says(label, text); }, 30'000);
-    }
     /// Shows the secret in the line of `field`, by keyboard.
     [[nodiscard]] bool showSecret(const QByteArray &field) const
     {

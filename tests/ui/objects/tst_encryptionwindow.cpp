@@ -55,7 +55,7 @@ private slots:
         store(secretKey + '2', "next");
         settings.keepSecrets = true; // so the work file gets whatever it is offered
         openKept();
-        QVERIFY(goTo(secretKey) && tells("valueNote", "encrypted with key2 (aesgcm). Reading it needs"));
+        QVERIFY(goTo(secretKey) && w->says("valueNote", "encrypted with key2 (aesgcm). Reading it needs"));
         picture("encrypted");
         QVERIFY(w->click("noteChooseEncryption") && answer(w->window, m_file) && shows("kind: Secret"));
 
@@ -68,7 +68,7 @@ private slots:
         const QByteArray typed = "password: " + "hunter3"_ba.toBase64();
         QVERIFY(showSecret("password: ") && w->click("noteUnlock") &&
                 retype("password: " + "hunter2"_ba.toBase64(), typed));
-        QVERIFY(tells("keyNote", "Not saved") && !w->says("keyNote", "changed"));
+        QVERIFY(w->says("keyNote", "Not saved") && !w->says("keyNote", "changed"));
         picture("decrypted");
         const std::weak_ptr<const EncryptionKeys> first = keys().preferences().rules().encryptionKeys();
 
@@ -87,7 +87,7 @@ private slots:
 
         QVERIFY(QFile::remove(m_file));
         openKept();
-        QVERIFY(tells("session.messages", "cannot be used for decrypting. The file does not exist."));
+        QVERIFY(w->says("session.messages", "cannot be used for decrypting. The file does not exist."));
         picture("file-gone");
         QVERIFY(w->click("session.stopDecrypting") && keys().preferences().encryptionFile().path.isEmpty());
     }
@@ -101,7 +101,7 @@ private slots:
         QVERIFY(goTo(secretKey) && w->click("noteChooseEncryption") && answer(w->window, m_file) &&
                 shows("kind: Secret"));
         keys().writer().start(Write::remove(entry(copy)));
-        QVERIFY(tells("writeQuestion", "does not decrypt this value"));
+        QVERIFY(w->says("writeQuestion", "does not decrypt this value"));
         QVERIFY(w->says("writeConfirm", "Delete Anyway") && !w->says("writeQuestion", "safe way"));
         QVERIFY(w->click("writeCancel"));
     }
@@ -122,13 +122,13 @@ private slots:
             QVERIFY(w->click("searchValues"));
         else
             QTest::keyClick(w->window.focusWidget(), Qt::Key_Return);
-        QVERIFY(tells("queryLineText", "Choose EncryptionConfiguration…"));
+        QVERIFY(w->says("queryLineText", "Choose EncryptionConfiguration…"));
         picture("query");
         emit w->part<QLabel>("queryLineText")->linkActivated(u"decrypt"_s);
         QVERIFY(answer(w->window, m_file) && w->select(isPlain ? "searchResults" : "queryResults", "db"));
-        QVERIFY(tells("session.messages", "in encryption-config.yaml. Keys stay"));
+        QVERIFY(w->says("session.messages", "in encryption-config.yaml. Keys stay"));
         ETCDSCOPE_SOON(!w->says("queryLineText", "Choose EncryptionConfiguration…"));
-        QVERIFY(w->trigger("session.endDecryption") && tells("queryLineText", "are encrypted"));
+        QVERIFY(w->trigger("session.endDecryption") && w->says("queryLineText", "are encrypted"));
     }
 
     void theChooserSaysWhyAFileCannotBeUsed()

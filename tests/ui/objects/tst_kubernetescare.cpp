@@ -79,9 +79,9 @@ private slots:
         openKept();
         QVERIFY(w->trigger("view.changes"));
         keys().writer().start(Write::create("/a/new", manifest("hunter3")));
-        ETCDSCOPE_SOON(w->row("journalList", "/a/new").contains("Created /a/new"));
+        ETCDSCOPE_SOON(w->lists("journalList", "/a/new", "Created /a/new"));
         keys().writer().start(Write::remove(entry("/a/old")));
-        ETCDSCOPE_SOON(w->row("journalList", "/a/old").contains("Deleted /a/old"));
+        ETCDSCOPE_SOON(w->lists("journalList", "/a/old", "Deleted /a/old"));
 
         openKept();
         QVERIFY(!isOnDisk() && w->trigger("view.changes"));
@@ -162,7 +162,7 @@ private slots:
         QTRY_VERIFY(results->headerData(1, Qt::Horizontal, Qt::TextAlignmentRole).toInt() & Qt::AlignRight);
         QVERIFY(results->index(0, 1).data(Qt::TextAlignmentRole).toInt() & Qt::AlignRight);
         emit w->part<QTableView>("queryResults")->horizontalHeader()->sectionClicked(5);
-        ETCDSCOPE_SOON(w->row("queryResults", "web").contains("|9h|"));
+        ETCDSCOPE_SOON(w->lists("queryResults", "web", "|9h|"));
     }
 
 private:

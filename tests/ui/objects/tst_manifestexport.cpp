@@ -43,9 +43,9 @@ private slots:
              {"/registry/example.com/widgets/shop/a", testing::storedWidget("a")},
              {"/registry/health", "ok"}});
         QVERIFY(exportAll("locked.yaml", "Kubernetes"));
-        QVERIFY(tells("exportMessage", "Exported 1 manifest"));
-        QVERIFY(tells("exportMessage", "could not be decrypted: /registry/secrets/shop/db."));
-        QVERIFY(tells("exportMessage", "without a readable Kubernetes object: /registry/health."));
+        QVERIFY(w->says("exportMessage", "Exported 1 manifest"));
+        QVERIFY(w->says("exportMessage", "could not be decrypted: /registry/secrets/shop/db."));
+        QVERIFY(w->says("exportMessage", "without a readable Kubernetes object: /registry/health."));
         QCOMPARE(bytesOf("locked.yaml"),
                  "# Kubernetes manifests\n---\napiVersion: example.com/v1\nkind: Widget\n"
                  "metadata:\n  name: a\n  namespace: shop\nspec:\n  size: 3\n"
@@ -54,8 +54,8 @@ private slots:
 
         keys().preferences().setEncryptionKeys(testing::encryptionKeys());
         QVERIFY(w->type("exportPrefix", "/registry/secrets/") && startExport("open.yaml"));
-        QVERIFY(tells("exportMessage", "Anyone who has the file can read") &&
-                tells("exportMessage", " 1 Secret"));
+        QVERIFY(w->says("exportMessage", "Anyone who has the file can read") &&
+                w->says("exportMessage", " 1 Secret"));
         QCOMPARE(bytesOf("open.yaml").count(QByteArray("swordfish").toBase64()), 1);
         QVERIFY(!bytesOf("open.yaml").contains("Widget"));
         QCOMPARE(int(QFile::permissions(path("open.yaml"))) & 0x077, 0);

@@ -84,7 +84,7 @@ class TestNamespaceWindow : public QObject, TransferFixture
 
     [[nodiscard]] bool restoreAt(const QByteArray &key) const
     {
-        return goTo(key) && w->trigger("keys.restoreNamespace") && tells("namespaceCount", " of ");
+        return goTo(key) && w->trigger("keys.restoreNamespace") && w->says("namespaceCount", " of ");
     }
     [[nodiscard]] bool chooseName(const char *name) const
     {
@@ -174,7 +174,7 @@ private slots:
         put({{"/app/port", "80"}});
         QVERIFY(w->trigger("view.transfer"));
         const auto *const action = w->view->findChild<QAction *>(QStringLiteral("keys.restoreNamespace"));
-        QVERIFY(w->part("transferDifferences") && !w->part("transferNamespace") && !action->isEnabled());
+        QVERIFY(w->has("transferDifferences") && !w->has("transferNamespace") && !action->isEnabled());
         put({m_cluster.keys.begin(), m_cluster.keys.end() - 1});
         ETCDSCOPE_SOON(w->part("transferNamespace") && action->isEnabled());
 
@@ -200,11 +200,11 @@ private slots:
         deleteStaging();
         openSnapshot();
         QVERIFY(w->trigger("view.transfer") && w->click("transferNamespace"));
-        QVERIFY(tells("namespaceCount", "7 of 13") && tells("namespaceFate", "no longer in prod"));
+        QVERIFY(w->says("namespaceCount", "7 of 13") && w->says("namespaceFate", "no longer in prod"));
         const QAbstractItemModelTester tester(list()->model(),
                                               QAbstractItemModelTester::FailureReportingMode::Fatal);
         QCOMPARE(w->part<QComboBox>("namespaceName")->currentText(), u"staging");
-        QVERIFY(!w->part("namespaceRevision"));
+        QVERIFY(!w->has("namespaceRevision"));
         QCOMPARE(textOfRow(rowOf("CustomResourceDefinition")),
                  "[ ] CustomResourceDefinition|1|Still in prod");
         QCOMPARE(textOfRow(rowOf("Secret", "db-login")), "[ ] db-login||Encrypted with key2");
@@ -212,16 +212,17 @@ private slots:
                 textOfRow(rowOf("Secret")).endsWith(": Encrypted with key2"));
         QCOMPARE(list()->currentIndex(), rowOf("Namespace"));
         tick("Secret", "db-login");
-        QVERIFY(tells("namespaceNoManifest", "Encrypted with key2") && tells("namespaceCount", "7 of 13"));
-        QVERIFY(tells("namespaceWarning", "EncryptionConfiguration"));
+        QVERIFY(w->says("namespaceNoManifest", "Encrypted with key2") &&
+                w->says("namespaceCount", "7 of 13"));
+        QVERIFY(w->says("namespaceWarning", "EncryptionConfiguration"));
 
         // Ticks and the selection outlast the choice of the keys.
         tick("ConfigMap");
         list()->setCurrentIndex(rowOf("Secret", "db-login"));
         decrypt();
-        QVERIFY(tells("namespaceWarning", "can read its 2 Secret") &&
-                tells("namespaceFacts", "key2 (aesgcm)"));
-        QVERIFY(tells("namespaceDropped", "uid"));
+        QVERIFY(w->says("namespaceWarning", "can read its 2 Secret") &&
+                w->says("namespaceFacts", "key2 (aesgcm)"));
+        QVERIFY(w->says("namespaceDropped", "uid"));
         QCOMPARE(textOfRow(rowOf("ConfigMap")), "[ ] ConfigMap|1|");
         const QByteArrayList before = kinds();
         QCOMPARE(before.mid(before.indexOf("Not needed")).size(), 5);
@@ -229,10 +230,10 @@ private slots:
         QCOMPARE(kinds().indexOf("[x] ConfigMap 1"), before.indexOf("[ ] ConfigMap 1"));
 
         const qint64 writes = field("/registry/namespaces/shop", "Revision");
-        QVERIFY(tells("namespaceCommand", "kubectl apply -f staging.yaml") &&
+        QVERIFY(w->says("namespaceCommand", "kubectl apply -f staging.yaml") &&
                 !w->says("namespaceHowTo", "twice"));
         QVERIFY(chooseFile("namespaceSave", path("it's back.yaml")) &&
-                tells("namespaceMessage", "Saved 8 object"));
+                w->says("namespaceMessage", "Saved 8 object"));
         QCOMPARE(QFileInfo(path("it's back.yaml")).permissions() & 0x0777,
                  QFileDevice::ReadUser | QFileDevice::WriteUser);
         const QByteArray file = bytesOf("it's back.yaml");
@@ -243,11 +244,11 @@ private slots:
         QCOMPARE(field("/registry/namespaces/shop", "Revision"), writes);
 
         tick("CustomResourceDefinition");
-        QVERIFY(tells("namespaceHowTo", "twice") && tells("namespaceCommand", "-f staging.yaml"));
+        QVERIFY(w->says("namespaceHowTo", "twice") && w->says("namespaceCommand", "-f staging.yaml"));
         QVERIFY(chooseFile("namespaceSave", path("none/a.yaml")) &&
-                tells("namespaceMessage", "could not be written"));
-        QVERIFY(chooseName("shop") && tells("namespaceFate", "still in prod") &&
-                tells("namespaceCount", "0 of"));
+                w->says("namespaceMessage", "could not be written"));
+        QVERIFY(chooseName("shop") && w->says("namespaceFate", "still in prod") &&
+                w->says("namespaceCount", "0 of"));
         QVERIFY(!w->part("namespaceSave")->isEnabled());
     }
 
@@ -273,9 +274,9 @@ private slots:
         QVERIFY(textOfRow(rowOf("Job", "done")).startsWith("[ ]"));
         QVERIFY(textOfRow(rowOf("Job", "running")).startsWith("[x]"));
         QVERIFY(textOfRow(rowOf("Secret", "generated")).startsWith("[x] generated||Recreated by its Widget"));
-        QVERIFY(tells("namespaceCommand", "kubectl apply --server-side --field-manager=helm -f shop.yaml"));
+        QVERIFY(w->says("namespaceCommand", "kubectl apply --server-side --field-manager=helm -f shop.yaml"));
         tick("Job", "running");
-        QVERIFY(tells("namespaceCommand", "kubectl apply -f shop.yaml"));
+        QVERIFY(w->says("namespaceCommand", "kubectl apply -f shop.yaml"));
     }
 
     void aClosedRowShowsEveryWarningAndEmptyClaimsFirst()
@@ -333,7 +334,7 @@ private slots:
         preview->selectAll();
         QTest::keyClick(preview, Qt::Key_C, Qt::ControlModifier);
         QVERIFY(QGuiApplication::clipboard()->text().startsWith(u"# Secret values are masked"));
-        QVERIFY(tells("namespaceMessage", "were copied masked"));
+        QVERIFY(w->says("namespaceMessage", "were copied masked"));
 
         QVERIFY(w->click("namespaceShowValues"));
         ETCDSCOPE_SOON(previewed().contains(password));
@@ -350,7 +351,7 @@ private slots:
         QVERIFY(w->click("namespaceManifest"));
         list()->setCurrentIndex(rowOf("Pod"));
         ETCDSCOPE_SOON(previewed().contains("kind: Pod\n") && !previewed().contains("---"));
-        QVERIFY(tells("namespaceFacts", "not in the file"));
+        QVERIFY(w->says("namespaceFacts", "not in the file"));
     }
 
     void aLiveTabFindsTheRevisionBeforeADeletion()
@@ -360,24 +361,25 @@ private slots:
         deleteStaging();
         decrypt();
         QVERIFY(w->trigger("view.transfer") && w->click("transferNamespace"));
-        QVERIFY(tells("namespaceEmpty", "1 deleted namespace") && tells("namespaceHint", "older revision"));
-        QVERIFY(chooseName("staging") && tells("namespaceCount", "8 of 13"));
+        QVERIFY(w->says("namespaceEmpty", "1 deleted namespace") &&
+                w->says("namespaceHint", "older revision"));
+        QVERIFY(chooseName("staging") && w->says("namespaceCount", "8 of 13"));
         QCOMPARE(w->part<QLineEdit>("namespaceRevision")->text(), QString::number(whole));
         QVERIFY(!w->says("namespaceHint", "older revision"));
 
-        QVERIFY(chooseName("shop") && tells("namespaceCount", " of 14"));
+        QVERIFY(chooseName("shop") && w->says("namespaceCount", " of 14"));
         QCOMPARE(w->part<QLineEdit>("namespaceRevision")->text(), QString());
         QCOMPARE(textOfRow(rowOf("Deployment")), "[x] Deployment|1|");
 
-        QVERIFY(chooseName("staging") && tells("namespaceCount", "8 of 13"));
-        QVERIFY(enterRevision(QByteArray::number(whole + 8)) && tells("namespaceMessage", "being deleted"));
-        QVERIFY(w->click("namespaceGoBack") && tells("namespaceCount", "8 of 13"));
+        QVERIFY(chooseName("staging") && w->says("namespaceCount", "8 of 13"));
+        QVERIFY(enterRevision(QByteArray::number(whole + 8)) && w->says("namespaceMessage", "being deleted"));
+        QVERIFY(w->click("namespaceGoBack") && w->says("namespaceCount", "8 of 13"));
 
-        QVERIFY(enterRevision("soon") && tells("namespaceMessage", "as a number"));
-        QVERIFY(enterRevision("99999") && tells("namespaceEmpty", "does not exist yet"));
+        QVERIFY(enterRevision("soon") && w->says("namespaceMessage", "as a number"));
+        QVERIFY(enterRevision("99999") && w->says("namespaceEmpty", "does not exist yet"));
         ctl("compact " + QByteArray::number(newest()));
-        QVERIFY(enterRevision(QByteArray::number(whole)) && tells("namespaceEmpty", "has been compacted"));
-        QVERIFY(enterRevision(" ") && tells("namespaceEmpty", "Namespace staging not found"));
+        QVERIFY(enterRevision(QByteArray::number(whole)) && w->says("namespaceEmpty", "has been compacted"));
+        QVERIFY(enterRevision(" ") && w->says("namespaceEmpty", "Namespace staging not found"));
     }
 
     void theTimelineLeadsToTheRestore()
@@ -385,16 +387,16 @@ private slots:
         QVERIFY(w->trigger("view.cluster") && w->trigger("timeline.show"));
         const qint64 whole = newest();
         deleteStaging();
-        QVERIFY(w->select("timelineEvents", "Namespace deleted") && tells("timelineText", "staging"));
+        QVERIFY(w->select("timelineEvents", "Namespace deleted") && w->says("timelineText", "staging"));
         QVERIFY(w->says("timeline.keysButton", "Restore Namespace") && w->click("timeline.keysButton"));
-        QVERIFY(tells("namespaceCount", "7 of 13"));
+        QVERIFY(w->says("namespaceCount", "7 of 13"));
         QCOMPARE(w->part<QLineEdit>("namespaceRevision")->text(), QString::number(whole));
 
         // A new namespace of the same name is not the deleted one.
         put({{"/registry/namespaces/staging", testing::protobufObject("Namespace", "", "staging")}});
         ctl("compact " + QByteArray::number(newest()));
         QVERIFY(w->trigger("view.cluster") && w->click("timeline.keysButton"));
-        QVERIFY(tells("namespaceEmpty", "has been compacted"));
+        QVERIFY(w->says("namespaceEmpty", "has been compacted"));
     }
 
     void whatADeletionWillTakeIsTicked()
@@ -402,7 +404,7 @@ private slots:
         const qint64 whole = newest();
         put({m_cluster.keys.back()});
         QVERIFY(restoreAt("/registry/namespaces/staging") && enterRevision(QByteArray::number(whole)));
-        QVERIFY(tells("namespaceFate", "terminating in prod") && tells("namespaceCount", "7 of 13"));
+        QVERIFY(w->says("namespaceFate", "terminating in prod") && w->says("namespaceCount", "7 of 13"));
     }
 
     void timeTravelHandsOverItsRevision()
@@ -411,8 +413,9 @@ private slots:
         deleteStaging();
         Workspace::lead(w->view->workspace("keys"),
                         ToPast{.item = "/registry/namespaces/staging", .revision = whole});
-        QVERIFY(tells("travelTitle", "All keys at revision") && w->trigger("keys.restoreNamespace"));
-        QVERIFY(tells("namespaceCount", "7 of 13") && tells("namespaceRevision", QByteArray::number(whole)));
+        QVERIFY(w->says("travelTitle", "All keys at revision") && w->trigger("keys.restoreNamespace"));
+        QVERIFY(w->says("namespaceCount", "7 of 13") &&
+                w->says("namespaceRevision", QByteArray::number(whole)));
     }
 
     void anOpenedSnapshotGoesOnWithTheNamespace()
@@ -424,7 +427,7 @@ private slots:
         QVERIFY(chooseFile("namespaceOpenSnapshot", path("monday.db")));
         QCOMPARE(asked.size(), 1);
         openSnapshot();
-        QVERIFY(tells("namespaceFate", "still in prod") && tells("namespaceCount", "0 of 14"));
+        QVERIFY(w->says("namespaceFate", "still in prod") && w->says("namespaceCount", "0 of 14"));
 
         // The cluster's tab closes while it is being asked.
         relay->setPaused(true);
@@ -436,7 +439,7 @@ private slots:
 
     void aNarrowPageHasThePreviewBelow()
     {
-        QVERIFY(restoreAt("/registry/namespaces/shop") && tells("namespaceWarning", "Secret"));
+        QVERIFY(restoreAt("/registry/namespaces/shop") && w->says("namespaceWarning", "Secret"));
         const auto place = [this](const char *name) {
             return QRect(w->part(name)->mapToGlobal(QPoint()), w->part(name)->size());
         };
@@ -446,7 +449,7 @@ private slots:
         ETCDSCOPE_SOON(place("namespacePreview").top() > place("namespaceObjects").bottom() &&
                        place("namespaceWarning").bottom() < place("namespaceSave").top());
         QTRY_COMPARE(textsThatDoNotFit(w->window, {900, 800}).join(u'\n'), QString());
-        QVERIFY(w->part("encryptionFile") && w->click("transferExport") && !w->part("encryptionFile"));
+        QVERIFY(w->has("encryptionFile") && w->click("transferExport") && !w->has("encryptionFile"));
     }
 
     void twentyThousandObjectsAreReadAndTicked()
@@ -459,9 +462,9 @@ private slots:
         put(widgets);
         QVERIFY(restoreAt("/registry/namespaces/default"));
         relay->setPaused(true);
-        QVERIFY(chooseName("shop") && tells("namespaceEmpty", "Reading shop"));
+        QVERIFY(chooseName("shop") && w->says("namespaceEmpty", "Reading shop"));
         QTest::keyClick(w->part("namespaceName"), Qt::Key_Escape);
-        QVERIFY(tells("namespaceEmpty", "stopped"));
+        QVERIFY(w->says("namespaceEmpty", "stopped"));
         relay->setPaused(false);
 
         const auto lines = [this] {

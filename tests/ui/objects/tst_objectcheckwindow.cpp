@@ -38,13 +38,9 @@ class TestObjectCheckWindow : public QObject
         w.emplace(std::vector{keysWorkspace(), clusterWorkspace()}, settingsAt(m_server.port()));
     }
 
-    [[nodiscard]] bool tells(const char *label, const QByteArray &text) const
-    {
-        return QTest::qWaitFor([&] { return w->says(label, text); }, 30'000);
-    }
     [[nodiscard]] bool checks(const QByteArray &verdict) const
     {
-        return w->trigger("objects.check") && tells("objectCheckTitle", verdict);
+        return w->trigger("objects.check") && w->says("objectCheckTitle", verdict);
     }
     [[nodiscard]] QByteArray copiedCommand(const QByteArray &row) const
     {
@@ -70,15 +66,15 @@ private slots:
         ETCDSCOPE_SOON(ActionRegistry::reasonOf(action) == u"There are no Kubernetes objects here.");
         w->view->reveal(w->view->workspace("cluster"));
         ETCDSCOPE_SOON(w->part("clusterMembers"));
-        QVERIFY(!w->part("objectCheckOffer"));
+        QVERIFY(!w->has("objectCheckOffer"));
 
         QVERIFY(plant(m_server, healthyShop()));
-        QVERIFY(tells("objectCheckOffer", "Kubernetes objects"));
-        QVERIFY(w->click("objectCheckOfferLink") && tells("objectCheckTitle", "No problems found"));
+        QVERIFY(w->says("objectCheckOffer", "Kubernetes objects"));
+        QVERIFY(w->click("objectCheckOfferLink") && w->says("objectCheckTitle", "No problems found"));
         QVERIFY(w->says("objectCheckState", "Checked 2 object") &&
                 w->says("objectCheckState", "below /registry/"));
         QTest::keyClick(w->window.focusWidget(), Qt::Key_Escape);
-        QVERIFY(w->part("clusterMembers"));
+        QVERIFY(w->has("clusterMembers"));
     }
 
     void eachFindingHasItsCauseAndItsNextStep()
@@ -88,7 +84,7 @@ private slots:
         QVERIFY(w->part<KeyLabel>("adviceTitle")->key() == "/registry/pods/shop/cut" &&
                 w->says("adviceEffect", "Every list of pods"));
         QCOMPARE(w->window.focusWidget(), w->part("objectFindings"));
-        QVERIFY(!w->part("adviceHistoryButton") && !w->part("adviceCopyButton"));
+        QVERIFY(!w->has("adviceHistoryButton") && !w->has("adviceCopyButton"));
         QVERIFY(w->select("objectFindings", "shop/settings") && w->says("adviceCause", "kind ConfigMap"));
         QVERIFY(w->select("objectFindings", "web-copy") &&
                 w->says("adviceNextStep", "/registry/pods/shop/web exists"));
@@ -97,7 +93,7 @@ private slots:
             R"(kubectl patch configmaps/held -n legacy --type=merge -p '{"metadata":{"finalizers":null}}')");
         QVERIFY(w->says("adviceCause", "example.com/never") && w->says("adviceCaution", "left behind"));
         QCOMPARE(copiedCommand("namespaces/legacy"), "kubectl describe namespace legacy");
-        QVERIFY(!w->row("adviceObjects", "legacy/held").isEmpty());
+        QVERIFY(w->lists("adviceObjects", "legacy/held"));
         QCOMPARE(copiedCommand("lost"), "kubectl create namespace lost");
 
         QVERIFY(w->select("objectFindings", "shop/large") && w->says("adviceCause", "limits.memory") &&
@@ -116,8 +112,8 @@ private slots:
 
         QVERIFY(plant(m_server, healthyShop()));
         w->view->reveal(w->view->workspace("cluster"));
-        QVERIFY(w->click("objectCheckRun") && tells("objectCheckTitle", "No problems found"));
-        QVERIFY(!w->part("objectFindings"));
+        QVERIFY(w->click("objectCheckRun") && w->says("objectCheckTitle", "No problems found"));
+        QVERIFY(!w->has("objectFindings"));
     }
 
     void aRemovedVersionNamesTheRelease()
@@ -148,7 +144,7 @@ private slots:
             "- {resources: [secrets], providers: [aesgcm: {keys: [{name: key2, secret: " +
             encryptionSecret("other").toBase64() + "}]}]}\n";
         keys().preferences().setEncryptionKeys(EncryptionKeys::parse(swapped).keys);
-        QVERIFY(tells("adviceCause", "listed for another resource") && w->says("adviceNextStep", "intact"));
+        QVERIFY(w->says("adviceCause", "listed for another resource") && w->says("adviceNextStep", "intact"));
         QVERIFY(w->says("objectCheckTitle", "1 problem"));
     }
 
@@ -161,15 +157,15 @@ private slots:
         }
         open(planted);
         QVERIFY(checks("Not all objects could be checked") && w->says("objectCheckGaps", "2 object"));
-        QVERIFY(w->select("objectFindings", "key1 (aescbc)") && w->part("adviceFileButton"));
+        QVERIFY(w->select("objectFindings", "key1 (aescbc)") && w->has("adviceFileButton"));
 
         const QTemporaryDir folder;
         keys().preferences().chooseEncryptionFile(writeEncryptionConfiguration(folder.path()));
-        QVERIFY(tells("objectCheckTitle", "No problems found") && !w->part("objectCheckGaps"));
+        QVERIFY(w->says("objectCheckTitle", "No problems found") && !w->has("objectCheckGaps"));
         QVERIFY(w->says("adviceEffect", "encrypts this resource with key2")); // the selection has stayed
         QCOMPARE(copiedCommand("key1"), "kubectl get secrets -A -o json | kubectl replace -f -");
-        QVERIFY(w->row("objectFindings", "key2").contains("current key") &&
-                w->row("objectFindings", "key3").contains("No object uses"));
+        QVERIFY(w->lists("objectFindings", "key2", "current key") &&
+                w->lists("objectFindings", "key3", "No object uses"));
         QVERIFY(w->select("adviceObjects", "shop/aescbc"));
         QTest::keyClick(w->part("adviceObjects"), Qt::Key_Return);
         ETCDSCOPE_SOON(keys().lastOpened() == "/registry/secrets/shop/aescbc");
@@ -177,7 +173,7 @@ private slots:
         keys().preferences().chooseEncryptionFile({});
         QVERIFY(!w->view->session().jobs().isRunning(Job::Type::ObjectCheck));
         w->view->reveal(w->view->workspace("cluster"));
-        QVERIFY(tells("objectCheckTitle", "Not all objects could be checked"));
+        QVERIFY(w->says("objectCheckTitle", "Not all objects could be checked"));
     }
 
     void aStoppedOrFailedCheckDoesNotSayThatAllIsWell()
@@ -188,7 +184,7 @@ private slots:
         QVERIFY(w->says("objectCheckTitle", "Check stopped") && w->says("objectCheckGaps", "not checked"));
 
         m_server.kill();
-        const bool hasFailed = w->click("objectCheckRun") && tells("objectCheckTitle", "Check failed");
+        const bool hasFailed = w->click("objectCheckRun") && w->says("objectCheckTitle", "Check failed");
         QVERIFY(m_server.restart() && hasFailed && w->says("objectCheckNothing", "may have problems"));
     }
 
@@ -204,10 +200,10 @@ private slots:
             QVERIFY(awaited(keys().store().commit(many)));
         }
         ETCDSCOPE_SOON(keys().index().keyCount() > ObjectCheckPage::manyKeys);
-        QVERIFY(w->trigger("objects.check") && tells("objectCheckNothing", "It reads 50,0"));
+        QVERIFY(w->trigger("objects.check") && w->says("objectCheckNothing", "It reads 50,0"));
         QVERIFY(!w->view->session().jobs().isRunning(Job::Type::ObjectCheck));
         QTest::keyClick(w->window.focusWidget(), Qt::Key_Space);
-        QVERIFY(tells("objectCheckTitle", "No problems found"));
+        QVERIFY(w->says("objectCheckTitle", "No problems found"));
     }
 
     void aSnapshotIsCheckedToo()
@@ -221,11 +217,11 @@ private slots:
         w->view = w->window.addSession(std::make_unique<Session>(SessionSettings(), opening.services()));
         ETCDSCOPE_SOON(w->view->workspace("cluster"));
         w->view->reveal(w->view->workspace("cluster"));
-        QVERIFY(tells("objectCheckOffer", "Kubernetes objects"));
-        QVERIFY(w->click("objectCheckOfferLink") && tells("objectCheckTitle", "7 problem"));
+        QVERIFY(w->says("objectCheckOffer", "Kubernetes objects"));
+        QVERIFY(w->click("objectCheckOfferLink") && w->says("objectCheckTitle", "7 problem"));
         QVERIFY(w->select("objectFindings", "legacy/held") && w->says("adviceCause", "when it was taken") &&
                 w->says("adviceNextStep", "A snapshot cannot be changed."));
-        QVERIFY(w->click("snapshotBackButton") && w->part("snapshotMembers"));
+        QVERIFY(w->click("snapshotBackButton") && w->has("snapshotMembers"));
     }
 
     void aRecentDeletionHasItsFinalizersButNoCommand()

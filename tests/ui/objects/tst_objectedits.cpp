@@ -27,7 +27,7 @@ class TestObjectEdits : public QObject, ObjectPageFixture
     {
         const StagedChanges staged = keys().stage().changes();
         for (const char *action : {"keys.save", "keys.stage"}) {
-            if (!w->trigger(action) || !w->says("keyRefusal", cause) || w->part("saveSheet"))
+            if (!(w->trigger(action) && w->says("keyRefusal", cause) && !w->has("saveSheet")))
                 return false;
         }
         return keys().drafts().size() == 1 && keys().stage().changes() == staged &&
@@ -56,8 +56,8 @@ private slots:
         QVERIFY(w->click("noteUnlock") && !reader()->isReadOnly());
         QCOMPARE(textOf("valueReader"), yaml);
 
-        QVERIFY(retype("1Gi", "2GB") && tells("valueProblem", "“2GB” is not a quantity") &&
-                tells("valueProblemPlace", "line "));
+        QVERIFY(retype("1Gi", "2GB") && w->says("valueProblem", "“2GB” is not a quantity") &&
+                w->says("valueProblemPlace", "line "));
         QVERIFY(!w->part("saveButton")->isEnabled() && !w->part("stageButton")->isEnabled());
         picture("quantity");
 
@@ -67,8 +67,8 @@ private slots:
         QTest::keyClick(reader(), Qt::Key_S, Qt::ControlModifier);
         ETCDSCOPE_SOON(reader()->textCursor().blockNumber() > 0);
 
-        QVERIFY(retype("2GB", "2Gi") && tells("keyNote", "Not saved") && !w->says("keyNote", "changed"));
-        QVERIFY(w->trigger("keys.save") && tells("saveApiServer", "bypasses"));
+        QVERIFY(retype("2GB", "2Gi") && w->says("keyNote", "Not saved") && !w->says("keyNote", "changed"));
+        QVERIFY(w->trigger("keys.save") && w->says("saveApiServer", "bypasses"));
         ETCDSCOPE_SOON(w->part("saveCancel")->hasFocus());
         picture("save");
         QVERIFY(w->click("saveConfirm") && isSaved());
@@ -86,14 +86,14 @@ private slots:
         QTest::keyClicks(hex, u"42"_s);
         QVERIFY(isRefused("spec.volumes[1].emptyDir.sizeLimit: “1GB” is not a quantity"));
         picture("refused");
-        QVERIFY(w->trigger("keys.revert") && !w->part("keyRefusal"));
+        QVERIFY(w->trigger("keys.revert") && !w->has("keyRefusal"));
 
         // As an import or a copy writes it.
         keys().writer().start(
             Write::save(entry(podKey), QByteArray(pod).replace(pod.indexOf("1Gi"), 3, "1GB")));
-        QVERIFY(tells("writeQuestion", "“1GB” is not a quantity") && w->click("writeConfirm"));
-        QVERIFY(tells("objectDefect", "emptyDir.sizeLimit") && w->click("valueAsDecoded"));
-        QVERIFY(retype("1GB", "1Gi") && w->trigger("keys.save") && tells("saveApiServer", "repairs"));
+        QVERIFY(w->says("writeQuestion", "“1GB” is not a quantity") && w->click("writeConfirm"));
+        QVERIFY(w->says("objectDefect", "emptyDir.sizeLimit") && w->click("valueAsDecoded"));
+        QVERIFY(retype("1GB", "1Gi") && w->trigger("keys.save") && w->says("saveApiServer", "repairs"));
         QVERIFY(w->click("saveConfirm") && isSaved());
         QCOMPARE(entry(podKey).value, pod);
         ETCDSCOPE_SOON(!w->part("objectDefect"));
@@ -120,7 +120,7 @@ private slots:
         putOnStage(keys(), {Write::save(entry(widgetKey), brokenWidget)});
         store(widgetKey, QByteArray(widget).replace(":3}", ":4}"));
         QVERIFY(w->trigger("view.changes") && w->click("reviewKeepMine") &&
-                tells("changesMessage", "kind is missing"));
+                w->says("changesMessage", "kind is missing"));
         QCOMPARE(keys().stage().counts().conflicts, 1);
     }
 
@@ -161,12 +161,12 @@ private slots:
         w->view->session().setReadOnly(false);
         QVERIFY(goTo(widgetKey) && w->click("noteUnlock") && retype("size: 3", "size: 4") &&
                 w->trigger("keys.stage") && w->trigger("view.changes") && w->trigger("changes.apply") &&
-                tells("applyDanger", "bypasses the Kubernetes API server"));
+                w->says("applyDanger", "bypasses the Kubernetes API server"));
         picture("apply");
-        QVERIFY(w->confirm("apply", w->part("applyTyped")) && tells("changesMessage", "Applied"));
+        QVERIFY(w->confirm("apply", w->part("applyTyped")) && w->says("changesMessage", "Applied"));
 
         QVERIFY(goTo(widgetKey) && retype("name: a", "name: b") && w->trigger("keys.save") &&
-                w->click("saveConfirm") && tells("writeQuestion", "The name inside the object differs") &&
+                w->click("saveConfirm") && w->says("writeQuestion", "The name inside the object differs") &&
                 w->click("writeCancel"));
         QCOMPARE(entry(widgetKey).value, QByteArray(widget).replace(":3}", ":4}"));
     }

@@ -60,7 +60,7 @@ private slots:
         QCOMPARE(KeyTreeDelegate::cellText(current().siblingAtColumn(KeyTreeModel::ValueColumn)).toUtf8(),
                  "Secret · encrypted with key2 (aesgcm)");
         QVERIFY(goTo("/registry/secrets/shop/"));
-        ETCDSCOPE_SOON(w->row("tableRows", "db").contains("Secret"));
+        ETCDSCOPE_SOON(w->lists("tableRows", "db", "Secret"));
         picture("names-table");
     }
 
@@ -68,7 +68,7 @@ private slots:
     {
         open();
         QVERIFY(search("@kind = secret and @namespace = shop"));
-        ETCDSCOPE_SOON(w->row("queryResults", "db").contains("|Secret|shop|"));
+        ETCDSCOPE_SOON(w->lists("queryResults", "db", "|Secret|shop|"));
         QVERIFY(!anyLabelSays("skipped"));
         picture("names-query");
         QVERIFY(search("@kind = pods"));
@@ -87,8 +87,8 @@ private slots:
         ctl("del " + secretKey);
         QVERIFY(
             w->select("eventTable", "|Secret shop/db|deleted|was Secret · encrypted with key2 (aesgcm)|"));
-        QVERIFY(!w->row("eventTable", "|Pod lab/web · /tenant-a/|created|").isEmpty());
-        QVERIFY(!w->row("eventTable", "|/app/jobs/mail/7|created|").isEmpty());
+        QVERIFY(w->lists("eventTable", "|Pod lab/web · /tenant-a/|created|"));
+        QVERIFY(w->lists("eventTable", "|/app/jobs/mail/7|created|"));
         ETCDSCOPE_SOON(anyLabelSays("Secret shop/db · /registry/secrets/shop/db"));
         picture("names-watch");
         QVERIFY(w->type("eventFilter", "@kind = Secret"));

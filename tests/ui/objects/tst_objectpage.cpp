@@ -52,7 +52,7 @@ class TestObjectPage : public QObject, ObjectPageFixture
     [[nodiscard]] QByteArray copiedManifest(const QByteArray &note) const
     {
         QGuiApplication::clipboard()->clear();
-        return w->trigger("keys.copyManifest") && tells("status.note", note)
+        return w->trigger("keys.copyManifest") && w->says("status.note", note)
                    ? QGuiApplication::clipboard()->text().toUtf8()
                    : "no such note"_ba;
     }
@@ -118,11 +118,11 @@ private slots:
         store("/registry/gizmos/shop/a", testing::protobufObject("Gizmo", "shop", "a"));
         open();
         QVERIFY(goTo("/registry/configmaps/shop/a") &&
-                tells("valueObjectNote", "newer than Kubernetes "_ba + newestKubernetes()) &&
-                tells("valueObjectNote", "by number: 15"));
-        QVERIFY(goTo("/registry/gizmos/shop/a") && tells("valueObjectNote", "This kind is unknown"));
+                w->says("valueObjectNote", "newer than Kubernetes "_ba + newestKubernetes()) &&
+                w->says("valueObjectNote", "by number: 15"));
+        QVERIFY(goTo("/registry/gizmos/shop/a") && w->says("valueObjectNote", "This kind is unknown"));
         QCOMPARE(copiedManifest("unknown kind"), "");
-        QVERIFY(goTo("/registry/configmaps/shop/b") && shows("name: b") && !w->part("valueObjectNote"));
+        QVERIFY(goTo("/registry/configmaps/shop/b") && shows("name: b") && !w->has("valueObjectNote"));
     }
 
     void anEncryptedObjectFollowsTheKeys()
@@ -134,21 +134,21 @@ private slots:
         store(secretKey + "-kms", "k8s:enc:kms:v2:vault:\xff\x01");
         open();
         QVERIFY(goTo(secretKey) &&
-                tells("valueNote", "Secret shop/db: This object is encrypted with key2 (aesgcm)") &&
-                w->part("noteChooseEncryption"));
+                w->says("valueNote", "Secret shop/db: This object is encrypted with key2 (aesgcm)") &&
+                w->has("noteChooseEncryption"));
         picture("encrypted");
         QCOMPARE(copiedManifest("Nothing was copied. Secret shop/db: This object is encrypted"), "");
 
         keys().preferences().setEncryptionKeys(testing::encryptionKeys());
         const QByteArray password = "password: " + "hunter22"_ba.toBase64();
         QVERIFY(showSecret("password: ") && shows(password) &&
-                tells("valueObjectNote", "Decrypted with key2 (aesgcm)"));
+                w->says("valueObjectNote", "Decrypted with key2 (aesgcm)"));
         picture("decrypted");
         QVERIFY(copiedManifest("with the values of Secrets").contains(password));
-        QVERIFY(goTo(secretKey + "-copy") && tells("valueNote", "copied from another"));
-        QVERIFY(goTo(secretKey + "-old") && tells("valueNote", "has no such key"));
-        QVERIFY(goTo(secretKey + "-kms") && tells("valueNote", "KMS plugin “vault”") &&
-                !w->part("noteChooseEncryption"));
+        QVERIFY(goTo(secretKey + "-copy") && w->says("valueNote", "copied from another"));
+        QVERIFY(goTo(secretKey + "-old") && w->says("valueNote", "has no such key"));
+        QVERIFY(goTo(secretKey + "-kms") && w->says("valueNote", "KMS plugin “vault”") &&
+                !w->has("noteChooseEncryption"));
 
         QVERIFY(goTo(secretKey) && showSecret("password: ") && shows(password));
         keys().preferences().setEncryptionKeys({});
@@ -185,17 +185,17 @@ private slots:
         store("/registry/pods/elsewhere/copy", realObject("Pod"));
         store(replicaSet, realObject("ReplicaSet"));
         open();
-        QVERIFY(goTo(podKey) && tells("objectOwnerLink", "Owned by ReplicaSet web-c4d6898d8"));
+        QVERIFY(goTo(podKey) && w->says("objectOwnerLink", "Owned by ReplicaSet web-c4d6898d8"));
         picture("pod");
         QVERIFY(w->click("objectOwnerLink") && shows("\nkind: ReplicaSet") &&
-                tells("objectOwner", "Owned by Deployment web (missing)"));
+                w->says("objectOwner", "Owned by Deployment web (missing)"));
         store("/registry/deployments/shop/web", realObject("Deployment").replace("c012ed3e", "00000000"));
-        QVERIFY(tells("objectOwner", "another object has its name") && !w->part("objectOwnerLink"));
+        QVERIFY(w->says("objectOwner", "another object has its name") && !w->has("objectOwnerLink"));
         store("/registry/deployments/shop/web", realObject("Deployment"));
-        QVERIFY(tells("objectOwnerLink", "Owned by Deployment web"));
+        QVERIFY(w->says("objectOwnerLink", "Owned by Deployment web"));
 
         QVERIFY(w->click("objectOwned") && w->select("queryResults", "web-c4d6898d8-cch2c"));
-        QVERIFY(w->row("queryResults", "edge").isEmpty() && w->row("queryResults", "elsewhere").isEmpty());
+        QVERIFY(!w->lists("queryResults", "edge") && !w->lists("queryResults", "elsewhere"));
         picture("owned");
     }
 
@@ -208,7 +208,7 @@ private slots:
                            ownedBy({"example.com/v1 Cactus big u2", "example.com/v1 Cactus small u4",
                                     "metrics.example/v1 Sample s u5"})));
         open();
-        QVERIFY(goTo(widgetKey) && tells("objectOwner", "1 missing owner"));
+        QVERIFY(goTo(widgetKey) && w->says("objectOwner", "1 missing owner"));
         ETCDSCOPE_SOON(w->says("objectOwnerLink", "Owned by 3"));
         QVERIFY(w->click("objectOwnerLink"));
         QStringList entries;

@@ -112,7 +112,7 @@ private slots:
         QVERIFY(shows("replaceSummary", "4 match") && w->click("replaceShowSkipped"));
         for (const char *row : {"/cbor, binary format (CBOR)", "/raw, binary", "/enc, encrypted",
                                 "/secret, masked", "/escaped, match contains", "cannot store"})
-            QVERIFY2(!w->row("replaceSkipped", row).isEmpty(), row);
+            QVERIFY2(w->lists("replaceSkipped", row), row);
         w->part<QLineEdit>("replaceWith")->setText(u"né"_s);
         QVERIFY(stage() && apply());
         QVERIFY(python(replaceSamples +
@@ -142,7 +142,7 @@ private slots:
 
         QVERIFY(goTo("/e/"));
         QVERIFY(preview("/api/orders", "/v2/sales", "2 match"));
-        QVERIFY(!w->row("replaceMatches", "\"/api/orders/*\"} becomes {\"uri\":\"/v2/sales/*").isEmpty());
+        QVERIFY(w->lists("replaceMatches", "\"/api/orders/*\"} becomes {\"uri\":\"/v2/sales/*"));
         QVERIFY(stage() && apply());
         QCOMPARE(entry("/e/route1").value, "{\"uri\":\"\\/v2\\/sales\\/*\"}");
         QCOMPARE(entry("/e/route2").value, "{\"uri\":\"/v2/sales/v2\"}");

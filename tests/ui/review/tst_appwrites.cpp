@@ -61,9 +61,9 @@ private slots:
         QVERIFY(lists("valueProblems",
                       "Service “shop-sv” does not exist. Did you mean “shop-svc”? Traefik answers 404"));
         QVERIFY(w->trigger("keys.save") && lists("saveProblems", "Service “shop-sv” does not exist"));
-        QVERIFY(tells("saveConfirm", "Save Anyway") && w->click("saveCancel"));
+        QVERIFY(w->says("saveConfirm", "Save Anyway") && w->click("saveCancel"));
 
-        QVERIFY(goTo(m_leader) && tells("appTarget0", "pg1") && w->type("valueText", "pg9"));
+        QVERIFY(goTo(m_leader) && w->says("appTarget0", "pg1") && w->type("valueText", "pg9"));
         QVERIFY(lists("valueProblems", "Member “pg9” does not exist"));
         QVERIFY(problems("valueProblems").startsWith(m_failover));
         QVERIFY(w->trigger("keys.save") && lists("saveProblems", "Member “pg9” does not exist"));
@@ -83,7 +83,7 @@ private slots:
         QVERIFY(w->trigger("keys.new") && w->type("newKeyName", "/skydns/test/shop/db/replica") &&
                 w->type("newKeyValueText", "{\"host\":\"192.0.2.21\"}"));
         QVERIFY(lists("newKeyValueProblems", "/skydns/test/shop/db: Keys below this record hide it."));
-        QVERIFY(tells("newKeyCreate", "Create Anyway"));
+        QVERIFY(w->says("newKeyCreate", "Create Anyway"));
     }
 
     void theStageIsJudgedAsAWhole()
@@ -102,7 +102,7 @@ private slots:
         const QByteArray url = m_services + "blog/loadBalancer/servers/0/url";
         putOnStage(keys(), {Write::create(url, "http://blog.test")});
         QCOMPARE(stageProblems(m_routers), 0);
-        QVERIFY(w->trigger("changes.apply") && tells("changesMessage", "Applied"));
+        QVERIFY(w->trigger("changes.apply") && w->says("changesMessage", "Applied"));
 
         // The router begins to use the service only after the review has found nothing.
         ctl("put " + m_routers + "blog/service shop-svc");
@@ -113,7 +113,7 @@ private slots:
         ETCDSCOPE_SOON(keys().feed().position().value >= field("/", "Revision"));
         QVERIFY(w->trigger("changes.apply") &&
                 lists("applyValueProblems", "Service “blog” is used by http/routers/blog/"));
-        QVERIFY(tells("applyConfirm", "Apply Anyway"));
+        QVERIFY(w->says("applyConfirm", "Apply Anyway"));
         ctl("del --prefix " + m_routers + "blog/");
         ctl("del " + url);
     }
@@ -135,15 +135,15 @@ private slots:
     {
         QVERIFY(goTo(m_leader) && w->trigger("keys.delete") && lists("bulkDeleteProblems", "failover"));
         QCOMPARE(problems("bulkDeleteProblems"), "This is the leader key. Deleting it can cause a failover.");
-        QVERIFY(tells("bulkDeleteConfirm", "Delete Anyway") && w->click("bulkDeleteCancel"));
+        QVERIFY(w->says("bulkDeleteConfirm", "Delete Anyway") && w->click("bulkDeleteCancel"));
 
         QVERIFY(goTo("/plain/a") && w->trigger("keys.delete"));
-        QVERIFY(w->part("bulkDeleteConfirm")->isEnabled() && !w->part("bulkDeleteProblems") &&
+        QVERIFY(w->part("bulkDeleteConfirm")->isEnabled() && !w->has("bulkDeleteProblems") &&
                 w->click("bulkDeleteCancel"));
 
         QVERIFY(select("traefik/http/middlewares/staff/") && w->trigger("keys.delete"));
         QVERIFY(lists("bulkDeleteProblems", "Middleware “staff” is used by http/routers/admin/"));
-        QVERIFY(tells("bulkDeleteConfirm", "Delete Anyway") && w->click("bulkDeleteCancel"));
+        QVERIFY(w->says("bulkDeleteConfirm", "Delete Anyway") && w->click("bulkDeleteCancel"));
 
         SelectedKeys traefik;
         traefik.parts = {BulkPart::directory("traefik/", '/')};
@@ -157,13 +157,13 @@ private slots:
         QVERIFY(select(m_services + "shop-svc/") && w->trigger("keys.rename") &&
                 w->type("renameName", m_services + "store/"));
         QVERIFY(lists("renameAppProblems", "Service “shop-svc” is used by http/routers/shop/"));
-        QVERIFY(tells("renameConfirm", "Rename Anyway"));
+        QVERIFY(w->says("renameConfirm", "Rename Anyway"));
         QTest::keyClick(w->part("renameName"), Qt::Key_Escape);
 
         QVERIFY(select(m_routers + "shop/") && w->trigger("keys.duplicate") &&
                 w->type("renameName", m_routers + "twin/"));
         ETCDSCOPE_SOON(w->part("renameConfirm")->isEnabled());
-        QVERIFY(!w->part("renameAppProblems"));
+        QVERIFY(!w->has("renameAppProblems"));
         QVERIFY(w->type("renameName", "traefik/http/router/twin/") &&
                 lists("renameAppProblems", "Traefik rejects the whole configuration"));
         QTest::keyClick(w->part("renameName"), Qt::Key_Escape);
@@ -238,7 +238,7 @@ private slots:
         qobject_cast<QAbstractButton *>(w->part("timeToLiveRemove"))->click();
         for (LeasePanel *const panel : w->view->findChildren<LeasePanel *>())
             panel->setEntry("/another", std::nullopt); // before the event loop can finish the check
-        QVERIFY(tells("writeQuestion", m_failover) && w->click("writeCancel"));
+        QVERIFY(w->says("writeQuestion", m_failover) && w->click("writeCancel"));
         QCOMPARE(field(m_leader, "Lease"), lease);
         QVERIFY(goTo("/apisix/upstreams/1"));
     }
@@ -247,7 +247,7 @@ private slots:
     {
         const qint64 lease = field(m_leader, "Lease");
         QVERIFY(goTo(m_leader) && w->trigger("keys.setTimeToLive") && w->click("timeToLiveRemove"));
-        QVERIFY(tells("writeQuestion", m_failover));
+        QVERIFY(w->says("writeQuestion", m_failover));
         QCOMPARE(field(m_leader, "Lease"), lease);
 
         WriteTarget target(w->view->session());
@@ -261,17 +261,17 @@ private slots:
 
     void linksLeadToUsersAndTargets()
     {
-        QVERIFY(goTo("/apisix/upstreams/1") && tells("appLinks", "Used by") && tells("appUser1", "2"));
+        QVERIFY(goTo("/apisix/upstreams/1") && w->says("appLinks", "Used by") && w->says("appUser1", "2"));
         QTest::keyClick(w->part("appUser1"), Qt::Key_Space);
         ETCDSCOPE_SOON(view().current().key() == "/apisix/routes/2");
-        QVERIFY(tells("appTarget0", "1") && !w->part("appUser0") && w->click("appTarget0"));
+        QVERIFY(w->says("appTarget0", "1") && !w->has("appUser0") && w->click("appTarget0"));
         ETCDSCOPE_SOON(view().current().key() == "/apisix/upstreams/1");
 
-        QVERIFY(goTo(m_routers + "shop/service") && tells("appTarget0", "shop-svc") &&
+        QVERIFY(goTo(m_routers + "shop/service") && w->says("appTarget0", "shop-svc") &&
                 w->click("appTarget0"));
         ETCDSCOPE_SOON(w->part("folderPage"));
-        QVERIFY(tells("appUser0", "shop"));
-        QVERIFY(goTo("/plain/a") && !w->part("appLinks"));
+        QVERIFY(w->says("appUser0", "shop"));
+        QVERIFY(goTo("/plain/a") && !w->has("appLinks"));
     }
 
     void completionsAreChosenByKeyboard()
@@ -337,7 +337,7 @@ private slots:
         ETCDSCOPE_SOON(Apps::of(keys()).at("traefik/"));
         QVERIFY(edit(m_routers + "shop/service", "other") &&
                 lists("valueProblems", "Not checked: Service “other”"));
-        QVERIFY(tells("appLinks", "Used by") && tells("appUnchecked", "not checked"));
+        QVERIFY(w->says("appLinks", "Used by") && w->says("appUnchecked", "not checked"));
         QVERIFY(w->trigger("keys.save") && lists("saveProblems", "Not checked: Service “other”"));
         QVERIFY(!problems("saveProblems").contains("does not exist") && !w->says("saveConfirm", "Anyway"));
     }

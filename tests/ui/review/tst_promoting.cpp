@@ -64,23 +64,23 @@ private slots:
         QVERIFY(compare("source", "destination") && w->compares("1 2 1 0"));
         QVERIFY(w->type("ignoreKeys", "*/leader") && w->type("ignoreFields", "replicas") &&
                 w->click("ignoreSecrets") && w->type("ignoreWords", "stg"));
-        QVERIFY(tells("differencesStatus", "“stg” is not valid") && !w->part("differencesStage"));
+        QVERIFY(w->says("differencesStatus", "“stg” is not valid") && !w->has("differencesStage"));
         QVERIFY(w->type("ignoreWords", "stg=prod") && w->compares("1 1 0 1") &&
                 w->says("ignoreRules", "(4)"));
-        QVERIFY(tells("differencesIgnored",
-                      "1 key(s) by pattern, fields in 1 key(s), secrets in 1 key(s), words in 1"));
-        QVERIFY(!w->part("differencesUnmatched"));
+        QVERIFY(w->says("differencesIgnored",
+                        "1 key(s) by pattern, fields in 1 key(s), secrets in 1 key(s), words in 1"));
+        QVERIFY(!w->has("differencesUnmatched"));
         QVERIFY(w->type("ignoreFields", "replica") &&
-                tells("differencesUnmatched", "matched nothing in the keys that differ: replica."));
-        QVERIFY(w->type("ignoreFields", "replicas") && tells("differencesIgnored", "fields in 1 key(s)"));
-        QVERIFY(!w->part("differencesUnmatched"));
+                w->says("differencesUnmatched", "matched nothing in the keys that differ: replica."));
+        QVERIFY(w->type("ignoreFields", "replicas") && w->says("differencesIgnored", "fields in 1 key(s)"));
+        QVERIFY(!w->has("differencesUnmatched"));
 
         QVERIFY(w->click("differencesStart") && w->select("differencesRows", "prod/web|timeout: 10 → 30|"));
         ETCDSCOPE_SOON(textOf("reviewRows").contains("timeout"));
         QVERIFY(textOf("reviewRows").contains("db.prod") && !textOf("reviewRows").contains("db.stg"));
         QVERIFY(!w->part("differencesSideBySide")->isEnabled());
         QCOMPARE(listed(), "/prod/token [x]/prod/web");
-        QVERIFY(w->click("differencesStage") && tells("differencesMessage", "1 marked key(s) still need"));
+        QVERIFY(w->click("differencesStage") && w->says("differencesMessage", "1 marked key(s) still need"));
         QVERIFY(w->click("differencesShowChanges") && apply());
         QCOMPARE(contentsOf(*other),
                  (Contents{{"/prod/web", QByteArray(target).replace("10", "30")}, {"/leader", "b"}}));
@@ -88,8 +88,8 @@ private slots:
         // The rules belong to the pair in either order, and each word stays with its connection.
         ctl("del /stg/token");
         QVERIFY(compare("destination", "destination") && words().isEmpty());
-        QVERIFY(compare("destination", "source") && tells("differencesEmpty", "No differences") &&
-                tells("differencesEmpty", "Ignored: 1 key(s) by pattern"));
+        QVERIFY(compare("destination", "source") && w->says("differencesEmpty", "No differences") &&
+                w->says("differencesEmpty", "Ignored: 1 key(s) by pattern"));
         QCOMPARE(words(), "prod=stg");
         QVERIFY(w->click("ignoreOn") && w->compares("1 1 1 0"));
         ETCDSCOPE_SOON(bytesOf("preferences.ini").contains("prod=stg"));
@@ -105,10 +105,10 @@ private slots:
         openOther();
         QVERIFY(compare("source", "source") && w->type("leftPrefix", "/stg/") &&
                 w->type("rightPrefix", "/stg/") && w->click("differencesStart"));
-        QVERIFY(tells("differencesEmpty", "Choose another target"));
+        QVERIFY(w->says("differencesEmpty", "Choose another target"));
         ctl("put /other 1");
         QVERIFY(w->type("leftRevision", "2") && w->click("differencesStart"));
-        QVERIFY(tells("differencesEmpty", "same names and values"));
+        QVERIFY(w->says("differencesEmpty", "same names and values"));
     }
 
     void aNewServiceWithASecretTakesTwelveSteps()
@@ -129,9 +129,9 @@ private slots:
         QVERIFY(step(w->click("ignoreRules")) && step(w->type("ignoreWords", "stg=prod")) &&
                 step(w->click("ignoreSecrets")));
         ETCDSCOPE_SOON(listed() == "[x]giftcards/api_url giftcards/db.json [x]giftcards/port");
-        QVERIFY(!w->row("differencesRows", "db.json|Needs a value (password)").isEmpty());
+        QVERIFY(w->lists("differencesRows", "db.json|Needs a value (password)"));
         QVERIFY(w->says("differencesStage", "Stage 2 in destination") && step(w->click("differencesStage")) &&
-                tells("differencesMessage", "Staged 2"));
+                w->says("differencesMessage", "Staged 2"));
         const QRect cell = table().visualRect(table().model()->index(1, 1));
         QTest::mouseClick(table().viewport(), Qt::LeftButton, {}, {cell.right() - 20, cell.center().y()});
         QVERIFY(step(production->isVisible()));
@@ -190,7 +190,7 @@ private slots:
         QVERIFY(rowSays("/db|") && w->click("differencesEditForTarget") && inTarget());
         ETCDSCOPE_SOON(textOf("valueText").contains("password"));
         QVERIFY(rowSays("/db|Needs a value (password) · edited in destination|"));
-        QVERIFY(!w->part("differencesMessage"));
+        QVERIFY(!w->has("differencesMessage"));
 
         // Another field is changed, and the secret stays empty.
         QVERIFY(inTarget() && w->type("valueText", R"({"user":"b","password":""})") &&
@@ -231,7 +231,7 @@ private slots:
         QVERIFY(compare("source", "destination") && w->click("ignoreSecrets") &&
                 w->select("differencesRows", "Needs a value"));
         for (const auto &[key, value] : contentsOf(*server))
-            QVERIFY2(!w->row("differencesRows", key + "|Needs a value").isEmpty(), key.constData());
+            QVERIFY2(w->lists("differencesRows", key + "|Needs a value"), key.constData());
     }
 
     void changesSinceTheComparisonAreNamed()
@@ -244,15 +244,15 @@ private slots:
                 w->click("differencesStart") && w->compares("0 1 0 0"));
         putAll(*other, {{"/elsewhere", "1"}});
         ETCDSCOPE_SOON(keys().index().find("/elsewhere").has_value());
-        QVERIFY(!w->part("differencesOutdated"));
+        QVERIFY(!w->has("differencesOutdated"));
         putAll(*other, {{"/a/k", "2"}});
-        QVERIFY(tells("differencesOutdated", "changed in destination"));
+        QVERIFY(w->says("differencesOutdated", "changed in destination"));
         QVERIFY(w->click("differencesOutdatedLink") && w->compares("1 0 0 0") &&
-                !w->part("differencesOutdated"));
+                !w->has("differencesOutdated"));
         ctl("del /a/k");
-        QVERIFY(tells("differencesOutdated", "changed in source"));
+        QVERIFY(w->says("differencesOutdated", "changed in source"));
         putAll(*other, {{"/a/k", "3"}});
-        QVERIFY(tells("differencesOutdated", "on both sides"));
+        QVERIFY(w->says("differencesOutdated", "on both sides"));
     }
 
     /// 1366x768 at 150 %, without a task bar and the window's frame.
@@ -338,8 +338,8 @@ private slots:
         };
         QVERIFY(w->trigger("view.transfer") && w->click("transferDifferences") &&
                 comparePrefixes("/a/", "/b/"));
-        QVERIFY(tells("ignoreDirection", "belongs to source /a/: “stg” or “prod”?") &&
-                tells("differencesStatus", "Answer the question") && !w->part("differencesStage"));
+        QVERIFY(w->says("ignoreDirection", "belongs to source /a/: “stg” or “prod”?") &&
+                w->says("differencesStatus", "Answer the question") && !w->has("differencesStage"));
         QVERIFY(!QApplication::activeModalWidget() && w->says("ignoreRules", "(6)"));
         QCOMPARE(w->part<QLineEdit>("ignoreKeys")->text(), u"*/leader, cache/*"_s);
         QCOMPARE(w->part<QLineEdit>("ignoreFields")->text(), u"replicas, db.host"_s);
@@ -355,10 +355,10 @@ private slots:
         keys().preferences().keepIn(path("preferences.ini"), false);
         QVERIFY(w->trigger("view.transfer") && w->click("transferDifferences") &&
                 comparePrefixes("/b/", "/a/"));
-        QVERIFY(w->compares("0 0 0 1") && !w->part("ignoreDirection"));
+        QVERIFY(w->compares("0 0 0 1") && !w->has("ignoreDirection"));
         QCOMPARE(words(), "stg=prod");
         // Within one connection, the words belong to the prefixes.
-        QVERIFY(comparePrefixes("/c/", "/d/") && w->part("ignoreDirection"));
+        QVERIFY(comparePrefixes("/c/", "/d/") && w->has("ignoreDirection"));
     }
 
     /// Release 1.3.0 saved `stg=prod` while it compared /a/ with /b/.
@@ -372,7 +372,7 @@ private slots:
         QVERIFY(w->trigger("view.transfer") && w->click("transferDifferences"));
         QVERIFY(w->type("leftPrefix", "/b/") && w->type("rightPrefix", "/a/") &&
                 w->click("differencesStart"));
-        QVERIFY(w->compares("0 0 0 1") && !w->part("ignoreDirection") && w->says("ignoreRules", "(6)"));
+        QVERIFY(w->compares("0 0 0 1") && !w->has("ignoreDirection") && w->says("ignoreRules", "(6)"));
         QCOMPARE(words(), "prod=stg");
     }
 

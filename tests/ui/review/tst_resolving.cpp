@@ -61,16 +61,16 @@ private slots:
         const auto *const result = w->part<ResultEditor>("resolveResult");
         QCOMPARE(result->textCursor().blockNumber(), 218);
         QVERIFY(result->viewport()->rect().contains(result->cursorRect()));
-        QVERIFY(!w->part("keyTree") && textOf("resolveTheirRows").contains("+ line theirs"));
+        QVERIFY(!w->has("keyTree") && textOf("resolveTheirRows").contains("+ line theirs"));
         QVERIFY(!w->part("resolveSave")->isEnabled() && !w->part("resolveStage")->isEnabled());
         for (const QString &id : {u"keys.save"_s, u"keys.stage"_s})
             QVERIFY(!w->view->findChild<QAction *>(id)->isEnabled());
         press(Qt::Key_S, Qt::ControlModifier);
         QVERIFY(w->says("resolveMessage", "Resolve all"));
         press(Qt::Key_Right, Qt::AltModifier);
-        QVERIFY(w->says("resolveStatus", "No unresolved") && !w->part("resolveMessage"));
+        QVERIFY(w->says("resolveStatus", "No unresolved") && !w->has("resolveMessage"));
         saveAs("my " + theirs);
-        QVERIFY(w->part("keyTree"));
+        QVERIFY(w->has("keyTree"));
     }
 
     void typedTextSurvivesLeavingAndAnotherWrite()
@@ -103,7 +103,7 @@ private slots:
         QCOMPARE(textOf("valueText"), "a2\n-\nb1\n");
         QVERIFY(w->click("resolveButton") && w->says("resolveStatus", "1 unresolved"));
         typeText(u"x"_s);
-        QVERIFY(w->click("resolveBack") && !w->part("resolveButton"));
+        QVERIFY(w->click("resolveBack") && !w->has("resolveButton"));
         QCOMPARE(textOf("valueText"), "a2\n-\nxb\n");
         QVERIFY(w->trigger("keys.save") && w->confirm("save"));
         ETCDSCOPE_SOON(stored() == "a2\n-\nxb\n");
@@ -151,7 +151,7 @@ private slots:
     void aBinaryValueIsTakenWhole()
     {
         resolve("\xff\1", "\xff\2", "\xff\3");
-        QVERIFY(!w->part("resolveBoth") && w->click("resolveMine"));
+        QVERIFY(!w->has("resolveBoth") && w->click("resolveMine"));
         saveAs("\xff\2");
     }
 

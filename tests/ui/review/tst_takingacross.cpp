@@ -32,12 +32,13 @@ private slots:
         ctl("put /b [4,7,5,8,6] --ignore-lease");
         open();
         QVERIFY(goTo("/a") && w->trigger("keys.compare") && w->type("compareRightKey", "/b") &&
-                tells("comparePosition", "1 of 3"));
-        QVERIFY(!w->part("keyTree"));
-        QVERIFY(w->click("compareToRight") && tells("comparePosition", "1 of 2"));
-        QVERIFY(w->click("compareNext") && w->click("compareToRight") && tells("comparePosition", "1 of 1"));
+                w->says("comparePosition", "1 of 3"));
+        QVERIFY(!w->has("keyTree"));
+        QVERIFY(w->click("compareToRight") && w->says("comparePosition", "1 of 2"));
+        QVERIFY(w->click("compareNext") && w->click("compareToRight") &&
+                w->says("comparePosition", "1 of 1"));
         QCOMPARE(entry("/b").value, "[4,7,5,8,6]");
-        QVERIFY(w->click("compareReview") && w->part("stageList") && apply());
+        QVERIFY(w->click("compareReview") && w->has("stageList") && apply());
         QCOMPARE(all(), "/a [1,7,2,8,3] /b [1,7,5,8,3]");
         QCOMPARE(field("/b", "Lease"), lease);
     }
@@ -51,7 +52,7 @@ private slots:
         QVERIFY(!w->part("compareToLeft")->isEnabled() && w->click("compareClose") && goTo("/a") &&
                 w->trigger("keys.revert"));
         QVERIFY(w->trigger("keys.compare") && w->type("compareRightKey", "/b") &&
-                tells("compareToLeft", "Deletion") && w->click("compareToLeft") && apply());
+                w->says("compareToLeft", "Deletion") && w->click("compareToLeft") && apply());
         QCOMPARE(all(), "");
     }
 
@@ -67,8 +68,8 @@ private slots:
     {
         compareFolders();
         QVERIFY(w->click("differencesSideBySide") && w->click("compareToRight") &&
-                tells("comparePosition", "1 of 1"));
-        QVERIFY(w->click("compareClose") && w->part("differencesRows") && apply());
+                w->says("comparePosition", "1 of 1"));
+        QVERIFY(w->click("compareClose") && w->has("differencesRows") && apply());
         QVERIFY(contentsOf(*other) == (Contents{{"/a/both", "[1,0,2]"}, {"/a/old", "1"}}));
     }
 
@@ -81,15 +82,14 @@ private slots:
         ETCDSCOPE_SOON(textOf("historyRows").contains("- old\n+ new"));
         QVERIFY(w->choose("historyOther", "Compare with version 2"));
         ETCDSCOPE_SOON(textOf("historyRows").contains("- old\n+ new"));
-        QVERIFY(w->click("fullWidth") && !w->part("keyTree") && w->click("historyBack") &&
-                w->part("keyTree"));
+        QVERIFY(w->click("fullWidth") && !w->has("keyTree") && w->click("historyBack") && w->has("keyTree"));
         QVERIFY(edit("/a", "newer") && w->trigger("keys.save") && w->click("fullWidth") &&
-                !w->part("keyTree"));
+                !w->has("keyTree"));
         ETCDSCOPE_SOON(textOf("diffRows").contains("- new\n+ newer"));
-        QVERIFY(w->click("saveStage") && w->part("keyTree") && w->trigger("view.changes"));
+        QVERIFY(w->click("saveStage") && w->has("keyTree") && w->trigger("view.changes"));
         ETCDSCOPE_SOON(textOf("reviewRows").contains("- new\n+ newer"));
-        QVERIFY(w->click("fullWidth") && !w->part("stageList"));
-        QVERIFY(w->trigger("view.keys") && w->trigger("view.changes") && w->part("stageList"));
+        QVERIFY(w->click("fullWidth") && !w->has("stageList"));
+        QVERIFY(w->trigger("view.keys") && w->trigger("view.changes") && w->has("stageList"));
     }
 };
 

@@ -134,7 +134,7 @@ private slots:
         putOnStage(keys(), {Write::save(entry("/undo"), "1 ")});
         QVERIFY(w->trigger("view.changes") && w->trigger("changes.apply"));
         needsClick("apply", "Apply Anyway");
-        QVERIFY(w->confirm("apply") && tells("changesMessage", "Applied"));
+        QVERIFY(w->confirm("apply") && w->says("changesMessage", "Applied"));
         QCOMPARE(entry("/undo").value, "1 ");
 
         putOnStage(keys(), {Write::save(entry("/undo"), "2")});
@@ -148,7 +148,7 @@ private slots:
     {
         const QByteArray broken = allSlips().first().bad();
         QVERIFY(preview("source", "/bad/app/json/", "/copied/") && w->click("copyStart"));
-        QVERIFY(tells("copyingConfirm", "Copy") && !w->says("copyingConfirm", "Anyway") &&
+        QVERIFY(w->says("copyingConfirm", "Copy") && !w->says("copyingConfirm", "Anyway") &&
                 w->click("copyingCancel") && w->click("copyStage"));
         ETCDSCOPE_SOON(keys().stage().find("/copied/a"));
         SavedWork work;
@@ -250,7 +250,7 @@ private:
             QVERIFY2(names("valueProblems", slip), problems("valueProblems").constData());
             QVERIFY(w->trigger("keys.save"));
             QVERIFY2(names("saveProblems", slip), slip.folder.constData());
-            QVERIFY(tells("saveConfirm", "Save Anyway") && w->click("saveCancel"));
+            QVERIFY(w->says("saveConfirm", "Save Anyway") && w->click("saveCancel"));
         }
     }
 
@@ -273,8 +273,7 @@ private:
     {
         for (const Slip &slip : allSlips()) {
             QVERIFY(goTo("/app/" + slip.folder + '/'));
-            ETCDSCOPE_SOON(!w->part("tableProblems") &&
-                           !w->row("tableRows", "b" + slip.extension + '|').isEmpty());
+            ETCDSCOPE_SOON(!w->part("tableProblems") && w->lists("tableRows", "b" + slip.extension + '|'));
             QVERIFY(w->trigger("table.new") && w->type("rowKey0", "new" + slip.extension) &&
                     enter("rowValueText", slip.bad()) && w->confirm("row"));
             QVERIFY2(names("tableProblems", slip, slip.key("new")), slip.folder.constData());
@@ -327,7 +326,7 @@ private:
         tree.setFocus();
         QTest::keyClick(&tree, Qt::Key_C, Qt::ControlModifier);
         addTab(std::make_unique<Session>(settings));
-        QVERIFY(w->trigger("keys.paste") && tells("copyStatus", "conflicting") &&
+        QVERIFY(w->trigger("keys.paste") && w->says("copyStatus", "conflicting") &&
                 w->choose("copyExisting", "Overwrite always"));
         copyAsks();
     }
@@ -336,7 +335,7 @@ private:
     {
         QVERIFY(w->trigger("view.transfer") && w->click("transferDifferences") &&
                 w->type("leftPrefix", "/bad/app/") && w->type("rightPrefix", "/app/") &&
-                w->click("differencesStart") && tells("differencesDifferent", " 13") &&
+                w->click("differencesStart") && w->says("differencesDifferent", " 13") &&
                 w->click("differencesStage"));
         namesAll("stageProblems");
     }
@@ -380,7 +379,7 @@ private:
     void needsClick(const QByteArray &sheet, const QByteArray &label)
     {
         const QByteArray name = sheet + "Confirm";
-        QVERIFY(tells(name.constData(), label));
+        QVERIFY(w->says(name.constData(), label));
         QWidget *const button = w->part(name.constData());
         button->setFocus();
         ETCDSCOPE_SOON(button->hasFocus());
@@ -394,7 +393,7 @@ private:
         QVERIFY(w->trigger("view.changes") && w->trigger("changes.apply"));
         ETCDSCOPE_SOON(w->part("applyConfirm") ||
                        (keys().stage().changes().isEmpty() && !keys().isBeingWritten()));
-        QVERIFY2(!w->part("applyConfirm"), problems("applyValueProblems").constData());
+        QVERIFY2(!w->has("applyConfirm"), problems("applyValueProblems").constData());
         QCOMPARE(entry(key).value, value);
     }
 

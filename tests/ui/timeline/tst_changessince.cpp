@@ -129,7 +129,7 @@ private slots:
         QVERIFY(w->trigger("keys.changesSince"));
         ETCDSCOPE_SOON(w->says("restoreTitle", "1 created · 2 changed · 1 deleted") &&
                        w->says("sinceLeased", "Show 1 key") && textOf("pastRows").contains("- 1\n+ 2"));
-        QVERIFY(w->row("restoreTable", "/app/a").contains("changed|1|2|6 (") && !w->part("sinceUnknown"));
+        QVERIFY(w->lists("restoreTable", "/app/a", "changed|1|2|6 (") && !w->has("sinceUnknown"));
         QVERIFY(w->click("sinceCopy"));
         ETCDSCOPE_SOON(QApplication::clipboard()->text().contains(u"+++ /app/c\n"));
         QVERIFY(w->type("sinceFilter", "/app/") && w->says("restoreTitle", "1 changed"));

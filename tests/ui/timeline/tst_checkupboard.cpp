@@ -34,7 +34,7 @@ private slots:
         QVERIFY(server.start());
         open(settingsAt(server.port()));
         QVERIFY(w->trigger("view.cluster"));
-        QVERIFY(!w->part("clusterNotes"));
+        QVERIFY(!w->has("clusterNotes"));
         const Releases &releases = Releases::builtInCatalog();
         const QVersionNumber version =
             releases.parseKnownVersion(QString::fromUtf8(state().members.at(0).status->version));
@@ -135,10 +135,9 @@ private slots:
                        w->says("findings", "“middle”"));
         QVERIFY(w->says("clusterVerdict", "Degraded"));
         QVERIFY(w->trigger("cluster.showMember"));
-        QVERIFY(w->row("memberFigures", "Certificate expires").contains("leaf"));
-        QVERIFY(w->row("memberFigures", "Root CA")
-                    .contains(QByteArray::number(renewed.expiryDate().date().year())));
-        QVERIFY(w->row("memberFigures", "Unused CA").contains("expired"));
+        QVERIFY(w->lists("memberFigures", "Certificate expires", "leaf"));
+        QVERIFY(w->lists("memberFigures", "Root CA", QByteArray::number(renewed.expiryDate().date().year())));
+        QVERIFY(w->lists("memberFigures", "Unused CA", "expired"));
     }
 
     void theStepNamesWhatTheGuideAsksFor()

@@ -163,7 +163,7 @@ private slots:
         ETCDSCOPE_SOON(w->says("newWatchProblem", "only since"));
         QVERIFY(w->type("watchFrom", time) && w->says("newWatchEffect", "revision 3") &&
                 w->confirm("newWatch"));
-        ETCDSCOPE_SOON(w->row("eventTable", "/a").contains("|4|"));
+        ETCDSCOPE_SOON(w->lists("eventTable", "/a", "|4|"));
         const QModelIndex revision = w->part<QAbstractItemView>("eventTable")->model()->index(0, 1);
         QVERIFY(revision.data(Qt::ToolTipRole).toString().toUtf8().contains(shown(4)));
 

@@ -54,9 +54,9 @@ private slots:
         QCOMPARE(differingKeys(), "/app/<b>x /app/lost /app/port /secret");
         QVERIFY(w->says("memberDiffConclusions", "m3 differs from the majority in 4 key"));
         QVERIFY(w->says("memberDiffState", "Compared 5 key") && w->says("memberDiffState", "at revision 5") &&
-                !w->part("memberDiffGaps"));
+                !w->has("memberDiffGaps"));
         QCOMPARE(w->row("memberDiffKeys", "/app/<b>x").count("Missing"), 2);
-        QVERIFY(w->row("memberDiffKeys", "/app/lost").contains("|m3|1 B, revision 3"));
+        QVERIFY(w->lists("memberDiffKeys", "/app/lost", "|m3|1 B, revision 3"));
         QCOMPARE(namelessWidgets(w->window) + misnamedButtons(w->window), QString());
 
         QVERIFY(w->select("memberDiffKeys", "/app/port"));
@@ -68,7 +68,7 @@ private slots:
         ETCDSCOPE_SOON(shownValues().contains(u"password"));
         QVERIFY(!shownValues().contains(u"aHVudGVy") && !shownValues().contains(u"YnJva2Vu") &&
                 !shownValues().contains(u"hunter"));
-        QVERIFY(w->part("memberDiffValueShowValues"));
+        QVERIFY(w->has("memberDiffValueShowValues"));
 
         QVERIFY(w->click("memberDiffCopy"));
         ETCDSCOPE_SOON(QApplication::clipboard()->text().contains(u"/app/lost\tm3\tmissing\tdiffers\t5"));
@@ -95,7 +95,7 @@ private slots:
         QVERIFY(w->click("memberDiffRun"));
         ETCDSCOPE_SOON(w->says("memberDiffTitle", "at least 4 key"));
         QVERIFY(w->says("memberDiffGaps", "m2 was not read"));
-        QVERIFY(w->row("memberDiffKeys", "/app/port").contains("No majority"));
+        QVERIFY(w->lists("memberDiffKeys", "/app/port", "No majority"));
     }
 
     void aMemberThatLacksWritesGivesAllItsKeys()

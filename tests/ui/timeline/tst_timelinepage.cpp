@@ -57,14 +57,14 @@ private slots:
         QCOMPARE(namelessWidgets(w->window), QString());
         QVERIFY(w->click("timelineSpan") && w->pick("Last 6 hours"));
         const QJsonObject saved = w->view->workspace("cluster")->saveState();
-        QVERIFY(w->click("clusterShowMembers") && w->part("clusterMembers") && !w->part("timelinePage"));
-        QVERIFY(w->part<QAbstractButton>("clusterShowMembers")->isChecked() && !w->part("clusterRecent"));
+        QVERIFY(w->click("clusterShowMembers") && w->has("clusterMembers") && !w->has("timelinePage"));
+        QVERIFY(w->part<QAbstractButton>("clusterShowMembers")->isChecked() && !w->has("clusterRecent"));
 
         open(settingsAt(m_server.port()));
         const QWidget *const focus = w->window.focusWidget();
         w->view->workspace("cluster")->restoreState(saved);
         QCOMPARE(w->window.focusWidget(), focus);
-        QVERIFY(w->trigger("view.cluster") && w->part("timelinePage") &&
+        QVERIFY(w->trigger("view.cluster") && w->has("timelinePage") &&
                 w->says("timelineSpan", "Last 6 hours"));
     }
 
@@ -113,7 +113,7 @@ private slots:
         QVERIFY(w->type("timelineFind", "/jobs/77/a/key"));
         ETCDSCOPE_SOON(w->says("timelineCount", "1 of 1,700"));
         QVERIFY(w->says("timelineTitle", "No event selected"));
-        QVERIFY(w->type("timelineFind", "nowhere") && w->part("timelineNoMatch"));
+        QVERIFY(w->type("timelineFind", "nowhere") && w->has("timelineNoMatch"));
     }
 
     void mouseAndKeyboardChooseTimesAndSpans()
@@ -121,8 +121,8 @@ private slots:
         openTimeline();
         const qint64 begin = addPast();
         QVERIFY(w->select("timelineEvents", "/late/"));
-        QVERIFY(w->row("timelineEvents", "/unseen/")
-                    .contains("between " + momentText(begin + 20 * minute).toUtf8()));
+        QVERIFY(
+            w->lists("timelineEvents", "/unseen/", "between " + momentText(begin + 20 * minute).toUtf8()));
         auto *const charts = w->part<TimelineCharts>("timelineCharts");
         const auto at = [&](int minutes, int y = 30) {
             return QPoint(qRound(charts->axis().xOf(begin + minutes * minute)), y);
@@ -200,7 +200,7 @@ private slots:
         connect(w->view->workspace("cluster"), &Workspace::itemRequested, this,
                 [&asked](const Destination &to) { asked.push_back(std::get<ToPast>(to).revision); });
         QVERIFY(w->select("timelineEvents", "new") && w->click("timeline.keysButton") &&
-                !w->part("timelinePage"));
+                !w->has("timelinePage"));
 
         QVERIFY(w->trigger("timeline.show"));
         auto *const table = w->part<QTableView>("timelineEvents");
@@ -282,7 +282,7 @@ private slots:
     {
         openTimeline();
         addPast();
-        QVERIFY(w->select("timelineEvents", "/late/") && w->part("timelineChart3"));
+        QVERIFY(w->select("timelineEvents", "/late/") && w->has("timelineChart3"));
         auto *const table = w->part<QTableView>("timelineEvents");
         QVERIFY(!table->isColumnHidden(3));
         w->window.resize(900, 500);
@@ -305,7 +305,7 @@ private slots:
         for (int i = 0; i < 100 && fits; ++i)
             small.etcdctl({"put", "/large", QByteArray(5'000, 'x')}, {}, &fits);
         ETCDSCOPE_SOON(w->says("timelineFinding", "NOSPACE") && w->part("findingUsage"));
-        QVERIFY(w->click("findingStep") && w->part("planConfirm"));
+        QVERIFY(w->click("findingStep") && w->has("planConfirm"));
         w.reset();
     }
 
@@ -347,7 +347,7 @@ private:
     void openTimeline()
     {
         open(settingsAt(m_server.port()));
-        QVERIFY(w->trigger("view.cluster") && w->click("clusterShowTimeline") && w->part("timelinePage"));
+        QVERIFY(w->trigger("view.cluster") && w->click("clusterShowTimeline") && w->has("timelinePage"));
     }
     [[nodiscard]] TimelinePage *page() const { return w->view->findChild<TimelinePage *>(); }
     [[nodiscard]] Timeline &timeline() const { return w->view->observers().recorder()->timeline(); }

@@ -265,7 +265,7 @@ void TestSshQuestions::theClusterPageBlamesATunnelThatIsDown()
     QVERIFY(ssh > 0);
     server.reset();
     ::kill(pid_t(ssh), SIGKILL);
-    QTRY_VERIFY_WITH_TIMEOUT(w.says("findings", "The tunnel is down."), 30'000);
+    ETCDSCOPE_SOON(w.says("findings", "The tunnel is down."));
 }
 
 void TestSshQuestions::theStartPageNamesAChangedHostKey()

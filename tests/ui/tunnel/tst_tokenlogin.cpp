@@ -185,9 +185,9 @@ void TestTokenLogin::anExpiredTokenSignsTheTabOut()
     QVERIFY(w.trigger("view.cluster"));
     ETCDSCOPE_SOON(w.says("findings", "This tab is signed out.") && w.says("clusterVerdict", "not checked"));
     // Older servers tell their status to anybody.
-    ETCDSCOPE_SOON(w.row("clusterMembers", "not signed in").contains("Role unknown") ||
-                   (!w.row("clusterMembers", "Leader").isEmpty() &&
-                    !w.row("clusterMembers", "Leader").contains("not signed in")));
+    ETCDSCOPE_SOON(
+        w.lists("clusterMembers", "not signed in", "Role unknown") ||
+        (w.lists("clusterMembers", "Leader") && !w.lists("clusterMembers", "Leader", "not signed in")));
     QVERIFY(!w.says("findings", "may not read the status") && !w.says("findings", "no longer valid"));
     QVERIFY(w.trigger("view.keys") && w.trigger("keys.save") && w.click("saveConfirm"));
     ETCDSCOPE_SOON(w.says("keyMessage", "Sign in and retry"));
@@ -195,7 +195,7 @@ void TestTokenLogin::anExpiredTokenSignsTheTabOut()
     w.view->setLogin(settings.login);
     ETCDSCOPE_SOON(summary.level == SessionSummary::Level::Live && summary.user == u"ada" &&
                    !w.part("window.tabAlert") && health().verdict == KnownHealth::Verdict::Well);
-    QVERIFY(!w.part("keyMessage"));
+    QVERIFY(!w.has("keyMessage"));
     QCOMPARE(w.view->session().firstLink()->keys().drafts().size(), 1);
 }
 

@@ -259,8 +259,7 @@ class TestRandomWalk : public QObject, walk::WalkLocations
     {
         goToKey("/w/", false);
         const bool isListed =
-            stored.contains(key) &&
-            soon([&] { return !w->row("tableRows", key.sliced(3) + '|', true).isEmpty(); }, 500);
+            stored.contains(key) && soon([&] { return w->select("tableRows", key.sliced(3) + '|'); }, 500);
         return isListed ? visible<QTableView>("tableRows") : nullptr;
     }
 
@@ -406,7 +405,7 @@ class TestRandomWalk : public QObject, walk::WalkLocations
             w->type("ignoreWords", "stg=file") &&
             (visible<QCheckBox>("ignoreSecrets")->isChecked() || press("ignoreSecrets")) &&
             press("differencesStart") &&
-            soon([&] { return !w->row("differencesRows", key.sliced(3) + '|', true).isEmpty(); }, 2'000);
+            soon([&] { return w->select("differencesRows", key.sliced(3) + '|'); }, 2'000);
         if (isCompared) {
             if (press("differencesStage"))
                 soon([&] { return keys().stage().find(key) != nullptr; }, 2'000);

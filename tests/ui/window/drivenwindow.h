@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "tests/support/claim.h"
 #include "tests/ui/window/windowsupport.h"
 #include "ui/widgets/groupedlist.h"
 #include "ui/window/mainwindow.h"
@@ -90,47 +91,62 @@ public:
         const auto found = std::ranges::find_if(all, &QWidget::isVisible);
         return found == all.end() ? nullptr : *found;
     }
-    [[nodiscard]] bool says(const char *label, const QByteArray &text) const
+
+    // These are claims, which wait by themselves.
+    /// The part with this name is visible.
+    Claim has(const QByteArray &name) const { return says(name, {}); }
+    /// The part, or a label in it, has this text.
+    Claim says(const QByteArray &name, const QByteArray &text) const
     {
-        const QWidget *const found = part(label);
-        const auto has = [&text](const QWidget *one) {
-            return one->property("text").toString().contains(QString::fromUtf8(text));
-        };
-        return found && (has(found) || std::ranges::any_of(found->findChildren<QLabel *>(), has));
+        return Claim::ofText(
+            name, [this, name] { return textsOf(name); }, text);
     }
     /// Opens the notes of the Cluster page, and looks for the text in them.
-    [[nodiscard]] bool hasNote(const QByteArray &text) const
+    Claim hasNote(const QByteArray &text) const
     {
-        if (auto *const link = part<QAbstractButton>("notesLink"))
-            link->setChecked(true);
-        return says("clusterNotes", text);
+        const Claim isSaid = says("clusterNotes", text);
+        const auto openAndLook = [this, isSaid] {
+            if (auto *const link = part<QAbstractButton>("notesLink"))
+                link->setChecked(true);
+            return isSaid.holdsNow();
+        };
+        return {openAndLook, [this] { return textsOf("clusterNotes"); }};
     }
-    /// The first row of a list that has this text, as a screen reader gets it; empty if there is none.
-    [[nodiscard]] QByteArray row(const char *list, const QByteArray &text, bool selects = false) const
+    /// The list has a row with `text`, and the first such row also has `more`.
+    Claim lists(const QByteArray &list, const QByteArray &text, const QByteArray &more = {}) const
     {
-        auto *const table = part<QAbstractItemView>(list);
-        for (int row = 0; table && row < table->model()->rowCount(); ++row) {
-            QByteArray cells;
-            for (int column = 0; column < table->model()->columnCount(); ++column)
-                cells +=
-                    table->model()->index(row, column).data(Qt::AccessibleTextRole).toString().toUtf8() + '|';
-            if (!cells.contains(text))
-                continue;
-            if (selects)
-                table->setCurrentIndex(table->model()->index(row, 0));
-            return cells;
-        }
-        return {};
+        const auto isListed = [this, list, text, more] {
+            const QModelIndex first = findRow(list, text);
+            return first.isValid() && cellsOf(first).contains(more);
+        };
+        const auto describe = [this, list] {
+            const QModelIndex top = findRow(list, {});
+            QByteArray rows = list + (top.isValid() ? " has:" : " has no rows");
+            for (int row = 0; row < 30 && top.siblingAtRow(row).isValid(); ++row)
+                rows += '\n' + cellsOf(top.siblingAtRow(row));
+            return rows;
+        };
+        return {isListed, describe};
+    }
+
+    /// The first row of a list that has this text, once the window is idle; empty if there is none.
+    [[nodiscard]] QByteArray row(const char *list, const QByteArray &text) const
+    {
+        waitUntilIdle();
+        return cellsOf(findRow(list, text));
     }
 
     // These wait until they can be done, and return whether they were.
     [[nodiscard]] bool select(const char *list, const QByteArray &text) const
     {
-        return wait([&] { return !row(list, text, true).isEmpty(); });
+        const bool isThere = lists(list, text);
+        if (isThere)
+            part<QAbstractItemView>(list)->setCurrentIndex(findRow(list, text));
+        return isThere;
     }
     [[nodiscard]] bool click(const char *button) const
     {
-        const bool isThere = wait([&] { return part(button) && part(button)->isEnabled(); });
+        const bool isThere = soon([&] { return part(button) && part(button)->isEnabled(); });
         if (isThere)
             part<QAbstractButton>(button)->click();
         return isThere;
@@ -138,14 +154,14 @@ public:
     [[nodiscard]] bool trigger(const char *id) const
     {
         auto *const action = view->findChild<QAction *>(QLatin1String(id));
-        const bool isThere = action && wait([action] { return action->isEnabled(); });
+        const bool isThere = action && soon([action] { return action->isEnabled(); });
         if (isThere)
             action->trigger();
         return isThere;
     }
     [[nodiscard]] bool type(const char *field, const QByteArray &text) const
     {
-        if (!wait([&] { return part(field) != nullptr; }))
+        if (!bool(has(field)))
             return false;
         part(field)->setFocus();
         QTest::keyClick(part(field), Qt::Key_A, Qt::ControlModifier);
@@ -154,10 +170,12 @@ public:
     }
     [[nodiscard]] bool choose(const char *box, const char *start) const
     {
-        const int row = wait([&] { return part(box) != nullptr; })
-                            ? part<QComboBox>(box)->findText(QLatin1String(start), Qt::MatchStartsWith)
-                            : -1;
-        if (row >= 0)
+        int row = -1;
+        const auto findEntry = [&] {
+            row = part<QComboBox>(box)->findText(QLatin1String(start), Qt::MatchStartsWith);
+            return row >= 0;
+        };
+        if (soon([&] { return has(box) && findEntry(); }))
             part<QComboBox>(box)->setCurrentIndex(row);
         return row >= 0;
     }
@@ -191,7 +209,7 @@ public:
             }
             return shown.join(' ') == expected;
         };
-        return wait(areShown) || (qInfo() << "Compare counts" << shown, false);
+        return soon(areShown) || (qInfo() << "Compare counts" << shown, false);
     }
 
     /// Confirms the sheet with this name, and waits until it has closed. Types the cluster's name only if
@@ -201,11 +219,36 @@ public:
         const QByteArray button = sheet + "Confirm";
         return (!typesName ||
                 type(QByteArray(sheet + "Typed").constData(), view->session().name().toUtf8())) &&
-               click(button.constData()) && wait([&] { return !part(button.constData()); });
+               click(button.constData()) && soon([&] { return !part(button.constData()); });
     }
 
 private:
-    static bool wait(const std::function<bool()> &condition) { return QTest::qWaitFor(condition, 30'000); }
+    /// The texts of a part and of its labels. Null if it is not visible.
+    [[nodiscard]] QByteArray textsOf(const QByteArray &name) const
+    {
+        const QWidget *const found = part(name.constData());
+        QByteArray texts = found ? found->property("text").toString().toUtf8() + '\n' : QByteArray();
+        for (const QLabel *label : found ? found->findChildren<QLabel *>() : QList<QLabel *>())
+            texts += label->text().toUtf8() + '\n';
+        return texts;
+    }
+    /// The cells of a row as a screen reader gets them, each followed by a bar.
+    [[nodiscard]] static QByteArray cellsOf(const QModelIndex &row)
+    {
+        QByteArray cells;
+        for (int column = 0; row.isValid() && column < row.model()->columnCount(); ++column)
+            cells += row.siblingAtColumn(column).data(Qt::AccessibleTextRole).toString().toUtf8() + '|';
+        return cells;
+    }
+    [[nodiscard]] QModelIndex findRow(const QByteArray &list, const QByteArray &text) const
+    {
+        const auto *const table = part<QAbstractItemView>(list.constData());
+        for (int row = 0; table && row < table->model()->rowCount(); ++row) {
+            if (cellsOf(table->model()->index(row, 0)).contains(text))
+                return table->model()->index(row, 0);
+        }
+        return {};
+    }
 
     QTemporaryDir m_folder;
     QSettings m_settings;

@@ -53,10 +53,6 @@ protected:
     }
     void closeWindow() { m_run.reset(); }
 
-    [[nodiscard]] static bool soon(const std::function<bool()> &condition)
-    {
-        return QTest::qWaitFor(condition, 30'000);
-    }
     [[nodiscard]] MainWindow &window() const { return *m_run->window; }
     [[nodiscard]] SessionView &tab() const { return *window().currentSession(); }
     [[nodiscard]] KeySpaceView &view() const
@@ -150,7 +146,6 @@ protected:
         });
         if (!isThere) {
             qWarning("%s has no row with %s", name, text);
-            window().grab().save(QStringLiteral("/tmp/fail.png")); // DBG
             return false;
         }
         auto *const list = part<QAbstractItemView>(name);
@@ -183,8 +178,6 @@ protected:
     QString typeInPalette(const QString &text) const
     {
         action("help.palette")->trigger();
-        if (!part("palette.field"))
-            window().grab().save(QStringLiteral("/tmp/fail2.png")); // DBG
         if (auto *const field = part<QLineEdit>("palette.field"))
             field->setText(text);
         const auto *const list = part<QAbstractItemView>("palette.list");

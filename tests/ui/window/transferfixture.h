@@ -112,11 +112,6 @@ protected:
         put(samples, lease);
     }
 
-    [[nodiscard]] bool tells(const char *label, const QByteArray &text) const
-    {
-        return QTest::qWaitFor([&] { return w->says(label, text); }, 30'000);
-    }
-
     /// Whether the button stands right below the part.
     [[nodiscard]] bool standTogether(const char *part, const char *button) const
     {
@@ -152,7 +147,7 @@ protected:
     [[nodiscard]] bool exportAll(const char *name, const char *format = "JSON") const
     {
         return w->trigger("view.transfer") && w->choose("exportFormat", format) && startExport(name) &&
-               tells("exportMessage", "Exported");
+               w->says("exportMessage", "Exported");
     }
 
     [[nodiscard]] bool previewImport(const char *name) const
@@ -166,7 +161,7 @@ protected:
     {
         return w->trigger("view.transfer") && w->click("transferCopy") && w->choose("fromPlace", source) &&
                w->type("fromPrefix", from) && w->type("toPrefix", to) && w->click("copyPreview") &&
-               tells("copyStatus", "conflicting");
+               w->says("copyStatus", "conflicting");
     }
 
     [[nodiscard]] bool startCopy() const

@@ -203,7 +203,7 @@ private slots:
         QVERIFY(w->trigger("access.enable") && confirmPassword("pw"));
         w->view->setLogin({u"alice"_s, u"secret-a"_s});
         ETCDSCOPE_SOON(w->says("accessDoubt", "Without the root role"));
-        QVERIFY(w->row("accessList", "root").isEmpty() && w->type("questionKey", "/app/x") &&
+        QVERIFY(!w->lists("accessList", "root") && w->type("questionKey", "/app/x") &&
                 w->says("mayReadWhy", "Through reader"));
         QVERIFY(w->view->findChild<QAction *>(u"access.newUser"_s)
                     ->toolTip()

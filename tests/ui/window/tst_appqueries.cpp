@@ -88,7 +88,7 @@ private slots:
         ETCDSCOPE_SOON(search.state() == QuerySearch::State::Complete && search.tally().skipped() == 0);
         QCOMPARE(search.rowCount(), 0);
         ctl("del --prefix /t/http/services/");
-        ETCDSCOPE_SOON(!w->row("queryResults", "Service web does not exist").isEmpty());
+        ETCDSCOPE_SOON(w->lists("queryResults", "Service web does not exist"));
         putTraefik();
         ETCDSCOPE_SOON(search.state() == QuerySearch::State::Complete && search.rowCount() == 0);
         ctl("del --prefix /t/http/services/");
@@ -100,13 +100,13 @@ private slots:
         QTest::keyClick(w->part("keyFilter"), Qt::Key_Escape);
         QVERIFY(goTo("/t/http/routers/a/"));
         QVERIFY(w->type("tableFilter", "@problem = app-rule"));
-        ETCDSCOPE_SOON(w->row("tableRows", "web").isEmpty() && !w->row("tableRows", "high").isEmpty());
+        ETCDSCOPE_SOON(!w->lists("tableRows", "web") && w->lists("tableRows", "high"));
 
         put({{"/t/http/routers/b/rule", "Host(`b.test`)"}, {"/t/http/routers/b/service", "api@internal"}});
         QVERIFY(goTo("/t/http/routers/"));
-        ETCDSCOPE_SOON(!w->row("appTable", "b.test").isEmpty());
+        ETCDSCOPE_SOON(w->lists("appTable", "b.test"));
         QVERIFY(w->type("appFilter", "@problem = app-rule"));
-        ETCDSCOPE_SOON(w->row("appTable", "b.test").isEmpty() && !w->row("appTable", "a.test").isEmpty());
+        ETCDSCOPE_SOON(!w->lists("appTable", "b.test") && w->lists("appTable", "a.test"));
     }
 
     void aSourceIsJudgedAtItsRevisionAndWithinItsRanges()

@@ -135,7 +135,7 @@ private slots:
         QVERIFY(goTo("traefik/http/routers/") && w->select("tableRows", "admin/|") && w->click("folderApp"));
         for (const char *const id : {"keys.recognizeFolder", "keys.recognizeApps"}) {
             QVERIFY(w->select("appTable", "admin|") && w->trigger(id));
-            QVERIFY(w->select("tableRows", "admin/|") && !w->part("folderApp"));
+            QVERIFY(w->select("tableRows", "admin/|") && !w->has("folderApp"));
             QCOMPARE(lineOf("traefik/"), u"24"_s);
             QVERIFY(w->trigger(id));
         }
@@ -178,8 +178,7 @@ private slots:
     void instancesCountDown()
     {
         QVERIFY(openWith(u"invented-kratos"_s, "/microservices/cart/"));
-        ETCDSCOPE_SOON(has("cart|c3|grpc://192.0.2.3:9000|v1||3|") &&
-                       w->row("appTable", "|c1|").contains(" min"));
+        ETCDSCOPE_SOON(has("cart|c3|grpc://192.0.2.3:9000|v1||3|") && w->lists("appTable", "|c1|", " min"));
         QCOMPARE(lineOf("/microservices/"), u"3 · Kratos"_s);
         QVERIFY(editCell(0, 2, "grpc://192.0.2.9:9000"));
         ETCDSCOPE_SOON(keys().stage().find("/microservices/cart/c1"));
@@ -189,7 +188,7 @@ private slots:
     void membersAreShownOnV2()
     {
         if (!EtcdServer::hasV2())
-            QSKIP("no v2 API");
+            QSKIP("this etcd has no v2 API");
         settings.api = Profile::ApiChoice::V2;
         open();
         for (const Entry &one : dump(u"patroni-healthy"_s)) {
@@ -236,7 +235,7 @@ private:
 
     [[nodiscard]] QTableView *rows() const { return w->part<QTableView>("appTable"); }
     [[nodiscard]] RowModel &model() const { return *static_cast<RowModel *>(rows()->model()); }
-    [[nodiscard]] bool has(const QByteArray &text) const { return !w->row("appTable", text).isEmpty(); }
+    [[nodiscard]] bool has(const QByteArray &text) const { return w->lists("appTable", text); }
     [[nodiscard]] KeyBrowser &browser() const { return *w->part<KeyBrowser>("keyBrowser"); }
     [[nodiscard]] QByteArray current() const { return browser().currentTarget().bytes; }
 

@@ -128,7 +128,7 @@ private:
         QVERIFY(goTo(key));
         if (!charset.isEmpty()) {
             ETCDSCOPE_SOON(w->says("valueNote", "It may be text in " + charset));
-            QVERIFY(w->part("valueHex") && w->click("noteReadAs"));
+            QVERIFY(w->has("valueHex") && w->click("noteReadAs"));
         }
         ETCDSCOPE_SOON(editor() && editor()->toPlainText().toUtf8().contains(text));
         QVERIFY(w->part("valueAsText")->property("checked").toBool());

@@ -103,7 +103,7 @@ private slots:
         ETCDSCOPE_SOON(std::ranges::all_of(state().members, [](const MemberState &one) {
             return !one.history.empty() && one.history.back()[Figure::Calls] >= 0;
         }));
-        QVERIFY(!w->part("clusterCharts") && w->trigger("view.cluster") && w->select("clusterMembers", "m2"));
+        QVERIFY(!w->has("clusterCharts") && w->trigger("view.cluster") && w->select("clusterMembers", "m2"));
         const QString charts = w->part("clusterCharts")->accessibleDescription();
         QVERIFY2(charts.contains(u"KiB · quota 2 GiB") && charts.contains(u"limit 100 ms"),
                  qPrintable(charts));

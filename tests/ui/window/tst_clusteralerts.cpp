@@ -117,7 +117,7 @@ private slots:
 
         QVERIFY(w->trigger("view.keys") && w->says("status.alert", word.toUtf8() + ": writes are refused"));
         QTest::keyClick(w->part("status.alert"), Qt::Key_Return);
-        QVERIFY(w->part("findings"));
+        QVERIFY(w->has("findings"));
 
         QVERIFY(w->trigger("view.keys"));
         auto *const keys = w->view->findChild<KeysWorkspace *>();
@@ -232,8 +232,7 @@ private slots:
         ETCDSCOPE_SOON(tabWord() == u"1 down");
 
         QVERIFY(w->click("status.alert") && w->select("clusterMembers", "m3"));
-        QVERIFY(!w->row("clusterMembers", "m3").contains(" ms") &&
-                !w->row("clusterMembers", "m3").contains("no writes"));
+        QVERIFY(!w->lists("clusterMembers", "m3", " ms") && !w->lists("clusterMembers", "m3", "no writes"));
         QVERIFY(w->trigger("cluster.showMember"));
         QVERIFY(w->select("memberFigures", "DB size"));
         QCOMPARE(w->row("memberFigures", "behind") + w->row("memberFigures", " rate"), QByteArray());
@@ -252,10 +251,10 @@ private slots:
         QCOMPARE(w->view->summary().alert.severity, Severity::Critical);
 
         QVERIFY(w->click("status.alert"));
-        ETCDSCOPE_SOON(w->row("clusterMembers", "m1").contains("connected here"));
+        ETCDSCOPE_SOON(w->lists("clusterMembers", "m1", "connected here"));
         cluster.killMember(0);
-        ETCDSCOPE_SOON(w->row("clusterMembers", "m1").contains("Unreachable"));
-        QVERIFY(!w->row("clusterMembers", "m1").contains("connected here"));
+        ETCDSCOPE_SOON(w->lists("clusterMembers", "m1", "Unreachable"));
+        QVERIFY(!w->lists("clusterMembers", "m1", "connected here"));
     }
 
     void withoutAQuorumNobodySignsIn()

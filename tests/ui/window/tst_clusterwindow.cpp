@@ -129,7 +129,7 @@ private slots:
                        w->hasNote("voting members is even"));
 
         QVERIFY(w->trigger("cluster.moveLeader") && confirm());
-        ETCDSCOPE_SOON(w->row("clusterMembers", "new one").contains("Leader"));
+        ETCDSCOPE_SOON(w->lists("clusterMembers", "new one", "Leader"));
         OtherClient judge(u"env"_s, {u"ETCDCTL_API=3"_s, u"etcdctl"_s, u"--endpoints"_s,
                                      QString::fromLatin1(urls[1]), u"endpoint"_s, u"status"_s});
         QVERIFY(judge.says("true, false"));
@@ -165,8 +165,8 @@ private slots:
     {
         TcpRelay wire(m_cluster.at(0).port());
         open(settingsOf("127.0.0.1:" + QByteArray::number(wire.port())));
-        ETCDSCOPE_SOON(w->row("clusterMembers", QByteArray::number(wire.port()))
-                           .contains("connected here")); // not the advertised one
+        ETCDSCOPE_SOON(w->lists("clusterMembers", QByteArray::number(wire.port()),
+                                "connected here")); // not the advertised one
         QVERIFY(w->trigger("cluster.add") && w->type("memberPeers", "http://127.0.0.1:1") && confirm());
         ETCDSCOPE_SOON(w->part("memberCommand"));
         bool wasLost = false;

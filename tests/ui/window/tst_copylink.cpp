@@ -182,7 +182,7 @@ private slots:
     {
         QFETCH(const QString, answer);
         if (!EtcdServer::hasV2())
-            QSKIP("no etcd with --enable-v2 on PATH");
+            QSKIP("this etcd has no v2 API");
         QCOMPARE(QProcess::execute(u"env"_s, {u"ETCDCTL_API=2"_s, u"etcdctl"_s, u"--endpoints"_s,
                                               m_server.url().toString(), u"set"_s, u"/old/k"_s, u"1"_s}),
                  0);

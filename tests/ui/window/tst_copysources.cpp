@@ -46,8 +46,8 @@ private slots:
               {{"/b", "", "/a", "/c", "\\u002fa"}, "/a appears twice in the file, in lines 4 and 6"},
               {many + QByteArrayList{"/k1005"}, "/k1005 appears twice in the file, in lines 7 and 2"}}) {
             writeExport(names);
-            QVERIFY2(previewImport("keys") && tells("copyMessage", said), said.constData());
-            QVERIFY(!w->part("copyStart"));
+            QVERIFY2(previewImport("keys") && w->says("copyMessage", said), said.constData());
+            QVERIFY(!w->has("copyStart"));
         }
         QCOMPARE(all(), "");
 
@@ -63,7 +63,7 @@ private slots:
         openTransfer();
         put({{"/a", "changed since"}});
         writeExport({"/a"});
-        QVERIFY(previewImport("keys") && tells("copyStatus", "conflicts unknown"));
+        QVERIFY(previewImport("keys") && w->says("copyStatus", "conflicts unknown"));
     }
 
     void aDumpOfEtcdctlComesBackExactly()
@@ -74,7 +74,7 @@ private slots:
         writeFile(server->etcdctl({"get", "--prefix", "", "-w", "json"}));
         openOther();
         QVERIFY(previewImport("keys") && startCopy() && w->click("writeConfirm") &&
-                tells("copyMessage", "Imported"));
+                w->says("copyMessage", "Imported"));
         QVERIFY(contentsOf(*other) == contentsOf(*server));
     }
 
@@ -115,11 +115,11 @@ private slots:
         settings.api = Profile::ApiChoice::V2;
         openTransfer();
         QVERIFY(awaited(keys().writer().outcomeOf(keys().writer().start(Write::create("/app/a", "1")))));
-        QVERIFY(w->trigger("view.transfer") && tells("exportNote", "begin with “_”"));
+        QVERIFY(w->trigger("view.transfer") && w->says("exportNote", "begin with “_”"));
         openOther();
         QVERIFY(preview("source", "/app/", "/app/"));
-        QVERIFY(tells("copyWarning", "begin with “_”"));
-        QVERIFY(w->click("copyStart") && tells("messageText", "begin with “_”"));
+        QVERIFY(w->says("copyWarning", "begin with “_”"));
+        QVERIFY(w->click("copyStart") && w->says("messageText", "begin with “_”"));
     }
 };
 

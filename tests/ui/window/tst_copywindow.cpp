@@ -40,7 +40,7 @@ class TestCopyWindow : public QObject, TransferFixture
     void checkLongCopy()
     {
         otherRelay->setBytesPerSecond(0);
-        QVERIFY(w->click("copyResume") && tells("copyMessage", "Copied"));
+        QVERIFY(w->click("copyResume") && w->says("copyMessage", "Copied"));
         Contents expected = contentsOf(*server, "/many/");
         expected["0"] = "foreign";
         QVERIFY(contentsOf(*other, "/new/") == expected);
@@ -74,7 +74,7 @@ private slots:
         QVERIFY(preview("source", "/a/", "/b/") && w->choose("copyExisting", choice.constData()));
         QVERIFY(w->says("copyStatus", "1 new") && w->says("copyStatus", "1 same") &&
                 w->says("copyStatus", "2 changed"));
-        QVERIFY(!w->row("copyRows", "/b/new").isEmpty());
+        QVERIFY(w->lists("copyRows", "/b/new"));
         there("put /b/late theirs");
         ctl("put /a/new later"); // the copy is of the revision of the preview
         QVERIFY(copy());
@@ -103,7 +103,7 @@ private slots:
         ctl("put /a/plain 1");
         openBoth();
         QVERIFY(preview("source", "/a/", "/a/") && w->choose("copyExpiring", choice.constData()) &&
-                tells("copyEffect", said) && copy());
+                w->says("copyEffect", said) && copy());
         QCOMPARE(grantedFor(*other, "/a/2"), granted);
         QCOMPARE(grantedFor(*other, "/a/plain"), 0);
     }
@@ -114,7 +114,7 @@ private slots:
         ctl("put /b/1 permanent");
         openTransfer();
         QVERIFY(preview("source", "/a/", "/b/") && w->choose("copyExisting", "Overwrite al") &&
-                tells("copyWarning", "1 permanent key(s) will get a TTL") &&
+                w->says("copyWarning", "1 permanent key(s) will get a TTL") &&
                 w->select("copyRows", "TTL 10 min"));
     }
 
@@ -164,7 +164,7 @@ private slots:
         putMany();
         openOther();
         beginLongCopy();
-        QVERIFY(w->click("copyStop") && tells("copyMessage", "not finished"));
+        QVERIFY(w->click("copyStop") && w->says("copyMessage", "not finished"));
         QVERIFY(contentsOf(*other).size() < 3'000);
         checkLongCopy();
         QVERIFY(w->says("copyMessage", "Copied " + QLocale().toString(3'000).toUtf8()) &&
@@ -180,7 +180,7 @@ private slots:
         beginLongCopy();
         otherRelay->setListening(false);
         otherRelay->dropConnections();
-        QVERIFY(tells("copyMessage", "not finished"));
+        QVERIFY(w->says("copyMessage", "not finished"));
         otherRelay->setListening(true);
         ETCDSCOPE_SOON(keys().feed().state() == LiveFeed::State::Live);
         checkLongCopy();
@@ -207,7 +207,7 @@ private slots:
         otherRelay->setBytesPerSecond(0);
         openBoth();
         keep("second");
-        QVERIFY(w->trigger("view.transfer") && tells("copyMessage", "from source is not finished"));
+        QVERIFY(w->trigger("view.transfer") && w->says("copyMessage", "from source is not finished"));
         QCOMPARE(w->part<QLineEdit>("toPrefix")->text(), u"/new/"_s);
         checkLongCopy();
         ETCDSCOPE_SOON(!QFile::exists(path("second.copy")));
@@ -225,9 +225,9 @@ private slots:
         w->window.findChild<QAction *>(u"file.closeTab"_s)->trigger();
         QVERIFY(w->says("unsaved", "Copying keys from source") && w->click("unsaved.discard"));
         otherRelay->setBytesPerSecond(0);
-        QVERIFY(tells("copyMessage", "was closed") && w->click("copyResume") &&
-                tells("copyMessage", "Open source"));
-        QVERIFY(w->click("copyDiscard") && tells("copyMessage", "aborted"));
+        QVERIFY(w->says("copyMessage", "was closed") && w->click("copyResume") &&
+                w->says("copyMessage", "Open source"));
+        QVERIFY(w->click("copyDiscard") && w->says("copyMessage", "aborted"));
     }
 
     void aKeyThatIsDeletedAfterThePreviewStaysDeleted()
@@ -248,10 +248,10 @@ private slots:
         putMany();
         openOther();
         beginLongCopy();
-        QVERIFY(w->click("copyStop") && tells("copyMessage", "not finished"));
+        QVERIFY(w->click("copyStop") && w->says("copyMessage", "not finished"));
         otherRelay->setBytesPerSecond(0);
-        QVERIFY(other->restoreBackup() && tells("copyMessage", "restored from a backup"));
-        QVERIFY(!w->part("copyResume") && w->click("copyDiscard"));
+        QVERIFY(other->restoreBackup() && w->says("copyMessage", "restored from a backup"));
+        QVERIFY(!w->has("copyResume") && w->click("copyDiscard"));
         QCOMPARE(there(), "");
     }
 
@@ -263,10 +263,10 @@ private slots:
         putMany(LeaseChoice::attach(lease));
         openOther();
         beginLongCopy(10);
-        QVERIFY(w->click("copyStop") && tells("copyMessage", "not finished"));
+        QVERIFY(w->click("copyStop") && w->says("copyMessage", "not finished"));
         otherRelay->setBytesPerSecond(0);
         ETCDSCOPE_SOON(there("lease list") == "found 0 leases");
-        QVERIFY(w->click("copyResume") && tells("copyMessage", "Copied"));
+        QVERIFY(w->click("copyResume") && w->says("copyMessage", "Copied"));
         QVERIFY(!w->says("copyMessage", "refused"));
     }
 
@@ -276,7 +276,7 @@ private slots:
             ctl(command);
         openTransfer();
         QVERIFY(goTo("/a/") && w->trigger("keys.copyTo") && w->type("fromRevision", "3") &&
-                w->click("copyPreview") && tells("copyStatus", "1 conflicting"));
+                w->click("copyPreview") && w->says("copyStatus", "1 conflicting"));
         QVERIFY(w->choose("copyExisting", "Overwrite al") && copy());
         QCOMPARE(all(), "/a/1 old /a/2 old");
     }
@@ -333,10 +333,10 @@ private slots:
         addTab(std::make_unique<Session>(SessionSettings{.name = u"monday"_s, .endpoints = {}},
                                          opening.services()));
         QVERIFY(goTo("/a/") && w->trigger("keys.differences") && w->compares("1 1 0 1") &&
-                w->part("differencesStage"));
-        QVERIFY(w->click("differencesSwap") && tells("differencesStatus", "read-only") &&
-                !w->part("differencesStage"));
-        QVERIFY(w->click("transferCopy") && tells("copyStatus", "read-only"));
+                w->has("differencesStage"));
+        QVERIFY(w->click("differencesSwap") && w->says("differencesStatus", "read-only") &&
+                !w->has("differencesStage"));
+        QVERIFY(w->click("transferCopy") && w->says("copyStatus", "read-only"));
         QVERIFY(goTo("/a/") && w->trigger("keys.copyTo"));
         w->view = live;
         QVERIFY(w->choose("copyExisting", "Overwrite al") && w->click("copyPreview") &&
@@ -367,9 +367,9 @@ private slots:
         settings.name = u"new"_s;
         addTab(std::make_unique<Session>(settings));
         QVERIFY(preview("source", "/app/", "/app/") && w->type("fromHidden", "/app/_hidden, /app/_typo") &&
-                w->click("copyPreview") && tells("copyEffect", "1 empty directories will be skipped") &&
-                tells("copyWarning", "do not exist: /app/_typo.") && w->click("copyDirectories") && copy() &&
-                tells("copyEmpty", "No differences"));
+                w->click("copyPreview") && w->says("copyEffect", "1 empty directories will be skipped") &&
+                w->says("copyWarning", "do not exist: /app/_typo.") && w->click("copyDirectories") &&
+                copy() && w->says("copyEmpty", "No differences"));
         QVERIFY(withV2(
             "leaves = [n for d in ('/app', '/app/_hidden') for n in v2.read(d, recursive=True).leaves]\n"
             "expected = {n.key + '/' * n.dir: n.value or '' for n in leaves}\n"

@@ -245,7 +245,7 @@ private slots:
         ETCDSCOPE_SOON(w->says("session.messages", "Without an unlocked keychain"));
         QVERIFY(w->select("journalList", "undo not saved on disk") &&
                 w->select("stageList", "not saved on disk"));
-        QVERIFY(!w->row("journalList", "/plain").contains("not saved"));
+        QVERIFY(!w->lists("journalList", "/plain", "not saved"));
         locked.open();
         QVERIFY(endsWell(keys().workKeeper()->save()) && w->view->unsavedCount() == 0);
 
@@ -294,7 +294,7 @@ private slots:
         QVERIFY(endsWell(keys().workKeeper()->save()));
         QVERIFY(w->says("session.messages", "kept on disk unencrypted") &&
                 w->click("session.unlockKeychain"));
-        QVERIFY(endsWell(keys().workKeeper()->save()) && !w->part("session.messages"));
+        QVERIFY(endsWell(keys().workKeeper()->save()) && !w->has("session.messages"));
 
         MemoryWorkKeys second;
         second.key = first.key;

@@ -53,12 +53,12 @@ private slots:
                        QByteArray::number(qint64(expected.size())) + " and lines[0]['expiring'] == 2"));
         QVERIFY(bytesOf("all").contains(R"({"key":"/v/empty","value":""})"));
         openOther();
-        QVERIFY(previewImport("all") && tells("copyEffect", "2 key(s) will get a new lease"));
-        QVERIFY(startCopy() && w->click("writeConfirm") && tells("copyMessage", "Imported"));
+        QVERIFY(previewImport("all") && w->says("copyEffect", "2 key(s) will get a new lease"));
+        QVERIFY(startCopy() && w->click("writeConfirm") && w->says("copyMessage", "Imported"));
         QVERIFY(contentsOf(*other) == expected);
         QCOMPARE(grantedFor(*other, "/leased/a"), 600);
         QCOMPARE(fieldOfKey(*other, "/leased/a", "Lease"), fieldOfKey(*other, "/leased/b", "Lease"));
-        QVERIFY(tells("copyEmpty", "No differences"));
+        QVERIFY(w->says("copyEmpty", "No differences"));
         QCOMPARE(namelessWidgets(*w->view) + misnamedButtons(*w->view), QString());
     }
 
@@ -96,8 +96,8 @@ private slots:
                        "encoding='utf-8'))}\n"
                        "assert len(c) == count and json.loads(c['/c']) == {'n': [1, 2]}\n"
                        "assert c['/t'] == y['/t']"));
-        QVERIFY(tells("exportMessage", "This file cannot be imported") &&
-                tells("exportMessage", "JSON Lines"));
+        QVERIFY(w->says("exportMessage", "This file cannot be imported") &&
+                w->says("exportMessage", "JSON Lines"));
     }
 
     void aCsvExportIsImportedWithoutItsApostrophes()
@@ -107,9 +107,9 @@ private slots:
         QVERIFY(exportAll("keys.csv", "CSV") && !w->says("exportMessage", "cannot be imported"));
         const Contents exported = contentsOf(*server);
         ctl("del / --prefix");
-        QVERIFY(previewImport("keys.csv") && tells("copyStatus", "2 new"));
+        QVERIFY(previewImport("keys.csv") && w->says("copyStatus", "2 new"));
         QVERIFY(w->part<QAbstractButton>("fromGuards")->isChecked() && copy());
-        QVERIFY(tells("copyStatus", "0 new"));
+        QVERIFY(w->says("copyStatus", "0 new"));
         QCOMPARE(contentsOf(*server), exported);
     }
 
@@ -119,7 +119,7 @@ private slots:
             ctl(command);
         openTransfer();
         const auto exported = [this] {
-            const bool isDone = startExport("part") && tells("exportMessage", "Exported");
+            const bool isDone = startExport("part") && w->says("exportMessage", "Exported");
             return isDone ? bytesOf("part").split('\n').mid(1).join() : QByteArray();
         };
         QVERIFY(goTo("/a/1") && w->trigger("keys.export"));
@@ -139,25 +139,25 @@ private slots:
             ctl(command);
         openTransfer();
         ETCDSCOPE_SOON(keys().feed().state() == LiveFeed::State::Live);
-        QVERIFY(w->trigger("view.transfer") && tells("exportCount", "704 key"));
+        QVERIFY(w->trigger("view.transfer") && w->says("exportCount", "704 key"));
         QCOMPARE(firstKeys(), "/a/ /a/1 /ab /b/needle /many/1000 and 699 more");
         QVERIFY(standTogether("exportAbout", "exportStart"));
         ctl("put /a/2 x");
-        QVERIFY(tells("exportCount", "705 key"));
+        QVERIFY(w->says("exportCount", "705 key"));
 
         relay->setPaused(true); // the index answers
-        QVERIFY(w->type("exportPrefix", "/a/") && tells("exportCount", "3 key"));
+        QVERIFY(w->type("exportPrefix", "/a/") && w->says("exportCount", "3 key"));
         QCOMPARE(firstKeys(), "/a/ /a/1 /a/2");
-        QVERIFY(w->type("exportPrefix", "/many/10") && tells("exportCount", "100 key"));
-        QVERIFY(w->type("exportPrefix", "/none") && tells("exportCount", "no such keys"));
+        QVERIFY(w->type("exportPrefix", "/many/10") && w->says("exportCount", "100 key"));
+        QVERIFY(w->type("exportPrefix", "/none") && w->says("exportCount", "no such keys"));
         QCOMPARE(firstKeys(), "");
         relay->setPaused(false);
 
         QVERIFY(w->trigger("view.keys") && w->type("keyFilter", "needle") && w->trigger("keys.export") &&
-                tells("exportCount", "1 key(s) will"));
+                w->says("exportCount", "1 key(s) will"));
         QCOMPARE(firstKeys(), "/b/needle");
         QVERIFY(w->click("exportQueryOptionsLink") && w->click("exportCountLink") &&
-                tells("exportCount", "2 key(s) will"));
+                w->says("exportCount", "2 key(s) will"));
         QCOMPARE(firstKeys(), "/ab /b/needle");
     }
 
@@ -168,20 +168,20 @@ private slots:
         fill(700);
         settings.loadMode = LoadMode::OnDemand;
         openTransfer();
-        QVERIFY(w->trigger("view.transfer") && tells("exportCount", "701 key"));
+        QVERIFY(w->trigger("view.transfer") && w->says("exportCount", "701 key"));
         QCOMPARE(firstKeys(), "/a/2 /many/1000 /many/1001 /many/1002 /many/1003 and 696 more");
-        QVERIFY(w->type("exportRevision", "3") && tells("exportCount", "2 key"));
+        QVERIFY(w->type("exportRevision", "3") && w->says("exportCount", "2 key"));
         QCOMPARE(firstKeys(), "/a/1 /a/2");
 
         relay->setPaused(true);
-        QVERIFY(w->type("exportRevision", "2") && tells("exportCount", "Counting") &&
-                w->click("exportCountLink") && tells("exportCount", "not known"));
+        QVERIFY(w->type("exportRevision", "2") && w->says("exportCount", "Counting") &&
+                w->click("exportCountLink") && w->says("exportCount", "not known"));
         QVERIFY(firstKeys().isEmpty() && w->part("exportStart")->isEnabled());
         relay->setPaused(false);
-        QVERIFY(w->click("exportCountLink") && tells("exportCount", "1 key"));
+        QVERIFY(w->click("exportCountLink") && w->says("exportCount", "1 key"));
         ctl("compact 4");
         QVERIFY(w->type("exportRevision", "3") &&
-                tells("exportCount", "not known. This revision was compacted"));
+                w->says("exportCount", "not known. This revision was compacted"));
     }
 
     void theHiddenKeysOfV2AreNotGuessed()
@@ -196,11 +196,11 @@ private slots:
         KeyWriter &writer = w->view->session().links().back()->keys().writer();
         for (const char *key : {"/app/a", "/app/_hidden/b"})
             QVERIFY(awaited(writer.outcomeOf(writer.start(Write::create(key, "1")))));
-        QVERIFY(w->trigger("view.transfer") && tells("exportCount", "no such keys") &&
-                w->click("exportPlaceV2") && tells("exportCount", "1 key"));
-        QVERIFY(w->type("exportPrefix", "/app/_hidden/") && tells("exportCount", "not known"));
-        QVERIFY(w->type("exportPrefix", "/app/") && tells("exportCount", "1 key") &&
-                w->type("exportHidden", "/app/_hidden") && tells("exportCount", "not known"));
+        QVERIFY(w->trigger("view.transfer") && w->says("exportCount", "no such keys") &&
+                w->click("exportPlaceV2") && w->says("exportCount", "1 key"));
+        QVERIFY(w->type("exportPrefix", "/app/_hidden/") && w->says("exportCount", "not known"));
+        QVERIFY(w->type("exportPrefix", "/app/") && w->says("exportCount", "1 key") &&
+                w->type("exportHidden", "/app/_hidden") && w->says("exportCount", "not known"));
     }
 
     void theFormerFileStaysUnlessTheExportIsWhole()
@@ -211,13 +211,14 @@ private slots:
         QVERIFY(w->trigger("view.transfer"));
         {
             const FullDisk disk(3'000'000);
-            QVERIFY(startExport("out") && tells("exportMessage", "was not written"));
+            QVERIFY(startExport("out") && w->says("exportMessage", "was not written"));
         }
         relay->setBytesPerSecond(500'000);
-        QVERIFY(startExport("out") && tells("exportStatus", "per second") && w->click("exportStop"));
+        QVERIFY(startExport("out") && w->says("exportStatus", "per second") && w->click("exportStop"));
         relay->setBytesPerSecond(0);
         ctl("compact 10");
-        QVERIFY(w->type("exportRevision", "5") && startExport("out") && tells("exportMessage", "compacted"));
+        QVERIFY(w->type("exportRevision", "5") && startExport("out") &&
+                w->says("exportMessage", "compacted"));
         ETCDSCOPE_SOON(QDir(files->path()).entryList(QDir::Files | QDir::Hidden).size() == 1);
         QCOMPARE(bytesOf("out"), "former");
     }
@@ -262,7 +263,7 @@ private slots:
         QFETCH(QByteArray, said);
         writeFile("in", bytes);
         openTransfer();
-        QVERIFY(previewImport("in") && tells(label.constData(), said));
+        QVERIFY(previewImport("in") && w->says(label.constData(), said));
         QCOMPARE(all(), "");
     }
 
@@ -272,9 +273,9 @@ private slots:
         openTransfer();
         QVERIFY(exportAll("in"));
         openOther();
-        QVERIFY(previewImport("in") && tells("copyStatus", "conflicting"));
+        QVERIFY(previewImport("in") && w->says("copyStatus", "conflicting"));
         writeFile("in", bytesOf("in").replace("\"/a\"", "\"/other\""));
-        QVERIFY(startCopy() && tells("copyMessage", "has changed since the preview"));
+        QVERIFY(startCopy() && w->says("copyMessage", "has changed since the preview"));
         QVERIFY(contentsOf(*other).empty());
     }
 };

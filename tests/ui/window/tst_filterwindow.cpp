@@ -111,7 +111,7 @@ private slots:
             ctl(words);
         open();
         QVERIFY(goTo("/f/") && finds("", "a*b aXb web-2.yaml web-10.yaml"));
-        QVERIFY(finds("a*b", "a*b") && !w->part("tableFilterReading"));
+        QVERIFY(finds("a*b", "a*b") && !w->has("tableFilterReading"));
         QVERIFY(finds("yaml web-1", "web-10.yaml") && w->says("tableFilterReading", "All words"));
         QVERIFY(finds("'aXb'", "aXb") && w->says("tableFilterReading", "Read as"));
         QVERIFY(finds("etcdctl get /f/web --prefix", "web-2.yaml web-10.yaml"));
@@ -157,7 +157,7 @@ private slots:
         showWatch();
         QVERIFY(w->trigger("watch.new") && w->type("watchQuery", "*.yaml"));
         QVERIFY(w->says("watchQueryReading", "Pattern") && w->confirm("newWatch"));
-        ETCDSCOPE_SOON(w->row("watchList", "*.yaml").contains("watching"));
+        ETCDSCOPE_SOON(w->lists("watchList", "*.yaml", "watching"));
         ctl("put /b.json 1");
         ctl("put /a.yaml 1");
         ETCDSCOPE_SOON(column("eventTable", 1) == "3");
@@ -255,7 +255,7 @@ private slots:
         QTest::keyClick(w->part("folderMore"), Qt::Key_Escape);
         QVERIFY(tableSays("Stopped"));
         ctl(R"(put /slow/new {"n":0})");
-        QVERIFY(finds("n < 2", "0 1 new") && !w->part("tableFilterStop"));
+        QVERIFY(finds("n < 2", "0 1 new") && !w->has("tableFilterStop"));
     }
 
     void aSlowSearchOfEventsCanBeStopped()
@@ -333,8 +333,7 @@ private slots:
         showWatch().showItem(ToWatch{.item = "/", .isFolder = true, .query = QueryText{{u"s = up"_s}}});
         QVERIFY(w->select("watchList", "watching"));
         write();
-        ETCDSCOPE_SOON(column("eventTable", 1) == "2 4 7 8" &&
-                       w->row("watchList", "s = up").contains("4 event"));
+        ETCDSCOPE_SOON(column("eventTable", 1) == "2 4 7 8" && w->lists("watchList", "s = up", "4 event"));
         QCOMPARE(showWatch().log().end(), 4); // recordings and notifications read the log
 
         QVERIFY(w->trigger("watch.pause"));
@@ -348,7 +347,7 @@ private slots:
         w.reset();
         showWatch();
         w->view->restoreWorkspaces(states);
-        ETCDSCOPE_SOON(w->row("watchList", "s = up").contains("watching"));
+        ETCDSCOPE_SOON(w->lists("watchList", "s = up", "watching"));
         ctl("put /x 1");
         ctl("del /c");
         ETCDSCOPE_SOON(column("eventTable", 1) == "12");
@@ -396,7 +395,7 @@ private slots:
         QVERIFY(w->type("watchQuery", "s = down") && w->type("watchFrom", "1") && w->click("watchOnce") &&
                 w->confirm("newWatch"));
         for (const char *revisions : {"3", "3 4", "3 4 5", "3 4 5 7"}) {
-            ETCDSCOPE_SOON(column("eventTable", 1) == revisions && !w->row("watchList", "ended").isEmpty());
+            ETCDSCOPE_SOON(column("eventTable", 1) == revisions && w->lists("watchList", "ended"));
             QVERIFY(w->trigger("watch.pause")); // it reads Resume now
         }
     }

@@ -227,7 +227,7 @@ private slots:
         QVERIFY(w.trigger("view.leases") && sheet->isVisible() &&
                 sheet->isAncestorOf(w.window.focusWidget()));
         QVERIFY(w.trigger("leases.filter"));
-        QVERIFY(!w.part("sheetLayer") && filter->hasFocus());
+        QVERIFY(!w.has("sheetLayer") && filter->hasFocus());
     }
 };
 

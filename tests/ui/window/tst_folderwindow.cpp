@@ -58,11 +58,11 @@ private slots:
     {
         openTransfer();
         putOddOnes();
-        QVERIFY(exportToFolder({}) && tells("exportMessage", "Exported"));
+        QVERIFY(exportToFolder({}) && w->says("exportMessage", "Exported"));
         openOther();
         QVERIFY(w->trigger("view.transfer") && w->click("transferCopy") && w->choose("fromPlace", "Folder") &&
                 w->type("fromFolder", QFile::encodeName(path("git"))) && w->click("copyPreview"));
-        QVERIFY(startCopy() && w->click("writeConfirm") && tells("copyMessage", "Imported"));
+        QVERIFY(startCopy() && w->click("writeConfirm") && w->says("copyMessage", "Imported"));
         QVERIFY(contentsOf(*other) == contentsOf(*server));
     }
 
@@ -86,7 +86,7 @@ private slots:
                                     "put /app/linked/k 1", "put /beside 1"})
             ctl(command);
         openTransfer();
-        QVERIFY(exportToFolder("/app/") && tells("exportMessage", "The TTL of 2 key"));
+        QVERIFY(exportToFolder("/app/") && w->says("exportMessage", "The TTL of 2 key"));
         QCOMPARE(bytesOf("git/db/port"), "1");
         ETCDSCOPE_SOON(w->part("exportKeys"));
         const QAbstractItemModel *const preview = w->part<QAbstractItemView>("exportKeys")->model();
@@ -102,9 +102,9 @@ private slots:
                 QDir().rename(path("git/linked"), path("moved")) &&
                 QFile::link(path("moved"), path("git/linked")));
         QVERIFY(compare(side, opposite));
-        QVERIFY(w->compares("2 1 1 1") && tells("differencesOmissions", "2 key(s) not compared"));
+        QVERIFY(w->compares("2 1 1 1") && w->says("differencesOmissions", "2 key(s) not compared"));
         QCOMPARE(w->part("differencesStage") != nullptr, isLeft);
-        QVERIFY(isLeft || (tells("differencesStatus", "Swap the sides") && w->click("differencesSwap")));
+        QVERIFY(isLeft || (w->says("differencesStatus", "Swap the sides") && w->click("differencesSwap")));
         QVERIFY(w->select("differencesRows", "gone|only in source; check") &&
                 w->select("differencesRows", "50%.txt|new"));
         QVERIFY(w->part(QByteArray(side + "Skipped").constData()));
@@ -123,10 +123,10 @@ private slots:
     void aPrefixWithoutItsSlashIsPointedOut()
     {
         openTransfer();
-        QVERIFY(compare("left", "right") && tells("differencesEmpty", "No keys") &&
-                !w->part("differencesMessage"));
+        QVERIFY(compare("left", "right") && w->says("differencesEmpty", "No keys") &&
+                !w->has("differencesMessage"));
         w->part<QLineEdit>("rightPrefix")->setText(u"/app"_s);
-        QVERIFY(w->click("differencesStart") && tells("differencesMessage", "does not end with"));
+        QVERIFY(w->click("differencesStart") && w->says("differencesMessage", "does not end with"));
     }
 
     void withMoreSkippedFilesThanAreListedNothingIsDeleted()
@@ -136,12 +136,12 @@ private slots:
             QVERIFY(QFile::link(u"nowhere"_s, path("git/") + QString::number(i)));
         QVERIFY(QFile::link(u"nowhere"_s, path("git/z")));
         openTransfer();
-        QVERIFY(compare("left", "right") && tells("differencesOmissions", "1 key(s) not compared"));
-        QVERIFY(!w->part("differencesStage") && !w->says("differencesEmpty", "No keys"));
-        QVERIFY(w->part("leftFolder"));
+        QVERIFY(compare("left", "right") && w->says("differencesOmissions", "1 key(s) not compared"));
+        QVERIFY(!w->has("differencesStage") && !w->says("differencesEmpty", "No keys"));
+        QVERIFY(w->has("leftFolder"));
         QTest::keyClick(&w->window, Qt::Key_O, Qt::AltModifier);
         QCOMPARE(w->window.focusWidget(), w->part("leftFolder"));
-        QVERIFY(w->choose("rightPlace", "Folder") && tells("differencesStatus", "Only one side"));
+        QVERIFY(w->choose("rightPlace", "Folder") && w->says("differencesStatus", "Only one side"));
     }
 
     void aSecondExportAsksFirst()
@@ -150,29 +150,29 @@ private slots:
             ctl(command);
         writeFile("git/.git/HEAD", "ref");
         openTransfer();
-        QVERIFY(exportToFolder("/app/") && tells("exportMessage", "Wrote 3 file"));
+        QVERIFY(exportToFolder("/app/") && w->says("exportMessage", "Wrote 3 file"));
         for (const char *command : {"put /app/a 2", "del /app/old/c", "put /app/d 1"})
             ctl(command);
-        QVERIFY(startExport("git") && tells("exportPlan", "no key for 1 file"));
+        QVERIFY(startExport("git") && w->says("exportPlan", "no key for 1 file"));
         QCOMPARE(w->row("exportFiles", "a|") + w->row("exportFiles", "old/c"),
                  "a|will be overwritten|old/c|no key, will be kept|");
         QCOMPARE(namelessWidgets(*w->view) + misnamedButtons(*w->view), QString());
         QVERIFY(w->click("exportCancel") && bytesOf("git/a") == "1" && !QFile::exists(path("git/d")));
 
-        QVERIFY(startExport("git") && tells("exportPlan", "1 file(s) will be created"));
+        QVERIFY(startExport("git") && w->says("exportPlan", "1 file(s) will be created"));
         ctl("put /app/a later"); // the files are those of one revision
-        QVERIFY(w->click("exportProceed") && tells("exportMessage", "Wrote 2 file(s). Kept 1 file"));
+        QVERIFY(w->click("exportProceed") && w->says("exportMessage", "Wrote 2 file(s). Kept 1 file"));
         QCOMPARE(bytesOf("git/a") + bytesOf("git/d") + bytesOf("git/old/c"), "211");
 
-        QVERIFY(startExport("git") && w->click("exportProceed") && tells("exportMessage", "Wrote 1 file"));
-        QVERIFY(startExport("git") && tells("exportProceed", "Keep Files"));
+        QVERIFY(startExport("git") && w->click("exportProceed") && w->says("exportMessage", "Wrote 1 file"));
+        QVERIFY(startExport("git") && w->says("exportProceed", "Keep Files"));
         QCOMPARE(w->window.focusWidget(), w->part("exportCancel"));
         QVERIFY(w->click("exportDelete") && w->says("exportProceed", "Update Files") &&
-                w->click("exportProceed") && tells("exportMessage", "Deleted 1 file"));
+                w->click("exportProceed") && w->says("exportMessage", "Deleted 1 file"));
         QVERIFY(!QFile::exists(path("git/old")) && bytesOf("git/.git/HEAD") == "ref");
 
         QVERIFY(goTo("/app/a") && w->trigger("keys.export") && startExport("git") &&
-                tells("exportMessage", "Exported 1 key"));
+                w->says("exportMessage", "Exported 1 key"));
         QCOMPARE(filesIn("git").join(u' '), u"a b d"_s);
     }
 
@@ -182,23 +182,23 @@ private slots:
         putMany();
         put({{"/many/1000", QByteArray(1'200'000, 'x')}});
         writeFile("git/1000", "former");
-        QVERIFY(exportToFolder("/many/") && tells("exportPlan", "will be overwritten"));
+        QVERIFY(exportToFolder("/many/") && w->says("exportPlan", "will be overwritten"));
         {
             const FullDisk disk(1'000'000);
-            QVERIFY(w->click("exportProceed") && tells("exportMessage", "No file was changed"));
+            QVERIFY(w->click("exportProceed") && w->says("exportMessage", "No file was changed"));
         }
         QVERIFY(w->says("exportMessage", "1000: ") && bytesOf("git/1000") == "former");
 
-        QVERIFY(startExport("git") && tells("exportPlan", "will be overwritten"));
+        QVERIFY(startExport("git") && w->says("exportPlan", "will be overwritten"));
         relay->setBytesPerSecond(1'000'000);
         QVERIFY(w->click("exportProceed"));
         ETCDSCOPE_SOON(QFile::exists(path("git/1001")));
-        QVERIFY(w->click("exportStop") && tells("exportMessage", "was stopped"));
+        QVERIFY(w->click("exportStop") && w->says("exportMessage", "was stopped"));
         relay->setBytesPerSecond(0);
         QVERIFY(w->says("exportMessage",
                         "Files written: " + QLocale(u"en"_s).toString(filesIn("git").size()).toUtf8() +
                             " of 3,000"));
-        QVERIFY(startExport("git") && tells("exportMessage", "Exported 3,000 key"));
+        QVERIFY(startExport("git") && w->says("exportMessage", "Exported 3,000 key"));
         QCOMPARE(filesIn("git").size(), 3'000);
     }
 
@@ -213,10 +213,10 @@ private slots:
         writeFile("git/_hidden", "2");
         settings.api = Profile::ApiChoice::V2;
         openTransfer();
-        QVERIFY(exportToFolder("/app/") && tells("exportMessage", "Skipped 1 empty director"));
+        QVERIFY(exportToFolder("/app/") && w->says("exportMessage", "Skipped 1 empty director"));
         QCOMPARE(filesIn("git").join(u' '), u"_hidden a"_s);
         QVERIFY(compare("left", "right") && w->compares("0 0 0 2") &&
-                tells("differencesEmpty", "No differences"));
+                w->says("differencesEmpty", "No differences"));
     }
 };
 

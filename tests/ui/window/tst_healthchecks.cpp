@@ -64,7 +64,7 @@ private slots:
         cluster.killMember(2);
         ETCDSCOPE_SOON(w->says("findings", "m3 is unreachable") &&
                        w->says("clusterProblemCount", "1 problem"));
-        QVERIFY(!w->part("check.reachable") && w->click("checksToggle"));
+        QVERIFY(!w->has("check.reachable") && w->click("checksToggle"));
         ETCDSCOPE_SOON(w->says("check.reachable", "1 unreachable") &&
                        w->says("check.leader", "2 of 3 checked"));
         QCOMPARE(placeOf("clusterMembers"), members);
@@ -86,7 +86,7 @@ private slots:
         for (int i = 0; i < 100 && fits; ++i)
             server.etcdctl({"put", "/large"}, QByteArray(100'000, 'x'), &fits);
         ETCDSCOPE_SOON(w->row("clusterMembers", "NOSPACE").count("NOSPACE") == 1 && w->part("findingUsage"));
-        QVERIFY(!w->row("clusterMembers", "NOSPACE").contains("Full"));
+        QVERIFY(!w->lists("clusterMembers", "NOSPACE", "Full"));
         QVERIFY(w->click("checksToggle") && w->says("check.alarms", "NOSPACE alarm"));
     }
 
@@ -194,7 +194,7 @@ private slots:
 
         settings.callTimeout = 1'000;
         w->view = w->window.addSession(std::make_unique<Session>(settings));
-        QVERIFY(w->click("session.recoverQuorum") && w->part("quorumGuide"));
+        QVERIFY(w->click("session.recoverQuorum") && w->has("quorumGuide"));
     }
 
 private:

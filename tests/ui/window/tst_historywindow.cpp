@@ -163,7 +163,7 @@ private slots:
                        w->says("restoreTitle", "1 of 2 changed key") && w->says("restoreStage", "1 Key"));
         QTest::keyClick(w->part("revisionSlider"), Qt::Key_End);
         ETCDSCOPE_SOON(w->says("restoreTitle", "No changes since"));
-        QVERIFY(w->click("travelBack") && w->part("valueText"));
+        QVERIFY(w->click("travelBack") && w->has("valueText"));
     }
 
 private:

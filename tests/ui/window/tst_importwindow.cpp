@@ -51,7 +51,7 @@ class TestImportWindow : public QObject, TransferFixture
     }
 
     /// Also waits for the comparison that follows a copy.
-    [[nodiscard]] bool copyAll() const { return copy() && tells("copyStatus", "0 new"); }
+    [[nodiscard]] bool copyAll() const { return copy() && w->says("copyStatus", "0 new"); }
 
     /// "a=1 b=2"
     [[nodiscard]] QByteArray stored() const
@@ -150,7 +150,7 @@ private slots:
         QFETCH(QByteArray, reading);
         QFETCH(QByteArray, options);
         QFETCH(QByteArray, expected);
-        QVERIFY(previewOf(name.constData(), bytes) && tells("copyEffect", "Read as " + reading));
+        QVERIFY(previewOf(name.constData(), bytes) && w->says("copyEffect", "Read as " + reading));
         QCOMPARE(offered(), options);
         QCOMPARE(stored(), "");
         QVERIFY(copyAll());
@@ -160,74 +160,74 @@ private slots:
     void anotherCharacterSetIsProposedAndNotTakenUnasked()
     {
         QVERIFY(previewOf("a.env", "A=1\nCITY=Z\xfcrich\n") &&
-                tells("copyMessage", "Line 2 is not UTF-8. It looks like Windows-1252."));
-        QVERIFY(!w->part("copyStart"));
+                w->says("copyMessage", "Line 2 is not UTF-8. It looks like Windows-1252."));
+        QVERIFY(!w->has("copyStart"));
         QCOMPARE(w->part<QComboBox>("fromCharset")->currentText(), u"UTF-8"_s);
-        QVERIFY(w->choose("fromCharset", "Windows-1251") && !w->part("copyMessage") &&
-                w->click("copyPreview") && tells("copyEffect", "(Windows-1251)"));
+        QVERIFY(w->choose("fromCharset", "Windows-1251") && !w->has("copyMessage") &&
+                w->click("copyPreview") && w->says("copyEffect", "(Windows-1251)"));
         QVERIFY(w->choose("fromCharset", "UTF-8") && w->click("copyPreview") &&
-                w->click("copyProposedCharset") && tells("copyEffect", "(Windows-1252)") && copyAll());
+                w->click("copyProposedCharset") && w->says("copyEffect", "(Windows-1252)") && copyAll());
         QCOMPARE(stored(), "A=1 CITY=Zürich");
     }
 
     void anOptionOutdatesThePreview()
     {
-        QVERIFY(previewOf("a.json", R"({"t":{"a":1,"b":2}})") && tells("copyStatus", "2 new"));
-        QVERIFY(w->choose("fromJoiner", ".") && !w->part("copyStart"));
+        QVERIFY(previewOf("a.json", R"({"t":{"a":1,"b":2}})") && w->says("copyStatus", "2 new"));
+        QVERIFY(w->choose("fromJoiner", ".") && !w->has("copyStart"));
         QVERIFY(w->click("copyPreview") && w->select("copyRows", "t.b"));
-        QVERIFY(w->choose("fromNesting", "One key per top") && !w->part("copyStart") &&
-                !w->part("fromJoiner"));
+        QVERIFY(w->choose("fromNesting", "One key per top") && !w->has("copyStart") && !w->has("fromJoiner"));
         QVERIFY(w->type("toPrefix", "/new/") && w->click("copyPreview") && copyAll());
         QCOMPARE(stored(), R"(/new/t={"a":1,"b":2})");
     }
 
     void theFormatCanBeChanged()
     {
-        QVERIFY(previewOf("a.env", "A=\"1\"\n") && tells("copyEffect", "Read as .env."));
-        QVERIFY(w->choose("fromFormat", ".properties") && !w->part("copyStart") && w->click("copyPreview") &&
-                tells("copyEffect", "Read as .properties.") && copyAll());
+        QVERIFY(previewOf("a.env", "A=\"1\"\n") && w->says("copyEffect", "Read as .env."));
+        QVERIFY(w->choose("fromFormat", ".properties") && !w->has("copyStart") && w->click("copyPreview") &&
+                w->says("copyEffect", "Read as .properties.") && copyAll());
         QCOMPARE(stored(), "A=\"1\"");
     }
 
     void theColumnsOfATableAreChosen()
     {
-        QVERIFY(previewOf("a.csv", "key,value,other\n/a,1,'=2+2\n") && tells("copyStatus", "1 new"));
-        QVERIFY(!w->part("fromGuards"));
+        QVERIFY(previewOf("a.csv", "key,value,other\n/a,1,'=2+2\n") && w->says("copyStatus", "1 new"));
+        QVERIFY(!w->has("fromGuards"));
         QCOMPARE(w->part<QSpinBox>("fromHeaderRow")->value(), 1);
-        QVERIFY(w->choose("fromValueColumn", "C: other") && !w->part("copyStart") &&
-                w->click("copyPreview") && tells("copyWarning", "apostrophe"));
-        QVERIFY(w->click("fromGuards") && !w->part("copyStart") && w->click("copyPreview") && copyAll());
+        QVERIFY(w->choose("fromValueColumn", "C: other") && !w->has("copyStart") && w->click("copyPreview") &&
+                w->says("copyWarning", "apostrophe"));
+        QVERIFY(w->click("fromGuards") && !w->has("copyStart") && w->click("copyPreview") && copyAll());
         QCOMPARE(stored(), "/a==2+2");
     }
 
     void anUnusedColumnIsNamedAndTheTtlCanBeTaken()
     {
         QVERIFY(previewOf("a.csv", "key,value,ttl\n/a,1,900\n/b,2,\n") &&
-                tells("copyWarning", "Columns not imported: C: ttl."));
+                w->says("copyWarning", "Columns not imported: C: ttl."));
         QVERIFY(w->click("fromTtl") && w->click("copyPreview") &&
-                tells("copyEffect", "will get a new lease") && copyAll());
+                w->says("copyEffect", "will get a new lease") && copyAll());
         QVERIFY(ctl("get /a -w json").contains("\"lease\":") &&
                 !ctl("get /b -w json").contains("\"lease\":"));
     }
 
     void theLastOfRepeatedSettingsCanWin()
     {
-        QVERIFY(previewOf("a.env", "A=1\nB=`2`\nA=3\n") && tells("copyMessage", "lines 1 and 3"));
-        QVERIFY(w->click("copyLastWins") && tells("copyEffect", "Replaced 1 value") &&
-                tells("copyWarning", "Line 2 has backticks") && w->part("fromLastWins") && copyAll());
+        QVERIFY(previewOf("a.env", "A=1\nB=`2`\nA=3\n") && w->says("copyMessage", "lines 1 and 3"));
+        QVERIFY(w->click("copyLastWins") && w->says("copyEffect", "Replaced 1 value") &&
+                w->says("copyWarning", "Line 2 has backticks") && w->has("fromLastWins") && copyAll());
         QCOMPARE(stored(), "A=3 B=`2`");
     }
 
     void aValuePastTheRequestLimitIsNamed()
     {
         QVERIFY(previewOf("a.env", "A=1\nBIG=" + QByteArray(1'600'000, 'x')) &&
-                tells("copyWarning", "default request limit") && tells("copyWarning", "The first is BIG"));
+                w->says("copyWarning", "default request limit") &&
+                w->says("copyWarning", "The first is BIG"));
     }
 
     void anAmbiguousFileIsAskedAbout()
     {
         QVERIFY(previewOf("a.csv", "sku,town,price\nA1,Bern,3\n") && w->click("copyIsHeader") &&
-                tells("copyMessage", "which columns"));
+                w->says("copyMessage", "which columns"));
         QVERIFY(w->choose("fromKeyColumn", "A: sku") && w->choose("fromValueColumn", "C: price") &&
                 w->click("copyPreview") && copyAll());
         QVERIFY(previewOf("b.csv", "B1,4\nB2,5\n") && w->click("copyIsKey") && copyAll());
@@ -238,7 +238,8 @@ private slots:
     void aLowWindowShowsTheKeysAndTheWarnings()
     {
         w->window.resize(900, 460);
-        QVERIFY(previewOf("a.csv", "key,value\n/a,'=1\n/b,2\n/c,3\n") && tells("copyWarning", "apostrophe"));
+        QVERIFY(previewOf("a.csv", "key,value\n/a,'=1\n/b,2\n/c,3\n") &&
+                w->says("copyWarning", "apostrophe"));
         for (const char *name : {"copyWarning", "copyEffect", "copyExisting", "copyEdit"})
             QTRY_VERIFY2(w->part(name)->visibleRegion().boundingRect() == w->part(name)->rect(), name);
         const auto *const rows = w->part<QAbstractItemView>("copyRows");
@@ -247,7 +248,7 @@ private slots:
         w->window.resize(1'366, 720);
         QTRY_VERIFY(w->part("copyRows")->parentWidget()->height() >= 720 * 55 / 100); // even with a warning
         w->window.resize(900, 460);
-        QVERIFY(w->click("copyEdit") && !w->part("copyEdit") && w->part("copyStart"));
+        QVERIFY(w->click("copyEdit") && !w->has("copyEdit") && w->has("copyStart"));
         QTRY_COMPARE(w->part("fromPlace")->visibleRegion().boundingRect(), w->part("fromPlace")->rect());
     }
 
@@ -258,7 +259,7 @@ private slots:
         QVERIFY(QTest::qWaitForWindowActive(&w->window));
         w->part("copyExisting")->setFocus();
         QTest::keyClick(w->part("copyExisting"), Qt::Key_L, Qt::ControlModifier);
-        QVERIFY(w->part("keyFilter") && w->part("keyFilter")->hasFocus());
+        QVERIFY(w->has("keyFilter") && w->part("keyFilter")->hasFocus());
     }
 
     void aDumpWithoutValuesEmptiesNoKeyUnasked()
@@ -267,11 +268,11 @@ private slots:
         ctl("put /b 2");
         const QByteArray dump = ctl("get --prefix / --keys-only -w json");
         ctl("del /b");
-        QVERIFY(previewOf("a.json", dump) && tells("copyWarning", "--keys-only") &&
+        QVERIFY(previewOf("a.json", dump) && w->says("copyWarning", "--keys-only") &&
                 w->choose("copyExisting", "Overwrite always") && copyAll());
         QCOMPARE(stored(), "/a=1 /b=");
         QVERIFY(w->click("fromEmpties") && w->click("copyPreview") &&
-                tells("copyEffect", "1 key(s) will be overwritten") && copy());
+                w->says("copyEffect", "1 key(s) will be overwritten") && copy());
         QCOMPARE(stored(), "/a= /b=");
     }
 
@@ -280,8 +281,8 @@ private slots:
         leaseWithKeys(*server, 600, {"/a"});
         const QByteArray dump = ctl("get /a -w json");
         ctl("del /a");
-        QVERIFY(previewOf("a.json", dump) && tells("copyWarning", "TTL of the lease is not in the file"));
-        QVERIFY(!w->part("copyStart") && w->choose("copyExpiring", "Copy without") && copyAll());
+        QVERIFY(previewOf("a.json", dump) && w->says("copyWarning", "TTL of the lease is not in the file"));
+        QVERIFY(!w->has("copyStart") && w->choose("copyExpiring", "Copy without") && copyAll());
         QVERIFY(stored().startsWith("/a="));
     }
 
@@ -295,13 +296,13 @@ private slots:
         QTRY_VERIFY(w->part("fromFolder")->hasFocus());
         QVERIFY(w->type("fromFolder", QFile::encodeName(path("config/"))) && w->type("toPrefix", "/app/") &&
                 w->click("copyPreview"));
-        QVERIFY(tells("copyStatus", "1 new") && w->part("fromSkipped"));
+        QVERIFY(w->says("copyStatus", "1 new") && w->has("fromSkipped"));
         QStringList skipped;
         for (const QListWidgetItem *item :
              w->part<QListWidget>("fromSkipped")->findItems({}, Qt::MatchContains))
             skipped += item->text();
         QCOMPARE(skipped, (QStringList{u".git (belongs to git)"_s, u"alias (a link)"_s}));
-        QVERIFY(!w->part("fromFormat") && copyAll());
+        QVERIFY(!w->has("fromFormat") && copyAll());
         QCOMPARE(stored(), "/app/db/port=5432");
     }
 
@@ -364,7 +365,7 @@ private slots:
         for (const auto &[name, result] : results) {
             const bool isRefused = result.startsWith('!');
             QVERIFY2(chooseFile(folder.filePath(QString::fromLatin1(name))) && w->click("copyPreview") &&
-                         (isRefused ? tells("copyMessage", result.mid(1)) : copyAll()),
+                         (isRefused ? w->says("copyMessage", result.mid(1)) : copyAll()),
                      name.constData());
             QCOMPARE(QByteArray(name + ": " + stored()),
                      QByteArray(name + ": " + (isRefused ? QByteArray() : result)));

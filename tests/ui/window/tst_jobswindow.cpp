@@ -60,7 +60,7 @@ private slots:
         QFETCH(const QByteArray, command);
         QFETCH(const QByteArray, outcome);
         QVERIFY(start(job));
-        QVERIFY(w->trigger("view.log") && tells("status.job", job) && !w->part(page.constData()));
+        QVERIFY(w->trigger("view.log") && w->says("status.job", job) && !w->part(page.constData()));
         QCOMPARE(namelessWidgets(*w->view) + misnamedButtons(*w->view), QString());
         QTest::keyClick(w->part("status.job"), Qt::Key_Return);
         QVERIFY(w->part(page.constData()));
@@ -91,11 +91,11 @@ private slots:
     {
         QVERIFY(w->trigger("view.leases") && w->trigger("leases.grant") && w->type("grantId", "abc") &&
                 w->type("timeToLiveText", "4 s") && w->click("grantKeep") && w->click("grantConfirm"));
-        ETCDSCOPE_SOON(w->row("leasesList", "0000000000000abc").contains("this window"));
+        ETCDSCOPE_SOON(w->lists("leasesList", "0000000000000abc", "this window"));
         relock().setIdleTime(std::chrono::seconds(5)); // only a renewed lease lives that long
         ETCDSCOPE_SOON(session().isReadOnly());
         QVERIFY(ctl("lease timetolive abc").contains("granted with TTL(4s)"));
-        QVERIFY(!w->part("status.job"));
+        QVERIFY(!w->has("status.job"));
     }
 
     void severalJobsAreShownAndNamed()
@@ -122,7 +122,7 @@ private slots:
         openOther();
         QVERIFY(preview("source", "/many/", "/copy/"));
         otherRelay->setPaused(true);
-        QVERIFY(startCopy() && tells("status.job", "Copying keys"));
+        QVERIFY(startCopy() && w->says("status.job", "Copying keys"));
         QCOMPARE(ClosingLoss::of({source, w->view}).jobs, QStringList{u"Copying keys in destination"_s});
 
         w->window.findChild<QTabWidget *>(u"window.tabs"_s)->setCurrentWidget(source);
@@ -181,12 +181,12 @@ private:
             const bool isReady = goTo("/many/") && w->trigger("keys.delete") && prepare("bulkDelete");
             relay->setListening(false);
             relay->dropConnections();
-            return isReady && w->click("bulkDeleteConfirm") && tells("bulkRunMessage", "Waiting for");
+            return isReady && w->click("bulkDeleteConfirm") && w->says("bulkRunMessage", "Waiting for");
         }
         if (job == "Applying changes") {
             putOnStage(keys(), {Write::save(entry("/many/1000"), "new")});
             return w->trigger("view.changes") && w->trigger("changes.apply") && confirmAndStall("apply") &&
-                   tells("applyText", "Checking");
+                   w->says("applyText", "Checking");
         }
         if (job == "Copying keys")
             return preview("source", "/many/", "/copy/") && w->click("copyStart") &&

@@ -59,7 +59,7 @@ private slots:
                        value + ')'));
         open();
         QVERIFY(w->type("keyFilter", "DB.old") && w->trigger("keys.searchValues"));
-        ETCDSCOPE_SOON(!w->row("searchResults", "/a").isEmpty());
+        ETCDSCOPE_SOON(w->lists("searchResults", "/a"));
         press(Qt::Key_Return);
         ETCDSCOPE_SOON(selectsHostIn(u"first"_s));
         press(Qt::Key_F3);
@@ -68,7 +68,7 @@ private slots:
         QVERIFY(w->select("searchResults", "/b"));
         QTest::keyClick(w->part("searchResults"), Qt::Key_Return);
         ETCDSCOPE_SOON(selectsHostIn(u"other"_s));
-        QVERIFY(w->part("searchResults") && w->part("valueFindText") && goTo("/a"));
+        QVERIFY(w->has("searchResults") && w->has("valueFindText") && goTo("/a"));
         ETCDSCOPE_SOON(!w->part("valueFindText"));
     }
 };

@@ -69,7 +69,7 @@ private slots:
         putOnStage(keys(), {Write::create("/c", "staged")});
         settings = settingsAt(server->port());
         openKept();
-        QVERIFY(w->click("session.declineWork") && !w->part("session.takeWork"));
+        QVERIFY(w->click("session.declineWork") && !w->has("session.takeWork"));
         openKept();
         QVERIFY(!isOffered());
         settings = settingsAt(relay->port());
@@ -115,8 +115,7 @@ private slots:
             QFile::copy(WorkKeeper::filesIn(stored, u"*.work"_s).value(0), shelf() + u'/' + name.fileName()));
         openKept();
         QVERIFY(w->trigger("view.changes") && w->select("journalList", "lease unknown") &&
-                w->row("journalList", "lease unknown · edited").isEmpty() && w->trigger("changes.undo") &&
-                apply());
+                !w->lists("journalList", "lease unknown · edited") && w->trigger("changes.undo") && apply());
         QCOMPARE(entry("/keep/saved").value, "saved-before");
         QVERIFY(entry("/keep/saved").lease == lease && keys().drafts().contains("/keep/draft"));
     }

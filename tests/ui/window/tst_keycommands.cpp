@@ -46,10 +46,6 @@ class TestKeyCommands : public QObject
     [[nodiscard]] static QByteArrayList sampleKeys() { return {"/app/a", "/app/b", "/app/c", "/other/d"}; }
     [[nodiscard]] static QByteArray sampleValue() { return "{\"team\":\"red\"}"; }
     [[nodiscard]] static bool rewrites() { return qEnvironmentVariableIsSet("ETCDSCOPE_REWRITE_RECORD"); }
-    [[nodiscard]] static bool soon(const std::function<bool()> &condition)
-    {
-        return QTest::qWaitFor(condition, 30'000);
-    }
 
     // --- getting into a situation ---
 
@@ -272,7 +268,7 @@ private slots:
         QFETCH(QString, source);
         QFETCH(QString, selection);
         if (source == u"v2" && !EtcdServer::hasV2())
-            QSKIP("no etcd with --enable-v2 on PATH");
+            QSKIP("this etcd has no v2 API");
         QVERIFY(open(source));
         QVERIFY(choose(selection));
         const bool withDefinitions = selection == u"key";

@@ -101,7 +101,7 @@ private slots:
             QSKIP("no data set of Kubernetes objects");
         QVERIFY(goTo("/other/name") && w->trigger("keys.pinTab") && goTo(key) &&
                 (command.isEmpty() || w->trigger(command.constData())));
-        QVERIFY(key != podKey || tells("objectOwner", "Owned by"));
+        QVERIFY(key != podKey || w->says("objectOwner", "Owned by"));
         const int top = topOf(part.constData());
         QVERIFY2(top > 0 && top <= 170, QByteArray::number(top).constData());
         QCOMPARE(topOf("keyTabs"), w->part("searchBar")->parentWidget()->mapTo(&w->window, QPoint()).y());
@@ -114,7 +114,7 @@ private slots:
         for (const char *name : {"keyTabs", "valueAsHex", "keys.historyButton", "keyMore"})
             QVERIFY2(w->part("keyHeader")->isAncestorOf(w->part(name)), name);
         QVERIFY(w->part("keyFooter")->isAncestorOf(w->part("valueFormat")));
-        QVERIFY(w->click("valueAsHex") && w->part("valueHex") && w->trigger("keys.previousTab"));
+        QVERIFY(w->click("valueAsHex") && w->has("valueHex") && w->trigger("keys.previousTab"));
         ETCDSCOPE_SOON(w->part("valueText") && w->part<QAbstractButton>("valueAsText")->isChecked());
     }
 
@@ -169,7 +169,7 @@ private slots:
     {
         w->part("keyTree")->setFocus();
         press(Qt::Key_S, Qt::ControlModifier);
-        QVERIFY(tells("listReason", "No key is open."));
+        QVERIFY(w->says("listReason", "No key is open."));
     }
 
     void noNoticeMovesTheText()
@@ -178,10 +178,10 @@ private slots:
         QVERIFY(goTo("/moving"));
         const int top = topOf("valueText");
         press(Qt::Key_S, Qt::ControlModifier);
-        QVERIFY(tells("keyReason", "Nothing was changed"));
+        QVERIFY(w->says("keyReason", "Nothing was changed"));
         QCOMPARE(topOf("valueText"), top);
         QVERIFY(w->type("valueText", "staged") && w->trigger("keys.stage") &&
-                tells("keyChange", "staged value"));
+                w->says("keyChange", "staged value"));
         QCOMPARE(topOf("valueText"), top);
         QVERIFY(w->type("valueText", "mine"));
         store("/moving", "theirs");
@@ -213,7 +213,7 @@ private slots:
                                  "view.log", "view.keys"}) {
             QVERIFY(w->trigger(page));
             press(Qt::Key_L, Qt::ControlModifier);
-            QVERIFY2(w->part("keyFilter") && w->window.focusWidget() == w->part("keyFilter"), page);
+            QVERIFY2(w->has("keyFilter") && w->window.focusWidget() == w->part("keyFilter"), page);
         }
     }
 
@@ -230,7 +230,7 @@ private slots:
     {
         QVERIFY(goTo("/shop/limits") && w->trigger("keys.replaceInKeys") &&
                 w->type("replaceText", "refundDays"));
-        QVERIFY(tells("replaceSummary", "2 match"));
+        QVERIFY(w->says("replaceSummary", "2 match"));
     }
 };
 

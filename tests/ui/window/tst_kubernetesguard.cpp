@@ -27,13 +27,13 @@ class TestKubernetesGuard : public QObject, TransferFixture
 
     void store(const QByteArray &key, const QByteArray &value) const { server->etcdctl({"put", key}, value); }
     [[nodiscard]] bool exists(const QByteArray &key) const { return field(key, "Version") > 0; }
-    [[nodiscard]] bool asks(const QByteArray &text) const { return tells("writeQuestion", text); }
+    [[nodiscard]] bool asks(const QByteArray &text) const { return w->says("writeQuestion", text); }
     [[nodiscard]] bool goOn() const { return w->click("writeConfirm"); }
     [[nodiscard]] bool decline() const { return w->click("writeCancel"); }
     /// The bar tells of a choice, not of a failure.
     [[nodiscard]] bool saysDeclined(const char *bar) const
     {
-        return tells(bar, "anceled") && !w->says(bar, "Nothing was written") &&
+        return w->says(bar, "anceled") && !w->says(bar, "Nothing was written") &&
                w->part<MessageBar>(bar)->severity() == Severity::Note;
     }
     [[nodiscard]] qint64 revision() const { return field("/", "Revision"); }
@@ -158,7 +158,7 @@ private slots:
         confirm->setFocus();
         QTest::keyClick(confirm, Qt::Key_Return);
         QTest::keyClick(confirm, Qt::Key_Enter, Qt::KeypadModifier);
-        QVERIFY(w->part("writeQuestion") && exists(web));
+        QVERIFY(w->has("writeQuestion") && exists(web));
         QTest::keyClick(confirm, Qt::Key_Space);
         ETCDSCOPE_SOON(!exists(web));
     }
@@ -252,7 +252,7 @@ private slots:
         open();
         QVERIFY(save("/registry/mine/a", "2") && goTo("/deploy/widget"));
         ETCDSCOPE_SOON(textOf("valueReader").contains("\"size\": 3"));
-        QVERIFY(!w->part("noteUnlock") && !w->part<CodeEditor>("valueReader")->isReadOnly());
+        QVERIFY(!w->has("noteUnlock") && !w->part<CodeEditor>("valueReader")->isReadOnly());
         for (const QByteArray &key : {"/deploy/widget"_ba, QByteArray(web + "-broken")}) {
             QVERIFY(goTo(key) && w->trigger("keys.delete") && w->confirm("bulkDelete"));
             ETCDSCOPE_SOON(!exists(key));
@@ -264,7 +264,7 @@ private slots:
         store("/w/shop/a", testing::storedWidget("a"));
         open();
         QVERIFY(goTo("/w/shop/a") && w->click("valueFormat") && w->pick("JSON") &&
-                tells("valueNote", "bypasses the Kubernetes API server"));
+                w->says("valueNote", "bypasses the Kubernetes API server"));
         QVERIFY(w->part<CodeEditor>("valueReader")->isReadOnly() && w->click("noteUnlock"));
         ETCDSCOPE_SOON(!w->part<CodeEditor>("valueReader")->isReadOnly());
     }
@@ -303,7 +303,7 @@ private slots:
         store("/registry/a", "1");
         open();
         QVERIFY(goTo("/registry/") && w->trigger("keys.travel") && w->type("travelRevision", "2\r") &&
-                tells("travelTitle", "revision 2") && w->click("restoreAll") && w->click("restoreStage"));
+                w->says("travelTitle", "revision 2") && w->click("restoreAll") && w->click("restoreStage"));
         ETCDSCOPE_SOON(keys().stage().find(web));
         keys().apply().start(StageApply::Manner::AtOnce);
         QVERIFY(asks("serves the object without validating") && goOn());
@@ -318,7 +318,7 @@ private slots:
         QVERIFY(preview("source", "/many/", "/new/") && startCopy());
         QVERIFY(asks("/new/0/shop/a (Widget shop/a)") && asks("there may be more") && decline());
         QVERIFY(saysDeclined("copyMessage") && contentsOf(*server, "/new/").empty());
-        QVERIFY(w->click("copyResume") && asks("Widget") && goOn() && tells("copyMessage", "Copied"));
+        QVERIFY(w->click("copyResume") && asks("Widget") && goOn() && w->says("copyMessage", "Copied"));
         QCOMPARE(contentsOf(*server, "/new/").size(), 3'002u);
     }
 
@@ -328,10 +328,10 @@ private slots:
         openTransfer();
         QVERIFY(exportAll("all"));
         store(web, "broken");
-        QVERIFY(previewImport("all") && tells("copyStatus", "1 conflicting") &&
+        QVERIFY(previewImport("all") && w->says("copyStatus", "1 conflicting") &&
                 w->choose("copyExisting", "Overwrite al") && startCopy());
         QVERIFY(asks("serves the change without validating") && !w->says("writeQuestion", "may be more"));
-        QVERIFY(goOn() && tells("copyMessage", "Imported"));
+        QVERIFY(goOn() && w->says("copyMessage", "Imported"));
         QCOMPARE(entry(web).value, service);
     }
 
@@ -358,7 +358,7 @@ private slots:
             QVERIFY(saysDeclined("txnOutcome"));
         }
         QCOMPARE(revision(), before);
-        QVERIFY(runTransaction("\ndel --prefix /many/\nget " + web) && tells("txnOutcome", "It ran"));
+        QVERIFY(runTransaction("\ndel --prefix /many/\nget " + web) && w->says("txnOutcome", "It ran"));
         QVERIFY(runTransaction("\ndel " + web) && asks("as deleted") && goOn());
         ETCDSCOPE_SOON(!exists(web));
     }
@@ -374,7 +374,7 @@ private slots:
                       QByteArray::number(seconds) + ",\"renewTime\":\"" +
                       QDateTime::currentDateTimeUtc().toString(Qt::ISODateWithMs).toLatin1() + "\"}}");
         };
-        const auto has = [this](const QByteArray &group) { return !w->row("locksList", group).isEmpty(); };
+        const auto has = [this](const QByteArray &group) { return w->lists("locksList", group); };
         QVERIFY(w->trigger("view.locks"));
         renew(2);
         ETCDSCOPE_SOON(has("Expired") && !has("Held"));

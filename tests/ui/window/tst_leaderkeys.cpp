@@ -39,16 +39,15 @@ private slots:
         QVERIFY2(row.contains("leader key with a lease") && row.contains("pg-1"), row.constData());
         QCOMPARE(w->row("locksList", "optime") + w->row("locksList", "members"), QByteArray());
         ETCDSCOPE_SOON(w->says("lockAdvice", "does not record which application"));
-        QVERIFY(!w->part("locks.joinButton"));
+        QVERIFY(!w->has("locks.joinButton"));
 
         server.etcdctl({"del", "/service/shop/leader"});
         server.etcdctl({"put", lease, "/service/shop/leader", "pg-2"});
-        ETCDSCOPE_SOON(w->says("lockFacts", "Led by pg-2") &&
-                       w->row("lockQueue", "pg-1").contains("leader until"));
+        ETCDSCOPE_SOON(w->says("lockFacts", "Led by pg-2") && w->lists("lockQueue", "pg-1", "leader until"));
         QVERIFY(w->select("lockQueue", "pg-2") && w->trigger("locks.break"));
         QVERIFY(w->says("breakTitle", "pg-2") && w->says("breakFacts", "failover"));
         QVERIFY(!w->says("breakFacts", "Nobody is waiting") && w->confirm("break"));
-        ETCDSCOPE_SOON(w->row("locksList", "/service/shop/leader").contains("last: pg-2"));
+        ETCDSCOPE_SOON(w->lists("locksList", "/service/shop/leader", "last: pg-2"));
         QCOMPARE(fieldOfKey(server, "/service/shop/leader", "Lease"), -1);
         QCOMPARE(fieldOfKey(server, "/service/shop/members/pg-1", "Lease"), id);
     }
@@ -56,7 +55,7 @@ private slots:
     void aLeaderKeyWithATtlIsRemovedOnlyWhileItNamesTheSameLeader()
     {
         if (!EtcdServer::hasV2())
-            QSKIP("no etcd with --enable-v2 on PATH");
+            QSKIP("this etcd has no v2 API");
         EtcdServer server{v2Options()};
         QVERIFY(server.start());
         open(server, Profile::ApiChoice::V2);
@@ -69,14 +68,14 @@ private slots:
         const QByteArray key = "/service/shop/leader";
         QVERIFY(put("/service/shop/optime/leader", "67108864", TimeToLive::none()));
         QVERIFY(put(key, "pg-1", TimeToLive::of(600)) && w->select("locksList", key));
-        QVERIFY(w->row("locksList", key).contains("leader key with a TTL"));
+        QVERIFY(w->lists("locksList", key, "leader key with a TTL"));
         QCOMPARE(w->row("locksList", "optime"), QByteArray());
 
         QVERIFY(w->trigger("locks.break") && put(key, "pg-2", TimeToLive::of(600)) && w->confirm("break"));
         ETCDSCOPE_SOON(w->says("locksMessage", "Nothing was deleted") && w->says("lockFacts", "Led by pg-2"));
         QVERIFY(w->select("lockQueue", "pg-2") && w->trigger("locks.break"));
         QVERIFY(put(key, "pg-2", TimeToLive::of(600)) && w->confirm("break")); // a renewal is no obstacle
-        ETCDSCOPE_SOON(w->row("locksList", key).contains("last: pg-2"));
+        ETCDSCOPE_SOON(w->lists("locksList", key, "last: pg-2"));
         QVERIFY(!awaited(store.get(key))->entry);
 
         QVERIFY(put(key, "pg-3", TimeToLive::of(600)));

@@ -29,8 +29,8 @@ private slots:
         ctl("put /a/leased --ignore-value");
         open();
         travelTo(then);
-        QVERIFY(tells("restoreTitle", "of 3 changed key"));
-        QVERIFY(w->row("restoreTable", "/a/permanent").contains("would lose its lease"));
+        QVERIFY(w->says("restoreTitle", "of 3 changed key"));
+        QVERIFY(w->lists("restoreTable", "/a/permanent", "would lose its lease"));
         QVERIFY(w->click("restoreStage") && apply());
         QCOMPARE(field("/a/permanent", "Lease"), 0);
         QCOMPARE(field("/a/leased", "Lease"), former);
@@ -54,8 +54,9 @@ private slots:
         ctl("put /k 1");
         ctl("put /k 1 --lease=" + QByteArray::number(leaseWithKeys(*server, 600, {}), 16));
         open();
-        QVERIFY(goTo("/k") && w->trigger("keys.history") && tells("historyLeaseEffect", "removes the lease"));
-        QVERIFY(w->click("historyRestore") && tells("reviewNote", "TTL removed") && apply());
+        QVERIFY(goTo("/k") && w->trigger("keys.history") &&
+                w->says("historyLeaseEffect", "removes the lease"));
+        QVERIFY(w->click("historyRestore") && w->says("reviewNote", "TTL removed") && apply());
         QCOMPARE(field("/k", "Lease"), 0);
     }
 
@@ -65,7 +66,7 @@ private slots:
         QVERIFY(goTo("/a/") && w->trigger("keys.differences") && w->choose("leftPlace", "source") &&
                 w->choose("rightPlace", "destination") && w->click("differencesStart"));
         QVERIFY(w->compares("3 0 0 1") && w->select("differencesRows", "longer|TTL 15 min"));
-        QVERIFY(w->row("differencesRows", "longer|").contains("→ TTL 10 min"));
+        QVERIFY(w->lists("differencesRows", "longer|", "→ TTL 10 min"));
         QVERIFY(w->click("differencesStage") && apply());
         verifyDestination();
     }
@@ -73,13 +74,13 @@ private slots:
     void aCopyOverwritesAnotherExpiryOnce()
     {
         prepareBothSides();
-        QVERIFY(preview("source", "/a/", "/a/") && tells("copyStatus", "3 changed"));
+        QVERIFY(preview("source", "/a/", "/a/") && w->says("copyStatus", "3 changed"));
         QVERIFY(w->choose("copyExisting", "Overwrite always") && w->choose("copyExpiring", "Copy without") &&
-                tells("copyStart", "2 Key"));
-        QVERIFY(w->choose("copyExpiring", "Keep") && tells("copyStart", "3 Key"));
-        QVERIFY(tells("copyWarning", "1 expiring key(s) in the destination") && copy());
+                w->says("copyStart", "2 Key"));
+        QVERIFY(w->choose("copyExpiring", "Keep") && w->says("copyStart", "3 Key"));
+        QVERIFY(w->says("copyWarning", "1 expiring key(s) in the destination") && copy());
         verifyDestination();
-        QVERIFY(preview("source", "/a/", "/a/") && tells("copyStatus", "4 same"));
+        QVERIFY(preview("source", "/a/", "/a/") && w->says("copyStatus", "4 same"));
     }
 
     void aKeyThatMovedToAnotherLeaseHasNotEnded()
@@ -93,7 +94,7 @@ private slots:
         ctl("lease revoke " + QByteArray::number(first, 16));
         QVERIFY(w->trigger("view.leases"));
         ETCDSCOPE_SOON(!board.find(first));
-        QVERIFY(w->select("leasesList", "/server") && w->row("leasesList", "ended").isEmpty());
+        QVERIFY(w->select("leasesList", "/server") && !w->lists("leasesList", "ended"));
     }
 
     void aRenamingInOneStepThatIsRefusedWritesNothing()
@@ -134,7 +135,7 @@ private slots:
         QVERIFY(accounts.run({"lease", "revoke", QByteArray::number(ended, 16)}, true) &&
                 w->select("leasesList", "1 key(s) deleted"));
         w->view->session().setLogin({u"alice"_s, u"pw"_s});
-        ETCDSCOPE_SOON(w->row("leasesList", "/secret").isEmpty() && w->row("leaseKeys", "/secret").isEmpty());
+        ETCDSCOPE_SOON(!w->lists("leasesList", "/secret") && !w->lists("leaseKeys", "/secret"));
         QVERIFY(w->select("leasesList", "/app/leased"));
     }
 

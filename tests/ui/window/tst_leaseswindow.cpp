@@ -75,7 +75,7 @@ private slots:
         ETCDSCOPE_SOON(w->says("timeToLiveLeft", "Expires in 9 min"));
         QVERIFY(leaseReport(m_server, leaseOf("/new")).contains("TTL(600s)"));
         const QRect editor = w->part("valueEditor")->geometry();
-        QVERIFY(!w->part("timeToLiveField") && w->click("timeToLiveOpen"));
+        QVERIFY(!w->has("timeToLiveField") && w->click("timeToLiveOpen"));
         ETCDSCOPE_SOON(w->says("timeToLiveNewExpiry", "New expiry"));
         QCOMPARE(w->part("valueEditor")->geometry(), editor);
         QVERIFY(w->click("timeToLiveRefresh"));
@@ -84,14 +84,14 @@ private slots:
         const Leases &leases = *w->view->session().firstLink()->leases();
         QVERIFY(leases.isKeptAlive(leaseOf("/new")));
         QTest::keyClick(w->part("timeToLiveKeep"), Qt::Key_Escape);
-        QVERIFY(!w->part("timeToLivePopover") && w->says("timeToLiveOpen", "Keeping Alive"));
+        QVERIFY(!w->has("timeToLivePopover") && w->says("timeToLiveOpen", "Keeping Alive"));
 
         m_server.etcdctl({"put", "/plain", "1"});
         goTo("/plain");
         ETCDSCOPE_SOON(!leases.isKeptAlive(leaseOf("/new")));
         QVERIFY(w->click("timeToLiveOpen") && w->type("timeToLiveField", "soon"));
         ETCDSCOPE_SOON(w->says("timeToLiveProblem", "not a valid TTL"));
-        QVERIFY(w->type("timeToLiveField", "1,5 min") && !w->part("timeToLiveProblem") &&
+        QVERIFY(w->type("timeToLiveField", "1,5 min") && !w->has("timeToLiveProblem") &&
                 w->click("timeToLiveSet"));
         ETCDSCOPE_SOON(leaseOf("/plain") > 0);
         QVERIFY(w->click("timeToLiveRemove"));
@@ -106,7 +106,7 @@ private slots:
         const qint64 second = leaseWithKeys(m_server, 600, {"/copied/b"});
         QVERIFY(w->trigger("view.leases"));
         QVERIFY(w->type("leasesFilter", "/copied/"));
-        ETCDSCOPE_SOON(!w->row("leasesList", "/copied/b").isEmpty());
+        ETCDSCOPE_SOON(w->lists("leasesList", "/copied/b"));
         QVERIFY(w->select("leasesList", "/copied/a"));
         QTest::keyClick(w->part("leasesList"), Qt::Key_Down, Qt::ShiftModifier);
         QTest::keySequence(w->part("leasesList"), QKeySequence::Copy);
@@ -141,7 +141,7 @@ private slots:
         m_server.etcdctl({"put", "/key", "1"});
         QVERIFY(w->trigger("view.leases") && w->trigger("leases.grant") && w->type("grantId", "abc") &&
                 w->click("grantKeep") && w->click("grantConfirm"));
-        ETCDSCOPE_SOON(w->row("leasesList", "0000000000000abc").contains("this window"));
+        ETCDSCOPE_SOON(w->lists("leasesList", "0000000000000abc", "this window"));
         QVERIFY(w->trigger("leases.attach") && w->type("attachField", "/typo") && w->click("attachConfirm"));
         ETCDSCOPE_SOON(w->says("leasesMessage", "does not exist"));
         QVERIFY(w->type("attachField", "/key") && w->click("attachConfirm") &&
@@ -176,16 +176,16 @@ private slots:
         QVERIFY(w->trigger("view.leases") && w->type("leasesFilter", "NEEDLE") &&
                 w->select("leasesList", "/app/a"));
         QCOMPARE(w->row("leasesList", "/app/other"), "");
-        ETCDSCOPE_SOON(w->row("leasesList", "/app/a").contains("no renewal seen yet"));
-        QVERIFY(!w->row("leasesList", "/app/a").contains("nobody"));
+        ETCDSCOPE_SOON(w->lists("leasesList", "/app/a", "no renewal seen yet"));
+        QVERIFY(!w->lists("leasesList", "/app/a", "nobody"));
         QVERIFY(w->trigger("leases.revoke"));
         ETCDSCOPE_SOON(w->says("revokeFacts", "includes 1 key"));
-        QVERIFY(w->row("revokeKeys", "/far/b").contains("of /far/b"));
+        QVERIFY(w->lists("revokeKeys", "/far/b", "of /far/b"));
         m_server.etcdctl({"put", "--lease=" + QByteArray::number(id, 16), "/late", "x"});
         QVERIFY(w->click("revokeConfirm"));
         ETCDSCOPE_SOON(w->says("leasesMessage", "more keys") && w->says("revokeFacts", "4 key"));
         QVERIFY(w->click("revokeConfirm"));
-        ETCDSCOPE_SOON(w->row("leasesList", "revoked").contains("4 key"));
+        ETCDSCOPE_SOON(w->lists("leasesList", "revoked", "4 key"));
         QCOMPARE(leaseOf("/far/b"), -1);
 
         QVERIFY(w->trigger("leases.putBack") && w->click("putBackConfirm"));
@@ -203,7 +203,7 @@ private slots:
         goTo(key);
         QVERIFY(w->click("keyLockLink"));
         ETCDSCOPE_SOON(w->says("lockFacts", "Held by agent-3"));
-        QVERIFY(w->row("locksList", "agent-3").contains("etcd lock"));
+        QVERIFY(w->lists("locksList", "agent-3", "etcd lock"));
         QVERIFY(w->trigger("locks.copyCompare"));
         const QByteArray fenced = QGuiApplication::clipboard()->text().toUtf8() + "\n\nput /guarded 1\n\n\n";
         QVERIFY(m_server.etcdctl({"txn"}, fenced).startsWith("SUCCESS"));
@@ -262,7 +262,7 @@ private slots:
         };
         QVERIFY(rowOf("/order/a") < rowOf("/order/b"));
         m_server.etcdctl({"lease", "revoke", QByteArray::number(ending, 16)});
-        ETCDSCOPE_SOON(!w->row("leasesList", "Recently ended").isEmpty());
+        ETCDSCOPE_SOON(w->lists("leasesList", "Recently ended"));
         QVERIFY(rowOf("/order/a") > rowOf("/order/b"));
     }
 
@@ -286,7 +286,7 @@ private slots:
         const QWidget *const button = w->part("locks.breakButton");
         const QPoint place = button->mapTo(&w->window, QPoint(button->width() - 10, 10));
         QTest::mouseDClick(w->window.windowHandle(), Qt::LeftButton, {}, place);
-        QVERIFY(w->part("breakConfirm"));
+        QVERIFY(w->has("breakConfirm"));
 
         // In a low window, the sheet's button appears under the pointer and gets the second click.
         QWidget *const confirm = w->part("breakConfirm");
@@ -295,7 +295,7 @@ private slots:
                            Qt::LeftButton, {});
         QCoreApplication::sendEvent(confirm, &second);
         QTest::mouseRelease(confirm, Qt::LeftButton);
-        QVERIFY(w->part("breakConfirm"));
+        QVERIFY(w->has("breakConfirm"));
     }
 
     void aKeyStaysOnALeaseThatMatters()

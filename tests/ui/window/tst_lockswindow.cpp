@@ -70,7 +70,7 @@ private:
 void TestLocksWindow::initTestCase()
 {
     if (!EtcdServer::hasV2())
-        QSKIP("no etcd with --enable-v2 on PATH");
+        QSKIP("this etcd has no v2 API");
     QVERIFY(m_server.start());
     m_settings =
         std::make_unique<QSettings>(m_folder.filePath(QStringLiteral("a.ini")), QSettings::IniFormat);

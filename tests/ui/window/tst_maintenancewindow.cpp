@@ -56,15 +56,15 @@ private slots:
         open(settingsAt(server.port(), transport));
         QVERIFY(w->trigger("maintenance.compact") && w->type("planNumber", "11") &&
                 !w->part("planConfirm")->isEnabled());
-        QVERIFY(!w->part("planCount") && w->type("planNumber", "4") && w->click("planPhysical") &&
+        QVERIFY(!w->has("planCount") && w->type("planNumber", "4") && w->click("planPhysical") &&
                 w->confirm("plan"));
         ETCDSCOPE_SOON(w->says("runTitle", "finished"));
         QVERIFY(has("4") && !has("3"));
         for (const char *outcome : {"Done", "Already compacted"}) {
             QVERIFY(w->trigger("maintenance.compact") && w->choose("planMeaning", "Last N") &&
-                    !w->part("planNumber") && w->type("planCount", "3") && w->confirm("plan"));
+                    !w->has("planNumber") && w->type("planCount", "3") && w->confirm("plan"));
             ETCDSCOPE_SOON(w->says("runTitle", "finished") &&
-                           w->row("maintenanceSteps", "revision 8").contains(outcome));
+                           w->lists("maintenanceSteps", "revision 8", outcome));
             QVERIFY(has("8") && !has("7"));
         }
         QVERIFY(w->trigger("maintenance.defragmentMember") && w->confirm("plan"));
@@ -103,11 +103,11 @@ private slots:
         ETCDSCOPE_SOON(tokenEnd.hasExpired() && state().members[0].status->position.value == deleted);
         QVERIFY(w->trigger("maintenance.recover") && w->confirm("plan"));
         ETCDSCOPE_SOON(w->says("runTitle", "a test write succeeded"));
-        QVERIFY(w->says("runState", "MiB") && w->row("maintenanceSteps", "90 %").contains("Done"));
+        QVERIFY(w->says("runState", "MiB") && w->lists("maintenanceSteps", "90 %", "Done"));
         QCOMPARE(server.etcdctl({"--user=root:pw", "alarm", "list"}), "");
         QCOMPARE(server.etcdctl({"--user=root:pw", "get", "--prefix", "--keys-only", ""}).trimmed(),
                  "/large/0");
-        QVERIFY(w->trigger("cluster.showBoard") && !w->part("clusterWork") &&
+        QVERIFY(w->trigger("cluster.showBoard") && !w->has("clusterWork") &&
                 w->trigger("cluster.compareHashes"));
         ETCDSCOPE_SOON(w->says("clusterMessage", "have the same data"));
         QCOMPARE(server.etcdctl({"--user=root:pw", "put", "/a", "1"}), "OK\n");
@@ -135,13 +135,13 @@ private slots:
                 });
         QVERIFY(w->trigger("maintenance.defragment") && w->confirm("plan"));
         ETCDSCOPE_SOON(frozen);
-        QVERIFY(!QTest::qWaitFor([this] { return w->row("maintenanceSteps", "Working").isEmpty(); }, 40'000));
+        QVERIFY(!QTest::qWaitFor([this] { return !w->lists("maintenanceSteps", "Working"); }, 40'000));
         QCOMPARE(order.size(), 0); // the member has not shown its ID yet
         QCOMPARE(ClosingLoss::of({w->view}).jobs.size(), 1);
         QVERIFY(w->click("runStop") && w->says("runTitle", "Stopping after"));
         frozen->thaw();
         ETCDSCOPE_SOON(w->says("runTitle", "Maintenance stopped"));
-        QVERIFY(w->row("maintenanceSteps", "Done").contains("freed"));
+        QVERIFY(w->lists("maintenanceSteps", "Done", "freed"));
         QCOMPARE(order.size(), 1);
 
         QVERIFY(w->trigger("maintenance.defragment") && w->confirm("plan"));
@@ -225,7 +225,7 @@ private slots:
         saveSnapshot(path);
         // The gateway sends JSON, which a busy machine converts at some 300 KiB/s.
         QTRY_VERIFY_WITH_TIMEOUT(w->part("snapshotOpen"), 120'000);
-        QVERIFY(!w->part("restoreSteps") && w->click("snapshotRestore") && w->part("restoreSteps"));
+        QVERIFY(!w->has("restoreSteps") && w->click("snapshotRestore") && w->has("restoreSteps"));
         QVERIFY(!(QFile::permissions(path) & (QFile::ReadGroup | QFile::ReadOther)));
         QCOMPARE(namelessWidgets(w->window) + misnamedButtons(w->window), QString());
 

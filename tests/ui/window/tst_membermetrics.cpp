@@ -138,7 +138,7 @@ private slots:
         QVERIFY(w->trigger("view.cluster") && w->select("clusterMembers", "m3") &&
                 w->trigger("cluster.showMember"));
         ETCDSCOPE_SOON(w->says("memberMetricsNote", "cannot be read"));
-        QVERIFY(w->click("memberMetricsNoteLink") && w->part("metricsAddresses"));
+        QVERIFY(w->click("memberMetricsNoteLink") && w->has("metricsAddresses"));
     }
 
     void oversizedWritesAreAProblem()
@@ -153,7 +153,7 @@ private slots:
             server.etcdctl({"put", "/large"}, QByteArray(2'000, 'x'), &isAccepted);
         });
         writer.start(1'000);
-        QTRY_VERIFY_WITH_TIMEOUT(w->says("findings", "rejects writes as invalid"), 120'000);
+        QVERIFY(QTest::qWaitFor([&] { return w->says("findings", "rejects writes as invalid"); }, 120'000));
         QVERIFY(w->says("findings", "--max-request-bytes") &&
                 state().members[0].now[Figure::FailedShare] > 0);
     }

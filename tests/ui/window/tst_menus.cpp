@@ -428,7 +428,7 @@ private slots:
         open();
         QVERIFY(goTo("/a"));
         press("Ctrl+H");
-        QVERIFY(qobject_cast<QLineEdit *>(window().focusWidget()) && !w->part("keyHistoryPage"));
+        QVERIFY(qobject_cast<QLineEdit *>(window().focusWidget()) && !w->has("keyHistoryPage"));
         w->part("keyTree")->setFocus();
         press("Ctrl+H");
         ETCDSCOPE_SOON(w->part("keyHistoryPage"));

@@ -210,7 +210,7 @@ private slots:
         // rest.
         Place &first = m_places.front();
         first.w->view->showWorkspace("access");
-        QTRY_VERIFY_WITH_TIMEOUT(first.w->says("accessDoubt", "All clients have full access"), 30'000);
+        ETCDSCOPE_SOON(first.w->says("accessDoubt", "All clients have full access"));
         QVERIFY(requestsInWal(first.server, first.begin).contains(u"user-list"));
         for (Place &place : m_places)
             place.begin = committedEntries(place.server);

@@ -88,7 +88,7 @@ class TestPasteWindow : public QObject, TransferFixture
         openSource();
         press(Qt::Key_X, {"/a/"});
         openOther();
-        QVERIFY(w->trigger("keys.paste") && tells("copyEffect", "delete the copied keys from source"));
+        QVERIFY(w->trigger("keys.paste") && w->says("copyEffect", "delete the copied keys from source"));
     }
 
     /// The texts in view that report a write. Change History is a list, and has none of them.
@@ -128,14 +128,13 @@ private slots:
     void eachOutcomeIsReportedOnce()
     {
         openSource();
-        QVERIFY(goTo("/a/") && w->trigger("keys.delete") && tells("bulkDeleteFacts", "undo"));
-        QVERIFY(!w->part("bulkDeleteBoundary") &&
-                w->part<QLabel>("bulkDeleteFacts")->text().count(u'.') == 2);
+        QVERIFY(goTo("/a/") && w->trigger("keys.delete") && w->says("bulkDeleteFacts", "undo"));
+        QVERIFY(!w->has("bulkDeleteBoundary") && w->part<QLabel>("bulkDeleteFacts")->text().count(u'.') == 2);
         QVERIFY(w->confirm("bulkDelete"));
         verifyOneReport(u"Deleted 3"_s);
-        QVERIFY(w->click("bulkRunUndo") && tells("changesMessage", "The undo is staged") && apply());
+        QVERIFY(w->click("bulkRunUndo") && w->says("changesMessage", "The undo is staged") && apply());
         verifyOneReport(u"Applied 3"_s);
-        QVERIFY(!w->row("journalList", "Undid the deletion of 3").contains("created"));
+        QVERIFY(!w->lists("journalList", "Undid the deletion of 3", "created"));
         QVERIFY(goTo("/b/0") && w->trigger("keys.rename") && w->type("renameName", "/b/1") &&
                 w->confirm("rename"));
         ETCDSCOPE_SOON(w->part("status.offer"));
@@ -151,7 +150,7 @@ private slots:
         openSource();
         QGuiApplication::clipboard()->setText(u"# settings\r\nHOST=db\r\nPORT=1\r\nPORT=5432\r\n"_s);
         press(Qt::Key_V, {"/b/0"});
-        QVERIFY(w->click("copyLastWins") && tells("copyEffect", "Read as .env") &&
+        QVERIFY(w->click("copyLastWins") && w->says("copyEffect", "Read as .env") &&
                 w->select("copyRows", "/b/PORT"));
         QCOMPARE(all(), initial);
         QVERIFY(copy());
@@ -160,15 +159,15 @@ private slots:
         QVERIFY(w->trigger("view.keys"));
         QGuiApplication::clipboard()->setText(u"$ etcdctl put /c/1 'one two'\nOK\n"_s);
         press(Qt::Key_V, {"/b/"});
-        QVERIFY(tells("copyEffect", "Read as etcdctl put commands") && copy());
+        QVERIFY(w->says("copyEffect", "Read as etcdctl put commands") && copy());
         QCOMPARE(entry("/c/1").value, "one two");
 
         QGuiApplication::clipboard()->setText(u"etcdctl put /c/2 2\netcdctl put /c/3 \"$(hostname)\""_s);
         ETCDSCOPE_SOON(w->part("copyPaste"));
         QTest::keyClick(w->part("fromFile"), Qt::Key_V, Qt::ControlModifier);
-        QVERIFY(tells("copyMessage", "Line 2 has $(") && w->part("fromFormat") && !w->part("copyStart"));
+        QVERIFY(w->says("copyMessage", "Line 2 has $(") && w->has("fromFormat") && !w->has("copyStart"));
         QGuiApplication::clipboard()->setText(uR"({"/c/2": "2"})"_s);
-        QVERIFY(w->click("copyPaste") && tells("copyEffect", "Read as JSON") && copy());
+        QVERIFY(w->click("copyPaste") && w->says("copyEffect", "Read as JSON") && copy());
         QCOMPARE(ctl("get --prefix /c/").simplified(), "/c/1 one two /c/2 2");
     }
 
@@ -179,7 +178,7 @@ private slots:
         QCOMPARE(QGuiApplication::clipboard()->text(), u"/a/2\n/a/sub/"_s);
         ctl("put /a/between late");
         press(Qt::Key_V, {"/b/"});
-        QVERIFY(tells("renameConfirm", "Move 2") && w->confirm("rename"));
+        QVERIFY(w->says("renameConfirm", "Move 2") && w->confirm("rename"));
         ETCDSCOPE_SOON(all() == "/a/1 one /a/between late /b/0 zero /b/2 two /b/sub/3 three");
     }
 
@@ -226,8 +225,9 @@ private slots:
         QCOMPARE(dragged.size(), 1);
         const auto data = KeyMimeData::fromSelection(view().navigator());
         QVERIFY(!drop(*data, positionOf("/a/")));
-        QVERIFY(drop(*data, positionOf("/b/"), Qt::ControlModifier) && tells("renameConfirm", "Duplicate 2"));
-        QVERIFY(drop(*data, positionOf("/b/")) && tells("renameConfirm", "Move 2"));
+        QVERIFY(drop(*data, positionOf("/b/"), Qt::ControlModifier) &&
+                w->says("renameConfirm", "Duplicate 2"));
+        QVERIFY(drop(*data, positionOf("/b/")) && w->says("renameConfirm", "Move 2"));
         QCOMPARE(all(), initial);
         QVERIFY(w->confirm("rename"));
         ETCDSCOPE_SOON(all() == "/a/sub/3 three /b/0 zero /b/1 one /b/2 two");
@@ -245,9 +245,10 @@ private slots:
         w->window.bringToFront(m_source);
         drag(tabs, *data, tabs->tabRect(destination).center());
         ETCDSCOPE_SOON(view().isVisible());
-        QVERIFY(drop(*data, {20, 20}) && tells("copyStatus", "2 new"));
+        QVERIFY(drop(*data, {20, 20}) && w->says("copyStatus", "2 new"));
         QCOMPARE(there(), "");
-        QVERIFY(w->click("copyStart") && tells("copyMessage", "Copied 2") && !w->part("copyDeleteOriginals"));
+        QVERIFY(w->click("copyStart") && w->says("copyMessage", "Copied 2") &&
+                !w->has("copyDeleteOriginals"));
         QCOMPARE(there(), "/a/1 one /a/sub/3 three");
         QCOMPARE(all(), initial);
     }
@@ -259,7 +260,7 @@ private slots:
         pasteCutFolderInOther();
         ctl("put /a/2 changed");
         ctl("put /a/new new");
-        QVERIFY(w->click("copyStart") && tells("bulkDeleteTitle", "Delete 2"));
+        QVERIFY(w->click("copyStart") && w->says("bulkDeleteTitle", "Delete 2"));
         w->view = m_source;
         ctl("put /a/4 late");
         QVERIFY(w->confirm("bulkDelete"));
@@ -275,7 +276,7 @@ private slots:
     {
         settings.environment.kind = Environment::Kind::Production;
         pasteCutFolderInOther();
-        QVERIFY(w->click("copyStart") && tells("bulkDeleteTitle", "Delete 3"));
+        QVERIFY(w->click("copyStart") && w->says("bulkDeleteTitle", "Delete 3"));
         QVERIFY(!w->part("bulkDeleteConfirm")->isEnabled());
         QVERIFY(w->type("bulkDeleteTyped", "source") && w->part("bulkDeleteConfirm")->isEnabled());
         m_source->session().setReadOnly(true);
@@ -286,12 +287,12 @@ private slots:
     void theOriginalsOfAnUndoneCopyStay()
     {
         pasteCutFolderInOther();
-        QVERIFY(w->click("copyStart") && tells("bulkDeleteTitle", "Delete 3"));
+        QVERIFY(w->click("copyStart") && w->says("bulkDeleteTitle", "Delete 3"));
         w->window.bringToFront(w->view);
         QVERIFY(w->click("copyUndo") && apply());
         w->window.bringToFront(m_source);
         w->part<QAbstractButton>("bulkDeleteConfirm")->click();
-        QVERIFY(tells("bulkDeleteMessage", "undone") && !w->part("bulkDeleteConfirm")->isEnabled());
+        QVERIFY(w->says("bulkDeleteMessage", "undone") && !w->part("bulkDeleteConfirm")->isEnabled());
         QCOMPARE(all(), initial);
     }
 
@@ -301,7 +302,7 @@ private slots:
         press(Qt::Key_X, {"/a/"});
         addTab(std::make_unique<Session>(settings));
         press(Qt::Key_V, {"/a/"});
-        QVERIFY(tells("copyStatus", "3 same") && !w->part("copyStart") && w->trigger("view.keys"));
+        QVERIFY(w->says("copyStatus", "3 same") && !w->has("copyStart") && w->trigger("view.keys"));
         press(Qt::Key_V, {"/a/sub/"});
         QVERIFY(w->click("copyStart") && w->confirm("bulkDelete"));
         ETCDSCOPE_SOON(all() == "/a/sub/a/1 one /a/sub/a/2 two /a/sub/a/sub/3 three /b/0 zero");
@@ -320,7 +321,7 @@ private slots:
         QVERIFY(!w->view->findChild<QAction *>(u"keys.cut"_s)->isEnabled());
         w->window.bringToFront(w->view = m_source);
         press(Qt::Key_V, {"/a/2"});
-        QVERIFY(w->click("copyStart") && tells("copyMessage", "Copied 1"));
+        QVERIFY(w->click("copyStart") && w->says("copyMessage", "Copied 1"));
         QCOMPARE(all(), initial);
     }
 

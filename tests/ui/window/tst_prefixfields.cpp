@@ -36,7 +36,7 @@ private slots:
         QVERIFY(w->type("watchKey", "/db/*"));
         QVERIFY(w->says("watchKey.note", treated));
         QVERIFY(w->choose("watchExtent", "Single key"));
-        QVERIFY(!w->part("watchKey.note"));
+        QVERIFY(!w->has("watchKey.note"));
         QVERIFY(w->choose("watchExtent", "Key prefix"));
         QVERIFY(w->confirm("newWatch"));
         QVERIFY(w->select("watchList", "watching"));
@@ -72,7 +72,7 @@ private slots:
         QVERIFY(w->select("accessList", "reader"));
         QVERIFY(w->trigger("access.permit"));
         QVERIFY(w->type("permissionKey", "/star/*"));
-        QVERIFY(tells("permissionKey.note", "A key begins"));
+        QVERIFY(w->says("permissionKey.note", "A key begins"));
         QVERIFY(w->confirm("account"));
         QVERIFY(ctl("role get reader").contains("(prefix /star/*)"));
     }
@@ -100,7 +100,7 @@ private slots:
         openTransfer();
         QVERIFY(w->trigger("view.transfer"));
         QVERIFY(w->type("exportPrefix", typed));
-        QVERIFY(note.isEmpty() ? !w->part("exportPrefix.note") : tells("exportPrefix.note", note));
+        QVERIFY(note.isEmpty() ? !w->has("exportPrefix.note") : w->says("exportPrefix.note", note));
         QVERIFY(exportAll("keys"));
         QByteArrayList names;
         for (const QByteArray &line : bytesOf("keys").trimmed().split('\n').mid(1))

@@ -53,7 +53,7 @@ class TestQueryTransfer : public QObject, TransferFixture
     /// The names in the export, if its head announces as many.
     [[nodiscard]] QByteArray exportedKeys() const
     {
-        if (!startExport("out") || !tells("exportMessage", "Exported"))
+        if (!(startExport("out") && w->says("exportMessage", "Exported")))
             return "(failed)";
         const QByteArrayList lines = bytesOf("out").trimmed().split('\n');
         QByteArrayList names;
@@ -83,10 +83,10 @@ private slots:
         server->etcdctl({"put", "/a/secret", "k8s:enc:aescbc:v1:key1:0123456789abcdef"});
         openTransfer();
         QVERIFY(w->trigger("view.transfer") && w->type("exportQuery", "not state = down") &&
-                tells("exportCount", "requires reading the values"));
+                w->says("exportCount", "requires reading the values"));
         QTest::keyClick(w->part("exportQuery"), Qt::Key_Return);
-        QVERIFY(tells("exportCount", "2 key(s) will") &&
-                tells("exportQueryLine", "1 value(s) are encrypted"));
+        QVERIFY(w->says("exportCount", "2 key(s) will") &&
+                w->says("exportQueryLine", "1 value(s) are encrypted"));
         QCOMPARE(exportedKeys(), "/a/1 /a/3");
         QVERIFY(w->says("exportMessage", "Skipped 1 key(s) that the query could not check: /a/secret."));
         QCOMPARE(namelessWidgets(*w->view) + misnamedButtons(*w->view), QString());
@@ -94,16 +94,16 @@ private slots:
         QCOMPARE(exportedKeys(), "/a/1 /a/2");
 
         QVERIFY(w->type("exportQuery", "stat = up") && w->click("exportCountLink") &&
-                tells("exportQueryLine", "Did you mean"));
+                w->says("exportQueryLine", "Did you mean"));
         QVERIFY(w->type("exportQuery", "state = up and state =") &&
-                tells("exportStatus", "Expected a value"));
+                w->says("exportStatus", "Expected a value"));
         QVERIFY(!w->part("exportStart")->isEnabled());
-        QVERIFY(w->type("exportQuery", "@size > big") && tells("exportStatus", "Correct the query"));
+        QVERIFY(w->type("exportQuery", "@size > big") && w->says("exportStatus", "Correct the query"));
         QVERIFY(!w->part("exportStart")->isEnabled());
 
         request(TransferRequest::Kind::Export, {{u"up"_s}, true});
-        QVERIFY(tells("exportQueryOptions", "Names and values") && tells("exportCount", "3 key(s) will"));
-        QVERIFY(w->click("exportQueryOptionsLink") && tells("exportCount", "1 key(s) will"));
+        QVERIFY(w->says("exportQueryOptions", "Names and values") && w->says("exportCount", "3 key(s) will"));
+        QVERIFY(w->click("exportQueryOptionsLink") && w->says("exportCount", "1 key(s) will"));
         QCOMPARE(exportedKeys(), "/b/up");
     }
 
@@ -114,7 +114,7 @@ private slots:
             server->etcdctl({"put", key, "k8s:enc:aescbc:v1:key1:0123456789abcdef"});
         openTransfer();
         request(TransferRequest::Kind::Export, {{u"state = up"_s}});
-        QVERIFY(tells("exportCount", "1 key(s) will"));
+        QVERIFY(w->says("exportCount", "1 key(s) will"));
         auto *const field = w->part<QLineEdit>("exportQuery");
         QTest::keyClick(field, Qt::Key_Return);
         QVERIFY(w->says("exportCount", "Counting"));
@@ -124,12 +124,12 @@ private slots:
             QCOMPARE(field->text(), u"state = up"_s);
         }
         QVERIFY(QDir().mkdir(path("git")) && w->choose("exportFormat", "Folder") && startExport("git") &&
-                tells("exportMessage", "Exported 1"));
+                w->says("exportMessage", "Exported 1"));
         QVERIFY(w->says("exportMessage",
                         "7 key(s) that the query could not check: /s/1, /s/2, /s/3, /s/4, /s/5 and 2 more."));
 
         request(TransferRequest::Kind::Compare, {{u"state = up"_s}});
-        QVERIFY(tells("leftQueryLine", "Interpreted"));
+        QVERIFY(w->says("leftQueryLine", "Interpreted"));
         QTest::keyClick(w->part("leftQuery"), Qt::Key_Escape);
         QCOMPARE(w->part<QLineEdit>("leftQuery")->text(), u"state = up"_s);
     }
@@ -149,7 +149,7 @@ private slots:
         QCOMPARE(field->text().trimmed(), u"has state"_s);
 
         QVERIFY(w->type("exportQuery", "env=prod") && w->click("exportCountLink") &&
-                tells("exportQueryLine", "Search as text"));
+                w->says("exportQueryLine", "Search as text"));
         emit w->part("exportQueryLine")->findChild<QLabel *>()->linkActivated(u"text"_s);
         QCOMPARE(exportedKeys(), "/env=prod");
     }
@@ -174,7 +174,7 @@ private slots:
         openTransfer();
         QVERIFY(w->trigger("view.transfer") && w->choose("exportFormat", "Folder") &&
                 w->type("exportPrefix", "/app/") && startExport("git") &&
-                tells("exportMessage", "Exported 4"));
+                w->says("exportMessage", "Exported 4"));
         putStates(*server, "/app/b=down /app/c=up /app/new=down");
         ctl("del /app/gone");
 
@@ -185,7 +185,7 @@ private slots:
 
         QVERIFY(w->click("transferExport") && w->type("exportQuery", "state = up") && startExport("git") &&
                 w->click("exportDelete") && w->click("exportProceed") &&
-                tells("exportMessage", "Exported 2"));
+                w->says("exportMessage", "Exported 2"));
         QCOMPARE(QDir(path("git")).entryList(QDir::Files).join(u' '), u"a b c"_s);
         QVERIFY(bytesOf("git/b").contains("up") && bytesOf("git/c").contains("up"));
     }
@@ -212,19 +212,19 @@ private slots:
         openTransfer();
         QVERIFY(w->trigger("view.transfer") && w->choose("exportFormat", "Folder") &&
                 QDir().mkdir(path("git")) && w->type("exportPrefix", "/b/") && startExport("git") &&
-                tells("exportMessage", "Exported 5"));
+                w->says("exportMessage", "Exported 5"));
         openOther();
         const auto compares = [this] { return w->click("differencesStart") && w->compares("1 1 1 1"); };
         request(TransferRequest::Kind::Compare, {{u"state = up"_s}},
                 {"/a/changed", "/a/gone", "/a/only", "/a/same"}, "/a/");
-        QVERIFY(tells("leftNote", "selected or filtered") && w->type("rightPrefix", "/b/") && compares());
+        QVERIFY(w->says("leftNote", "selected or filtered") && w->type("rightPrefix", "/b/") && compares());
         QVERIFY(w->choose("rightPlace", "Folder") && w->type("rightFolder", QFile::encodeName(path("git"))) &&
                 compares());
         QVERIFY(w->click("leftNoteLink") && w->click("differencesStart") && w->compares("2 2 2 1"));
 
         request(TransferRequest::Kind::Compare, {{u"state = up"_s}}, {"/a/same"}, "/a/");
         QVERIFY(w->type("rightPrefix", "/b/") && w->click("differencesStart") &&
-                tells("differencesEmpty", "The selected keys are the same"));
+                w->says("differencesEmpty", "The selected keys are the same"));
     }
 
     void aCopyWritesTheKeysOfItsPreview()
@@ -263,9 +263,9 @@ private slots:
         openTransfer();
         openOther();
         keep("second");
-        QVERIFY(w->trigger("view.transfer") && tells("copyMessage", "not finished"));
+        QVERIFY(w->trigger("view.transfer") && w->says("copyMessage", "not finished"));
         QCOMPARE(w->part<QLineEdit>("fromQuery")->text(), u"@value !~ aaa"_s);
-        QVERIFY(w->click("copyResume") && tells("copyMessage", "Copied"));
+        QVERIFY(w->click("copyResume") && w->says("copyMessage", "Copied"));
         Contents expected = contentsOf(*server, "/many/");
         std::erase_if(expected, [](const auto &one) { return one.second.startsWith('a'); });
         QVERIFY(expected.size() == 2'884 && contentsOf(*other, "/new/") == expected);
@@ -280,39 +280,39 @@ private slots:
         openTransfer();
         SessionView *const live = w->view;
         request(TransferRequest::Kind::Restore, {{u"state = up"_s}});
-        QVERIFY(tells("copyMessage", "Open the snapshot") && w->click("copyOpenSnapshot"));
+        QVERIFY(w->says("copyMessage", "Open the snapshot") && w->click("copyOpenSnapshot"));
         const QSignalSpy asked(live, &SessionView::snapshotRequested);
         auto *const dialog = live->findChildren<QFileDialog *>().last();
         emit dialog->fileSelected(path("monday.db"));
         QVERIFY(dialog->close() && asked.size() == 1);
         openSnapshot();
         w->view = live;
-        QVERIFY(tells("copyQuerySide", "applied to this cluster") && w->click("copyPreview") &&
-                tells("copyEmpty", "No key of this cluster matches"));
+        QVERIFY(w->says("copyQuerySide", "applied to this cluster") && w->click("copyPreview") &&
+                w->says("copyEmpty", "No key of this cluster matches"));
         QVERIFY(w->click("copyQuerySideLink") && w->click("copyStart") &&
-                tells("copyingEffect", "in monday are copied: state is “up”.") &&
-                w->confirm("copying", w->part("copyingTyped")) && tells("copyMessage", "Copied"));
+                w->says("copyingEffect", "in monday are copied: state is “up”.") &&
+                w->confirm("copying", w->part("copyingTyped")) && w->says("copyMessage", "Copied"));
         QCOMPARE(statesOf(*server, "/a/"), "broken=up deleted=up other=on spoiled=off");
 
         putStates(*server, "/a/new=down /a/spoiled=down /a/young=down");
         request(TransferRequest::Kind::Restore, {{u"state = down"_s}});
-        QVERIFY(tells("copyQuerySide", "applied to this cluster") && w->click("copyPreview") &&
-                tells("copyWarning",
-                      "2 matching key(s) are not in the snapshot and will be kept: /a/new, /a/young."));
-        QVERIFY(w->click("copyStart") && tells("copyingEffect", "in source are copied: state is “down”.") &&
+        QVERIFY(w->says("copyQuerySide", "applied to this cluster") && w->click("copyPreview") &&
+                w->says("copyWarning",
+                        "2 matching key(s) are not in the snapshot and will be kept: /a/new, /a/young."));
+        QVERIFY(w->click("copyStart") && w->says("copyingEffect", "in source are copied: state is “down”.") &&
                 !w->says("copyingEffect", "This may take several") &&
-                w->confirm("copying", w->part("copyingTyped")) && tells("copyMessage", "Copied"));
+                w->confirm("copying", w->part("copyingTyped")) && w->says("copyMessage", "Copied"));
         QCOMPARE(statesOf(*server, "/a/"), "broken=up deleted=up new=down other=on spoiled=off young=down");
-        QVERIFY(tells("copyEmpty", "Nothing to copy") && w->click("copyQuerySideLink") &&
-                tells("copyEmpty", "No key of the snapshot matches"));
+        QVERIFY(w->says("copyEmpty", "Nothing to copy") && w->click("copyQuerySideLink") &&
+                w->says("copyEmpty", "No key of the snapshot matches"));
 
         request(TransferRequest::Kind::Restore, {{u"not state = on"_s}});
-        QVERIFY(w->click("copyPreview") && tells("copyStatus", "3 same"));
+        QVERIFY(w->click("copyPreview") && w->says("copyStatus", "3 same"));
         QVERIFY(w->says("copyEmpty", "The other keys are the same") &&
                 !w->says("copyEmpty", "No differences"));
         request(TransferRequest::Kind::Restore, {{u"not state = on"_s}}, {"/a/new", "/a/spoiled"});
         QVERIFY(w->click("copyPreview") &&
-                tells("copyWarning", "1 selected key(s) are not in the source and will be kept: /a/new."));
+                w->says("copyWarning", "1 selected key(s) are not in the source and will be kept: /a/new."));
         QVERIFY(w->says("copyEmpty", "Nothing to copy"));
     }
 
@@ -333,7 +333,7 @@ private slots:
         settings.api = Profile::ApiChoice::V2;
         openTransfer();
         request(TransferRequest::Kind::Export, {{u"state = up"_s}});
-        QVERIFY(tells("exportAbout", "Empty directories are skipped"));
+        QVERIFY(w->says("exportAbout", "Empty directories are skipped"));
         openOther();
         QVERIFY(w->trigger("view.transfer") && w->click("transferCopy") &&
                 w->type("fromQuery", "state = up") && preview("source", "/app/", "/app/") &&

@@ -137,7 +137,7 @@ private:
         if (step == "watch")
             return selectsAnEvent();
         if (step == "lock")
-            return soon([this] { return part("lockPage"); });
+            return selectsALock();
         if (step == "search") {
             press(Qt::Key_Return);
             return soon([this] { return search().rowOf("/services/catalog/catalog-1") >= 0; });
@@ -177,6 +177,16 @@ private:
         return soon([this] { return part("status.offer") && shows(u"\"refundDays\": 60"_s); }) &&
                !ticks().contains("undo") && click("status.offer") &&
                soon([this] { return shows(u"\"refundDays\": 30"_s); });
+    }
+
+    /// The first lock is selected by itself only if the list has it when the page opens.
+    [[nodiscard]] bool selectsALock()
+    {
+        return soon([this] {
+            if (QWidget *const list = part("locksList"); list && !part("lockPage"))
+                QTest::keyClick(list, Qt::Key_Down);
+            return part("lockPage");
+        });
     }
 
     [[nodiscard]] bool selectsAnEvent()
@@ -221,10 +231,6 @@ private:
     {
         m_run->window->activateWindow();
         return QTest::qWaitForWindowActive(m_run->window);
-    }
-    [[nodiscard]] static bool soon(const std::function<bool()> &condition)
-    {
-        return QTest::qWaitFor(condition, patience);
     }
 
     [[nodiscard]] QAction &help() const { return *m_run->window->findChild<QAction *>(u"help.tour"_s); }

@@ -49,8 +49,8 @@ private slots:
             server.etcdctl({"put", "/app/hot"}, QByteArray(40'000, 'x'));
         });
         writer.start(300);
-        QVERIFY(!w->part("window.tabAlert"));
-        QTRY_VERIFY_WITH_TIMEOUT(w->says("status.alert", "Full in about"), 180'000);
+        QVERIFY(!w->has("window.tabAlert"));
+        QVERIFY(QTest::qWaitFor([&] { return w->says("status.alert", "Full in about"); }, 180'000));
         QVERIFY(w->says("window.tabAlert", "Full in "));
         QCOMPARE(markedEntries(), u"Usage"_s);
         QVERIFY(w->click("window.tabAlert") && isInFront("usage"));
@@ -136,7 +136,7 @@ private slots:
         QVERIFY(w->says("planEffect", "revision 5 frees about 4."));
         QVERIFY(w->click("planCancel"));
         ETCDSCOPE_SOON(w->hasNote("near the request limit"));
-        QVERIFY(!w->part("window.tabAlert") && w->says("clusterVerdict", "Healthy"));
+        QVERIFY(!w->has("window.tabAlert") && w->says("clusterVerdict", "Healthy"));
         ETCDSCOPE_SOON(isInFront("keys") || takeStep(u"Open Key"_s));
 
         lead(ToCluster{ToCluster::Task::Recover});

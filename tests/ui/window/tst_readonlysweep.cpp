@@ -544,7 +544,7 @@ void TestReadOnlySweep::noMethodWrites()
 void TestReadOnlySweep::noMethodOfV2Writes()
 {
     if (!m_hasV2)
-        QSKIP("no etcd with --enable-v2 on PATH");
+        QSKIP("this etcd has no v2 API");
     const Positions before = positions();
     Session &session = m_view->session();
     v2::Client client(session.network(), session.pollNetwork(), session.settings().endpoints);

@@ -87,7 +87,7 @@ class TestResultsWindow : public QObject, TransferFixture
 
     [[nodiscard]] QByteArray exported() const
     {
-        return startExport("found") && tells("exportMessage", "Exported") ? bytesOf("found") : QByteArray();
+        return startExport("found") && w->says("exportMessage", "Exported") ? bytesOf("found") : QByteArray();
     }
 
 private slots:
@@ -103,12 +103,12 @@ private slots:
         ctl("put /flags/team=red on");
         show();
         QVERIFY(w->type("keyFilter", "team=red") && lineSays("Press Enter to search the field"));
-        ETCDSCOPE_SOON(!w->row("searchResults", "/flags/team=red").isEmpty());
+        ETCDSCOPE_SOON(w->lists("searchResults", "/flags/team=red"));
         ETCDSCOPE_SOON(w->view->findChild<CatalogSample *>()->catalog().find({"spec", "image"}).count > 0);
         press(Qt::Key_Return);
         QVERIFY(lineSays("4 key") && lineSays("Searched 13 key") && lineSays("1 name"));
         QCOMPARE(column(), "/svc/100 /svc/103 /svc/106 /svc/109");
-        QVERIFY(!w->part("keyPanel") && tells("resultScope", "All 4 results"));
+        QVERIFY(!w->has("keyPanel") && w->says("resultScope", "All 4 results"));
 
         QTest::keyClicks(w->window.focusWidget(), u"dish"_s);
         QVERIFY(lineSays("Press Enter to read the values") && lineSays("from the previous search") &&
@@ -121,7 +121,7 @@ private slots:
         QVERIFY(run("taem = red") && lineSays("Did you mean team") && !w->part("resultDelete")->isEnabled());
         QVERIFY(w->type("keyFilter", "@key ~ /svc/11") && lineSays("2 key")); // without Enter
         press(Qt::Key_Escape);
-        QVERIFY(w->part("keyTree") && w->part("keyPanel"));
+        QVERIFY(w->has("keyTree") && w->has("keyPanel"));
 
         ctl("put team=blue exact");
         QVERIFY(w->type("keyFilter", "team=blue"));
@@ -142,7 +142,7 @@ private slots:
         relay->setPaused(false);
         QVERIFY(w->click("queryStop") && lineSays("4 key"));
         press(Qt::Key_Escape);
-        QVERIFY(w->part("keyTree"));
+        QVERIFY(w->has("keyTree"));
     }
 
     void thePlaceStaysWithItsKeyWhileRowsComeAndGo()
@@ -151,7 +151,7 @@ private slots:
         QVERIFY(run("team = red and spec.image ~ nginx") && w->select("queryResults", "/svc/400"));
         table()->setFocus();
         press(Qt::Key_Down, Qt::ShiftModifier);
-        QVERIFY(tells("resultScope", "2 selected"));
+        QVERIFY(w->says("resultScope", "2 selected"));
         ETCDSCOPE_SOON(textOf("resultLines").contains("nginx:1.303") &&
                        !textOf("resultLines").contains("zone"));
         QVERIFY(w->says("resultNote", "matching lines only"));
@@ -189,13 +189,13 @@ private slots:
             QTest::keyClick(table(), Qt::Key_Left);
         }
         takeOutSecondRow();
-        QVERIFY(tells("resultScope", "0 selected") && !w->part("resultDelete")->isEnabled());
+        QVERIFY(w->says("resultScope", "0 selected") && !w->part("resultDelete")->isEnabled());
 
         QVERIFY(w->click("resultGroup") && w->pick("No Groups") && run("team = red and zone = east"));
         ETCDSCOPE_SOON(column() == "/svc/100 /svc/106");
         takeOutSecondRow();
-        QVERIFY(tells("resultScope", "1 selected") && w->click("resultDelete"));
-        QVERIFY(tells("bulkDeleteConfirm", "Delete 1 key") && w->click("bulkDeleteConfirm"));
+        QVERIFY(w->says("resultScope", "1 selected") && w->click("resultDelete"));
+        QVERIFY(w->says("bulkDeleteConfirm", "Delete 1 key") && w->click("bulkDeleteConfirm"));
         ETCDSCOPE_SOON(keys().index().keyCount() == 11);
         QVERIFY(ctl("get /svc/100").isEmpty() && !ctl("get /svc/106").isEmpty());
     }
@@ -225,7 +225,7 @@ private slots:
         QTest::keyClick(table(), Qt::Key_Left);
         QCOMPARE(column(), "east · 2 key(s) · 132 B west · 2 key(s) · 132 B /svc/109 /svc/103");
         QTest::keyClick(table(), Qt::Key_A, Qt::ControlModifier);
-        QVERIFY(tells("resultScope", "All 4 results"));
+        QVERIFY(w->says("resultScope", "All 4 results"));
         QCOMPARE(namelessWidgets(*w->view), QString());
         w->window.resize(900, 600);
         ETCDSCOPE_SOON(!w->part("resultGroup"));
@@ -238,9 +238,9 @@ private slots:
         show();
         QVERIFY(w->type("keyFilter", "nginx:1.7"));
         press(Qt::Key_Return);
-        ETCDSCOPE_SOON(!w->row("searchResults", "/svc/107").isEmpty());
+        ETCDSCOPE_SOON(w->lists("searchResults", "/svc/107"));
         QCOMPARE(w->part<QLineEdit>("keyFilter")->text(), u"nginx:1.7"_s);
-        QVERIFY(w->type("keyFilter", "image: apache") && tells("filterNote", "0 value(s) have all words"));
+        QVERIFY(w->type("keyFilter", "image: apache") && w->says("filterNote", "0 value(s) have all words"));
         press(Qt::Key_Return);
         QCOMPARE(w->part<QLineEdit>("keyFilter")->text(), u"image: apache"_s);
         QVERIFY(lineSays("Did you mean image = apache"));
@@ -293,13 +293,13 @@ private slots:
     void aDeletePreviewSaysTheMeaningAndNoOldOutcome()
     {
         show();
-        QVERIFY(run("team = red") && w->click("resultDelete") && tells("bulkDeleteFacts", "are skipped"));
+        QVERIFY(run("team = red") && w->click("resultDelete") && w->says("bulkDeleteFacts", "are skipped"));
         QVERIFY(w->says("bulkDeleteBoundary", "Interpreted as: team is “red”."));
         put({{"/svc/100", service("green", 0)}});
         QVERIFY(w->confirm("bulkDelete"));
         ETCDSCOPE_SOON(contentsOf(*server).size() == 9 && !keys().bulk().isBusy());
         QVERIFY(w->click("resultBack") && run("team = blue") && w->click("resultDelete"));
-        QVERIFY(w->part("deleteSheet") && !w->part("bulkNote"));
+        QVERIFY(w->has("deleteSheet") && !w->has("bulkNote"));
     }
 
     void aQueryOfThePastComesBackToNow()
@@ -329,7 +329,7 @@ private slots:
 
         QVERIFY(w->trigger("view.keys") && w->click("resultWatch") && w->select("watchList", "watching"));
         put({{"/blue", service("blue", 0)}, {"/red", service("red", 0)}});
-        QVERIFY(w->select("eventTable", "/red") && w->row("eventTable", "/blue").isEmpty());
+        QVERIFY(w->select("eventTable", "/red") && !w->lists("eventTable", "/blue"));
 
         QList<TransferRequest> requests;
         const QObject listener;
@@ -350,9 +350,9 @@ private slots:
         QTest::keyClick(table(), Qt::Key_Down, Qt::ShiftModifier);
         QVERIFY(w->click("resultDelete") && w->confirm("bulkDelete"));
         ETCDSCOPE_SOON(contentsOf(*server).size() == 270);
-        QVERIFY(w->click("resultBack") && tells("resultScope", "All 89 results") &&
+        QVERIFY(w->click("resultBack") && w->says("resultScope", "All 89 results") &&
                 w->select("queryResults", "/svc/106"));
-        QVERIFY(tells("resultScope", "1 selected") && w->click("resultSelectAll"));
+        QVERIFY(w->says("resultScope", "1 selected") && w->click("resultSelectAll"));
         QVERIFY(w->trigger("keys.delete") && w->confirm("bulkDelete"));
         ETCDSCOPE_SOON(contentsOf(*server).size() == 181);
         QVERIFY(!all().contains("red"));
@@ -367,25 +367,25 @@ private slots:
         ctl("put /other hay");
         ctl("put /value /svc/");
         show(10'050);
-        QVERIFY(w->type("keyFilter", "/svc/") && tells("resultScope", "All 10,050 results"));
+        QVERIFY(w->type("keyFilter", "/svc/") && w->says("resultScope", "All 10,050 results"));
         QCOMPARE(w->part<QAbstractItemView>("searchResults")->model()->rowCount(), 10'000);
-        QVERIFY(w->click("searchValues") && tells("filterNote", "10,050 name(s) and 1 value(s) match"));
+        QVERIFY(w->click("searchValues") && w->says("filterNote", "10,050 name(s) and 1 value(s) match"));
         QVERIFY(w->click("resultMore") && w->pick("Copy Names"));
         ETCDSCOPE_SOON(QGuiApplication::clipboard()->text().count(u'\n') == 10'050);
-        QVERIFY(w->click("resultDelete") && tells("bulkDeleteTitle", "10,051"));
-        QVERIFY(w->select("searchResults", "/value") && tells("resultScope", "1 selected"));
-        QVERIFY(w->trigger("keys.delete") && !w->part("deleteSheet")); // only the key that is open
+        QVERIFY(w->click("resultDelete") && w->says("bulkDeleteTitle", "10,051"));
+        QVERIFY(w->select("searchResults", "/value") && w->says("resultScope", "1 selected"));
+        QVERIFY(w->trigger("keys.delete") && !w->has("deleteSheet")); // only the key that is open
     }
 
     void theBarActsOnTheHighlightedMatches()
     {
         show();
         QVERIFY(w->type("keyFilter", "svc/10") && w->select("searchResults", "/svc/103"));
-        QVERIFY(tells("resultScope", "1 selected") && w->click("resultExport"));
+        QVERIFY(w->says("resultScope", "1 selected") && w->click("resultExport"));
         QCOMPARE(exported().count("\"key\":\"/svc/"), 1);
         QVERIFY(w->trigger("view.keys"));
         QTest::keyClick(w->part("searchResults"), Qt::Key_Down, Qt::ShiftModifier);
-        QVERIFY(tells("resultScope", "2 selected") && w->click("resultDelete") && w->confirm("bulkDelete"));
+        QVERIFY(w->says("resultScope", "2 selected") && w->click("resultDelete") && w->confirm("bulkDelete"));
         ETCDSCOPE_SOON(contentsOf(*server).size() == 10);
         QVERIFY(ctl("get /svc/103").isEmpty() && ctl("get /svc/104").isEmpty());
     }
@@ -397,11 +397,10 @@ private slots:
         ETCDSCOPE_SOON(keys().feed().position().value == 3);
         QVERIFY(run("team = red") && lineSays("3 key") && w->trigger("keys.travel"));
         ETCDSCOPE_SOON(w->part("timeTravelPage") && column() == "/svc/100 /svc/103 /svc/106 /svc/109");
-        QVERIFY(!w->part("restoreTable") && !w->part("resultDelete") &&
-                w->says("resultCopyTo", "Restore To"));
-        QVERIFY(w->select("queryResults", "/svc/103") && w->click("resultOpen") && w->part("restoreTable"));
+        QVERIFY(!w->has("restoreTable") && !w->has("resultDelete") && w->says("resultCopyTo", "Restore To"));
+        QVERIFY(w->select("queryResults", "/svc/103") && w->click("resultOpen") && w->has("restoreTable"));
         press(Qt::Key_Escape);
-        QVERIFY(w->part("timeTravelPage") && table() && w->click("resultExport"));
+        QVERIFY(w->has("timeTravelPage") && table() && w->click("resultExport"));
         QVERIFY(exported().contains("/svc/103"));
     }
 
@@ -415,7 +414,7 @@ private slots:
                                          opening.services()));
         w->view->workspace("keys")->showItem(ToResults{QueryText{.pattern = {u"port >= 10"_s}}});
         ETCDSCOPE_SOON(column(u"port"_s) == "10 11");
-        QVERIFY(!w->part("resultDelete") && !w->part("resultWatch") && !isEnabled("keys.delete"));
+        QVERIFY(!w->has("resultDelete") && !w->has("resultWatch") && !isEnabled("keys.delete"));
         QVERIFY(w->says("resultCopyTo", "Restore To") && w->click("resultExport"));
         QCOMPARE(exported().count("\"key\":\"/svc/"), 2);
     }

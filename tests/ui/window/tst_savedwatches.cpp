@@ -48,16 +48,15 @@ private slots:
         QVERIFY(start("/a/", "watchNotify") && start("/once", "watchOnce"));
         QVERIFY(start("/paused") && w->trigger("watch.pause"));
         ctl("put /once 1");
-        ETCDSCOPE_SOON(!w->row("watchList", "ended").isEmpty());
+        ETCDSCOPE_SOON(w->lists("watchList", "ended"));
         const QJsonObject states = savedStates();
 
         w.reset();
         ctl("put /a/unseen 1");
         show();
         w->view->restoreWorkspaces(states);
-        ETCDSCOPE_SOON(w->row("watchList", "watching").contains("notifies"));
-        QVERIFY(w->row("watchList", "/paused").contains("paused ·") &&
-                w->row("watchList", "/once").isEmpty());
+        ETCDSCOPE_SOON(w->lists("watchList", "watching", "notifies"));
+        QVERIFY(w->lists("watchList", "/paused", "paused ·") && !w->lists("watchList", "/once"));
         QVERIFY(w->says("watchMessage", "before this tab was reopened"));
         ctl("put /paused 1");
         ctl("put /a/seen 1");
@@ -74,7 +73,7 @@ private slots:
         show();
         w->view->restoreWorkspaces(
             QJsonDocument::fromJson(R"({"watch":{"watches":[{"api":2,"prefix":"L3Yy"}]}})").object());
-        QVERIFY(w->row("watchList", "/v2").isEmpty());
+        QVERIFY(!w->lists("watchList", "/v2"));
         QVERIFY(QJsonDocument(savedStates()).toJson().contains("L3Yy"));
     }
 
@@ -97,7 +96,7 @@ private:
     {
         return w->trigger("watch.new") && w->type("watchKey", prefix) && (!option || w->click(option)) &&
                w->confirm("newWatch") &&
-               QTest::qWaitFor([&] { return w->row("watchList", prefix).contains("watching"); }, 30'000);
+               QTest::qWaitFor([&] { return w->lists("watchList", prefix, "watching"); }, 30'000);
     }
     /// What the file of tabs has of the tab's workspaces when the window closes.
     QJsonObject savedStates()

@@ -375,7 +375,7 @@ void TestSessionRestore::thePlaygroundOpensOnAValueAndOffersItsTour()
 void TestSessionRestore::bothTreesComeBack()
 {
     if (!EtcdServer::hasV2())
-        QSKIP("no etcd with --enable-v2 on PATH");
+        QSKIP("this etcd has no v2 API");
     EtcdServer server(v2Options());
     QVERIFY(server.start());
     for (const char *key : {"/app/a/x", "/app/b/y"})

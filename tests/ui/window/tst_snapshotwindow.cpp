@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/models/operationlogmodel.h"
+#include "tests/support/claim.h"
 #include "tests/support/etcdserver.h"
 #include "tests/support/keysaccess.h"
 #include "tests/support/otherclient.h"
@@ -65,7 +66,11 @@ class TestSnapshotWindow : public QObject
         return texts.join(u'|');
     }
 
-    [[nodiscard]] bool shows(const QString &text) const { return shown().contains(text); }
+    Claim shows(const QString &text) const
+    {
+        return Claim::ofText(
+            "the window", [this] { return shown().toUtf8(); }, text.toUtf8());
+    }
 
     void start(const QStringList &arguments)
     {

@@ -40,12 +40,12 @@ private slots:
         open();
         QVERIFY(save("/a", "2") && w->trigger("view.changes") && w->select("journalList", "Saved"));
         w->part("journalList")->setFocus();
-        QVERIFY(w->part("changes.undoButton") && edit("/a", "3") && w->trigger("keys.stage"));
+        QVERIFY(w->has("changes.undoButton") && edit("/a", "3") && w->trigger("keys.stage"));
         for (int visit = 0; visit < 2; ++visit) {
-            QVERIFY(w->trigger("view.changes") && w->part("changes.applyButton") &&
-                    !w->part("changes.undoButton"));
+            QVERIFY(w->trigger("view.changes") && w->has("changes.applyButton") &&
+                    !w->has("changes.undoButton"));
             w->part("journalList")->setFocus();
-            QVERIFY(w->select("journalList", "Saved") && w->part("changes.undoButton") &&
+            QVERIFY(w->select("journalList", "Saved") && w->has("changes.undoButton") &&
                     w->trigger("view.keys"));
         }
 
@@ -54,7 +54,7 @@ private slots:
         stored.staged = keys().stage().changes();
         QVERIFY(w->trigger("view.changes") && w->trigger("changes.discard"));
         ETCDSCOPE_SOON(!w->part("stageList"));
-        QVERIFY(w->select("journalList", "Saved") && w->part("changes.undoButton"));
+        QVERIFY(w->select("journalList", "Saved") && w->has("changes.undoButton"));
         keys().pending().restoreUnwritten(stored);
         ETCDSCOPE_SOON(w->part("changes.applyButton") && !w->part("changes.undoButton"));
     }
@@ -83,7 +83,7 @@ private slots:
                        w->says("sinceUnknown", "may include older changes"));
         since("20 min");
         ETCDSCOPE_SOON(w->part("restoreTable") && w->says("sinceTitle", "revision 2"));
-        QVERIFY(!w->part("sinceUnknown"));
+        QVERIFY(!w->has("sinceUnknown"));
     }
 
     void aRollbackIsReachedFromChangesAndLeavesNoEdit()
@@ -157,7 +157,7 @@ private slots:
         putOnStage(w->view->session().links().back()->keys(), {Write::create("/old", "2")});
         putOnStage(keys(), {Write::create("/new", "3")});
         QVERIFY(w->trigger("view.changes") && w->click("changesSpacesV2") && w->select("stageList", "/old"));
-        QVERIFY(w->says("changesSpacesV2", "(1)") && w->row("stageList", "/new").isEmpty());
+        QVERIFY(w->says("changesSpacesV2", "(1)") && !w->lists("stageList", "/new"));
         QVERIFY(w->trigger("view.keys") && w->part<QAbstractButton>("keysApiV2")->isChecked());
         QVERIFY(w->click("keysApiV3") && w->trigger("view.changes") && w->select("stageList", "/new"));
 

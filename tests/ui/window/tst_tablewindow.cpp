@@ -120,7 +120,7 @@ private slots:
         open();
         QVERIFY(goTo("/f/"));
         ETCDSCOPE_SOON(names() == "sub/ a b c" && has("sub/|1 key") &&
-                       w->row("tableRows", "a|10|x,y|19 B|2|").contains(" min"));
+                       w->lists("tableRows", "a|10|x,y|19 B|2|", " min"));
         new QAbstractItemModelTester(rows()->model(), rows()->model());
         rows()->setCurrentIndex(rows()->model()->index(1, 1));
         QVERIFY(w->trigger("table.sort"));
@@ -247,7 +247,7 @@ private slots:
         ETCDSCOPE_SOON(w->part("valueText") && !w->part("renameName"));
         w->part("valueText")->setFocus();
         QTest::keyClick(w->part("valueText"), Qt::Key_F2);
-        QVERIFY(!w->part("renameName"));
+        QVERIFY(!w->has("renameName"));
     }
 
     void aRowThatIsTakenOutIsNotDeleted()
@@ -358,7 +358,7 @@ private slots:
         QTest::keyClick(w->part("tableCell"), Qt::Key_Return);
         ETCDSCOPE_SOON(has("a|7|"));
         QTest::mouseClick(w->part("session.rail.changes"), Qt::LeftButton);
-        QVERIFY(w->part("stageList"));
+        QVERIFY(w->has("stageList"));
         QCOMPARE(w->window.focusWidget(), w->part("stageList"));
     }
 
@@ -369,7 +369,7 @@ private slots:
         QVERIFY(goTo("/f/") && w->select("tableRows", "a|••••••••|"));
         rows()->setCurrentIndex(rows()->currentIndex().siblingAtColumn(1));
         QTest::keyClick(rows(), Qt::Key_F2);
-        QVERIFY(!w->part("tableCell"));
+        QVERIFY(!w->has("tableCell"));
         ETCDSCOPE_SOON(w->says("tableMessage", "Reveal Secrets"));
 
         QVERIFY(w->trigger("view.revealSecrets") && editCell("a|hunter2|", 1, "hunter3"));
@@ -384,7 +384,7 @@ private slots:
         const QPoint place = rows()->visualRect(rows()->model()->index(0, 1)).center();
         QTest::mouseClick(rows()->viewport(), Qt::LeftButton, {}, place);
         QTest::mouseDClick(rows()->viewport(), Qt::LeftButton, {}, place);
-        QVERIFY(!w->part("tableCell"));
+        QVERIFY(!w->has("tableCell"));
         ETCDSCOPE_SOON(w->view->findChild<KeysWorkspace *>()->current().key() == "/f/a");
     }
 
@@ -482,7 +482,7 @@ private slots:
 
 private:
     [[nodiscard]] QTableView *rows() const { return w->part<QTableView>("tableRows"); }
-    [[nodiscard]] bool has(const QByteArray &text) const { return !w->row("tableRows", text).isEmpty(); }
+    [[nodiscard]] bool has(const QByteArray &text) const { return w->lists("tableRows", text); }
 
     [[nodiscard]] QByteArray names() const
     {

@@ -77,7 +77,7 @@ private slots:
         QVERIFY(server->etcdctl({"txn"}, text).startsWith("SUCCESS"));
         const QByteArray expected = outcome();
         show(text);
-        QVERIFY(w->click("txnAsForm") && w->part("txnKey") && run("succeeded"));
+        QVERIFY(w->click("txnAsForm") && w->has("txnKey") && run("succeeded"));
         QCOMPARE(outcome(), expected);
         server->etcdctl({"txn"}, copied("txnCopyText"));
         QCOMPARE(outcome(), expected);
@@ -98,7 +98,7 @@ private slots:
         const QByteArray before = all();
         show("lease(\"/d/\", \"/d0\") = \"" + lease +
              "\"\n\nget --prefix /d/\ntxn {\nmod(\"/d/a\") < 2\n\n\ndel --prefix /d/\nput /inner 1\n}");
-        QVERIFY(w->click("txnAsForm") && w->part("txnKey"));
+        QVERIFY(w->click("txnAsForm") && w->has("txnKey"));
         QCOMPARE(copied("txnCopyText"), "");
         QVERIFY(copied("txnCopyGo").contains("\t\tclientv3.OpDelete(\"/d/\", clientv3.WithPrefix()),\n") &&
                 w->click("txnRun"));
@@ -172,12 +172,12 @@ private slots:
     void v2ComparesAndSwaps()
     {
         if (!EtcdServer::hasV2())
-            QSKIP("no etcd with --enable-v2 on PATH");
+            QSKIP("this etcd has no v2 API");
         begin(v2Options().arguments);
         settings.api = Profile::ApiChoice::V2;
         const auto holdsOnce = [&](const QByteArray &text, const QByteArray &value) {
             show(text);
-            QVERIFY(w->click("txnAsForm") && w->part("txnKey") && run("succeeded") &&
+            QVERIFY(w->click("txnAsForm") && w->has("txnKey") && run("succeeded") &&
                     run("Nothing was written"));
             QCOMPARE(entry("/k").value, value);
         };

@@ -79,7 +79,7 @@ private:
 void TestTwoApis::initTestCase()
 {
     if (!EtcdServer::hasV2())
-        QSKIP("no etcd with --enable-v2 on PATH");
+        QSKIP("this etcd has no v2 API");
     QVERIFY(m_server.start());
     m_server.etcdctl({"put", "/app/key", "3"});
     m_settings =

@@ -83,7 +83,7 @@ private slots:
         QTest::keyClicks(w->window.focusWidget(), u"f"_s);
         QVERIFY(w->click("newKeyStage") && unstage("/new"));
         restart();
-        QVERIFY(!w->part("keptContinue") && goTo("/new") && w->trigger("keys.save") && w->confirm("save"));
+        QVERIFY(!w->has("keptContinue") && goTo("/new") && w->trigger("keys.save") && w->confirm("save"));
         ETCDSCOPE_SOON(all() == "/new half");
         QVERIFY(field("/new", "Lease") != 0);
     }

@@ -184,7 +184,7 @@ private slots:
         using enum UsageColumn;
         open();
         QVERIFY(shows(Keys) && shows(Current) && shows(Old) && shows(Total) && shows(Bytes));
-        QVERIFY(!shows(Revisions) && !shows(Writes) && w->part("usageTreemap"));
+        QVERIFY(!shows(Revisions) && !shows(Writes) && w->has("usageTreemap"));
         QVERIFY(choose(u"usageColumn.revisions"_s) && shows(Revisions));
         auto &breakdown = *w->part<UsageBreakdown>("usageBreakdown");
         const QJsonObject withRevisions = breakdown.saveState();
@@ -283,7 +283,7 @@ private slots:
 
         QVERIFY(choose(u"usageByFolder"_s));
         ETCDSCOPE_SOON(selected() == "/app/state/hot");
-        QVERIFY(!w->part("usageFilter"));
+        QVERIFY(!w->has("usageFilter"));
         filter("has a and {");
         QVERIFY(lineSays(u"Expected"_s) && model().report().request.hasNoFilterOrGrouping());
         QVERIFY(w->type("usageFilter", "team = red") && lineSays(u"Press Enter"_s));

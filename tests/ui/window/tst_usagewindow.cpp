@@ -125,7 +125,7 @@ private slots:
         open(settingsAt(m_server->port()));
         QVERIFY(w->trigger("view.usage"));
         ETCDSCOPE_SOON(w->says("usageMark", "estimated"));
-        QVERIFY(!w->part("usageFacts") && !w->part("usageCompactGain") && !w->part("usageFilter"));
+        QVERIFY(!w->has("usageFacts") && !w->has("usageCompactGain") && !w->has("usageFilter"));
         QVERIFY(w->part("usageCompact")->toolTip().contains(u"frees"));
 
         bool fits = true;
@@ -283,7 +283,7 @@ private slots:
     void v2SaysWhyNot()
     {
         if (!EtcdServer::hasV2())
-            QSKIP("no etcd with --enable-v2 on PATH");
+            QSKIP("this etcd has no v2 API");
         EtcdServer old(v2Options());
         QVERIFY(old.start());
         SessionSettings settings = settingsAt(old.port());

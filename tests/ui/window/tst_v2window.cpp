@@ -38,7 +38,7 @@ private slots:
         w = std::make_unique<DrivenWindow>(
             std::vector{keysWorkspace(), clusterWorkspace(), transferWorkspace()},
             settingsAt(m_server.port()));
-        QTRY_VERIFY_WITH_TIMEOUT(w->says("status.reads", "v2 reads from one member"), 30'000);
+        ETCDSCOPE_SOON(w->says("status.reads", "v2 reads from one member"));
     }
 
     void cleanup() { w.reset(); }
@@ -54,11 +54,11 @@ private slots:
         QCOMPARE(committedEntries(m_server), begin);
 
         QVERIFY(w->trigger("session.quorumReads") && w->click("v2Confirm"));
-        QTRY_VERIFY_WITH_TIMEOUT(w->says("status.reads", "v2 quorum reads"), 30'000);
+        ETCDSCOPE_SOON(w->says("status.reads", "v2 quorum reads"));
         QTRY_VERIFY_WITH_TIMEOUT(committedEntries(m_server) > begin, 30'000);
         QVERIFY(requestsInWal(m_server, begin).value(0).startsWith(u"v2-get"));
         QVERIFY(w->trigger("session.quorumReads"));
-        QTRY_VERIFY_WITH_TIMEOUT(w->says("status.reads", "v2 reads from one member"), 30'000);
+        ETCDSCOPE_SOON(w->says("status.reads", "v2 reads from one member"));
     }
 
     void theFlagIsAChoiceToo()
@@ -79,10 +79,10 @@ private slots:
         QVERIFY(dialog);
         dialog->selectFile(folder.filePath(u"a.db"_s));
         QMetaObject::invokeMethod(dialog, "accept");
-        QTRY_VERIFY_WITH_TIMEOUT(w->says("snapshotTitle", "Snapshot saved"), 30'000);
+        ETCDSCOPE_SOON(w->says("snapshotTitle", "Snapshot saved"));
         QVERIFY(w->says("snapshotV2", "does not include the 3 v2 key"));
         QVERIFY(w->click("snapshotV2Link"));
-        QTRY_VERIFY_WITH_TIMEOUT(w->part("export") && w->says("export", "3 key"), 30'000);
+        ETCDSCOPE_SOON(w->part("export") && w->says("export", "3 key"));
     }
 
 private:

@@ -135,7 +135,7 @@ private slots:
         QVERIFY(w->trigger("keys.filter"));
         QTest::keyClicks(w->window.focusWidget(), u"hunt"_s);
         QVERIFY(w->click("searchValues"));
-        ETCDSCOPE_SOON(w->row("searchResults", "/a/db").contains("password: ••••••••"));
+        ETCDSCOPE_SOON(w->lists("searchResults", "/a/db", "password: ••••••••"));
         QVERIFY(!isRevealed());
     }
 

@@ -60,7 +60,7 @@ private slots:
         ETCDSCOPE_SOON(w->says("saveProblem", "Not valid JSON") && w->says("saveConfirm", "Anyway"));
         w->part("saveConfirm")->setFocus();
         QTest::keyClick(w->part("saveConfirm"), Qt::Key_Return);
-        QVERIFY(w->part("saveSheet"));
+        QVERIFY(w->has("saveSheet"));
         QVERIFY(textOf("diffRows").contains("\"port\": 8081,\n"));
         QCOMPARE(field("/j", "Version"), 2);
         QVERIFY(w->confirm("save"));
@@ -73,7 +73,7 @@ private slots:
         open();
         QVERIFY(goTo("/a.yaml") && retype("8080", "a: b", "valueText"));
         ETCDSCOPE_SOON(w->says("valueProblem", "Not valid YAML"));
-        QVERIFY(w->trigger("keys.stage") && !w->part("saveSheet"));
+        QVERIFY(w->trigger("keys.stage") && !w->has("saveSheet"));
         ETCDSCOPE_SOON(keys().stage().find("/a.yaml"));
         QCOMPARE(field("/a.yaml", "Version"), 1);
     }

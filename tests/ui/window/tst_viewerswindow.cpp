@@ -45,8 +45,8 @@ private slots:
             const QColor middle = screen.pixelColor(screen.rect().center());
             QVERIFY(middle.red() > 240 && middle.green() < 15);
         }
-        QVERIFY(w->click("valueAsHex") && w->part("valueHex") && !w->part("valueImage"));
-        QVERIFY(w->trigger("keys.viewDecoded") && w->part("valueImage"));
+        QVERIFY(w->click("valueAsHex") && w->has("valueHex") && !w->has("valueImage"));
+        QVERIFY(w->trigger("keys.viewDecoded") && w->has("valueImage"));
         QVERIFY(!keys().drafts().contains("/GIF"));
 
         ctl("put /GIF words");
@@ -83,7 +83,7 @@ private slots:
             QVERIFY2(text.contains(part), part);
         QVERIFY(!text.contains(key.split('\n').at(1)));
         QVERIFY(w->says("valueNote", "Certificate 2 has expired") && w->says("valueFormat", "X.509"));
-        QVERIFY(w->click("valueAsText") && !w->part("valueNote"));
+        QVERIFY(w->click("valueAsText") && !w->has("valueNote"));
         const QByteArrayList keyLines = key.split('\n');
         QVERIFY(textOf("valueText").contains(keyLines[0]) && !textOf("valueText").contains(keyLines[1]));
         QVERIFY(w->trigger("view.revealSecrets") && textOf("valueText").contains(key));
@@ -99,7 +99,7 @@ private slots:
             tokenWithClaims(R"({"id":9007199254740993,"exp":)" + QByteArray::number(expiry) + '}');
         ctl("put /token " + token);
         open();
-        QVERIFY(goTo("/token") && !w->part("valueCredential") && w->type("valueCover", "x") &&
+        QVERIFY(goTo("/token") && !w->has("valueCredential") && w->type("valueCover", "x") &&
                 w->click("noteShowSecret"));
         ETCDSCOPE_SOON(textOf("valueCredential").contains("\"id\": 9007199254740993,"));
         QVERIFY(textOf("valueCredential").contains("expired 3 day") &&
