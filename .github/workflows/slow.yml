@@ -11,6 +11,8 @@ permissions:
 
 env:
   LANG: C.UTF-8 # the images set no locale
+  CCACHE_COMPILERCHECK: content # each run installs the compiler anew
+  CCACHE_MAXSIZE: 1G
 
 jobs:
   seeded:
@@ -24,7 +26,30 @@ jobs:
       - uses: actions/checkout@v4
         with:
           persist-credentials: false
+      - uses: actions/cache@v4
+        with:
+          path: ~/.cache/ccache
+          key: ccache-debian:13-${{ github.sha }}
+          restore-keys: ccache-debian:13-
       - run: ./dev test --slow parsers servers walk keyboard
+
+  delayed:
+    runs-on: ubuntu-24.04
+    container:
+      image: debian:13
+      options: --init --shm-size=4g
+    timeout-minutes: 240
+    steps:
+      - run: apt-get update && apt-get install -y git ca-certificates
+      - uses: actions/checkout@v4
+        with:
+          persist-credentials: false
+      - uses: actions/cache@v4
+        with:
+          path: ~/.cache/ccache
+          key: ccache-debian:13-${{ github.sha }}
+          restore-keys: ccache-debian:13-
+      - run: ./dev test --slow delayed
 
   faults:
     runs-on: ubuntu-24.04
@@ -37,6 +62,11 @@ jobs:
       - uses: actions/checkout@v4
         with:
           persist-credentials: false
+      - uses: actions/cache@v4
+        with:
+          path: ~/.cache/ccache
+          key: ccache-debian:13-${{ github.sha }}
+          restore-keys: ccache-debian:13-
       - run: ./dev test --slow faults-1 faults-2 recovery
 
   graphs:
@@ -50,6 +80,11 @@ jobs:
       - uses: actions/checkout@v4
         with:
           persist-credentials: false
+      - uses: actions/cache@v4
+        with:
+          path: ~/.cache/ccache
+          key: ccache-debian:13-${{ github.sha }}
+          restore-keys: ccache-debian:13-
       - run: ./dev test --slow graphs
 
   sanitized:
@@ -63,6 +98,11 @@ jobs:
       - uses: actions/checkout@v4
         with:
           persist-credentials: false
+      - uses: actions/cache@v4
+        with:
+          path: ~/.cache/ccache
+          key: ccache-sanitized-${{ github.sha }}
+          restore-keys: ccache-sanitized-
       - run: ./dev test --slow libfuzzer asan
 
   gcc:
@@ -76,6 +116,11 @@ jobs:
       - uses: actions/checkout@v4
         with:
           persist-credentials: false
+      - uses: actions/cache@v4
+        with:
+          path: ~/.cache/ccache
+          key: ccache-gcc-${{ github.sha }}
+          restore-keys: ccache-gcc-
       - run: ./dev test --slow gcc-build gcc lint
 
   instructions:
@@ -89,4 +134,9 @@ jobs:
       - uses: actions/checkout@v4
         with:
           persist-credentials: false
+      - uses: actions/cache@v4
+        with:
+          path: ~/.cache/ccache
+          key: ccache-instructions-${{ github.sha }}
+          restore-keys: ccache-instructions-
       - run: ./dev test --slow instructions

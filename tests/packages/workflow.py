@@ -10,7 +10,7 @@ SOURCE = Path(__file__).resolve().parents[2]
 FOLDER = SOURCE / ".github/workflows"
 SUITES = {"debian:12": "bookworm", "debian:13": "trixie", "ubuntu:24.04": "noble"}
 # Each action, and the inputs whose meaning tests/packages/job has.
-ACTIONS = {"checkout": {"persist-credentials"}, "cache": {"path", "key"},
+ACTIONS = {"checkout": {"persist-credentials"}, "cache": {"path", "key", "restore-keys"},
            "upload-artifact": {"name", "path", "retention-days", "if-no-files-found"},
            "download-artifact": {"pattern", "merge-multiple", "path"}}
 
