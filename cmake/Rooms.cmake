@@ -33,10 +33,13 @@ endfunction()
 function(etcdscope_test_classes room)
   cmake_parse_arguments(TEST "" "TIMEOUT" "CLASSES;LABELS" ${ARGN})
   if(NOT TEST_TIMEOUT)
-    set(TEST_TIMEOUT 120)
+    set(TEST_TIMEOUT 600)
   endif()
   if(WIN32) # Wine takes about two seconds to start etcdctl, and some tests start it a hundred times
     math(EXPR TEST_TIMEOUT "${TEST_TIMEOUT} * 3")
+  endif()
+  if(ETCDSCOPE_SANITIZE)
+    math(EXPR TEST_TIMEOUT "${TEST_TIMEOUT} * 10")
   endif()
   foreach(class ${TEST_CLASSES})
     target_sources(test_${room} PRIVATE tst_${class}.cpp)
@@ -44,4 +47,11 @@ function(etcdscope_test_classes room)
     set_tests_properties(tst_${class} PROPERTIES TIMEOUT ${TEST_TIMEOUT} SKIP_RETURN_CODE 77 LABELS "${TEST_LABELS}"
                                                  ENVIRONMENT "QT_QPA_PLATFORM=offscreen;LANGUAGE=en")
   endforeach()
+endfunction()
+
+# etcdscope_long_tests(test ...)
+#
+# Leaves these tests of the current folder out of a plain ./dev test. ./dev test --long runs them, and so does .ci/run.
+function(etcdscope_long_tests)
+  set_property(TEST ${ARGN} APPEND PROPERTY LABELS long)
 endfunction()

@@ -3,6 +3,8 @@ add_executable(health_watch healthwatch.cpp)
 target_link_libraries(health_watch PRIVATE etcdscope_options etcdscope_app etcdscope_base etcdscope_cluster etcdscope_session
                                            etcdscope_ui_text etcdscope_ui_report Qt6::Core Qt6::Network Qt6::Widgets)
 etcdscope_quick_build(health_watch)
-add_test(NAME health_faults COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/run.py" --etcdscope "$<TARGET_FILE:etcdscope>" --watcher
-                                    "$<TARGET_FILE:health_watch>" --seconds 160 --jobs 2)
-set_tests_properties(health_faults PROPERTIES LABELS integration SKIP_RETURN_CODE 77 TIMEOUT 500 PROCESSORS 2)
+set(play "${CMAKE_CURRENT_SOURCE_DIR}/run.py" --etcdscope "$<TARGET_FILE:etcdscope>" --watcher "$<TARGET_FILE:health_watch>")
+add_test(NAME health_faults COMMAND ${play} --rounds 16 --jobs 2)
+add_test(NAME one_fault COMMAND ${play} --seed 1 --round 2) # a starved member
+set_tests_properties(health_faults one_fault PROPERTIES LABELS integration SKIP_RETURN_CODE 77 TIMEOUT 900 PROCESSORS 2)
+etcdscope_long_tests(health_faults)

@@ -58,8 +58,11 @@ if(ETCDSCOPE_HAS_LIBFUZZER)
 else()
   target_sources(fuzz_framestoindex PRIVATE replaydriver.cpp)
   add_test(NAME fuzz_framestoindex COMMAND fuzz_framestoindex "${CORPUS}")
+  add_test(NAME short_fuzzing COMMAND fuzz_framestoindex "${CORPUS}")
+  set_tests_properties(short_fuzzing PROPERTIES LABELS fuzz TIMEOUT 300 ENVIRONMENT ETCDSCOPE_FUZZ_SECONDS=3)
 endif()
 set_tests_properties(fuzz_framestoindex PROPERTIES LABELS fuzz TIMEOUT 300)
+etcdscope_long_tests(fuzz_framestoindex)
 
 # Makes the corpus anew: fuzz_makeseeds tests/fuzz/corpus
 add_executable(fuzz_makeseeds EXCLUDE_FROM_ALL makeseeds.cpp ${CORE}/rpc/grpcframes.cpp ${CORE}/rpc/gzip.cpp)

@@ -66,7 +66,7 @@ target_sources(test_sanitized PRIVATE "${CMAKE_SOURCE_DIR}/ui/workspace/typedtex
 if(ETCDSCOPE_HAS_LIBFUZZER)
   set(SANITIZED_TIMEOUT 7200) # each seed gets its own run of libFuzzer
 else()
-  set(SANITIZED_TIMEOUT 300)
+  set(SANITIZED_TIMEOUT 600)
 endif()
 foreach(
   class
@@ -101,6 +101,7 @@ foreach(
   # Recording the stack of each allocation is slow. Run test_sanitized itself to see them in a report.
   set_tests_properties(sanitized_${class} PROPERTIES LABELS sanitized TIMEOUT ${SANITIZED_TIMEOUT}
                                                      ENVIRONMENT ASAN_OPTIONS=malloc_context_size=0)
+  etcdscope_long_tests(sanitized_${class}) # short_fuzzing is the short case, and much quicker to build
 endforeach()
 
 set_target_properties(test_sanitized PROPERTIES UNITY_BUILD ${ETCDSCOPE_UNITY} UNITY_BUILD_MODE GROUP

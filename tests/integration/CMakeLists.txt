@@ -80,9 +80,9 @@ etcdscope_test_classes(
   v3locks
   leases
   LABELS
-  integration
-  TIMEOUT
-  300)
+  integration)
 etcdscope_test_classes(integration CLASSES liveapps v2writing watchrecord LABELS integration)
-etcdscope_test_classes(integration CLASSES exactusage killedwrites snapshotfile LABELS integration TIMEOUT 300)
+etcdscope_test_classes(integration CLASSES exactusage killedwrites snapshotfile LABELS integration)
 etcdscope_test_classes(integration CLASSES olderservers LABELS integration)
+# The campaigns of seeded faults. tst_faultscluster stays as their short case.
+etcdscope_long_tests(tst_faultsload tst_faultswatch tst_hostileserver tst_killedwrites)

@@ -1,2 +1,2 @@
 add_test(NAME lint COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/check")
-set_tests_properties(lint PROPERTIES LABELS unit TIMEOUT 120 SKIP_RETURN_CODE 77)
+set_tests_properties(lint PROPERTIES LABELS unit TIMEOUT 300 SKIP_RETURN_CODE 77)

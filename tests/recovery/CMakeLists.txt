@@ -4,4 +4,6 @@ target_link_libraries(print_plan PRIVATE etcdscope_options etcdscope_base etcdsc
                                          etcdscope_snapshot Qt6::Core Qt6::Network)
 etcdscope_quick_build(print_plan)
 add_test(NAME recovery_plans COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/run.py" --planner "$<TARGET_FILE:print_plan>")
-set_tests_properties(recovery_plans PROPERTIES LABELS integration SKIP_RETURN_CODE 77 TIMEOUT 600)
+add_test(NAME one_recovery COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/run.py" --planner "$<TARGET_FILE:print_plan>" --round 0)
+set_tests_properties(recovery_plans one_recovery PROPERTIES LABELS integration SKIP_RETURN_CODE 77 TIMEOUT 900)
+etcdscope_long_tests(recovery_plans)

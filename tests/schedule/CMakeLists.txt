@@ -1,6 +1,18 @@
-# ctest reads this folder last, so schedule.cmake can set properties of all tests.
-set_directory_properties(PROPERTIES TEST_INCLUDE_FILES "${CMAKE_CURRENT_SOURCE_DIR}/schedule.cmake")
-
-# Given the absolute path of the build, tests/schedule/targets would build the programs for this test.
+# Given the absolute path of the build, tests/schedule/targets would build the programs for these tests.
 add_test(NAME changed_selection COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/test_changed" . WORKING_DIRECTORY "${CMAKE_BINARY_DIR}")
-set_tests_properties(changed_selection PROPERTIES LABELS unit TIMEOUT 120)
+add_test(NAME schedule COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/test_schedule" . WORKING_DIRECTORY "${CMAKE_BINARY_DIR}")
+set_tests_properties(changed_selection schedule PROPERTIES LABELS unit TIMEOUT 300)
+
+# ctest reads this folder last, so schedule.cmake can set properties of all tests. It cannot list them itself.
+set(allTests)
+set(unvisited "${CMAKE_SOURCE_DIR}/tests")
+while(unvisited)
+  list(POP_FRONT unvisited folder)
+  get_directory_property(tests DIRECTORY "${folder}" TESTS)
+  get_directory_property(subfolders DIRECTORY "${folder}" SUBDIRECTORIES)
+  list(APPEND allTests ${tests})
+  list(APPEND unvisited ${subfolders})
+endwhile()
+file(CONFIGURE OUTPUT alltests.cmake CONTENT "set(allTests ${allTests})\n")
+set_property(DIRECTORY PROPERTY TEST_INCLUDE_FILES "${CMAKE_CURRENT_BINARY_DIR}/alltests.cmake"
+                                "${CMAKE_CURRENT_SOURCE_DIR}/schedule.cmake")

@@ -14,7 +14,7 @@ PRODUCT = ("app/", "core/", "ui/", "resources/")
 
 # All times are wall seconds on two cores. Of five minutes, the budget leaves two for the program's own build.
 BUDGET = 180
-UNLISTED_COST = (2, 1)  # costs.txt leaves out what takes less than 3 s
+UNLISTED_COST = (2, 1)  # a test that is not measured yet is new, and so is selected anyway
 LINK_SECONDS = 1.5
 COMPILE_SECONDS_PER_CLASS = 0.7
 CLASSES_PER_BATCH = 18  # see etcdscope_compile_together()
@@ -29,7 +29,7 @@ CHECKS = {
     r"tests/": r"no_clock_assertions",
     r"docs/manual/": r"tst_help",
     r"tests/fuzz/corpus/": r"fuzz_framestoindex",
-    r"tests/schedule/": r"changed_selection",
+    r"tests/schedule/": r"changed_selection|schedule",
     r"packaging/|cmake/|CMake|CHANGELOG|app/verbs/|app/common/": r"installed_files",
     r"dev$|\.ci/|\.github/|packaging/|tests/packages/": r"dev_packages|workflows",
     r"tools/lint/|\.clang-|\.flake8|\.ci/run": r"lint",
@@ -112,8 +112,6 @@ def read_tests(build: Path, tree: Tree) -> list[Test]:
         folder, text = file.parent.relative_to(build).as_posix(), file.read_text()
         if folder == "tests/seeds":  # replays of other tests, which are left to the suite
             continue
-        for name, cost in re.findall(r'^\s*set_tests_properties\(\W*(\w+).* COST "(\d+)"', text, re.MULTILINE):
-            costs.setdefault(name, (int(cost), int(cost)))
         for name, command in re.findall(r"^\s*add_test\(\W*(\w+)\S* (.*)\)$", text, re.MULTILINE):
             program, *arguments = [word.rpartition("/")[2] for word in re.findall(r'"([^"]*)"', command)]
             source, executable = f"{folder}/{program}", ""
@@ -213,6 +211,8 @@ def users_of(paths: list[str], tests: list[Test], tree: Tree, uses: Uses) -> set
         folder = "tests/verbs" if module == "app/verbs" else "tests/" + module
         if path.startswith("tests/") and not found:
             folder = folder_of(path)
+        if path.startswith("ui/"):  # most tests of a page are in tests/ui/window, and are named after it
+            found |= {test for test in tests if test.source.startswith("tests/ui/window/tst_" + path.split("/")[1])}
         users |= found | {test for test in tests if folder_of(test.source) == folder}
     return users
 

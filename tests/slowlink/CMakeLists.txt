@@ -32,5 +32,6 @@ etcdscope_tests(
   etcdscope_proto
   PkgConfig::Nghttp2
   Qt6::Network)
-etcdscope_test_classes(slowlink CLASSES slowtransport lagging pausedlocks roundtrips slowbulk LABELS integration TIMEOUT 300)
-etcdscope_test_classes(slowlink CLASSES kine proxynamespace LABELS integration TIMEOUT 300)
+etcdscope_test_classes(slowlink CLASSES slowtransport lagging pausedlocks roundtrips slowbulk LABELS integration)
+etcdscope_test_classes(slowlink CLASSES kine proxynamespace LABELS integration)
+etcdscope_long_tests(tst_lagging tst_pausedlocks tst_roundtrips tst_slowbulk) # tst_slowtransport is the short case

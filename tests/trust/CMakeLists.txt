@@ -12,6 +12,7 @@ etcdscope_tests(
   testsupport
   LIBRARIES
   OpenSSL::Crypto)
-etcdscope_test_classes(trust CLASSES certificatesets LABELS integration TIMEOUT 400)
+etcdscope_test_classes(trust CLASSES certificatesets LABELS integration)
 target_compile_definitions(test_trust PRIVATE ETCDSCOPE_CLI_PROGRAM="$<TARGET_FILE:etcdscope-cli>")
 add_dependencies(test_trust etcdscope-cli)
+etcdscope_long_tests(tst_certificatesets) # verb_tls has examples

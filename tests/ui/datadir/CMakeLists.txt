@@ -5,10 +5,10 @@ etcdscope_tests(
        snapshot store testdoubles testsupport transfer ui_changes ui_connections ui_datadir ui_text ui_keys
        ui_window ui_workspace values widgets
   LIBRARIES etcdscope_proto Qt6::Network Qt6::Widgets)
-etcdscope_test_classes(ui_datadir CLASSES loghistory LABELS ui integration TIMEOUT 300)
-etcdscope_test_classes(ui_datadir CLASSES memberfilespage LABELS ui integration TIMEOUT 300)
-etcdscope_test_classes(ui_datadir CLASSES memberfilestext LABELS ui integration TIMEOUT 300)
+etcdscope_test_classes(ui_datadir CLASSES loghistory LABELS ui integration)
+etcdscope_test_classes(ui_datadir CLASSES memberfilespage LABELS ui integration)
+etcdscope_test_classes(ui_datadir CLASSES memberfilestext LABELS ui integration)
 etcdscope_test_classes(ui_datadir CLASSES quorumguide LABELS ui)
-etcdscope_test_classes(ui_datadir CLASSES recoverytabs LABELS ui integration TIMEOUT 300)
+etcdscope_test_classes(ui_datadir CLASSES recoverytabs LABELS ui integration)
 etcdscope_test_classes(ui_datadir CLASSES requestlist LABELS ui)
-etcdscope_test_classes(ui_datadir CLASSES savesnapshot LABELS ui integration TIMEOUT 300)
+etcdscope_test_classes(ui_datadir CLASSES savesnapshot LABELS ui integration)

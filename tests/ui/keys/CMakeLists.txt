@@ -63,9 +63,7 @@ etcdscope_test_classes(
   shellcommand
   LABELS
   ui
-  integration
-  TIMEOUT
-  300)
-etcdscope_test_classes(ui_keys CLASSES randomacts LABELS ui TIMEOUT 300)
+  integration)
+etcdscope_test_classes(ui_keys CLASSES randomacts LABELS ui)
 # It measures gaps of the event loop, which another test beside it would lengthen.
 set_tests_properties(tst_largevalues PROPERTIES RUN_SERIAL TRUE TIMEOUT 300)

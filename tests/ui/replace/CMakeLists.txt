@@ -2,5 +2,5 @@ etcdscope_tests(
   ui_replace
   USES ui_keys ui_changes ui_window testsupport
   LIBRARIES Qt6::Network Qt6::Widgets)
-etcdscope_test_classes(ui_replace CLASSES textreplacer replaceinvalue LABELS ui TIMEOUT 300)
-etcdscope_test_classes(ui_replace CLASSES replaceinkeys LABELS ui integration TIMEOUT 300)
+etcdscope_test_classes(ui_replace CLASSES textreplacer replaceinvalue LABELS ui)
+etcdscope_test_classes(ui_replace CLASSES replaceinkeys LABELS ui integration)

@@ -24,6 +24,6 @@ etcdscope_tests(
   etcdscope_proto
   Qt6::Network
   Qt6::Widgets)
-etcdscope_test_classes(ui_review CLASSES resolving promoting takingacross LABELS ui integration TIMEOUT 400)
-etcdscope_test_classes(ui_review CLASSES writepaths appwrites reviewing LABELS ui integration TIMEOUT 400)
-etcdscope_test_classes(ui_review CLASSES maskedsaving LABELS ui integration TIMEOUT 400)
+etcdscope_test_classes(ui_review CLASSES resolving promoting takingacross LABELS ui integration)
+etcdscope_test_classes(ui_review CLASSES writepaths appwrites reviewing LABELS ui integration)
+etcdscope_test_classes(ui_review CLASSES maskedsaving LABELS ui integration)

@@ -24,3 +24,4 @@ etcdscope_tests(
   Qt6::Widgets)
 etcdscope_test_classes(ui_walk CLASSES randomwalk LABELS ui integration TIMEOUT 1800)
 set_property(TEST tst_randomwalk APPEND PROPERTY ENVIRONMENT QTEST_FUNCTION_TIMEOUT=1500000)
+etcdscope_long_tests(tst_randomwalk) # tests/seeds has its short cases
