@@ -389,7 +389,8 @@ class TestEveryCommand : public QObject, TargetFixture
         if (!takesKeys && !isOwn) // it may be about all keys, but must not pick a hidden selection
             meant &= {u"decoy"_s};
         if (!allowed.contains(meant))
-            return "it acts on " + joined(meant) + " for " + joined(painted);
+            return "it acts on " + joined(meant) + " for " + joined(painted) + ": " +
+                   added.join(u'|').toUtf8();
         const QByteArrayList naming{"keys.copyKey", "keys.cut", "keys.delete", "keys.copyKeyAs",
                                     "keys.setTimeToLive"};
         if (takesKeys && hasRun && onKeys->takes == KeyCommand::Takes::Rows && painted.size() > 1 &&

@@ -663,15 +663,20 @@ void TestHttp2Session::idleConnectionStaysOpen()
 void TestHttp2Session::closeIsNoticedAtOnceAndAllBytesAreDelivered()
 {
     Wire wire;
+    // One call first. A SETTINGS acknowledgement that met the closed end would reset the connection.
     Http2Reply *reply = wire.post("x");
     QTRY_COMPARE(wire.server.requestCount(), 1);
+    wire.server.answer(0, "ok");
+    QTRY_VERIFY(reply->isFinished());
+    reply = wire.post("x");
+    QTRY_COMPARE(wire.server.requestCount(), 2);
     QSignalSpy ended(wire.session.get(), &Http2Session::ended);
     // Several turns of reading, but no WINDOW_UPDATE that would meet the closed end.
     const QByteArray body = pattern(1024 * 1024);
     QByteArray received;
     connect(reply, &QIODevice::readyRead, this, [&] { received += reply->readAll(); });
-    wire.server.respondOk(0);
-    wire.server.send(0, body);
+    wire.server.respondOk(1);
+    wire.server.send(1, body);
     wire.server.closeConnections();
     QTRY_VERIFY(reply->isFinished());
     QCOMPARE(reply->failure(), Failure::ConnectionClosed);
