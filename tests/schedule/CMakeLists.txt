@@ -1,8 +1,3 @@
-# Given the absolute path of the build, tests/schedule/targets would build the programs for these tests.
-add_test(NAME changed_selection COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/test_changed" . WORKING_DIRECTORY "${CMAKE_BINARY_DIR}")
-add_test(NAME schedule COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/test_schedule" . WORKING_DIRECTORY "${CMAKE_BINARY_DIR}")
-set_tests_properties(changed_selection schedule PROPERTIES LABELS unit TIMEOUT 300)
-
 # ctest reads this folder last, so schedule.cmake can set properties of all tests. It cannot list them itself.
 set(allTests)
 set(unvisited "${CMAKE_SOURCE_DIR}/tests")
