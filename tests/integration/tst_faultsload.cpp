@@ -85,10 +85,10 @@ void TestFaultsLoad::killedServer()
     m_server.kill();
     QTRY_VERIFY_WITH_TIMEOUT(m_recorded->feed().lastError().has_value(), 5'000);
     QCOMPARE(m_recorded->feed().state(), State::Loading);
+    ETCDSCOPE_SOON(m_writer->failures() > 0);
     QVERIFY(m_server.restart());
     m_relay->setBytesPerSecond(0);
     VERIFY_NOTHING_LOST(*m_recorded, *m_writer, m_server);
-    QVERIFY(m_writer->failures() > 0);
 }
 
 void TestFaultsLoad::stoppedServer()

@@ -5,6 +5,7 @@
 #include "core/edit/openkey.h"
 #include "core/profiles/profilestore.h"
 #include "tests/support/etcdserver.h"
+#include "tests/support/idle.h"
 #include "tests/support/plantedobjects.h"
 #include "tests/ui/window/programrun.h"
 #include "tests/ui/window/windowsupport.h"
@@ -197,6 +198,7 @@ protected:
                 QVERIFY(waitFor("locksList"));
             if (id == "usage")
                 QVERIFY(waitFor("usageMark"));
+            waitUntilIdle(); // for the rows
             look(id);
             for (int row = 0; row < 4; ++row) {
                 const auto choose = [&] {

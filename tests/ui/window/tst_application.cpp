@@ -3,6 +3,7 @@
 #include "app/tabs/rememberedtabs.h"
 #include "tests/support/etcdserver.h"
 #include "tests/support/fulldisk.h"
+#include "tests/support/idle.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/window/programrun.h"
 #include "tests/ui/window/windowsupport.h"
@@ -211,6 +212,7 @@ void TestApplication::keyNamesAreOnDiskOnlyWithConsent()
                 return link && link->keys().feed().state() == LiveFeed::State::Live;
             },
             30'000);
+        waitUntilIdle(); // the server may answer before the cache is read
         if (!profilesMeanwhile.isEmpty() && write(path("profiles.json"), profilesMeanwhile)) {
             (void)QTest::qWaitFor([this] { return QDir(path("names")).isEmpty(); }, 30'000);
             emit run.window->closing(); // saves the tab
