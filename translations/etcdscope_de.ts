@@ -1292,17 +1292,8 @@ Exit-Status: 0 ohne Probleme, 1 bei Problemen, 2 nach einem Fehler oder wenn Sch
 <context>
     <name>ClusterMap</name>
     <message>
-        <source>Down</source>
-        <comment>a member</comment>
-        <translation>Ausgefallen</translation>
-    </message>
-    <message>
         <source>Not started</source>
         <translation>Nicht gestartet</translation>
-    </message>
-    <message>
-        <source>%1 is down.</source>
-        <translation>%1 ist ausgefallen.</translation>
     </message>
     <message>
         <source>%1 was never started.</source>
@@ -1413,6 +1404,14 @@ Exit-Status: 0 ohne Probleme, 1 bei Problemen, 2 nach einem Fehler oder wenn Sch
     <message>
         <source>tunnel</source>
         <translation>Tunnel</translation>
+    </message>
+    <message>
+        <source>Disk hangs</source>
+        <translation>Platte hängt</translation>
+    </message>
+    <message>
+        <source>The disk of %1 seems to hang.</source>
+        <translation>Die Platte von %1 scheint zu hängen.</translation>
     </message>
 </context>
 <context>
@@ -1769,6 +1768,10 @@ Hilfe: &apos;%1 --help&apos;
         <source>The v2 API does not accept tokens. Sign in with a user name and password.</source>
         <translation>Die v2-API nimmt kein Token an. Melden Sie sich mit Benutzername und Passwort an.</translation>
     </message>
+    <message>
+        <source>Connect &amp;Without Proxy</source>
+        <translation>&amp;Ohne Proxy verbinden</translation>
+    </message>
 </context>
 <context>
     <name>ConnectionTest</name>
@@ -1783,10 +1786,6 @@ Hilfe: &apos;%1 --help&apos;
     <message>
         <source>This address cannot be reached.</source>
         <translation>Diese Adresse ist nicht erreichbar.</translation>
-    </message>
-    <message>
-        <source>The proxy could not be used.</source>
-        <translation>Der Proxy ließ sich nicht nutzen.</translation>
     </message>
     <message>
         <source>This is the peer port of an etcd member.</source>
@@ -1879,10 +1878,6 @@ Hilfe: &apos;%1 --help&apos;
     <message>
         <source>Try https://, or check the server&apos;s log.</source>
         <translation>Versuchen Sie https://, oder prüfen Sie das Log des Servers.</translation>
-    </message>
-    <message>
-        <source>Check the proxy, or turn it off for this connection.</source>
-        <translation>Prüfen Sie den Proxy, oder schalten Sie ihn für diese Verbindung ab.</translation>
     </message>
     <message>
         <source>Use the client port, usually 2379.</source>
@@ -2096,6 +2091,14 @@ Hilfe: &apos;%1 --help&apos;
     <message>
         <source>The server&apos;s certificate has no subject alternative name, and its common name does not count.</source>
         <translation>Das Zertifikat des Servers hat keinen Subject Alternative Name, und sein Common Name zählt nicht.</translation>
+    </message>
+    <message>
+        <source>The endpoint was not reached through the proxy.</source>
+        <translation>Der Endpunkt wurde über den Proxy nicht erreicht.</translation>
+    </message>
+    <message>
+        <source>Check the proxy and the endpoint, or turn the proxy off for this connection.</source>
+        <translation>Prüfen Sie den Proxy und den Endpunkt, oder schalten Sie den Proxy für diese Verbindung ab.</translation>
     </message>
 </context>
 <context>
@@ -3955,6 +3958,18 @@ Hilfe: &apos;%1 --help&apos;
         <source>history now starts at %1</source>
         <translation>der Verlauf beginnt jetzt bei %1</translation>
     </message>
+    <message>
+        <source>The clock of %1 is %2 behind that of %3</source>
+        <translation>Die Uhr von %1 geht gegenüber %3 um %2 nach</translation>
+    </message>
+    <message>
+        <source>%1 has lost its data</source>
+        <translation>%1 hat seine Daten verloren</translation>
+    </message>
+    <message>
+        <source>It has started without the data that the cluster expects. Mount its data directory again. If that is lost, use Replace Member on the Cluster page, or remove the member and add it again.</source>
+        <translation>Er wurde ohne die Daten gestartet, die der Cluster erwartet. Binden Sie sein Datenverzeichnis wieder ein. Ist es verloren, wählen Sie „Member ersetzen“ auf der Seite „Cluster“, oder entfernen Sie den Member und fügen Sie ihn neu hinzu.</translation>
+    </message>
 </context>
 <context>
     <name>ExitText</name>
@@ -4721,10 +4736,6 @@ Exit-Status: 0, wenn ein Schlüssel gefunden wurde, 1, wenn keiner, 2 nach einem
         <translation>Ist die Quota erreicht, lehnt etcd neue Daten ab. Defragmentieren Sie diesen Member.</translation>
     </message>
     <message>
-        <source>%1 Start the missing members before any other work.</source>
-        <translation>%1 Starten Sie zuerst die fehlenden Member.</translation>
-    </message>
-    <message>
         <source>Once their storage has that version, replace the members with etcd %1, one at a time. Or disable the downgrade.</source>
         <translation>Sobald ihr Speicher diese Version hat, ersetzen Sie die Member einzeln durch etcd %1. Oder deaktivieren Sie das Downgrade.</translation>
     </message>
@@ -5099,10 +5110,6 @@ Exit-Status: 0, wenn ein Schlüssel gefunden wurde, 1, wenn keiner, 2 nach einem
         <translation>Der Cluster oder das Netz ist möglicherweise ausgefallen. Die Metriken unten sind veraltet.</translation>
     </message>
     <message>
-        <source>%1 Writes fail, and reads may be stale. Start the missing members. If they are lost, compare the survivors, and recover from the most up-to-date one. Restore a snapshot only if none is usable.</source>
-        <translation>%1 Nichts lässt sich schreiben, und gelesene Schlüssel können veraltet sein. Starten Sie die fehlenden Member. Sind sie verloren, vergleichen Sie die verbliebenen, und machen Sie mit dem weiter, der am meisten erhält. Stellen Sie einen Snapshot nur wieder her, wenn keiner weitermachen kann.</translation>
-    </message>
-    <message>
         <source>Writes fail until a leader is elected. If that takes more than a few seconds, check the network between the members.</source>
         <translation>Bis ein Leader gewählt ist, scheitern Schreibvorgänge. Dauert das länger als wenige Sekunden, prüfen Sie das Netz zwischen den Membern.</translation>
     </message>
@@ -5460,11 +5467,6 @@ Exit-Status: 0, wenn ein Schlüssel gefunden wurde, 1, wenn keiner, 2 nach einem
         <translation>Daten weichen ab</translation>
     </message>
     <message>
-        <source>%1 down</source>
-        <comment>a number of members</comment>
-        <translation>%1 ausgefallen</translation>
-    </message>
-    <message>
         <source>Not started</source>
         <translation>Nicht gestartet</translation>
     </message>
@@ -5744,6 +5746,103 @@ Exit-Status: 0, wenn ein Schlüssel gefunden wurde, 1, wenn keiner, 2 nach einem
     <message>
         <source>%1 of its last answers to this computer were over %2 late, while another member answered promptly. Check its CPU and its network.</source>
         <translation>%1 seiner letzten Antworten an diesen Computer kamen über %2 zu spät, während ein anderer Member sofort antwortete. Prüfen Sie seine CPU und sein Netzwerk.</translation>
+    </message>
+    <message>
+        <source>It is the leader, so it slows the whole cluster. Move the leader to another member.</source>
+        <translation>Er ist der Leader und bremst daher den ganzen Cluster. Übergeben Sie die Leader-Rolle an einen anderen Member.</translation>
+    </message>
+    <message>
+        <source>Move Leader…</source>
+        <translation>Leader wechseln…</translation>
+    </message>
+    <message>
+        <source>Replace Member…</source>
+        <translation>Member ersetzen…</translation>
+    </message>
+    <message>
+        <source>Edit Connection…</source>
+        <translation>Verbindung bearbeiten…</translation>
+    </message>
+    <message>
+        <source>%1 has started as a new, empty cluster.</source>
+        <translation>%1 ist als neuer, leerer Cluster gestartet.</translation>
+    </message>
+    <message>
+        <source>It has probably lost its data directory, and clients of %1 see no keys. Stop it. Then mount its data again, or replace the member.</source>
+        <translation>Er hat wahrscheinlich sein Datenverzeichnis verloren, und Clients von %1 sehen keine Schlüssel. Stoppen Sie ihn. Binden Sie dann seine Daten wieder ein, oder ersetzen Sie den Member.</translation>
+    </message>
+    <message>
+        <source>An etcd with the same IDs answers at %1. It is not used, because nothing shows that it is the same process. To use it, open that address as a connection.</source>
+        <translation>Unter %1 antwortet ein etcd mit denselben IDs. Es wird nicht verwendet, weil nichts belegt, dass es derselbe Prozess ist. Um es zu verwenden, öffnen Sie diese Adresse als Verbindung.</translation>
+    </message>
+    <message>
+        <source>%1 %2 Do that before any other work.</source>
+        <translation>%1 %2 Tun Sie das vor allen anderen Arbeiten.</translation>
+    </message>
+    <message>
+        <source>Start the missing members.</source>
+        <translation>Starten Sie die fehlenden Member.</translation>
+    </message>
+    <message>
+        <source>Repair %1.</source>
+        <comment>names of members</comment>
+        <translation>Reparieren Sie %1.</translation>
+    </message>
+    <message>
+        <source>Disk hangs</source>
+        <translation>Platte hängt</translation>
+    </message>
+    <message>
+        <source>The disk of %1 seems to hang.</source>
+        <translation>Die Platte von %1 scheint zu hängen.</translation>
+    </message>
+    <message>
+        <source>It writes nothing more to its WAL, so it does not vote, and its status is outdated. Check the volume of its WAL. Do not stop or remove another member meanwhile.</source>
+        <translation>Er schreibt nichts mehr in sein WAL. Daher stimmt er nicht ab, und sein Status ist veraltet. Prüfen Sie das Volume seines WAL. Stoppen oder entfernen Sie bis dahin keinen anderen Member.</translation>
+    </message>
+    <message>
+        <source>It still votes, but applies no changes and answers no requests. Check the volume of its database file, and whether it is being defragmented.</source>
+        <translation>Er stimmt noch ab, wendet aber keine Änderungen an und beantwortet keine Anfragen. Prüfen Sie das Volume seiner Datenbankdatei, und ob sie gerade defragmentiert wird.</translation>
+    </message>
+    <message>
+        <source>The learner %1 is cut off from the leader.</source>
+        <translation>Der Learner %1 ist vom Leader getrennt.</translation>
+    </message>
+    <message>
+        <source>It gets no new data, and cannot be promoted. The quorum does not depend on it. Check the network between their peer URLs, or remove the learner.</source>
+        <translation>Er erhält keine neuen Daten und kann nicht befördert werden. Das Quorum hängt nicht von ihm ab. Prüfen Sie das Netzwerk zwischen den Peer-URLs der beiden, oder entfernen Sie den Learner.</translation>
+    </message>
+    <message>
+        <source>The clock of %1 is about %2 ahead of the other members.</source>
+        <translation>Die Uhr von %1 geht gegenüber den anderen Membern etwa %2 vor.</translation>
+    </message>
+    <message>
+        <source>The clock of %1 is about %2 behind the other members.</source>
+        <translation>Die Uhr von %1 geht gegenüber den anderen Membern etwa %2 nach.</translation>
+    </message>
+    <message>
+        <source>Synchronize it, for example with NTP. Until then, it may misjudge when certificates and tokens expire, and the times in its log are off.</source>
+        <translation>Synchronisieren Sie sie, etwa mit NTP. Bis dahin kann der Member den Ablauf von Zertifikaten und Tokens falsch beurteilen, und die Zeiten in seinem Log stimmen nicht.</translation>
+    </message>
+    <message>
+        <source>%1 refuses your client certificate.</source>
+        <translation>%1 lehnt Ihr Client-Zertifikat ab.</translation>
+    </message>
+    <message>
+        <source>Open connections keep working, but new ones fail. Check that the certificate is still valid, and that the member trusts its CA.</source>
+        <translation>Offene Verbindungen funktionieren weiter, neue schlagen fehl. Prüfen Sie, ob das Zertifikat noch gültig ist und ob der Member seiner CA vertraut.</translation>
+    </message>
+    <message>
+        <source>The members refuse new connections with it, and need no repair. Replace its file, or choose another certificate.</source>
+        <translation>Die Member lehnen neue Verbindungen damit ab und müssen nicht repariert werden. Ersetzen Sie seine Datei, oder wählen Sie ein anderes Zertifikat.</translation>
+    </message>
+    <message>
+        <source>%1 Writes fail, and reads may be stale. %2 If they are lost, compare the survivors, and recover from the most up-to-date one. Restore a snapshot only if none is usable.</source>
+        <translation>%1 Schreibvorgänge schlagen fehl, und gelesene Schlüssel können veraltet sein. %2 Sind sie verloren, vergleichen Sie die verbliebenen Member, und stellen Sie vom aktuellsten wieder her. Verwenden Sie einen Snapshot nur, wenn keiner brauchbar ist.</translation>
+    </message>
+    <message>
+        <source>Clock drift</source>
+        <translation>Uhrabweichung</translation>
     </message>
 </context>
 <context>
@@ -6194,10 +6293,6 @@ Exit-Status: 0, wenn der Schlüssel gefunden wurde, sonst 1; 2 nach einem Fehler
         <translation>Nicht erreichbar</translation>
     </message>
     <message>
-        <source>WAL fsync p99 must not stay above 100 ms for a minute. Above 500 ms, or with backend commit p99 above 250 ms, it fails at once.</source>
-        <translation>WAL-fsync p99 darf nicht eine Minute lang über 100 ms liegen. Über 500 ms oder bei Backend-Commit p99 über 250 ms schlägt die Prüfung sofort fehl.</translation>
-    </message>
-    <message>
         <source>Every voting member must complete a linearizable read. With the v2 API, it must reach the others&apos; index.</source>
         <translation>Jeder stimmberechtigte Member muss einen linearisierbaren Read abschließen. Mit der v2-API muss er den Index der anderen erreichen.</translation>
     </message>
@@ -6312,6 +6407,30 @@ Exit-Status: 0, wenn der Schlüssel gefunden wurde, sonst 1; 2 nach einem Fehler
     <message>
         <source>Every member must apply what the cluster has committed, be connected to all its peers, and answer them within 150 ms.</source>
         <translation>Jeder Member muss anwenden, was der Cluster bestätigt hat, mit allen Peers verbunden sein und ihnen binnen 150 ms antworten.</translation>
+    </message>
+    <message>
+        <source>No problem found, members partly checked</source>
+        <translation>Kein Problem gefunden, Member teilweise geprüft</translation>
+    </message>
+    <message>
+        <source>Clocks</source>
+        <translation>Uhren</translation>
+    </message>
+    <message>
+        <source>WAL fsync p99 must not stay above 100 ms for a minute. Above 500 ms, with backend commit p99 above 250 ms, or if the disk hangs, it fails at once.</source>
+        <translation>WAL-fsync p99 darf nicht eine Minute lang über 100 ms liegen. Über 500 ms, bei Backend-Commit p99 über 250 ms oder bei hängender Platte schlägt die Prüfung sofort fehl.</translation>
+    </message>
+    <message>
+        <source>The members&apos; clocks must agree. A difference of three seconds is always found.</source>
+        <translation>Die Uhren der Member müssen übereinstimmen. Ein Unterschied von drei Sekunden wird immer gefunden.</translation>
+    </message>
+    <message>
+        <source>Agrees with the other members</source>
+        <translation>Stimmt mit den anderen Membern überein</translation>
+    </message>
+    <message>
+        <source>Its disk hangs</source>
+        <translation>Seine Platte hängt</translation>
     </message>
 </context>
 <context>
@@ -8573,14 +8692,6 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
         <translation>Bei Ausfall</translation>
     </message>
     <message>
-        <source>This member is already down.</source>
-        <translation>Dieser Member ist bereits ausgefallen.</translation>
-    </message>
-    <message>
-        <source>This member may already be down.</source>
-        <translation>Dieser Member ist möglicherweise bereits ausgefallen.</translation>
-    </message>
-    <message>
         <source>The cluster already has no quorum.</source>
         <translation>Der Cluster hat bereits kein Quorum.</translation>
     </message>
@@ -8591,6 +8702,31 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
     <message>
         <source>If %1 stops, the cluster stops.</source>
         <translation>Fällt %1 aus, steht der Cluster still.</translation>
+    </message>
+    <message>
+        <source>%1 (%2)</source>
+        <comment>a member&apos;s name, its ID</comment>
+        <translation>%1 (%2)</translation>
+    </message>
+    <message>
+        <source>This member cannot be reached.</source>
+        <translation>Dieser Member ist nicht erreichbar.</translation>
+    </message>
+    <message>
+        <source>This member did not respond in time.</source>
+        <translation>Dieser Member hat nicht rechtzeitig geantwortet.</translation>
+    </message>
+    <message>
+        <source>Disk hangs</source>
+        <translation>Platte hängt</translation>
+    </message>
+    <message>
+        <source>This member is already missing from the quorum.</source>
+        <translation>Dieser Member fehlt bereits im Quorum.</translation>
+    </message>
+    <message>
+        <source>This member may already be missing from the quorum.</source>
+        <translation>Dieser Member fehlt möglicherweise bereits im Quorum.</translation>
     </message>
 </context>
 <context>
@@ -10168,10 +10304,6 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
         <translation>OK</translation>
     </message>
     <message>
-        <source>Quorum lost</source>
-        <translation>Kein Quorum</translation>
-    </message>
-    <message>
         <source>Unknown</source>
         <comment>what happens if this member stops</comment>
         <translation>Unbekannt</translation>
@@ -10185,10 +10317,6 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
         <translation>%1 muss %2 unter %3 erreichen.</translation>
     </message>
     <message>
-        <source>Down: %1. To protect quorum, the cluster may reject this change. Start the missing members first, or remove them if they are permanently lost.</source>
-        <translation>Läuft nicht: %1. Um sein Quorum zu schützen, kann der Cluster diese Änderung ablehnen. Starten Sie zuerst, was fehlt, oder entfernen Sie es, wenn es für immer verloren ist.</translation>
-    </message>
-    <message>
         <source>, </source>
         <translation>, </translation>
     </message>
@@ -10199,6 +10327,34 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
     <message>
         <source>%1 To protect quorum, the cluster may reject this change. Repair that link first.</source>
         <translation>%1 Um das Quorum zu schützen, kann der Cluster diese Änderung ablehnen. Reparieren Sie zuerst diese Verbindung.</translation>
+    </message>
+    <message>
+        <source>The port of %1 has just closed, as it does during a shutdown.</source>
+        <translation>Der Port von %1 wurde gerade geschlossen, wie beim Herunterfahren.</translation>
+    </message>
+    <message>
+        <source>The disk of %1 seems to hang, so its vote may be lost.</source>
+        <translation>Die Platte von %1 scheint zu hängen, daher kann seine Stimme wegfallen.</translation>
+    </message>
+    <message>
+        <source>Whether %1 can vote cannot be confirmed from here.</source>
+        <translation>Ob %1 abstimmen kann, lässt sich von hier aus nicht bestätigen.</translation>
+    </message>
+    <message>
+        <source>No voting member has served a linearizable read.</source>
+        <translation>Kein stimmberechtigter Member hat einen linearisierbaren Lesevorgang ausgeführt.</translation>
+    </message>
+    <message>
+        <source>Would lose quorum</source>
+        <translation>Quorum ginge verloren</translation>
+    </message>
+    <message>
+        <source>The disk of %1 seems to hang, so it does not vote. etcd does not notice that, and may accept a change that stops the cluster.</source>
+        <translation>Die Platte von %1 scheint zu hängen, daher stimmt er nicht ab. etcd bemerkt das nicht und kann eine Änderung annehmen, die den Cluster anhält.</translation>
+    </message>
+    <message>
+        <source>Unreachable: %1. To protect quorum, the cluster may reject this change. Start the missing members first, or remove them if they are permanently lost.</source>
+        <translation>Nicht erreichbar: %1. Um sein Quorum zu schützen, kann der Cluster diese Änderung ablehnen. Starten Sie zuerst die fehlenden Member, oder entfernen Sie sie, wenn sie für immer verloren sind.</translation>
     </message>
 </context>
 <context>
@@ -10584,6 +10740,10 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
         <source>%1: %2.</source>
         <translation>%1: %2.</translation>
     </message>
+    <message>
+        <source>As above.</source>
+        <translation>Wie oben.</translation>
+    </message>
 </context>
 <context>
     <name>ReportFilesText</name>
@@ -10659,6 +10819,14 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
     <message>
         <source>The logs show %1 leader changes from %2 to %3. Writes stall at each one. Check the disks and the network between the members.</source>
         <translation>Die Logs zeigen %1 Leader-Wechsel von %2 bis %3. Bei jedem stocken Schreibvorgänge. Prüfen Sie die Datenträger und das Netz zwischen den Membern.</translation>
+    </message>
+    <message>
+        <source>The clock of %1 is %2 ahead of its peers.</source>
+        <translation>Die Uhr von %1 geht gegenüber seinen Peers %2 vor.</translation>
+    </message>
+    <message>
+        <source>The clock of %1 is %2 behind its peers.</source>
+        <translation>Die Uhr von %1 geht gegenüber seinen Peers %2 nach.</translation>
     </message>
 </context>
 <context>
@@ -14786,6 +14954,22 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
         <source>%1 exited.</source>
         <comment>a program</comment>
         <translation>%1 wurde beendet.</translation>
+    </message>
+    <message>
+        <source>The connection is set to use the proxy %1.</source>
+        <translation>Die Verbindung ist auf den Proxy %1 eingestellt.</translation>
+    </message>
+    <message>
+        <source>The preferences send this connection through the proxy %1.</source>
+        <translation>Die Einstellungen leiten diese Verbindung über den Proxy %1.</translation>
+    </message>
+    <message>
+        <source>The environment variable %1 sends this connection through the proxy %2.</source>
+        <translation>Die Umgebungsvariable %1 leitet diese Verbindung über den Proxy %2.</translation>
+    </message>
+    <message>
+        <source>The system settings send this connection through the proxy %1.</source>
+        <translation>Die Systemeinstellungen leiten diese Verbindung über den Proxy %1.</translation>
     </message>
 </context>
 <context>
@@ -27235,16 +27419,8 @@ Nicht verfügbar: %2</translation>
         <translation>Aufheben</translation>
     </message>
     <message>
-        <source>Other alarms stay. If the database is still full, the next write raises this one again.</source>
-        <translation>Andere Alarme bleiben. Ist die Datenbank noch voll, löst der nächste Schreibvorgang diesen wieder aus.</translation>
-    </message>
-    <message>
         <source>Other alarms stay.</source>
         <translation>Andere Alarme bleiben.</translation>
-    </message>
-    <message>
-        <source>If this member was not replaced, it will serve wrong data.</source>
-        <translation>Wurde dieser Member nicht ersetzt, wird er falsche Daten liefern.</translation>
     </message>
     <message>
         <source>Enable the downgrade of %1 to %2?</source>
@@ -27365,6 +27541,22 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Source: %1.</source>
         <translation>Quelle: %1.</translation>
+    </message>
+    <message>
+        <source>Disarm &amp;all %1 alarms of this kind</source>
+        <translation>&amp;Alle %1 Alarme dieser Art aufheben</translation>
+    </message>
+    <message>
+        <source>Alarms of other kinds stay.</source>
+        <translation>Alarme anderer Art bleiben.</translation>
+    </message>
+    <message>
+        <source>If a database is still full, the next write raises its alarm again.</source>
+        <translation>Ist eine Datenbank noch voll, löst der nächste Schreibvorgang ihren Alarm wieder aus.</translation>
+    </message>
+    <message>
+        <source>A member that was not replaced will serve wrong data.</source>
+        <translation>Ein Member, der nicht ersetzt wurde, wird falsche Daten liefern.</translation>
     </message>
 </context>
 <context>
@@ -27914,10 +28106,6 @@ Nicht verfügbar: %2</translation>
         <translation>Der letzte Voter lässt sich nicht entfernen.</translation>
     </message>
     <message>
-        <source>%1 is down.</source>
-        <translation>%1 läuft nicht.</translation>
-    </message>
-    <message>
         <source>It is already a voting member.</source>
         <translation>Er ist bereits Voter.</translation>
     </message>
@@ -27948,6 +28136,14 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>The cluster will lose quorum. Without quorum, the change cannot be undone.</source>
         <translation>Der Cluster wird das Quorum verlieren. Ohne Quorum lässt sich die Änderung nicht rückgängig machen.</translation>
+    </message>
+    <message>
+        <source>The disk of %1 seems to hang.</source>
+        <translation>Die Platte von %1 scheint zu hängen.</translation>
+    </message>
+    <message>
+        <source>%1 is unreachable.</source>
+        <translation>%1 ist nicht erreichbar.</translation>
     </message>
 </context>
 <context>
@@ -37544,6 +37740,14 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>If you have checked that this certificate is the server&apos;s, trust it with --fingerprint %1</source>
         <translation>Wenn Sie geprüft haben, dass dieses Zertifikat dem Server gehört, vertrauen Sie ihm mit --fingerprint %1</translation>
+    </message>
+    <message>
+        <source>%1 is being defragmented, and serves no requests until that ends.</source>
+        <translation>%1 wird defragmentiert und beantwortet bis dahin keine Anfragen.</translation>
+    </message>
+    <message>
+        <source>To connect without it, add %1 to no_proxy.</source>
+        <translation>Um ohne ihn zu verbinden, fügen Sie %1 zu no_proxy hinzu.</translation>
     </message>
 </context>
 <context>

@@ -1278,17 +1278,8 @@ Exit status: 0 if there is no problem, 1 if there are some, 2 after an error or 
 <context>
     <name>ClusterMap</name>
     <message>
-        <source>Down</source>
-        <comment>a member</comment>
-        <translation>宕机</translation>
-    </message>
-    <message>
         <source>Not started</source>
         <translation>未启动</translation>
-    </message>
-    <message>
-        <source>%1 is down.</source>
-        <translation>%1 已宕机。</translation>
     </message>
     <message>
         <source>%1 was never started.</source>
@@ -1399,6 +1390,14 @@ Exit status: 0 if there is no problem, 1 if there are some, 2 after an error or 
     <message>
         <source>tunnel</source>
         <translation>隧道</translation>
+    </message>
+    <message>
+        <source>Disk hangs</source>
+        <translation>磁盘卡住</translation>
+    </message>
+    <message>
+        <source>The disk of %1 seems to hang.</source>
+        <translation>%1 的磁盘似乎卡住了。</translation>
     </message>
 </context>
 <context>
@@ -1755,6 +1754,10 @@ Try &apos;%1 --help&apos;.
         <source>The v2 API does not accept tokens. Sign in with a user name and password.</source>
         <translation>v2 API 不接受令牌。请使用用户名和密码登录。</translation>
     </message>
+    <message>
+        <source>Connect &amp;Without Proxy</source>
+        <translation>不使用代理连接(&amp;W)</translation>
+    </message>
 </context>
 <context>
     <name>ConnectionTest</name>
@@ -1769,10 +1772,6 @@ Try &apos;%1 --help&apos;.
     <message>
         <source>This address cannot be reached.</source>
         <translation>无法访问此地址。</translation>
-    </message>
-    <message>
-        <source>The proxy could not be used.</source>
-        <translation>无法使用代理。</translation>
     </message>
     <message>
         <source>This is the peer port of an etcd member.</source>
@@ -1865,10 +1864,6 @@ Try &apos;%1 --help&apos;.
     <message>
         <source>Try https://, or check the server&apos;s log.</source>
         <translation>请尝试 https://，或查看服务器日志。</translation>
-    </message>
-    <message>
-        <source>Check the proxy, or turn it off for this connection.</source>
-        <translation>请检查代理，或为此连接关闭代理。</translation>
     </message>
     <message>
         <source>Use the client port, usually 2379.</source>
@@ -2082,6 +2077,14 @@ Try &apos;%1 --help&apos;.
     <message>
         <source>The server&apos;s certificate has no subject alternative name, and its common name does not count.</source>
         <translation>服务器证书没有使用者可选名称 (SAN)，而其通用名称不作数。</translation>
+    </message>
+    <message>
+        <source>The endpoint was not reached through the proxy.</source>
+        <translation>无法通过代理访问该端点。</translation>
+    </message>
+    <message>
+        <source>Check the proxy and the endpoint, or turn the proxy off for this connection.</source>
+        <translation>请检查代理和端点，或为此连接关闭代理。</translation>
     </message>
 </context>
 <context>
@@ -3930,6 +3933,18 @@ Try &apos;%1 --help&apos;.
         <source>history now starts at %1</source>
         <translation>历史现在始于 %1</translation>
     </message>
+    <message>
+        <source>The clock of %1 is %2 behind that of %3</source>
+        <translation>%1 的时钟比 %3 慢 %2</translation>
+    </message>
+    <message>
+        <source>%1 has lost its data</source>
+        <translation>%1 丢失了数据</translation>
+    </message>
+    <message>
+        <source>It has started without the data that the cluster expects. Mount its data directory again. If that is lost, use Replace Member on the Cluster page, or remove the member and add it again.</source>
+        <translation>它启动时缺少集群所预期的数据。请重新挂载其数据目录。如果目录已丢失，请使用“集群”页面上的“替换成员”，或移除该成员后重新添加。</translation>
+    </message>
 </context>
 <context>
     <name>ExitText</name>
@@ -4689,10 +4704,6 @@ Exit status: 0 if a key was found, 1 if none was, 2 after an error.</source>
         <translation>达到配额后 etcd 会拒绝新数据。请对此成员做碎片整理。</translation>
     </message>
     <message>
-        <source>%1 Start the missing members before any other work.</source>
-        <translation>%1 请先启动缺失的成员，再做其他操作。</translation>
-    </message>
-    <message>
         <source>Once their storage has that version, replace the members with etcd %1, one at a time. Or disable the downgrade.</source>
         <translation>待成员的存储达到该版本后，逐个替换为 etcd %1。或者停用降级。</translation>
     </message>
@@ -5067,10 +5078,6 @@ Exit status: 0 if a key was found, 1 if none was, 2 after an error.</source>
         <translation>可能是集群宕机，也可能是网络不通。下方的数据都是旧的。</translation>
     </message>
     <message>
-        <source>%1 Writes fail, and reads may be stale. Start the missing members. If they are lost, compare the survivors, and recover from the most up-to-date one. Restore a snapshot only if none is usable.</source>
-        <translation>%1无法写入，读到的键可能已过时。请启动缺失的成员。如果它们已丢失，请比较幸存成员，并从保留数据最多的成员继续。只有在没有成员能继续时，才从快照恢复。</translation>
-    </message>
-    <message>
         <source>Writes fail until a leader is elected. If that takes more than a few seconds, check the network between the members.</source>
         <translation>无法写入。选举需要几秒钟；如果更久，请检查成员之间的网络。</translation>
     </message>
@@ -5428,11 +5435,6 @@ Exit status: 0 if a key was found, 1 if none was, 2 after an error.</source>
         <translation>数据不一致</translation>
     </message>
     <message>
-        <source>%1 down</source>
-        <comment>a number of members</comment>
-        <translation>%1 个宕机</translation>
-    </message>
-    <message>
         <source>Not started</source>
         <translation>未启动</translation>
     </message>
@@ -5712,6 +5714,103 @@ Exit status: 0 if a key was found, 1 if none was, 2 after an error.</source>
     <message>
         <source>%1 of its last answers to this computer were over %2 late, while another member answered promptly. Check its CPU and its network.</source>
         <translation>它最近对本机的响应中有 %1 次延迟超过 %2，而另一个成员响应及时。请检查其 CPU 和网络。</translation>
+    </message>
+    <message>
+        <source>It is the leader, so it slows the whole cluster. Move the leader to another member.</source>
+        <translation>它是 Leader，因此会拖慢整个集群。请将 Leader 转移到其他成员。</translation>
+    </message>
+    <message>
+        <source>Move Leader…</source>
+        <translation>转移 Leader…</translation>
+    </message>
+    <message>
+        <source>Replace Member…</source>
+        <translation>替换成员…</translation>
+    </message>
+    <message>
+        <source>Edit Connection…</source>
+        <translation>编辑连接…</translation>
+    </message>
+    <message>
+        <source>%1 has started as a new, empty cluster.</source>
+        <translation>%1 已作为新的空集群启动。</translation>
+    </message>
+    <message>
+        <source>It has probably lost its data directory, and clients of %1 see no keys. Stop it. Then mount its data again, or replace the member.</source>
+        <translation>它可能丢失了数据目录，%1 的客户端看不到任何键。请先停止它，然后重新挂载其数据，或替换该成员。</translation>
+    </message>
+    <message>
+        <source>An etcd with the same IDs answers at %1. It is not used, because nothing shows that it is the same process. To use it, open that address as a connection.</source>
+        <translation>%1 上有一个 ID 相同的 etcd 在响应。由于无法证明它是同一个进程，因此不会使用它。如需使用，请将该地址作为连接打开。</translation>
+    </message>
+    <message>
+        <source>%1 %2 Do that before any other work.</source>
+        <translation>%1%2请先完成这一步，再做其他操作。</translation>
+    </message>
+    <message>
+        <source>Start the missing members.</source>
+        <translation>请启动缺失的成员。</translation>
+    </message>
+    <message>
+        <source>Repair %1.</source>
+        <comment>names of members</comment>
+        <translation>请修复 %1。</translation>
+    </message>
+    <message>
+        <source>Disk hangs</source>
+        <translation>磁盘卡住</translation>
+    </message>
+    <message>
+        <source>The disk of %1 seems to hang.</source>
+        <translation>%1 的磁盘似乎卡住了。</translation>
+    </message>
+    <message>
+        <source>It writes nothing more to its WAL, so it does not vote, and its status is outdated. Check the volume of its WAL. Do not stop or remove another member meanwhile.</source>
+        <translation>它不再写入 WAL，因此不参与投票，其状态也已过时。请检查其 WAL 所在的卷。在此期间不要停止或移除其他成员。</translation>
+    </message>
+    <message>
+        <source>It still votes, but applies no changes and answers no requests. Check the volume of its database file, and whether it is being defragmented.</source>
+        <translation>它仍参与投票，但不再应用更改，也不响应请求。请检查其数据库文件所在的卷，以及是否正在进行碎片整理。</translation>
+    </message>
+    <message>
+        <source>The learner %1 is cut off from the leader.</source>
+        <translation>Learner %1 与 Leader 的连接已断开。</translation>
+    </message>
+    <message>
+        <source>It gets no new data, and cannot be promoted. The quorum does not depend on it. Check the network between their peer URLs, or remove the learner.</source>
+        <translation>它收不到新数据，也无法被提升。法定人数不依赖于它。请检查两者 Peer URL 之间的网络，或移除该 Learner。</translation>
+    </message>
+    <message>
+        <source>The clock of %1 is about %2 ahead of the other members.</source>
+        <translation>%1 的时钟比其他成员快约 %2。</translation>
+    </message>
+    <message>
+        <source>The clock of %1 is about %2 behind the other members.</source>
+        <translation>%1 的时钟比其他成员慢约 %2。</translation>
+    </message>
+    <message>
+        <source>Synchronize it, for example with NTP. Until then, it may misjudge when certificates and tokens expire, and the times in its log are off.</source>
+        <translation>请同步该时钟，例如使用 NTP。在此之前，它可能误判证书和令牌的过期时间，其日志中的时间也不准确。</translation>
+    </message>
+    <message>
+        <source>%1 refuses your client certificate.</source>
+        <translation>%1 拒绝了您的客户端证书。</translation>
+    </message>
+    <message>
+        <source>Open connections keep working, but new ones fail. Check that the certificate is still valid, and that the member trusts its CA.</source>
+        <translation>已打开的连接仍可使用，但新连接会失败。请检查证书是否仍然有效，以及该成员是否信任其 CA。</translation>
+    </message>
+    <message>
+        <source>The members refuse new connections with it, and need no repair. Replace its file, or choose another certificate.</source>
+        <translation>成员会拒绝使用该证书的新连接，成员本身无需修复。请替换证书文件，或选择其他证书。</translation>
+    </message>
+    <message>
+        <source>%1 Writes fail, and reads may be stale. %2 If they are lost, compare the survivors, and recover from the most up-to-date one. Restore a snapshot only if none is usable.</source>
+        <translation>%1无法写入，读到的键可能已过时。%2如果它们已丢失，请比较幸存成员，并从数据最新的成员恢复。只有在没有可用成员时，才从快照恢复。</translation>
+    </message>
+    <message>
+        <source>Clock drift</source>
+        <translation>时钟偏差</translation>
     </message>
 </context>
 <context>
@@ -6161,10 +6260,6 @@ Exit status: 0 if the key was found, 1 if it was not, 2 after an error.</source>
         <translation>无法访问</translation>
     </message>
     <message>
-        <source>WAL fsync p99 must not stay above 100 ms for a minute. Above 500 ms, or with backend commit p99 above 250 ms, it fails at once.</source>
-        <translation>WAL fsync p99 不得持续一分钟高于 100 ms。高于 500 ms，或后端提交 p99 高于 250 ms 时，检查立即失败。</translation>
-    </message>
-    <message>
         <source>Every voting member must complete a linearizable read. With the v2 API, it must reach the others&apos; index.</source>
         <translation>每个投票成员都必须完成一次线性一致读。使用 v2 API 时，它必须达到其他成员的索引。</translation>
     </message>
@@ -6279,6 +6374,30 @@ Exit status: 0 if the key was found, 1 if it was not, 2 after an error.</source>
     <message>
         <source>Every member must apply what the cluster has committed, be connected to all its peers, and answer them within 150 ms.</source>
         <translation>每个成员都必须应用集群已提交的内容，与所有其他成员保持连接，并在 150 ms 内响应它们。</translation>
+    </message>
+    <message>
+        <source>No problem found, members partly checked</source>
+        <translation>未发现问题，成员仅部分检查</translation>
+    </message>
+    <message>
+        <source>Clocks</source>
+        <translation>时钟</translation>
+    </message>
+    <message>
+        <source>WAL fsync p99 must not stay above 100 ms for a minute. Above 500 ms, with backend commit p99 above 250 ms, or if the disk hangs, it fails at once.</source>
+        <translation>WAL fsync p99 不得持续一分钟高于 100 ms。高于 500 ms、后端提交 p99 高于 250 ms 或磁盘卡住时，检查立即失败。</translation>
+    </message>
+    <message>
+        <source>The members&apos; clocks must agree. A difference of three seconds is always found.</source>
+        <translation>各成员的时钟必须一致。三秒的偏差一定会被发现。</translation>
+    </message>
+    <message>
+        <source>Agrees with the other members</source>
+        <translation>与其他成员一致</translation>
+    </message>
+    <message>
+        <source>Its disk hangs</source>
+        <translation>其磁盘卡住</translation>
     </message>
 </context>
 <context>
@@ -8513,14 +8632,6 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <translation>若停止</translation>
     </message>
     <message>
-        <source>This member is already down.</source>
-        <translation>此成员已宕机。</translation>
-    </message>
-    <message>
-        <source>This member may already be down.</source>
-        <translation>此成员可能已宕机。</translation>
-    </message>
-    <message>
         <source>The cluster already has no quorum.</source>
         <translation>集群已失去法定人数。</translation>
     </message>
@@ -8531,6 +8642,31 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
     <message>
         <source>If %1 stops, the cluster stops.</source>
         <translation>如果 %1 停止，集群将停止。</translation>
+    </message>
+    <message>
+        <source>%1 (%2)</source>
+        <comment>a member&apos;s name, its ID</comment>
+        <translation>%1（%2）</translation>
+    </message>
+    <message>
+        <source>This member cannot be reached.</source>
+        <translation>无法访问此成员。</translation>
+    </message>
+    <message>
+        <source>This member did not respond in time.</source>
+        <translation>此成员未及时响应。</translation>
+    </message>
+    <message>
+        <source>Disk hangs</source>
+        <translation>磁盘卡住</translation>
+    </message>
+    <message>
+        <source>This member is already missing from the quorum.</source>
+        <translation>此成员已不计入法定人数。</translation>
+    </message>
+    <message>
+        <source>This member may already be missing from the quorum.</source>
+        <translation>此成员可能已不计入法定人数。</translation>
     </message>
 </context>
 <context>
@@ -10088,10 +10224,6 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <translation>正常</translation>
     </message>
     <message>
-        <source>Quorum lost</source>
-        <translation>失去法定人数</translation>
-    </message>
-    <message>
         <source>Unknown</source>
         <comment>what happens if this member stops</comment>
         <translation>未知</translation>
@@ -10105,10 +10237,6 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <translation>%1 必须能通过 %3 访问 %2。</translation>
     </message>
     <message>
-        <source>Down: %1. To protect quorum, the cluster may reject this change. Start the missing members first, or remove them if they are permanently lost.</source>
-        <translation>未运行：%1。为保护法定人数，集群可能拒绝此变更。请先启动缺失的成员；如果它已永久丢失，请先将其移除。</translation>
-    </message>
-    <message>
         <source>, </source>
         <translation>、</translation>
     </message>
@@ -10119,6 +10247,34 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
     <message>
         <source>%1 To protect quorum, the cluster may reject this change. Repair that link first.</source>
         <translation>%1 为保护法定人数，集群可能拒绝此更改。请先修复该链路。</translation>
+    </message>
+    <message>
+        <source>The port of %1 has just closed, as it does during a shutdown.</source>
+        <translation>%1 的端口刚刚关闭，与停机时的情况相同。</translation>
+    </message>
+    <message>
+        <source>The disk of %1 seems to hang, so its vote may be lost.</source>
+        <translation>%1 的磁盘似乎卡住了，因此可能失去它的投票。</translation>
+    </message>
+    <message>
+        <source>Whether %1 can vote cannot be confirmed from here.</source>
+        <translation>从这里无法确认 %1 能否投票。</translation>
+    </message>
+    <message>
+        <source>No voting member has served a linearizable read.</source>
+        <translation>没有投票成员完成过线性一致读。</translation>
+    </message>
+    <message>
+        <source>Would lose quorum</source>
+        <translation>将失去法定人数</translation>
+    </message>
+    <message>
+        <source>The disk of %1 seems to hang, so it does not vote. etcd does not notice that, and may accept a change that stops the cluster.</source>
+        <translation>%1 的磁盘似乎卡住了，因此它不参与投票。etcd 察觉不到这一点，可能会接受导致集群停止的变更。</translation>
+    </message>
+    <message>
+        <source>Unreachable: %1. To protect quorum, the cluster may reject this change. Start the missing members first, or remove them if they are permanently lost.</source>
+        <translation>无法访问：%1。为保护法定人数，集群可能拒绝此变更。请先启动缺失的成员；如果它已永久丢失，请先将其移除。</translation>
     </message>
 </context>
 <context>
@@ -10504,6 +10660,10 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <source>%1: %2.</source>
         <translation>%1：%2。</translation>
     </message>
+    <message>
+        <source>As above.</source>
+        <translation>同上。</translation>
+    </message>
 </context>
 <context>
     <name>ReportFilesText</name>
@@ -10579,6 +10739,14 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
     <message>
         <source>The logs show %1 leader changes from %2 to %3. Writes stall at each one. Check the disks and the network between the members.</source>
         <translation>日志显示从 %2 到 %3 发生了 %1 次 Leader 变更。每次变更都会使写入停顿。请检查磁盘和成员之间的网络。</translation>
+    </message>
+    <message>
+        <source>The clock of %1 is %2 ahead of its peers.</source>
+        <translation>%1 的时钟比其他成员快 %2。</translation>
+    </message>
+    <message>
+        <source>The clock of %1 is %2 behind its peers.</source>
+        <translation>%1 的时钟比其他成员慢 %2。</translation>
     </message>
 </context>
 <context>
@@ -14649,6 +14817,22 @@ The certificate claims, without proof: %3</source>
         <source>%1 exited.</source>
         <comment>a program</comment>
         <translation>%1 已退出。</translation>
+    </message>
+    <message>
+        <source>The connection is set to use the proxy %1.</source>
+        <translation>此连接被设置为使用代理 %1。</translation>
+    </message>
+    <message>
+        <source>The preferences send this connection through the proxy %1.</source>
+        <translation>设置使此连接经过代理 %1。</translation>
+    </message>
+    <message>
+        <source>The environment variable %1 sends this connection through the proxy %2.</source>
+        <translation>环境变量 %1 使此连接经过代理 %2。</translation>
+    </message>
+    <message>
+        <source>The system settings send this connection through the proxy %1.</source>
+        <translation>系统设置使此连接经过代理 %1。</translation>
     </message>
 </context>
 <context>
@@ -27002,16 +27186,8 @@ Not available: %2</source>
         <translation>解除</translation>
     </message>
     <message>
-        <source>Other alarms stay. If the database is still full, the next write raises this one again.</source>
-        <translation>其他告警仍保留。如果数据库仍是满的，下次写入会再次触发此告警。</translation>
-    </message>
-    <message>
         <source>Other alarms stay.</source>
         <translation>其他告警仍保留。</translation>
-    </message>
-    <message>
-        <source>If this member was not replaced, it will serve wrong data.</source>
-        <translation>如果此成员尚未替换，它会返回错误的数据。</translation>
     </message>
     <message>
         <source>Enable the downgrade of %1 to %2?</source>
@@ -27132,6 +27308,22 @@ Not available: %2</source>
     <message>
         <source>Source: %1.</source>
         <translation>来源：%1。</translation>
+    </message>
+    <message>
+        <source>Disarm &amp;all %1 alarms of this kind</source>
+        <translation>解除此类的全部 %1 个告警(&amp;A)</translation>
+    </message>
+    <message>
+        <source>Alarms of other kinds stay.</source>
+        <translation>其他类型的告警仍保留。</translation>
+    </message>
+    <message>
+        <source>If a database is still full, the next write raises its alarm again.</source>
+        <translation>如果某个数据库仍是满的，下次写入会再次触发其告警。</translation>
+    </message>
+    <message>
+        <source>A member that was not replaced will serve wrong data.</source>
+        <translation>尚未替换的成员会返回错误的数据。</translation>
     </message>
 </context>
 <context>
@@ -27673,10 +27865,6 @@ Not available: %2</source>
         <translation>不能移除最后一个投票成员。</translation>
     </message>
     <message>
-        <source>%1 is down.</source>
-        <translation>%1 未在运行。</translation>
-    </message>
-    <message>
         <source>It is already a voting member.</source>
         <translation>它已经是投票成员。</translation>
     </message>
@@ -27707,6 +27895,14 @@ Not available: %2</source>
     <message>
         <source>The cluster will lose quorum. Without quorum, the change cannot be undone.</source>
         <translation>集群将失去法定人数。没有法定人数，此更改无法撤销。</translation>
+    </message>
+    <message>
+        <source>The disk of %1 seems to hang.</source>
+        <translation>%1 的磁盘似乎卡住了。</translation>
+    </message>
+    <message>
+        <source>%1 is unreachable.</source>
+        <translation>%1 无法访问。</translation>
     </message>
 </context>
 <context>
@@ -37238,6 +37434,14 @@ Not available: %2</source>
     <message>
         <source>If you have checked that this certificate is the server&apos;s, trust it with --fingerprint %1</source>
         <translation>如果已确认此证书属于该服务器，可用以下选项信任它：--fingerprint %1</translation>
+    </message>
+    <message>
+        <source>%1 is being defragmented, and serves no requests until that ends.</source>
+        <translation>%1 正在进行碎片整理，结束前不会处理请求。</translation>
+    </message>
+    <message>
+        <source>To connect without it, add %1 to no_proxy.</source>
+        <translation>如需不经代理连接，请将 %1 加入 no_proxy。</translation>
     </message>
 </context>
 <context>

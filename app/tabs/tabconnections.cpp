@@ -60,7 +60,7 @@ Profile withChanges(Profile saved, const Profile &before, const Profile &after)
         ((saved.*fields = before.*fields == after.*fields ? saved.*fields : after.*fields), ...);
     };
     take(&Profile::endpoints, &Profile::basePath, &Profile::tls, &Profile::tunnel, &Profile::user,
-         &Profile::usesToken, &Profile::api, &Profile::transport);
+         &Profile::usesToken, &Profile::api, &Profile::transport, &Profile::proxy);
     return saved;
 }
 

@@ -19,6 +19,7 @@
 #include "core/cluster/health.h"
 #include "core/cluster/peerview.h"
 #include "core/logs/logdigest.h"
+#include "core/net/unixendpoint.h"
 #include "core/session/session.h"
 #include "core/store/snapshotinfo.h"
 #include "core/usage/sessionusage.h"
@@ -41,6 +42,7 @@
 
 #include <algorithm>
 #include <atomic>
+#include <functional>
 #include <memory>
 #include <optional>
 #include <utility>
@@ -127,9 +129,23 @@ private:
             m_console.printNote(reason);
             finishReport(ExitStatus::Error);
         };
+        request.onDefragmenting = std::bind_front(&ReportRun::reportDefragmentation, this);
         m_source = std::make_unique<VerbSource>(std::move(request), m_console);
         connect(m_source.get(), &VerbSource::opened, this,
                 m_source->isSnapshot() ? &ReportRun::addSnapshotFacts : &ReportRun::startMonitor);
+    }
+
+    void reportDefragmentation(const QUrl &endpoint, quint64 memberId)
+    {
+        ClusterState &state = m_facts.cluster.emplace();
+        state.listError = Error{.kind = ErrorKind::Timeout};
+        MemberState &member = state.members.emplace_back();
+        member.member.id = memberId;
+        member.reach = MemberState::Reach::Busy;
+        member.endpoint = m_facts.endpointUrl = endpoint;
+        m_facts.endpoint = endpointText(endpoint);
+        m_facts.time = QDateTime::currentDateTimeUtc();
+        print();
     }
 
     void addSnapshotFacts()
@@ -199,7 +215,7 @@ private:
     [[nodiscard]] bool isPeerLinkStillInDoubt() const
     {
         return m_asking.elapsed() >= m_source->session().settings().callTimeout &&
-               m_monitor->state().isLinkInDoubt();
+               m_monitor->state().needsMoreMetrics();
     }
 
     [[nodiscard]] bool shouldKeepPollingMembers() const

@@ -43,6 +43,8 @@ struct SourceRequest
     bool tellsOfRecovery = true; ///< print notes on stderr about salvaged keys and replayed WAL entries
     /// If set, it is called with the error when `snapshot` cannot be opened, and the subcommand goes on.
     std::function<void(const QString &)> onUnreadable = {};
+    /// If set, it is called in place of an error when the only member in reach is being defragmented.
+    std::function<void(const QUrl &endpoint, quint64 memberId)> onDefragmenting = {};
 };
 
 /// The options that choose a subcommand's source, including etcdctl's connection flags. Options named in

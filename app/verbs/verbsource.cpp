@@ -18,9 +18,13 @@
 #include "core/net/tlsfiles.h"
 #include "core/net/tlstrust.h"
 #include "core/net/token.h"
+#include "core/net/transporterror.h"
+#include "core/net/unixendpoint.h"
 #include "core/preferences/preferences.h"
+#include "core/session/clustersources.h"
 #include "core/session/link.h"
 #include "core/session/profilesettings.h"
+#include "core/session/proxyroute.h"
 #include "core/session/session.h"
 #include "core/session/v2finder.h"
 #include "core/snapshot/scratchfile.h"
@@ -288,6 +292,7 @@ void VerbSource::connectToCluster()
     connect(m_session.get(), &Session::stateChanged, this, &VerbSource::handleFailedAttempt);
     connect(m_session.get(), &Session::loginRefused, this,
             [this](const Error &error) { m_console.fail(failureText(error)); });
+    QTimer::singleShot(pollTimes::tick, this, &VerbSource::lookForDefragmentation);
     // Fail if the status poll finds the cluster unreachable. A large read would take long to time out.
     connect(m_session.get(), &Session::statusChanged, this, [this] {
         const std::optional<Error> &error = m_session->lastError();
@@ -302,6 +307,19 @@ void VerbSource::connectToCluster()
     });
     m_console.showProgress([] { return tr("Connecting…"); });
     m_session->open();
+}
+
+/// Such a member answers no request, but still serves its metrics.
+void VerbSource::lookForDefragmentation()
+{
+    if (m_session->firstLink() || m_settings.tunnel.isSet())
+        return;
+    const QUrl endpoint = m_session->endpointInUse();
+    m_metrics =
+        fetchMetrics(*m_session, endpoint).then(this, [this, endpoint](const Result<Metrics> &metrics) {
+            if (metrics && metrics->isDefragmenting > 0)
+                m_defragmenting = {endpoint, metrics->memberId};
+        });
 }
 
 void VerbSource::handleFailedAttempt()
@@ -324,8 +342,15 @@ void VerbSource::handleFailedAttempt()
     }
     const qsizetype attempts = std::max(m_settings.endpoints.urls().size(),
                                         error.kind == ErrorKind::Timeout ? qsizetype(1) : attemptsForV2);
-    if (++m_failedAttempts >= attempts || error.kind == ErrorKind::Local || tunnelFailure(*m_session))
-        m_console.fail(failureText(error));
+    if (++m_failedAttempts < attempts && error.kind != ErrorKind::Local && !tunnelFailure(*m_session))
+        return;
+    if (!m_defragmenting)
+        return m_console.fail(failureText(error));
+    m_session->disconnect(this);
+    if (m_request.onDefragmenting)
+        return m_request.onDefragmenting(m_defragmenting->first, m_defragmenting->second);
+    m_console.fail(tr("%1 is being defragmented, and serves no requests until that ends.")
+                       .arg(endpointText(m_defragmenting->first)));
 }
 
 void VerbSource::chooseRanges()
@@ -483,6 +508,14 @@ QString VerbSource::failureText(const Error &error) const
     QString text = endpointVia(*m_session) + QStringLiteral(": ") + errorSentence(shown);
     if (const QString hint = lostQuorumHint(error); !hint.isEmpty() && !m_session->firstLink())
         text += u' ' + hint;
+    const bool mayBeOfProxy =
+        error.kind == ErrorKind::Network || error.kind == ErrorKind::Timeout || isForeignAnswer(error);
+    if (const auto proxy = proxyRouteOf(m_settings, m_session->endpointInUse()); proxy && mayBeOfProxy) {
+        text += u' ' + proxySentence(*proxy);
+        if (proxy->source == ProxyRoute::Source::Environment)
+            text += u' ' +
+                    tr("To connect without it, add %1 to no_proxy.").arg(m_session->endpointInUse().host());
+    }
     if (!m_request.profile.id.isNull())
         return text;
     if (error.tlsCause == TlsCause::UnknownAuthority || error.tlsCause == TlsCause::SelfSigned ||

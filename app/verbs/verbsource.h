@@ -4,6 +4,7 @@
 #include "app/verbs/sourceoptions.h"
 #include "core/base/call.h"
 #include "core/base/error.h"
+#include "core/cluster/metrics.h"
 #include "core/history/historyspan.h"
 #include "core/net/srvlookup.h"
 #include "core/profiles/secretstore.h"
@@ -80,6 +81,7 @@ private:
     void makeSettings();
     void findSecrets(QList<SecretKind> kinds);
     void connectToCluster();
+    void lookForDefragmentation();
     void handleFailedAttempt();
     void chooseRanges();
     void narrowRanges(const AccessRights &rights);
@@ -103,6 +105,8 @@ private:
     bool m_isNoUser = false; // the cluster does not know the name in the client certificate
     qsizetype m_failedAttempts = 0;
     Call<SrvEndpoints> m_endpoints;
+    Call<Metrics> m_metrics;
+    std::optional<std::pair<QUrl, quint64>> m_defragmenting; // the endpoint and the ID of such a member
     Call<QString> m_secret;
     Call<AccessRights> m_rights;
     Call<ReadResult> m_probe;

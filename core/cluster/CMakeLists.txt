@@ -5,6 +5,8 @@ etcdscope_room(
   causes.h
   checkup.cpp
   checkup.h
+  clockdrift.cpp
+  clockdrift.h
   clusteranswers.cpp
   clusteranswers.h
   clustergraph.cpp
@@ -55,9 +57,11 @@ etcdscope_room(
   peerconnection.h
   peerview.cpp
   peerview.h
-  recentanswers.h
+  progress.cpp
+  progress.h
   quorum.cpp
   quorum.h
+  recentanswers.h
   releasedata.cpp
   releases.cpp
   releases.h

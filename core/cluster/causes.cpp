@@ -3,7 +3,7 @@
 
 #include <algorithm>
 #include <initializer_list>
-#include <utility>
+#include <tuple>
 
 namespace etcdscope {
 
@@ -18,12 +18,12 @@ bool explains(const ClusterFinding &cause, const ClusterFinding &effect)
         return std::ranges::count(kinds, cause.kind) > 0;
     };
     const bool isLeaderless = is({NoSignIn, NoQuorum, NoLeader});
-    const bool isOutage =
-        isLeaderless || is({Split, CrashLoop, MemberDown, CutOff, PeerUrlUnreachable, ReadsFail, Stalled});
+    const bool isOutage = isLeaderless || is({Split, DiskHangs, CrashLoop, MemberDown, CutOff,
+                                              PeerUrlUnreachable, ReadsFail, Stalled});
     const bool isOfSameMember = cause.memberId == effect.memberId;
     switch (effect.kind) {
     case NothingAnswers:
-        return is({CertificateInvalid, Split});
+        return is({CertificateInvalid, Split}) || isOfExpiredClient(cause);
     case MemberDown:
         return isLeaderless || is({MemberDown}) || (isOfSameMember && is({CrashLoop}));
     case NoQuorum:
@@ -32,7 +32,7 @@ bool explains(const ClusterFinding &cause, const ClusterFinding &effect)
     case EndpointStrays:
         return isLeaderless || is({effect.kind});
     case QuorumAtRisk:
-        return is({Split, CrashLoop, MemberDown, CutOff, NeverStarted}) && cause.memberId != 0;
+        return is({Split, DiskHangs, CrashLoop, MemberDown, CutOff, NeverStarted}) && cause.memberId != 0;
     case LinkDown:
         return isLeaderless || is({LinkDown}) ||
                (isOutage && (cause.memberId == effect.link.first || cause.memberId == effect.link.second));
@@ -56,8 +56,12 @@ bool explains(const ClusterFinding &cause, const ClusterFinding &effect)
         return isOutage || is({SlowDisk, SlowLog, SlowPeers});
     case FailedCalls:
         return isOutage || is({Corrupt, NoSpace, FailedCalls});
+    case CertificateInvalid:
+        return is({CertificateInvalid}) || isOfExpiredClient(cause);
     case CertificateEnds:
         return is({CertificateInvalid}) && isOfSameMember;
+    case DiskHangs:
+    case ClockDrift:
     case KnownFault:
         return false;
     case MemberError:
@@ -69,12 +73,18 @@ bool explains(const ClusterFinding &cause, const ClusterFinding &effect)
 
 } // namespace
 
+bool isOfExpiredClient(const ClusterFinding &finding)
+{
+    return finding.kind == ClusterFinding::Kind::CertificateEnds && finding.memberId == 0 &&
+           finding.figure <= 0 && finding.certificate.role == CertificateDate::Role::Holder;
+}
+
 std::vector<Cause> groupByCause(const std::vector<ClusterFinding> &findings)
 {
-    // Sort causes before their effects. The enum has that order, except that QuorumAtRisk must go last.
+    // Sort causes before their effects. The enum has that order, with two exceptions.
     std::vector<ClusterFinding> ordered = findings;
     std::ranges::stable_sort(ordered, {}, [](const ClusterFinding &one) {
-        return std::pair(one.kind == ClusterFinding::Kind::QuorumAtRisk, one.kind);
+        return std::tuple(!isOfExpiredClient(one), one.kind == ClusterFinding::Kind::QuorumAtRisk, one.kind);
     });
     std::vector<Cause> causes;
     for (const ClusterFinding &one : ordered) {

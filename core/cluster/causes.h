@@ -17,4 +17,7 @@ struct Cause
 /// Groups the result of findingsOf(), worst first. A finding with Severity::Note is never grouped.
 [[nodiscard]] std::vector<Cause> groupByCause(const std::vector<ClusterFinding> &findings);
 
+/// Whether the finding says that this program's own certificate has expired.
+[[nodiscard]] bool isOfExpiredClient(const ClusterFinding &finding);
+
 } // namespace etcdscope

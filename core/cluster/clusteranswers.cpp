@@ -43,20 +43,24 @@ QList<QUrl> ClusterAnswers::scrapedAddresses(const ClusterState &state, const Se
             (probe != probes.end() && probe->second.isLate))
             addresses += one.directEndpoint();
     }
+    for (const auto &[address, probe] : probes) {
+        if (probe.lacksProof && probe.processStart == 0 && probe.hasAnsweredOrDeniedAccess())
+            addresses += address;
+    }
     for (const QUrl &address : routes.endpoints) {
         const auto probe = probes.find(address);
         if (probe == probes.end() || !probe->second.error)
             continue;
-        // A timeout may mean that our login token is from another cluster: etcd hangs on it if that cluster
-        // has a longer raft log. The metrics need no token, and show who is there.
-        const bool mayWaitForToken = state.hasLogin && probe->second.error->kind == ErrorKind::Timeout;
+        // The metrics show who is there if the status times out. The member may be busy with its disk, or
+        // wait for a login token from another cluster that has a longer raft log.
+        const bool timesOut = probe->second.error->kind == ErrorKind::Timeout &&
+                              (state.hasLogin || probe->second.memberId == 0);
         // A port from --listen-client-http-urls serves /metrics, although status requests fail there.
         const ErrorKind kind = probe->second.error->kind;
         const bool mayBeHttpPort =
             !probe->second.status &&
             (kind == ErrorKind::Protocol || kind == ErrorKind::Network || kind == ErrorKind::Unsupported);
-        if (mayWaitForToken || mayBeHttpPort ||
-            (probe->second.isRefused() && !state.find(probe->second.memberId)))
+        if (timesOut || mayBeHttpPort || (probe->second.isRefused() && !state.find(probe->second.memberId)))
             addresses += address;
     }
     return addresses;

@@ -81,6 +81,11 @@ struct EndpointProbe
     Symptom twin;         ///< the same member ID answers with a longer raft log at another address
     qint64 twinIndex = 0; ///< the raft index that this address must reach to clear `twin`
     bool isForeign = false;
+    double processStart = 0; ///< from the metrics here since the address was last silent; 0 = not known
+    double ownProcessStart =
+        0;                   ///< that of the member's endpoint in the session, when they were last compared
+    bool lacksProof = false; ///< it must not stand in for its member; see checkStandIns()
+    bool wasTwin = false;    ///< another process has answered here while the member's own one ran
 
     [[nodiscard]] bool answers() const { return status && !error && !isIdle; }
     [[nodiscard]] bool hasAnsweredOrDeniedAccess() const { return answers() || (isRefused() && !isIdle); }

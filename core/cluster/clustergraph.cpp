@@ -25,7 +25,7 @@ ClusterGraph::ClusterGraph(std::vector<Node> nodes, const std::vector<Observatio
         if (!index)
             continue;
         if (seen.kind == ServesRead) {
-            lastRead = std::max(lastRead, seen.time);
+            lastRead = std::max(lastRead, m_nodes[*index].votes ? seen.time : 0);
         } else if (seen.kind == Follows || seen.kind == Leaderless) {
             m_nodes[*index].hasLeader = seen.kind == Follows;
         } else if (seen.witness == 0) {
@@ -37,12 +37,16 @@ ClusterGraph::ClusterGraph(std::vector<Node> nodes, const std::vector<Observatio
     }
     deriveLinks(observations, contacts);
     deriveNodes(contacts);
+    deriveVotes(observations, contacts);
+    m_isLeaderInDoubt = lastRead == 0;
 
     // The leader seems to lack a quorum, yet it has not stepped down. So the members that seem down may only
     // be unreachable from this computer, and become Unknown.
     if (m_leaderId != 0 && stateOf(m_leaderId) != State::Down && !canLeaderHaveQuorum()) {
-        for (Node &node : m_nodes) {
-            if (node.state == State::Down && link(node.id, m_leaderId).state != State::Down)
+        for (size_t i = 0; i < m_nodes.size(); ++i) {
+            Node &node = m_nodes[i];
+            if (node.state == State::Down && contacts[i].kind != LogHangs &&
+                link(node.id, m_leaderId).state != State::Down)
                 node.state = State::Unknown;
         }
         m_isLeaderInDoubt = lastRead <= lastSilence + Symptom::patience;
@@ -112,7 +116,7 @@ void ClusterGraph::deriveLinks(const std::vector<Observation> &observations,
     for (const Observation &seen : observations) {
         const std::optional<size_t> witness = indexOf(seen.witness);
         const std::optional<size_t> subject = indexOf(seen.subject);
-        if (!witness || !subject || witness == subject)
+        if (!witness || !subject || witness == subject || seen.kind == Hears)
             continue;
         // Ignore reports from before the subject stopped answering. If it was the leader, ignore them for a
         // while longer: a follower names a dead leader until its election timeout.
@@ -151,9 +155,9 @@ void ClusterGraph::deriveNodes(const std::vector<Contact> &contacts)
         Node &node = m_nodes[i];
         const std::optional<Observation::Kind> contact = contacts[i].kind;
         const bool isSeenByPeer = isConnected(node.id);
-        if (contact == Answers)
+        if (contact == Answers || contact == DatabaseHangs)
             node.state = State::Up;
-        else if (contacts[i].isSilent() && !isSeenByPeer)
+        else if (contact == LogHangs || (contacts[i].isSilent() && !isSeenByPeer))
             node.state = State::Down;
         else if (contact == Hangs || contact == TimesOut) // connected peers do not prove it is not frozen
             node.state = State::Unknown;
@@ -167,6 +171,34 @@ void ClusterGraph::deriveNodes(const std::vector<Contact> &contacts)
         });
         if (!contacts[i].kind && isLostByAll && !witnessesOfLoss(id).empty())
             m_nodes[i].state = State::Down;
+    }
+}
+
+void ClusterGraph::deriveVotes(const std::vector<Observation> &observations,
+                               const std::vector<Contact> &contacts)
+{
+    using enum Observation::Kind;
+    constexpr qint64 longestShutdown = 10'000; // a leader goes on for 7 s after it has closed its client port
+    const auto prove = [this](quint64 id) {
+        if (const std::optional<size_t> index = indexOf(id))
+            m_nodes[*index].vote = Vote::Proven;
+    };
+    qint64 now = 0;
+    for (const Observation &seen : observations) {
+        now = std::max(now, seen.time);
+        if (seen.kind == Follows)
+            prove(seen.witness);
+        if (seen.kind == Follows || seen.kind == Hears)
+            prove(seen.subject);
+    }
+    for (size_t i = 0; i < m_nodes.size(); ++i) {
+        Node &node = m_nodes[i];
+        if (node.state != State::Up)
+            node.vote = Vote::Unproven;
+        else if (contacts[i].kind == DatabaseHangs)
+            node.vote = Vote::OnlyForPresentLeader;
+        if (contacts[i].kind == Refuses && now - contacts[i].silentSince < longestShutdown)
+            node.vote = Vote::MayEnd;
     }
 }
 

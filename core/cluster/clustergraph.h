@@ -15,13 +15,16 @@ struct Observation
     enum class Kind {
         // Seen by this computer:
         Answers,
-        Hangs,      ///< the member runs, but its reads hang, so it may not store new entries either
-        Refuses,    ///< nothing listens at its client address, or it was never started
-        TimesOut,   ///< the member should be reachable from this computer, but requests time out
-        ServesRead, ///< it has completed a linearizable read, for which the leader needs a quorum
+        Hangs,         ///< the member runs, but its reads hang, so it may not store new entries either
+        LogHangs,      ///< it waits for its WAL, and so casts no vote
+        DatabaseHangs, ///< it waits for its database file, but still stores new entries
+        Refuses,       ///< nothing listens at its client address, or it was never started
+        TimesOut,      ///< the member should be reachable from this computer, but requests time out
+        ServesRead,    ///< it has completed a linearizable read, for which the leader needs a quorum
         // Seen by the member `witness`:
         Connected,    ///< the witness's metrics show a connection to `subject`
         Disconnected, ///< the witness's metrics show no connection to `subject`
+        Hears,        ///< raft messages from `subject` have just arrived
         Follows,      ///< `subject` is its leader; 0 = it has a leader, but does not say which
         Leaderless,   ///< it has no leader, or has lost the leader `subject`
     };
@@ -42,11 +45,21 @@ public:
     /// The IDs of two members, the smaller one first.
     using Ends = std::pair<quint64, quint64>;
 
+    /// How far the vote of a member can be relied on.
+    enum class Vote {
+        Unproven, ///< nothing shows that it handles raft messages; its WAL may hang
+        Proven,
+        OnlyForPresentLeader, ///< it applies nothing, so an election or a change of members may block it
+        MayEnd,               ///< its port has just begun to refuse, as when it is stopping
+    };
+
     struct Node
     {
         quint64 id = 0;
         bool votes = true;
-        State state = State::Unknown; ///< Down also covers a member that all its peers report as lost
+        State state =
+            State::Unknown; ///< Down also covers a hanging WAL, and a member that all its peers have lost
+        Vote vote = Vote::Unproven;
         std::optional<bool> hasLeader = {};
     };
     /// A link is up if both ends run and messages pass both ways.
@@ -74,8 +87,8 @@ public:
     [[nodiscard]] const std::vector<Link> &links() const { return m_links; }
     [[nodiscard]] quint64 leaderId() const { return m_leaderId; }
     [[nodiscard]] bool hasAllMembers() const { return m_isComplete; }
-    /// True if members still name a leader, but too few voters answer this computer for its quorum. Either
-    /// the leader is about to step down, or only this computer cannot reach those voters.
+    /// True if no voter serves linearizable reads. Also true if too few voters answer this computer for the
+    /// leader's quorum, until a later read shows that only this computer cannot reach them.
     [[nodiscard]] bool isLeaderInDoubt() const { return m_isLeaderInDoubt; }
 
     [[nodiscard]] std::optional<size_t> indexOf(quint64 id) const;
@@ -103,6 +116,7 @@ private:
     [[nodiscard]] size_t linkIndex(size_t one, size_t other) const;
     void deriveLinks(const std::vector<Observation> &observations, const std::vector<Contact> &contacts);
     void deriveNodes(const std::vector<Contact> &contacts);
+    void deriveVotes(const std::vector<Observation> &observations, const std::vector<Contact> &contacts);
     [[nodiscard]] bool canLeaderHaveQuorum() const;
     void markLinksOfDownNodes();
 

@@ -121,7 +121,7 @@ void ClusterMonitor::tick()
         if (std::ranges::none_of(m_answers.probes, [](const auto &one) { return one.second.isAsking; }))
             return;
     }
-    if (m_isWatched && (records || m_state.isLinkInDoubt()))
+    if (m_isWatched && (records || m_state.needsMoreMetrics()))
         m_metrics.scrapeAll();
     else if (!m_isWatched && (records || isInDoubt()))
         m_metrics.scrapeOutdatedMetrics(m_ticks * pollTimes::tick < 2 * readingInterval);
@@ -154,7 +154,7 @@ void ClusterMonitor::askSparingly()
 
 bool ClusterMonitor::isInDoubt() const
 {
-    return m_state.isLinkInDoubt() ||
+    return m_state.needsMoreMetrics() ||
            std::ranges::any_of(m_state.members,
                                [](const MemberState &one) { return one.evidence.hasUnconfirmedSymptom(); }) ||
            std::ranges::any_of(m_answers.probes, [](const auto &one) {

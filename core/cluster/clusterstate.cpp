@@ -145,6 +145,7 @@ void MemberState::forgetMetrics()
 {
     disk = {};
     watchers = {};
+    linkChangesWhenAllHeard.reset();
     metrics.clear();
     std::fill(now.values.begin() + size_t(Figure::Calls), now.values.end(), qQNaN());
 }
@@ -274,7 +275,8 @@ std::vector<const MemberState *> ClusterState::missingVoters() const
     const ClusterGraph current = graph();
     std::vector<const MemberState *> voters;
     for (const MemberState &one : members) {
-        const bool isAway = one.isUnreachable() || one.reach == MemberState::Reach::NeverStarted;
+        const bool isAway =
+            one.isUnreachable() || one.hangs() || one.reach == MemberState::Reach::NeverStarted;
         if (isAway && !one.member.isLearner && current.stateOf(one.member.id) != ClusterGraph::State::Up)
             voters.push_back(&one);
     }
@@ -298,9 +300,11 @@ bool ClusterState::isLeaderless() const
         return leaderId == 0;
     bool isTold = false;
     for (const MemberState *one : runningVoters()) {
-        if (!one->metrics.empty() && one->metrics.back().second.hasLeader > 0)
+        if (one->metrics.empty() || one->evidence.isStale)
+            continue;
+        if (one->metrics.back().second.hasLeader > 0)
             return false;
-        isTold |= !one->metrics.empty();
+        isTold = true;
     }
     return isTold;
 }
@@ -321,7 +325,15 @@ int ClusterState::voterCount() const
 
 bool ClusterState::hasQuorumInReach() const
 {
-    return int(runningVoters().size()) > voterCount() / 2;
+    const ClusterGraph current = graph();
+    const std::vector<const MemberState *> voters = runningVoters();
+    return std::ranges::any_of(voters, [&](const MemberState *leader) {
+        const auto mayVote = [&](const MemberState *one) {
+            return current.stateOf(one->member.id) != ClusterGraph::State::Down &&
+                   current.link(leader->member.id, one->member.id).state != ClusterGraph::State::Down;
+        };
+        return std::ranges::count_if(voters, mayVote) > voterCount() / 2;
+    });
 }
 
 bool ClusterState::isLinkInDoubt() const
@@ -329,6 +341,12 @@ bool ClusterState::isLinkInDoubt() const
     return awaitsLinkTraffic || std::ranges::any_of(brokenLinks, [](const auto &link) {
                return link.second.symptom.isSuspected();
            });
+}
+
+bool ClusterState::needsMoreMetrics() const
+{
+    return isLinkInDoubt() ||
+           std::ranges::count(members, MemberState::Hang::Suspected, &MemberState::hang) > 0;
 }
 
 std::optional<double> ClusterState::progressOf(const MemberState &member) const

@@ -107,13 +107,23 @@ struct MemberState
         NeverStarted,
     };
 
+    /// Which write to its disk the member waits for. See progress.h.
+    enum class Hang {
+        None,
+        Suspected, ///< the next metrics will tell
+        Log,       ///< it casts no vote, but still reports its last state
+        Database,  ///< it answers no request, but still votes
+    };
+
     Member member;
     Reach reach = Reach::Asking;
-    bool isBalanced = false;     ///< `endpoint` leads to other members too
-    bool lacksMetrics = false;   ///< it runs, and they were asked for in vain
-    QUrl ownEndpoint;            ///< an address that it alone advertises, if that is known to work from here
-    QUrl endpoint;               ///< where it is asked; empty = it has no usable address
-    QStringList unreachableUrls; ///< those of its client URLs that do not lead to it from here
+    Hang hang = Hang::None;
+    bool isBalanced = false;   ///< `endpoint` leads to other members too
+    bool lacksMetrics = false; ///< it runs, and they were asked for in vain
+    QUrl ownEndpoint;          ///< an address that it alone advertises, if that is known to work from here
+    QUrl endpoint;             ///< where it is asked; empty = it has no usable address
+    QUrl twinEndpoint; ///< an advertised address where its ID answers, but not provably from its process
+    QStringList unreachableUrls;        ///< those of its client URLs that do not lead to it from here
     std::optional<MemberStatus> status; ///< the last one
     qint64 answeredAt = 0;
     qint64 unansweredAt = 0;       ///< when the last question was sent that got no answer
@@ -134,6 +144,8 @@ struct MemberState
     MemberEvidence evidence;
     DiskTrend disk;
     WatcherTrend watchers;
+    /// Metrics::linkChanges() when it last heard all peers at the default rate of heartbeats; empty = never.
+    std::optional<double> linkChangesWhenAllHeard;
 
     static constexpr qint64 outageSpan = 300'000; ///< milliseconds
 
@@ -149,6 +161,7 @@ struct MemberState
     [[nodiscard]] bool answers() const { return reach == Reach::Answers; }
     [[nodiscard]] bool isKnownToRun() const { return answers() || reach == Reach::Refuses; }
     [[nodiscard]] bool isUnreachable() const { return reach == Reach::Down || reach == Reach::Lost; }
+    [[nodiscard]] bool hangs() const { return hang == Hang::Log || hang == Hang::Database; }
     /// The calls of the last minute, the most frequent first. Empty before the second answer of /metrics.
     [[nodiscard]] std::vector<CallRate> callsByKind() const;
     /// Adds an answer of /metrics, and works out the figures that come from it.
@@ -261,7 +274,7 @@ struct ClusterState
     [[nodiscard]] std::vector<CallRate> callsByKind() const;
     /// The voters that answer from here, if only with a refusal.
     [[nodiscard]] std::vector<const MemberState *> runningVoters() const;
-    /// The voters that are unreachable or were never started, unless the graph shows that they are up.
+    /// The voters that are unreachable, hang or were never started, unless the graph shows that they are up.
     [[nodiscard]] std::vector<const MemberState *> missingVoters() const;
     /// Every member that advertises this URL.
     [[nodiscard]] qsizetype advertisersOf(const QString &clientUrl) const;
@@ -272,10 +285,12 @@ struct ClusterState
     /// The members and their links as they are now. quorum.h tells what follows from it.
     [[nodiscard]] ClusterGraph graph() const;
     [[nodiscard]] int voterCount() const;
-    /// Whether the voters that answer from here are a majority by themselves.
+    /// Whether a leader could have a quorum among the voters that answer from here, by their links and votes.
     [[nodiscard]] bool hasQuorumInReach() const;
     /// Whether more metrics will soon settle the state of a link.
     [[nodiscard]] bool isLinkInDoubt() const;
+    /// The same for a link or for a member that may hang.
+    [[nodiscard]] bool needsMoreMetrics() const;
     /// The share of the leader's log that a member has, from 0 to 1; empty = not known. A promotion needs
     /// 0.9.
     [[nodiscard]] std::optional<double> progressOf(const MemberState &member) const;

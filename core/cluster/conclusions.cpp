@@ -5,7 +5,9 @@
 #include "core/cluster/foreignclusters.h"
 #include "core/cluster/memberlocation.h"
 #include "core/cluster/observations.h"
+#include "core/cluster/peerconnection.h"
 #include "core/cluster/peerview.h"
+#include "core/cluster/progress.h"
 
 #include <algorithm>
 #include <utility>
@@ -34,21 +36,9 @@ void readOwnProbes(ClusterState &state, ClusterAnswers &answers, const SessionRo
     }
 }
 
-/// The leader is the one named with the highest term, because a cut-off member may still name a former
-/// leader. Members without a leader are ignored, because their terms keep rising.
 void findLeader(ClusterState &state, ClusterAnswers &answers, qint64 now)
 {
-    quint64 term = 0;
-    state.leaderId = 0;
-    for (const MemberState &one : state.members) {
-        // A learner never campaigns, so it does not notice that its leader is gone.
-        const bool counts =
-            one.answers() && one.status->leaderId != 0 && (!one.member.isLearner || !state.isListed);
-        if (counts && one.status->term >= term) {
-            term = one.status->term;
-            state.leaderId = one.status->leaderId;
-        }
-    }
+    state.leaderId = namedLeaderOf(state);
     // If the previous leader is not a member, it was removed or the cluster was replaced. Forget the changes.
     if (!state.find(answers.lastLeaderId)) {
         answers.lastLeaderId = 0;
@@ -96,8 +86,7 @@ bool shouldHaveAnswered(const MemberState &one, const ClusterState &state, const
     });
 }
 
-/// Sets MemberState::reach for the members that have never answered this computer.
-void classifyUnreached(ClusterState &state, const ClusterAnswers &answers, const SessionRoutes &routes)
+void markSilentAsDown(ClusterState &state, const ClusterAnswers &answers, const SessionRoutes &routes)
 {
     using enum MemberState::Reach;
     for (MemberState &one : state.members) {
@@ -106,6 +95,12 @@ void classifyUnreached(ClusterState &state, const ClusterAnswers &answers, const
         else if (one.reach == Unknown && shouldHaveAnswered(one, state, answers, routes))
             one.reach = Down;
     }
+}
+
+/// Sets MemberState::reach for the other members that have never answered this computer.
+void classifyUnreached(ClusterState &state)
+{
+    using enum MemberState::Reach;
     const ClusterGraph graph = state.graph();
     for (MemberState &one : state.members) {
         const quint64 id = one.member.id;
@@ -180,14 +175,17 @@ void drawConclusions(ClusterState &state, ClusterAnswers &answers, const Session
     state.link = answers.link;
     findReplacement(state, answers, routes);
     readOwnProbes(state, answers, routes);
+    checkStandIns(state, answers, routes);
     locateMembers(state, answers, routes, now);
     for (MemberState &one : state.members) {
         if (state.listHidesLearners && !one.metrics.empty())
             one.member.isLearner = one.metrics.back().second.isLearner > 0;
     }
+    markSilentAsDown(state, answers, routes);
+    checkProgress(state);
     findLeader(state, answers, now);
     findSubstitute(state, answers, routes);
-    classifyUnreached(state, answers, routes);
+    classifyUnreached(state);
     updateFiguresAndAlarms(state, answers, now);
     const QSet<QUrl> checked = handshakeAddresses(state, answers, routes);
     std::erase_if(answers.handshakes, [&checked](const auto &one) { return !checked.contains(one.first); });
@@ -210,6 +208,11 @@ quint64 addScrapedMetrics(ClusterState &state, ClusterAnswers &answers, const QU
         former->forgetMetrics();
     scrape.memberId = metrics ? metrics->memberId : 0;
     scrape.failures = metrics ? 0 : scrape.failures + 1;
+    if (const auto probe = answers.probes.find(address); probe != answers.probes.end() && metrics) {
+        probe->second.processStart = metrics->startTime;
+        if (probe->second.lacksProof) // these may be a twin's figures
+            return 0;
+    }
     if (scrape.memberId != 0) {
         const auto probe = answers.probes.find(address);
         if (probe != answers.probes.end()) // a balancer may send status and metrics to different members
@@ -231,6 +234,7 @@ quint64 addScrapedMetrics(ClusterState &state, ClusterAnswers &answers, const QU
     } else {
         owner->takeMetrics(std::move(*metrics), now);
         recordPeerOutages(state, *owner);
+        recordHeartbeatRate(*owner);
         return owner->member.id;
     }
     return 0;

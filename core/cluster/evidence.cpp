@@ -218,8 +218,6 @@ void compareMembers(ClusterState &state)
             checkRevision(state, one);
     }
     for (MemberState &one : state.members) {
-        if (!one.isKnownToRun())
-            one.evidence = {};
         if (!isNew(one))
             continue;
         one.evidence.otherLeader.recordPresence(state.leaderId != 0 && !followsLeader(state, one),

@@ -67,6 +67,10 @@ struct MemberEvidence
     Symptom stalled;     ///< the member applies no raft entries, although it lacks committed ones
     Symptom diverged;    ///< its revision does not fit its applied index, compared with the other members
     bool areReadsRefused = false;
+    /// It serves no linearizable read and its counters stand still, so what it says of a leader is outdated.
+    bool isStale = false;
+    qint64 counters = 0; ///< the sum of its term and indexes
+    qint64 movedAt = 0;  ///< when `counters` was first seen with this value
 
     qint64 readingAt = 0;
     qint64 applied = 0; ///< the applied index at `readingAt`

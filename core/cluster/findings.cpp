@@ -2,6 +2,7 @@
 #include "core/cluster/findings.h"
 
 #include "core/cluster/checkup.h"
+#include "core/cluster/clockdrift.h"
 #include "core/cluster/figurefindings.h"
 #include "core/cluster/peerview.h"
 #include "core/cluster/quorum.h"
@@ -39,7 +40,7 @@ public:
         addresses();
         const bool isAsking = count(Reach::Asking) > 0 || (!m_state.isListed && !m_state.listError);
         if (count(Reach::Answers) + count(Reach::Refuses) + count(Reach::Busy) == 0 && !isAsking &&
-            !m_state.isEndpointRefusing &&
+            std::ranges::none_of(m_state.members, &MemberState::hangs) && !m_state.isEndpointRefusing &&
             (!m_state.listError || m_state.listError->isOfEndpoint() || m_state.listError->mayPass())) {
             std::erase_if(m_found, [](const ClusterFinding &one) { return one.kind == EndpointStrays; });
             add(true, m_state.isTunnelDown ? TunnelDown : NothingAnswers);
@@ -105,7 +106,8 @@ private:
             return !voter->evidence.failingReads.isConfirmed;
         });
         add(evidence.diverged.isConfirmed, Diverged, id);
-        add(evidence.otherLeader.isConfirmed, CutOff, id);
+        add(one.hangs(), DiskHangs, id);
+        add((evidence.otherLeader.isConfirmed && !evidence.isStale) || isCutOffLearner(one), CutOff, id);
         // Only the metrics name a member that refuses its status. A balancer can take them from another one.
         const bool isCertain = one.answers() || one.ownEndpoint == one.endpoint ||
                                (m_state.runningVoters().size() > 1 && !one.isBalanced);
@@ -117,6 +119,16 @@ private:
         add(evidence.otherList.isConfirmed, ListDiffers, id);
         add(one.isKnownToRun() && one.metrics.size() > 1 && one.disk.isConfirmed(), SlowDisk, id,
             one.disk.p99);
+        const double drift = clockDriftOf(m_state, one);
+        add(drift != 0, ClockDrift, id, drift);
+    }
+
+    /// A learner goes on naming its leader, so only their link shows that it is cut off.
+    [[nodiscard]] bool isCutOffLearner(const MemberState &one) const
+    {
+        const auto broken = m_state.brokenLinks.find(std::minmax(one.member.id, m_state.leaderId));
+        return one.member.isLearner && broken != m_state.brokenLinks.end() &&
+               broken->second.symptom.isConfirmed && broken->second.link.state == ClusterGraph::State::Down;
     }
 
     void quorum()
@@ -134,7 +146,8 @@ private:
             m_state.isListed && now.voters - missing < now.votesNeeded() ? NoQuorum : NoLeader);
         add(m_state.needsLogin, LoginRequired);
         add(m_state.substituteId != 0, EndpointLost, m_state.substituteId);
-        add(m_state.listError && !cannotSignIn, NotListed);
+        const bool areAllBusy = count(Reach::Busy) > 0 && count(Reach::Busy) == std::ssize(m_state.members);
+        add(m_state.listError && !cannotSignIn && !areAllBusy, NotListed);
         add(m_state.mayHideLearners(), HiddenLearners);
         if (!m_state.isListed)
             return;
@@ -169,8 +182,9 @@ private:
     [[nodiscard]] bool isCutOffFromLeader(const ClusterGraph::Link &link) const
     {
         return link.touches(m_state.leaderId) &&
-               std::ranges::any_of(m_state.members, [&link](const MemberState &one) {
-                   return link.touches(one.member.id) && one.evidence.otherLeader.isConfirmed;
+               std::ranges::any_of(m_state.members, [&](const MemberState &one) {
+                   return link.touches(one.member.id) &&
+                          (one.evidence.otherLeader.isConfirmed || isCutOffLearner(one));
                });
     }
 
@@ -245,14 +259,16 @@ private:
             return;
         add(one.outages.size() >= alertLimits::outages, CrashLoop, id, double(one.outages.size()));
         add(one.reach == Reach::Busy, Defragmenting, id);
-        add(one.isUnreachable(), MemberDown, id);
+        add(one.isUnreachable() && !one.hangs(), MemberDown, id);
         add(one.reach == Reach::NeverStarted, NeverStarted, id);
         // NotListed tells of a refused login, once for all members.
         const bool isSignedOut =
             m_state.hasLogin && m_state.listError && m_state.listError->kind == ErrorKind::Unauthenticated;
         add(one.reach == Reach::Refuses && !isSignedOut, Refused, id);
         add(one.reach == Reach::Hidden || one.reach == Reach::Unknown, NotReached, id);
-        add(one.member.isLearner && m_state.progressOf(one) >= 0.9, CaughtUp, id);
+        add(one.member.isLearner && m_state.progressOf(one) >= 0.9 && !isCutOffLearner(one) &&
+                !one.evidence.stalled.isConfirmed,
+            CaughtUp, id);
     }
 
     void errors(const MemberState &one)

@@ -37,7 +37,9 @@ enum class ClusterCheck {
     Alarms,
     Space,
     Disk,
-    Hashes
+    Hashes,
+    Clocks,
+    Last = Clocks
 };
 
 /// One row of the table of finding kinds, in findingkinds.cpp.
@@ -78,6 +80,7 @@ struct ClusterFinding
         Diverged,
         QuorumAtRisk,
         TwoVoters,
+        DiskHangs, ///< see MemberState::hang
         CrashLoop, ///< outages
         MemberDown,
         CutOff,
@@ -97,6 +100,7 @@ struct ClusterFinding
         SlowLog,         ///< p99
         SlowCommit,      ///< p99
         SlowPeers,       ///< p99, unless it rests on `lateAnswers`
+        ClockDrift,      ///< see clockDriftOf()
         FailedCalls,     ///< share
         RejectedWrites,  ///< share of the Put and Txn calls
         LeaderChanges,   ///< how many

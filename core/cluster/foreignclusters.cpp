@@ -2,6 +2,7 @@
 #include "core/cluster/foreignclusters.h"
 
 #include <algorithm>
+#include <cmath>
 #include <tuple>
 
 namespace etcdscope {
@@ -46,7 +47,46 @@ void blameSmallerSide(ClusterState &state, const ClusterAnswers &answers)
         state.strays.push_back({one->endpoint, one->member.id, true, one->status, {}, one->answeredAt});
 }
 
+/// Linux derives a start time from the time of the boot, which can be read a whole second off.
+bool isSameProcess(const EndpointProbe &one, const EndpointProbe &other)
+{
+    const double difference = one.processStart - other.processStart;
+    return one.processStart > 0 && std::abs(difference) < 1.5 &&
+           std::abs(std::remainder(difference, 1)) < 0.005;
+}
+
 } // namespace
+
+void checkStandIns(const ClusterState &state, ClusterAnswers &answers, const SessionRoutes &routes)
+{
+    for (auto &entry : answers.probes) {
+        EndpointProbe &probe = entry.second;
+        const auto known = std::ranges::find_if(routes.endpoints, [&](const QUrl &address) {
+            const EndpointProbe *const own = answers.probeAt(address);
+            return own && !own->isForeign && own->memberId == probe.memberId &&
+                   !answers.isShared(address, state, routes);
+        });
+        probe.lacksProof = false;
+        if (probe.memberId == 0 || known == routes.endpoints.end() || routes.endpoints.contains(entry.first))
+            continue;
+        const EndpointProbe &own = answers.probes.at(*known);
+        // Another process may have taken the address since it last answered.
+        if (!probe.hasAnsweredOrDeniedAccess() || probe.ownProcessStart != own.processStart)
+            probe.processStart = 0;
+        probe.ownProcessStart = own.processStart;
+        if (probe.processStart > 0 && own.processStart > 0 && own.hasAnsweredOrDeniedAccess())
+            probe.wasTwin = !isSameProcess(probe, own);
+        const auto vouches = [&probe](const auto &other) {
+            const EndpointProbe &peer = other.second;
+            if (peer.memberId == probe.memberId || peer.isForeign || !peer.hasAnsweredOrDeniedAccess())
+                return false;
+            return peer.memberId != 0 &&
+                   (!peer.answers() || !probe.answers() || !areDifferentClusters(peer.view(), probe.view()));
+        };
+        probe.lacksProof = !isSameProcess(probe, own) && (probe.wasTwin || own.hasAnsweredOrDeniedAccess() ||
+                                                          std::ranges::none_of(answers.probes, vouches));
+    }
+}
 
 QUrl markForeignEndpoints(const ClusterState &state, ClusterAnswers &answers, const SessionRoutes &routes,
                           QSet<QUrl> &splitOff, qint64 now)

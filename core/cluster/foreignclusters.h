@@ -18,6 +18,12 @@ namespace etcdscope {
 [[nodiscard]] QUrl markForeignEndpoints(const ClusterState &state, ClusterAnswers &answers,
                                         const SessionRoutes &routes, QSet<QUrl> &splitOff, qint64 now);
 
+/// Sets EndpointProbe::lacksProof. Separate servers that were started with the same flags have the same IDs.
+/// So if a member is known at an endpoint of the session, an address that it merely advertises counts only
+/// with proof: the same process answers there, or that endpoint is silent and another member of the cluster
+/// answers.
+void checkStandIns(const ClusterState &state, ClusterAnswers &answers, const SessionRoutes &routes);
+
 /// Sets ClusterState::replacementId. The cluster counts as replaced, not split, if none of its members
 /// answers and all addresses that answer report the same new cluster ID.
 void findReplacement(ClusterState &state, const ClusterAnswers &answers, const SessionRoutes &routes);

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/cluster/health.h"
+#include "core/cluster/clockdrift.h"
 
 #include <QDateTime>
 
@@ -79,6 +80,8 @@ bool isApplicable(Health::Kind kind, const ClusterState &state, const MemberStat
         return !metrics || !metrics->logSync.buckets.empty();
     case Hashes:
         return !state.isV2 && !one.member.isLearner;
+    case Clocks:
+        return canCompareClock(state, one);
     default:
         return true;
     }
@@ -110,6 +113,8 @@ qint64 lastPassedAt(Health::Kind kind, const ClusterState &state, const MemberSt
         return one.metrics.empty() || one.disk.isSuspected() || one.disk.isConfirmed()
                    ? 0
                    : one.metrics.back().first;
+    case Clocks:
+        return one.metrics.back().first;
     case Hashes:
         const HashCheck &check = state.hashes;
         const bool hasEnoughHashes =
@@ -189,7 +194,7 @@ Health Health::of(const ClusterState &state, std::vector<ClusterFinding> finding
 {
     Health health{.findings = std::move(findings),
                   .memberCount = state.isListed && !state.listError ? int(state.members.size()) : 0};
-    for (int kind = 0; kind <= int(Kind::Hashes); ++kind)
+    for (int kind = 0; kind <= int(Kind::Last); ++kind)
         health.checks.push_back(runCheck(Kind(kind), state, health.findings));
     countCoverage(health, state);
     health.verdict = verdictOf(health, state);
@@ -203,8 +208,8 @@ Health Health::of(const ClusterState &state)
 
 QString Health::idOf(Kind kind)
 {
-    constexpr std::array ids{"reachable", "oneCluster", "leader", "reads", "replication",
-                             "revisions", "alarms",     "space",  "disk",  "hashes"};
+    constexpr std::array ids{"reachable", "oneCluster", "leader", "reads",  "replication", "revisions",
+                             "alarms",    "space",      "disk",   "hashes", "clocks"};
     return QLatin1String(ids.at(size_t(kind)));
 }
 

@@ -86,6 +86,7 @@ void locateMember(MemberState &one, const ClusterState &state, const ClusterAnsw
     one.endpoint = routes.addressOf(firstOwn == urls.end() ? urls.value(0) : *firstOwn);
     one.isBalanced = false;
     one.ownEndpoint.clear();
+    one.twinEndpoint.clear();
     one.unreachableUrls.clear();
     const auto consider = [&](const QUrl &address, bool isOwn) {
         const bool isOfSeveral = answers.isShared(address, state, routes);
@@ -101,6 +102,12 @@ void locateMember(MemberState &one, const ClusterState &state, const ClusterAnsw
         consider(address, false);
     for (const QString &url : urls) {
         const QUrl address = routes.addressOf(url);
+        if (const EndpointProbe *const probe = answers.probeAt(address); probe && probe->lacksProof &&
+                                                                         probe->hasAnsweredOrDeniedAccess() &&
+                                                                         probe->memberId == one.member.id) {
+            one.twinEndpoint = address;
+            continue;
+        }
         const MemberState::Reach reach = consider(address, isOwnUrl(url));
         const bool isUntried = !address.isEmpty() && !answers.probes.contains(address);
         const bool hasFailed = (reach == Unknown || reach == Down) && !isUntried;

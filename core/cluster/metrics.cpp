@@ -182,6 +182,14 @@ size_t Metrics::activePeerCount() const
     return size_t(std::ranges::count_if(peers, [](const auto &one) { return one.second.active > 0; }));
 }
 
+double Metrics::linkChanges() const
+{
+    double changes = 0;
+    for (const auto &[id, counters] : peers)
+        changes += counters.active + 2 * counters.losses;
+    return changes;
+}
+
 std::optional<MetricSample> splitMetricLine(QByteArrayView line)
 {
     const qsizetype brace = line.indexOf('{');

@@ -28,6 +28,13 @@ struct PeerCounters
     double receivedBytes = 0; ///< between two followers this grows only during elections
 };
 
+/// How far a member's clock is ahead of this computer's, in seconds. A Date header gives only a range.
+struct ClockOffset
+{
+    double least = 0;
+    double most = 0;
+};
+
 /// What the board takes from one answer of /metrics. Counters count from the member's start.
 struct Metrics
 {
@@ -36,10 +43,12 @@ struct Metrics
     double hasLeader = 0; ///< 1 = it has
     double isLeader = 0;  ///< 1 = it is
     double startTime = 0;
-    double calls = 0;          ///< without streams
-    double failedCalls = 0;    ///< by a fault of the server, as etcd's alert rules count them
-    double rejectedWrites = 0; ///< Put and Txn calls that were invalid, for example too large
-    double streams = 0;        ///< open now
+    qint64 date = 0; ///< the answer's Date header, in seconds since 1970; 0 = it has none
+    std::optional<ClockOffset> clock = {}; ///< follows from `date` and the time of the request
+    double calls = 0;                      ///< without streams
+    double failedCalls = 0;                ///< by a fault of the server, as etcd's alert rules count them
+    double rejectedWrites = 0;             ///< Put and Txn calls that were invalid, for example too large
+    double streams = 0;                    ///< open now
     double quota = 0;
     double databaseSize = 0;
     double databaseInUse = 0;
@@ -70,6 +79,8 @@ struct Metrics
     /// All zero for a peer that the metrics do not name.
     [[nodiscard]] PeerCounters peer(quint64 id) const;
     [[nodiscard]] size_t activePeerCount() const;
+    /// A number that grows whenever a peer connects or is lost.
+    [[nodiscard]] double linkChanges() const;
 };
 
 /// One line of Prometheus' text format. The views point into that line.

@@ -39,7 +39,7 @@ qint64 MetricsPoller::metricsInterval(const MemberState *one, bool isStarting) c
 {
     const qint64 busy = DiskTrend::slowDiskWindowMilliseconds() / 4;
     const auto any = [this](const auto &holds) { return std::ranges::any_of(m_state.members, holds); };
-    if (m_state.isLinkInDoubt() ||
+    if (m_state.needsMoreMetrics() ||
         any([](const MemberState &other) { return other.evidence.otherLeader.isSuspected(); }))
         return 0;
     if (!one || one->metrics.empty())
@@ -116,15 +116,19 @@ void MetricsPoller::scrape(const QUrl &address)
     if (std::exchange(scrape.isAsking, true))
         return;
     scrape.sentAt = steadyNow();
-    m_calls[address] = m_sources.fetchMetrics(address).then(this, [this, address](Result<Metrics> metrics) {
-        m_answers.scrapes[address].isAsking = false;
-        const QByteArray text = metrics ? std::exchange(metrics->text, {}) : QByteArray();
-        const quint64 memberId =
-            addScrapedMetrics(m_state, m_answers, address, std::move(metrics), steadyNow());
-        if (memberId != 0)
-            emit metricsTextReceived(memberId, text);
-        emit scrapeFinished();
-    });
+    const auto wallClock = [] { return double(QDateTime::currentMSecsSinceEpoch()) / 1'000; };
+    m_calls[address] = m_sources.fetchMetrics(address).then(
+        this, [this, address, wallClock, sent = wallClock()](Result<Metrics> metrics) {
+            m_answers.scrapes[address].isAsking = false;
+            if (metrics && metrics->date != 0)
+                metrics->clock = {double(metrics->date) - wallClock(), double(metrics->date + 1) - sent};
+            const QByteArray text = metrics ? std::exchange(metrics->text, {}) : QByteArray();
+            const quint64 memberId =
+                addScrapedMetrics(m_state, m_answers, address, std::move(metrics), steadyNow());
+            if (memberId != 0)
+                emit metricsTextReceived(memberId, text);
+            emit scrapeFinished();
+        });
 }
 
 bool MetricsPoller::isAsking() const

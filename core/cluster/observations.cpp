@@ -15,7 +15,7 @@ namespace {
 /// came back from an outage are not.
 bool hasCurrentMetricsOf(const MemberState &witness, const MemberState &peer)
 {
-    if (&witness == &peer || !isPeerWitness(witness))
+    if (&witness == &peer || !isPeerWitness(witness) || witness.evidence.isStale)
         return false;
     return !peer.isKnownToRun() ||
            witness.metrics.back().first >= std::max(peer.unansweredAt, peer.restartedAt - Symptom::patience);
@@ -31,6 +31,8 @@ void addPeerObservations(std::vector<Observation> &all, const ClusterState &stat
     if (verdict != NeedsAnotherReading && verdict != Unconfirmed)
         all.push_back({verdict == Connected ? Kind::Connected : Kind::Disconnected, witness.member.id,
                        peer.member.id, time});
+    if (hasJustHeard(witness, peer.member.id))
+        all.push_back({Kind::Hears, witness.member.id, peer.member.id, time});
     if (verdict == OnlyReceives)
         all.push_back({Kind::Connected, peer.member.id, witness.member.id, time});
 }
@@ -40,7 +42,11 @@ std::optional<Observation> contactWith(const MemberState &one)
     using Kind = Observation::Kind;
     using enum MemberState::Reach;
     const quint64 id = one.member.id;
-    const bool hangs = one.evidence.failingReads.isConfirmed && one.evidence.otherLeader.since == 0;
+    if (one.hangs())
+        return Observation{one.hang == MemberState::Hang::Log ? Kind::LogHangs : Kind::DatabaseHangs, 0, id,
+                           one.answeredAt};
+    const bool hangs = one.evidence.isStale ||
+                       (one.evidence.failingReads.isConfirmed && one.evidence.otherLeader.since == 0);
     switch (one.reach) {
     case Answers:
     case Refuses:
@@ -66,7 +72,7 @@ std::optional<Observation> leaderSeenBy(const MemberState &one, const ClusterSta
     using enum Observation::Kind;
     const quint64 id = one.member.id;
     // A learner never campaigns, so it does not notice that its leader is gone.
-    if (one.member.isLearner && state.leaderId == 0)
+    if (one.member.isLearner || one.evidence.isStale)
         return std::nullopt;
     if (one.answers() && state.leaderId != 0 && one.status->leaderId == state.leaderId)
         return Observation{Follows, id, state.leaderId, one.answeredAt};
@@ -90,9 +96,11 @@ std::vector<Observation> observationsOf(const ClusterState &state)
             if (seen)
                 all.push_back(*seen);
         }
-        if (one.isKnownToRun() && one.evidence.failingReads.absentAt != 0 && !state.isV2)
-            all.push_back(
-                {Observation::Kind::ServesRead, 0, one.member.id, one.evidence.failingReads.absentAt});
+        // The v2 API has no such read without a raft entry. Its test read is too weak to settle a later
+        // doubt.
+        if (const Symptom &reads = one.evidence.failingReads;
+            one.isKnownToRun() && reads.absentAt != 0 && !reads.isConfirmed)
+            all.push_back({Observation::Kind::ServesRead, 0, one.member.id, state.isV2 ? 1 : reads.absentAt});
         for (const MemberState &peer : state.members) {
             if (hasCurrentMetricsOf(one, peer))
                 addPeerObservations(all, state, one, peer);
@@ -106,7 +114,8 @@ quint64 observedLeaderOf(const ClusterState &state)
     quint64 leaderId = state.leaderId;
     qint64 newest = 0;
     for (const MemberState &one : state.members) {
-        if (state.leaderId != 0 || one.reach != MemberState::Reach::Refuses || one.metrics.empty())
+        if (state.leaderId != 0 || one.reach != MemberState::Reach::Refuses || one.metrics.empty() ||
+            one.evidence.isStale)
             continue;
         const auto &[time, metrics] = one.metrics.back();
         if (metrics.isLeader > 0 && time >= newest) {
@@ -121,7 +130,7 @@ void confirmBrokenLinks(ClusterState &state, qint64 now)
 {
     const ClusterGraph graph = state.graph();
     const auto runs = [](const MemberState &one) {
-        return one.isKnownToRun() || one.reach == MemberState::Reach::Hidden;
+        return (one.isKnownToRun() && !one.evidence.isStale) || one.reach == MemberState::Reach::Hidden;
     };
     std::map<ClusterGraph::Ends, BrokenLink> broken;
     state.awaitsLinkTraffic = false;

@@ -51,106 +51,84 @@ bool hasHeard(const MemberState &witness, quint64 peerId, qint64 age)
     return traffic && traffic->receivedBytes > 0;
 }
 
+QVersionNumber releaseOf(const MemberState &member)
+{
+    const auto own = QVersionNumber::fromString(QLatin1String(member.status ? member.status->version : ""));
+    return own.isNull() ? own : QVersionNumber(own.majorVersion(), own.minorVersion());
+}
+
 /// Whether the member's active peers gauge still counts a peer whose link hangs, as it does from etcd 3.5 on.
 /// The member's own version counts too, because the cluster version is not raised while a member is down.
 bool missesHangingLinks(const MemberState &member)
 {
-    const QVersionNumber own =
-        member.status ? QVersionNumber::fromString(QLatin1String(member.status->version)) : QVersionNumber();
-    return std::max(own, member.metrics.back().second.clusterVersion) >= QVersionNumber(3, 5);
+    return std::max(releaseOf(member), member.metrics.back().second.clusterVersion) >= QVersionNumber(3, 5);
 }
 
-/// How many peers a follower has heard in an interval. etcd reports received heartbeat bytes only as one
-/// total. Each peer should send as many as this follower sends to another follower, so dividing the total by
-/// that amount gives the number of peers heard.
+/// The bytes that the member counts for one heartbeat of a peer, on both streams; 0 = not known. An older
+/// peer's heartbeat weighs more, so the member must run the oldest release of its cluster.
+double heartbeatSizeAt(const MemberState &member)
+{
+    const QVersionNumber own = releaseOf(member);
+    if (own.majorVersion() != 3 || !own.isPrefixOf(member.metrics.back().second.clusterVersion))
+        return 0;
+    return own.minorVersion() <= 5 ? 60 : own.minorVersion() == 6 ? 40 : own.minorVersion() == 7 ? 4 : 0;
+}
+
+/// What a member's heartbeat bytes say about how many peers it hears. etcd reports only one total. No peer
+/// sends faster than the default rate, but --raft-read-timeout can make it much slower. So a high total
+/// proves a number of peers, and a low one proves nothing by itself.
 struct HeardPeers
 {
-    enum class Interval {
-        Useless, ///< the member is no follower, or sends to no other follower
-        Changed, ///< a connection or the leader has changed in it
-        TooShort,
-        Short, ///< gives only a rough count
-        Long,
-    };
-
-    Interval interval = Interval::Useless;
-    double count = 0;
-    /// `count` can be off by this factor. Links send their heartbeats at different moments, so one may have
-    /// an extra heartbeat in the interval.
-    double error = 1;
-};
-
-/// The interval is Long if it can distinguish `peers` from one less.
-HeardPeers heardPeersOf(const MemberState &follower, qint64 peers)
-{
-    using enum HeardPeers::Interval;
-    const auto &[time, now] = follower.metrics.back();
-    const TimedMetrics *const distant = readingBefore(follower, 2 * peers * heartbeatInterval + 1'000);
-    const auto &[since, before] = distant ? *distant : follower.metrics.front();
-    if (now.isLeader > 0 || now.hasLeader == 0)
-        return {Useless};
-    if (before.hasLeader == 0 || now.leaderChanges != before.leaderChanges)
-        return {Changed};
-    double sent = 0; // the most bytes sent to one follower; a lower figure could hide a silent peer
-    for (const auto &[id, counters] : now.peers) {
-        const PeerCounters then = before.peer(id);
-        if (counters.active != then.active || counters.losses != then.losses)
-            return {Changed};
-        if (counters.receivedBytes == then.receivedBytes && counters.sentBytes > then.sentBytes)
-            sent = std::max(sent, counters.sentBytes - then.sentBytes);
-    }
-    if (time - since < twoHeartbeats)
-        return {TooShort};
-    if (sent == 0)
-        return {Useless};
-    constexpr qint64 jitter = 500;
-    const double beats = std::floor(double(time - since - jitter) / heartbeatInterval);
-    return {distant ? Long : Short, (now.heartbeatBytes - before.heartbeatBytes) / sent, (beats + 1) / beats};
-}
-
-/// How many of a follower's active peers send it no heartbeats.
-struct SilentPeers
-{
-    int count = 0;
-    bool needsMoreTime = false;
+    int atLeast = 0;
+    double estimate = 0; ///< if all peers send at the default rate
     bool isMeasured = false;
+    bool needsMoreTime = false;
 };
 
-SilentPeers silentPeersOf(const MemberState &follower)
+/// It is measured once the interval is long enough to tell `peers` from one less.
+HeardPeers heardPeersOf(const MemberState &witness, qint64 peers)
 {
-    using enum HeardPeers::Interval;
-    const auto peers = qint64(follower.metrics.back().second.activePeerCount());
-    const HeardPeers heard = heardPeersOf(follower, peers);
-    if (!missesHangingLinks(follower) || heard.interval == Useless)
+    const auto &[time, now] = witness.metrics.back();
+    const TimedMetrics *const distant = readingBefore(witness, 2 * peers * heartbeatInterval + 1'000);
+    const auto &[since, before] = distant ? *distant : witness.metrics.front();
+    const double size = heartbeatSizeAt(witness);
+    if (size == 0)
         return {};
-    if (heard.interval != Long)
-        return {.needsMoreTime = heard.interval != Short || heard.count < double(peers) - 0.25};
-    const bool isAnySilent = heard.count < double(peers) / heard.error - 0.01;
-    return {.count = isAnySilent ? std::max(1, int(std::lround(double(peers) - heard.count))) : 0,
-            .isMeasured = true};
+    if (now.linkChanges() != before.linkChanges() || time - since < aboutOneHeartbeat)
+        return {.needsMoreTime = true};
+    constexpr qint64 jitter = 200;
+    const double beats = (now.heartbeatBytes - before.heartbeatBytes) / size;
+    const double mostOfOnePeer = std::floor(double(time - since + jitter) / heartbeatInterval) + 1;
+    return {.atLeast = int(std::ceil(beats / mostOfOnePeer)),
+            .estimate = beats * heartbeatInterval / double(time - since),
+            .isMeasured = distant != nullptr,
+            .needsMoreTime = distant == nullptr};
 }
 
-/// Decides whether `peer` is among the peers that the follower `witness` does not hear.
+/// Decides whether the follower `witness` hears `peer`, which its active peers gauge counts.
 PeerConnection connectionByHeartbeats(const ClusterState &state, const MemberState &witness,
                                       const MemberState &peer)
 {
     using enum PeerConnection;
-    const SilentPeers silent = silentPeersOf(witness);
-    if (silent.count == 0)
-        return silent.needsMoreTime ? NeedsAnotherReading : Connected;
-    std::vector<const MemberState *> suspects;
-    for (const MemberState &other : state.members) {
-        const quint64 id = other.member.id;
-        if (witness.metrics.back().second.peer(id).active == 0 || hasHeard(witness, id, aboutOneHeartbeat))
-            continue;
-        const SilentPeers ofOther = isPeerWitness(other) ? silentPeersOf(other) : SilentPeers();
-        if (!ofOther.isMeasured || ofOther.count > 0) // a peer that hears all others is not the silent one
-            suspects.push_back(&other);
-    }
-    if (std::ranges::count_if(suspects, &MemberState::isUnreachable) >= silent.count)
-        return peer.isUnreachable() ? Disconnected : Connected;
-    const bool isCertain = std::ssize(suspects) <= silent.count && std::ranges::count(suspects, &peer) > 0;
-    return isCertain ? Disconnected : Unconfirmed;
+    const Metrics &now = witness.metrics.back().second;
+    const auto peers = qint64(now.activePeerCount());
+    const HeardPeers heard = heardPeersOf(witness, peers);
+    if (heard.atLeast >= peers)
+        return Connected;
+    if (heard.needsMoreTime)
+        return NeedsAnotherReading;
+    // Missing heartbeats count only if the same peers have been heard at the default rate before.
+    if (!heard.isMeasured || witness.linkChangesWhenAllHeard != now.linkChanges())
+        return Unconfirmed;
+    const qint64 silent = std::lround(double(peers) - heard.estimate);
+    const auto isSuspect = [&](const MemberState &other) {
+        const auto count = isPeerWitness(other) ? qint64(other.metrics.back().second.activePeerCount()) : 0;
+        const bool hearsAll = count > 0 && heardPeersOf(other, count).atLeast >= count;
+        return now.peer(other.member.id).active > 0 && !hearsAll &&
+               !hasHeard(witness, other.member.id, aboutOneHeartbeat);
+    };
+    return isSuspect(peer) && std::ranges::count_if(state.members, isSuspect) <= silent ? Disconnected
+                                                                                        : Unconfirmed;
 }
 
 /// Whether the leader receives bytes from other followers, but none from `peer`. A follower with a stuck disk
@@ -194,7 +172,6 @@ PeerConnection connectionBySentBytes(const MemberState &witness, quint64 peerId)
 PeerConnection connectionOfInactivePeer(const MemberState &witness, const MemberState &peer)
 {
     using enum PeerConnection;
-    using enum HeardPeers::Interval;
     const Metrics &now = witness.metrics.back().second;
     const quint64 id = peer.member.id;
     const bool isHeard = hasHeard(witness, id, aboutOneHeartbeat);
@@ -202,11 +179,12 @@ PeerConnection connectionOfInactivePeer(const MemberState &witness, const Member
     const std::optional<PeerCounters> traffic = trafficWith(witness, id, twoHeartbeats);
     if (now.peer(id).losses == 0 || (traffic && traffic->sentBytes == 0))
         return byGauge;
-    const auto active = double(now.activePeerCount());
-    const HeardPeers heard = heardPeersOf(witness, qint64(active) + 1);
-    if (heard.count / heard.error > active + 0.01)
+    const auto active = qint64(now.activePeerCount());
+    const HeardPeers heard = heardPeersOf(witness, active + 1);
+    if (heard.atLeast > active)
         return isHeard ? Connected : Unconfirmed;
-    const bool mayHearMore = heard.interval == TooShort || heard.interval == Short;
+    const bool mayHearMore = heard.needsMoreTime && now.hasLeader > 0 && now.isLeader == 0 &&
+                             now.linkChanges() == witness.metrics.front().second.linkChanges();
     return mayHearMore && !peer.isUnreachable() ? NeedsAnotherReading : byGauge;
 }
 
@@ -222,18 +200,45 @@ PeerConnection peerConnection(const ClusterState &state, const MemberState &witn
     const std::optional<PeerCounters> recent = trafficWith(witness, id, aboutOneHeartbeat);
     if (recent && recent->receivedBytes > 0)
         return Connected;
-    if (isSilentFollower(witness, peer) || (recent && metrics.hasLeader == 0 && id == state.leaderId))
+    // A learner keeps a leader that it no longer hears.
+    const bool mayLackLeader = metrics.hasLeader == 0 || witness.member.isLearner;
+    if (isSilentFollower(witness, peer) || (recent && mayLackLeader && id == state.leaderId))
         return Disconnected;
     if (const PeerConnection connection = connectionBySentBytes(witness, id); connection != Connected)
         return connection;
     if (!missesHangingLinks(witness))
         return Connected;
-    // A member without a leader keeps requesting votes, so its byte counters no longer measure heartbeats.
-    if (metrics.hasLeader == 0)
-        return Unconfirmed;
     if (metrics.isLeader > 0)
         return trafficWith(witness, id, twoHeartbeats) ? Unconfirmed : NeedsAnotherReading;
     return connectionByHeartbeats(state, witness, peer);
+}
+
+bool hasJustHeard(const MemberState &witness, quint64 peerId)
+{
+    return hasHeard(witness, peerId, aboutOneHeartbeat) || hasHeard(witness, peerId, twoHeartbeats);
+}
+
+bool hasHeardSince(const MemberState &witness, quint64 peerId, qint64 time)
+{
+    const auto first = std::ranges::upper_bound(witness.metrics, time, {}, &TimedMetrics::first);
+    return first != witness.metrics.end() && witness.metrics.back().second.peer(peerId).receivedBytes >
+                                                 first->second.peer(peerId).receivedBytes;
+}
+
+void recordHeartbeatRate(MemberState &witness)
+{
+    const Metrics &now = witness.metrics.back().second;
+    const auto peers = qint64(now.activePeerCount());
+    const HeardPeers heard = heardPeersOf(witness, peers);
+    double estimate = heard.isMeasured ? heard.estimate : 0;
+    // If no peer was ever lost, none has restarted with other flags, and the total since the start counts
+    // too.
+    const double uptime = double(now.date + 1) - now.startTime;
+    if (const double size = heartbeatSizeAt(witness);
+        size > 0 && now.startTime > 0 && uptime > 10 && now.linkChanges() == double(peers))
+        estimate = std::max(estimate, now.heartbeatBytes / size * heartbeatInterval / 1'000 / uptime);
+    if (estimate > double(peers) - 0.25)
+        witness.linkChangesWhenAllHeard = now.linkChanges();
 }
 
 } // namespace etcdscope

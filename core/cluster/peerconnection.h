@@ -23,4 +23,12 @@ enum class PeerConnection {
 [[nodiscard]] PeerConnection peerConnection(const ClusterState &state, const MemberState &witness,
                                             const MemberState &peer);
 
+/// Whether raft messages from the peer have reached `witness` in the last seconds of its metrics.
+[[nodiscard]] bool hasJustHeard(const MemberState &witness, quint64 peerId);
+/// The same, for its metrics after `time`.
+[[nodiscard]] bool hasHeardSince(const MemberState &witness, quint64 peerId, qint64 time);
+
+/// Updates MemberState::linkChangesWhenAllHeard. Call it after each new reading.
+void recordHeartbeatRate(MemberState &witness);
+
 } // namespace etcdscope

@@ -55,6 +55,11 @@ struct Electorate
     int count = 0;          ///< the number of configured voters, including stopped ones
 
     [[nodiscard]] int votesNeeded() const { return count / 2 + 1; }
+    /// The same election, in which only these members take part.
+    [[nodiscard]] Electorate among(NodeSet members) const
+    {
+        return {voters & members, candidates & members, count};
+    }
 };
 
 template<class Predicate> NodeSet nodesWhere(const ClusterGraph &graph, Predicate holds)
@@ -63,6 +68,11 @@ template<class Predicate> NodeSet nodesWhere(const ClusterGraph &graph, Predicat
     for (size_t i = 0; i < graph.nodes().size(); ++i)
         set |= holds(graph.nodes()[i]) ? nodeBit(i) : 0;
     return set;
+}
+
+bool hasProvenVote(const ClusterGraph::Node &node)
+{
+    return node.vote != ClusterGraph::Vote::Unproven;
 }
 
 Electorate electorateOf(const ClusterGraph &graph, const Scenario &scenario)
@@ -92,24 +102,39 @@ bool canElect(const LinkMatrix &links, size_t leader, const Electorate &electora
     return false;
 }
 
-/// Whether the election after the scenario can fail. `unknown` are the leader's links of unknown state. It
-/// has a quorum now, so enough of them must be up, and each smallest such set is tried.
-bool canFail(const LinkMatrix &certain, NodeSet unknown, size_t leader, const Electorate &now,
-             const Electorate &after)
+/// Whether the election after the scenario can fail. Only the `proven` members surely vote. `possible` are
+/// the leader's links that may work. It has a quorum now, so enough of them must lead to members that vote,
+/// and each smallest such set is tried.
+bool canFail(const LinkMatrix &certain, NodeSet proven, NodeSet possible, size_t leader,
+             const Electorate &now, const Electorate &after)
 {
     constexpr int maxUnknownLinks = 10; // with more, trying each set is too slow, so assume all are down
-    const int missing = now.votesNeeded() - certain.votesFor(leader, now.voters);
-    if (missing <= 0 || std::popcount(unknown) > maxUnknownLinks)
-        return !canElect(certain, leader, after);
-    for (NodeSet chosen = unknown; chosen != 0; chosen = (chosen - 1) & unknown) {
-        if (std::popcount(chosen) != missing)
-            continue;
+    proven |= nodeBit(leader);
+    const auto failsWith = [&](NodeSet chosen) {
         LinkMatrix links = certain;
         links.setLinks(leader, chosen, true);
-        if (!canElect(links, leader, after))
+        return !canElect(links, leader, after.among(proven | chosen));
+    };
+    const NodeSet unknown = possible & now.voters & ~(certain.neighborsOf(leader) & proven);
+    const int missing = now.votesNeeded() - certain.votesFor(leader, now.voters & proven);
+    if (missing <= 0 || std::popcount(unknown) > maxUnknownLinks)
+        return failsWith(0);
+    for (NodeSet chosen = unknown; chosen != 0; chosen = (chosen - 1) & unknown) {
+        if (std::popcount(chosen) == missing && failsWith(chosen))
             return true;
     }
     return false;
+}
+
+/// The members that vote now, but may not after the scenario.
+NodeSet unreliableIn(const ClusterGraph &graph, const Scenario &scenario)
+{
+    using enum ClusterGraph::Vote;
+    const bool isNow = scenario.kind == Scenario::Kind::Now;
+    const bool keepsLeader = scenario.kind == Scenario::Kind::Stop && scenario.memberId != graph.leaderId();
+    return nodesWhere(graph, [&](const ClusterGraph::Node &node) {
+        return !isNow && (node.vote == MayEnd || (node.vote == OnlyForPresentLeader && !keepsLeader));
+    });
 }
 
 /// The links that are known to work, or with `includesUnknown` those that may work.
@@ -157,11 +182,15 @@ Prediction predictWrites(const ClusterGraph &graph, const Scenario &scenario)
     const NodeSet followers = nodesWhere(graph, [](const Node &node) { return node.hasLeader == true; });
     const NodeSet leaderless = nodesWhere(graph, [](const Node &node) { return node.hasLeader == false; });
     const bool hasLeader = graph.leaderId() != 0 || followers != 0;
-    if (!graph.hasAllMembers())
-        return hasLeader && scenario.kind == Scenario::Kind::Now ? Prediction::Yes : Prediction::Unknown;
+    if (!graph.hasAllMembers()) {
+        const bool works = hasLeader && !graph.isLeaderInDoubt() && scenario.kind == Scenario::Kind::Now;
+        return works ? Prediction::Yes : Prediction::Unknown;
+    }
 
     const Electorate now = electorateOf(graph, {});
     const Electorate after = electorateOf(graph, scenario);
+    const Electorate reliable = after.among(~unreliableIn(graph, scenario));
+    const NodeSet proven = nodesWhere(graph, hasProvenVote);
     const LinkMatrix allPossible = linksOf(graph, true);
     const LinkMatrix allCertain = linksOf(graph, false);
     bool isAnyLeaderPossible = false;
@@ -191,8 +220,7 @@ Prediction predictWrites(const ClusterGraph &graph, const Scenario &scenario)
             continue;
         isAnyLeaderPossible = true;
         mayWork |= canElect(possible, leader, after);
-        const NodeSet unknown = possible.neighborsOf(leader) & ~certain.neighborsOf(leader) & now.voters;
-        mayFail |= canFail(certain, unknown, leader, now, after);
+        mayFail |= canFail(certain, proven, possible.neighborsOf(leader), leader, now, reliable);
     }
     // Members name a leader that has just died or lost its quorum. The election has not begun yet.
     if (hasLeader && !isAnyLeaderPossible) {
@@ -221,7 +249,9 @@ Quorum quorumOf(const ClusterGraph &graph, const Scenario &scenario)
         return quorum;
     // Set `spare` only if it does not matter which voters fail: all running ones are linked, or it is 0.
     const LinkMatrix links = linksOf(graph, false);
-    bool areAllLinked = unknown == 0;
+    const NodeSet reliable =
+        nodesWhere(graph, [](const Node &node) { return node.vote == ClusterGraph::Vote::Proven; });
+    bool areAllLinked = unknown == 0 && (up & ~reliable) == 0;
     for (NodeSet rest = up; rest != 0; rest &= rest - 1)
         areAllLinked &= links.votesFor(size_t(std::countr_zero(rest)), up) == quorum.up;
     if (areAllLinked || quorum.up + quorum.unknown == quorum.votesNeeded())

@@ -155,7 +155,9 @@ void StatusPoller::sendTestReadIfDue(const QUrl &address, EndpointProbe &probe)
         probe.readAt = 0;
         return;
     }
-    if (probe.failingReads.since == 0 &&
+    // A member that falls behind may hang, so it gets its next read at once.
+    const bool mayHang = one && one->evidence.stalled.isSuspected();
+    if (probe.failingReads.since == 0 && !mayHang &&
         probe.sentAt - probe.readAt < pollTimes::reading - pollTimes::tick / 2)
         return;
     // Count the read as failing until it is answered. The timing starts now, as `sentAt` may be long ago.
@@ -227,8 +229,20 @@ void StatusPoller::markOverdueRequests()
 
     const qint64 overdue =
         steadyNow() - (m_isWatched ? longestSilence : longestUnwatchedSilence) - extraTimeoutForRemoteLink();
+    // A link that breaks in the middle of a round leaves some requests unanswered one round before the
+    // others. So while no address has answered the next round either, wait for all of them.
+    const auto isWaiting = [now = steadyNow()](const auto &one) {
+        return one.second.isAsking && one.second.sentAt < now - pollTimes::answer * 3 / 4;
+    };
+    const bool mayBeOurLink =
+        std::ranges::all_of(
+            m_answers.probes,
+            [&](const auto &one) { return isWaiting(one) || !one.second.hasAnsweredOrDeniedAccess(); }) &&
+        std::ranges::any_of(m_answers.probes, [&](const auto &one) {
+            return isWaiting(one) && !one.second.error && one.second.sentAt >= overdue;
+        });
     for (auto &[address, probe] : m_answers.probes) {
-        if (probe.isAsking && probe.sentAt < overdue) {
+        if (probe.isAsking && probe.sentAt < overdue - (mayBeOurLink && !probe.error ? pollTimes::tick : 0)) {
             probe.error = Error{.kind = ErrorKind::Timeout, .fate = RequestFate::MaybeSent};
             probe.unansweredAt = probe.sentAt;
         }

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/base/error.h"
+#include "core/session/proxyroute.h"
 #include "core/session/session.h"
 #include "core/tunnel/tunnelfailure.h"
 
@@ -139,8 +140,9 @@ public:
         State state = State::Waiting;
         qint64 microseconds = 0; ///< for this stage alone; 0 if it did not run
         Cause cause = Cause::None;
-        std::optional<Error> error;          ///< set when Failed, may be set when Warned
-        std::optional<TunnelFailure> tunnel; ///< set with Cause::TunnelFailed
+        std::optional<Error> error;           ///< set when Failed, may be set when Warned
+        std::optional<TunnelFailure> tunnel;  ///< set with Cause::TunnelFailed
+        std::optional<ProxyRoute> proxy = {}; ///< may be set with Cause::ProxyFailed
     };
 
     struct EndpointResult

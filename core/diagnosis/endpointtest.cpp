@@ -472,7 +472,10 @@ void EndpointTest::skip(Stage stage)
 
 void EndpointTest::fail(Stage stage, Cause cause, const Error &error)
 {
-    finish(stage, State::Failed, cause);
+    // Qt reports a proxy's refusal as if the endpoint's port were closed.
+    if (stage == Stage::Tcp)
+        at(stage).proxy = proxyRouteOf(m_settings, m_result.endpoint);
+    finish(stage, State::Failed, at(stage).proxy ? Cause::ProxyFailed : cause);
     at(stage).error = error;
     if (cause == Cause::ClientCertificateRequired)
         m_result.asksForCertificate = true;

@@ -37,9 +37,12 @@ void readJsonWarning(std::string_view level, std::string_view message, JsonMembe
                                                                    : LogLevel::Other;
     if (known == LogLevel::Other && !message.starts_with("db file is flocked"))
         return;
-    const auto [error, variable] = valuesOfMembers(members, "error", "environment-variable");
+    const auto [error, variable, peer, drift] =
+        valuesOfMembers(members, "error", "environment-variable", "remote-peer-id", "clock-drift");
     readWarning(known, unescaped(message, buffers.request),
                 unescaped(error.empty() ? variable : error, buffers.key), buffers, line);
+    if (!drift.empty())
+        readClockDrift(peer, drift, line);
 }
 
 void readJsonMessage(std::string_view level, std::string_view message, JsonMembers &members, Buffers &buffers,

@@ -140,12 +140,14 @@ private:
     {
         const LogWarning &warning = *line.warning;
         if (!warning.problem.isEmpty())
-            return m_events.add({.kind = LogEvent::Kind::Problem,
-                                 .writer = writer,
-                                 .begin = time,
-                                 .end = time,
-                                 .words = warning.problem,
-                                 .cause = warning.cause});
+            return m_events.add(
+                {.kind = LogEvent::Kind::Problem,
+                 .writer = writer,
+                 .begin = time,
+                 .end = time,
+                 .slowestSeconds = line.peerId != 0 ? line.seconds : 0,
+                 .words = warning.problem,
+                 .cause = line.peerId != 0 ? QByteArray::number(line.peerId, 16) : warning.cause});
         // A line without a warning level counts only if it has a known cause. Go's own panic line never
         // counts here, because it often repeats a panic that etcd has logged.
         if (warning.level == LogLevel::Other &&

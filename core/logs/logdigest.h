@@ -53,7 +53,9 @@ struct LogEvent
     /// Set for a LeaderElected that comes from another member's log, not from the leader's own. It names that
     /// member, and `begin` is then the time at which that member learned of the leader.
     QString learnedBy = {};
-    QString cause = {}; ///< for a Panic or a Problem: see LogWarning::cause
+    /// For a Panic or a Problem: see LogWarning::cause. For clock drift, the peer that is `slowestSeconds`
+    /// behind.
+    QString cause = {};
 };
 
 /// Counts the warnings or errors of all members that have the same level, message and cause.

@@ -316,6 +316,7 @@ void LogEvents::finish(const LogWriters &writers, LogDigest &digest)
         const quint64 id = isOfLeader ? entry.leaderId : entry.alarmedId;
         // Without an id, the event names the line's writer.
         const bool hasId = isOfLeader || entry.alarmedId != 0;
+        const bool isOfPeer = entry.words == "clock-drift" && entry.slowestSeconds > 0;
         const quint64 writerId = writers.idOf(entry.writer);
         const bool isLearned = entry.kind == EventKind::LeaderElected && writerId != 0 && writerId != id;
         digest.events.push_back({.kind = entry.kind,
@@ -331,7 +332,8 @@ void LogEvents::finish(const LogWriters &writers, LogDigest &digest)
                                  .bytes = entry.bytes,
                                  .fileIndex = size_t(writers.fileOf(entry.writer)),
                                  .learnedBy = isLearned ? writers.nameOf(entry.writer) : QString(),
-                                 .cause = QString::fromUtf8(entry.cause)});
+                                 .cause = isOfPeer ? writers.nameOfId(entry.cause.toULongLong(nullptr, 16))
+                                                   : QString::fromUtf8(entry.cause)});
     }
 }
 

@@ -18,7 +18,8 @@ struct LogWarning
     QByteArray message = {};          ///< with "…" in place of numbers, paths, addresses and quoted data
     QByteArray cause = {};            ///< a known phrase such as "permission denied", or a flag's error
     /// Names a known problem, or is empty: "member-removed", "cluster-mismatch", "peer-certificate",
-    /// "clock-drift", "bad-flags" or "data-locked". The report's finding IDs are "log-" plus this name.
+    /// "clock-drift", "data-lost", "bad-flags" or "data-locked". The report's finding IDs are "log-" plus
+    /// this name.
     QByteArray problem = {};
 };
 
@@ -57,6 +58,7 @@ struct LogLine
     QByteArray version = {};
     quint64 leaderId = 0;
     quint64 alarmedId = 0;
+    quint64 peerId = 0; ///< in a warning of clock drift: the peer whose clock is `seconds` behind
     qint64 term = 0;
     qint64 revision = 0;
     double seconds = 0;

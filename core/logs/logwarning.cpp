@@ -2,6 +2,7 @@
 #include "core/logs/logwarning.h"
 
 #include "core/logs/logscan.h"
+#include "core/text/duration.h"
 
 #include <algorithm>
 #include <memory>
@@ -107,6 +108,8 @@ LogWarning warningOf(LogLevel level, std::string_view message, std::string_view 
         warning.problem = "cluster-mismatch";
     } else if (says("prober found high clock drift|the clock difference against peer")) {
         warning.problem = "clock-drift";
+    } else if (says("Was the raft log corrupted, truncated, or lost|has already been bootstrapped")) {
+        warning.problem = "data-lost";
     } else if (says("db file is flocked by another process|another etcd process is using")) {
         warning.problem = "data-locked";
     } else if (!certificateCause.empty() && says("peer|prober|cluster response")) {
@@ -139,6 +142,16 @@ void readWarning(LogLevel level, std::string_view message, std::string_view erro
     if (!cached)
         cached = std::make_shared<const LogWarning>(warningOf(level, message, error));
     line.warning = cached;
+    if (take(message, "the clock difference against peer "))
+        readClockDrift(message, before(after(message, "["), " "), line);
+}
+
+void readClockDrift(std::string_view peerId, std::string_view drift, LogLine &line)
+{
+    if (!line.warning || line.warning->problem != "clock-drift")
+        return;
+    line.peerId = idOf(peerId);
+    line.seconds = readGoDuration(QString::fromUtf8(bytesOf(drift)), std::chrono::seconds(1)).value_or(0);
 }
 
 bool isFlagError(std::string_view text)

@@ -13,18 +13,6 @@ namespace etcdscope {
 
 namespace {
 
-/// The one that Qt would use, whose choice may depend on the name of the host.
-QNetworkProxy proxyInUse(const QNetworkProxy &proxy, const QString &host, quint16 port)
-{
-    if (proxy.type() != QNetworkProxy::DefaultProxy)
-        return proxy;
-    const auto proxies = QNetworkProxyFactory::proxyForQuery(QNetworkProxyQuery(host, port));
-    const auto found = std::ranges::find_if(proxies, [](const QNetworkProxy &one) {
-        return one.capabilities().testFlag(QNetworkProxy::TunnelingCapability);
-    });
-    return found == proxies.end() ? proxy : *found; // without any, Qt refuses to go there directly
-}
-
 /// IPv4 and IPv6 by turns, beginning with what the system prefers: one of them may lead nowhere at all.
 QStringList inTurn(const QList<QHostAddress> &addresses)
 {
@@ -39,6 +27,17 @@ QStringList inTurn(const QList<QHostAddress> &addresses)
 }
 
 } // namespace
+
+QNetworkProxy proxyInUse(const QNetworkProxy &proxy, const QString &host, quint16 port)
+{
+    if (proxy.type() != QNetworkProxy::DefaultProxy)
+        return proxy;
+    const auto proxies = QNetworkProxyFactory::proxyForQuery(QNetworkProxyQuery(host, port));
+    const auto found = std::ranges::find_if(proxies, [](const QNetworkProxy &one) {
+        return one.capabilities().testFlag(QNetworkProxy::TunnelingCapability);
+    });
+    return found == proxies.end() ? proxy : *found; // without any, Qt refuses to go there directly
+}
 
 HostConnector::HostConnector(QString host, quint16 port, QNetworkProxy proxy, MakeSocket makeSocket,
                              QObject *parent)

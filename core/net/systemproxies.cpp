@@ -128,6 +128,11 @@ void useCachedProxies(ProxyLookup lookup, std::chrono::milliseconds maxAge)
         new CachedProxyFactory(std::make_shared<ProxyCache>(std::move(lookup), maxAge)));
 }
 
+bool usesSystemProxies()
+{
+    return CachedProxyFactory::installed || QNetworkProxyFactory::usesSystemConfiguration();
+}
+
 bool areProxiesKnown(const QList<QUrl> &endpoints)
 {
     return uncachedProxyQueries(endpoints).isEmpty();

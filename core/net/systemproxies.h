@@ -23,6 +23,9 @@ using ProxyLookup = std::function<QList<QNetworkProxy>(const QNetworkProxyQuery 
 void useCachedProxies(ProxyLookup lookup = QNetworkProxyFactory::systemProxyForQuery,
                       std::chrono::milliseconds maxAge = std::chrono::seconds(30));
 
+/// Whether the application's proxy is the system's, with the cache or without it.
+[[nodiscard]] bool usesSystemProxies();
+
 /// Whether the cache has the proxies for all of `endpoints`. True if no cache is in use.
 [[nodiscard]] bool areProxiesKnown(const QList<QUrl> &endpoints);
 

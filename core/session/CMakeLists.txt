@@ -18,6 +18,8 @@ etcdscope_room(
   memberversions.h
   profilesettings.cpp
   profilesettings.h
+  proxyroute.cpp
+  proxyroute.h
   relock.cpp
   relock.h
   session.cpp

@@ -31,6 +31,8 @@
 
 namespace etcdscope {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
 constexpr qint64 largestMetrics = 16 * 1024 * 1024; // bytes; etcd's have some 150 KB
@@ -96,10 +98,15 @@ void readMetrics(QNetworkReply &reply, const Promise<Metrics> &promise)
         return promise.finish(transportError(reply));
     inBackground(
         reply.manager(),
-        [text = reply.readAll()] {
+        [text = reply.readAll(), header = QString::fromLatin1(reply.rawHeader("Date"))] {
             std::optional<Metrics> metrics = parseMetrics(text);
-            if (metrics)
+            // Qt's reader of RFC 2822 does not know the name of the zone.
+            const auto date =
+                QDateTime::fromString(QString(header).replace(u"GMT"_s, u"+0000"_s), Qt::RFC2822Date);
+            if (metrics) {
                 metrics->text = text;
+                metrics->date = date.isValid() ? date.toSecsSinceEpoch() : 0;
+            }
             return metrics;
         },
         [promise](const std::optional<Metrics> &metrics) {
@@ -228,6 +235,15 @@ std::function<bool()> followUploads(NetworkAccess &network, const Link &link)
 
 } // namespace
 
+Call<Metrics> fetchMetrics(Session &session, QUrl url)
+{
+    const Link *const link = session.firstLink();
+    const bool isOwn = (link ? link->endpoints()->urls() : session.settings().endpoints.urls()).contains(url);
+    if (url.path().size() <= 1)
+        url.setPath((isOwn ? session.settings().basePath : QString()) + QLatin1String("/metrics"));
+    return fetchPage(session.network(), url, {.method = "GET /metrics", .key = {}}, readMetrics);
+}
+
 ClusterSources clusterSourcesOf(Session &session)
 {
     Link &link = *session.firstLink();
@@ -243,14 +259,7 @@ ClusterSources clusterSourcesOf(Session &session)
         .endpoints = [&link] { return link.endpoints()->inTurn(); },
         .addressOf =
             [&link](const QString &advertised) { return clientEndpoint(advertised, *link.endpoints()); },
-        .fetchMetrics =
-            [&session, &link](QUrl url) {
-                if (url.path().size() <= 1)
-                    url.setPath(
-                        (link.endpoints()->urls().contains(url) ? session.settings().basePath : QString()) +
-                        QLatin1String("/metrics"));
-                return fetchPage(session.network(), url, {.method = "GET /metrics", .key = {}}, readMetrics);
-            },
+        .fetchMetrics = [&session](const QUrl &url) { return fetchMetrics(session, url); },
         .fetchAlarms = [&session](const QUrl &endpoint) { return fetchAlarms(session, endpoint); },
         .configured = session.settings().endpoints.urls(),
         .clusterId = [&session] { return session.identity().id(); },

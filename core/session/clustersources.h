@@ -11,4 +11,7 @@ class Session;
 /// session's TLS settings and proxy, but never with its login.
 [[nodiscard]] ClusterSources clusterSourcesOf(Session &session);
 
+/// Reads /metrics at an endpoint, or at `url` if that has a path. The session need not be open.
+[[nodiscard]] Call<Metrics> fetchMetrics(Session &session, QUrl url);
+
 } // namespace etcdscope

@@ -100,7 +100,7 @@ TimelineEvent timelineEventOf(const LogEvent &logged, size_t place, const Timeli
             .seconds = logged.slowestSeconds,
             .words = logged.words,
             .formerWords =
-                logged.cause.isEmpty() ? nameOfLogged(logged.learnedBy, sources.cluster) : logged.cause,
+                nameOfLogged(logged.cause.isEmpty() ? logged.learnedBy : logged.cause, sources.cluster),
             .file = logged.file};
 }
 

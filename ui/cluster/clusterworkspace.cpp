@@ -446,6 +446,13 @@ void ClusterWorkspace::takeStep(const FindingText &finding)
         return trigger(m_actions.update);
     case FindingText::Step::AddMember:
         return trigger(m_actions.add);
+    case FindingText::Step::MoveLeader:
+        return trigger(m_actions.moveLeader);
+    case FindingText::Step::ReplaceMember:
+        board().select(finding.finding.memberId);
+        return trigger(m_actions.replace);
+    case FindingText::Step::EditConnection:
+        return emit connectionEditRequested();
     case FindingText::Step::SignInThere:
         if (const MemberState *one = state().find(finding.finding.memberId))
             m_monitor.trust(one->endpoint);

@@ -152,7 +152,7 @@ QWidget *HealthPane::newChecks()
     m_checks = new QVBoxLayout(body);
     m_checks->setContentsMargins(28, 0, 12, 6);
     m_checks->setSpacing(0);
-    for (size_t i = 0; i <= size_t(Health::Kind::Hashes); ++i) {
+    for (size_t i = 0; i <= size_t(Health::Kind::Last); ++i) {
         QToolButton *const button = m_buttons.emplace_back(new QToolButton(body));
         button->setObjectName(QLatin1String("check.") + Health::idOf(Health::Kind(i)));
         button->setToolTip(plainToolTip(HealthText::purpose(Health::Kind(i))));

@@ -220,8 +220,10 @@ QString MemberSheet::problem() const
         return !one->member.isLearner && state.voterCount() == 1
                    ? tr("The last voting member cannot be removed.")
                    : QString();
+    if (one->hangs())
+        return tr("The disk of %1 seems to hang.").arg(MemberText::name(state, wanted.id));
     if (one->isUnreachable() || one->reach == MemberState::Reach::NeverStarted)
-        return tr("%1 is down.").arg(MemberText::name(state, wanted.id));
+        return tr("%1 is unreachable.").arg(MemberText::name(state, wanted.id));
     if (wanted.kind == Promote)
         return !one->member.isLearner                     ? tr("It is already a voting member.")
                : state.progressOf(*one).value_or(1) < 0.9 ? tr("It has not caught up yet.")

@@ -72,8 +72,13 @@ ConnectAdvice adviceFor(const ConnectionTest::EndpointResult &result, const Sess
         advice.parts = {Tunnel, Address};
         break;
     case Cause::ProxyFailed:
-        if (isOfProxyLogin(error) && !tried.proxy.user.isEmpty())
+        if (isOfProxyLogin(error) && !tried.proxy.user.isEmpty()) {
             advice.parts = {ProxyPassword};
+        } else if (stage.proxy) {
+            advice.parts = {Address};
+            advice.fixText = AdviceText::tr("Connect &Without Proxy");
+            advice.fix = [](Profile &profile) { profile.proxy.kind = ProxySettings::Kind::None; };
+        }
         break;
     case Cause::BadTlsFile:
         // For local files, the fields already show the problem, so no remedy is needed.
@@ -187,8 +192,11 @@ ConnectionTest::EndpointResult resultOfError(const Session &session, const Error
     } else if (error.kind == ErrorKind::Local && error.tlsCause != TlsCause::None) {
         failed = Step::Tls;
         failure.cause = Cause::BadTlsFile;
-    } else if (isOfProxyLogin(error)) {
+    } else if (const auto proxy = proxyRouteOf(session.settings(), session.endpointInUse());
+               isOfProxyLogin(error) ||
+               (proxy && error.kind == ErrorKind::Network && error.fate == RequestFate::NotSent)) {
         failure.cause = Cause::ProxyFailed;
+        failure.proxy = proxy;
     } else if (failure.cause == Cause::ConnectionClosed) {
         failure.cause = Cause::Other; // ConnectionClosed may be wrong: the error can also mean "refused"
     }

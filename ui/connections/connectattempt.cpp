@@ -122,6 +122,7 @@ Result<void> ConnectAttempt::start(const Profile &profile, const ProfileSecrets 
     settings.basePath = made->basePath;
     settings.tls = made->tls;
     settings.tunnel = made->tunnel;
+    settings.proxy = made->proxy;
     settings.keyPassphrase = typed.passphrase.value_or(own.keyPassphrase);
     settings.proxyPassword = typed.proxyPassword.value_or(own.proxyPassword);
     const Login known = SecretKeeper::isForOthers(profile, before) ? Login() : own.login;

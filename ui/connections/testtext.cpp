@@ -80,7 +80,7 @@ QString TestText::cause(Cause cause)
     case Cause::ConnectionClosed:
         return tr("The server closed the connection without a response.");
     case Cause::ProxyFailed:
-        return tr("The proxy could not be used.");
+        return tr("The endpoint was not reached through the proxy.");
     case Cause::PeerPort:
         return tr("This is the peer port of an etcd member.");
     case Cause::MetricsPort:
@@ -153,7 +153,7 @@ QString TestText::remedy(Cause cause)
     case Cause::ConnectionClosed:
         return tr("Try https://, or check the server's log.");
     case Cause::ProxyFailed:
-        return tr("Check the proxy, or turn it off for this connection.");
+        return tr("Check the proxy and the endpoint, or turn the proxy off for this connection.");
     case Cause::PeerPort:
     case Cause::MetricsPort:
         return tr("Use the client port, usually 2379.");
@@ -283,6 +283,8 @@ QString causeText(const ConnectionTest::StageResult &stage)
 {
     if (stage.tunnel)
         return tunnelSentence(*stage.tunnel);
+    if (stage.proxy)
+        return TestText::cause(stage.cause) + u' ' + proxySentence(*stage.proxy);
     if (stage.cause == Cause::CertificateIsNoUser && stage.error)
         return TestText::tr("The client certificate's name, “%1”, is not an etcd user.")
             .arg(certificateName(stage.error->detail));

@@ -489,8 +489,11 @@ void SessionView::adopt(Entry &entry, Workspace *workspace)
     };
     connect(workspace, &Workspace::badgeChanged, this, showBadge);
     showBadge();
-    if (auto *const alerting = qobject_cast<AlertingWorkspace *>(workspace))
+    if (auto *const alerting = qobject_cast<AlertingWorkspace *>(workspace)) {
         m_status->setAlertSource(*alerting, int(&entry - m_entries.data()));
+        connect(alerting, &AlertingWorkspace::connectionEditRequested, &connecting(),
+                &ConnectingPage::settingsRequested);
+    }
     connect(workspace, &Workspace::frontChanged, this, &SessionView::actionsChanged);
     connect(workspace, &Workspace::itemRequested, this, [this](const Destination &destination) {
         if (Workspace *other = this->workspace(pageOf(destination));

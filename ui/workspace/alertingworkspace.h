@@ -33,6 +33,8 @@ public:
 
 signals:
     void alertChanged();
+    /// The user wants to change the connection's settings, to end an alert.
+    void connectionEditRequested();
 
 protected:
     /// If both are equally severe, alert() returns `elsewhere`.

@@ -2,6 +2,7 @@
 #include "ui/cluster/maintenance/maintenancetools.h"
 
 #include "core/base/chained.h"
+#include "core/base/foreachcall.h"
 #include "core/commands/restorecommands.h"
 #include "core/session/session.h"
 #include "ui/cluster/maintenance/alarmspage.h"
@@ -22,6 +23,7 @@
 #include "ui/workspace/writetarget.h"
 
 #include <QAction>
+#include <QCheckBox>
 #include <QComboBox>
 #include <QDateTime>
 #include <QPointer>
@@ -298,14 +300,24 @@ void MaintenanceTools::askToDisarm()
         tr("Disarm the %1 alarm of %2 in %3?")
             .arg(shortName(alarm->kind), MemberText::name(m_state, alarm->memberId), m_target.text()),
         tr("Disarm"));
-    sheet->showEffect([alarm]() -> EffectSheet::Effect {
+    std::vector<Alarm> ofKind = m_state.alarms;
+    std::erase_if(ofKind, [&alarm](const Alarm &one) { return one.kind != alarm->kind; });
+    QCheckBox *const all =
+        sheet->addSwitch(tr("Disarm &all %1 alarms of this kind").arg(ofKind.size()), "alarmAll", false);
+    sheet->setShown(all, ofKind.size() > 1);
+    sheet->showEffect([alarm, all]() -> EffectSheet::Effect {
+        const QString others =
+            all->isChecked() ? tr("Alarms of other kinds stay.") : tr("Other alarms stay.");
         if (alarm->kind == "NOSPACE")
-            return {tr(
-                "Other alarms stay. If the database is still full, the next write raises this one again.")};
-        return {.text = tr("Other alarms stay."),
-                .danger = tr("If this member was not replaced, it will serve wrong data.")};
+            return {others + u' ' +
+                    tr("If a database is still full, the next write raises its alarm again.")};
+        return {.text = others, .danger = tr("A member that was not replaced will serve wrong data.")};
     });
-    present(sheet, tr("Alarm disarmed"), [this, alarm] { return m_monitor.setAlarm(*alarm, false); });
+    present(sheet, tr("Alarm disarmed"), [this, alarm, ofKind, all] {
+        const std::vector<Alarm> chosen = all->isChecked() ? ofKind : std::vector{*alarm};
+        return forEachCall(chosen.size(), 1, this,
+                           [this, chosen](size_t index) { return m_monitor.setAlarm(chosen[index], false); });
+    });
 }
 
 void MaintenanceTools::showDowngrade()

@@ -51,10 +51,17 @@ ClusterMap::Node mapNodeOf(const ClusterState &state, const ClusterGraph &graph,
     const quint64 id = one.member.id;
     ClusterMap::Node node{.id = id, .name = MemberText::name(state, id)};
     if (graph.stateOf(id) == ClusterGraph::State::Down) {
-        const bool wasStarted = one.reach != MemberState::Reach::NeverStarted;
         node.state = Down;
-        node.caption = wasStarted ? ClusterMap::tr("Down", "a member") : ClusterMap::tr("Not started");
-        node.toolTip = wasStarted ? ClusterMap::tr("%1 is down.") : ClusterMap::tr("%1 was never started.");
+        if (one.hangs()) {
+            node.caption = ClusterMap::tr("Disk hangs");
+            node.toolTip = ClusterMap::tr("The disk of %1 seems to hang.");
+        } else if (one.reach == MemberState::Reach::NeverStarted) {
+            node.caption = ClusterMap::tr("Not started");
+            node.toolTip = ClusterMap::tr("%1 was never started.");
+        } else {
+            node.caption = ClusterMap::tr("Unreachable");
+            node.toolTip = ClusterMap::tr("%1 is unreachable.");
+        }
     } else if (graph.stateOf(id) == ClusterGraph::State::Up) {
         node.state = Up;
     } else if (one.isUnreachable()) {

@@ -8,6 +8,7 @@
 
 #include <QLocale>
 #include <QStringList>
+#include <algorithm>
 
 namespace etcdscope {
 
@@ -17,6 +18,15 @@ FindingText FindingText::of(const ClusterFinding &finding, const ClusterState &s
     if (text.word.isEmpty())
         text.word = text.headline;
     text.finding = finding;
+    using enum ClusterFinding::Kind;
+    const bool isSlow = QList{SlowDisk, SlowLog, SlowCommit, SlowPeers}.contains(finding.kind);
+    if (isSlow && finding.memberId == state.leaderId && state.runningVoters().size() > 1 && !state.isV2) {
+        text.advice +=
+            u' ' + tr("It is the leader, so it slows the whole cluster. Move the leader to another member.");
+        text.step = Step::MoveLeader;
+    }
+    if (finding.kind == CutOff && text.step == Step::ShowPeerUrls)
+        text.finding.link = std::minmax(finding.memberId, state.leaderId);
     return text;
 }
 
@@ -91,7 +101,7 @@ FindingText FindingText::withoutWindow(const ClusterFinding &finding, const Clus
                            tr("“Clear NOSPACE Alarm…” does both, but also discards all older revisions."));
         break;
     case Split:
-        text.advice += u' ' + text.details + u' ' + text.fix;
+        text.advice = QString(text.advice + u' ' + text.details + u' ' + text.fix).trimmed();
         break;
     case NeverStarted:
         text.advice = tr("Start it, or remove it.");
@@ -136,6 +146,12 @@ QString FindingText::button() const
         return tr("Update Peer URLs…");
     case Step::AddMember:
         return tr("Add Member…");
+    case Step::MoveLeader:
+        return tr("Move Leader…");
+    case Step::ReplaceMember:
+        return tr("Replace Member…");
+    case Step::EditConnection:
+        return tr("Edit Connection…");
     case Step::SignInThere:
         return tr("Sign In There");
     case Step::Connect:

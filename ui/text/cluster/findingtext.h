@@ -35,6 +35,9 @@ public:
         ShowPeerUrls,
         UpdatePeerUrls,
         AddMember,
+        MoveLeader,
+        ReplaceMember,
+        EditConnection,
         SignInThere,
         SignIn,
         Connect,
@@ -76,10 +79,15 @@ private:
     [[nodiscard]] static FindingText ofLeaderless(const ClusterState &state);
     /// `running` says how many voters are up.
     [[nodiscard]] static FindingText ofQuorumAtRisk(const ClusterState &state, const QString &running);
-    /// "1 down", for the tab.
+    /// Names the repair if the cause of each missing voter is known. Otherwise says to start them.
+    [[nodiscard]] static QString repairOfMissing(const ClusterState &state);
+    /// "1 unreachable", for the tab.
     [[nodiscard]] static QString absenceWord(const ClusterState &state);
     [[nodiscard]] static FindingText ofNotListed(const ClusterState &state);
     [[nodiscard]] static FindingText ofDown(const MemberState &one, const ClusterState &state);
+    [[nodiscard]] static FindingText ofHang(const MemberState &one, const ClusterState &state);
+    [[nodiscard]] static FindingText ofCutOff(const MemberState &one, const ClusterState &state);
+    [[nodiscard]] static FindingText ofClockDrift(const ClusterFinding &finding, const ClusterState &state);
     [[nodiscard]] static FindingText ofRefusal(const MemberState &one, const ClusterState &state,
                                                bool mayLackLogin);
     [[nodiscard]] static FindingText ofHandshake(const ClusterFinding &finding, const ClusterState &state);

@@ -13,6 +13,7 @@
 #include <QStringList>
 
 #include <algorithm>
+#include <cmath>
 
 namespace etcdscope {
 
@@ -20,6 +21,14 @@ FindingText FindingText::ofSplit(const ClusterFinding &finding, const ClusterSta
 {
     const QString address = endpointText(finding.endpoint);
     const bool isMember = finding.memberId != 0;
+    // Revision 1 is that of a database to which nothing was ever written.
+    if (const StrayEndpoint *const stray = state.strayOf(finding.memberId);
+        stray && stray->status && stray->status->position.value == 1 && !state.isV2)
+        return {tr("%1 has started as a new, empty cluster.").arg(MemberText::name(state, finding.memberId)),
+                tr("It has probably lost its data directory, and clients of %1 see no keys. Stop it. Then "
+                   "mount its data again, or replace the member.")
+                    .arg(address),
+                Step::ReplaceMember};
     FindingText text{tr("%1 belongs to a different cluster.")
                          .arg(isMember ? MemberText::name(state, finding.memberId) : address),
                      tr("Clients of %1 see other data.").arg(address)};
@@ -40,6 +49,11 @@ FindingText FindingText::ofUnreachable(const ClusterState &state)
     bool isAdvertised = false;
     bool isElsewhere = false;
     for (const MemberState &one : state.members) {
+        if (!one.twinEndpoint.isEmpty())
+            return {headline,
+                    tr("An etcd with the same IDs answers at %1. It is not used, because nothing "
+                       "shows that it is the same process. To use it, open that address as a connection.")
+                        .arg(endpointText(one.twinEndpoint))};
         if (const QString hint = one.error ? lostQuorumHint(*one.error) : QString();
             !hint.isEmpty() && state.voterCount() > 1)
             return {headline, tr("The cluster or the network may be down.") + u' ' + hint,
@@ -84,22 +98,28 @@ FindingText FindingText::ofQuorumAtRisk(const ClusterState &state, const QString
     if (state.missingVoters().empty())
         return {headline, tr("%1 Repair the network between the members before any other work.")
                               .arg(QuorumText::criticalMembers(state))};
-    return {headline, tr("%1 Start the missing members before any other work.").arg(running)};
+    return {headline, tr("%1 %2 Do that before any other work.").arg(running, repairOfMissing(state))};
+}
+
+QString FindingText::repairOfMissing(const ClusterState &state)
+{
+    std::vector<quint64> ids;
+    for (const MemberState *one : state.missingVoters()) {
+        if (!one->hangs() && !one->expiredPeerCertificate && !state.strayOf(one->member.id))
+            return tr("Start the missing members.");
+        ids.push_back(one->member.id);
+    }
+    return tr("Repair %1.", "names of members").arg(QuorumText::names(state, ids));
 }
 
 QString FindingText::absenceWord(const ClusterState &state)
 {
-    const ClusterGraph graph = state.graph();
-    int unreachable = 0;
-    bool areAllDown = true;
-    for (const MemberState &one : state.members) {
-        unreachable += one.isUnreachable() ? 1 : 0;
-        areAllDown &= !one.isUnreachable() || graph.stateOf(one.member.id) == ClusterGraph::State::Down;
-    }
-    if (unreachable == 0)
-        return state.missingVoters().empty() ? tr("Partitioned") : tr("Not started");
-    return (areAllDown ? tr("%1 down", "a number of members") : tr("%1 unreachable", "a number of members"))
-        .arg(unreachable);
+    const auto unreachable = std::ranges::count_if(state.members, &MemberState::isUnreachable);
+    if (unreachable > 0)
+        return tr("%1 unreachable", "a number of members").arg(unreachable);
+    if (std::ranges::any_of(state.members, &MemberState::hangs))
+        return tr("Disk hangs");
+    return state.missingVoters().empty() ? tr("Partitioned") : tr("Not started");
 }
 
 FindingText FindingText::ofNotListed(const ClusterState &state)
@@ -153,6 +173,42 @@ FindingText FindingText::ofDown(const MemberState &one, const ClusterState &stat
             Step::ShowMember};
 }
 
+FindingText FindingText::ofHang(const MemberState &one, const ClusterState &state)
+{
+    const QString name = MemberText::name(state, one.member.id);
+    return {tr("The disk of %1 seems to hang.").arg(name),
+            one.hang == MemberState::Hang::Log
+                ? tr("It writes nothing more to its WAL, so it does not vote, and its status is outdated. "
+                     "Check the volume of its WAL. Do not stop or remove another member meanwhile.")
+                : tr("It still votes, but applies no changes and answers no requests. Check the volume of "
+                     "its database file, and whether it is being defragmented."),
+            Step::ShowMember};
+}
+
+FindingText FindingText::ofCutOff(const MemberState &one, const ClusterState &state)
+{
+    const QString name = MemberText::name(state, one.member.id);
+    if (one.member.isLearner)
+        return {tr("The learner %1 is cut off from the leader.").arg(name),
+                tr("It gets no new data, and cannot be promoted. The quorum does not depend on it. Check the "
+                   "network between their peer URLs, or remove the learner."),
+                Step::ShowPeerUrls};
+    return {tr("%1 is cut off from the leader.").arg(name),
+            tr("Check the network between the members in both directions, and this member's log."),
+            Step::ShowMember};
+}
+
+FindingText FindingText::ofClockDrift(const ClusterFinding &finding, const ClusterState &state)
+{
+    const QString amount = formatDuration(std::chrono::seconds(std::llround(std::abs(finding.figure))));
+    return {(finding.figure > 0 ? tr("The clock of %1 is about %2 ahead of the other members.")
+                                : tr("The clock of %1 is about %2 behind the other members."))
+                .arg(MemberText::name(state, finding.memberId), amount),
+            tr("Synchronize it, for example with NTP. Until then, it may misjudge when certificates and "
+               "tokens expire, and the times in its log are off."),
+            Step::ShowMember};
+}
+
 FindingText FindingText::ofRefusal(const MemberState &one, const ClusterState &state, bool mayLackLogin)
 {
     const QString name = MemberText::name(state, one.member.id);
@@ -179,6 +235,12 @@ FindingText FindingText::ofHandshake(const ClusterFinding &finding, const Cluste
                             .value_or(Error());
     const QString name = one ? MemberText::name(state, finding.memberId) : endpointText(finding.endpoint);
     const Step step = one ? Step::ShowMember : Step::None;
+    if (error.tlsCause == TlsCause::ClientCertificateRefused ||
+        error.tlsCause == TlsCause::ClientCertificateForServers)
+        return {tr("%1 refuses your client certificate.").arg(name),
+                tr("Open connections keep working, but new ones fail. Check that the certificate is still "
+                   "valid, and that the member trusts its CA."),
+                Step::EditConnection};
     if (error.tlsCause == TlsCause::Expired || error.tlsCause == TlsCause::NotYetValid)
         return {(error.tlsCause == TlsCause::Expired ? tr("The certificate of %1 has expired.")
                                                      : tr("The certificate of %1 is not valid yet."))

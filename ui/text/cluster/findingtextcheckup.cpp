@@ -78,6 +78,12 @@ FindingText FindingText::ofCertificate(const ClusterFinding &finding, const Clus
                               : tr("The certificate of %1").arg(MemberText::name(state, finding.memberId));
     const QString facts = tr("Subject: “%1”. Valid until %2.")
                               .arg(shortName(certificate.subject.toUtf8()), formatExactTime(certificate.end));
+    if (isOfExpiredClient(finding))
+        return {tr("%1 has expired.").arg(whose),
+                facts + u' ' +
+                    tr("The members refuse new connections with it, and need no repair. Replace its file, "
+                       "or choose another certificate."),
+                Step::EditConnection};
     return {.headline = finding.figure > 0
                             ? tr("%1 expires in %2.")
                                   .arg(whose, formatDuration(std::chrono::seconds(qint64(finding.figure))))

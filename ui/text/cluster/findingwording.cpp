@@ -104,10 +104,10 @@ FindingText FindingText::wording(const ClusterFinding &finding, const ClusterSta
         return called(
             tr("No quorum"), tr("writes are refused"),
             {tr("The cluster has no quorum."),
-             tr("%1 Writes fail, and reads may be stale. Start the missing members. If they are lost, "
+             tr("%1 Writes fail, and reads may be stale. %2 If they are lost, "
                 "compare the survivors, and recover from the most up-to-date one. Restore a snapshot only "
                 "if none is usable.")
-                 .arg(running),
+                 .arg(running, repairOfMissing(state)),
              Step::RecoverQuorum});
     case NoLeader:
         return called(tr("No leader"), tr("writes are refused"), ofLeaderless(state));
@@ -139,6 +139,8 @@ FindingText FindingText::wording(const ClusterFinding &finding, const ClusterSta
                       {tr("One more failure loses the quorum."),
                        tr("Both voting members are needed for quorum. Three tolerate one failure."),
                        Step::AddMember});
+    case DiskHangs:
+        return called(tr("Disk hangs"), name, ofHang(one, state));
     case CrashLoop:
         return ofMember(
             tr("Crash loop"),
@@ -152,9 +154,7 @@ FindingText FindingText::wording(const ClusterFinding &finding, const ClusterSta
                                                                                              : QString(),
                       ofDown(one, state));
     case CutOff:
-        return ofMember(
-            tr("Partitioned"), tr("%1 is cut off from the leader."),
-            tr("Check the network between the members in both directions, and this member's log."));
+        return called(tr("Partitioned"), name, ofCutOff(one, state));
     case PeerUrlUnreachable:
         return ofMember(
             tr("Peer URL unreachable"), tr("%1 cannot be reached at its peer URL."),
@@ -250,6 +250,8 @@ FindingText FindingText::wording(const ClusterFinding &finding, const ClusterSta
                  : tr("Peer RTT p99 is at least %1, and it has answered this computer over %2 later than "
                       "other members. Check its CPU and its network."))
                 .arg(time, limit(alertLimits::peerRoundTrip)));
+    case ClockDrift:
+        return called(tr("Clock drift"), name, ofClockDrift(finding, state));
     case FailedCalls:
         if (finding.severity == Severity::Note)
             return ofMember({}, tr("RPCs to %1 no longer fail."),

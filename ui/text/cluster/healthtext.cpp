@@ -45,6 +45,8 @@ QString HealthText::verdict(const Health &health)
         return tr("Restored");
     if (health.memberCount == 0)
         return tr("Members not checked");
+    if (health.coveredCount == 0) // as behind a load balancer, where a count of 0 would read like an outage
+        return tr("No problem found, members partly checked");
     const QString checked =
         tr("%1 of %n member(s) checked", nullptr, health.memberCount).arg(health.coveredCount);
     return health.connectedCount == 0 ? checked
@@ -53,8 +55,9 @@ QString HealthText::verdict(const Health &health)
 
 QString HealthText::name(Health::Kind kind)
 {
-    const QStringList names{tr("Reachable"), tr("One cluster"), tr("Leader"), tr("Reads"), tr("Replication"),
-                            tr("Revisions"), tr("Alarms"),      tr("Space"),  tr("Disk"),  tr("Hashes")};
+    const QStringList names{tr("Reachable"),   tr("One cluster"), tr("Leader"), tr("Reads"),
+                            tr("Replication"), tr("Revisions"),   tr("Alarms"), tr("Space"),
+                            tr("Disk"),        tr("Hashes"),      tr("Clocks")};
     return names.value(qsizetype(kind));
 }
 
@@ -117,9 +120,10 @@ QString HealthText::purpose(Health::Kind kind)
         tr("Members must have the same revision at the same applied index."),
         tr("No alarm may be raised."),
         tr("Every member's DB size must stay below its quota, and the quotas must be equal."),
-        tr("WAL fsync p99 must not stay above 100 ms for a minute. Above 500 ms, or with backend commit p99 "
-           "above 250 ms, it fails at once."),
-        tr("The members' keys must have the same hash. This is only checked by Compare Hashes.")};
+        tr("WAL fsync p99 must not stay above 100 ms for a minute. Above 500 ms, with backend commit p99 "
+           "above 250 ms, or if the disk hangs, it fails at once."),
+        tr("The members' keys must have the same hash. This is only checked by Compare Hashes."),
+        tr("The members' clocks must agree. A difference of three seconds is always found.")};
     return sentences.value(qsizetype(kind));
 }
 
@@ -173,6 +177,8 @@ QString HealthText::evidenceOfPass(Health::Kind kind, const MemberState &one, co
     case Disk:
         return qIsNaN(one.now[Figure::LogSync]) ? tr("No recent writes")
                                                 : tr("WAL fsync p99 %1").arg(figure(Figure::LogSync));
+    case Clocks:
+        return tr("Agrees with the other members");
     case Hashes:
         return tr("Hash %1 at revision %2")
             .arg(state.hashes.hashes.at(one.member.id).hash)
@@ -186,6 +192,8 @@ QString HealthText::whyNotChecked(Health::Kind kind, const MemberState &one, con
     using enum Health::Kind;
     if (state.strayOf(one.member.id))
         return tr("A different cluster answers at its address");
+    if (one.hangs())
+        return tr("Its disk hangs");
     if (one.reach == MemberState::Reach::Busy)
         return tr("It is being defragmented");
     if (!one.isKnownToRun() && one.reach != MemberState::Reach::Asking)

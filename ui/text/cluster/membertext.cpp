@@ -25,8 +25,22 @@ namespace etcdscope {
 QString MemberText::name(const ClusterState &state, quint64 id)
 {
     const MemberState *const one = state.find(id);
-    return one && !one->member.name.isEmpty() ? shortName(one->member.name.toUtf8())
-                                              : QString::number(id, 16);
+    if (!one || one->member.name.isEmpty())
+        return QString::number(id, 16);
+    const QString name = shortName(one->member.name.toUtf8());
+    const auto isNamesake = [one](const MemberState &other) { return other.member.name == one->member.name; };
+    return std::ranges::count_if(state.members, isNamesake) == 1
+               ? name
+               : tr("%1 (%2)", "a member's name, its ID").arg(name, QString::number(id, 16));
+}
+
+QString MemberText::failure(const Error &error)
+{
+    if (error.kind == ErrorKind::Network)
+        return withRawError(tr("This member cannot be reached."), error.detail);
+    if (error.kind == ErrorKind::Timeout && error.serverMessage.isEmpty())
+        return withRawError(tr("This member did not respond in time."), error.detail);
+    return errorText(error);
 }
 
 QString MemberText::figure(Figure figure, double value)
@@ -123,7 +137,7 @@ QList<ListColumn> MemberText::columns(bool isV2)
     return {{tr("Member")},
             {tr("Status"), 20},
             {tr("Role"), 12},
-            {tr("If it stops"), 15},
+            {tr("If it stops"), 19},
             {isV2 ? tr("Index") : tr("Revision"), 11, true, true},
             {tr("DB size"), 21},
             {title(Figure::LogSync), 15, true, true}};
@@ -154,9 +168,11 @@ ListCell MemberText::status(const ClusterState &state, const Health &health, con
     });
     const bool hasFinding = worst != health.findings.end();
     ListCell cell{
-        .toolTip = one.error ? errorText(*one.error) : QString(), .tone = Tone::Error, .glyph = Glyph::Error};
+        .toolTip = one.error ? failure(*one.error) : QString(), .tone = Tone::Error, .glyph = Glyph::Error};
     if (hasFinding && worst->kind == Kind::Split) {
         cell.text = worst->words.isEmpty() ? tr("Different cluster") : tr("Cluster ID mismatch");
+    } else if (one.hangs()) {
+        cell.text = tr("Disk hangs");
     } else if (one.isUnreachable() && !one.tlsError) {
         cell.text = tr("Unreachable");
         if (one.answeredAt != 0)
@@ -250,9 +266,9 @@ ListCell MemberText::ifItStops(const ClusterState &state, const ClusterGraph &gr
         return ListCell{.text = tr("–", "no figure"), .toolTip = reason, .tone = Tone::Muted};
     };
     if (graph.stateOf(id) == ClusterGraph::State::Down || state.strayOf(id))
-        return dash(tr("This member is already down."));
+        return dash(tr("This member is already missing from the quorum."));
     if (graph.stateOf(id) == ClusterGraph::State::Unknown && one.isUnreachable())
-        return dash(tr("This member may already be down."));
+        return dash(tr("This member may already be missing from the quorum."));
     if (predictWrites(graph) == Prediction::No)
         return dash(tr("The cluster already has no quorum."));
     const Prediction prediction = predictWrites(graph, {Scenario::Kind::Stop, id});
@@ -261,10 +277,12 @@ ListCell MemberText::ifItStops(const ClusterState &state, const ClusterGraph &gr
         return {.text = text, .toolTip = QuorumText::whyPredictionIsUnknown(state), .tone = Tone::Muted};
     if (prediction == Prediction::Yes)
         return {.text = text, .toolTip = tr("The cluster keeps its quorum without %1.").arg(name(state, id))};
-    return {.text = text,
-            .toolTip = tr("If %1 stops, the cluster stops.").arg(name(state, id)),
-            .tone = Tone::Warning,
-            .glyph = Glyph::Warning};
+    ListCell cell{.text = text, .toolTip = tr("If %1 stops, the cluster stops.").arg(name(state, id))};
+    if (state.voterCount() > 1) { // for a single member, that is no sign of trouble
+        cell.tone = Tone::Warning;
+        cell.glyph = Glyph::Warning;
+    }
+    return cell;
 }
 
 ListCell MemberText::cell(const ClusterState &state, const ClusterGraph &graph, const Health &health,
@@ -352,7 +370,7 @@ Statistics MemberText::details(const ClusterState &state, const MemberState &one
     all.emplace_back(tr("Status"), status(state, Health::of(state), one).text);
     all.emplace_back(tr("If it stops"), ifItStops(state, state.graph(), one).text);
     if (one.error)
-        all.emplace_back(tr("Last attempt"), errorText(*one.error));
+        all.emplace_back(tr("Last attempt"), failure(*one.error));
     if (!one.endpoint.isEmpty())
         all.emplace_back(tr("Endpoint"), endpointText(one.endpoint));
     for (const QString &url : one.member.clientUrls)

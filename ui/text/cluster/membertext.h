@@ -36,6 +36,8 @@ public:
                                        const Health &health, const MemberState &one, Column column,
                                        const QUrl &inUse);
     /// Whether the cluster goes on without this member. A dash if the member or the quorum is already lost.
+    /// Why a request to one member has failed. Unlike errorText(), it does not speak of the whole cluster.
+    [[nodiscard]] static QString failure(const Error &error);
     [[nodiscard]] static ListCell ifItStops(const ClusterState &state, const ClusterGraph &graph,
                                             const MemberState &one);
     /// Everything that is known of a member, each with its label.

@@ -67,9 +67,25 @@ QString QuorumText::whyPredictionIsUnknown(const ClusterState &state)
     const ClusterGraph graph = state.graph();
     if (!graph.hasAllMembers())
         return tr("The member list is unavailable.");
+    const auto voters = [&graph](ClusterGraph::Vote vote) {
+        std::vector<quint64> ids;
+        for (const ClusterGraph::Node &node : graph.nodes()) {
+            if (node.votes && node.vote == vote && node.state == ClusterGraph::State::Up)
+                ids.push_back(node.id);
+        }
+        return ids;
+    };
+    if (const auto stopping = voters(ClusterGraph::Vote::MayEnd); !stopping.empty())
+        return tr("The port of %1 has just closed, as it does during a shutdown.")
+            .arg(names(state, stopping));
+    if (const auto stuck = voters(ClusterGraph::Vote::OnlyForPresentLeader); !stuck.empty())
+        return tr("The disk of %1 seems to hang, so its vote may be lost.").arg(names(state, stuck));
     const std::vector<quint64> ids = votersWithUnknownLinks(graph);
+    if (const auto unproven = voters(ClusterGraph::Vote::Unproven); ids.empty() && !unproven.empty())
+        return tr("Whether %1 can vote cannot be confirmed from here.").arg(names(state, unproven));
     if (ids.empty())
-        return tr("It is not known yet which member leads.");
+        return graph.leaderId() != 0 ? tr("No voting member has served a linearizable read.")
+                                     : tr("It is not known yet which member leads.");
     return tr("The connections between %1 cannot be confirmed from here.").arg(names(state, ids));
 }
 
@@ -79,7 +95,7 @@ QString QuorumText::stopOutcome(Prediction prediction)
     case Prediction::Yes:
         return tr("OK", "the cluster goes on if this member stops");
     case Prediction::No:
-        return tr("Quorum lost");
+        return tr("Would lose quorum");
     case Prediction::Unknown:
         break;
     }
@@ -109,11 +125,15 @@ QString QuorumText::whyMemberChangeMayFail(const ClusterState &state, quint64 ex
 {
     std::vector<quint64> missing;
     for (const MemberState *one : state.missingVoters()) {
+        if (one->member.id != except && one->hangs())
+            return tr("The disk of %1 seems to hang, so it does not vote. etcd does not notice that, and may "
+                      "accept a change that stops the cluster.")
+                .arg(MemberText::name(state, one->member.id));
         if (one->member.id != except)
             missing.push_back(one->member.id);
     }
     if (!missing.empty())
-        return tr("Down: %1. To protect quorum, the cluster may reject this change. Start the "
+        return tr("Unreachable: %1. To protect quorum, the cluster may reject this change. Start the "
                   "missing members first, or remove them if they are permanently lost.")
             .arg(memberNames(state, missing).join(tr(", ")));
     for (const auto &[ends, broken] : state.brokenLinks) {

@@ -24,7 +24,7 @@ public:
     [[nodiscard]] static QString criticalMembers(const ClusterState &state);
     /// Says what cannot be seen from here, to explain Prediction::Unknown.
     [[nodiscard]] static QString whyPredictionIsUnknown(const ClusterState &state);
-    /// "OK", "Quorum lost" or "Unknown": what happens if a member stops.
+    /// "OK", "Would lose quorum" or "Unknown": what happens if a member stops.
     [[nodiscard]] static QString stopOutcome(Prediction prediction);
     /// "etcd-2 and etcd-3 are not connected."
     [[nodiscard]] static QString linkDown(const ClusterState &state, const ClusterGraph::Ends &ends);

@@ -2,6 +2,7 @@
 #include "ui/text/connections/tunneltext.h"
 
 #include "core/net/unixendpoint.h"
+#include "core/session/proxyroute.h"
 #include "core/session/session.h"
 #include "core/tunnel/remotefilereader.h"
 #include "core/tunnel/tunnel.h"
@@ -121,6 +122,24 @@ QString addressVia(const QString &address, const TunnelSettings &tunnel)
 QString endpointVia(const Session &session)
 {
     return addressVia(endpointText(session.endpointInUse()), session.settings().tunnel);
+}
+
+QString proxySentence(const ProxyRoute &route)
+{
+    switch (route.source) {
+    case ProxyRoute::Source::Connection:
+        return TunnelText::tr("The connection is set to use the proxy %1.").arg(route.address);
+    case ProxyRoute::Source::Preferences:
+        return TunnelText::tr("The preferences send this connection through the proxy %1.")
+            .arg(route.address);
+    case ProxyRoute::Source::Environment:
+        return TunnelText::tr("The environment variable %1 sends this connection through the proxy %2.")
+            .arg(route.variable, route.address);
+    case ProxyRoute::Source::System:
+        break;
+    }
+    return TunnelText::tr("The system settings send this connection through the proxy %1.")
+        .arg(route.address);
 }
 
 QString tunnelSentence(const TunnelFailure &failure)

@@ -5,6 +5,8 @@
 
 namespace etcdscope {
 
+struct ProxyRoute;
+
 class Session;
 
 /// "127.0.0.1:2379 via ops@bastion". Without a tunnel, the address alone.
@@ -19,6 +21,8 @@ class Session;
 [[nodiscard]] QString tunnelText(const TunnelFailure &failure);
 /// The failure of the session's tunnel; null when there is none.
 [[nodiscard]] const TunnelFailure *tunnelFailure(const Session &session);
+/// Names the proxy and what has chosen it.
+[[nodiscard]] QString proxySentence(const ProxyRoute &route);
 /// Why a session cannot connect: the failure of its tunnel, or else its last error. Empty without either.
 [[nodiscard]] QString connectingFailureText(const Session &session);
 

@@ -10,6 +10,9 @@
 #include <QCoreApplication>
 #include <QJsonArray>
 #include <QJsonValue>
+#include <QLocale>
+#include <QMap>
+#include <QSet>
 #include <QStringList>
 
 namespace etcdscope {
@@ -38,6 +41,26 @@ QString graphStateId(ClusterGraph::State state)
 {
     using enum ClusterGraph::State;
     return state == Up ? u"up"_s : state == Down ? u"down"_s : u"unknown"_s;
+}
+
+/// One sentence for each failure, and one for each reason why members were not checked.
+QStringList detailsOf(const Health::Check &check, const ClusterState &state)
+{
+    using enum Health::Outcome;
+    QStringList details;
+    if (check.failure)
+        details += FindingText::withoutWindow(*check.failure, state, false).headline;
+    QMap<QString, QStringList> unchecked; // the members, by reason
+    for (const Health::MemberResult &one : check.members) {
+        const QString evidence = HealthText::evidence(check.kind, one, state);
+        if (one.outcome == Failed)
+            details += evidence;
+        else if (one.outcome == NotChecked && (check.kind != Health::Kind::Hashes || state.hashes.time != 0))
+            unchecked[evidence] += HealthText::subject(one, state);
+    }
+    for (const auto &[reason, members] : unchecked.asKeyValueRange())
+        details += ReportCheckText::tr("%1: %2.").arg(QLocale().createSeparatedList(members), reason);
+    return details;
 }
 
 void addGraphToJson(QJsonObject &report, const ClusterState &state)
@@ -74,20 +97,14 @@ void addCheckSection(ReportDocument &document, const Health &health, const Clust
     ReportDocument::Table table{{{ReportCheckText::tr("Check")},
                                  {ReportCheckText::tr("Result")},
                                  {.title = ReportCheckText::tr("Details"), .isProse = true}}};
+    QSet<QString> said;
     for (const Health::Check &check : health.checks) {
         if (check.outcome == NotApplicable)
             continue;
-        QStringList details;
-        if (check.failure)
-            details += FindingText::withoutWindow(*check.failure, state, false).headline;
-        for (const Health::MemberResult &one : check.members) {
-            const QString evidence = HealthText::evidence(check.kind, one, state);
-            if (one.outcome == Failed)
-                details += evidence;
-            else if (one.outcome == NotChecked &&
-                     (check.kind != Health::Kind::Hashes || state.hashes.time != 0))
-                details += ReportCheckText::tr("%1: %2.").arg(HealthText::subject(one, state), evidence);
-        }
+        QStringList details = detailsOf(check, state);
+        if (details.removeIf([&said](const QString &one) { return said.contains(one); }) > 0)
+            details.prepend(ReportCheckText::tr("As above."));
+        said += QSet(details.begin(), details.end()) - QSet{ReportCheckText::tr("As above.")};
         table.rows += {HealthText::name(check.kind), HealthText::outcome(check.outcome), details.join(u' ')};
         table.inks += check.outcome == Failed ? ReportDocument::Ink::Critical : ReportDocument::Ink::Text;
     }

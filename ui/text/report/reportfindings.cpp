@@ -27,6 +27,33 @@ struct ReportFindingText
     Q_DECLARE_TR_FUNCTIONS(ReportFindingText)
 };
 
+bool isMeasuredDrift(const LogEvent &event)
+{
+    return event.kind == LogEvent::Kind::Problem && event.words == u"clock-drift" && event.slowestSeconds > 0;
+}
+
+/// Only the member that is ahead logs a drift, once for each peer. The odd clock is the one in all those
+/// pairs. Returns an empty text if there is no such single member.
+QString oddClockSentence(const ReportFacts &facts)
+{
+    std::set<QString> ahead;
+    std::set<QString> behind;
+    double seconds = 0;
+    for (const LogEvent &one : facts.logs->events) {
+        if (!isMeasuredDrift(one))
+            continue;
+        ahead.insert(facts.memberName(one.member));
+        behind.insert(facts.memberName(one.cause));
+        seconds = one.slowestSeconds;
+    }
+    if ((ahead.size() == 1) == (behind.size() == 1))
+        return {};
+    return (ahead.size() == 1 ? ReportFindingText::tr("The clock of %1 is %2 ahead of its peers.")
+                              : ReportFindingText::tr("The clock of %1 is %2 behind its peers."))
+        .arg(*(ahead.size() == 1 ? ahead : behind).begin(),
+             formatDuration(std::chrono::seconds(qRound64(seconds))));
+}
+
 /// Returns each member's newest logged panic if `arePanics`, or else its newest logged problem of each type.
 std::vector<std::pair<const LogEvent *, EventText>> newestFailures(const ReportFacts &facts, bool arePanics)
 {
@@ -42,8 +69,9 @@ std::vector<std::pair<const LogEvent *, EventText>> newestFailures(const ReportF
             &*one, EventText::of(facts.redactedEvent(
                        {.kind = arePanics ? TimelineEvent::Kind::Panic : TimelineEvent::Kind::LoggedProblem,
                         .member = facts.memberName(one->member),
+                        .seconds = one->slowestSeconds,
                         .words = one->words,
-                        .formerWords = one->cause})));
+                        .formerWords = isMeasuredDrift(*one) ? facts.memberName(one->cause) : one->cause})));
     }
     return failures;
 }
@@ -91,8 +119,13 @@ std::vector<ReportFinding> logFindings(const ReportFacts &facts)
             finding.text += u' ' + ReportFindingText::tr("Some may count twice, because logs overlap.");
     }
     auto place = findings.begin(); // logged problems go before the panics, which they may explain
+    const QString oddClock = oddClockSentence(facts);
+    bool hasNamedOddClock = false;
     for (const auto &[event, text] : newestFailures(facts, false)) {
-        QStringList sentences{failureSentence(text), text.sentence};
+        const bool isOfOddClock = isMeasuredDrift(*event) && !oddClock.isEmpty();
+        if (isOfOddClock && std::exchange(hasNamedOddClock, true))
+            continue;
+        QStringList sentences{isOfOddClock ? oddClock : failureSentence(text), text.sentence};
         if (event->end != 0)
             sentences += ReportFindingText::tr("Last logged: %1.").arg(facts.timeText(event->end));
         place = findings.insert(place, {u"log-"_s + event->words, Warning, sentences.join(u' ')}) + 1;

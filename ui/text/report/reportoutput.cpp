@@ -51,14 +51,17 @@ public:
         if (!facts.isV3 ||
             (state.alarms.empty() && std::ranges::none_of(state.members, &MemberState::answers)))
             sentences += tr("The alarm status is unknown.");
+        QStringList withoutStatus;
         QStringList withoutQuota;
         for (const MemberState &one : state.members) {
             const QString name = MemberText::name(state, one.member.id);
             if (!one.answers())
-                sentences += tr("The status of %1 is unknown.").arg(name);
+                withoutStatus += name;
             else if (qIsNaN(one.now[Figure::DatabaseSize] / one.now[Figure::Quota]))
                 withoutQuota += name;
         }
+        if (!withoutStatus.isEmpty())
+            sentences += tr("The status of %1 is unknown.").arg(QLocale().createSeparatedList(withoutStatus));
         if (!withoutQuota.isEmpty()) {
             sentences += (withoutQuota.size() == 1 ? tr("The quota usage of %1 is unknown.")
                                                    : tr("The quota usage of the members %1 is unknown."))

@@ -98,7 +98,7 @@ public:
                     m_event.bytes > 0 ? tr("DB size shrank by %1").arg(formatSize(m_event.bytes))
                                       : QString()};
         case CheckFailed:
-            for (int i = 0; i <= int(Health::Kind::Hashes); ++i) {
+            for (int i = 0; i <= int(Health::Kind::Last); ++i) {
                 if (const auto check = Health::Kind(i); Health::idOf(check) == m_event.words)
                     return {.title = tr("%1 failed the check “%2”").arg(m_member, HealthText::name(check)),
                             .sentence = HealthText::purpose(check),
@@ -184,6 +184,13 @@ public:
                     .severity = Critical};
         case LoggedProblem: {
             const auto [title, remedy] = problemTitleAndRemedy();
+            if (m_event.words == u"clock-drift" && m_event.seconds > 0)
+                return {.title = tr("The clock of %1 is %2 behind that of %3")
+                                     .arg(printable(m_event.formerWords.toUtf8()),
+                                          formatDuration(std::chrono::seconds(qRound64(m_event.seconds))),
+                                          m_member),
+                        .sentence = remedy,
+                        .severity = Warning};
             return {.title = title.arg(m_member),
                     .detail = printable(m_event.formerWords.toUtf8()),
                     .sentence = remedy,
@@ -228,6 +235,11 @@ private:
             return {tr("%1 reports clock drift against a peer"),
                     tr("Synchronize the members' clocks, for example with NTP. An overloaded member or "
                        "network can cause the same warning.")};
+        if (m_event.words == u"data-lost")
+            return {tr("%1 has lost its data"),
+                    tr("It has started without the data that the cluster expects. Mount its data directory "
+                       "again. If that is lost, use Replace Member on the Cluster page, or remove the member "
+                       "and add it again.")};
         if (m_event.words == u"data-locked")
             return {tr("%1 waited for the lock on its database"),
                     tr("Stop any other process that uses the data directory. A large database that opens "
