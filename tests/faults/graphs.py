@@ -1,7 +1,7 @@
 #!/usr/bin/python3 -B
 # SPDX-License-Identifier: Apache-2.0
-"""Kills members and cuts links of real clusters, and tries out what the product predicts: whether writes work, and whether
-they still do after a member stops or is removed.
+"""Kills members, hangs their disks and cuts links of real clusters, and tries out what the product predicts: whether writes
+work, and whether they still do after a member stops or is removed.
 
 With --facts, it compares the outcomes with a plain model instead: writes work if some running voter is linked to enough
 running voters to make a majority with itself.
@@ -79,6 +79,8 @@ class Case:
         # Followers come first, since they can be restarted.
         self.actions = [("stop", name) for name in reversed(graph.names) if name not in graph.dead]
         self.actions += [("remove", name) for name in reversed(graph.names)]
+        if options.only_now:
+            self.actions = [None]
 
     def play(self):
         setup_errors = 0
@@ -86,6 +88,8 @@ class Case:
             try:
                 with contextlib.ExitStack() as cleanup:
                     self.build(cleanup)
+                    if self.options.only_now:
+                        break
                     while self.actions and self.act():
                         pass
             except SetupError as error:
@@ -108,10 +112,15 @@ class Case:
         cluster.cut_links(graph.cut)
         for name in graph.dead:
             cluster.members[name].kill()
+        if graph.hanging:
+            cluster.members[graph.hanging].hang(graph.file)
+            for _ in range(2):  # the second waits for the database, which is synced a moment after the first
+                cluster.members["m1"].etcdctl("put", "k", "v", seconds=1)
+                pause(0.5)
         self.now = judge_writes(cluster, graph.has_hub())
         self.doubt("now", self.now)
         self.leadership = cluster.leadership()
-        if graph.has_majority("m1", graph.names, len(graph.names)) and self.leadership[0] != "m1":
+        if not graph.hanging and graph.has_majority("m1", graph.names, len(graph.names)) and self.leadership[0] != "m1":
             raise SetupError(f"m1 has kept a majority, but the leader is {self.leadership[0]}")
         self.views = [] if options.facts else self.ask_product()
         self.note(f"{'hanging' if hanging else 'closed'} links, " * bool(graph.cut) + "now", "now", None, self.now)
@@ -119,6 +128,8 @@ class Case:
             self.judge_links(view)
             for name in graph.dead:
                 self.judge(view, "stop", name, self.now)
+        if self.views:
+            self.judge_findings(self.views[0])
 
     def doubt(self, title, outcome):
         """A stalled machine also loses writes, so instability counts only if a second cluster shows it."""
@@ -131,7 +142,7 @@ class Case:
         streams = {link: cluster.streams_between(*link) for link in links_between(self.graph.names) if self.graph.linked(*link)}
         with cluster.all_in_view():
             whole = View(program, cluster, "all in view", [member.address for member in cluster.members.values()])
-        witness = self.dice.choice(cluster.running())
+        witness = self.dice.choice([one for one in cluster.running() if (one.name, self.graph.file) != (self.graph.hanging, "db")])
         partial = View(program, cluster, f"only {witness.name} in view", [witness.endpoint])
         # Overloaded relays break links that the graph has whole. The product would be right to call those down.
         for link, before in streams.items():
@@ -149,6 +160,8 @@ class Case:
         self.doubt(f"{verb} {name}", outcome)
         self.note(f"{verb} {name}", verb, name, outcome)
         del self.actions[0]
+        if self.graph.hanging:
+            return False
         if verb == "stop":
             usable = self.restart(member)
         else:  # a removal that has timed out could still be committed
@@ -203,9 +216,20 @@ class Case:
         if "links" not in view.report:
             self.count(view, "links", "wrong", "there are no links")
         for link in view.report.get("links", []):
+            if self.graph.hanging in (link["from"], link["to"]):
+                continue  # it has a connection, but no use for it
             truth = "up" if self.graph.linked(link["from"], link["to"]) else "down"
             result = {truth: "right", "unknown": "unknown"}.get(link["state"], "wrong")
             self.count(view, "links", result, f"{link['from']}-{link['to']} is said to be {link['state']}, but is {truth}")
+
+    def judge_findings(self, view):
+        findings = view.report.get("findings", [])
+        said = [name for name in self.graph.names for one in findings if one["id"] == "disk-hangs" and name in one["text"]]
+        self.count(view, "disks", "right" if "".join(said) == self.graph.hanging else "wrong",
+                   f"the disks of {said} are said to hang")
+        if not any(self.graph[1:]):
+            warnings = [one["id"] for one in findings if one["severity"] != "note" and one["id"] != "known-fault"]
+            self.count(view, "sound", "wrong" if warnings else "right", f"a sound cluster has {warnings}")
 
     def count(self, view, subject, result, complaint):
         self.counts["all in view" if view is self.views[0] else "one in view", subject, result] += 1
@@ -224,22 +248,24 @@ def parse_options():
     mode = parser.add_mutually_exclusive_group(required=True).add_argument
     mode("--etcdscope", metavar="PATH", type=os.path.abspath, help="the program whose report is judged")
     mode("--facts", action="store_true", help="only finds out what etcd does")
-    add("--etcd", metavar="PATH", default="etcd", help="the server, or its folder. etcdctl is looked for next to it first")
-    add("--flag", action="append", default=[], help="for each member, as in --flag=--pre-vote; can be repeated")
+    add("--etcd", metavar="PATH", action="append",
+        help="the server, or its folder. etcdctl is looked for next to it first. Repeat it for a mix of versions")
+    add("--flag", action="append", default=[], help="for each member, as in --flag=--pre-vote, or for one, as in --flag=m1:--pre-vote")
     add("--seed", type=int, default=int(os.environ.get("ETCDSCOPE_SEED", 0)) or 1)
     add("--case", metavar="N", type=int, action="append", help="replays this case; can be repeated")
     add("--size", type=int, choices=(3, 5), help="only the cases with this many members")
     add("--cuts", choices=("closed", "hanging", "both"), default="both",
         help="what becomes of the connections of a cut link. By default, the cases take turns")
+    add("--only-now", action="store_true", help="stops and removes no member")
     add("--jobs", type=int, default=1, help="how many cases run at once")
     add("--keep", metavar="DIR", help="saves the reports that are wrong")
     options = parser.parse_args()
-    etcd = shutil.which(os.path.join(options.etcd, "etcd") if os.path.isdir(options.etcd) else options.etcd)
-    if not etcd and options.etcd != "etcd":
-        parser.error(f"there is no etcd at {options.etcd}")
+    etcds = [shutil.which(os.path.join(path, "etcd") if os.path.isdir(path) else path) for path in options.etcd or ["etcd"]]
+    if options.etcd and not all(etcds):
+        parser.error(f"there is no etcd at one of {options.etcd}")
     if options.etcdscope and not shutil.which(options.etcdscope):
         parser.error(f"there is no program at {options.etcdscope}")
-    options.etcd = etcd
+    options.etcd, etcd = etcds, etcds[0]
     options.etcdctl = etcd and (shutil.which("etcdctl", path=os.path.dirname(etcd)) or shutil.which("etcdctl"))
     graphs = cases(options.seed)
     options.cases = {number: graph for number, graph in graphs.items()
@@ -268,7 +294,7 @@ def interrupt(*_):
 
 def play_cases(options):
     began = time.monotonic()
-    print(f"seed {options.seed}, {options.etcd}", *options.flag)
+    print(f"seed {options.seed},", *options.etcd, *options.flag)
     # In one process, the relays of all cases would wait for one interpreter lock, and links would time out.
     with ProcessPoolExecutor(options.jobs, multiprocessing.get_context("fork"), prepare_child) as pool:
         played = list(pool.map(functools.partial(play_case, options), options.cases))
@@ -284,8 +310,8 @@ def play_cases(options):
 def main():
     options = parse_options()
     sys.stdout.reconfigure(line_buffering=True)
-    if not options.etcdctl:
-        print("SKIP   : etcd or etcdctl is not installed")
+    if not options.etcdctl or not shutil.which("strace"):
+        print("SKIP   : etcd, etcdctl or strace is not installed")
         return 77
     if options.keep:
         os.makedirs(options.keep, exist_ok=True)

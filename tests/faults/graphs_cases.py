@@ -12,11 +12,14 @@ class Graph(NamedTuple):
     dead: tuple
     cut: tuple  # sorted pairs of living members
     miscounted: tuple = ()  # two followers whose link works, although each counts the other as lost
+    hanging: str = ""  # the member whose disk hangs
+    file: str = ""  # what it waits for: "wal" or "db"
 
     def __str__(self):
         cut = " ".join("-".join(link) for link in self.cut)
         miscounted = f", counted as lost: {'-'.join(self.miscounted)}" if self.miscounted else ""
-        return f"{len(self.names)} members, dead: {' '.join(self.dead) or 'none'}, cut: {cut or 'none'}{miscounted}"
+        hanging = f", the {self.file} of {self.hanging} hangs" if self.hanging else ""
+        return f"{len(self.names)} members, dead: {' '.join(self.dead) or 'none'}, cut: {cut or 'none'}{miscounted}{hanging}"
 
     def linked(self, one, other):
         return not {one, other} & set(self.dead) and tuple(sorted((one, other))) not in self.cut
@@ -24,7 +27,8 @@ class Graph(NamedTuple):
     def has_hub(self, stopped=None, removed=None):
         """The plain model: some running voter is linked to enough running voters to make a majority with itself."""
         voters = [name for name in self.names if name != removed]
-        running = [name for name in voters if name != stopped and name not in self.dead]
+        running = [name for name in voters if name != stopped and name not in self.dead
+                   and (name, self.file) != (self.hanging, "wal")]
         return any(self.has_majority(hub, running, len(voters)) for hub in running)
 
     def has_majority(self, hub, running, voters):
@@ -78,6 +82,10 @@ MISCOUNTED_GRAPHS = [
     Graph(names_of(5), ("m2",), (("m3", "m5"),), ("m4", "m5")),  # without m1, m4 needs that link to lead
 ]
 
+# The leader or a follower hangs: alone, beside a dead member, or beside a cut link.
+HANGING_GRAPHS = [Graph(names_of(3), dead, cut, (), name, file) for file in ("wal", "db") for name in ("m1", "m2")
+                  for dead, cut in [((), ()), (("m3",), ()), ((), (("m2", "m3"),)), ((), (("m1", "m3"),))]]
+
 
 def seeded_graphs(seed):
     dice, names = random.Random(seed), names_of(5)
@@ -91,4 +99,4 @@ def seeded_graphs(seed):
 
 
 def cases(seed):
-    return dict(enumerate(graphs_of_three() + CHOSEN_GRAPHS + seeded_graphs(seed) + MISCOUNTED_GRAPHS, 1))
+    return dict(enumerate(graphs_of_three() + CHOSEN_GRAPHS + seeded_graphs(seed) + MISCOUNTED_GRAPHS + HANGING_GRAPHS, 1))

@@ -26,18 +26,20 @@ class Member:
         self.port, self.advertised_port, peer_port, relay_port = (reserve_port(cluster.cleanup) for _ in range(4))
         self.endpoint, self.address, self.peer_url = (f"http://127.0.0.1:{port}"
                                                       for port in (self.port, self.advertised_port, relay_port))
-        self.process = self.id = None
+        self.process = self.id = self.tracer = None
+        self.etcd = cluster.etcds[len(cluster.members) % len(cluster.etcds)]
+        self.flags = [flag.removeprefix(f"{name}:") for flag in cluster.flags if flag.startswith(("-", f"{name}:"))]
         self.log = cluster.folder / f"{name}.log"
         self.relay = PeerRelay(relay_port, peer_port, cluster, name)
         cluster.cleanup.callback(self.relay.close)
 
     def start(self, *flags):
         cluster = self.cluster
-        command = [cluster.etcd, f"--name={self.name}", f"--data-dir={cluster.folder / self.name}",
+        command = [self.etcd, f"--name={self.name}", f"--data-dir={cluster.folder / self.name}",
                    f"--listen-peer-urls=http://127.0.0.1:{self.relay.target}", f"--initial-advertise-peer-urls={self.peer_url}",
                    f"--listen-client-urls={self.endpoint}", f"--advertise-client-urls={self.address}",
                    "--initial-cluster=" + ",".join(f"{member.name}={member.peer_url}" for member in cluster.members.values()),
-                   *cluster.flags, *flags]
+                   *self.flags, *flags]
         with self.log.open("a") as log:
             self.process = start(cluster.cleanup, command, stdout=log, stderr=log)
         cluster.last_start = time.monotonic()
@@ -47,7 +49,20 @@ class Member:
 
     def kill(self):
         self.process.kill()
+        if self.tracer:
+            self.tracer.kill()  # it would hold the dead process until its delay ends
         self.process.wait()
+
+    def hang(self, file):
+        """Each sync of its "wal", of its "db", or of "any" file takes ten minutes from now on."""
+        folder = self.cluster.folder / self.name / "member"
+        paths = {"wal": folder.glob("wal/*.wal"), "db": [folder / "snap/db"], "any": []}[file]
+        trace = self.cluster.folder / f"{self.name}.trace"
+        with trace.open("w") as output:
+            self.tracer = start(self.cluster.cleanup, ["strace", "-f", "-p", str(self.process.pid), *(f"-P{path}" for path in paths),
+                                                       "-e", "trace=fdatasync,fsync", "-e", "signal=none",
+                                                       "-e", "inject=fdatasync,fsync:delay_enter=600s"], stderr=output)
+        wait_until(lambda: "attached" in trace.read_text(), "strace does not attach")
 
     def call(self, method):
         """Empty if the member does not answer."""
@@ -64,9 +79,12 @@ class Member:
         listed = self.call("cluster/member/list").get("members")
         return bool(listed) and str(other.id) not in [entry["ID"] for entry in listed]
 
-    def counts_as_lost(self, other):
+    def metrics(self):
         with DIRECT.open(f"{self.endpoint}/metrics", timeout=10) as answer:
-            return f'etcd_network_active_peers{{Local="{self.id:x}",Remote="{other.id:x}"}} 0' in answer.read().decode()
+            return answer.read().decode()
+
+    def counts_as_lost(self, other):
+        return f'etcd_network_active_peers{{Local="{self.id:x}",Remote="{other.id:x}"}} 0' in self.metrics()
 
     def leads(self):
         return self.status().get("leader") == str(self.id)
@@ -94,10 +112,13 @@ class Member:
 
 
 class Cluster:
-    """It lasts until the ExitStack `cleanup` closes. The first member leads at the start."""
+    """It lasts until the ExitStack `cleanup` closes. The first member leads at the start.
 
-    def __init__(self, cleanup, names, etcd, etcdctl, flags=(), hanging=False):
-        self.cleanup, self.etcd, self.etcdctl, self.flags, self.hanging = cleanup, etcd, etcdctl, flags, hanging
+    The members take turns with the programs in `etcds`. A flag such as "m1:--pre-vote" is for one member.
+    """
+
+    def __init__(self, cleanup, names, etcds, etcdctl, flags=(), hanging=False):
+        self.cleanup, self.etcds, self.etcdctl, self.flags, self.hanging = cleanup, etcds, etcdctl, flags, hanging
         self.folder = Path(cleanup.enter_context(tempfile.TemporaryDirectory(prefix="graphs-", dir=memory_folder())))
         self.cut, self.members, self.last_start = frozenset(), {}, 0
         for name in names:

@@ -39,7 +39,7 @@ class TestClusterMap : public QObject
             one.member.name = u"etcd-%1"_s.arg(id);
             one.reach = Reach::Answers;
             one.endpoint = addressOf(id);
-            one.answeredAt = 1'000;
+            one.answeredAt = one.evidence.failingReads.absentAt = 1'000;
             one.status.emplace().leaderId = 1;
             Metrics metrics;
             metrics.memberId = id;
@@ -112,7 +112,7 @@ private slots:
         QCOMPARE(map.links.back().state, LinkState::Down);
         QVERIFY(!map.links.back().sign.place.isNull() && !map.links.front().roundTrip.place.isNull());
         QVERIFY(!map.entrance->way.place.isNull() && !map.needsMetrics);
-        QCOMPARE(stops(pictured()), u"Quorum lost|OK|OK"_s);
+        QCOMPARE(stops(pictured()), u"Would lose quorum|OK|OK"_s);
     }
 
     void anUnseenLinkIsNotHealthy()
@@ -144,9 +144,9 @@ private slots:
         losePeer(state, 1, 3);
         losePeer(state, 2, 3);
         const ClusterMap map = arranged(state);
-        QCOMPARE(map.nodes.back().caption, u"Down"_s);
+        QCOMPARE(map.nodes.back().caption, u"Unreachable"_s);
         QCOMPARE(map.links.size(), size_t(1));
-        QCOMPARE(stops(state), u"Quorum lost|Quorum lost|–"_s);
+        QCOMPARE(stops(state), u"Would lose quorum|Would lose quorum|–"_s);
 
         setSilent(state, 2, Reach::Down);
         losePeer(state, 1, 2);
@@ -168,7 +168,7 @@ private slots:
         ClusterState state = healthy(2);
         state.members[1].member.isLearner = true;
         QCOMPARE(arranged(state).nodes.back().caption, u"Learner"_s);
-        QCOMPARE(stops(state), u"Quorum lost|OK"_s);
+        QCOMPARE(stops(state), u"Would lose quorum|OK"_s);
     }
 
     void onlyWhatIsKnownIsDrawn()
@@ -233,7 +233,7 @@ private slots:
         const QString description = ClusterMap::of(state, addressOf(1), Tunnel::Ssh).description;
         const QString html = htmlOf(reportOf(state));
         QVERIFY(html.contains(u"<th>Reach</th><th>If it stops</th></tr>") &&
-                html.contains(u">Quorum lost</td></tr>"));
+                html.contains(u">Would lose quorum</td></tr>"));
 
         QXmlStreamReader svg(html.section(u"<div>"_s, -1).section(u"</div>"_s, 0, 0));
         QVERIFY(svg.readNextStartElement());

@@ -229,7 +229,7 @@ private slots:
         ETCDSCOPE_SOON(state().members[2].now[Figure::Calls] >= 0 &&
                        state().members[2].now[Figure::Behind] == 0);
         cluster.killMember(2);
-        ETCDSCOPE_SOON(tabWord() == u"1 down");
+        ETCDSCOPE_SOON(tabWord() == u"1 unreachable");
 
         QVERIFY(w->click("status.alert") && w->select("clusterMembers", "m3"));
         QVERIFY(!w->lists("clusterMembers", "m3", " ms") && !w->lists("clusterMembers", "m3", "no writes"));
@@ -239,9 +239,9 @@ private slots:
 
         ETCDSCOPE_SOON(state().leaderId != 0 && state().leaderId != state().members[2].member.id);
         QVERIFY(w->trigger("cluster.add") && w->type("memberPeers", "http://" + deafAddress().toLatin1()) &&
-                w->click("memberLearner") && w->says("memberDanger", "Down: m3"));
+                w->click("memberLearner") && w->says("memberDanger", "Unreachable: m3"));
         QVERIFY(w->type("memberTyped", w->view->session().name().toUtf8()) && w->click("memberConfirm"));
-        ETCDSCOPE_SOON(w->says("clusterMessage", "Down: m3"));
+        ETCDSCOPE_SOON(w->says("clusterMessage", "Unreachable: m3"));
         QVERIFY(!w->says("clusterMessage", "five seconds"));
 
         QVERIFY(w->trigger("view.keys"));

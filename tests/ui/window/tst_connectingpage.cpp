@@ -20,6 +20,8 @@
 #include <QMimeData>
 #include <QPointer>
 #include <QSignalSpy>
+#include <QTcpServer>
+#include <QTcpSocket>
 
 #include <memory>
 
@@ -47,6 +49,7 @@ private slots:
     void nothingIsSavedUnlessItIsWantedAndWorks();
     void aSavedConnectionTakesTheChange();
     void aPasswordDoesNotFollowAnotherAddress();
+    void aProxyThatFailsIsNamedAndCanBeLeftOut();
     void theUserChoosesAmongSeveralCertificates();
     void aCorrectedAddressOfProductionIsProduction();
     void aWorkingConnectionIsNotTested();
@@ -343,6 +346,30 @@ void TestConnectingPage::aSavedConnectionTakesTheChange()
     profile.id = saved().first().id;
     profile.tls.authorityFile = m_files.path("ca.pem");
     QVERIFY(saved() == QList{profile});
+}
+
+void TestConnectingPage::aProxyThatFailsIsNamedAndCanBeLeftOut()
+{
+    QTcpServer proxy;
+    QVERIFY(proxy.listen(QHostAddress::LocalHost));
+    connect(&proxy, &QTcpServer::newConnection, &proxy, [&proxy] {
+        QTcpSocket *const caller = proxy.nextPendingConnection();
+        connect(caller, &QTcpSocket::readyRead, caller, [caller] {
+            caller->write("HTTP/1.1 503 Service Unavailable\r\nContent-Length: 0\r\n\r\n");
+            caller->disconnectFromHost();
+        });
+    });
+    Profile profile;
+    profile.name = u"proxied"_s;
+    profile.autoOpen = true;
+    profile.endpoints = {m_plain.url().toString()};
+    profile.proxy = {ProxySettings::Kind::Http, u"127.0.0.1"_s, proxy.serverPort(), {}};
+    restartWith(profile);
+    play(u"sees set to use the proxy 127.0.0.1:%1"_s.arg(proxy.serverPort()));
+    QVERIFY(!said().contains(u"Nothing is listening"));
+    QCOMPARE(shown<QAbstractButton>(u"connect.connect"_s)->text(), u"Connect &Without Proxy"_s);
+    play(u"enter; keys"_s);
+    QTRY_COMPARE(saved().first().proxy.kind, ProxySettings::Kind::None);
 }
 
 void TestConnectingPage::aPasswordDoesNotFollowAnotherAddress()

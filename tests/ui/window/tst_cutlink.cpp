@@ -120,7 +120,8 @@ private slots:
     {
         QVERIFY(trigger("playground.cutLink"));
         QTRY_COMPARE_WITH_TIMEOUT(view().summary().alert.word, u"Link down"_s, patience);
-        QTRY_COMPARE_WITH_TIMEOUT(stops(), u"Follower: OK|Follower: OK|Leader: Quorum lost"_s, patience);
+        QTRY_COMPARE_WITH_TIMEOUT(stops(), u"Follower: OK|Follower: OK|Leader: Would lose quorum"_s,
+                                  patience);
         const std::vector<ClusterMap::Node> nodes = map()->map().nodes;
         m_followerId = nodes[1].id;
         const QString finding = u"%1 and %2 are not connected"_s.arg(std::min(nodes[1].name, nodes[2].name),
@@ -151,7 +152,8 @@ private slots:
 
         QVERIFY(trigger("playground.repairLink"));
         QVERIFY(!m_run->said().contains(u"Cut the link"));
-        QTRY_COMPARE_WITH_TIMEOUT(stops(), u"Follower: Quorum lost|Leader: Quorum lost|Voter: –"_s, patience);
+        QTRY_COMPARE_WITH_TIMEOUT(
+            stops(), u"Follower: Would lose quorum|Leader: Would lose quorum|Voter: –"_s, patience);
         QVERIFY(put(30).says("OK"));
     }
 

@@ -192,6 +192,28 @@ private slots:
                        w->says("snapshotState", "may be wrong"));
     }
 
+    void allAlarmsOfOneKindAreDisarmedTogether()
+    {
+        EtcdCluster cluster({}, 2);
+        QVERIFY(cluster.start());
+        open(settingsAt(cluster.at(0).port()));
+        QVERIFY(w->trigger("maintenance.alarms"));
+        for (const auto &[kind, index] : {std::pair{"NOSPACE", 0}, {"NOSPACE", 1}, {"CORRUPT", 1}}) {
+            QVERIFY(w->trigger("maintenance.raiseAlarm"));
+            QVERIFY(w->choose("alarmKind", kind));
+            QVERIFY(w->choose("alarmMember", qPrintable(state().members[size_t(index)].member.name)));
+            QVERIFY(w->confirm("alarm", true));
+        }
+        QVERIFY(w->says("alarmsTitle", "3 alarm"));
+        QVERIFY(w->select("alarmsList", "NOSPACE"));
+        QVERIFY(w->trigger("maintenance.disarm"));
+        QVERIFY(w->click("alarmAll"));
+        QVERIFY(w->confirm("alarm"));
+        const QByteArray left = cluster.at(0).etcdctl({"alarm", "list"});
+        QCOMPARE(left.count("alarm:"), 1);
+        QVERIFY(left.contains("CORRUPT"));
+    }
+
     void aDowngradeIsEnabledAndCancelled()
     {
         EtcdServer server;

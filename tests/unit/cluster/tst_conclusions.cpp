@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "core/cluster/causes.h"
 #include "core/cluster/conclusions.h"
 #include "core/cluster/findings.h"
 #include "core/cluster/foreignclusters.h"
@@ -34,6 +35,13 @@ class TestConclusions : public QObject
         std::set<quint64> silentPeers = {};  ///< no bytes pass to or from them
         std::set<quint64> hangingPeers = {}; ///< bytes are sent to them, but none come back
         double heartbeatBytes = 0;
+        QByteArray version = "3.6.14";
+        qint64 heartbeatInterval = 1'667; ///< a third of its --raft-read-timeout
+        qint64 committed = 10;
+        qint64 applied = 10;
+        bool hangsOnLog = false;
+        bool hangsOnDatabase = false;
+        double clock = 0; ///< seconds ahead
     };
 
     static QUrl addressOf(quint64 id) { return QUrl(u"http://m%1:2379"_s.arg(id)); }
@@ -42,33 +50,40 @@ class TestConclusions : public QObject
     [[nodiscard]] double heartbeatBytes(quint64 from, quint64 to) const
     {
         const qint64 time = m_now + 431 * qint64(3 * from + to);
-        const qint64 beats = time / 1'667 - (time - 1'000) / 1'667;
-        return 40 * double(beats);
+        const qint64 interval = m_servers.at(from).heartbeatInterval;
+        const qint64 beats = time / interval - (time - 1'000) / interval;
+        return (m_servers.at(from).version.startsWith("3.5") ? 52 : 40) * double(beats);
     }
 
     void answer(quint64 id, Server &server)
     {
         EndpointProbe &probe = m_answers.probes[addressOf(id)];
-        if (!server.isInView || server.failure) {
-            probe.error = Error{.kind = server.failure.value_or(ErrorKind::Network)};
+        if (!server.isInView || server.failure || server.hangsOnDatabase) {
+            probe.error = Error{.kind = server.hangsOnDatabase ? ErrorKind::Timeout
+                                                               : server.failure.value_or(ErrorKind::Network)};
             probe.unansweredAt = m_now;
             probe.silentSince = probe.silentSince != 0 ? probe.silentSince : m_now;
-            return;
+            if (!server.hangsOnDatabase)
+                return;
+        } else {
+            probe.error.reset();
+            probe.silentSince = 0;
+            probe.answeredAt = m_now;
+            if (server.hangsOnLog || (server.leaderId != 0 && m_servesReads))
+                probe.failingReads.recordPresence(server.hangsOnLog, m_now);
+            probe.memberId = probe.status.emplace().memberId = id;
+            probe.status->version = server.version;
+            probe.status->leaderId = server.leaderId;
+            probe.status->raftIndex = server.committed;
         }
-        probe.error.reset();
-        probe.silentSince = 0;
-        probe.answeredAt = m_now;
-        probe.failingReads.absentAt =
-            server.leaderId != 0 && m_servesReads ? m_now : probe.failingReads.absentAt;
-        probe.memberId = probe.status.emplace().memberId = id;
-        probe.status->version = "3.6.14";
-        probe.status->leaderId = server.leaderId;
         for (auto &[peer, counters] : server.peers) {
             if (server.silentPeers.contains(peer))
                 continue;
             const bool isHeard = !server.hangingPeers.contains(peer);
             counters.sentBytes += heartbeatBytes(id, peer);
-            counters.receivedBytes += isHeard && (id == 1 || peer == 1) ? 600 : 0;
+            const Server &sender = m_servers.at(peer); // without a leader, it asks for votes
+            const bool sends = (id == 1 || peer == 1 || sender.leaderId == 0) && !sender.hangsOnLog;
+            counters.receivedBytes += isHeard && sends ? 600 : 0;
             server.heartbeatBytes += isHeard ? heartbeatBytes(peer, id) : 0;
         }
         Metrics metrics;
@@ -77,7 +92,11 @@ class TestConclusions : public QObject
         metrics.isLeader = server.leaderId == id ? 1 : 0;
         metrics.peers = server.peers;
         metrics.heartbeatBytes = server.heartbeatBytes;
-        metrics.clusterVersion = QVersionNumber(3, 0); // as in a cluster that lost a member at its start
+        metrics.clusterVersion = m_clusterVersion;
+        metrics.committed = double(server.committed);
+        metrics.applied = double(server.applied);
+        metrics.startTime = 1'000 + double(id);
+        metrics.clock = {server.clock - 0.3, server.clock + 0.7};
         if (server.hasMetrics)
             addScrapedMetrics(m_state, m_answers, addressOf(id), metrics, m_now);
     }
@@ -127,6 +146,16 @@ class TestConclusions : public QObject
         for (auto &[other, server] : m_servers)
             server.isInView = other == id;
     }
+    /// The kind and the member of each problem, without its effects.
+    [[nodiscard]] std::vector<std::pair<ClusterFinding::Kind, quint64>> causes() const
+    {
+        std::vector<std::pair<ClusterFinding::Kind, quint64>> found;
+        for (const Cause &cause : groupByCause(findingsOf(m_state, QDateTime::currentDateTimeUtc()))) {
+            if (cause.finding.severity != Severity::Note)
+                found.emplace_back(cause.finding.kind, cause.finding.memberId);
+        }
+        return found;
+    }
     /// What happens if m1, m2 and m3 stop, as "y", "n" or "?".
     [[nodiscard]] QByteArray ifStopped() const
     {
@@ -144,6 +173,7 @@ class TestConclusions : public QObject
     Kinds m_everSeen;
     qint64 m_now = 0;
     bool m_servesReads = true;
+    QVersionNumber m_clusterVersion;
 
 private slots:
     void init()
@@ -154,6 +184,7 @@ private slots:
         m_everSeen.clear();
         m_now = 100'000;
         m_servesReads = true;
+        m_clusterVersion = QVersionNumber(3, 6);
         std::vector<Member> members;
         for (quint64 id = 1; id <= 3; ++id) {
             members.push_back(
@@ -239,7 +270,8 @@ private slots:
                     run(1);
                     QVERIFY(m_state.graph().link(witness, 3).state != State::Up);
                 } while (m_state.isLinkInDoubt() && m_now < 130'000);
-                QCOMPARE(m_state.graph().link(witness, 3).state, State::Down);
+                // A follower cannot tell a silent peer from one with a long --raft-read-timeout.
+                QCOMPARE(m_state.graph().link(witness, 3).state, witness == 1 ? State::Down : State::Unknown);
             }
         }
     }
@@ -390,7 +422,133 @@ private slots:
         run(9);
         m_servers[3].failure = ErrorKind::Network;
         QCOMPARE(run(2), Kinds{MemberDown});
+        QCOMPARE(ifStopped(), "??y"); // it may be stopping
+        QCOMPARE(run(9), Kinds{MemberDown});
         QCOMPARE(ifStopped(), "yyy");
+    }
+
+    void aHangingLinkIsNeverUpBetweenUnequalMembers_data()
+    {
+        QTest::addColumn<quint64>("odd");
+        QTest::addColumn<bool>("isOlder");
+        for (const quint64 odd : {1, 2, 3}) {
+            QTest::addRow("m%llu is older", odd) << odd << true;
+            QTest::addRow("m%llu has a long read timeout", odd) << odd << false;
+        }
+    }
+
+    void aHangingLinkIsNeverUpBetweenUnequalMembers()
+    {
+        QFETCH(quint64, odd);
+        QFETCH(bool, isOlder);
+        if (isOlder) {
+            m_servers[odd].version = "3.5.30";
+            m_clusterVersion = QVersionNumber(3, 5);
+        } else {
+            m_servers[odd].heartbeatInterval = 10'000;
+        }
+        run(70);
+        QCOMPARE(m_everSeen, Kinds());
+        QVERIFY(!m_state.isLinkInDoubt());
+        m_servers[2].hangingPeers = {3};
+        m_servers[3].hangingPeers = {2};
+        run(9);
+        for (int second = 0; second < 70; ++second) {
+            run(1);
+            QVERIFY(ifStopped().front() != 'y');
+        }
+    }
+
+    void aFollowerWhoseLogHangsDoesNotVote()
+    {
+        run(9);
+        m_servers[3].hangsOnLog = true;
+        m_servers[1].committed = m_servers[2].committed = 11;
+        QVERIFY(run(5).contains(DiskHangs));
+        QCOMPARE(causes(), (std::vector{std::pair(DiskHangs, quint64(3))}));
+        QCOMPARE(ifStopped(), "nny");
+        QCOMPARE(predictWrites(m_state.graph(), {Scenario::Kind::Remove, 2}), Prediction::No);
+        m_servers[3].hangsOnLog = false;
+        m_servers[3].committed = 11;
+        QCOMPARE(run(5), Kinds());
+    }
+
+    void aLeadersDenialBeatsAFollowerThatHangs()
+    {
+        run(9);
+        m_servers[3].hangsOnLog = true;
+        m_servers[2].failure = ErrorKind::Network;
+        lose(1, 2);
+        m_servers[1].leaderId = 0;
+        run(1);
+        QCOMPARE(m_state.leaderId, 0U);
+        const Kinds kinds = run(4);
+        QVERIFY(kinds.contains(NoQuorum) && kinds.contains(DiskHangs));
+        QCOMPARE(predictWrites(m_state.graph()), Prediction::No);
+        QVERIFY(!m_state.hasQuorumInReach());
+    }
+
+    void withoutAReadWritesAreUnknown()
+    {
+        run(9);
+        for (auto &[id, server] : m_servers)
+            server.hangsOnLog = true;
+        QCOMPARE(run(12), Kinds{ReadsFail});
+        QCOMPARE(predictWrites(m_state.graph()), Prediction::Unknown);
+    }
+
+    void aFollowerWhoseDatabaseHangsStillVotes()
+    {
+        run(9);
+        m_servers[3].hangsOnDatabase = true;
+        for (auto &[id, server] : m_servers)
+            server.committed = 11;
+        QCOMPARE(run(5), Kinds{DiskHangs});
+        QCOMPARE(ifStopped(), "?yy");
+        QCOMPARE(predictWrites(m_state.graph(), {Scenario::Kind::Remove, 2}), Prediction::Unknown);
+    }
+
+    void theOddClockIsNamed_data()
+    {
+        QTest::addColumn<QList<double>>("clocks");
+        QTest::addColumn<QList<int>>("drifts");
+        QTest::newRow("within the limit") << QList<double>{0, 0.9, -0.9} << QList{0, 0, 0};
+        QTest::newRow("this computer is wrong") << QList<double>{500, 500, 500} << QList{0, 0, 0};
+        QTest::newRow("one behind") << QList<double>{0, 0, -90} << QList{0, 0, -90};
+        QTest::newRow("one ahead, like this computer") << QList<double>{-3, 0, -3} << QList{0, 3, 0};
+        QTest::newRow("all differ") << QList<double>{0, 40, -90} << QList{0, 40, -90};
+    }
+
+    void theOddClockIsNamed()
+    {
+        QFETCH(QList<double>, clocks);
+        for (auto &[id, server] : m_servers)
+            server.clock = clocks[qsizetype(id) - 1];
+        run(9);
+        QList<int> drifts(3);
+        for (const ClusterFinding &one : findingsOf(m_state, QDateTime::currentDateTimeUtc())) {
+            if (one.kind == ClockDrift)
+                drifts[qsizetype(one.memberId) - 1] = qRound(one.figure);
+        }
+        QTEST(drifts, "drifts");
+    }
+
+    void aLearnerThatIsCutOffIsNamed_data() { aFirstLookFindsALinkThatWasLost_data(); }
+
+    void aLearnerThatIsCutOffIsNamed()
+    {
+        QFETCH(bool, isHanging);
+        m_state.find(3)->member.isLearner = true;
+        run(9);
+        if (isHanging) {
+            m_servers[1].hangingPeers = {3};
+            m_servers[3].hangingPeers = {1};
+        } else {
+            cut(1, 3);
+        }
+        m_servers[1].committed = m_servers[2].committed = 11;
+        run(12);
+        QCOMPARE(causes(), (std::vector{std::pair(TwoVoters, quint64(0)), std::pair(CutOff, quint64(3))}));
     }
 
     void aReadProvesTheQuorumWhenTheOthersAreLostOnlyToUs()
