@@ -369,6 +369,7 @@ private slots:
         const bool isText = view.endsWith(QLatin1String("Text"));
         QTRY_VERIFY(!m_keys->text()->isLoading());
         QWidget *const viewer = isText ? static_cast<QWidget *>(m_keys->text()) : m_keys->hex();
+        ETCDSCOPE_SOON(viewer->isVisible()); // Hex is covered until a worker has looked for secrets
         viewer->setFocus();
         qsizetype typed = 0;
         const auto typeOn = [&] {
