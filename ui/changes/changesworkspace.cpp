@@ -70,7 +70,11 @@ ChangesWorkspace::ChangesWorkspace(Session &session, ActionRegistry &registry, Q
     connect(m_barrier, &UndoBarrier::changed, this, &ChangesWorkspace::updateUndoAction);
     connect(m_offer, &QAction::triggered, this,
             [this] { m_offered.run != 0 ? void(actUnseen(m_offered)) : redoLast(); });
-    connect(&m_quiet, &QTimer::timeout, this, &ChangesWorkspace::offerUndo);
+    connect(&m_quiet, &QTimer::timeout, this, [this] {
+        // Queued, so that it follows a page's queued report of the same run.
+        if (!viewOf(m_written.api).keys().isBeingWritten())
+            QMetaObject::invokeMethod(this, &ChangesWorkspace::offerUndo, Qt::QueuedConnection);
+    });
     connect(m_spaces, &ApiSwitch::currentIndexChanged, this, [this](int index) { turnTo(*m_views[index]); });
     connect(&session, &Session::linkAdded, this, &ChangesWorkspace::addViews);
     m_spaces->syncWhileHidden();

@@ -124,7 +124,7 @@ private slots:
         QCOMPARE(map.links.back().state, LinkState::Unknown);
         QVERIFY(map.needsMetrics);
         QVERIFY(map.description.endsWith(u"Whether etcd-2 is connected to etcd-3 is unknown."));
-        QCOMPARE(stops(state), u"Unknown|OK|OK"_s);
+        QCOMPARE(stops(state), u"Unknown|Unknown|Unknown"_s); // a member out of view may hang
         QVERIFY(MemberText::ifItStops(state, state.graph(), state.members[0]).toolTip.contains(u"etcd-3"));
     }
 

@@ -22,8 +22,10 @@ FindingText FindingText::ofSplit(const ClusterFinding &finding, const ClusterSta
     const QString address = endpointText(finding.endpoint);
     const bool isMember = finding.memberId != 0;
     // Revision 1 is that of a database to which nothing was ever written.
+    const bool hasWrites = std::ranges::any_of(
+        state.members, [](const MemberState &one) { return one.status && one.status->position.value > 1; });
     if (const StrayEndpoint *const stray = state.strayOf(finding.memberId);
-        stray && stray->status && stray->status->position.value == 1 && !state.isV2)
+        stray && stray->status && stray->status->position.value == 1 && hasWrites && !state.isV2)
         return {tr("%1 has started as a new, empty cluster.").arg(MemberText::name(state, finding.memberId)),
                 tr("It has probably lost its data directory, and clients of %1 see no keys. Stop it. Then "
                    "mount its data again, or replace the member.")
