@@ -898,6 +898,10 @@
         <source>The new value has the dots of a mask as real text. They are not the secret.</source>
         <translation>Der neue Wert enthält die Punkte einer Maske als echten Text. Sie sind nicht das Secret.</translation>
     </message>
+    <message>
+        <source>After saving, this is no longer recognized as a secret.</source>
+        <translation>Nach dem Speichern wird dies nicht mehr als Secret erkannt.</translation>
+    </message>
 </context>
 <context>
     <name>ChangeText</name>
@@ -7357,6 +7361,15 @@ Lease %2, dezimal %3</translation>
         <comment>a key and its provider</comment>
         <translation>verschlüsselt mit %1</translation>
     </message>
+    <message>
+        <source>secret changed</source>
+        <translation>Secret geändert</translation>
+    </message>
+    <message>
+        <source>%1 changed</source>
+        <comment>a field with a secret</comment>
+        <translation>%1 geändert</translation>
+    </message>
 </context>
 <context>
     <name>LocationRow</name>
@@ -8136,6 +8149,10 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
     <message>
         <source>Hide Secrets</source>
         <translation>Secrets maskieren</translation>
+    </message>
+    <message>
+        <source>Copy Field Value</source>
+        <translation>Feldwert kopieren</translation>
     </message>
 </context>
 <context>
@@ -9383,6 +9400,17 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
     <message>
         <source>canceled</source>
         <translation>abgebrochen</translation>
+    </message>
+</context>
+<context>
+    <name>PasswordEye</name>
+    <message>
+        <source>Hide Password</source>
+        <translation>Passwort verbergen</translation>
+    </message>
+    <message>
+        <source>Show Password</source>
+        <translation>Passwort zeigen</translation>
     </message>
 </context>
 <context>
@@ -21235,6 +21263,14 @@ Nicht verfügbar: %2</translation>
         <source>The copied text has secrets in the clear.</source>
         <translation>Der kopierte Text enthält Secrets im Klartext.</translation>
     </message>
+    <message>
+        <source>The field&apos;s value was copied.</source>
+        <translation>Der Wert des Felds wurde kopiert.</translation>
+    </message>
+    <message>
+        <source>There is no field here. Put the cursor on a name or a value, in a text without syntax errors.</source>
+        <translation>Hier ist kein Feld. Setzen Sie den Cursor auf einen Namen oder Wert in einem Text ohne Syntaxfehler.</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::EffectSheet</name>
@@ -27746,16 +27782,16 @@ Nicht verfügbar: %2</translation>
         <translation>Das Secret wurde kopiert.</translation>
     </message>
     <message>
-        <source>&amp;Copy Value</source>
-        <translation>Wert &amp;kopieren</translation>
-    </message>
-    <message>
         <source>Select &amp;All</source>
         <translation>&amp;Alles auswählen</translation>
     </message>
     <message>
         <source>Masked text is not copied. Choose Show Values first.</source>
         <translation>Maskierter Text wird nicht kopiert. Wählen Sie zuerst „Werte zeigen“.</translation>
+    </message>
+    <message>
+        <source>&amp;Copy Secret</source>
+        <translation>Secret &amp;kopieren</translation>
     </message>
 </context>
 <context>
@@ -34812,10 +34848,6 @@ Nicht verfügbar: %2</translation>
         <translation>Nichts wurde vorgemerkt. Dieses Feld von %1 ist kein String (%2). Mit Anführungszeichen wird es einer.</translation>
     </message>
     <message>
-        <source>Copy V&amp;alue</source>
-        <translation>&amp;Wert kopieren</translation>
-    </message>
-    <message>
         <source>Nothing was copied. This row has no such field.</source>
         <translation>Nichts wurde kopiert. Diese Zeile hat kein solches Feld.</translation>
     </message>
@@ -34842,6 +34874,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>This cell has a masked secret. Open the key, or choose Reveal Secrets.</source>
         <translation>Diese Zelle enthält ein maskiertes Secret. Öffnen Sie den Schlüssel, oder wählen Sie „Secrets zeigen“.</translation>
+    </message>
+    <message>
+        <source>Copy Field V&amp;alue</source>
+        <translation>Feld&amp;wert kopieren</translation>
     </message>
 </context>
 <context>

@@ -892,6 +892,10 @@
         <source>The new value has the dots of a mask as real text. They are not the secret.</source>
         <translation>新值把掩码的圆点当作了真实文本。它们并不是机密信息本身。</translation>
     </message>
+    <message>
+        <source>After saving, this is no longer recognized as a secret.</source>
+        <translation>保存后，它将不再被识别为机密。</translation>
+    </message>
 </context>
 <context>
     <name>ChangeText</name>
@@ -7317,6 +7321,15 @@ Lease %2, in decimal %3</source>
         <comment>a key and its provider</comment>
         <translation>用 %1 加密</translation>
     </message>
+    <message>
+        <source>secret changed</source>
+        <translation>机密已更改</translation>
+    </message>
+    <message>
+        <source>%1 changed</source>
+        <comment>a field with a secret</comment>
+        <translation>%1 已更改</translation>
+    </message>
 </context>
 <context>
     <name>LocationRow</name>
@@ -8080,6 +8093,10 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
     <message>
         <source>Hide Secrets</source>
         <translation>遮盖机密</translation>
+    </message>
+    <message>
+        <source>Copy Field Value</source>
+        <translation>复制字段值</translation>
     </message>
 </context>
 <context>
@@ -9321,6 +9338,17 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
     <message>
         <source>canceled</source>
         <translation>已取消</translation>
+    </message>
+</context>
+<context>
+    <name>PasswordEye</name>
+    <message>
+        <source>Hide Password</source>
+        <translation>隐藏密码</translation>
+    </message>
+    <message>
+        <source>Show Password</source>
+        <translation>显示密码</translation>
     </message>
 </context>
 <context>
@@ -21039,6 +21067,14 @@ Not available: %2</source>
         <source>The copied text has secrets in the clear.</source>
         <translation>复制的文本含有明文机密。</translation>
     </message>
+    <message>
+        <source>The field&apos;s value was copied.</source>
+        <translation>已复制该字段的值。</translation>
+    </message>
+    <message>
+        <source>There is no field here. Put the cursor on a name or a value, in a text without syntax errors.</source>
+        <translation>此处没有字段。请在没有语法错误的文本中，把光标放在名称或值上。</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::EffectSheet</name>
@@ -27508,16 +27544,16 @@ Not available: %2</source>
         <translation>机密已复制。</translation>
     </message>
     <message>
-        <source>&amp;Copy Value</source>
-        <translation>复制值(&amp;C)</translation>
-    </message>
-    <message>
         <source>Select &amp;All</source>
         <translation>全选(&amp;A)</translation>
     </message>
     <message>
         <source>Masked text is not copied. Choose Show Values first.</source>
         <translation>不会复制已遮盖的文本。请先选择“显示值”。</translation>
+    </message>
+    <message>
+        <source>&amp;Copy Secret</source>
+        <translation>复制机密(&amp;C)</translation>
     </message>
 </context>
 <context>
@@ -34521,10 +34557,6 @@ Not available: %2</source>
         <translation>未暂存任何内容。%1 的此字段不是字符串（%2）。要改为字符串，请加上引号。</translation>
     </message>
     <message>
-        <source>Copy V&amp;alue</source>
-        <translation>复制值(&amp;A)</translation>
-    </message>
-    <message>
         <source>Nothing was copied. This row has no such field.</source>
         <translation>未复制任何内容。此行没有该字段。</translation>
     </message>
@@ -34551,6 +34583,10 @@ Not available: %2</source>
     <message>
         <source>This cell has a masked secret. Open the key, or choose Reveal Secrets.</source>
         <translation>该单元格含有已遮盖的机密信息。请打开该键，或选择“显示机密信息”。</translation>
+    </message>
+    <message>
+        <source>Copy Field V&amp;alue</source>
+        <translation>复制字段值(&amp;A)</translation>
     </message>
 </context>
 <context>

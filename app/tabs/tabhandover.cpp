@@ -34,6 +34,7 @@ bool moveWork(KeySpace &from, KeySpace &to)
     for (const QByteArray &key : from.drafts().keys())
         work.drafts += *from.drafts().find(key);
     work.newKey = from.drafts().newKey();
+    work.masks = from.drafts().masks()->all();
     if (!to.pending().restore(work, to.templates()))
         return false;
     if (WorkKeeper *const keeper = to.workKeeper()) {

@@ -67,6 +67,8 @@ etcdscope_room(
   stage/staging.cpp
   stage/staging.h
   templatestore.h
+  valuedocument.cpp
+  valuedocument.h
   uploadwindow.cpp
   uploadwindow.h
   workconflicts.cpp

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/edit/draft.h"
 
+#include "core/values/keptmasks.h"
+
 #include <algorithm>
 #include <utility>
 
@@ -28,6 +30,7 @@ Draft Draft::rebased(const std::optional<Entry> &now) const
 
 DraftStore::DraftStore(QObject *parent)
     : QObject(parent)
+    , m_masks(std::make_shared<KeptMasks>())
 {
 }
 

@@ -7,9 +7,12 @@
 #include <QHash>
 #include <QObject>
 
+#include <memory>
 #include <optional>
 
 namespace etcdscope {
+
+class KeptMasks;
 
 /// An edit that is not saved yet.
 struct Draft
@@ -88,6 +91,9 @@ public:
     /// As restore(). Returns false if the form has other text already.
     bool restoreNewKey(const NewKeyDraft &draft);
 
+    /// The masks that the edits and staged changes keep. Editors add to them. Never null.
+    [[nodiscard]] const std::shared_ptr<KeptMasks> &masks() const { return m_masks; }
+
     /// Sets whether the drafts are saved in a file and so survive the end of the program.
     void setKept(bool kept);
     [[nodiscard]] bool isKept() const { return m_kept; }
@@ -111,6 +117,7 @@ private:
     QHash<QByteArray, Draft> m_drafts;
     QHash<QByteArray, QList<Draft>> m_discarded; // the latest last
     NewKeyDraft m_newKey;
+    const std::shared_ptr<KeptMasks> m_masks;
     bool m_kept = false;
 };
 

@@ -54,6 +54,7 @@ KeySpace::KeySpace(std::unique_ptr<KeyStore> store, char separator, QObject *par
     , m_apply(std::make_unique<StageApply>(*this))
     , m_recovery(std::make_unique<JournalRecovery>(*this))
 {
+    m_preferences->useKeptMasks(drafts().masks());
     m_pending.trackRenames();
     useJobs(m_ownJobs);
     followQuietRefreshes(*this);
@@ -105,7 +106,7 @@ qsizetype KeySpace::draftsInMemoryOnly() const
         const Draft &draft = *drafts().find(key);
         return secrets.withholds(draft) || hasDecryptedText(draft);
     });
-    return withheld + (secrets.withholds(newKey.name.toUtf8(), newKey.value) ? 1 : 0);
+    return withheld + (secrets.withholds(newKey) ? 1 : 0);
 }
 
 qsizetype KeySpace::changesInMemoryOnly() const

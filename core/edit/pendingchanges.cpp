@@ -71,6 +71,31 @@ PendingChanges::PendingChanges(Journal &journal, const Preferences &preferences)
 {
     m_following.setSingleShot(true);
     connect(&m_following, &QTimer::timeout, this, &PendingChanges::moveWorkOfRenamedKeys);
+    // A staged rename moves a value between its two names.
+    connect(&m_stage, &Stage::changed, this, [this] {
+        for (const QByteArray &key : m_drafts.masks()->all().keys()) {
+            if (const SharedChange staged = m_stage.find(key); staged && !staged->write.partner.isEmpty())
+                copyMasks(key, staged->write.partner);
+        }
+    });
+}
+
+void PendingChanges::updateNewKey(const NewKeyDraft &form)
+{
+    if (form.isEmpty() && !m_drafts.newKey().isEmpty())
+        m_drafts.masks()->release({});
+    m_drafts.setNewKey(form);
+}
+
+void PendingChanges::copyMasks(const QByteArray &from, const QByteArray &to)
+{
+    m_drafts.masks()->add(to, m_drafts.masks()->of(from));
+}
+
+void PendingChanges::restoreMasks(const SavedWork &work)
+{
+    for (const auto &[key, masks] : work.masks.asKeyValueRange())
+        m_drafts.masks()->add(key, masks);
 }
 
 void PendingChanges::trackRenames()
@@ -362,6 +387,7 @@ void PendingChanges::clear()
 
 bool PendingChanges::restore(const SavedWork &work, TemplateStore &templates)
 {
+    restoreMasks(work);
     bool isWhole = work.staged.isEmpty() || m_stage.restore(work.staged) == 0;
     for (const Draft &draft : work.drafts)
         isWhole = (m_drafts.restore(draft) || m_drafts.find(draft.key)->value == draft.value) && isWhole;
@@ -378,6 +404,7 @@ bool PendingChanges::restore(const SavedWork &work, TemplateStore &templates)
 
 bool PendingChanges::restoreUnwritten(const SavedWork &work)
 {
+    restoreMasks(work);
     bool isWhole = m_stage.restore(work.staged) == 0;
     for (const Draft &draft : work.drafts)
         isWhole = m_drafts.restore(draft) && isWhole;
@@ -411,8 +438,13 @@ void PendingChanges::updateEditAfterWrite(const Write &written, Position at)
 {
     const bool mayHaveEdit = m_drafts.size() > 0 && written.wanted == Write::Wanted::Value;
     const Draft *const edit = mayHaveEdit ? m_drafts.find(written.key) : nullptr;
-    if (edit && edit->value == written.value && !edit->unencodedText)
+    if (edit && edit->value == written.value && !edit->unencodedText) {
+        m_drafts.masks()->release(written.key);
         return m_drafts.remove(written.key);
+    }
+    if (!edit && m_drafts.masks()->wasUsedFor(written.key) && !m_drafts.contains(written.key) &&
+        (!hasValue(written.key) || stagesValue(m_stage.find(written.key), written.value)))
+        m_drafts.masks()->release(written.key);
     if (!edit || edit->base.value != written.expected.value_or(Entry()).value)
         return;
     Draft next = *edit;
@@ -454,6 +486,7 @@ void PendingChanges::moveWorkOfRenamedKeys()
     // change could then come from different keys, and staging the edit would drop that change.
     Stage::Renames followed = renames;
     for (const auto &[from, to] : renames.asKeyValueRange()) {
+        copyMasks(from, to.key);
         const SharedChange staged = m_stage.find(to.key);
         if (m_drafts.contains(to.key) || (decidesValue(staged) && staged->write.partner != from))
             followed.remove(from);

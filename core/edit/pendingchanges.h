@@ -69,7 +69,9 @@ public:
     /// Lets undoDiscard() bring back an edit that another edit is about to replace.
     void rememberEdit(const Draft &draft) { m_drafts.remember(draft); }
     void undoDiscard(const QByteArray &key) { m_drafts.undoDiscard(key); }
-    void updateNewKey(const NewKeyDraft &form) { m_drafts.setNewKey(form); }
+    void updateNewKey(const NewKeyDraft &form);
+    /// Call it before an edit of one key is staged or written under another name; see KeptMasks.
+    void copyMasks(const QByteArray &from, const QByteArray &to);
 
     // Staging and unstaging.
 
@@ -154,6 +156,7 @@ private:
     void keepReplacedValues(const StagedChanges &before);
     void updateEditsAfterUndoOrRedo(const StagedChanges &before, bool isUndo);
     void moveWorkOfRenamedKeys();
+    void restoreMasks(const SavedWork &work);
 
     Journal &m_journal;
     const Preferences &m_preferences;

@@ -22,7 +22,9 @@ namespace {
 
 constexpr auto workFormat = "work";
 constexpr QByteArrayView encryptedMagic("etcdscope encrypted work 1\n");
-constexpr quint32 formatVersion = 7;
+constexpr quint32 formatVersion = 8;
+/// Work without kept masks is written in this version, which releases before 1.4 open too.
+constexpr quint32 versionWithoutMasks = 7;
 /// The file lists each withheld key among WorkOrigin::otherClusters, as this prefix and the key in
 /// hexadecimal. No file name has a slash, so older releases ignore these entries and still open the file.
 constexpr QLatin1String withheldKeyPrefix("withheld/");
@@ -117,6 +119,16 @@ private:
             all(draft.lease.kind, draft.lease.id, draft.timeToLive, draft.unencodedText);
     }
     void one(NewKeyDraft &draft) { all(draft.name, draft.value, draft.timeToLive, draft.lease, draft.kind); }
+    void one(KeptMask &mask) { all(mask.bytes, mask.count, mask.masked); }
+    void one(KeptMasks::Masks &masks)
+    {
+        const QByteArrayList keys = masks.keys();
+        each(quint32(keys.size()), [&](quint32 i) {
+            QByteArray key = keys.value(i);
+            one(key);
+            one(masks[key]);
+        });
+    }
     void one(WorkOrigin &origin) { all(origin.connection, origin.users, origin.otherClusters); }
     void one(JournalRun &run)
     {
@@ -255,13 +267,16 @@ QByteArray SavedWork::toBytes() const
     QByteArray body;
     QDataStream stream(&body, QIODevice::WriteOnly);
     stream.setVersion(QDataStream::Qt_6_4);
-    stream << formatVersion;
+    const quint32 version = masks.isEmpty() ? versionWithoutMasks : formatVersion;
+    stream << version;
     SavedWork work = *this;
     for (const QByteArray &name : withheld.keys)
         work.origin.otherClusters += withheldKeyPrefix + QString::fromLatin1(name.toHex());
-    WorkFields(stream, formatVersion)
-        .all(work.drafts, work.runs, work.staged, work.templates, work.origin, work.lastIntent,
-             work.openIntents, work.newKey, work.withheld.changes);
+    WorkFields fields(stream, version);
+    fields.all(work.drafts, work.runs, work.staged, work.templates, work.origin, work.lastIntent,
+               work.openIntents, work.newKey, work.withheld.changes);
+    if (!masks.isEmpty())
+        fields.all(work.masks);
     return Envelope{.body = body}.toBytes(workFormat);
 }
 
@@ -291,6 +306,8 @@ Result<SavedWork> SavedWork::fromBytes(const QByteArray &bytes)
         fields.all(work.newKey);
     if (version > 6)
         fields.all(work.withheld.changes);
+    if (version > 7)
+        fields.all(work.masks);
     if (stream.status() != QDataStream::Ok || !stream.atEnd())
         return unreadable("the file is damaged");
     work.staged = inOrder(std::move(work.staged));
@@ -335,7 +352,13 @@ void SavedWork::recover(const std::vector<WriteAheadFile::Record> &records)
 
 void SavedWork::findSecrets(const std::shared_ptr<const SecretRules> &rules)
 {
-    const SecretFilter filter{.rules = rules};
+    const auto kept = std::make_shared<KeptMasks>();
+    for (const auto &[name, ofKey] : std::as_const(masks).asKeyValueRange()) {
+        kept->add(name, ofKey);
+        for (const KeptMask &mask : ofKey)
+            secrets.insert(mask.bytes);
+    }
+    const SecretFilter filter{.rules = rules, .masks = kept};
     const auto noteValue = [&](const QByteArray &name, const QByteArray &value) {
         if (!filter.withholds(name, value))
             return;
@@ -353,7 +376,7 @@ void SavedWork::findSecrets(const std::shared_ptr<const SecretRules> &rules)
         note(draft.key, draft.base, draft.value);
         note(draft.key, {}, draft.unencodedText);
     }
-    note(newKey.name.toUtf8(), {}, newKey.value);
+    note(masks.contains({}) ? QByteArray() : newKey.name.toUtf8(), {}, newKey.value);
     for (const SharedChange &change : std::as_const(staged))
         note(change->write.key, change->write.expected, change->write.value);
     for (const JournalRun &run : runs) {
@@ -375,7 +398,7 @@ bool SavedWork::withhold(const SecretFilter &filter)
             keys.insert(draft.key);
     }
     drafts.removeIf([&keys](const Draft &draft) { return keys.contains(draft.key); });
-    if (filter.withholds(newKey.name.toUtf8(), newKey.value))
+    if (filter.withholds(newKey))
         keys.insert(std::exchange(newKey, {}).name.toUtf8());
     for (const QString &name : templates.keys()) {
         if (filter.withholdsTemplate(templates.value(name)))
@@ -387,6 +410,9 @@ bool SavedWork::withhold(const SecretFilter &filter)
             keys.insert(change->write.key);
     }
     withheld = {.keys = QByteArrayList(keys.begin(), keys.end()), .changes = all.size() - staged.size()};
+    dropUnusedMasks();
+    for (auto one = masks.begin(); one != masks.end(); ++one)
+        one->removeIf([&](const KeptMask &mask) { return filter.withholds(one.key(), mask.bytes); });
     bool hasWithheld = withheld.changes > 0;
     for (JournalRun &run : runs) {
         const qsizetype entries = run.size();
@@ -394,6 +420,18 @@ bool SavedWork::withhold(const SecretFilter &filter)
         hasWithheld = hasWithheld || run.size() < entries;
     }
     return hasWithheld;
+}
+
+void SavedWork::dropUnusedMasks()
+{
+    for (const QByteArray &name : masks.keys()) {
+        const bool isUsed =
+            name.isEmpty()
+                ? !newKey.isEmpty()
+                : changeOf(staged, name) || std::ranges::count(std::as_const(drafts), name, &Draft::key) > 0;
+        if (!isUsed)
+            masks.remove(name);
+    }
 }
 
 bool hasDecryptedText(const Draft &draft)
@@ -427,6 +465,8 @@ SavedWork workOf(const DraftStore &drafts, const Journal &journal, const Stage &
     for (const auto &[id, run] : journal.runs())
         work.runs.push_back(run);
     work.staged = stage.changes();
+    work.masks = drafts.masks()->all();
+    work.dropUnusedMasks();
     work.templates = templates.texts();
     return work;
 }

@@ -9,6 +9,7 @@
 #include "core/edit/templatestore.h"
 #include "core/edit/workorigin.h"
 #include "core/edit/writeaheadfile.h"
+#include "core/values/keptmasks.h"
 
 #include <QList>
 #include <QSet>
@@ -40,6 +41,7 @@ struct SavedWork
     NewKeyDraft newKey;
     std::vector<JournalRun> runs; ///< oldest first
     StagedChanges staged;         ///< their conflicts are not saved, but found again
+    KeptMasks::Masks masks;       ///< of `drafts`, `newKey` and `staged`
     TemplateStore::Texts templates;
     WorkOrigin origin;
     /// `runs` has the outcomes of all intents of the write-ahead log up to this number, but for
@@ -64,6 +66,7 @@ struct SavedWork
     [[nodiscard]] WorkSummary summary() const;
     /// Takes out what the filter withholds. Returns whether the stage or the journal had any of it.
     bool withhold(const SecretFilter &filter);
+    void dropUnusedMasks();
     /// Returns the contents of the file, with a version and a checksum.
     [[nodiscard]] QByteArray toBytes() const;
     /// Returns an error of kind Local if the bytes are damaged, of a later version, or of another file.

@@ -3,6 +3,7 @@
 
 #include "core/kubernetes/secretmarks.h"
 #include "core/kubernetes/valuemarks.h"
+#include "core/values/keptmasks.h"
 #include "core/values/secret.h"
 #include "core/values/secretrules.h"
 
@@ -36,8 +37,17 @@ bool SecretFilter::withholds(const QByteArray &name, const QByteArray &value) co
 {
     if (keepsAll || value.isEmpty() || isEncrypted(value))
         return false;
-    return (isClearSecret(name, value) || (!key && holdsSecretQuickly(rules, name, value))) &&
-           !stored.contains(value);
+    // The key decides, because a compressed or binary value does not have the masked bytes as they are.
+    const auto hasSecret = [&] {
+        return (masks && masks->wasUsedFor(name)) || holdsSecretQuickly(rules, name, value);
+    };
+    return (isClearSecret(name, value) || (!key && hasSecret())) && !stored.contains(value);
+}
+
+bool SecretFilter::withholds(const NewKeyDraft &form) const
+{
+    return withholds(form.name.toUtf8(), form.value) ||
+           (masks && !masks->of({}).isEmpty() && withholds({}, form.value));
 }
 
 bool SecretFilter::withholds(const Draft &draft) const

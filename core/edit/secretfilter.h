@@ -16,6 +16,7 @@
 
 namespace etcdscope {
 
+class KeptMasks;
 class SecretRules;
 
 /// The work that was left out of a file because it has secrets.
@@ -36,9 +37,11 @@ struct SecretFilter
     QSet<QByteArray> stored = {};
     std::shared_ptr<const SecretRules> rules = {}; ///< null = the built-in rules
     std::optional<WorkKey> key = {};               ///< if set, the caller must encrypt the file with it
+    std::shared_ptr<const KeptMasks> masks = {}; ///< every value of a key that has had one counts as a secret
 
     [[nodiscard]] bool withholds(const QByteArray &name, const QByteArray &value) const;
     [[nodiscard]] bool withholds(const Draft &draft) const;
+    [[nodiscard]] bool withholds(const NewKeyDraft &form) const;
     [[nodiscard]] bool withholds(const JournalEntry &entry) const;
     [[nodiscard]] bool withholdsTemplate(const QString &text) const;
 

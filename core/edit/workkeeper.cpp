@@ -148,6 +148,7 @@ WorkKeeper::WorkKeeper(PendingChanges &pending, Journal &journal, TemplateStore 
     , m_log(std::make_unique<WriteAheadLog>(m_file->log, m_secrets))
     , m_conflicts(std::make_unique<WorkConflicts>(pending, templates))
 {
+    m_secrets.masks = pending.drafts().masks();
     m_pause.setSingleShot(true);
     m_pause.setInterval(usualPause);
     connect(&m_pause, &QTimer::timeout, this, [this] { (void)save(); });

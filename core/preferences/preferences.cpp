@@ -182,7 +182,7 @@ void Preferences::useSecretRules(bool revealsAll)
 {
     if (m_rules.secrets() && m_rules.secrets()->revealsAll() == revealsAll)
         return;
-    m_rules.setSecrets(std::make_shared<const SecretRules>(secretPatterns(), revealsAll));
+    m_rules.setSecrets(std::make_shared<const SecretRules>(secretPatterns(), revealsAll, m_keptMasks));
     emit changed();
 }
 
@@ -226,7 +226,8 @@ void Preferences::setAppProblems(const std::shared_ptr<const StoredAppProblems> 
 void Preferences::updateSecretRules()
 {
     if (const SecretRules *const used = m_rules.secrets().get(); used && used->patterns() != secretPatterns())
-        m_rules.setSecrets(std::make_shared<const SecretRules>(secretPatterns(), used->revealsAll()));
+        m_rules.setSecrets(
+            std::make_shared<const SecretRules>(secretPatterns(), used->revealsAll(), m_keptMasks));
 }
 
 void Preferences::chooseEncryptionFile(const QString &path)

@@ -54,6 +54,8 @@ public:
     /// Puts SecretRules into rules(). Without this call, as in subcommands, only Kubernetes Secrets are
     /// masked. `revealsAll` is not saved.
     void useSecretRules(bool revealsAll);
+    /// The rules of useSecretRules() also mask these. Call it first.
+    void useKeptMasks(const std::shared_ptr<KeptMasks> &masks) { m_keptMasks = masks; }
     [[nodiscard]] SecretPatterns secretPatterns() const;
     void setSecretPatterns(const SecretPatterns &patterns); ///< ignores SecretPatterns::apps
 
@@ -114,6 +116,7 @@ private:
     QVariantMap m_entries; // as in the file
     FormatRules m_rules;
     AppSecrets m_appSecrets;
+    std::shared_ptr<KeptMasks> m_keptMasks;
     EncryptionFile m_encryptionFile;
     Call<void> m_readingKeys;
     QByteArrayList m_recent;

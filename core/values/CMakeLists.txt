@@ -39,6 +39,8 @@ etcdscope_room(
   externaltext.h
   fields.cpp
   fields.h
+  fieldvalues.cpp
+  fieldvalues.h
   formats/cbor.cpp
   formats/configtext.cpp
   formats/configtext.h
@@ -97,6 +99,8 @@ etcdscope_room(
   jsonscanner.h
   jsonstyle.cpp
   jsonstyle.h
+  keptmasks.cpp
+  keptmasks.h
   kubernetesobject.cpp
   kubernetesobject.h
   linematch.cpp

@@ -8,6 +8,7 @@
 #include "core/values/secretrules.h"
 
 #include <algorithm>
+#include <array>
 #include <cstddef>
 #include <map>
 #include <set>
@@ -36,24 +37,6 @@ void collectSecrets(const Datum &clear, const Datum &masked, std::set<std::strin
         secrets.insert(clear.text);
     for (size_t i = 0; i < std::min(clear.items.size(), masked.items.size()); ++i)
         collectSecrets(clear.items[i], masked.items[i], secrets);
-}
-
-void maskSecrets(Datum &datum, const std::set<std::string> &secrets)
-{
-    if (datum.isScalar() && !datum.text.empty() && !isMask(datum) && secrets.contains(datum.text))
-        datum = Datum::ofText(secretMask);
-    for (Datum &item : datum.items)
-        maskSecrets(item, secrets);
-}
-
-/// Classifies how a field's secret has changed. Both sides are masked, and their real values differ.
-SecretChange secretChangeOf(const std::optional<Datum> &before, const std::optional<Datum> &after)
-{
-    const bool hadSecret = before && containsMask(*before);
-    const bool hasSecret = after && containsMask(*after);
-    if (hadSecret != hasSecret)
-        return hasSecret ? SecretChange::Added : SecretChange::Deleted;
-    return hasSecret && before == after ? SecretChange::Changed : SecretChange::None;
 }
 
 bool isConfigFormat(const DecodedValue &value)
@@ -124,10 +107,15 @@ public:
         const std::vector<Found> &found = m_fields.empty() ? m_bookkeeping : m_fields;
         if (!found.empty() && found.front().path.empty()) // the top-level type has changed, so list no fields
             return;
+        if (maskingRules(m_encoding) && hasKeptMasks(m_encoding) &&
+            std::ranges::any_of(found, [this](const Found &one) {
+                return isKeptSecret(QByteArray::fromStdString(one.path), m_encoding);
+            }))
+            return;
         m_result.hasFields = true;
         m_result.count = int(found.size());
         m_result.omitsBookkeeping = !m_fields.empty() && !m_bookkeeping.empty();
-        collectRenamedSecrets(found);
+        findChangedSecret(found);
         for (int i = 0; i < std::min(m_result.count, maxListed); ++i)
             m_result.first += describeChange(found[size_t(i)]);
     }
@@ -140,19 +128,63 @@ private:
         std::string secretPath;
     };
 
-    /// Collects the secrets of all added and removed fields, so that their values are masked in all of them.
-    /// Otherwise, renaming `password` to a harmless name would show the secret.
-    void collectRenamedSecrets(const std::vector<Found> &fields)
+    /// The secrets in one side of a field. `masked` is its maskedSide().
+    [[nodiscard]] std::set<std::string> secretsOf(const Found &found, size_t side,
+                                                  const std::optional<Datum> &masked) const
     {
         std::set<std::string> secrets;
-        for (const Found &found : fields) {
-            const size_t side = found.sides[0] == nullptr ? 1 : 0;
-            if (found.sides[1 - side] != nullptr)
-                continue;
-            if (const std::optional<Datum> hidden = maskedSide(found, side))
-                collectSecrets(*found.sides[side], *hidden, secrets);
+        if (!masked || !containsMask(*masked))
+            return secrets;
+        const Datum &clear = *found.sides[side];
+        if (const SecretRules *const rules = maskingRules(m_encoding); rules && clear.isScalar()) {
+            for (const SecretSpan span : rules->secretsIn(m_encoding.key, found.secretPath, clear.bytes()))
+                secrets.insert(clear.text.substr(size_t(span.begin), size_t(span.end - span.begin)));
         }
-        m_renamedSecrets = std::move(secrets);
+        if (secrets.empty())
+            collectSecrets(clear, *masked, secrets);
+        return secrets;
+    }
+
+    /// `before` and `after` are the masked sides of a field whose real values differ.
+    [[nodiscard]] SecretChange secretChangeOf(const Found &found, const std::optional<Datum> &before,
+                                              const std::optional<Datum> &after) const
+    {
+        const bool hadSecret = before && containsMask(*before);
+        const bool hasSecret = after && containsMask(*after);
+        const std::array secrets{secretsOf(found, 0, before), secretsOf(found, 1, after)};
+        if (hadSecret == hasSecret) {
+            const bool isChanged = m_result.isSecretObject
+                                       ? before == after
+                                       : secrets[0] != secrets[1] || (secrets[0].empty() && before == after);
+            return hasSecret && isChanged ? SecretChange::Changed : SecretChange::None;
+        }
+        // A secret that was commented out or renamed is still in the other value, and still masked there.
+        const size_t side = hasSecret ? 1 : 0;
+        const QByteArray other =
+            m_result.sides[1 - side].layers.value(m_result.sides[1 - side].layers.size() - 1);
+        const SecretRules *const rules = maskingRules(m_encoding);
+        std::set<std::string> missing = secrets[side];
+        for (const SecretSpan span :
+             rules ? rules->secretsIn(m_encoding.key, {}, other) : std::vector<SecretSpan>())
+            missing.erase(other.sliced(span.begin, span.end - span.begin).toStdString());
+        if (missing.empty() && !secrets[side].empty())
+            return SecretChange::None;
+        return hasSecret ? SecretChange::Added : SecretChange::Deleted;
+    }
+
+    void findChangedSecret(const std::vector<Found> &fields)
+    {
+        if (!m_result.isSecretObject && !maskingRules(m_encoding))
+            return;
+        const auto changed = std::ranges::find_if(fields, [this](const Found &found) {
+            const std::optional<Datum> before = found.sides[1] ? maskedSide(found, 0) : std::nullopt;
+            const std::optional<Datum> after =
+                before && containsMask(*before) ? maskedSide(found, 1) : std::nullopt;
+            return after && containsMask(*after) &&
+                   secretChangeOf(found, before, after) == SecretChange::Changed;
+        });
+        if (changed != fields.end())
+            m_result.changedSecret = textLine(QByteArray::fromStdString(changed->path));
     }
 
     [[nodiscard]] FieldChange describeChange(const Found &found) const
@@ -162,7 +194,7 @@ private:
         return {.field = textLine(QByteArray::fromStdString(found.path)),
                 .before = lineOf(before, after),
                 .after = lineOf(after, before),
-                .secret = secretChangeOf(before, after)};
+                .secret = secretChangeOf(found, before, after)};
     }
 
     [[nodiscard]] std::optional<Datum> maskedSide(const Found &found, size_t side) const
@@ -172,8 +204,6 @@ private:
         Datum copy = *found.sides[side];
         maskFields(copy, m_encoding, found.secretPath);
         m_secrets[side].mask(copy);
-        if (found.sides[1 - side] == nullptr)
-            maskSecrets(copy, m_renamedSecrets);
         return copy;
     }
 
@@ -275,7 +305,6 @@ private:
     Encoding m_encoding;
     std::array<ConfigSecrets, 2> m_secrets;
     std::string m_secretPath; // the path of the current field, in the form that secretPathOf() returns
-    std::set<std::string> m_renamedSecrets;
     bool m_isKubernetes;
     std::vector<Found> m_fields;
     std::vector<Found> m_bookkeeping;

@@ -38,6 +38,7 @@ struct ChangedFields
     bool hasFields = false;        ///< false for plain text, and if a side cannot be decoded
     QList<FieldChange> first = {}; ///< the first changes, in the order of the new value
     int count = 0;                 ///< the number of all changed fields, also those not listed in `first`
+    std::optional<QString> changedSecret = {}; ///< the first field with a changed secret, listed or not
     bool isReordered = false;
     bool omitsBookkeeping = false;
     std::vector<CommonToken> common = {};

@@ -4,6 +4,7 @@
 #include "core/values/changedfields.h"
 #include "core/values/coding.h"
 #include "core/values/datum.h"
+#include "core/values/maskedlines.h"
 #include "core/values/richcontent.h"
 #include "core/values/secret.h"
 #include "core/values/valuedecoder.h"
@@ -24,7 +25,11 @@ ChangeLine changeWithin(const std::optional<QByteArray> &before, const std::opti
     const ChangedFields fields = changedFields(*before, *after, encoding, 1, limits);
     if (fields.count > 0) {
         const FieldChange &first = fields.first.first();
-        return {.field = first.field, .before = first.before, .after = first.after, .more = fields.count - 1};
+        return {.field = first.field,
+                .before = first.before,
+                .after = first.after,
+                .more = fields.count - 1,
+                .changedSecret = fields.changedSecret};
     }
     const DecodedValue &former = fields.sides[0];
     const DecodedValue &present = fields.sides[1];
@@ -43,8 +48,11 @@ ChangeLine changeWithin(const std::optional<QByteArray> &before, const std::opti
         return {.before = whole(before), .after = whole(after)};
     const QByteArray formerText = maskedText(former.layers.last(), encoding);
     const QByteArray presentText = maskedText(present.layers.last(), encoding);
+    const bool hasChangedSecret = containsMaskDots(formerText) && containsMaskDots(presentText) &&
+                                  countChangedSecrets(*before, *after, encoding) > 0;
     return {.before = ValueLine{.text = markedLine(formerText, presentText)},
-            .after = ValueLine{.text = markedLine(presentText, formerText)}};
+            .after = ValueLine{.text = markedLine(presentText, formerText)},
+            .changedSecret = hasChangedSecret ? std::optional(QString()) : std::nullopt};
 }
 
 } // namespace

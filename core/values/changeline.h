@@ -19,6 +19,9 @@ struct ChangeLine
     std::optional<ValueLine> before = {}; ///< empty = there was no such field or value
     std::optional<ValueLine> after = {};
     int more = 0; ///< how many other fields differ
+    /// A field whose secret has changed, because equal masks do not show that. Empty in a text without
+    /// fields.
+    std::optional<QString> changedSecret = {};
 
     bool operator==(const ChangeLine &) const = default;
 };

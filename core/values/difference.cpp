@@ -23,6 +23,24 @@ void addBlock(Difference &difference, bool equal, LineRange left, LineRange righ
     }
 }
 
+bool isInsideCharacter(QByteArrayView text, qsizetype at)
+{
+    return at < text.size() && (uchar(text[at]) & 0xc0) == 0x80;
+}
+
+/// Whether the bytes before and at `at` belong to one word or number, such as `max_size` or `1.5`.
+bool isInsideWord(QByteArrayView text, qsizetype at)
+{
+    const auto isDigit = [text](qsizetype i) {
+        return i >= 0 && i < text.size() && text[i] >= '0' && text[i] <= '9';
+    };
+    const auto isWordByte = [&](qsizetype i) {
+        return uchar(text[i]) >= 0x80 || QChar::isLetterOrNumber(char32_t(text[i])) || text[i] == '_' ||
+               (text[i] == '.' && isDigit(i - 1) && isDigit(i + 1));
+    };
+    return at > 0 && at < text.size() && isWordByte(at - 1) && isWordByte(at);
+}
+
 } // namespace
 
 CommonEnds commonEndsOf(QByteArrayView left, QByteArrayView right)
@@ -34,6 +52,29 @@ CommonEnds commonEndsOf(QByteArrayView left, QByteArrayView right)
     while (common.tail < rest && left[left.size() - 1 - common.tail] == right[right.size() - 1 - common.tail])
         ++common.tail;
     return common;
+}
+
+CommonEnds commonWordsOf(QByteArrayView left, QByteArrayView right)
+{
+    CommonEnds common = commonEndsOf(left, right);
+    if (left == right)
+        return common;
+    // Shortens one end until neither text is cut inside a word, or else inside a character.
+    const auto shortened = [&](qsizetype length, bool isTail) {
+        constexpr qsizetype longestWord = 40;
+        const auto cuts = [&](qsizetype kept, const auto &isInside) {
+            return isInside(left, isTail ? left.size() - kept : kept) ||
+                   isInside(right, isTail ? right.size() - kept : kept);
+        };
+        qsizetype kept = length;
+        while (kept > 0 && length - kept <= longestWord && cuts(kept, isInsideWord))
+            --kept;
+        kept = length - kept > longestWord ? length : kept;
+        while (kept > 0 && cuts(kept, isInsideCharacter))
+            --kept;
+        return kept;
+    };
+    return {shortened(common.start, false), shortened(common.tail, true)};
 }
 
 Difference differenceOf(const QByteArray &left, const QByteArray &right, const MatchLimits &limits)

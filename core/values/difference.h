@@ -78,5 +78,8 @@ struct CommonEnds
     qsizetype tail = 0;
 };
 [[nodiscard]] CommonEnds commonEndsOf(QByteArrayView left, QByteArrayView right);
+/// Like commonEndsOf(), for highlighting: the differing part has whole words and numbers, unless those are
+/// very long, and always whole characters.
+[[nodiscard]] CommonEnds commonWordsOf(QByteArrayView left, QByteArrayView right);
 
 } // namespace etcdscope

@@ -1,14 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/values/maskedlines.h"
 
+#include "core/values/fieldvalues.h"
 #include "core/values/secret.h"
 
-#include <QJsonArray>
-#include <QJsonDocument>
 #include <QSet>
 
 #include <algorithm>
-#include <iterator>
 #include <span>
 #include <string_view>
 
@@ -52,18 +50,6 @@ QByteArray textWithLineMasks(const QByteArray &text, const std::vector<LineMask>
     return masked.append(QByteArrayView(text).sliced(done));
 }
 
-/// The secret itself, without the quotes and escapes of its file.
-QByteArray plainSecret(const QByteArray &text, SecretSpan span)
-{
-    const bool isInQuotes = span.begin > 0 && text[span.begin - 1] == '"' && text.mid(span.end, 1) == "\"";
-    QByteArray secret = text.sliced(span.begin, span.end - span.begin);
-    if (!isInQuotes && !secret.startsWith('"'))
-        return secret;
-    const QJsonValue string =
-        QJsonDocument::fromJson(isInQuotes ? "[\"" + secret + "\"]" : '[' + secret + ']').array().at(0);
-    return string.isString() ? string.toString().toUtf8() : secret;
-}
-
 SecretSpan bytesOfLines(const QList<LineSpan> &lines, LineRange range)
 {
     if (range.count == 0)
@@ -76,38 +62,6 @@ std::span<LineMask> masksWithin(std::vector<LineMask> &masks, SecretSpan bytes)
 {
     return {std::ranges::lower_bound(masks, bytes.begin, {}, &LineMask::begin),
             std::ranges::lower_bound(masks, bytes.end, {}, &LineMask::begin)};
-}
-
-/// Searches the byte range `block` of the diff side `to` for the secrets of the other side, `from`, as whole
-/// words. That finds a secret whose field was renamed. Secrets that `to` already masks there are skipped.
-std::vector<SecretSpan> findRenamedSecrets(const QByteArray &from, std::span<const LineMask> masksOfFrom,
-                                           const QByteArray &to, std::span<const LineMask> masksOfTo,
-                                           SecretSpan block)
-{
-    constexpr int maxSearches = 200;
-    const auto isWordByte = [&to](qsizetype at) {
-        return at >= 0 && at < to.size() && QChar::isLetterOrNumber(char32_t(uchar(to[at])));
-    };
-    QSet<QByteArrayView> known;
-    for (const LineMask &mask : masksOfTo)
-        known.insert(mask.bytesIn(to));
-    const QByteArrayView searched = QByteArrayView(to).first(block.end);
-    std::vector<SecretSpan> found;
-    int searches = 0;
-    for (const LineMask &mask : masksOfFrom) {
-        const QByteArrayView secret = mask.bytesIn(from);
-        if (known.contains(secret))
-            continue;
-        if (++searches > maxSearches)
-            break;
-        known.insert(secret);
-        for (qsizetype at = searched.indexOf(secret, block.begin); at >= 0;
-             at = searched.indexOf(secret, at + secret.size())) {
-            if (!isWordByte(at - 1) && !isWordByte(at + secret.size()))
-                found.push_back({at, at + secret.size()});
-        }
-    }
-    return found;
 }
 
 /// Sets `isChanged` on the masks of a diff's right side whose secret is new. If both sides have equally many
@@ -158,15 +112,20 @@ std::vector<SecretSpan> unitedSpans(std::vector<SecretSpan> spans)
     return united;
 }
 
-QByteArray withMaskedLines(const QByteArray &text, const std::vector<SecretSpan> &spans,
+bool isCovered(SecretSpan part, const std::vector<SecretSpan> &spans)
+{
+    const auto span = std::ranges::upper_bound(spans, part.begin, {}, &SecretSpan::end);
+    return span != spans.end() && span->begin <= part.begin && span->end >= part.end;
+}
+
+QByteArray withMaskedLines(const QByteArray &text, TextSyntax syntax, const std::vector<SecretSpan> &spans,
                            QByteArrayList &hidden)
 {
-    const std::vector<LineMask> masks = lineMasksOf(text, spans);
-    for (size_t i = 0; i < masks.size(); ++i) {
-        const bool continues = i > 0 && masks[i - 1].secret == masks[i].secret;
-        hidden += continues ? hidden.constLast() : plainSecret(text, masks[i].secret);
-    }
-    return textWithLineMasks(text, masks);
+    const std::vector<SecretSpan> secrets = unitedSpans(spans);
+    const QByteArrayList values = fieldValuesAt(text, syntax, secrets);
+    for (qsizetype i = 0; i < values.size(); ++i)
+        hidden.insert(hidden.size(), std::ssize(linesOfSecret(text, secrets[size_t(i)])), values[i]);
+    return textWithLineMasks(text, lineMasksOf(text, secrets));
 }
 
 Difference withMaskedLines(Difference difference, const std::vector<SecretSpan> &left,
@@ -177,17 +136,10 @@ Difference withMaskedLines(Difference difference, const std::vector<SecretSpan> 
     std::vector<SecretSpan> allLeft = left;
     std::vector<SecretSpan> allRight = right;
     for (const DifferenceBlock &block : std::as_const(difference.blocks)) {
+        if (!block.equal)
+            continue;
         const SecretSpan inLeft = bytesOfLines(difference.leftLines, block.left);
         const SecretSpan inRight = bytesOfLines(difference.rightLines, block.right);
-        if (!block.equal) {
-            const std::span<const LineMask> old = masksWithin(leftMasks, inLeft);
-            const std::span<const LineMask> now = masksWithin(rightMasks, inRight);
-            std::ranges::copy(findRenamedSecrets(difference.left, old, difference.right, now, inRight),
-                              std::back_inserter(allRight));
-            std::ranges::copy(findRenamedSecrets(difference.right, now, difference.left, old, inLeft),
-                              std::back_inserter(allLeft));
-            continue;
-        }
         const qsizetype shift = inRight.begin - inLeft.begin;
         for (const LineMask &mask : masksWithin(leftMasks, inLeft))
             allRight.push_back({mask.begin + shift, mask.end + shift});

@@ -6,6 +6,7 @@
 #include "core/values/encryption.h"
 #include "core/values/formats/yaml.h"
 #include "core/values/jsonescapes.h"
+#include "core/values/keptmasks.h"
 #include "core/values/maskedlines.h"
 #include "core/values/secretfinder.h"
 #include "core/values/secretrules.h"
@@ -65,6 +66,20 @@ bool mayBeSecretObject(const QByteArray &value, const Encoding &encoding)
 bool isRevealed(const Encoding &encoding)
 {
     return encoding.secrets && encoding.secrets->revealsAll();
+}
+
+/// Drops the etcd key of a Kubernetes Secret, or the rule for keys with /secrets/ would mask its metadata
+/// too.
+Encoding withoutKey(Encoding encoding)
+{
+    if (hasKeptMasks(encoding)) {
+        const auto masks = std::make_shared<KeptMasks>();
+        masks->add({}, encoding.secrets->keptMasks()->of(encoding.key));
+        encoding.secrets =
+            std::make_shared<const SecretRules>(encoding.secrets->patterns(), isRevealed(encoding), masks);
+    }
+    encoding.key.clear();
+    return encoding;
 }
 
 struct DecodedSecret
@@ -278,11 +293,9 @@ std::vector<Datum> maskedVersions(std::vector<std::optional<DecodedSecret>> deco
     for (size_t i = 0; i < decoded.size(); ++i) {
         Datum &object = objects.emplace_back(std::move(decoded[i]).value_or(DecodedSecret()).datum);
         if (object.kind != Datum::Kind::Null) {
-            // Ignore a Secret's etcd key, or the rule for keys with /secrets/ would mask its metadata too.
-            const QByteArray key = isSecretObject(object) ? QByteArray() : encoding.key;
             masker.maskAllSecrets(object, {});
             if (encoding.secrets && !encoding.secrets->isExempt(encoding.key))
-                maskFields(object, {.key = key, .secrets = encoding.secrets});
+                maskFields(object, isSecretObject(object) ? withoutKey(encoding) : encoding);
         } else if (const QByteArray &bytes = versions[qsizetype(i)]; !bytes.isEmpty()) {
             object = Datum::ofBytes(bytes);
             masker.mask(object, {});
@@ -365,9 +378,8 @@ std::optional<Difference> differenceWithMaskedParts(Difference difference, const
 std::optional<std::vector<SecretSpan>> secretsOfObjectText(const QByteArray &text, Datum object,
                                                            Encoding encoding)
 {
-    // Ignore a Secret's etcd key, or the rule for keys with /secrets/ would mask its metadata too.
     if (isSecretObject(object) && encoding.secrets && !encoding.secrets->isExempt(encoding.key))
-        encoding.key.clear();
+        encoding = withoutKey(encoding);
     std::vector<SecretSpan> spans =
         encoding.secrets ? secretsInText(text, encoding) : std::vector<SecretSpan>();
     SecretMasker masker;
@@ -411,6 +423,47 @@ std::vector<SecretSpan> SecretFinder::find(const QByteArray &text) const
     const bool isScanned =
         isPlainlyReadable(stored, encoding) ? !value : isText && text.isSharedWith(notation);
     return spans.empty() && !isScanned && hasSecretParts(stored, encoding) ? all : spans;
+}
+
+std::vector<SecretSpan> SecretFinder::unrecognizedMasks(const UnmaskedText &text) const
+{
+    if (text.secrets.empty())
+        return {};
+    SecretFinder alone = *this;
+    if (encoding.secrets)
+        alone.encoding.secrets = std::make_shared<const SecretRules>(encoding.secrets->patterns());
+    const std::vector<SecretSpan> found = alone.find(text.text);
+    std::vector<SecretSpan> masks = text.secrets;
+    std::erase_if(masks, [&found](SecretSpan mask) { return isCovered(mask, found); });
+    return masks;
+}
+
+void SecretFinder::keepMasks(const UnmaskedText &text, TextSyntax syntax) const
+{
+    if (encoding.secrets && encoding.secrets->keptMasks() && !text.secrets.empty())
+        encoding.secrets->keptMasks()->keep(encoding.key, text.text, syntax, text.secrets,
+                                            unrecognizedMasks(text));
+}
+
+bool hasKeptMasks(const Encoding &encoding)
+{
+    return encoding.secrets && encoding.secrets->keptMasks() &&
+           !encoding.secrets->keptMasks()->of(encoding.key).isEmpty();
+}
+
+bool isKeptSecret(const QByteArray &text, const Encoding &encoding)
+{
+    return hasKeptMasks(encoding) && !encoding.secrets->keptMasks()->spansIn(encoding.key, text).empty();
+}
+
+bool savingUncoversSecret(const QByteArray &value, const Encoding &encoding)
+{
+    if (!hasKeptMasks(encoding))
+        return false;
+    const bool isText = isPlainlyReadable(value, encoding);
+    const QByteArray text = isText ? value : textOfValue(value, encoding).text;
+    const SecretFinder finder{encoding, isText ? std::nullopt : std::optional(value)};
+    return !finder.unrecognizedMasks({text, finder.find(text)}).empty();
 }
 
 bool SecretFinder::canScanOnGuiThread(const QByteArray &text) const
@@ -478,6 +531,8 @@ void maskFields(Datum &datum, const Encoding &encoding, const std::string &path)
     for (size_t i = isMap ? 1 : 0; i < datum.items.size(); i += isMap ? 2 : 1) {
         maskFields(datum.items[i], encoding,
                    isMap ? secretPathOf(datum, datum.items[i - 1].text, path) : path);
+        if (isMap && hasKeptMasks(encoding) && isKeptSecret(datum.items[i - 1].bytes(), encoding))
+            datum.items[i - 1] = Datum::ofText(secretMask);
     }
 }
 
@@ -545,8 +600,8 @@ std::optional<ValueText> maskedValueText(const QByteArray &value, const Encoding
     const bool isOpaque = shown.text.isEmpty() || shown.value.encoding.format == "binary";
     if (spans.empty() && !secret)
         return std::nullopt;
-    shown.text =
-        spans.empty() || isOpaque ? QByteArray(secretMask) : withMaskedLines(shown.text, spans, shown.hidden);
+    shown.text = spans.empty() || isOpaque ? QByteArray(secretMask)
+                                           : withMaskedLines(shown.text, shown.syntax, spans, shown.hidden);
     if (shown.syntax == TextSyntax::Json && !shown.value.error) {
         const UnescapedJson unescaped(shown.text);
         // Keep the JSON escapes if unescaping would turn "\u2022…" into dots that look like a mask.

@@ -80,6 +80,13 @@ void maskFields(Datum &datum, const Encoding &encoding, const std::string &path 
 [[nodiscard]] std::string secretPathOf(const Datum &map, const std::string &name, const std::string &above);
 /// The encoding's secret rules; null if it has none, or if the user has turned masking off.
 [[nodiscard]] const SecretRules *maskingRules(const Encoding &encoding);
+/// Whether an edit of the encoding's key keeps masks; see KeptMasks.
+[[nodiscard]] bool hasKeptMasks(const Encoding &encoding);
+/// Whether such a mask covers a part of `text`. An edit can put one where no rule looks, as in a field's
+/// name.
+[[nodiscard]] bool isKeptSecret(const QByteArray &text, const Encoding &encoding);
+/// Whether `value` has a secret that is masked only until its edit is saved.
+[[nodiscard]] bool savingUncoversSecret(const QByteArray &value, const Encoding &encoding);
 /// Removes the SecretRules, so that Kubernetes Secrets are always masked, and nothing else is.
 [[nodiscard]] Encoding withoutSecretRules(Encoding encoding);
 

@@ -3,6 +3,7 @@
 
 #include "core/values/encoding.h"
 #include "core/values/secretrules.h"
+#include "core/values/textmasks.h"
 
 #include <QByteArray>
 
@@ -25,6 +26,10 @@ struct SecretFinder
     /// Returns the secrets in order and without overlap. If the value has secrets that cannot be located in
     /// the text, as in Base64, the whole text is returned as one secret.
     [[nodiscard]] std::vector<SecretSpan> find(const QByteArray &text) const;
+    /// Returns the masks of an editor's text whose secrets the rules alone do not recognize.
+    [[nodiscard]] std::vector<SecretSpan> unrecognizedMasks(const UnmaskedText &text) const;
+    /// Adds unrecognizedMasks() to the rules' KeptMasks, so that all views of the key mask them.
+    void keepMasks(const UnmaskedText &text, TextSyntax syntax) const;
     /// Whether find() is quick enough for the GUI thread.
     [[nodiscard]] bool canScanOnGuiThread(const QByteArray &text) const;
 };

@@ -4,6 +4,7 @@
 #include "core/kubernetes/storedobject.h"
 #include "core/kubernetes/valuemarks.h"
 #include "core/values/jsonescapes.h"
+#include "core/values/keptmasks.h"
 #include "core/values/maskedlines.h"
 #include "core/values/secret.h"
 #include "core/values/secretscan.h"
@@ -94,16 +95,29 @@ public:
     /// Scans `text` both as written and with its JSON escapes resolved, which could hide a name or a URL.
     [[nodiscard]] std::vector<SecretSpan> scan(QByteArrayView field, QByteArrayView text, bool mayBeCut) const
     {
-        std::vector<SecretSpan> spans = scanAsWritten(field, text, mayBeCut);
+        std::vector<SecretSpan> spans = scanWithKeptMasks(field, text, mayBeCut);
         if (!hasOptionalEscapes(text))
             return spans;
         const UnescapedJson unescaped(text.toByteArray());
-        for (const SecretSpan span : scanAsWritten(field, unescaped.text(), mayBeCut))
+        for (const SecretSpan span : scanWithKeptMasks(field, unescaped.text(), mayBeCut))
             spans.push_back({unescaped.toStored(span.begin), unescaped.toStored(span.end)});
         return unitedSpans(std::move(spans));
     }
 
 private:
+    [[nodiscard]] std::vector<SecretSpan> scanWithKeptMasks(QByteArrayView field, QByteArrayView text,
+                                                            bool mayBeCut) const
+    {
+        std::vector<SecretSpan> spans = scanAsWritten(field, text, mayBeCut);
+        const std::vector<SecretSpan> kept = m_rules.m_keptMasks && !text.isEmpty()
+                                                 ? m_rules.m_keptMasks->spansIn(m_key, text)
+                                                 : std::vector<SecretSpan>();
+        if (kept.empty())
+            return spans;
+        spans.insert(spans.end(), kept.begin(), kept.end());
+        return unitedSpans(std::move(spans));
+    }
+
     [[nodiscard]] std::vector<SecretSpan> scanAsWritten(QByteArrayView field, QByteArrayView text,
                                                         bool mayBeCut) const
     {
@@ -165,13 +179,14 @@ private:
     QByteArrayList m_appFields;
 };
 
-SecretRules::SecretRules(SecretPatterns patterns, bool revealsAll)
+SecretRules::SecretRules(SecretPatterns patterns, bool revealsAll, std::shared_ptr<KeptMasks> keptMasks)
     : m_patterns(std::move(patterns))
     , m_keys(lowerPatterns(m_patterns.keys))
     , m_fields(lowerPatterns(m_patterns.fields, "*.", ".*"))
     , m_exemptKeys(lowerPatterns(m_patterns.exemptKeys))
     , m_exemptFields(lowerPatterns(m_patterns.exemptFields, "*.", ".*"))
     , m_revealsAll(revealsAll)
+    , m_keptMasks(std::move(keptMasks))
 {
 }
 

@@ -6,9 +6,12 @@
 #include <QMap>
 #include <QStringList>
 
+#include <memory>
 #include <vector>
 
 namespace etcdscope {
+
+class KeptMasks;
 
 /// The secret fields that app definitions declare: field patterns by key pattern, all in lower case. A field
 /// pattern matches a path with a dot at each end, such as `.db.pin.`. An empty one means the whole value.
@@ -41,15 +44,19 @@ struct SecretSpan
 
 /// Recognises the secrets of any application: by the name of the key, by the name of a field, as credentials
 /// in a URL or a header, as a password hash, and as a PEM private key. It reads bytes and needs no valid
-/// syntax. Time is linear in the size of the text. It is immutable and can be used on any thread.
+/// syntax. Time is linear in the size of the text. It can be used on any thread. Whatever
+/// `keptMasks` has for a key counts as a secret too, also if it is added later.
 class SecretRules
 {
 public:
-    explicit SecretRules(SecretPatterns patterns = {}, bool revealsAll = false);
+    explicit SecretRules(SecretPatterns patterns = {}, bool revealsAll = false,
+                         std::shared_ptr<KeptMasks> keptMasks = {});
 
     [[nodiscard]] const SecretPatterns &patterns() const { return m_patterns; }
     /// Whether the user has turned masking off. Of the functions here, only maskedField() depends on it.
     [[nodiscard]] bool revealsAll() const { return m_revealsAll; }
+
+    [[nodiscard]] const std::shared_ptr<KeptMasks> &keptMasks() const { return m_keptMasks; }
 
     /// Whether the bytes hold a secret, also as half-typed text. It does not decompress or decode, and does
     /// not look for Kubernetes Secrets; secret.h does both. `key` may be empty.
@@ -74,6 +81,7 @@ private:
     QByteArrayList m_exemptKeys;
     QByteArrayList m_exemptFields;
     bool m_revealsAll;
+    std::shared_ptr<KeptMasks> m_keptMasks;
 };
 
 } // namespace etcdscope

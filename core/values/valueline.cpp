@@ -234,7 +234,7 @@ std::optional<ValueLine> quickValueLine(const QByteArray &begin, qint64 size, co
     const QByteArray start = utf8Prefix(begin, std::min(begin.size() - 1, ValueLine::maxBytes)).toByteArray();
     const SecretRules *const rules = maskingRules(encoding);
     if (!beginsAsPlainText(start) || hasOptionalEscapes(begin.left(start.size() + 12)) ||
-        (rules != nullptr && rules->holdsSecret(encoding.key, start)))
+        (rules != nullptr && (rules->holdsSecret(encoding.key, start) || hasKeptMasks(encoding))))
         return std::nullopt;
     return ValueLine{.text = markedText(QString(wholeText(start) + u'…')), .size = size};
 }

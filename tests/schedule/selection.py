@@ -117,7 +117,8 @@ def read_tests(build: Path, tree: Tree) -> list[Test]:
             source, executable = f"{folder}/{program}", ""
             if source not in tree.paths:
                 executable = source
-                source = next((by_name[word + ".cpp"] for word in arguments + [program] if word + ".cpp" in by_name), "")
+                names = [word + ".cpp" for word in arguments + [program]] + [program]
+                source = next((by_name[one] for one in names if one in by_name), "")
             tests.append(Test(name, source, executable, folder == "tests/fuzz", *costs.get(name, UNLISTED_COST)))
     return tests
 

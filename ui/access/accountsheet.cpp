@@ -6,6 +6,7 @@
 #include "core/session/session.h"
 #include "ui/access/accesstext.h"
 #include "ui/text/keytext.h"
+#include "ui/widgets/passwordfield.h"
 #include "ui/workspace/writetarget.h"
 
 #include <QByteArrayList>
@@ -88,8 +89,8 @@ void AccountSheet::addPassword(const QString &label)
 {
     m_password = addLine(label, "accountPassword");
     m_repeated = addLine(tr("Confi&rm password"), "accountRepeated");
-    m_password->setEchoMode(QLineEdit::Password);
-    m_repeated->setEchoMode(QLineEdit::Password);
+    makePasswordField(*m_password);
+    makePasswordField(*m_repeated);
 }
 
 QString AccountSheet::passwordProblem() const

@@ -4,6 +4,7 @@
 #include "core/net/token.h"
 #include "core/profiles/secretstore.h"
 #include "ui/connections/tokentext.h"
+#include "ui/widgets/passwordfield.h"
 
 #include <QComboBox>
 #include <QLineEdit>
@@ -28,8 +29,8 @@ AuthenticationGroup::AuthenticationGroup(bool isNew, const std::function<void(Fo
 {
     m_user->setPlaceholderText(tr("None"));
     m_method->addItems({tr("User and password"), tr("Token")});
-    m_token->setEchoMode(QLineEdit::Password);
-    m_password->setEchoMode(QLineEdit::Password);
+    makePasswordField(*m_token);
+    makePasswordField(*m_password);
     m_keeping->addItem(hasCredentialManager ? tr("In the Credential Manager") : tr("In the keychain"),
                        int(Keeping::Keychain));
     m_keeping->addItem(tr("In memory only"), int(Keeping::ThisRun));

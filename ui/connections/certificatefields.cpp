@@ -6,6 +6,7 @@
 #include "ui/connections/formgroup.h"
 #include "ui/connections/tlstext.h"
 #include "ui/widgets/filefield.h"
+#include "ui/widgets/passwordfield.h"
 
 #include <QComboBox>
 #include <QDropEvent>
@@ -62,7 +63,7 @@ CertificateFields::CertificateFields(FormLayout &layout, const QByteArray &prefi
     layout.addRow(QString(), m_folder);
 
     m_rows[AuthorityRow].field->line()->setToolTip(tr("Without a file, the system's certificates are used."));
-    m_passphrase->setEchoMode(QLineEdit::Password);
+    makePasswordField(*m_passphrase);
     m_passphrase->setPlaceholderText(tr("Saved, or prompt when needed"));
     m_choice->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
     m_choice->setPlaceholderText(tr("Select a certificate"));

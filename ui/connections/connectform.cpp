@@ -5,6 +5,7 @@
 #include "ui/connections/certificatefields.h"
 #include "ui/connections/tokentext.h"
 #include "ui/connections/tunnelgroup.h"
+#include "ui/widgets/passwordfield.h"
 
 #include <QComboBox>
 #include <QLineEdit>
@@ -53,7 +54,7 @@ ConnectForm::ConnectForm(const Profile &profile, QWidget &page)
     login.addRow(QString(), m_loginNote);
     m_proxyPassword = addLine(addPart(Part::ProxyPassword), "connect.proxyPassword", tr("Pro&xy password"));
     for (QLineEdit *secret : {m_password, m_token, m_proxyPassword})
-        secret->setEchoMode(QLineEdit::Password);
+        makePasswordField(*secret);
 
     setProfile(profile);
     connect(m_method, &QComboBox::currentIndexChanged, this, &ConnectForm::updateLoginFields);

@@ -10,6 +10,7 @@
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/palette.h"
+#include "ui/widgets/passwordfield.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/tabcapture.h"
 #include "ui/widgets/taborder.h"
@@ -144,7 +145,7 @@ ImportDialog::ImportDialog(Purpose purpose, QWidget *parent)
                              "without their passwords and keys. For etcdkeeper, paste its command line and "
                              "its etcd-endpoint=… cookie above.")
                         : QString());
-    m_passphrase->setEchoMode(QLineEdit::Password);
+    makePasswordField(*m_passphrase);
     auto *unlocking = new FormLayout(m_unlocking);
     unlocking->setContentsMargins({});
     unlocking->addRow(tr("File p&assphrase:"), m_passphrase);

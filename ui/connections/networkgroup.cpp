@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/connections/networkgroup.h"
 
+#include "ui/widgets/passwordfield.h"
 #include "ui/workspace/durationbox.h"
 
 #include <QBoxLayout>
@@ -49,7 +50,7 @@ NetworkGroup::NetworkGroup(QWidget *parent)
     m_port->setRange(0, 65'535);
     m_port->setSpecialValueText(tr("Port"));
     m_host->setPlaceholderText(tr("Host"));
-    m_password->setEchoMode(QLineEdit::Password);
+    makePasswordField(*m_password);
     m_password->setPlaceholderText(tr("Saved, or prompt when needed"));
 
     auto *hostRow = new QHBoxLayout;

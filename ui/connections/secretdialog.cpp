@@ -8,6 +8,7 @@
 #include "ui/connections/tokentext.h"
 #include "ui/text/connections/profiletext.h"
 #include "ui/widgets/formlayout.h"
+#include "ui/widgets/passwordfield.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/taborder.h"
 #include "ui/workspace/formkeys.h"
@@ -154,7 +155,7 @@ void SecretDialog::addFields(const Profile &profile)
         const QString label =
             m_user && kind == SecretKind::Password ? tr("Password") : labelOf(kind, profile);
         auto *field = named(new QLineEdit(this), nameOf(kind), label);
-        field->setEchoMode(QLineEdit::Password);
+        makePasswordField(*field);
         add(field, kind == SecretKind::Token);
         if (kind == SecretKind::Token) {
             field->setText(m_question.offeredToken);

@@ -6,6 +6,7 @@
 #include "ui/connections/formgroup.h"
 #include "ui/widgets/formlayout.h"
 #include "ui/widgets/palette.h"
+#include "ui/widgets/passwordfield.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/taborder.h"
 #include "ui/workspace/formkeys.h"
@@ -113,7 +114,7 @@ void SshDialog::addField(const QString &label, const Options &options)
 {
     addSentence("ssh.label", label);
     m_field = named(new QLineEdit(this), "ssh.answer", label);
-    m_field->setEchoMode(QLineEdit::Password);
+    makePasswordField(*m_field);
     m_field->setFocus();
     m_layout->addWidget(m_field);
     auto *const note = new FieldNote(m_field);

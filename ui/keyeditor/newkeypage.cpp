@@ -5,6 +5,7 @@
 #include "core/edit/guard/writevalidation.h"
 #include "core/edit/keyspace.h"
 #include "core/preferences/preferences.h"
+#include "core/values/keptmasks.h"
 #include "ui/keyeditor/appcompleter.h"
 #include "ui/keyeditor/targetname.h"
 #include "ui/text/errortext.h"
@@ -43,6 +44,16 @@
 #include <utility>
 
 namespace etcdscope {
+
+namespace {
+
+/// The form keeps its masks under the empty key, because its name may still change.
+Encoding maskedEncoding(const Preferences &preferences)
+{
+    return {.secrets = preferences.rules().secrets()};
+}
+
+} // namespace
 
 NewKeyPage::NewKeyPage(OpenTabs &openTabs, KeySpace &keys, WriteTarget &target, const StoreFeatures &features,
                        QWidget *parent)
@@ -159,6 +170,7 @@ NewKeyPage::NewKeyPage(OpenTabs &openTabs, KeySpace &keys, WriteTarget &target, 
                       .footer = buttons});
 
     m_value->setKeySpace(keys);
+    m_value->maskSecrets();
     new AppCompleter(
         keys, *this, [this] { return readTypedKey(m_key->text()).bytes; }, m_key);
     followRule();
@@ -200,7 +212,7 @@ NewKeyPage::NewKeyPage(OpenTabs &openTabs, KeySpace &keys, WriteTarget &target, 
 void NewKeyPage::showDraft()
 {
     const NewKeyDraft draft = m_drafts.newKey(); // a copy, because each field stores the form again
-    m_value->openValue(draft.value, textViewer);
+    m_value->openValue(draft.value, textViewer, maskedEncoding(m_preferences));
     m_key->setText(draft.name);
     m_lease->setText(draft.lease);
     if (!draft.timeToLive.isEmpty())
@@ -380,6 +392,7 @@ void NewKeyPage::followRule()
 {
     const QByteArray name = readTypedKey(m_key->text()).bytes;
     const bool needsSeparator = make() == Make::KeyInOrder && !name.endsWith('/');
+    m_value->setEncoding(m_value->chosenEncoding().withKeysOf(maskedEncoding(m_preferences)));
     m_value->setNewKey(m_preferences.rules().ruleOf(needsSeparator ? name + '/' : name).encoding);
 }
 
@@ -432,6 +445,7 @@ void NewKeyPage::write()
     if (!m_create->isEnabled())
         return;
     m_isUnread = false;
+    m_pending.copyMasks({}, typedWrite().key);
     await(make() == Make::KeyInOrder
               ? m_writer.createInOrder(typedWrite().key, m_value->value(), timeToLive(), consent())
               : m_writer.start(typedWrite(), consent()));
@@ -441,6 +455,7 @@ void NewKeyPage::stage()
 {
     Write typed = typedWrite();
     typed.isTyped = true;
+    m_pending.copyMasks({}, typed.key);
     if (m_pending.hasValue(typed.key) || m_pending.add({sharedChange({typed})}) > 0)
         return m_message->showMessage(
             Severity::Warning,
@@ -454,6 +469,7 @@ void NewKeyPage::writeUnread()
     if (!m_create->isEnabled())
         return;
     m_isUnread = true;
+    m_pending.copyMasks({}, typedWrite().key);
     await(m_writer.start(Write::writeUnread(readTypedKey(m_key->text()).bytes, m_value->value(),
                                             lease().value_or(LeaseChoice::detach()), timeToLive()),
                          consent()));
@@ -479,6 +495,8 @@ void NewKeyPage::finished(const WriteOutcome &outcome)
     switch (outcome.kind) {
     case WriteOutcome::Kind::Done:
         m_discarded = {};
+        m_pending.copyMasks({}, outcome.key); // the name of an in-order key is known only now
+        m_drafts.masks()->release(outcome.key);
         clear();
         emit created(outcome.key, outcome.position);
         return;
@@ -561,7 +579,7 @@ void NewKeyPage::clear()
     m_key->clear();
     m_lease->clear();
     m_timeToLive->setSeconds(std::nullopt);
-    m_value->openValue({}, textViewer);
+    m_value->openValue({}, textViewer, maskedEncoding(m_preferences));
     m_message->dismiss();
     m_files->leave();
     m_limit->dismiss();

@@ -35,13 +35,8 @@ QList<TextRow> conflictRows(const Merge &merge, const MergeChunk &chunk, bool is
         rows += TextRow{{}, {}, RowKind::Filler};
     for (qsizetype i = 0; i < std::min(own.count, maxRows); ++i) {
         const QByteArrayView line = text.line(own.first + i);
-        CommonEnds common =
-            commonEndsOf(line, own.count == chunk.base.count ? merge.base.line(chunk.base.first + i) : line);
-        // Widen the highlighted part of the line, so that it does not split a UTF-8 sequence.
-        while (common.start > 0 && uchar(line[common.start - 1]) >= 0x80)
-            --common.start;
-        while (common.tail > 0 && uchar(line[line.size() - common.tail]) >= 0x80)
-            --common.tail;
+        const CommonEnds common =
+            commonWordsOf(line, own.count == chunk.base.count ? merge.base.line(chunk.base.first + i) : line);
         const qsizetype changed = line.size() - common.start - common.tail;
         add(lineRow(line, u'+', RowKind::Added, changed > 0 ? common.start : 0, changed), own.first + i);
     }

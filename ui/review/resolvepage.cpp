@@ -153,7 +153,11 @@ ResolvePage::ResolvePage(const StoreFeatures &features, QWidget *parent)
     connect(&m_pause, &QTimer::timeout, this, [this] {
         const QByteArray text = m_result->resolution().draftText();
         m_encoding = onWorker(
-            this, [conflicts = m_conflicts, text] { return conflicts.encodeResolvedText(text); },
+            this,
+            [conflicts = m_conflicts, text, keepMasks = maskKeeper()] {
+                keepMasks();
+                return conflicts.encodeResolvedText(text);
+            },
             [this, text](const EncodedValue &encoded) { updateDraft(text, encoded); });
     });
 }
@@ -324,6 +328,7 @@ void ResolvePage::showConflicts(const Found &found)
 void ResolvePage::updateSecretFinder()
 {
     const bool masks = !m_secret->isHidden() && !m_secret->showsValues();
+    maskKeeper()();
     m_result->masks().setFinder(masks ? std::optional(finderForMerge(m_valueEncoding)) : std::nullopt);
 }
 
@@ -449,6 +454,13 @@ void ResolvePage::updateDraft(const QByteArray &text, const EncodedValue &encode
     emit draftChanged();
 }
 
+/// Returns a function for any thread that keeps the masks of the result as it is now.
+std::function<void()> ResolvePage::maskKeeper() const
+{
+    return [finder = finderForMerge(m_valueEncoding), text = m_result->snapshot(),
+            syntax = m_result->syntax()] { finder.keepMasks(text.unmasked(), syntax); };
+}
+
 void ResolvePage::submitResolvedDraft(bool stages)
 {
     const Resolution &result = m_result->resolution();
@@ -462,6 +474,7 @@ void ResolvePage::submitResolvedDraft(bool stages)
     }
     m_pause.stop();
     m_encoding.cancel();
+    maskKeeper()();
     emit resolved({.key = m_draft.key, .base = m_theirs, .value = encoded.bytes}, stages);
 }
 

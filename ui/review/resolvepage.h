@@ -93,6 +93,7 @@ private:
     void accept(Resolution::Choice choice);
     void updateState();
     void updateDraft(const QByteArray &text, const EncodedValue &encoded);
+    [[nodiscard]] std::function<void()> maskKeeper() const;
     void submitResolvedDraft(bool stages);
 
     const StoreFeatures m_features;

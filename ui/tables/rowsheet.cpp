@@ -2,6 +2,8 @@
 #include "ui/tables/rowsheet.h"
 
 #include "core/tables/slots.h"
+#include "core/values/keptmasks.h"
+#include "core/values/secret.h"
 #include "ui/text/formatname.h"
 #include "ui/text/keytext.h"
 #include "ui/text/storetext.h"
@@ -117,7 +119,10 @@ QString RowSheet::typed() const
 
 void RowSheet::confirm()
 {
-    emit accepted({.key = key(), .value = m_value->value()});
+    const QByteArray value = m_value->value();
+    if (const Encoding &edited = m_value->chosenEncoding(); hasKeptMasks(edited))
+        edited.secrets->keptMasks()->add(key(), edited.secrets->keptMasks()->of(edited.key));
+    emit accepted({.key = key(), .value = value});
 }
 
 } // namespace etcdscope

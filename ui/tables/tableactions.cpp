@@ -92,7 +92,7 @@ TableActions::TableActions(const Parts &parts, ActionRegistry &registry)
     parts.view.bindKey(Qt::CTRL | Qt::Key_Y, m_redo);
 #endif
     add("copy", tr("&Copy Rows"), Qt::CTRL | Qt::Key_C, [this] { copy(TableFormat::Tabs); });
-    m_copyCell = add("copyValue", tr("Copy V&alue"), {}, [this] { copyCell(); });
+    m_copyCell = add("copyValue", tr("Copy Field V&alue"), {}, [this] { copyCell(); });
     add("copyCsv", tr("Copy Rows as CS&V"), {}, [this] { copy(TableFormat::Csv); });
     add("copyJson", tr("Copy Rows as &JSON"), {}, [this] { copy(TableFormat::Json); });
     add("copyMarkdown", tr("Copy Rows as &Markdown"), {}, [this] { copy(TableFormat::Markdown); });

@@ -3,6 +3,7 @@
 
 #include "ui/text/format.h"
 #include "ui/widgets/framerow.h"
+#include "ui/widgets/maskframe.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
 
@@ -46,6 +47,8 @@ QRect paintChip(QPainter &painter, const QPalette &palette, QRect place, const Q
     painter.drawRoundedRect(place.adjusted(0, 2, 0, -2), 3, 3);
     painter.setPen(palette.color(QPalette::Text));
     painter.drawText(place, Qt::AlignCenter, shown);
+    paintMaskFrames(painter, place.adjusted(chipPadding, 0, 0, 0), shown, QFontMetricsF(metrics),
+                    palette.color(QPalette::Text));
     return place;
 }
 

@@ -33,7 +33,8 @@ CopiedDiff copiedDiffOf(const std::vector<ComparedValues> &keys, bool reveals)
         ValuePair pair{{values[0].value_or(QByteArray()), values[1].value_or(QByteArray())}, encodings};
         for (Encoding &encoding : pair.encodings)
             encoding.secrets = std::make_shared<const SecretRules>(
-                encoding.secrets ? encoding.secrets->patterns() : SecretPatterns(), reveals);
+                encoding.secrets ? encoding.secrets->patterns() : SecretPatterns(), reveals,
+                encoding.secrets ? encoding.secrets->keptMasks() : nullptr);
         for (size_t side = 0; reveals && side < values.size(); ++side)
             copied.exit.countIfSecret(pair.values[side], pair.encodings[side]);
         const UnifiedDiff diff = UnifiedDiff::patchOf(pair, values[0] && values[1]);

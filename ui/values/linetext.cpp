@@ -27,7 +27,21 @@ QString LineText::withFieldName(const ChangeLine &line, const QString &values)
     constexpr qsizetype maxPath = 24;
     const qsizetype dot = line.field.size() > maxPath ? line.field.indexOf(u'.', -maxPath) : -1;
     const QString field = dot < 0 ? line.field : QString(u'…' + line.field.sliced(dot + 1));
-    const QString text = field.isEmpty() ? values : QStringLiteral("%1: %2").arg(field, values);
+    return withOtherFields(line, field.isEmpty() ? values : QStringLiteral("%1: %2").arg(field, values));
+}
+
+QString LineText::withChangedSecret(const ChangeLine &line, const QString &text)
+{
+    if (!line.changedSecret)
+        return text;
+    return QStringLiteral("%1 · %2").arg(
+        text, line.changedSecret == line.field
+                  ? tr("secret changed")
+                  : tr("%1 changed", "a field with a secret").arg(*line.changedSecret));
+}
+
+QString LineText::withOtherFields(const ChangeLine &line, const QString &text)
+{
     return line.more > 0 ? tr("%1 and %2 more", "a changed field, the number of others")
                                .arg(text, formatNumber(line.more))
                          : text;
@@ -41,10 +55,12 @@ QString LineText::side(const ChangeLine &line, const std::optional<ValueLine> &o
 QString LineText::change(const ChangeLine &line)
 {
     if (!line.before || !line.after) {
-        QString text = line.after ? after(line) : before(line);
+        QString text = withChangedSecret(line, side(line, line.after ? line.after : line.before));
         return line.field.isEmpty() ? text
                                     : (line.after ? QStringLiteral("+ ") : QStringLiteral("− ")) + text;
     }
+    if (line.changedSecret == line.field && line.before == line.after && !line.field.isEmpty())
+        return withOtherFields(line, tr("%1 changed", "a field with a secret").arg(line.field));
     // Shorten the old value more than the new one, so that the new one stays in view.
     const auto shortened = [](const ValueLine &one, qsizetype length) -> QString {
         QString text = one.kind == ValueLine::Kind::Text && one.text.isEmpty() ? tr("(empty)") : value(one);
@@ -52,8 +68,9 @@ QString LineText::change(const ChangeLine &line)
             return text;
         return text.first(text[length - 1].isHighSurrogate() ? length - 1 : length) + u'…';
     };
-    return withFieldName(
-        line, QStringLiteral("%1 → %2").arg(shortened(*line.before, 24), shortened(*line.after, 60)));
+    const QString values =
+        QStringLiteral("%1 → %2").arg(shortened(*line.before, 24), shortened(*line.after, 60));
+    return withChangedSecret(line, withFieldName(line, values));
 }
 
 } // namespace etcdscope

@@ -23,10 +23,15 @@ public:
     [[nodiscard]] static QString change(const ChangeLine &line);
     /// For a list with a column for each side: "port: 8080 and 2 more". A missing side is "–".
     [[nodiscard]] static QString before(const ChangeLine &line) { return side(line, line.before); }
-    [[nodiscard]] static QString after(const ChangeLine &line) { return side(line, line.after); }
+    [[nodiscard]] static QString after(const ChangeLine &line)
+    {
+        return withChangedSecret(line, side(line, line.after));
+    }
 
 private:
     [[nodiscard]] static QString side(const ChangeLine &line, const std::optional<ValueLine> &one);
+    [[nodiscard]] static QString withChangedSecret(const ChangeLine &line, const QString &text);
+    [[nodiscard]] static QString withOtherFields(const ChangeLine &line, const QString &text);
     [[nodiscard]] static QString withFieldName(const ChangeLine &line, const QString &values);
 };
 

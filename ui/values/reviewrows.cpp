@@ -38,6 +38,9 @@ ReviewRows ReviewRows::of(const Source &source)
     rows.summary = ChangeSummary::of(source.before, source.after, encoding, difference);
     if (masked)
         rows.summary.addRemarksOnChangedSecrets(*masked);
+    if (savingUncoversSecret(source.after, source.encoding))
+        rows.summary.remarks.prepend(
+            ChangeSummary::tr("After saving, this is no longer recognized as a secret."));
     ShownLines lines = source.lines;
     if (!lines.notes.isEmpty() && difference.right.count('\n') != source.after.count('\n')) {
         // The diff shows reformatted text, so notes would land on wrong lines. Put them in the summary.

@@ -13,6 +13,7 @@
 #include "ui/values/valueproblems.h"
 #include "ui/values/valuereader.h"
 #include "ui/widgets/codeeditor.h"
+#include "ui/widgets/editormasks.h"
 #include "ui/widgets/filterfield.h"
 #include "ui/widgets/findbar.h"
 #include "ui/widgets/hexview.h"
@@ -32,8 +33,7 @@ namespace etcdscope {
 
 namespace {
 
-constexpr qsizetype atOnce = 64 * 1024; // bytes; taking a larger text out of its document costs milliseconds
-constexpr int commitPause = 200;        // milliseconds
+constexpr int commitPause = 200; // milliseconds
 
 } // namespace
 
@@ -162,16 +162,12 @@ void ValueEditor::lendControls(QBoxLayout &header, QBoxLayout &footer)
 
 void ValueEditor::openValue(const QByteArray &value, const QByteArray &viewer, const Encoding &encoding)
 {
-    m_chosen = encoding;
-    m_isUnlocked = false;
+    m_document.open(value, encoding);
     m_expandsStrings = false;
     m_showsSecrets = false;
-    m_earlier.clear();
-    m_later.clear();
-    m_saved.reset();
     if (m_lineBar)
         m_lineBar->hide();
-    take(value);
+    reload();
     m_reader->setBytes({});
     m_text->moveCursor(QTextCursor::Start); // the place in the former value means nothing here
     m_hex->select(0, 0);
@@ -182,22 +178,21 @@ void ValueEditor::openValue(const QByteArray &value, const QByteArray &viewer, c
 
 void ValueEditor::setValue(const QByteArray &value)
 {
-    if (value != m_value) {
-        m_earlier.clear();
-        m_later.clear();
-    }
+    if (value != m_document.bytes())
+        m_document.forgetSteps();
     present(value);
 }
 
 void ValueEditor::present(const QByteArray &value)
 {
-    const bool textIsFresh = m_filled.contains(textViewer) && !m_held && value == m_value;
+    const bool textIsFresh = m_filled.contains(textViewer) && !m_held && value == m_document.bytes();
     const bool hexIsFresh = m_filled.contains(hexViewer) && m_hex->data() == value;
     const bool isFresh =
         m_viewer.decodes() || m_viewer.isRich() || (m_viewer.id == hexViewer ? hexIsFresh : textIsFresh);
-    if (value == m_value && (isFresh || shownWidget() == m_cover))
+    if (value == m_document.bytes() && (isFresh || shownWidget() == m_cover))
         return;
-    take(value);
+    m_document.setBytes(value);
+    reload();
     if (textIsFresh)
         m_filled.insert(textViewer);
     if (hexIsFresh)
@@ -208,22 +203,9 @@ void ValueEditor::present(const QByteArray &value)
 void ValueEditor::replaceValue(const QByteArray &value)
 {
     flush();
-    keepForUndo();
-    m_later.clear();
+    m_document.beginReplacement();
     present(value);
-    emit edited(m_value);
-}
-
-/// The saved value needs no place in the list, and can be a newer one by the time of the undo.
-void ValueEditor::keepForUndo()
-{
-    if (m_value != m_saved)
-        m_earlier.push_back(m_value);
-}
-
-bool ValueEditor::hasEarlier() const
-{
-    return !m_earlier.empty() || (m_saved && m_saved != m_value);
+    emit edited(m_document.bytes());
 }
 
 /// Another value ends the viewer's own redo steps. So they are done now, and the latest text can come back.
@@ -247,104 +229,93 @@ void ValueEditor::keepRedoOfViewer()
 void ValueEditor::undoReplacement()
 {
     flush();
-    if (!hasEarlier() || !m_editable)
+    if (!m_document.canUndo() || !m_editable)
         return;
-    const QByteArray earlier = m_earlier.empty() ? *m_saved : m_earlier.back();
     keepRedoOfViewer();
-    if (m_earlier.empty()) {
-        emit undoingAll();
-    } else {
-        m_earlier.pop_back();
-        emit restoring(earlier);
-    }
-    m_later.push_back(m_value);
+    const bool hasStep = m_document.hasUndoStep();
+    const QByteArray earlier = m_document.takeUndoStep();
+    hasStep ? emit restoring(earlier) : emit undoingAll();
     unblock();
     present(earlier);
-    emit edited(m_value);
+    emit edited(m_document.bytes());
 }
 
 void ValueEditor::redoReplacement()
 {
     flush();
-    if (m_later.empty() || !m_editable)
+    if (!m_document.canRedo() || !m_editable)
         return;
-    keepForUndo();
-    const QByteArray later = m_later.back();
-    m_later.pop_back();
+    const QByteArray later = m_document.takeRedoStep();
     emit restoring(later);
     present(later);
-    emit edited(m_value);
+    emit edited(m_document.bytes());
 }
 
 bool ValueEditor::canUndo() const
 {
     const bool inViewer =
         m_viewer.id == hexViewer ? m_hex->canUndo() : shownText()->document()->isUndoAvailable();
-    return m_editable && (inViewer || hasEarlier());
+    return m_editable && (inViewer || m_document.canUndo());
 }
 
 bool ValueEditor::canRedo() const
 {
     const bool inViewer =
         m_viewer.id == hexViewer ? m_hex->canRedo() : shownText()->document()->isRedoAvailable();
-    return m_editable && (inViewer || !m_later.empty());
+    return m_editable && (inViewer || m_document.canRedo());
 }
 
 const QByteArray &ValueEditor::value()
 {
     flush();
-    return m_value;
+    return m_document.bytes();
 }
 
 void ValueEditor::flush()
 {
     if (!m_held)
         return;
-    if (m_viewer.decodes()) {
-        const ValueReader::Edit edit = m_reader->encoder()();
-        return takeDecodedEdit(edit.bytes, edit.error);
-    }
-    m_value = m_viewer.id == hexViewer ? m_hex->data() : m_text->bytes();
-    commit();
+    const TypedEdit edit = m_viewer.id == hexViewer ? TypedEdit{m_hex->data()} : editReader()();
+    commit(edit.bytes, edit.error);
+}
+
+/// Returns a function for any thread that makes the bytes of the text as it is now. It also keeps the text's
+/// masks, so that they are in place before anybody else sees those bytes.
+std::function<TypedEdit()> ValueEditor::editReader() const
+{
+    const bool decodes = m_viewer.decodes();
+    const bool needsText = !shownText()->masks().table().isEmpty() || (!decodes && m_text->isModified());
+    return [document = m_document, encode = decodes ? m_reader->encoder() : nullptr,
+            text = needsText ? shownText()->snapshot() : TextSnapshot(), syntax = shownText()->syntax(),
+            // All undone: the very bytes that were given, which others share.
+            unedited = decodes || m_text->isModified() ? std::nullopt : std::optional(m_text->bytes())] {
+        TypedEdit edit = encode ? encode() : TypedEdit{unedited ? *unedited : text.bytes()};
+        document.keepMasks(text.unmasked(), syntax, encode ? edit.bytes : std::nullopt);
+        return edit;
+    };
 }
 
 /// The same as flush() for a text so large that its bytes are better made on a worker.
 void ValueEditor::commitAside()
 {
-    if (m_viewer.id == hexViewer) {
-        flush();
-        return;
-    }
-    if (m_viewer.decodes()) {
-        m_committing = onWorker(this, m_reader->encoder(), [this](const ValueReader::Edit &edit) {
-            if (m_held)
-                takeDecodedEdit(edit.bytes, edit.error);
-        });
-        return;
-    }
-    m_committing = onWorker(
-        this, [snapshot = m_text->snapshot()] { return snapshot.bytes(); },
-        [this](const QByteArray &bytes) {
-            if (!m_held)
-                return;
-            // All undone: the very bytes that were given, which others share.
-            m_value = m_text->isModified() ? bytes : m_text->bytes();
-            commit();
-        });
+    if (m_viewer.id == hexViewer)
+        return flush();
+    m_committing = onWorker(this, editReader(), [this](const TypedEdit &edit) {
+        if (m_held)
+            commit(edit.bytes, edit.error);
+    });
 }
 
-void ValueEditor::commit()
+void ValueEditor::commit(const std::optional<QByteArray> &bytes, const std::optional<DecodingError> &error)
 {
     m_commit.stop();
     m_held = false;
-    if (m_value.size() <= atOnce)
-        m_detection = detectValue(m_value);
-    m_content = richContentOf(m_value);
+    m_document.edit(bytes, error);
     updateSecretFinders();
     analyse();
-    if (m_value.size() > atOnce) // typing has paused already
+    if (m_document.bytes().size() > ValueDocument::maxQuickSize) // typing has paused already
         m_problems->checkNow();
-    emit edited(m_value);
+    emit edited(m_document.bytes());
 }
 
 void ValueEditor::setEditable(bool editable)
@@ -355,9 +326,9 @@ void ValueEditor::setEditable(bool editable)
         m_reader->indentWithTab();
         captureTab(*m_hex);
     }
-    m_text->setEditable(editable && !isLocked());
-    m_reader->setMayEdit(editable && !isLocked());
-    m_hex->setReadOnly(!editable || isLocked());
+    m_text->setEditable(editable && !m_document.isLocked());
+    m_reader->setMayEdit(editable && !m_document.isLocked());
+    m_hex->setReadOnly(!editable || m_document.isLocked());
 }
 
 void ValueEditor::setViewer(const QByteArray &id)
@@ -371,19 +342,15 @@ void ValueEditor::focusViewer()
     shownWidget()->setFocus(Qt::OtherFocusReason);
 }
 
-void ValueEditor::take(const QByteArray &value)
+/// Drops all that belongs to the former bytes of the document.
+void ValueEditor::reload()
 {
-    m_value = value;
     m_commit.stop();
     m_held = false;
     m_committing.cancel();
     m_filled.clear();
     m_reader->cancel();
-    m_detection = detectValue(value);
-    m_content = richContentOf(value);
     updateSecretFinders();
-    m_readerError.reset();
-    m_isBlocked = false;
     m_analysis->forget();
     analyse();
 }
@@ -471,35 +438,36 @@ void ValueEditor::fill()
     m_filled.insert(m_viewer.id);
     if (m_viewer.decodes()) {
         m_filled.remove(m_viewer.id == decodedViewer ? recodedViewer : decodedViewer); // they share a widget
-        m_readerError.reset();
-        m_isBlocked = false;
-        m_reader->decode(m_value, readerEncoding(),
+        m_document.unblock();
+        m_reader->decode(m_document.bytes(), readerEncoding(),
                          m_expandsStrings ? NestedJson::Expanded : NestedJson::AsStrings);
     } else if (m_viewer.isRich()) {
-        showsImage() ? m_image->decodeAndShow(m_value) : m_credential->showValue(m_value, m_content);
+        showsImage() ? m_image->decodeAndShow(m_document.bytes())
+                     : m_credential->showValue(m_document.bytes(), m_document.richContent());
     } else if (m_viewer.id == hexViewer) {
         const qsizetype cursor = m_hex->cursorOffset();
-        m_hex->setData(m_value);
+        m_hex->setData(m_document.bytes());
         m_hex->select(cursor, cursor);
         m_inspector->refresh();
     } else {
-        m_text->updateBytes(m_value);
+        m_text->updateBytes(m_document.bytes());
     }
 }
 
 void ValueEditor::hold(qsizetype size)
 {
     m_filled = {m_viewer.id};
-    m_isBlocked &= m_viewer.decodes();
+    if (!m_viewer.decodes())
+        m_document.unblock();
     if (m_viewer.decodes()) // the content of a small compressed value can be huge
         size = std::max(size, m_reader->decoded().value.layers.last().size());
-    m_isUnlocked = true;
+    m_document.unlock();
     m_awaitsEncoding = false;
     const bool first = !std::exchange(m_held, true);
-    m_later.clear();
+    m_document.forgetRedoSteps();
     m_committing.cancel();
     m_commit.start();
-    if (std::max(size, m_value.size()) <= atOnce)
+    if (std::max(size, m_document.bytes().size()) <= ValueDocument::maxQuickSize)
         flush();
     else if (first)
         emit holding();

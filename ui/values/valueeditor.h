@@ -2,12 +2,8 @@
 #pragma once
 
 #include "core/base/call.h"
-#include "core/validation/problem.h"
-#include "core/values/decodingerror.h"
-#include "core/values/encoding.h"
-#include "core/values/richcontent.h"
+#include "core/edit/valuedocument.h"
 #include "core/values/textconversion.h"
-#include "core/values/valuedetector.h"
 #include "ui/values/valueviewer.h"
 #include "ui/widgets/editorcommand.h"
 
@@ -19,7 +15,6 @@
 
 #include <functional>
 #include <optional>
-#include <vector>
 
 class QAction;
 class QBoxLayout;
@@ -48,12 +43,12 @@ class ValueFinder;
 class ValueNote;
 class ValueProblems;
 class ValueReader;
-struct Validation;
 struct EncodedValue;
+struct TypedEdit;
 
-/// Shows a value in one of valueViewers(). The text and the hex viewer edit its bytes. The third edits its
-/// decoded text, or shows an image, a certificate or a JWT. Changing the viewer or the encoding never changes
-/// a byte.
+/// Shows a ValueDocument in one of valueViewers(). The text and the hex viewer edit its bytes. The third
+/// edits its decoded text, or shows an image, a certificate or a JWT. Changing the viewer or the encoding
+/// never changes a byte.
 class ValueEditor final : public QWidget
 {
     Q_OBJECT
@@ -72,9 +67,9 @@ public:
     /// Reads the value in this encoding from now on.
     void setEncoding(const Encoding &encoding);
     /// As it was given, with the key and the rules for secrets.
-    [[nodiscard]] const Encoding &chosenEncoding() const { return m_chosen; }
+    [[nodiscard]] const Encoding &chosenEncoding() const { return m_document.chosenEncoding(); }
     /// As chosen, or else as detected. Automatic while a large value is being looked at.
-    [[nodiscard]] const Encoding &encoding() const;
+    [[nodiscard]] const Encoding &encoding() const { return m_document.encoding(); }
     /// Says why the editor isBlocked(); otherwise empty.
     [[nodiscard]] QString problem() const;
     /// What the validator has found in the value.
@@ -87,7 +82,7 @@ public:
     void setNewKey(const Encoding &ofRule);
     /// Whether the decoded text cannot be encoded. Then value() has the last text that could, and must not be
     /// saved.
-    [[nodiscard]] bool isBlocked() const { return m_isBlocked; }
+    [[nodiscard]] bool isBlocked() const { return m_document.isBlocked(); }
     /// Shows value() in place of such a text.
     void unblock();
     /// The text that cannot be encoded, while blocked.
@@ -111,7 +106,7 @@ public:
     void undoReplacement();
     void redoReplacement();
     /// Lets the next undoReplacement() bring this value.
-    void addUndoStep(const QByteArray &value) { m_earlier.push_back(value); }
+    void addUndoStep(const QByteArray &value) { m_document.addUndoStep(value); }
     /// The value that was edited, as it is saved now. Undo ends there, also when the editor was opened with
     /// an edit from earlier.
     void setSaved(const QByteArray &value);
@@ -199,7 +194,6 @@ private:
     void showIn(const QByteArray &id);
     void showViewerWidget();
     [[nodiscard]] ValueViewer viewerFor(const QByteArray &id) const;
-    [[nodiscard]] RichContent richContent() const;
     [[nodiscard]] bool showsImage() const;
     void fill();
     [[nodiscard]] CodeEditor *shownText() const;
@@ -211,23 +205,16 @@ private:
     void analysed();
     void refillReader();
     void chooseEncoding(const Encoding &encoding);
-    [[nodiscard]] const Encoding &expectedEncoding() const;
-    [[nodiscard]] bool isRecoded() const;
-    [[nodiscard]] Encoding formattedEncoding() const;
     [[nodiscard]] Encoding readerEncoding() const;
-    [[nodiscard]] bool isLocked() const;
-    void takeDecodedEdit(const std::optional<QByteArray> &bytes, const std::optional<DecodingError> &error);
     void hold(qsizetype size);
-    void commit();
+    void commit(const std::optional<QByteArray> &bytes, const std::optional<DecodingError> &error = {});
     void commitAside();
     [[nodiscard]] bool handleKey(QKeyEvent &event);
     [[nodiscard]] bool handleUndo(const QKeyEvent &event);
     [[nodiscard]] bool handleDrag(QDropEvent &event);
     void present(const QByteArray &value);
-    void take(const QByteArray &value);
-    void keepForUndo();
+    void reload();
     void keepRedoOfViewer();
-    [[nodiscard]] bool hasEarlier() const;
     void updateNote();
     void updateDetection();
     void updateText();
@@ -238,38 +225,27 @@ private:
     void connectProblems();
     [[nodiscard]] Validation validation() const;
     [[nodiscard]] bool showsCheckedText() const;
-    [[nodiscard]] Problems shownProblems() const;
     void showProblems();
     void goTo(const Problem &problem);
     void applyFix(const Problem &problem);
     void connectMasks();
     void updateSecretFinders();
     void updateMasks();
+    [[nodiscard]] std::function<TypedEdit()> editReader() const;
     [[nodiscard]] bool fillCover();
     [[nodiscard]] bool isWhollyMasked() const;
     void explainRefusedEdit(RefusedEditEvent &event);
 
-    QByteArray m_value;
-    Detection m_detection;
-    RichContent m_content = RichContent::None;
+    ValueDocument m_document;
     ValueViewer m_viewer;
-    QSet<QByteArray> m_filled; // ids of the viewers whose widget shows m_value
+    QSet<QByteArray> m_filled; // ids of the viewers whose widget shows the document
     bool m_editable = true;
-    QTimer m_commit;                   // gathers keystrokes in a large value
-    bool m_held = false;               // an edit that edited() was not emitted for
-    Call<void> m_committing;           // makes the bytes of a large text
-    std::vector<QByteArray> m_earlier; // whole values that undo brings back, the next one last
-    std::vector<QByteArray> m_later;   // the same for redo
-    std::optional<QByteArray> m_saved;
-    Encoding m_chosen;
-    std::optional<Encoding> m_newKey;
-    std::optional<Encoding> m_proposal;         // as of the last updateNote()
-    std::optional<DecodingError> m_readerError; // of the edited text in the reader
-    bool m_isBlocked = false;
-    bool m_isOwned = false;        // by a Kubernetes API server
-    bool m_isUnlocked = false;     // it may be edited all the same
-    bool m_awaitsEncoding = false; // the viewer was picked without knowing it
-    bool m_expandsStrings = false; // the formatted view lays out the JSON in strings
+    QTimer m_commit;                    // gathers keystrokes in a large value
+    bool m_held = false;                // an edit that edited() was not emitted for
+    Call<void> m_committing;            // makes the bytes of a large text
+    std::optional<Encoding> m_proposal; // as of the last updateNote()
+    bool m_awaitsEncoding = false;      // the viewer was picked without knowing it
+    bool m_expandsStrings = false;      // the formatted view lays out the JSON in strings
     bool m_masksSecrets = false;
     bool m_showsSecrets = false;
     std::optional<bool> m_hasSecret; // for fillCover()

@@ -35,7 +35,7 @@ QString ValueEditor::whyUnavailable(EditorCommand command) const
     if (changesOptions(command))
         return {};
     if (command == EditorCommand::GoToError)
-        return shownProblems().isEmpty() ? tr("No problems were found in this value.") : QString();
+        return m_document.problems().isEmpty() ? tr("No problems were found in this value.") : QString();
     if (!textEditor())
         return tr("The value is not shown as text.");
     if (editsText(command) && m_editable && isWhollyMasked())
@@ -100,18 +100,18 @@ void ValueEditor::convertLineEndings(LineEnding ending)
         text->rewrite(converted);
 }
 
-/// Formats or minifies the JSON in m_value. Changing only the formatted view's text would not be saved.
+/// Formats or minifies the JSON in the document. Changing only the formatted view's text would not be saved.
 void ValueEditor::rewriteJson(EditorCommand command)
 {
-    if (m_isBlocked)
+    if (isBlocked())
         return goToProblem();
-    const auto work = [value = m_value, used = expectedEncoding().withKeysOf(m_chosen),
-                       style =
-                           command == EditorCommand::FormatJson ? JsonLayout::Indented : JsonLayout::Minified,
-                       indent = shownText()->indentation().unit().toUtf8()] {
-        return formatJson(value, used, style, indent);
-    };
-    if (m_value.size() <= maxRewrittenAtOnce && expectedEncoding().wrappers.isEmpty())
+    const auto work =
+        [value = m_document.bytes(), used = m_document.expectedEncoding().withKeysOf(chosenEncoding()),
+         style = command == EditorCommand::FormatJson ? JsonLayout::Indented : JsonLayout::Minified,
+         indent = shownText()->indentation().unit().toUtf8()] {
+            return formatJson(value, used, style, indent);
+        };
+    if (m_document.bytes().size() <= maxRewrittenAtOnce && m_document.expectedEncoding().wrappers.isEmpty())
         return takeRewrittenJson(work());
     m_bar->setRemark(tr("formatting…"));
     // Typing or opening another value cancels m_committing, so a late result cannot overwrite either.
@@ -122,13 +122,15 @@ void ValueEditor::takeRewrittenJson(const EncodedValue &json)
 {
     updateDetection();
     if (json.error)
-        return shownProblems().value(0).error.line > 0 ? goToProblem()
-                                                       : showRefusal(DecodingText::notDecoded(*json.error));
+        return m_document.problems().value(0).error.line > 0
+                   ? goToProblem()
+                   : showRefusal(DecodingText::notDecoded(*json.error));
     // Do not change a hidden editor: the user may be confirming a diff of its current value.
-    if (json.bytes == m_value || !m_editable || !isVisible())
+    if (json.bytes == m_document.bytes() || !m_editable || !isVisible())
         return;
-    const bool isStoredAsText = isRecoded() || detectValue(json.bytes).format == ValueFormat::Json;
-    if (m_viewer.id == textViewer && std::max(m_value.size(), json.bytes.size()) <= maxRewrittenAtOnce)
+    const bool isStoredAsText = m_document.isRecoded() || detectValue(json.bytes).format == ValueFormat::Json;
+    if (m_viewer.id == textViewer &&
+        std::max(m_document.bytes().size(), json.bytes.size()) <= maxRewrittenAtOnce)
         return m_text->rewrite(json.bytes);
     replaceValue(json.bytes);
     if (isStoredAsText && m_viewer.id == decodedViewer)

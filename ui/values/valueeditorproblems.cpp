@@ -29,6 +29,7 @@ int textOffset(const QByteArray &bytes, qsizetype offset)
 void ValueEditor::connectProblems()
 {
     connect(m_problems, &ValueProblems::changed, this, [this] {
+        m_document.setValidationResult(m_problems->result());
         updateDetection();
         emit problemChanged();
     });
@@ -47,17 +48,13 @@ void ValueEditor::setKeySpace(KeySpace &keys)
 
 void ValueEditor::setNewKey(const Encoding &ofRule)
 {
-    m_newKey = ofRule;
+    m_document.setNewKey(ofRule);
     m_problems->checkSoon();
 }
 
 Validation ValueEditor::validation() const
 {
-    Validation input{m_value, m_chosen};
-    if (!m_newKey)
-        input.previous = m_saved.value_or(m_value);
-    else
-        input.encoding = m_chosen.isAutomatic() ? *m_newKey : m_chosen.withKeysOf(*m_newKey);
+    Validation input = m_document.validation();
     if (m_viewer.decodes() && showsCheckedText())
         input.shownText = m_reader->bytes();
     return input;
@@ -67,8 +64,8 @@ Validation ValueEditor::validation() const
 bool ValueEditor::showsCheckedText() const
 {
     if (!m_viewer.decodes())
-        return m_viewer.id == textViewer && encoding().wrappers.isEmpty() && !isEncrypted(m_value) &&
-               m_problems->result().syntax != TextSyntax::Notation;
+        return m_viewer.id == textViewer && encoding().wrappers.isEmpty() &&
+               !isEncrypted(m_document.bytes()) && m_problems->result().syntax != TextSyntax::Notation;
     const bool isFullyLoaded = !m_reader->isDecoding() && !m_reader->isLoading() && !m_reader->isTruncated();
     return isFullyLoaded && !m_reader->decoded().isExpanded && !m_reader->decoded().text.isEmpty() &&
            decoderOf(m_reader->decoded().value.encoding.format).isText;
@@ -76,32 +73,16 @@ bool ValueEditor::showsCheckedText() const
 
 QString ValueEditor::problem() const
 {
-    return isBlocked() ? DecodingText::notEncoded(*m_readerError) : QString();
-}
-
-Problems ValueEditor::shownProblems() const
-{
-    if (m_isBlocked)
-        return {{.line = m_readerError->line,
-                 .column = m_readerError->column,
-                 .error = *m_readerError,
-                 .blocksWrite = true}};
-    Problems problems = m_problems->result().problems;
-    // For an unedited value, drop problems without a line, such as "cannot be decoded". ValueNote shows them.
-    if (!m_newKey && m_saved.value_or(m_value) == m_value)
-        problems.removeIf([](const Problem &one) {
-            return one.line == 0 && one.app.effect.isEmpty() && one.app.cause == AppFinding::Cause::None;
-        });
-    return problems;
+    return isBlocked() ? DecodingText::notEncoded(*m_document.blockingError()) : QString();
 }
 
 void ValueEditor::showProblems()
 {
-    const Problems problems = shownProblems();
-    const bool isOnScreen = m_isBlocked || showsCheckedText();
-    m_problemList->setProblems(m_newKey ? m_newKey->key : m_chosen.key, problems,
-                               isOnScreen && !shownText()->isReadOnly(), m_problems->problemsInOtherKeys());
-    if (!m_problems->isCurrent() && !m_isBlocked && !problems.isEmpty())
+    const Problems problems = m_document.problems();
+    const bool isOnScreen = isBlocked() || showsCheckedText();
+    m_problemList->setProblems(m_document.key(), problems, isOnScreen && !shownText()->isReadOnly(),
+                               m_problems->problemsInOtherKeys());
+    if (!m_problems->isCurrent() && !isBlocked() && !problems.isEmpty())
         return; // keep the old marks, which move with the text, until the new result arrives
     std::vector<ProblemMark> marks;
     for (const Problem &problem : isOnScreen ? problems : Problems()) {
@@ -117,7 +98,7 @@ void ValueEditor::showProblems()
 
 void ValueEditor::goToProblem()
 {
-    const Problems problems = shownProblems();
+    const Problems problems = m_document.problems();
     if (problems.isEmpty())
         return;
     const TextPosition cursor = shownText()->positionAt(shownText()->textCursor().position());
@@ -130,10 +111,10 @@ void ValueEditor::goToProblem()
 void ValueEditor::goTo(const Problem &problem)
 {
     if (problem.line > 0) {
-        if (!m_isBlocked && !showsCheckedText())
+        if (!isBlocked() && !showsCheckedText())
             showIn(encoding().wrappers.isEmpty() ? textViewer : decodedViewer);
         shownText()->goTo(problem.line, problem.column);
-    } else if (!m_isBlocked && encoding().wrappers.isEmpty() && problem.kind == Problem::Kind::Syntax) {
+    } else if (!isBlocked() && encoding().wrappers.isEmpty() && problem.kind == Problem::Kind::Syntax) {
         showIn(hexViewer);
         m_hex->select(problem.error.offset, problem.error.offset);
     }

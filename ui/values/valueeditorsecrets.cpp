@@ -62,8 +62,8 @@ void ValueEditor::maskTypedSecrets()
 void ValueEditor::updateSecretFinders()
 {
     const bool masks = m_masksSecrets && !m_showsSecrets;
-    m_text->masks().setFinder(masks ? std::optional(SecretFinder{m_chosen}) : std::nullopt);
-    m_reader->masks().setFinder(masks ? std::optional(SecretFinder{m_chosen, m_value}) : std::nullopt);
+    m_text->masks().setFinder(masks ? std::optional(m_document.secretFinder(false)) : std::nullopt);
+    m_reader->masks().setFinder(masks ? std::optional(m_document.secretFinder(true)) : std::nullopt);
     m_findingSecrets.cancel();
     m_hasSecret.reset();
 }
@@ -83,17 +83,17 @@ void ValueEditor::updateMasks()
 bool ValueEditor::fillCover()
 {
     // The certificate view may stay visible, because it never shows a private key.
-    const bool showsAll =
-        m_viewer.id == hexViewer || (m_viewer.isRich() && m_content != RichContent::Certificate);
+    const bool showsAll = m_viewer.id == hexViewer ||
+                          (m_viewer.isRich() && m_document.richContent() != RichContent::Certificate);
     if (!m_masksSecrets || m_showsSecrets || !showsAll)
         return false;
-    const SecretFinder finder{m_chosen};
-    const auto hasSecret = [finder, value = m_value] { return !finder.find(value).empty(); };
-    if (!m_hasSecret && finder.canScanOnGuiThread(m_value))
+    const SecretFinder finder = m_document.secretFinder(false);
+    const auto hasSecret = [finder, value = m_document.bytes()] { return !finder.find(value).empty(); };
+    if (!m_hasSecret && finder.canScanOnGuiThread(m_document.bytes()))
         m_hasSecret = hasSecret();
     if (m_hasSecret == false)
         return false;
-    m_cover->setBytes(m_hasSecret ? m_value : QByteArray());
+    m_cover->setBytes(m_hasSecret ? m_document.bytes() : QByteArray());
     // Once the format is known, a large binary value usually leaves this view. The check would delay the
     // next.
     if (!m_hasSecret && !m_analysis->encoding().isAutomatic()) {
@@ -120,7 +120,7 @@ void ValueEditor::explainRefusedEdit(RefusedEditEvent &event)
         return m_note->sayMasked();
     }
     updateNote(); // reopen the note that says why editing is refused, in case the user has closed it
-    if (isLocked())
+    if (m_document.isLocked())
         event.answer = tr("To edit this object, choose Edit Anyway below.");
     else if (m_viewer.isRich() || m_viewer.id == decodedViewer)
         event.answer = tr("This view is read-only. Edit the value in Text or Hex.");

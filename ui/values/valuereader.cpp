@@ -126,9 +126,9 @@ void ValueReader::setMayEdit(bool mayEdit)
     setEditable(mayEdit && m_decoded.isEditable);
 }
 
-std::function<ValueReader::Edit()> ValueReader::encoder() const
+std::function<TypedEdit()> ValueReader::encoder() const
 {
-    return [former = m_decoded, typed = snapshot()]() -> Edit {
+    return [former = m_decoded, typed = snapshot()]() -> TypedEdit {
         const QByteArray text = typed.bytes();
         const EncodedValue encoded = valueOfText(former, text);
         if (encoded.error)

@@ -13,6 +13,13 @@
 
 namespace etcdscope {
 
+/// What an edited text means. With both, the bytes can be saved but are no longer valid.
+struct TypedEdit
+{
+    std::optional<QByteArray> bytes = {};
+    std::optional<DecodingError> error = {};
+};
+
 /// Shows the decoded text of a value, and turns edits of that text back into bytes. The managedFields of a
 /// Kubernetes object are folded. Once opened, they stay open for further versions, until the text is cleared.
 class ValueReader final : public CodeEditor
@@ -21,13 +28,6 @@ class ValueReader final : public CodeEditor
     Q_DISABLE_COPY_MOVE(ValueReader)
 
 public:
-    /// What an edited text means. With both, the bytes can be saved but are no longer valid.
-    struct Edit
-    {
-        std::optional<QByteArray> bytes = {};
-        std::optional<DecodingError> error = {};
-    };
-
     explicit ValueReader(QWidget *parent = nullptr);
     ~ValueReader() override;
 
@@ -47,7 +47,7 @@ public:
     /// Why the value is not decoded.
     [[nodiscard]] const std::optional<DecodingError> &error() const { return m_decoded.value.error; }
     /// Returns a function that encodes the text as it is now. It may run on any thread.
-    [[nodiscard]] std::function<Edit()> encoder() const;
+    [[nodiscard]] std::function<TypedEdit()> encoder() const;
 
 protected:
     /// The masks of maskedValueText() are not copied.

@@ -100,6 +100,8 @@ etcdscope_room(
   listhabits.h
   maskcopier.cpp
   maskcopier.h
+  maskframe.cpp
+  maskframe.h
   maskview.cpp
   maskview.h
   menubutton.cpp
@@ -111,6 +113,8 @@ etcdscope_room(
   pagestack.h
   palette.cpp
   palette.h
+  passwordfield.cpp
+  passwordfield.h
   patternfield.cpp
   patternfield.h
   plaintext.cpp

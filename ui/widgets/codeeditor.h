@@ -65,6 +65,11 @@ struct TextSnapshot
     [[nodiscard]] QString text() const;
     /// With the secrets in place of their masks.
     [[nodiscard]] QByteArray bytes() const;
+    /// Like text(), with the secrets in place of their masks, and where those are. Empty if there is no mask.
+    [[nodiscard]] UnmaskedText unmasked() const
+    {
+        return masks.isEmpty() ? UnmaskedText() : masks.restore(text().toUtf8());
+    }
     /// Converts ascending positions in text() to positions of QTextCursor.
     void mapToDocument(std::vector<TextReplacement> &matches) const;
 };
@@ -151,6 +156,7 @@ public:
 
     /// TextSyntax::Facts has no line numbers, and wide tabs.
     void setSyntax(TextSyntax syntax);
+    [[nodiscard]] TextSyntax syntax() const { return m_syntax; }
 
     /// Puts the cursor on a line and column and shows it. Both count as in DecodingError: from 1, in
     /// characters. If that line is not loaded yet, the cursor goes there when it is.

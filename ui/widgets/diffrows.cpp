@@ -23,11 +23,7 @@ struct DiffRows
 /// The part in which two lines differ, or nothing when they have too little in common for it to say anything.
 CommonEnds commonOf(QByteArrayView left, QByteArrayView right)
 {
-    CommonEnds common = commonEndsOf(left, right);
-    while (common.start > 0 && common.start < left.size() && (uchar(left[common.start]) & 0xc0) == 0x80)
-        --common.start;
-    while (common.tail > 0 && (uchar(left[left.size() - common.tail]) & 0xc0) == 0x80)
-        --common.tail;
+    const CommonEnds common = commonWordsOf(left, right);
     const bool little = 3 * (common.start + common.tail) < std::min(left.size(), right.size());
     return little ? CommonEnds{} : common;
 }

@@ -3,7 +3,9 @@
 
 #include "core/base/onworker.h"
 #include "core/base/utf8.h"
+#include "core/values/fieldvalues.h"
 #include "core/values/maskedlines.h"
+#include "core/values/secret.h"
 #include "core/values/textsearch.h"
 #include "ui/widgets/codeeditor.h"
 #include "ui/widgets/valueclipboard.h"
@@ -13,7 +15,7 @@
 #include <QGuiApplication>
 
 #include <algorithm>
-#include <iterator>
+#include <utility>
 
 namespace etcdscope {
 
@@ -72,24 +74,26 @@ std::vector<TextReplacement> replacementsFor(const TextSnapshot &document, const
     return replacements;
 }
 
-bool recognizesAllMasks(const SecretFinder &finder, const TextSnapshot &document)
+/// Returns the fieldValuesAt() a range of document positions, and marks the secrets in it.
+UnmaskedText valueAt(const TextSnapshot &document, TextSyntax syntax, int first, int end)
 {
-    const UnmaskedText clear = document.masks.restore(document.text().toUtf8());
-    const std::vector<SecretSpan> found = finder.find(clear.text);
-    return std::ranges::all_of(clear.secrets, [&found](SecretSpan mask) {
-        const auto secret = std::ranges::upper_bound(found, mask.begin, {}, &SecretSpan::end);
-        return secret != found.end() && secret->begin <= mask.begin && secret->end >= mask.end;
-    });
-}
-
-/// Masks the secrets that `finder` detects, and keeps all existing masks, even those that it does not detect.
-MaskedValue withAddedMasks(const TextSnapshot &document, const SecretFinder &finder)
-{
-    UnmaskedText clear = document.masks.restore(document.text().toUtf8());
-    std::ranges::copy(finder.find(clear.text), std::back_inserter(clear.secrets));
-    MaskedValue masked{document.masks};
-    masked.text = masked.table.hideInValue(clear.text, unitedSpans(std::move(clear.secrets)));
-    return masked;
+    const QString text = document.text();
+    const auto offsetOf = [&](int position) {
+        const auto softBreaks =
+            std::ranges::upper_bound(document.softStarts, position) - document.softStarts.begin();
+        return document.masks.restore(text.left(position - softBreaks).toUtf8()).text.size();
+    };
+    const UnmaskedText clear = document.masks.restore(text.toUtf8());
+    UnmaskedText value{fieldValuesAt(clear.text, syntax, {{offsetOf(first), offsetOf(end)}}).first()};
+    if (first < end)
+        return {value.text, {{0, value.text.size()}}};
+    for (const QByteArray &secret : fieldValuesAt(clear.text, syntax, clear.secrets)) {
+        for (qsizetype at = value.text.indexOf(secret); at >= 0 && !secret.isEmpty();
+             at = value.text.indexOf(secret, at + 1))
+            value.secrets.push_back({at, at + secret.size()});
+    }
+    value.secrets = unitedSpans(std::move(value.secrets));
+    return value;
 }
 
 struct MaskUpdate
@@ -98,12 +102,9 @@ struct MaskUpdate
     std::optional<std::vector<TextReplacement>> replacements = {}; ///< none = reload the whole text
 };
 
-MaskUpdate maskUpdateOf(const TextSnapshot &document, const std::optional<SecretFinder> &finder,
-                        bool keepsMasks)
+MaskUpdate maskUpdateOf(const TextSnapshot &document, const std::optional<SecretFinder> &finder)
 {
-    const MaskedValue masked = keepsMasks && finder && !recognizesAllMasks(*finder, document)
-                                   ? withAddedMasks(document, *finder)
-                                   : maskedValueOf(document.bytes(), finder, document.masks);
+    const MaskedValue masked = maskedValueOf(document.bytes(), finder, document.masks);
     const TextForm form = toTextForm(masked.text);
     if (masked.table.isWholeTextMasked() || !form.exact ||
         form.text.count(u'\n') != document.text().count(u'\n'))
@@ -145,12 +146,13 @@ void EditorMasks::loadAndMaskText(const QByteArray &bytes)
     m_showsSecrets = m_showsSecrets && !m_finder;
     m_isEdited = false;
     m_hasUnrecognizedMask = false;
-    m_appliedRules = m_finder ? m_finder->encoding.secrets : nullptr;
     const auto work = [bytes, finder = m_finder] { return maskedValueOf(bytes, finder, {}); };
     const auto show = [this](const MaskedValue &masked) {
         m_loading.cancel();
         m_table = masked.table;
         m_editor.loadText(masked.text);
+        if (m_finder && hasKeptMasks(m_finder->encoding))
+            m_pause.start();
     };
     if (!m_finder || m_finder->canScanOnGuiThread(bytes))
         return show(work());
@@ -168,15 +170,12 @@ void EditorMasks::reapplyMasks()
     m_updating.cancel();
     if (!m_finder && m_table.isEmpty() && !isLoading())
         return;
-    const std::shared_ptr<const SecretRules> rules = m_finder ? m_finder->encoding.secrets : nullptr;
-    const bool keepsMasks =
-        std::exchange(m_appliedRules, rules) == rules && (m_isEdited || m_hasUnrecognizedMask);
     m_showsSecrets = !m_finder;
     m_isEdited = false;
     if (!m_editor.canEditValue() || m_table.isWholeTextMasked())
         return m_editor.updateBytes(m_editor.bytes());
-    const auto work = [document = m_editor.snapshot(), finder = m_finder, keepsMasks] {
-        return maskUpdateOf(document, finder, keepsMasks);
+    const auto work = [document = m_editor.snapshot(), finder = m_finder] {
+        return maskUpdateOf(document, finder);
     };
     const auto apply = [this](const MaskUpdate &update) {
         if (!update.replacements)
@@ -253,7 +252,7 @@ void EditorMasks::showSecretAt(int position)
 void EditorMasks::checkForUnrecognizedMasks()
 {
     const auto check = [document = m_editor.snapshot(), finder = m_finder] {
-        return finder && !recognizesAllMasks(*finder, document);
+        return finder && !finder->unrecognizedMasks(document.unmasked()).empty();
     };
     m_checking = onWorker(this, check, [this](bool hasOne) {
         if (std::exchange(m_hasUnrecognizedMask, hasOne) != hasOne)
@@ -283,15 +282,36 @@ std::optional<UnmaskedText> EditorMasks::copiedTextOf(const QMimeData &data)
 
 void EditorMasks::addTextToClipboard()
 {
-    QClipboard &clipboard = *QGuiApplication::clipboard();
-    if (!m_offered || clipboard.mimeData() != m_offered)
+    if (!m_offered || QGuiApplication::clipboard()->mimeData() != m_offered)
         return;
-    const QVariant copied = m_offered->property(copiedTextProperty);
-    m_offered.clear();
-    QMimeData *const data = newValueMimeData(wholeText(copied.value<UnmaskedText>().text));
-    data->setProperty(copiedTextProperty, copied);
-    clipboard.setMimeData(data);
-    showHint(m_editor, tr("The copied text has secrets in the clear."));
+    copyText(std::exchange(m_offered, nullptr)->property(copiedTextProperty).value<UnmaskedText>());
+}
+
+void EditorMasks::copyText(const UnmaskedText &text)
+{
+    QMimeData *const data = newValueMimeData(wholeText(text.text));
+    data->setProperty(copiedTextProperty, QVariant::fromValue(text));
+    QGuiApplication::clipboard()->setMimeData(data);
+    showHint(m_editor, text.secrets.empty() ? tr("The field's value was copied.")
+                                            : tr("The copied text has secrets in the clear."));
+}
+
+void EditorMasks::copyValueAt(int position, bool onlySecret)
+{
+    const auto [first, end] = onlySecret ? secretAround(position) : std::pair(position, position);
+    const auto work = [document = m_editor.snapshot(), syntax = m_editor.syntax(), first, end] {
+        return valueAt(document, syntax, first, end);
+    };
+    const auto copy = [this](const UnmaskedText &value) {
+        if (value.text.isNull())
+            return showHint(m_editor, tr("There is no field here. Put the cursor on a name or a value, in a "
+                                         "text without syntax errors."));
+        copyText(value);
+    };
+    m_copying.cancel();
+    if (m_editor.document()->characterCount() <= maxShownInPlace / 8)
+        return copy(work());
+    m_copying = onWorker(this, work, copy);
 }
 
 } // namespace etcdscope

@@ -32,12 +32,14 @@ public:
     /// Takes effect with the next text or the next reapplyMasks(). Without a finder, nothing is masked.
     void setFinder(const std::optional<SecretFinder> &finder) { m_finder = finder; }
     [[nodiscard]] const std::optional<SecretFinder> &finder() const { return m_finder; }
-    /// Masks the secrets that the finder detects in the current text, and reveals all others. While the
-    /// secret rules are the same, a mask stays even if an edit has hidden its secret from the finder. The
+    /// Masks the secrets that the finder detects in the current text, and reveals all others. The
     /// value's bytes do not change. The undo history is kept, unless the text has to be reloaded.
     void reapplyMasks();
     /// Reveals the secret of the mask at this document position. Undo masks it again.
     void showSecretAt(int position);
+    /// Copies what an application reads for the secret at `position`, or else for the field there. See
+    /// fieldValuesAt().
+    void copyValueAt(int position, bool onlySecret);
     /// Changes the text to these bytes as one step of undo, and touches only what differs.
     void edit(const QByteArray &bytes);
 
@@ -71,15 +73,15 @@ private:
     [[nodiscard]] QMimeData *newMimeData(const QString &selected);
     [[nodiscard]] static std::optional<UnmaskedText> copiedTextOf(const QMimeData &data);
     void addTextToClipboard();
+    void copyText(const UnmaskedText &text);
 
     CodeEditor &m_editor;
     std::optional<SecretFinder> m_finder;
-    std::shared_ptr<const SecretRules>
-        m_appliedRules; // the secret rules of the last loadAndMaskText() or reapplyMasks()
     TextMasks m_table;
     Call<void> m_loading;
     Call<void> m_updating;
     Call<void> m_checking;
+    Call<void> m_copying;
     QTimer m_pause;
     QPointer<QMimeData> m_offered; // the last result of newMimeData() whose text was withheld
     bool m_showsSecrets = false;

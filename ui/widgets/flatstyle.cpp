@@ -5,12 +5,14 @@
 #include "ui/widgets/flatshapes.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/glyphs.h"
+#include "ui/widgets/maskframe.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/textdirection.h"
 
 #include <QAbstractButton>
 #include <QAbstractItemView>
 #include <QPainter>
+#include <QScopeGuard>
 #include <QStyleOption>
 #include <QTabBar>
 
@@ -157,10 +159,29 @@ void FlatStyle::drawPrimitive(PrimitiveElement element, const QStyleOption *opti
     QProxyStyle::drawPrimitive(element, option, painter, widget);
 }
 
+static void paintMaskFramesOfCell(const QStyle &style, QPainter &painter, const QStyleOptionViewItem &item,
+                                  const QWidget *view)
+{
+    if (!item.text.contains(maskDots) || item.direction == Qt::RightToLeft ||
+        item.displayAlignment & (Qt::AlignRight | Qt::AlignHCenter))
+        return;
+    const int margin = style.pixelMetric(QStyle::PM_FocusFrameHMargin, nullptr, view) + 1;
+    const QRect room =
+        style.subElementRect(QStyle::SE_ItemViewItemText, &item, view).adjusted(margin, 0, -margin, 0);
+    const QFontMetricsF metrics(item.font);
+    paintMaskFrames(painter, room, metrics.elidedText(item.text, item.textElideMode, room.width()), metrics,
+                    item.palette.color(QPalette::Text));
+}
+
 void FlatStyle::drawControl(ControlElement element, const QStyleOption *option, QPainter *painter,
                             const QWidget *widget) const
 {
     const QColor line = option->palette.color(QPalette::Midlight);
+    const auto frameMasks = qScopeGuard([&] {
+        if (const auto *item = qstyleoption_cast<const QStyleOptionViewItem *>(option);
+            item && element == CE_ItemViewItem)
+            paintMaskFramesOfCell(*proxy(), *painter, *item, widget);
+    });
     if (element == CE_ItemViewItem &&
         (option->direction == Qt::RightToLeft || option->state & State_Selected)) {
         QStyleOptionViewItem item = *qstyleoption_cast<const QStyleOptionViewItem *>(option);

@@ -2,6 +2,7 @@
 #include "ui/widgets/maskcopier.h"
 
 #include "core/base/utf8.h"
+#include "ui/widgets/maskframe.h"
 #include "ui/widgets/valueclipboard.h"
 #include "ui/widgets/viewhint.h"
 
@@ -11,10 +12,6 @@
 #include <QTextBlock>
 
 namespace etcdscope {
-
-namespace {
-constexpr QStringView shownMask = u"••••••••"; // the same dots as secretMask in core/values/secret.h
-}
 
 MaskCopier::MaskCopier(QPlainTextEdit &view, Hidden hidden)
     : QObject(&view)
@@ -27,7 +24,7 @@ MaskCopier::MaskCopier(QPlainTextEdit &view, Hidden hidden)
 
 bool MaskCopier::hasMask(const QTextCursor &selection)
 {
-    return selection.selectedText().contains(shownMask);
+    return selection.selectedText().contains(maskDots);
 }
 
 /// Returns the secret behind the selected mask or, without a selection, behind the only mask in the cursor's
@@ -36,16 +33,16 @@ QByteArray MaskCopier::secretAt(const QTextCursor &cursor) const
 {
     const QTextBlock line = cursor.block();
     qsizetype at = -1;
-    if (cursor.selectedText() == shownMask)
+    if (cursor.selectedText() == maskDots)
         at = cursor.selectionStart();
-    else if (!cursor.hasSelection() && line.text().count(shownMask) == 1)
-        at = line.position() + line.text().indexOf(shownMask);
+    else if (!cursor.hasSelection() && line.text().count(maskDots) == 1)
+        at = line.position() + line.text().indexOf(maskDots);
     if (at < 0)
         return {};
     const QString text = m_view.document()->toRawText();
     const QByteArrayList hidden = m_hidden().value_or(QByteArrayList());
-    const QByteArray secret = text.count(shownMask) == hidden.size()
-                                  ? hidden.value(QStringView(text).first(at).count(shownMask))
+    const QByteArray secret = text.count(maskDots) == hidden.size()
+                                  ? hidden.value(QStringView(text).first(at).count(maskDots))
                                   : QByteArray();
     return firstInvalidUtf8(secret) < 0 ? secret : QByteArray();
 }
@@ -68,7 +65,7 @@ bool MaskCopier::showMenu(const QContextMenuEvent &event)
     auto *const menu = isAtMask ? new QMenu(&m_view) : m_view.createStandardContextMenu();
     menu->setAttribute(Qt::WA_DeleteOnClose);
     if (isAtMask) {
-        menu->addAction(tr("&Copy Value"), this, [this, secret] { copy(secret); })
+        menu->addAction(tr("&Copy Secret"), this, [this, secret] { copy(secret); })
             ->setEnabled(!secret.isEmpty());
         menu->addAction(tr("Select &All"), &m_view, &QPlainTextEdit::selectAll);
     }

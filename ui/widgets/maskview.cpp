@@ -5,7 +5,7 @@
 #include "ui/widgets/codeeditor.h"
 #include "ui/widgets/editormasks.h"
 #include "ui/widgets/glyphs.h"
-#include "ui/widgets/palette.h"
+#include "ui/widgets/maskframe.h"
 #include "ui/widgets/viewhint.h"
 
 #include <QContextMenuEvent>
@@ -20,8 +20,8 @@ namespace etcdscope {
 
 namespace {
 
-constexpr int maskColumns = 10;
-constexpr qreal eyeShare = 0.32; // the eye icon's share of a mask's width
+constexpr int maskColumns = 11;               // the dots of secretMask, and the eye
+constexpr qreal eyeShare = 3.0 / maskColumns; // the eye icon's share of a mask's width
 
 /// The rectangle of the mask at this document position, relative to its block.
 QRectF rectOfMask(const QTextBlock &block, int position)
@@ -38,6 +38,12 @@ QRectF rectOfMask(const QTextBlock &block, int position)
 QRectF eyeOfMask(const QRectF &mask)
 {
     return mask.adjusted((1 - eyeShare) * mask.width(), 0, 0, 0);
+}
+
+bool hasFields(const CodeEditor &editor)
+{
+    return editor.syntax() != TextSyntax::Plain && editor.syntax() != TextSyntax::Facts &&
+           !editor.masks().table().isWholeTextMasked();
 }
 
 } // namespace
@@ -94,19 +100,13 @@ void MaskView::paint(QPainter &painter, const QTextBlock &block, const QPointF &
     const QTextCursor cursor = m_editor.textCursor();
     for (const int position : masksIn(block)) {
         const bool isSelected = cursor.selectionStart() <= position && position < cursor.selectionEnd();
-        const QColor base = palette.color(isSelected ? QPalette::Highlight : QPalette::Base);
         const QColor text = palette.color(isSelected ? QPalette::HighlightedText : QPalette::Text);
-        // Leave the first pixel free for the text cursor.
-        const QRectF mask =
-            QRectF(rectOfMask(block, position).translated(origin).toRect()).adjusted(1.5, -0.5, -1.5, 0.5);
+        const QRectF mask = rectOfMask(block, position).translated(origin);
         const QRectF eye = eyeOfMask(mask);
         painter.setRenderHint(QPainter::Antialiasing);
-        painter.setPen(blended(base, text, 0.3));
-        painter.setBrush(blended(base, text, 0.08));
-        painter.drawRoundedRect(mask, 3, 3);
-        painter.setPen(blended(base, text, 0.7));
-        painter.drawText(QRectF(mask.topLeft(), eye.bottomLeft()), Qt::AlignRight | Qt::AlignVCenter,
-                         QStringLiteral("••••••"));
+        painter.setPen(text);
+        paintMaskFrame(painter, mask.adjusted(1, 0, -1, 0), text); // the first pixel is for the text cursor
+        painter.drawText(mask.adjusted(2, 0, 0, 0), Qt::AlignLeft | Qt::AlignVCenter, maskDots.toString());
         paintGlyph(painter, eye.adjusted(0, 1, 0, -1), Glyph::Watch, text);
     }
 }
@@ -163,15 +163,20 @@ void MaskView::showMenu(const QContextMenuEvent &event)
     QMenu *const menu = m_editor.createStandardContextMenu();
     menu->setAttribute(Qt::WA_DeleteOnClose);
     menu->addSeparator();
+    if (hasFields(m_editor)) {
+        const QTextCursor cursor =
+            event.reason() == QContextMenuEvent::Mouse
+                ? m_editor.cursorForPosition(m_editor.viewport()->mapFromGlobal(event.globalPos()))
+                : m_editor.textCursor();
+        menu->addAction(tr("Copy Field Value"), this,
+                        [&masks, at = cursor.position()] { masks.copyValueAt(at, false); });
+    }
     if (mask >= 0) {
         menu->addAction(tr("Show Secret"), revealSecretShortcut(), this,
                         [&masks, mask] { masks.showSecretAt(mask); });
         menu->addAction(tr("Copy Secret"), this, [this, mask] {
-            if (!m_editor.masks().maskAt(mask)) // the value has changed since the menu opened
-                return;
-            const auto [first, end] = m_editor.masks().secretAround(mask);
-            m_editor.select({first, end});
-            m_editor.copy();
+            if (m_editor.masks().maskAt(mask)) // else the value has changed since the menu opened
+                m_editor.masks().copyValueAt(mask, true);
         });
     }
     if (masks.hasMasks() && !masks.table().isWholeTextMasked())
@@ -199,7 +204,7 @@ bool MaskView::eventFilter(QObject *watched, QEvent *event)
             toggleAtCursor();
         return true;
     case QEvent::ContextMenu:
-        if (!isInUse())
+        if (!isInUse() && !hasFields(m_editor))
             return false;
         showMenu(*static_cast<QContextMenuEvent *>(event));
         return true;

@@ -5,6 +5,7 @@
 #include "ui/widgets/glyphs.h"
 #include "ui/widgets/gutter.h"
 #include "ui/widgets/maskcopier.h"
+#include "ui/widgets/maskframe.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/valueclipboard.h"
@@ -60,6 +61,20 @@ void paintBackground(QPainter &painter, const QPalette &palette, RowKind kind, c
         painter.fillRect(area, blended(base, text, 0.07));
     else if (kind == RowKind::Filler)
         painter.fillRect(area, QBrush(blended(base, text, 0.18), Qt::BDiagPattern));
+}
+
+void paintMaskFrames(QPainter &painter, const QTextBlock &block, const QPointF &origin, const QColor &colour)
+{
+    const QString text = block.text();
+    for (int at = int(text.indexOf(maskDots)); at >= 0;
+         at = int(text.indexOf(maskDots, at + maskDots.size()))) {
+        const QTextLine line = block.layout()->lineForTextPosition(at);
+        if (!line.isValid())
+            return;
+        const QRectF mask(QPointF(line.cursorToX(at), line.y()),
+                          QPointF(line.cursorToX(at + int(maskDots.size())), line.y() + line.height()));
+        paintMaskFrame(painter, mask.translated(origin), colour);
+    }
 }
 
 } // namespace
@@ -234,6 +249,7 @@ void RowTextView::paintEvent(QPaintEvent *event)
             paintBackground(painter, palette(), row.kind, whole);
             if (row.emphasisLength > 0)
                 paintEmphasis(painter, row, block, place.topLeft());
+            paintMaskFrames(painter, block, place.topLeft(), palette().color(QPalette::Text));
             if (block.blockNumber() >= m_markFirst && block.blockNumber() < m_markEnd)
                 mark |= whole;
             block = block.next();

@@ -1,4 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "core/values/keptmasks.h"
+#include "core/values/secretfinder.h"
 #include "core/values/secretrules.h"
 #include "tests/support/putonstage.h"
 #include "tests/support/testclass.h"
@@ -75,12 +77,20 @@ private slots:
                                       "a: 1\ndb:\n  password: hunter2\n", "[db]\npassword = hunter2\n",
                                       "<a><password>hunter2</password></a>", "run --password hunter2 now"}) {
             const QByteArray renamed = QByteArray(text).replace("password", "pword");
+            const Encoding encoding{.secrets = std::make_shared<const SecretRules>(
+                                        SecretPatterns(), false, std::make_shared<KeptMasks>())};
+            const SecretSpan secret = SecretFinder{encoding}.find(text).at(0);
+            const qsizetype begin = renamed.indexOf(text.sliced(secret.begin, secret.end - secret.begin));
+            SecretFinder{encoding}.keepMasks({renamed, {{begin, begin + secret.end - secret.begin}}},
+                                             TextSyntax::Plain);
             for (const auto &[before, after] : {std::pair(text, renamed), std::pair(renamed, text)}) {
                 const ReviewRows rows =
-                    ReviewRows::of({.before = before,
-                                    .after = after,
-                                    .encoding = {.secrets = std::make_shared<const SecretRules>()}});
-                QString shown = summaryOf(before, after);
+                    ReviewRows::of({.before = before, .after = after, .encoding = encoding});
+                QString shown = rows.summary.remarks.join(u' ');
+                QCOMPARE(shown.contains(u"no longer recognized as a secret"), after == renamed);
+                for (const FieldChange &change : rows.summary.fields)
+                    shown +=
+                        change.before.value_or(ValueLine()).text + change.after.value_or(ValueLine()).text;
                 for (const TextRow &row : rows.left)
                     shown += row.text;
                 QVERIFY2(shown.contains(u"pword") && !shown.contains(u"hunter2") && !shown.contains(u"12345"),

@@ -26,6 +26,7 @@ etcdscope_test_classes(
   richcontent
   safefilename
   secretrules
+  fieldvalues
   textconversion
   textreader
   textsearch

@@ -3,6 +3,7 @@
 
 #include "core/models/keytreemodel.h"
 #include "ui/keylist/results/resultmodel.h"
+#include "ui/widgets/maskframe.h"
 #include "ui/widgets/palette.h"
 
 #include <QPainter>
@@ -104,6 +105,7 @@ int paintMarked(QPainter &painter, const QStyleOptionViewItem &item, const QRect
     layout.endLayout();
     painter.setPen(item.palette.color(group, QPalette::Text));
     layout.draw(&painter, QPointF(place.left(), place.top() + (place.height() - line.height()) / 2));
+    paintMaskFrames(painter, place, layout.text(), QFontMetricsF(item.font), painter.pen().color());
     return int(line.naturalTextWidth());
 }
 
