@@ -4,6 +4,7 @@
 #include "core/kubernetes/secretmarks.h"
 #include "core/query/textescapes.h"
 #include "core/values/jsonescapes.h"
+#include "core/values/secretfinder.h"
 #include "core/values/textconversion.h"
 
 #include <algorithm>
@@ -20,6 +21,27 @@ bool isOrdinaryText(QByteArrayView json)
            !looksLikeSecret(json);
 }
 
+/// Returns where the secrets of a text are after the replacements. One that loses its first or last byte is
+/// left out, because the user has typed what stands there now.
+std::vector<SecretSpan> movedSecrets(const std::vector<SecretSpan> &secrets,
+                                     const std::vector<TextReplacement> &replacements)
+{
+    auto next = replacements.begin();
+    qsizetype shift = 0;
+    const auto moved = [&](qsizetype offset) {
+        for (; next != replacements.end() && next->to <= offset; ++next)
+            shift += next->text.toUtf8().size() - (next->to - next->from);
+        return next != replacements.end() && next->from <= offset ? -1 : offset + shift;
+    };
+    std::vector<SecretSpan> result;
+    for (const SecretSpan secret : secrets) {
+        const qsizetype first = moved(secret.begin);
+        if (const qsizetype last = moved(secret.end - 1); first >= 0 && last >= 0)
+            result.push_back({first, last + 1});
+    }
+    return result;
+}
+
 } // namespace
 
 qsizetype KeyMatches::checkedCount() const
@@ -27,7 +49,7 @@ qsizetype KeyMatches::checkedCount() const
     return std::ranges::count_if(matches, &Match::isChecked);
 }
 
-EncodedValue KeyMatches::replacedValue() const
+EncodedValue KeyMatches::replacedValue(const std::shared_ptr<const SecretRules> &secrets) const
 {
     std::vector<TextReplacement> checked;
     for (const Match &match : matches) {
@@ -35,6 +57,10 @@ EncodedValue KeyMatches::replacedValue() const
             checked.push_back(match.replacement);
     }
     EncodedValue result{replacedBytes(text, checked)};
+    if (secrets)
+        SecretFinder{{.key = write.key, .secrets = secrets}}.keepMasks(
+            {result.bytes, movedSecrets(secrets->secretsIn(write.key, {}, text), checked)},
+            TextSyntax::Plain);
     if (!encoding.wrappers.isEmpty())
         result = valueOfContent(decodeValue(write.value, encoding, {.needsTree = false}), result.bytes);
     if (!result.error)

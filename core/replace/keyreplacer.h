@@ -55,7 +55,9 @@ struct KeyMatches
     [[nodiscard]] qsizetype checkedCount() const;
     /// Returns the value with the checked matches replaced, or an error if it cannot be encoded or would
     /// break a Kubernetes object. Call it on a worker.
-    [[nodiscard]] EncodedValue replacedValue() const;
+    /// With `secrets`, the secrets of `text` stay masked even if a replacement hides their names; see
+    /// KeptMasks.
+    [[nodiscard]] EncodedValue replacedValue(const std::shared_ptr<const SecretRules> &secrets = {}) const;
 };
 
 /// A search, and the state of a key space when it began.

@@ -7,6 +7,7 @@
 #include "core/validation/fieldchecks.h"
 #include "core/values/formats/configtext.h"
 #include "core/values/jsonscanner.h"
+#include "core/values/secret.h"
 #include "core/values/syntaxdetection.h"
 #include "core/values/valuetext.h"
 
@@ -237,6 +238,12 @@ ValidationResult validate(const Validation &write)
         markKnownProblems(problems, before ? problemsOf(*before, nullptr, {}) : problems);
     if (document.syntax != TextSyntax::Json)
         removeIntendedRepeats(problems, encoding);
+    for (Problem &problem : problems) { // an edit may have moved a mask into a name
+        for (QString *const quoted : {&problem.field, &problem.error.detail}) {
+            if (isKeptSecret(quoted->toUtf8(), encoding))
+                quoted->clear();
+        }
+    }
     std::ranges::stable_sort(problems, {}, &Problem::begin);
     return {problems, document.syntax};
 }

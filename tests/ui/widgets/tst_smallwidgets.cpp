@@ -5,6 +5,7 @@
 #include "ui/widgets/filterfield.h"
 #include "ui/widgets/keylabel.h"
 #include "ui/widgets/listandpage.h"
+#include "ui/widgets/passwordfield.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/statusdot.h"
 
@@ -47,6 +48,21 @@ class TestSmallWidgets final : public QObject
     Q_OBJECT
 
 private slots:
+    void theEyeShowsAPasswordUntilTheFieldIsShownAgain()
+    {
+        QLineEdit field(QStringLiteral("hunter2"));
+        makePasswordField(field);
+        field.show();
+        field.activateWindow();
+        QVERIFY(QTest::qWaitForWindowActive(&field));
+        QVERIFY(field.displayText() != field.text());
+        QTest::keyClick(&field, Qt::Key_M, Qt::ControlModifier | Qt::ShiftModifier);
+        QCOMPARE(field.displayText(), field.text());
+        field.hide();
+        field.show();
+        QCOMPARE(field.echoMode(), QLineEdit::Password);
+    }
+
     void escapeClearsThenLeaves()
     {
         FilterField field;

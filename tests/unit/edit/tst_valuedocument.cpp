@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/edit/savedwork.h"
 #include "core/edit/valuedocument.h"
+#include "core/replace/keyreplacer.h"
 #include "core/values/secret.h"
 #include "core/values/valueline.h"
 #include "tests/support/testclass.h"
@@ -63,6 +64,23 @@ private slots:
         type("{\"note\": \"[hun\\\"ter\\u00e9]\"}", TextSyntax::Json);
         QCOMPARE(document.chosenEncoding().secrets->maskedField("/k", "note", "hun\"teré"), secretMask);
         QVERIFY(!valueLine(document.bytes(), document.chosenEncoding()).text.contains(u"hun"));
+    }
+
+    void aProblemDoesNotQuoteAMask()
+    {
+        type("{\"[hunter2]\": 1, \"[hunter2]\": 2}");
+        const Problems problems = validate(document.validation()).problems;
+        QCOMPARE(problems.size(), 1);
+        QCOMPARE(problems[0].field, QString());
+    }
+
+    void replacingAFieldsNameKeepsItsMask()
+    {
+        const KeyMatches found{.write = {.key = "/k"},
+                               .text = "password: hunter2\n",
+                               .matches = {{{0, 8, QStringLiteral("wört")}}}};
+        document.edit(found.replacedValue(document.chosenEncoding().secrets).bytes);
+        QCOMPARE(shown(), "wört: ••••••••\n");
     }
 
     void tooManyMasksCoverTheWholeValue()

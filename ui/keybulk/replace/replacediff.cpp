@@ -44,8 +44,8 @@ void ReplaceDiff::showKey(const KeyMatches *key, const std::shared_ptr<const Sec
     m_key->setKey(key->write.key);
     if (key->skip)
         return m_change->showNothing(tr("Skipped"), ReplaceModel::skipReason(*key));
-    const auto replace = [found = *key] {
-        const EncodedValue value = found.replacedValue();
+    const auto replace = [found = *key, secrets] {
+        const EncodedValue value = found.replacedValue(secrets);
         QStringList facts{tr("%Ln replacement(s)", nullptr, int(found.checkedCount()))};
         const DecodedValue decoded = decodeValue(value.bytes, found.encoding, {.needsTree = false});
         if (value.error)

@@ -44,11 +44,12 @@ struct ReplacedKeys
     QString refusal = {}; ///< why one of the keys cannot be staged
 };
 
-ReplacedKeys replaceChecked(const std::deque<KeyMatches> &keys)
+ReplacedKeys replaceChecked(const std::deque<KeyMatches> &keys,
+                            const std::shared_ptr<const SecretRules> &secrets = {})
 {
     ReplacedKeys result;
     for (const KeyMatches &key : keys) {
-        const EncodedValue value = key.replacedValue();
+        const EncodedValue value = key.replacedValue(secrets);
         if (value.error)
             return {.refusal = ReplacePage::tr("Nothing was staged. %1: %2")
                                    .arg(printable(key.write.key), DecodingText::damage(*value.error))};
@@ -341,7 +342,10 @@ void ReplacePage::stage()
 {
     collectChecked(m_collecting, [this](const auto &checked) {
         m_staging = onWorker(
-            this, [checked] { return replaceChecked(*checked); },
+            this,
+            [checked, secrets = m_keys.preferences().rules().secrets()] {
+                return replaceChecked(*checked, secrets);
+            },
             [this](const ReplacedKeys &result) { finishStaging(result.changes, result.refusal); });
     });
     updateStatus();
