@@ -38,7 +38,8 @@ bool isInsideWord(QByteArrayView text, qsizetype at)
         return uchar(text[i]) >= 0x80 || QChar::isLetterOrNumber(char32_t(text[i])) || text[i] == '_' ||
                (text[i] == '.' && isDigit(i - 1) && isDigit(i + 1));
     };
-    return at > 0 && at < text.size() && isWordByte(at - 1) && isWordByte(at);
+    const bool isAtMask = text.first(at).endsWith("•") || text.sliced(at).startsWith("•");
+    return !isAtMask && at > 0 && at < text.size() && isWordByte(at - 1) && isWordByte(at);
 }
 
 } // namespace

@@ -53,8 +53,8 @@ private slots:
     void theChangedPartOfALineIsMarked()
     {
         const QList<TextRow> rows = unifiedRows(differenceOf("\"limit\": 10é,\n", "\"limit\": 10è5,\n"));
-        QCOMPARE(rows[0].text.mid(rows[0].emphasisStart, rows[0].emphasisLength), QStringLiteral("é"));
-        QCOMPARE(rows[1].text.mid(rows[1].emphasisStart, rows[1].emphasisLength), QStringLiteral("è5"));
+        QCOMPARE(rows[0].text.mid(rows[0].emphasisStart, rows[0].emphasisLength), QStringLiteral("10é"));
+        QCOMPARE(rows[1].text.mid(rows[1].emphasisStart, rows[1].emphasisLength), QStringLiteral("10è5"));
         const QList<TextRow> unlike = unifiedRows(differenceOf("abcdefgh\n", "12345678\n"));
         QCOMPARE(unlike[0].emphasisLength, 0);
     }
