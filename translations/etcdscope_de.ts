@@ -10384,6 +10384,10 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
         <source>Unreachable: %1. To protect quorum, the cluster may reject this change. Start the missing members first, or remove them if they are permanently lost.</source>
         <translation>Nicht erreichbar: %1. Um sein Quorum zu schützen, kann der Cluster diese Änderung ablehnen. Starten Sie zuerst die fehlenden Member, oder entfernen Sie sie, wenn sie für immer verloren sind.</translation>
     </message>
+    <message>
+        <source>Whether the disk of %1 works cannot be confirmed from here.</source>
+        <translation>Ob der Datenträger von %1 funktioniert, lässt sich von hier aus nicht bestätigen.</translation>
+    </message>
 </context>
 <context>
     <name>RecentFile</name>

@@ -10304,6 +10304,10 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <source>Unreachable: %1. To protect quorum, the cluster may reject this change. Start the missing members first, or remove them if they are permanently lost.</source>
         <translation>无法访问：%1。为保护法定人数，集群可能拒绝此变更。请先启动缺失的成员；如果它已永久丢失，请先将其移除。</translation>
     </message>
+    <message>
+        <source>Whether the disk of %1 works cannot be confirmed from here.</source>
+        <translation>无法从这里确认 %1 的磁盘是否正常。</translation>
+    </message>
 </context>
 <context>
     <name>RecentFile</name>

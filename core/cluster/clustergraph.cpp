@@ -193,6 +193,7 @@ void ClusterGraph::deriveVotes(const std::vector<Observation> &observations,
     }
     for (size_t i = 0; i < m_nodes.size(); ++i) {
         Node &node = m_nodes[i];
+        node.isOutOfReach = node.state != State::Down && (!contacts[i].kind || contacts[i].isSilent());
         if (node.state != State::Up)
             node.vote = Vote::Unproven;
         else if (contacts[i].kind == DatabaseHangs)

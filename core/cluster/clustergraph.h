@@ -61,6 +61,8 @@ public:
             State::Unknown; ///< Down also covers a hanging WAL, and a member that all its peers have lost
         Vote vote = Vote::Unproven;
         std::optional<bool> hasLeader = {};
+        bool isOutOfReach =
+            false; ///< it may run, but does not answer us, so its database file may hang unseen
     };
     /// A link is up if both ends run and messages pass both ways.
     struct Link

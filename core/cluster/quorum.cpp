@@ -132,8 +132,12 @@ NodeSet unreliableIn(const ClusterGraph &graph, const Scenario &scenario)
     using enum ClusterGraph::Vote;
     const bool isNow = scenario.kind == Scenario::Kind::Now;
     const bool keepsLeader = scenario.kind == Scenario::Kind::Stop && scenario.memberId != graph.leaderId();
+    // A member stops voting until it has applied a change of members.
+    const bool changesMembers =
+        scenario.kind != Scenario::Kind::Stop && scenario.kind != Scenario::Kind::MoveLeader;
     return nodesWhere(graph, [&](const ClusterGraph::Node &node) {
-        return !isNow && (node.vote == MayEnd || (node.vote == OnlyForPresentLeader && !keepsLeader));
+        return !isNow && (node.vote == MayEnd || (node.vote == OnlyForPresentLeader && !keepsLeader) ||
+                          (node.isOutOfReach && changesMembers));
     });
 }
 

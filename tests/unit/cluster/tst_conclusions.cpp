@@ -205,7 +205,7 @@ private slots:
         QCOMPARE(predictWrites(m_state.graph(), {Scenario::Kind::Remove, 2}), Prediction::No);
     }
 
-    void aDeadMemberBehindAPortForwardMayBeRemoved()
+    void aRemovalBehindAPortForwardReliesOnAnUnseenDisk()
     {
         forwardPortOf(1);
         QCOMPARE(run(9), Kinds());
@@ -213,7 +213,7 @@ private slots:
         lose(1, 3);
         QCOMPARE(run(1), (Kinds{MemberDown, QuorumAtRisk}));
         QCOMPARE(predictWrites(m_state.graph()), Prediction::Yes);
-        QCOMPARE(predictWrites(m_state.graph(), {Scenario::Kind::Remove, 3}), Prediction::Yes);
+        QCOMPARE(predictWrites(m_state.graph(), {Scenario::Kind::Remove, 3}), Prediction::Unknown);
     }
 
     void aLinkBetweenFollowersIsFoundAndHeals()

@@ -77,6 +77,19 @@ struct TrueCluster
         }
         return false;
     }
+
+    /// A member whose database file hangs looks sound to its peers, but stops voting at a change of members.
+    [[nodiscard]] bool mayBeStoppedByUnseenDisk(const Scenario &scenario, unsigned inView) const
+    {
+        if (scenario.kind != Scenario::Kind::Remove && scenario.kind != Scenario::Kind::AddVoter)
+            return false;
+        TrueCluster stuck = *this;
+        for (stuck.hanging = 0; stuck.hanging < size; ++stuck.hanging) {
+            if ((inView >> stuck.hanging & 1U) == 0 && isAlive(stuck.hanging) && !stuck.writesWork(scenario))
+                return true;
+        }
+        return false;
+    }
 };
 
 void addWithEachLeader(std::vector<TrueCluster> &all, TrueCluster cluster)
@@ -336,9 +349,10 @@ private slots:
             const bool mustFindYes = size <= 3 || std::popcount(view.inView) == size;
             for (size_t i = 0; i < scenarios.size(); ++i) {
                 const Prediction answer = predictWrites(graph, scenarios[i]);
+                const bool mayStop = example.mayBeStoppedByUnseenDisk(scenarios[i], view.inView);
                 const bool isKnown = plain.of(i) != Prediction::Unknown && plain.of(i) == view.all.of(i) &&
-                                     (mustFindYes || plain.of(i) == Prediction::No);
-                const bool isRight = answer == Prediction::Yes ? view.all.of(i) == Prediction::Yes
+                                     ((mustFindYes && !mayStop) || plain.of(i) == Prediction::No);
+                const bool isRight = answer == Prediction::Yes ? view.all.of(i) == Prediction::Yes && !mayStop
                                      : answer == Prediction::No
                                          ? view.withoutHiddenHang.of(i) == Prediction::No
                                          : !isKnown;

@@ -83,6 +83,13 @@ QString QuorumText::whyPredictionIsUnknown(const ClusterState &state)
     const std::vector<quint64> ids = votersWithUnknownLinks(graph);
     if (const auto unproven = voters(ClusterGraph::Vote::Unproven); ids.empty() && !unproven.empty())
         return tr("Whether %1 can vote cannot be confirmed from here.").arg(names(state, unproven));
+    std::vector<quint64> unseen;
+    for (const ClusterGraph::Node &node : graph.nodes()) {
+        if (node.votes && node.isOutOfReach)
+            unseen.push_back(node.id);
+    }
+    if (ids.empty() && !unseen.empty() && graph.leaderId() != 0 && !graph.isLeaderInDoubt())
+        return tr("Whether the disk of %1 works cannot be confirmed from here.").arg(names(state, unseen));
     if (ids.empty())
         return graph.leaderId() != 0 ? tr("No voting member has served a linearizable read.")
                                      : tr("It is not known yet which member leads.");
