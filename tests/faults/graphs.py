@@ -142,7 +142,8 @@ class Case:
         streams = {link: cluster.streams_between(*link) for link in links_between(self.graph.names) if self.graph.linked(*link)}
         with cluster.all_in_view():
             whole = View(program, cluster, "all in view", [member.address for member in cluster.members.values()])
-        witness = self.dice.choice([one for one in cluster.running() if (one.name, self.graph.file) != (self.graph.hanging, "db")])
+        witness = self.dice.choice([one for one in cluster.running()
+                                    if (one.name, self.graph.file) != (self.graph.hanging, "db")])
         partial = View(program, cluster, f"only {witness.name} in view", [witness.endpoint])
         # Overloaded relays break links that the graph has whole. The product would be right to call those down.
         for link, before in streams.items():
@@ -250,7 +251,8 @@ def parse_options():
     mode("--facts", action="store_true", help="only finds out what etcd does")
     add("--etcd", metavar="PATH", action="append",
         help="the server, or its folder. etcdctl is looked for next to it first. Repeat it for a mix of versions")
-    add("--flag", action="append", default=[], help="for each member, as in --flag=--pre-vote, or for one, as in --flag=m1:--pre-vote")
+    add("--flag", action="append", default=[],
+        help="for each member, as in --flag=--pre-vote, or for one, as in --flag=m1:--pre-vote")
     add("--seed", type=int, default=int(os.environ.get("ETCDSCOPE_SEED", 0)) or 1)
     add("--case", metavar="N", type=int, action="append", help="replays this case; can be repeated")
     add("--size", type=int, choices=(3, 5), help="only the cases with this many members")

@@ -59,7 +59,8 @@ class Member:
         paths = {"wal": folder.glob("wal/*.wal"), "db": [folder / "snap/db"], "any": []}[file]
         trace = self.cluster.folder / f"{self.name}.trace"
         with trace.open("w") as output:
-            self.tracer = start(self.cluster.cleanup, ["strace", "-f", "-p", str(self.process.pid), *(f"-P{path}" for path in paths),
+            files = [f"-P{path}" for path in paths]
+            self.tracer = start(self.cluster.cleanup, ["strace", "-f", "-p", str(self.process.pid), *files,
                                                        "-e", "trace=fdatasync,fsync", "-e", "signal=none",
                                                        "-e", "inject=fdatasync,fsync:delay_enter=600s"], stderr=output)
         wait_until(lambda: "attached" in trace.read_text(), "strace does not attach")

@@ -93,9 +93,11 @@ class Incidents(unittest.TestCase):
                      {"level": "warn", "msg": "prober found high clock drift", "round-tripper-name": "ROUND_TRIPPER_SNAPSHOT",
                       "remote-peer-id": "91bc3c398fb3c146", "clock-drift": "1m30.000127s", "rtt": "1.2ms"}]
             log = self.cluster.folder / f"drift-{name}.log"
-            log.write_text("".join(json.dumps({"level": "", "ts": "2027-01-04T10:00:00.000Z", **line}) + "\n" for line in lines))
+            common = {"level": "", "ts": "2027-01-04T10:00:00.000Z"}
+            log.write_text("".join(json.dumps(common | line) + "\n" for line in lines))
             options += ["--log", str(log)]
-        self.assertIn("The clock of 91bc3c398fb3c146 is 1 min 30 s behind its peers.", self.findings(*options)["log-clock-drift"])
+        self.assertIn("The clock of 91bc3c398fb3c146 is 1 min 30 s behind its peers.",
+                      self.findings(*options)["log-clock-drift"])
         self.assertEqual(len(self.report["findings"]), 1)
 
     def test_the_log_of_a_member_without_its_data_says_so(self):
@@ -130,7 +132,8 @@ class Incidents(unittest.TestCase):
         for endpoints in ([first.endpoint], [first.endpoint, busy.endpoint], [busy.endpoint]):
             findings = self.findings("--endpoints=" + ",".join(endpoints))
             self.assertRegex(findings["defragmenting"], f"(m3|{busy.id:x}) is being defragmented")
-            self.assertEqual([one for one in self.report["findings"] if one["severity"] != "note" and one["id"] != "known-fault"], [])
+            self.assertEqual([one for one in self.report["findings"]
+                              if one["severity"] != "note" and one["id"] != "known-fault"], [])
         self.assertIn("is being defragmented", self.run_program("get", "k", f"--endpoints={busy.endpoint}").stderr)
 
     def test_a_proxy_that_fails_is_named(self):
@@ -139,7 +142,8 @@ class Incidents(unittest.TestCase):
         self.relay(FailingProxy, port, 0)
         # Qt uses no proxy for a loopback address. The proxy never looks this name up.
         for words in (["report"], ["get", "k"]):
-            done = self.run_program(*words, "--endpoints=http://etcd.invalid:2379", http_proxy=f"http://me:hush@127.0.0.1:{port}")
+            done = self.run_program(*words, "--endpoints=http://etcd.invalid:2379",
+                                    http_proxy=f"http://me:hush@127.0.0.1:{port}")
             self.assertEqual(done.returncode, 2)
             self.assertIn(f"The environment variable http_proxy sends this connection through the proxy 127.0.0.1:{port}.",
                           done.stderr)

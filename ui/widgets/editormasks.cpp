@@ -4,8 +4,8 @@
 #include "core/base/onworker.h"
 #include "core/base/utf8.h"
 #include "core/values/fieldvalues.h"
+#include "core/values/keptmasks.h"
 #include "core/values/maskedlines.h"
-#include "core/values/secret.h"
 #include "core/values/textsearch.h"
 #include "ui/widgets/codeeditor.h"
 #include "ui/widgets/valueclipboard.h"
@@ -151,7 +151,8 @@ void EditorMasks::loadAndMaskText(const QByteArray &bytes)
         m_loading.cancel();
         m_table = masked.table;
         m_editor.loadText(masked.text);
-        if (m_finder && hasKeptMasks(m_finder->encoding))
+        const SecretRules *const rules = m_finder ? m_finder->encoding.secrets.get() : nullptr;
+        if (rules && rules->keptMasks() && !rules->keptMasks()->of(m_finder->encoding.key).isEmpty())
             m_pause.start();
     };
     if (!m_finder || m_finder->canScanOnGuiThread(bytes))

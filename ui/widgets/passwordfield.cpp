@@ -3,6 +3,7 @@
 
 #include "ui/widgets/glyphs.h"
 #include "ui/widgets/maskview.h"
+#include "ui/widgets/plaintext.h"
 
 #include <QAction>
 #include <QCoreApplication>
@@ -48,7 +49,8 @@ private:
                                     Qt::ImhNoPredictiveText | Qt::ImhNoAutoUppercase);
         setIcon(isShown ? glyphIcon(Glyph::Watch, Tone::Warning) : glyphIcon(Glyph::Watch));
         setText(isShown ? tr("Hide Password") : tr("Show Password"));
-        setToolTip(QStringLiteral("%1 (%2)").arg(text(), shortcut().toString(QKeySequence::NativeText)));
+        setToolTip(plainToolTip(
+            QStringLiteral("%1 (%2)").arg(text(), shortcut().toString(QKeySequence::NativeText))));
     }
 
     QLineEdit &m_field;

@@ -98,7 +98,7 @@ private:
     {
         QVERIFY(w->trigger("keys.watch") && w->select("watchList", "watching"));
         put(db, "hunter3");
-        QVERIFY(w->select("eventTable", "data.password: •••••••• → ••••••••"));
+        QVERIFY(w->select("eventTable", "data.password changed"));
         QVERIFY(covers("eventRows"));
     }
 
@@ -153,7 +153,7 @@ private:
         Workspace::lead(w->view->workspace("keys"), ToPast{.item = folder, .revision = 3, .isFolder = true});
         QVERIFY(w->select("restoreTable", "data.password: ••••••••") && covers("pastRows"));
         putOnStage(keys(), {Write::save(entry(db), stored(db, "hunter4"))});
-        QVERIFY(w->trigger("view.changes") && w->select("stageList", "data.password: •••••••• →") &&
+        QVERIFY(w->trigger("view.changes") && w->select("stageList", "data.password changed") &&
                 covers("reviewRows"));
         keys().journal().add({Write::save(entry(db), stored(db, "hunter5"))}, keys().journal().newRun(), {9});
         QVERIFY(w->select("journalList", "Saved") && covers("reviewRows"));

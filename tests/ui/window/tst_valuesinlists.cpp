@@ -64,7 +64,7 @@ private slots:
         put("/a/pod", R"({"spec":{"template":{"containers":[{"image":"web:2"}]}}})");
         QVERIFY(w->select("eventTable", "|…containers[0].image: web:1 → web:2|"));
         QVERIFY(w->select("eventTable", "port: 8080 → 8081 and 1 more"));
-        QVERIFY(w->select("eventTable", "data.password: •••••••• → ••••••••"));
+        QVERIFY(w->select("eventTable", "data.password changed"));
         verifyCovered("eventRows", "eventShowValues");
         QVERIFY(w->select("eventTable", "/a/large") && w->select("eventTable", "/a/secret"));
         ETCDSCOPE_SOON(textOf("eventRows").contains("+   password: ••••••••"));
@@ -84,7 +84,7 @@ private slots:
         QVERIFY(textOf("valueText").contains("password: ") && !isRevealed());
         QVERIFY(goTo("/a/") && w->trigger("keys.watch") && w->select("watchList", "watching"));
         put("/a/db", "host: one\npassword: hunter3\n");
-        QVERIFY(w->select("eventTable", "password: •••••••• → ••••••••"));
+        QVERIFY(w->select("eventTable", "password changed"));
         ETCDSCOPE_SOON(textOf("eventRows").contains("host: one\n- password: ••••••••\n+ password: ••••••••"));
         QVERIFY(!isRevealed() && copiedFrom("eventRows").isEmpty());
 
@@ -121,11 +121,11 @@ private slots:
         open();
         QVERIFY(goTo("/a/db"));
         putOnStage(keys(), {Write::save(entry("/a/db"), edited)});
-        QVERIFY(w->trigger("view.changes") && w->select("stageList", "dsn: db://app:••••••••@host →"));
+        QVERIFY(w->trigger("view.changes") && w->select("stageList", "dsn changed"));
         ETCDSCOPE_SOON(textOf("reviewRows").contains("db://app:••••••••@host"));
         QVERIFY(!isRevealed() && apply());
         QCOMPARE(entry("/a/db").value, edited);
-        QVERIFY(w->select("journalList", "dsn: db://app:••••••••@host →") && !isRevealed());
+        QVERIFY(w->select("journalList", "dsn changed") && !isRevealed());
     }
 
     void aSearchHitIsCovered()
@@ -159,7 +159,7 @@ private slots:
         Workspace::lead(w->view->workspace("keys"), ToPast{.item = "/a/", .revision = 2, .isFolder = true});
         QVERIFY(w->select("restoreTable", "stringData.password: ••••••••"));
         verifyCovered("pastRows", "pastShowValues");
-        QVERIFY(w->click("restoreStage") && w->select("stageList", "stringData.password: •••••••• →"));
+        QVERIFY(w->click("restoreStage") && w->select("stageList", "stringData.password changed"));
         verifyCovered("reviewRows", "reviewShowValues");
         QVERIFY(apply());
         QCOMPARE(entry("/a/db").value, yamlSecret("hunter2"));
@@ -195,7 +195,7 @@ private slots:
         QVERIFY(goTo("/a/") && w->trigger("keys.differences") && w->type("rightPrefix", "/b/") &&
                 w->click("differencesStart"));
         QVERIFY(w->select("differencesRows", "|port: 8081 → 8080 and 1 more"));
-        QVERIFY(w->select("differencesRows", "|data.password: ••••••••"));
+        QVERIFY(w->select("differencesRows", "|data.password changed"));
         verifyCovered("reviewRows", "reviewShowValues");
     }
 

@@ -403,8 +403,9 @@ private slots:
         QVERIFY(third.restart());
         leader.stop();
         QVERIFY(follower.restart());
-        QTRY_VERIFY_WITH_TIMEOUT(follower.etcdctl({"get", "key119", "--consistency=s"}).contains("value-119"),
-                                 20'000);
+        // restart() has waited for a linearizable read, so the follower has caught up.
+        QVERIFY2(follower.etcdctl({"get", "key119"}).contains("value-119"),
+                 follower.log().right(3'000).constData());
         follower.stop();
         const std::shared_ptr<const MemberFiles> member = read(testing::dataDirectoryOf(follower));
         QVERIFY(member && !member->log->rowOf(50)); // it came in the snapshot

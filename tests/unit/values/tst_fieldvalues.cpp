@@ -125,7 +125,7 @@ private slots:
             return right.sliced(common.start).chopped(common.tail);
         };
         QCOMPARE(highlighted("t: 4500,", "t: 4600,"), "4600");
-        QCOMPARE(highlighted("••@db ", "••db "), "db");
+        QCOMPARE(highlighted("••db ", "••xy "), "xy");
         QCOMPARE(highlighted("t: 45,", "t: 450,"), "450");
         QCOMPARE(highlighted("r = 1.50 s", "r = 1.70 s"), "1.70");
         QCOMPARE(highlighted("db-größe.x", "db-grüße.x"), "grüße");
