@@ -9458,6 +9458,10 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
         <source>Nothing was staged: this conflicts with your unsaved edit or staged change of %1. Save, apply or discard that first.</source>
         <translation>Nichts wurde vorgemerkt: Das steht im Konflikt mit Ihrer ungespeicherten oder vorgemerkten Änderung an %1. Speichern oder verwerfen Sie diese zuerst, oder wenden Sie sie an.</translation>
     </message>
+    <message>
+        <source>The lease of this key has ended.</source>
+        <translation>Die Lease dieses Schlüssels ist beendet.</translation>
+    </message>
 </context>
 <context>
     <name>PlanText</name>
@@ -24522,6 +24526,10 @@ Nicht verfügbar: %2</translation>
         <source>Select a folder in the tree first.</source>
         <translation>Wählen Sie zuerst einen Ordner im Baum.</translation>
     </message>
+    <message>
+        <source>Find Invalid Values</source>
+        <translation>Ungültige Werte suchen</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::KeyCopier</name>
@@ -25193,6 +25201,14 @@ Nicht verfügbar: %2</translation>
         <source>No key is open.</source>
         <translation>Kein Schlüssel ist geöffnet.</translation>
     </message>
+    <message>
+        <source>Lease ended</source>
+        <translation>Lease beendet</translation>
+    </message>
+    <message>
+        <source>The key was deleted at %1. Its lease has expired or was revoked.</source>
+        <translation>Der Schlüssel wurde bei %1 gelöscht. Seine Lease ist abgelaufen oder wurde widerrufen.</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::KeyPanel</name>
@@ -25398,6 +25414,15 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>just changed</source>
         <translation>gerade geändert</translation>
+    </message>
+    <message>
+        <source>invalid</source>
+        <comment>a value with a syntax error</comment>
+        <translation>ungültig</translation>
+    </message>
+    <message>
+        <source>has a syntax error</source>
+        <translation>hat einen Syntaxfehler</translation>
     </message>
 </context>
 <context>
@@ -34969,6 +34994,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>string</source>
         <translation>String</translation>
+    </message>
+    <message>
+        <source>has a syntax error</source>
+        <translation>hat einen Syntaxfehler</translation>
     </message>
 </context>
 <context>

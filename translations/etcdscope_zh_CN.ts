@@ -9395,6 +9395,10 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <source>Nothing was staged: this conflicts with your unsaved edit or staged change of %1. Save, apply or discard that first.</source>
         <translation>未暂存任何内容：这与你对 %1 的未保存编辑或暂存变更冲突。请先保存、应用或丢弃它。</translation>
     </message>
+    <message>
+        <source>The lease of this key has ended.</source>
+        <translation>此键的租约已结束。</translation>
+    </message>
 </context>
 <context>
     <name>PlanText</name>
@@ -24303,6 +24307,10 @@ Not available: %2</source>
         <source>Select a folder in the tree first.</source>
         <translation>请先在树中选择一个文件夹。</translation>
     </message>
+    <message>
+        <source>Find Invalid Values</source>
+        <translation>查找无效的值</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::KeyCopier</name>
@@ -24966,6 +24974,14 @@ Not available: %2</source>
         <source>No key is open.</source>
         <translation>没有打开的键。</translation>
     </message>
+    <message>
+        <source>Lease ended</source>
+        <translation>租约已结束</translation>
+    </message>
+    <message>
+        <source>The key was deleted at %1. Its lease has expired or was revoked.</source>
+        <translation>该键已于 %1 被删除。其租约已过期或被撤销。</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::KeyPanel</name>
@@ -25170,6 +25186,15 @@ Not available: %2</source>
     <message>
         <source>just changed</source>
         <translation>刚刚更改</translation>
+    </message>
+    <message>
+        <source>invalid</source>
+        <comment>a value with a syntax error</comment>
+        <translation>无效</translation>
+    </message>
+    <message>
+        <source>has a syntax error</source>
+        <translation>有语法错误</translation>
     </message>
 </context>
 <context>
@@ -34678,6 +34703,10 @@ Not available: %2</source>
     <message>
         <source>string</source>
         <translation>字符串</translation>
+    </message>
+    <message>
+        <source>has a syntax error</source>
+        <translation>有语法错误</translation>
     </message>
 </context>
 <context>

@@ -95,7 +95,7 @@ bool LeaseClock::isRunningOut() const
 
 bool LeaseClock::wasAtItsEnd(qint64 now) const
 {
-    return m_granted > 0 && m_secondsLeft <= 0 && now - m_answeredAt < 5'000;
+    return m_granted > 0 && m_secondsLeft <= 0 && now - m_answeredAt < 5'000 && now >= m_earliestEnd;
 }
 
 } // namespace etcdscope

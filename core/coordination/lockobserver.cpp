@@ -4,10 +4,44 @@
 #include "core/base/steadytime.h"
 #include "core/coordination/ttlleaderkeys.h"
 
+#include <QDateTime>
 #include <algorithm>
 #include <utility>
 
 namespace etcdscope {
+
+namespace {
+
+/// When the holder took the lock, in milliseconds since 1970; 0 if that was not seen. It holds from the
+/// creation of its key, or from the deletion of the last key before it. `seen` has the changes by key, oldest
+/// first.
+qint64 timeOfTaking(const ObservedLock &lock,
+                    const std::multimap<QByteArray, const SeenChanges::Change *> &seen)
+{
+    const Contender &holder = lock.queue[0].contender;
+    const bool hasQueue = lock.recipe() == LockRecipe::Etcd;
+    if (!hasQueue && holder.createRevision != holder.modRevision)
+        return 0; // such a key may have changed hands
+    const QByteArray place = hasQueue ? holder.key.left(holder.key.lastIndexOf('/') + 1) : holder.key;
+    qint64 time = 0;
+    for (auto first = seen.lower_bound(place); first != seen.end() && first->first.startsWith(place);) {
+        const auto end = seen.upper_bound(first->first);
+        const bool isQueued = std::ranges::any_of(
+            lock.queue, [&](const LockTurn &turn) { return turn.contender.key == first->first; });
+        const SeenChanges::Change &last = *std::prev(end)->second;
+        // A later contender was seen to come and to go.
+        const bool cameBefore = first->second->revision < holder.createRevision || std::next(first) == end;
+        if (hasQueue && !isQueued && cameBefore && last.revision > holder.createRevision)
+            time = std::max(time, last.time);
+        for (; first != end; ++first) {
+            if (first->second->revision == holder.createRevision)
+                time = std::max(time, first->second->time);
+        }
+    }
+    return time;
+}
+
+} // namespace
 
 LockObserver::LockObserver(Locks &locks, KeySpace &keys)
     : m_feed(keys.feed())
@@ -260,6 +294,7 @@ void LockObserver::merge(Source &source)
 {
     LockBoard &board = *source.board;
     if (!board.error()) {
+        const qint64 began = steadyNow();
         for (const LockQueue &queue : board.queues())
             update(lockAt(board, queue.name), queue.contenders, source);
         for (auto &[id, lock] : m_locks) {
@@ -267,11 +302,33 @@ void LockObserver::merge(Source &source)
                 !std::ranges::binary_search(board.queues(), lock.name, {}, &LockQueue::name))
                 update(lock, {}, source);
         }
+        if (m_keys && (!source.wasRead || source.hasGap))
+            dateHolders(board, began);
         source.wasRead = true;
         source.hasGap = source.isPaused;
         forgetOldest();
     }
     emit changed();
+}
+
+/// Dates the holders that were first read `since` this moment by when the feed saw their keys change, which
+/// it does also before start().
+void LockObserver::dateHolders(const LockBoard &board, qint64 since)
+{
+    std::multimap<QByteArray, const SeenChanges::Change *> seen;
+    for (auto &[id, lock] : m_locks) {
+        if (lock.board != &board || lock.queue.empty() || !lock.queue[0].wasThereBefore ||
+            lock.queue[0].joinedAt < since)
+            continue;
+        for (size_t i = seen.size(); i < m_feed.seen().all().size(); ++i)
+            seen.emplace(m_feed.seen().all()[i].key, &m_feed.seen().all()[i]);
+        if (const qint64 time = timeOfTaking(lock, seen); time > 0) {
+            LockTurn &turn = lock.queue[0];
+            turn.joinedAt = turn.heldSince =
+                steadyNow() - std::max<qint64>(QDateTime::currentMSecsSinceEpoch() - time, 0);
+            turn.wasThereBefore = false;
+        }
+    }
 }
 
 void LockObserver::update(ObservedLock &lock, const std::vector<Contender> &contenders, const Source &source)

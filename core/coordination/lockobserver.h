@@ -78,6 +78,7 @@ private:
 
     Source &add(Locks &locks);
     void merge(Source &source);
+    void dateHolders(const LockBoard &board, qint64 since);
     void update(ObservedLock &lock, const std::vector<Contender> &contenders, const Source &source);
     void claimChanged(LockBoard &board, LockClaim &claim);
     ObservedLock &lockAt(LockBoard &board, const QByteArray &name);

@@ -13,7 +13,8 @@ enum class Author {
     Unknown, ///< possibly this program, but the journal has no entry for it yet
     You,     ///< this tab
     OtherClient,
-    Expiry, ///< its time to live or its lease has ended
+    Expiry,   ///< its time to live or its lease is known to have run out
+    LeaseEnd, ///< its lease was gone right after the deletion: it has expired, or was revoked
 };
 
 /// Returns who changed the key from `before` to `now`. An empty `now` means that the key was deleted. A

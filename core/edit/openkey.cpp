@@ -265,22 +265,25 @@ Author OpenKey::author() const
     const Author author = authorOf(m_keys, former(), m_current);
     if (author == Author::You || m_current || former().lease == 0)
         return author;
-    return !m_hasLeaseEnded ? Author::Unknown : *m_hasLeaseEnded ? Author::Expiry : author;
+    return m_leaseVerdict == Author::OtherClient ? author : m_leaseVerdict.value_or(Author::Unknown);
 }
 
 void OpenKey::askForLease()
 {
-    m_hasLeaseEnded.reset();
+    m_leaseVerdict.reset();
     m_askingLease.cancel();
     const qint64 lease = former().lease.idIfKnown();
     if (m_state != State::Absent || lease == 0 || !m_keys.leases())
         return;
     m_askingLease = m_keys.leases()->state(lease, false);
-    m_askingLease.then(this, [this](const Result<LeaseState> &state) {
-        if (state)
-            m_hasLeaseEnded = !state->exists();
-        emit factsChanged();
-    });
+    m_askingLease.then(this,
+                       [this, wasAtItsEnd = m_keys.wasLeaseAtItsEnd(lease)](const Result<LeaseState> &state) {
+                           if (state)
+                               m_leaseVerdict = state->exists() ? Author::OtherClient
+                                                : wasAtItsEnd   ? Author::Expiry
+                                                                : Author::LeaseEnd;
+                           emit factsChanged();
+                       });
 }
 
 /// A newer revision of the value that an edit started from is nothing that the edit could collide with.

@@ -174,8 +174,8 @@ private:
     Position m_readAt;
     qint64 m_readTime = 0;
     bool m_wasDeleted = false;
-    Entry m_last;                        // the key before it was deleted
-    std::optional<bool> m_hasLeaseEnded; // of the deleted key
+    Entry m_last;                         // the key before it was deleted
+    std::optional<Author> m_leaseVerdict; // what the lease of the deleted key tells
     Call<LeaseState> m_askingLease;
     bool m_readAgain = false;
     bool m_isShown = true;

@@ -16,6 +16,7 @@ etcdscope_room(
   USES
   base
   values
+  validation
   preferences
   net
   keys

@@ -4,6 +4,7 @@
 #include "core/base/bytes.h"
 #include "core/keys/rowdetails.h"
 #include "core/preferences/preferences.h"
+#include "core/validation/validator.h"
 #include "core/values/valueline.h"
 
 #include <algorithm>
@@ -266,8 +267,13 @@ void KeyTreeModel::readDetails(KeyStore &store, Leases *leases, const Preference
         m_details->setLineMaker(
             [rules](const QByteArray &key, const QByteArray &begin, qint64 size, bool mustBeQuick) {
                 const Encoding encoding = rules.ruleOf(key).encoding;
-                const auto line =
-                    mustBeQuick ? quickValueLine(begin, size, encoding) : valueLine(begin, encoding);
+                constexpr qint64 maxCheckedAtOnce = 2'048;
+                const bool isWhole = begin.size() == size;
+                if (mustBeQuick && isWhole && size > maxCheckedAtOnce)
+                    return QVariant();
+                auto line = mustBeQuick ? quickValueLine(begin, size, encoding) : valueLine(begin, encoding);
+                if (line && isWhole)
+                    line->hasSyntaxError = hasSyntaxError(begin, encoding);
                 return line ? QVariant::fromValue(*line) : QVariant();
             });
     };

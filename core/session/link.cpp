@@ -2,6 +2,7 @@
 #include "core/session/link.h"
 
 #include "core/base/chained.h"
+#include "core/base/steadytime.h"
 #include "core/coordination/lockobserver.h"
 #include "core/session/clientendpoints.h"
 #include "core/session/clockprobe.h"
@@ -61,6 +62,10 @@ Link::Link(Services services, const Scope &scope, QObject *parent)
     timer->start(deniedKeyInterval);
     if (leases()) {
         m_leaseBoard = std::make_unique<LeaseBoard>(*leases(), m_keys.store(), m_keys.index());
+        m_keys.useLeaseReadings([board = QPointer(m_leaseBoard.get())](qint64 id) {
+            const KnownLease *const lease = board ? board->find(id) : nullptr;
+            return lease && lease->clock.wasAtItsEnd(steadyNow());
+        });
         connect(&m_keys.feed(), &LiveFeed::stateChanged, m_leaseBoard.get(),
                 [this] { m_leaseBoard->setRanges(m_keys.feed().ranges()); });
     }

@@ -6,6 +6,7 @@
 #include "core/tables/subfolderrows.h"
 #include "core/tables/tablefilter.h"
 #include "core/text/naturalorder.h"
+#include "core/validation/validator.h"
 #include "core/values/notation.h"
 #include "core/values/secret.h"
 #include "core/values/secretrules.h"
@@ -161,6 +162,9 @@ SharedRow decodedRow(TableRow row, const TableContents &table, FilterMatcher &ma
         row.isFolder() ? subfolderRecord(row, layout) : layout.decode(key, row.value());
     if (table.outcome.query.kind() != Query::Kind::Empty)
         row.verdict = verdictOfRow(row, value, table, matcher);
+    // A value that has decoded into fields needs no second reading.
+    row.hasSyntaxError = !row.isFolder() && (value.error || value.encoding.format == "text") &&
+                         hasSyntaxError(row.value(), layout.rules.ruleOf(key).encoding);
     if (value.error) {
         row.problem = value.error->problem;
         row.problemDetail =

@@ -51,6 +51,7 @@ struct TableRow
         {}; ///< for TableLayout::fields; none after a problem, or for a folder without them
     std::optional<DecodingProblem> problem = {};
     QString problemDetail = {}; ///< as DecodingError::step; for Encrypted as DecodingError::detail
+    bool hasSyntaxError = false;
     FilterVerdict verdict = {QueryVerdict::Yes};
     std::vector<Entry> subfolderKeys = {}; ///< the cells of a folder, see subfolderrows.h
 

@@ -253,6 +253,11 @@ Problems storedProblems(const QByteArray &value, const Encoding &encoding)
     return checkedProblems(value, encoding, {});
 }
 
+bool hasSyntaxError(const QByteArray &value, const Encoding &encoding)
+{
+    return std::ranges::count(storedProblems(value, encoding), Problem::Kind::Syntax, &Problem::kind) > 0;
+}
+
 Problems checkedProblems(const QByteArray &value, const Encoding &encoding, CheckMode mode)
 {
     if (mode.isFile)

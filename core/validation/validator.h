@@ -67,6 +67,9 @@ struct ValidationResult
 /// characters and smart quotes. Valid JSON without any of them takes about a microsecond per 100 bytes.
 [[nodiscard]] Problems storedProblems(const QByteArray &value, const Encoding &encoding);
 
+/// Whether storedProblems() has one of the kind Syntax.
+[[nodiscard]] bool hasSyntaxError(const QByteArray &value, const Encoding &encoding);
+
 /// Like storedProblems(), with the options of `etcdscope check`. A value that cannot be checked, such as a
 /// template, gets one NotChecked problem. With CheckMode::isFile, it is validated as the value of a new key.
 [[nodiscard]] Problems checkedProblems(const QByteArray &value, const Encoding &encoding, CheckMode mode);

@@ -29,8 +29,9 @@ struct ValueLine
     QString text = {};
     qint64 size = 0; ///< of the stored value, in bytes
     // These two come from identifiedObject(). They are empty unless the value is a known Kubernetes object.
-    QString objectKind = {}; ///< "Secret"
-    QString object = {};     ///< "Secret shop/db"
+    QString objectKind = {};     ///< "Secret"
+    QString object = {};         ///< "Secret shop/db"
+    bool hasSyntaxError = false; ///< set only for the key tree, and only if the whole value was read
 
     bool operator==(const ValueLine &) const = default;
 };

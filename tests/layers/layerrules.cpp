@@ -86,7 +86,7 @@ const QMap<QString, Rooms> &coreOrder()
         {QStringLiteral("core/commands"), rooms("base text values net store transfer session")},
         {QStringLiteral("core/keychain"), rooms("base profiles")},
         {QStringLiteral("core/models"),
-         rooms("base text net store keys query edit values preferences session")},
+         rooms("base text net store keys query edit values validation preferences session")},
     };
     return order;
 }

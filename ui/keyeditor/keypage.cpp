@@ -298,6 +298,11 @@ void KeyPage::showNotice()
                 tr("Key expired"),
                 tr("Expired at %1.").arg(positionText(m_key.features(), m_key.readAt().value)),
                 writable ? tr("Recreate…") : QString());
+        else if (m_key.wasDeleted() && m_key.author() == Author::LeaseEnd)
+            m_notice->setContent(tr("Lease ended"),
+                                 tr("The key was deleted at %1. Its lease has expired or was revoked.")
+                                     .arg(positionText(m_key.features(), m_key.readAt().value)),
+                                 writable ? tr("Recreate…") : QString());
         else if (m_key.wasDeleted())
             m_notice->setContent(
                 tr("Key deleted"),

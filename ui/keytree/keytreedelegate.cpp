@@ -93,6 +93,11 @@ QColor behindName(const QStyleOptionViewItem &item)
     return toneText(item.palette, Tone::Muted, isSelected ? QPalette::Highlight : QPalette::Base);
 }
 
+bool hasSyntaxError(const QModelIndex &index)
+{
+    return index.siblingAtColumn(KeyTreeModel::ValueColumn).data().value<ValueLine>().hasSyntaxError;
+}
+
 } // namespace
 
 KeyTreeDelegate::KeyTreeDelegate(QObject *parent)
@@ -150,7 +155,9 @@ void KeyTreeDelegate::initStyleOption(QStyleOptionViewItem *option, const QModel
             option->palette.setColor(QPalette::Text, toneText(option->palette, Tone::Warning));
             option->font.setBold(true);
         } else {
-            option->palette.setColor(QPalette::Text, toneText(option->palette, Tone::Muted));
+            const bool isInvalid = index.column() == KeyTreeModel::ValueColumn && hasSyntaxError(index);
+            option->palette.setColor(QPalette::Text,
+                                     toneText(option->palette, isInvalid ? Tone::Error : Tone::Muted));
         }
     } else {
         option->textElideMode = Qt::ElideMiddle;
@@ -187,6 +194,8 @@ QString KeyTreeDelegate::textBehindName(const QModelIndex &index)
     // Behind "Slot 1", a bare number would read as a part of the name.
     if (count.isValid() && !slotOf(index.data(KeyTreeModel::KeyBytesRole).toByteArray()).isEmpty())
         behind = keysText(count.toLongLong());
+    if (behind.isEmpty() && hasSyntaxError(index))
+        behind = tr("invalid", "a value with a syntax error");
     if (staged != KeyTreeModel::NotStaged)
         behind = behind.isEmpty() ? tr("staged") : tr("%1 · has staged changes").arg(behind);
     if (const QString mark = index.data(KeyTreeModel::MarkRole).toString(); !mark.isEmpty())
@@ -331,6 +340,8 @@ QString KeyTreeDelegate::stateText(const QModelIndex &index)
         const qint64 count = index.data(KeyTreeModel::CountRole).toLongLong();
         parts += count == 1 ? tr("folder with 1 key") : tr("folder with %1 keys").arg(formatNumber(count));
     }
+    if (hasSyntaxError(index))
+        parts += tr("has a syntax error");
     if (index.data(KeyTreeModel::DraftRole).toBool())
         parts += isDirectory ? tr("contains an unsaved edit") : tr("has an unsaved edit");
     if (const int staged = index.data(KeyTreeModel::StagedRole).toInt())

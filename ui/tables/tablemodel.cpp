@@ -11,6 +11,7 @@
 #include "ui/text/formatname.h"
 #include "ui/text/keytext.h"
 #include "ui/text/storetext.h"
+#include "ui/text/timetext.h"
 #include "ui/widgets/glyphs.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
@@ -96,8 +97,11 @@ QString TableModel::text(const TableRow &row, const QModelIndex &index) const
     case Field:
         if (const TableCell *const cell = cellAt(index)) {
             const FieldPath &path = m_columns[index.column()].path;
-            if (kubectlHeading(path).isEmpty())
-                return shownCellText(*cell, row.entry.key, path, m_contents->layout.rules);
+            if (kubectlHeading(path).isEmpty()) {
+                const QString shown = shownCellText(*cell, row.entry.key, path, m_contents->layout.rules);
+                const QString date = unixTimeText(shown);
+                return date.isEmpty() ? shown : QStringLiteral("%1 · %2").arg(shown, date);
+            }
             const QString meaning = cell->isWhole ? cellMeaning(*cell) : cellMeaning(*cell).simplified();
             return printable(kubectlText(path, meaning.toUtf8(), QDateTime::currentSecsSinceEpoch()));
         }
@@ -127,7 +131,11 @@ QVariant TableModel::data(const QModelIndex &index, int role) const
     case Qt::DisplayRole:
     case Qt::AccessibleTextRole:
         return text(*row, index);
+    case Qt::AccessibleDescriptionRole:
+        return row->hasSyntaxError ? tr("has a syntax error") : QVariant();
     case Qt::ToolTipRole:
+        if (index.column() == 0 && row->hasSyntaxError)
+            return plainToolTip(text(*row, index) + u'\n' + tr("has a syntax error"));
         if (const auto object =
                 index.column() == 0 ? identifiedObject(row->entry.key, row->value()) : std::nullopt;
             object && !object->kind.isEmpty())
@@ -143,6 +151,8 @@ QVariant TableModel::data(const QModelIndex &index, int role) const
     case remarkRole:
         return index.column() > 0 && !cell;
     case Qt::DecorationRole:
+        if (index.column() == 0 && row->hasSyntaxError && !row->isDeleted())
+            return glyphIcon(Glyph::Warning, Tone::Error);
         if (index.column() == 0 && (row->staged || row->isFolder()))
             return glyphIcon(row->isFolder()               ? Glyph::Folder
                              : row->isDeleted()            ? Glyph::Remove

@@ -20,6 +20,8 @@ QString PendingText::keyChangedSentence(Author author, const Entry &before, cons
                    : tr("Another client deleted this key.");
     case Author::Expiry:
         return tr("This key expired.");
+    case Author::LeaseEnd:
+        return tr("The lease of this key has ended.");
     case Author::Unknown:
         break;
     }

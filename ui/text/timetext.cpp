@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/text/timetext.h"
+#include "ui/text/format.h"
 
 #include <QCoreApplication>
+#include <algorithm>
 
 namespace etcdscope {
 
@@ -57,6 +59,24 @@ QString timeAgoText(const QDateTime &time, const QDateTime &now)
         return TimeText::tr("%1 h ago").arg(age / secondsPerHour);
     const qint64 days = time.toLocalTime().daysTo(now.toLocalTime());
     return days <= 1 ? TimeText::tr("yesterday") : TimeText::tr("%1 days ago").arg(days);
+}
+
+QString unixTimeText(QStringView number)
+{
+    constexpr qint64 earliest = 1'262'304'000;
+    constexpr qint64 latest = 2'114'380'800;
+    constexpr qsizetype digitsOfSeconds = 10;
+    const qsizetype digits =
+        std::ranges::find_if_not(number, [](QChar one) { return one.isDigit(); }) - number.begin();
+    bool isNumber = digits == number.size();
+    if (digits == digitsOfSeconds && !isNumber && number[digits] == u'.')
+        (void)number.sliced(digits + 1).toULongLong(&isNumber);
+    if (!isNumber || digits < digitsOfSeconds || digits > 19 || (digits - digitsOfSeconds) % 3 != 0)
+        return {};
+    const qint64 seconds = number.first(digitsOfSeconds).toLongLong();
+    if (seconds < earliest || seconds >= latest || seconds % 1'000'000 == 0)
+        return {};
+    return formatExactTime(QDateTime::fromSecsSinceEpoch(seconds));
 }
 
 } // namespace etcdscope

@@ -20,4 +20,9 @@ enum class TimeDetail { Minutes, Seconds, Milliseconds };
 /// "just now", "2 min ago", "yesterday". Empty for an invalid time.
 [[nodiscard]] QString timeAgoText(const QDateTime &time, const QDateTime &now);
 
+/// The date and time of a number that is a Unix time in seconds, milliseconds, microseconds or nanoseconds.
+/// Empty for other text. So that sizes and limits are not taken for times, it must be from 2010 to 2036 and
+/// not round.
+[[nodiscard]] QString unixTimeText(QStringView number);
+
 } // namespace etcdscope

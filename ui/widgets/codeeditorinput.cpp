@@ -4,17 +4,21 @@
 #include "core/base/utf8.h"
 #include "core/values/charsetedit.h"
 #include "core/values/maskedlines.h"
+#include "ui/text/timetext.h"
 #include "ui/widgets/editormasks.h"
 #include "ui/widgets/folding.h"
+#include "ui/widgets/plaintext.h"
 #include "ui/widgets/softbreaks.h"
 #include "ui/widgets/tabcapture.h"
 #include "ui/widgets/viewhint.h"
 
+#include <QHelpEvent>
 #include <QInputMethodEvent>
 #include <QKeyEvent>
 #include <QMimeData>
 #include <QMouseEvent>
 #include <QTextBlock>
+#include <QToolTip>
 #include <QWheelEvent>
 
 namespace etcdscope {
@@ -28,6 +32,15 @@ bool CodeEditor::event(QEvent *event)
         if ((command && !needsValueEditor(*command)) ||
             (m_masks->table().isWholeTextMasked() && wouldEdit(key))) {
             event->accept();
+            return true;
+        }
+    }
+    if (event->type() == QEvent::ToolTip) {
+        const QPoint point = static_cast<QHelpEvent *>(event)->globalPos();
+        QTextCursor word = cursorForPosition(viewport()->mapFromGlobal(point));
+        word.select(QTextCursor::WordUnderCursor);
+        if (const QString date = unixTimeText(word.selectedText()); !date.isEmpty()) {
+            QToolTip::showText(point, plainToolTip(date), this);
             return true;
         }
     }

@@ -64,6 +64,15 @@ QList<KeyCommand> KeyCommands::findCommands()
                  c.navigator.turnToList().focusFilter();
                  c.browser.search().searchValuesToo();
              }},
+        {.id = "keys.findInvalid",
+         .text = tr("Find Invalid Values"),
+         .effect = Effect::Reads,
+         .section = MenuSection::FindKeys,
+         .run =
+             [](const KeyContext &c) {
+                 c.navigator.turnToList().focusFilter();
+                 c.browser.search().setQuery({.pattern = {.text = QStringLiteral("has @problem")}}, true);
+             }},
         {.id = "keys.parent",
          .text = tr("P&arent Folder"),
          .shortcut = Qt::ALT | Qt::Key_Up,
