@@ -51,11 +51,11 @@ void V2LockFeed::stop()
     m_poll.reset();
 }
 
-/// While no poll stands, the feed goes on trying at its own pace. This function is called after each failure
-/// of a member, so it must not make that pace faster.
+/// While no poll is under way, the feed goes on trying at its own pace. This function is called after each
+/// failure of a member, so it must not make that pace faster.
 void V2LockFeed::reconnect()
 {
-    if (!m_isOpen)
+    if (!m_poll)
         return;
     m_waitIndex = 0;
     poll();
