@@ -354,6 +354,7 @@ void TestBulkOperations::anEarlyEnterSavesOnlyAValueWithoutProblems()
     saveAtOnce("2");
     QTRY_COMPARE(f->store->entry("/a.json")->value, "2");
     QTRY_VERIFY(!f->isShown("saveSheet"));
+    QTRY_VERIFY(!f->keys->drafts().contains("/a.json")); // the answer has arrived
     saveAtOnce("2 x");
     QTRY_VERIFY(f->isShown("saveProblems"));
     QCoreApplication::sendPostedEvents();
