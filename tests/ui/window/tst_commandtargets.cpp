@@ -271,6 +271,14 @@ private slots:
         QCOMPARE(page(), "watch");
     }
 
+    void pasteWithNothingToPasteStaysOnThePage()
+    {
+        showPage("leases");
+        QGuiApplication::clipboard()->clear();
+        QVERIFY(chooseInMenu(action("keys.paste")));
+        QCOMPARE(page(), "leases");
+    }
+
     void theEditOfAHiddenKeyIsOutOfReach()
     {
         part("valueText")->setFocus();

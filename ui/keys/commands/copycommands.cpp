@@ -83,12 +83,15 @@ void copyRows(const KeyContext &context, bool isCut)
 
 void pasteRows(const KeyContext &context)
 {
-    if (const auto *const data = qobject_cast<const KeyMimeData *>(QGuiApplication::clipboard()->mimeData()))
+    if (const auto *const data =
+            qobject_cast<const KeyMimeData *>(QGuiApplication::clipboard()->mimeData())) {
+        context.showTargetOnKeysPage();
         KeyPaste(*data, context.navigator, context.target, data->isCut).preview();
-    else if (!KeyPaste::previewPastedText(QGuiApplication::clipboard()->text().toUtf8(), context.navigator,
-                                          context.target))
+    } else if (!KeyPaste::previewPastedText(QGuiApplication::clipboard()->text().toUtf8(), context.navigator,
+                                            context.target)) {
         context.showStatus(
             KeyCommands::tr("Copy or cut keys first, or copy etcdctl put commands or .env lines."));
+    }
 }
 
 QString whyNoLink(const KeyContext &context)
@@ -190,6 +193,7 @@ QList<KeyCommand> KeyCommands::copyCommands(const StoreFeatures &features)
          .section = MenuSection::MoveKey,
          .places = {MenuBar, KeyMenu, EmptySpaceMenu},
          .takes = Takes::Rows,
+         .staysOnPage = true, // until it is clear that there is something to paste
          .run = pasteRows},
         copyAs(&KeyCopier::copyKeys, {.id = "keys.copyKeyAs", .text = tr("&Key"), .whyNot = needsRow}),
         copyAs(&KeyCopier::copyGet,

@@ -58,7 +58,6 @@ QMenu *newContextMenu(const char *name, QWidget *parent)
 KeyCommandActions::KeyCommandActions(QWidget &view, QWidget &lists, const StoreFeatures &features,
                                      const TabContext &tab)
     : QObject(&view)
-    , m_view(view)
     , m_tab(tab.location)
 {
     const QList<KeyCommand> commands = KeyCommands::all(features);
@@ -133,14 +132,11 @@ void KeyCommandActions::run(const KeyCommand &command, bool isChecked)
     if (NewKeyPage *const form = formFor(command, context))
         return (form->*command.runInForm)();
     const bool hasTarget = command.takes != KeyCommand::Takes::Nothing;
-    if (context.isOnOtherPage() && !command.staysOnPage) {
-        emit m_tab.revealRequested(&m_view);
-        // The page must not highlight another key behind the command's sheet.
-        if (hasTarget && !context.listedRows.isEmpty())
-            context.navigator.goToKey(context.hasSeveral ? QByteArray() : context.target.bytes);
-    }
+    const KeyContext meant = hasTarget ? context : withoutTarget(context);
+    if (!command.staysOnPage)
+        meant.showTargetOnKeysPage();
     if (command.run)
-        command.run(hasTarget ? context : withoutTarget(context));
+        command.run(meant);
 }
 
 bool KeyCommandActions::runShortcut(const QKeySequence &keys, const QWidget *focus)

@@ -59,7 +59,6 @@ private:
     void run(const KeyCommand &command, bool isChecked);
     void updateActions();
 
-    QWidget &m_view;
     TabLocation &m_tab;
     std::vector<Item> m_items;
     std::vector<Item> m_pageItems; // the actions from addToKeyMenu()

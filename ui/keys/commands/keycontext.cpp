@@ -8,6 +8,8 @@
 #include "ui/keylist/keybrowser.h"
 #include "ui/keys/parts/keynavigator.h"
 #include "ui/keys/parts/keypanel.h"
+#include "ui/widgets/listandpage.h"
+#include "ui/workspace/tablocation.h"
 #include "ui/workspace/workspace.h"
 
 namespace etcdscope {
@@ -73,6 +75,15 @@ QByteArray KeyContext::folder() const
 bool KeyContext::targetsResults(ResultAction action) const
 {
     return !isOnOtherPage() && CommandTarget(navigator).isResultsFor(action);
+}
+
+void KeyContext::showTargetOnKeysPage() const
+{
+    if (!isOnOtherPage())
+        return;
+    emit navigator.tab().revealRequested(&navigator.parts());
+    if (!listedRows.isEmpty()) // the page must not highlight another key behind the command's sheet
+        navigator.goToKey(hasSeveral ? QByteArray() : target.bytes);
 }
 
 void KeyContext::showStatus(const QString &text) const

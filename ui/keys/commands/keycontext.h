@@ -75,6 +75,8 @@ struct KeyContext
     /// The target if that is a folder, or else the folder whose table has the target; empty otherwise.
     [[nodiscard]] QByteArray folder() const;
     [[nodiscard]] bool targetsResults(ResultAction action) const;
+    /// Brings the Keys page to the front, if another page is shown, and goes to the target there.
+    void showTargetOnKeysPage() const;
     void showStatus(const QString &text) const;
     void navigateTo(const Destination &destination) const;
 };
