@@ -476,8 +476,8 @@ private slots:
         drop(path);
         START_SOON(said().startsWith(u"some.bin is a file of keys."));
         enter(QString::fromLatin1(server.endpoint()));
-        START_SOON(part<QLineEdit>("fromFile") && part<QLineEdit>("fromFile")->text() == path);
-        START_SOON(part("copyStart")); // the preview has run
+        START_SOON(part("copyStart")); // the preview has run, and has folded the form away
+        QCOMPARE(view()->findChild<QLineEdit *>(u"fromFile"_s)->text(), path);
         QCOMPARE(server.etcdctl({"get", "a"}), QByteArray());
 
         const auto previews = [this](const QString &start) {

@@ -141,7 +141,7 @@ enum class Access { StatusAndMetrics, OnlyStatus, OnlyMetrics };
 quint64 leaderSeenBy(const TrueCluster &cluster, int one)
 {
     if (one == cluster.hanging)
-        return quint64(cluster.lastLeader + 1);
+        return quint64(cluster.lastLeader) + 1;
     const bool hasLeader =
         cluster.leader != noLeader && (one == cluster.leader || cluster.canTalk(one, cluster.leader));
     return hasLeader ? quint64(cluster.leader + 1) : 0;
