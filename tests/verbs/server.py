@@ -58,6 +58,10 @@ class Client:
         with DIRECT.open(f"http://{self.endpoint}/v3/{path}", json.dumps(request).encode()) as answer:
             return json.load(answer)
 
+    def metrics(self):
+        with DIRECT.open(f"http://{self.endpoint}/metrics") as answer:
+            return answer.read().decode()
+
     def put(self, values, lease=lambda: 0):
         """Returns the revision."""
         puts = [{"requestPut": {"key": encoded(key), "value": encoded(value), "lease": str(lease())}}
