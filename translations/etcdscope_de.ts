@@ -1110,10 +1110,6 @@
         <translation>Dieser Schlüssel wurde bei %1 geändert.</translation>
     </message>
     <message>
-        <source>A lease has expired.</source>
-        <translation>Eine Lease ist abgelaufen.</translation>
-    </message>
-    <message>
         <source>Other clients keep writing these keys. Try again.</source>
         <translation>Andere Clients schreiben diese Schlüssel ständig. Versuchen Sie es erneut.</translation>
     </message>
@@ -1196,6 +1192,10 @@
     <message>
         <source>Wrote or deleted %1</source>
         <translation>%1 geschrieben oder gelöscht</translation>
+    </message>
+    <message>
+        <source>A lease has ended.</source>
+        <translation>Eine Lease ist beendet.</translation>
     </message>
 </context>
 <context>
@@ -7369,6 +7369,11 @@ Lease %2, dezimal %3</translation>
         <source>%1 changed</source>
         <comment>a field with a secret</comment>
         <translation>%1 geändert</translation>
+    </message>
+    <message>
+        <source>%1 · also %2</source>
+        <comment>a change, names of other changed fields</comment>
+        <translation>%1 · auch %2</translation>
     </message>
 </context>
 <context>
@@ -14644,13 +14649,6 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
         <source>%1, %2 per second</source>
         <translation>%1, %2 pro Sekunde</translation>
     </message>
-    <message numerus="yes">
-        <source>%Ln key(s) with an expired lease will be skipped.</source>
-        <translation>
-            <numerusform>%Ln Schlüssel mit abgelaufener Lease wird übersprungen.</numerusform>
-            <numerusform>%Ln Schlüssel mit abgelaufener Lease werden übersprungen.</numerusform>
-        </translation>
-    </message>
     <message>
         <source>The source has no history, so changes made after the preview are copied too.</source>
         <translation>Die Quelle hat keinen Verlauf, daher werden auch Änderungen nach der Vorschau kopiert.</translation>
@@ -14768,6 +14766,13 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
     <message>
         <source>The cluster may have newer values than the import.</source>
         <translation>Der Cluster kann neuere Werte haben als der Import.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln key(s) whose lease has ended will be skipped.</source>
+        <translation>
+            <numerusform>%Ln Schlüssel mit beendeter Lease wird übersprungen.</numerusform>
+            <numerusform>%Ln Schlüssel mit beendeter Lease werden übersprungen.</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -17333,10 +17338,6 @@ Nicht verfügbar: %2</translation>
             <numerusform>Lösen Sie zuerst %Ln Konflikte.</numerusform>
         </translation>
     </message>
-    <message>
-        <source>The lease of %1 has expired. Choose a TTL first.</source>
-        <translation>Die Lease von %1 ist abgelaufen. Wählen Sie zuerst eine TTL.</translation>
-    </message>
     <message numerus="yes">
         <source>&amp;Apply in %Ln Batch(es)…</source>
         <translation>
@@ -17378,6 +17379,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Will be applied in one transaction.</source>
         <translation>Wird in einer Transaktion angewendet.</translation>
+    </message>
+    <message>
+        <source>The lease of %1 has ended. Choose a TTL first.</source>
+        <translation>Die Lease von %1 ist beendet. Wählen Sie zuerst eine TTL.</translation>
     </message>
 </context>
 <context>
@@ -17880,193 +17885,6 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
-    <name>etcdscope::ChangesSincePage</name>
-    <message>
-        <source>Filter keys</source>
-        <translation>Schlüssel filtern</translation>
-    </message>
-    <message>
-        <source>Copy Diff of All</source>
-        <translation>Diff von allen kopieren</translation>
-    </message>
-    <message>
-        <source>Mark in Tree</source>
-        <translation>Im Baum markieren</translation>
-    </message>
-    <message>
-        <source>Marked: changes from %1 to %2.</source>
-        <translation>Markiert: Änderungen von %1 bis %2.</translation>
-    </message>
-    <message>
-        <source>Back to Keys</source>
-        <translation>Zurück zu den Schlüsseln</translation>
-    </message>
-    <message>
-        <source>Changes</source>
-        <translation>Änderungen</translation>
-    </message>
-    <message>
-        <source>Changes in %1</source>
-        <translation>Änderungen in %1</translation>
-    </message>
-    <message>
-        <source>%1 since %2</source>
-        <translation>%1 seit %2</translation>
-    </message>
-    <message>
-        <source>Looking for your last visit…</source>
-        <translation>Ihr letzter Besuch wird gesucht…</translation>
-    </message>
-    <message>
-        <source>Since when?</source>
-        <translation>Seit wann?</translation>
-    </message>
-    <message>
-        <source>Choose File…</source>
-        <translation>Datei wählen…</translation>
-    </message>
-    <message>
-        <source>Not compared</source>
-        <translation>Nicht verglichen</translation>
-    </message>
-    <message>
-        <source>Compare with a snapshot or an export instead.</source>
-        <translation>Vergleichen Sie stattdessen mit einem Snapshot oder Export.</translation>
-    </message>
-    <message>
-        <source>Comparing…</source>
-        <translation>Vergleicht…</translation>
-    </message>
-    <message>
-        <source>Keys checked: %1</source>
-        <translation>Geprüfte Schlüssel: %1</translation>
-    </message>
-    <message>
-        <source>Stop</source>
-        <translation>Stopp</translation>
-    </message>
-    <message>
-        <source>Compare Again</source>
-        <translation>Neu vergleichen</translation>
-    </message>
-    <message>
-        <source>Too many changes</source>
-        <translation>Zu viele Änderungen</translation>
-    </message>
-    <message>
-        <source>More than %1 keys or 64 MiB of values have changed. Choose a later point, or a smaller folder.</source>
-        <translation>Mehr als %1 Schlüssel oder 64 MiB an Werten haben sich geändert. Wählen Sie einen späteren Zeitpunkt oder einen kleineren Ordner.</translation>
-    </message>
-    <message>
-        <source>The cluster has not reached this revision.</source>
-        <translation>Der Cluster hat diese Revision noch nicht erreicht.</translation>
-    </message>
-    <message>
-        <source>No changes</source>
-        <translation>Keine Änderungen</translation>
-    </message>
-    <message>
-        <source>No changes are known</source>
-        <translation>Keine Änderungen bekannt</translation>
-    </message>
-    <message>
-        <source>Compared at %1.</source>
-        <translation>Verglichen bei %1.</translation>
-    </message>
-    <message>
-        <source>The history before %1 is compacted.</source>
-        <translation>Der Verlauf vor %1 ist kompaktiert.</translation>
-    </message>
-    <message>
-        <source>All Keys</source>
-        <translation>Alle Schlüssel</translation>
-    </message>
-    <message>
-        <source>Only the keys that this connection shows are compared.</source>
-        <translation>Verglichen werden nur die Schlüssel, die diese Verbindung zeigt.</translation>
-    </message>
-    <message>
-        <source>%1 has another lease</source>
-        <translation>%1 hat eine andere Lease</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln key(s) deleted</source>
-        <translation>
-            <numerusform>%Ln Schlüssel gelöscht</numerusform>
-            <numerusform>%Ln Schlüssel gelöscht</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Enter a revision or a time above, such as “yesterday” or “2 h”, or choose a snapshot or an export.</source>
-        <translation>Geben Sie oben eine Revision oder eine Zeit wie „gestern“ oder „2 h“ ein, oder wählen Sie einen Snapshot oder einen Export.</translation>
-    </message>
-    <message>
-        <source>Cannot compare with this visit</source>
-        <translation>Kein Vergleich mit diesem Besuch möglich</translation>
-    </message>
-    <message>
-        <source>Cannot compare with this revision</source>
-        <translation>Kein Vergleich mit dieser Revision möglich</translation>
-    </message>
-    <message>
-        <source>That visit was to a different cluster.</source>
-        <translation>Dieser Besuch galt einem anderen Cluster.</translation>
-    </message>
-    <message>
-        <source>The cluster has been restored or replaced since then, so the revision numbers no longer match.</source>
-        <translation>Der Cluster wurde seitdem wiederhergestellt oder ersetzt, deshalb passen die Revisionsnummern nicht mehr.</translation>
-    </message>
-    <message numerus="yes">
-        <source>Show %Ln key(s) with a lease</source>
-        <translation>
-            <numerusform>%Ln Schlüssel mit Lease zeigen</numerusform>
-            <numerusform>%Ln Schlüssel mit Lease zeigen</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln key(s) cannot be rolled back, because the previous value is no longer available.</source>
-        <translation>
-            <numerusform>Für %Ln Schlüssel ist kein Rollback möglich, weil der vorherige Wert nicht mehr verfügbar ist.</numerusform>
-            <numerusform>Für %Ln Schlüssel ist kein Rollback möglich, weil der vorherige Wert nicht mehr verfügbar ist.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Keys that were deleted before the compaction may be missing from the list.</source>
-        <translation>Schlüssel, die vor der Kompaktierung gelöscht wurden, können in der Liste fehlen.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln key(s) were deleted before the compaction and cannot be listed.</source>
-        <translation>
-            <numerusform>%Ln Schlüssel wurde vor der Kompaktierung gelöscht und kann nicht aufgelistet werden.</numerusform>
-            <numerusform>%Ln Schlüssel wurden vor der Kompaktierung gelöscht und können nicht aufgelistet werden.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Keys marked “?” may have existed before, so “All” leaves them unchecked.</source>
-        <translation>Schlüssel mit „?“ gab es möglicherweise schon vorher, deshalb hakt „Alle“ sie nicht an.</translation>
-    </message>
-    <message>
-        <source>The server&apos;s status is unavailable, so a restore since this visit would go unnoticed.</source>
-        <translation>Der Status des Servers ist nicht verfügbar, deshalb bliebe eine Wiederherstellung seit diesem Besuch unbemerkt.</translation>
-    </message>
-    <message>
-        <source>Changes before %1 have no time: etcd stores none, and Etcdscope was not connected yet.</source>
-        <translation>Änderungen vor %1 haben keine Zeit: etcd speichert keine, und Etcdscope war noch nicht verbunden.</translation>
-    </message>
-    <message>
-        <source>Some changes have no time: etcd stores none, and Etcdscope did not see them happen.</source>
-        <translation>Einige Änderungen haben keine Zeit: etcd speichert keine, und Etcdscope hat sie nicht beobachtet.</translation>
-    </message>
-    <message>
-        <source>Deletions have no time, because etcd returns no metadata for a deleted key.</source>
-        <translation>Löschungen haben keine Zeit, weil etcd zu einem gelöschten Schlüssel keine Metadaten liefert.</translation>
-    </message>
-    <message>
-        <source>Keys have changed since this list was made at revision %1.</source>
-        <translation>Seit diese Liste bei Revision %1 erstellt wurde, haben sich Schlüssel geändert.</translation>
-    </message>
-</context>
-<context>
     <name>etcdscope::ChangesView</name>
     <message>
         <source>Changes</source>
@@ -18168,12 +17986,12 @@ Nicht verfügbar: %2</translation>
         <translation>Die vorherigen Werte werden von diesem Rechner gelöscht. Diese Änderungen lassen sich dann nicht mehr rückgängig machen.</translation>
     </message>
     <message>
-        <source>Changes Since…</source>
-        <translation>Änderungen seit…</translation>
-    </message>
-    <message>
         <source>See what any client has changed since a time or a revision</source>
         <translation>Zeigt, was alle Clients seit einer Zeit oder Revision geändert haben</translation>
+    </message>
+    <message>
+        <source>History of All Keys</source>
+        <translation>Verlauf aller Schlüssel</translation>
     </message>
 </context>
 <context>
@@ -20798,10 +20616,6 @@ Nicht verfügbar: %2</translation>
         <translation>Nur eine Seite kann diesen Namen oder Wert speichern</translation>
     </message>
     <message>
-        <source>Its lease has expired or is unknown</source>
-        <translation>Die Lease ist abgelaufen oder unbekannt</translation>
-    </message>
-    <message>
         <source>new</source>
         <translation>neu</translation>
     </message>
@@ -20856,6 +20670,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>another change is staged</source>
         <translation>eine andere Änderung ist vorgemerkt</translation>
+    </message>
+    <message>
+        <source>Its lease has ended or is unknown</source>
+        <translation>Seine Lease ist beendet oder unbekannt</translation>
     </message>
 </context>
 <context>
@@ -21180,6 +20998,112 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Loading status…</source>
         <translation>Status wird geladen…</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::EachChangeView</name>
+    <message>
+        <source>Browse Keys Then</source>
+        <translation>Damalige Schlüssel</translation>
+    </message>
+    <message>
+        <source>Restore…</source>
+        <translation>Wiederherstellen…</translation>
+    </message>
+    <message>
+        <source>The v2 API has no history. These are the changes that this tab has seen.</source>
+        <translation>Die v2-API hat keinen Verlauf. Dies sind die Änderungen, die dieser Tab gesehen hat.</translation>
+    </message>
+    <message>
+        <source>Reading the history…</source>
+        <translation>Der Verlauf wird gelesen…</translation>
+    </message>
+    <message>
+        <source>Stop</source>
+        <translation>Stopp</translation>
+    </message>
+    <message>
+        <source>The history was not read. %1</source>
+        <translation>Der Verlauf wurde nicht gelesen. %1</translation>
+    </message>
+    <message>
+        <source>Retry</source>
+        <translation>Erneut versuchen</translation>
+    </message>
+    <message>
+        <source>Changes may be missing, because the keys had to be loaded again.</source>
+        <translation>Es können Änderungen fehlen, weil die Schlüssel neu geladen werden mussten.</translation>
+    </message>
+    <message>
+        <source>Reload</source>
+        <translation>Neu laden</translation>
+    </message>
+    <message>
+        <source>Only the newest %1 changes are kept. Those up to %2 were dropped.</source>
+        <translation>Nur die neuesten %1 Änderungen werden behalten. Die bis %2 wurden verworfen.</translation>
+    </message>
+    <message>
+        <source>Changes up to %1 may be missing.</source>
+        <translation>Änderungen bis %1 können fehlen.</translation>
+    </message>
+    <message>
+        <source>Reading back to %1 can delay other clients&apos; writes.</source>
+        <translation>Das Lesen zurück bis %1 kann Schreibvorgänge anderer Clients verzögern.</translation>
+    </message>
+    <message>
+        <source>Read Further</source>
+        <translation>Weiter zurück lesen</translation>
+    </message>
+    <message>
+        <source>The history up to %1 was compacted.</source>
+        <translation>Der Verlauf bis %1 wurde kompaktiert.</translation>
+    </message>
+    <message>
+        <source>etcd does not confirm that it has sent all changes.</source>
+        <translation>etcd bestätigt nicht, dass es alle Änderungen gesendet hat.</translation>
+    </message>
+    <message>
+        <source>The connection is not live, so new changes may be missing.</source>
+        <translation>Die Verbindung ist nicht live, daher können neue Änderungen fehlen.</translation>
+    </message>
+    <message>
+        <source>Loading history…</source>
+        <translation>Verlauf wird geladen…</translation>
+    </message>
+    <message>
+        <source>No matching changes</source>
+        <translation>Keine passenden Änderungen</translation>
+    </message>
+    <message>
+        <source>No changes</source>
+        <translation>Keine Änderungen</translation>
+    </message>
+    <message>
+        <source>No changes found</source>
+        <translation>Keine Änderungen gefunden</translation>
+    </message>
+    <message>
+        <source>New changes appear here.</source>
+        <translation>Neue Änderungen erscheinen hier.</translation>
+    </message>
+    <message>
+        <source>Show Older Changes</source>
+        <translation>Ältere Änderungen zeigen</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln change(s)</source>
+        <translation>
+            <numerusform>%Ln Änderung</numerusform>
+            <numerusform>%Ln Änderungen</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Keys as of %1</source>
+        <translation>Schlüssel bei %1</translation>
+    </message>
+    <message>
+        <source>Revision %1 was compacted.</source>
+        <translation>Revision %1 wurde kompaktiert.</translation>
     </message>
 </context>
 <context>
@@ -21703,6 +21627,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Earlier events not recorded</source>
         <translation>Frühere Ereignisse nicht aufgezeichnet</translation>
+    </message>
+    <message>
+        <source>lease ended</source>
+        <translation>Lease beendet</translation>
     </message>
 </context>
 <context>
@@ -22496,6 +22424,37 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
+    <name>etcdscope::FolderHistoryPage</name>
+    <message>
+        <source>All Keys</source>
+        <translation>Alle Schlüssel</translation>
+    </message>
+    <message>
+        <source>Close History</source>
+        <translation>Verlauf schließen</translation>
+    </message>
+    <message>
+        <source>Each Change</source>
+        <translation>Jede Änderung</translation>
+    </message>
+    <message>
+        <source>Summary</source>
+        <translation>Übersicht</translation>
+    </message>
+    <message>
+        <source>Filter keys</source>
+        <translation>Schlüssel filtern</translation>
+    </message>
+    <message>
+        <source>All keys</source>
+        <translation>Alle Schlüssel</translation>
+    </message>
+    <message>
+        <source>since %1</source>
+        <translation>seit %1</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::FolderPage</name>
     <message>
         <source>Slot %1</source>
@@ -23230,6 +23189,233 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Hidden directory path</source>
         <translation>Pfad des versteckten Verzeichnisses</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::HistoryList</name>
+    <message>
+        <source>Changes</source>
+        <translation>Änderungen</translation>
+    </message>
+    <message>
+        <source>The newest change is always first.</source>
+        <translation>Die neueste Änderung steht immer oben.</translation>
+    </message>
+    <message>
+        <source>No change selected</source>
+        <translation>Keine Änderung ausgewählt</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln key(s) changed at once</source>
+        <translation>
+            <numerusform>%Ln Schlüssel zugleich geändert</numerusform>
+            <numerusform>%Ln Schlüssel zugleich geändert</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>They changed in one transaction, or with one lease. Select one to see its diff.</source>
+        <translation>Sie haben sich in einer Transaktion oder mit einer Lease geändert. Wählen Sie einen aus, um sein Diff zu sehen.</translation>
+    </message>
+    <message>
+        <source>Compacted</source>
+        <translation>Kompaktiert</translation>
+    </message>
+    <message>
+        <source>The cluster only knows how many versions there were.</source>
+        <translation>Der Cluster weiß nur, wie viele Versionen es gab.</translation>
+    </message>
+    <message>
+        <source>The snapshot only has the number of these versions.</source>
+        <translation>Der Snapshot enthält nur die Anzahl dieser Versionen.</translation>
+    </message>
+    <message>
+        <source>Value unchanged</source>
+        <translation>Wert unverändert</translation>
+    </message>
+    <message>
+        <source>It only sets the key&apos;s lease.</source>
+        <translation>Sie setzt nur die Lease des Schlüssels.</translation>
+    </message>
+    <message>
+        <source>This value is unavailable</source>
+        <translation>Dieser Wert ist nicht verfügbar</translation>
+    </message>
+    <message>
+        <source>The WAL does not have it, or has changed.</source>
+        <translation>Das WAL enthält ihn nicht oder hat sich geändert.</translation>
+    </message>
+    <message>
+        <source>It was compacted.</source>
+        <translation>Er wurde kompaktiert.</translation>
+    </message>
+    <message>
+        <source>The v2 API keeps no old values.</source>
+        <translation>Die v2-API behält keine alten Werte.</translation>
+    </message>
+    <message>
+        <source>%1 · previous value unknown</source>
+        <translation>%1 · voriger Wert unbekannt</translation>
+    </message>
+    <message>
+        <source>a request in the WAL</source>
+        <translation>eine Anfrage im WAL</translation>
+    </message>
+    <message>
+        <source>version %1</source>
+        <translation>Version %1</translation>
+    </message>
+    <message>
+        <source>lease %1</source>
+        <translation>Lease %1</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::HistoryModel</name>
+    <message>
+        <source>with a lease</source>
+        <translation>mit Lease</translation>
+    </message>
+    <message>
+        <source>lease added</source>
+        <translation>Lease hinzugefügt</translation>
+    </message>
+    <message>
+        <source>lease removed</source>
+        <translation>Lease entfernt</translation>
+    </message>
+    <message>
+        <source>another lease</source>
+        <translation>andere Lease</translation>
+    </message>
+    <message>
+        <source>by you</source>
+        <translation>von Ihnen</translation>
+    </message>
+    <message>
+        <source>in the WAL</source>
+        <translation>im WAL</translation>
+    </message>
+    <message>
+        <source>local copy</source>
+        <translation>lokale Kopie</translation>
+    </message>
+    <message>
+        <source>It had the lease %1. etcd does not record whether a client deleted the key, or the lease ended.</source>
+        <translation>Er hatte die Lease %1. etcd hält nicht fest, ob ein Client den Schlüssel gelöscht hat oder die Lease endete.</translation>
+    </message>
+    <message>
+        <source>A client deleted the key. Its lease %1 lived on.</source>
+        <translation>Ein Client hat den Schlüssel gelöscht. Seine Lease %1 bestand weiter.</translation>
+    </message>
+    <message>
+        <source>Its lease %1 has expired, or was revoked.</source>
+        <translation>Seine Lease %1 ist abgelaufen oder wurde widerrufen.</translation>
+    </message>
+    <message>
+        <source>Its lease %1 was not renewed, and has expired.</source>
+        <translation>Seine Lease %1 wurde nicht verlängert und ist abgelaufen.</translation>
+    </message>
+    <message>
+        <source>Compacted</source>
+        <translation>Kompaktiert</translation>
+    </message>
+    <message>
+        <source>No effect</source>
+        <translation>Ohne Wirkung</translation>
+    </message>
+    <message>
+        <source>− Deleted?</source>
+        <translation>− Gelöscht?</translation>
+    </message>
+    <message>
+        <source>~ Written?</source>
+        <translation>~ Geschrieben?</translation>
+    </message>
+    <message>
+        <source>− Expired</source>
+        <translation>− Abgelaufen</translation>
+    </message>
+    <message>
+        <source>− Lease ended</source>
+        <translation>− Lease beendet</translation>
+    </message>
+    <message>
+        <source>− Deleted</source>
+        <translation>− Gelöscht</translation>
+    </message>
+    <message>
+        <source>+ Created</source>
+        <translation>+ Angelegt</translation>
+    </message>
+    <message>
+        <source>~ Written</source>
+        <translation>~ Geschrieben</translation>
+    </message>
+    <message>
+        <source>= Written again</source>
+        <translation>= Erneut geschrieben</translation>
+    </message>
+    <message>
+        <source>~ Changed</source>
+        <translation>~ Geändert</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln version(s) unavailable</source>
+        <translation>
+            <numerusform>%Ln Version nicht verfügbar</numerusform>
+            <numerusform>%Ln Versionen nicht verfügbar</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>had a lease</source>
+        <translation>hatte eine Lease</translation>
+    </message>
+    <message>
+        <source>same value</source>
+        <translation>gleicher Wert</translation>
+    </message>
+    <message>
+        <source>value unavailable</source>
+        <translation>Wert nicht verfügbar</translation>
+    </message>
+    <message>
+        <source>was %1</source>
+        <translation>war %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln key(s) at once</source>
+        <translation>
+            <numerusform>%Ln Schlüssel zugleich</numerusform>
+            <numerusform>%Ln Schlüssel zugleich</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>etcd stores no times, and Etcdscope did not see this change happen.</source>
+        <translation>etcd speichert keine Zeiten, und Etcdscope hat diese Änderung nicht miterlebt.</translation>
+    </message>
+    <message>
+        <source>Revision</source>
+        <translation>Revision</translation>
+    </message>
+    <message>
+        <source>Index</source>
+        <translation>Index</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>Zeit</translation>
+    </message>
+    <message>
+        <source>Key</source>
+        <translation>Schlüssel</translation>
+    </message>
+    <message>
+        <source>Event</source>
+        <translation>Ereignis</translation>
+    </message>
+    <message>
+        <source>Change</source>
+        <translation>Änderung</translation>
     </message>
 </context>
 <context>
@@ -24155,14 +24341,6 @@ Nicht verfügbar: %2</translation>
         <translation>Versionen, Wert wiederherstellen</translation>
     </message>
     <message>
-        <source>Ti&amp;me Travel</source>
-        <translation>Ze&amp;itreise</translation>
-    </message>
-    <message>
-        <source>keys at a revision, restore a folder</source>
-        <translation>Schlüssel bei einer Revision, Ordner wiederherstellen</translation>
-    </message>
-    <message>
         <source>&amp;Watch</source>
         <translation>&amp;Beobachten</translation>
     </message>
@@ -24383,18 +24561,6 @@ Nicht verfügbar: %2</translation>
         <translation>teilen, URL</translation>
     </message>
     <message>
-        <source>Changes Since…</source>
-        <translation>Änderungen seit…</translation>
-    </message>
-    <message>
-        <source>what changed, last visit, yesterday, roll back a deploy</source>
-        <translation>was hat sich geändert, letzter Besuch, gestern, Deployment zurückrollen</translation>
-    </message>
-    <message>
-        <source>Changes in Folder Since…</source>
-        <translation>Änderungen im Ordner seit…</translation>
-    </message>
-    <message>
         <source>P&amp;arent Folder</source>
         <translation>Über&amp;geordneter Ordner</translation>
     </message>
@@ -24529,6 +24695,50 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Find Invalid Values</source>
         <translation>Ungültige Werte suchen</translation>
+    </message>
+    <message>
+        <source>what happened, recent changes, events</source>
+        <translation>was ist passiert, letzte Änderungen, Ereignisse</translation>
+    </message>
+    <message>
+        <source>Time Travel, keys at a revision, restore a folder</source>
+        <translation>Zeitreise, Schlüssel bei einer Revision, Ordner wiederherstellen</translation>
+    </message>
+    <message>
+        <source>Summary of Changes</source>
+        <translation>Übersicht der Änderungen</translation>
+    </message>
+    <message>
+        <source>Changes Since, what changed, last visit, yesterday, roll back a deploy</source>
+        <translation>Änderungen seit, was hat sich geändert, letzter Besuch, gestern, Deployment zurückrollen</translation>
+    </message>
+    <message>
+        <source>Summary of Changes in Folder</source>
+        <translation>Übersicht der Änderungen im Ordner</translation>
+    </message>
+    <message>
+        <source>Changes in Folder Since</source>
+        <translation>Änderungen im Ordner seit</translation>
+    </message>
+    <message>
+        <source>Write Again</source>
+        <translation>Erneut schreiben</translation>
+    </message>
+    <message>
+        <source>touch, notify watchers, same value</source>
+        <translation>touch, Watcher benachrichtigen, gleicher Wert</translation>
+    </message>
+    <message>
+        <source>Save or discard your change of this key first.</source>
+        <translation>Speichern oder verwerfen Sie zuerst Ihre Änderung an diesem Schlüssel.</translation>
+    </message>
+    <message>
+        <source>&amp;History of All Keys</source>
+        <translation>Verlauf a&amp;ller Schlüssel</translation>
+    </message>
+    <message>
+        <source>Bro&amp;wse Past Keys</source>
+        <translation>Frühere Schlüssel d&amp;urchsehen</translation>
     </message>
 </context>
 <context>
@@ -24781,10 +24991,6 @@ Nicht verfügbar: %2</translation>
         <translation>Wiederherstellen…</translation>
     </message>
     <message>
-        <source>Compared with</source>
-        <translation>Verglichen mit</translation>
-    </message>
-    <message>
         <source>Back to Value</source>
         <translation>Zurück zum Wert</translation>
     </message>
@@ -24805,30 +25011,6 @@ Nicht verfügbar: %2</translation>
         <translation>Wurde der Schlüssel früher angelegt und gelöscht, können diese Versionen fehlen.</translation>
     </message>
     <message>
-        <source>This version could not be read</source>
-        <translation>Diese Version ließ sich nicht lesen</translation>
-    </message>
-    <message>
-        <source>by you, %1</source>
-        <translation>von Ihnen, %1</translation>
-    </message>
-    <message>
-        <source>seen %1</source>
-        <translation>gesehen %1</translation>
-    </message>
-    <message>
-        <source>Compacted</source>
-        <translation>Kompaktiert</translation>
-    </message>
-    <message>
-        <source>The cluster only knows how many versions there were.</source>
-        <translation>Der Cluster weiß nur, wie viele Versionen es gab.</translation>
-    </message>
-    <message>
-        <source>The snapshot only has the number of these versions.</source>
-        <translation>Der Snapshot enthält nur die Anzahl dieser Versionen.</translation>
-    </message>
-    <message>
         <source>This user may not write this key.</source>
         <translation>Dieser Benutzer darf diesen Schlüssel nicht schreiben.</translation>
     </message>
@@ -24837,16 +25019,8 @@ Nicht verfügbar: %2</translation>
         <translation>Der Schlüssel hat jetzt diesen Wert.</translation>
     </message>
     <message>
-        <source>Restoring writes a new version.</source>
-        <translation>Wiederherstellen schreibt eine neue Version.</translation>
-    </message>
-    <message>
         <source>Restoring creates the key again.</source>
         <translation>Wiederherstellen legt den Schlüssel neu an.</translation>
-    </message>
-    <message>
-        <source>lease %1</source>
-        <translation>Lease %1</translation>
     </message>
     <message>
         <source>Restoring removes the lease: the key had none then.</source>
@@ -24855,18 +25029,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Value of %1 copied</source>
         <translation>Wert von %1 kopiert</translation>
-    </message>
-    <message>
-        <source>Compare with previous</source>
-        <translation>Diff zu vorher</translation>
-    </message>
-    <message>
-        <source>Compare with %1</source>
-        <translation>Diff zu %1</translation>
-    </message>
-    <message>
-        <source>Only the newest versions were read. For older ones, use “Keys at This Revision”.</source>
-        <translation>Nur die neuesten Versionen wurden gelesen. Ältere zeigt „Schlüssel bei dieser Revision“.</translation>
     </message>
     <message>
         <source>Restoring attaches the key to the lease it had then, %1.</source>
@@ -24881,20 +25043,8 @@ Nicht verfügbar: %2</translation>
         <translation>Eintrag %1</translation>
     </message>
     <message>
-        <source>Compare with entry %1</source>
-        <translation>Mit Eintrag %1 vergleichen</translation>
-    </message>
-    <message>
         <source>versions: %1 in the database</source>
         <translation>Versionen: %1 in der Datenbank</translation>
-    </message>
-    <message>
-        <source>It only sets the key&apos;s lease.</source>
-        <translation>Sie setzt nur die Lease des Schlüssels.</translation>
-    </message>
-    <message>
-        <source>Compare with current</source>
-        <translation>Diff zu aktuell</translation>
     </message>
     <message>
         <source>Retry</source>
@@ -24917,10 +25067,6 @@ Nicht verfügbar: %2</translation>
         <translation>Die v2-API hat keinen Verlauf. Diese Versionen stammen aus den lokalen Daten.</translation>
     </message>
     <message>
-        <source>The WAL has changed since it was opened.</source>
-        <translation>Das WAL hat sich seit dem Öffnen geändert.</translation>
-    </message>
-    <message>
         <source>Only the value is restored: its lease at that time is not known.</source>
         <translation>Nur der Wert wird wiederhergestellt: Die damalige Lease ist unbekannt.</translation>
     </message>
@@ -24941,28 +25087,48 @@ Nicht verfügbar: %2</translation>
         <translation>Ersetzen</translation>
     </message>
     <message>
-        <source>Keys at This Revision</source>
-        <translation>Schlüssel bei dieser Revision</translation>
-    </message>
-    <message>
-        <source>compacted before revision %1</source>
-        <translation>kompaktiert vor Revision %1</translation>
-    </message>
-    <message>
-        <source>Never changed since revision %1.</source>
-        <translation>Seit Revision %1 nie geändert.</translation>
-    </message>
-    <message>
         <source>Loading history…</source>
         <translation>Verlauf wird geladen…</translation>
     </message>
     <message>
-        <source>No versions found</source>
-        <translation>Keine Versionen gefunden</translation>
+        <source>Compare with Current</source>
+        <translation>Mit aktuellem Wert vergleichen</translation>
     </message>
     <message>
-        <source>Value unchanged</source>
-        <translation>Wert unverändert</translation>
+        <source>Show Transaction</source>
+        <translation>Transaktion zeigen</translation>
+    </message>
+    <message>
+        <source>Browse Keys Then</source>
+        <translation>Damalige Schlüssel</translation>
+    </message>
+    <message>
+        <source>Lists all keys that changed in this revision</source>
+        <translation>Listet alle Schlüssel auf, die sich in dieser Revision geändert haben</translation>
+    </message>
+    <message>
+        <source>History actions</source>
+        <translation>Aktionen für den Verlauf</translation>
+    </message>
+    <message>
+        <source>Only the newest versions were read. For older ones, use “Browse Keys Then”.</source>
+        <translation>Nur die neuesten Versionen wurden gelesen. Ältere zeigt „Damalige Schlüssel“.</translation>
+    </message>
+    <message>
+        <source>The history up to %1 was compacted.</source>
+        <translation>Der Verlauf bis %1 wurde kompaktiert.</translation>
+    </message>
+    <message>
+        <source>No versions were found.</source>
+        <translation>Es wurden keine Versionen gefunden.</translation>
+    </message>
+    <message>
+        <source>Show Keys with This Prefix</source>
+        <translation>Schlüssel mit diesem Präfix zeigen</translation>
+    </message>
+    <message>
+        <source>Restores the value of %1.</source>
+        <translation>Holt den Wert von %1 zurück.</translation>
     </message>
 </context>
 <context>
@@ -25057,10 +25223,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Recreate…</source>
         <translation>Neu anlegen…</translation>
-    </message>
-    <message>
-        <source>Nothing was deleted. %1</source>
-        <translation>Nichts wurde gelöscht. %1</translation>
     </message>
 </context>
 <context>
@@ -25208,6 +25370,14 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>The key was deleted at %1. Its lease has expired or was revoked.</source>
         <translation>Der Schlüssel wurde bei %1 gelöscht. Seine Lease ist abgelaufen oder wurde widerrufen.</translation>
+    </message>
+    <message>
+        <source>Nothing was deleted. %1</source>
+        <translation>Nichts wurde gelöscht. %1</translation>
+    </message>
+    <message>
+        <source>Nothing was written. %1</source>
+        <translation>Nichts wurde geschrieben. %1</translation>
     </message>
 </context>
 <context>
@@ -29256,20 +29426,20 @@ Nicht verfügbar: %2</translation>
         <translation>Aktion</translation>
     </message>
     <message>
-        <source>lease expired</source>
-        <translation>Lease abgelaufen</translation>
-    </message>
-    <message>
-        <source>skipped: lease expired</source>
-        <translation>übersprungen: Lease abgelaufen</translation>
-    </message>
-    <message>
         <source>Differing keys</source>
         <translation>Abweichende Schlüssel</translation>
     </message>
     <message>
         <source>These rows are always in the order of their keys.</source>
         <translation>Diese Zeilen stehen immer in der Reihenfolge ihrer Schlüssel.</translation>
+    </message>
+    <message>
+        <source>skipped: lease ended</source>
+        <translation>übersprungen: Lease beendet</translation>
+    </message>
+    <message>
+        <source>lease ended</source>
+        <translation>Lease beendet</translation>
     </message>
 </context>
 <context>
@@ -29316,6 +29486,33 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Revision %1</source>
         <translation>Revision %1</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::PastValuePanel</name>
+    <message>
+        <source>No key selected</source>
+        <translation>Kein Schlüssel ausgewählt</translation>
+    </message>
+    <message>
+        <source>This key did not exist then.</source>
+        <translation>Diesen Schlüssel gab es damals nicht.</translation>
+    </message>
+    <message>
+        <source>%1 · past value</source>
+        <translation>%1 · damaliger Wert</translation>
+    </message>
+    <message>
+        <source>%1 · deleted since</source>
+        <translation>%1 · inzwischen gelöscht</translation>
+    </message>
+    <message>
+        <source>%1 · same value as now</source>
+        <translation>%1 · gleicher Wert wie jetzt</translation>
+    </message>
+    <message>
+        <source>%1 · then → now</source>
+        <translation>%1 · damals → jetzt</translation>
     </message>
 </context>
 <context>
@@ -31891,22 +32088,6 @@ Nicht verfügbar: %2</translation>
 <context>
     <name>etcdscope::RestoreModel</name>
     <message>
-        <source>− would be deleted</source>
-        <translation>− würde gelöscht</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln difference(s)</source>
-        <translation>
-            <numerusform>%Ln Unterschied</numerusform>
-            <numerusform>%Ln Unterschiede</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 %2</source>
-        <comment>a key, what restoring does to it</comment>
-        <translation>%1 %2</translation>
-    </message>
-    <message>
         <source>Key</source>
         <translation>Schlüssel</translation>
     </message>
@@ -31930,22 +32111,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>no lease</source>
         <translation>keine Lease</translation>
-    </message>
-    <message>
-        <source>+ would be restored</source>
-        <translation>+ würde neu angelegt</translation>
-    </message>
-    <message>
-        <source>~ would change</source>
-        <translation>~ würde geändert</translation>
-    </message>
-    <message>
-        <source>~ would lose its lease</source>
-        <translation>~ verlöre seine Lease</translation>
-    </message>
-    <message>
-        <source>~ would get its previous lease</source>
-        <translation>~ bekäme die vorherige Lease</translation>
     </message>
     <message>
         <source>+ created</source>
@@ -31979,6 +32144,11 @@ Nicht verfügbar: %2</translation>
         <source>Last Write</source>
         <translation>Zuletzt geschrieben</translation>
     </message>
+    <message>
+        <source>%1 %2</source>
+        <comment>a key, what has happened to it</comment>
+        <translation>%1 %2</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::RestorePanel</name>
@@ -31987,90 +32157,16 @@ Nicht verfügbar: %2</translation>
         <translation>Alle</translation>
     </message>
     <message>
-        <source>Not compared</source>
-        <translation>Nicht verglichen</translation>
-    </message>
-    <message>
-        <source>Changed since: %1</source>
-        <translation>Seither geändert: %1</translation>
-    </message>
-    <message>
         <source>No key selected</source>
         <translation>Kein Schlüssel ausgewählt</translation>
-    </message>
-    <message>
-        <source>This key did not exist then.</source>
-        <translation>Diesen Schlüssel gab es damals nicht.</translation>
-    </message>
-    <message>
-        <source>Stage</source>
-        <translation>Vormerken</translation>
-    </message>
-    <message numerus="yes">
-        <source>Stage %Ln Key(s)</source>
-        <translation>
-            <numerusform>%Ln Schlüssel vormerken</numerusform>
-            <numerusform>%Ln Schlüssel vormerken</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 · restoring removes its lease</source>
-        <translation>%1 · Wiederherstellen entfernt die Lease</translation>
     </message>
     <message>
         <source>Nothing is written until you apply it in Changes.</source>
         <translation>Geschrieben wird erst in „Änderungen“.</translation>
     </message>
     <message>
-        <source>Too many keys have changed to compare them at once. Choose a later revision, or open the history of a smaller folder.</source>
-        <translation>Zu viele Schlüssel haben sich geändert, um sie auf einmal zu vergleichen. Wählen Sie eine spätere Revision oder den Verlauf eines kleineren Ordners.</translation>
-    </message>
-    <message>
-        <source>%1 · restoring attaches it to lease %2</source>
-        <translation>%1 · Wiederherstellen hängt ihn an Lease %2</translation>
-    </message>
-    <message numerus="yes">
-        <source>Restore %1 of %Ln changed key(s)</source>
-        <translation>
-            <numerusform>%1 von %Ln wiederherstellen</numerusform>
-            <numerusform>%1 von %Ln wiederherstellen</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Check Only Selected</source>
-        <translation>Nur Auswahl ankreuzen</translation>
-    </message>
-    <message>
-        <source>Restore preview</source>
-        <translation>Vorschau der Wiederherstellung</translation>
-    </message>
-    <message>
-        <source>Comparing with the current revision…</source>
-        <translation>Vergleich mit der aktuellen Revision…</translation>
-    </message>
-    <message>
-        <source>The keys could not be compared with the current revision. %1</source>
-        <translation>Die Schlüssel ließen sich nicht mit der aktuellen Revision vergleichen. %1</translation>
-    </message>
-    <message>
-        <source>%1 · restore preview</source>
-        <translation>%1 · Vorschau</translation>
-    </message>
-    <message>
         <source>Staged %1.</source>
         <translation>%1 vorgemerkt.</translation>
-    </message>
-    <message>
-        <source>Keys and folders selected in the tree</source>
-        <translation>Im Baum ausgewählte Schlüssel und Ordner</translation>
-    </message>
-    <message>
-        <source>No changes since this revision</source>
-        <translation>Keine Änderungen seit dieser Revision</translation>
-    </message>
-    <message>
-        <source>%1 · past value</source>
-        <translation>%1 · damaliger Wert</translation>
     </message>
     <message>
         <source>Changed keys</source>
@@ -32089,17 +32185,6 @@ Nicht verfügbar: %2</translation>
         <translation>%1 · %2 ungewiss</translation>
     </message>
     <message>
-        <source>Stage Rollback</source>
-        <translation>Rollback vormerken</translation>
-    </message>
-    <message numerus="yes">
-        <source>Stage Rollback of %Ln Key(s)</source>
-        <translation>
-            <numerusform>Rollback von %Ln Schlüssel vormerken</numerusform>
-            <numerusform>Rollback von %Ln Schlüsseln vormerken</numerusform>
-        </translation>
-    </message>
-    <message>
         <source>%1 created · %2 changed · %3 or more deleted</source>
         <translation>%1 erstellt · %2 geändert · %3 oder mehr gelöscht</translation>
     </message>
@@ -32114,6 +32199,17 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>%1 · lock keys cannot be rolled back</source>
         <translation>%1 · kein Rollback für Schlüssel von Sperren</translation>
+    </message>
+    <message>
+        <source>Restore…</source>
+        <translation>Wiederherstellen…</translation>
+    </message>
+    <message numerus="yes">
+        <source>Restore %Ln Key(s)…</source>
+        <translation>
+            <numerusform>%Ln Schlüssel zurückholen…</numerusform>
+            <numerusform>%Ln Schlüssel zurückholen…</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -34315,10 +34411,6 @@ Nicht verfügbar: %2</translation>
         <translation>Zugriff verweigert</translation>
     </message>
     <message>
-        <source>Replace the expired lease of %1</source>
-        <translation>Abgelaufene Lease von %1 ersetzen</translation>
-    </message>
-    <message>
         <source>New lease</source>
         <translation>Neue Lease</translation>
     </message>
@@ -34361,6 +34453,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>The lease of this key has ended or belongs to another cluster.</source>
         <translation>Die Lease dieses Schlüssels ist beendet oder gehört zu einem anderen Cluster.</translation>
+    </message>
+    <message>
+        <source>Replace the ended lease of %1</source>
+        <translation>Beendete Lease von %1 ersetzen</translation>
     </message>
 </context>
 <context>
@@ -34501,6 +34597,177 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>The session is live again.</source>
         <translation>Die Sitzung ist wieder live.</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::SummaryView</name>
+    <message>
+        <source>Copy Diff of All</source>
+        <translation>Diff von allen kopieren</translation>
+    </message>
+    <message>
+        <source>Mark in Tree</source>
+        <translation>Im Baum markieren</translation>
+    </message>
+    <message>
+        <source>Marked: changes from %1 to %2.</source>
+        <translation>Markiert: Änderungen von %1 bis %2.</translation>
+    </message>
+    <message>
+        <source>Looking for your last visit…</source>
+        <translation>Ihr letzter Besuch wird gesucht…</translation>
+    </message>
+    <message>
+        <source>Since when?</source>
+        <translation>Seit wann?</translation>
+    </message>
+    <message>
+        <source>Enter a revision or a time above, such as “yesterday” or “2 h”, or choose a snapshot or an export.</source>
+        <translation>Geben Sie oben eine Revision oder eine Zeit wie „gestern“ oder „2 h“ ein, oder wählen Sie einen Snapshot oder einen Export.</translation>
+    </message>
+    <message>
+        <source>Choose File…</source>
+        <translation>Datei wählen…</translation>
+    </message>
+    <message>
+        <source>Not compared</source>
+        <translation>Nicht verglichen</translation>
+    </message>
+    <message>
+        <source>Cannot compare with this visit</source>
+        <translation>Kein Vergleich mit diesem Besuch möglich</translation>
+    </message>
+    <message>
+        <source>Cannot compare with this revision</source>
+        <translation>Kein Vergleich mit dieser Revision möglich</translation>
+    </message>
+    <message>
+        <source>That visit was to a different cluster.</source>
+        <translation>Dieser Besuch galt einem anderen Cluster.</translation>
+    </message>
+    <message>
+        <source>The cluster has been restored or replaced since then, so the revision numbers no longer match.</source>
+        <translation>Der Cluster wurde seitdem wiederhergestellt oder ersetzt, deshalb passen die Revisionsnummern nicht mehr.</translation>
+    </message>
+    <message>
+        <source>Compare with a snapshot or an export instead.</source>
+        <translation>Vergleichen Sie stattdessen mit einem Snapshot oder Export.</translation>
+    </message>
+    <message>
+        <source>Comparing…</source>
+        <translation>Vergleicht…</translation>
+    </message>
+    <message>
+        <source>Keys checked: %1</source>
+        <translation>Geprüfte Schlüssel: %1</translation>
+    </message>
+    <message>
+        <source>Stop</source>
+        <translation>Stopp</translation>
+    </message>
+    <message>
+        <source>Compare Again</source>
+        <translation>Neu vergleichen</translation>
+    </message>
+    <message>
+        <source>Too many changes</source>
+        <translation>Zu viele Änderungen</translation>
+    </message>
+    <message>
+        <source>More than %1 keys or 64 MiB of values have changed. Choose a later point, or a smaller folder.</source>
+        <translation>Mehr als %1 Schlüssel oder 64 MiB an Werten haben sich geändert. Wählen Sie einen späteren Zeitpunkt oder einen kleineren Ordner.</translation>
+    </message>
+    <message>
+        <source>The cluster has not reached this revision.</source>
+        <translation>Der Cluster hat diese Revision noch nicht erreicht.</translation>
+    </message>
+    <message>
+        <source>No differences are known</source>
+        <translation>Keine Unterschiede bekannt</translation>
+    </message>
+    <message>
+        <source>No differences</source>
+        <translation>Keine Unterschiede</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln key(s) deleted</source>
+        <translation>
+            <numerusform>%Ln Schlüssel gelöscht</numerusform>
+            <numerusform>%Ln Schlüssel gelöscht</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Compared at %1.</source>
+        <translation>Verglichen bei %1.</translation>
+    </message>
+    <message>
+        <source>Keys that came and went, or were changed back, are not shown here.</source>
+        <translation>Schlüssel, die kamen und gingen oder zurückgeändert wurden, stehen nicht hier.</translation>
+    </message>
+    <message>
+        <source>Show Each Change</source>
+        <translation>Jede Änderung zeigen</translation>
+    </message>
+    <message numerus="yes">
+        <source>Show %Ln key(s) with a lease</source>
+        <translation>
+            <numerusform>%Ln Schlüssel mit Lease zeigen</numerusform>
+            <numerusform>%Ln Schlüssel mit Lease zeigen</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Only the keys that this connection shows are compared.</source>
+        <translation>Verglichen werden nur die Schlüssel, die diese Verbindung zeigt.</translation>
+    </message>
+    <message>
+        <source>The history before %1 is compacted.</source>
+        <translation>Der Verlauf vor %1 ist kompaktiert.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln key(s) cannot be rolled back, because the previous value is no longer available.</source>
+        <translation>
+            <numerusform>Für %Ln Schlüssel ist kein Rollback möglich, weil der vorherige Wert nicht mehr verfügbar ist.</numerusform>
+            <numerusform>Für %Ln Schlüssel ist kein Rollback möglich, weil der vorherige Wert nicht mehr verfügbar ist.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Keys that were deleted before the compaction may be missing from the list.</source>
+        <translation>Schlüssel, die vor der Kompaktierung gelöscht wurden, können in der Liste fehlen.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln key(s) were deleted before the compaction and cannot be listed.</source>
+        <translation>
+            <numerusform>%Ln Schlüssel wurde vor der Kompaktierung gelöscht und kann nicht aufgelistet werden.</numerusform>
+            <numerusform>%Ln Schlüssel wurden vor der Kompaktierung gelöscht und können nicht aufgelistet werden.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Keys marked “?” may have existed before, so “All” leaves them unchecked.</source>
+        <translation>Schlüssel mit „?“ gab es möglicherweise schon vorher, deshalb hakt „Alle“ sie nicht an.</translation>
+    </message>
+    <message>
+        <source>The server&apos;s status is unavailable, so a restore since this visit would go unnoticed.</source>
+        <translation>Der Status des Servers ist nicht verfügbar, deshalb bliebe eine Wiederherstellung seit diesem Besuch unbemerkt.</translation>
+    </message>
+    <message>
+        <source>Changes before %1 have no time: etcd stores none, and Etcdscope was not connected yet.</source>
+        <translation>Änderungen vor %1 haben keine Zeit: etcd speichert keine, und Etcdscope war noch nicht verbunden.</translation>
+    </message>
+    <message>
+        <source>Some changes have no time: etcd stores none, and Etcdscope did not see them happen.</source>
+        <translation>Einige Änderungen haben keine Zeit: etcd speichert keine, und Etcdscope hat sie nicht beobachtet.</translation>
+    </message>
+    <message>
+        <source>Keys have changed since this list was made at revision %1.</source>
+        <translation>Seit diese Liste bei Revision %1 erstellt wurde, haben sich Schlüssel geändert.</translation>
+    </message>
+    <message>
+        <source>%1 has another lease</source>
+        <translation>%1 hat eine andere Lease</translation>
+    </message>
+    <message>
+        <source>Deletions have no time here. Each Change lists them with their revision.</source>
+        <translation>Löschungen haben hier keine Zeit. „Jede Änderung“ zeigt sie mit ihrer Revision.</translation>
     </message>
 </context>
 <context>
@@ -35613,10 +35880,6 @@ Nicht verfügbar: %2</translation>
         </translation>
     </message>
     <message>
-        <source>Compare Again</source>
-        <translation>Neu vergleichen</translation>
-    </message>
-    <message>
         <source>Enter a revision from %1 to %2, or a time such as “14:00”.</source>
         <translation>Geben Sie eine Revision von %1 bis %2 ein oder eine Zeit wie „14:00“.</translation>
     </message>
@@ -35629,10 +35892,6 @@ Nicht verfügbar: %2</translation>
         <translation>Revision %1 gibt es noch nicht. Angezeigt wird %2, die neueste.</translation>
     </message>
     <message>
-        <source>“Now” is revision %1. Keys have changed since.</source>
-        <translation>„Jetzt“ ist Revision %1. Seither wurden Schlüssel geändert.</translation>
-    </message>
-    <message>
         <source>Loading history…</source>
         <translation>Verlauf wird geladen…</translation>
     </message>
@@ -35643,6 +35902,18 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>%1 at revision %2</source>
         <translation>%1 bei Revision %2</translation>
+    </message>
+    <message>
+        <source>Restore…</source>
+        <translation>Wiederherstellen…</translation>
+    </message>
+    <message>
+        <source>Summary</source>
+        <translation>Übersicht</translation>
+    </message>
+    <message>
+        <source>Lists the keys that differ from now. Nothing is written yet.</source>
+        <translation>Listet die Schlüssel auf, die jetzt anders sind. Noch wird nichts geschrieben.</translation>
     </message>
 </context>
 <context>
@@ -36820,10 +37091,6 @@ Nicht verfügbar: %2</translation>
         <translation>Keine Antwort, das Ergebnis ist unbekannt. Die Rücknahme ist vorgemerkt und lässt sich sicher anwenden.</translation>
     </message>
     <message>
-        <source>The key&apos;s lease has expired.</source>
-        <translation>Die Lease des Schlüssels ist abgelaufen.</translation>
-    </message>
-    <message>
         <source>The lease set by this change is not known, so existing keys keep their current lease.</source>
         <translation>Es ist unbekannt, welche Lease diese Änderung ihren Schlüsseln gab. Vorhandene Schlüssel behalten ihre Lease.</translation>
     </message>
@@ -36845,6 +37112,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Apply also writes the changes that you staged earlier.</source>
         <translation>„Anwenden“ schreibt auch die Änderungen, die Sie zuvor vorgemerkt haben.</translation>
+    </message>
+    <message>
+        <source>The key&apos;s lease has ended.</source>
+        <translation>Die Lease des Schlüssels ist beendet.</translation>
     </message>
 </context>
 <context>
@@ -37820,61 +38091,6 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
-    <name>etcdscope::VersionSlider</name>
-    <message>
-        <source>Version</source>
-        <translation>Version</translation>
-    </message>
-    <message>
-        <source>deleted</source>
-        <translation>gelöscht</translation>
-    </message>
-    <message>
-        <source>value</source>
-        <translation>Wert</translation>
-    </message>
-    <message>
-        <source>version %1</source>
-        <translation>Version %1</translation>
-    </message>
-    <message>
-        <source>%1 later</source>
-        <translation>%1 spätere</translation>
-    </message>
-    <message>
-        <source>%1 earlier</source>
-        <translation>%1 frühere</translation>
-    </message>
-    <message>
-        <source>now</source>
-        <translation>jetzt</translation>
-    </message>
-    <message>
-        <source>no effect</source>
-        <translation>wirkungslos</translation>
-    </message>
-    <message>
-        <source>deleted?</source>
-        <translation>gelöscht?</translation>
-    </message>
-    <message>
-        <source>written?</source>
-        <translation>geschrieben?</translation>
-    </message>
-    <message>
-        <source>%1 unavailable</source>
-        <translation>%1 nicht verfügbar</translation>
-    </message>
-    <message>
-        <source>in the WAL</source>
-        <translation>im WAL</translation>
-    </message>
-    <message>
-        <source>local copy</source>
-        <translation>lokale Kopie</translation>
-    </message>
-</context>
-<context>
     <name>etcdscope::WatchSheet</name>
     <message>
         <source>Ke&amp;y</source>
@@ -38123,10 +38339,6 @@ Nicht verfügbar: %2</translation>
         <translation>Watch</translation>
     </message>
     <message>
-        <source>Keys &amp;at This Revision</source>
-        <translation>Schlüssel bei dieser &amp;Revision</translation>
-    </message>
-    <message>
         <source>Record Events and Values</source>
         <translation>Ereignisse und Werte aufzeichnen</translation>
     </message>
@@ -38165,6 +38377,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Click New Watch…, or select a key or folder in Keys and choose Watch.</source>
         <translation>Klicken Sie auf „Neuer Watch…“, oder wählen Sie bei einem Schlüssel oder Ordner „Beobachten“.</translation>
+    </message>
+    <message>
+        <source>&amp;Browse Keys Then</source>
+        <translation>D&amp;amalige Schlüssel</translation>
     </message>
 </context>
 <context>

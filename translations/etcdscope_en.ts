@@ -1012,13 +1012,6 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%Ln key(s) with an expired lease will be skipped.</source>
-        <translation>
-            <numerusform>%Ln key with an expired lease will be skipped.</numerusform>
-            <numerusform>%Ln keys with expired leases will be skipped.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>No response for %Ln key(s).</source>
         <translation>
             <numerusform>No response for %Ln key.</numerusform>
@@ -1086,6 +1079,13 @@
         <translation>
             <numerusform>At least %Ln key written so far.</numerusform>
             <numerusform>At least %Ln keys written so far.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln key(s) whose lease has ended will be skipped.</source>
+        <translation>
+            <numerusform>%Ln key whose lease has ended will be skipped.</numerusform>
+            <numerusform>%Ln keys whose lease has ended will be skipped.</numerusform>
         </translation>
     </message>
 </context>
@@ -1275,37 +1275,6 @@
         <translation>
             <numerusform>%Ln change</numerusform>
             <numerusform>%Ln changes</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>etcdscope::ChangesSincePage</name>
-    <message numerus="yes">
-        <source>%Ln key(s) deleted</source>
-        <translation>
-            <numerusform>%Ln key deleted</numerusform>
-            <numerusform>%Ln keys deleted</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Show %Ln key(s) with a lease</source>
-        <translation>
-            <numerusform>Show %Ln key with a lease</numerusform>
-            <numerusform>Show %Ln keys with a lease</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln key(s) cannot be rolled back, because the previous value is no longer available.</source>
-        <translation>
-            <numerusform>%Ln key cannot be rolled back, because the previous value is no longer available.</numerusform>
-            <numerusform>%Ln keys cannot be rolled back, because the previous value is no longer available.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln key(s) were deleted before the compaction and cannot be listed.</source>
-        <translation>
-            <numerusform>%Ln key was deleted before the compaction and cannot be listed.</numerusform>
-            <numerusform>%Ln keys were deleted before the compaction and cannot be listed.</numerusform>
         </translation>
     </message>
 </context>
@@ -1574,6 +1543,16 @@
     </message>
 </context>
 <context>
+    <name>etcdscope::EachChangeView</name>
+    <message numerus="yes">
+        <source>%Ln change(s)</source>
+        <translation>
+            <numerusform>%Ln change</numerusform>
+            <numerusform>%Ln changes</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::EndpointLearning</name>
     <message numerus="yes">
         <source>%n endpoint(s) added for this session: %1</source>
@@ -1715,6 +1694,33 @@
         <translation>
             <numerusform>%n problem</numerusform>
             <numerusform>%n problems</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::HistoryList</name>
+    <message numerus="yes">
+        <source>%Ln key(s) changed at once</source>
+        <translation>
+            <numerusform>%Ln key changed at once</numerusform>
+            <numerusform>%Ln keys changed at once</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::HistoryModel</name>
+    <message numerus="yes">
+        <source>%Ln version(s) unavailable</source>
+        <translation>
+            <numerusform>%Ln version unavailable</numerusform>
+            <numerusform>%Ln versions unavailable</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln key(s) at once</source>
+        <translation>
+            <numerusform>%Ln key at once</numerusform>
+            <numerusform>%Ln keys at once</numerusform>
         </translation>
     </message>
 </context>
@@ -2246,36 +2252,12 @@
     </message>
 </context>
 <context>
-    <name>etcdscope::RestoreModel</name>
-    <message numerus="yes">
-        <source>%Ln difference(s)</source>
-        <translation>
-            <numerusform>%Ln difference</numerusform>
-            <numerusform>%Ln differences</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>etcdscope::RestorePanel</name>
     <message numerus="yes">
-        <source>Stage %Ln Key(s)</source>
+        <source>Restore %Ln Key(s)…</source>
         <translation>
-            <numerusform>Stage %Ln Key</numerusform>
-            <numerusform>Stage %Ln Keys</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Restore %1 of %Ln changed key(s)</source>
-        <translation>
-            <numerusform>Restore %1 of %Ln changed key</numerusform>
-            <numerusform>Restore %1 of %Ln changed keys</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Stage Rollback of %Ln Key(s)</source>
-        <translation>
-            <numerusform>Stage Rollback of %Ln Key</numerusform>
-            <numerusform>Stage Rollback of %Ln Keys</numerusform>
+            <numerusform>Restore %Ln Key…</numerusform>
+            <numerusform>Restore %Ln Keys…</numerusform>
         </translation>
     </message>
 </context>
@@ -2340,6 +2322,37 @@
         <translation>
             <numerusform>%Ln value is an unsaved edit again.</numerusform>
             <numerusform>%Ln values are unsaved edits again.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::SummaryView</name>
+    <message numerus="yes">
+        <source>%Ln key(s) deleted</source>
+        <translation>
+            <numerusform>%Ln key deleted</numerusform>
+            <numerusform>%Ln keys deleted</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Show %Ln key(s) with a lease</source>
+        <translation>
+            <numerusform>Show %Ln key with a lease</numerusform>
+            <numerusform>Show %Ln keys with a lease</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln key(s) cannot be rolled back, because the previous value is no longer available.</source>
+        <translation>
+            <numerusform>%Ln key cannot be rolled back, because the previous value is no longer available.</numerusform>
+            <numerusform>%Ln keys cannot be rolled back, because the previous value is no longer available.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln key(s) were deleted before the compaction and cannot be listed.</source>
+        <translation>
+            <numerusform>%Ln key was deleted before the compaction and cannot be listed.</numerusform>
+            <numerusform>%Ln keys were deleted before the compaction and cannot be listed.</numerusform>
         </translation>
     </message>
 </context>

@@ -1100,10 +1100,6 @@
         <translation>此键已在%1 被修改。</translation>
     </message>
     <message>
-        <source>A lease has expired.</source>
-        <translation>有租约已过期。</translation>
-    </message>
-    <message>
         <source>Other clients keep writing these keys. Try again.</source>
         <translation>其他客户端正在不断写入这些键。请重试。</translation>
     </message>
@@ -1182,6 +1178,10 @@
     <message>
         <source>Wrote or deleted %1</source>
         <translation>写入或删除了 %1</translation>
+    </message>
+    <message>
+        <source>A lease has ended.</source>
+        <translation>有租约已结束。</translation>
     </message>
 </context>
 <context>
@@ -7329,6 +7329,11 @@ Lease %2, in decimal %3</source>
         <source>%1 changed</source>
         <comment>a field with a secret</comment>
         <translation>%1 已更改</translation>
+    </message>
+    <message>
+        <source>%1 · also %2</source>
+        <comment>a change, names of other changed fields</comment>
+        <translation>%1 · 还有 %2</translation>
     </message>
 </context>
 <context>
@@ -14518,12 +14523,6 @@ The certificate claims, without proof: %3</source>
         <source>%1, %2 per second</source>
         <translation>%1，每秒 %2 个</translation>
     </message>
-    <message numerus="yes">
-        <source>%Ln key(s) with an expired lease will be skipped.</source>
-        <translation>
-            <numerusform>将跳过 %Ln 个租约已过期的键。</numerusform>
-        </translation>
-    </message>
     <message>
         <source>The source has no history, so changes made after the preview are copied too.</source>
         <translation>来源没有历史，因此预览之后的变更也会被复制。</translation>
@@ -14631,6 +14630,12 @@ The certificate claims, without proof: %3</source>
     <message>
         <source>The cluster may have newer values than the import.</source>
         <translation>集群中的值可能比导入的更新。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln key(s) whose lease has ended will be skipped.</source>
+        <translation>
+            <numerusform>将跳过 %Ln 个租约已结束的键。</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -17177,10 +17182,6 @@ Not available: %2</source>
             <numerusform>请先解决 %Ln 个冲突。</numerusform>
         </translation>
     </message>
-    <message>
-        <source>The lease of %1 has expired. Choose a TTL first.</source>
-        <translation>%1 的租约已过期。请先选择 TTL。</translation>
-    </message>
     <message numerus="yes">
         <source>&amp;Apply in %Ln Batch(es)…</source>
         <translation>
@@ -17220,6 +17221,10 @@ Not available: %2</source>
     <message>
         <source>Will be applied in one transaction.</source>
         <translation>将在一个事务中应用。</translation>
+    </message>
+    <message>
+        <source>The lease of %1 has ended. Choose a TTL first.</source>
+        <translation>%1的租约已结束。请先选择 TTL。</translation>
     </message>
 </context>
 <context>
@@ -17720,189 +17725,6 @@ Not available: %2</source>
     </message>
 </context>
 <context>
-    <name>etcdscope::ChangesSincePage</name>
-    <message>
-        <source>Filter keys</source>
-        <translation>筛选键</translation>
-    </message>
-    <message>
-        <source>Copy Diff of All</source>
-        <translation>复制全部差异</translation>
-    </message>
-    <message>
-        <source>Mark in Tree</source>
-        <translation>在树中标记</translation>
-    </message>
-    <message>
-        <source>Marked: changes from %1 to %2.</source>
-        <translation>已标记：从 %1 到 %2 的变更。</translation>
-    </message>
-    <message>
-        <source>Back to Keys</source>
-        <translation>返回键列表</translation>
-    </message>
-    <message>
-        <source>Changes</source>
-        <translation>变更</translation>
-    </message>
-    <message>
-        <source>Changes in %1</source>
-        <translation>%1 中的变更</translation>
-    </message>
-    <message>
-        <source>%1 since %2</source>
-        <translation>%1（自 %2 起）</translation>
-    </message>
-    <message>
-        <source>Looking for your last visit…</source>
-        <translation>正在查找你的上次访问…</translation>
-    </message>
-    <message>
-        <source>Since when?</source>
-        <translation>从何时起？</translation>
-    </message>
-    <message>
-        <source>Choose File…</source>
-        <translation>选择文件…</translation>
-    </message>
-    <message>
-        <source>Not compared</source>
-        <translation>未比较</translation>
-    </message>
-    <message>
-        <source>Compare with a snapshot or an export instead.</source>
-        <translation>请改为与快照或导出文件比较。</translation>
-    </message>
-    <message>
-        <source>Comparing…</source>
-        <translation>正在比较…</translation>
-    </message>
-    <message>
-        <source>Keys checked: %1</source>
-        <translation>已检查的键：%1</translation>
-    </message>
-    <message>
-        <source>Stop</source>
-        <translation>停止</translation>
-    </message>
-    <message>
-        <source>Compare Again</source>
-        <translation>重新比较</translation>
-    </message>
-    <message>
-        <source>Too many changes</source>
-        <translation>变更过多</translation>
-    </message>
-    <message>
-        <source>More than %1 keys or 64 MiB of values have changed. Choose a later point, or a smaller folder.</source>
-        <translation>变更超过 %1 个键或 64 MiB 的值。请选择更晚的起点或更小的文件夹。</translation>
-    </message>
-    <message>
-        <source>The cluster has not reached this revision.</source>
-        <translation>集群尚未达到此修订版本。</translation>
-    </message>
-    <message>
-        <source>No changes</source>
-        <translation>没有变更</translation>
-    </message>
-    <message>
-        <source>No changes are known</source>
-        <translation>没有已知的变更</translation>
-    </message>
-    <message>
-        <source>Compared at %1.</source>
-        <translation>比较于 %1。</translation>
-    </message>
-    <message>
-        <source>The history before %1 is compacted.</source>
-        <translation>%1 之前的历史已被压缩。</translation>
-    </message>
-    <message>
-        <source>All Keys</source>
-        <translation>所有键</translation>
-    </message>
-    <message>
-        <source>Only the keys that this connection shows are compared.</source>
-        <translation>仅比较此连接显示的键。</translation>
-    </message>
-    <message>
-        <source>%1 has another lease</source>
-        <translation>%1 的租约已改变</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln key(s) deleted</source>
-        <translation>
-            <numerusform>已删除 %Ln 个键</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Enter a revision or a time above, such as “yesterday” or “2 h”, or choose a snapshot or an export.</source>
-        <translation>请在上方输入修订版本或时间（如“昨天”“2 小时”），或选择快照或导出文件。</translation>
-    </message>
-    <message>
-        <source>Cannot compare with this visit</source>
-        <translation>无法与此次访问比较</translation>
-    </message>
-    <message>
-        <source>Cannot compare with this revision</source>
-        <translation>无法与此修订版本比较</translation>
-    </message>
-    <message>
-        <source>That visit was to a different cluster.</source>
-        <translation>那次访问的是另一个集群。</translation>
-    </message>
-    <message>
-        <source>The cluster has been restored or replaced since then, so the revision numbers no longer match.</source>
-        <translation>此后集群已被恢复或替换，修订版本号不再对应。</translation>
-    </message>
-    <message numerus="yes">
-        <source>Show %Ln key(s) with a lease</source>
-        <translation>
-            <numerusform>显示 %Ln 个带租约的键</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln key(s) cannot be rolled back, because the previous value is no longer available.</source>
-        <translation>
-            <numerusform>%Ln 个键无法回滚，因为旧值已不可用。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Keys that were deleted before the compaction may be missing from the list.</source>
-        <translation>在压缩之前删除的键可能不在列表中。</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln key(s) were deleted before the compaction and cannot be listed.</source>
-        <translation>
-            <numerusform>%Ln 个键在压缩之前已被删除，无法列出。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Keys marked “?” may have existed before, so “All” leaves them unchecked.</source>
-        <translation>标有“?”的键可能之前就已存在，因此“全部”不会勾选它们。</translation>
-    </message>
-    <message>
-        <source>The server&apos;s status is unavailable, so a restore since this visit would go unnoticed.</source>
-        <translation>无法获取服务器状态，因此无法察觉此次访问之后是否做过恢复。</translation>
-    </message>
-    <message>
-        <source>Changes before %1 have no time: etcd stores none, and Etcdscope was not connected yet.</source>
-        <translation>%1 之前的变更没有时间：etcd 不保存时间，而 Etcdscope 当时尚未连接。</translation>
-    </message>
-    <message>
-        <source>Some changes have no time: etcd stores none, and Etcdscope did not see them happen.</source>
-        <translation>部分变更没有时间：etcd 不保存时间，而 Etcdscope 没有观察到它们发生。</translation>
-    </message>
-    <message>
-        <source>Deletions have no time, because etcd returns no metadata for a deleted key.</source>
-        <translation>删除没有时间，因为 etcd 不返回已删除键的元数据。</translation>
-    </message>
-    <message>
-        <source>Keys have changed since this list was made at revision %1.</source>
-        <translation>此列表生成于修订版本 %1，之后键又发生了变化。</translation>
-    </message>
-</context>
-<context>
     <name>etcdscope::ChangesView</name>
     <message>
         <source>Changes</source>
@@ -18003,12 +17825,12 @@ Not available: %2</source>
         <translation>其中的旧值将从本机删除。清除后，这些变更将无法撤销。</translation>
     </message>
     <message>
-        <source>Changes Since…</source>
-        <translation>查看变更…</translation>
-    </message>
-    <message>
         <source>See what any client has changed since a time or a revision</source>
         <translation>查看自某个时间或修订版本以来所有客户端的变更</translation>
+    </message>
+    <message>
+        <source>History of All Keys</source>
+        <translation>所有键的历史</translation>
     </message>
 </context>
 <context>
@@ -20605,10 +20427,6 @@ Not available: %2</source>
         <translation>只有一侧能存储此名称或值</translation>
     </message>
     <message>
-        <source>Its lease has expired or is unknown</source>
-        <translation>其租约已过期或未知</translation>
-    </message>
-    <message>
         <source>new</source>
         <translation>新增</translation>
     </message>
@@ -20663,6 +20481,10 @@ Not available: %2</source>
     <message>
         <source>another change is staged</source>
         <translation>已暂存另一项更改</translation>
+    </message>
+    <message>
+        <source>Its lease has ended or is unknown</source>
+        <translation>其租约已结束或未知</translation>
     </message>
 </context>
 <context>
@@ -20984,6 +20806,111 @@ Not available: %2</source>
     <message>
         <source>Loading status…</source>
         <translation>正在加载状态…</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::EachChangeView</name>
+    <message>
+        <source>Browse Keys Then</source>
+        <translation>浏览当时的键</translation>
+    </message>
+    <message>
+        <source>Restore…</source>
+        <translation>恢复…</translation>
+    </message>
+    <message>
+        <source>The v2 API has no history. These are the changes that this tab has seen.</source>
+        <translation>v2 API 没有历史。这些是此标签页看到的变更。</translation>
+    </message>
+    <message>
+        <source>Reading the history…</source>
+        <translation>正在读取历史…</translation>
+    </message>
+    <message>
+        <source>Stop</source>
+        <translation>停止</translation>
+    </message>
+    <message>
+        <source>The history was not read. %1</source>
+        <translation>未读取历史。%1</translation>
+    </message>
+    <message>
+        <source>Retry</source>
+        <translation>重试</translation>
+    </message>
+    <message>
+        <source>Changes may be missing, because the keys had to be loaded again.</source>
+        <translation>由于键已重新加载，可能缺少部分变更。</translation>
+    </message>
+    <message>
+        <source>Reload</source>
+        <translation>重新加载</translation>
+    </message>
+    <message>
+        <source>Only the newest %1 changes are kept. Those up to %2 were dropped.</source>
+        <translation>仅保留最新的 %1 项变更。%2 及之前的已丢弃。</translation>
+    </message>
+    <message>
+        <source>Changes up to %1 may be missing.</source>
+        <translation>可能缺少%1 及之前的变更。</translation>
+    </message>
+    <message>
+        <source>Reading back to %1 can delay other clients&apos; writes.</source>
+        <translation>回读到%1 可能会延迟其他客户端的写入。</translation>
+    </message>
+    <message>
+        <source>Read Further</source>
+        <translation>继续读取</translation>
+    </message>
+    <message>
+        <source>The history up to %1 was compacted.</source>
+        <translation>%1 及之前的历史已被压缩。</translation>
+    </message>
+    <message>
+        <source>etcd does not confirm that it has sent all changes.</source>
+        <translation>etcd 不会确认已发送所有变更。</translation>
+    </message>
+    <message>
+        <source>The connection is not live, so new changes may be missing.</source>
+        <translation>连接不是实时的，可能缺少新的变更。</translation>
+    </message>
+    <message>
+        <source>Loading history…</source>
+        <translation>正在加载历史…</translation>
+    </message>
+    <message>
+        <source>No matching changes</source>
+        <translation>没有匹配的变更</translation>
+    </message>
+    <message>
+        <source>No changes</source>
+        <translation>没有变更</translation>
+    </message>
+    <message>
+        <source>No changes found</source>
+        <translation>未找到变更</translation>
+    </message>
+    <message>
+        <source>New changes appear here.</source>
+        <translation>新的变更会显示在这里。</translation>
+    </message>
+    <message>
+        <source>Show Older Changes</source>
+        <translation>显示更早的变更</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln change(s)</source>
+        <translation>
+            <numerusform>%Ln 项变更</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Keys as of %1</source>
+        <translation>%1 时的键</translation>
+    </message>
+    <message>
+        <source>Revision %1 was compacted.</source>
+        <translation>修订版本 %1 已被压缩。</translation>
     </message>
 </context>
 <context>
@@ -21506,6 +21433,10 @@ Not available: %2</source>
     <message>
         <source>Earlier events not recorded</source>
         <translation>更早的事件未录制</translation>
+    </message>
+    <message>
+        <source>lease ended</source>
+        <translation>租约已结束</translation>
     </message>
 </context>
 <context>
@@ -22293,6 +22224,37 @@ Not available: %2</source>
     </message>
 </context>
 <context>
+    <name>etcdscope::FolderHistoryPage</name>
+    <message>
+        <source>All Keys</source>
+        <translation>所有键</translation>
+    </message>
+    <message>
+        <source>Close History</source>
+        <translation>关闭历史</translation>
+    </message>
+    <message>
+        <source>Each Change</source>
+        <translation>每项变更</translation>
+    </message>
+    <message>
+        <source>Summary</source>
+        <translation>摘要</translation>
+    </message>
+    <message>
+        <source>Filter keys</source>
+        <translation>筛选键</translation>
+    </message>
+    <message>
+        <source>All keys</source>
+        <translation>所有键</translation>
+    </message>
+    <message>
+        <source>since %1</source>
+        <translation>自 %1 起</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::FolderPage</name>
     <message>
         <source>Slot %1</source>
@@ -23016,6 +22978,230 @@ Not available: %2</source>
     <message>
         <source>Hidden directory path</source>
         <translation>隐藏目录路径</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::HistoryList</name>
+    <message>
+        <source>Changes</source>
+        <translation>变更</translation>
+    </message>
+    <message>
+        <source>The newest change is always first.</source>
+        <translation>最新的变更始终在最前。</translation>
+    </message>
+    <message>
+        <source>No change selected</source>
+        <translation>未选择变更</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln key(s) changed at once</source>
+        <translation>
+            <numerusform>%Ln 个键同时变更</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>They changed in one transaction, or with one lease. Select one to see its diff.</source>
+        <translation>它们在同一事务中或随同一租约变更。选择一个以查看差异。</translation>
+    </message>
+    <message>
+        <source>Compacted</source>
+        <translation>已压缩</translation>
+    </message>
+    <message>
+        <source>The cluster only knows how many versions there were.</source>
+        <translation>集群只知道曾有多少个版本。</translation>
+    </message>
+    <message>
+        <source>The snapshot only has the number of these versions.</source>
+        <translation>快照中只有这些版本的数量。</translation>
+    </message>
+    <message>
+        <source>Value unchanged</source>
+        <translation>值未更改</translation>
+    </message>
+    <message>
+        <source>It only sets the key&apos;s lease.</source>
+        <translation>它只设置该键的租约。</translation>
+    </message>
+    <message>
+        <source>This value is unavailable</source>
+        <translation>此值不可用</translation>
+    </message>
+    <message>
+        <source>The WAL does not have it, or has changed.</source>
+        <translation>WAL 中没有此值，或 WAL 已更改。</translation>
+    </message>
+    <message>
+        <source>It was compacted.</source>
+        <translation>它已被压缩。</translation>
+    </message>
+    <message>
+        <source>The v2 API keeps no old values.</source>
+        <translation>v2 API 不保留旧值。</translation>
+    </message>
+    <message>
+        <source>%1 · previous value unknown</source>
+        <translation>%1 · 先前的值未知</translation>
+    </message>
+    <message>
+        <source>a request in the WAL</source>
+        <translation>WAL 中的请求</translation>
+    </message>
+    <message>
+        <source>version %1</source>
+        <translation>版本 %1</translation>
+    </message>
+    <message>
+        <source>lease %1</source>
+        <translation>租约 %1</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::HistoryModel</name>
+    <message>
+        <source>with a lease</source>
+        <translation>有租约</translation>
+    </message>
+    <message>
+        <source>lease added</source>
+        <translation>已添加租约</translation>
+    </message>
+    <message>
+        <source>lease removed</source>
+        <translation>已移除租约</translation>
+    </message>
+    <message>
+        <source>another lease</source>
+        <translation>另一个租约</translation>
+    </message>
+    <message>
+        <source>by you</source>
+        <translation>由你写入</translation>
+    </message>
+    <message>
+        <source>in the WAL</source>
+        <translation>在 WAL 中</translation>
+    </message>
+    <message>
+        <source>local copy</source>
+        <translation>本地副本</translation>
+    </message>
+    <message>
+        <source>It had the lease %1. etcd does not record whether a client deleted the key, or the lease ended.</source>
+        <translation>它当时有租约 %1。etcd 不记录是客户端删除了键，还是租约已结束。</translation>
+    </message>
+    <message>
+        <source>A client deleted the key. Its lease %1 lived on.</source>
+        <translation>客户端删除了此键。其租约 %1 当时仍然有效。</translation>
+    </message>
+    <message>
+        <source>Its lease %1 has expired, or was revoked.</source>
+        <translation>其租约 %1 已过期或被吊销。</translation>
+    </message>
+    <message>
+        <source>Its lease %1 was not renewed, and has expired.</source>
+        <translation>其租约 %1 未续约，已过期。</translation>
+    </message>
+    <message>
+        <source>Compacted</source>
+        <translation>已压缩</translation>
+    </message>
+    <message>
+        <source>No effect</source>
+        <translation>未生效</translation>
+    </message>
+    <message>
+        <source>− Deleted?</source>
+        <translation>− 已删除？</translation>
+    </message>
+    <message>
+        <source>~ Written?</source>
+        <translation>~ 已写入？</translation>
+    </message>
+    <message>
+        <source>− Expired</source>
+        <translation>− 已过期</translation>
+    </message>
+    <message>
+        <source>− Lease ended</source>
+        <translation>− 租约已结束</translation>
+    </message>
+    <message>
+        <source>− Deleted</source>
+        <translation>− 已删除</translation>
+    </message>
+    <message>
+        <source>+ Created</source>
+        <translation>+ 已创建</translation>
+    </message>
+    <message>
+        <source>~ Written</source>
+        <translation>~ 已写入</translation>
+    </message>
+    <message>
+        <source>= Written again</source>
+        <translation>= 再次写入</translation>
+    </message>
+    <message>
+        <source>~ Changed</source>
+        <translation>~ 已更改</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln version(s) unavailable</source>
+        <translation>
+            <numerusform>%Ln 个版本不可用</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>had a lease</source>
+        <translation>曾有租约</translation>
+    </message>
+    <message>
+        <source>same value</source>
+        <translation>值相同</translation>
+    </message>
+    <message>
+        <source>value unavailable</source>
+        <translation>值不可用</translation>
+    </message>
+    <message>
+        <source>was %1</source>
+        <translation>原为 %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln key(s) at once</source>
+        <translation>
+            <numerusform>同时 %Ln 个键</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>etcd stores no times, and Etcdscope did not see this change happen.</source>
+        <translation>etcd 不存储时间，而 Etcdscope 没有看到此变更发生。</translation>
+    </message>
+    <message>
+        <source>Revision</source>
+        <translation>修订版本</translation>
+    </message>
+    <message>
+        <source>Index</source>
+        <translation>索引</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>时间</translation>
+    </message>
+    <message>
+        <source>Key</source>
+        <translation>键</translation>
+    </message>
+    <message>
+        <source>Event</source>
+        <translation>事件</translation>
+    </message>
+    <message>
+        <source>Change</source>
+        <translation>变更</translation>
     </message>
 </context>
 <context>
@@ -23936,14 +24122,6 @@ Not available: %2</source>
         <translation>版本, 恢复值</translation>
     </message>
     <message>
-        <source>Ti&amp;me Travel</source>
-        <translation>时间回溯(&amp;M)</translation>
-    </message>
-    <message>
-        <source>keys at a revision, restore a folder</source>
-        <translation>某个修订版本的键, 恢复文件夹</translation>
-    </message>
-    <message>
         <source>&amp;Watch</source>
         <translation>监听(&amp;W)</translation>
     </message>
@@ -24164,18 +24342,6 @@ Not available: %2</source>
         <translation>分享, URL</translation>
     </message>
     <message>
-        <source>Changes Since…</source>
-        <translation>查看变更…</translation>
-    </message>
-    <message>
-        <source>what changed, last visit, yesterday, roll back a deploy</source>
-        <translation>哪些变了, 上次访问, 昨天, 回滚部署</translation>
-    </message>
-    <message>
-        <source>Changes in Folder Since…</source>
-        <translation>查看文件夹的变更…</translation>
-    </message>
-    <message>
         <source>P&amp;arent Folder</source>
         <translation>上级文件夹(&amp;A)</translation>
     </message>
@@ -24310,6 +24476,50 @@ Not available: %2</source>
     <message>
         <source>Find Invalid Values</source>
         <translation>查找无效的值</translation>
+    </message>
+    <message>
+        <source>what happened, recent changes, events</source>
+        <translation>发生了什么, 最近的变更, 事件</translation>
+    </message>
+    <message>
+        <source>Time Travel, keys at a revision, restore a folder</source>
+        <translation>时间旅行, 某修订版本的键, 恢复文件夹</translation>
+    </message>
+    <message>
+        <source>Summary of Changes</source>
+        <translation>变更摘要</translation>
+    </message>
+    <message>
+        <source>Changes Since, what changed, last visit, yesterday, roll back a deploy</source>
+        <translation>以来的变更, 有何变更, 上次访问, 昨天, 回滚部署</translation>
+    </message>
+    <message>
+        <source>Summary of Changes in Folder</source>
+        <translation>文件夹的变更摘要</translation>
+    </message>
+    <message>
+        <source>Changes in Folder Since</source>
+        <translation>文件夹以来的变更</translation>
+    </message>
+    <message>
+        <source>Write Again</source>
+        <translation>再次写入</translation>
+    </message>
+    <message>
+        <source>touch, notify watchers, same value</source>
+        <translation>touch, 通知监听者, 相同的值</translation>
+    </message>
+    <message>
+        <source>Save or discard your change of this key first.</source>
+        <translation>请先保存或放弃对此键的更改。</translation>
+    </message>
+    <message>
+        <source>&amp;History of All Keys</source>
+        <translation>所有键的历史(&amp;H)</translation>
+    </message>
+    <message>
+        <source>Bro&amp;wse Past Keys</source>
+        <translation>浏览过去的键(&amp;W)</translation>
     </message>
 </context>
 <context>
@@ -24554,10 +24764,6 @@ Not available: %2</source>
         <translation>恢复…</translation>
     </message>
     <message>
-        <source>Compared with</source>
-        <translation>比较对象</translation>
-    </message>
-    <message>
         <source>Back to Value</source>
         <translation>返回查看值</translation>
     </message>
@@ -24578,30 +24784,6 @@ Not available: %2</source>
         <translation>如果此键更早时曾被创建又删除，那些版本可能缺失。</translation>
     </message>
     <message>
-        <source>This version could not be read</source>
-        <translation>无法读取此版本</translation>
-    </message>
-    <message>
-        <source>by you, %1</source>
-        <translation>由你写入，%1</translation>
-    </message>
-    <message>
-        <source>seen %1</source>
-        <translation>见于 %1</translation>
-    </message>
-    <message>
-        <source>Compacted</source>
-        <translation>已压缩</translation>
-    </message>
-    <message>
-        <source>The cluster only knows how many versions there were.</source>
-        <translation>集群只知道曾有多少个版本。</translation>
-    </message>
-    <message>
-        <source>The snapshot only has the number of these versions.</source>
-        <translation>快照中只有这些版本的数量。</translation>
-    </message>
-    <message>
         <source>This user may not write this key.</source>
         <translation>此用户无权写入此键。</translation>
     </message>
@@ -24610,16 +24792,8 @@ Not available: %2</source>
         <translation>此键当前就是这个值。</translation>
     </message>
     <message>
-        <source>Restoring writes a new version.</source>
-        <translation>恢复会写入一个新版本。</translation>
-    </message>
-    <message>
         <source>Restoring creates the key again.</source>
         <translation>恢复会重新创建此键。</translation>
-    </message>
-    <message>
-        <source>lease %1</source>
-        <translation>租约 %1</translation>
     </message>
     <message>
         <source>Restoring removes the lease: the key had none then.</source>
@@ -24628,18 +24802,6 @@ Not available: %2</source>
     <message>
         <source>Value of %1 copied</source>
         <translation>已复制%1的值</translation>
-    </message>
-    <message>
-        <source>Compare with previous</source>
-        <translation>与上一版本比较</translation>
-    </message>
-    <message>
-        <source>Compare with %1</source>
-        <translation>与%1比较</translation>
-    </message>
-    <message>
-        <source>Only the newest versions were read. For older ones, use “Keys at This Revision”.</source>
-        <translation>只读取了最新的版本。更早的版本请使用“此修订版本的键”。</translation>
     </message>
     <message>
         <source>Restoring attaches the key to the lease it had then, %1.</source>
@@ -24654,20 +24816,8 @@ Not available: %2</source>
         <translation>条目 %1</translation>
     </message>
     <message>
-        <source>Compare with entry %1</source>
-        <translation>与条目 %1 比较</translation>
-    </message>
-    <message>
         <source>versions: %1 in the database</source>
         <translation>版本：数据库中 %1 个</translation>
-    </message>
-    <message>
-        <source>It only sets the key&apos;s lease.</source>
-        <translation>它只设置该键的租约。</translation>
-    </message>
-    <message>
-        <source>Compare with current</source>
-        <translation>与当前比较</translation>
     </message>
     <message>
         <source>Retry</source>
@@ -24690,10 +24840,6 @@ Not available: %2</source>
         <translation>v2 API 没有历史。这些版本来自本地数据。</translation>
     </message>
     <message>
-        <source>The WAL has changed since it was opened.</source>
-        <translation>WAL 在打开后已发生变化。</translation>
-    </message>
-    <message>
         <source>Only the value is restored: its lease at that time is not known.</source>
         <translation>只恢复值：当时的租约未知。</translation>
     </message>
@@ -24714,28 +24860,48 @@ Not available: %2</source>
         <translation>替换</translation>
     </message>
     <message>
-        <source>Keys at This Revision</source>
-        <translation>此修订版本的键</translation>
-    </message>
-    <message>
-        <source>compacted before revision %1</source>
-        <translation>修订版本 %1 之前已压缩</translation>
-    </message>
-    <message>
-        <source>Never changed since revision %1.</source>
-        <translation>自修订版本 %1 起从未修改。</translation>
-    </message>
-    <message>
         <source>Loading history…</source>
         <translation>正在加载历史…</translation>
     </message>
     <message>
-        <source>No versions found</source>
-        <translation>未找到版本</translation>
+        <source>Compare with Current</source>
+        <translation>与当前值比较</translation>
     </message>
     <message>
-        <source>Value unchanged</source>
-        <translation>值未更改</translation>
+        <source>Show Transaction</source>
+        <translation>显示事务</translation>
+    </message>
+    <message>
+        <source>Browse Keys Then</source>
+        <translation>浏览当时的键</translation>
+    </message>
+    <message>
+        <source>Lists all keys that changed in this revision</source>
+        <translation>列出在此修订版本中变更的所有键</translation>
+    </message>
+    <message>
+        <source>History actions</source>
+        <translation>历史操作</translation>
+    </message>
+    <message>
+        <source>Only the newest versions were read. For older ones, use “Browse Keys Then”.</source>
+        <translation>只读取了最新的版本。更早的版本请使用“浏览当时的键”。</translation>
+    </message>
+    <message>
+        <source>The history up to %1 was compacted.</source>
+        <translation>%1 及之前的历史已被压缩。</translation>
+    </message>
+    <message>
+        <source>No versions were found.</source>
+        <translation>未找到任何版本。</translation>
+    </message>
+    <message>
+        <source>Show Keys with This Prefix</source>
+        <translation>显示具有此前缀的键</translation>
+    </message>
+    <message>
+        <source>Restores the value of %1.</source>
+        <translation>恢复%1 的值。</translation>
     </message>
 </context>
 <context>
@@ -24830,10 +24996,6 @@ Not available: %2</source>
     <message>
         <source>Recreate…</source>
         <translation>重新创建…</translation>
-    </message>
-    <message>
-        <source>Nothing was deleted. %1</source>
-        <translation>未删除任何内容。%1</translation>
     </message>
 </context>
 <context>
@@ -24981,6 +25143,14 @@ Not available: %2</source>
     <message>
         <source>The key was deleted at %1. Its lease has expired or was revoked.</source>
         <translation>该键已于 %1 被删除。其租约已过期或被撤销。</translation>
+    </message>
+    <message>
+        <source>Nothing was deleted. %1</source>
+        <translation>未删除任何内容。%1</translation>
+    </message>
+    <message>
+        <source>Nothing was written. %1</source>
+        <translation>未写入任何内容。%1</translation>
     </message>
 </context>
 <context>
@@ -29006,20 +29176,20 @@ Not available: %2</source>
         <translation>操作</translation>
     </message>
     <message>
-        <source>lease expired</source>
-        <translation>租约已过期</translation>
-    </message>
-    <message>
-        <source>skipped: lease expired</source>
-        <translation>跳过：租约已过期</translation>
-    </message>
-    <message>
         <source>Differing keys</source>
         <translation>不一致的键</translation>
     </message>
     <message>
         <source>These rows are always in the order of their keys.</source>
         <translation>这些行始终按键的顺序排列。</translation>
+    </message>
+    <message>
+        <source>skipped: lease ended</source>
+        <translation>已跳过：租约已结束</translation>
+    </message>
+    <message>
+        <source>lease ended</source>
+        <translation>租约已结束</translation>
     </message>
 </context>
 <context>
@@ -29066,6 +29236,33 @@ Not available: %2</source>
     <message>
         <source>Revision %1</source>
         <translation>修订版本 %1</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::PastValuePanel</name>
+    <message>
+        <source>No key selected</source>
+        <translation>未选择键</translation>
+    </message>
+    <message>
+        <source>This key did not exist then.</source>
+        <translation>当时此键不存在。</translation>
+    </message>
+    <message>
+        <source>%1 · past value</source>
+        <translation>%1 · 当时的值</translation>
+    </message>
+    <message>
+        <source>%1 · deleted since</source>
+        <translation>%1 · 此后已删除</translation>
+    </message>
+    <message>
+        <source>%1 · same value as now</source>
+        <translation>%1 · 与当前值相同</translation>
+    </message>
+    <message>
+        <source>%1 · then → now</source>
+        <translation>%1 · 当时 → 现在</translation>
     </message>
 </context>
 <context>
@@ -31616,21 +31813,6 @@ Not available: %2</source>
 <context>
     <name>etcdscope::RestoreModel</name>
     <message>
-        <source>− would be deleted</source>
-        <translation>− 将被删除</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln difference(s)</source>
-        <translation>
-            <numerusform>%Ln 处差异</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 %2</source>
-        <comment>a key, what restoring does to it</comment>
-        <translation>%1 %2</translation>
-    </message>
-    <message>
         <source>Key</source>
         <translation>键</translation>
     </message>
@@ -31654,22 +31836,6 @@ Not available: %2</source>
     <message>
         <source>no lease</source>
         <translation>无租约</translation>
-    </message>
-    <message>
-        <source>+ would be restored</source>
-        <translation>+ 将被恢复</translation>
-    </message>
-    <message>
-        <source>~ would change</source>
-        <translation>~ 将被变更</translation>
-    </message>
-    <message>
-        <source>~ would lose its lease</source>
-        <translation>~ 将失去租约</translation>
-    </message>
-    <message>
-        <source>~ would get its previous lease</source>
-        <translation>~ 将恢复原租约</translation>
     </message>
     <message>
         <source>+ created</source>
@@ -31703,6 +31869,11 @@ Not available: %2</source>
         <source>Last Write</source>
         <translation>最后写入</translation>
     </message>
+    <message>
+        <source>%1 %2</source>
+        <comment>a key, what has happened to it</comment>
+        <translation>%1 %2</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::RestorePanel</name>
@@ -31711,88 +31882,16 @@ Not available: %2</source>
         <translation>全部</translation>
     </message>
     <message>
-        <source>Not compared</source>
-        <translation>未比较</translation>
-    </message>
-    <message>
-        <source>Changed since: %1</source>
-        <translation>此后有变化的：%1</translation>
-    </message>
-    <message>
         <source>No key selected</source>
         <translation>未选择键</translation>
-    </message>
-    <message>
-        <source>This key did not exist then.</source>
-        <translation>当时此键不存在。</translation>
-    </message>
-    <message>
-        <source>Stage</source>
-        <translation>暂存</translation>
-    </message>
-    <message numerus="yes">
-        <source>Stage %Ln Key(s)</source>
-        <translation>
-            <numerusform>暂存 %Ln 个键</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 · restoring removes its lease</source>
-        <translation>%1 · 恢复会解除其租约</translation>
     </message>
     <message>
         <source>Nothing is written until you apply it in Changes.</source>
         <translation>在“变更”中应用之前不会写入任何内容。</translation>
     </message>
     <message>
-        <source>Too many keys have changed to compare them at once. Choose a later revision, or open the history of a smaller folder.</source>
-        <translation>变化的键太多，无法一次比较。请选择较晚的修订版本，或打开较小文件夹的历史。</translation>
-    </message>
-    <message>
-        <source>%1 · restoring attaches it to lease %2</source>
-        <translation>%1 · 恢复会将其附加到租约 %2</translation>
-    </message>
-    <message numerus="yes">
-        <source>Restore %1 of %Ln changed key(s)</source>
-        <translation>
-            <numerusform>恢复 %Ln 个已更改键中的 %1 个</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Check Only Selected</source>
-        <translation>仅勾选所选项</translation>
-    </message>
-    <message>
-        <source>Restore preview</source>
-        <translation>恢复预览</translation>
-    </message>
-    <message>
-        <source>Comparing with the current revision…</source>
-        <translation>正在与当前比较…</translation>
-    </message>
-    <message>
-        <source>The keys could not be compared with the current revision. %1</source>
-        <translation>无法将这些键与当前比较。%1</translation>
-    </message>
-    <message>
-        <source>%1 · restore preview</source>
-        <translation>%1 · 恢复预览</translation>
-    </message>
-    <message>
         <source>Staged %1.</source>
         <translation>已暂存 %1。</translation>
-    </message>
-    <message>
-        <source>Keys and folders selected in the tree</source>
-        <translation>树中选中的键和文件夹</translation>
-    </message>
-    <message>
-        <source>No changes since this revision</source>
-        <translation>此修订版本之后没有变更</translation>
-    </message>
-    <message>
-        <source>%1 · past value</source>
-        <translation>%1 · 当时的值</translation>
     </message>
     <message>
         <source>Changed keys</source>
@@ -31811,16 +31910,6 @@ Not available: %2</source>
         <translation>%1 · 不确定 %2</translation>
     </message>
     <message>
-        <source>Stage Rollback</source>
-        <translation>暂存回滚</translation>
-    </message>
-    <message numerus="yes">
-        <source>Stage Rollback of %Ln Key(s)</source>
-        <translation>
-            <numerusform>暂存 %Ln 个键的回滚</numerusform>
-        </translation>
-    </message>
-    <message>
         <source>%1 created · %2 changed · %3 or more deleted</source>
         <translation>创建 %1 · 修改 %2 · 至少删除 %3</translation>
     </message>
@@ -31835,6 +31924,16 @@ Not available: %2</source>
     <message>
         <source>%1 · lock keys cannot be rolled back</source>
         <translation>%1 · 锁的键无法回滚</translation>
+    </message>
+    <message>
+        <source>Restore…</source>
+        <translation>恢复…</translation>
+    </message>
+    <message numerus="yes">
+        <source>Restore %Ln Key(s)…</source>
+        <translation>
+            <numerusform>恢复 %Ln 个键…</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -34029,10 +34128,6 @@ Not available: %2</source>
         <translation>权限不足</translation>
     </message>
     <message>
-        <source>Replace the expired lease of %1</source>
-        <translation>替换 %1 已过期的租约</translation>
-    </message>
-    <message>
         <source>New lease</source>
         <translation>新租约</translation>
     </message>
@@ -34075,6 +34170,10 @@ Not available: %2</source>
     <message>
         <source>The lease of this key has ended or belongs to another cluster.</source>
         <translation>此键的租约已结束，或属于另一个集群。</translation>
+    </message>
+    <message>
+        <source>Replace the ended lease of %1</source>
+        <translation>替换%1已结束的租约</translation>
     </message>
 </context>
 <context>
@@ -34215,6 +34314,173 @@ Not available: %2</source>
     <message>
         <source>The session is live again.</source>
         <translation>会话已恢复实时同步。</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::SummaryView</name>
+    <message>
+        <source>Copy Diff of All</source>
+        <translation>复制全部差异</translation>
+    </message>
+    <message>
+        <source>Mark in Tree</source>
+        <translation>在树中标记</translation>
+    </message>
+    <message>
+        <source>Marked: changes from %1 to %2.</source>
+        <translation>已标记：从 %1 到 %2 的变更。</translation>
+    </message>
+    <message>
+        <source>Looking for your last visit…</source>
+        <translation>正在查找你的上次访问…</translation>
+    </message>
+    <message>
+        <source>Since when?</source>
+        <translation>从何时起？</translation>
+    </message>
+    <message>
+        <source>Enter a revision or a time above, such as “yesterday” or “2 h”, or choose a snapshot or an export.</source>
+        <translation>请在上方输入修订版本或时间（如“昨天”“2 小时”），或选择快照或导出文件。</translation>
+    </message>
+    <message>
+        <source>Choose File…</source>
+        <translation>选择文件…</translation>
+    </message>
+    <message>
+        <source>Not compared</source>
+        <translation>未比较</translation>
+    </message>
+    <message>
+        <source>Cannot compare with this visit</source>
+        <translation>无法与此次访问比较</translation>
+    </message>
+    <message>
+        <source>Cannot compare with this revision</source>
+        <translation>无法与此修订版本比较</translation>
+    </message>
+    <message>
+        <source>That visit was to a different cluster.</source>
+        <translation>那次访问的是另一个集群。</translation>
+    </message>
+    <message>
+        <source>The cluster has been restored or replaced since then, so the revision numbers no longer match.</source>
+        <translation>此后集群已被恢复或替换，修订版本号不再对应。</translation>
+    </message>
+    <message>
+        <source>Compare with a snapshot or an export instead.</source>
+        <translation>请改为与快照或导出文件比较。</translation>
+    </message>
+    <message>
+        <source>Comparing…</source>
+        <translation>正在比较…</translation>
+    </message>
+    <message>
+        <source>Keys checked: %1</source>
+        <translation>已检查的键：%1</translation>
+    </message>
+    <message>
+        <source>Stop</source>
+        <translation>停止</translation>
+    </message>
+    <message>
+        <source>Compare Again</source>
+        <translation>重新比较</translation>
+    </message>
+    <message>
+        <source>Too many changes</source>
+        <translation>变更过多</translation>
+    </message>
+    <message>
+        <source>More than %1 keys or 64 MiB of values have changed. Choose a later point, or a smaller folder.</source>
+        <translation>变更超过 %1 个键或 64 MiB 的值。请选择更晚的起点或更小的文件夹。</translation>
+    </message>
+    <message>
+        <source>The cluster has not reached this revision.</source>
+        <translation>集群尚未达到此修订版本。</translation>
+    </message>
+    <message>
+        <source>No differences are known</source>
+        <translation>没有已知的差异</translation>
+    </message>
+    <message>
+        <source>No differences</source>
+        <translation>没有差异</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln key(s) deleted</source>
+        <translation>
+            <numerusform>已删除 %Ln 个键</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Compared at %1.</source>
+        <translation>比较于 %1。</translation>
+    </message>
+    <message>
+        <source>Keys that came and went, or were changed back, are not shown here.</source>
+        <translation>此处不显示创建后又删除的键，或改回原值的键。</translation>
+    </message>
+    <message>
+        <source>Show Each Change</source>
+        <translation>显示每项变更</translation>
+    </message>
+    <message numerus="yes">
+        <source>Show %Ln key(s) with a lease</source>
+        <translation>
+            <numerusform>显示 %Ln 个带租约的键</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Only the keys that this connection shows are compared.</source>
+        <translation>仅比较此连接显示的键。</translation>
+    </message>
+    <message>
+        <source>The history before %1 is compacted.</source>
+        <translation>%1 之前的历史已被压缩。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln key(s) cannot be rolled back, because the previous value is no longer available.</source>
+        <translation>
+            <numerusform>%Ln 个键无法回滚，因为旧值已不可用。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Keys that were deleted before the compaction may be missing from the list.</source>
+        <translation>在压缩之前删除的键可能不在列表中。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln key(s) were deleted before the compaction and cannot be listed.</source>
+        <translation>
+            <numerusform>%Ln 个键在压缩之前已被删除，无法列出。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Keys marked “?” may have existed before, so “All” leaves them unchecked.</source>
+        <translation>标有“?”的键可能之前就已存在，因此“全部”不会勾选它们。</translation>
+    </message>
+    <message>
+        <source>The server&apos;s status is unavailable, so a restore since this visit would go unnoticed.</source>
+        <translation>无法获取服务器状态，因此无法察觉此次访问之后是否做过恢复。</translation>
+    </message>
+    <message>
+        <source>Changes before %1 have no time: etcd stores none, and Etcdscope was not connected yet.</source>
+        <translation>%1 之前的变更没有时间：etcd 不保存时间，而 Etcdscope 当时尚未连接。</translation>
+    </message>
+    <message>
+        <source>Some changes have no time: etcd stores none, and Etcdscope did not see them happen.</source>
+        <translation>部分变更没有时间：etcd 不保存时间，而 Etcdscope 没有观察到它们发生。</translation>
+    </message>
+    <message>
+        <source>Keys have changed since this list was made at revision %1.</source>
+        <translation>此列表生成于修订版本 %1，之后键又发生了变化。</translation>
+    </message>
+    <message>
+        <source>%1 has another lease</source>
+        <translation>%1 的租约已改变</translation>
+    </message>
+    <message>
+        <source>Deletions have no time here. Each Change lists them with their revision.</source>
+        <translation>此处的删除没有时间。“每项变更”会列出它们及其修订版本。</translation>
     </message>
 </context>
 <context>
@@ -35315,10 +35581,6 @@ Not available: %2</source>
         </translation>
     </message>
     <message>
-        <source>Compare Again</source>
-        <translation>重新比较</translation>
-    </message>
-    <message>
         <source>Enter a revision from %1 to %2, or a time such as “14:00”.</source>
         <translation>请输入 %1 到 %2 之间的修订版本，或“14:00”这样的时间。</translation>
     </message>
@@ -35331,10 +35593,6 @@ Not available: %2</source>
         <translation>修订版本 %1 尚不存在。现在显示的是最新的 %2。</translation>
     </message>
     <message>
-        <source>“Now” is revision %1. Keys have changed since.</source>
-        <translation>“当前”指修订版本 %1。此后键又有变化。</translation>
-    </message>
-    <message>
         <source>Loading history…</source>
         <translation>正在加载历史…</translation>
     </message>
@@ -35345,6 +35603,18 @@ Not available: %2</source>
     <message>
         <source>%1 at revision %2</source>
         <translation>%1（修订版本 %2）</translation>
+    </message>
+    <message>
+        <source>Restore…</source>
+        <translation>恢复…</translation>
+    </message>
+    <message>
+        <source>Summary</source>
+        <translation>摘要</translation>
+    </message>
+    <message>
+        <source>Lists the keys that differ from now. Nothing is written yet.</source>
+        <translation>列出与现在不同的键。暂不写入任何内容。</translation>
     </message>
 </context>
 <context>
@@ -36520,10 +36790,6 @@ Not available: %2</source>
         <translation>未收到响应，不知道是否已撤销。撤销操作已暂存，应用它是安全的。</translation>
     </message>
     <message>
-        <source>The key&apos;s lease has expired.</source>
-        <translation>该键的租约已过期。</translation>
-    </message>
-    <message>
         <source>The lease set by this change is not known, so existing keys keep their current lease.</source>
         <translation>这次修改为键设置的租约未知。现有的键保留其当前租约。</translation>
     </message>
@@ -36544,6 +36810,10 @@ Not available: %2</source>
     <message>
         <source>Apply also writes the changes that you staged earlier.</source>
         <translation>“应用”也会写入你之前暂存的变更。</translation>
+    </message>
+    <message>
+        <source>The key&apos;s lease has ended.</source>
+        <translation>此键的租约已结束。</translation>
     </message>
 </context>
 <context>
@@ -37514,61 +37784,6 @@ Not available: %2</source>
     </message>
 </context>
 <context>
-    <name>etcdscope::VersionSlider</name>
-    <message>
-        <source>Version</source>
-        <translation>版本</translation>
-    </message>
-    <message>
-        <source>deleted</source>
-        <translation>已删除</translation>
-    </message>
-    <message>
-        <source>value</source>
-        <translation>值</translation>
-    </message>
-    <message>
-        <source>version %1</source>
-        <translation>版本 %1</translation>
-    </message>
-    <message>
-        <source>%1 later</source>
-        <translation>之后 %1 个</translation>
-    </message>
-    <message>
-        <source>%1 earlier</source>
-        <translation>之前 %1 个</translation>
-    </message>
-    <message>
-        <source>now</source>
-        <translation>当前</translation>
-    </message>
-    <message>
-        <source>no effect</source>
-        <translation>未生效</translation>
-    </message>
-    <message>
-        <source>deleted?</source>
-        <translation>已删除？</translation>
-    </message>
-    <message>
-        <source>written?</source>
-        <translation>已写入？</translation>
-    </message>
-    <message>
-        <source>%1 unavailable</source>
-        <translation>%1 个不可用</translation>
-    </message>
-    <message>
-        <source>in the WAL</source>
-        <translation>在 WAL 中</translation>
-    </message>
-    <message>
-        <source>local copy</source>
-        <translation>本地副本</translation>
-    </message>
-</context>
-<context>
     <name>etcdscope::WatchSheet</name>
     <message>
         <source>Ke&amp;y</source>
@@ -37816,10 +38031,6 @@ Not available: %2</source>
         <translation>监听</translation>
     </message>
     <message>
-        <source>Keys &amp;at This Revision</source>
-        <translation>此修订版本的键(&amp;A)</translation>
-    </message>
-    <message>
         <source>Record Events and Values</source>
         <translation>录制事件（含值）</translation>
     </message>
@@ -37858,6 +38069,10 @@ Not available: %2</source>
     <message>
         <source>Click New Watch…, or select a key or folder in Keys and choose Watch.</source>
         <translation>请点击“新建监听…”，或在“键”中选中键或文件夹后选择“监听”。</translation>
+    </message>
+    <message>
+        <source>&amp;Browse Keys Then</source>
+        <translation>浏览当时的键(&amp;B)</translation>
     </message>
 </context>
 <context>

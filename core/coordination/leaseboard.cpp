@@ -2,6 +2,7 @@
 #include "core/coordination/leaseboard.h"
 
 #include "core/base/steadytime.h"
+#include "core/edit/deletioncauses.h"
 #include "core/store/lockrecipe.h"
 #include "core/store/readsteps.h"
 
@@ -170,8 +171,9 @@ void LeaseBoard::end(KnownLease &lease)
         return;
     if (lease.lastKeys.empty())
         lease.endedAt = steadyNow();
+    const DeletionCause cause = causeOfDeletion(false, lease.clock.wasAtItsEnd(lease.endedAt));
     lease.end =
-        lease.clock.wasAtItsEnd(lease.endedAt) ? KnownLease::End::Expired : KnownLease::End::ExpiredOrRevoked;
+        cause == DeletionCause::Expired ? KnownLease::End::Expired : KnownLease::End::ExpiredOrRevoked;
     announce(true);
     retire(lease.id);
 }

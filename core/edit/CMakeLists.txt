@@ -22,6 +22,8 @@ etcdscope_room(
   bulk/bulktargets.h
   bulk/rangereader.cpp
   bulk/rangereader.h
+  deletioncauses.cpp
+  deletioncauses.h
   draft.cpp
   draft.h
   guard/appchecker.h

@@ -2,6 +2,7 @@
 #include "core/edit/keyspace.h"
 
 #include "core/base/steadytime.h"
+#include "core/edit/deletioncauses.h"
 #include "core/edit/guard/writevalidation.h"
 #include "core/edit/journalrecovery.h"
 #include "core/edit/renewal.h"
@@ -51,6 +52,7 @@ KeySpace::KeySpace(std::unique_ptr<KeyStore> store, char separator, QObject *par
     , m_bulk(*m_store, m_journal, m_guard)
     , m_preferences(std::make_unique<Preferences>())
     , m_pending(m_journal, *m_preferences)
+    , m_deletions(std::make_unique<DeletionCauses>(m_feed, m_index))
     , m_apply(std::make_unique<StageApply>(*this))
     , m_recovery(std::make_unique<JournalRecovery>(*this))
 {
@@ -132,6 +134,7 @@ void KeySpace::useJobs(JobList &jobs)
 void KeySpace::useLeases(Leases *leases)
 {
     m_leases = leases;
+    m_deletions->useLeases(leases);
     m_writer.useLeases(leases);
 }
 

@@ -24,6 +24,7 @@ namespace etcdscope {
 
 class AppChecker;
 class AppRules;
+class DeletionCauses;
 class JournalRecovery;
 class Preferences;
 class StageApply;
@@ -65,12 +66,7 @@ public:
     /// `leases` is borrowed; null = the store has none. See KeyWriter::useLeases().
     void useLeases(Leases *leases);
     [[nodiscard]] Leases *leases() const { return m_leases; }
-    /// Whether a lease that is gone now must have expired. Only an earlier reading of its TTL can tell.
-    [[nodiscard]] bool wasLeaseAtItsEnd(qint64 lease) const { return m_wasAtItsEnd && m_wasAtItsEnd(lease); }
-    void useLeaseReadings(std::function<bool(qint64 lease)> wasAtItsEnd)
-    {
-        m_wasAtItsEnd = std::move(wasAtItsEnd);
-    }
+    [[nodiscard]] DeletionCauses &deletions() const { return *m_deletions; }
 
     /// Keeps drafts, journal, stage and templates in the file `path` from now on. Call it at most once, and
     /// then WorkKeeper::start().
@@ -119,7 +115,7 @@ private:
     PendingChanges m_pending;
     AppServices m_appServices;
     Leases *m_leases = nullptr;
-    std::function<bool(qint64)> m_wasAtItsEnd;
+    std::unique_ptr<DeletionCauses> m_deletions;
     std::unique_ptr<StageApply> m_apply;
     std::unique_ptr<JournalRecovery> m_recovery;
     std::unique_ptr<WorkKeeper> m_work; // destroyed first, because its destructor saves drafts and journal

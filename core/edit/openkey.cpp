@@ -275,15 +275,14 @@ void OpenKey::askForLease()
     const qint64 lease = former().lease.idIfKnown();
     if (m_state != State::Absent || lease == 0 || !m_keys.leases())
         return;
-    m_askingLease = m_keys.leases()->state(lease, false);
-    m_askingLease.then(this,
-                       [this, wasAtItsEnd = m_keys.wasLeaseAtItsEnd(lease)](const Result<LeaseState> &state) {
-                           if (state)
-                               m_leaseVerdict = state->exists() ? Author::OtherClient
-                                                : wasAtItsEnd   ? Author::Expiry
+    m_askingLease = m_keys.deletions().askForCause(lease);
+    m_askingLease.then(this, [this](const Result<DeletionCause> &cause) {
+        if (cause)
+            m_leaseVerdict = *cause == DeletionCause::Deleted   ? Author::OtherClient
+                             : *cause == DeletionCause::Expired ? Author::Expiry
                                                                 : Author::LeaseEnd;
-                           emit factsChanged();
-                       });
+        emit factsChanged();
+    });
 }
 
 /// A newer revision of the value that an edit started from is nothing that the edit could collide with.
@@ -523,6 +522,17 @@ quint64 OpenKey::save(const Consent &consent)
     const quint64 run = write(saving(), consent);
     emit factsChanged();
     return run;
+}
+
+void OpenKey::writeAgain()
+{
+    if (!m_current || draft() || isWriting())
+        return;
+    m_troubles.remove(m_key);
+    Write again = Write::save(*m_current, m_current->value);
+    again.isVerbatim = true;
+    write(again, {});
+    emit factsChanged();
 }
 
 bool OpenKey::stage(bool isVerbatim)

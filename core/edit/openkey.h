@@ -3,6 +3,7 @@
 
 #include "core/base/call.h"
 #include "core/edit/author.h"
+#include "core/edit/deletioncauses.h"
 #include "core/edit/draft.h"
 #include "core/edit/guard/consent.h"
 #include "core/edit/keywriter.h"
@@ -116,6 +117,8 @@ public:
     /// Writes the draft if the key in the cluster still equals base(). Creates the key if it did not exist.
     /// Returns the id of the run; 0 = nothing is written.
     quint64 save(const Consent &consent = {});
+    /// Writes current() again if the cluster still has it, so that watchers get an event. The lease stays.
+    void writeAgain();
     /// Moves the draft to the stage. Returns false if it stays; see PendingChanges::stageEdits().
     bool stage(bool isVerbatim = false);
     /// Deletes a key if the cluster still has it with the revision of `entry`.
@@ -176,7 +179,7 @@ private:
     bool m_wasDeleted = false;
     Entry m_last;                         // the key before it was deleted
     std::optional<Author> m_leaseVerdict; // what the lease of the deleted key tells
-    Call<LeaseState> m_askingLease;
+    Call<DeletionCause> m_askingLease;
     bool m_readAgain = false;
     bool m_isShown = true;
     bool m_isInDoubt = false; // the feed was interrupted, and a restored backup can have the same revisions

@@ -1,8 +1,12 @@
 etcdscope_room(
   history
   SOURCES
+  changereplay.cpp
+  changereplay.h
   deletionsearch.cpp
   deletionsearch.h
+  folderhistory.cpp
+  folderhistory.h
   historyspan.cpp
   historyspan.h
   indexscan.cpp
@@ -21,6 +25,8 @@ etcdscope_room(
   pastentries.h
   paststore.cpp
   paststore.h
+  pastvalues.cpp
+  pastvalues.h
   restoring.cpp
   restoring.h
   revisioncomparison.cpp

@@ -2,7 +2,6 @@
 #include "core/history/keytimeline.h"
 
 #include "core/edit/journal.h"
-#include "core/keys/seenchanges.h"
 
 #include <map>
 
@@ -41,6 +40,18 @@ std::map<qint64, KeyVersion> keptVersions(const QByteArray &key, const Journal &
 
 } // namespace
 
+KeyVersion seenVersion(const SeenChanges::Change &change)
+{
+    return {.revision = change.revision,
+            .version = change.item.version,
+            .isDeletion = change.item.isDelete,
+            .lease = change.item.lease,
+            .value = change.value,
+            .time = change.time,
+            .isExpiry = change.item.isExpired,
+            .key = change.key};
+}
+
 std::vector<qint64> knownChanges(const QByteArray &key, const Journal &journal, const SeenChanges &seen)
 {
     std::vector<qint64> revisions;
@@ -54,7 +65,7 @@ std::vector<qint64> knownChanges(const QByteArray &key, const Journal &journal, 
 }
 
 std::vector<KeyVersion> timelineOf(const QByteArray &key, const std::vector<Entry> &stored, qint64 oldest,
-                                   const Journal &journal, const SeenChanges &seen)
+                                   const Journal &journal, const SeenChanges &seen, bool hasHistory)
 {
     std::map<qint64, KeyVersion> versions = keptVersions(key, journal);
     for (const Entry &entry : stored) {
@@ -69,8 +80,11 @@ std::vector<KeyVersion> timelineOf(const QByteArray &key, const std::vector<Entr
                one.isOwn};
     }
     for (const SeenChanges::Change &change : seen.all()) {
-        if (const auto one = change.key == key ? versions.find(change.revision) : versions.end();
-            one != versions.end() && one->second.time == 0)
+        if (change.key != key)
+            continue;
+        if (!hasHistory)
+            versions.try_emplace(change.revision, seenVersion(change));
+        if (const auto one = versions.find(change.revision); one != versions.end() && one->second.time == 0)
             one->second.time = change.time;
     }
     std::vector<KeyVersion> timeline;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/keys/seenchanges.h"
 #include "core/store/entry.h"
 
 #include <optional>
@@ -9,7 +10,6 @@
 namespace etcdscope {
 
 class Journal;
-class SeenChanges;
 
 /// One step in the life of a key, from the store, the journal or a member's write-ahead log.
 struct KeyVersion
@@ -30,18 +30,23 @@ struct KeyVersion
     qint64 time = 0;    ///< at which this program wrote or saw it, in milliseconds since 1970; 0 = it did not
     bool isOwn = false; ///< this program wrote it
 
-    qsizetype logStep = -1; ///< the place of its request in the key's trail through the log; -1 = none
-    bool isVoid = false;    ///< the request is known not to have changed the key
-    bool isInDoubt = false; ///< the request may not have changed the key
+    qsizetype logStep = -1;  ///< the place of its request in the key's trail through the log; -1 = none
+    bool isVoid = false;     ///< the request is known not to have changed the key
+    bool isInDoubt = false;  ///< the request may not have changed the key
+    bool keepsValue = false; ///< the request only sets the key's lease
+    bool isExpiry = false;   ///< the store has said that the key's TTL ran out (v2)
+    QByteArray key = {};
 };
+
+[[nodiscard]] KeyVersion seenVersion(const SeenChanges::Change &change);
 
 /// The revisions at which this program knows that the key changed, for KeyHistory::start().
 [[nodiscard]] std::vector<qint64> knownChanges(const QByteArray &key, const Journal &journal,
                                                const SeenChanges &seen);
 /// Joins KeyHistory::versions() with what this program knows. The journal adds versions up to `oldest`.
-/// Oldest first.
+/// Oldest first. A store without history gets the versions that were seen, too.
 [[nodiscard]] std::vector<KeyVersion> timelineOf(const QByteArray &key, const std::vector<Entry> &stored,
                                                  qint64 oldest, const Journal &journal,
-                                                 const SeenChanges &seen);
+                                                 const SeenChanges &seen, bool hasHistory);
 
 } // namespace etcdscope

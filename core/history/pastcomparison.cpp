@@ -31,7 +31,7 @@ PastComparison::PastComparison(KeySpace &present, KeySpace &past, KeyRanges rang
     connect(&m_lagging, &QTimer::timeout, this, &PastComparison::listPresent);
     m_patience.setSingleShot(true);
     if (m_entries->since >= now.value || m_ranges.isEmpty())
-        QTimer::singleShot(0, this, [this] { end(PastChanges{.now = m_now}); });
+        QTimer::singleShot(0, this, [this] { emit finished(PastChanges{.now = m_now}); });
     else if (!m_earlier.at.isValid() && now.value - then.value <= mostWatched &&
              present.feed().ranges() == KeyRanges(KeyRange::all()))
         watch();
@@ -88,8 +88,6 @@ void PastComparison::useIndexes()
     stopWatching();
     m_keys.clear(); // the count needs each key either here or in m_unchanged
     m_unread.clear();
-    m_usesIndexes = true;
-    emit pastNeeded();
     awaitPresent();
 }
 
@@ -200,8 +198,6 @@ void PastComparison::countPast()
 
 void PastComparison::findDeletions()
 {
-    if (m_past.feed().state() != LiveFeed::State::Idle) // whoever shows the past lists all of it anyway
-        return whenLoaded(m_past, m_ranges, &PastComparison::scanPast);
     for (const Entry &entry : m_entries->past)
         m_deletions.countPastKeyInItsSlice(entry.key);
     m_finding =
@@ -227,12 +223,12 @@ void PastComparison::readPresent()
                           [this](const std::vector<Entry> &read) { m_entries->present = read; });
     m_work.then(this, [this](const Result<void> &read) {
         if (!read)
-            return end(read.error());
+            return emit finished(read.error());
         m_work = onWorker(
             this, [entries = m_entries] { return entries->inferChanges(); },
             [this](PastChanges changes) {
                 changes.now = m_now;
-                end(changes);
+                emit finished(changes);
             });
     });
 }
@@ -260,19 +256,12 @@ void PastComparison::follow(Call<void> work, Step next)
     m_work = std::move(work);
     m_work.then(this, [this, next](const Result<void> &done) {
         if (!done)
-            end(done.error());
+            emit finished(done.error());
         else if (m_keys.size() > mostRestored)
-            end(Error{.kind = ErrorKind::TooLarge});
+            emit finished(Error{.kind = ErrorKind::TooLarge});
         else
             (this->*next)();
     });
-}
-
-void PastComparison::end(const Result<PastChanges> &changes)
-{
-    if (!m_usesIndexes)
-        emit pastNeeded();
-    emit finished(changes);
 }
 
 } // namespace etcdscope

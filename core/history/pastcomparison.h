@@ -52,9 +52,6 @@ public:
     [[nodiscard]] qint64 progress() const;
 
 signals:
-    /// Emitted once, from the event loop: whoever shows the past may load it now. A watch is over sooner than
-    /// the server's first answer to that.
-    void pastNeeded();
     /// Emitted once. TooLarge: more than mostRestored keys differ, or their values have more than 64 MiB.
     void finished(const etcdscope::Result<etcdscope::PastChanges> &changes);
 
@@ -80,7 +77,6 @@ private:
     [[nodiscard]] bool isUnchanged(QByteArrayView key) const;
     [[nodiscard]] KeySpace &present() const { return m_listed ? *m_listed : m_present; }
     void follow(Call<void> work, Step next);
-    void end(const Result<PastChanges> &changes);
 
     KeySpace &m_present;
     KeySpace &m_past;
@@ -99,7 +95,6 @@ private:
     const std::shared_ptr<PastEntries> m_entries;
     qint64 m_unchanged = 0;
     qint64 m_lookedAt = 0;
-    bool m_usesIndexes = false;
     bool m_hasAllKeys = false;
     Call<KeyRanges> m_finding;
     Call<void> m_work;

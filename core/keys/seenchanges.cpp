@@ -8,6 +8,18 @@
 
 namespace etcdscope {
 
+void SeenChanges::Change::assign(const EntryBatch &batch, qsizetype i, qint64 seenAt)
+{
+    item = batch.at(i);
+    revision = item.modRevision;
+    time = seenAt;
+    key.resize(0);
+    key.append(batch.key(i));
+    // The v2 API cannot be asked for a value later.
+    const bool keepsValue = item.version == 0 && !item.isDelete && item.cutBytes == 0;
+    value = keepsValue ? std::optional(batch.value(i).toByteArray()) : std::nullopt;
+}
+
 void SeenChanges::add(const EntryBatch &batch)
 {
     constexpr qsizetype mostOfBatch = 128;
@@ -19,14 +31,13 @@ void SeenChanges::add(const EntryBatch &batch)
             continue;
         // The oldest name lends its memory. Freed one by one, the names would leave small holes all over the
         // heap, which slow down every other allocation.
-        QByteArray name;
+        Change change;
         if (m_changes.size() == mostSeen) {
-            name = std::move(m_changes.front().key);
+            change = std::move(m_changes.front());
             m_changes.pop_front();
-            name.resize(0);
         }
-        name.append(batch.key(i));
-        m_changes.push_back({batch.at(i).modRevision, now, std::move(name)});
+        change.assign(batch, i, now);
+        m_changes.push_back(std::move(change));
     }
 }
 

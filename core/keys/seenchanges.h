@@ -4,6 +4,7 @@
 #include "core/store/entry.h"
 
 #include <deque>
+#include <optional>
 
 namespace etcdscope {
 
@@ -16,7 +17,12 @@ public:
     {
         qint64 revision = 0;
         qint64 time = 0; ///< milliseconds since 1970
-        QByteArray key;
+        QByteArray key = {};
+        EntryBatch::Item item = {};
+        std::optional<QByteArray> value = {}; ///< only a short one, and only from a store without versions
+
+        /// Becomes change `i` of the batch. The key keeps its memory.
+        void assign(const EntryBatch &batch, qsizetype i, qint64 seenAt);
     };
 
     void add(const EntryBatch &batch);

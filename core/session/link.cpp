@@ -4,6 +4,7 @@
 #include "core/base/chained.h"
 #include "core/base/steadytime.h"
 #include "core/coordination/lockobserver.h"
+#include "core/edit/deletioncauses.h"
 #include "core/session/clientendpoints.h"
 #include "core/session/clockprobe.h"
 
@@ -62,7 +63,7 @@ Link::Link(Services services, const Scope &scope, QObject *parent)
     timer->start(deniedKeyInterval);
     if (leases()) {
         m_leaseBoard = std::make_unique<LeaseBoard>(*leases(), m_keys.store(), m_keys.index());
-        m_keys.useLeaseReadings([board = QPointer(m_leaseBoard.get())](qint64 id) {
+        m_keys.deletions().useLeaseReadings([board = QPointer(m_leaseBoard.get())](qint64 id) {
             const KnownLease *const lease = board ? board->find(id) : nullptr;
             return lease && lease->clock.wasAtItsEnd(steadyNow());
         });

@@ -22,14 +22,18 @@ ChangeLine changeWithin(const std::optional<QByteArray> &before, const std::opti
     };
     if (!before || !after || before == after)
         return {.before = whole(before), .after = whole(after)};
-    const ChangedFields fields = changedFields(*before, *after, encoding, 1, limits);
+    const ChangedFields fields = changedFields(*before, *after, encoding, 4, limits);
     if (fields.count > 0) {
         const FieldChange &first = fields.first.first();
+        QStringList others;
+        for (const FieldChange &other : fields.first.mid(1))
+            others += other.field;
         return {.field = first.field,
                 .before = first.before,
                 .after = first.after,
                 .more = fields.count - 1,
-                .changedSecret = fields.changedSecret};
+                .changedSecret = fields.changedSecret,
+                .otherFields = others};
     }
     const DecodedValue &former = fields.sides[0];
     const DecodedValue &present = fields.sides[1];

@@ -5,7 +5,7 @@
 #include "core/values/valueline.h"
 
 #include <QByteArray>
-#include <QString>
+#include <QStringList>
 
 #include <optional>
 
@@ -22,6 +22,7 @@ struct ChangeLine
     /// A field whose secret has changed, because equal masks do not show that. Empty in a text without
     /// fields.
     std::optional<QString> changedSecret = {};
+    QStringList otherFields = {}; ///< the names of the first few of `more`
 
     bool operator==(const ChangeLine &) const = default;
 };

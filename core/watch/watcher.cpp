@@ -3,6 +3,7 @@
 
 #include "core/base/foreachcall.h"
 #include "core/base/steadytime.h"
+#include "core/edit/deletioncauses.h"
 #include "core/edit/keyspace.h"
 #include "core/keys/feedlag.h"
 #include "core/watch/changejudge.h"
@@ -247,6 +248,8 @@ void Watcher::addChange(qsizetype change)
     event.key = m_batch->key(change).toByteArray();
     event.value = m_batch->value(change).toByteArray();
     recall(event);
+    if (item.isDelete && !event.isPast && lag() == 0 && m_options.keys)
+        m_options.keys->deletions().addDeletion(event.lease, event.revision);
     add(std::move(event));
 }
 

@@ -1,15 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/base/chained.h"
 #include "core/base/foreachcall.h"
+#include "core/edit/openkey.h"
 #include "core/history/keyhistory.h"
 #include "core/history/pastcomparison.h"
 #include "core/history/paststore.h"
 #include "tests/bench/benchkeys.h"
 #include "tests/bench/workspacebench.h"
-#include "ui/keyhistory/changessincepage.h"
+#include "ui/keyhistory/folderhistorypage.h"
+#include "ui/keyhistory/keyhistorypage.h"
 #include "ui/watch/eventmodel.h"
 #include "ui/watch/watchworkspace.h"
+#include "ui/workspace/writetarget.h"
 
+#include <QAbstractItemView>
 #include <QApplication>
 #include <QByteArrayList>
 #include <QDeadlineTimer>
@@ -46,12 +50,13 @@ Position write(WorkspaceBench &bench, size_t count, const std::function<QByteArr
     return last;
 }
 
-/// Changes Since in its page: 1,000 changes, then the same from too far back for a watch, then with
+/// The Summary in its page: 1,000 changes, then the same from too far back for a watch, then with
 /// deletions.
 void measureSince(WorkspaceBench &bench, QJsonObject &figures)
 {
     KeySpace &keys = bench.link().keys();
-    ChangesSincePage page({.keys = keys, .openTabs = bench.openTabs}, {}, nullptr);
+    FolderHistoryPage page(bench.link(), {.keys = keys, .openTabs = bench.openTabs}, nullptr);
+    page.present({.view = ToFolderHistory::View::Summary});
     page.resize(1'220, 720);
     page.show();
     auto *const field = page.findChild<QLineEdit *>(u"sinceRevision"_s);
@@ -113,6 +118,108 @@ QJsonObject measurePast(WorkspaceBench &bench)
     return figures;
 }
 
+/// The time until the first row of a History says what has changed.
+double timeOfFirstRows(WorkspaceBench &bench, const QWidget &page)
+{
+    const auto *const table = page.findChild<QAbstractItemView *>(u"historyTable"_s);
+    return bench.waitFor([table] { return table->model()->index(0, 4).data().toString().size() > 1; });
+}
+
+/// Writes `count` transactions of `size` keys, 100 a second.
+void writeSteadily(WorkspaceBench &bench, int size, int count)
+{
+    int answered = 0;
+    QTimer tick;
+    QObject::connect(&tick, &QTimer::timeout, qApp, [&, sent = 0]() mutable {
+        if (sent == count || sent > answered + 8)
+            return;
+        QByteArrayList keys;
+        while (keys.size() < size)
+            keys += benchKey("/events/", keys.size());
+        letFinish(put(bench.link().keys().store(), keys, QByteArray::number(++sent)), &tick,
+                  [&answered](const Result<void> &) { ++answered; });
+    });
+    tick.start(10);
+    bench.waitFor([&] { return answered == count; });
+}
+
+void finish(Call<void> call)
+{
+    call.then(qApp, [](const Result<void> &) {});
+    while (call.isActive())
+        QCoreApplication::processEvents(QEventLoop::WaitForMoreEvents);
+}
+
+/// Returns the longest time that a write of `other` takes within a second.
+double longestWrite(WorkspaceBench &other)
+{
+    double longest = 0;
+    for (const QDeadlineTimer end(1'000); !end.hasExpired();) {
+        QElapsedTimer clock;
+        clock.start();
+        finish(put(other.link().keys().store(), {"/probe"}, "1"));
+        longest = std::max(longest, double(clock.nsecsElapsed()) / 1e6);
+    }
+    return longest;
+}
+
+/// History in its pages. It needs an empty cluster.
+QJsonObject measureHistory(WorkspaceBench &bench, const QString &endpoint)
+{
+    KeySpace &keys = bench.link().keys();
+    QJsonObject figures;
+    write(bench, 2'000,
+          [](size_t i) { return i % 2 == 0 ? QByteArray("/f/key") : benchKey("/f/", qint64(i)); });
+    OpenKey key(keys);
+    key.open("/f/key");
+    WriteTarget target(bench.session);
+    KeyHistoryPage keyPage(bench.openTabs, key, target, nullptr, nullptr, nullptr);
+    FolderHistoryPage page(bench.link(), {.keys = keys, .openTabs = bench.openTabs}, nullptr);
+    for (QWidget *const one : QList<QWidget *>{&keyPage, &page}) {
+        one->resize(640, 720);
+        one->show();
+    }
+    bench.live(300);
+    bench.begin();
+    keyPage.present();
+    figures[u"key_rows_ms"] = timeOfFirstRows(bench, keyPage);
+    keyPage.hide();
+    {
+        WorkspaceBench fresh({endpoint}); // it has seen no change
+        FolderHistoryPage freshPage(fresh.link(), {.keys = fresh.link().keys(), .openTabs = fresh.openTabs},
+                                    nullptr);
+        freshPage.resize(640, 720);
+        freshPage.show();
+        fresh.live(300);
+        fresh.begin();
+        freshPage.present({.folder = "/f/"});
+        figures[u"folder_rows_ms"] = timeOfFirstRows(fresh, freshPage);
+    }
+
+    const auto writeLarge = [&keys, large = QByteArray(10'000, 'x')](size_t count) {
+        finish(forEachCall(count, 32, qApp, [&](size_t i) {
+            return put(keys.store(), {benchKey("/large/", qint64(i % 100))}, large);
+        }));
+    };
+    writeLarge(10'000);
+    bench.waitFor([&] { return bench.link().pulse().status()->databaseInUse > 100'000'000; });
+    figures[u"quiet_write_ms"] = longestWrite(bench);
+    writeLarge(3'000);
+    bench.live(1'000);
+    page.present({.folder = "/large/"});
+    figures[u"held_write_ms"] = longestWrite(bench);
+
+    page.present({.folder = "/events/"});
+    bench.begin();
+    writeSteadily(bench, 100, 1'080);
+    writeSteadily(bench, 10, 500); // the oldest rows are dropped meanwhile
+    page.findChild<QLineEdit *>(u"sinceFilter"_s)->setText(u"events"_s);
+    bench.live(500);
+    figures[u"rows_gap_ms"] = bench.longestGap();
+    figures[u"rows"] = page.findChild<QAbstractItemView *>(u"historyTable"_s)->model()->rowCount();
+    return figures;
+}
+
 /// Writes 10,000 changes a second, in transactions of 100, into an open list that is being recorded.
 QJsonObject measureWatch(WorkspaceBench &bench, qint64 events, const QString &path)
 {
@@ -164,14 +271,15 @@ QJsonObject measureWatch(WorkspaceBench &bench, qint64 events, const QString &pa
 
 } // namespace
 
-/// Takes an endpoint, then "past", or a name, a number of events and the file to record them in.
+/// Takes an endpoint, then "past", "history", or a name, a number of events and the file to record them in.
 int main(int argc, char **argv)
 {
     const QApplication application(argc, argv);
     const QStringList words = QApplication::arguments();
     WorkspaceBench bench({words.value(1)});
-    QJsonObject figures = words.value(2) == u"past"
-                              ? measurePast(bench)
+    QJsonObject figures = words.value(2) == u"past" ? measurePast(bench)
+                          : words.value(2) == u"history"
+                              ? measureHistory(bench, words.value(1))
                               : measureWatch(bench, words.value(3).toLongLong(), words.value(4));
     figures[u"bench"] = words.value(2);
     WorkspaceBench::report(figures);

@@ -159,7 +159,7 @@ void ApplyBar::follow()
          {counts.changes == 0, tr("Nothing is staged.")},
          {counts.conflicts > 0, tr("Resolve %Ln conflict(s) first.", nullptr, int(counts.conflicts))},
          {counts.endedLeases > 0,
-          tr("The lease of %1 has expired. Choose a TTL first.").arg(keysText(counts.endedLeases))}});
+          tr("The lease of %1 has ended. Choose a TTL first.").arg(keysText(counts.endedLeases))}});
     if (isBusy)
         return showProgress();
     m_parts = m_keys.apply().parts();

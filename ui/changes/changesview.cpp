@@ -155,10 +155,10 @@ void ChangesView::buildLayout()
     for (QAction *const action : {m_actions.undoLast, m_actions.discard, m_actions.transaction})
         m_stage->addHeadButton(newHeadButton(action, this));
     if (m_keys.store().features().history) {
-        auto *const since = new QAction(tr("Changes Since…"), this);
+        auto *const since = new QAction(tr("History of All Keys"), this);
         since->setObjectName(QStringLiteral("changesSince"));
         since->setToolTip(tr("See what any client has changed since a time or a revision"));
-        connect(since, &QAction::triggered, this, [this] { Workspace::lead(this, ToChangesSince()); });
+        connect(since, &QAction::triggered, this, [this] { Workspace::lead(this, ToFolderHistory()); });
         m_journal->addHeadButton(newHeadButton(since, this));
     }
     m_journal->addHeadButton(newMoreButton(QStringLiteral("journalMore"), tr("List actions"),

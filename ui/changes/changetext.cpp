@@ -247,7 +247,7 @@ QString ChangeText::obstacle(const Stage &stage)
 {
     const auto first = std::ranges::find_if(stage.changes(), &StagedChange::isOvertaken);
     if (first == stage.changes().end())
-        return stage.counts().endedLeases > 0 ? tr("A lease has expired.")
+        return stage.counts().endedLeases > 0 ? tr("A lease has ended.")
                                               : tr("Other clients keep writing these keys. Try again.");
     const QString key = shortName((*first)->write.key);
     return stage.counts().conflicts == 1 ? tr("%1 was modified in the meantime.").arg(key)

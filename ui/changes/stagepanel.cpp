@@ -271,7 +271,7 @@ void StagePanel::askForTimeToLive()
 {
     auto *const sheet = new EffectSheet(m_target, QStringLiteral("endedLease"), Sheet::Kind::Form);
     sheet->setWritesNothing();
-    sheet->setWords(tr("Replace the expired lease of %1").arg(keysText(m_keys.stage().counts().endedLeases)),
+    sheet->setWords(tr("Replace the ended lease of %1").arg(keysText(m_keys.stage().counts().endedLeases)),
                     tr("Stage"));
     const QComboBox *const choice = sheet->addChoice(
         tr("&Lease"), "endedLeaseChoice", {tr("New lease"), tr("No lease"), tr("Unstage these keys")});

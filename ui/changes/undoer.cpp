@@ -90,7 +90,7 @@ void Undoer::writeUndo(quint64 id)
                       : tr("Nothing was written, and the undo is staged. %1")
                             .arg(outcome->error && outcome->error->kind == ErrorKind::NotFound &&
                                          write.lease.id != 0
-                                     ? tr("The key's lease has expired.")
+                                     ? tr("The key's lease has ended.")
                                  : outcome->error ? errorSentence(*outcome->error)
                                                   : tr("The key was modified in the meantime.")));
     });

@@ -31,6 +31,7 @@ enum class CommandPlace {
     NewDirectory,
     Save,
     Stage,
+    WriteAgain,
     Discard,
     Delete,
     Favorite,

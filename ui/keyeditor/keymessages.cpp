@@ -183,12 +183,11 @@ void KeyMessages::sayUnknown(const WriteOutcome &outcome)
         offer(tr("Save Again…"), "saveAgainButton", &KeyMessages::saveAgainRequested);
 }
 
-void KeyMessages::sayNotDeleted()
+void KeyMessages::sayNotWritten(const QString &sentence)
 {
     m_shown = {Topic::Passing, 0};
-    m_bar.showMessage(Severity::Warning, tr("Nothing was deleted. %1")
-                                             .arg(PendingText::keyChangedSentence(
-                                                 m_key.author(), {}, m_key.current(), m_key.features())));
+    m_bar.showMessage(Severity::Warning, sentence.arg(PendingText::keyChangedSentence(
+                                             m_key.author(), {}, m_key.current(), m_key.features())));
 }
 
 void KeyMessages::offer(const QString &text, const char *name, void (KeyMessages::*request)())

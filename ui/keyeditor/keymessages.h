@@ -37,7 +37,8 @@ public:
 
     /// Says who has overtaken the edit.
     [[nodiscard]] QString cause() const;
-    void sayNotDeleted();
+    /// After a conflict without an edit. `%1` in `sentence` stands for who has changed the key.
+    void sayNotWritten(const QString &sentence);
     /// Takes back what only spoke of the last step.
     void dismissPassing();
 

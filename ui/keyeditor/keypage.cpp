@@ -421,7 +421,9 @@ void KeyPage::written(const WriteOutcome &outcome, bool isDeletion)
     case WriteOutcome::Kind::Conflict:
         m_key.forgetTrouble(); // what is left of it is that the edit was overtaken
         if (isDeletion)
-            m_messages->sayNotDeleted();
+            m_messages->sayNotWritten(tr("Nothing was deleted. %1"));
+        else if (!m_key.draft())
+            m_messages->sayNotWritten(tr("Nothing was written. %1"));
         else if (isVisible())
             startSave(); // which leads to the ways out
         break;
@@ -629,6 +631,9 @@ void KeyPage::updateRefusals()
     for (const CommandPlace place : {CommandPlace::Save, CommandPlace::Stage})
         m_actions.actionAt(place)->setProperty(
             "etcdscopeFault", isFaulty ? QVariant::fromValue(QPointer(m_showFault)) : QVariant());
+    m_actions.actionAt(CommandPlace::Save)
+        ->setProperty("etcdscopeRemedy",
+                      QVariant::fromValue(QPointer(m_actions.actionAt(CommandPlace::WriteAgain))));
     const QString noValue = tr("No value is open.");
     const Refusals refusals{.save = isFaulty ? m_editor->problem() : reason,
                             .discard = reason,

@@ -7,26 +7,34 @@ etcdscope_room(
   baselinefile.h
   changemarks.cpp
   changemarks.h
-  changessincepage.cpp
-  changessincepage.h
+  eachchangeview.cpp
+  eachchangeview.h
+  folderhistorypage.cpp
+  folderhistorypage.h
+  historylist.cpp
+  historylist.h
+  historymodel.cpp
+  historymodel.h
   keyhistorypage.cpp
   keyhistorypage.h
   loghistory.cpp
   loghistory.h
   pasttree.cpp
   pasttree.h
+  pastvaluepanel.cpp
+  pastvaluepanel.h
   restoremodel.cpp
   restoremodel.h
   restorepanel.cpp
   restorepanel.h
   revisionslider.cpp
   revisionslider.h
+  summaryview.cpp
+  summaryview.h
   timeslider.cpp
   timeslider.h
   timetravelpage.cpp
   timetravelpage.h
-  versionslider.cpp
-  versionslider.h
   USES
   base
   apps
@@ -36,6 +44,7 @@ etcdscope_room(
   query
   edit
   history
+  session
   datadir
   transfer
   timeline

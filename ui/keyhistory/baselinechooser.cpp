@@ -37,11 +37,12 @@ BaselineChooser::BaselineChooser(KeySpace &keys, const VisitLog *visits, OpenTab
     m_visit->setAccessibleName(tr("Visit"));
     m_visit->setPlaceholderText(tr("A visit"));
     m_visit->setSizeAdjustPolicy(QComboBox::AdjustToContents);
+    m_visit->setMinimumWidth(12 * fontMetrics().horizontalAdvance(u'0'));
     m_revision->setObjectName(QStringLiteral("sinceRevision"));
     m_revision->setAccessibleName(tr("Revision or time"));
     m_revision->setPlaceholderText(tr("Revision or time"));
     m_revision->setToolTip(plainToolTip(revisionFieldHint()));
-    m_revision->setFixedWidth(20 * fontMetrics().horizontalAdvance(u'0'));
+    m_revision->setFixedWidth(19 * fontMetrics().horizontalAdvance(u'0'));
     auto *const file = new QPushButton(tr("File…"), this);
     file->setObjectName(QStringLiteral("sinceFile"));
     file->setToolTip(tr("Compare with a snapshot or an export"));
@@ -81,14 +82,29 @@ void BaselineChooser::updateVisits()
     setFirstFocus(*this, visits.empty() ? static_cast<QWidget *>(m_revision) : m_visit);
     const auto same = std::ranges::find(visits, m_baseline.visit.time, &Visit::time);
     m_visit->setCurrentIndex(same == visits.end() ? -1 : int(same - visits.begin()));
-    if (!isLoadingVisits() && !std::exchange(m_wasSettled, true) && m_baseline.isEmpty())
+    if (!isLoadingVisits() && std::exchange(m_awaitsLastVisit, false) && m_baseline.isEmpty())
         choose(visits.empty() ? Baseline() : Baseline{.visit = visits.front()});
     else if (same != visits.end() && !same->isComparable() && same->history != m_baseline.visit.history)
         choose({.visit = *same});
 }
 
+void BaselineChooser::setDefaultsToLastVisit(bool isOn)
+{
+    m_awaitsLastVisit = isOn;
+    updateVisits();
+}
+
+void BaselineChooser::chooseRevision(qint64 revision)
+{
+    m_revision->setText(revision > 0 ? QString::number(revision) : QString());
+    choose(revision > 0 ? Baseline{.visit = {.revision = revision, .history = Visit::History::Same}}
+                        : Baseline());
+}
+
 void BaselineChooser::chooseTypedRevision()
 {
+    if (m_revision->text().trimmed().isEmpty())
+        return chooseRevision(0);
     const QDateTime now = QDateTime::currentDateTime();
     const TypedRevision typed = readRevision(m_revision->text(), m_keys, now);
     if (typed.nearest > 0)

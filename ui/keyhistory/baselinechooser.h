@@ -28,7 +28,7 @@ struct Baseline
     [[nodiscard]] bool isEmpty() const { return visit.revision == 0 && file.isEmpty(); }
 };
 
-/// The controls that choose a Baseline. The default is the last visit.
+/// The controls that choose a Baseline.
 class BaselineChooser final : public QWidget
 {
     Q_OBJECT
@@ -44,6 +44,11 @@ public:
     [[nodiscard]] bool isLoadingVisits() const;
     /// Explains to the user why no visit is offered. For a baseline that isEmpty().
     [[nodiscard]] QString whyNoVisit() const;
+    [[nodiscard]] bool hasVisit() const { return !m_visits.empty(); }
+    /// While this is on, an empty baseline becomes the last visit, as soon as that is known.
+    void setDefaultsToLastVisit(bool isOn);
+    /// 0 = no baseline.
+    void chooseRevision(qint64 revision);
     void openFileDialog();
 
 signals:
@@ -64,7 +69,7 @@ private:
     QLineEdit *m_revision;
     std::vector<Visit> m_visits;
     Baseline m_baseline;
-    bool m_wasSettled = false;
+    bool m_awaitsLastVisit = false;
 };
 
 } // namespace etcdscope

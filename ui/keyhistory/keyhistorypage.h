@@ -3,6 +3,7 @@
 
 #include "core/history/keyhistory.h"
 #include "core/history/keytimeline.h"
+#include "core/history/pastvalues.h"
 
 #include <QPointer>
 #include <QTimer>
@@ -12,7 +13,7 @@
 #include <memory>
 #include <vector>
 
-class QComboBox;
+class QAction;
 class QKeyEvent;
 class QLabel;
 class QPushButton;
@@ -22,6 +23,7 @@ namespace etcdscope {
 
 class FactsLabel;
 class FrameRow;
+class HistoryList;
 class KeyLabel;
 class LogHistory;
 class NoteLine;
@@ -31,12 +33,10 @@ class OpenTabs;
 class OutcomeMatching;
 class RecoveredKeysBar;
 class SnapshotInfo;
-class ValueChangeView;
-class VersionSlider;
 class WriteTarget;
 
-/// The versions of the open key, with the difference between any two. It reads only while it is visible. In a
-/// store without history, it has the values of the journal. In a data directory, it goes on into the
+/// The History of the open key. It reads only while it is visible. In a store without history, it has the
+/// values of the journal and those that the tab has seen. In a data directory, it goes on into the
 /// write-ahead log.
 class KeyHistoryPage final : public QWidget
 {
@@ -73,19 +73,14 @@ private:
     void read();
     void showVersions(const std::vector<Entry> &stored, qint64 oldest);
     void addLog();
-    [[nodiscard]] int placeOfFormerValue() const;
-    [[nodiscard]] int initialPlace() const;
-    /// The version that the chosen one replaced; past the end if there is none.
-    [[nodiscard]] size_t previousPlace() const;
-    /// The version to copy or save. For a deletion in a data directory, it is the deleted one. May be null.
-    [[nodiscard]] const KeyVersion *offered() const;
-    void showSummary();
-    void showChosen();
-    /// Returns false if the value has to be read first. Then showChosen() follows.
-    [[nodiscard]] bool hasValue(size_t place);
-    [[nodiscard]] bool hasLoggedValue(size_t place);
-    [[nodiscard]] QString titleOf(const KeyVersion &version) const;
+    [[nodiscard]] int initialRow() const;
+    /// The row of the version to copy or restore. For a deletion, it is the deleted one. May be -1.
+    [[nodiscard]] int offeredRow() const;
+    [[nodiscard]] PastValue offeredValue() const;
+    void showSummary(const std::vector<KeyVersion> &versions);
     [[nodiscard]] const KeyVersion *chosen() const;
+    void compareWithCurrent();
+    void showSimilarKeys();
     void updateButtons();
     void showRequest();
     void placeEffect();
@@ -102,14 +97,12 @@ private:
     OutcomeMatching *const m_matching;
     std::unique_ptr<KeyHistory> m_history;
     std::unique_ptr<LogHistory> m_log; // only in a data directory
-    std::vector<KeyVersion> m_versions;
     FrameRow *m_header;
     KeyLabel *m_title;
     FactsLabel *m_facts;
-    VersionSlider *m_slider;
-    NoteLine *m_note;
-    ValueChangeView *m_view;
-    QComboBox *m_other;
+    HistoryList *m_list;
+    QAction *m_compare;
+    QAction *m_others;
     NoteLine *m_leaseEffect;
     QLabel *m_effect;
     QPointer<QuestionSheet> m_question;
@@ -119,10 +112,9 @@ private:
     QPushButton *m_restore;
     NoteLine *m_request = nullptr; // these two only in a data directory
     RecoveredKeysBar *m_recovered = nullptr;
-    Call<ReadResult> m_reading;
-    Call<std::optional<QByteArray>> m_readingLog;
     QTimer m_again;
-    QString m_effectText; // of restoring, or why it is not possible
+    bool m_hasFailed = false; // the last reading
+    QString m_effectText;     // of restoring, or why it is not possible
     QString m_leaseText;
 };
 

@@ -123,8 +123,8 @@ KeyVersion LogHistory::versionOf(size_t step) const
             .lease = one.touch.lease,
             .logStep = qsizetype(step),
             .isVoid = !one.touch.mayHaveTakenEffect(),
-            .isInDoubt =
-                one.touch.mayHaveTakenEffect() && (!isDone || one.status == RequestStatus::NotKnown)};
+            .isInDoubt = one.touch.mayHaveTakenEffect() && (!isDone || one.status == RequestStatus::NotKnown),
+            .keepsValue = one.touch.keepsValue};
 }
 
 std::vector<KeyVersion> LogHistory::joinedWith(std::vector<KeyVersion> stored) const

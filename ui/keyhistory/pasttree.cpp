@@ -6,7 +6,6 @@
 #include "core/models/keytreemodel.h"
 #include "core/preferences/preferences.h"
 #include "core/profiles/environment.h"
-#include "ui/keyhistory/restoremodel.h"
 #include "ui/keylist/keybrowser.h"
 #include "ui/keylist/search/searchbar.h"
 #include "ui/keytree/directoryopener.h"
@@ -16,14 +15,13 @@
 #include "ui/widgets/emptyview.h"
 #include "ui/workspace/pageframe.h"
 
-#include <QAbstractItemModel>
 #include <QAction>
 
 #include <utility>
 
 namespace etcdscope {
 
-PastTree::PastTree(KeySpace &present, Position at, const RestoreModel &marks, Place place, QWidget *parent)
+PastTree::PastTree(KeySpace &present, Position at, Place place, QWidget *parent)
     : QWidget(parent)
     , m_keys(std::make_unique<PastStore>(present.store(), at), present.index().separator())
     , m_browser(new KeyBrowser(m_keys, Environment(), this, &present))
@@ -50,8 +48,6 @@ PastTree::PastTree(KeySpace &present, Position at, const RestoreModel &marks, Pl
     connect(&present.preferences(), &Preferences::changed, &m_keys.preferences(), takeKeys);
     takeKeys();
     tree.keys().readDetails(m_keys.store(), nullptr, &m_keys.preferences());
-    tree.keys().setMarks(
-        [&marks](const QByteArray &key, bool isFolder) { return marks.markOf(key, isFolder); });
     auto *const values = new QAction(tr("Show Values in &List"), this);
     values->setCheckable(true);
     values->setChecked(true);
@@ -63,7 +59,6 @@ PastTree::PastTree(KeySpace &present, Position at, const RestoreModel &marks, Pl
 
     connect(static_cast<PastStore *>(&m_keys.store()), &PastStore::compacted, this, &PastTree::compacted,
             Qt::QueuedConnection);
-    connect(&marks, &QAbstractItemModel::modelReset, tree.viewport(), qOverload<>(&QWidget::update));
     connect(m_browser, &KeyBrowser::refreshRequested, &m_keys.feed(), &LiveFeed::refresh);
     connect(&m_keys.feed(), &LiveFeed::stateChanged, this, &PastTree::follow);
     m_nothing->setContent(tr("Loading keys…"), {});

@@ -12,7 +12,6 @@ namespace etcdscope {
 
 class EmptyView;
 class KeyBrowser;
-class RestoreModel;
 
 /// The tree and the search of the keys at one revision. It owns a key space on a PastStore.
 class PastTree final : public QWidget
@@ -31,8 +30,8 @@ public:
         bool isLimitedByRights = false;
     };
 
-    /// `present` and `marks` are borrowed. Nothing is read before the feed of keys() is started.
-    PastTree(KeySpace &present, Position at, const RestoreModel &marks, Place place, QWidget *parent);
+    /// `present` is borrowed. Nothing is read before the feed of keys() is started.
+    PastTree(KeySpace &present, Position at, Place place, QWidget *parent);
     ~PastTree() override;
 
     [[nodiscard]] KeySpace &keys() { return m_keys; }

@@ -32,10 +32,8 @@ std::optional<QByteArray> valueOfSide(const std::optional<Entry> &entry)
 
 } // namespace
 
-RestoreModel::RestoreModel(Wording wording, const Preferences &preferences, const RevisionClock &clock,
-                           QObject *parent)
+RestoreModel::RestoreModel(const Preferences &preferences, const RevisionClock &clock, QObject *parent)
     : QAbstractTableModel(parent)
-    , m_wording(wording)
     , m_preferences(preferences)
     , m_clock(clock)
     , m_lines(new LineCache(this))
@@ -56,7 +54,7 @@ void RestoreModel::setChanges(const QList<PastChange> &changes)
     m_all = changes;
     m_ticked.clear();
     for (const PastChange &change : changes) {
-        if (change.rollback && change.then && m_byHand.value(change.key, m_rule(change.rollback->write)))
+        if (change.rollback && change.then && m_byHand.value(change.key, m_ticksAll))
             m_ticked.insert(change.key);
     }
     showRows();
@@ -74,8 +72,7 @@ void RestoreModel::showRows()
     beginResetModel();
     m_changes = m_all;
     m_changes.removeIf([this](const PastChange &change) {
-        return (m_wording == Wording::Restore && !change.rollback) || (change.isLeased && !m_showsLeased) ||
-               !m_filter.matches(change.key);
+        return (change.isLeased && !m_showsLeased) || !m_filter.matches(change.key);
     });
     endResetModel();
 }
@@ -95,28 +92,17 @@ StagedChanges RestoreModel::ticked() const
     return chosen;
 }
 
-void RestoreModel::tickIf(const std::function<bool(const Write &)> &test)
+void RestoreModel::tickAll(bool isOn)
 {
-    m_rule = test;
+    m_ticksAll = isOn;
     m_byHand.clear();
     m_ticked.clear();
     for (const PastChange &change : std::as_const(m_changes)) {
-        if (isTickable(change) && test(change.rollback->write))
+        if (isTickable(change) && isOn)
             m_ticked.insert(change.key);
     }
     if (!m_changes.isEmpty())
         emit dataChanged(index(0, KeyColumn), index(rowCount() - 1, KeyColumn), {Qt::CheckStateRole});
-}
-
-QString RestoreModel::markOf(const Write &write)
-{
-    if (write.wanted == Write::Wanted::Gone)
-        return tr("− would be deleted");
-    if (!write.expected)
-        return tr("+ would be restored");
-    return write.leaseAfter() == write.expected->lease ? tr("~ would change")
-           : write.leaseAfter() == 0                   ? tr("~ would lose its lease")
-                                                       : tr("~ would get its previous lease");
 }
 
 QString RestoreModel::markOf(const PastChange &change)
@@ -132,16 +118,6 @@ QString RestoreModel::markOf(const PastChange &change)
         return tr("? may have existed before");
     }
     return {};
-}
-
-QString RestoreModel::markOf(const QByteArray &key, bool isFolder) const
-{
-    if (!isFolder) {
-        const PastChange *const change = changeOf(m_changes, key);
-        return change && change->rollback ? markOf(change->rollback->write) : QString();
-    }
-    const qsizetype count = changesBelow(m_changes, key);
-    return count == 0 ? QString() : tr("%Ln difference(s)", nullptr, int(count));
 }
 
 Qt::ItemFlags RestoreModel::flags(const QModelIndex &index) const
@@ -189,8 +165,7 @@ QVariant RestoreModel::data(const QModelIndex &index, int role) const
         const QString text = cellText(change, index.column());
         return role == Qt::ToolTipRole ? plainToolTip(text) : text;
     }
-    const bool isHistory = m_wording == Wording::History;
-    const QString mark = isHistory ? markOf(change) : markOf(change.rollback->write);
+    const QString mark = markOf(change);
     const bool isCreated = change.kind == PastChange::Kind::Created;
     switch (role) {
     case Qt::DisplayRole:
@@ -198,11 +173,11 @@ QVariant RestoreModel::data(const QModelIndex &index, int role) const
     case Qt::ToolTipRole:
         return plainToolTip(data(index, Qt::AccessibleTextRole).toString());
     case Qt::AccessibleTextRole:
-        return tr("%1 %2", "a key, what restoring does to it").arg(shortName(change.key), mark);
+        return tr("%1 %2", "a key, what has happened to it").arg(shortName(change.key), mark);
     case Qt::ForegroundRole:
         if (!isCreated && change.kind != PastChange::Kind::Deleted)
             return {};
-        return toneText(QGuiApplication::palette(), isCreated == isHistory ? Tone::Added : Tone::Removed);
+        return toneText(QGuiApplication::palette(), isCreated ? Tone::Added : Tone::Removed);
     case Qt::CheckStateRole:
         if (!change.rollback)
             return {};

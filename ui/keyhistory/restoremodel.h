@@ -12,8 +12,6 @@
 #include <QSet>
 #include <QVariant>
 
-#include <functional>
-
 namespace etcdscope {
 
 class LineCache;
@@ -29,16 +27,10 @@ class RestoreModel final : public QAbstractTableModel
 
 public:
     enum Column { KeyColumn, ThenColumn, NowColumn, WrittenColumn };
-    enum class Wording {
-        Restore, ///< what restoring would do; keys that cannot be restored have no row
-        History, ///< what has happened, with the WrittenColumn
-    };
 
     /// `preferences` and `clock` are borrowed.
-    RestoreModel(Wording wording, const Preferences &preferences, const RevisionClock &clock,
-                 QObject *parent);
+    RestoreModel(const Preferences &preferences, const RevisionClock &clock, QObject *parent);
 
-    [[nodiscard]] Wording wording() const { return m_wording; }
     [[nodiscard]] Encoding encodingOf(const QByteArray &key) const;
     void setChanges(const QList<PastChange> &changes);
     /// Shows only the keys that match. Hidden rows are not staged.
@@ -47,18 +39,13 @@ public:
     [[nodiscard]] bool isFiltered() const { return !m_filter.isEmpty(); }
     /// Those that have a row.
     [[nodiscard]] const QList<PastChange> &changes() const { return m_changes; }
-    /// How many rows tickIf() can tick.
+    /// How many rows tickAll() can tick.
     [[nodiscard]] qsizetype tickableCount() const;
     [[nodiscard]] StagedChanges ticked() const;
     /// A key that may have existed before is deleted only by its own tick.
-    void tickIf(const std::function<bool(const Write &)> &test);
-    /// "+ would be restored", "~ would change", "− would be deleted".
-    [[nodiscard]] static QString markOf(const Write &write);
+    void tickAll(bool isOn);
     /// "+ created", "~ changed", "− deleted", and what is not known.
     [[nodiscard]] static QString markOf(const PastChange &change);
-    /// What restoring does, for a row of the tree; for a folder, how many of its keys differ. Empty = no
-    /// difference.
-    [[nodiscard]] QString markOf(const QByteArray &key, bool isFolder) const;
 
     [[nodiscard]] int rowCount(const QModelIndex &parent = {}) const override
     {
@@ -66,8 +53,7 @@ public:
     }
     [[nodiscard]] int columnCount(const QModelIndex &parent = {}) const override
     {
-        const Column last = m_wording == Wording::History ? WrittenColumn : NowColumn;
-        return parent.isValid() ? 0 : last + 1;
+        return parent.isValid() ? 0 : WrittenColumn + 1;
     }
     [[nodiscard]] Qt::ItemFlags flags(const QModelIndex &index) const override;
     [[nodiscard]] QVariant data(const QModelIndex &index, int role) const override;
@@ -79,7 +65,6 @@ private:
     [[nodiscard]] QString cellText(const PastChange &change, int column) const;
     [[nodiscard]] QString valueText(const PastChange &change, bool isThen) const;
 
-    const Wording m_wording;
     const Preferences &m_preferences;
     const RevisionClock &m_clock;
     LineCache *m_lines;
@@ -88,7 +73,7 @@ private:
     QSet<QByteArray> m_ticked;
     TextFilter m_filter;
     bool m_showsLeased = true;
-    std::function<bool(const Write &)> m_rule = [](const Write &) { return true; };
+    bool m_ticksAll = true;
     QHash<QByteArray, bool> m_byHand; // by key
 };
 

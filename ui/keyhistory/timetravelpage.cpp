@@ -1,11 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/keyhistory/timetravelpage.h"
 
-#include "core/edit/stage/stageapply.h"
 #include "core/history/lastchange.h"
-#include "core/history/pastcomparison.h"
 #include "core/timeline/visitlog.h"
-#include "ui/keyhistory/restorepanel.h"
+#include "ui/keyhistory/pastvaluepanel.h"
 #include "ui/keyhistory/revisionslider.h"
 #include "ui/keylist/keybrowser.h"
 #include "ui/keylist/results/backtoresults.h"
@@ -27,6 +25,7 @@
 #include "ui/workspace/clocktext.h"
 #include "ui/workspace/pageframe.h"
 #include "ui/workspace/typedrevision.h"
+#include "ui/workspace/workspace.h"
 
 #include <QAbstractSlider>
 #include <QEvent>
@@ -65,10 +64,10 @@ TimeTravelPage::TimeTravelPage(KeySpace &present, const QByteArray &folder, qint
     , m_number(new QLineEdit(this))
     , m_message(new MessageBar(this))
     , m_slider(new RevisionSlider(this))
-    , m_outdated(new NoteLine(Glyph::Information, QStringLiteral("travelOutdated"), this))
+    , m_error(new NoteLine(Glyph::Warning, QStringLiteral("travelError"), this))
     , m_back(new BackToResults(this))
     , m_left(new QWidget(this))
-    , m_panel(new RestorePanel(present, RestoreModel::Wording::Restore, this))
+    , m_panel(new PastValuePanel(present, this))
 {
     setObjectName(QStringLiteral("timeTravelPage"));
     buildLayout();
@@ -83,11 +82,7 @@ TimeTravelPage::TimeTravelPage(KeySpace &present, const QByteArray &folder, qint
                 [this, visits] { m_slider->setVisits(visits->earlier()); });
     }
     connect(m_slider, &QAbstractSlider::valueChanged, this, [this] { choose(m_slider->revision(), 150); });
-    connect(m_outdated, &NoteLine::linkClicked, this, [this] { choose(m_revision, 0); });
-    connect(m_panel, &RestorePanel::noted, this,
-            [this](const QString &text) { m_message->showMessage(Severity::Warning, text); });
     connect(&present.feed(), &LiveFeed::historyReplaced, this, &TimeTravelPage::left);
-    connect(&present.apply(), &StageApply::finished, this, [this] { choose(m_revision, 0); });
     connect(m_number, &QLineEdit::returnPressed, this, &TimeTravelPage::takeTyped);
     connect(m_back, &BackToResults::clicked, this, &TimeTravelPage::backToResults);
     setProperty(FilterField::takesFindProperty, true);
@@ -123,7 +118,12 @@ void TimeTravelPage::buildLayout()
     QToolButton *const back = newBackButton("travelBack", tr("Back to Now"), this);
     connect(back, &QToolButton::clicked, this, &TimeTravelPage::left);
     auto *const head = new FrameRow(FrameRow::Kind::Head, this);
-    for (QWidget *const part : QList<QWidget *>{back, m_title, label, m_number})
+    auto *const restore =
+        new QPushButton(m_present.store().features().changes ? tr("Restore…") : tr("Summary"), this);
+    restore->setObjectName(QStringLiteral("travelRestore"));
+    restore->setToolTip(tr("Lists the keys that differ from now. Nothing is written yet."));
+    connect(restore, &QPushButton::clicked, this, &TimeTravelPage::restore);
+    for (QWidget *const part : QList<QWidget *>{back, m_title, label, m_number, restore})
         head->parts().addWidget(part, part == m_title);
     m_head = head;
     tintHead();
@@ -138,7 +138,7 @@ void TimeTravelPage::buildLayout()
     framePage(*this, {.header = head,
                       .facts = m_back,
                       .content = sides,
-                      .notes = {m_outdated, m_message},
+                      .notes = {m_error, m_message},
                       .footer = m_slider});
     setFirstFocus(*this, m_slider);
 }
@@ -185,7 +185,6 @@ void TimeTravelPage::dropTree()
         return;
     m_place = m_tree->place();
     m_place.key = m_panel->key();
-    m_comparison.reset();
     m_panel->setTree(nullptr);
     delete std::exchange(m_tree, nullptr);
     showSides(true, true);
@@ -203,7 +202,7 @@ void TimeTravelPage::readSpan()
         if (span)
             takeSpan(*span);
         else
-            m_outdated->setText(errorText(span.error()));
+            m_error->setText(errorText(span.error()));
     });
 }
 
@@ -241,16 +240,11 @@ void TimeTravelPage::takeSpan(HistorySpan span)
 
 void TimeTravelPage::load()
 {
-    m_comparedWith = m_span.newest;
-    m_tree = new PastTree(m_present, {m_revision}, m_panel->model(), m_place, m_left);
+    m_tree = new PastTree(m_present, {m_revision}, m_place, m_left);
     m_left->layout()->addWidget(m_tree);
     m_panel->setTree(m_tree);
     connectResults(m_tree->browser());
-    m_comparison = std::make_unique<PastComparison>(m_present, m_tree->keys(), m_ranges, Position{m_revision},
-                                                    Position{m_comparedWith});
-    connect(m_comparison.get(), &PastComparison::pastNeeded, this,
-            [this] { m_tree->keys().feed().start(m_ranges); });
-    connect(m_comparison.get(), &PastComparison::finished, m_panel, &RestorePanel::showChanges);
+    m_tree->keys().feed().start(m_ranges);
     connect(m_tree, &PastTree::compacted, this, [this] { m_next.start(0); });
     orderTabsByLayout(*this);
 }
@@ -312,13 +306,19 @@ void TimeTravelPage::showRevision()
     if (const QString number = QString::number(m_revision);
         !m_number->isModified() && m_number->text() != number)
         m_number->setText(number);
-    const std::vector<qint64> seen = seenChanges();
-    const bool isOutdated = m_tree && !seen.empty() && seen.back() > m_comparedWith;
-    m_outdated->setText(
-        isOutdated ? tr("“Now” is revision %1. Keys have changed since.").arg(formatNumber(m_comparedWith))
-                   : QString(),
-        tr("Compare Again"));
-    m_slider->present(m_span, std::min(m_revision, m_span.newest), seen);
+    m_error->setText({});
+    m_slider->present(m_span, std::min(m_revision, m_span.newest), seenChanges());
+}
+
+/// Leads to the Summary since this revision, for the selected folder if there is one.
+void TimeTravelPage::restore()
+{
+    const KeyTarget selected = m_tree ? m_tree->browser().currentTarget() : KeyTarget();
+    const bool narrows = selected.isDirectory() && selected.bytes.startsWith(m_folder);
+    Workspace::lead(this, ToFolderHistory{.folder = narrows ? selected.bytes : m_folder,
+                                          .view = ToFolderHistory::View::Summary,
+                                          .revision = m_revision,
+                                          .key = m_panel->key()});
 }
 
 void TimeTravelPage::showEvent(QShowEvent *)

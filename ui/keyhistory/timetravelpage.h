@@ -7,7 +7,6 @@
 #include <QTimer>
 #include <QWidget>
 
-#include <memory>
 #include <vector>
 
 class QEvent;
@@ -21,8 +20,7 @@ class BackToResults;
 class CutLabel;
 class MessageBar;
 class NoteLine;
-class PastComparison;
-class RestorePanel;
+class PastValuePanel;
 class RevisionSlider;
 class VisitLog;
 
@@ -69,13 +67,13 @@ private:
     void showSides(bool tree, bool panel);
     void backToResults();
     void showRevision();
+    void restore();
     [[nodiscard]] std::vector<qint64> seenChanges() const;
 
     KeySpace &m_present;
     const QByteArray m_folder;
     const KeyRanges m_ranges;
     qint64 m_revision;
-    qint64 m_comparedWith = 0;
     HistorySpan m_span;
     PastTree::Place m_place;
     QWidget *m_head = nullptr;
@@ -83,12 +81,11 @@ private:
     QLineEdit *m_number;
     MessageBar *m_message;
     RevisionSlider *m_slider;
-    NoteLine *m_outdated;
+    NoteLine *m_error;
     BackToResults *m_back;
     QWidget *m_left;
-    RestorePanel *m_panel;
+    PastValuePanel *m_panel;
     PastTree *m_tree = nullptr;
-    std::unique_ptr<PastComparison> m_comparison;
     Call<HistorySpan> m_spanning;
     Call<qint64> m_findingLast;
     QTimer m_next;

@@ -208,6 +208,7 @@ void KeySpaceView::connectParts()
             tr("Created at %1: %2")
                 .arg(positionText(m_keys.store().features(), position.value), printable(key)));
     });
+    connect(m_panel, &KeyPanel::marksRequested, m_marks, &ChangeMarks::setChanges);
     connect(m_panel, &KeyPanel::noted, this, &KeySpaceView::messageRequested);
     connect(m_openKey, &OpenKey::written, this, [this](const WriteOutcome &outcome, bool isDeletion) {
         if (const QString text = KeyMessages::statusText(outcome, isDeletion, *m_openKey); !text.isEmpty())

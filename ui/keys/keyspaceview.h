@@ -59,7 +59,6 @@ public:
     [[nodiscard]] KeyCommandActions &commands() const { return *m_commands; }
     [[nodiscard]] ConflictResolver &conflicts() const { return *m_conflicts; }
     [[nodiscard]] KeyTreeView &tree() const;
-    [[nodiscard]] ChangeMarks &marks() const { return *m_marks; }
     [[nodiscard]] Finder &finder() const { return *m_finder; }
     /// Opens the directory with this prefix and all above it; with `children`, also the directories directly
     /// in it. Does nothing when there is none.

@@ -2,13 +2,10 @@
 #include "ui/keys/keysworkspace.h"
 
 #include "core/edit/openkey.h"
-#include "core/keys/indexcache.h"
 #include "core/objects/apiserverprefixes.h"
 #include "core/objects/lostnamespaces.h"
 #include "core/session/session.h"
 #include "core/timeline/sessionobservers.h"
-#include "ui/keyhistory/changemarks.h"
-#include "ui/keyhistory/changessincepage.h"
 #include "ui/keyhistory/timetravelpage.h"
 #include "ui/keylist/keybrowser.h"
 #include "ui/keylist/search/searchbar.h"
@@ -159,8 +156,8 @@ void KeysWorkspace::showItem(const Destination &destination)
         showKey(*key);
     else if (const auto *const past = std::get_if<ToPast>(&destination))
         travel(*past);
-    else if (const auto *const since = std::get_if<ToChangesSince>(&destination))
-        showChangesSince(*since);
+    else if (const auto *const history = std::get_if<ToFolderHistory>(&destination))
+        openApi(history->api).navigator().showFolderHistory(*history);
     else if (const auto *const results = std::get_if<ToResults>(&destination))
         openApi(results->api).showQuery(results->query);
     else if (const auto *const originals = std::get_if<ToOriginals>(&destination))
@@ -206,21 +203,6 @@ void KeysWorkspace::travel(const ToPast &destination)
     auto *const page = new TimeTravelPage(keys, destination.isFolder ? destination.item : QByteArray(),
                                           destination.revision, place, m_tab.observers.visits(), this);
     connect(page, &TimeTravelPage::left, this, &KeysWorkspace::leavePast);
-    showPast(*page, destination);
-}
-
-void KeysWorkspace::showChangesSince(const ToChangesSince &destination)
-{
-    KeySpaceView &view = openApi(Api::V3);
-    const IndexCache *const names = m_tab.session.indexCache();
-    auto *const page = new ChangesSincePage({.keys = view.keys(),
-                                             .openTabs = m_tab.openTabs,
-                                             .visits = m_tab.observers.visits(),
-                                             .namesFile = names ? names->path() : QString()},
-                                            destination.folder, this);
-    connect(page, &ChangesSincePage::backToTreeRequested, this, &KeysWorkspace::leavePast);
-    connect(page, &ChangesSincePage::markInTreeRequested, &view.marks(), &ChangeMarks::setChanges);
-    connect(page, &ChangesSincePage::markInTreeRequested, this, &KeysWorkspace::leavePast);
     showPast(*page, destination);
 }
 

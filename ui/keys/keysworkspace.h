@@ -75,7 +75,6 @@ private:
     KeySpaceView &openApi(Api api);
     void showKey(const ToKey &to);
     void travel(const ToPast &destination);
-    void showChangesSince(const ToChangesSince &destination);
     void showPast(QWidget &page, const Destination &destination);
     void leavePast();
     void takeQueryOfPast();

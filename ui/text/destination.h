@@ -52,11 +52,19 @@ struct ToPast
     QueryText query = {};
 };
 
-/// Shows which keys have changed since the last visit, since a revision, or compared with a file.
-struct ToChangesSince
+/// Shows the History of a folder. For that of a key, see ToKey.
+struct ToFolderHistory
 {
+    enum class View { EachChange, Summary };
+
     static constexpr const char *page = "keys";
     QByteArray folder = {}; ///< empty = all keys
+    Api api = Api::V3;
+    View view = View::EachChange;
+    /// For EachChange, the revision to select. For Summary, the one to restore; 0 = that of the last visit.
+    qint64 revision = 0;
+    QByteArray key = {};       ///< the row to select in a Summary; for EachChange, the filter
+    bool keepsChoices = false; ///< the view, the baseline and the filter stay as they are
 };
 
 /// Finishes a move: after the keys were copied, asks the user whether to delete the originals.
@@ -138,7 +146,7 @@ struct ToTransfer
 
 /// A navigation target on a page of the same session. A page ignores the kinds that it does not know.
 using Destination =
-    std::variant<ToKey, ToFolder, ToResults, ToPast, ToChangesSince, ToOriginals, ToWatch, ToLease, ToLock,
+    std::variant<ToKey, ToFolder, ToResults, ToPast, ToFolderHistory, ToOriginals, ToWatch, ToLease, ToLock,
                  ToStage, ToUndo, ToCluster, ToWalEntry, ToUsage, ToTransfer>;
 
 [[nodiscard]] inline QByteArray pageOf(const Destination &destination)

@@ -232,7 +232,7 @@ QString DifferenceModel::refusalText(const PromotionRefusal &refusal)
     case Unfit:
         return tr("Only one side can store this name or value");
     case LeaseEnded:
-        return tr("Its lease has expired or is unknown");
+        return tr("Its lease has ended or is unknown");
     }
     return {};
 }

@@ -145,7 +145,7 @@ private:
                    : pair.sort == KeyPair::Sort::Directory ? PairList::tr("skipped: empty directory")
                    : pair.sort != KeyPair::Sort::Ended     ? PairList::tr("skipped: has a TTL")
                    : areLeasesUnknown                      ? PairList::tr("skipped: TTL unknown")
-                                                           : PairList::tr("skipped: lease expired");
+                                                           : PairList::tr("skipped: lease ended");
         case KeyPair::Standing::Changed:
             return isTaken ? PairList::tr("will be overwritten") : PairList::tr("skipped: already exists");
         case KeyPair::Standing::Conflicting:
@@ -220,7 +220,7 @@ QString PairList::expiryText(qint64 seconds)
 {
     return seconds > 0    ? tr("TTL %1").arg(formatDuration(std::chrono::seconds(seconds)))
            : seconds == 0 ? tr("no TTL")
-                          : tr("lease expired");
+                          : tr("lease ended");
 }
 
 void PairList::setFormats(const std::array<FormatRules, 2> &formats)

@@ -115,7 +115,7 @@ QString TransferText::effect(const Survey &survey, const CopyChoices &choices,
                          ? tr("%Ln key(s) will get a new lease with the same TTL.", nullptr, int(expiring))
                          : tr("%Ln key(s) will get the same TTL.", nullptr, int(expiring));
     if (choices.expiring == Expiring::SameTime && ended > 0 && !survey.sourceFacts().mayLackTtls())
-        sentences += tr("%Ln key(s) with an expired lease will be skipped.", nullptr, int(ended));
+        sentences += tr("%Ln key(s) whose lease has ended will be skipped.", nullptr, int(ended));
     if (choices.expiring != Expiring::SameTime && expiring + ended > 0)
         sentences +=
             choices.expiring == Expiring::Forever

@@ -3,6 +3,7 @@
 
 #include "ui/text/format.h"
 #include "ui/text/formatname.h"
+#include <utility>
 
 namespace etcdscope {
 
@@ -50,6 +51,17 @@ QString LineText::withOtherFields(const ChangeLine &line, const QString &text)
 QString LineText::side(const ChangeLine &line, const std::optional<ValueLine> &one)
 {
     return withFieldName(line, one ? value(*one) : QStringLiteral("–"));
+}
+
+QString LineText::changeWithFieldNames(ChangeLine line)
+{
+    if (line.otherFields.isEmpty())
+        return change(line);
+    const int unnamed = std::exchange(line.more, 0) - int(line.otherFields.size());
+    const QString text = tr("%1 · also %2", "a change, names of other changed fields")
+                             .arg(change(line), line.otherFields.join(QLatin1String(", ")));
+    line.more = unnamed;
+    return withOtherFields(line, text);
 }
 
 QString LineText::change(const ChangeLine &line)

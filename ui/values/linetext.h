@@ -21,6 +21,8 @@ public:
     [[nodiscard]] static QString value(const ValueLine &line);
     /// Returns "port: 8080 → 8081 and 2 more", or "+ port: 8081". For a new or deleted key, its value.
     [[nodiscard]] static QString change(const ChangeLine &line);
+    /// As change(), but names the other fields: "port: 8080 → 8081 · also host, tls".
+    [[nodiscard]] static QString changeWithFieldNames(ChangeLine line);
     /// For a list with a column for each side: "port: 8080 and 2 more". A missing side is "–".
     [[nodiscard]] static QString before(const ChangeLine &line) { return side(line, line.before); }
     [[nodiscard]] static QString after(const ChangeLine &line)

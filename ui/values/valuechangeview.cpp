@@ -68,8 +68,7 @@ ValueChangeView::ValueChangeView(const QString &name, QWidget *parent)
         m_secret->setVisible(rows.hasSecret);
     });
     QAction *const copy = DiffCopier::addCopyActionsTo({this, m_diff->unifiedOrLeftView()}, [this] {
-        return ComparedValues::of(m_isReversed ? m_after : m_before, m_isReversed ? m_before : m_after,
-                                  m_encoding);
+        return ComparedValues::of(m_before, m_after, m_encoding);
     });
     connect(m_copy, &QToolButton::clicked, copy, &QAction::trigger);
     arrange();
@@ -80,27 +79,18 @@ void ValueChangeView::addTool(QWidget *tool)
     m_tools->parts().insertWidget(m_tools->parts().count() - 1, tool);
 }
 
-QWidget *ValueChangeView::lendControls(QBoxLayout &header)
-{
-    header.addLayout(m_tools->parts().takeAt(m_tools->parts().count() - 1)->layout());
-    return m_tools;
-}
-
 void ValueChangeView::present(const QString &title, const std::optional<QByteArray> &before,
-                              const std::optional<QByteArray> &after, const Encoding &encoding,
-                              bool isReversed)
+                              const std::optional<QByteArray> &after, const Encoding &encoding)
 {
     m_title->setText(title);
     m_nothing->setContent(tr("No value"), {});
     const bool hasSameValues = before == m_before && after == m_after && encoding == m_encoding &&
-                               encoding.key == m_encoding.key && encoding.secrets == m_encoding.secrets &&
-                               isReversed == m_isReversed;
+                               encoding.key == m_encoding.key && encoding.secrets == m_encoding.secrets;
     const bool hasMoved = std::exchange(m_subject, title) != title || !hasSameValues;
     const bool isCoveredAgain = hasMoved && m_secret->hideValues();
     if (hasSameValues && !isCoveredAgain)
         return;
     m_encoding = encoding;
-    m_isReversed = isReversed;
     m_before = before;
     m_after = after;
     arrange();
@@ -129,6 +119,11 @@ void ValueChangeView::arrange()
     m_stack->setCurrentWidget(m_nothing);
 }
 
+const QByteArray &ValueChangeView::shownValue() const
+{
+    return m_after && !(m_valueIsBefore && m_before) ? *m_after : *m_before;
+}
+
 void ValueChangeView::openEditor()
 {
     if (!m_value) {
@@ -136,13 +131,13 @@ void ValueChangeView::openEditor()
         m_value->setEditable(false);
         m_stack->addWidget(m_value);
     }
-    m_value->openValue(m_after ? *m_after : *m_before, {}, m_encoding);
+    m_value->openValue(shownValue(), {}, m_encoding);
     m_stack->setCurrentWidget(m_value);
 }
 
 void ValueChangeView::showValue()
 {
-    const QByteArray value = m_after ? *m_after : *m_before;
+    const QByteArray value = shownValue();
     if (m_secret->showsValues() || !mayBeSecret(value, m_encoding)) {
         m_secret->setVisible(m_secret->showsValues());
         return openEditor();
@@ -159,8 +154,8 @@ void ValueChangeView::showValue()
 void ValueChangeView::showDifference()
 {
     m_stack->setCurrentWidget(m_diff);
-    m_diff->compare({.before = (m_isReversed ? m_after : m_before).value_or(QByteArray()),
-                     .after = (m_isReversed ? m_before : m_after).value_or(QByteArray()),
+    m_diff->compare({.before = m_before.value_or(QByteArray()),
+                     .after = m_after.value_or(QByteArray()),
                      .encoding = m_encoding,
                      .showsSecret = m_secret->showsValues(),
                      .context = 8});

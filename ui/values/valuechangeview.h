@@ -8,7 +8,6 @@
 
 #include <optional>
 
-class QBoxLayout;
 class QButtonGroup;
 class QStackedWidget;
 class QToolButton;
@@ -35,19 +34,17 @@ public:
     ValueChangeView(const QString &name, QWidget *parent);
 
     /// A side is empty if the key did not exist. "Value" shows `after`, or else `before`. So do equal sides.
-    /// With `isReversed`, `after` is the older value, so the diff leads from it to `before`.
     void present(const QString &title, const std::optional<QByteArray> &before,
-                 const std::optional<QByteArray> &after, const Encoding &encoding = {},
-                 bool isReversed = false);
+                 const std::optional<QByteArray> &after, const Encoding &encoding = {});
+    /// Makes "Value" show `before`, for a view that is about the past.
+    void setValueIsBefore() { m_valueIsBefore = true; }
     void showNothing(const QString &title, const QString &explanation = {});
     /// Adds a widget behind the title.
     void addTool(QWidget *tool);
-    /// Moves the choice of Diff or Value to the end of `header`, and returns the rest of the row above the
-    /// value, for the caller to place. Add all tools first.
-    [[nodiscard]] QWidget *lendControls(QBoxLayout &header);
 
 private:
     void arrange();
+    [[nodiscard]] const QByteArray &shownValue() const;
     void showValue();
     void showDifference();
     void openEditor();
@@ -66,7 +63,7 @@ private:
     std::optional<QByteArray> m_after;
     QString m_subject; // the whole title
     Encoding m_encoding;
-    bool m_isReversed = false;
+    bool m_valueIsBefore = false;
     bool m_wantsValue = false;
     Call<void> m_comparing;
 };

@@ -2,6 +2,7 @@
 #include "ui/watch/eventmodel.h"
 
 #include "core/base/onworker.h"
+#include "core/edit/deletioncauses.h"
 #include "core/kubernetes/objectkey.h"
 #include "core/kubernetes/resourcepath.h"
 #include "core/kubernetes/storedobject.h"
@@ -230,6 +231,25 @@ QString EventModel::kindText(const WatchEvent &event)
     return tr(words[size_t(event.kind)]);
 }
 
+void EventModel::setDeletionCauses(const DeletionCauses &causes)
+{
+    m_causes = &causes;
+    connect(&causes, &DeletionCauses::causeFound, this, [this] {
+        if (rowCount() > 0)
+            emit dataChanged(index(0, KindColumn), index(rowCount() - 1, KindColumn));
+    });
+}
+
+QString EventModel::eventText(const WatchEvent &event) const
+{
+    const bool mayBeKnown = m_causes && event.isDeletion() && !event.isOfV2 && !event.isReplayed;
+    const DeletionCause cause =
+        mayBeKnown ? m_causes->causeOf(event.lease, event.revision) : DeletionCause::Unknown;
+    if (cause == DeletionCause::LeaseEnded)
+        return tr("lease ended");
+    return cause == DeletionCause::Expired ? tr("expired") : kindText(event);
+}
+
 QString EventModel::subjectText(const WatchEvent &event)
 {
     if (!event.isMarker())
@@ -288,7 +308,7 @@ QString EventModel::cellText(const WatchEvent &event, const QModelIndex &index) 
             return object;
         return subjectText(event);
     case KindColumn:
-        return kindText(event);
+        return eventText(event);
     }
     return valueText(event, [&] {
         return m_lines->line({.id = QByteArray::number(numberAt(index.row())),

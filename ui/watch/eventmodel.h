@@ -22,6 +22,7 @@
 
 namespace etcdscope {
 
+class DeletionCauses;
 class LineCache;
 class RevisionClock;
 
@@ -55,6 +56,10 @@ public:
     void setRules(Rules rules) { m_rules = std::move(rules); }
     [[nodiscard]] EventRules rules() const { return m_rules(); }
     void setClocks(Clocks clocks) { m_clocks = std::move(clocks); }
+    /// `causes` is borrowed, and is that of the v3 API.
+    void setDeletionCauses(const DeletionCauses &causes);
+    /// As kindText(), but says why a key was deleted, where that is known.
+    [[nodiscard]] QString eventText(const WatchEvent &event) const;
     [[nodiscard]] Encoding encodingOf(const WatchEvent &event) const;
 
     [[nodiscard]] const Filter &filter() const { return m_filter; }
@@ -123,6 +128,7 @@ private:
     const EventLog &m_log;
     Rules m_rules = [] { return EventRules(); };
     Clocks m_clocks;
+    const DeletionCauses *m_causes = nullptr;
     LineCache *m_lines;
     Filter m_filter;
     std::deque<qint64> m_rows; // numbers of events

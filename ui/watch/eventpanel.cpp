@@ -230,7 +230,7 @@ void EventPanel::choose(int row)
                                             "or may not affect the watched keys.")
                                        : QString());
     const bool lacksPrevious = !event->previous && event->kind != WatchEvent::Kind::Created;
-    QStringList parts{EventModel::objectText(*event), shortName(event->key), EventModel::kindText(*event),
+    QStringList parts{EventModel::objectText(*event), shortName(event->key), m_model->eventText(*event),
                       EventModel::expiryText(*event),
                       lacksPrevious ? tr("previous value unknown") : QString()};
     parts.removeAll(QString());

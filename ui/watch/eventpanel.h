@@ -38,6 +38,7 @@ public:
     EventPanel(const EventLog &log, const QList<MessageBar *> &notices, QWidget *footer, QWidget *parent);
 
     void setRules(const EventModel::Rules &rules) { m_model->setRules(rules); }
+    void setDeletionCauses(const DeletionCauses &causes) { m_model->setDeletionCauses(causes); }
     void setClocks(const EventModel::Clocks &clocks) { m_model->setClocks(clocks); }
     /// Gives the filter its star, once. `preferences` is borrowed.
     void keepQueriesIn(Preferences &preferences);

@@ -109,6 +109,7 @@ WatchWorkspace::WatchWorkspace(OpenTabs &openTabs, Session &session, ActionRegis
                 link->keys().preferences().rules().withAppProblems({});
         return rules;
     });
+    m_events->setDeletionCauses(session.firstLink()->keys().deletions());
     m_events->setClocks([&session](const WatchEvent &event) -> const RevisionClock * {
         for (Link *const link : session.links()) {
             if ((link->api() == Api::V2) == event.isOfV2)
@@ -175,7 +176,7 @@ void WatchWorkspace::addActions(ActionRegistry &registry)
         .copy = add(table, "copy", tr("&Copy"), [this] { m_events->copy(); }, {QKeySequence::Copy}),
         .showKey = add(table, "showKey", tr("Open in &Keys"), [this] { leadToEvent(ToKey::Show::Value); }),
         .history = add(table, "history", tr("&History"), [this] { leadToEvent(ToKey::Show::History); }),
-        .travel = add(table, "travel", tr("Keys &at This Revision"), [this] {
+        .travel = add(table, "travel", tr("&Browse Keys Then"), [this] {
             const auto &event = *m_events->chosen();
             emit itemRequested(ToPast{event.key, event.isOfV2 ? Api::V2 : Api::V3, event.revision});
         })};

@@ -32,6 +32,7 @@ constexpr auto HiddenProperty = "etcdscopePageHidden";
 constexpr auto OwnReasonProperty = "etcdscopeOwnReason";
 constexpr auto ReasonProperty = "etcdscopeReason";
 constexpr auto RefusalProperty = "etcdscopeWritesRefused";
+/// A QPointer to a QAction that is offered with the reason. An action's owner may set it on that action too.
 constexpr auto RemedyProperty = "etcdscopeRemedy";
 constexpr auto WhatsItProperty = "etcdscopeToolTip";
 
@@ -359,9 +360,8 @@ void ActionRegistry::explain(const QAction &action, MessageBar &bar)
     bar.showMessage(fault ? Severity::Critical : Severity::Note, reasonOf(&action));
     if (fault) // once the bar has taken its room
         QMetaObject::invokeMethod(fault.data(), &QAction::trigger, Qt::QueuedConnection);
-    const auto remedy =
-        refuser ? refuser->property(RemedyProperty).value<QPointer<QAction>>() : QPointer<QAction>();
-    if (remedy) {
+    const auto remedy = (refuser ? refuser : &action)->property(RemedyProperty).value<QPointer<QAction>>();
+    if (remedy && (refuser || remedy->isEnabled())) {
         QPushButton *button = bar.addButton(remedy->text(), QStringLiteral("explainRemedy"));
         button->setFocusPolicy(Qt::TabFocus); // so that the refused shortcut can be pressed again
         connect(button, &QPushButton::clicked, remedy, &QAction::trigger);

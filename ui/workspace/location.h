@@ -35,7 +35,7 @@ struct Location
     QByteArray name = {};
     QueryText query = {};
     QPointer<QWidget> tool = {}; ///< a view that is shown in place of the item, such as its history
-    std::shared_ptr<const Destination> past = {}; ///< set while Time Travel or Changes Since is shown
+    std::shared_ptr<const Destination> past = {}; ///< set while the tree of the past is shown
 
     // The members below do not make another place.
     Origin origin = Origin::Other;

@@ -9,9 +9,8 @@
 #include "ui/window/sessionview.h"
 #include "ui/workspace/workspace.h"
 
-#include <QAbstractSlider>
+#include <QAbstractItemView>
 #include <QClipboard>
-#include <QComboBox>
 #include <QFileDialog>
 #include <QLabel>
 #include <QPushButton>
@@ -55,10 +54,10 @@ class TestLogHistory : public QObject
     /// What is said of each version, without the number of its entry.
     [[nodiscard]] QStringList story() const
     {
-        auto *const slider = part<QAbstractSlider>("versionSlider");
+        auto *const table = part<QAbstractItemView>("historyTable");
         QStringList lines;
-        for (int place = 0; slider && place <= slider->maximum(); ++place) {
-            slider->setValue(place);
+        for (int row = table ? table->model()->rowCount() - 1 : -1; row >= 0; --row) {
+            table->setCurrentIndex(table->model()->index(row, 0));
             lines += textOf("historyRequest").section(u": "_s, 1);
         }
         return lines;
@@ -145,9 +144,10 @@ private slots:
                               u"it was written."_s, u"a request to write it. It was refused."_s + lacked,
                               u"it was written."_s + lacked}));
         QCOMPARE(copiedValue(), u"four"_s);
-        part<QAbstractSlider>("versionSlider")->setValue(1);
+        auto *const table = part<QAbstractItemView>("historyTable");
+        table->setCurrentIndex(table->model()->index(4, 0));
         QCOMPARE(copiedValue(), u"two"_s);
-        QCOMPARE(part<QComboBox>("historyOther")->count(), 2 + 6);
+        QCOMPARE(table->model()->rowCount(), 6);
     }
 };
 

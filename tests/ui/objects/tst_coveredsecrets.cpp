@@ -150,8 +150,14 @@ private:
 
     void visitChanges()
     {
-        Workspace::lead(w->view->workspace("keys"), ToPast{.item = folder, .revision = 3, .isFolder = true});
+        Workspace::lead(
+            w->view->workspace("keys"),
+            ToFolderHistory{.folder = folder, .view = ToFolderHistory::View::Summary, .revision = 3});
         QVERIFY(w->select("restoreTable", "data.password: ••••••••") && covers("pastRows"));
+        Workspace::lead(w->view->workspace("keys"), ToPast{.item = db, .revision = 3});
+        QVERIFY(w->says("pastTitle", "then → now") && covers("pastRows"));
+        Workspace::lead(w->view->workspace("keys"), ToFolderHistory{.folder = folder});
+        QVERIFY(w->select("historyTable", "data.password changed") && covers("historyRows"));
         putOnStage(keys(), {Write::save(entry(db), stored(db, "hunter4"))});
         QVERIFY(w->trigger("view.changes") && w->select("stageList", "data.password changed") &&
                 covers("reviewRows"));

@@ -80,7 +80,7 @@ private slots:
         open();
         QVERIFY(goTo("/a") && w->trigger("keys.history"));
         ETCDSCOPE_SOON(textOf("historyRows").contains("- old\n+ new"));
-        QVERIFY(w->choose("historyOther", "Compare with version 2"));
+        QVERIFY(w->select("historyTable", "+ Created") && w->trigger("historyCompare"));
         ETCDSCOPE_SOON(textOf("historyRows").contains("- old\n+ new"));
         QVERIFY(w->click("fullWidth") && !w->has("keyTree") && w->click("historyBack") && w->has("keyTree"));
         QVERIFY(edit("/a", "newer") && w->trigger("keys.save") && w->click("fullWidth") &&

@@ -27,7 +27,7 @@
 using namespace etcdscope;
 using namespace Qt::StringLiterals;
 
-/// Changes Since, beside two dumps of etcdctl.
+/// The Summary of a History, beside two dumps of etcdctl.
 class TestChangesSince : public QObject, ChangesFixture
 {
     Q_OBJECT
@@ -185,11 +185,12 @@ private slots:
         enterRevision("99");
         ETCDSCOPE_SOON(w->says("sinceEmpty", "has not reached"));
         enterRevision("6");
-        ETCDSCOPE_SOON(emptyTitle() == u"No changes");
+        ETCDSCOPE_SOON(emptyTitle() == u"No differences");
         ctl("del /many/1001");
         ctl("compact 7");
         enterRevision("6");
-        ETCDSCOPE_SOON(emptyTitle() == u"No changes are known" && w->says("sinceUnknown", "may be missing"));
+        ETCDSCOPE_SOON(emptyTitle() == u"No differences are known" &&
+                       w->says("sinceUnknown", "may be missing"));
         QVERIFY(w->click("sinceAllKeys"));
         enterRevision("5");
         ETCDSCOPE_SOON(w->says("restoreTitle", "0 or more deleted") &&
@@ -298,7 +299,8 @@ private slots:
         for (const auto &[folder, title] :
              {std::pair("/put/", "revision 4 "), std::pair("/del/", "revision 6 ")}) {
             Workspace::lead(w->view->workspace("keys"), ToPast{.item = folder, .isFolder = true});
-            ETCDSCOPE_SOON(w->says("travelTitle", title) && w->says("restoreTitle", "1 of 1 changed key"));
+            QVERIFY(w->says("travelTitle", title));
+            QVERIFY(w->click("travelRestore") && w->says("restoreStage", "1 Key"));
         }
     }
 

@@ -156,7 +156,8 @@ private slots:
         QVERIFY(travelTo("1 h ago") && w->says("travelMessage", "only since") &&
                 w->says("travelTitle", "revision 2"));
         QVERIFY(travelTo(time) && w->says("travelMessage", "revision 3"));
-        ETCDSCOPE_SOON(w->says("travelTitle", "revision 3") && w->says("restoreTitle", "1 of 1"));
+        ETCDSCOPE_SOON(w->says("travelTitle", "revision 3"));
+        QVERIFY(w->click("travelRestore") && w->says("restoreStage", "1 Key"));
 
         w->view->showWorkspace("watch");
         QVERIFY(w->trigger("watch.new") && w->type("watchFrom", "1 h ago"));

@@ -273,9 +273,9 @@ private:
     void answerHistory()
     {
         const QByteArray key = view().current().key();
-        if (auto *const slider = visible<QWidget>("keyHistoryPage")
-                                     ->findChild<QAbstractSlider *>(QString(), Qt::FindDirectChildrenOnly))
-            slider->setValue(slider->minimum() + dice.bounded(slider->maximum() - slider->minimum() + 1));
+        if (auto *const table = visible<QAbstractItemView>("historyTable");
+            table && table->model()->rowCount() > 0)
+            table->setCurrentIndex(table->model()->index(dice.bounded(table->model()->rowCount()), 0));
         settle();
         if (soon([this] { return isOn("historyStage"); }, 80) &&
             press(chance(60) ? "historyStage" : "historyRestore"))

@@ -121,7 +121,7 @@ etcdscope_test_classes(ui_window CLASSES notrace LABELS ui integration)
 # It is one function, which Qt Test would end after five minutes on a busy machine.
 set_property(TEST tst_notrace APPEND PROPERTY ENVIRONMENT QTEST_FUNCTION_TIMEOUT=600000)
 etcdscope_test_classes(ui_window CLASSES snapshotwindow LABELS ui integration)
-etcdscope_test_classes(ui_window CLASSES accesswindow clusterwindow maintenancewindow valueswindow tablewindow historywindow watchwindow transactionwindow stagewindow undowindow exportwindow copywindow LABELS ui integration)
+etcdscope_test_classes(ui_window CLASSES accesswindow clusterwindow maintenancewindow valueswindow tablewindow historywindow folderhistory watchwindow transactionwindow stagewindow undowindow exportwindow copywindow LABELS ui integration)
 etcdscope_test_classes(ui_window CLASSES clusteralerts clusterupkeep jobswindow keptwork kubernetesguard leasedifferences unlistedleases unsavededits
                        LABELS ui integration)
 etcdscope_test_classes(ui_window CLASSES copiedcommands copysources querytransfer releaseflags stayingcurrent storedfiles

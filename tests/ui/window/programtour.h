@@ -341,7 +341,7 @@ protected:
             "keys.history",          "keys.travel",        "keys.table",      "keys.typedTables",
             "changes.transaction",   "cluster.showMember", "cluster.metrics", "maintenance.alarms",
             "maintenance.downgrade", "help.palette",       "help.shortcuts",  "help.about",
-            "help.manual",           "table.new"};
+            "help.manual",           "table.new",          "keys.allHistory", "keys.changesSince"};
         prepare();
         settle();
         const auto actions = m_run->window->actions().actions();
@@ -352,7 +352,7 @@ protected:
                 continue;
             m_opened += id;
             one->trigger();
-            if (id == "keys.history" || id == "keys.travel")
+            if (id == "keys.history" || id == "keys.allHistory" || id == "keys.travel")
                 QTRY_VERIFY2_WITH_TIMEOUT(!isReading(), id.constData(), 30'000);
             if (id == "session.signIn") // the dialog opens once the keychain has answered
                 QVERIFY(waitFor("secrets.cancel"));

@@ -40,7 +40,7 @@ private slots:
             "PutBackSheet "
             "RenameSheet ReviewPage RevokeSheet RowSheet RunPage RunSheet SaveSheet SecretDialog "
             "ShortcutDialog StartPage TestDialog TimeTravelPage TlsGroup TransactionPage "
-            "ChangesSincePage WatchSheet SettingsDialog ManualDialog ReportDialog TunnelGroup";
+            "FolderHistoryPage SummaryView WatchSheet SettingsDialog ManualDialog ReportDialog TunnelGroup";
         QByteArrayList missed = wanted.split(' ');
         missed.removeIf([this](const QByteArray &name) { return m_audit.classes.contains(name); });
         QCOMPARE(missed.join(' '), QByteArray());

@@ -397,7 +397,7 @@ private slots:
     void backLeavesAViewOfTheKeysPage_data()
     {
         QTest::addColumn<QByteArray>("command");
-        for (const char *const id : {"keys.history", "keys.travel", "keys.changesSince", "keys.compare",
+        for (const char *const id : {"keys.history", "keys.travel", "keys.allHistory", "keys.compare",
                                      "keys.replaceInKeys", "keys.export"})
             QTest::newRow(id) << QByteArray(id);
     }

@@ -185,9 +185,11 @@ private slots:
         QVERIFY(apply() && w->select("journalList", "port: 2 → 3"));
         QCOMPARE(byKeyboard("reviewRows"), diffOf(2, 3));
 
-        Workspace::lead(w->view->workspace("keys"), ToPast{.item = "/a/", .revision = 2, .isFolder = true});
+        Workspace::lead(
+            w->view->workspace("keys"),
+            ToFolderHistory{.folder = "/a/", .view = ToFolderHistory::View::Summary, .revision = 2});
         QVERIFY(w->select("restoreTable", "port: "));
-        QCOMPARE(byKeyboard("pastRows"), diffOf(3, 1));
+        QCOMPARE(byKeyboard("pastRows"), diffOf(1, 3));
     }
 
     void soCanASaveAndItsConflict()

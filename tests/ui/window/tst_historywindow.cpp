@@ -2,7 +2,6 @@
 #include "core/base/foreachcall.h"
 #include "core/history/keyhistory.h"
 #include "core/history/pastcomparison.h"
-#include "core/models/keytreemodel.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/window/changesfixture.h"
 #include "ui/keyhistory/pasttree.h"
@@ -72,18 +71,60 @@ private slots:
         for (const char *words : {"put /k four", "put /k five", "compact 4"})
             ctl(words);
         QVERIFY(w->trigger("keys.history"));
-        ETCDSCOPE_SOON(
-            w->says("historyFacts",
-                    "3 in the cluster · 1 stored locally · 1 unavailable · compacted before revision 4") &&
-            textOf("historyRows").contains("- four\n+ five"));
-        QVERIFY(w->choose("historyOther", "Compare with version 3"));
-        ETCDSCOPE_SOON(textOf("historyRows").contains("- three\n+ four"));
-        QTest::keyClick(w->part("versionSlider"), Qt::Key_Left);
-        ETCDSCOPE_SOON(w->says("historyTitle", "by you"));
-        QCOMPARE(textOf("historyText") + '\n', ctl("get /k --rev=4 --print-value-only"));
-        QTest::keyClick(w->part("versionSlider"), Qt::Key_Left);
+        QVERIFY(w->says("historyFacts", "3 in the cluster · 1 stored locally · 1 unavailable"));
+        QVERIFY(w->says("historyNote", "up to revision 4 was compacted"));
+        ETCDSCOPE_SOON(textOf("historyRows").contains("- four\n+ five"));
+        QVERIFY(w->select("historyTable", "~ Changed|two → three · by you"));
+        QVERIFY(w->trigger("historyCompare"));
+        ETCDSCOPE_SOON(textOf("historyRows").contains("- three\n+ five"));
+        QVERIFY(w->select("historyTable", "two · local copy"));
         QVERIFY(w->click("historyRestore") && w->confirm("save"));
         ETCDSCOPE_SOON(all() == "/k two");
+    }
+
+    void eachVersionSaysWhatHasChanged()
+    {
+        for (const char *words :
+             {R"(put /k {"a":1,"b":1})", R"(put /k {"a":2,"b":2})", R"(put /k {"a":2,"b":2})"})
+            ctl(words);
+        open();
+        QVERIFY(goTo("/k") && w->trigger("keys.history"));
+        QVERIFY(w->lists("historyTable", "4|", "= Written again|same value"));
+        QVERIFY(w->lists("historyTable", "~ Changed|a: 1 → 2 · also b"));
+        server->etcdctl({"txn"}, "\ndel /k\nput /other 1\n\n\n");
+        QVERIFY(w->select("historyTable", "− Deleted"));
+        QVERIFY(w->trigger("historyOthers"));
+        QVERIFY(w->lists("historyTable", "5|", "2 key(s) at once"));
+        QVERIFY(w->lists("historyTable", "/other|+ Created"));
+    }
+
+    void anUnchangedValueIsWrittenAgainWithItsLease()
+    {
+        const qint64 lease = leaseWithKeys(*server, 600, {"/k"});
+        const QByteArray before = all();
+        open();
+        QVERIFY(goTo("/k"));
+        w->window.activateWindow();
+        ETCDSCOPE_SOON(w->window.isActiveWindow() && w->part("valueText"));
+        QTest::keyClick(w->part("valueText"), Qt::Key_S, Qt::ControlModifier);
+        QVERIFY(w->says("explainRemedy", "Write Again"));
+        QCOMPARE(field("/k", "Version"), 1);
+        QVERIFY(w->click("explainRemedy"));
+        ETCDSCOPE_SOON(field("/k", "Version") == 2);
+        QCOMPARE(field("/k", "Lease"), lease);
+        QCOMPARE(all(), before);
+    }
+
+    void writingAgainOverwritesNoOtherChange()
+    {
+        ctl("put /k old");
+        open();
+        QVERIFY(goTo("/k"));
+        waitUntilIdle();
+        ctl("put /k new"); // the window does not get to see it before the command
+        w->view->findChild<QAction *>(u"keys.writeAgain"_s)->trigger();
+        QVERIFY(w->says("keyPage", "Nothing was written."));
+        QCOMPARE(all(), "/k new");
     }
 
     void aKeyThatOthersDeletedComesBack()
@@ -118,20 +159,15 @@ private slots:
         writeOthers(distance);
         Workspace::lead(w->view->workspace("keys"),
                         ToPast{.item = "/many/", .revision = 13, .isFolder = true});
-        ETCDSCOPE_SOON(w->says("restoreTitle", "of 3 changed key") && past() &&
-                       past()->keys().feed().isComplete());
+        ETCDSCOPE_SOON(past() && past()->keys().feed().isComplete());
         QByteArray listed;
         past()->keys().index().visit({}, [&listed](QByteArrayView key, const KeyIndex::Row &) {
             listed += key.toByteArray() + "\n\n";
             return true;
         });
         QCOMPARE(listed, ctl("get --prefix /many/ --keys-only --rev=13"));
-        QCOMPARE(past()
-                     ->findChild<KeyTreeModel *>()
-                     ->indexOf("/many/2100")
-                     .data(KeyTreeModel::MarkRole)
-                     .toString(),
-                 u"+ would be restored"_s);
+        QVERIFY(w->click("travelRestore"));
+        QVERIFY(w->says("restoreTitle", "1 created · 1 changed · 1 deleted"));
         QVERIFY(w->says("restoreStage", "2 Key") && w->click("restoreAll") && w->click("restoreStage") &&
                 apply());
         QCOMPARE(ctl("get --prefix /many/"), ctl("get --prefix /many/ --rev=13"));
@@ -151,18 +187,16 @@ private slots:
                  ErrorKind::ReadOnly);
         QVERIFY(w->type("travelRevision", "3"));
         QTest::keyClick(w->part("travelRevision"), Qt::Key_Return);
-        ETCDSCOPE_SOON(w->says("restoreStage", "2 Key") && textOf("pastRows").contains("- 2\n+ 1"));
-        QVERIFY(w->click("restoreSelected") && w->says("restoreStage", "1 Key"));
+        ETCDSCOPE_SOON(textOf("pastRows").contains("- 1\n+ 2"));
         const QSignalSpy undone(w->view->findChild<QAction *>(u"changes.undoWrite"_s), &QAction::triggered);
-        w->part("restoreTable")->setFocus();
-        QTest::keyClick(w->part("restoreTable"), Qt::Key_Z, Qt::ControlModifier);
+        w->part("revisionSlider")->setFocus();
+        QTest::keyClick(w->part("revisionSlider"), Qt::Key_Z, Qt::ControlModifier);
         QVERIFY(undone.isEmpty());
         ctl("compact 4");
         ETCDSCOPE_SOON(w->says("travelMessage", "3 has been compacted") &&
-                       w->says("travelTitle", "revision 4") &&
-                       w->says("restoreTitle", "1 of 2 changed key") && w->says("restoreStage", "1 Key"));
+                       w->says("travelTitle", "revision 4"));
         QTest::keyClick(w->part("revisionSlider"), Qt::Key_End);
-        ETCDSCOPE_SOON(w->says("restoreTitle", "No changes since"));
+        ETCDSCOPE_SOON(w->says("travelTitle", "revision 6") && w->says("pastTitle", "same value as now"));
         QVERIFY(w->click("travelBack") && w->has("valueText"));
     }
 

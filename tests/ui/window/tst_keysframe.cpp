@@ -86,10 +86,10 @@ private slots:
                              << "appTable"_ba;
         QTest::newRow("history") << "/shop/limits"_ba
                                  << "keys.history"_ba
-                                 << "historyRows"_ba;
+                                 << "historyTable"_ba;
         QTest::newRow("one version") << "/other/name"_ba
                                      << "keys.history"_ba
-                                     << "historyText"_ba;
+                                     << "historyTable"_ba;
     }
 
     void theContentStartsNearTheTop()

@@ -29,8 +29,8 @@ private slots:
         ctl("put /a/leased --ignore-value");
         open();
         travelTo(then);
-        QVERIFY(w->says("restoreTitle", "of 3 changed key"));
-        QVERIFY(w->lists("restoreTable", "/a/permanent", "would lose its lease"));
+        QVERIFY(w->says("restoreTitle", "3 changed"));
+        QVERIFY(w->lists("restoreTable", "/a/permanent", "|no lease · 1|lease …"));
         QVERIFY(w->click("restoreStage") && apply());
         QCOMPARE(field("/a/permanent", "Lease"), 0);
         QCOMPARE(field("/a/leased", "Lease"), former);
@@ -54,7 +54,7 @@ private slots:
         ctl("put /k 1");
         ctl("put /k 1 --lease=" + QByteArray::number(leaseWithKeys(*server, 600, {}), 16));
         open();
-        QVERIFY(goTo("/k") && w->trigger("keys.history") &&
+        QVERIFY(goTo("/k") && w->trigger("keys.history") && w->select("historyTable", "+ Created") &&
                 w->says("historyLeaseEffect", "removes the lease"));
         QVERIFY(w->click("historyRestore") && w->says("reviewNote", "TTL removed") && apply());
         QCOMPARE(field("/k", "Lease"), 0);
@@ -154,6 +154,7 @@ private:
     {
         Workspace::lead(w->view->workspace("keys"),
                         ToPast{.item = "/a/", .revision = revision, .isFolder = true});
+        QVERIFY(w->says("travelTitle", "at revision") && w->click("travelRestore"));
     }
     /// All values are the same on both sides.
     void prepareBothSides()

@@ -223,10 +223,12 @@ private slots:
             {"help", "manual report tour shortcuts about"},
             {"keys",
              "closeTab undoDiscard filter find replace replaceInKeys values parent goto places "
-             "nextTab previousTab new newHere newDirectory save stage revert resolve rename duplicate "
+             "nextTab previousTab new newHere newDirectory save stage writeAgain revert resolve rename "
+             "duplicate "
              "setTimeToLive delete openExternally favourite copyKey copyLink cut paste copyValue copyKeyAs "
              "copyGet copyPut copyDelete copyJson copyYaml copyManifest copyCurl copyGo copyPython copyHex "
-             "copyBase64 copyRevision history travel changesSince folderChangesSince watch compare table "
+             "copyBase64 copyRevision history allHistory travel changesSince folderChangesSince watch "
+             "compare table "
              "loadFile saveFile export import copyTo differences restoreNamespace expandBelow "
              "collapseBelow readAgain readOnDemand showHidden"}};
         startProgram();

@@ -36,9 +36,10 @@ namespace {
 
 /// What every action of the window does to the cluster. One that stands nowhere fails the sweep.
 const QSet<QByteArray> actionsThatWrite{
-    "keys.save",         "keys.new",       "keys.newHere",       "keys.newDirectory",   "keys.delete",
-    "keys.rename",       "keys.duplicate", "keys.setTimeToLive", "changes.apply",       "changes.undoWrite",
-    "changes.redoWrite", "keys.cut",       "keys.paste",         "keys.keepLeaseAlive", "keys.revokeLease"};
+    "keys.writeAgain",   "keys.save",         "keys.new",       "keys.newHere",       "keys.newDirectory",
+    "keys.delete",       "keys.rename",       "keys.duplicate", "keys.setTimeToLive", "changes.apply",
+    "changes.undoWrite", "changes.redoWrite", "keys.cut",       "keys.paste",         "keys.keepLeaseAlive",
+    "keys.revokeLease"};
 const QSet<QByteArray> editorActionsThatDoNot{
     "editor.duplicateLines", "editor.fold",          "editor.formatJson",   "editor.goToBracket",
     "editor.goToError",      "editor.goToLine",      "editor.indent",       "editor.minifyJson",
@@ -91,6 +92,7 @@ const QSet<QByteArray> actionsThatDoNot{"file.open",
                                         "session.relock.60",
                                         "keys.revert",
                                         "keys.history",
+                                        "keys.allHistory",
                                         "keys.travel",
                                         "keys.changesSince",
                                         "keys.folderChangesSince",

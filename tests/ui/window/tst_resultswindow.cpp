@@ -397,8 +397,8 @@ private slots:
         ETCDSCOPE_SOON(keys().feed().position().value == 3);
         QVERIFY(run("team = red") && lineSays("3 key") && w->trigger("keys.travel"));
         ETCDSCOPE_SOON(w->part("timeTravelPage") && column() == "/svc/100 /svc/103 /svc/106 /svc/109");
-        QVERIFY(!w->has("restoreTable") && !w->has("resultDelete") && w->says("resultCopyTo", "Restore To"));
-        QVERIFY(w->select("queryResults", "/svc/103") && w->click("resultOpen") && w->has("restoreTable"));
+        QVERIFY(!w->has("pastTitle") && !w->has("resultDelete") && w->says("resultCopyTo", "Restore To"));
+        QVERIFY(w->select("queryResults", "/svc/103") && w->click("resultOpen") && w->has("pastTitle"));
         press(Qt::Key_Escape);
         QVERIFY(w->has("timeTravelPage") && table() && w->click("resultExport"));
         QVERIFY(exported().contains("/svc/103"));

@@ -74,7 +74,7 @@ private slots:
             QVERIFY(w->type("sinceRevision", text));
             QTest::keyClick(w->part("sinceRevision"), Qt::Key_Return);
         };
-        QVERIFY(w->trigger("view.changes") && w->click("changesSinceButton"));
+        QVERIFY(w->trigger("view.changes") && w->click("changesSinceButton") && w->click("historySummary"));
         since("10 min");
         ETCDSCOPE_SOON(w->says("sinceUnknown", "between revision 2 and revision 4") &&
                        w->says("sinceUnknown", "may include older changes"));
@@ -82,7 +82,7 @@ private slots:
         ETCDSCOPE_SOON(w->says("sinceUnknown", "no record of that time") &&
                        w->says("sinceUnknown", "may include older changes"));
         since("20 min");
-        ETCDSCOPE_SOON(w->part("restoreTable") && w->says("sinceTitle", "revision 2"));
+        ETCDSCOPE_SOON(w->part("restoreTable") && w->says("historyFacts", "revision 2"));
         QVERIFY(!w->has("sinceUnknown"));
     }
 
@@ -96,10 +96,10 @@ private slots:
             QTest::keyClick(w->part("sinceRevision"), Qt::Key_Return);
         };
         ETCDSCOPE_SOON(!keys().feed().clock().marks().empty());
-        QVERIFY(w->trigger("view.changes") && w->click("changesSinceButton"));
+        QVERIFY(w->trigger("view.changes") && w->click("changesSinceButton") && w->click("historySummary"));
         since("yesterday");
         ETCDSCOPE_SOON(w->says("sinceUnknown", "Earlier changes are not listed") &&
-                       w->says("sinceTitle", "revision 7"));
+                       w->says("historyFacts", "revision 7"));
         since("4");
         ETCDSCOPE_SOON(w->says("sinceMissingTimes", "not connected yet") &&
                        w->says("sinceMissingTimes", "Deletions have no time") && !w->part("sinceUnknown"));

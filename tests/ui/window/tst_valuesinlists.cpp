@@ -156,7 +156,9 @@ private slots:
         put("/a/db", yamlSecret("hunter2"));
         put("/a/db", yamlSecret("hunter3"));
         open();
-        Workspace::lead(w->view->workspace("keys"), ToPast{.item = "/a/", .revision = 2, .isFolder = true});
+        Workspace::lead(
+            w->view->workspace("keys"),
+            ToFolderHistory{.folder = "/a/", .view = ToFolderHistory::View::Summary, .revision = 2});
         QVERIFY(w->select("restoreTable", "stringData.password: ••••••••"));
         verifyCovered("pastRows", "pastShowValues");
         QVERIFY(w->click("restoreStage") && w->select("stageList", "stringData.password changed"));

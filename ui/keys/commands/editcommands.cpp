@@ -181,6 +181,23 @@ QList<KeyCommand> KeyCommands::editCommands(const StoreFeatures &features)
          .whyNot = [](const KeyContext &c) { return c.page.refusals().save; },
          .run = [](const KeyContext &c) { c.page.stage(); },
          .runInForm = &NewKeyPage::requestStage},
+        {.id = "keys.writeAgain",
+         .text = tr("Write Again"),
+         .terms = tr("touch, notify watchers, same value"),
+         .effect = Effect::Writes,
+         .section = MenuSection::SaveKey,
+         .places = {WriteAgain},
+         .takes = Takes::OpenKey,
+         .whyNot =
+             [](const KeyContext &c) {
+                 if (!c.features().changes || c.key.isWriting())
+                     return c.page.refusals().save;
+                 if (!c.key.current())
+                     return tr("Open a key first.");
+                 return c.key.draft() || c.key.staged() ? tr("Save or discard your change of this key first.")
+                                                        : QString();
+             },
+         .run = [](const KeyContext &c) { c.key.writeAgain(); }},
         {.id = "keys.revert",
          .text = tr("Discard &Edit"),
          .section = MenuSection::DiscardEdit,

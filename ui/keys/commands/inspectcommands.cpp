@@ -100,22 +100,25 @@ QList<KeyCommand> KeyCommands::inspectCommands()
          .section = MenuSection::InspectKey,
          .places = {MenuBar, KeyMenu, FolderMenu, History},
          .takes = Takes::OneRow,
-         .whyNot =
-             [](const KeyContext &c) {
-                 if (c.target.isStaged)
-                     return needsStoredRow(c);
-                 return c.target.isDirectory() ? needsPast(c) : needsRow(c);
-             },
+         .whyNot = [](const KeyContext &c) { return c.target.isStaged ? needsStoredRow(c) : needsRow(c); },
          .run =
              [](const KeyContext &c) {
-                 if (c.target.isKey())
+                 // A folder whose keys are all gone opens as a key that does not exist.
+                 const bool isGoneFolder = c.target.bytes.endsWith(c.separator()) && c.isOpenKey() &&
+                                           c.key.state() == OpenKey::State::Absent && !c.key.wasDeleted();
+                 if (c.target.isKey() && !isGoneFolder)
                      c.navigator.showHistory(c.target.bytes);
                  else
-                     c.navigateTo(ToPast{.item = c.target.bytes, .isFolder = true});
+                     c.navigateTo(ToFolderHistory{.folder = c.target.bytes, .api = c.link.api()});
              }},
+        {.id = "keys.allHistory",
+         .text = tr("&History of All Keys"),
+         .terms = tr("what happened, recent changes, events"),
+         .places = {MenuBar, ListMenu},
+         .run = [](const KeyContext &c) { c.navigateTo(ToFolderHistory{.api = c.link.api()}); }},
         {.id = "keys.travel",
-         .text = tr("Ti&me Travel"),
-         .terms = tr("keys at a revision, restore a folder"),
+         .text = tr("Bro&wse Past Keys"),
+         .terms = tr("Time Travel, keys at a revision, restore a folder"),
          .shortcut = Qt::CTRL | Qt::SHIFT | Qt::Key_H,
          .places = {MenuBar, ListMenu},
          .takes = Takes::Rows,
@@ -126,22 +129,26 @@ QList<KeyCommand> KeyCommands::inspectCommands()
                  c.navigateTo(ToPast{.item = c.target.isKey() ? c.target.bytes : QByteArray()});
              }},
         {.id = "keys.changesSince",
-         .text = tr("Changes Since…"),
-         .terms = tr("what changed, last visit, yesterday, roll back a deploy"),
-         .places = {MenuBar, ListMenu},
+         .text = tr("Summary of Changes"),
+         .terms = tr("Changes Since, what changed, last visit, yesterday, roll back a deploy"),
          .whyNot = needsPast,
-         .run = [](const KeyContext &c) { c.navigateTo(ToChangesSince()); }},
+         .run =
+             [](const KeyContext &c) {
+                 c.navigateTo(ToFolderHistory{.view = ToFolderHistory::View::Summary});
+             }},
         {.id = "keys.folderChangesSince",
-         .text = tr("Changes in Folder Since…"),
-         .places = {KeyMenu, FolderMenu},
+         .text = tr("Summary of Changes in Folder"),
+         .terms = tr("Changes in Folder Since"),
          .takes = Takes::OneRow,
          .staysOnPage = true,
-         .isListed = [](const KeyContext &c) { return c.target.isDirectory() && c.features().history; },
          .whyNot =
              [](const KeyContext &c) {
                  return c.folder().isEmpty() ? tr("Select a folder first.") : needsPast(c);
              },
-         .run = [](const KeyContext &c) { c.navigateTo(ToChangesSince{c.folder()}); }},
+         .run =
+             [](const KeyContext &c) {
+                 c.navigateTo(ToFolderHistory{.folder = c.folder(), .view = ToFolderHistory::View::Summary});
+             }},
         extendToSearchResults(ResultAction::Watch, {.id = "keys.watch",
                                                     .text = tr("&Watch"),
                                                     .terms = tr("Watch This"),

@@ -5,7 +5,6 @@
 #include "core/query/keybatches.h"
 #include "ui/keylist/keybrowser.h"
 #include "ui/keylist/search/searchbar.h"
-#include "ui/keys/parts/folderpage.h"
 #include "ui/keys/parts/keynavigator.h"
 #include "ui/keys/parts/keypanel.h"
 #include "ui/text/format.h"
@@ -30,7 +29,7 @@ CommandTarget::CommandTarget(const KeyNavigator &navigator)
         break;
     case Source::Table:
         m_row = rows(1).value(0);
-        m_count = navigator.panel().folderPage().selectedRowCount();
+        m_count = navigator.panel().selectedTableRowCount();
         break;
     case Source::OtherPage:
         m_row = rows(1).value(0);
@@ -46,8 +45,7 @@ CommandTarget::Source CommandTarget::findSource() const
     const KeyBrowser &list = m_navigator.browser();
     if (!m_navigator.tab().shows(parts))
         return Source::OtherPage;
-    if (panel.hasFolderPage() && m_navigator.tab().shows(panel.folderPage()) &&
-        panel.folderPage().selectedRowCount() > 0)
+    if (panel.selectedTableRowCount() > 0)
         return Source::Table;
     if (parts.coversList())
         return panel.showsSeveral() ? Source::List : Source::Panel;
@@ -87,7 +85,7 @@ QList<KeyTarget> CommandTarget::rows(int limit) const
     QList<KeyTarget> found;
     const PageSelection &selected = m_navigator.tab().selection();
     if (m_source == Source::Table) {
-        found = m_navigator.panel().folderPage().selectedRows(limit);
+        found = m_navigator.panel().selectedTableRows(limit);
     } else if (selected.api == m_navigator.keys().store().api()) {
         for (const QByteArray &key : selected.keys.mid(0, limit))
             found += m_navigator.rowOfName(key);

@@ -102,7 +102,9 @@ void FolderPage::buildLayout(const CommandPlaces &actions, QAction *recognizeApp
     head.addWidget(&m_table->tools(), 1);
     head.addWidget(&m_app->filter(), 1);
     head.addLayout(newSegments(*m_views, {{QString(), "folderApp"}, {tr("Keys"), "folderKeys"}}, this));
-    for (QWidget *const button : QList<QWidget *>{m_newRow, m_tableMenu, m_directoryMenu})
+    QToolButton *const history = newHeadButton(actions.actionAt(CommandPlace::History), this);
+    history->setToolButtonStyle(Qt::ToolButtonIconOnly);
+    for (QWidget *const button : QList<QWidget *>{m_newRow, history, m_tableMenu, m_directoryMenu})
         head.addWidget(button);
 
     m_title->setObjectName(QStringLiteral("folderTitle"));

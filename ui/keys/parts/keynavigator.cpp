@@ -89,9 +89,8 @@ void KeyNavigator::connectList()
     // Leaving the search field is no such return.
     connect(qApp, &QApplication::focusChanged, this, [this](const QWidget *former, const QWidget *now) {
         const QScopedValueRollback showing(m_isShowing, true); // the history keeps the rows for Back
-        if (m_panel.hasFolderPage() && m_browser.lists()->isAncestorOf(now) &&
-            !m_browser.search().isAncestorOf(former))
-            m_panel.folderPage().clearSelection();
+        if (m_browser.lists()->isAncestorOf(now) && !m_browser.search().isAncestorOf(former))
+            m_panel.clearTableSelection();
     });
 }
 
@@ -231,7 +230,7 @@ void KeyNavigator::restoreSelection(const Location &location)
                       .bytes = name};
     }
     m_browser.selectRows(rows);
-    if (!location.tableRows.isEmpty())
+    if (!location.tableRows.isEmpty() && !location.tool)
         m_panel.folderPage().table().selectKeys(location.tableRows);
 }
 
@@ -338,7 +337,7 @@ void KeyNavigator::showInPanel()
             m_panel.showNothing();
     }
     if (at.tool)
-        m_panel.showPage(at.tool);
+        m_panel.showTool(at.tool, at.kind == Location::Kind::Folder ? at.name : QByteArray());
     m_isShowing = wasShowing;
     updateSelection();
 }
@@ -346,9 +345,10 @@ void KeyNavigator::showInPanel()
 /// The keyboard returns to the rows that the sheet was about.
 void KeyNavigator::leaveSheet()
 {
+    const bool wasTool = !m_location.tool.isNull();
     m_location.tool = nullptr;
     m_tab.recordMove(Arrival::Redirect);
-    const bool isTable = CommandTarget(*this).source() == CommandTarget::Source::Table;
+    const bool isTable = !wasTool && CommandTarget(*this).source() == CommandTarget::Source::Table;
     if (!isTable)
         turnToList();
     showInPanel();
@@ -399,8 +399,7 @@ void KeyNavigator::goToRow(const KeyTarget &row)
 void KeyNavigator::openClickedRow()
 {
     const KeyTarget row = m_browser.currentTarget();
-    if (m_panel.hasFolderPage())
-        m_panel.folderPage().clearSelection();
+    m_panel.clearTableSelection();
     if (!row.isKey() || QGuiApplication::keyboardModifiers() != Qt::NoModifier)
         return;
     goToRow(row); // a click on the current row emits no targetChanged()
@@ -481,6 +480,14 @@ void KeyNavigator::showHistory(const QByteArray &key)
     m_tab.beginJump();
     goToListedKey(key, historyArrivalKindForListedKey(false));
     turnToPanel().showHistory();
+}
+
+void KeyNavigator::showFolderHistory(const ToFolderHistory &destination)
+{
+    m_tab.beginJump();
+    const QByteArray &folder = destination.folder;
+    goTo({.kind = folder.isEmpty() ? Location::Kind::Nothing : Location::Kind::Folder, .name = folder});
+    turnToPanel().showFolderHistory(destination);
 }
 
 void KeyNavigator::showTable(const QByteArray &prefix, bool isSlot)

@@ -3,6 +3,7 @@
 
 #include "ui/keylist/results/resultscope.h"
 #include "ui/keytree/keytarget.h"
+#include "ui/text/destination.h"
 #include "ui/workspace/location.h"
 
 #include <QByteArray>
@@ -62,6 +63,7 @@ public:
     /// Continues the unsaved edit of `key`. An empty key reopens the New Key form.
     void resumeEdit(const QByteArray &key);
     void showHistory(const QByteArray &key);
+    void showFolderHistory(const ToFolderHistory &destination);
     void showTable(const QByteArray &prefix, bool isSlot);
     void startNewKey(const QByteArray &beginning, bool isDirectory = false);
 

@@ -5,8 +5,10 @@
 #include "core/base/background.h"
 #include "core/edit/keyspace.h"
 #include "core/edit/openkey.h"
+#include "core/keys/indexcache.h"
 #include "core/preferences/preferences.h"
 #include "core/session/link.h"
+#include "core/session/session.h"
 #include "core/timeline/sessionobservers.h"
 #include "ui/keybulk/bulkrunview.h"
 #include "ui/keybulk/bulktext.h"
@@ -17,7 +19,9 @@
 #include "ui/keyeditor/keytabbar.h"
 #include "ui/keyeditor/newkeypage.h"
 #include "ui/keyeditor/timetolivesheet.h"
+#include "ui/keyhistory/folderhistorypage.h"
 #include "ui/keyhistory/keyhistorypage.h"
+#include "ui/keys/parts/commandtarget.h"
 #include "ui/keys/parts/folderpage.h"
 #include "ui/tables/apppanel.h"
 #include "ui/tables/tableactions.h"
@@ -33,6 +37,7 @@
 #include "ui/workspace/actionregistry.h"
 #include "ui/workspace/pageframe.h"
 #include "ui/workspace/sheetlayer.h"
+#include "ui/workspace/tablocation.h"
 #include "ui/workspace/workspace.h"
 #include "ui/workspace/writetarget.h"
 
@@ -45,6 +50,7 @@ namespace etcdscope {
 KeyPanel::KeyPanel(const TabContext &tab, Link &link, OpenKey &key, const CommandPlaces &actions,
                    WriteTarget &target, QWidget *parent)
     : QWidget(parent)
+    , m_link(link)
     , m_keys(link.keys())
     , m_snapshot(link.snapshot())
     , m_key(key)
@@ -112,10 +118,11 @@ void KeyPanel::updateTabBar()
     const QWidget *const page = m_stack->currentWidget();
     const bool showsKey = page == m_page || page == m_history;
     m_tabBar->setActive(showsKey);
-    moveTabsTo(page == m_page      ? m_page->header()
-               : page == m_history ? m_history->header()
-               : page == m_folder  ? m_folder->header()
-                                   : *m_header);
+    moveTabsTo(page == m_page            ? m_page->header()
+               : page == m_history       ? m_history->header()
+               : page == m_folderHistory ? m_folderHistory->header()
+               : page == m_folder        ? m_folder->header()
+                                         : *m_header);
     m_header->setVisible(page == m_empty && m_tabBar->count() > 0);
 }
 
@@ -194,6 +201,57 @@ void KeyPanel::showHistory()
     m_history->present();
     show(m_history);
     m_history->setFocus(Qt::OtherFocusReason);
+}
+
+void KeyPanel::showFolderHistory(const ToFolderHistory &destination)
+{
+    if (!m_folderHistory) {
+        const IndexCache *const names = m_tab.session.indexCache();
+        m_folderHistory =
+            new FolderHistoryPage(m_link,
+                                  {.keys = m_keys,
+                                   .openTabs = m_tab.openTabs,
+                                   .visits = m_link.api() == Api::V3 ? m_tab.observers.visits() : nullptr,
+                                   .namesFile = names ? names->path() : QString()},
+                                  this);
+        m_stack->addWidget(m_folderHistory);
+        connect(m_folderHistory, &FolderHistoryPage::left, this, &KeyPanel::sheetLeft);
+        connect(m_folderHistory, &FolderHistoryPage::selectionChanged, this,
+                &KeyPanel::tableSelectionChanged);
+        connect(&m_folderHistory->summary(), &SummaryView::markInTreeRequested, this,
+                &KeyPanel::marksRequested);
+    }
+    show(m_folderHistory);
+    m_folderHistory->present(destination);
+    m_folderHistory->setFocus(Qt::OtherFocusReason);
+}
+
+QList<KeyTarget> KeyPanel::selectedTableRows(qsizetype limit) const
+{
+    if (m_stack->currentWidget() != m_folderHistory)
+        return m_folder && m_tab.location.shows(*m_folder) ? m_folder->selectedRows(limit)
+                                                           : QList<KeyTarget>();
+    QList<KeyTarget> rows;
+    if (m_tab.location.shows(*m_folderHistory)) {
+        for (const QByteArray &key : m_folderHistory->selectedKeys(limit))
+            rows += KeyTarget{.kind = KeyTarget::Kind::Key, .bytes = key};
+    }
+    return rows;
+}
+
+qint64 KeyPanel::selectedTableRowCount() const
+{
+    if (m_stack->currentWidget() == m_folderHistory)
+        return selectedTableRows(CommandTarget::maxRows + 1).size();
+    return m_folder && m_tab.location.shows(*m_folder) ? m_folder->selectedRowCount() : 0;
+}
+
+void KeyPanel::clearTableSelection()
+{
+    if (m_folder)
+        m_folder->clearSelection();
+    if (m_folderHistory)
+        m_folderHistory->clearSelection();
 }
 
 FolderPage &KeyPanel::folderPage()
@@ -422,11 +480,17 @@ void KeyPanel::showRun()
 void KeyPanel::showPage(QWidget *page)
 {
     m_page->flush();
-    if (page == m_history)
-        return showHistory();
     if (m_stack->indexOf(page) < 0)
         m_stack->addWidget(page);
     show(page);
+}
+
+void KeyPanel::showTool(QWidget *tool, const QByteArray &folder)
+{
+    m_page->flush();
+    tool == m_history ? showHistory() : show(tool);
+    if (tool == m_folderHistory)
+        m_folderHistory->resume(folder);
 }
 
 void KeyPanel::show(QWidget *page)
@@ -439,6 +503,8 @@ void KeyPanel::show(QWidget *page)
         m_rename->abandon();
     if (m_folder && page != m_folder && !qobject_cast<Sheet *>(page))
         m_folder->leave();
+    if (m_folderHistory && page != m_folderHistory && !qobject_cast<Sheet *>(page))
+        m_folderHistory->leave();
     m_newName.clear();
     const bool isOnTabs = window()->focusWidget() == m_tabBar;
     auto *const sheet = qobject_cast<Sheet *>(page);

@@ -3,11 +3,13 @@
 
 #include "core/edit/bulk/bulkpreview.h"
 #include "core/edit/stage/stagedchange.h"
+#include "core/history/pastchange.h"
 #include "core/query/querytext.h"
 #include "ui/keyeditor/newkeypage.h"
 #include "ui/keytree/keytarget.h"
 #include "ui/keytree/selectedkeys.h"
 #include "ui/review/comparepage.h"
+#include "ui/text/destination.h"
 #include "ui/workspace/workspacespec.h"
 
 #include <QTimer>
@@ -26,6 +28,7 @@ class BulkRunView;
 class CommandPlaces;
 class DeleteSheet;
 class EmptyView;
+class FolderHistoryPage;
 class FolderPage;
 class FrameRow;
 class KeyHistoryPage;
@@ -55,6 +58,11 @@ public:
     void showKey();
     /// The versions of the open key.
     void showHistory();
+    void showFolderHistory(const ToFolderHistory &destination);
+    /// The selected rows of a folder's table or History, if one of these is the page; no more than `limit`.
+    [[nodiscard]] QList<KeyTarget> selectedTableRows(qsizetype limit) const;
+    [[nodiscard]] qint64 selectedTableRowCount() const;
+    void clearTableSelection();
     void showDirectory(const KeyTarget &directory);
     /// Its count has changed; does nothing while something else is shown.
     void updateDirectory(const KeyTarget &directory);
@@ -94,6 +102,8 @@ public:
     [[nodiscard]] QWidget *shownTool() const;
     /// Shows a page of another feature, and owns it from the first call on. leavePage() goes back.
     void showPage(QWidget *page);
+    /// Shows a shownTool() again. `folder` is that of the location; empty if it has none.
+    void showTool(QWidget *tool, const QByteArray &folder);
     void leavePage() { emit sheetLeft(); }
     void focusValue();
     [[nodiscard]] KeyPage &page() { return *m_page; }
@@ -129,6 +139,8 @@ signals:
     void frontChanged();
     /// See FolderPage::selectionChanged().
     void tableSelectionChanged();
+    /// The arguments are for ChangeMarks::setChanges().
+    void marksRequested(const QList<etcdscope::PastChange> &changes, const QString &meaning);
 
 protected:
     void showEvent(QShowEvent *event) override;
@@ -151,6 +163,7 @@ private:
     void watchRun();
     void updateNote();
 
+    Link &m_link;
     KeySpace &m_keys;
     const SnapshotInfo *const m_snapshot; // null for a cluster
     OpenKey &m_key;
@@ -172,6 +185,7 @@ private:
     DeleteSheet *m_delete = nullptr; // these are made when they are needed
     RenameSheet *m_rename = nullptr;
     KeyHistoryPage *m_history = nullptr;
+    FolderHistoryPage *m_folderHistory = nullptr;
     FolderPage *m_folder = nullptr;
     ComparePage *m_compare = nullptr;
     BulkRunView *m_run = nullptr;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "ui/keyhistory/changessincepage.h"
+#include "ui/keyhistory/summaryview.h"
 
 #include "core/base/printable.h"
 #include "core/edit/keyspace.h"
@@ -9,61 +9,40 @@
 #include "ui/keyhistory/restorepanel.h"
 #include "ui/text/errortext.h"
 #include "ui/text/format.h"
-#include "ui/text/keytext.h"
 #include "ui/text/revisiontext.h"
 #include "ui/text/timetext.h"
 #include "ui/values/diffcopier.h"
-#include "ui/widgets/cutlabel.h"
 #include "ui/widgets/emptyview.h"
-#include "ui/widgets/filterfield.h"
-#include "ui/widgets/flatstyle.h"
-#include "ui/widgets/framerow.h"
-#include "ui/widgets/messagebar.h"
 #include "ui/widgets/noteline.h"
-#include "ui/widgets/plaintext.h"
 #include "ui/widgets/taborder.h"
-#include "ui/workspace/backbutton.h"
 #include "ui/workspace/pageframe.h"
-#include "ui/workspace/readingline.h"
 #include "ui/workspace/workspace.h"
 
 #include <QCheckBox>
-#include <QHBoxLayout>
-#include <QKeyEvent>
 #include <QPushButton>
-#include <QShortcut>
-#include <QToolButton>
 
 #include <algorithm>
 #include <utility>
 
 namespace etcdscope {
 
-ChangesSincePage::ChangesSincePage(const Sources &sources, QByteArray folder, QWidget *parent)
+SummaryView::SummaryView(const Sources &sources, BaselineChooser &chooser, QWidget *parent)
     : QWidget(parent)
     , m_sources(sources)
-    , m_folder(std::move(folder))
-    , m_title(new CutLabel(this))
-    , m_chooser(new BaselineChooser(sources.keys, sources.visits, sources.openTabs, this))
-    , m_panel(new RestorePanel(sources.keys, RestoreModel::Wording::History, this))
+    , m_chooser(&chooser)
+    , m_panel(new RestorePanel(sources.keys, this))
     , m_empty(new EmptyView(this))
-    , m_filter(new FilterField(this))
     , m_leased(new QCheckBox(this))
     , m_unknown(new NoteLine(Glyph::Warning, QStringLiteral("sinceUnknown"), this))
     , m_missingTimes(new NoteLine(Glyph::Clock, QStringLiteral("sinceMissingTimes"), this))
     , m_outdated(new NoteLine(Glyph::Information, QStringLiteral("sinceOutdated"), this))
-    , m_message(new MessageBar(this))
     , m_copier(new DiffCopier(this))
 {
-    setObjectName(QStringLiteral("changesSincePage"));
     addControls();
-    buildLayout();
-    connect(m_chooser, &BaselineChooser::changed, this, &ChangesSincePage::compare);
-    connect(m_chooser, &BaselineChooser::messageRequested, this, [this](const QString &text, bool isProblem) {
-        m_message->showMessage(isProblem ? Severity::Warning : Severity::Note, text);
-    });
-    connect(m_panel, &RestorePanel::noted, this,
-            [this](const QString &text) { m_message->showMessage(Severity::Warning, text); });
+    m_empty->setObjectName(QStringLiteral("sinceEmpty"));
+    m_panel->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Ignored); // to fit a small screen
+    framePage(*this,
+              {.content = m_panel, .empty = m_empty, .notes = {m_unknown, m_missingTimes, m_outdated}});
     connect(m_panel, &RestorePanel::activated, this, [this](const PastChange &change) {
         Workspace::lead(this, ToKey{.key = change.key, .show = ToKey::Show::History});
     });
@@ -71,47 +50,32 @@ ChangesSincePage::ChangesSincePage(const Sources &sources, QByteArray folder, QW
         const std::function<void()> pressed = m_pressed; // a copy, because the call replaces m_pressed
         pressed();
     });
-    connect(m_outdated, &NoteLine::linkClicked, this, &ChangesSincePage::compare);
-    connect(&m_progress, &QTimer::timeout, this, &ChangesSincePage::showProgress);
-    connect(&sources.keys.feed(), &LiveFeed::applied, this, &ChangesSincePage::warnIfOutdated);
+    connect(m_outdated, &NoteLine::linkClicked, this, &SummaryView::compareAgain);
+    connect(&m_progress, &QTimer::timeout, this, &SummaryView::showProgress);
+    connect(&sources.keys.feed(), &LiveFeed::applied, this, &SummaryView::warnIfOutdated);
     connect(&sources.keys.feed(), &LiveFeed::stateChanged, this, [this] {
         if (m_awaitsCluster && m_sources.keys.feed().state() == LiveFeed::State::Live)
-            compare();
+            compareAgain();
     });
     connect(&sources.keys.apply(), &StageApply::finished, this, [this] {
         // Compare again after applying staged changes, unless a file would make that read all values.
         if (m_sinceRevision)
-            compare();
+            compareAgain();
     });
-    compare();
 }
 
-ChangesSincePage::~ChangesSincePage() = default;
+SummaryView::~SummaryView() = default;
 
-void ChangesSincePage::addControls()
+void SummaryView::addControls()
 {
-    m_filter->setObjectName(QStringLiteral("sinceFilter"));
-    m_filter->setAccessibleName(tr("Filter keys"));
-    m_filter->setPlaceholderText(tr("Filter keys"));
-    m_filter->setFixedWidth(24 * fontMetrics().horizontalAdvance(u'0'));
     m_leased->setObjectName(QStringLiteral("sinceLeased"));
-    m_panel->addFilter(m_filter);
     m_panel->addFilter(m_leased);
-    m_reading = ReadingLine::forPlainField(*m_filter, this);
-    m_panel->addFilterLine(m_reading);
-    connect(m_reading, &ReadingLine::effectiveFilterChanged, this, &ChangesSincePage::filter);
-    connect(m_filter, &FilterField::listRequested, m_panel, &RestorePanel::focusList);
-    connect(m_filter, &FilterField::left, m_panel, &RestorePanel::focusList);
-    connect(m_leased, &QCheckBox::toggled, this, &ChangesSincePage::filter);
-    filter();
-    setProperty(FilterField::takesFindProperty, true);
-    auto *const find = new QShortcut(QKeySequence::Find, this);
-    find->setContext(Qt::WidgetWithChildrenShortcut);
-    connect(find, &QShortcut::activated, this, [this] { m_filter->setFocus(Qt::ShortcutFocusReason); });
+    connect(m_leased, &QCheckBox::toggled, this, &SummaryView::applyFilter);
+    applyFilter();
 
     auto *const copy = new QPushButton(tr("Copy Diff of All"), this);
     copy->setObjectName(QStringLiteral("sinceCopy"));
-    connect(copy, &QPushButton::clicked, this, &ChangesSincePage::copyDiff);
+    connect(copy, &QPushButton::clicked, this, &SummaryView::copyDiff);
     auto *const mark = new QPushButton(tr("Mark in Tree"), this);
     mark->setObjectName(QStringLiteral("sinceMark"));
     connect(mark, &QPushButton::clicked, this, [this] {
@@ -126,38 +90,19 @@ void ChangesSincePage::addControls()
     }
 }
 
-void ChangesSincePage::buildLayout()
+void SummaryView::setFilter(const TextFilter &filter)
 {
-    m_title->setObjectName(QStringLiteral("sinceTitle"));
-    makeBold(m_title);
-    m_empty->setObjectName(QStringLiteral("sinceEmpty"));
-    m_message->setObjectName(QStringLiteral("sinceMessage"));
-    QToolButton *const back = newBackButton("sinceBack", tr("Back to Keys"), this);
-    connect(back, &QToolButton::clicked, this, &ChangesSincePage::backToTreeRequested);
-    auto *const head = new FrameRow(FrameRow::Kind::Head, this);
-    auto *const widen = new QPushButton(tr("All Keys"), this);
-    widen->setObjectName(QStringLiteral("sinceAllKeys"));
-    setButtonRole(*widen, ButtonRole::Link);
-    connect(widen, &QPushButton::clicked, this, [this, widen] {
-        m_chooser->setFocus(Qt::OtherFocusReason);
-        widen->hide();
-        m_folder.clear();
-        compare();
-    });
-    for (QWidget *const part : QList<QWidget *>{back, m_title, widen, m_chooser})
-        head->parts().addWidget(part, part == m_title ? 1 : 0);
-    widen->setVisible(!m_folder.isEmpty());
-    m_panel->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Ignored); // to fit a small screen
-    framePage(*this, {.header = head,
-                      .content = m_panel,
-                      .empty = m_empty,
-                      .notes = {m_unknown, m_missingTimes, m_outdated, m_message}});
-    setFirstFocus(*this, m_chooser);
-    orderTabsByLayout(*this);
+    m_filter = filter;
+    applyFilter();
 }
 
-/// Cancels the comparison and drops its result, so that an old list never appears under a new title.
-void ChangesSincePage::stop()
+void SummaryView::selectWhenListed(const QByteArray &key, bool showsLeased)
+{
+    m_panel->showKey(key);
+    m_leased->setChecked(showsLeased);
+}
+
+void SummaryView::stop()
 {
     m_progress.stop();
     m_sinceRevision.reset();
@@ -167,15 +112,13 @@ void ChangesSincePage::stop()
     m_unknown->setText({});
     m_missingTimes->setText({});
     m_outdated->setText({});
-    m_message->dismiss();
 }
 
-void ChangesSincePage::compare()
+void SummaryView::compare(const QByteArray &folder)
 {
+    m_folder = folder;
     stop();
     const Baseline &since = m_chooser->baseline();
-    const QString what = m_folder.isEmpty() ? tr("Changes") : tr("Changes in %1").arg(shortName(m_folder));
-    m_title->setText(since.isEmpty() ? what : tr("%1 since %2").arg(what, m_chooser->baselineText()));
     const auto askForFile = [this] { m_chooser->openFileDialog(); };
     if (since.isEmpty() && m_chooser->isLoadingVisits())
         return showEmpty(tr("Looking for your last visit…"), {});
@@ -187,7 +130,7 @@ void ChangesSincePage::compare()
                          tr("Choose File…"), askForFile);
     if (!since.file.isEmpty()) {
         m_sinceFile = std::make_unique<BaselineFile>(since.file, m_sources.keys, m_folder);
-        connect(m_sinceFile.get(), &BaselineFile::finished, this, &ChangesSincePage::showResult);
+        connect(m_sinceFile.get(), &BaselineFile::finished, this, &SummaryView::showResult);
         connect(m_sinceFile.get(), &BaselineFile::unreadable, this,
                 [this, askForFile](const QString &reason) {
                     m_progress.stop();
@@ -196,7 +139,7 @@ void ChangesSincePage::compare()
     } else if (since.visit.isComparable()) {
         m_sinceRevision =
             std::make_unique<RevisionComparison>(m_sources.keys, m_folder, since.visit, m_sources.namesFile);
-        connect(m_sinceRevision.get(), &RevisionComparison::finished, this, &ChangesSincePage::showResult);
+        connect(m_sinceRevision.get(), &RevisionComparison::finished, this, &SummaryView::showResult);
     } else {
         return showEmpty(since.visit.time != 0 ? tr("Cannot compare with this visit")
                                                : tr("Cannot compare with this revision"),
@@ -211,26 +154,29 @@ void ChangesSincePage::compare()
     showProgress();
 }
 
-void ChangesSincePage::showProgress()
+void SummaryView::showProgress()
 {
     const qint64 keys = m_sinceFile ? m_sinceFile->comparedKeyCount() : m_sinceRevision->progress();
     showEmpty(tr("Comparing…"), keys == 0 ? QString() : tr("Keys checked: %1").arg(formatNumber(keys)),
               tr("Stop"), [this] {
                   stop();
-                  showEmpty(tr("Not compared"), {}, tr("Compare Again"), [this] { compare(); });
+                  showEmpty(tr("Not compared"), {}, tr("Compare Again"), [this] { compareAgain(); });
               });
 }
 
-void ChangesSincePage::showEmpty(const QString &title, const QString &explanation, const QString &button,
-                                 std::function<void()> pressed)
+void SummaryView::showEmpty(const QString &title, const QString &explanation, const QString &button,
+                            std::function<void()> pressed)
 {
     m_pressed = std::move(pressed);
     m_empty->setContent(title, explanation, button);
     m_empty->show();
+    if (m_panel->isAncestorOf(window()->focusWidget()))
+        m_chooser->setFocus(Qt::OtherFocusReason);
+    setFirstFocus(*this, m_chooser);
     m_panel->hide();
 }
 
-void ChangesSincePage::showResult(const Result<PastChanges> &changes)
+void SummaryView::showResult(const Result<PastChanges> &changes)
 {
     m_progress.stop();
     m_awaitsCluster = !changes && changes.error().mayPass();
@@ -244,31 +190,37 @@ void ChangesSincePage::showResult(const Result<PastChanges> &changes)
                          changes.error().kind == ErrorKind::NotFound && m_sinceRevision
                              ? tr("The cluster has not reached this revision.")
                              : errorText(changes.error()),
-                         tr("Compare Again"), [this] { compare(); });
+                         tr("Compare Again"), [this] { compareAgain(); });
     m_result = *changes;
-    m_panel->showChanges(changes);
-    reportMatches();
+    m_panel->showChanges(*changes);
+    emit rowsChanged();
     m_unknown->setText(caveatsText());
     m_missingTimes->setText(missingTimesText());
     warnIfOutdated();
     if (changes->keys.isEmpty()) {
         const std::optional<qint64> deleted = changes->unnamedDeletions;
-        const QString title = !deleted        ? tr("No changes are known")
-                              : *deleted == 0 ? tr("No changes")
+        const QString title = !deleted        ? tr("No differences are known")
+                              : *deleted == 0 ? tr("No differences")
                                               : tr("%Ln key(s) deleted", nullptr, int(*deleted));
-        return showEmpty(title, tr("Compared at %1.").arg(revisionText(m_result.now.value)));
+        const QString when = tr("Compared at %1.").arg(revisionText(m_result.now.value));
+        if (m_sinceFile)
+            return showEmpty(title, when);
+        return showEmpty(
+            title, when + u' ' + tr("Keys that came and went, or were changed back, are not shown here."),
+            tr("Show Each Change"), [this] { emit eachChangeRequested(); });
     }
     const int leased = int(std::ranges::count(changes->keys, true, &PastChange::isLeased));
     m_leased->setText(tr("Show %Ln key(s) with a lease", nullptr, leased));
     m_leased->setVisible(leased > 0);
     m_panel->show();
+    setFirstFocus(*this, m_panel);
     if (m_empty->isAncestorOf(window()->focusWidget()))
-        m_panel->focusList();
+        m_panel->setFocus(Qt::OtherFocusReason);
     m_empty->hide();
 }
 
 /// Explains what the comparison could not find out. Its counts cover only the rows that pass the filter.
-QString ChangesSincePage::caveatsText() const
+QString SummaryView::caveatsText() const
 {
     const PastChanges &changes = m_result;
     const QList<PastChange> &rows = m_panel->model().changes();
@@ -297,7 +249,7 @@ QString ChangesSincePage::caveatsText() const
     return sentences.join(u' ');
 }
 
-QString ChangesSincePage::missingTimesText() const
+QString SummaryView::missingTimesText() const
 {
     const RevisionClock &clock = m_sources.keys.feed().clock();
     bool hasDeletion = false;
@@ -316,27 +268,22 @@ QString ChangesSincePage::missingTimesText() const
         sentences +=
             tr("Some changes have no time: etcd stores none, and Etcdscope did not see them happen.");
     if (hasDeletion)
-        sentences += tr("Deletions have no time, because etcd returns no metadata for a deleted key.");
+        sentences += tr("Deletions have no time here. Each Change lists them with their revision.");
     return sentences.join(u' ');
 }
 
-void ChangesSincePage::filter()
+void SummaryView::applyFilter()
 {
-    m_panel->model().setFilter(m_reading->filter(), m_leased->isChecked());
+    m_panel->model().setFilter(m_filter, m_leased->isChecked());
     m_panel->showKey(m_panel->key());
     if (m_result.now.isValid()) {
         m_unknown->setText(caveatsText());
         m_missingTimes->setText(missingTimesText());
     }
-    reportMatches();
+    emit rowsChanged();
 }
 
-void ChangesSincePage::reportMatches()
-{
-    m_reading->reportMatches(m_panel->model().rowCount() > 0);
-}
-
-void ChangesSincePage::warnIfOutdated()
+void SummaryView::warnIfOutdated()
 {
     const auto isLater = [this](const SeenChanges::Change &change) {
         return change.revision > m_result.now.value && change.key.startsWith(m_folder);
@@ -348,7 +295,7 @@ void ChangesSincePage::warnIfOutdated()
                             tr("Compare Again"));
 }
 
-void ChangesSincePage::copyDiff()
+void SummaryView::copyDiff()
 {
     const RestoreModel &model = m_panel->model();
     std::vector<ComparedValues> keys;
@@ -365,14 +312,6 @@ void ChangesSincePage::copyDiff()
                                               model.encodingOf(change.key)));
     }
     m_copier->copy(std::move(keys), DiffCopier::Secrets::Masked, remarks);
-}
-
-void ChangesSincePage::keyPressEvent(QKeyEvent *event)
-{
-    if (event->key() == Qt::Key_Escape)
-        emit backToTreeRequested();
-    else
-        QWidget::keyPressEvent(event);
 }
 
 } // namespace etcdscope

@@ -3,6 +3,7 @@
 
 #include "core/base/result.h"
 #include "core/history/pastchange.h"
+#include "core/keys/textfilter.h"
 #include "ui/keyhistory/baselinechooser.h"
 
 #include <QTimer>
@@ -12,27 +13,22 @@
 #include <memory>
 
 class QCheckBox;
-class QKeyEvent;
 
 namespace etcdscope {
 
 class BaselineFile;
-class CutLabel;
 class DiffCopier;
 class EmptyView;
-class FilterField;
-class MessageBar;
 class NoteLine;
-class ReadingLine;
 class RestorePanel;
 class RevisionComparison;
 
-/// Lists the changes in all keys or in a folder since a Baseline, and says what cannot be known. It replaces
-/// the tree on the Keys page, as Time Travel does, and writes nothing.
-class ChangesSincePage final : public QWidget
+/// The Summary in a folder's History: one row for each key that differs from a Baseline. It says what cannot
+/// be known, and writes nothing.
+class SummaryView final : public QWidget
 {
     Q_OBJECT
-    Q_DISABLE_COPY_MOVE(ChangesSincePage)
+    Q_DISABLE_COPY_MOVE(SummaryView)
 
 public:
     struct Sources
@@ -43,48 +39,48 @@ public:
         QString namesFile = {}; ///< the IndexCache file with the key names; may be empty
     };
 
-    /// An empty `folder` means all keys. It starts with the last visit, if there is one.
-    ChangesSincePage(const Sources &sources, QByteArray folder, QWidget *parent);
-    ~ChangesSincePage() override;
+    /// `chooser` is borrowed.
+    SummaryView(const Sources &sources, BaselineChooser &chooser, QWidget *parent);
+    ~SummaryView() override;
+
+    /// Compares with the chooser's baseline. An empty `folder` means all keys.
+    void compare(const QByteArray &folder);
+    /// Cancels the comparison and drops its result, so that an old list never appears under a new title.
+    void stop();
+    void setFilter(const TextFilter &filter);
+    /// Prepares the next list: the row to select, and whether keys with a lease are listed.
+    void selectWhenListed(const QByteArray &key, bool showsLeased);
+    [[nodiscard]] RestorePanel &panel() const { return *m_panel; }
 
 signals:
-    /// The user wants to go back to the key tree.
-    void backToTreeRequested();
+    void rowsChanged();
+    void eachChangeRequested();
     /// The user has chosen Mark in Tree. The arguments are for ChangeMarks::setChanges().
     void markInTreeRequested(const QList<etcdscope::PastChange> &changes, const QString &meaning);
 
-protected:
-    void keyPressEvent(QKeyEvent *event) override;
-
 private:
-    void buildLayout();
     void addControls();
-    void compare();
-    void stop();
+    void compareAgain() { compare(m_folder); }
     void showProgress();
     void showResult(const Result<PastChanges> &changes);
     void showEmpty(const QString &title, const QString &explanation, const QString &button = {},
                    std::function<void()> pressed = {});
     [[nodiscard]] QString caveatsText() const;
     [[nodiscard]] QString missingTimesText() const;
-    void filter();
-    void reportMatches();
+    void applyFilter();
     void warnIfOutdated();
     void copyDiff();
 
     const Sources m_sources;
     QByteArray m_folder;
-    CutLabel *m_title;
+    TextFilter m_filter;
     BaselineChooser *m_chooser;
     RestorePanel *m_panel;
     EmptyView *m_empty;
-    FilterField *m_filter;
-    ReadingLine *m_reading = nullptr;
     QCheckBox *m_leased;
     NoteLine *m_unknown;
     NoteLine *m_missingTimes;
     NoteLine *m_outdated;
-    MessageBar *m_message;
     DiffCopier *m_copier;
     std::function<void()> m_pressed; // what the button of m_empty does
     std::unique_ptr<RevisionComparison> m_sinceRevision;
