@@ -32207,8 +32207,8 @@ Nicht verfügbar: %2</translation>
     <message numerus="yes">
         <source>Restore %Ln Key(s)…</source>
         <translation>
-            <numerusform>%Ln Schlüssel zurückholen…</numerusform>
-            <numerusform>%Ln Schlüssel zurückholen…</numerusform>
+            <numerusform>%Ln Schlüssel wiederherstellen…</numerusform>
+            <numerusform>%Ln Schlüssel wiederherstellen…</numerusform>
         </translation>
     </message>
 </context>
@@ -38359,10 +38359,6 @@ Nicht verfügbar: %2</translation>
         <translation>Die v2-API hat keinen Verlauf.</translation>
     </message>
     <message>
-        <source>A snapshot cannot be watched. Use History or Time Travel to see past changes.</source>
-        <translation>Ein Snapshot lässt sich nicht beobachten. „Verlauf“ und „Zeitreise“ zeigen frühere Änderungen.</translation>
-    </message>
-    <message>
         <source>Recording all watches in %1</source>
         <translation>Alle Watches werden in %1 aufgezeichnet</translation>
     </message>
@@ -38381,6 +38377,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>&amp;Browse Keys Then</source>
         <translation>D&amp;amalige Schlüssel</translation>
+    </message>
+    <message>
+        <source>A snapshot cannot be watched. Use History to see past changes.</source>
+        <translation>Ein Snapshot lässt sich nicht beobachten. „Verlauf“ zeigt frühere Änderungen.</translation>
     </message>
 </context>
 <context>

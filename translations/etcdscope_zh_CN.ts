@@ -24483,7 +24483,7 @@ Not available: %2</source>
     </message>
     <message>
         <source>Time Travel, keys at a revision, restore a folder</source>
-        <translation>时间旅行, 某修订版本的键, 恢复文件夹</translation>
+        <translation>时间回溯, 某修订版本的键, 恢复文件夹</translation>
     </message>
     <message>
         <source>Summary of Changes</source>
@@ -24491,7 +24491,7 @@ Not available: %2</source>
     </message>
     <message>
         <source>Changes Since, what changed, last visit, yesterday, roll back a deploy</source>
-        <translation>以来的变更, 有何变更, 上次访问, 昨天, 回滚部署</translation>
+        <translation>查看变更, 有何变更, 上次访问, 昨天, 回滚部署</translation>
     </message>
     <message>
         <source>Summary of Changes in Folder</source>
@@ -38051,10 +38051,6 @@ Not available: %2</source>
         <translation>v2 API 没有历史记录。</translation>
     </message>
     <message>
-        <source>A snapshot cannot be watched. Use History or Time Travel to see past changes.</source>
-        <translation>快照无法监听。可通过“历史”和“时间回溯”查看过去的变更。</translation>
-    </message>
-    <message>
         <source>Recording all watches in %1</source>
         <translation>正在将所有监听录制到 %1</translation>
     </message>
@@ -38073,6 +38069,10 @@ Not available: %2</source>
     <message>
         <source>&amp;Browse Keys Then</source>
         <translation>浏览当时的键(&amp;B)</translation>
+    </message>
+    <message>
+        <source>A snapshot cannot be watched. Use History to see past changes.</source>
+        <translation>快照无法监听。可通过“历史”查看过去的变更。</translation>
     </message>
 </context>
 <context>

@@ -90,7 +90,7 @@ private:
     ApiSwitch *m_api; // in the header of the open view
     QStackedWidget *m_stack;
     QAction *m_restoreNamespace = nullptr; // not a view's, because it also works in the past
-    QWidget *m_past = nullptr; // Time Travel or Changes Since, in place of m_stack; null = the present
+    QWidget *m_past = nullptr; // the tree of the past, in place of m_stack; null = the present
     std::shared_ptr<const Destination> m_pastDestination; // that has led to m_past
     std::vector<KeySpaceView *> m_views;                  // in the order of Session::links()
     QList<QPointer<RestoredTree>> m_restoring;

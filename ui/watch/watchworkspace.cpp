@@ -480,8 +480,8 @@ WorkspaceSpec watchWorkspace()
             .whyNot =
                 [](Session &session) {
                     return session.snapshot()
-                               ? WatchWorkspace::tr("A snapshot cannot be watched. Use History or "
-                                                    "Time Travel to see past changes.")
+                               ? WatchWorkspace::tr(
+                                     "A snapshot cannot be watched. Use History to see past changes.")
                                : QString();
                 }};
 }
