@@ -5,6 +5,7 @@
 #include "core/profiles/pastedscript.h"
 #include "core/profiles/sshcommand.h"
 #include "core/profiles/unusedwords.h"
+#include "core/text/shellprograms.h"
 
 #include <QDir>
 #include <QRegularExpression>
@@ -74,8 +75,7 @@ bool holdsScript(const QString &text)
 bool runsElsewhere(const CommandWords &words)
 {
     static const QRegularExpression remote(uR"((^|^\./|bin/)(ssh|rsh|ansible)(\.exe)?$)"_s);
-    static const QRegularExpression containers(
-        uR"((^|^\./|bin/)(kubectl|k|oc|docker|docker-compose|podman|nerdctl|crictl|lxc)(\.exe)?$)"_s);
+    static const QRegularExpression containers(u"(^|(?=bin/))"_s + containerProgramPattern() + u'$');
     bool hasTool = false;
     for (const ShellWord &word : words) {
         if (word.text.contains(remote) || (hasTool && (word.text == u"exec" || word.text == u"run")))

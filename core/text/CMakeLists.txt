@@ -10,6 +10,7 @@ etcdscope_room(
   duration.h
   naturalorder.cpp
   naturalorder.h
+  shellprograms.h
   textinput.cpp
   textinput.h
   typednumbers.cpp

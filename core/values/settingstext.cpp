@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/values/settingstext.h"
 
+#include <QRegularExpression>
 #include <QString>
 
 #include <algorithm>
@@ -36,6 +37,7 @@ std::optional<SettingsText::Setting> SettingsText::nextEnvSetting()
         if (!skipToNextSetting("#"))
             return std::nullopt;
         const bool isExported = skipExport();
+        m_isInExport |= isExported && m_use != Use::Decoding;
         setting = {.line = m_line, .nameBegin = m_at};
         while (m_at < m_text.size() && !isAt("=\r\n\"'") && blankSizeAt(m_at) == 0)
             ++m_at;
@@ -56,7 +58,8 @@ std::optional<SettingsText::Setting> SettingsText::nextEnvSetting()
             return fail(NoAssignment, setting.line, setting.nameEnd);
     }
     ++m_at;
-    skipBlanks();
+    if (separatorSizeAt(m_at) == 0) // `export A= B=2` has an empty value
+        skipBlanks();
     setting.valueBegin = m_at;
     setting.isQuoted = isAt("\"'");
     if (m_use == Use::Decoding && readDotenvQuotedValue(setting)) {
@@ -65,6 +68,10 @@ std::optional<SettingsText::Setting> SettingsText::nextEnvSetting()
         readUnquotedValue(setting);
     } else if (readQuotedValue(setting.value)) {
         setting.valueEnd = m_at;
+        if (const qsizetype separator = separatorSizeAt(m_at)) {
+            m_at += separator;
+            return setting;
+        }
         skipBlanks();
         // Fail if text follows the closing quote. In a later line, that means our quote was never closed.
         if (m_at < lineEnd() && !isAt("#"))
@@ -73,8 +80,23 @@ std::optional<SettingsText::Setting> SettingsText::nextEnvSetting()
     } else {
         return fail(OpenQuote, setting.line, setting.valueBegin);
     }
-    nextLine();
+    if (const qsizetype separator = setting.isQuoted ? 0 : separatorSizeAt(setting.valueEnd))
+        m_at = setting.valueEnd + separator;
+    else
+        nextLine();
     return setting;
+}
+
+qsizetype SettingsText::separatorSizeAt(qsizetype at) const
+{
+    static const QRegularExpression separator(QStringLiteral(
+        R"(^(?:[ \t]*(?:;|&&)[ \t]*(?=export[ \t])|[ \t]*;[ \t]*(?=\n|\z)|[ \t]+(?=[A-Za-z_]\w*=)))"));
+    // The text is only looked at where a separator can begin, so that the time stays linear.
+    if (!m_isInExport || at >= m_text.size() || !QByteArrayView(" \t;&").contains(m_text[at]))
+        return 0;
+    constexpr qsizetype longest = 200;
+    return separator.match(QString::fromLatin1(m_text.sliced(at, std::min(longest, m_text.size() - at))))
+        .capturedLength();
 }
 
 std::optional<SettingsText::Setting> SettingsText::nextProperty()
@@ -134,6 +156,7 @@ void SettingsText::nextLine()
     const qsizetype feed = m_text.indexOf('\n', m_at);
     m_at = feed < 0 ? m_text.size() : feed + 1;
     ++m_line;
+    m_isInExport = false;
 }
 
 bool SettingsText::skipToNextSetting(QByteArrayView commentSigns)
@@ -189,7 +212,8 @@ void SettingsText::readUnquotedValue(Setting &setting)
 {
     qsizetype end = lineEnd();
     for (qsizetype at = m_at; at < end; ++at) {
-        if (m_text[at] == '#' && (m_text[at - 1] == ' ' || m_text[at - 1] == '\t') && acceptAmbiguousSyntax())
+        const bool mayBeComment = m_text[at] == '#' && (m_text[at - 1] == ' ' || m_text[at - 1] == '\t');
+        if ((mayBeComment && acceptAmbiguousSyntax()) || separatorSizeAt(at) > 0)
             end = at;
     }
     while (end > m_at && std::isspace(uchar(m_text[end - 1])) != 0)

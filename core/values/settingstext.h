@@ -64,6 +64,9 @@ private:
     void nextLine();
     [[nodiscard]] bool skipToNextSetting(QByteArrayView commentSigns);
     [[nodiscard]] bool skipExport();
+    /// The size of what leads from a value that ends at `at` to the next exported one, or to the end of the
+    /// line.
+    [[nodiscard]] qsizetype separatorSizeAt(qsizetype at) const;
     [[nodiscard]] bool readQuotedValue(QByteArray &value);
     [[nodiscard]] bool readDotenvQuotedValue(Setting &setting);
     void readUnquotedValue(Setting &setting);
@@ -76,6 +79,7 @@ private:
     const Use m_use;
     qsizetype m_at = 0;
     qint64 m_line = 1;
+    bool m_isInExport = false; // an import has seen `export` in this line
     qint64 m_ambiguousLine = 0;
     qint64 m_backtickLine = 0;
     std::optional<Fault> m_fault;

@@ -208,6 +208,11 @@ QString ImportFaultText::of(const ImportFault &fault)
         return tr("Line %1 has the character %2, which a shell may interpret. Put the text in plain single "
                   "quotes (').")
             .arg(line, fault.detail == u'\\' ? fault.detail : name);
+    case PowerShellQuote:
+        return tr("Line %1 has a backslash before a quote. Windows PowerShell 5 drops it, and PowerShell 7.3 "
+                  "keeps "
+                  "it. Remove the prompt, and write the value as it should be stored.")
+            .arg(line);
     case OtherCommand:
         return tr("Line %1 is not an etcdctl put command. Remove it, or start it with #.").arg(line);
     case PutArguments:

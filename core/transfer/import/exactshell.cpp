@@ -266,6 +266,8 @@ void ExactShell::readQuoted(QByteArray &text)
         } else if (m_isPowerShell && startsWithCurlyQuote(QByteArrayView(m_text).sliced(m_place))) {
             // PowerShell may treat a curly quote as the end of the string.
             refuse(ImportFault::Cause::ShellSpecial, m_place, 3);
+        } else if (m_isPowerShell && m_hasPrompts && peek() == '\\' && peek(1) == '"' && quote == '\'') {
+            refuse(ImportFault::Cause::PowerShellQuote, m_place);
         } else if (quote == '"') {
             readInDoubleQuotes(text);
         } else {

@@ -200,9 +200,10 @@ struct ImportFault
         ShellPipe,
         ShellRedirection,
         ShellSpecial, ///< the character `detail` is not quoted, and shells treat it differently or expand it
-        OtherCommand, ///< the command is not `etcdctl put`
-        PutArguments, ///< the command does not have exactly a key and a value
-        PutOption,    ///< an option is unknown, lacks its value, or cannot be imported
+        PowerShellQuote, ///< `\"` after a PowerShell prompt, which its versions read differently
+        OtherCommand,    ///< the command is not `etcdctl put`
+        PutArguments,    ///< the command does not have exactly a key and a value
+        PutOption,       ///< an option is unknown, lacks its value, or cannot be imported
 
         // Folders. `detail` is the path below the folder; empty for the folder itself.
         FolderUnreadable, ///< a file or folder cannot be read; the system's reason is in `systemReason`

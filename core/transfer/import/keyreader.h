@@ -62,11 +62,22 @@ protected:
         return std::nullopt;
     }
 
-    [[nodiscard]] WholeText readAllText(const QString &path, qint64 limit) const
+    [[nodiscard]] WholeText readAllText(const QString &path, qint64 limit, bool keepsLineEnds = false) const
     {
         const ImportChoice &used = m_facts.used;
-        const TextOptions options{.charset = used.charset, .limit = limit, .isCancelled = m_isCancelled};
+        const TextOptions options{.charset = used.charset,
+                                  .limit = limit,
+                                  .keepsLineEnds = keepsLineEnds,
+                                  .isCancelled = m_isCancelled};
         return used.pasted.isEmpty() ? readWholeText(path, options) : wholeTextOf(used.pasted, options);
+    }
+
+    /// As readAllText(), but a lone CR stays, as in a shell. It only ends a line in a text without any LF.
+    [[nodiscard]] WholeText readShellText(const QString &path, qint64 limit) const
+    {
+        WholeText whole = readAllText(path, limit, true);
+        whole.utf8.replace(whole.utf8.contains('\n') ? "\r\n" : "\r", "\n");
+        return whole;
     }
 
     ImportFacts m_facts;

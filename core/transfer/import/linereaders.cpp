@@ -70,7 +70,8 @@ private:
 
     void begin()
     {
-        WholeText whole = readAllText(m_path, maxFileBytes);
+        WholeText whole = m_facts.used.format == ImportFormat::Env ? readShellText(m_path, maxFileBytes)
+                                                                   : readAllText(m_path, maxFileBytes);
         m_facts.text = whole.facts;
         m_facts.used.charset = whole.facts.charset;
         if (whole.fault)

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "core/text/shellprograms.h"
 #include "core/transfer/import/exactshell.h"
 #include "core/transfer/import/textreaders.h"
 #include "core/transfer/keysource.h"
@@ -31,14 +32,36 @@ bool isShellSetup(const ShellWords &words)
                                [](const ExactShell::Word &word) { return wordMatches(word, setting); });
 }
 
-/// Returns the words after the name of etcdctl; none if the command runs another program.
-ShellWords etcdctlArguments(const ShellWords &words)
+/// Returns the place of etcdctl in a command such as `kubectl exec etcd-0 -- etcdctl …`, whose program is at
+/// `at`. A container may be named etcdctl too. Returns -1 if etcdctl would not get the words or the input as
+/// they are.
+qsizetype placeInContainer(const ShellWords &words, qsizetype at, bool hasInput,
+                           const QRegularExpression &program)
 {
+    static const QRegularExpression runs(uR"(^(exec|run)\z)"_s);
+    static const QRegularExpression passesInput(uR"(^(-[a-z]*i[a-z]*|--stdin|--interactive)(=true)?\z)"_s);
+    static const QRegularExpression rereads(uR"((^|/)(ssh|rsh|xargs|eval)\z)"_s);
+    bool isRun = false;
+    for (; at < words.size() && !wordMatches(words[at], rereads); ++at) {
+        if (isRun && wordMatches(words[at], program) && !wordMatches(words.value(at + 1), program))
+            return hasInput ? -1 : at;
+        isRun = isRun || wordMatches(words[at], runs);
+        hasInput = hasInput && !wordMatches(words[at], passesInput);
+    }
+    return -1;
+}
+
+/// Returns the words after the name of etcdctl; none if the command runs another program.
+ShellWords etcdctlArguments(const ShellWords &words, bool hasInput)
+{
+    static const QRegularExpression container(QRegularExpression::anchoredPattern(containerProgramPattern()));
     static const QRegularExpression launcher(uR"(^(\w+=|(env|sudo)\z))"_s);
     static const QRegularExpression program(uR"((^|[/\\])etcdctl(\.exe)?\z)"_s);
     qsizetype at = 0;
     while (at < words.size() && (wordMatches(words[at], launcher) || words[at].text == "-u"))
         at += words[at].text == "-u" ? 2 : 1;
+    if (wordMatches(words.value(at), container))
+        at = placeInContainer(words, at, hasInput, program);
     return wordMatches(words.value(at), program) ? words.mid(at + 1) : ShellWords();
 }
 
@@ -100,7 +123,8 @@ public:
             if (words.isEmpty())
                 return m_shell->fault() ? fail(*m_shell->fault()) : std::nullopt;
             if (!isShellSetup(words))
-                return keyOf(PutArguments(etcdctlArguments(words)), input, m_shell->line());
+                return keyOf(PutArguments(etcdctlArguments(words, input.has_value())), input,
+                             m_shell->line());
         }
         return std::nullopt;
     }
@@ -110,7 +134,7 @@ private:
 
     void loadScriptText()
     {
-        const WholeText whole = readAllText(m_path, maxFileBytes);
+        const WholeText whole = readShellText(m_path, maxFileBytes);
         m_facts.text = whole.facts;
         m_facts.used.charset = whole.facts.charset;
         m_facts.bytes = whole.utf8.size();

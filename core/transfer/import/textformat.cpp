@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/base/printable.h"
+#include "core/text/shellprograms.h"
 #include "core/transfer/import/csvlayout.h"
 #include "core/transfer/import/exactshell.h"
 #include "core/transfer/import/textreaders.h"
@@ -169,6 +170,9 @@ bool hasEtcdctlCommands(QByteArrayView start, const QString &fileName)
     static const QString command = u'(' + ExactShell::promptPattern() +
                                    uR"()?(((cat|echo|printf|for|export|[{(']) ?.*[|;&] *(do )?)?))"
                                    uR"(((\w+=("[^"]*"|'[^']*'|[^\s"']*)|env|sudo|-u \w+) +)*)"
+                                   uR"((?:)"_s +
+                                   containerProgramPattern() +
+                                   uR"( (\S+ +){0,30}?)?)"
                                    uR"(([\w./\\~-]*[/\\])?etcdctl(\.exe)? )"_s;
     static const QRegularExpression indented(u"^\\s*"_s + command);
     static const QRegularExpression unindented(u'^' + command);

@@ -3,6 +3,7 @@
 #include "core/transfer/copyjob.h"
 #include "tests/support/etcdserver.h"
 #include "tests/support/seeds.h"
+#include "tests/support/shareddata.h"
 #include "tests/support/testclass.h"
 #include "tests/unit/transfer/textimport.h"
 
@@ -219,6 +220,46 @@ private slots:
         }
         const TextImport leased("etcdctl put a 1 --lease 1f && etcdctl put b 2", "a");
         QVERIFY(leased.keys.size() == 2 && leased.keys[0].lease == 0x1f && leased.facts.unknownTtls == 1);
+    }
+
+    void pastedTextIsReadAsItsShellReadsIt_data()
+    {
+        using enum ImportFault::Cause;
+        QTest::addColumn<QByteArray>("text");
+        QTest::addColumn<QByteArray>("expected");
+        const auto file = [](const char *name, const QByteArray &expected) {
+            QFile input(dataPath(u"inputs/pasted/"_s + QLatin1String(name)));
+            QVERIFY(input.open(QIODevice::ReadOnly));
+            QTest::newRow(name) << input.readAll() << expected;
+        };
+        file("two-exports.env", "COLOUR=green|PORT=8080");
+        file("semicolon.env", "COLOUR=green|PORT=8080");
+        file("lone-cr.env", "COLOUR=green|MOTD=one\rtwo");
+        file("lone-cr.txt", "/shop/colour=green|/shop/motd=one\rtwo");
+        file("powershell5.txt", TextImport::refusal(PowerShellQuote, 1));
+        file("docker-exec.txt", "/shop/colour=green|/shop/port=8080");
+        file("kubectl-exec.txt", "/shop/colour=green|/shop/port=8080");
+        const auto row = [](const char *name, const QByteArray &text, const QByteArray &expected) {
+            QTest::newRow(name) << text << expected;
+        };
+        row("quoted.env", "export A='x y' B=\"z\" C= D=4;\nexport E=5 && export F=6\n",
+            "A=x y|B=z|C=|D=4|E=5|F=6");
+        row("no-export.env", "OPTS=-a b=1\nDSN=host=a;port=1;\n", "OPTS=-a b=1|DSN=host=a;port=1;");
+        row("words.env", "export OPTS=-a -b=1 # c=2\n", "OPTS=-a -b=1");
+        row("only-cr.env", "A=1\rB=2\r", "A=1|B=2");
+        row("crlf.txt", "etcdctl put a 'b\r\nc'\r\n", "a=b\nc");
+        row("named.txt", "sudo docker exec etcdctl etcdctl put a etcdctl\n", "a=etcdctl");
+        row("piped.txt", "echo b | kubectl exec -i etcd-0 -- etcdctl put a\n", "a=b\n");
+        row("unpiped.txt", "echo b | kubectl exec etcd-0 -- etcdctl put a\n",
+            TextImport::refusal(OtherCommand, 1));
+        row("ssh.txt", "docker exec box ssh node etcdctl put a 'b c'\n",
+            TextImport::refusal(OtherCommand, 1));
+    }
+    void pastedTextIsReadAsItsShellReadsIt()
+    {
+        QFETCH(const QByteArray, text);
+        QTEST(TextImport(text, QTest::currentDataTag()).text(), "expected");
+        QVERIFY(formatOfPastedKeys(text));
     }
 
     void whatOnlyAShellKnowsIsRefused()
