@@ -22,6 +22,7 @@ constexpr std::array appFunctions{
     AppFunction{"@value", AppExpression::Kind::Value},
     AppFunction{"@name", AppExpression::Kind::Name},
     AppFunction{"@folder", AppExpression::Kind::Folder},
+    AppFunction{"@root", AppExpression::Kind::Root},
     AppFunction{"@ttl", AppExpression::Kind::Ttl},
     AppFunction{"first", AppExpression::Kind::First, 2, 16},
     AppFunction{"sum", AppExpression::Kind::Sum, 1, 16},

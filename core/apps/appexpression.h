@@ -20,6 +20,7 @@ struct AppExpression
         Value,  ///< @value: the object's whole value
         Name,   ///< @name: the object's id
         Folder, ///< @folder: the name of the object's parent folder
+        Root,   ///< @root: the app's folder
         Ttl,    ///< @ttl; it cannot be nested, because the table computes it, not evaluate()
         First,
         Sum,

@@ -36,6 +36,8 @@ public:
             return {{m_object.id}};
         case Kind::Folder:
             return {{parentFolder().chopped(1).split('/').constLast()}};
+        case Kind::Root:
+            return {{m_analysis.installation.root}};
         case Kind::Ttl:
             return {};
         case Kind::First:

@@ -91,7 +91,7 @@ void addTraefik(std::vector<SampleKey> &keys)
         {"services/storefront/loadBalancer/servers/1/url", "http://10.4.9.12:8080"},
     }};
     for (const auto &[name, value] : settings)
-        keys.push_back({QByteArray("/traefik/http/") + name, value});
+        keys.push_back({QByteArray("traefik/http/") + name, value});
 }
 
 void addBinaries(std::vector<SampleKey> &keys)

@@ -4,6 +4,14 @@ name: APISIX
 recognize:
   - keys: [routes/, upstreams/]
     where: "@value = init_dir"
+  # A placeholder may have been deleted, or left out of a copy.
+  - keys: [routes/, "*/*"]
+    where: "@value = init_dir"
+  - keys: [upstreams/, "*/*"]
+    where: "@value = init_dir"
+  - folder: apisix
+    keys: routes/*
+    where: has uri or has uris
 objects:
   routes:
     path: routes/*

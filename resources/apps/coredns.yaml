@@ -53,7 +53,11 @@ objects:
       mail: boolean
     compute:
       keysBelow: children()
+      appFolder: "@root"
     rules:
+      - when: not appFolder matches "^/"
+        message: CoreDNS only reads keys that begin with a slash.
+        effect: It never sees the record.
       - when: not host != "" and not text != ""
         message: The record has neither a host nor a text.
         effect: CoreDNS gives an empty answer.

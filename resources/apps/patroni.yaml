@@ -5,6 +5,8 @@ recognize:
   - keys: [initialize, config, members/*]
   - keys: [initialize, config]
     where: '@value matches "^\d{15,}$"'
+  - keys: [initialize, members/*]
+    where: '@value matches "^\d{15,}$"'
   - keys: [config, members/*]
     where: has loop_wait or has retry_timeout or has postgresql
 objects:
@@ -61,7 +63,11 @@ objects:
         message: The value must be a number of seconds, without a unit.
     compute:
       spareTime: difference(first(ttl, 30), sum(first(loop_wait, 10), first(retry_timeout, 10), first(retry_timeout, 10)))
+      appFolder: "@root"
     rules:
+      - when: not appFolder matches "^/"
+        message: Patroni only reads keys that begin with a slash.
+        effect: It never sees this cluster.
       - when: spareTime < 0
         field: ttl
         message: ttl must be at least loop_wait + 2 × retry_timeout.

@@ -5,6 +5,8 @@ ignore-case: true
 recognize:
   - keys: http/routers/*/rule
   - keys: tcp/routers/*/rule
+  # A router that has lost its rule.
+  - keys: [http/routers/*/service, http/services/*/loadBalancer/**]
 objects:
   routers:
     path: http/routers/*/
@@ -43,10 +45,14 @@ objects:
       observability: {closed: true, known: traceVerbosity, fields: {accessLogs: boolean, metrics: boolean, tracing: boolean}}
     compute:
       childRouters: users()
+      appFolder: "@root"
     rules:
       - when: not service != "" and childRouters = 0
         message: The router has no service.
         effect: Traefik answers 404 for the router.
+      - when: appFolder matches "^/"
+        message: Traefik does not read keys that begin with a slash.
+        effect: It never sees the router, unless a proxy adds this prefix as a namespace.
   services:
     path: http/services/*/
     title: Services

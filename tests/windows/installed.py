@@ -225,7 +225,7 @@ class Installed:
             self.wine.run(self.home / "etcdscope.com", "--playground", "--workspace", workspace, "--size", "1300x700",
                           "--key", "/config/payments/limits.json", "--screenshot", windows_path(picture))
             assert picture.exists()
-        self.wine.run(self.home / "etcdscope.com", "--playground", "--key", "/traefik/http/routers/admin/middlewares/0",
+        self.wine.run(self.home / "etcdscope.com", "--playground", "--key", "traefik/http/routers/admin/middlewares/0",
                       "--screenshot-delay", "3", "--screenshot", windows_path(self.pictures / "app.png"))
 
     def the_playground_ends_with_a_killed_program(self):

@@ -69,8 +69,8 @@ private slots:
                 }
             }
         }
-        QCOMPARE(names, QByteArrayList({"Traefik /traefik/", "Patroni /service/shop-db/"}));
-        QCOMPARE(problems, QByteArrayList{"/traefik/http/routers/admin/middlewares/0"});
+        QCOMPARE(names, QByteArrayList({"Traefik traefik/", "Patroni /service/shop-db/"}));
+        QCOMPARE(problems, QByteArrayList{"traefik/http/routers/admin/middlewares/0"});
         QCOMPARE(members, QByteArrayList({"primary", "0", "replica", "2048"}));
     }
 };

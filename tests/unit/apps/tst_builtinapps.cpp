@@ -4,6 +4,7 @@
 #include "tests/unit/apps/appdumps.h"
 
 #include <QCoreApplication>
+#include <QRegularExpression>
 #include <QTest>
 
 using namespace etcdscope;
@@ -312,6 +313,46 @@ private slots:
     }
 
     void dumpsHaveTheirProblems() { QTEST(storedText(*analyzed(dump(QTest::currentDataTag()))), "problems"); }
+
+    void anAppThatReadsNothingHasAProblem()
+    {
+        QCOMPARE(storedText(*analyzed({{"/traefik/http/routers/shop/rule", "Host(`a`)"},
+                                       {"/traefik/http/routers/shop/service", "api@internal"}})),
+                 u"http/routers/shop/ Rule"_s);
+        for (const char *const name : {"coredns", "patroni-healthy"}) {
+            std::vector<Entry> entries = dump(name);
+            for (Entry &entry : entries)
+                entry.key.remove(0, 1);
+            QVERIFY2(storedText(*analyzed(entries)).contains(u"Rule"), name);
+        }
+    }
+
+    void anAppIsCheckedWithoutItsPlaceholders_data()
+    {
+        QTest::addColumn<QByteArray>("name");
+        QTest::addColumn<QString>("missing");
+        QTest::addColumn<QString>("problems");
+        const auto row = [](const char *name, const QString &missing, const QString &problems) {
+            QTest::addRow("%s %s", name, qPrintable(missing)) << QByteArray(name) << missing << problems;
+        };
+        for (const QString &missing : {u"/routes/$"_s, u"/upstreams/$"_s, u"/$"_s})
+            row("invented-apisix", missing, u"routes/3 MissingTarget 9"_s);
+        row("patroni-healthy", u"/config$"_s, {});
+        row("traefik", u"/rule$"_s, u"rule"_s);
+    }
+    void anAppIsCheckedWithoutItsPlaceholders()
+    {
+        QFETCH(const QByteArray, name);
+        QFETCH(const QString, missing);
+        QFETCH(const QString, problems);
+        std::vector<Entry> entries = dump(name.constData());
+        QVERIFY(std::erase_if(entries, [pattern = QRegularExpression(missing)](const Entry &entry) {
+                    return QString::fromUtf8(entry.key).contains(pattern);
+                }) > 0);
+        QCOMPARE(recognizeApps(entries, builtInDefinitions()).size(), 1);
+        const QString found = storedText(*analyzed(entries));
+        QVERIFY2(found.contains(problems), qPrintable(found));
+    }
 
     void stoppedPatroniHasNoProblem()
     {
