@@ -16,12 +16,8 @@
 #include "ui/window/sessionview.h"
 #include "ui/workspace/workspace.h"
 
-#include <QEvent>
 #include <QKeySequence>
-#include <QSplitter>
-#include <QVBoxLayout>
 
-#include <algorithm>
 #include <utility>
 
 namespace etcdscope {
@@ -29,16 +25,15 @@ namespace etcdscope {
 TourGuide::TourGuide(SessionView &view, TroubleMenu &scenarios)
     : m_view(view)
     , m_scenarios(scenarios)
-    , m_steps{{QStringLiteral("edit"), tr("Change a value"), tr("In limits.json, change refundDays to 60.")},
-              {QStringLiteral("undo"), tr("Save and undo"),
+    , m_steps{{tr("Change a value"), tr("In limits.json, change refundDays to 60.")},
+              {tr("Save and undo"),
                tr("Save an edit with %1, then click Undo in the status bar.")
                    .arg(QKeySequence(QKeySequence::Save).toString(QKeySequence::NativeText))},
-              {QStringLiteral("search"), tr("Search inside values"),
+              {tr("Search inside values"),
                tr("Search for “%1”, and press Enter.").arg(QLatin1String(sampleQuery))},
-              {QStringLiteral("watch"), tr("Watch keys change"), tr("Select an event to see its diff.")},
-              {QStringLiteral("lock"), tr("See who holds a lock"),
-               tr("Select a lock to see its holder and its queue.")},
-              {QStringLiteral("leader"), tr("Stop the leader"), tr("Under Scenarios, choose Stop Leader.")}}
+              {tr("Watch keys change"), tr("Select an event to see its diff.")},
+              {tr("See who holds a lock"), tr("Select a lock to see its holder and its queue.")},
+              {tr("Stop the leader"), tr("Under Scenarios, choose Stop Leader.")}}
 {
     connect(&scenarios, &TroubleMenu::leaderStopped, this, [this] { markStepDone(Leader); });
     // Call connectToPages() again whenever a page is created or a v2 connection is added.
@@ -54,8 +49,19 @@ TourGuide::~TourGuide()
 
 void TourGuide::open()
 {
-    m_isOpen = true;
-    placePanel();
+    if (m_panel)
+        return;
+    m_panel = new TourPanel(&m_view);
+    m_panel->showProgress(m_steps, m_current, false);
+    m_view.addBar(*m_panel);
+    connect(m_panel, &TourPanel::showMeRequested, this, &TourGuide::goToCurrentStep);
+    connect(m_panel, &TourPanel::nextRequested, this, &TourGuide::turnToNextStep);
+    connect(m_panel, &TourPanel::closeRequested, this, [this] {
+        if (m_panel->isAncestorOf(m_view.window()->focusWidget()))
+            m_view.focusFirst();
+        m_panel->hide();
+        std::exchange(m_panel, nullptr)->deleteLater();
+    });
 }
 
 void TourGuide::connectToPages()
@@ -79,9 +85,6 @@ void TourGuide::connectToPages()
     if (const Workspace *const locks = m_view.workspace("locks"))
         connect(locks->findChild<GroupedList *>(QStringLiteral("locksList")), &GroupedList::chosen, this,
                 &TourGuide::markLockStepDone, once);
-    for (Workspace *const page : m_view.workspaces())
-        page->installEventFilter(this);
-    placePanelLater();
 }
 
 void TourGuide::checkEditStep(const QByteArray &key)
@@ -116,21 +119,34 @@ void TourGuide::markStepDone(Step step)
 {
     if (std::exchange(m_steps[step].isDone, true))
         return;
-    if (m_current == step || m_steps[m_current].isDone) {
-        const auto next = std::ranges::find(m_steps, false, &TourStep::isDone);
-        m_current = next == m_steps.end() ? -1 : int(next - m_steps.begin());
-    }
-    if (m_panel) {
-        m_panel->showProgress(m_steps, m_current);
+    if (m_current == step)
+        turnToNextStep();
+    else if (m_panel)
+        m_panel->showProgress(m_steps, m_current, false);
+    if (m_panel)
         announce(*m_panel, TourPanel::tr("%1 (done)").arg(m_steps[step].title));
-    }
 }
 
-/// Navigates to the place where the user can perform this step of the tour.
-void TourGuide::goToStep(int step)
+/// After the last step come those that were skipped.
+void TourGuide::turnToNextStep()
 {
-    m_current = step;
-    m_panel->showProgress(m_steps, m_current);
+    const int count = int(m_steps.size());
+    const int former = std::exchange(m_current, -1);
+    for (int ahead = count; ahead > 0; --ahead) {
+        if (const int step = (former + ahead) % count; !m_steps[step].isDone)
+            m_current = step;
+    }
+    if (m_panel)
+        m_panel->showProgress(m_steps, m_current, false);
+}
+
+/// Navigates to the place where the user can perform the step.
+void TourGuide::goToCurrentStep()
+{
+    if (!m_view.session().firstLink())
+        return;
+    const int step = m_current;
+    m_panel->showProgress(m_steps, m_current, true);
     const auto showPage = [this](const char *id) {
         m_view.showWorkspace(id);
         m_view.focusFirst();
@@ -157,74 +173,6 @@ void TourGuide::goToStep(int step)
         showPage("cluster");
         m_scenarios.openMenuAtStopLeader();
     }
-}
-
-bool TourGuide::eventFilter(QObject *watched, QEvent *event)
-{
-    // Ignore a pane's resize while the checklist is outside it, or it would move back and forth forever.
-    const bool mayMove =
-        qobject_cast<Workspace *>(watched) || !m_panel || !qobject_cast<Workspace *>(m_panel->parent());
-    if (event->type() == QEvent::Show || event->type() == QEvent::Hide ||
-        (event->type() == QEvent::Resize && mayMove))
-        placePanelLater();
-    return QObject::eventFilter(watched, event);
-}
-
-void TourGuide::placePanelLater()
-{
-    if (m_isOpen && !std::exchange(m_willPlace, true))
-        QMetaObject::invokeMethod(this, &TourGuide::placePanel, Qt::QueuedConnection);
-}
-
-/// Puts the checklist into a pane's layout. As an overlay, it would cover buttons and sheets.
-void TourGuide::placePanel()
-{
-    m_willPlace = false;
-    Workspace *const page = m_view.workspace(m_view.currentWorkspace());
-    if (!m_isOpen || !page || !m_view.session().firstLink())
-        return;
-    auto *const column = qobject_cast<QVBoxLayout *>(choosePaneForTourPanel(*page)->layout());
-    if (!column)
-        return;
-    if (!m_panel) {
-        m_panel = new TourPanel(m_steps, column->parentWidget());
-        m_panel->showProgress(m_steps, m_current);
-        connect(m_panel, &TourPanel::stepChosen, this, &TourGuide::goToStep);
-        connect(m_panel, &TourPanel::closeRequested, this, [this] {
-            m_isOpen = false;
-            if (m_panel->isAncestorOf(m_view.window()->focusWidget()))
-                m_view.focusFirst();
-            m_panel->hide();
-            std::exchange(m_panel, nullptr)->deleteLater();
-        });
-    }
-    if (column->indexOf(m_panel) != column->count() - 1) {
-        column->removeWidget(m_panel);
-        column->addWidget(m_panel);
-        m_panel->show();
-    }
-}
-
-/// Returns the widget that should hold the checklist: the left pane of the page's splitter, or the whole page
-/// if there is no splitter or that pane is too small.
-QWidget *TourGuide::choosePaneForTourPanel(QWidget &page)
-{
-    constexpr int minLines = 34;
-    constexpr int minCharacters = 44;
-    QList<QSplitter *> splitters = page.findChildren<QSplitter *>();
-    splitters.removeIf([](const QSplitter *splitter) {
-        return splitter->orientation() == Qt::Vertical || splitter->count() < 2;
-    });
-    for (const QSplitter *const splitter : std::as_const(splitters))
-        splitter->widget(0)->installEventFilter(this);
-    const auto outermost = std::ranges::find_if(
-        splitters, [&page](const QSplitter *splitter) { return splitter->isVisibleTo(&page); });
-    if (outermost == splitters.end() || page.height() < minLines * page.fontMetrics().height())
-        return &page;
-    QWidget *const left = (*outermost)->widget(0);
-    const bool hasRoom =
-        !left->isHidden() && left->width() >= minCharacters * page.fontMetrics().averageCharWidth();
-    return hasRoom && qobject_cast<QVBoxLayout *>(left->layout()) ? left : &page;
 }
 
 } // namespace etcdscope

@@ -11,22 +11,19 @@ namespace etcdscope {
 class SessionView;
 class TroubleMenu;
 
-/// Runs the tour in the playground's tab. It moves the checklist to the current page, navigates to a step on
-/// request, and marks a step when the user has done it, in any order and also while the checklist is closed.
+/// Runs the tour in the playground's tab. It navigates to a step on request, and marks a step when the user
+/// has done it, in any order and also while the tour's line is closed.
 class TourGuide final : public QObject
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(TourGuide)
 
 public:
-    /// Destroy this object as soon as `view` or `scenarios` is gone. The checklist starts closed.
+    /// Destroy this object as soon as `view` or `scenarios` is gone. The line starts closed.
     TourGuide(SessionView &view, TroubleMenu &scenarios);
     ~TourGuide() override;
 
     void open();
-
-protected:
-    bool eventFilter(QObject *watched, QEvent *event) override;
 
 private:
     enum Step { Edit, Undo, Search, Watch, Lock, Leader };
@@ -38,18 +35,14 @@ private:
     void checkWatchStep();
     void markLockStepDone() { markStepDone(Lock); }
     void markStepDone(Step step);
-    void goToStep(int step);
-    void placePanelLater();
-    void placePanel();
-    [[nodiscard]] QWidget *choosePaneForTourPanel(QWidget &page);
+    void goToCurrentStep();
+    void turnToNextStep();
 
     SessionView &m_view;
     TroubleMenu &m_scenarios;
     QList<TourStep> m_steps;     // in the order of Step
     int m_current = Edit;        // an index into m_steps; -1 = all are done
-    QPointer<TourPanel> m_panel; // guarded, because it is deleted with the pane that it is in
-    bool m_isOpen = false;
-    bool m_willPlace = false;
+    QPointer<TourPanel> m_panel; // guarded, because it is deleted with the tab
 };
 
 } // namespace etcdscope

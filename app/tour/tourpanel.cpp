@@ -3,184 +3,88 @@
 
 #include "ui/text/format.h"
 #include "ui/widgets/accessibility.h"
+#include "ui/widgets/cutlabel.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/glyphs.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
-#include "ui/workspace/pageframe.h"
 
-#include <QAbstractButton>
-#include <QGridLayout>
-#include <QKeyEvent>
-#include <QLabel>
+#include <QHBoxLayout>
 #include <QPainter>
-#include <QStyle>
+#include <QPushButton>
 #include <QToolButton>
-
-#include <algorithm>
-#include <utility>
 
 namespace etcdscope {
 
-/// One row of the checklist, clickable as a whole. It shows "Show Me" while current, focused or hovered.
-class TourPanel::StepButton final : public QAbstractButton
-{
-public:
-    StepButton(const TourStep &step, QWidget *parent)
-        : QAbstractButton(parent)
-    {
-        setObjectName(QLatin1String("tour.") + step.id);
-        setText(step.title);
-        setAccessibleDescription(step.hint);
-        setToolTip(plainToolTip(step.title + u'\n' + step.hint));
-        setAttribute(Qt::WA_Hover);
-        setCursor(Qt::PointingHandCursor);
-        setFocusPolicy(Qt::TabFocus);
-        setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
-    }
-
-    void setState(bool isDone, bool isCurrent)
-    {
-        m_isDone = isDone;
-        m_isCurrent = isCurrent;
-        setAccessibleName((isDone ? TourPanel::tr("%1 (done)") : TourPanel::tr("%1: Show Me")).arg(text()));
-        update();
-    }
-
-    [[nodiscard]] QSize sizeHint() const override { return {0, listRowHeight(fontMetrics()) + 2}; }
-
-protected:
-    void keyPressEvent(QKeyEvent *event) override
-    {
-        if (event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter)
-            click();
-        else
-            QAbstractButton::keyPressEvent(event);
-    }
-
-    void paintEvent(QPaintEvent *) override
-    {
-        const auto placed = [this](const QRect &part) {
-            return QStyle::visualRect(layoutDirection(), rect(), part);
-        };
-        QPainter painter(this);
-        if (m_isCurrent)
-            painter.fillRect(rect(), toneBackground(palette(), Tone::Information));
-        const QColor link = toneText(palette(), Tone::Information);
-        const QColor muted = toneText(palette(), Tone::Muted);
-        QRect words = rect().adjusted(34, 0, -12, 0);
-        painter.setPen(link);
-        if (hasFocus())
-            painter.drawRect(rect().adjusted(0, 0, -1, -1));
-        if (m_isCurrent || hasFocus() || underMouse()) {
-            const QString showMe = TourPanel::tr("Show Me");
-            painter.drawText(placed(words), Qt::AlignTrailing | Qt::AlignVCenter, showMe);
-            words.setWidth(words.width() - fontMetrics().horizontalAdvance(showMe) - 8);
-        }
-        painter.setPen(m_isDone && !m_isCurrent ? muted : palette().color(QPalette::Text));
-        painter.drawText(placed(words), Qt::AlignLeading | Qt::AlignVCenter,
-                         fontMetrics().elidedText(text(), Qt::ElideRight, words.width()));
-
-        const QRectF mark = placed({12, (height() - 14) / 2, 14, 14});
-        if (m_isDone)
-            return paintGlyph(painter, mark, Glyph::Check, toneText(palette(), Tone::Good));
-        painter.setRenderHint(QPainter::Antialiasing);
-        painter.setPen(muted);
-        painter.drawEllipse(mark.center(), 5.5, 5.5);
-    }
-
-private:
-    bool m_isDone = false;
-    bool m_isCurrent = false;
-};
-
-TourPanel::TourPanel(const QList<TourStep> &steps, QWidget *parent)
+TourPanel::TourPanel(QWidget *parent)
     : QWidget(parent)
     , m_count(plainLabel({}, this))
-    , m_hint(makeSentences(QStringLiteral("tour.hint"), this))
-    , m_grid(new QGridLayout)
+    , m_title(plainLabel({}, this))
+    , m_hint(new CutLabel(this))
+    , m_showMe(new QPushButton(tr("Show Me"), this))
+    , m_next(new QPushButton(tr("Next"), this))
 {
     setObjectName(QStringLiteral("tour"));
-    setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Maximum);
-    auto *const header = new FrameRow(FrameRow::Kind::Section, this);
-    QLabel *const title = plainLabel(tr("Tour"), header);
-    makeBold(title);
-    setAccessibleRole(*this, QAccessible::Grouping, title);
+    setAccessibleRole(*this, QAccessible::Grouping);
+    setAccessibleName(tr("Tour"));
+    setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+    setFixedHeight(FrameRow::heightOf(FrameRow::Kind::Head, fontMetrics()));
     m_count->setObjectName(QStringLiteral("tour.count"));
-    header->parts().setContentsMargins(12, 0, 8, 1);
-    header->parts().addWidget(title, 1);
-    header->parts().addWidget(m_count);
-    const auto addButton = [header](const QString &name, const QString &words) {
-        auto *const button = new QToolButton(header);
-        button->setObjectName(name);
-        button->setAccessibleName(words);
-        button->setToolTip(plainToolTip(words));
-        button->setAutoRaise(true);
-        button->setFocusPolicy(Qt::TabFocus);
-        button->setFixedSize(QSize(1, 1) * (header->fontMetrics().height() + 8));
-        header->parts().addWidget(button);
-        return button;
-    };
-    QToolButton *const fold = addButton(QStringLiteral("tour.fold"), tr("Collapse or Expand Tour"));
-    fold->setArrowType(Qt::DownArrow);
-    QToolButton *const closing = addButton(QStringLiteral("tour.close"), tr("Close Tour"));
+    m_title->setObjectName(QStringLiteral("tour.title"));
+    m_hint->setObjectName(QStringLiteral("tour.hint"));
+    m_showMe->setObjectName(QStringLiteral("tour.showMe"));
+    m_next->setObjectName(QStringLiteral("tour.next"));
+    m_next->setToolTip(tr("Skips this step"));
+    makeBold(m_title);
+    auto *const closing = new QToolButton(this);
+    closing->setObjectName(QStringLiteral("tour.close"));
+    closing->setAccessibleName(tr("Close Tour"));
+    closing->setToolTip(plainToolTip(closing->accessibleName()));
     closing->setIcon(glyphIcon(Glyph::Close));
+    closing->setAutoRaise(true);
 
-    auto *const body = new QWidget(this);
-    body->setAutoFillBackground(true);
-    body->setBackgroundRole(QPalette::Base);
-    body->setLayout(m_grid);
-    m_grid->setContentsMargins(0, 0, 0, 0);
-    m_grid->setSpacing(0);
-    m_hint->setContentsMargins(12, 4, 12, 4);
-    m_hint->setAlignment(Qt::AlignLeading | Qt::AlignVCenter);
-    for (const TourStep &step : steps) {
-        const int index = int(m_buttons.size());
-        m_buttons += new StepButton(step, body);
-        connect(m_buttons.last(), &QAbstractButton::clicked, this, [this, index] { emit stepChosen(index); });
+    auto *const row = new QHBoxLayout(this);
+    row->setContentsMargins(16, 0, 8, 1);
+    row->setSpacing(8);
+    row->addWidget(m_count);
+    row->addWidget(m_title);
+    row->addWidget(m_hint, 1);
+    for (QWidget *const button : QList<QWidget *>{m_showMe, m_next, closing}) {
+        button->setFocusPolicy(Qt::TabFocus);
+        row->addWidget(button);
     }
-    setColumns(1);
-    framePage(*this, {.header = header, .content = body, .footer = m_hint});
-    static_cast<QBoxLayout *>(layout())->insertWidget(0, newLine(this));
-
+    connect(m_showMe, &QPushButton::clicked, this, &TourPanel::showMeRequested);
+    connect(m_next, &QPushButton::clicked, this, &TourPanel::nextRequested);
     connect(closing, &QToolButton::clicked, this, &TourPanel::closeRequested);
-    connect(fold, &QToolButton::clicked, this, [this, fold, body] {
-        const bool expands = body->isHidden();
-        body->setVisible(expands);
-        m_hint->setVisible(expands);
-        fold->setArrowType(expands ? Qt::DownArrow : Qt::UpArrow);
-    });
 }
 
-void TourPanel::showProgress(const QList<TourStep> &steps, int current)
+void TourPanel::showProgress(const QList<TourStep> &steps, int current, bool showsHint)
 {
-    for (int i = 0; i < steps.size(); ++i)
-        m_buttons[i]->setState(steps[i].isDone, i == current);
-    m_count->setText(tr("%1 of %2")
-                         .arg(formatNumber(std::ranges::count(steps, true, &TourStep::isDone)),
-                              formatNumber(steps.size())));
-    m_hint->setText(current < 0 ? tr("All done. Scenarios has more failures to practice.")
-                                : steps[current].hint);
-}
-
-void TourPanel::resizeEvent(QResizeEvent *event)
-{
-    constexpr int columnCharacters = 36;
-    setColumns(width() < 3 * columnCharacters * fontMetrics().averageCharWidth() ? 1 : 3);
-    QWidget::resizeEvent(event);
-}
-
-void TourPanel::setColumns(int columns)
-{
-    if (std::exchange(m_columns, columns) == columns)
-        return;
-    const int rows = (int(m_buttons.size()) + columns - 1) / columns;
-    for (int i = 0; i < m_buttons.size(); ++i) {
-        m_grid->removeWidget(m_buttons[i]);
-        m_grid->addWidget(m_buttons[i], i % rows, i / rows);
+    QStringList done;
+    for (const TourStep &step : steps) {
+        if (step.isDone)
+            done += tr("%1 (done)").arg(step.title);
     }
-    // Reserve space for a long hint. Otherwise a new hint would shift the steps under the mouse pointer.
-    m_hint->setMinimumHeight((columns == 1 ? 2 : 1) * fontMetrics().lineSpacing() + 10);
+    setAccessibleDescription(done.join(u'\n'));
+    m_count->setToolTip(plainToolTip(accessibleDescription()));
+    m_count->setText(
+        tr("%1 of %2")
+            .arg(formatNumber(current < 0 ? steps.size() : current + 1), formatNumber(steps.size())));
+    m_title->setText(current < 0 ? QString() : steps[current].title);
+    m_title->setVisible(current >= 0);
+    if (current < 0)
+        m_hint->setText(tr("All done. Scenarios has more failures to practice."));
+    else
+        m_hint->setText(showsHint ? steps[current].hint : QString());
+    m_showMe->setVisible(current >= 0);
+    m_next->setVisible(steps.size() - done.size() > 1);
+}
+
+void TourPanel::paintEvent(QPaintEvent *)
+{
+    QPainter painter(this);
+    painter.fillRect(rect(), toneBackground(palette(), Tone::Information));
+    painter.fillRect(0, height() - 1, width(), 1, palette().midlight());
 }
 
 } // namespace etcdscope

@@ -280,6 +280,11 @@ void SessionView::setLogin(const Login &login)
     m_status->scheduleUpdate();
 }
 
+void SessionView::addBar(QWidget &bar)
+{
+    m_middle->insertWidget(0, &bar);
+}
+
 void SessionView::showProblem(const QString &text, const QString &details)
 {
     m_messages->show("problem", {.severity = Severity::Critical, .text = text, .details = details});
@@ -319,6 +324,7 @@ void SessionView::buildLayout()
     m_stack->addWidget(m_connecting);
 
     auto *middle = new QVBoxLayout;
+    m_middle = middle;
     middle->setSpacing(0);
     if (const SnapshotInfo *const files = m_session->snapshot()) {
         m_recovery = new RecoveryBars(m_openTabs, *files, this);

@@ -17,6 +17,7 @@
 #include <vector>
 
 class QAction;
+class QBoxLayout;
 class QActionGroup;
 class QSettings;
 class QSplitter;
@@ -104,6 +105,8 @@ public:
     /// Changes the session's user and password.
     void setLogin(const Login &login);
     /// Shows a problem of the whole session. The message stays until the user closes it.
+    /// Puts `bar` above the pages and their messages, and owns it.
+    void addBar(QWidget &bar);
     void showProblem(const QString &text, const QString &details);
     void showInformation(const QString &text);
     /// For messages with a topic or buttons of their own.
@@ -177,6 +180,7 @@ private:
     UnsavedEdits *m_unsaved;
     QActionGroup *m_group;
     QAction *m_pinLog = nullptr;
+    QBoxLayout *m_middle = nullptr; // has the bars and the pages
     QAction *m_keep = nullptr;
     QAction *m_copyAddress = nullptr;
     std::vector<Entry> m_entries;

@@ -88,16 +88,18 @@ private slots:
         const auto placeOf = [this](const char *name) {
             return QRect(part(name)->mapTo(&view(), QPoint()), part(name)->size());
         };
-        QTRY_VERIFY(placeOf("tour").right() < placeOf("valueText").left());
-        QVERIFY(placeOf("tour").top() > placeOf("keyTree").bottom());
+        QTRY_VERIFY(placeOf("tour").bottom() < placeOf("keyTree").top());
+        const QRect place = placeOf("tour");
+        QVERIFY(place.height() < 3 * view().fontMetrics().height());
 
         for (const char *const page : {"watch", "leases", "locks", "changes", "cluster", "usage", "access",
                                        "transfer", "log", "keys"}) {
             QVERIFY(view().showWorkspace(page));
-            QTRY_VERIFY2(part("tour") && view().workspace(page)->isAncestorOf(part("tour")), page);
-            QTRY_VERIFY2(part("tour.leader")->visibleRegion() == part("tour.leader")->rect(), page);
+            QTRY_COMPARE(placeOf("tour"), place);
         }
-        QVERIFY(click("tour.fold") && !part("tour.edit") && click("tour.fold") && part("tour.edit"));
+        QVERIFY(click("tour.showMe"));
+        QVERIFY(part<QLabel>("tour.hint")->text().contains(u"refundDays"));
+        QCOMPARE(placeOf("tour"), place);
 
         QVERIFY(click("tour.close") && !part("tour"));
         QVERIFY(view().showWorkspace("watch") && selectsAnEvent());
@@ -118,7 +120,9 @@ private slots:
         QVERIFY(click("start.playground") && opens());
         for (const QByteArray &step : order.split(' ')) {
             QVERIFY(!ticks().contains(step));
-            QVERIFY(click(QByteArray("tour." + step).constData()));
+            for (int skipped = 0; part<QLabel>("tour.title")->text() != titleOf(step); ++skipped)
+                QVERIFY(skipped < 6 && click("tour.next"));
+            QVERIFY(click("tour.showMe"));
             QVERIFY2(step == "lock" || !ticks().contains(step),
                      step.constData()); // a lock only has to be seen
             QVERIFY2(performs(step), step.constData());
@@ -197,13 +201,21 @@ private:
         return true;
     }
 
+    [[nodiscard]] static QString titleOf(const QByteArray &step)
+    {
+        const QHash<QByteArray, QString> titles{
+            {"edit", u"Change a value"_s},         {"undo", u"Save and undo"_s},
+            {"search", u"Search inside values"_s}, {"watch", u"Watch keys change"_s},
+            {"lock", u"See who holds a lock"_s},   {"leader", u"Stop the leader"_s}};
+        return titles.value(step);
+    }
+
     /// The steps that a screen reader calls done.
     [[nodiscard]] QByteArray ticks() const
     {
         QByteArrayList done;
         for (const QByteArray step : {"edit", "undo", "search", "watch", "lock", "leader"}) {
-            const auto *const button = m_run->window->findChild<QWidget *>(u"tour."_s + QLatin1String(step));
-            if (button && button->accessibleName().endsWith(u"(done)"))
+            if (part("tour") && part("tour")->accessibleDescription().contains(titleOf(step) + u" (done)"_s))
                 done += step;
         }
         return done.join(' ');
