@@ -574,6 +574,30 @@
         <source>Set them in each member&apos;s configuration file.</source>
         <translation>Setzen Sie sie in der Konfigurationsdatei jedes Mitglieds.</translation>
     </message>
+    <message>
+        <source>Traefik does not read keys that begin with a slash.</source>
+        <translation>Traefik liest keine Schlüssel, die mit einem Schrägstrich beginnen.</translation>
+    </message>
+    <message>
+        <source>It never sees the router, unless a proxy adds this prefix as a namespace.</source>
+        <translation>Es sieht den Router nie, außer ein Proxy ergänzt dieses Präfix als Namespace.</translation>
+    </message>
+    <message>
+        <source>CoreDNS only reads keys that begin with a slash.</source>
+        <translation>CoreDNS liest nur Schlüssel, die mit einem Schrägstrich beginnen.</translation>
+    </message>
+    <message>
+        <source>It never sees the record.</source>
+        <translation>Es sieht den Eintrag nie.</translation>
+    </message>
+    <message>
+        <source>Patroni only reads keys that begin with a slash.</source>
+        <translation>Patroni liest nur Schlüssel, die mit einem Schrägstrich beginnen.</translation>
+    </message>
+    <message>
+        <source>It never sees this cluster.</source>
+        <translation>Es sieht diesen Cluster nie.</translation>
+    </message>
 </context>
 <context>
     <name>BackButton</name>
@@ -6761,6 +6785,10 @@ Exit-Status: 0, wenn der Schlüssel gefunden wurde, sonst 1; 2 nach einem Fehler
     <message>
         <source>Line %1 has a pipe whose output depends on the shell or on a program, but an import runs no commands. Write the value after the key, in single quotes.</source>
         <translation>Zeile %1 enthält eine Pipe, deren Ausgabe von der Shell oder einem Programm abhängt, aber ein Import führt keine Befehle aus. Schreiben Sie den Wert in einfachen Anführungszeichen hinter den Schlüssel.</translation>
+    </message>
+    <message>
+        <source>Line %1 has a backslash before a quote. Windows PowerShell 5 drops it, and PowerShell 7.3 keeps it. Remove the prompt, and write the value as it should be stored.</source>
+        <translation>Zeile %1 hat einen Backslash vor einem Anführungszeichen. Windows PowerShell 5 entfernt ihn, PowerShell 7.3 behält ihn. Entfernen Sie den Prompt und schreiben Sie den Wert so, wie er gespeichert werden soll.</translation>
     </message>
 </context>
 <context>
@@ -36255,20 +36283,12 @@ Nicht verfügbar: %2</translation>
         <translation>%1 (erledigt)</translation>
     </message>
     <message>
-        <source>%1: Show Me</source>
-        <translation>%1: Zeigen</translation>
-    </message>
-    <message>
         <source>Show Me</source>
         <translation>Zeigen</translation>
     </message>
     <message>
         <source>Tour</source>
         <translation>Tour</translation>
-    </message>
-    <message>
-        <source>Collapse or Expand Tour</source>
-        <translation>Tour ein- oder ausklappen</translation>
     </message>
     <message>
         <source>Close Tour</source>
@@ -36281,6 +36301,14 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>All done. Scenarios has more failures to practice.</source>
         <translation>Fertig. Unter „Szenarien“ gibt es weitere Störungen zum Üben.</translation>
+    </message>
+    <message>
+        <source>Next</source>
+        <translation>Weiter</translation>
+    </message>
+    <message>
+        <source>Skips this step</source>
+        <translation>Überspringt diesen Schritt</translation>
     </message>
 </context>
 <context>

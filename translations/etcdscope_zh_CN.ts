@@ -574,6 +574,30 @@
         <source>Set them in each member&apos;s configuration file.</source>
         <translation>请在每个成员的配置文件中设置它们。</translation>
     </message>
+    <message>
+        <source>Traefik does not read keys that begin with a slash.</source>
+        <translation>Traefik 不读取以斜杠开头的键。</translation>
+    </message>
+    <message>
+        <source>It never sees the router, unless a proxy adds this prefix as a namespace.</source>
+        <translation>除非代理将此前缀作为命名空间添加，否则它永远看不到此路由器。</translation>
+    </message>
+    <message>
+        <source>CoreDNS only reads keys that begin with a slash.</source>
+        <translation>CoreDNS 只读取以斜杠开头的键。</translation>
+    </message>
+    <message>
+        <source>It never sees the record.</source>
+        <translation>它永远看不到此记录。</translation>
+    </message>
+    <message>
+        <source>Patroni only reads keys that begin with a slash.</source>
+        <translation>Patroni 只读取以斜杠开头的键。</translation>
+    </message>
+    <message>
+        <source>It never sees this cluster.</source>
+        <translation>它永远看不到此集群。</translation>
+    </message>
 </context>
 <context>
     <name>BackButton</name>
@@ -6728,6 +6752,10 @@ Exit status: 0 if the key was found, 1 if it was not, 2 after an error.</source>
     <message>
         <source>Line %1 has a pipe whose output depends on the shell or on a program, but an import runs no commands. Write the value after the key, in single quotes.</source>
         <translation>第 %1 行含有管道，其输出取决于 shell 或某个程序，但导入不会执行命令。请将值用单引号括起来写在键的后面。</translation>
+    </message>
+    <message>
+        <source>Line %1 has a backslash before a quote. Windows PowerShell 5 drops it, and PowerShell 7.3 keeps it. Remove the prompt, and write the value as it should be stored.</source>
+        <translation>第 %1 行的引号前有反斜杠。Windows PowerShell 5 会去掉它，而 PowerShell 7.3 会保留它。请去掉提示符，并按应存储的样子写出值。</translation>
     </message>
 </context>
 <context>
@@ -35956,20 +35984,12 @@ Not available: %2</source>
         <translation>%1（已完成）</translation>
     </message>
     <message>
-        <source>%1: Show Me</source>
-        <translation>%1：带我去</translation>
-    </message>
-    <message>
         <source>Show Me</source>
         <translation>带我去</translation>
     </message>
     <message>
         <source>Tour</source>
         <translation>导览</translation>
-    </message>
-    <message>
-        <source>Collapse or Expand Tour</source>
-        <translation>折叠或展开导览</translation>
     </message>
     <message>
         <source>Close Tour</source>
@@ -35982,6 +36002,14 @@ Not available: %2</source>
     <message>
         <source>All done. Scenarios has more failures to practice.</source>
         <translation>全部完成。“演练场景”中还有更多故障可供练习。</translation>
+    </message>
+    <message>
+        <source>Next</source>
+        <translation>下一步</translation>
+    </message>
+    <message>
+        <source>Skips this step</source>
+        <translation>跳过此步骤</translation>
     </message>
 </context>
 <context>

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/common/language.h"
+#include "ui/text/englishtexts.h"
 
 #include <QCoreApplication>
 #include <QDir>
 #include <QLibraryInfo>
 #include <QSettings>
 #include <QStandardPaths>
-#include <QTranslator>
 
 namespace etcdscope {
 
@@ -61,7 +61,7 @@ Language::~Language()
 
 void Language::install(const QString &file)
 {
-    auto *const translator = new QTranslator(this);
+    auto *const translator = new RecordingTranslator(this);
     if (translator->load(file))
         QCoreApplication::installTranslator(translator);
 }

@@ -66,7 +66,7 @@ QString linkSocketName(const QString &configFolder)
 
 bool sendLinkToRunningProgram(const QString &socketName, const QString &link)
 {
-    const QByteArray message = link.toUtf8() + '\0';
+    const QByteArray message = link.toUtf8() + '\0' + qgetenv("XDG_ACTIVATION_TOKEN") + '\0';
     if (socketName.isEmpty() || message.size() > maxLinkMessageBytes)
         return false;
     const QDeadlineTimer deadline(linkTimeout);
@@ -141,7 +141,8 @@ void LinkServer::readLink(QLocalSocket &client)
         return client.deleteLater();
     client.write(linkConfirmation);
     client.flush();
-    emit linkReceived(link);
+    const qsizetype tokenEnd = message.indexOf('\0', end + 1);
+    emit linkReceived(link, tokenEnd < 0 ? QByteArray() : message.first(tokenEnd).sliced(end + 1));
 }
 
 } // namespace etcdscope

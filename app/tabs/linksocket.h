@@ -8,7 +8,9 @@
 class QLocalSocket;
 
 // How a program that was started with a link passes it to the one that is running. The server sends a
-// greeting, the client sends the link in UTF-8 with a zero byte after it, and the server confirms.
+// greeting, the client sends the link in UTF-8 with a zero byte after it, and the server confirms. The
+// same write has the client's activation token, if any, and another zero byte. Release 1.3.0 ignores that
+// part.
 
 namespace etcdscope {
 
@@ -32,8 +34,9 @@ public:
     explicit LinkServer(const QString &socketName, QObject *parent = nullptr);
 
 signals:
-    /// `link` begins like a link, but has not been parsed.
-    void linkReceived(const QString &link);
+    /// `link` begins like a link, but has not been parsed. With `activationToken`, a Wayland compositor lets
+    /// the window come forward. It may be empty.
+    void linkReceived(const QString &link, const QByteArray &activationToken);
 
 private:
     void listenIfFree();

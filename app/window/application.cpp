@@ -150,12 +150,17 @@ void Application::buildFiles()
 void Application::listenForLinks(const QString &socketName)
 {
     m_linkServer = std::make_unique<LinkServer>(socketName);
-    connect(m_linkServer.get(), &LinkServer::linkReceived, this, [this](const QString &link) {
-        m_window->setWindowState(m_window->windowState() & ~Qt::WindowMinimized);
-        m_window->raise();
-        m_window->activateWindow();
-        m_links->confirmAndOpen(link);
-    });
+    connect(m_linkServer.get(), &LinkServer::linkReceived, this,
+            [this](const QString &link, const QByteArray &token) {
+                if (!token.isEmpty()) // Qt takes it from there
+                    qputenv("XDG_ACTIVATION_TOKEN", token);
+                m_window->setWindowState(m_window->windowState() & ~Qt::WindowMinimized);
+                m_window->raise();
+                m_window->activateWindow();
+                qunsetenv(
+                    "XDG_ACTIVATION_TOKEN"); // it is valid once, and not for programs that this one starts
+                m_links->confirmAndOpen(link);
+            });
 }
 
 void Application::connectStartList()

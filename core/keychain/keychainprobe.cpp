@@ -97,13 +97,27 @@ Call<void> checkSecretService(QObject *context, const KeychainProbe::Query &quer
                          });
 }
 
-/// Picks the keychain as QtKeychain does: KWallet if it answers in a KDE session, else the Secret Service.
+/// Returns the version of the KWallet that QtKeychain tries first; 0 = it uses the Secret Service.
+int walletVersion()
+{
+#ifdef ETCDSCOPE_KEYCHAIN_READS_BACKEND
+    const qsizetype chosen = QByteArrayList{"libsecret", "gnome", "kwallet4", "kwallet5", "kwallet6"}.indexOf(
+        qgetenv("QTKEYCHAIN_BACKEND"));
+    if (chosen >= 0)
+        return chosen < 2 ? 0 : int(chosen) + 2;
+#endif
+    const int plasma = qEnvironmentVariableIntValue("KDE_SESSION_VERSION");
+    return plasma > ETCDSCOPE_NEWEST_KWALLET ? 0 : plasma;
+}
+
+/// Picks the keychain as QtKeychain does: KWallet if that is wanted and answers, else the Secret Service.
 Call<void> checkDesktop(QObject *context, const KeychainProbe::Query &query)
 {
-    const int plasma = qEnvironmentVariableIntValue("KDE_SESSION_VERSION");
-    if (plasma == 0 || plasma > ETCDSCOPE_NEWEST_KWALLET)
+    const int plasma = walletVersion();
+    if (plasma == 0)
         return checkSecretService(context, query);
-    const auto walletCall = [daemon = u"kwalletd%1"_s.arg(plasma)](const QString &method) {
+    const auto walletCall = [daemon = plasma == 4 ? u"kwalletd"_s
+                                                  : u"kwalletd%1"_s.arg(plasma)](const QString &method) {
         return QDBusMessage::createMethodCall(u"org.kde."_s + daemon, u"/modules/"_s + daemon,
                                               u"org.kde.KWallet"_s, method);
     };

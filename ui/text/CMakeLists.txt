@@ -58,6 +58,8 @@ etcdscope_room(
   destination.h
   encryptiontext.cpp
   encryptiontext.h
+  englishtexts.cpp
+  englishtexts.h
   errortext.cpp
   errortext.h
   format.cpp

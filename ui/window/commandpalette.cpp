@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/window/commandpalette.h"
 
+#include "ui/text/englishtexts.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
@@ -206,8 +207,10 @@ CommandPalette::Group CommandPalette::matchingActions(const QList<QAction *> &ac
     const QHash<QByteArray, QStringList> allTerms = paletteTerms();
     std::vector<CommandMatch> matches;
     for (QAction *action : actions) {
-        const QStringList terms =
-            ActionRegistry::termsOf(action) + allTerms.value(ActionRegistry::idOf(action));
+        QStringList terms = ActionRegistry::termsOf(action) + allTerms.value(ActionRegistry::idOf(action));
+        // People read the English names in etcd's documentation and in answers on the web.
+        if (QString english = englishTextOf(action->text()); !english.isEmpty() && english != action->text())
+            terms += english.remove(u'&').remove(u'…');
         if (std::optional<CommandMatch> match = matchCommand(action, terms, typed)) {
             // What cannot be done is worth knowing, but after all that can.
             match->rank += action->isEnabled() ? 0 : unavailableRank;

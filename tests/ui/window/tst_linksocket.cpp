@@ -91,6 +91,17 @@ private slots:
         ETCDSCOPE_SOON(run.window->findChild<KeysWorkspace *>()->current().key() == "/ü b");
     }
 
+    void theActivationTokenIsPassedOn()
+    {
+        const LinkServer server(socketOf());
+        const QSignalSpy links(&server, &LinkServer::linkReceived);
+        qputenv("XDG_ACTIVATION_TOKEN", "token-7");
+        const auto program = start({m_link});
+        qunsetenv("XDG_ACTIVATION_TOKEN");
+        ETCDSCOPE_SOON(links.size() == 1);
+        QCOMPARE(links.first(), (QVariantList{m_link, "token-7"_ba}));
+    }
+
     void otherStartsStayProcessesOfTheirOwn()
     {
         const LinkServer server(socketOf());

@@ -101,6 +101,26 @@ private slots:
         }
     }
 
+    void englishNamesFindTheirCommands_data()
+    {
+        QTest::addColumn<QString>("language");
+        QTest::newRow("de") << u"de"_s;
+        QTest::newRow("zh_CN") << u"zh_CN"_s;
+    }
+    void englishNamesFindTheirCommands()
+    {
+        QFETCH(const QString, language);
+        m_language.emplace(language);
+        start();
+        for (const auto &[name, id] :
+             {std::pair{u"New Key"_s, "keys.new"}, {u"set ttl"_s, "keys.setTimeToLive"}}) {
+            openPalette(name);
+            QVERIFY2(rows().value(1).startsWith(ActionRegistry::fullTextOf(action(id))),
+                     qPrintable(rows().join(u'|')));
+            QTest::keyClick(field(), Qt::Key_Escape);
+        }
+    }
+
     void copyDiffCopiesTheDiffOnScreen()
     {
         start();
