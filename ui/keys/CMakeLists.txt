@@ -63,6 +63,7 @@ etcdscope_room(
   net
   apps
   store
+  history
   values
   keys
   query
