@@ -318,7 +318,7 @@ private slots:
     {
         QCOMPARE(storedText(*analyzed({{"/traefik/http/routers/shop/rule", "Host(`a`)"},
                                        {"/traefik/http/routers/shop/service", "api@internal"}})),
-                 u"http/routers/shop/ Rule"_s);
+                 u"http/routers/shop/rule Rule"_s);
         for (const char *const name : {"coredns", "patroni-healthy"}) {
             std::vector<Entry> entries = dump(name);
             for (Entry &entry : entries)
