@@ -18703,10 +18703,6 @@ Nicht verfügbar: %2</translation>
         <translation>Wahlen</translation>
     </message>
     <message>
-        <source>requests, writes only</source>
-        <translation>Anfragen, nur Schreibzugriffe</translation>
-    </message>
-    <message>
         <source>backup</source>
         <translation>Sicherung, Backup</translation>
     </message>
@@ -18979,6 +18975,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>delete</source>
         <translation>löschen</translation>
+    </message>
+    <message>
+        <source>Log, writes only</source>
+        <translation>Log, nur schreibende</translation>
     </message>
 </context>
 <context>
@@ -19501,10 +19501,6 @@ Nicht verfügbar: %2</translation>
         <translation>Details</translation>
     </message>
     <message>
-        <source>Log</source>
-        <translation>Log</translation>
-    </message>
-    <message>
         <source>Sa&amp;ve this connection and its password</source>
         <translation>Verbindung und Passwort spei&amp;chern</translation>
     </message>
@@ -19523,6 +19519,14 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Changes are saved once connected.</source>
         <translation>Wird bei Erfolg gespeichert.</translation>
+    </message>
+    <message>
+        <source>Requests</source>
+        <translation>Anfragen</translation>
+    </message>
+    <message>
+        <source>Cluster</source>
+        <translation>Cluster</translation>
     </message>
 </context>
 <context>
@@ -27336,10 +27340,6 @@ Nicht verfügbar: %2</translation>
         <translation>Nur schreibende</translation>
     </message>
     <message>
-        <source>Log</source>
-        <translation>Log</translation>
-    </message>
-    <message>
         <source>&amp;Copy</source>
         <translation>&amp;Kopieren</translation>
     </message>
@@ -27374,13 +27374,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Clears finished requests</source>
         <translation>Entfernt beendete Anfragen</translation>
-    </message>
-</context>
-<context>
-    <name>etcdscope::LogWorkspace</name>
-    <message>
-        <source>Log</source>
-        <translation>Log</translation>
     </message>
 </context>
 <context>
@@ -33456,10 +33449,6 @@ Nicht verfügbar: %2</translation>
         <translation>Diese Verbindung ist bereits gespeichert.</translation>
     </message>
     <message>
-        <source>Log</source>
-        <translation>Log</translation>
-    </message>
-    <message>
         <source>View</source>
         <translation>Ansicht</translation>
     </message>
@@ -33488,10 +33477,6 @@ Nicht verfügbar: %2</translation>
         <translation>Die Spielwiese wird mit ihrem Tab gelöscht.</translation>
     </message>
     <message>
-        <source>Show Log &amp;Below</source>
-        <translation>Log &amp;unten zeigen</translation>
-    </message>
-    <message>
         <source>&amp;Save This Connection…</source>
         <translation>Diese Verbindung spei&amp;chern…</translation>
     </message>
@@ -33514,6 +33499,18 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Go to the %1 page first.</source>
         <translation>Wechseln Sie zuerst zur Seite „%1“.</translation>
+    </message>
+    <message>
+        <source>Re&amp;quests</source>
+        <translation>An&amp;fragen</translation>
+    </message>
+    <message>
+        <source>Open Requests first.</source>
+        <translation>Öffnen Sie zuerst „Anfragen“.</translation>
+    </message>
+    <message>
+        <source>Requests</source>
+        <translation>Anfragen</translation>
     </message>
 </context>
 <context>

@@ -18530,10 +18530,6 @@ Not available: %2</source>
         <translation>选举</translation>
     </message>
     <message>
-        <source>requests, writes only</source>
-        <translation>请求, 仅写入</translation>
-    </message>
-    <message>
         <source>backup</source>
         <translation>备份</translation>
     </message>
@@ -18806,6 +18802,10 @@ Not available: %2</source>
     <message>
         <source>delete</source>
         <translation>删除</translation>
+    </message>
+    <message>
+        <source>Log, writes only</source>
+        <translation>日志, 仅写入</translation>
     </message>
 </context>
 <context>
@@ -19327,10 +19327,6 @@ Not available: %2</source>
         <translation>详情</translation>
     </message>
     <message>
-        <source>Log</source>
-        <translation>日志</translation>
-    </message>
-    <message>
         <source>Sa&amp;ve this connection and its password</source>
         <translation>保存此连接及其密码(&amp;V)</translation>
     </message>
@@ -19349,6 +19345,14 @@ Not available: %2</source>
     <message>
         <source>Changes are saved once connected.</source>
         <translation>连接成功后保存更改。</translation>
+    </message>
+    <message>
+        <source>Requests</source>
+        <translation>请求</translation>
+    </message>
+    <message>
+        <source>Cluster</source>
+        <translation>集群</translation>
     </message>
 </context>
 <context>
@@ -27103,10 +27107,6 @@ Not available: %2</source>
         <translation>仅写入</translation>
     </message>
     <message>
-        <source>Log</source>
-        <translation>日志</translation>
-    </message>
-    <message>
         <source>&amp;Copy</source>
         <translation>复制(&amp;C)</translation>
     </message>
@@ -27141,13 +27141,6 @@ Not available: %2</source>
     <message>
         <source>Clears finished requests</source>
         <translation>清除已完成的请求</translation>
-    </message>
-</context>
-<context>
-    <name>etcdscope::LogWorkspace</name>
-    <message>
-        <source>Log</source>
-        <translation>日志</translation>
     </message>
 </context>
 <context>
@@ -33178,10 +33171,6 @@ Not available: %2</source>
         <translation>此连接已保存。</translation>
     </message>
     <message>
-        <source>Log</source>
-        <translation>日志</translation>
-    </message>
-    <message>
         <source>View</source>
         <translation>视图</translation>
     </message>
@@ -33210,10 +33199,6 @@ Not available: %2</source>
         <translation>关闭标签页时演练场即被删除。</translation>
     </message>
     <message>
-        <source>Show Log &amp;Below</source>
-        <translation>在下方显示日志(&amp;B)</translation>
-    </message>
-    <message>
         <source>&amp;Save This Connection…</source>
         <translation>保存此连接(&amp;S)…</translation>
     </message>
@@ -33236,6 +33221,18 @@ Not available: %2</source>
     <message>
         <source>Go to the %1 page first.</source>
         <translation>请先转到“%1”页面。</translation>
+    </message>
+    <message>
+        <source>Re&amp;quests</source>
+        <translation>请求(&amp;Q)</translation>
+    </message>
+    <message>
+        <source>Open Requests first.</source>
+        <translation>请先打开“请求”。</translation>
+    </message>
+    <message>
+        <source>Requests</source>
+        <translation>请求</translation>
     </message>
 </context>
 <context>

@@ -163,7 +163,7 @@ def copy_bytes(me):
 
 
 def a_call_of_the_log(me):
-    me.clicks("Log", "check box")
+    me.presses("ctrl+shift+l")
     me.clicks("Show heartbeats")
     me.fills("Filter requests", "Maintenance/Status")
     me.clicks("Requests", "table")
@@ -172,4 +172,5 @@ def a_call_of_the_log(me):
     for shell in SHELLS:
         answer = me.pastes_into(shell)
         assert me.cluster.endpoint.encode() in answer, answer
+    me.presses("ctrl+shift+l")
     me.clicks("Keys", "check box")

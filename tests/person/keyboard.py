@@ -4,7 +4,7 @@ from desk import wait_until
 
 # These buttons are no stops of Tab. Each has a key instead, which its tooltip names: the field, and the key in it.
 KEYS_INSTEAD = {"Clear Search": ("Search, or type a full key", "Escape")}
-WORKSPACES = {"Keys": "ctrl+1", "Log": "ctrl+9"}  # Tab stops only at the current button of the rail
+WORKSPACES = {"Keys": "ctrl+1"}  # Tab stops only at the current button of the rail
 PRESSED = {"button", "check box", "radio button", "toggle button"}
 MOST_STOPS = 80
 

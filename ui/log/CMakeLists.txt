@@ -5,8 +5,6 @@ etcdscope_room(
   logfiltermodel.h
   logpanel.cpp
   logpanel.h
-  logworkspace.cpp
-  logworkspace.h
   operationtext.cpp
   operationtext.h
   USES

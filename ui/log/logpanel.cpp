@@ -13,7 +13,6 @@
 #include "ui/workspace/actionregistry.h"
 #include "ui/workspace/pageframe.h"
 #include "ui/workspace/readingline.h"
-#include "ui/workspace/workspace.h"
 
 #include <QBoxLayout>
 #include <QCheckBox>
@@ -86,8 +85,7 @@ protected:
 
 } // namespace
 
-LogPanel::LogPanel(OperationLogModel &log, CommandSource commands, ActionRegistry &actions,
-                   Qt::Orientation arrangement, QWidget *parent)
+LogPanel::LogPanel(OperationLogModel &log, CommandSource commands, ActionRegistry &actions, QWidget *parent)
     : QWidget(parent)
     , m_log(log)
     , m_commands(std::move(commands))
@@ -96,7 +94,7 @@ LogPanel::LogPanel(OperationLogModel &log, CommandSource commands, ActionRegistr
     , m_heartbeats(new QCheckBox(tr("Show &heartbeats"), this))
     , m_table(new RequestTable(this))
     , m_details(new DetailsText(this))
-    , m_splitter(new QSplitter(arrangement, this))
+    , m_splitter(new QSplitter(this))
 {
     setObjectName(QStringLiteral("log.panel"));
     buildActions(actions);
@@ -122,11 +120,10 @@ LogPanel::LogPanel(OperationLogModel &log, CommandSource commands, ActionRegistr
     m_details->document()->setDocumentMargin(8); // as the cells above
     m_details->setTabChangesFocus(true);
 
-    m_splitter->setObjectName(arrangement == Qt::Vertical ? QStringLiteral("log.splitter")
-                                                          : QStringLiteral("log.sideSplitter"));
+    m_splitter->setObjectName(QStringLiteral("log.sideSplitter"));
     m_splitter->addWidget(m_table);
     m_splitter->addWidget(m_details);
-    m_splitter->setSizes(arrangement == Qt::Vertical ? QList<int>{7'500, 2'500} : QList<int>{7'000, 3'500});
+    m_splitter->setSizes({7'000, 3'500});
     m_splitter->setChildrenCollapsible(false);
 
     auto *head = new FrameRow(FrameRow::Kind::Head, this);
@@ -179,7 +176,7 @@ void LogPanel::focusFirst()
 
 void LogPanel::buildActions(ActionRegistry &actions)
 {
-    const QString group = tr("Log");
+    const QString group = tr("Requests");
     m_copy = actions.add(
         this, {.id = "log.copy", .text = tr("&Copy"), .group = group, .shortcuts = {QKeySequence::Copy}});
     // The text of the details is copied with the same keys; they belong to whatever has the focus.
@@ -249,7 +246,7 @@ void LogPanel::buildTable()
         const Operation &operation = m_log.operation(m_filtered->mapToSource(cell).row());
         if (cell.column() == OperationLogModel::Revision && operation.revision > 0 &&
             !operation.method.startsWith("v2"))
-            Workspace::lead(this, ToPast{.item = operation.key, .revision = operation.revision});
+            emit revisionActivated(operation.key, operation.revision);
     });
     connect(m_filtered, &QAbstractItemModel::modelReset, this, [this] {
         updateDetails();

@@ -23,8 +23,7 @@ class LogFilterModel;
 class OperationLogModel;
 class ReadingLine;
 
-/// The log of a session: a list with a filter, and the details of the selected operation. Several panels may
-/// share a model.
+/// The panel Requests: the log of a session with a filter, and beside it the details of the selected request.
 class LogPanel final : public QWidget
 {
     Q_OBJECT
@@ -32,12 +31,15 @@ class LogPanel final : public QWidget
 
 public:
     /// `log` is borrowed and must outlive the panel. `commands` is called for each command that the user
-    /// copies. With Qt::Vertical the details are below the list; with Qt::Horizontal they are beside it, for
-    /// panels of little height.
+    /// copies.
     LogPanel(OperationLogModel &log, CommandSource commands, ActionRegistry &actions,
-             Qt::Orientation arrangement = Qt::Vertical, QWidget *parent = nullptr);
+             QWidget *parent = nullptr);
 
     void focusFirst();
+
+signals:
+    /// The user has opened the revision of a request.
+    void revisionActivated(const QByteArray &key, qint64 revision);
 
 private:
     void buildActions(ActionRegistry &actions);

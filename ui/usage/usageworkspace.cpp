@@ -278,8 +278,7 @@ WorkspaceSpec usageWorkspace()
                                ? QString()
                                : UsageWorkspace::tr("The v2 API keeps its keys in memory. It has no "
                                                     "database file, no old revisions and no quota.");
-                },
-            .shortcut = QKeySequence(Qt::CTRL | Qt::Key_0)};
+                }};
 }
 
 } // namespace etcdscope

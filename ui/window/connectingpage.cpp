@@ -119,12 +119,13 @@ QLayout *ConnectingPage::makeLinks()
     m_certificate = add("connect.showCertificate", tr("Show Certificate"), &ConnectingPage::showCertificate);
     m_continue =
         add("connect.continue", tr("Continue Without Signing In"), [this] { m_attempt->endLockout(true); });
+    m_cluster = add("connect.cluster", tr("Cluster"), &ConnectingPage::clusterRequested);
     m_recover =
         add("session.recoverQuorum", tr("Recover from Lost Quorum…"), &ConnectingPage::recoveryRequested);
     add("connect.details", tr("Details"), [this](bool isShown) {
         m_details->setVisible(isShown);
     })->setCheckable(true);
-    add("connect.log", tr("Log"), &ConnectingPage::logRequested);
+    add("connect.log", tr("Requests"), &ConnectingPage::logRequested);
     row->addStretch(1);
     return row;
 }
@@ -192,6 +193,7 @@ void ConnectingPage::showState()
     m_certificate->setVisible(m_attempt->test() && !m_attempt->result().chain.isEmpty() &&
                               m_attempt->result().failedStage() == ConnectionTest::Stage::Tls);
     m_continue->setVisible(m_attempt->isLockedOut());
+    m_cluster->setVisible(m_attempt->isLockedOut());
 }
 
 void ConnectingPage::showFailure(bool isAsked)

@@ -43,6 +43,8 @@ signals:
     /// The user wants the whole form of the connection.
     void settingsRequested();
     void logRequested();
+    /// The user wants the Cluster page, which needs no login.
+    void clusterRequested();
     /// The user wants the guide for a lost quorum.
     void recoveryRequested();
 
@@ -75,6 +77,7 @@ private:
     QPushButton *m_tunnel = nullptr;
     QPushButton *m_certificate = nullptr;
     QPushButton *m_continue = nullptr;
+    QPushButton *m_cluster = nullptr;
     QPushButton *m_recover = nullptr;
     QLabel *m_details;
     QCheckBox *m_save;

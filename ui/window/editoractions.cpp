@@ -13,8 +13,14 @@ namespace etcdscope {
 
 namespace {
 
-/// Ctrl+0 is not in shortcutOf(), because the Usage page uses it too. resetsZoom() decides who gets it.
+/// Ctrl+0 is not in shortcutOf(), because it works on every page, also without an editor.
 constexpr QKeyCombination resetZoomKeys = Qt::CTRL | Qt::Key_0;
+
+bool resetsZoom(const QKeyEvent &event)
+{
+    return event.key() == resetZoomKeys.key() &&
+           (event.modifiers() & ~Qt::KeypadModifier) == resetZoomKeys.keyboardModifiers();
+}
 
 } // namespace
 
@@ -102,25 +108,10 @@ ValueEditor *EditorActions::targetEditor() const
 
 void EditorActions::run(EditorCommand command)
 {
-    if (command == EditorCommand::ZoomIn || command == EditorCommand::ZoomOut)
-        m_focusAtZoom = m_window.focusWidget();
     if (changesOptions(command))
         EditorOptions::shared().run(command);
     else if (ValueEditor *const editor = targetEditor())
         editor->run(command);
-}
-
-/// True for Ctrl+0 if the text is zoomed, and the focus is in an editor or has not moved since zooming.
-bool EditorActions::resetsZoom(const QKeyEvent &event) const
-{
-    if (event.key() != resetZoomKeys.key() ||
-        (event.modifiers() & ~Qt::KeypadModifier) != resetZoomKeys.keyboardModifiers())
-        return false;
-    const QWidget *const focus = m_window.focusWidget();
-    const ValueEditor *const editor = targetEditor();
-    const bool isAtValue = qobject_cast<const CodeEditor *>(focus) ||
-                           (editor && (editor->isAncestorOf(focus) || focus == m_focusAtZoom));
-    return isAtValue && EditorOptions::shared().font() != monospaceFont();
 }
 
 /// Handles key presses that no widget has used, so that some editor commands also work from the key tree.

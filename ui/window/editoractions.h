@@ -33,13 +33,11 @@ protected:
 
 private:
     [[nodiscard]] ValueEditor *targetEditor() const;
-    [[nodiscard]] bool resetsZoom(const QKeyEvent &event) const;
     void run(EditorCommand command);
     void updateChecks();
 
     QWidget &m_window;
     QMap<EditorCommand, QAction *> m_actions;
-    QPointer<QWidget> m_focusAtZoom;
 };
 
 } // namespace etcdscope

@@ -92,7 +92,7 @@ QHash<QByteArray, QStringList> paletteTerms()
         {"locks.break", list(CommandPalette::tr("delete"))},
         {"cluster.remove", list(CommandPalette::tr("delete"))},
         {"view.locks", list(CommandPalette::tr("elections"))},
-        {"view.log", list(CommandPalette::tr("requests, writes only"))},
+        {"session.pinLog", list(CommandPalette::tr("Log, writes only"))},
         {"maintenance.snapshot", list(CommandPalette::tr("backup"))},
         {"objects.check",
          list(CommandPalette::tr(

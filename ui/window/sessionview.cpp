@@ -9,7 +9,6 @@
 #include "ui/connections/connectattempt.h"
 #include "ui/datadir/quorumguide.h"
 #include "ui/log/logpanel.h"
-#include "ui/log/logworkspace.h"
 #include "ui/log/operationtext.h"
 #include "ui/text/kinetext.h"
 #include "ui/widgets/glyphs.h"
@@ -46,6 +45,7 @@
 #include <QGuiApplication>
 #include <QLineEdit>
 #include <QPointer>
+#include <QPushButton>
 #include <QSettings>
 #include <QSplitter>
 #include <QTimer>
@@ -114,6 +114,7 @@ SessionView::SessionView(OpenTabs &openTabs, std::unique_ptr<Session> session,
     buildLayout();
     buildEntries(std::move(workspaces), actions);
     buildSessionActions(actions);
+    buildRequests();
     m_decryption = new DecryptionAction(*this, actions);
     new SecretActions(*this, actions);
     followSession();
@@ -129,8 +130,6 @@ SessionView::SessionView(OpenTabs &openTabs, std::unique_ptr<Session> session,
     if (!m_session->snapshot()) // its first page would be made now, see MainWindow::makeView()
         setCurrent(0);
     m_status->update();
-    const QString below = QStringLiteral("session/logBelow");
-    m_pinLog->setChecked(m_settings.value(below).toBool());
 }
 
 SessionView::~SessionView()
@@ -162,6 +161,10 @@ Workspace *SessionView::workspace(const QByteArray &id) const
 bool SessionView::showWorkspace(const QByteArray &id)
 {
     const auto found = std::ranges::find(m_entries, id, [](const Entry &entry) { return entry.spec.id; });
+    if (id == "log") { // `--workspace log` opens the panel
+        m_pinLog->setChecked(m_pinLog->isEnabled());
+        return true;
+    }
     m_location->beginJump();
     if (found != m_entries.end())
         setCurrent(int(found - m_entries.begin()));
@@ -207,6 +210,8 @@ void SessionView::restoreState(const Entry &entry)
 
 void SessionView::reveal(const QWidget *widget)
 {
+    if (widget == m_requests && m_pinLog->isEnabled())
+        m_pinLog->setChecked(true);
     for (size_t i = 0; i < m_entries.size(); ++i) {
         Workspace *workspace = m_entries[i].workspace;
         if (!workspace || (workspace != widget && !workspace->isAncestorOf(widget)))
@@ -257,7 +262,7 @@ void SessionView::saveLayout()
 {
     m_settings.beginGroup(QStringLiteral("layout"));
     etcdscope::saveLayout(*m_splitter, m_settings);
-    if (m_pinnedLog && m_pinnedLog->isVisible()) // with one part there is nothing to remember
+    if (m_requests->isVisible()) // with one part there is nothing to remember
         m_settings.setValue(m_splitter->objectName(), m_splitter->saveState());
     m_settings.endGroup();
 }
@@ -351,25 +356,23 @@ void SessionView::buildLayout()
 
     connect(m_rail, &WorkspaceRail::chosen, this, &SessionView::turnToPage);
     connect(&m_connecting->attempt(), &ConnectAttempt::lockoutChanged, this, &SessionView::followLockout);
-    connect(m_connecting, &ConnectingPage::logRequested, this,
-            [this] { m_entries.back().action->trigger(); });
+    connect(m_connecting, &ConnectingPage::logRequested, this, &SessionView::openRequests);
+    connect(m_connecting, &ConnectingPage::clusterRequested, this, [this] {
+        showWorkspace("cluster");
+        focusFirst();
+    });
     connect(m_connecting, &ConnectingPage::recoveryRequested, this,
             [this] { showQuorumGuide(m_openTabs, *m_session, m_connecting); });
 }
 
 void SessionView::buildEntries(std::vector<WorkspaceSpec> workspaces, ActionRegistry &actions)
 {
-    workspaces.push_back({.id = "log", .title = tr("Log"), .icon = glyphIcon(Glyph::Log), .make = nullptr});
     m_entries.reserve(workspaces.size());
-    int numbered = 0;
     for (WorkspaceSpec &spec : workspaces) {
         const int index = int(m_entries.size());
         QList<QKeySequence> shortcuts;
-        if (!spec.shortcut.isEmpty())
-            shortcuts.append(spec.shortcut);
-        else if (numbered < 9)
-            shortcuts.append(
-                QKeySequence(QKeyCombination(Qt::ControlModifier, Qt::Key(Qt::Key_1 + numbered++))));
+        if (index < 9)
+            shortcuts += QKeySequence(QKeyCombination(Qt::ControlModifier, Qt::Key(Qt::Key_1 + index)));
         QAction *action = actions.add(this, {.id = "view." + spec.id,
                                              .text = spec.title,
                                              .group = tr("View"),
@@ -385,12 +388,6 @@ void SessionView::buildEntries(std::vector<WorkspaceSpec> workspaces, ActionRegi
                          action->shortcut().toString(QKeySequence::NativeText));
         m_entries.push_back({.spec = std::move(spec), .workspace = nullptr, .action = action});
     }
-    adopt(m_entries.back(), new LogWorkspace(*m_log, commandsOf(*m_session), actions, this));
-    if (m_session->snapshot()) {
-        const QString reason = tr("A snapshot is read without requests, so there is nothing to log.");
-        m_rail->setUnavailable(int(m_entries.size()) - 1, reason);
-        ActionRegistry::setUnavailable(m_entries.back().action, reason);
-    }
 }
 
 void SessionView::buildSessionActions(ActionRegistry &actions)
@@ -402,7 +399,7 @@ void SessionView::buildSessionActions(ActionRegistry &actions)
                                                       .shortcuts = {QKeySequence(Qt::Key_F5)},
                                                       .section = MenuSection::Reload});
     m_pinLog = actions.add(this, {.id = "session.pinLog",
-                                  .text = tr("Show Log &Below"),
+                                  .text = tr("Re&quests"),
                                   .group = tr("View"),
                                   .shortcuts = {QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_L)},
                                   .section = MenuSection::Panels});
@@ -432,7 +429,6 @@ void SessionView::buildSessionActions(ActionRegistry &actions)
     connect(signIn, &QAction::triggered, this, &SessionView::loginRequested);
     connect(m_keep, &QAction::triggered, this, &SessionView::keepRequested);
     connect(refresh, &QAction::triggered, m_session.get(), &Session::refresh);
-    connect(m_pinLog, &QAction::toggled, this, &SessionView::setLogPinned);
 }
 
 QList<QAction *> SessionView::tabActions() const
@@ -608,7 +604,7 @@ void SessionView::setCurrent(int index)
     m_current = index;
     m_rail->setCurrent(index);
     entry.action->setChecked(true);
-    const bool needsLogin = entry.spec.id != "log" && entry.spec.id != "cluster";
+    const bool needsLogin = entry.spec.id != "cluster";
     const bool isConnecting = !entry.workspace || (needsLogin && m_connecting->attempt().isLockedOut());
     m_stack->setCurrentWidget(isConnecting ? static_cast<QWidget *>(m_connecting) : entry.workspace);
     for (QWidget *const part : std::as_const(m_frame))
@@ -636,19 +632,52 @@ void SessionView::updatePageActions(const Entry &entry)
                                                       : tr("Go to the %1 page first.").arg(entry.spec.title));
 }
 
-void SessionView::setLogPinned(bool pinned)
+void SessionView::buildRequests()
 {
-    if (pinned && !m_pinnedLog) {
-        m_pinnedLog = new LogPanel(*m_log, commandsOf(*m_session), m_actions, Qt::Horizontal, this);
-        m_splitter->addWidget(m_pinnedLog);
-        m_splitter->setSizes({height() * 2 / 3, height() / 3});
-        const QByteArray state = m_settings.value(QStringLiteral("layout/session.splitter")).toByteArray();
-        if (!state.isEmpty())
-            m_splitter->restoreState(state);
-    }
-    if (m_pinnedLog)
-        m_pinnedLog->setVisible(pinned);
-    m_settings.setValue(QStringLiteral("session/logBelow"), pinned);
+    const QString setting = QStringLiteral("session/logBelow");
+    m_requests = new LogPanel(*m_log, commandsOf(*m_session), m_actions, this);
+    m_splitter->addWidget(m_requests);
+    m_settings.beginGroup(QStringLiteral("layout"));
+    restoreLayout(*m_requests, m_settings);
+    m_settings.endGroup();
+    const auto showPanel = [this](bool isShown) {
+        if (!isShown && m_requests->isAncestorOf(window()->focusWidget()))
+            focusFirst();
+        m_requests->setVisible(isShown);
+        m_actions.setPageHidden(*m_requests, isShown ? QString() : tr("Open Requests first."));
+    };
+    showPanel(false);
+    connect(m_pinLog, &QAction::toggled, this, showPanel);
+    connect(
+        m_pinLog, &QAction::toggled, this,
+        [this] {
+            m_splitter->setSizes({height() * 2 / 3, height() / 3});
+            m_splitter->restoreState(
+                m_settings.value(QStringLiteral("layout/session.splitter")).toByteArray());
+        },
+        Qt::SingleShotConnection);
+    // Only the user's own choice is remembered, and takes the focus.
+    connect(m_pinLog, &QAction::triggered, this, [this, setting](bool isShown) {
+        m_settings.setValue(setting, isShown);
+        if (isShown)
+            m_requests->focusFirst();
+    });
+    connect(m_requests, &LogPanel::revisionActivated, this, [this](const QByteArray &key, qint64 revision) {
+        if (Workspace *const keys = workspace(ToPast::page))
+            Workspace::lead(keys, ToPast{.item = key, .revision = revision});
+    });
+    if (m_session->snapshot())
+        return ActionRegistry::setUnavailable(
+            m_pinLog, tr("A snapshot is read without requests, so there is nothing to log."));
+    connect(&m_statusLine->addLink(tr("Requests"), "status.requests"), &QPushButton::clicked, m_pinLog,
+            &QAction::trigger);
+    m_pinLog->setChecked(m_settings.value(setting).toBool());
+}
+
+void SessionView::openRequests()
+{
+    m_pinLog->setChecked(true);
+    m_requests->focusFirst();
 }
 
 } // namespace etcdscope

@@ -155,7 +155,8 @@ private:
     void turnToPage(int index);
     void updatePageActions(const Entry &entry);
     void followLockout();
-    void setLogPinned(bool pinned);
+    void buildRequests();
+    void openRequests();
 
     OpenTabs &m_openTabs;
     const std::unique_ptr<Session> m_session;
@@ -173,7 +174,7 @@ private:
     QSplitter *m_splitter;
     QStackedWidget *m_stack;
     ConnectingPage *m_connecting;
-    LogPanel *m_pinnedLog = nullptr;
+    LogPanel *m_requests = nullptr;
     RecoveryBars *m_recovery = nullptr;
     DecryptionAction *m_decryption = nullptr;
     StatusLine *m_statusLine;

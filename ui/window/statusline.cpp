@@ -112,6 +112,17 @@ StatusLine::StatusLine(QWidget *parent)
     });
 }
 
+QPushButton &StatusLine::addLink(const QString &text, const char *name)
+{
+    auto *const link = new QPushButton(text, this);
+    link->setObjectName(QLatin1String(name));
+    link->setFixedHeight(fontMetrics().height() + 2);
+    link->setFocusPolicy(Qt::TabFocus);
+    setButtonRole(*link, ButtonRole::Link);
+    layout()->addWidget(link);
+    return *link;
+}
+
 /// The window may be narrower than all facts.
 QSize StatusLine::minimumSizeHint() const
 {

@@ -48,6 +48,9 @@ public:
 
     [[nodiscard]] QSize minimumSizeHint() const override;
 
+    /// Adds a button at the end, which is always shown.
+    [[nodiscard]] QPushButton &addLink(const QString &text, const char *name);
+
 signals:
     void alertClicked();
     void jobClicked(const etcdscope::Job &job);

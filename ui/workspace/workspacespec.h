@@ -2,7 +2,6 @@
 #pragma once
 
 #include <QIcon>
-#include <QKeySequence>
 #include <QString>
 
 #include <functional>
@@ -40,9 +39,6 @@ struct WorkspaceSpec
     /// whenever the session gets further keys, until the result is empty. Null = every session has this
     /// workspace.
     std::function<QString(Session &)> whyNot = {};
-    /// The workspaces without one get Ctrl+1 to Ctrl+9, in the order of the rail. A new workspace brings its
-    /// own, so that the others keep theirs.
-    QKeySequence shortcut = {};
 };
 
 } // namespace etcdscope

@@ -9,6 +9,7 @@
 #include "ui/connections/secretdialog.h"
 #include "ui/connections/testdialog.h"
 #include "ui/connections/tlstext.h"
+#include "ui/keys/keysworkspace.h"
 #include "ui/window/mainwindow.h"
 #include "ui/window/sessionview.h"
 
@@ -351,7 +352,7 @@ void TestOpenProfile::whoIsRefusedIsAskedAgain()
     settings->login.password = QStringLiteral("right");
 
     QSettings remembered(m_data.folder.filePath(QStringLiteral("window.ini")), QSettings::IniFormat);
-    MainWindow window(remembered, {});
+    MainWindow window(remembered, {keysWorkspace()});
     window.show();
     SessionView *const view = window.addSession(std::make_unique<Session>(*settings));
     connect(view, &SessionView::loginRequested, this, [this, view, &window] {

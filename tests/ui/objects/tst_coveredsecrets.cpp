@@ -169,7 +169,7 @@ private:
     {
         QVERIFY(w->trigger("view.leases") && w->select("leasesList", "/registry/") &&
                 w->select("leaseKeys", "password: ••••••••") && !isRevealed());
-        QVERIFY(w->trigger("view.log"));
+        QVERIFY(w->trigger("session.pinLog"));
         ETCDSCOPE_SOON(lists("log.table", "/registry/"));
         QVERIFY(!isRevealed());
         QVERIFY(goTo(folder));

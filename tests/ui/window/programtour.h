@@ -191,8 +191,11 @@ protected:
         QVERIFY(trigger("keys.watch"));
         look("a watch");
         ctl("put /app/port 11");
+        QVERIFY(trigger("session.pinLog"));
+        look("the requests");
+        QVERIFY(trigger("session.pinLog"));
         for (const QByteArray id :
-             {"watch", "leases", "locks", "changes", "cluster", "usage", "access", "transfer", "log"}) {
+             {"watch", "leases", "locks", "changes", "cluster", "usage", "access", "transfer"}) {
             QVERIFY2(trigger("view." + id), id.constData());
             if (id == "locks") // the list appears once the holders are read
                 QVERIFY(waitFor("locksList"));

@@ -314,8 +314,9 @@ void TestConnectingPage::aLoginIsAskedForOnce()
     play(u"fill user root; fill password wrong; enter; sees password is wrong"_s);
     QCOMPARE(shown<QLineEdit>(u"connect.user"_s)->text(), u"root"_s);
     QCOMPARE(shown<QLineEdit>(u"connect.password"_s)->selectedText(), u"wrong"_s);
-    // The log and the cluster's health need no login.
-    play(u"click connect.log; click session.rail.cluster"_s);
+    // The requests and the cluster's health need no login.
+    play(u"click connect.log; click connect.cluster"_s);
+    QVERIFY(shown(u"log.table"_s));
     QVERIFY(view()->workspace("cluster")->isVisible());
     play(u"click session.rail.keys; sees password is wrong; click connect.continue"_s);
     QVERIFY(view()->workspace("keys")->isVisible());

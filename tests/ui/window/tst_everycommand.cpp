@@ -66,8 +66,7 @@ class TestEveryCommand : public QObject, TargetFixture
                 {"cluster", "cluster"},
                 {"usage", "usage"},
                 {"access", "access", "", {}, {"accessList", "delta"}},
-                {"transfer", "transfer"},
-                {"log", "log"}};
+                {"transfer", "transfer"}};
     }
 
     static Words wordsIn(const QStringList &texts)

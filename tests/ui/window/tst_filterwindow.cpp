@@ -201,7 +201,7 @@ private slots:
         open();
         for (const char *key : {"/k-10", "/k-2"})
             QVERIFY(entry(key).key.isEmpty());
-        QVERIFY(w->trigger("view.log"));
+        QVERIFY(w->trigger("session.pinLog"));
         QVERIFY(w->type("log.filterField", "/k- range"));
         ETCDSCOPE_SOON(column("log.table", 2) == "/k-10 /k-2" &&
                        w->says("log.filterFieldReading", "All words"));

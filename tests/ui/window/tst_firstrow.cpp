@@ -167,8 +167,8 @@ private slots:
 
         QStringList tops;
         QStringList strays;
-        for (const char *page : {"keys", "watch", "leases", "locks", "changes", "cluster", "usage", "access",
-                                 "transfer", "log"}) {
+        for (const char *page :
+             {"keys", "watch", "leases", "locks", "changes", "cluster", "usage", "access", "transfer"}) {
             Heartbeat gaps;
             gaps.start();
             QVERIFY(w.view->showWorkspace(page));

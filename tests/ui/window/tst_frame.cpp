@@ -68,7 +68,8 @@ void TestFrame::noButtonIsCutAndOneIsFilled()
     QTRY_VERIFY_WITH_TIMEOUT(view->summary().level == SessionSummary::Level::Live, 30'000);
     view->showInformation(QStringLiteral("A message takes room too."));
     selectKey(*view, "/key");
-    for (const char *const id : {"keys.viewHex", "keys.delete", "keys.rename", "keys.new", "view.log"}) {
+    for (const char *const id :
+         {"keys.viewHex", "keys.delete", "keys.rename", "keys.new", "session.pinLog"}) {
         auto *const action = view->findChild<QAction *>(QLatin1String(id));
         QTRY_VERIFY2(action && action->isEnabled(), id);
         action->trigger();

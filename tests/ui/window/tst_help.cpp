@@ -100,16 +100,16 @@ private slots:
         const ProgramRun run(folder);
         SessionView *const view = run.window->addSession(sessionOn(deafAddress()));
         QSet<int> rows;
-        for (const char *id : {"keys", "watch", "leases", "locks", "changes", "cluster", "usage", "access",
-                               "transfer", "log"}) {
+        for (const char *id :
+             {"keys", "watch", "leases", "locks", "changes", "cluster", "usage", "access", "transfer"}) {
             QVERIFY2(view->showWorkspace(id), id);
             part<QAction>(run, "help.manual")->trigger();
             rows.insert(part<QListWidget>(run, "manual.chapters")->currentRow());
         }
-        QCOMPARE(rows.size(), 10);
+        QCOMPARE(rows.size(), 9);
         QVERIFY(!rows.contains(0));
         QCOMPARE(part<QListWidget>(run, "manual.chapters")->currentItem()->text(),
-                 QStringLiteral("Request log"));
+                 QStringLiteral("Export, import and compare"));
     }
 
     void theManualIsSearched()

@@ -60,7 +60,7 @@ private slots:
         QFETCH(const QByteArray, command);
         QFETCH(const QByteArray, outcome);
         QVERIFY(start(job));
-        QVERIFY(w->trigger("view.log") && w->says("status.job", job) && !w->part(page.constData()));
+        QVERIFY(w->trigger("view.leases") && w->says("status.job", job) && !w->part(page.constData()));
         QCOMPARE(namelessWidgets(*w->view) + misnamedButtons(*w->view), QString());
         QTest::keyClick(w->part("status.job"), Qt::Key_Return);
         QVERIFY(w->part(page.constData()));

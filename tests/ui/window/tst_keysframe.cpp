@@ -209,8 +209,8 @@ private slots:
 
     void controlLWorksOnEveryPage()
     {
-        for (const char *page : {"view.changes", "view.watch", "view.leases", "view.cluster", "view.transfer",
-                                 "view.log", "view.keys"}) {
+        for (const char *page :
+             {"view.changes", "view.watch", "view.leases", "view.cluster", "view.transfer", "view.keys"}) {
             QVERIFY(w->trigger(page));
             press(Qt::Key_L, Qt::ControlModifier);
             QVERIFY2(w->has("keyFilter") && w->window.focusWidget() == w->part("keyFilter"), page);

@@ -91,7 +91,8 @@ void TestMainWindow::cleanup()
 
 void TestMainWindow::open()
 {
-    m_window = std::make_unique<MainWindow>(*m_settings, std::vector<WorkspaceSpec>());
+    const WorkspaceSpec page{.id = "first", .title = QStringLiteral("First"), .icon = {}, .make = {}};
+    m_window = std::make_unique<MainWindow>(*m_settings, std::vector{page});
     m_window->show();
     m_window->activateWindow();
     QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
@@ -327,16 +328,16 @@ void TestMainWindow::geometryAndSplittersAreRemembered()
 {
     m_window->resize(777, 555);
     SessionView *view = addSession();
-    view->findChild<QAction *>(QStringLiteral("view.log"))->trigger();
-    auto *splitter = view->findChild<QSplitter *>(QStringLiteral("log.splitter"));
+    view->findChild<QAction *>(QStringLiteral("session.pinLog"))->setChecked(true);
+    auto *splitter = view->findChild<QSplitter *>(QStringLiteral("log.sideSplitter"));
     splitter->setSizes({200, 100});
     const QList<int> sizes = splitter->sizes();
     m_window->close();
     open();
     QCOMPARE(m_window->size(), QSize(777, 555));
     view = addSession();
-    view->findChild<QAction *>(QStringLiteral("view.log"))->trigger();
-    QCOMPARE(view->findChild<QSplitter *>(QStringLiteral("log.splitter"))->sizes(), sizes);
+    view->findChild<QAction *>(QStringLiteral("session.pinLog"))->setChecked(true);
+    QCOMPARE(view->findChild<QSplitter *>(QStringLiteral("log.sideSplitter"))->sizes(), sizes);
 }
 
 void TestMainWindow::noShortcutsConflict()

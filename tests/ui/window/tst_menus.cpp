@@ -180,7 +180,7 @@ private slots:
         QCOMPARE(entriesOf(menuOfBar(MainMenu::View)),
                  u"Reload | Show Values in List · Columns ▸ · Collapse All | "
                  u"Word Wrap · Show Whitespace · Folding ▸ | Zoom ▸ | Reveal Secrets · Secret Patterns… | "
-                 u"Show Log Below · Theme ▸"_s);
+                 u"Requests · Theme ▸"_s);
         QCOMPARE(
             entriesOf(menuOfBar(MainMenu::Key)),
             u"New Key… | Save… · Stage · Stage All · Discard Edit | "
@@ -213,7 +213,7 @@ private slots:
                        "zoomOut resetZoom"},
             {"view",
              "revealSecrets secretPatterns theme.automatic theme.light theme.dark theme.system keys watch "
-             "leases locks changes cluster usage access transfer log"},
+             "leases locks changes cluster usage access transfer"},
             {"session", "refresh pinLog keep signIn readOnly learnEndpoints quorumReads allowV2Writes "
                         "decrypt endDecryption stageAll"},
             {"go", "back forward"},
@@ -452,7 +452,7 @@ private slots:
         }
         w->part("valueText")->setFocus();
         press("Ctrl+0");
-        QCOMPARE(w->view->currentWorkspace(), "usage");
+        QCOMPARE(w->view->currentWorkspace(), "keys");
     }
 };
 

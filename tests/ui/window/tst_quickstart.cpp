@@ -92,8 +92,8 @@ private slots:
         const QRect place = placeOf("tour");
         QVERIFY(place.height() < 3 * view().fontMetrics().height());
 
-        for (const char *const page : {"watch", "leases", "locks", "changes", "cluster", "usage", "access",
-                                       "transfer", "log", "keys"}) {
+        for (const char *const page :
+             {"watch", "leases", "locks", "changes", "cluster", "usage", "access", "transfer", "keys"}) {
             QVERIFY(view().showWorkspace(page));
             QTRY_COMPARE(placeOf("tour"), place);
         }
@@ -155,7 +155,7 @@ private:
     [[nodiscard]] bool opens()
     {
         return soon([this] {
-            return m_run->window->currentSession() && view().workspaces().size() == 10 && part("tour") &&
+            return m_run->window->currentSession() && view().workspaces().size() == 9 && part("tour") &&
                    shows(u"\"refundDays\": 30"_s);
         });
     }

@@ -77,8 +77,9 @@ void TestSessionView::show(const QString &address)
 {
     const WorkspaceSpec keys{
         .id = "keys", .title = QStringLiteral("Keys"), .icon = glyphIcon(Glyph::Keys), .make = {}};
-    m_view = std::make_unique<SessionView>(m_openTabs, sessionOn(address), std::vector{keys}, *m_actions,
-                                           *m_settings);
+    const WorkspaceSpec other{.id = "other", .title = QStringLiteral("Other"), .icon = keys.icon, .make = {}};
+    m_view = std::make_unique<SessionView>(m_openTabs, sessionOn(address), std::vector{keys, other},
+                                           *m_actions, *m_settings);
     m_view->resize(1000, 700);
     m_view->show();
     m_view->activateWindow();
@@ -171,31 +172,32 @@ void TestSessionView::workspacesChangeWithTheRailAndTheKeyboard()
     show(deafAddress());
     const auto *stack = part<QStackedWidget>("session.stack");
     QCOMPARE(stack->currentWidget(), part<QWidget>("session.connecting"));
-    QTest::mouseClick(part<QToolButton>("session.rail.log"), Qt::LeftButton);
-    QCOMPARE(stack->currentWidget(), part<QWidget>("log.workspace"));
-    QVERIFY(action("view.log")->isChecked());
-    part<QWidget>("log.table")->setFocus();
-    QTest::keySequence(part<QWidget>("log.table"), QKeySequence(QStringLiteral("Ctrl+1")));
-    QCOMPARE(stack->currentWidget(), part<QWidget>("session.connecting"));
-    QVERIFY(part<QToolButton>("session.rail.keys")->isChecked());
     m_view->focusFirst();
     QTest::keySequence(m_view->focusWidget(), QKeySequence(QStringLiteral("Ctrl+2")));
-    QCOMPARE(stack->currentWidget(), part<QWidget>("log.workspace"));
-    QVERIFY(part<QWidget>("log.table")->hasFocus());
+    QCOMPARE(m_view->currentWorkspace(), "other");
+    QVERIFY(action("view.other")->isChecked());
+    QVERIFY(part<QToolButton>("session.rail.other")->isChecked());
+    part<QToolButton>("session.rail.keys")->click();
+    QCOMPARE(m_view->currentWorkspace(), "keys");
 }
 
 void TestSessionView::logStaysBelow()
 {
+    const auto isShown = [this] { return m_view->findChild<LogPanel *>()->isVisible(); };
     show(deafAddress());
-    QCOMPARE(m_view->findChildren<LogPanel *>().size(), 1);
+    QVERIFY(!isShown());
+    QVERIFY(m_view->showWorkspace("log")); // as --workspace does
+    QVERIFY(isShown());
+    QCOMPARE(m_view->currentWorkspace(), "keys");
+    m_view.reset();
+    show(deafAddress());
+    QVERIFY(!isShown());
     action("session.pinLog")->trigger();
-    const auto panels = m_view->findChildren<LogPanel *>();
-    QCOMPARE(panels.size(), 2);
-    QVERIFY(panels.last()->isVisible() || panels.first()->isVisible());
+    QVERIFY(part<QWidget>("log.table")->hasFocus());
     QVERIFY(m_actions->conflicts().isEmpty());
     m_view.reset();
     show(deafAddress());
-    QCOMPARE(m_view->findChildren<LogPanel *>().size(), 2);
+    QVERIFY(isShown());
     action("session.pinLog")->trigger();
     QVERIFY(!m_settings->value(QStringLiteral("session/logBelow")).toBool());
 }
@@ -218,8 +220,6 @@ void TestSessionView::everyWidgetThatTakesFocusHasAName()
     m_view->session().open();
     QTRY_COMPARE(m_view->session().state(), Session::State::Retrying);
     action("session.pinLog")->trigger();
-    QCOMPARE(namelessWidgets(*m_view), QString());
-    action("view.log")->trigger();
     QCOMPARE(namelessWidgets(*m_view), QString());
 }
 

@@ -198,7 +198,7 @@ private slots:
         for (const QPlainTextEdit *editor : view()->findChildren<QPlainTextEdit *>())
             QVERIFY(editor->isReadOnly() || !editor->isVisible());
         for (const char *id : {"session.readOnly", "session.keep", "session.signIn", "session.learnEndpoints",
-                               "view.watch", "view.locks", "view.changes", "view.log", "keys.stage",
+                               "view.watch", "view.locks", "view.changes", "session.pinLog", "keys.stage",
                                "keys.loadFile", "keys.watch", "keys.copyPut", "keys.delete"})
             QVERIFY2(ActionRegistry::reasonOf(action(id)).contains(u"snapshot"), id);
         for (const QAction *one : m_run->window->actions().actions())

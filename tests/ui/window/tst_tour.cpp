@@ -70,7 +70,7 @@ private slots:
         QTRY_VERIFY_WITH_TIMEOUT(m_view->session().firstLink() && keys().index().find(welcomeKey), patience);
         reportTime("open the playground", clock.elapsed(), 3'000);
 
-        QTRY_COMPARE_WITH_TIMEOUT(m_view->workspaces().size(), 10, patience);
+        QTRY_COMPARE_WITH_TIMEOUT(m_view->workspaces().size(), 9, patience);
         for (const TourStop &stop : tourStops({}))
             QVERIFY(m_view->workspace(stop.workspace));
         QVERIFY(read(welcomeKey).value.count('\n') <= 4);

@@ -6,6 +6,7 @@
 #include "tests/support/etcdserver.h"
 #include "tests/support/keysaccess.h"
 #include "tests/ui/window/windowsupport.h"
+#include "ui/changes/changesworkspace.h"
 #include "ui/keyeditor/newkeypage.h"
 #include "ui/keys/keysworkspace.h"
 #include "ui/widgets/emptyview.h"
@@ -88,7 +89,7 @@ void TestTwoApis::initTestCase()
 
 void TestTwoApis::init()
 {
-    m_window = std::make_unique<MainWindow>(*m_settings, std::vector{keysWorkspace()});
+    m_window = std::make_unique<MainWindow>(*m_settings, std::vector{keysWorkspace(), changesWorkspace()});
     m_window->show();
 }
 
@@ -250,7 +251,7 @@ void TestTwoApis::thePaletteMeansTheTreeInFront()
 void TestTwoApis::aMenuShowsWhereItActs()
 {
     QVERIFY(opensOnFooOfV2());
-    menuAction("view.log")->trigger();
+    menuAction("view.changes")->trigger();
     QVERIFY(!m_view->workspace("keys")->isVisible());
     menuAction("keys.new")->trigger();
     QVERIFY(m_view->workspace("keys")->isVisible());

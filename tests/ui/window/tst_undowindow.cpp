@@ -227,7 +227,7 @@ private slots:
         QVERIFY(save("/a", "it's $2") && goTo("/gone") && w->trigger("keys.delete") &&
                 w->confirm("bulkDelete"));
         putOnStage(keys(), {Write::create("/b", "x\n\xff"), Write::create("/c", "END")});
-        QVERIFY(apply() && w->trigger("view.log") && w->click("log.writes"));
+        QVERIFY(apply() && w->trigger("session.pinLog") && w->click("log.writes"));
         auto *const table = w->part<QAbstractItemView>("log.table");
         ETCDSCOPE_SOON(table->model()->index(2, 5).data() == u"OK"_s);
         QStringList names;

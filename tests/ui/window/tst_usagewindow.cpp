@@ -92,8 +92,7 @@ private slots:
         ETCDSCOPE_SOON(w->view->session().firstLink()->keys().feed().position().value == 44);
         QVERIFY(!usage()->survey() && !usage()->unfilteredReport() &&
                 !w->view->findChild<QWidget *>(u"usagePage"_s));
-        QCOMPARE(action("view.usage")->shortcut(), QKeySequence(u"Ctrl+0"_s));
-        QCOMPARE(action("view.log")->shortcut(), QKeySequence(u"Ctrl+3"_s));
+        QCOMPARE(action("view.usage")->shortcut(), QKeySequence(u"Ctrl+3"_s));
 
         show();
         QVERIFY(w->says("usageSentence", "Old revisions") && w->says("usageSentence", "/app/<b>state"));
