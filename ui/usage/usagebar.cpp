@@ -39,12 +39,12 @@ UsageBar::UsageBar(QWidget *parent)
     setSizePolicy(policy);
 }
 
-void UsageBar::setReport(const UsageReport &report)
+void UsageBar::setReport(const UsageReport &report, qint64 quota)
 {
     using enum UsagePart;
     std::vector<Part> parts;
     QStringList spoken;
-    m_sum = 0;
+    qint64 sum = 0;
     for (const UsagePart kind : {Current, Old, Deleted, Overhead, Free}) {
         const std::optional<qint64> bytes = usagePartBytes(report, kind);
         // Omit "Deleted" rather than show 0 bytes: an estimate may have counted deleted keys as overhead.
@@ -55,11 +55,13 @@ void UsageBar::setReport(const UsageReport &report)
                          .name = usagePartName(kind),
                          .size = bytes ? formatSize(*bytes) : tr("not known"),
                          .explanation = usagePartExplanation(report, kind)});
-        m_sum += parts.back().bytes;
+        sum += parts.back().bytes;
         spoken += parts.back().name + u' ' + parts.back().size;
     }
-    if (parts == m_parts)
+    const qint64 whole = std::max(sum, report.isPartial ? 0 : quota);
+    if (parts == m_parts && whole == m_whole)
         return;
+    m_whole = whole;
     m_parts = std::move(parts);
     setAccessibleDescription(spoken.join(tr(", ")));
     updateGeometry();
@@ -74,7 +76,7 @@ QRect UsageBar::barRect() const
 QList<QRect> UsageBar::partRects() const
 {
     const QRect bar = barRect();
-    const auto whole = double(std::max<qint64>(m_sum, 1));
+    const auto whole = double(std::max<qint64>(m_whole, 1));
     QList<QRect> places;
     qint64 before = 0;
     for (const Part &part : m_parts) {
@@ -162,8 +164,9 @@ void UsageBar::paintEvent(QPaintEvent *)
     QPainter painter(this);
     painter.fillRect(rect(), palette().base());
     painter.fillRect(0, height() - 1, width(), 1, palette().mid());
-    if (m_parts.empty())
-        painter.fillRect(barRect(), palette().window());
+    painter.fillRect(barRect(), palette().window());
+    painter.setPen(palette().color(QPalette::Mid));
+    painter.drawRect(barRect().adjusted(-1, -1, 0, 0));
     const QList<QRect> bars = partRects();
     const QList<QRect> legend = legendRects(width());
     const QColor muted = toneText(palette(), Tone::Muted);

@@ -23,7 +23,8 @@ public:
 
     explicit UsageBar(QWidget *parent);
 
-    void setReport(const UsageReport &report);
+    /// The whole bar stands for `quota`, in bytes. If that is 0, or the report is partial, the parts fill it.
+    void setReport(const UsageReport &report, qint64 quota);
 
     [[nodiscard]] int heightForWidth(int width) const override;
     [[nodiscard]] QSize sizeHint() const override { return {200, heightForWidth(width())}; }
@@ -51,7 +52,7 @@ private:
     void paintPart(QPainter &painter, const QRect &place, UsagePart part) const;
 
     std::vector<Part> m_parts;
-    qint64 m_sum = 0;
+    qint64 m_whole = 0; ///< the bytes that the whole bar stands for
 };
 
 } // namespace etcdscope

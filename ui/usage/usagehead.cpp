@@ -107,6 +107,7 @@ void UsageHead::showSize()
                         : report                 ? report->fileBytes
                                                  : 0;
     const double quota = member ? member->now[Figure::Quota] : 0;
+    m_quota = quota > 0 ? qint64(quota) : 0;
     m_size->setText(size == 0   ? tr("DB size unknown")
                     : quota > 0 ? tr("%1 of %2").arg(formatSize(size), formatSize(qint64(quota)))
                                 : formatSize(size));

@@ -39,6 +39,8 @@ public:
     /// Whether the DB size has changed by a tenth since the report, or the cluster was compacted.
     [[nodiscard]] static bool isOutdated(const SessionUsage &usage);
     void refresh();
+    /// The quota that the header shows, in bytes; 0 = not known.
+    [[nodiscard]] qint64 quota() const { return m_quota; }
 
 protected:
     void resizeEvent(QResizeEvent *event) override;
@@ -55,6 +57,7 @@ private:
     QWidget *m_stop;
     QWidget *m_refresh;
     QList<QToolButton *> m_buttons;
+    qint64 m_quota = 0;
 };
 
 } // namespace etcdscope

@@ -106,7 +106,7 @@ void UsagePage::refresh()
     m_facts->setFacts(usageFacts(m_usage));
     m_gains->refresh();
     if (const std::shared_ptr<const UsageReport> report = m_usage.unfilteredReport())
-        m_bar->setReport(*report);
+        m_bar->setReport(*report, m_head->quota());
     const QList<Notice> notices = findings();
     // Among equally severe notices, the one shown last is in front. So show the headline, at index 0, last.
     for (qsizetype i = m_findings.size() - 1; i >= 0; --i)

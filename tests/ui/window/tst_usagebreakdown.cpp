@@ -184,6 +184,7 @@ private slots:
         using enum UsageColumn;
         open();
         QVERIFY(shows(Keys) && shows(Current) && shows(Old) && shows(Total) && shows(Bytes));
+        QVERIFY(shows(Overhead)); // or the parts of a row do not add up to its total
         QVERIFY(!shows(Revisions) && !shows(Writes) && w->has("usageTreemap"));
         QVERIFY(choose(u"usageColumn.revisions"_s) && shows(Revisions));
         auto &breakdown = *w->part<UsageBreakdown>("usageBreakdown");

@@ -98,6 +98,10 @@ private slots:
         QVERIFY(w->says("usageSentence", "Old revisions") && w->says("usageSentence", "/app/<b>state"));
         ETCDSCOPE_SOON(isHotKeySelected() && w->says("usageFile", " of 16 MiB"));
         QVERIFY(legendHas(u"Old revisions "_s + formatSize(40 * valueSize)));
+        // The bar stands for the quota, of which less than half is used.
+        QWidget *const bar = w->part("usageBar");
+        ETCDSCOPE_SOON(bar->grab().toImage().pixelColor(bar->width() * 2 / 3, 16) ==
+                       bar->palette().color(QPalette::Window));
         ETCDSCOPE_SOON(w->says("usageFacts", "times/s · since") && w->says("usageFacts", "never compacted"));
 
         w->part<QAbstractItemView>("usageTable")->setCurrentIndex({});
