@@ -42,6 +42,7 @@
 #include <QTreeView>
 
 #include <functional>
+#include <memory>
 #include <utility>
 
 namespace etcdscope {
@@ -102,8 +103,17 @@ KeyBrowser::KeyBrowser(KeySpace &keys, const Environment &environment, QWidget *
             m_tree->selectionModel()->hasSelection())
             reportRow();
     };
-    connect(m_tree->selectionModel(), &QItemSelectionModel::selectionChanged, this, reportSelection,
-            Qt::QueuedConnection);
+    // One transaction can change the selection once for each of its keys. Report only the result.
+    connect(m_tree->selectionModel(), &QItemSelectionModel::selectionChanged, this,
+            [this, reportSelection, isQueued = std::make_shared<bool>(false)] {
+                if (std::exchange(*isQueued, true))
+                    return;
+                const auto report = [reportSelection, isQueued] {
+                    *isQueued = false;
+                    reportSelection();
+                };
+                QMetaObject::invokeMethod(this, report, Qt::QueuedConnection);
+            });
     connect(m_tree, &KeyTreeView::keyActivated, this, &KeyBrowser::keyActivated);
     connect(m_tree, &KeyTreeView::menuRequested, this, &KeyBrowser::menuRequested);
     connect(m_load, &LoadLine::refreshRequested, this, &KeyBrowser::refreshRequested);

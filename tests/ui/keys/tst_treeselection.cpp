@@ -15,6 +15,7 @@
 #include <QClipboard>
 #include <QLineEdit>
 #include <QPushButton>
+#include <QSignalSpy>
 
 #include <algorithm>
 #include <memory>
@@ -97,6 +98,18 @@ private slots:
         QCOMPARE(QApplication::clipboard()->text(), u"/app/\n/jobs/queue/\n/one/\n/top"_s);
         perform("click /jobs/queue/, shift /jobs/queue/");
         QCOMPARE(f->workspace->openView().browser().selection().only.bytes, "/jobs/queue/"_ba);
+    }
+
+    void manyChangesOfTheSelectionAreReportedOnce()
+    {
+        show();
+        perform("arrow /app/, click /top");
+        const QSignalSpy reports(&f->workspace->openView().browser(), &KeyBrowser::selectionSettled);
+        for (const char *const key : {"/app/a", "/app/b"})
+            f->tree()->selectionModel()->select(f->indexOf(key),
+                                                QItemSelectionModel::Select | QItemSelectionModel::Rows);
+        QCoreApplication::sendPostedEvents();
+        QCOMPARE(reports.size(), 1);
     }
 
     void aPartialFolderMovesWithItsName_data()

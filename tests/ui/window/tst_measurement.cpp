@@ -65,6 +65,8 @@ int TestMeasurement::measure(const QStringList &arguments)
         return -1;
     while (!file.atEnd())
         m_lines.append(QJsonDocument::fromJson(file.readLine()).object());
+    if (last().contains(QLatin1String("error")))
+        qInfo() << last();
     return process.exitCode();
 }
 
