@@ -91,6 +91,14 @@ RestorePanel::RestorePanel(KeySpace &present, QWidget *parent)
     setFirstFocus(*this, m_table);
 }
 
+void RestorePanel::resizeEvent(QResizeEvent *event)
+{
+    QWidget::resizeEvent(event);
+    // In a low panel the list gets all the room, because neither part could be read beside the other.
+    constexpr int linesForBoth = 15;
+    m_view->setVisible(height() >= linesForBoth * fontMetrics().height());
+}
+
 void RestorePanel::addFilter(QWidget *control)
 {
     m_head->parts().insertWidget(m_head->parts().indexOf(m_all), control);

@@ -47,6 +47,9 @@ signals:
     /// Enter or a double click on a row.
     void activated(const etcdscope::PastChange &change);
 
+protected:
+    void resizeEvent(QResizeEvent *event) override;
+
 private:
     void showPastChange(const PastChange &change);
     [[nodiscard]] QString countsText() const;
