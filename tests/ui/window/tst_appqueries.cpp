@@ -48,9 +48,9 @@ class TestAppQueries : public QObject, TransferFixture
 
     void putTraefik()
     {
-        put({{"/t/http/routers/a/rule", "Host(`a.test`)"},
-             {"/t/http/routers/a/service", "web"},
-             {"/t/http/services/web/loadBalancer/servers/0/url", "http://a.test"}});
+        put({{"t/http/routers/a/rule", "Host(`a.test`)"},
+             {"t/http/routers/a/service", "web"},
+             {"t/http/services/web/loadBalancer/servers/0/url", "http://a.test"}});
     }
 
     /// The keys that match, and how many were not checked.
@@ -87,23 +87,23 @@ private slots:
         const QuerySearch &search = w->view->findChild<ConditionSearch *>()->search();
         ETCDSCOPE_SOON(search.state() == QuerySearch::State::Complete && search.tally().skipped() == 0);
         QCOMPARE(search.rowCount(), 0);
-        ctl("del --prefix /t/http/services/");
+        ctl("del --prefix t/http/services/");
         ETCDSCOPE_SOON(w->lists("queryResults", "Service web does not exist"));
         putTraefik();
         ETCDSCOPE_SOON(search.state() == QuerySearch::State::Complete && search.rowCount() == 0);
-        ctl("del --prefix /t/http/services/");
+        ctl("del --prefix t/http/services/");
         ETCDSCOPE_SOON(search.rowCount() == 1);
         QVERIFY(w->type("keyFilter", "x"));
         ETCDSCOPE_SOON(!keys().preferences().rules().appProblems());
 
-        put({{"/t/http/routers/a/priority", "high"}});
+        put({{"t/http/routers/a/priority", "high"}});
         QTest::keyClick(w->part("keyFilter"), Qt::Key_Escape);
-        QVERIFY(goTo("/t/http/routers/a/"));
+        QVERIFY(goTo("t/http/routers/a/"));
         QVERIFY(w->type("tableFilter", "@problem = app-rule"));
         ETCDSCOPE_SOON(!w->lists("tableRows", "web") && w->lists("tableRows", "high"));
 
-        put({{"/t/http/routers/b/rule", "Host(`b.test`)"}, {"/t/http/routers/b/service", "api@internal"}});
-        QVERIFY(goTo("/t/http/routers/"));
+        put({{"t/http/routers/b/rule", "Host(`b.test`)"}, {"t/http/routers/b/service", "api@internal"}});
+        QVERIFY(goTo("t/http/routers/"));
         ETCDSCOPE_SOON(w->lists("appTable", "b.test"));
         QVERIFY(w->type("appFilter", "@problem = app-rule"));
         ETCDSCOPE_SOON(!w->lists("appTable", "b.test") && w->lists("appTable", "a.test"));
@@ -116,20 +116,20 @@ private slots:
         putTraefik();
         ETCDSCOPE_SOON(keys().index().keyCount() == 3);
         const Position healthy = keys().feed().position();
-        ctl("del --prefix /t/http/services/");
-        QCOMPARE(found({.ranges = KeyRange::all()}, &keys()), "/t/http/routers/a/service 0");
+        ctl("del --prefix t/http/services/");
+        QCOMPARE(found({.ranges = KeyRange::all()}, &keys()), "t/http/routers/a/service 0");
         QCOMPARE(found({.ranges = KeyRange::all(), .at = healthy}, &keys()), "0");
-        QCOMPARE(found({.ranges = KeyRange::prefix("/t/http/routers/")}, &keys()), "1");
+        QCOMPARE(found({.ranges = KeyRange::prefix("t/http/routers/")}, &keys()), "1");
     }
 
     void aFileMayHaveItsKeysInAnyOrder()
     {
         const QTemporaryDir folder;
         const QString file = folder.filePath(u"a.csv"_s);
-        QVERIFY(save(file, "key,value\n/t/http/routers/b/service,gone\n/t/http/routers/a/service,web\n"
-                           "/t/http/services/web/loadBalancer/servers/0/url,http://a.test\n"
-                           "/t/http/routers/b/rule,Host(`b`)\n/t/http/routers/a/rule,Host(`a`)\n"));
-        QCOMPARE(found({.file = file}, nullptr), "/t/http/routers/b/service 0");
+        QVERIFY(save(file, "key,value\nt/http/routers/b/service,gone\nt/http/routers/a/service,web\n"
+                           "t/http/services/web/loadBalancer/servers/0/url,http://a.test\n"
+                           "t/http/routers/b/rule,Host(`b`)\nt/http/routers/a/rule,Host(`a`)\n"));
+        QCOMPARE(found({.file = file}, nullptr), "t/http/routers/b/service 0");
     }
 
     void findUsesTheExampleOfTheDocsAndSkipsABadFile()
@@ -171,7 +171,7 @@ private slots:
         const auto isMasked = [&shown](const char *key, const char *value) {
             return hasSecretParts(value, shown.preferences().rules().ruleOf(key).encoding);
         };
-        QVERIFY(isMasked("/t/tls/certificates/0/keyFile", "Zq1"));
+        QVERIFY(isMasked("t/tls/certificates/0/keyFile", "Zq1"));
         QVERIFY(!isMasked("/shop/databases/main", "{\"login\":{\"pin\":1}}"));
 
         QVERIFY(save(file, example("yaml")));
