@@ -102,13 +102,13 @@ void EachChangeView::setLimits(qint64 since, const TextFilter &filter)
         replaceRows();
 }
 
-std::vector<KeyVersion> EachChangeView::takeWanted(std::span<const KeyVersion> changes)
+VersionRefs EachChangeView::takeWanted(std::span<const KeyVersion> changes)
 {
-    std::vector<KeyVersion> wanted;
+    VersionRefs wanted;
     wanted.reserve(changes.size());
     for (const KeyVersion &change : changes) {
         if (change.revision > m_since && m_filter.matches(change.key))
-            wanted.push_back(change);
+            wanted.emplace_back(change);
     }
     m_count += std::ssize(wanted);
     return wanted;

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/keys/textfilter.h"
+#include "ui/keyhistory/historymodel.h"
 
 #include <QWidget>
 
@@ -52,7 +53,7 @@ signals:
     void restoreRequested(qint64 revision);
 
 private:
-    [[nodiscard]] std::vector<KeyVersion> takeWanted(std::span<const KeyVersion> changes);
+    [[nodiscard]] VersionRefs takeWanted(std::span<const KeyVersion> changes);
     void replaceRows();
     void chooseWantedRow();
     void showState();

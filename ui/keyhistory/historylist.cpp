@@ -73,7 +73,7 @@ void HistoryList::addTool(QWidget *tool)
     m_view->addTool(tool);
 }
 
-void HistoryList::setVersions(std::vector<KeyVersion> versions)
+void HistoryList::setVersions(const VersionRefs &versions)
 {
     constexpr qsizetype maxKeptRows = 20; // each is searched in all rows
     const int top = m_table->verticalScrollBar()->value();
@@ -86,7 +86,7 @@ void HistoryList::setVersions(std::vector<KeyVersion> versions)
         selected.push_back(m_model->versionAt(chosenRow())); // the last one becomes the current row
 
     m_isReplacingRows = true;
-    m_model->setVersions(std::move(versions));
+    m_model->setVersions(versions);
     m_table->setAutoScroll(false);
     for (const KeyVersion &version : selected) {
         if (const int row = m_model->rowOf(version); row >= 0)

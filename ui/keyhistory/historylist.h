@@ -28,7 +28,7 @@ public:
     /// Adds a widget to the row above the diff.
     void addTool(QWidget *tool);
     /// As in HistoryModel, but the selection and the rows on screen stay.
-    void setVersions(std::vector<KeyVersion> versions);
+    void setVersions(const VersionRefs &versions);
     /// The row whose change is shown; -1 = none.
     [[nodiscard]] int chosenRow() const;
     void choose(int row);

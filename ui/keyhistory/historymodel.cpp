@@ -76,38 +76,34 @@ void HistoryModel::reset(const QByteArray &folder, LogReader readLog)
     setVersions({});
 }
 
-std::vector<KeyVersion> HistoryModel::withHeadings(std::vector<KeyVersion> versions) const
+std::deque<KeyVersion> HistoryModel::withHeadings(const VersionRefs &versions) const
 {
-    const auto areTogether = [](const KeyVersion &one, const KeyVersion &next) {
-        return one.revision == next.revision;
-    };
-    if (m_scope == Scope::OneKey || std::ranges::adjacent_find(versions, areTogether) == versions.end())
-        return versions;
-    std::vector<KeyVersion> rows;
-    rows.reserve(versions.size() * 3 / 2);
+    std::deque<KeyVersion> rows;
     qint64 count = 0;
     for (size_t i = 0; i < versions.size(); ++i) {
-        const bool isLast = i + 1 == versions.size() || !areTogether(versions[i], versions[i + 1]);
-        const KeyVersion &added = rows.emplace_back(std::move(versions[i]));
-        if (++count > 1 && isLast)
-            rows.push_back({.revision = added.revision, .version = count, .time = added.time});
+        const KeyVersion &version = versions[i];
+        const bool isLast = i + 1 == versions.size() || versions[i + 1].get().revision != version.revision;
+        rows.push_back(version);
+        if (++count > 1 && isLast && m_scope == Scope::Folder)
+            rows.push_back({.revision = version.revision, .version = count, .time = version.time});
         count = isLast ? 0 : count;
     }
     return rows;
 }
 
-void HistoryModel::setVersions(std::vector<KeyVersion> versions)
+void HistoryModel::setVersions(const VersionRefs &versions)
 {
     beginResetModel();
-    m_rows = withHeadings(std::move(versions));
+    m_rows.clear(); // the new rows can then reuse the memory, which is faster than fresh pages
+    m_rows = withHeadings(versions);
     m_logged.clear();
     m_lines->clear();
     endResetModel();
 }
 
-void HistoryModel::addNewer(std::vector<KeyVersion> versions)
+void HistoryModel::addNewer(const VersionRefs &versions)
 {
-    std::vector<KeyVersion> rows = withHeadings(std::move(versions));
+    std::deque<KeyVersion> rows = withHeadings(versions);
     if (rows.empty())
         return;
     beginInsertRows({}, 0, int(rows.size()) - 1);

@@ -8,11 +8,14 @@
 
 #include <QAbstractTableModel>
 
+#include <deque>
 #include <functional>
 #include <map>
 #include <vector>
 
 namespace etcdscope {
+
+using VersionRefs = std::vector<std::reference_wrapper<const KeyVersion>>;
 
 class KeySpace;
 class LineCache;
@@ -35,9 +38,9 @@ public:
     [[nodiscard]] Scope scope() const { return m_scope; }
     /// Removes all rows and values. Keys are shown without `folder`.
     void reset(const QByteArray &folder = {}, LogReader readLog = {});
-    /// Both take the oldest first. addNewer() takes whole revisions.
-    void setVersions(std::vector<KeyVersion> versions);
-    void addNewer(std::vector<KeyVersion> versions);
+    /// Both take the oldest first, and copy them. addNewer() takes whole revisions.
+    void setVersions(const VersionRefs &versions);
+    void addNewer(const VersionRefs &versions);
 
     /// A heading has no key. Its `version` is the number of rows below it.
     [[nodiscard]] const KeyVersion &versionAt(int row) const
@@ -71,7 +74,7 @@ private:
         Call<std::optional<QByteArray>> reading;
     };
 
-    [[nodiscard]] std::vector<KeyVersion> withHeadings(std::vector<KeyVersion> versions) const;
+    [[nodiscard]] std::deque<KeyVersion> withHeadings(const VersionRefs &versions) const;
     void updateCells();
     [[nodiscard]] PastValue loggedValue(const KeyVersion &version) const;
     [[nodiscard]] bool isGrouped(int row) const;
@@ -84,7 +87,7 @@ private:
     KeySpace &m_keys;
     const Scope m_scope;
     QByteArray m_folder;
-    std::vector<KeyVersion> m_rows; // oldest first, so that new ones are cheap to add
+    std::deque<KeyVersion> m_rows; // oldest first, so that new ones are cheap to add
     PastValues *m_values;
     LineCache *m_lines;
     LogReader m_readLog;

@@ -252,7 +252,7 @@ void KeyHistoryPage::showVersions(const std::vector<Entry> &stored, qint64 oldes
             one.value = stored.back().value;
     }
     showSummary(versions);
-    m_list->setVersions(std::move(versions));
+    m_list->setVersions(VersionRefs(versions.begin(), versions.end()));
     if (m_list->chosenRow() < 0)
         m_list->choose(initialRow());
 }
