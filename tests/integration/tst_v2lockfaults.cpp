@@ -166,10 +166,19 @@ void TestV2LockFaults::whatCannotBeRenewedIsLostInTime()
 
 std::unique_ptr<LockClaim> TestV2LockFaults::deafClaim(TcpRelay &relay, Party &far)
 {
+    // A read that is frozen on its way would hold up the next one until it times out.
+    int underWay = 0;
+    const QObject counting;
+    connect(&far.network, &NetworkAccess::operationStarted, &counting, [&underWay] { ++underWay; });
+    connect(&far.network, &NetworkAccess::operationFinished, &counting, [&underWay] { --underWay; });
     auto claim = far.locks.acquire(m_name, lasting(60));
     const auto watch = far.locks.watch();
     const QSignalSpy stands(watch.get(), &LockWatch::changed);
-    if (!QTest::qWaitFor([&] { return claim->ahead() == 1 && !stands.isEmpty(); }, longTime))
+    const auto isQuiet = [&] {
+        QCoreApplication::processEvents(); // an answer may lead to the next read
+        return claim->ahead() == 1 && !stands.isEmpty() && underWay == 0;
+    };
+    if (!QTest::qWaitFor(isQuiet, longTime))
         return nullptr;
     relay.freezeConnections();
     far.network.dropConnections(); // calls go over new ones: our place in the queue is kept
