@@ -200,6 +200,8 @@ add_library(
   window/programdialogs.h
   window/recentkeyfinder.cpp
   window/recentkeyfinder.h
+  window/desktopcontrast.cpp
+  window/desktopcontrast.h
   window/theme.cpp
   window/theme.h
   window/userdefinitions.cpp
@@ -267,7 +269,8 @@ target_link_libraries(
           Qt6::Core
           Qt6::Gui
           Qt6::Network
-          Qt6::Widgets)
+          Qt6::Widgets
+          $<$<BOOL:${ETCDSCOPE_FREEDESKTOP}>:Qt6::DBus>)
 etcdscope_quick_build(etcdscope_app)
 etcdscope_compile_together(etcdscope_app)
 

@@ -157,8 +157,8 @@ void Application::listenForLinks(const QString &socketName)
                 m_window->setWindowState(m_window->windowState() & ~Qt::WindowMinimized);
                 m_window->raise();
                 m_window->activateWindow();
-                qunsetenv(
-                    "XDG_ACTIVATION_TOKEN"); // it is valid once, and not for programs that this one starts
+                // It is valid once, and not for programs that this one starts.
+                qunsetenv("XDG_ACTIVATION_TOKEN");
                 m_links->confirmAndOpen(link);
             });
 }

@@ -53,11 +53,14 @@ bool hasContrastTheme()
 Theme::Theme()
     : m_platformStyle(QApplication::style()->objectName())
     , m_isSystemDark(isDesktopDark())
+    , m_contrast(QApplication::palette())
 {
+    QObject::connect(&m_contrast, &DesktopContrast::changed, &m_contrast, [this] { apply(m_choice); });
 }
 
 void Theme::apply(ThemeChoice choice)
 {
+    m_choice = choice;
     if (choice == ThemeChoice::System || (choice == ThemeChoice::Automatic && hasContrastTheme())) {
         if (!m_changed)
             return;
@@ -67,8 +70,11 @@ void Theme::apply(ThemeChoice choice)
         m_changed = false;
         return;
     }
-    const bool dark = choice == ThemeChoice::Dark || (choice == ThemeChoice::Automatic && m_isSystemDark);
-    const QPalette palette = dark ? darkPalette() : lightPalette();
+    const bool dark = choice == ThemeChoice::Dark ||
+                      (choice == ThemeChoice::Automatic && (m_isSystemDark || m_contrast.isInverse()));
+    const QPalette palette = m_contrast.isHigh() ? contrastPalette(dark)
+                             : dark              ? darkPalette()
+                                                 : lightPalette();
     if (!m_changed)
         QApplication::setStyle(new FlatStyle);
     m_changed = true;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "app/window/desktopcontrast.h"
 #include "ui/text/themechoice.h"
 
 #include <QPalette>
@@ -20,7 +21,7 @@ public:
     Theme();
 
     /// ThemeChoice::System uses the platform's style and colours. All other choices use FlatStyle with the
-    /// program's own palette.
+    /// program's own palette, or with one of high contrast if the desktop asks for that.
     void apply(ThemeChoice choice);
 
     [[nodiscard]] static ThemeChoice remembered(const QSettings &settings);
@@ -29,6 +30,8 @@ public:
 private:
     const QString m_platformStyle;
     const bool m_isSystemDark;
+    DesktopContrast m_contrast;
+    ThemeChoice m_choice = ThemeChoice::System;
     bool m_changed = false;
 };
 

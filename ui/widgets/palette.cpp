@@ -168,6 +168,34 @@ QPalette darkPalette()
                       .bright = QColor(0xff958c)});
 }
 
+QPalette contrastPalette(bool isInverse)
+{
+    const QColor ground = isInverse ? Qt::black : Qt::white;
+    const QColor text = isInverse ? Qt::white : Qt::black;
+    const QColor accent(isInverse ? 0x9cc4ff : 0x003c96);
+    const QColor line = blended(ground, text, 0.75);
+    return paletteOf({.window = ground,
+                      .text = text,
+                      .base = ground,
+                      .alternate = ground,
+                      .button = ground,
+                      .mid = line,
+                      .light = line,
+                      .midlight = blended(ground, text, 0.5),
+                      .dark = line,
+                      .shadow = text,
+                      .accent = accent,
+                      .accentText = ground,
+                      .pale = QColor(isInverse ? 0x143a78 : 0xb3cdf0),
+                      .link = accent,
+                      .visited = accent,
+                      .placeholder = blended(ground, text, 0.8),
+                      .toolTip = ground,
+                      .toolTipText = text,
+                      .disabled = blended(ground, text, 0.6),
+                      .bright = QColor(isInverse ? 0xff958c : 0xb3261e)});
+}
+
 void usePalette(const QPalette &palette)
 {
     QApplication::setPalette(palette);

@@ -15,6 +15,8 @@ enum class Syntax { Name, String, Number, Literal, Punctuation, Invalid };
 /// The program's own colours.
 [[nodiscard]] QPalette lightPalette();
 [[nodiscard]] QPalette darkPalette();
+/// Black on white, or white on black, with strong lines.
+[[nodiscard]] QPalette contrastPalette(bool isInverse);
 
 /// Makes one of them the palette of the whole program. A selected row of a list is pale, with or without the
 /// keyboard. So in a list QPalette::Highlight is that tint, and the accent is QPalette::Link.

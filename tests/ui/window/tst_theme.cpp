@@ -27,6 +27,7 @@ private slots:
     void textIsLegible_data();
     void textIsLegible();
     void appliesAndGoesBackToTheSystem();
+    void followsADesktopWithHighContrast();
     void choiceIsRemembered();
     void plainCellsLookAsQtDrawsThem();
 };
@@ -72,6 +73,8 @@ void TestTheme::everyRoleIsSet_data()
     QTest::addColumn<QPalette>("palette");
     QTest::newRow("light") << lightPalette();
     QTest::newRow("dark") << darkPalette();
+    QTest::newRow("high contrast") << contrastPalette(false);
+    QTest::newRow("inverse high contrast") << contrastPalette(true);
 }
 
 void TestTheme::everyRoleIsSet()
@@ -126,6 +129,23 @@ void TestTheme::appliesAndGoesBackToTheSystem()
     QCOMPARE(QApplication::palette().color(QPalette::PlaceholderText),
              system.color(QPalette::PlaceholderText));
     QCOMPARE(QApplication::style()->objectName(), style);
+}
+
+void TestTheme::followsADesktopWithHighContrast()
+{
+#ifndef Q_OS_LINUX
+    QSKIP("only Linux has GTK themes");
+#endif
+    for (const auto &[name, ground] : {std::pair("HighContrastInverse", QColor(Qt::black)),
+                                       {"HighContrast", QColor(Qt::white)},
+                                       {"Adwaita", lightPalette().color(QPalette::Window)}}) {
+        qputenv("GTK_THEME", name);
+        Theme theme;
+        qunsetenv("GTK_THEME");
+        theme.apply(ThemeChoice::Automatic);
+        QCOMPARE(QApplication::palette().color(QPalette::Window), ground);
+        theme.apply(ThemeChoice::System);
+    }
 }
 
 void TestTheme::choiceIsRemembered()
