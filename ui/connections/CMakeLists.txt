@@ -58,6 +58,10 @@ etcdscope_room(
   testdialog.h
   testreport.cpp
   testreport.h
+  testrun.cpp
+  testrun.h
+  testsummary.cpp
+  testsummary.h
   testtext.cpp
   testtext.h
   tlsgroup.cpp

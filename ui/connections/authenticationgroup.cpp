@@ -19,7 +19,6 @@ AuthenticationGroup::AuthenticationGroup(bool isNew, const std::function<void(Fo
     , m_isNew(isNew)
     , m_method(named(new QComboBox(this), "form.method", tr("Sign in with")))
     , m_user(named(new QLineEdit(this), "form.user", tr("User")))
-    , m_userNote(new FieldNote(m_user))
     , m_password(named(new QLineEdit(this), "form.password", tr("Password")))
     , m_passwordNote(new FieldNote(m_password))
     , m_token(named(new QLineEdit(this), "form.token", tr("Token")))
@@ -28,6 +27,10 @@ AuthenticationGroup::AuthenticationGroup(bool isNew, const std::function<void(Fo
     , m_keepingNote(new FieldNote(m_keeping))
 {
     m_user->setPlaceholderText(tr("None"));
+    setFieldHint(*m_user, tr("Leave empty if authentication is off or you use a client certificate."));
+    setFieldHint(*m_keeping,
+                 tr("Also applies to the key passphrase, proxy password and SSH login. They are never "
+                    "written to a file."));
     m_method->addItems({tr("User and password"), tr("Token")});
     makePasswordField(*m_token);
     makePasswordField(*m_password);
@@ -40,7 +43,6 @@ AuthenticationGroup::AuthenticationGroup(bool isNew, const std::function<void(Fo
     addFirstRows(*layout);
     layout->addRow(tr("Sign in &with:"), m_method);
     layout->addRow(tr("&User:"), m_user);
-    layout->addRow(QString(), m_userNote);
     layout->addRow(tr("&Password:"), m_password);
     layout->addRow(QString(), m_passwordNote);
     layout->addRow(tr("To&ken:"), m_token);
@@ -132,9 +134,6 @@ QString AuthenticationGroup::token() const
 void AuthenticationGroup::check()
 {
     m_user->setVisible(!usesToken());
-    m_userNote->explain(usesToken()
-                            ? QString()
-                            : tr("Leave empty if authentication is off or you use a client certificate."));
     m_password->setVisible(!usesToken());
     m_token->setVisible(usesToken());
     describeToken(*m_tokenNote, token());
@@ -147,10 +146,8 @@ void AuthenticationGroup::check()
     m_token->setPlaceholderText(m_password->placeholderText());
     const bool idle = !usesToken() && keeping() == Keeping::AskEachTime && !m_password->text().isEmpty();
     m_passwordNote->explain(idle ? tr("Only used for the test.") : QString());
-    const QString all = tr("Also applies to the key passphrase, proxy password and SSH login. They are never "
-                           "written to a file.");
     if (m_keychainProblem.isEmpty())
-        m_keepingNote->explain(all);
+        m_keepingNote->explain({});
     else if (keeping() == Keeping::Keychain)
         m_keepingNote->warn(
             (hasCredentialManager
@@ -161,8 +158,7 @@ void AuthenticationGroup::check()
         m_keepingNote->explain((hasCredentialManager
                                     ? tr("The Credential Manager is not available (%1).", "why")
                                     : tr("The keychain is not available (%1).", "why"))
-                                   .arg(m_keychainProblem) +
-                               u'\n' + all);
+                                   .arg(m_keychainProblem));
 }
 
 void AuthenticationGroup::edited()

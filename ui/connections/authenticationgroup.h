@@ -44,7 +44,6 @@ private:
     const bool m_isNew;
     QComboBox *m_method;
     QLineEdit *m_user;
-    FieldNote *m_userNote;
     QLineEdit *m_password;
     FieldNote *m_passwordNote;
     QLineEdit *m_token;

@@ -9,6 +9,7 @@
 #include "ui/connections/secretdialog.h"
 #include "ui/connections/secretinquiry.h"
 #include "ui/connections/testdialog.h"
+#include "ui/connections/testrun.h"
 #include "ui/text/connections/profiletext.h"
 #include "ui/text/errortext.h"
 #include "ui/workspace/question.h"
@@ -336,9 +337,9 @@ void Connections::showTest(const SessionSettings &settings, const Profile &profi
                            ProfileForm *form)
 {
     const bool canKeep = form || m_store.profile(profile.id);
-    auto *sheet = new TestDialog(settings, profileTitle(profile), window, canKeep,
-                                 [this, settings](QWidget *dialog) { return sshAnswerer(settings, dialog); });
-    connect(sheet, &TestDialog::acceptRequested, form ? static_cast<QObject *>(form) : this,
+    const auto run =
+        std::make_shared<TestRun>(settings, profileTitle(profile), canKeep, sshAnswerer(settings, window));
+    connect(run.get(), &TestRun::acceptRequested, form ? static_cast<QObject *>(form) : this,
             [this, form, id = profile.id](const QByteArrayList &fingerprints) {
                 if (form) { // kept with the rest of the form, or not at all
                     form->setPinned(fingerprints);
@@ -350,7 +351,10 @@ void Connections::showTest(const SessionSettings &settings, const Profile &profi
                     emit changed(id, {}, false);
                 }
             });
-    sheet->open();
+    if (form)
+        form->showTest(run);
+    else
+        (new TestDialog(run, window))->open();
 }
 
 ImportDialog *Connections::import(QWidget *window)

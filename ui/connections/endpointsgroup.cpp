@@ -99,7 +99,6 @@ EndpointsGroup::EndpointsGroup(QWidget *parent)
     , m_domain(named(new QLineEdit(this), "form.domain", tr("SRV domain")))
     , m_service(named(new QLineEdit(this), "form.service", tr("Service name")))
     , m_srvScheme(named(new QComboBox(this), "form.srvScheme", tr("Encrypted")))
-    , m_domainNote(new FieldNote(m_domain))
     , m_api(named(new QComboBox(this), "form.api", tr("API")))
     , m_basePath(named(new QLineEdit(this), "form.basePath", tr("Base path")))
     , m_basePathNote(new FieldNote(m_basePath))
@@ -112,6 +111,13 @@ EndpointsGroup::EndpointsGroup(QWidget *parent)
     m_endpoints->setLineWrapMode(QPlainTextEdit::NoWrap);
     m_endpoints->setPlaceholderText(QStringLiteral("https://10.0.0.4:2379\nhttps://10.0.0.5:2379"));
     m_endpoints->setFixedHeight(QFontMetrics(m_endpoints->font()).lineSpacing() * 3 + 12);
+    setFieldHint(
+        *m_endpoints,
+        tr("Enter a host, host:port or URL. The default port is 2379. Any TLS setting implies https://."));
+    setFieldHint(*m_domain, tr("Discovers endpoints through DNS, such as _etcd-client-ssl._tcp. Any TLS "
+                               "setting forces https://."));
+    setFieldHint(*m_basePath, tr("Only needed if a proxy serves the cluster under a path prefix."));
+    setFieldHint(*m_versionPrefix, tr("Replaces /v2, as in python-etcd."));
     m_domain->setPlaceholderText(QStringLiteral("example.com"));
     m_service->setPlaceholderText(tr("None"));
     m_basePath->setPlaceholderText(QStringLiteral("/"));
@@ -126,16 +132,15 @@ EndpointsGroup::EndpointsGroup(QWidget *parent)
     m_redirects->addItem(tr("Never"), int(Redirects::Refuse));
     m_redirects->addItem(tr("Any host, without password"), int(Redirects::Follow));
 
-    m_layout->addRow(tr("SRV &domain:"), m_domain);
-    m_layout->addRow(tr("&Service name:"), m_service);
-    m_layout->addRow(tr("E&ncrypted:"), m_srvScheme);
-    m_layout->addRow(QString(), m_domainNote);
-    m_layout->addRow(tr("&API:"), m_api);
-    m_layout->addRow(tr("&Base path:"), m_basePath);
+    m_layout->addRow(tr("SRV domain:"), m_domain);
+    m_layout->addRow(tr("Service name:"), m_service);
+    m_layout->addRow(tr("Encrypted:"), m_srvScheme);
+    m_layout->addRow(tr("API:"), m_api);
+    m_layout->addRow(tr("Base path:"), m_basePath);
     m_layout->addRow(QString(), m_basePathNote);
-    m_layout->addRow(tr("&Version prefix:"), m_versionPrefix);
+    m_layout->addRow(tr("Version prefix:"), m_versionPrefix);
     m_layout->addRow(QString(), m_versionPrefixNote);
-    m_layout->addRow(tr("&Redirects:"), m_redirects);
+    m_layout->addRow(tr("Redirects:"), m_redirects);
 
     connect(m_endpoints, &QPlainTextEdit::textChanged, this, [this] {
         // A base path that the user has entered stays, until the path in the addresses changes.
@@ -187,7 +192,7 @@ QString EndpointsGroup::problem() const
     if (const QString wrong = addressProblem(); !wrong.isEmpty())
         return wrong;
     if (typed().addresses.isEmpty() && m_domain->text().trimmed().isEmpty())
-        return tr("Enter an address, or an SRV domain under “DNS and API”.");
+        return tr("Enter an address, or an SRV domain under Advanced.");
     for (const QLineEdit *field : {m_basePath, m_versionPrefix}) {
         if (const QString wrong = pathProblem(*field); !wrong.isEmpty())
             return wrong;
@@ -253,29 +258,16 @@ void EndpointsGroup::check()
     if (const QString wrong = addressProblem(); !wrong.isEmpty())
         m_endpointsNote->complain(wrong);
     else if (const QString path = m_basePath->text().trimmed(); !path.isEmpty())
-        m_endpointsNote->explain(tr("The base path is %1. You can change it under “DNS and API”.").arg(path));
+        m_endpointsNote->explain(tr("The base path is %1. You can change it under Advanced.").arg(path));
     else
-        m_endpointsNote->explain(tr("One per line (Shift+Enter): host, host:port or URL. The default port is "
-                                    "2379. Any TLS setting implies https://."));
+        m_endpointsNote->explain(tr("One per line (Shift+Enter). You can also paste an etcdctl command."));
     for (QWidget *field : {static_cast<QWidget *>(m_service), static_cast<QWidget *>(m_srvScheme)})
         field->setEnabled(!m_domain->text().trimmed().isEmpty());
-    m_domainNote->explain(tr(
-        "Discovers endpoints through DNS, such as _etcd-client-ssl._tcp. Any TLS setting forces https://."));
-    const auto showPath = [this](const QLineEdit &field, FieldNote *note, const QString &usual) {
-        if (const QString wrong = pathProblem(field); !wrong.isEmpty())
-            note->complain(wrong);
-        else
-            note->explain(usual);
-    };
-    showPath(*m_basePath, m_basePathNote,
-             tr("Only needed if a proxy serves the cluster under a path prefix."));
+    m_basePathNote->complain(pathProblem(*m_basePath));
     const bool speaksV2 = m_api->currentData().toInt() != int(Profile::ApiChoice::V3);
-    showPath(*m_versionPrefix, m_versionPrefixNote, tr("Replaces /v2, as in python-etcd."));
+    m_versionPrefixNote->complain(speaksV2 ? pathProblem(*m_versionPrefix) : QString());
     m_versionPrefix->setVisible(speaksV2);
-    m_layout->labelForField(m_versionPrefix)->setVisible(speaksV2);
-    m_versionPrefixNote->setVisible(speaksV2);
     m_redirects->setVisible(speaksV2);
-    m_layout->labelForField(m_redirects)->setVisible(speaksV2);
 }
 
 /// The note stays until the next edit.

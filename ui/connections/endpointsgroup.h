@@ -50,7 +50,6 @@ private:
     QLineEdit *m_domain;
     QLineEdit *m_service;
     QComboBox *m_srvScheme;
-    FieldNote *m_domainNote;
     QComboBox *m_api;
     QLineEdit *m_basePath;
     FieldNote *m_basePathNote;

@@ -19,12 +19,14 @@ struct ProfileSecrets
     std::optional<QString> passphrase; ///< of the client key
     std::optional<QString> proxyPassword;
     std::optional<QString> token = {};
+
+    bool operator==(const ProfileSecrets &) const = default;
 };
 
 /// Precondition: `kind` is not SshAnswers.
 [[nodiscard]] std::optional<QString> &placeOf(ProfileSecrets &secrets, SecretKind kind);
 
-/// One page of the ProfileForm, with a group of fields.
+/// A group of fields in the ProfileForm.
 class FormGroup : public QWidget
 {
     Q_OBJECT

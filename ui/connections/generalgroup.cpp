@@ -4,6 +4,7 @@
 #include "core/profiles/production.h"
 #include "ui/connections/environmentchip.h"
 #include "ui/text/connections/profiletext.h"
+#include "ui/widgets/layouts.h"
 #include "ui/workspace/environmentlook.h"
 
 #include <QBoxLayout>
@@ -50,16 +51,15 @@ GeneralGroup::GeneralGroup(const QList<QStringList> &folders, bool isNew, QWidge
     , m_colourButton(named(new QToolButton(this), "form.colour", tr("Color")))
     , m_chip(new EnvironmentChip(this))
     , m_readOnly(named(new QCheckBox(tr("Open &read-only"), this), "form.readOnly", tr("Open read-only")))
-    , m_autoOpen(named(new QCheckBox(tr("Open at start&up"), this), "form.autoOpen", tr("Open at startup")))
-    , m_keepWork(named(new QCheckBox(tr("&Keep local data (unsaved edits, change history, key cache)"), this),
-                       "form.keepWork", tr("Keep local data (unsaved edits, change history, key cache)")))
-    , m_keepNote(new FieldNote(m_keepWork))
-    , m_keepSecrets(named(new QCheckBox(tr("Include secret &values"), this), "form.keepSecrets",
+    , m_autoOpen(named(new QCheckBox(tr("Open at startup"), this), "form.autoOpen", tr("Open at startup")))
+    , m_keepWork(named(new QCheckBox(tr("Keep unsaved edits, change history and key cache"), this),
+                       "form.keepWork", tr("Keep unsaved edits, change history and key cache")))
+    , m_localData(new QWidget(this))
+    , m_keepSecrets(named(new QCheckBox(tr("Include secret values"), this), "form.keepSecrets",
                           tr("Include secret values")))
-    , m_keepHistory(
-          named(new QCheckBox(tr("Keep only the change &history, if a keychain can encrypt it"), this),
-                "form.keepHistory", tr("Keep only the change history, if a keychain can encrypt it")))
-    , m_keepVisits(named(new QCheckBox(tr("Remember the ti&me and revision of visits"), this),
+    , m_keepHistory(named(new QCheckBox(tr("Keep only the encrypted change history"), this),
+                          "form.keepHistory", tr("Keep only the encrypted change history")))
+    , m_keepVisits(named(new QCheckBox(tr("Remember the time and revision of visits"), this),
                          "form.keepVisits", tr("Remember the time and revision of visits")))
 {
     m_folder->setEditable(true);
@@ -76,15 +76,17 @@ GeneralGroup::GeneralGroup(const QList<QStringList> &folders, bool isNew, QWidge
     m_colourButton->setPopupMode(QToolButton::InstantPopup);
     m_colourButton->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
     m_colourButton->setFocusPolicy(Qt::StrongFocus);
-    m_colourButton->setText(tr("&Color"));
+    m_colourButton->setText(tr("Color"));
     buildColours();
-    m_keepNote->explain(
+    setFieldHint(*m_keepHistory, tr("The history is kept only if a keychain can encrypt it."));
+    setFieldHint(
+        *m_keepWork,
         tr("Edits survive a restart, and the tree opens faster. The files hold key names and some values, "
            "and only you can read them. Favorites and format choices are always saved."));
 
-    auto *const secretsNote = new FieldNote(m_keepSecrets);
-    secretsNote->explain(tr("When off, Kubernetes Secrets are never stored, and other secrets only in "
-                            "encrypted files, which need a keychain."));
+    setFieldHint(*m_keepSecrets,
+                 tr("When off, Kubernetes Secrets are never stored, and other secrets only in "
+                    "encrypted files, which need a keychain."));
     m_keepSecrets->setEnabled(false);
 
     auto *environmentRow = new QHBoxLayout;
@@ -93,18 +95,14 @@ GeneralGroup::GeneralGroup(const QList<QStringList> &folders, bool isNew, QWidge
     environmentRow->addWidget(m_colourButton);
     environmentRow->addWidget(m_chip);
     auto *layout = new FormLayout(this);
-    layout->addRow(tr("&Folder:"), m_folder);
-    auto *labelTitle = new QLabel(tr("Environment l&abel:"), this);
+    layout->addRow(tr("Folder:"), m_folder);
+    auto *labelTitle = new QLabel(tr("Label:"), this);
     labelTitle->setBuddy(m_label);
     layout->addRow(labelTitle, environmentRow);
-    layout->addRow(QString(), m_readOnly);
     layout->addRow(QString(), m_autoOpen);
-    layout->addRow(QString(), m_keepWork);
-    layout->addRow(QString(), m_keepNote);
-    layout->addRow(QString(), m_keepSecrets);
-    layout->addRow(QString(), secretsNote);
-    layout->addRow(QString(), m_keepHistory);
-    layout->addRow(QString(), m_keepVisits);
+    QVBoxLayout *const kept = newColumn(m_localData, 8);
+    for (QCheckBox *const box : {m_keepWork, m_keepSecrets, m_keepHistory, m_keepVisits})
+        kept->addWidget(box);
 
     connect(m_keepWork, &QCheckBox::toggled, m_keepHistory, &QWidget::setDisabled);
     connect(m_keepVisits, &QCheckBox::clicked, this, &FormGroup::changed);
@@ -132,7 +130,7 @@ GeneralGroup::GeneralGroup(const QList<QStringList> &folders, bool isNew, QWidge
 
 QString GeneralGroup::title() const
 {
-    return tr("Options");
+    return tr("Start Page");
 }
 
 void GeneralGroup::present(const Profile &profile)
@@ -188,6 +186,11 @@ void GeneralGroup::addNameTo(FormLayout &layout)
     row->addWidget(kindLabel);
     row->addWidget(m_kind);
     layout.addRow(nameLabel, row);
+}
+
+void GeneralGroup::addReadOnlyTo(FormLayout &layout)
+{
+    layout.addRow(QString(), m_readOnly);
 }
 
 void GeneralGroup::setNamePlaceholder(const QString &text)

@@ -28,8 +28,11 @@ public:
     void apply(Profile &profile) const override;
     void focusFirst() override;
 
-    /// The name and the environment stand below the pages of the form.
-    void addNameTo(FormLayout &layout);
+    // These fields stand on other pages of the form.
+    void addNameTo(FormLayout &layout); ///< with the environment
+    void addReadOnlyTo(FormLayout &layout);
+    [[nodiscard]] QWidget *localDataFields() const { return m_localData; }
+
     void focusName();
     /// Sets the text that is shown while the name is empty.
     void setNamePlaceholder(const QString &text);
@@ -51,7 +54,7 @@ private:
     QCheckBox *m_readOnly;
     QCheckBox *m_autoOpen;
     QCheckBox *m_keepWork;
-    FieldNote *m_keepNote;
+    QWidget *m_localData;
     QCheckBox *m_keepSecrets;
     QCheckBox *m_keepHistory;
     QCheckBox *m_keepVisits;

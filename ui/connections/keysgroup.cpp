@@ -18,28 +18,30 @@ KeysGroup::KeysGroup(QWidget *parent)
     , m_separator(named(new QLineEdit(this), "form.separator", tr("Separator")))
     , m_separatorNote(new FieldNote(m_separator))
     , m_loadMode(named(new QComboBox(this), "form.loadMode", tr("Load")))
-    , m_loadNote(new FieldNote(m_loadMode))
 {
     m_prefixes->setFont(monospaceFont());
     m_prefixes->setTabChangesFocus(true);
     m_prefixes->setLineWrapMode(QPlainTextEdit::NoWrap);
     m_prefixes->setPlaceholderText(QStringLiteral("/app/\n/shared/config/"));
-    m_prefixes->setFixedHeight(QFontMetrics(m_prefixes->font()).lineSpacing() * 4 + 12);
+    m_prefixes->setFixedHeight(QFontMetrics(m_prefixes->font()).lineSpacing() * 3 + 12);
     m_separator->setFont(monospaceFont());
     m_separator->setMaxLength(4); // \xNN
     m_separator->setMaximumWidth(m_separator->fontMetrics().averageCharWidth() * 10);
     m_loadMode->addItem(tr("All keys"), int(LoadMode::Everything));
     m_loadMode->addItem(tr("On demand"), int(LoadMode::OnDemand));
-    m_loadNote->explain(
+    setFieldHint(*m_prefixes, tr("One per line, or empty for all keys. Only keys with these prefixes are "
+                                 "shown. Escape bytes as \\xNN."));
+    setFieldHint(*m_separator, tr("Separates folders in keys."));
+    setFieldHint(
+        *m_loadMode,
         tr("On demand loads a folder when you open it. Use it for slow networks and very large clusters."));
 
     auto *layout = new FormLayout(this);
-    layout->addRow(tr("&Prefixes:"), m_prefixes);
+    layout->addRow(tr("Prefixes:"), m_prefixes);
     layout->addRow(QString(), m_prefixesNote);
-    layout->addRow(tr("&Separator:"), m_separator);
+    layout->addRow(tr("Separator:"), m_separator);
     layout->addRow(QString(), m_separatorNote);
-    layout->addRow(tr("&Load:"), m_loadMode);
-    layout->addRow(QString(), m_loadNote);
+    layout->addRow(tr("Load:"), m_loadMode);
 
     connect(m_prefixes, &QPlainTextEdit::textChanged, this, &KeysGroup::edited);
     connect(m_separator, &QLineEdit::textChanged, this, &KeysGroup::edited);
@@ -94,16 +96,12 @@ void KeysGroup::focusFirst()
 
 void KeysGroup::check()
 {
-    QStringList notes{tr("One per line, or empty for all keys. Only keys with these prefixes are "
-                         "shown. Escape bytes as \\xNN.")};
+    QStringList notes;
     for (const QString &line : m_prefixes->toPlainText().split(u'\n'))
         notes += PrefixField::noteFor(line);
     notes.removeAll(QString());
     m_prefixesNote->explain(notes.join(u'\n'));
-    if (const QString wrong = problem(); !wrong.isEmpty())
-        m_separatorNote->complain(wrong);
-    else
-        m_separatorNote->explain(tr("Separates folders in keys."));
+    m_separatorNote->complain(problem());
 }
 
 void KeysGroup::edited()

@@ -33,7 +33,6 @@ private:
     QLineEdit *m_separator;
     FieldNote *m_separatorNote;
     QComboBox *m_loadMode;
-    FieldNote *m_loadNote;
 };
 
 } // namespace etcdscope

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/connections/networkgroup.h"
 
+#include "ui/widgets/layouts.h"
 #include "ui/widgets/passwordfield.h"
 #include "ui/workspace/durationbox.h"
 
@@ -37,7 +38,7 @@ NetworkGroup::NetworkGroup(QWidget *parent)
     , m_connectTimeout(named(timeField(this), "form.connectTimeout", tr("Connection timeout")))
     , m_callTimeout(named(timeField(this), "form.callTimeout", tr("Request timeout")))
     , m_compression(
-          named(new QCheckBox(tr("Use &compression"), this), "form.compression", tr("Use &compression")))
+          named(new QCheckBox(tr("Use compression"), this), "form.compression", tr("Use compression")))
 {
     m_transport->addItem(tr("Detect automatically"), int(Transport::Auto));
     m_transport->addItem(tr("gRPC"), int(Transport::Grpc));
@@ -53,25 +54,23 @@ NetworkGroup::NetworkGroup(QWidget *parent)
     makePasswordField(*m_password);
     m_password->setPlaceholderText(tr("Saved, or prompt when needed"));
 
-    auto *hostRow = new QHBoxLayout;
-    hostRow->setSpacing(8);
+    auto *const address = new QWidget(this);
+    QHBoxLayout *const hostRow = newRow(address, 8);
     hostRow->addWidget(m_host, 1);
     hostRow->addWidget(m_port);
     auto *layout = new FormLayout(this);
-    layout->addRow(tr("&Transport:"), m_transport);
-    layout->addRow(tr("&Proxy:"), m_proxy);
-    auto *hostLabel = new QLabel(tr("&Address:"), this);
+    layout->addRow(tr("Transport:"), m_transport);
+    layout->addRow(tr("Proxy:"), m_proxy);
+    auto *hostLabel = new QLabel(tr("Address:"), this);
+    layout->addRow(hostLabel, address);
     hostLabel->setBuddy(m_host);
-    layout->addRow(hostLabel, hostRow);
-    layout->addRow(tr("&User:"), m_user);
-    layout->addRow(tr("Pass&word:"), m_password);
+    layout->addRow(tr("User:"), m_user);
+    layout->addRow(tr("Password:"), m_password);
     layout->addRow(QString(), m_proxyNote);
-    layout->addRow(tr("Co&nnection timeout:"), m_connectTimeout);
-    layout->addRow(tr("Re&quest timeout:"), m_callTimeout);
+    layout->addRow(tr("Connection timeout:"), m_connectTimeout);
+    layout->addRow(tr("Request timeout:"), m_callTimeout);
     layout->addRow(QString(), m_compression);
-    auto *compressionNote = new FieldNote(m_compression);
-    compressionNote->explain(tr("Speeds up a slow link, but costs CPU time on the server."));
-    layout->addRow(QString(), compressionNote);
+    setFieldHint(*m_compression, tr("Speeds up a slow link, but costs CPU time on the server."));
 
     connect(m_compression, &QCheckBox::toggled, this, &NetworkGroup::edited);
     connect(m_transport, &QComboBox::currentIndexChanged, this, &NetworkGroup::edited);
@@ -136,7 +135,7 @@ QString NetworkGroup::problem() const
 
 void NetworkGroup::focusFirst()
 {
-    m_transport->setFocus();
+    (hasOwnProxy() ? static_cast<QWidget *>(m_host) : m_transport)->setFocus();
 }
 
 bool NetworkGroup::hasOwnProxy() const
@@ -148,14 +147,10 @@ bool NetworkGroup::hasOwnProxy() const
 void NetworkGroup::check()
 {
     const bool own = hasOwnProxy();
-    m_host->setEnabled(own);
-    m_port->setEnabled(own);
-    m_user->setEnabled(own);
+    for (QWidget *const field : QWidgetList{m_host->parentWidget(), m_user, m_password})
+        field->setVisible(own);
     m_password->setEnabled(own && !m_user->text().trimmed().isEmpty());
-    if (const QString wrong = problem(); !wrong.isEmpty())
-        m_proxyNote->complain(wrong);
-    else
-        m_proxyNote->explain({});
+    m_proxyNote->complain(problem());
 }
 
 void NetworkGroup::edited()

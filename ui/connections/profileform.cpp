@@ -7,10 +7,13 @@
 #include "ui/connections/generalgroup.h"
 #include "ui/connections/keysgroup.h"
 #include "ui/connections/networkgroup.h"
+#include "ui/connections/testsummary.h"
 #include "ui/connections/tlsgroup.h"
 #include "ui/connections/tunnelgroup.h"
 #include "ui/text/connections/profiletext.h"
 #include "ui/widgets/flatstyle.h"
+#include "ui/widgets/framerow.h"
+#include "ui/widgets/layouts.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/taborder.h"
@@ -18,17 +21,51 @@
 #include "ui/workspace/question.h"
 
 #include <QBoxLayout>
+#include <QEvent>
 #include <QLabel>
-#include <QListWidget>
 #include <QPushButton>
 #include <QScreen>
 #include <QScrollArea>
-#include <QStackedWidget>
 #include <QStyle>
+#include <QTabBar>
+#include <QTabWidget>
 
 #include <algorithm>
+#include <tuple>
 
 namespace etcdscope {
+
+namespace {
+
+/// Leaves out what has no effect on a test.
+Profile connectionSettingsOf(Profile profile)
+{
+    profile.name.clear();
+    profile.environment = {};
+    profile.secretKeeping = {};
+    profile.readOnly = profile.keepWork = profile.keepHistory = false;
+    return profile;
+}
+
+bool hasSecuritySettings(const Profile &profile)
+{
+    const auto fieldsOf = [](const Profile &p) {
+        return std::tie(p.tls, p.tunnel, p.keepWork, p.keepSecrets, p.keepHistory, p.keepVisits);
+    };
+    return fieldsOf(profile) != fieldsOf(Profile());
+}
+
+bool hasAdvancedSettings(const Profile &profile)
+{
+    const auto fieldsOf = [](const Profile &p) {
+        return std::tie(p.transport, p.proxy, p.connectTimeout, p.callTimeout, p.compression, p.prefixes,
+                        p.separator, p.loadMode, p.srv, p.api, p.basePath, p.versionPrefix, p.redirects,
+                        p.folder, p.environment.label, p.environment.colour, p.autoOpen);
+    };
+    return fieldsOf(profile) != fieldsOf(Profile());
+}
+
+} // namespace
 
 ProfileForm::ProfileForm(const Profile &profile, Purpose purpose, const QList<QStringList> &folders,
                          QWidget *parent)
@@ -36,19 +73,18 @@ ProfileForm::ProfileForm(const Profile &profile, Purpose purpose, const QList<QS
     , m_original(profile)
     , m_purpose(purpose)
     , m_message(new MessageBar(this))
-    , m_list(named(new QListWidget(this), "form.groups", tr("Groups")))
-    , m_pages(new QStackedWidget(this))
+    , m_pages(new QTabWidget(this))
     , m_general(new GeneralGroup(folders, purpose == Purpose::New, this))
     , m_endpoints(new EndpointsGroup(this))
     , m_tls(new TlsGroup(this))
     , m_authentication(new AuthenticationGroup(
           purpose == Purpose::New,
           [this](FormLayout &layout) {
+              m_general->addNameTo(layout);
               m_endpoints->addAddressesTo(layout);
-              layout.addRow(QString(), m_tls);
-              layout.addWidget(m_tls, layout.rowCount() - 2, 0, 1, 2); // moves it over both columns
           },
           this))
+    , m_test(new TestSummary(this))
 {
     setObjectName(QStringLiteral("form"));
     setAttribute(Qt::WA_DeleteOnClose);
@@ -56,68 +92,123 @@ ProfileForm::ProfileForm(const Profile &profile, Purpose purpose, const QList<QS
                                            : tr("Edit %1", "a connection").arg(profileTitle(profile)));
     m_message->setObjectName(QStringLiteral("form.message"));
     m_pages->setObjectName(QStringLiteral("form.pages"));
-    m_list->setSpacing(2);
-    m_list->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    for (FormGroup *group :
-         std::initializer_list<FormGroup *>{m_authentication, m_endpoints, m_general, new KeysGroup(this),
-                                            new TunnelGroup(this), new NetworkGroup(this)})
-        addGroup(group);
-    m_groups += m_tls;
-    connect(m_tls, &FormGroup::changed, this, &ProfileForm::groupChanged);
-    m_list->setFixedWidth(m_list->sizeHintForColumn(0) + 36);
-
-    auto *middle = new QHBoxLayout;
-    middle->setSpacing(8);
-    middle->addWidget(m_list);
-    auto *const nameRow = new FormLayout; // below the pages, where it is always in sight
-    auto *const column = new QVBoxLayout;
-    column->addWidget(m_pages, 1);
-    column->addLayout(nameRow);
-    middle->addLayout(column, 1);
-    auto *layout = new QVBoxLayout(this);
-    layout->setContentsMargins(12, 12, 12, 12);
-    layout->setSpacing(8);
+    m_pages->setDocumentMode(true);
+    m_pages->tabBar()->setObjectName(QStringLiteral("form.tabs"));
+    m_pages->tabBar()->setAccessibleName(tr("Pages"));
+    m_pages->setAccessibleName(tr("Pages"));
+    buildPages();
+    QVBoxLayout *const layout = newColumn(this);
+    layout->addWidget(m_pages, 1);
     layout->addWidget(m_message);
-    layout->addLayout(middle, 1);
-    m_general->addNameTo(*nameRow);
-    nameRow->setContentsMargins(m_authentication->layout()->contentsMargins());
-    m_tls->layout()->setContentsMargins(0, 8, 0, 8);
-    int labelWidth = 0;
-    for (const QLabel *label : m_authentication->findChildren<QLabel *>())
-        labelWidth = std::max(labelWidth, label->buddy() ? label->sizeHint().width() : 0);
-    for (QLayout *const rows : {m_authentication->layout(), m_tls->layout(), nameRow->layout()})
-        static_cast<FormLayout *>(rows)->setColumnMinimumWidth(0, labelWidth);
     buildButtons();
     orderTabsByLayout(*this);
 
     connect(m_endpoints, &EndpointsGroup::addressesPasted, this,
             [this](const ProfileImport &read) { take(read.profile, read.password); });
-    connect(m_list, &QListWidget::currentRowChanged, m_pages, &QStackedWidget::setCurrentIndex);
-    m_list->setCurrentRow(0);
-    const QSize room = screen()->availableSize() - QSize(32, 64);
-    int width = fontMetrics().averageCharWidth() * 140;
-    for (const FormGroup *group : std::as_const(m_groups)) // 56 = margins and a scroll bar
-        width = std::max(width, m_list->width() + group->minimumSizeHint().width() + 56);
-    resize(QSize(width, fontMetrics().height() * 48).boundedTo(room));
+    connect(m_test, &TestSummary::fixRequested, this, [this](const std::function<void(Profile &)> &fix) {
+        Profile fixed = this->profile();
+        fix(fixed);
+        present(fixed);
+        test();
+    });
+    connect(m_test, &TestSummary::certificatesRequested, this, [this] {
+        m_pages->setCurrentIndex(Security);
+        m_tls->focusFirst();
+    });
     present(profile);
     m_shown = this->profile();
+    resize(QSize(fontMetrics().averageCharWidth() * 152, fontMetrics().height() * 37)
+               .boundedTo(screen()->availableSize()));
+    growToFitPages();
     if (QWidget *const missingAddress = m_endpoints->wrongFieldElsewhere())
         missingAddress->setFocus();
     else
         m_general->focusName();
 }
 
-void ProfileForm::addGroup(FormGroup *group)
+void ProfileForm::buildPages()
 {
-    auto *area = new QScrollArea(m_pages);
-    area->setFrameShape(QFrame::NoFrame);
-    area->setWidgetResizable(true);
-    area->setFocusPolicy(Qt::NoFocus);
-    area->setWidget(group);
-    m_pages->addWidget(area);
-    m_groups += group;
-    m_list->addItem(group->title());
-    connect(group, &FormGroup::changed, this, &ProfileForm::groupChanged);
+    auto *const tunnel = new TunnelGroup(this);
+    auto *const network = new NetworkGroup(this);
+    auto *const keys = new KeysGroup(this);
+    m_groups = {m_endpoints, m_authentication, m_tls, tunnel, network, keys, m_general};
+    for (const FormGroup *const group : std::as_const(m_groups)) {
+        group->layout()->setContentsMargins(0, 0, 0, 0);
+        connect(group, &FormGroup::changed, this, &ProfileForm::groupChanged);
+    }
+    m_general->addReadOnlyTo(*static_cast<FormLayout *>(m_authentication->layout()));
+    auto *const general = new QWidget(this);
+    QVBoxLayout *const column = newColumn(general, 12);
+    column->addWidget(m_authentication);
+    column->addWidget(m_test, 1);
+    const auto section = [](FormGroup *group) {
+        return std::pair<QString, QWidget *>(group->title(), group);
+    };
+    addPage(m_authentication->title(), general);
+    addPage(tr("Security"), newColumns({section(m_tls)},
+                                       {section(tunnel), {tr("Local Data"), m_general->localDataFields()}}));
+    addPage(tr("Advanced"),
+            newColumns({section(network), section(keys)}, {section(m_endpoints), section(m_general)}));
+}
+
+QWidget *ProfileForm::newColumns(const Sections &left, const Sections &right)
+{
+    auto *const page = new QWidget(this);
+    QHBoxLayout *const row = newRow(page, 24);
+    for (const Sections &sections : {left, right}) {
+        auto *const side = new QWidget(page);
+        QVBoxLayout *const column = newColumn(side, 8);
+        for (const auto &[title, fields] : sections) {
+            QLabel *const heading = plainLabel(title, side);
+            makeBold(heading);
+            column->addWidget(heading);
+            column->addWidget(fields);
+            column->addSpacing(8);
+        }
+        column->addStretch();
+        alignLabels(*side);
+        row->addWidget(side, 1);
+    }
+    return page;
+}
+
+/// A page scrolls only on a screen that is too small for it.
+void ProfileForm::addPage(const QString &title, QWidget *content)
+{
+    content->layout()->setContentsMargins(16, 16, 16, 12);
+    content->setMinimumHeight(1); // otherwise wrapped notes count with the height of a narrow column
+    content->installEventFilter(this);
+    m_pages->addTab(inScrollArea(content, m_pages), title);
+}
+
+bool ProfileForm::eventFilter(QObject *watched, QEvent *event)
+{
+    if (event->type() == QEvent::LayoutRequest) // a field or a note has appeared
+        QMetaObject::invokeMethod(this, &ProfileForm::growToFitPages, Qt::QueuedConnection);
+    return QDialog::eventFilter(watched, event);
+}
+
+void ProfileForm::growToFitPages()
+{
+    const QSize room = screen()->availableSize() - QSize(32, 48);
+    const int formerHeight = height();
+    // A scroll bar that has appeared narrows the page, and would then keep itself needed.
+    const int scrollBar = style()->pixelMetric(QStyle::PM_ScrollBarExtent);
+    QWidgetList pages;
+    QSize wanted(width(), 0);
+    for (int page = 0; page < m_pages->count(); ++page) {
+        pages += static_cast<QScrollArea *>(m_pages->widget(page))->widget();
+        wanted.setWidth(std::max(wanted.width(), pages.last()->minimumSizeHint().width()));
+    }
+    for (const QWidget *const page : std::as_const(pages))
+        wanted.setHeight(std::max({wanted.height(), page->heightForWidth(wanted.width() - scrollBar),
+                                   page->hasHeightForWidth() ? 0 : page->sizeHint().height()}));
+    wanted.rheight() += m_pages->tabBar()->sizeHint().height() + m_save->parentWidget()->sizeHint().height() +
+                        (m_message->isHidden() ? 0 : m_message->height());
+    resize(wanted.boundedTo(room).expandedTo(size()));
+    if (const int excess = frameGeometry().bottom() - screen()->availableGeometry().bottom();
+        isVisible() && excess > 0 && wanted.height() > formerHeight)
+        move(x(), y() - excess);
 }
 
 void ProfileForm::buildButtons()
@@ -135,15 +226,15 @@ void ProfileForm::buildButtons()
     m_save = button(tr("&Save"), "form.save", tr("Save"));
     m_open->setDefault(true);
     setButtonRole(*m_open, ButtonRole::Main);
-    auto *row = new QHBoxLayout;
-    row->setSpacing(8);
-    row->addWidget(paste);
+    auto *const footer = new FrameRow(FrameRow::Kind::Actions, this);
+    QHBoxLayout *const row = &footer->parts();
     row->addWidget(testing);
+    row->addWidget(paste);
     row->addStretch(1);
     row->addWidget(cancel);
     row->addWidget(m_save);
     row->addWidget(m_open);
-    static_cast<QVBoxLayout *>(layout())->addLayout(row);
+    layout()->addWidget(footer);
     placeCancel(*cancel);
     connect(paste, &QPushButton::clicked, this, &ProfileForm::importRequested);
     connect(testing, &QPushButton::clicked, this, &ProfileForm::test);
@@ -225,6 +316,8 @@ void ProfileForm::setPinned(const QByteArrayList &fingerprints)
 {
     Profile now = profile();
     now.tls.acceptedFingerprints = fingerprints;
+    if (m_tested) // the test starts again with them
+        m_tested->first.tls.acceptedFingerprints = fingerprints;
     present(now);
 }
 
@@ -239,6 +332,13 @@ void ProfileForm::setKeychainProblem(const QString &problem)
 void ProfileForm::showProblem(const QString &text)
 {
     m_message->showMessage(Severity::Critical, text);
+}
+
+void ProfileForm::showTest(std::shared_ptr<TestRun> run)
+{
+    m_tested = {connectionSettingsOf(profile()), secrets()};
+    m_test->setRun(std::move(run));
+    m_pages->setCurrentIndex(General);
 }
 
 void ProfileForm::closeWithoutAsking()
@@ -272,23 +372,40 @@ void ProfileForm::groupChanged()
     unnamed.name.clear();
     m_tls->setHasSshTunnel(unnamed.tunnel.kind == TunnelSettings::Kind::Ssh);
     m_general->setNamePlaceholder(profilePlace(unnamed));
-    const QIcon sign = style()->standardIcon(QStyle::SP_MessageBoxWarning);
+    if (m_tested && *m_tested != std::pair(connectionSettingsOf(unnamed), secrets())) {
+        m_tested.reset();
+        m_test->setRun(nullptr);
+    }
+    markPages(unnamed);
+}
+
+int ProfileForm::pageOfProblem(const FormGroup &group) const
+{
+    const QWidget *const field = group.wrongFieldElsewhere() ? group.wrongFieldElsewhere() : &group;
+    int page = General;
+    while (!m_pages->widget(page)->isAncestorOf(field))
+        ++page;
+    return page;
+}
+
+void ProfileForm::markPages(const Profile &now)
+{
     QStringList problems(m_pages->count());
-    for (int i = 0; i < m_groups.size(); ++i) {
-        if (const QString problem = m_groups[i]->problem(); !problem.isEmpty())
-            problems[m_groups[i]->wrongFieldElsewhere() || m_groups[i] == m_tls ? 0 : i] = problem;
+    for (const FormGroup *const group : std::as_const(m_groups)) {
+        if (const QString problem = group->problem(); !problem.isEmpty())
+            problems[pageOfProblem(*group)] = problem;
     }
-    bool anyProblem = false;
-    for (int i = 0; i < problems.size(); ++i) {
-        const QString &problem = problems.at(i);
-        anyProblem = anyProblem || !problem.isEmpty();
-        // What was not begun yet is not wrong yet.
-        const bool shows = !problem.isEmpty() && (m_triedToSave || m_purpose == Purpose::Edit);
-        m_list->item(i)->setIcon(shows ? sign : QIcon());
-        m_list->item(i)->setToolTip(plainToolTip(shows ? problem : QString()));
-    }
-    if (!anyProblem && m_triedToSave)
+    if (m_triedToSave && problems.join(QString()).isEmpty())
         m_message->dismiss();
+    const QString dot = QStringLiteral(" •");
+    m_pages->setTabText(Security, tr("Security") + (hasSecuritySettings(now) ? dot : QString()));
+    m_pages->setTabText(Advanced, tr("Advanced") + (hasAdvancedSettings(now) ? dot : QString()));
+    for (int page = 0; page < m_pages->count(); ++page) {
+        // What was not begun yet is not wrong yet.
+        const bool shows = !problems.at(page).isEmpty() && (m_triedToSave || m_purpose == Purpose::Edit);
+        m_pages->setTabIcon(page, shows ? style()->standardIcon(QStyle::SP_MessageBoxWarning) : QIcon());
+        m_pages->setTabToolTip(page, plainToolTip(shows ? problems.at(page) : QString()));
+    }
 }
 
 bool ProfileForm::showFirstProblem()
@@ -300,7 +417,7 @@ bool ProfileForm::showFirstProblem()
     if (wrong == m_groups.end())
         return false;
     QWidget *const onFirstPage = (*wrong)->wrongFieldElsewhere();
-    m_list->setCurrentRow(onFirstPage || *wrong == m_tls ? 0 : int(wrong - m_groups.begin()));
+    m_pages->setCurrentIndex(pageOfProblem(**wrong));
     if (onFirstPage)
         onFirstPage->setFocus();
     else

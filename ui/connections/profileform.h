@@ -5,11 +5,11 @@
 
 #include <QDialog>
 #include <QList>
+#include <memory>
+#include <utility>
 
-class QLabel;
-class QListWidget;
 class QPushButton;
-class QStackedWidget;
+class QTabWidget;
 
 namespace etcdscope {
 
@@ -17,12 +17,14 @@ class AuthenticationGroup;
 class EndpointsGroup;
 class GeneralGroup;
 class MessageBar;
+class TestRun;
+class TestSummary;
 class TlsGroup;
 
-/// The form for one connection: a list of groups on the left, the fields of the current group on the right.
-/// The first page has all that most connections need: address, TLS and login. Enter saves and opens.
-/// The form saves nothing itself; it emits saved() and closes. If the user closes it in another way after
-/// changing something, it asks first.
+/// The form for one connection: General has the address, the login and the test. Security and Advanced have
+/// two columns of groups, and a dot if their settings are not the defaults. Enter saves and opens. The form
+/// saves nothing itself; it emits saved() and closes. If the user closes it in another way after changing
+/// something, it asks first.
 class ProfileForm final : public QDialog
 {
     Q_OBJECT
@@ -49,6 +51,8 @@ public:
     void setPinned(const QByteArrayList &fingerprints);
     void setKeychainProblem(const QString &problem);
     void showProblem(const QString &text);
+    /// Shows the test that testRequested() has asked for, until the user changes a field.
+    void showTest(std::shared_ptr<TestRun> run);
     void closeWithoutAsking();
 
 signals:
@@ -60,8 +64,19 @@ signals:
 public slots:
     void reject() override;
 
+protected:
+    bool eventFilter(QObject *watched, QEvent *event) override;
+
 private:
-    void addGroup(FormGroup *group);
+    enum Page { General, Security, Advanced };
+    using Sections = QList<std::pair<QString, QWidget *>>; ///< each with its heading
+
+    void buildPages();
+    void addPage(const QString &title, QWidget *content);
+    [[nodiscard]] QWidget *newColumns(const Sections &left, const Sections &right);
+    void growToFitPages();
+    [[nodiscard]] int pageOfProblem(const FormGroup &group) const;
+    void markPages(const Profile &now);
     void buildButtons();
     void present(const Profile &profile);
     void groupChanged();
@@ -74,13 +89,14 @@ private:
     Profile m_shown; ///< the profile with which the fields were first filled
     const Purpose m_purpose;
     MessageBar *m_message;
-    QListWidget *m_list;
-    QStackedWidget *m_pages;
+    QTabWidget *m_pages;
     GeneralGroup *m_general;
     EndpointsGroup *m_endpoints;
     TlsGroup *m_tls;
     AuthenticationGroup *m_authentication;
-    QList<FormGroup *> m_groups; ///< by page, and then m_tls, which is part of the first
+    TestSummary *m_test;
+    std::optional<std::pair<Profile, ProfileSecrets>> m_tested; // what m_test is about
+    QList<FormGroup *> m_groups;
     QPushButton *m_save = nullptr;
     QPushButton *m_open = nullptr;
     bool m_triedToSave = false;

@@ -1,22 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/connections/testdialog.h"
 
-#include "core/net/tlscause.h"
 #include "core/net/tlsidentity.h"
 #include "core/net/unixendpoint.h"
 #include "ui/connections/testreport.h"
+#include "ui/connections/testrun.h"
 #include "ui/connections/testtext.h"
 #include "ui/connections/tlstext.h"
-#include "ui/text/errortext.h"
 #include "ui/widgets/headersort.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/statusdot.h"
 
-#include <QApplication>
 #include <QBoxLayout>
-#include <QClipboard>
 #include <QHeaderView>
 #include <QLabel>
 #include <QLocale>
@@ -37,13 +34,9 @@ enum Column { NameColumn, StateColumn, TimeColumn, FindingColumn };
 
 } // namespace
 
-TestDialog::TestDialog(const SessionSettings &settings, const QString &title, QWidget *parent, bool canKeep,
-                       const MakeAnswerer &makeAnswerer)
+TestDialog::TestDialog(std::shared_ptr<TestRun> run, QWidget *parent)
     : QDialog(parent)
-    , m_settings(settings)
-    , m_title(title)
-    , m_canKeep(canKeep)
-    , m_answerer(makeAnswerer ? makeAnswerer(this) : nullptr)
+    , m_run(std::move(run))
     , m_message(new MessageBar(this))
     , m_tree(new QTreeWidget(this))
     , m_explanation(new QLabel(this))
@@ -53,7 +46,7 @@ TestDialog::TestDialog(const SessionSettings &settings, const QString &title, QW
 {
     setObjectName(QStringLiteral("test"));
     setAttribute(Qt::WA_DeleteOnClose);
-    setWindowTitle(tr("Test %1", "a connection").arg(title));
+    setWindowTitle(tr("Test %1", "a connection").arg(m_run->title()));
     m_message->setObjectName(QStringLiteral("test.verdict"));
     m_message->setClosable(false);
     m_tree->setObjectName(QStringLiteral("test.stages"));
@@ -91,12 +84,15 @@ TestDialog::TestDialog(const SessionSettings &settings, const QString &title, QW
     layout->addWidget(m_tree, 1);
     layout->addWidget(m_explanation);
     layout->addLayout(buttons);
-    connect(copy, &QPushButton::clicked, this, &TestDialog::copyReport);
-    connect(m_accept, &QPushButton::clicked, this, &TestDialog::askToAccept);
-    connect(m_again, &QPushButton::clicked, this, &TestDialog::begin);
+    connect(copy, &QPushButton::clicked, m_run.get(), &TestRun::copyReport);
+    connect(m_accept, &QPushButton::clicked, this, [this] { m_run->askToAccept(this); });
+    connect(m_again, &QPushButton::clicked, m_run.get(), &TestRun::restart);
+    connect(m_run.get(), &TestRun::restarted, this, &TestDialog::begin);
+    connect(m_run.get(), &TestRun::changed, this, &TestDialog::refresh);
+    connect(m_run.get(), &TestRun::finished, this, &TestDialog::finished);
     connect(m_close, &QPushButton::clicked, this, [this] {
-        if (m_test->isRunning())
-            m_test->cancel();
+        if (m_run->test().isRunning())
+            m_run->test().cancel();
         else
             accept();
     });
@@ -106,7 +102,7 @@ TestDialog::TestDialog(const SessionSettings &settings, const QString &title, QW
     });
     const QSize room = screen()->availableSize() - QSize(32, 64);
     resize(QSize(fontMetrics().averageCharWidth() * 104,
-                 fontMetrics().height() * (m_settings.tunnel.isSet() ? 31 : 28))
+                 fontMetrics().height() * (m_run->settings().tunnel.isSet() ? 31 : 28))
                .boundedTo(room));
     begin();
 }
@@ -120,35 +116,32 @@ QString TestDialog::verdict() const
 
 void TestDialog::begin()
 {
-    m_test = std::make_unique<ConnectionTest>(m_settings);
-    m_test->setSshAnswerer(m_answerer);
-    connect(m_test.get(), &ConnectionTest::changed, this, &TestDialog::refresh);
-    connect(m_test.get(), &ConnectionTest::finished, this, &TestDialog::finished);
     m_tree->clear();
     m_rows.clear();
-    for (const ConnectionTest::EndpointResult &result : m_test->results()) {
+    for (const ConnectionTest::EndpointResult &result : m_run->test().results()) {
         auto *row = new QTreeWidgetItem(m_tree, {testedEndpointName(result)});
         row->setFirstColumnSpanned(true);
         for (int stage = 0; stage < ConnectionTest::stageCount; ++stage)
             new QTreeWidgetItem(row, {stageName(TestStage(stage))});
-        row->child(int(TestStage::Tunnel))->setHidden(!m_settings.tunnel.isSet());
+        row->child(int(TestStage::Tunnel))->setHidden(!m_run->settings().tunnel.isSet());
         m_rows.push_back(row);
     }
     m_tree->expandAll();
-    m_message->showMessage(Severity::Note, tr("Testing %1…").arg(m_title));
+    m_message->showMessage(Severity::Note, m_run->verdict().text);
     m_accept->hide();
     m_again->hide();
     m_close->setText(tr("&Cancel"));
     m_close->setFocus();
-    m_test->start();
     refresh();
     for (const int column : {NameColumn, StateColumn, TimeColumn})
         m_tree->setColumnWidth(column, fontMetrics().averageCharWidth() * (column == TimeColumn ? 12 : 26));
+    if (!m_run->test().isRunning())
+        finished();
 }
 
 void TestDialog::refresh()
 {
-    const auto &results = m_test->results();
+    const auto &results = m_run->test().results();
     for (size_t i = 0; i < results.size() && i < m_rows.size(); ++i) {
         m_rows[i]->setText(NameColumn, testedEndpointName(results[i]));
         for (int stage = 0; stage < ConnectionTest::stageCount; ++stage)
@@ -177,7 +170,7 @@ void TestDialog::showStage(QTreeWidgetItem *row, const ConnectionTest::EndpointR
     }
     row->setText(FindingColumn, troubled ? words.first() : findingText(result, stage));
     if (stage == TestStage::Tunnel && !troubled)
-        row->setText(FindingColumn, m_settings.tunnel.farEnd());
+        row->setText(FindingColumn, m_run->settings().tunnel.farEnd());
     if (stage == TestStage::Tls && troubled && !result.chain.isEmpty()) // before names, which may imitate one
         words.prepend(
             tr("SHA-256: %1", "fingerprint").arg(fingerprintText(fingerprintOf(result.chain.first()))));
@@ -206,104 +199,16 @@ void TestDialog::showChain(QTreeWidgetItem *row, const ConnectionTest::EndpointR
 void TestDialog::finished()
 {
     refresh();
-    showVerdict();
-    m_accept->setVisible(m_canKeep && acceptable());
+    const TestRun::Verdict verdict = m_run->verdict();
+    m_message->showMessage(verdict.severity, verdict.text);
+    m_accept->setVisible(m_run->acceptable());
     m_again->show();
     m_close->setText(tr("&Close"));
-    const int failing = m_test->firstFailing();
+    const int failing = m_run->test().firstFailing();
     if (failing < 0)
         return;
-    const auto stage = m_test->results()[size_t(failing)].failedStage();
+    const auto stage = m_run->test().results()[size_t(failing)].failedStage();
     m_tree->setCurrentItem(m_rows[size_t(failing)]->child(int(*stage)));
-}
-
-void TestDialog::showVerdict()
-{
-    const auto deciding = m_test->deciding();
-    const auto working =
-        int(std::ranges::count_if(deciding, [](const auto *result) { return result->works(); }));
-    const bool stopped = std::ranges::any_of(
-        deciding, [](const auto *result) { return !result->works() && !result->failedStage(); });
-    if (const auto &error = m_test->settingsError()) {
-        m_message->showMessage(Severity::Critical, errorSentence(*error) + QLatin1Char(' ') +
-                                                       remedyText(ConnectionTest::Cause::BadTlsFile));
-        return;
-    }
-    if (const ConnectionTest::StageResult *warned = firstWarning();
-        warned && working == int(deciding.size())) {
-        m_message->showMessage(
-            Severity::Warning,
-            tr("%n endpoint(s) working.", nullptr, working) + QLatin1Char(' ') +
-                (causeText(*warned) + QLatin1Char(' ') + remedyText(warned->cause)).trimmed());
-        return;
-    }
-    if (working == int(deciding.size())) {
-        QString text = tr("Test passed: %n endpoint(s) working.", nullptr, working);
-        if (!deciding.empty() && deciding.front()->isOlder)
-            text += QLatin1Char(' ') + tr("The v2 API uses the old port of etcd 0.4: %1.")
-                                           .arg(endpointText(deciding.front()->endpoint));
-        m_message->showMessage(Severity::Note, text);
-        return;
-    }
-    if (stopped) {
-        m_message->showMessage(Severity::Warning, tr("The test was stopped."));
-        return;
-    }
-    const auto &failing = m_test->results()[size_t(std::max(0, m_test->firstFailing()))];
-    const TestStage stage = failing.failedStage().value_or(TestStage::Name);
-    const ConnectionTest::StageResult &result = failing.stage(stage);
-    QString why =
-        tr("%1, %2: %3 %4", "an endpoint, a stage, what is wrong, what helps")
-            .arg(endpointText(failing.endpoint), stageName(stage), causeText(result), remedyText(result));
-    if (result.cause == ConnectionTest::Cause::WrongName && !failing.chain.isEmpty())
-        why += QLatin1Char(' ') +
-               tr("The certificate is valid for: %1.", "names").arg(validNames(failing.chain.first()));
-    if (working > 0)
-        m_message->showMessage(
-            Severity::Warning,
-            tr("%1 of %n endpoint(s) working.", nullptr, int(deciding.size())).arg(working) +
-                QLatin1Char(' ') + why);
-    else
-        m_message->showMessage(Severity::Critical, why.trimmed());
-}
-
-const ConnectionTest::StageResult *TestDialog::firstWarning() const
-{
-    for (const ConnectionTest::EndpointResult *result : m_test->deciding()) {
-        const auto warned =
-            std::ranges::find(result->stages, State::Warned, &ConnectionTest::StageResult::state);
-        if (warned != result->stages.end())
-            return &*warned;
-    }
-    return nullptr;
-}
-
-const ConnectionTest::EndpointResult *TestDialog::acceptable() const
-{
-    for (const ConnectionTest::EndpointResult &result : m_test->results()) {
-        if (!result.chain.isEmpty() && canAccept(result.stage(TestStage::Tls).cause))
-            return &result;
-    }
-    return nullptr;
-}
-
-void TestDialog::askToAccept()
-{
-    const ConnectionTest::EndpointResult *result = acceptable();
-    if (!result)
-        return;
-    showServerCertificate(*m_test, *result, m_settings.tls.acceptedFingerprints, this,
-                          [this](const QByteArrayList &fingerprints) {
-                              m_settings.tls.acceptedFingerprints = fingerprints;
-                              emit acceptRequested(fingerprints);
-                              begin();
-                          });
-}
-
-void TestDialog::copyReport()
-{
-    QApplication::clipboard()->setText(
-        QStringList{m_title, m_message->text(), testReport(*m_test), QString()}.join(QLatin1Char('\n')));
 }
 
 } // namespace etcdscope

@@ -5,9 +5,7 @@
 
 #include <QDialog>
 
-#include <functional>
 #include <memory>
-#include <optional>
 
 class QLabel;
 class QPushButton;
@@ -17,31 +15,21 @@ class QTreeWidgetItem;
 namespace etcdscope {
 
 class MessageBar;
+class TestRun;
 
-/// Tests a connection and shows the result: for each endpoint every stage with its time, and for a failure
-/// the cause and what may help. The test starts at once; closing the dialog cancels it. The dialog also shows
-/// the server's certificate and lets the user accept it.
+/// Shows a connection test in full: for each endpoint every stage with its time, the server's certificates,
+/// and for a failure the cause and what may help.
 class TestDialog final : public QDialog
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(TestDialog)
 
 public:
-    using MakeAnswerer = std::function<std::shared_ptr<SshAnswerer>(QWidget *dialog)>;
-
-    /// Without `makeAnswerer`, ssh cannot ask.
-    /// `canKeep` says whether there is a saved connection in which an accepted certificate can be stored.
-    TestDialog(const SessionSettings &settings, const QString &title, QWidget *parent = nullptr,
-               bool canKeep = true, const MakeAnswerer &makeAnswerer = {});
+    TestDialog(std::shared_ptr<TestRun> run, QWidget *parent);
     ~TestDialog() override;
 
     /// Returns the result in one sentence.
     [[nodiscard]] QString verdict() const;
-
-signals:
-    /// The user has compared the fingerprint of a certificate and accepts it. `fingerprints` are all that the
-    /// connection accepts from now on, as TlsSettings::acceptedFingerprints.
-    void acceptRequested(const QByteArrayList &fingerprints);
 
 private:
     void begin();
@@ -49,18 +37,9 @@ private:
     void showStage(QTreeWidgetItem *row, const ConnectionTest::EndpointResult &result,
                    ConnectionTest::Stage stage);
     void showChain(QTreeWidgetItem *row, const ConnectionTest::EndpointResult &result);
-    void showVerdict();
     void finished();
-    [[nodiscard]] const ConnectionTest::StageResult *firstWarning() const;
-    [[nodiscard]] const ConnectionTest::EndpointResult *acceptable() const;
-    void askToAccept();
-    void copyReport();
 
-    SessionSettings m_settings;
-    const QString m_title;
-    const bool m_canKeep;
-    std::shared_ptr<SshAnswerer> m_answerer;
-    std::unique_ptr<ConnectionTest> m_test;
+    const std::shared_ptr<TestRun> m_run;
     MessageBar *m_message;
     QTreeWidget *m_tree;
     QLabel *m_explanation;

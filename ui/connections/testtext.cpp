@@ -201,7 +201,7 @@ QString TestText::remedy(Cause cause)
     case Cause::TlsServer:
         return tr("Use https:// instead of http://.");
     case Cause::BadTlsFile:
-        return tr("Edit the connection and choose another file under TLS.");
+        return tr("Edit the connection and choose another file under Security.");
     default:
         return tlsRemedy(tlsCauseOf(cause));
     }

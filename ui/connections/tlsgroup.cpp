@@ -3,6 +3,7 @@
 
 #include "ui/connections/certificatefields.h"
 #include "ui/connections/tlstext.h"
+#include "ui/widgets/layouts.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
 
@@ -22,29 +23,30 @@ namespace etcdscope {
 
 TlsGroup::TlsGroup(QWidget *parent)
     : FormGroup(parent)
-    , m_onSshHost(named(new QCheckBox(tr("&Files are on the SSH server"), this), "form.filesOnSshHost",
-                        tr("&Files are on the SSH server")))
+    , m_onSshHost(named(new QCheckBox(tr("Files are on the SSH server"), this), "form.filesOnSshHost",
+                        tr("Files are on the SSH server")))
     , m_placeNote(new FieldNote(m_onSshHost))
-    , m_sudo(named(new QCheckBox(tr("Read them with su&do"), this), "form.sudo", tr("Read them with su&do")))
-    , m_sudoNote(new FieldNote(m_sudo))
+    , m_sudo(named(new QCheckBox(tr("Read them with sudo"), this), "form.sudo", tr("Read them with sudo")))
     , m_installer(named(new QComboBox(this), "form.installer", tr("Default paths")))
     , m_useKnown(
-          named(new QPushButton(tr("&Use These Files"), this), "form.useKnownFiles", tr("Use These Files")))
+          named(new QPushButton(tr("Use These Files"), this), "form.useKnownFiles", tr("Use These Files")))
     , m_knownNote(new FieldNote(m_useKnown))
     , m_serverName(named(new QLineEdit(this), "form.serverName", tr("Server name")))
-    , m_serverNameNote(new FieldNote(m_serverName))
     , m_pin(named(new QLineEdit(this), "form.pin", tr("Accepted certificates")))
-    , m_unpin(named(new QPushButton(tr("&Remove"), this), "form.unpin", tr("Remove")))
+    , m_unpin(named(new QPushButton(tr("Remove"), this), "form.unpin", tr("Remove")))
     , m_pinNote(new FieldNote(m_pin))
 {
     m_unpin->setAccessibleDescription(tr("Remove accepted certificates"));
     m_serverName->setPlaceholderText(tr("Same as endpoint host"));
-    m_serverNameNote->explain(tr("TLS settings only apply to https:// endpoints."));
+    setFieldHint(*m_serverName, tr("TLS settings only apply to https:// endpoints."));
+    setFieldHint(*m_onSshHost,
+                 tr("The tunnel reads them into memory. They are never saved on this computer."));
+    setFieldHint(*m_sudo, tr("Runs “sudo -n cat” there for each file that your user may not read."));
     m_pin->setReadOnly(true);
     m_pin->setFont(monospaceFont());
 
-    auto *pinRow = new QHBoxLayout;
-    pinRow->setSpacing(8);
+    auto *const pins = new QWidget(this);
+    QHBoxLayout *const pinRow = newRow(pins, 8);
     pinRow->addWidget(m_pin, 1);
     pinRow->addWidget(m_unpin);
     auto *layout = new FormLayout(this);
@@ -58,17 +60,15 @@ TlsGroup::TlsGroup(QWidget *parent)
     layout->addRow(QString(), m_onSshHost);
     layout->addRow(QString(), m_placeNote);
     layout->addRow(QString(), m_sudo);
-    layout->addRow(QString(), m_sudoNote);
-    layout->addRow(tr("Defa&ult paths:"), m_installer);
+    layout->addRow(tr("Default paths:"), m_installer);
     layout->addRow(QString(), m_knownNote);
     layout->addRow(QString(), m_useKnown);
     m_files = new CertificateFields(*layout, "form");
     m_files->acceptDropsOn(*this);
-    layout->addRow(tr("Server &name:"), m_serverName);
-    layout->addRow(QString(), m_serverNameNote);
+    layout->addRow(tr("Server name:"), m_serverName);
     auto *pinLabel = new QLabel(tr("Accepted certificates:"), this);
+    layout->addRow(pinLabel, pins);
     pinLabel->setBuddy(m_pin);
-    layout->addRow(pinLabel, pinRow);
     layout->addRow(QString(), m_pinNote);
 
     connect(m_files, &CertificateFields::changed, this, &TlsGroup::changed);
@@ -89,6 +89,7 @@ TlsGroup::TlsGroup(QWidget *parent)
     });
     connect(m_useKnown, &QPushButton::clicked, this, &TlsGroup::useKnownFiles);
     connect(m_unpin, &QPushButton::clicked, this, [this] {
+        m_serverName->setFocus(); // the button is about to go
         m_fingerprints.clear();
         showPin();
         emit changed();
@@ -140,15 +141,8 @@ void TlsGroup::showPlace()
     const bool isRemote = m_onSshHost->isChecked();
     if (isRemote || m_hasSshTunnel)
         m_onSshHost->show(); // and it stays, because it may have the focus
-    if (const QString wrong = problem(); !wrong.isEmpty())
-        m_placeNote->complain(wrong);
-    else
-        m_placeNote->explain(
-            isRemote ? tr("The tunnel reads them into memory. They are never saved on this computer.")
-                     : QString());
+    m_placeNote->complain(problem());
     m_sudo->setVisible(isRemote);
-    m_sudoNote->explain(isRemote ? tr("Runs “sudo -n cat” there for each file that your user may not read.")
-                                 : QString());
     m_installer->setVisible(isRemote);
     const QList<KnownCertificates> usual = KnownCertificates::onNodes();
     const QStringList paths = m_files->files().files();
@@ -183,10 +177,10 @@ void TlsGroup::showPin()
     QStringList texts;
     for (const QByteArray &fingerprint : std::as_const(m_fingerprints))
         texts += fingerprintText(fingerprint);
-    m_pin->setText(pinned ? texts.join(tr(", ")) : tr("None"));
+    m_pin->setText(texts.join(tr(", ")));
     m_pin->setCursorPosition(0);
     m_pin->setToolTip(plainToolTip(texts.join(QLatin1Char('\n'))));
-    m_unpin->setEnabled(pinned);
+    m_pin->parentWidget()->setVisible(pinned);
     m_pinNote->explain(
         pinned ? tr("This connection trusts only these server certificates, even if they are not valid.")
                : QString());

@@ -41,7 +41,6 @@ private:
     QCheckBox *m_onSshHost;
     FieldNote *m_placeNote;
     QCheckBox *m_sudo;
-    FieldNote *m_sudoNote;
     QComboBox *m_installer; // fills in the usual paths of a node
     bool m_hasSshTunnel = false;
     QPushButton *m_useKnown;
@@ -49,7 +48,6 @@ private:
     std::optional<KnownCertificates> m_known;
     CertificateFields *m_files = nullptr;
     QLineEdit *m_serverName;
-    FieldNote *m_serverNameNote;
     QLineEdit *m_pin;
     QPushButton *m_unpin;
     FieldNote *m_pinNote;

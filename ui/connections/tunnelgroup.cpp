@@ -7,6 +7,7 @@
 
 #include <QCheckBox>
 #include <QComboBox>
+#include <QEvent>
 #include <QLineEdit>
 #include <QRegularExpression>
 
@@ -21,7 +22,7 @@ TunnelGroup::TunnelGroup(QWidget *parent)
     , m_jumpHosts(named(new QLineEdit(this), "form.jumpHosts", tr("Jump hosts")))
     , m_identity(new FileField("form.sshKey", tr("Key file"), this))
     , m_logsInOnce(
-          named(new QCheckBox(tr("&Log in only once"), this), "form.logsInOnce", tr("Log in only once")))
+          named(new QCheckBox(tr("Log in only once"), this), "form.logsInOnce", tr("Log in only once")))
     , m_loginNote(new FieldNote(m_logsInOnce))
     , m_problemNote(new FieldNote(m_kind))
 {
@@ -29,23 +30,24 @@ TunnelGroup::TunnelGroup(QWidget *parent)
     m_kind->addItem(tr("None"), int(TunnelSettings::Kind::None));
     m_kind->addItem(tr("SSH"), int(TunnelSettings::Kind::Ssh));
     m_kind->addItem(tr("kubectl port-forward"), int(TunnelSettings::Kind::Kubectl));
+    setFieldHint(*m_kind, tr("Tunnels use the installed ssh or kubectl."));
     m_host->setPlaceholderText(tr("user@host:port, or a name in ~/.ssh/config"));
     m_jumpHosts->setPlaceholderText(tr("Optional, comma-separated"));
     m_identity->line()->setPlaceholderText(tr("From ssh-agent or ~/.ssh/config"));
     m_problemNote->setObjectName(QStringLiteral("form.tunnel.problem"));
 
-    m_layout->addRow(tr("T&unnel:"), m_kind);
+    m_layout->addRow(tr("Type:"), m_kind);
     m_layout->addRow(QString(), m_kindNote);
-    m_layout->addRow(tr("SS&H server:"), m_host);
-    m_layout->addRow(tr("&Jump hosts:"), m_jumpHosts);
-    auto *keyLabel = plainLabel(tr("&Key file:"), this);
+    m_layout->addRow(tr("SSH server:"), m_host);
+    m_layout->addRow(tr("Jump hosts:"), m_jumpHosts);
+    auto *keyLabel = plainLabel(tr("Key file:"), this);
     keyLabel->setBuddy(m_identity->line());
     m_layout->addRow(keyLabel, m_identity);
     m_layout->addRow(QString(), m_logsInOnce);
     m_layout->addRow(QString(), m_loginNote);
-    addChoice(m_choices[0], Field::Context, "form.context", tr("&Context:"));
-    addChoice(m_choices[1], Field::Namespace, "form.namespace", tr("&Namespace:"));
-    addChoice(m_choices[2], Field::Target, "form.target", tr("&Pod or service:"));
+    addChoice(m_choices[0], Field::Context, "form.context", tr("Context:"));
+    addChoice(m_choices[1], Field::Namespace, "form.namespace", tr("Namespace:"));
+    addChoice(m_choices[2], Field::Target, "form.target", tr("Pod or service:"));
     m_choices[0].box->setAccessibleName(tr("Context"));
     m_choices[1].box->setAccessibleName(tr("Namespace"));
     m_choices[2].box->setAccessibleName(tr("Pod or service"));
@@ -72,6 +74,7 @@ void TunnelGroup::addChoice(Choice &choice, TunnelSettings::Field field, const c
     choice.box->setInsertPolicy(QComboBox::NoInsert);
     choice.box->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
     choice.box->setCompleter(nullptr); // it would turn a typed "prod" into "production"
+    choice.box->installEventFilter(this);
     choice.note = new FieldNote(choice.box);
     choice.query = new KubectlQuery(this);
     m_layout->addRow(label, choice.box);
@@ -154,18 +157,25 @@ void TunnelGroup::focusFirst()
     m_kind->setFocus();
 }
 
-void TunnelGroup::showEvent(QShowEvent *event)
+bool TunnelGroup::eventFilter(QObject *watched, QEvent *event)
 {
-    FormGroup::showEvent(event);
+    if (event->type() == QEvent::FocusIn)
+        askKubectl();
+    return FormGroup::eventFilter(watched, event);
+}
+
+void TunnelGroup::hideEvent(QHideEvent *event)
+{
+    FormGroup::hideEvent(event);
     for (Choice &choice : m_choices)
-        choice.askedFor.reset();
-    askKubectl();
+        choice.askedFor.reset(); // the user may log in meanwhile
 }
 
 void TunnelGroup::edited()
 {
     showKind();
-    m_rest.start();
+    if (!signalsBlocked()) // present() is no edit by the user
+        m_rest.start();
     emit changed();
 }
 
@@ -202,14 +212,15 @@ void TunnelGroup::showKind()
     m_kindNote->explain(
         isSsh
             ? tr("Enter the endpoints as the SSH server sees them: 127.0.0.1 is that server. The proxy under "
-                 "Network is not used.")
+                 "Advanced is not used.")
         : isKubectl ? tr("The first endpoint is forwarded to the pod or service. Use etcd's port and a host "
                          "named in the certificate, such as 127.0.0.1:2379. Other members are unreachable. "
                          "Other users of this computer can use the tunnel too.")
-                    : tr("Tunnels use the installed ssh or kubectl."));
+                    : QString());
 }
 
-/// Only while the user looks at the fields: kubectl may start a login.
+/// Only when the user enters or edits the fields, and not when their page is opened for TLS: kubectl may
+/// start a login.
 void TunnelGroup::askKubectl()
 {
     const TunnelSettings tunnel = settings();

@@ -14,7 +14,7 @@ namespace etcdscope {
 
 class FileField;
 
-/// The tunnel of a connection. While the fields of kubectl are on screen, kubectl proposes their values.
+/// The tunnel of a connection. While the user works in the fields of kubectl, kubectl proposes their values.
 class TunnelGroup final : public FormGroup
 {
     Q_OBJECT
@@ -30,7 +30,8 @@ public:
     void focusFirst() override;
 
 protected:
-    void showEvent(QShowEvent *event) override;
+    bool eventFilter(QObject *watched, QEvent *event) override;
+    void hideEvent(QHideEvent *event) override;
 
 private:
     /// A field of kubectl with its proposals.

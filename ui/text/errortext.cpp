@@ -146,7 +146,7 @@ public:
         case TlsCause::NotYetValid:
             return tr("Renew the certificate, or check the clocks of both computers.");
         case TlsCause::WrongName:
-            return tr("Connect to a name in the certificate, or set the server name under TLS.");
+            return tr("Connect to a name in the certificate, or set the server name under Security.");
         case TlsCause::UnknownAuthority:
             return tr("Choose the certificate of the CA that issued it.");
         case TlsCause::SelfSigned:

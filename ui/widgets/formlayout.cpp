@@ -73,7 +73,7 @@ void FieldNote::warn(const QString &text)
 void FieldNote::showText(const QString &text, Look look)
 {
     setText(text);
-    m_field->setAccessibleDescription(text);
+    m_field->setAccessibleDescription(text.isEmpty() ? m_field->property("hint").toString() : text);
     setVisible(!text.isEmpty());
     if (std::exchange(m_look, look) != look)
         updateLook();
@@ -94,6 +94,29 @@ void FieldNote::updateLook()
     QPalette colours = QGuiApplication::palette();
     colours.setColor(QPalette::WindowText, toneText(colours, tone, QPalette::Window));
     setPalette(colours);
+}
+
+void setFieldHint(QWidget &field, const QString &text)
+{
+    field.setProperty("hint", text);
+    field.setToolTip(plainToolTip(text));
+    field.setAccessibleDescription(text);
+}
+
+void alignLabels(const QWidget &parent)
+{
+    QList<QGridLayout *> forms = parent.findChildren<QGridLayout *>();
+    forms.removeIf([](const QGridLayout *grid) { return !dynamic_cast<const FormLayout *>(grid); });
+    int widest = 0;
+    for (const QGridLayout *const form : std::as_const(forms)) {
+        for (int row = 0; row < form->rowCount(); ++row) {
+            const QLayoutItem *const item = form->itemAtPosition(row, 0);
+            if (item && item->widget() && item->widget()->isVisibleTo(&parent))
+                widest = std::max(widest, item->widget()->sizeHint().width());
+        }
+    }
+    for (QGridLayout *const form : std::as_const(forms))
+        form->setColumnMinimumWidth(0, widest);
 }
 
 FormLayout::FormLayout(QWidget *parent)

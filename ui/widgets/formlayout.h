@@ -35,8 +35,14 @@ private:
     Look m_look = Look::Muted;
 };
 
+/// Explains a field in its tooltip. Screen readers get the text too, unless a FieldNote says something else.
+void setFieldHint(QWidget &field, const QString &text);
+
 /// Appends a colon to a field's label, unless it has one. Screen readers get the name without the colon.
 void addColon(QLabel &label);
+
+/// Gives the labels of all FormLayouts in `parent` one width, so that their fields line up.
+void alignLabels(const QWidget &parent);
 
 /// The layout of every form: labels, each with a colon, on the left, fields on the right, all rows at the
 /// top. A label is hidden and shown with its field. Replaces QFormLayout, which in Qt 6.4 writes outside its

@@ -7,6 +7,8 @@
 #include <QScrollArea>
 #include <QSplitter>
 #include <QStyle>
+#include <QTabBar>
+#include <QTabWidget>
 #include <QWidgetList>
 
 namespace etcdscope {
@@ -18,6 +20,10 @@ void collectTabStops(QWidget *widget, const QLayout *layout, QWidgetList &stops)
     if (const auto *splitter = qobject_cast<QSplitter *>(widget)) {
         for (int i = 0; i < splitter->count(); ++i)
             collectTabStops(splitter->widget(i), nullptr, stops);
+    } else if (const auto *pages = qobject_cast<QTabWidget *>(widget)) {
+        stops += pages->tabBar();
+        for (int i = 0; i < pages->count(); ++i)
+            collectTabStops(pages->widget(i), nullptr, stops);
     } else if (widget && widget->focusPolicy() & Qt::TabFocus) {
         stops += widget;
     } else if (const auto *scrolled = qobject_cast<QScrollArea *>(widget)) {

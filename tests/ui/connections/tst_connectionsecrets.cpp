@@ -169,8 +169,7 @@ void TestConnectionSecrets::aTestOfAFormKeepsNothing()
     QVERIFY(!part<QComboBox>("secrets.keeping")->isVisible());
     QTest::keyClicks(part<QLineEdit>("secrets.password"), typedPassword);
     click("secrets.open");
-    QTRY_VERIFY(part<TestDialog>("test"));
-    part<TestDialog>("test")->close();
+    QTRY_VERIFY(part<QAbstractButton>("form.details")->isVisible());
     m_window->findChild<ProfileForm *>()->closeWithoutAsking();
     QCOMPARE(*m_data->store.profile(id), before);
     QVERIFY(!read(m_data->thisRun, id, SecretKind::Password));
@@ -187,11 +186,10 @@ void TestConnectionSecrets::whatWasTypedForATestGoesIntoTheForm()
     QTest::keyClicks(part<QLineEdit>("secrets.password"), typedPassword);
     QTest::keyClicks(part<QLineEdit>("secrets.proxyPassword"), QStringLiteral("through"));
     click("secrets.open");
-    QTRY_VERIFY(part<TestDialog>("test"));
+    QTRY_VERIFY(part<QAbstractButton>("form.details")->isVisible());
     const ProfileSecrets secrets = m_window->findChild<ProfileForm *>()->secrets();
     QCOMPARE(secrets.password, typedPassword);
     QCOMPARE(secrets.proxyPassword, QStringLiteral("through"));
-    part<TestDialog>("test")->close();
     click("form.save");
     QTRY_COMPARE(read(m_data->keychain, id, SecretKind::ProxyPassword), QStringLiteral("through"));
 }
@@ -411,8 +409,7 @@ void TestConnectionSecrets::aSavedPasswordIsNotForAnotherAddress()
     QVERIFY(write(m_data->thisRun, id, SecretKind::Password, typedPassword));
     m_data->connections.edit(id, m_window.get());
     click("form.test"); // the address is the same: nobody is asked
-    QTRY_VERIFY(part<TestDialog>("test"));
-    part<TestDialog>("test")->close();
+    QTRY_VERIFY(part<QAbstractButton>("form.details")->isVisible());
     QVERIFY(!part<SecretDialog>("secrets"));
 
     part<QPlainTextEdit>("form.endpoints")->setPlainText(QStringLiteral("127.0.0.1:2"));

@@ -15,11 +15,11 @@
 #include <QFile>
 #include <QLabel>
 #include <QLineEdit>
-#include <QListWidget>
 #include <QMimeData>
 #include <QPlainTextEdit>
 #include <QProcess>
 #include <QPushButton>
+#include <QTabWidget>
 
 using namespace etcdscope;
 
@@ -31,7 +31,9 @@ class TestProfileForm : public QObject
 private slots:
     void init();
     void cleanup();
-    void itBeginsWithAddressTlsAndLogin();
+    void itBeginsWithNameAddressAndLogin();
+    void aPageWithChangedSettingsGetsADot();
+    void aTestIsShownUntilAFieldChanges();
     void enterSavesAndOpens();
     void enterOnlySavesWhatIsOpenAlready();
     void aPathInTheAddressBecomesTheBasePath();
@@ -105,29 +107,49 @@ void TestProfileForm::choose(const char *box, int data)
     emit combo->activated(index);
 }
 
-void TestProfileForm::itBeginsWithAddressTlsAndLogin()
+void TestProfileForm::itBeginsWithNameAddressAndLogin()
 {
     const ProfileForm *form = create();
     QVERIFY(QTest::qWaitForWindowActive(form->windowHandle()));
     QCOMPARE(form->focusWidget()->objectName(), QLatin1String("form.endpoints"));
-    int top = 0;
-    for (const char *name :
-         {"form.endpoints", "form.authority", "form.certificate", "form.key", "form.user", "form.name"}) {
+    int top = part<QWidget>("form.name")->mapTo(form, QPoint()).y();
+    for (const char *name : {"form.endpoints", "form.user", "form.keeping", "form.readOnly"}) {
         const auto *const field = part<QWidget>(name);
         for (int tabs = 0; tabs < 6 && !field->hasFocus(); ++tabs)
             QTest::keyClick(form->focusWidget(), Qt::Key_Tab);
         const QPoint place = field->mapTo(form, QPoint());
         QVERIFY2(field->hasFocus() && place.y() > top, name);
-        QCOMPARE(place.x(), part<QWidget>("form.endpoints")->mapTo(form, QPoint()).x());
+        QCOMPARE(place.x(), part<QWidget>("form.name")->mapTo(form, QPoint()).x());
         top = place.y();
     }
-    QVERIFY(!part<QWidget>("form.domain")->isVisible() && !part<QWidget>("form.folder")->isVisible());
+    QVERIFY(part<QWidget>("form.environment")->isVisible());
+    QVERIFY(!part<QWidget>("form.domain")->isVisible() && !part<QWidget>("form.authority")->isVisible());
+}
 
-    QTest::keyClick(form->focusWidget(), Qt::Key_Tab);
-    const auto *const environment = part<QWidget>("form.environment");
-    QVERIFY(environment->isVisible() && environment->hasFocus());
-    const QRect name = part<QWidget>("form.name")->geometry();
-    QVERIFY(environment->x() > name.right() && std::abs(environment->y() - name.y()) < name.height() / 2);
+void TestProfileForm::aPageWithChangedSettingsGetsADot()
+{
+    create();
+    const auto titles = [pages = part<QTabWidget>("form.pages")] {
+        return QStringList{pages->tabText(0), pages->tabText(1), pages->tabText(2)}.join(u'|');
+    };
+    QCOMPARE(titles(), QStringLiteral("General|Security|Advanced"));
+    part<QLineEdit>("form.serverName")->setText(QStringLiteral("etcd"));
+    QCOMPARE(titles(), QStringLiteral("General|Security •|Advanced"));
+    part<QLineEdit>("form.serverName")->clear();
+    part<QLineEdit>("form.basePath")->setText(QStringLiteral("/etcd"));
+    QCOMPARE(titles(), QStringLiteral("General|Security|Advanced •"));
+}
+
+void TestProfileForm::aTestIsShownUntilAFieldChanges()
+{
+    create();
+    part<QPlainTextEdit>("form.endpoints")->setPlainText(QStringLiteral("127.0.0.1:2"));
+    part<QTabWidget>("form.pages")->setCurrentIndex(2);
+    click("form.test");
+    QTRY_VERIFY_WITH_TIMEOUT(part<QWidget>("form.copyReport")->isVisible(), 30'000);
+    QVERIFY(part<QLabel>("form.verdict")->text().contains(u"127.0.0.1:2"));
+    part<QPlainTextEdit>("form.endpoints")->setPlainText(QStringLiteral("127.0.0.1:3"));
+    QVERIFY(!part<QLabel>("form.verdict")->text().contains(u"127.0.0.1"));
 }
 
 void TestProfileForm::enterSavesAndOpens()
@@ -223,11 +245,11 @@ void TestProfileForm::aWrongAddressIsNamedWithItsLine()
 void TestProfileForm::nothingIsSavedWithoutAnEndpoint()
 {
     const ProfileForm *form = create();
-    part<QListWidget>("form.groups")->setCurrentRow(2);
+    part<QTabWidget>("form.pages")->setCurrentIndex(2);
     click("form.save");
     QVERIFY(form->isVisible());
     QVERIFY(m_data->store.profiles().isEmpty());
-    QCOMPARE(part<QListWidget>("form.groups")->currentRow(), 0); // where it is missing
+    QCOMPARE(part<QTabWidget>("form.pages")->currentIndex(), 0); // where it is missing
     part<QLineEdit>("form.domain")->setText(QStringLiteral("example.com"));
     click("form.save");
     QCOMPARE(m_data->store.profiles().size(), 1);
@@ -294,7 +316,7 @@ void TestProfileForm::aConnectionThatBecomesProductionKeepsNothingUnasked()
 void TestProfileForm::versionPrefixAndRedirectsAreForV2Alone()
 {
     const ProfileForm *form = create();
-    part<QListWidget>("form.groups")->setCurrentRow(1);
+    part<QTabWidget>("form.pages")->setCurrentIndex(2);
     QVERIFY(part<QLineEdit>("form.versionPrefix")->isVisible());
     QVERIFY(part<QComboBox>("form.redirects")->isVisible());
     QCOMPARE(form->profile().redirects, Redirects::SameEndpoints);
@@ -540,9 +562,9 @@ void TestProfileForm::aPasswordThatNobodyKnowsIsAskedFor()
 void TestProfileForm::everyControlHasItsNames()
 {
     create();
-    auto *groups = part<QListWidget>("form.groups");
+    auto *groups = part<QTabWidget>("form.pages");
     for (int row = 0; row < groups->count(); ++row) {
-        groups->setCurrentRow(row);
+        groups->setCurrentIndex(row);
         const auto widgets = m_window->findChildren<QWidget *>();
         for (const QWidget *widget : widgets) {
             if (widget->focusPolicy() == Qt::NoFocus || !widget->isVisible() ||

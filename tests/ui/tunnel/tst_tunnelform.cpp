@@ -16,6 +16,7 @@
 #include <QListWidget>
 #include <QPushButton>
 #include <QSettings>
+#include <QTabWidget>
 
 using namespace etcdscope;
 
@@ -26,6 +27,7 @@ class TestTunnelForm : public QObject
 
 private slots:
     void kubectlProposesOneFieldAfterTheOther();
+    void kubectlRunsOnlyForItsOwnFields();
     void certificatesOfInstallersAreOffered();
     void filesOfANodeAreChosenAndSudoIsAskedAnew();
     void compressionIsAnOptionalField();
@@ -52,8 +54,8 @@ void TestTunnelForm::kubectlProposesOneFieldAfterTheOther()
     ProfileForm form(behindSsh(), ProfileForm::Purpose::Edit, {}, nullptr);
     form.show();
     QCOMPARE(form.profile().tunnel, behindSsh().tunnel);
-    auto *groups = form.findChild<QListWidget *>(QStringLiteral("form.groups"));
-    groups->setCurrentItem(groups->findItems(QStringLiteral("Tunnel"), Qt::MatchExactly).value(0));
+    auto *groups = form.findChild<QTabWidget *>(QStringLiteral("form.pages"));
+    groups->setCurrentIndex(1);
     const auto box = [&form](const char *name) { return form.findChild<QComboBox *>(QLatin1String(name)); };
     box("form.tunnel")->setCurrentIndex(2);
     QTRY_COMPARE(box("form.context")->count(), 3);
@@ -65,6 +67,24 @@ void TestTunnelForm::kubectlProposesOneFieldAfterTheOther()
     QTRY_COMPARE(box("form.target")->count(), 3);
     box("form.target")->setCurrentIndex(0); // etcd comes first
     QCOMPARE(form.profile().tunnel, toEtcdPod());
+}
+
+/// kubectl may start a login, which nobody expects who came for the TLS files.
+void TestTunnelForm::kubectlRunsOnlyForItsOwnFields()
+{
+    useFakeKubectl();
+    Profile profile = behindSsh();
+    profile.tunnel = toEtcdPod();
+    ProfileForm form(profile, ProfileForm::Purpose::Edit, {}, nullptr);
+    form.show();
+    QVERIFY(QTest::qWaitForWindowActive(&form));
+    form.findChild<QTabWidget *>(QStringLiteral("form.pages"))->setCurrentIndex(1);
+    auto *const context = form.findChild<QComboBox *>(QStringLiteral("form.context"));
+    QTest::qWait(600); // longer than the pause after an edit
+    QCOMPARE(context->accessibleDescription(), QString());
+    QCOMPARE(context->count(), 0);
+    context->setFocus();
+    QTRY_COMPARE(context->count(), 3);
 }
 
 void TestTunnelForm::certificatesOfInstallersAreOffered()

@@ -19,6 +19,7 @@
 #include <QLineEdit>
 #include <QListWidget>
 #include <QMenuBar>
+#include <QTabWidget>
 #include <QThreadPool>
 
 using namespace etcdscope;
@@ -329,9 +330,9 @@ void TestApplication::buttonsAreNamedAsTheyAreShown()
     run.window->findChild<QAction *>(QStringLiteral("create"))->trigger();
     auto *form = run.window->findChild<QDialog *>(QStringLiteral("form"));
     QVERIFY(form);
-    auto *groups = form->findChild<QListWidget *>(QStringLiteral("form.groups"));
+    auto *groups = form->findChild<QTabWidget *>(QStringLiteral("form.pages"));
     for (int group = 0; group < groups->count(); ++group) {
-        groups->setCurrentRow(group);
+        groups->setCurrentIndex(group);
         QCOMPARE(misnamedButtons(*form), QString());
     }
     form->findChild<QAbstractButton *>(QStringLiteral("form.import"))->click();

@@ -132,8 +132,9 @@ QString importNoteText(const ProfileImport::Note &note)
             "The text is for a container or another host. Its paths and local addresses "
             "may not be this computer's.");
     case Kind::UnknownRoute:
-        return ProfileImportText::tr("The address is local to another host, and this ssh command cannot be "
-                                     "used as a tunnel. Enter the SSH server under Tunnel in a connection.");
+        return ProfileImportText::tr(
+            "The address is local to another host, and this ssh command cannot be "
+            "used as a tunnel. Enter the SSH server under Security in a connection.");
     case Kind::SudoWanted:
         return ProfileImportText::tr("The command uses sudo. Etcdscope uses it only if you agree.");
     case Kind::NothingFound:

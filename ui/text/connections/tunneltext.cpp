@@ -32,7 +32,7 @@ std::pair<QString, QString> TunnelText::of(const TunnelFailure &failure)
     case Ended:
         break;
     case BadSettings:
-        return {tr("The settings of the tunnel are not valid."), tr("Edit the connection under Tunnel.")};
+        return {tr("The settings of the tunnel are not valid."), tr("Edit the connection under Security.")};
     case ProgramMissing:
         return {tr("The program %1 was not found.").arg(program),
                 tr("Install it, or add its folder to PATH.")};
@@ -65,7 +65,7 @@ std::pair<QString, QString> TunnelText::of(const TunnelFailure &failure)
         return {tr("ssh needs an answer from you."), tr("Try again to see its question.")};
     case AsksEachTime:
         return {tr("ssh logs in for each connection, and would need an answer from you each time."),
-                tr("Use a key in ssh-agent, or check \"Log in only once\" under Tunnel.")};
+                tr("Use a key in ssh-agent, or check \"Log in only once\" under Security.")};
     case ForwardRefused:
         if (isSsh)
             return {tr("The SSH server does not allow forwarding to this address."),
@@ -76,10 +76,10 @@ std::pair<QString, QString> TunnelText::of(const TunnelFailure &failure)
         return {tr("The SSH server cannot resolve the endpoint's host."),
                 tr("Enter the endpoints as the SSH server sees them.")};
     case NoContext:
-        return {tr("kubectl does not know this context."), tr("Choose another context under Tunnel.")};
+        return {tr("kubectl does not know this context."), tr("Choose another context under Security.")};
     case NoTarget:
         return {tr("This pod or service does not exist, or is not running."),
-                tr("Check the namespace and the name under Tunnel, and the state of the pod.")};
+                tr("Check the namespace and the name under Security, and the state of the pod.")};
     case NoPort:
         return {tr("The pod or service does not answer on this port."),
                 tr("Check the port of the endpoint.")};
@@ -90,17 +90,17 @@ std::pair<QString, QString> TunnelText::of(const TunnelFailure &failure)
         return {tr("kubectl forwards only the first endpoint."), tr("Remove the other endpoints.")};
     case FileMissing:
         return {tr("A certificate or key file does not exist on the SSH server."),
-                tr("Check its path under TLS.")};
+                tr("Check its path under Security.")};
     case FileDenied:
         return {tr("Your user may not read a certificate or key file on the SSH server."),
-                tr("Check \"Read them with sudo\" under TLS, or log in as another user.")};
+                tr("Check \"Read them with sudo\" under Security, or log in as another user.")};
     case FileTooLarge:
         static_assert(RemoteFileReader::maxFileSize == 1 << 20);
         return {tr("A certificate or key file on the SSH server is larger than 1 MiB."),
-                tr("Check its path under TLS.")};
+                tr("Check its path under Security.")};
     case FileUnreadable:
         return {tr("A certificate or key file on the SSH server cannot be read."),
-                tr("Check its path under TLS.")};
+                tr("Check its path under Security.")};
     case SudoRefused:
         return {tr("sudo did not read a certificate or key file on the SSH server."),
                 tr("sudo must allow cat without a password. Otherwise copy the files to this computer.")};
