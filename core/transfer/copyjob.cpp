@@ -7,6 +7,7 @@
 #include <QIODevice>
 #include <QJsonDocument>
 
+#include <utility>
 #include <vector>
 
 namespace etcdscope {
@@ -14,7 +15,9 @@ namespace etcdscope {
 namespace {
 
 constexpr auto jobFormat = "copy";
-constexpr int jobVersion = 4; // 3 lacks takesTtl and lastWins, 2 also the query, and 1 all of ImportChoice
+// 4 lacks the keys checked by hand, 3 also takesTtl and lastWins, 2 also the query, and 1 all of
+// ImportChoice.
+constexpr int jobVersion = 5;
 
 /// The one list of the fields, for writing and for reading. The ImportChoice, the query and the ranges
 /// follow.
@@ -37,6 +40,16 @@ void readJobField(QDataStream &in, QByteArrayList &list)
     quint32 count = 0;
     for (in >> count; count > 0 && in.status() == QDataStream::Ok; --count)
         in >> list.emplace_back();
+}
+
+void readKeysByHand(QDataStream &in, CopyChoices &choices)
+{
+    for (const bool isChecked : {true, false}) {
+        QByteArrayList names;
+        readJobField(in, names);
+        for (const QByteArray &name : std::as_const(names))
+            choices.byHand.insert(name, isChecked);
+    }
 }
 
 void writeImportChoice(QDataStream &out, const ImportChoice &choice)
@@ -99,14 +112,14 @@ QByteArray CopyJob::toBytes() const
     // A job has the lowest version that can hold it.
     const ImportChoice &chosen = source.import;
     const bool hasQuery = !source.query.isEmpty();
-    const int version = chosen.takesTtl || chosen.lastWins || chosen.format > ImportFormat::Folder
-                            ? jobVersion
-                        : hasQuery ? 3
-                                   : 2;
+    const bool needsVersion4 = chosen.takesTtl || chosen.lastWins || chosen.format > ImportFormat::Folder;
+    const int version = !choices.byHand.isEmpty() ? jobVersion : needsVersion4 ? 4 : hasQuery ? 3 : 2;
     if (version >= 4)
         out << chosen.takesTtl << chosen.lastWins << hasQuery;
     if (hasQuery)
         writeJobQuery(out, *this);
+    if (version >= 5)
+        out << choices.byHand.keys(true) << choices.byHand.keys(false);
     for (const KeyRange &range : source.ranges)
         out << range.begin << range.end << range.extent;
     return Envelope{version, body}.toBytes(jobFormat);
@@ -129,6 +142,8 @@ std::optional<CopyJob> CopyJob::fromBytes(const QByteArray &bytes)
         in >> job.source.import.takesTtl >> job.source.import.lastWins >> hasQuery;
     if (hasQuery && !readJobQuery(in, job))
         return std::nullopt;
+    if (version >= 5)
+        readKeysByHand(in, job.choices);
     std::vector<KeyRange> ranges;
     while (!in.atEnd() && in.status() == QDataStream::Ok) {
         KeyRange &range = ranges.emplace_back();

@@ -205,10 +205,12 @@ void CopyRun::take(std::vector<KeyPair> &pairs)
     m_afterPart.passed = std::max(m_job.passed, m_pairing->passed());
     m_step = recoverJournal(pairs);
     std::erase_if(pairs, [this](const KeyPair &pair) {
-        if (pair.wasPassed || pair.keepsValue)
+        if (pair.wasPassed || pair.keepsValue || !m_job.choices.byHand.value(pair.name, true))
             return true;
-        const bool isTaken = m_job.choices.takes(pair.standing, pair.sort);
         const bool isNewer = pair.there && pair.there->modRevision > m_job.previewedAt.value;
+        // A check by hand was for the value of the preview, and not for a later one.
+        const bool isTaken =
+            isNewer ? m_job.choices.takes(pair.standing, pair.sort) : m_job.choices.takes(pair);
         if (isNewer && pair.standing == KeyPair::Standing::Same)
             m_afterPart.written += m_mayFindOwnWrites;
         else if (isNewer && !isTaken)
@@ -231,7 +233,8 @@ Call<void> CopyRun::recoverJournal(const std::vector<KeyPair> &pairs)
     for (const KeyPair &pair : pairs) {
         if (m_isLeftOver && m_to.store().features().history && pair.standing == KeyPair::Standing::Same &&
             !pair.keepsValue && pair.there->modRevision > m_job.previewedAt.value &&
-            !m_journalled.contains(pair.name) && m_job.choices.takes(KeyPair::Standing::New, pair.sort))
+            !m_journalled.contains(pair.name) && m_job.choices.allows(pair.sort) &&
+            m_job.choices.byHand.value(pair.name, true))
             lost[pair.name] = *pair.there;
     }
     std::vector<QByteArray> names;
@@ -244,7 +247,8 @@ Call<void> CopyRun::recoverJournal(const std::vector<KeyPair> &pairs)
                 before != then.end() && before->key == name)
                 write.expected = *before;
             if (!write.expected ||
-                (write.expected->value != now.value && m_job.choices.existing != CopyChoices::Existing::Skip))
+                (write.expected->value != now.value &&
+                 m_job.choices.byHand.value(name, m_job.choices.wants(KeyPair::Standing::Changed))))
                 m_to.journal().add({write}, {m_job.run}, {now.modRevision});
         }
     };

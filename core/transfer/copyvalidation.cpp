@@ -117,6 +117,19 @@ void CopyValidation::checkAgainstAppDefinitions(KeySpace &destination, const QLi
     }
 }
 
+Call<ProblemReport> CopyValidation::validateCopy(KeySpace &destination, const QList<SharedPair> &rows,
+                                                 const CopyChoices &choices)
+{
+    const auto listChanges = [rows, choices, origin = m_origin] {
+        return changesOfCopy(rows, choices, origin);
+    };
+    return chained<ProblemReport>(
+        onWorker<StagedChanges>(this, listChanges), &destination,
+        [&destination, mode = checkModeOf(m_origin)](const Result<StagedChanges> &changes) {
+            return validateChanges(destination, *changes, AppCheck::of(*changes).run(destination), {}, mode);
+        });
+}
+
 void CopyValidation::collectReport(ProblemReport &into, Call<ProblemReport> validating)
 {
     ++m_pending;

@@ -52,6 +52,10 @@ public:
     /// Calls `next` as soon as at most `maxPending` batches are still being validated, which may be at once.
     /// A new `next` replaces one that is still waiting. `next` may destroy this object.
     void callWhenPendingAtMost(int maxPending, std::function<void()> next);
+    /// Validates exactly what a copy of `rows` with these choices writes, also against the app definitions.
+    [[nodiscard]] Call<ProblemReport> validateCopy(KeySpace &destination,
+                                                   const QList<std::shared_ptr<const KeyPair>> &rows,
+                                                   const CopyChoices &choices);
     [[nodiscard]] ProblemReport report(const CopyChoices &choices) const;
 
 private:

@@ -5,16 +5,39 @@
 
 namespace etcdscope {
 
-bool CopyChoices::takes(KeyPair::Standing standing, KeyPair::Sort sort) const
+Encoding encodingOfPair(const KeyPair &pair, const std::array<FormatRules, 2> &formats)
+{
+    const Encoding own = formats[pair.isReversed ? 1 : 0].ruleOf(pair.source.key).encoding;
+    const Encoding other = formats[pair.isReversed ? 0 : 1].ruleOf(pair.name).encoding;
+    return (own.isAutomatic() && !pair.isReversed ? other : own)
+        .withKeysOf(own.encryptionKeys || !other.encryptionKeys ? own : other);
+}
+
+bool CopyChoices::wants(KeyPair::Standing standing) const
 {
     using enum KeyPair::Standing;
+    return standing == New || (standing == Changed && existing != Existing::Skip) ||
+           (standing == Conflicting && existing == Existing::Overwrite);
+}
+
+bool CopyChoices::wants(const KeyPair &pair) const
+{
+    using enum KeyPair::Standing;
+    return pair.standing != Same && pair.standing != Unfit && byHand.value(pair.name, wants(pair.standing));
+}
+
+bool CopyChoices::allows(KeyPair::Sort sort) const
+{
     using Sort = KeyPair::Sort;
-    const bool isWanted = standing == New || (standing == Changed && existing != Existing::Skip) ||
-                          (standing == Conflicting && existing == Existing::Overwrite);
-    return isWanted && (sort == Sort::Plain || (sort == Sort::Directory && keepsDirectories) ||
-                        (sort == Sort::Expiring && expiring != Expiring::LeaveOut) ||
-                        (sort == Sort::OnlyExpiry && expiring == Expiring::SameTime) ||
-                        (sort == Sort::Ended && expiring == Expiring::Forever));
+    return sort == Sort::Plain || (sort == Sort::Directory && keepsDirectories) ||
+           (sort == Sort::Expiring && expiring != Expiring::LeaveOut) ||
+           (sort == Sort::OnlyExpiry && expiring == Expiring::SameTime) ||
+           (sort == Sort::Ended && expiring == Expiring::Forever);
+}
+
+bool CopyChoices::takes(KeyPair::Standing standing, KeyPair::Sort sort) const
+{
+    return wants(standing) && allows(sort);
 }
 
 Write CopyChoices::writeOf(const KeyPair &pair) const
@@ -34,19 +57,6 @@ qint64 PairCounts::of(KeyPair::Standing standing) const
 {
     const auto &counts = m_counts[size_t(standing)];
     return std::accumulate(counts.begin(), counts.end(), qint64(0));
-}
-
-qint64 PairCounts::taken(const CopyChoices &choices, std::optional<KeyPair::Sort> sort) const
-{
-    qint64 count = 0;
-    for (size_t standing = 0; standing < KeyPair::standings; ++standing) {
-        for (size_t one = 0; one < KeyPair::sorts; ++one) {
-            if ((!sort || size_t(*sort) == one) &&
-                choices.takes(KeyPair::Standing(standing), KeyPair::Sort(one)))
-                count += m_counts[standing][one];
-        }
-    }
-    return count;
 }
 
 qint64 PairCounts::all() const

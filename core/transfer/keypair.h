@@ -2,7 +2,10 @@
 #pragma once
 
 #include "core/edit/write.h"
+#include "core/preferences/formatrules.h"
 #include "core/transfer/keysource.h"
+
+#include <QHash>
 
 #include <array>
 #include <optional>
@@ -46,6 +49,9 @@ struct KeyPair
     bool keepsValue = false;
 };
 
+/// How both values of a pair are read. `formats` are those of the survey's source and destination.
+[[nodiscard]] Encoding encodingOfPair(const KeyPair &pair, const std::array<FormatRules, 2> &formats);
+
 /// Which keys are copied, and under what names.
 struct Mapping
 {
@@ -76,8 +82,15 @@ struct CopyChoices
     Existing existing = Existing::Skip;
     Expiring expiring = Expiring::SameTime;
     bool keepsDirectories = false; ///< Sort::Directory becomes a key with an empty value
+    /// The keys that the user has checked or unchecked against `existing`, by their names in the destination.
+    QHash<QByteArray, bool> byHand = {};
 
-    /// Whether such a key is written.
+    /// Whether such a key is meant to be copied. It may still be skipped for its sort.
+    [[nodiscard]] bool wants(KeyPair::Standing standing) const;
+    [[nodiscard]] bool wants(const KeyPair &pair) const;
+    [[nodiscard]] bool allows(KeyPair::Sort sort) const;
+    [[nodiscard]] bool takes(const KeyPair &pair) const { return wants(pair) && allows(pair.sort); }
+    /// Whether such a key is written, unless it is in `byHand`.
     [[nodiscard]] bool takes(KeyPair::Standing standing, KeyPair::Sort sort) const;
     /// Returns the write for a pair that is taken. If the key shall expire, it has a time to live, also for a
     /// store with leases.
@@ -95,8 +108,10 @@ public:
     }
     [[nodiscard]] qint64 keptValues() const { return m_keptValues; } ///< see KeyPair::keepsValue
     [[nodiscard]] qint64 of(KeyPair::Standing standing) const;
-    /// Those that `choices` take, of this sort or of all.
-    [[nodiscard]] qint64 taken(const CopyChoices &choices, std::optional<KeyPair::Sort> sort = {}) const;
+    [[nodiscard]] qint64 of(KeyPair::Standing standing, KeyPair::Sort sort) const
+    {
+        return m_counts[size_t(standing)][size_t(sort)];
+    }
     [[nodiscard]] qint64 all() const;
 
 private:

@@ -91,6 +91,11 @@ KeyRanges mappedSelection(const KeyRanges &selection, const Mapping &mapping)
     return KeyRanges(std::move(ranges));
 }
 
+bool getsNewExpiry(const KeyPair &pair)
+{
+    return pair.seconds > 0 && pair.there && pair.there->lease == 0 && !pair.there->timeToLive;
+}
+
 /// Null unless each range is one key.
 std::shared_ptr<const std::set<QByteArray>> singleKeysOf(const KeyRanges &ranges)
 {
@@ -199,11 +204,36 @@ Survey::~Survey()
                                           expected = std::move(m_expected)] {});
 }
 
-qint64 Survey::madePermanent(const CopyChoices &choices) const
+CopyTotals Survey::totals(const CopyChoices &choices) const
 {
-    return choices.expiring == CopyChoices::Expiring::Forever
-               ? m_expiringThere.taken(choices)
-               : m_expiringThere.taken(choices, KeyPair::Sort::Plain);
+    using Sort = KeyPair::Sort;
+    CopyTotals totals;
+    const auto add = [&](KeyPair::Standing standing, Sort sort, qint64 keys, qint64 withNewExpiry,
+                         qint64 expiringThere) {
+        totals.wanted[size_t(sort)] += keys;
+        if (!choices.allows(sort))
+            return;
+        (standing == KeyPair::Standing::New ? totals.created : totals.overwritten) += keys;
+        if (choices.expiring == CopyChoices::Expiring::SameTime)
+            totals.madeExpiring += withNewExpiry;
+        if (choices.expiring == CopyChoices::Expiring::Forever || sort == Sort::Plain)
+            totals.madePermanent += expiringThere;
+    };
+    if (!choices.byHand.isEmpty()) {
+        for (const SharedPair &row : m_rows) {
+            if (choices.wants(*row))
+                add(row->standing, row->sort, 1, getsNewExpiry(*row), row->thereSeconds != 0);
+        }
+        return totals;
+    }
+    for (size_t i = 0; i < KeyPair::standings * KeyPair::sorts; ++i) {
+        const auto standing = KeyPair::Standing(i / KeyPair::sorts);
+        const auto sort = Sort(i % KeyPair::sorts);
+        if (choices.wants(standing))
+            add(standing, sort, m_counts.of(standing, sort), m_madeExpiring.of(standing, sort),
+                m_expiringThere.of(standing, sort));
+    }
+    return totals;
 }
 
 void Survey::follow(std::unique_ptr<Pairing> pairing)
@@ -249,12 +279,12 @@ void Survey::take(std::vector<KeyPair> &pairs)
         m_onlyInDestination += pair.isReversed;
         if (!pair.isReversed)
             m_counts.add(pair);
-        if (pair.seconds > 0 && pair.there && pair.there->lease == 0 && !pair.there->timeToLive)
+        if (getsNewExpiry(pair))
             m_madeExpiring.add(pair);
         if (pair.thereSeconds != 0)
             m_expiringThere.add(pair);
         if (pair.standing == KeyPair::Standing::Same) {
-            if (m_extent == Extent::BothWays && m_sameNames.size() < mostRows)
+            if (!pair.keepsValue && m_sameNames.size() < mostRows)
                 m_sameNames += pair.name.sliced(m_mapping.to.size());
             continue;
         }
@@ -425,7 +455,7 @@ StagedChanges changesOfCopy(const QList<SharedPair> &rows, const CopyChoices &ch
 {
     StagedChanges changes;
     for (const SharedPair &row : rows) {
-        if (choices.takes(row->standing, row->sort))
+        if (choices.takes(*row))
             changes += copiedChange(choices.writeOf(*row), origin);
     }
     return sortedByKey(std::move(changes));

@@ -9,6 +9,7 @@
 #include <QList>
 #include <QPointer>
 
+#include <array>
 #include <memory>
 #include <optional>
 #include <set>
@@ -17,6 +18,19 @@
 namespace etcdscope {
 
 using SharedPair = std::shared_ptr<const KeyPair>;
+
+/// What a copy would write.
+struct CopyTotals
+{
+    qint64 created = 0;
+    qint64 overwritten = 0;
+    qint64 madeExpiring = 0;  ///< keys that never expire in the destination, and get a time to live
+    qint64 madePermanent = 0; ///< keys that expire in the destination, and lose that
+    std::array<qint64, KeyPair::sorts> wanted = {}; ///< also those that are skipped for their sort
+
+    [[nodiscard]] qint64 taken() const { return created + overwritten; }
+    [[nodiscard]] qint64 wantedOf(KeyPair::Sort sort) const { return wanted[size_t(sort)]; }
+};
 
 /// Compares a source with a destination, and writes nothing: the preview of a copy, or the differences of
 /// two places. It counts all keys, and keeps those that differ up to a limit. Destroying it cancels its work.
@@ -69,13 +83,8 @@ public:
     [[nodiscard]] const std::optional<TransferFailure> &failure() const { return m_failure; }
     /// Values from the v2 API with U+FFFD. The server sends that in place of bytes that are not UTF-8.
     [[nodiscard]] qint64 suspectValues() const { return m_suspectValues; }
-    /// Keys that never expire in the destination, and that an overwriting copy would give a time to live.
-    [[nodiscard]] qint64 madeExpiring(const CopyChoices &choices) const
-    {
-        return m_madeExpiring.taken(choices);
-    }
-    /// Keys that expire in the destination, and that an overwriting copy would make permanent.
-    [[nodiscard]] qint64 madePermanent(const CopyChoices &choices) const;
+    /// CopyChoices::byHand must be empty unless hasAllRows().
+    [[nodiscard]] CopyTotals totals(const CopyChoices &choices) const;
     /// A key that differs, and does not fit into a request of StoreFeatures::requestLimit bytes.
     struct Oversized
     {
@@ -90,15 +99,21 @@ public:
     [[nodiscard]] qint64 journalBytes() const { return m_journalBytes; }
     /// The pairs that are not the Same. Once finished, those of key spaces are in byte order.
     [[nodiscard]] const QList<SharedPair> &rows() const { return m_rows; }
-    /// The first mostRows keys that are the Same, without their prefix. Only for Extent::BothWays.
+    /// The first mostRows keys that are the Same, without their prefix.
     [[nodiscard]] const QByteArrayList &sameNames() const { return m_sameNames; }
     [[nodiscard]] bool hasAllRows() const { return m_hasAllRows; }
 
     // After finished() without a failure.
-    /// Of the keys that a copy with these choices writes. Empty without validateValues().
+    /// Of the keys that a copy with these choices writes, without regard to CopyChoices::byHand. Empty
+    /// without validateValues().
     [[nodiscard]] ProblemReport problems(const CopyChoices &choices) const
     {
         return m_validation ? m_validation->report(choices) : ProblemReport();
+    }
+    /// The same with regard to it. This validates the values again, and needs all rows.
+    [[nodiscard]] Call<ProblemReport> findProblems(const CopyChoices &choices)
+    {
+        return m_validation->validateCopy(*m_to, m_rows, choices);
     }
     [[nodiscard]] const SourceFacts &sourceFacts() const { return m_facts; }
     /// Of the query, on all sides to which it was applied.

@@ -60,7 +60,7 @@ void measureSince(WorkspaceBench &bench, QJsonObject &figures)
     page.resize(1'220, 720);
     page.show();
     auto *const field = page.findChild<QLineEdit *>(u"sinceRevision"_s);
-    const QWidget *const table = page.findChild<QWidget *>(u"restoreTable"_s);
+    const QWidget *const table = page.findChild<QWidget *>(u"restoreRows"_s);
     field->setText(QString::number(keys.feed().position().value));
     const auto measure = [&](const QString &name) {
         bench.live(300);

@@ -46,12 +46,15 @@ void measureExport(WorkspaceBench &bench, QWidget &page, const QString &path, QJ
 }
 
 /// The time is that of the preview and of the copy together.
-void measureCopy(WorkspaceBench &bench, QWidget &page, qint64 keys, QJsonObject &figures)
+void measureCopy(WorkspaceBench &bench, QWidget &page, qint64 keys, QJsonObject &figures,
+                 const std::function<void()> &chooseSource)
 {
     bench.live(200);
     bench.begin();
-    partOf(page, "copyPreview").click();
+    chooseSource(); // this starts the preview
     figures[u"preview_ms"] = bench.waitFor([&] { return partOf(page, "copyStart").isVisible(); });
+    figures[u"preview_mib"] = WorkspaceBench::peakMebibytes();
+    figures[u"preview_gap_ms"] = bench.longestGap();
     partOf(page, "copyStart").click();
     bench.waitFor([&] { return partOf(page, "copyingConfirm").isEnabled(); });
     partOf(page, "copyingConfirm").click();
@@ -144,9 +147,9 @@ int main(int argc, char **argv)
         sourcePage.show();
         partOf(sourcePage, "transferCopy").click();
         partOf<QComboBox>(sourcePage, "fromPlace").setCurrentIndex(0);
-        partOf<QLineEdit>(sourcePage, "fromFile").setText(arguments.value(3));
         figures[u"file"] = QFileInfo(arguments.value(3)).fileName();
-        measureCopy(source, sourcePage, arguments.value(4).toLongLong(), figures);
+        measureCopy(source, sourcePage, arguments.value(4).toLongLong(), figures,
+                    [&] { partOf<QLineEdit>(sourcePage, "fromFile").setText(arguments.value(3)); });
         figures[u"longest_gap_ms"] = source.longestGap();
     } else {
         WorkspaceBench destination({arguments.value(3)});
@@ -154,8 +157,8 @@ int main(int argc, char **argv)
         page.resize(1'100, 700);
         page.show();
         partOf(page, "transferCopy").click();
-        partOf<QComboBox>(page, "fromPlace").setCurrentIndex(2);
-        measureCopy(destination, page, source.link().keys().index().keyCount(), figures);
+        measureCopy(destination, page, source.link().keys().index().keyCount(), figures,
+                    [&] { partOf<QComboBox>(page, "fromPlace").setCurrentIndex(2); });
         figures[u"longest_gap_ms"] = destination.longestGap();
     }
     figures[u"peak_mib"] = WorkspaceBench::peakMebibytes();

@@ -25,8 +25,6 @@ etcdscope_room(
   pastvaluepanel.h
   restoremodel.cpp
   restoremodel.h
-  restorepanel.cpp
-  restorepanel.h
   revisionslider.cpp
   revisionslider.h
   summaryview.cpp
@@ -55,6 +53,7 @@ etcdscope_room(
   ui_text
   ui_workspace
   ui_values
+  ui_review
   ui_tables
   ui_keytree
   ui_keylist

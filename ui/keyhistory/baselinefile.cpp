@@ -108,7 +108,7 @@ QString BaselineFile::limitsText() const
     if (facts.clusterId != 0 && cluster != 0 && facts.clusterId != cluster)
         sentences += tr("The file is from another cluster.");
     else if (facts.position > m_now)
-        sentences += tr("The file is newer than these keys, but its values are shown under “Then”.");
+        sentences += tr("The file is newer than these keys, but its values are shown as the old ones.");
     if (const qint64 leftOut = m_comparison->countOfKeysOmittedFromFile(); leftOut > 0)
         sentences += tr("%Ln key(s) are not in the file, but are not listed because they have not changed "
                         "since the export.",

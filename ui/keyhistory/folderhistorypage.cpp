@@ -4,7 +4,6 @@
 #include "core/session/link.h"
 #include "ui/keyhistory/eachchangeview.h"
 #include "ui/keyhistory/historylist.h"
-#include "ui/keyhistory/restorepanel.h"
 #include "ui/widgets/cutlabel.h"
 #include "ui/widgets/filterfield.h"
 #include "ui/widgets/flatstyle.h"
@@ -113,7 +112,7 @@ void FolderHistoryPage::connectParts()
     connect(m_chooser, &BaselineChooser::messageRequested, this, [this](const QString &text, bool isProblem) {
         m_message->showMessage(isProblem ? Severity::Warning : Severity::Note, text);
     });
-    connect(&m_summary->panel(), &RestorePanel::noted, this,
+    connect(m_summary, &SummaryView::messageRequested, this,
             [this](const QString &text) { m_message->showMessage(Severity::Warning, text); });
     connect(m_summary, &SummaryView::eachChangeRequested, this, [this] {
         showView(View::EachChange);
@@ -127,7 +126,7 @@ void FolderHistoryPage::connectParts()
         restore(revision, selectedKeys(1).value(0));
         setFocus(Qt::OtherFocusReason);
     });
-    for (const RowTable *const table : {&m_changes->list().table(), &m_summary->panel().table()}) {
+    for (const RowTable *const table : {&m_changes->list().table(), &m_summary->table()}) {
         connect(table->selectionModel(), &QItemSelectionModel::selectionChanged, this,
                 &FolderHistoryPage::selectionChanged);
         connect(table->model(), &QAbstractItemModel::modelReset, this, &FolderHistoryPage::selectionChanged,
@@ -245,17 +244,14 @@ void FolderHistoryPage::updateFacts()
         parts += tr("since %1").arg(m_chooser->baselineText());
     parts.removeAll(QString());
     m_facts->setSentence(parts.join(QStringLiteral(" · ")));
-    m_reading->reportMatches(showsSummary() ? m_summary->panel().model().rowCount() > 0
+    m_reading->reportMatches(showsSummary() ? m_summary->table().model()->rowCount() > 0
                                             : m_changes->list().model().rowCount() > 0);
 }
 
 QByteArrayList FolderHistoryPage::selectedKeys(qsizetype limit) const
 {
-    if (showsSummary()) {
-        const RestorePanel &panel = m_summary->panel();
-        const bool isSelected = !panel.isHidden() && panel.table().selectionModel()->hasSelection();
-        return isSelected ? QByteArrayList{panel.key()} : QByteArrayList();
-    }
+    if (showsSummary())
+        return m_summary->selectedKeys(limit);
     const HistoryModel &model = m_changes->list().model();
     QByteArrayList keys;
     QSet<QByteArray> seen;
@@ -272,7 +268,7 @@ QByteArrayList FolderHistoryPage::selectedKeys(qsizetype limit) const
 void FolderHistoryPage::clearSelection()
 {
     m_changes->list().table().clearSelection();
-    m_summary->panel().showKey({});
+    m_summary->table().clearSelection();
 }
 
 void FolderHistoryPage::keyPressEvent(QKeyEvent *event)

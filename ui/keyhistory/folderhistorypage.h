@@ -35,6 +35,7 @@ public:
 
     /// The owner puts the key tabs at its start.
     [[nodiscard]] FrameRow &header() const { return *m_header; }
+    [[nodiscard]] const QByteArray &folder() const { return m_folder; } ///< empty for all keys
     [[nodiscard]] SummaryView &summary() const { return *m_summary; }
 
     /// Begins anew.

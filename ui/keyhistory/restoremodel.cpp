@@ -3,44 +3,38 @@
 
 #include "core/preferences/preferences.h"
 #include "ui/text/format.h"
-#include "ui/text/keytext.h"
 #include "ui/text/storetext.h"
-#include "ui/values/linecache.h"
-#include "ui/values/linetext.h"
-#include "ui/widgets/palette.h"
-#include "ui/widgets/plaintext.h"
 #include "ui/workspace/clocktext.h"
 
-#include <QGuiApplication>
 #include <QStringList>
 
 #include <algorithm>
+#include <utility>
 
 namespace etcdscope {
 
 namespace {
-
-bool isTickable(const PastChange &change)
-{
-    return change.rollback && change.kind != PastChange::Kind::MaybeCreated;
-}
 
 std::optional<QByteArray> valueOfSide(const std::optional<Entry> &entry)
 {
     return entry ? std::optional(entry->value) : std::nullopt;
 }
 
+DifferenceModel::Kind differenceKindOf(const PastChange &change)
+{
+    using enum DifferenceModel::Kind;
+    if (change.kind == PastChange::Kind::Changed)
+        return Different;
+    return change.kind == PastChange::Kind::Deleted ? OnlyInSource : OnlyInTarget;
+}
+
 } // namespace
 
 RestoreModel::RestoreModel(const Preferences &preferences, const RevisionClock &clock, QObject *parent)
-    : QAbstractTableModel(parent)
+    : DifferenceModel(parent, tr("Last Write"))
     , m_preferences(preferences)
     , m_clock(clock)
-    , m_lines(new LineCache(this))
 {
-    connect(m_lines, &LineCache::lineDecoded, this, [this] {
-        emit dataChanged(index(0, ThenColumn), index(rowCount() - 1, NowColumn), {Qt::DisplayRole});
-    });
 }
 
 Encoding RestoreModel::encodingOf(const QByteArray &key) const
@@ -48,61 +42,75 @@ Encoding RestoreModel::encodingOf(const QByteArray &key) const
     return m_preferences.rules().ruleOf(key).encoding;
 }
 
-void RestoreModel::setChanges(const QList<PastChange> &changes)
+void RestoreModel::setChanges(const QList<PastChange> &changes, const QByteArray &folder)
 {
-    m_lines->clear();
-    m_all = changes;
-    m_ticked.clear();
-    for (const PastChange &change : changes) {
-        if (change.rollback && change.then && m_byHand.value(change.key, m_ticksAll))
-            m_ticked.insert(change.key);
+    for (size_t item = 0; item < states().size(); ++item) {
+        const PastChange &change = m_changes.at(qsizetype(item));
+        if (states()[item].isChecked)
+            m_unchecked.remove(change.key);
+        else if (change.rollback && change.then)
+            m_unchecked.insert(change.key);
     }
-    showRows();
+    m_changes = changes;
+    m_folder = folder;
+    std::vector<State> fresh;
+    for (const PastChange &change : changes)
+        fresh.push_back({.kind = differenceKindOf(change),
+                         .hasChange = change.rollback != nullptr,
+                         .isChecked = change.rollback && change.then && !m_unchecked.contains(change.key),
+                         .isRisky = change.kind == PastChange::Kind::MaybeCreated,
+                         .isHidden = isFilteredOut(change)});
+    setItems(std::move(fresh));
+}
+
+bool RestoreModel::isFilteredOut(const PastChange &change) const
+{
+    return (change.isLeased && !m_showsLeased) || !m_filter.matches(change.key);
 }
 
 void RestoreModel::setFilter(const TextFilter &filter, bool showsLeased)
 {
     m_filter = filter;
     m_showsLeased = showsLeased;
-    showRows();
+    std::vector<State> filtered = states();
+    for (size_t item = 0; item < filtered.size(); ++item)
+        filtered[item].isHidden = isFilteredOut(m_changes.at(qsizetype(item)));
+    updateStates(std::move(filtered));
 }
 
-void RestoreModel::showRows()
+qint64 RestoreModel::countOf(PastChange::Kind kind) const
 {
-    beginResetModel();
-    m_changes = m_all;
-    m_changes.removeIf([this](const PastChange &change) {
-        return (change.isLeased && !m_showsLeased) || !m_filter.matches(change.key);
-    });
-    endResetModel();
+    qint64 count = 0;
+    for (size_t item = 0; item < states().size(); ++item)
+        count += !states()[item].isHidden && m_changes[qsizetype(item)].kind == kind ? 1 : 0;
+    return count;
 }
 
-qsizetype RestoreModel::tickableCount() const
+int RestoreModel::rowOfKey(const QByteArray &key) const
 {
-    return std::ranges::count_if(m_changes, isTickable);
+    return etcdscope::changeOf(m_changes, key) ? rowOfItem(size_t(placeOf(m_changes, key))) : -1;
 }
 
-StagedChanges RestoreModel::ticked() const
+QList<PastChange> RestoreModel::shownChanges() const
+{
+    if (rowCount() == m_changes.size())
+        return m_changes;
+    QList<PastChange> shown;
+    for (size_t item = 0; item < states().size(); ++item) {
+        if (isShown(item))
+            shown += m_changes[qsizetype(item)];
+    }
+    return shown;
+}
+
+StagedChanges RestoreModel::checkedChanges() const
 {
     StagedChanges chosen;
-    for (const PastChange &change : m_changes) {
-        if (m_ticked.contains(change.key))
-            chosen += change.rollback;
+    for (size_t item = 0; item < states().size(); ++item) {
+        if (isChosen(item))
+            chosen += m_changes[qsizetype(item)].rollback;
     }
     return chosen;
-}
-
-void RestoreModel::tickAll(bool isOn)
-{
-    m_ticksAll = isOn;
-    m_byHand.clear();
-    m_ticked.clear();
-    for (const PastChange &change : std::as_const(m_changes)) {
-        if (isTickable(change) && isOn)
-            m_ticked.insert(change.key);
-    }
-    if (!m_changes.isEmpty())
-        emit dataChanged(index(0, KeyColumn), index(rowCount() - 1, KeyColumn), {Qt::CheckStateRole});
 }
 
 QString RestoreModel::markOf(const PastChange &change)
@@ -120,92 +128,67 @@ QString RestoreModel::markOf(const PastChange &change)
     return {};
 }
 
-Qt::ItemFlags RestoreModel::flags(const QModelIndex &index) const
+QByteArray RestoreModel::nameOf(size_t item) const
 {
-    return QAbstractTableModel::flags(index).setFlag(
-        Qt::ItemIsUserCheckable, index.column() == KeyColumn && m_changes[index.row()].rollback);
+    const QByteArray &key = m_changes[qsizetype(item)].key;
+    return key.size() > m_folder.size() ? key.sliced(m_folder.size()) : key;
 }
 
-QString RestoreModel::valueText(const PastChange &change, bool isThen) const
+QString RestoreModel::leaseChangeText(const PastChange &change)
 {
-    const std::optional<Entry> &side = isThen ? change.then : change.now;
-    if (!side)
-        return isThen && !change.isOldValueKnown() ? tr("(unknown)") : QStringLiteral("–");
-    const ChangeLine line = m_lines->line({.id = change.key,
-                                           .before = valueOfSide(change.now),
-                                           .after = valueOfSide(change.then),
-                                           .encoding = encodingOf(change.key)});
-    const QString value = isThen ? LineText::after(line) : LineText::before(line);
     if (!change.then || change.then->lease == (change.now ? change.now->lease : KeyLease()))
-        return value;
-    const qint64 lease = side->lease.stored();
-    return tr("%1 · %2", "a lease, a value")
-        .arg(lease != 0 ? tr("lease …%1").arg(leaseText(lease).right(5)) : tr("no lease"), value);
-}
-
-QString RestoreModel::cellText(const PastChange &change, int column) const
-{
-    if (column != WrittenColumn)
-        return valueText(change, column == ThenColumn);
-    return change.now
-               ? withRevisionTime(formatNumber(change.now->modRevision), &m_clock, change.now->modRevision)
-               : QStringLiteral("–");
-}
-
-QVariant RestoreModel::data(const QModelIndex &index, int role) const
-{
-    if (!index.isValid())
         return {};
-    const PastChange &change = m_changes[index.row()];
-    if (role == Qt::FontRole)
-        return index.column() == WrittenColumn ? QVariant() : monospaceFont();
-    if (index.column() != KeyColumn) {
-        if (role != Qt::DisplayRole && role != Qt::AccessibleTextRole && role != Qt::ToolTipRole)
-            return {};
-        const QString text = cellText(change, index.column());
-        return role == Qt::ToolTipRole ? plainToolTip(text) : text;
-    }
-    const QString mark = markOf(change);
-    const bool isCreated = change.kind == PastChange::Kind::Created;
-    switch (role) {
-    case Qt::DisplayRole:
-        return QString(mark.first(2) + shortName(change.key));
-    case Qt::ToolTipRole:
-        return plainToolTip(data(index, Qt::AccessibleTextRole).toString());
-    case Qt::AccessibleTextRole:
-        return tr("%1 %2", "a key, what has happened to it").arg(shortName(change.key), mark);
-    case Qt::ForegroundRole:
-        if (!isCreated && change.kind != PastChange::Kind::Deleted)
-            return {};
-        return toneText(QGuiApplication::palette(), isCreated ? Tone::Added : Tone::Removed);
-    case Qt::CheckStateRole:
-        if (!change.rollback)
-            return {};
-        return m_ticked.contains(change.key) ? Qt::Checked : Qt::Unchecked;
-    default:
-        return {};
-    }
+    const auto nameOfLease = [](const Entry &side) {
+        const qint64 lease = side.lease.stored();
+        return lease != 0 ? tr("lease …%1").arg(leaseText(lease).right(5)) : tr("no lease");
+    };
+    return change.now ? QStringLiteral("%1 → %2").arg(nameOfLease(*change.then), nameOfLease(*change.now))
+                      : nameOfLease(*change.then);
 }
 
-bool RestoreModel::setData(const QModelIndex &index, const QVariant &value, int role)
+ListCell RestoreModel::changeOf(size_t item) const
 {
-    if (role != Qt::CheckStateRole || !flags(index).testFlag(Qt::ItemIsUserCheckable))
-        return false;
-    const QByteArray &key = m_changes.at(index.row()).key;
-    m_byHand[key] = value.toInt() == Qt::Checked;
-    if (m_byHand[key])
-        m_ticked.insert(key);
-    else
-        m_ticked.remove(key);
-    emit dataChanged(index, index, {role});
-    return true;
+    const PastChange &change = m_changes[qsizetype(item)];
+    QStringList parts{change.then && change.now ? valueChangeText({change.key, change.then->value,
+                                                                   change.now->value, encodingOf(change.key)})
+                                                : markOf(change),
+                      leaseChangeText(change)};
+    if (!change.then && states()[item].hasChange)
+        parts += states()[item].isChecked ? tr("will be deleted") : tr("check to delete");
+    parts.removeAll(QString());
+    const Tone tone = change.kind == PastChange::Kind::Created ? Tone::Added : Tone::Muted;
+    return {.text = parts.join(QStringLiteral(" · ")),
+            .tone = change.kind == PastChange::Kind::Deleted ? Tone::Removed : tone};
 }
 
-QVariant RestoreModel::headerData(int section, Qt::Orientation orientation, int role) const
+std::function<ReviewItem(size_t)> RestoreModel::reviewItems() const
 {
-    return orientation == Qt::Horizontal && role == Qt::DisplayRole
-               ? QStringList{tr("Key"), tr("Then"), tr("Now"), tr("Last Write")}.value(section)
-               : QVariant();
+    return [this, changes = m_changes](size_t item) {
+        const PastChange &change = changes[qsizetype(item)];
+        // Without the old value there is no diff, so the present value stands alone.
+        ReviewItem made{.key = change.key,
+                        .before = valueOfSide(change.isOldValueKnown() ? change.then : change.now),
+                        .after = valueOfSide(change.now),
+                        .note = change.isOldValueKnown() ? leaseChangeText(change) : markOf(change),
+                        .encoding = encodingOf(change.key)};
+        if (change.isOldValueKnown() && !change.rollback)
+            made.alert = tr("A lock key cannot be restored.");
+        else if (!change.then && !change.now)
+            made.alert = tr("Its value was lost in a compaction.");
+        return made;
+    };
+}
+
+qint64 RestoreModel::revisionOf(size_t item) const
+{
+    const PastChange &change = m_changes[qsizetype(item)];
+    return change.now ? change.now->modRevision : 0;
+}
+
+QString RestoreModel::timeTextOf(size_t item) const
+{
+    const qint64 revision = revisionOf(item);
+    return revision > 0 ? withRevisionTime(formatNumber(revision), &m_clock, revision) : QStringLiteral("–");
 }
 
 } // namespace etcdscope

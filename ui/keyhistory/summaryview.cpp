@@ -6,19 +6,29 @@
 #include "core/edit/stage/stageapply.h"
 #include "core/history/revisioncomparison.h"
 #include "ui/keyhistory/baselinefile.h"
-#include "ui/keyhistory/restorepanel.h"
+#include "ui/keyhistory/restoremodel.h"
+#include "ui/review/differencetable.h"
+#include "ui/review/differenceview.h"
 #include "ui/text/errortext.h"
 #include "ui/text/format.h"
+#include "ui/text/keytext.h"
+#include "ui/text/pendingtext.h"
 #include "ui/text/revisiontext.h"
+#include "ui/text/storetext.h"
 #include "ui/text/timetext.h"
 #include "ui/values/diffcopier.h"
+#include "ui/widgets/cutlabel.h"
 #include "ui/widgets/emptyview.h"
+#include "ui/widgets/flatstyle.h"
+#include "ui/widgets/framerow.h"
 #include "ui/widgets/noteline.h"
 #include "ui/widgets/taborder.h"
 #include "ui/workspace/pageframe.h"
 #include "ui/workspace/workspace.h"
+#include "ui/workspace/writetarget.h"
 
 #include <QCheckBox>
+#include <QHBoxLayout>
 #include <QPushButton>
 
 #include <algorithm>
@@ -30,7 +40,9 @@ SummaryView::SummaryView(const Sources &sources, BaselineChooser &chooser, QWidg
     : QWidget(parent)
     , m_sources(sources)
     , m_chooser(&chooser)
-    , m_panel(new RestorePanel(sources.keys, this))
+    , m_model(new RestoreModel(sources.keys.preferences(), sources.keys.feed().clock(), this))
+    , m_view(new DifferenceView(QStringLiteral("restore"), *m_model, this))
+    , m_stage(new QPushButton(this))
     , m_empty(new EmptyView(this))
     , m_leased(new QCheckBox(this))
     , m_unknown(new NoteLine(Glyph::Warning, QStringLiteral("sinceUnknown"), this))
@@ -38,13 +50,21 @@ SummaryView::SummaryView(const Sources &sources, BaselineChooser &chooser, QWidg
     , m_outdated(new NoteLine(Glyph::Information, QStringLiteral("sinceOutdated"), this))
     , m_copier(new DiffCopier(this))
 {
-    addControls();
+    m_leased->setObjectName(QStringLiteral("sinceLeased"));
+    m_view->addFilter(m_leased);
+    m_view->setReviewTitle(tr("What has changed"));
+    m_footer = makeFooter();
+    connect(m_leased, &QCheckBox::toggled, this, &SummaryView::applyFilter);
+    connect(m_view, &DifferenceView::rowsOrSelectionChanged, this, &SummaryView::updateStageButton);
+    applyFilter();
     m_empty->setObjectName(QStringLiteral("sinceEmpty"));
-    m_panel->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Ignored); // to fit a small screen
-    framePage(*this,
-              {.content = m_panel, .empty = m_empty, .notes = {m_unknown, m_missingTimes, m_outdated}});
-    connect(m_panel, &RestorePanel::activated, this, [this](const PastChange &change) {
-        Workspace::lead(this, ToKey{.key = change.key, .show = ToKey::Show::History});
+    m_view->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Ignored); // to fit a small screen
+    framePage(*this, {.content = m_view,
+                      .empty = m_empty,
+                      .notes = {m_unknown, m_missingTimes, m_outdated},
+                      .footer = m_footer});
+    connect(&table(), &QAbstractItemView::activated, this, [this](const QModelIndex &row) {
+        Workspace::lead(this, ToKey{.key = m_model->changeAt(row.row()).key, .show = ToKey::Show::History});
     });
     connect(m_empty, &EmptyView::activated, this, [this] {
         const std::function<void()> pressed = m_pressed; // a copy, because the call replaces m_pressed
@@ -66,28 +86,54 @@ SummaryView::SummaryView(const Sources &sources, BaselineChooser &chooser, QWidg
 
 SummaryView::~SummaryView() = default;
 
-void SummaryView::addControls()
+QWidget *SummaryView::makeFooter()
 {
-    m_leased->setObjectName(QStringLiteral("sinceLeased"));
-    m_panel->addFilter(m_leased);
-    connect(m_leased, &QCheckBox::toggled, this, &SummaryView::applyFilter);
-    applyFilter();
-
+    auto *const footer = new FrameRow(FrameRow::Kind::Actions, this);
+    auto *const refusal = new CutLabel(this);
+    refusal->setText(m_sources.keys.store().features().changes ? QString() : unchangeableText());
+    footer->parts().addWidget(refusal, 1);
     auto *const copy = new QPushButton(tr("Copy Diff of All"), this);
     copy->setObjectName(QStringLiteral("sinceCopy"));
     connect(copy, &QPushButton::clicked, this, &SummaryView::copyDiff);
     auto *const mark = new QPushButton(tr("Mark in Tree"), this);
     mark->setObjectName(QStringLiteral("sinceMark"));
     connect(mark, &QPushButton::clicked, this, [this] {
-        emit markInTreeRequested(m_panel->model().changes(),
+        emit markInTreeRequested(m_model->shownChanges(),
                                  tr("Marked: changes from %1 to %2.")
                                      .arg(m_chooser->baselineText(), revisionText(m_result.now.value)));
     });
     for (QPushButton *const button : {copy, mark}) {
-        m_panel->addButton(button);
-        connect(&m_panel->model(), &QAbstractItemModel::modelReset, button,
-                [this, button] { button->setEnabled(m_panel->model().rowCount() > 0); });
+        footer->parts().addWidget(button);
+        connect(m_model, &QAbstractItemModel::modelReset, button,
+                [this, button] { button->setEnabled(m_model->rowCount() > 0); });
     }
+    m_stage->setObjectName(QStringLiteral("restoreStage"));
+    m_stage->setToolTip(tr("Nothing is written until you apply it in Changes."));
+    setButtonRole(*m_stage, ButtonRole::Main);
+    footer->parts().addWidget(m_stage);
+    connect(m_stage, &QPushButton::clicked, this, &SummaryView::stage);
+    return footer;
+}
+
+RowTable &SummaryView::table() const
+{
+    return m_view->table();
+}
+
+QByteArrayList SummaryView::selectedKeys(qsizetype limit) const
+{
+    QByteArrayList keys;
+    for (const int row : m_view->isHidden() ? std::vector<int>() : m_view->table().selectedRowNumbers()) {
+        if (keys.size() < limit)
+            keys += m_model->changeAt(row).key;
+    }
+    return keys;
+}
+
+void SummaryView::selectKey(const QByteArray &key)
+{
+    if (const int row = m_model->rowOfKey(key); row >= 0)
+        table().setCurrentIndex(m_model->index(row, 0));
 }
 
 void SummaryView::setFilter(const TextFilter &filter)
@@ -98,7 +144,7 @@ void SummaryView::setFilter(const TextFilter &filter)
 
 void SummaryView::selectWhenListed(const QByteArray &key, bool showsLeased)
 {
-    m_panel->showKey(key);
+    m_wantedKey = key;
     m_leased->setChecked(showsLeased);
 }
 
@@ -170,10 +216,11 @@ void SummaryView::showEmpty(const QString &title, const QString &explanation, co
     m_pressed = std::move(pressed);
     m_empty->setContent(title, explanation, button);
     m_empty->show();
-    if (m_panel->isAncestorOf(window()->focusWidget()))
+    if (m_view->isAncestorOf(window()->focusWidget()) || m_footer->isAncestorOf(window()->focusWidget()))
         m_chooser->setFocus(Qt::OtherFocusReason);
     setFirstFocus(*this, m_chooser);
-    m_panel->hide();
+    m_view->hide();
+    m_footer->hide();
 }
 
 void SummaryView::showResult(const Result<PastChanges> &changes)
@@ -192,7 +239,13 @@ void SummaryView::showResult(const Result<PastChanges> &changes)
                              : errorText(changes.error()),
                          tr("Compare Again"), [this] { compareAgain(); });
     m_result = *changes;
-    m_panel->showChanges(*changes);
+    const QByteArray selected = m_wantedKey.value_or(table().currentIndex().isValid()
+                                                         ? m_model->changeAt(table().currentIndex().row()).key
+                                                         : QByteArray());
+    m_wantedKey.reset();
+    m_model->setChanges(changes->keys, m_folder);
+    selectKey(selected);
+    showCounts();
     emit rowsChanged();
     m_unknown->setText(caveatsText());
     m_missingTimes->setText(missingTimesText());
@@ -212,10 +265,11 @@ void SummaryView::showResult(const Result<PastChanges> &changes)
     const int leased = int(std::ranges::count(changes->keys, true, &PastChange::isLeased));
     m_leased->setText(tr("Show %Ln key(s) with a lease", nullptr, leased));
     m_leased->setVisible(leased > 0);
-    m_panel->show();
-    setFirstFocus(*this, m_panel);
+    m_view->show();
+    m_footer->show();
+    setFirstFocus(*this, m_view);
     if (m_empty->isAncestorOf(window()->focusWidget()))
-        m_panel->setFocus(Qt::OtherFocusReason);
+        m_view->setFocus(Qt::OtherFocusReason);
     m_empty->hide();
 }
 
@@ -223,7 +277,7 @@ void SummaryView::showResult(const Result<PastChanges> &changes)
 QString SummaryView::caveatsText() const
 {
     const PastChanges &changes = m_result;
-    const QList<PastChange> &rows = m_panel->model().changes();
+    const QList<PastChange> rows = m_model->shownChanges();
     const int uncertain = int(std::ranges::count(rows, PastChange::Kind::MaybeCreated, &PastChange::kind));
     const int withoutValue = int(std::ranges::count(rows, false, &PastChange::isOldValueKnown)) - uncertain;
     QStringList sentences{m_sinceFile ? m_sinceFile->limitsText() : m_chooser->baseline().caveat};
@@ -241,7 +295,7 @@ QString SummaryView::caveatsText() const
         sentences += tr("%Ln key(s) were deleted before the compaction and cannot be listed.", nullptr,
                         int(*changes.unnamedDeletions));
     if (uncertain > 0)
-        sentences += tr("Keys marked “?” may have existed before, so “All” leaves them unchecked.");
+        sentences += tr("Keys marked “?” may have existed before, so each must be checked by itself.");
     if (m_sinceRevision && m_chooser->baseline().visit.history == Visit::History::Unchecked)
         sentences +=
             tr("The server's status is unavailable, so a restore since this visit would go unnoticed.");
@@ -254,7 +308,7 @@ QString SummaryView::missingTimesText() const
     const RevisionClock &clock = m_sources.keys.feed().clock();
     bool hasDeletion = false;
     qint64 lastUntimed = 0;
-    for (const PastChange &change : m_panel->model().changes()) {
+    for (const PastChange &change : m_model->shownChanges()) {
         hasDeletion |= !change.now;
         if (change.now && !clock.timeOf(change.now->modRevision))
             lastUntimed = std::max(lastUntimed, change.now->modRevision);
@@ -274,13 +328,52 @@ QString SummaryView::missingTimesText() const
 
 void SummaryView::applyFilter()
 {
-    m_panel->model().setFilter(m_filter, m_leased->isChecked());
-    m_panel->showKey(m_panel->key());
+    m_model->setFilter(m_filter, m_leased->isChecked());
+    showCounts();
     if (m_result.now.isValid()) {
         m_unknown->setText(caveatsText());
         m_missingTimes->setText(missingTimesText());
     }
     emit rowsChanged();
+}
+
+void SummaryView::showCounts()
+{
+    using enum PastChange::Kind;
+    // Nobody knows whether a key without a name would match the filter.
+    const std::optional<qint64> unnamed = m_result.unnamedDeletions;
+    const bool isExact = m_filter.isEmpty() ? unnamed.has_value() : unnamed == 0;
+    const QString deleted = isExact ? formatNumber(m_model->countOf(Deleted) + *unnamed)
+                                    : QString(u'≥' + formatNumber(m_model->countOf(Deleted)));
+    QString created = formatNumber(m_model->countOf(Created));
+    if (const qint64 uncertain = m_model->countOf(MaybeCreated); uncertain > 0)
+        created += u'–' + formatNumber(m_model->countOf(Created) + uncertain);
+    m_view->setFilters({tr("Changed"), tr("Deleted"), tr("Created"), {}},
+                       {formatNumber(m_model->countOf(Changed)), deleted, created, {}});
+}
+
+void SummaryView::updateStageButton()
+{
+    const int checked = int(m_model->checkCounts().checked);
+    m_stage->setEnabled(checked > 0 && m_sources.keys.store().features().changes);
+    m_stage->setText(checked == 0 ? tr("Stage Restore")
+                                  : tr("Stage Restore of %Ln Key(s)", nullptr, checked));
+}
+
+void SummaryView::stage()
+{
+    const StagedChanges checked = m_model->checkedChanges();
+    StagedChanges changes = checked;
+    const qint64 leftOut = m_sources.keys.pending().addUnstaged(changes);
+    if (leftOut == 0)
+        return Workspace::lead(this, ToStage{.api = m_sources.keys.store().api()});
+    QString text =
+        tr("Staged %1.").arg(keysText(changes.size())) + u' ' + PendingText::skippedKeysSentence(leftOut);
+    if (const auto skipped = std::ranges::mismatch(checked, changes).in1; skipped != checked.end()) {
+        selectKey((*skipped)->write.key);
+        text += u' ' + tr("The first is selected.");
+    }
+    emit messageRequested(text);
 }
 
 void SummaryView::warnIfOutdated()
@@ -297,11 +390,10 @@ void SummaryView::warnIfOutdated()
 
 void SummaryView::copyDiff()
 {
-    const RestoreModel &model = m_panel->model();
     std::vector<ComparedValues> keys;
     QStringList remarks{caveatsText().replace(u'\n', u' ')};
     remarks.removeAll(QString());
-    for (const PastChange &change : model.changes()) {
+    for (const PastChange &change : m_model->shownChanges()) {
         if (!change.isOldValueKnown())
             remarks += printable(change.key) + u' ' + RestoreModel::markOf(change);
         else if (change.then && change.now && change.then->value == change.now->value)
@@ -309,7 +401,7 @@ void SummaryView::copyDiff()
         else
             keys.push_back(ComparedValues::of(change.then ? std::optional(change.then->value) : std::nullopt,
                                               change.now ? std::optional(change.now->value) : std::nullopt,
-                                              model.encodingOf(change.key)));
+                                              m_model->encodingOf(change.key)));
     }
     m_copier->copy(std::move(keys), DiffCopier::Secrets::Masked, remarks);
 }

@@ -11,20 +11,24 @@
 
 #include <functional>
 #include <memory>
+#include <optional>
 
 class QCheckBox;
+class QPushButton;
 
 namespace etcdscope {
 
 class BaselineFile;
 class DiffCopier;
+class DifferenceView;
 class EmptyView;
 class NoteLine;
-class RestorePanel;
+class RestoreModel;
 class RevisionComparison;
+class RowTable;
 
 /// The Summary in a folder's History: one row for each key that differs from a Baseline. It says what cannot
-/// be known, and writes nothing.
+/// be known, and stages the restore of the checked keys.
 class SummaryView final : public QWidget
 {
     Q_OBJECT
@@ -50,16 +54,18 @@ public:
     void setFilter(const TextFilter &filter);
     /// Prepares the next list: the row to select, and whether keys with a lease are listed.
     void selectWhenListed(const QByteArray &key, bool showsLeased);
-    [[nodiscard]] RestorePanel &panel() const { return *m_panel; }
+    [[nodiscard]] RowTable &table() const;
+    [[nodiscard]] QByteArrayList selectedKeys(qsizetype limit) const;
 
 signals:
     void rowsChanged();
     void eachChangeRequested();
+    void messageRequested(const QString &text);
     /// The user has chosen Mark in Tree. The arguments are for ChangeMarks::setChanges().
     void markInTreeRequested(const QList<etcdscope::PastChange> &changes, const QString &meaning);
 
 private:
-    void addControls();
+    [[nodiscard]] QWidget *makeFooter();
     void compareAgain() { compare(m_folder); }
     void showProgress();
     void showResult(const Result<PastChanges> &changes);
@@ -69,13 +75,21 @@ private:
     [[nodiscard]] QString missingTimesText() const;
     void applyFilter();
     void warnIfOutdated();
+    void selectKey(const QByteArray &key);
+    void showCounts();
+    void updateStageButton();
+    void stage();
     void copyDiff();
 
     const Sources m_sources;
     QByteArray m_folder;
     TextFilter m_filter;
     BaselineChooser *m_chooser;
-    RestorePanel *m_panel;
+    std::optional<QByteArray> m_wantedKey; // to select in the next list
+    RestoreModel *m_model;
+    DifferenceView *m_view;
+    QPushButton *m_stage;
+    QWidget *m_footer = nullptr;
     EmptyView *m_empty;
     QCheckBox *m_leased;
     NoteLine *m_unknown;

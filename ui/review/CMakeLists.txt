@@ -1,11 +1,19 @@
 etcdscope_room(
   ui_review
   SOURCES
+  checkmark.cpp
+  checkmark.h
   comparepage.cpp
   comparepage.h
   comparepagetaking.cpp
   conflictrows.cpp
   conflictrows.h
+  differencemodel.cpp
+  differencemodel.h
+  differencetable.cpp
+  differencetable.h
+  differenceview.cpp
+  differenceview.h
   resolvepage.cpp
   resolvepage.h
   resulteditor.cpp

@@ -1,21 +1,17 @@
 etcdscope_room(
   ui_transfer
   SOURCES
-  checkmark.cpp
-  checkmark.h
+  comparisonmodel.cpp
+  comparisonmodel.h
+  copymodel.cpp
+  copymodel.h
   copypage.cpp
   copypage.h
   copypagepaste.cpp
   copypagerestore.cpp
   copypagerun.cpp
-  differencemodel.cpp
-  differencemodel.h
   differencespage.cpp
   differencespage.h
-  differencetable.cpp
-  differencetable.h
-  differenceview.cpp
-  differenceview.h
   dropdown.cpp
   dropdown.h
   exportpage.cpp
@@ -47,8 +43,6 @@ etcdscope_room(
   namespace/planview.h
   openplaces.cpp
   openplaces.h
-  pairlist.cpp
-  pairlist.h
   placeform.cpp
   placeform.h
   queryrows.cpp

@@ -2,9 +2,14 @@
 #pragma once
 
 #include "core/transfer/copyrun.h"
+#include "ui/transfer/copymodel.h"
 #include "ui/transfer/surveypage.h"
 
+#include <QTimer>
+
 #include <memory>
+#include <optional>
+#include <utility>
 
 class QCheckBox;
 class QComboBox;
@@ -25,10 +30,13 @@ class CopyPage final : public SurveyPage
     Q_OBJECT
 
 public:
-    CopyPage(OpenPlaces &places, Session &session, QWidget *parent);
+    CopyPage(OpenPlaces &places, Session &session, FrameRow &head, QWidget *parent);
 
     /// Does nothing while a copy is unfinished.
     void present(const TransferRequest &request, const KeySpace &to);
+    /// After present(): opens the form of the target if it needs a prefix. That is so for a folder of files,
+    /// and for keys that would be copied onto themselves.
+    void askForWhatIsMissing();
     /// Offers to resume a copy that an earlier session has left.
     void takeLeftOver(KeySpace &to, std::unique_ptr<CopyRun> run);
     /// The copy that is not finished; null = none.
@@ -41,22 +49,34 @@ signals:
     void snapshotRequested(const QString &path);
 
 protected:
+    void showEvent(QShowEvent *event) override;
     bool eventFilter(QObject *watched, QEvent *event) override;
 
 private:
-    void addChoices();
-    [[nodiscard]] CopyChoices choices() const;
+    [[nodiscard]] QWidget *makeOptions();
+    [[nodiscard]] QWidget *makeSourceButtons();
+    [[nodiscard]] CopyChoices options() const;
     [[nodiscard]] QString problem() const override;
     [[nodiscard]] QString effect() const;
+    [[nodiscard]] QString warnings() const;
+    [[nodiscard]] bool hasResult() const;
+    void noteChangedSides();
+    void previewIfReady();
     void preview();
     void refresh() override;
-    void showNoRows(const Survey &found);
+    void applyFormats() override;
+    [[nodiscard]] bool needsSource() const;
+    void showEmptyText();
+    void showRows(CopyModel::Keys keys);
+    void applyChecks();
+    void showNotes();
+    void updateButtons();
+    [[nodiscard]] std::pair<QString, QString> wordsForNoRows() const;
     void surveyEnded(const Survey &ended) override;
     void followIgnoredChecks(const Survey &ended);
     void offerAnswers(const TransferFailure &failure);
     [[nodiscard]] QString question() const;
     [[nodiscard]] QString sourceName() const;
-    [[nodiscard]] qint64 overwrittenKeys() const;
     [[nodiscard]] bool needsQuestion() const;
     void ask();
 
@@ -88,18 +108,27 @@ private:
     [[nodiscard]] bool isQueryOfDestination() const override;
     void showQuerySide();
 
+    CopyModel *m_model;
     QComboBox *m_existing;
     QComboBox *m_expiring;
     QCheckBox *m_directories;
     NoteLine *m_querySide;
     NoteLine *m_effect;
+    NoteLine *m_truncated;
     NoteLine *m_warning;
     ProblemList *m_problems;
-    QPushButton *m_paste;
+    QWidget *m_sourceButtons = nullptr;
     QPushButton *m_preview;
-    QPushButton *m_stage;
     QPushButton *m_copy;
     CopyRun *m_run = nullptr;
+    // For the keys that are checked now.
+    CopyChoices m_choices;
+    CopyTotals m_totals;
+    std::optional<ProblemReport> m_report; // empty while the values are being validated
+    Call<ProblemReport> m_validating;
+    Call<void> m_listing;
+    QTimer m_previewDelay;
+    bool m_needsPreview = false;
     bool m_prefersDestination = false; // as the side for a query, if the source is a snapshot
     bool m_awaitsSnapshot = false;
     bool m_isPaste = false; // until the user changes the source

@@ -17,9 +17,13 @@ namespace etcdscope {
 
 void CopyPage::enablePasting()
 {
-    m_paste->setToolTip(tr("Import text from the clipboard, such as etcdctl put commands or .env lines"));
-    connect(m_paste, &QPushButton::clicked, this, &CopyPage::importClipboard);
-    installEventFilter(this);
+    auto *const paste = new QPushButton(tr("Paste Text"), m_source);
+    paste->setObjectName(QStringLiteral("fromPaste"));
+    paste->setAutoDefault(true);
+    paste->setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Fixed);
+    m_source->addRow({}, paste);
+    connect(paste, &QPushButton::clicked, this, &CopyPage::importClipboard);
+    connect(m_source, &PlaceForm::changed, paste, [this, paste] { paste->setVisible(m_source->isFile()); });
     m_source->findChild<QLineEdit *>(QStringLiteral("fromFile"))->installEventFilter(this);
     connect(m_source, &PlaceForm::readingChanged, this, [this] {
         if (hasPastedText()) // PlaceForm shows the import options only for a real file
@@ -36,7 +40,7 @@ bool CopyPage::eventFilter(QObject *watched, QEvent *event)
     const QString text = QGuiApplication::clipboard()->text().trimmed();
     const bool isPath =
         !text.contains(u'\n') && (!formatOfPastedKeys(text.toUtf8()) || QFileInfo::exists(text));
-    if (watched != this && isPath)
+    if (watched != this && watched != m_bar && isPath)
         return false;
     importClipboard();
     return true;
@@ -44,7 +48,7 @@ bool CopyPage::eventFilter(QObject *watched, QEvent *event)
 
 void CopyPage::importClipboard()
 {
-    if (m_run || isWorking())
+    if (m_run)
         return;
     const QByteArray text = QGuiApplication::clipboard()->text().toUtf8();
     if (text.trimmed().isEmpty())

@@ -34,7 +34,7 @@ CopyJob CopyPage::plannedJob() const
             .sourceApi = found.sourceFacts().api,
             .sourceCluster = m_source->keys() ? identityOf(*m_source->keys()) : 0,
             .mapping = found.mapping(),
-            .choices = choices(),
+            .choices = m_choices,
             .previewedAt = found.startedAt(),
             .total = found.keysRead(),
             .isQueryOfDestination = found.isQueryOfDestination(),
@@ -43,12 +43,11 @@ CopyJob CopyPage::plannedJob() const
 
 void CopyPage::start(bool isConfirmed)
 {
-    if (!survey()) // the source's tab was closed while the confirmation was open
+    if (!hasResult()) // the source's tab was closed while the confirmation was open
         return message().showMessage(Severity::Critical,
                                      TransferText::failure({TransferFailure::Cause::Closed}));
     adopt(*m_destination->keys(),
-          std::make_unique<CopyRun>(plannedJob(), *m_destination->keys(),
-                                    Consent{survey()->problems(choices()), isConfirmed}));
+          std::make_unique<CopyRun>(plannedJob(), *m_destination->keys(), Consent{m_report, isConfirmed}));
     if (m_isMove)
         m_run->recordCopied();
     m_run->readFrom(m_source->keys());
@@ -60,7 +59,7 @@ void CopyPage::adopt(KeySpace &to, std::unique_ptr<CopyRun> run)
     forgetSurvey();
     m_run = to.jobs().addOwned(std::move(run), &to);
     connect(m_run, &CopyRun::stateChanged, this, &CopyPage::followRun, Qt::QueuedConnection);
-    setFormsLocked(true);
+    m_needsPreview = false;
     refresh();
 }
 
@@ -196,7 +195,6 @@ void CopyPage::followRun()
             beginWork(*m_run, tr("Copying: %1"));
     } else if (!isFinished) {
         endWork();
-        setFormsLocked(true);
         sayUnfinished({});
     } else {
         CopyRun *const run = std::exchange(m_run, nullptr);

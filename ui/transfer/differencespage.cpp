@@ -5,6 +5,7 @@
 #include "core/base/onworker.h"
 #include "core/edit/keyspace.h"
 #include "ui/review/comparepage.h"
+#include "ui/review/differenceview.h"
 #include "ui/text/format.h"
 #include "ui/text/keytext.h"
 #include "ui/text/query/querysentences.h"
@@ -14,19 +15,14 @@
 #include "ui/transfer/queryrows.h"
 #include "ui/widgets/codeeditor.h"
 #include "ui/widgets/flatstyle.h"
-#include "ui/widgets/framerow.h"
 #include "ui/widgets/glyphs.h"
-#include "ui/widgets/layouts.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/noteline.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/taborder.h"
-#include "ui/workspace/pageframe.h"
 #include "ui/workspace/transferrequest.h"
-#include "ui/workspace/writetarget.h"
 
 #include <QApplication>
-#include <QKeyEvent>
 #include <QLabel>
 #include <QStringList>
 #include <QThreadPool>
@@ -60,15 +56,13 @@ void placeCursorInNextEditor(const QByteArray &start, QObject *parent)
 } // namespace
 
 DifferencesPage::DifferencesPage(OpenPlaces &places, Session &session, FrameRow &head, QWidget *parent)
-    : SurveyPage(QStringLiteral("differences"), places, parent)
-    , m_bar(new QWidget(&head))
-    , m_view(new DifferenceView(this))
+    : SurveyPage(QStringLiteral("differences"), places, head, parent)
+    , m_model(new ComparisonModel(this))
     , m_omissions(new NoteLine(Glyph::Warning, QStringLiteral("differencesOmissions"), this))
     , m_unmatched(new NoteLine(Glyph::Warning, QStringLiteral("differencesUnmatched"), this))
     , m_outdated(new NoteLine(Glyph::Warning, QStringLiteral("differencesOutdated"), this))
     , m_pick(addButton(tr("Pick Changes…"), "SideBySide"))
     , m_compare(addButton(tr("Compare"), "Start"))
-    , m_stage(addButton({}, "Stage"))
 {
     connectSides(new PlaceForm(QStringLiteral("left"), tr("Co&nnection"), tr("&Prefix"), places,
                                {.isSource = true, .hasFolder = true}, this),
@@ -77,20 +71,20 @@ DifferencesPage::DifferencesPage(OpenPlaces &places, Session &session, FrameRow 
                  session);
     m_source->queryRows()->setRemark(tr("A key is compared if it matches on either side."));
     m_ignore = new IgnoreForm(*m_source, *m_destination, this);
-    m_body = newPane({.notices = {m_ignore->wordOrderQuestionBar()},
-                      .content = m_view,
-                      .notes = {m_unmatched, m_omissions, m_outdated}},
-                     this);
-    setBody(m_body);
-    replaceCardWithFooter();
-    buildBar(head);
-    setButtonRole(*m_stage, ButtonRole::Main);
+    layOut(*m_model, {.sides = {new DropDown(QStringLiteral("leftSide"), {m_source, m_source->queryForm()},
+                                             *this, m_bar),
+                                new DropDown(QStringLiteral("rightSide"), {m_destination}, *this, m_bar)},
+                      .swap = makeSwapButton(),
+                      .options = new DropDown(QStringLiteral("ignoreRules"), {m_ignore}, *this, m_bar),
+                      .notices = {m_ignore->wordOrderQuestionBar()},
+                      .notes = {m_unmatched, m_omissions, m_outdated},
+                      .start = m_compare});
     for (const PlaceForm *const side : {m_source, m_destination}) {
         connect(side, &PlaceForm::entered, m_compare, &QPushButton::click);
         connect(side, &PlaceForm::changed, this, &DifferencesPage::forgetChecks);
-        connect(side, &PlaceForm::changed, this, &DifferencesPage::showSides);
+        connect(side, &PlaceForm::changed, this, &DifferencesPage::showChoices);
     }
-    connect(&places, &OpenPlaces::changed, this, &DifferencesPage::showSides);
+    connect(&places, &OpenPlaces::changed, this, &DifferencesPage::showChoices);
     connect(m_compare, &QPushButton::clicked, this, &DifferencesPage::compare);
     connect(m_outdated, &NoteLine::linkClicked, this, [this] {
         m_compare->setFocus(Qt::OtherFocusReason); // the link goes away
@@ -99,16 +93,15 @@ DifferencesPage::DifferencesPage(OpenPlaces &places, Session &session, FrameRow 
     connect(m_pick, &QPushButton::clicked, this, &DifferencesPage::compareCurrent);
     connect(m_stage, &QPushButton::clicked, this, &DifferencesPage::stageChecked);
     connect(m_view, &DifferenceView::rowsOrSelectionChanged, this, &DifferencesPage::updateButtons);
-    connect(m_view, &DifferenceView::editRequested, this, &DifferencesPage::editInTarget);
-    connect(m_ignore, &IgnoreForm::rulesChanged, this, &DifferencesPage::showSides);
+    connect(m_view, &DifferenceView::linkActivated, this,
+            [this](size_t item) { editInTarget(m_model->keyOf(item)); });
+    connect(m_ignore, &IgnoreForm::rulesChanged, this, &DifferencesPage::showChoices);
     connect(m_ignore, &IgnoreForm::rulesChanged, this, &DifferencesPage::refresh);
     connect(m_ignore, &IgnoreForm::enterPressed, this, [this] {
-        m_rulesButton->setOpen(false);
+        m_parts.options->setOpen(false);
         if (!survey())
             m_compare->click();
     });
-    installEventFilter(this);
-    m_bar->installEventFilter(this);
     setSwapped(false);
 }
 
@@ -117,69 +110,60 @@ DifferencesPage::~DifferencesPage()
     if (m_isDropped)
         *m_isDropped = true;
     forgetChecks();
-    delete std::exchange(m_bar, nullptr);
 }
 
-void DifferencesPage::buildBar(FrameRow &head)
+QWidget *DifferencesPage::makeSwapButton()
 {
-    m_sideButtons = {
-        new DropDown(QStringLiteral("leftSide"), {m_source, m_source->queryForm()}, *this, m_bar),
-        new DropDown(QStringLiteral("rightSide"), {m_destination}, *this, m_bar)};
-    m_swap = new QToolButton(m_bar);
-    m_swap->setObjectName(QStringLiteral("differencesSwap"));
-    m_swap->setIcon(glyphIcon(Glyph::Transfer));
-    m_swap->setAutoRaise(true);
-    m_swap->setAccessibleName(tr("Swap source and target"));
-    m_swap->setToolTip(plainToolTip(m_swap->accessibleName()));
-    connect(m_swap, &QToolButton::clicked, this, [this] { setSwapped(!m_isSwapped); });
-    m_rulesButton = new DropDown(QStringLiteral("ignoreRules"), {m_ignore}, *this, m_bar);
-    m_rulesButton->setFlat(true);
-    QHBoxLayout *const row = newRow(m_bar, 6);
-    row->addSpacing(16);
-    row->addWidget(plainLabel(isRightToLeft() ? QStringLiteral("←") : QStringLiteral("→"), m_bar));
-    row->addWidget(m_swap);
-    row->addStretch();
-    row->addWidget(m_rulesButton);
-    m_bar->hide();
-    head.parts().insertWidget(1, m_bar, 1);
+    auto *const swap = new QToolButton(m_bar);
+    swap->setObjectName(QStringLiteral("differencesSwap"));
+    swap->setIcon(glyphIcon(Glyph::Transfer));
+    swap->setAutoRaise(true);
+    swap->setAccessibleName(tr("Swap source and target"));
+    swap->setToolTip(plainToolTip(swap->accessibleName()));
+    connect(swap, &QToolButton::clicked, this, [this] { setSwapped(!m_isSwapped); });
+    return swap;
 }
 
 void DifferencesPage::setSwapped(bool isSwapped)
 {
     m_isSwapped = isSwapped;
-    auto *const row = static_cast<QHBoxLayout *>(m_bar->layout());
-    for (DropDown *const button : m_sideButtons)
-        row->removeWidget(button);
-    row->insertWidget(1, m_sideButtons[isSwapped ? 1 : 0]); // on both sides of the arrow
-    row->insertWidget(3, m_sideButtons[isSwapped ? 0 : 1]);
-    orderTabsByLayout(*m_bar->parentWidget());
     showSideBySide(false);
-    m_view->showNothing({}, {});
+    showNothing({}, {});
     forgetChecks();
     m_ignore->setSides(source(), target());
-    showSides();
+    showChoices();
     refresh();
 }
 
-void DifferencesPage::showSides()
+void DifferencesPage::showChoices()
 {
-    for (const PlaceForm *const side : {m_source, m_destination}) {
-        m_sideButtons[side == m_source ? 0 : 1]->setContent(
-            side == &source() ? tr("Source: %1") : tr("Target: %1"), side->title(), side->details(),
-            side->place() ? side->place()->target->environment() : Environment());
-    }
-    m_rulesButton->setContent(QStringLiteral("%1"), m_ignore->title());
+    showSides(m_isSwapped);
+    m_parts.options->setContent(QStringLiteral("%1"), m_ignore->title());
     applyFormats();
 }
 
 void DifferencesPage::applyFormats()
 {
-    const auto nameOf = [this](const PlaceForm &side) {
-        return fontMetrics().elidedText(side.title(), Qt::ElideMiddle, 20 * fontMetrics().averageCharWidth());
-    };
-    m_view->setDisplaySettings(
-        {nameOf(source()), nameOf(target()), formats(), whyTargetIsReadOnly().isEmpty()});
-    updateButtons();
+    m_model->setDisplaySettings(
+        {shortTitle(source()), shortTitle(target()), formats(), whyTargetIsReadOnly().isEmpty()});
+    showFilters();
+}
+
+void DifferencesPage::showFilters()
+{
+    const QString from = shortTitle(source());
+    const QString to = shortTitle(target());
+    DifferenceView::Labels counts;
+    std::ranges::transform(m_counts, counts.begin(), [](qint64 count) { return formatNumber(count); });
+    m_view->setFilters({tr("Different"), from == to ? tr("Only in source") : tr("Only in %1").arg(from),
+                        from == to ? tr("Only in target") : tr("Only in %1").arg(to), tr("Same")},
+                       counts);
+}
+
+void DifferencesPage::showNothing(const QString &title, const QString &explanation)
+{
+    m_view->setEmptyText(title, explanation);
+    m_model->setComparison({});
 }
 
 void DifferencesPage::present(const TransferRequest &request)
@@ -206,39 +190,13 @@ void DifferencesPage::compareOrChooseTarget()
     if (std::ranges::count_if(m_places.all(), isOfAnotherTab) == 1)
         compare();
     else
-        m_sideButtons[1]->setOpen(true);
+        m_parts.sides[1]->setOpen(true);
 }
 
 void DifferencesPage::showEvent(QShowEvent *event)
 {
-    m_bar->show();
     SurveyPage::showEvent(event);
     updatePending(); // the user may have edited keys meanwhile
-}
-
-void DifferencesPage::hideEvent(QHideEvent *event)
-{
-    if (!event->spontaneous())
-        m_bar->hide();
-}
-
-/// On other pages, F5 reloads the keys and Ctrl+Enter applies the staged changes.
-bool DifferencesPage::eventFilter(QObject *, QEvent *event)
-{
-    const bool isPress = event->type() == QEvent::KeyPress;
-    if (!isPress && event->type() != QEvent::ShortcutOverride)
-        return false;
-    const auto &pressed = *static_cast<QKeyEvent *>(event);
-    const bool isEnter = pressed.key() == Qt::Key_Return || pressed.key() == Qt::Key_Enter;
-    QPushButton *const button = pressed.key() == Qt::Key_F5                                    ? m_compare
-                                : isEnter && pressed.modifiers().testFlag(Qt::ControlModifier) ? m_stage
-                                                                                               : nullptr;
-    if (!button)
-        return false;
-    event->accept();
-    if (isPress && button->isVisible())
-        button->click();
-    return true;
 }
 
 bool DifferencesPage::hasFolder() const
@@ -281,10 +239,7 @@ QString DifferencesPage::salvagedSides() const
 void DifferencesPage::compare()
 {
     message().dismiss();
-    for (DropDown *const button : {m_sideButtons[0], m_sideButtons[1], m_rulesButton})
-        button->setOpen(false);
-    if (m_bar->isAncestorOf(window()->focusWidget())) // so that it moves on to the result
-        m_compare->setFocus(Qt::OtherFocusReason);
+    closeForms();
     const QByteArray prefix = m_source->prefix() + m_destination->prefix(); // a folder has none
     startSurvey(Survey::Extent::BothWays);
     if (hasFolder() && !prefix.isEmpty() && !prefix.endsWith('/'))
@@ -298,7 +253,7 @@ void DifferencesPage::compare()
 void DifferencesPage::surveyEnded(const Survey &ended)
 {
     if (isVisible() && !ended.failure() && ended.choice().isFiltered() && ended.tally().matches == 0)
-        m_sideButtons[0]->setOpen(true);
+        m_parts.sides[0]->setOpen(true);
 }
 
 void DifferencesPage::showChangedSides()
@@ -318,12 +273,12 @@ void DifferencesPage::forgetChecks()
 
 void DifferencesPage::refresh()
 {
-    if (!m_rulesButton) // the forms are still being set up
+    if (!m_parts.options) // the forms are still being set up
         return;
     if (m_isDropped)
         *m_isDropped = true;
-    if (m_view->model().comparison().result)
-        m_former = m_view->model().comparison();
+    if (m_model->result())
+        m_former = {m_model->result(), m_model->states()};
     if (m_ignore->rules().concernValues()) // another tab may have turned them on
         showSideBySide(false);
     if (m_view->isAncestorOf(window()->focusWidget()))
@@ -335,11 +290,11 @@ void DifferencesPage::refresh()
     m_omissions->setText(salvagedSides());
     const Survey *const found = survey();
     if (found || isWorking())
-        m_view->showNothing({}, {});
+        showNothing({}, {});
     else
-        m_view->showNothing(tr("Compare two folders or clusters"),
-                            tr("Choose a source and a target above. To compare with another cluster or a "
-                               "snapshot, open it in another tab. One side can be a folder of files."));
+        showNothing(tr("Compare two folders or clusters"),
+                    tr("Choose a source and a target above. To compare with another cluster or a "
+                       "snapshot, open it in another tab. One side can be a folder of files."));
     if (!isWorking())
         status().setText(problem().isEmpty() ? m_ignore->problem() : problem());
     if (!found || !m_ignore->problem().isEmpty())
@@ -375,11 +330,11 @@ void DifferencesPage::showResult(CheckedComparison comparison)
     forgetChecks();
     const PairCounts &found = survey()->counts();
     const std::array only{found.of(New) + found.of(Unfit), survey()->onlyInDestination()};
-    DifferenceView::Counts counts{found.of(Changed) + found.of(Conflicting), only[1 - sideOfTarget()],
-                                  only[sideOfTarget()], found.of(Same)};
+    m_counts = {found.of(Changed) + found.of(Conflicting), only[1 - sideOfTarget()], only[sideOfTarget()],
+                found.of(Same)};
     const RuledComparison::Counts ruled = comparison.result->counts();
-    std::ranges::transform(counts, ruled.corrections, counts.begin(), std::plus());
-    if (counts[0] + counts[1] + counts[2] > 0)
+    std::ranges::transform(m_counts, ruled.corrections, m_counts.begin(), std::plus());
+    if (m_counts[0] + m_counts[1] + m_counts[2] > 0)
         m_unmatched->setText(IgnoreForm::unmatchedText(comparison.result->unmatchedRules()));
     m_ignore->showCounts(ruled);
     m_omissions->setText(omissionsOfResult());
@@ -388,15 +343,17 @@ void DifferencesPage::showResult(CheckedComparison comparison)
                          : whyTargetIsReadOnly());
     const auto [title, explanation] = wordsForNoDifferences(IgnoreForm::ignoredText(ruled));
     const bool awaitsResult = window()->focusWidget() == m_compare;
-    m_view->showComparison(std::move(comparison), counts, title, explanation);
-    if (awaitsResult && m_view->model().rowCount() > 0)
+    showFilters();
+    m_view->setEmptyText(title, explanation);
+    m_model->setComparison(std::move(comparison));
+    if (awaitsResult && m_model->rowCount() > 0)
         m_view->setFocus(Qt::OtherFocusReason);
     updatePending();
 }
 
 void DifferencesPage::updatePending()
 {
-    const std::shared_ptr<const RuledComparison> result = m_view->model().comparison().result;
+    const std::shared_ptr<const RuledComparison> result = m_model->result();
     if (!result || !whyTargetIsReadOnly().isEmpty())
         return;
     KeySpace &keys = *target().keys();
@@ -415,11 +372,11 @@ void DifferencesPage::updatePending()
 /// The user stages an edit in the target's tab and may never come back here, so that tab warns too.
 void DifferencesPage::showPending(const PendingInTarget &pending)
 {
-    const QSet<QByteArray> unfilled = pending.unfilled - m_view->model().pendingChangesInTarget().unfilled;
+    const QSet<QByteArray> unfilled = pending.unfilled - m_model->pendingChangesInTarget().unfilled;
     if (const std::optional<Place> place = target().place(); place && !isVisible() && !unfilled.isEmpty())
         emit place->workspace->messageRequested(
             tr("“%1” is staged, but still needs a value.").arg(shortName(*unfilled.begin())));
-    m_view->setPending(pending);
+    m_model->setPending(pending);
 }
 
 /// A title and an explanation.
@@ -472,44 +429,40 @@ QString DifferencesPage::omissionsOfResult() const
 
 void DifferencesPage::updateButtons()
 {
-    const DifferenceModel &model = m_view->model();
-    const bool hasRows = model.rowCount() > 0;
+    const bool hasRows = m_model->rowCount() > 0;
     const bool isWritable = whyTargetIsReadOnly().isEmpty();
     m_compare->setText(survey() ? tr("Compare Again") : tr("Compare"));
     setButtonRole(*m_compare, survey() ? ButtonRole::Ordinary : ButtonRole::Main);
     setObjection(*m_compare, problem());
 
-    const qint64 checked = model.checkCounts().checked;
-    m_stage->setText(
-        tr("Stage %1 in %2").arg(formatNumber(checked), withPlainAmpersands(model.displaySettings().target)));
+    showTarget(target(), m_model->checkCounts().checked);
     m_stage->setVisible(hasRows && isWritable);
-    setObjection(*m_stage, checked > 0 ? QString() : tr("Check the keys to stage first."));
 
-    const ComparedKey *const current = m_view->currentKey();
+    const std::optional<size_t> current = m_view->currentItem();
     const bool hasPresentSides = !hasFolder() && !m_source->choice().at.isValid();
-    m_pick->setVisible(current && current->kind != ComparedKey::Kind::Same && hasPresentSides);
+    m_pick->setVisible(current && m_model->keyOf(*current).kind != ComparedKey::Kind::Same &&
+                       hasPresentSides);
     setObjection(*m_pick, m_ignore->rules().concernValues()
                               ? tr("Single changes are staged without the ignore rules. Turn them off first.")
                               : QString());
     if (m_sideBySide && !m_sideBySide->isHidden())
         return;
-    QWidget *const start = problem().isEmpty() ? m_compare : m_sideButtons[m_isSwapped ? 1 : 0];
+    QWidget *const start = problem().isEmpty() ? m_compare : m_parts.sides[m_isSwapped ? 1 : 0];
     setFirstFocus(*this, hasRows ? static_cast<QWidget *>(m_view) : start);
 }
 
 /// The page stays while a key needs a value, because that key is the next step.
 void DifferencesPage::stageChecked()
 {
-    const DifferenceModel &model = m_view->model();
     int unfinished = 0;
-    for (int row = 0; row < model.rowCount(); ++row) {
-        const ComparedKey &key = model.keyAt(row);
+    for (int row = 0; row < m_model->rowCount(); ++row) {
+        const ComparedKey &key = m_model->keyOf(m_model->itemOfRow(row));
         if (key.promoted.refusal && key.promoted.value)
-            unfinished += model.valueForTarget(key).refusal.has_value();
+            unfinished += m_model->valueForTarget(key).refusal.has_value();
     }
     message().dismiss();
     stage(
-        *target().place(), [changes = model.checkedChanges()] { return inOrder(changes); },
+        *target().place(), [changes = m_model->checkedChanges()] { return inOrder(changes); },
         unfinished > 0 ? tr("%Ln marked key(s) still need an edit.", nullptr, unfinished) : QString());
 }
 
@@ -517,7 +470,7 @@ void DifferencesPage::stageChecked()
 void DifferencesPage::editInTarget(const ComparedKey &key)
 {
     const Place place = *target().place();
-    const QByteArray name = m_view->model().comparison().result->targetKey(key);
+    const QByteArray name = m_model->result()->targetKey(key);
     if (!place.keys->pending().hasValue(name)) {
         Draft draft{name, key.target ? *key.target : Entry{.key = name}, !key.target, *key.promoted.value};
         if (draft.isNew && key.pair->seconds > 0)
@@ -546,7 +499,7 @@ void DifferencesPage::compareCurrent()
             sources += ComparePage::Source{m_places.nameOf(place), place.keys,
                                            [place] { OpenPlaces::lead(place, ToStage()); }};
     }
-    const SharedPair pair = m_view->currentKey()->pair;
+    const SharedPair pair = m_model->keyOf(*m_view->currentItem()).pair;
     m_sideBySide->present(sources, pair->isReversed ? pair->name : pair->source.key,
                           pair->isReversed ? pair->source.key : pair->name);
     m_sideBySide->setRightSource(int(sources.size()) - 1);

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "core/base/call.h"
-#include "ui/transfer/differenceview.h"
+#include "ui/transfer/comparisonmodel.h"
 #include "ui/transfer/placeform.h"
 #include "ui/transfer/surveypage.h"
 
@@ -11,13 +11,9 @@
 #include <memory>
 #include <utility>
 
-class QToolButton;
-
 namespace etcdscope {
 
 class ComparePage;
-class DropDown;
-class FrameRow;
 class IgnoreForm;
 class NoteLine;
 struct TransferRequest;
@@ -33,7 +29,6 @@ class DifferencesPage final : public SurveyPage
     Q_OBJECT
 
 public:
-    /// While the page is shown, its sides and its ignore rules stand in `head`, after the first part.
     DifferencesPage(OpenPlaces &places, Session &session, FrameRow &head, QWidget *parent);
     ~DifferencesPage() override;
 
@@ -45,8 +40,6 @@ public:
 
 protected:
     void showEvent(QShowEvent *event) override;
-    void hideEvent(QHideEvent *event) override;
-    bool eventFilter(QObject *watched, QEvent *event) override;
 
 private:
     [[nodiscard]] const PlaceForm &source() const { return m_isSwapped ? *m_destination : *m_source; }
@@ -59,15 +52,17 @@ private:
     [[nodiscard]] QString whyTargetIsReadOnly() const;
     [[nodiscard]] QString salvagedSides() const;
 
-    void buildBar(FrameRow &head);
+    [[nodiscard]] QWidget *makeSwapButton();
     void setSwapped(bool isSwapped);
-    void showSides();
+    void showChoices();
     void compare();
     void refresh() override;
     void applyFormats() override;
     void surveyEnded(const Survey &ended) override;
     void showChangedSides() override;
     void forgetChecks();
+    void showNothing(const QString &title, const QString &explanation);
+    void showFilters();
     void showResult(CheckedComparison comparison);
     [[nodiscard]] std::pair<QString, QString> wordsForNoDifferences(const QString &ignored) const;
     [[nodiscard]] QString omissionsOfResult() const;
@@ -79,20 +74,15 @@ private:
     void compareCurrent();
     void showSideBySide(bool isShown);
 
-    QWidget *m_bar;
-    std::array<DropDown *, 2> m_sideButtons = {}; // left and right
-    QToolButton *m_swap = nullptr;
-    DropDown *m_rulesButton = nullptr;
     IgnoreForm *m_ignore = nullptr;
-    DifferenceView *m_view;
+    ComparisonModel *m_model;
+    std::array<qint64, ComparedKey::kindCount> m_counts = {}; // also of the keys that are not listed
     NoteLine *m_omissions;
     NoteLine *m_unmatched;
     NoteLine *m_outdated;
-    QWidget *m_body = nullptr;
     ComparePage *m_sideBySide = nullptr; // made when it is needed
     QPushButton *m_pick;
     QPushButton *m_compare;
-    QPushButton *m_stage;
     CheckedComparison m_former;                     // its unchecked keys stay so in the next result
     std::shared_ptr<std::atomic<bool>> m_isDropped; // of the work on the next result
     Call<void> m_findingPending;

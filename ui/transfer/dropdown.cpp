@@ -2,6 +2,7 @@
 #include "ui/transfer/dropdown.h"
 
 #include "ui/widgets/flatshapes.h"
+#include "ui/widgets/formlayout.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/taborder.h"
@@ -78,7 +79,9 @@ void DropDown::setOpen(bool opens)
         qApp->removeEventFilter(this);
         if (m_panel->isAncestorOf(window()->focusWidget()))
             setFocus(Qt::OtherFocusReason);
-        return m_panel->hide();
+        m_panel->hide();
+        emit closed();
+        return;
     }
     m_panel->show();
     m_panel->raise();
@@ -118,12 +121,14 @@ bool DropDown::eventFilter(QObject *watched, QEvent *event)
 void DropDown::placePanel()
 {
     constexpr int panelDigits = 72;
+    alignLabels(*m_panel);
     const QWidget &page = *m_panel->parentWidget();
     const int panelWidth = std::min(panelDigits * fontMetrics().horizontalAdvance(u'0'), page.width());
     const int left = std::clamp(page.mapFromGlobal(mapToGlobal(QPoint())).x(), 0, page.width() - panelWidth);
     const int wanted =
         m_panel->hasHeightForWidth() ? m_panel->heightForWidth(panelWidth) : m_panel->sizeHint().height();
-    m_panel->setGeometry(left, 0, panelWidth, std::min(wanted, page.height()));
+    const int top = page.isAncestorOf(this) ? mapTo(&page, rect().bottomLeft()).y() + 6 : 0;
+    m_panel->setGeometry(left, top, panelWidth, std::min(wanted, page.height() - top));
 }
 
 void DropDown::hideEvent(QHideEvent *event)

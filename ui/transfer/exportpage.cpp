@@ -150,7 +150,7 @@ ExportPage::ExportPage(OpenTabs &openTabs, OpenPlaces &places, Session &session,
         m_format->addItem(format.name);
     m_source->addRow(tr("F&ormat"), m_format);
     m_source->queryRows()->enableSavedQueries(session.firstLink()->keys().preferences());
-    addForm(m_source);
+    setForm(m_source);
     m_about->setForegroundRole(QPalette::PlaceholderText);
     m_names->setObjectName(QStringLiteral("exportKeys"));
     m_names->setAccessibleName(tr("Key preview"));

@@ -72,7 +72,7 @@ void ExportPage::finishFolder(const FolderExport &run, FolderExport::Step step)
             return runFolder(FolderExport::Step::Write);
         m_plan->showPlan(plan, path);
         endWork();
-        setFormsLocked(true);
+        m_source->setEnabled(false);
         if (isVisible()) // the focus may not be back from the file dialog yet, so do not test it
             m_cancel->setFocus(Qt::OtherFocusReason);
         return;
@@ -120,7 +120,7 @@ void ExportPage::dropFolder()
     const bool hadFocus = isAncestorOf(QApplication::focusWidget());
     // Destroy the writer on a worker, because freeing its many file names takes long.
     QThreadPool::globalInstance()->start([last = std::exchange(m_folder, nullptr)] {});
-    setFormsLocked(false);
+    m_source->setEnabled(true);
     refresh();
     if (hadFocus)
         m_export->setFocus(Qt::OtherFocusReason);

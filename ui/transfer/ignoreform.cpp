@@ -162,6 +162,12 @@ QStringList IgnoreForm::sourceAndTargetIds() const
     return owners;
 }
 
+bool IgnoreForm::areSidesTheSame() const
+{
+    const QStringList ids = sourceAndTargetIds();
+    return ids[0] == ids[1];
+}
+
 void IgnoreForm::loadRulesFromPreferences()
 {
     Loaded now{{}, sourceAndTargetIds(), m_sides[0]->keys()};
@@ -189,25 +195,30 @@ void IgnoreForm::loadRulesFromPreferences()
     };
     m_askedPair.reset();
     if (hasFirstWords(0) == hasFirstWords(1) && !m_lists[Words]->text().trimmed().isEmpty())
-        m_askedPair = 0;
+        m_askedPair = areSidesTheSame() ? std::nullopt : std::optional<size_t>(0);
     else if (hasFirstWords(1))
         m_lists[Words]->setText(withSwappedWords(m_lists[Words]->text()));
     reportChangedRules();
 }
 
 /// Until the user has said which side each word of `stg=prod` belongs to, the rules are saved as version 1,
-/// without "owners". Loading them then asks again.
+/// without "owners". Loading them then asks again. Equal sides have no direction, so the stored one stays.
 void IgnoreForm::saveRulesToPreferences()
 {
     if (m_askedPair && *m_askedPair >= size_t(IgnoreRules::entriesOf(m_lists[Words]->text()).size()))
         m_askedPair.reset();
-    QJsonObject json{{u"version"_s, m_askedPair ? 1 : 2},
+    QJsonArray owners;
+    if (areSidesTheSame())
+        owners = QJsonDocument::fromJson(m_loaded.json.toUtf8()).object().value("owners"_L1).toArray();
+    else if (!m_askedPair)
+        owners = QJsonArray::fromStringList(sourceAndTargetIds());
+    QJsonObject json{{u"version"_s, owners.isEmpty() ? 1 : 2},
                      {u"secrets"_s, m_secrets->isChecked()},
                      {u"on"_s, m_isOn->isChecked()}};
     for (size_t i = 0; i < m_lists.size(); ++i)
         json[ignoreListNames[i]] = m_lists[i]->text();
-    if (!m_askedPair)
-        json["owners"_L1] = QJsonArray::fromStringList(sourceAndTargetIds());
+    if (!owners.isEmpty())
+        json["owners"_L1] = owners;
     const QString text = QString::fromUtf8(QJsonDocument(json).toJson(QJsonDocument::Compact));
     m_loaded.json = text;
     // Save the source first. Each save triggers loadRulesFromPreferences(), which prefers the source's copy
@@ -250,7 +261,9 @@ void IgnoreForm::answerWordOrderQuestion(size_t side)
 void IgnoreForm::reportChangedRules()
 {
     m_wordOrder->explain(
-        tr("The first word belongs to %1, and the second to %2.").arg(nameOfSide(0), nameOfSide(1)));
+        areSidesTheSame()
+            ? QString()
+            : tr("The first word belongs to %1, and the second to %2.").arg(nameOfSide(0), nameOfSide(1)));
     if (hasOpenWordOrderQuestion())
         showWordOrderQuestion();
     else

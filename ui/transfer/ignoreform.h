@@ -69,6 +69,7 @@ private:
     [[nodiscard]] QByteArray idOfSide(size_t side) const;
     [[nodiscard]] QString nameOfSide(size_t side) const;
     [[nodiscard]] QStringList sourceAndTargetIds() const;
+    [[nodiscard]] bool areSidesTheSame() const;
     [[nodiscard]] bool hasOpenWordOrderQuestion() const;
     void loadRulesFromPreferences();
     void saveRulesToPreferences();

@@ -5,13 +5,10 @@
 #include "ui/transfer/importtext.h"
 #include "ui/widgets/charsetbox.h"
 #include "ui/widgets/formlayout.h"
-#include "ui/widgets/layouts.h"
 #include "ui/widgets/plaintext.h"
 
-#include <QBoxLayout>
 #include <QCheckBox>
 #include <QComboBox>
-#include <QLabel>
 #include <QScopedValueRollback>
 #include <QSpinBox>
 #include <QStringList>
@@ -27,42 +24,26 @@ ImportOptions::ImportOptions(const QString &name, QWidget *parent)
     : QWidget(parent)
 {
     setObjectName(name + QLatin1String("Options"));
-    QVBoxLayout *const lines = newColumn(this, 8);
-    for (const auto addFields :
-         {&ImportOptions::addGeneralFields, &ImportOptions::addTableFields, &ImportOptions::addCheckBoxes}) {
-        auto *const line = new QHBoxLayout;
-        line->setSpacing(12);
-        lines->addLayout(line);
-        (this->*addFields)(*line, name);
-        line->addStretch();
-    }
+    m_form = new FormLayout(this);
+    m_form->setContentsMargins(0, 0, 0, 0);
+    addGeneralFields(name);
+    addTableFields(name);
+    addCheckBoxes(name);
     updateFields();
 }
 
-template<class Field>
-Field *ImportOptions::addField(QBoxLayout &line, const QString &name, const QString &label)
+template<class Field> Field *ImportOptions::addField(const QString &name, const QString &label)
 {
     auto *const field = new Field(this);
     field->setObjectName(name);
     field->setAccessibleName(label);
-    if constexpr (std::is_same_v<Field, QCheckBox>) {
+    if constexpr (std::is_same_v<Field, QCheckBox>)
         field->setText(label);
-    } else {
-        QLabel *const words = plainLabel(label, this);
-        words->setBuddy(field);
-        addColon(*words);
-        m_labels.insert(field, words);
-        line.addWidget(words);
-    }
-    if constexpr (std::is_base_of_v<QComboBox, Field>) {
-        field->setSizeAdjustPolicy(QComboBox::AdjustToContents);
-        field->setMinimumWidth(7 * fontMetrics().horizontalAdvance(u'0')); // can shrink in a crowded row
-    }
-    line.addWidget(field);
+    m_form->addRow(std::is_same_v<Field, QCheckBox> ? QString() : label, field);
     return field;
 }
 
-void ImportOptions::addGeneralFields(QBoxLayout &line, const QString &name)
+void ImportOptions::addGeneralFields(const QString &name)
 {
     using enum ImportFormat;
     const auto whenChosen = [this](auto *field, auto signal, auto take) {
@@ -73,7 +54,7 @@ void ImportOptions::addGeneralFields(QBoxLayout &line, const QString &name)
             applyChoice();
         });
     };
-    m_format = addField<QComboBox>(line, name + QLatin1String("Format"), tr("Format"));
+    m_format = addField<QComboBox>(name + QLatin1String("Format"), tr("Format"));
     for (const ImportFormat format : {Export, EtcdctlJson, EtcdctlPuts, Json, Yaml, Toml, Ini, Csv, Env,
                                       Properties, V2Dump, Consul, Apisix, Workbench, Dbx, TableCraft})
         m_format->addItem(ImportText::formatName(format), int(format));
@@ -81,26 +62,26 @@ void ImportOptions::addGeneralFields(QBoxLayout &line, const QString &name)
     whenChosen(m_format, &QComboBox::currentIndexChanged,
                [this] { chooseFormat(ImportFormat(m_format->currentData().toInt())); });
 
-    m_charset = addField<CharsetBox>(line, name + QLatin1String("Charset"), tr("Character set"));
+    m_charset = addField<CharsetBox>(name + QLatin1String("Charset"), tr("Character set"));
     whenChosen(m_charset, &QComboBox::currentIndexChanged,
                [this] { m_choice.charset = m_charset->charset(); });
 
-    m_nesting = addField<QComboBox>(line, name + QLatin1String("Nesting"), tr("Nested values"));
+    m_nesting = addField<QComboBox>(name + QLatin1String("Nesting"), tr("Nested values"));
     m_nesting->addItems({tr("One key per leaf"), tr("One key per top-level name")});
     whenChosen(m_nesting, &QComboBox::currentIndexChanged,
                [this] { m_choice.splitsNested = m_nesting->currentIndex() == 0; });
 
-    m_joiner = addField<QComboBox>(line, name + QLatin1String("Joiner"), tr("Name separator"));
+    m_joiner = addField<QComboBox>(name + QLatin1String("Joiner"), tr("Name separator"));
     for (const char joiner : {'/', '.', ':', '_'})
         m_joiner->addItem(QString(QLatin1Char(joiner)), int(joiner));
     whenChosen(m_joiner, &QComboBox::currentIndexChanged,
                [this] { m_choice.joiner = char(m_joiner->currentData().toInt()); });
 }
 
-void ImportOptions::addCheckBoxes(QBoxLayout &line, const QString &name)
+void ImportOptions::addCheckBoxes(const QString &name)
 {
     const auto addBox = [&](const char *part, const QString &text, auto option) {
-        auto *const box = addField<QCheckBox>(line, name + QLatin1String(part), text);
+        auto *const box = addField<QCheckBox>(name + QLatin1String(part), text);
         connect(box, &QCheckBox::toggled, this, [this, option](bool isChecked) {
             if (m_isArranging)
                 return;
@@ -120,14 +101,14 @@ void ImportOptions::addCheckBoxes(QBoxLayout &line, const QString &name)
     m_empties->setToolTip(tr("Existing keys count as changed, and overwriting empties them."));
 }
 
-void ImportOptions::addTableFields(QBoxLayout &line, const QString &name)
+void ImportOptions::addTableFields(const QString &name)
 {
     // Another separator or header row changes the columns, so the chosen columns are reset.
     const auto reshape = [this] {
         m_choice.keyColumn = m_choice.valueColumn = -1;
         applyChoice();
     };
-    m_separator = addField<QComboBox>(line, name + QLatin1String("Separator"), tr("Separator"));
+    m_separator = addField<QComboBox>(name + QLatin1String("Separator"), tr("Separator"));
     for (const char separator : {',', ';', '\t', '|'})
         m_separator->addItem(separatorName(separator), int(separator));
     connect(m_separator, &QComboBox::currentIndexChanged, this, [this, reshape] {
@@ -137,7 +118,7 @@ void ImportOptions::addTableFields(QBoxLayout &line, const QString &name)
         reshape();
     });
 
-    m_headerRow = addField<QSpinBox>(line, name + QLatin1String("HeaderRow"), tr("Header row"));
+    m_headerRow = addField<QSpinBox>(name + QLatin1String("HeaderRow"), tr("Header row"));
     m_headerRow->setRange(0, 999);
     m_headerRow->setSpecialValueText(tr("no header"));
     m_headerRow->setToolTip(tr("The row with the column names. Keys begin below it."));
@@ -148,8 +129,8 @@ void ImportOptions::addTableFields(QBoxLayout &line, const QString &name)
         reshape();
     });
 
-    m_keyColumn = addField<QComboBox>(line, name + QLatin1String("KeyColumn"), tr("Key column"));
-    m_valueColumn = addField<QComboBox>(line, name + QLatin1String("ValueColumn"), tr("Value column"));
+    m_keyColumn = addField<QComboBox>(name + QLatin1String("KeyColumn"), tr("Key column"));
+    m_valueColumn = addField<QComboBox>(name + QLatin1String("ValueColumn"), tr("Value column"));
     connect(m_keyColumn, &QComboBox::currentIndexChanged, this, [this](int column) {
         chooseColumn(&ImportChoice::keyColumn, &ImportChoice::valueColumn, column);
     });
@@ -226,13 +207,6 @@ void ImportOptions::showFault(const ImportFault &fault)
     updateFields();
 }
 
-void ImportOptions::setFieldVisible(QWidget *field, bool applies)
-{
-    field->setVisible(applies);
-    if (QLabel *const label = m_labels.value(field))
-        label->setVisible(applies);
-}
-
 void ImportOptions::updateFields()
 {
     const QScopedValueRollback arranging(m_isArranging, true);
@@ -240,29 +214,27 @@ void ImportOptions::updateFields()
     m_format->setPlaceholderText(format ? ImportText::formatName(*format) : tr("not recognized"));
     m_format->setCurrentIndex(format ? m_format->findData(int(*format)) : -1);
 
-    setFieldVisible(m_charset, m_needsCharset || m_choice.charset);
+    m_charset->setVisible(m_needsCharset || m_choice.charset);
     m_charset->setCharset(m_choice.charset.value_or(m_facts.text.charset));
 
     const bool isNested = m_facts.hasNested || !m_choice.splitsNested;
-    setFieldVisible(m_nesting, isNested);
+    m_nesting->setVisible(isNested);
     m_nesting->setCurrentIndex(m_choice.splitsNested ? 0 : 1);
-    setFieldVisible(m_joiner, isNested && m_choice.splitsNested);
+    m_joiner->setVisible(isNested && m_choice.splitsNested);
     m_joiner->setCurrentIndex(m_joiner->findData(int(m_choice.joiner)));
 
-    setFieldVisible(m_guards, m_facts.guardedCells > 0 || m_choice.removesGuards.has_value());
+    m_guards->setVisible(m_facts.guardedCells > 0 || m_choice.removesGuards.has_value());
     m_guards->setChecked(m_choice.removesGuards.value_or(m_facts.used.removesGuards == true));
-    setFieldVisible(m_escapes,
-                    format == ImportFormat::Csv && (m_facts.doubtfulLine > 0 || m_choice.unescapes));
+    m_escapes->setVisible(format == ImportFormat::Csv && (m_facts.doubtfulLine > 0 || m_choice.unescapes));
     m_escapes->setChecked(m_choice.unescapes);
-    setFieldVisible(m_literal,
-                    format == ImportFormat::Env && (m_facts.doubtfulLine > 0 || m_choice.isLiteral));
+    m_literal->setVisible(format == ImportFormat::Env && (m_facts.doubtfulLine > 0 || m_choice.isLiteral));
     m_literal->setChecked(m_choice.isLiteral);
-    setFieldVisible(m_ttl, m_facts.hasTtlColumn || m_choice.takesTtl);
+    m_ttl->setVisible(m_facts.hasTtlColumn || m_choice.takesTtl);
     m_ttl->setChecked(m_choice.takesTtl);
     // "Last one wins" stays hidden until the user turns it on with the button in a duplicate-key error.
-    setFieldVisible(m_lastWins, m_choice.lastWins);
+    m_lastWins->setVisible(m_choice.lastWins);
     m_lastWins->setChecked(m_choice.lastWins);
-    setFieldVisible(m_empties, m_facts.hasNoValues || m_choice.emptiesKeys);
+    m_empties->setVisible(m_facts.hasNoValues || m_choice.emptiesKeys);
     m_empties->setChecked(m_choice.emptiesKeys);
     const bool isUnread = m_needsCharset && !m_choice.charset && m_facts.columns.isEmpty();
     updateTableFields(format == ImportFormat::Csv && !isUnread);
@@ -271,13 +243,13 @@ void ImportOptions::updateFields()
 void ImportOptions::updateTableFields(bool isTable)
 {
     const ImportChoice &used = m_facts.used;
-    setFieldVisible(m_separator, isTable);
+    m_separator->setVisible(isTable);
     const char separator = m_choice.separator != 0 ? m_choice.separator : used.separator;
     if (separator != 0 && m_separator->findData(int(separator)) < 0)
         m_separator->addItem(separatorName(separator), int(separator));
     m_separator->setCurrentIndex(m_separator->findData(int(separator)));
 
-    setFieldVisible(m_headerRow, isTable);
+    m_headerRow->setVisible(isTable);
     const qint64 headerRow = m_choice.headerRow >= 0 ? m_choice.headerRow : used.headerRow;
     if (const int shown = int(std::max<qint64>(headerRow, 0)); shown != m_headerRow->value())
         m_headerRow->setValue(shown); // only if it differs, because setValue() disturbs typing
@@ -287,7 +259,7 @@ void ImportOptions::updateTableFields(bool isTable)
         names += ImportText::columnName(names.size(), name);
     for (const auto &[box, column] :
          {std::pair{m_keyColumn, &ImportChoice::keyColumn}, {m_valueColumn, &ImportChoice::valueColumn}}) {
-        setFieldVisible(box, isTable && !names.isEmpty());
+        box->setVisible(isTable && !names.isEmpty());
         if (box->property("names").toStringList() != names) { // refilling closes an open popup
             box->setProperty("names", names);
             box->clear();

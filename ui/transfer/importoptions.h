@@ -3,23 +3,20 @@
 
 #include "core/transfer/import/importchoice.h"
 
-#include <QHash>
 #include <QString>
 #include <QWidget>
 
-class QBoxLayout;
 class QCheckBox;
 class QComboBox;
-class QLabel;
 class QSpinBox;
 
 namespace etcdscope {
 
 class CharsetBox;
+class FormLayout;
 
 /// The form for the import options of one file. The fields show the detected values until the user changes
-/// them, and only fields that matter for this file are visible. They are laid out in wide rows, so that a
-/// short window still has space for the preview.
+/// them, and only fields that matter for this file are visible.
 class ImportOptions final : public QWidget
 {
     Q_OBJECT
@@ -45,14 +42,13 @@ signals:
     void choiceChanged();
 
 private:
-    template<class Field> Field *addField(QBoxLayout &line, const QString &name, const QString &label);
-    void addGeneralFields(QBoxLayout &line, const QString &name);
-    void addTableFields(QBoxLayout &line, const QString &name);
-    void addCheckBoxes(QBoxLayout &line, const QString &name);
+    template<class Field> Field *addField(const QString &name, const QString &label);
+    void addGeneralFields(const QString &name);
+    void addTableFields(const QString &name);
+    void addCheckBoxes(const QString &name);
     void chooseFormat(ImportFormat format);
     void chooseColumn(int ImportChoice::*chosen, int ImportChoice::*other, int column);
     void applyChoice();
-    void setFieldVisible(QWidget *field, bool applies);
     void updateFields();
     void updateTableFields(bool isTable);
 
@@ -60,7 +56,7 @@ private:
     ImportFacts m_facts;
     bool m_needsCharset = false;
     bool m_isArranging = false; // the program is updating the fields, so their signals are ignored
-    QHash<const QWidget *, QLabel *> m_labels;
+    FormLayout *m_form = nullptr;
     QComboBox *m_format = nullptr;
     CharsetBox *m_charset = nullptr;
     QComboBox *m_nesting = nullptr;

@@ -241,6 +241,12 @@ void PlaceForm::setFile(const QString &path)
     (isDirectory ? m_folder : m_file)->setPath(path);
 }
 
+void PlaceForm::browseFile()
+{
+    m_place->setCurrentIndex(m_place->findData(QVariant::fromValue(fileEntry)));
+    m_file->browse();
+}
+
 void PlaceForm::enter()
 {
     m_entersAfterHead = m_head.isActive();

@@ -59,6 +59,8 @@ public:
     void present(const TransferRequest &request);
     /// Enters the path, as if the user had chosen it. Only for a form that offers files and folders.
     void setFile(const QString &path);
+    /// Opens the dialog for choosing a file. Only for a form that offers files.
+    void browseFile();
     /// Emits entered(), as soon as isReading() is false.
     void enter();
     /// Shows what a copy has stored.

@@ -8,17 +8,23 @@
 #include "core/preferences/preferences.h"
 #include "core/session/session.h"
 #include "core/transfer/foldermemory.h"
+#include "ui/review/differenceview.h"
 #include "ui/text/format.h"
 #include "ui/text/pendingtext.h"
-#include "ui/text/query/querysentences.h"
-#include "ui/transfer/importoptions.h"
-#include "ui/transfer/pairlist.h"
+#include "ui/transfer/dropdown.h"
 #include "ui/transfer/placeform.h"
 #include "ui/transfer/queryrows.h"
 #include "ui/transfer/transfertext.h"
+#include "ui/widgets/flatstyle.h"
+#include "ui/widgets/framerow.h"
+#include "ui/widgets/layouts.h"
 #include "ui/widgets/messagebar.h"
+#include "ui/widgets/plaintext.h"
+#include "ui/widgets/taborder.h"
+#include "ui/workspace/pageframe.h"
+#include "ui/workspace/writetarget.h"
 
-#include <QApplication>
+#include <QKeyEvent>
 #include <QLabel>
 #include <QPushButton>
 
@@ -27,24 +33,107 @@
 
 namespace etcdscope {
 
-SurveyPage::SurveyPage(const QString &name, OpenPlaces &places, QWidget *parent)
+SurveyPage::SurveyPage(const QString &name, OpenPlaces &places, FrameRow &head, QWidget *parent)
     : TransferPage(name, parent)
     , m_places(places)
+    , m_bar(new QWidget(&head))
+    , m_head(head)
+    , m_ownRow(new FrameRow(FrameRow::Kind::Head, this))
 {
+    m_ownRow->hide();
+    m_bar->setMinimumWidth(1); // it moves to m_ownRow before it gets too narrow
+    m_bar->hide();
+    head.parts().insertWidget(1, m_bar, 1);
+    installEventFilter(this);
+    m_bar->installEventFilter(this);
     connect(&places, &OpenPlaces::historyReplaced, this, &SurveyPage::forgetSurvey);
 }
 
-SurveyPage::~SurveyPage() = default;
-
-void SurveyPage::setSides(PlaceForm *source, PlaceForm *destination, Session &session)
+SurveyPage::~SurveyPage()
 {
-    setBody(m_list = new PairList(objectName(), this));
-    addForm(source);
-    addForm(destination);
-    if (source->options())
-        addBelowForms(source->options());
-    addBelowForms(source->queryForm());
-    connectSides(source, destination, session);
+    delete m_bar;
+}
+
+void SurveyPage::layOut(DifferenceModel &model, const Parts &parts)
+{
+    m_parts = parts;
+    m_view = new DifferenceView(objectName(), model, this);
+    m_body = newPane({.notices = parts.notices, .content = m_view, .notes = parts.notes}, this);
+    setBody(m_body);
+    m_stage = addButton({}, "Stage");
+    setButtonRole(*m_stage, ButtonRole::Main);
+    replaceCardWithFooter();
+    static_cast<QBoxLayout *>(layout())->insertWidget(0, m_ownRow);
+    QHBoxLayout *const row = newRow(m_bar, 6);
+    row->setContentsMargins(16, 0, 0, 0);
+    row->addWidget(parts.sides[0]);
+    row->addWidget(plainLabel(isRightToLeft() ? QStringLiteral("←") : QStringLiteral("→"), m_bar));
+    row->addWidget(parts.sides[1]);
+    if (parts.swap)
+        row->addWidget(parts.swap);
+    row->addStretch();
+    row->addWidget(parts.options);
+    parts.options->setFlat(true);
+    orderTabsByLayout(*m_bar->parentWidget());
+}
+
+void SurveyPage::showSides(bool isSwapped)
+{
+    DropDown *const source = m_parts.sides[isSwapped ? 1 : 0];
+    DropDown *const target = m_parts.sides[isSwapped ? 0 : 1];
+    if (auto *const row = static_cast<QHBoxLayout *>(m_bar->layout()); row->indexOf(source) != 0) {
+        row->removeWidget(source);
+        row->removeWidget(target);
+        row->insertWidget(0, source); // on both sides of the arrow
+        row->insertWidget(2, target);
+        orderTabsByLayout(*m_bar->parentWidget());
+    }
+    for (const PlaceForm *const side : {m_source, m_destination}) {
+        DropDown *const button = m_parts.sides[side == m_source ? 0 : 1];
+        button->setContent(button == source ? tr("Source: %1") : tr("Target: %1"), side->title(),
+                           side->details(),
+                           side->place() ? side->place()->target->environment() : Environment());
+    }
+}
+
+QString SurveyPage::shortTitle(const PlaceForm &side) const
+{
+    return fontMetrics().elidedText(side.title(), Qt::ElideMiddle, 28 * fontMetrics().averageCharWidth());
+}
+
+void SurveyPage::showTarget(const PlaceForm &target, qint64 checkedKeys)
+{
+    m_view->setReviewTitle(tr("What changes in %1").arg(shortTitle(target)));
+    m_stage->setText(
+        tr("Stage %1 in %2").arg(formatNumber(checkedKeys), withPlainAmpersands(shortTitle(target))));
+    setObjection(*m_stage, checkedKeys > 0 ? QString() : tr("Check the keys to stage first."));
+}
+
+void SurveyPage::closeForms()
+{
+    for (DropDown *const button : {m_parts.sides[0], m_parts.sides[1], m_parts.options})
+        button->setOpen(false);
+    if (m_bar->isAncestorOf(window()->focusWidget())) // so that it moves on to the result
+        m_parts.start->setFocus(Qt::OtherFocusReason);
+}
+
+/// On other pages, F5 reloads the keys and Ctrl+Enter applies the staged changes.
+bool SurveyPage::eventFilter(QObject * /*watched*/, QEvent *event)
+{
+    const bool isPress = event->type() == QEvent::KeyPress;
+    if (!isPress && event->type() != QEvent::ShortcutOverride)
+        return false;
+    const auto &pressed = *static_cast<QKeyEvent *>(event);
+    const bool isEnter = pressed.key() == Qt::Key_Return || pressed.key() == Qt::Key_Enter;
+    QPushButton *const button = pressed.key() == Qt::Key_F5                                    ? m_parts.start
+                                : isEnter && pressed.modifiers().testFlag(Qt::ControlModifier) ? m_stage
+                                                                                               : nullptr;
+    if (!button)
+        return false;
+    event->accept();
+    if (isPress && button->isVisible())
+        button->click();
+    return true;
 }
 
 void SurveyPage::connectSides(PlaceForm *source, PlaceForm *destination, Session &session)
@@ -156,11 +245,6 @@ bool SurveyPage::hasSideChanged(size_t side) const
            m_lastChanges[side] > (side == 0 ? m_survey->sourceFacts().position : m_survey->startedAt());
 }
 
-void SurveyPage::applyFormats()
-{
-    m_list->setFormats(m_formats);
-}
-
 void SurveyPage::noteWrite()
 {
     if (!m_isSurveyed)
@@ -170,8 +254,29 @@ void SurveyPage::noteWrite()
     refresh();
 }
 
+void SurveyPage::resizeEvent(QResizeEvent * /*event*/)
+{
+    constexpr int minBarDigits = 70; // two names that can be told apart, and the options
+    const int room = width() - m_head.parts().itemAt(0)->sizeHint().width();
+    FrameRow *const row = room < minBarDigits * fontMetrics().horizontalAdvance(u'0') ? m_ownRow : &m_head;
+    if (m_bar->parentWidget() == row)
+        return;
+    row->parts().insertWidget(row == m_ownRow ? 0 : 1, m_bar, 1);
+    m_bar->layout()->setContentsMargins(row == m_ownRow ? 0 : 16, 0, 0, 0);
+    m_bar->setVisible(isVisible());
+    m_ownRow->setVisible(row == m_ownRow);
+    orderTabsByLayout(*m_head.parentWidget());
+}
+
+void SurveyPage::hideEvent(QHideEvent *event)
+{
+    if (!event->spontaneous())
+        m_bar->hide();
+}
+
 void SurveyPage::showEvent(QShowEvent *)
 {
+    m_bar->show();
     if (m_isOutdated && !m_wasSlow)
         startSurvey(m_extent);
 }
@@ -179,28 +284,17 @@ void SurveyPage::showEvent(QShowEvent *)
 void SurveyPage::takeSurvey()
 {
     const std::optional<TransferFailure> failure = m_survey->failure();
-    const bool hadFocus = isAncestorOf(QApplication::focusWidget());
     m_isSurveyed = !failure;
     m_wasSlow = m_quickUntil.hasExpired();
     rememberEqualFolder();
     (m_destination->isFolder() ? m_destination : m_source)->takeSurvey(*m_survey);
     m_source->queryRows()->showTally(failure ? std::nullopt : std::optional(m_survey->tally()));
-    if (m_list)
-        m_list->setLeasesUnknown(m_survey->sourceFacts().mayLackTtls());
     if (failure && message().isHidden()) // the outcome of a copy matters more
         message().showMessage(Severity::Critical, TransferText::failure(*failure));
-    // The form names the keys that the query has skipped.
-    if (failure || m_survey->counts().all() + m_survey->onlyInDestination() + m_survey->notInSource() == 0 ||
-        !querySkippedSentence(m_survey->tally()).isEmpty())
-        expandForms();
-    else
-        collapseForms(summary());
     endWork();
     refresh();
     if (failure && message().severity() != Severity::Critical)
         status().setText(TransferText::failure(*failure));
-    if (m_list && hadFocus && !failure && !m_survey->rows().isEmpty())
-        m_list->setFocus(Qt::OtherFocusReason);
     surveyEnded(*m_survey);
 }
 
@@ -216,20 +310,8 @@ void SurveyPage::rememberEqualFolder()
         rememberFolder(*keys, m_survey->choice().file, m_survey->mapping().to, m_survey->startedAt());
 }
 
-QString SurveyPage::summary() const
-{
-    const auto describe = [](const PlaceForm &side) {
-        return QString(side.title() + u' ' + side.details()).trimmed();
-    };
-    QStringList parts{describe(*m_source) + QStringLiteral(" → ") + describe(*m_destination)};
-    if (const qint64 skipped = m_survey->sourceFacts().import.skippedCount; skipped > 0)
-        parts += tr("%Ln file(s) skipped", nullptr, int(skipped));
-    return parts.join(QStringLiteral(" · "));
-}
-
 void SurveyPage::forgetSurvey()
 {
-    expandForms();
     const bool wasUnderWay = m_survey && !m_isSurveyed && isWorking();
     m_isSurveyed = false;
     m_isOutdated = false;

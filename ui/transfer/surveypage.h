@@ -13,24 +13,49 @@
 
 namespace etcdscope {
 
-class PairList;
+class DifferenceModel;
+class DifferenceView;
+class DropDown;
+class FrameRow;
+class PlaceForm;
 class Session;
 
 /// A page with two sides, which it compares on request. A change of either side forgets the result. After a
-/// write of this program on either side, the page compares again.
+/// write of this program on either side, the page compares again. All such pages have one layout: the sides
+/// and the options in the workspace's head, the list of differing keys, and Stage as the last button.
 class SurveyPage : public TransferPage
 {
     Q_OBJECT
 
 protected:
-    SurveyPage(const QString &name, OpenPlaces &places, QWidget *parent);
+    struct Parts
+    {
+        std::array<DropDown *, 2> sides = {}; ///< their parent is m_bar, like that of the next two
+        QWidget *swap = nullptr;              ///< may be null
+        DropDown *options = nullptr;
+        QList<MessageBar *> notices = {};
+        QList<QWidget *> notes = {};
+        QPushButton *start = nullptr; ///< F5 presses it
+    };
+
+    /// While the page is shown, m_bar stands in `head`, after the first part. In a narrow window it gets a
+    /// row of its own.
+    SurveyPage(const QString &name, OpenPlaces &places, FrameRow &head, QWidget *parent);
     ~SurveyPage() override;
+
+    /// Makes m_view and m_stage. Add the other buttons first.
+    void layOut(DifferenceModel &model, const Parts &parts);
+    /// Shows the sides on their buttons. With `isSwapped`, the second form is the source.
+    void showSides(bool isSwapped);
+    /// A side's name, short enough for a button.
+    [[nodiscard]] QString shortTitle(const PlaceForm &side) const;
+    /// Labels the list and the Stage button for this target.
+    void showTarget(const PlaceForm &target, qint64 checkedKeys);
+    void closeForms();
 
     /// Takes both forms. The prefix of the second follows that of the first, until the user types one.
     /// Queries are kept with the connection of `session`.
     void connectSides(PlaceForm *source, PlaceForm *destination, Session &session);
-    /// The same for a page that has the forms in its card, and m_list below it.
-    void setSides(PlaceForm *source, PlaceForm *destination, Session &session);
     /// Whether the query is applied to the second side, and so chooses the keys of the first.
     [[nodiscard]] virtual bool isQueryOfDestination() const { return false; }
     /// Whether the second prefix follows the first at present.
@@ -45,6 +70,7 @@ protected:
     void forgetSurvey();
     /// Null unless one has finished.
     [[nodiscard]] const Survey *survey() const { return m_isSurveyed ? m_survey.get() : nullptr; }
+    [[nodiscard]] Survey *survey() { return m_isSurveyed ? m_survey.get() : nullptr; }
     /// Shows the survey, or that there is none.
     virtual void refresh() = 0;
     /// A survey has finished or failed, and refresh() has shown it. It must not be forgotten in here.
@@ -54,7 +80,7 @@ protected:
     /// hasSideChanged() has become true for a side.
     virtual void showChangedSides() {}
     /// formats() have changed.
-    virtual void applyFormats();
+    virtual void applyFormats() = 0;
     /// Makes the changes on a worker, stages them, and leads to them. If `remaining` says what is left to do,
     /// the page stays and shows that.
     void stage(const Place &place, const std::function<StagedChanges()> &changes,
@@ -64,19 +90,27 @@ protected:
 
     void stop() override;
     void showEvent(QShowEvent *event) override;
+    void hideEvent(QHideEvent *event) override;
+    void resizeEvent(QResizeEvent *event) override;
+    bool eventFilter(QObject *watched, QEvent *event) override;
 
     OpenPlaces &m_places;
     PlaceForm *m_source = nullptr;
     PlaceForm *m_destination = nullptr;
-    PairList *m_list = nullptr; ///< only after setSides()
+    QWidget *m_bar;
+    Parts m_parts;
+    QWidget *m_body = nullptr; ///< the list with the notices and notes
+    DifferenceView *m_view = nullptr;
+    QPushButton *m_stage = nullptr;
 
 private:
     void watchSide(size_t side, const PlaceForm &form);
     void noteWrite();
     void takeSurvey();
     void rememberEqualFolder();
-    [[nodiscard]] QString summary() const;
 
+    FrameRow &m_head;
+    FrameRow *m_ownRow;
     std::unique_ptr<Survey> m_survey;
     std::array<FormatRules, 2> m_formats;
     std::array<Position, 2> m_lastChanges = {}; // on each side of m_survey

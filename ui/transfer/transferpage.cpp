@@ -1,11 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/transfer/transferpage.h"
 
-#include "ui/transfer/placeform.h"
 #include "ui/transfer/transfertext.h"
 #include "ui/widgets/card.h"
-#include "ui/widgets/cutlabel.h"
-#include "ui/widgets/formlayout.h"
 #include "ui/widgets/jobbar.h"
 #include "ui/widgets/layouts.h"
 #include "ui/widgets/messagebar.h"
@@ -24,11 +21,6 @@ TransferPage::TransferPage(const QString &name, QWidget *parent)
     : QWidget(parent)
     , m_message(new MessageBar(this))
     , m_card(new Card(this))
-    , m_forms(new QWidget(this))
-    , m_strip(new QWidget(this))
-    , m_summary(new CutLabel(m_strip))
-    , m_edit(new QPushButton(tr("Edit"), m_strip))
-    , m_sides(new QHBoxLayout)
     , m_column(newColumn(new QWidget(this)))
     , m_status(makeSentences(name + QLatin1String("Status"), this))
     , m_progress(new JobBar(name + QLatin1String("Progress"), this))
@@ -36,24 +28,6 @@ TransferPage::TransferPage(const QString &name, QWidget *parent)
     setObjectName(name);
     m_message->setObjectName(name + QLatin1String("Message"));
     m_progress->setFixedHeight(4);
-    m_forms->setObjectName(QStringLiteral("transferForms"));
-    QVBoxLayout *const forms = newColumn(m_forms, 8);
-    forms->addLayout(m_sides);
-    m_sides->setSpacing(24);
-
-    m_summary->setObjectName(name + QLatin1String("Summary"));
-    m_summary->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
-    m_edit->setObjectName(name + QLatin1String("Edit"));
-    m_edit->setAutoDefault(true);
-    m_edit->hide();
-    m_strip->hide();
-    QHBoxLayout *const strip = newRow(m_strip, 8);
-    strip->addWidget(m_summary, 1);
-    strip->addWidget(m_edit);
-    auto *const both = new QVBoxLayout;
-    both->addWidget(m_forms);
-    both->addWidget(m_strip);
-    m_card->add(both);
     auto *const state = new QVBoxLayout;
     state->setSpacing(2);
     state->addStretch();
@@ -68,61 +42,13 @@ TransferPage::TransferPage(const QString &name, QWidget *parent)
     framePage(*this, {.notices = {m_message}, .content = m_column->parentWidget()});
     connect(m_progress, &JobBar::progressRefreshed, this, &TransferPage::showProgress);
     connect(m_stop, &QPushButton::clicked, this, &TransferPage::stop);
-    connect(m_edit, &QPushButton::clicked, this, [this] {
-        expandForms();
-        setFocus(Qt::OtherFocusReason);
-    });
 }
 
-void TransferPage::addForm(PlaceForm *form)
+void TransferPage::setForm(QWidget *form)
 {
-    if (m_sides->count() == 0)
-        setFirstFocus(*this, form);
-    m_sides->addWidget(form, 1);
-    m_card->setColumns(m_sides->count());
-}
-
-void TransferPage::addBelowForms(QWidget *fields)
-{
-    m_forms->layout()->addWidget(fields);
-}
-
-void TransferPage::addChoice(const QString &label, QWidget *field)
-{
-    QLabel *const words = plainLabel(label, m_strip);
-    words->setBuddy(field);
-    addColon(*words);
-    m_strip->layout()->addWidget(words);
-    m_strip->layout()->addWidget(field);
-    m_strip->show();
-}
-
-void TransferPage::collapseForms(const QString &summary)
-{
-    m_summary->setText(summary);
-    setCollapsed(true);
-}
-
-void TransferPage::expandForms()
-{
-    m_summary->clear();
-    setCollapsed(false);
-}
-
-void TransferPage::setCollapsed(bool collapses)
-{
-    if (collapses == isCollapsed())
-        return;
-    const bool hasChoices = m_strip->layout()->count() > 2;
-    m_strip->setVisible(collapses || hasChoices);
-    m_edit->setVisible(collapses);
-    m_forms->setVisible(!collapses);
-    QMargins margins = m_card->layout()->contentsMargins();
-    margins.setTop(collapses ? 4 : margins.left());
-    margins.setBottom(collapses ? 8 : margins.left());
-    m_card->layout()->setContentsMargins(margins);
-    if (!m_card->isHidden())
-        setFirstFocus(*this, collapses ? m_edit : m_sides->itemAt(0)->widget());
+    m_form = form;
+    m_card->add(form);
+    setFirstFocus(*this, form);
 }
 
 void TransferPage::setBody(QWidget *body)
@@ -161,10 +87,12 @@ void TransferPage::beginWork(Job &job, const QString &words)
     m_job = &job;
     m_words = words;
     m_stop->show();
-    if (isAncestorOf(QApplication::focusWidget()))
+    if (m_card->isAncestorOf(QApplication::focusWidget()) ||
+        footer().isAncestorOf(QApplication::focusWidget()))
         m_stop->setFocus(Qt::OtherFocusReason);
     m_progress->setJob(&job);
-    setFormsLocked(true);
+    if (m_form)
+        m_form->setEnabled(false);
     m_doneBefore = job.progress();
     m_worked.start();
     showProgress();
@@ -174,19 +102,14 @@ void TransferPage::beginWork(Job &job, const QString &words)
 void TransferPage::endWork()
 {
     m_job = nullptr;
-    setFormsLocked(false);
+    if (m_form)
+        m_form->setEnabled(true);
     if (m_stop->hasFocus())
         setFocus(Qt::OtherFocusReason);
     m_stop->hide();
     m_progress->setJob(nullptr);
     m_status->clear();
     emit stateChanged();
-}
-
-void TransferPage::setFormsLocked(bool isLocked)
-{
-    m_forms->setEnabled(!isLocked);
-    m_strip->setEnabled(!isLocked);
 }
 
 void TransferPage::showProgress()

@@ -68,41 +68,25 @@ static bool mayHideConflicts(const Survey &survey)
            survey.counts().of(KeyPair::Standing::Conflicting) == 0;
 }
 
-QString TransferText::counts(const Survey &survey)
+QString TransferText::expiry(qint64 seconds)
 {
-    using enum KeyPair::Standing;
-    const PairCounts &counts = survey.counts();
-    QStringList facts{tr("%1 new").arg(formatNumber(counts.of(New))),
-                      tr("%1 same").arg(formatNumber(counts.of(Same) - counts.keptValues())),
-                      tr("%1 changed").arg(formatNumber(counts.of(Changed))),
-                      mayHideConflicts(survey)
-                          ? tr("conflicts unknown")
-                          : tr("%1 conflicting").arg(formatNumber(counts.of(Conflicting)))};
-    if (counts.keptValues() > 0)
-        facts += tr("%1 left unchanged").arg(formatNumber(counts.keptValues()));
-    if (counts.of(Unfit) > 0)
-        facts += tr("%1 cannot be stored").arg(formatNumber(counts.of(Unfit)));
-    if (const qint64 outside = survey.keysRead() - counts.all(); outside > 0)
-        facts += tr("%1 without this prefix").arg(formatNumber(outside));
-    if (!survey.hasAllRows())
-        facts += tr("the first %1 are listed").arg(formatNumber(survey.rows().size()));
-    return facts.join(QStringLiteral(" · "));
+    return seconds > 0    ? tr("TTL %1").arg(formatDuration(std::chrono::seconds(seconds)))
+           : seconds == 0 ? tr("no TTL")
+                          : tr("lease ended");
 }
 
-QString TransferText::effect(const Survey &survey, const CopyChoices &choices,
+QString TransferText::effect(const Survey &survey, const CopyChoices &choices, const CopyTotals &totals,
                              const StoreFeatures &destination)
 {
     using Expiring = CopyChoices::Expiring;
+    using Sort = KeyPair::Sort;
     const PairCounts &counts = survey.counts();
-    CopyChoices onlyNew = choices;
-    onlyNew.existing = CopyChoices::Existing::Skip;
-    const CopyChoices everySort{choices.existing, Expiring::Forever, true};
-    const qint64 expiring =
-        counts.taken(everySort, KeyPair::Sort::Expiring) + counts.taken(choices, KeyPair::Sort::OnlyExpiry);
-    const qint64 ended = counts.taken(everySort, KeyPair::Sort::Ended);
-    const qint64 directories = counts.taken(everySort, KeyPair::Sort::Directory);
-    const int created = int(counts.taken(onlyNew));
-    const int overwritten = int(counts.taken(choices)) - created;
+    const qint64 expiring = totals.wantedOf(Sort::Expiring) +
+                            (choices.allows(Sort::OnlyExpiry) ? totals.wantedOf(Sort::OnlyExpiry) : 0);
+    const qint64 ended = totals.wantedOf(Sort::Ended);
+    const qint64 directories = totals.wantedOf(Sort::Directory);
+    const int created = int(totals.created);
+    const int overwritten = int(totals.overwritten);
     QStringList sentences;
     if (created > 0)
         sentences += tr("%Ln key(s) will be created.", nullptr, created);
@@ -121,11 +105,12 @@ QString TransferText::effect(const Survey &survey, const CopyChoices &choices,
             choices.expiring == Expiring::Forever
                 ? tr("%Ln expiring key(s) will be copied without a TTL.", nullptr, int(expiring + ended))
                 : tr("%Ln expiring key(s) will be skipped.", nullptr, int(expiring + ended));
-    if (survey.choice().file.isEmpty() && !survey.choice().at.isValid() && counts.taken(choices) > 0)
+    if (survey.choice().file.isEmpty() && !survey.choice().at.isValid() && totals.taken() > 0)
         sentences += tr("The source has no history, so changes made after the preview are copied too.");
-    if (counts.of(KeyPair::Standing::Conflicting) > 0)
-        sentences += tr("A key conflicts if it was modified in the destination after the source was read, or "
-                        "after an earlier preview.");
+    if (const int conflicts = int(counts.of(KeyPair::Standing::Conflicting)); conflicts > 0)
+        sentences += tr("%Ln key(s) conflict: the destination changed after the source was read, or after an "
+                        "earlier preview.",
+                        nullptr, conflicts);
     if (overwritten > 0 && mayHideConflicts(survey))
         sentences += tr("The cluster may have newer values than the import.");
     if (directories > 0)
@@ -135,7 +120,8 @@ QString TransferText::effect(const Survey &survey, const CopyChoices &choices,
     return sentences.join(u' ');
 }
 
-QString TransferText::warnings(const Survey &survey, const CopyChoices &choices, qint64 journalLimit)
+QString TransferText::warnings(const Survey &survey, const CopyChoices &choices, const CopyTotals &totals,
+                               qint64 journalLimit)
 {
     using enum KeyPair::Standing;
     const PairCounts &counts = survey.counts();
@@ -143,8 +129,7 @@ QString TransferText::warnings(const Survey &survey, const CopyChoices &choices,
     QStringList sentences = ImportText::warnings(file);
     if (const QString salvaged = salvagedText(survey.sourceFacts().completeness); !salvaged.isEmpty())
         sentences.prepend(salvaged);
-    if (const qint64 unknown =
-            counts.taken({choices.existing, CopyChoices::Expiring::Forever}, KeyPair::Sort::Ended);
+    if (const qint64 unknown = totals.wantedOf(KeyPair::Sort::Ended);
         unknown > 0 && survey.sourceFacts().mayLackTtls() &&
         choices.expiring == CopyChoices::Expiring::SameTime)
         sentences += tr("%Ln key(s) will be skipped, because the TTL of the lease is not in the file. To "
@@ -165,10 +150,9 @@ QString TransferText::warnings(const Survey &survey, const CopyChoices &choices,
         sentences += hiddenKeys();
     if (const QString missing = notFound(survey.sourceFacts()); !missing.isEmpty())
         sentences += missing;
-    if (choices.expiring == CopyChoices::Expiring::SameTime && survey.madeExpiring(choices) > 0)
-        sentences +=
-            tr("%Ln permanent key(s) will get a TTL and expire.", nullptr, int(survey.madeExpiring(choices)));
-    if (const qint64 permanent = survey.madePermanent(choices); permanent > 0)
+    if (totals.madeExpiring > 0)
+        sentences += tr("%Ln permanent key(s) will get a TTL and expire.", nullptr, int(totals.madeExpiring));
+    if (const qint64 permanent = totals.madePermanent; permanent > 0)
         sentences +=
             tr("%Ln expiring key(s) in the destination will become permanent.", nullptr, int(permanent));
     if (survey.suspectValues() > 0)
@@ -180,8 +164,9 @@ QString TransferText::warnings(const Survey &survey, const CopyChoices &choices,
             tr("%Ln key(s) will be skipped, because the destination cannot store the name or the value.",
                nullptr, int(counts.of(Unfit)));
     std::vector<Survey::Oversized> large = survey.oversized();
-    std::erase_if(large,
-                  [&](const Survey::Oversized &key) { return !choices.takes(key.standing, key.sort); });
+    std::erase_if(large, [&](const Survey::Oversized &key) {
+        return !choices.byHand.value(key.name, choices.wants(key.standing)) || !choices.allows(key.sort);
+    });
     if (!large.empty())
         sentences +=
             tr("%Ln key(s) exceed etcd’s default request limit of %1 bytes, and may be refused. The first is "
@@ -189,7 +174,7 @@ QString TransferText::warnings(const Survey &survey, const CopyChoices &choices,
                nullptr, int(large.size()))
                 .arg(formatNumber(large[0].limit), shortName(large[0].name), formatNumber(large[0].bytes));
     const qint64 differing = counts.all() - counts.of(Same);
-    if (differing > 0 && survey.journalBytes() / differing * counts.taken(choices) > journalLimit)
+    if (differing > 0 && survey.journalBytes() / differing * totals.taken() > journalLimit)
         sentences += tr("This can only be partly undone: at most %1 of previous values are kept.")
                          .arg(formatSize(journalLimit));
     return sentences.join(u' ');

@@ -18,14 +18,14 @@ public:
     [[nodiscard]] static QString failure(const TransferFailure &failure);
     /// "12,000 of 50,000 keys, 8,400 a second". `total` 0 = unknown.
     [[nodiscard]] static QString progress(qint64 done, qint64 total, qint64 doneInTime, qint64 milliseconds);
-    /// "3 new · 10 same · 2 changed · 0 conflicting".
-    [[nodiscard]] static QString counts(const Survey &survey);
+    /// "TTL 10 min", "no TTL" or "lease ended", for KeyPair::seconds.
+    [[nodiscard]] static QString expiry(qint64 seconds);
     /// What a copy would write, and what becomes of keys that expire.
     [[nodiscard]] static QString effect(const Survey &survey, const CopyChoices &choices,
-                                        const StoreFeatures &destination);
+                                        const CopyTotals &totals, const StoreFeatures &destination);
     /// What a person should know before copying; empty if there is nothing.
     [[nodiscard]] static QString warnings(const Survey &survey, const CopyChoices &choices,
-                                          qint64 journalLimit);
+                                          const CopyTotals &totals, qint64 journalLimit);
 
     /// What becomes of the names, as a sentence.
     [[nodiscard]] static QString mapping(const Mapping &mapping);

@@ -112,7 +112,7 @@ QWidget *TransferWorkspace::turnTo(Page page)
     if (page == Export && !m_export) {
         m_export = new ExportPage(m_tab.openTabs, *m_places, m_tab.session, this);
     } else if (page == Copy && !m_copy) {
-        m_copy = new CopyPage(*m_places, m_tab.session, this);
+        m_copy = new CopyPage(*m_places, m_tab.session, *m_head, this);
         connect(m_copy, &CopyPage::sheetMade, m_sheets, &SheetStack::present);
         connect(m_copy, &CopyPage::snapshotRequested, this, &Workspace::snapshotRequested);
         connect(m_copy, &TransferPage::stateChanged, this, &Workspace::badgeChanged);
@@ -201,6 +201,8 @@ void TransferWorkspace::showItem(const Destination &destination)
     focusFirst();
     if (page == m_differences)
         m_differences->compareOrChooseTarget();
+    else if (page == m_copy)
+        m_copy->askForWhatIsMissing();
 }
 
 qint64 TransferWorkspace::badge() const

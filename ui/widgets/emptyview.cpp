@@ -52,6 +52,12 @@ EmptyView::EmptyView(QWidget *parent)
     layout->addStretch(3);
 }
 
+void EmptyView::addButtons(QWidget *row)
+{
+    auto *const rows = static_cast<QVBoxLayout *>(layout());
+    rows->insertWidget(rows->indexOf(m_button), row, 0, Qt::AlignHCenter);
+}
+
 void EmptyView::setLinks(const QString &heading, const QStringList &names)
 {
     if (names == m_linkNames)

@@ -21,6 +21,9 @@ public:
     /// All texts are plain text. If `button` is empty, there is no button.
     void setContent(const QString &title, const QString &explanation, const QString &button = {});
 
+    /// Puts a row of several buttons below the texts, in place of the one button.
+    void addButtons(QWidget *row);
+
     /// Shows a link for each name, below `heading`. Without names, nothing is shown.
     void setLinks(const QString &heading, const QStringList &names);
 

@@ -25,6 +25,8 @@ public:
 
     [[nodiscard]] QString path() const;
     void setPath(const QString &path);
+    /// Opens the dialog for choosing the file.
+    void browse();
     [[nodiscard]] QLineEdit *line() { return m_line; }
 
 signals:
@@ -34,8 +36,6 @@ protected:
     bool eventFilter(QObject *watched, QEvent *event) override;
 
 private:
-    void browse();
-
     const Kind m_kind;
     QLineEdit *m_line;
     QToolButton *m_browse;

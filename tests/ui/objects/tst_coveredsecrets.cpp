@@ -142,7 +142,7 @@ private:
     void visitTransfer()
     {
         QVERIFY(goTo(folder) && w->trigger("keys.copyTo") && w->type("fromRevision", "3") &&
-                w->click("copyPreview") && w->select("copyRows", "/db") && covers("copyValueRows"));
+                w->click("copyPreview") && w->select("copyRows", "db|") && covers("reviewRows", "••••••••"));
         QVERIFY(goTo(folder) && w->trigger("keys.differences") &&
                 w->type("rightPrefix", "/registry/secrets/test/") && w->click("differencesStart") &&
                 w->select("differencesRows", "db|") && covers("reviewRows", "••••••••"));
@@ -153,7 +153,7 @@ private:
         Workspace::lead(
             w->view->workspace("keys"),
             ToFolderHistory{.folder = folder, .view = ToFolderHistory::View::Summary, .revision = 3});
-        QVERIFY(w->select("restoreTable", "data.password: ••••••••") && covers("pastRows"));
+        QVERIFY(w->select("restoreRows", "data.password changed") && covers("reviewRows", "••••••••"));
         Workspace::lead(w->view->workspace("keys"), ToPast{.item = db, .revision = 3});
         QVERIFY(w->says("pastTitle", "then → now") && covers("pastRows"));
         Workspace::lead(w->view->workspace("keys"), ToFolderHistory{.folder = folder});

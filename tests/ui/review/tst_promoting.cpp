@@ -358,6 +358,10 @@ private slots:
         QVERIFY(w->compares("0 0 0 1") && !w->has("ignoreDirection"));
         QCOMPARE(words(), "stg=prod");
         // Within one connection, the words belong to the prefixes.
+        // Equal sides have no direction. Editing the rules there keeps the stored one.
+        QVERIFY(comparePrefixes("/a/", "/a/") && !w->has("ignoreDirection") &&
+                w->type("ignoreKeys", "nothing"));
+        QVERIFY(comparePrefixes("/a/", "/b/") && w->compares("0 0 0 1") && !w->has("ignoreDirection"));
         QVERIFY(comparePrefixes("/c/", "/d/") && w->has("ignoreDirection"));
     }
 

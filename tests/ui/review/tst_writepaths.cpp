@@ -205,7 +205,7 @@ private slots:
         QVERIFY(previewImport("logins.csv"));
         const auto cells = [this] {
             QString all;
-            const auto *const view = w->part<QAbstractItemView>("copyRows");
+            const auto *const view = w->part<QAbstractItemView>("reviewRows");
             for (int column = 0;
                  view && view->model()->rowCount() > 0 && column < view->model()->columnCount(); ++column)
                 all += view->model()->index(0, column).data().toString();
@@ -326,7 +326,7 @@ private:
         tree.setFocus();
         QTest::keyClick(&tree, Qt::Key_C, Qt::ControlModifier);
         addTab(std::make_unique<Session>(settings));
-        QVERIFY(w->trigger("keys.paste") && w->says("copyStatus", "conflicting") &&
+        QVERIFY(w->trigger("keys.paste") && w->says("copyStatus", "never deletes") &&
                 w->choose("copyExisting", "Overwrite always"));
         copyAsks();
     }

@@ -10,6 +10,7 @@
 #include "ui/widgets/emptyview.h"
 
 #include <QApplication>
+#include <QCheckBox>
 #include <QClipboard>
 #include <QFile>
 #include <QFileDialog>
@@ -88,10 +89,10 @@ private slots:
         visit();
         QVERIFY(w->trigger("keys.changesSince"));
         if (restores) {
-            ETCDSCOPE_SOON(emptyTitle() == u"Cannot compare with this visit" && !w->part("restoreTable"));
+            ETCDSCOPE_SOON(emptyTitle() == u"Cannot compare with this visit" && !w->part("restoreRows"));
             return;
         }
-        ETCDSCOPE_SOON(w->part("restoreTable"));
+        ETCDSCOPE_SOON(w->part("restoreRows"));
         QVERIFY(std::ranges::none_of(rows(), &PastChange::isLeased));
         if (w->part("sinceLeased"))
             QVERIFY(w->click("sinceLeased"));
@@ -127,12 +128,12 @@ private slots:
         ctl("put /alive x --lease=" + lease);
         visit();
         QVERIFY(w->trigger("keys.changesSince"));
-        ETCDSCOPE_SOON(w->says("restoreTitle", "1 created · 2 changed · 1 deleted") &&
-                       w->says("sinceLeased", "Show 1 key") && textOf("pastRows").contains("- 1\n+ 2"));
-        QVERIFY(w->lists("restoreTable", "/app/a", "changed|1|2|6 (") && !w->has("sinceUnknown"));
+        ETCDSCOPE_SOON(w->compares("2 1 1", "restore") && w->says("sinceLeased", "Show 1 key") &&
+                       textOf("reviewRows").contains("- 1\n+ 2"));
+        QVERIFY(w->lists("restoreRows", "/app/a", "|1 → 2|6 (") && !w->has("sinceUnknown"));
         QVERIFY(w->click("sinceCopy"));
         ETCDSCOPE_SOON(QApplication::clipboard()->text().contains(u"+++ /app/c\n"));
-        QVERIFY(w->type("sinceFilter", "/app/") && w->says("restoreTitle", "1 changed"));
+        QVERIFY(w->type("sinceFilter", "/app/") && w->counts("restoreDifferent", "1"));
 
         QVERIFY(w->click("sinceMark") && w->says("changeMarks", "revision 5"));
         QCOMPARE(markOf("/app/"), u"3 change(s)"_s);
@@ -143,9 +144,9 @@ private slots:
                 apply());
         QCOMPARE(all(), "/alive x " + before);
         QVERIFY(w->trigger("view.keys"));
-        ETCDSCOPE_SOON(w->says("restoreTitle", "0 created · 0 changed · 0 deleted"));
+        ETCDSCOPE_SOON(w->compares("0 0 0", "restore"));
         ctl("put /later 1");
-        QVERIFY(w->click("sinceOutdatedLink") && w->select("restoreTable", "/later"));
+        QVERIFY(w->click("sinceOutdatedLink") && w->select("restoreRows", "/later"));
     }
 
     void aDeletionWithoutANameIsCounted()
@@ -163,8 +164,8 @@ private slots:
         ctl("put /a 2");
         ETCDSCOPE_SOON(w->part("sinceOutdatedLink"));
         QVERIFY(w->click("sinceOutdatedLink"));
-        ETCDSCOPE_SOON(w->says("restoreTitle", "0 created · 1 changed · 1 deleted"));
-        QVERIFY(w->type("sinceFilter", "/a") && w->says("restoreTitle", "0 or more deleted"));
+        ETCDSCOPE_SOON(w->compares("1 1 0", "restore"));
+        QVERIFY(w->type("sinceFilter", "/a") && w->counts("restoreOnlySource", "≥0"));
     }
 
     void withoutDeletionsOnlyChangedValuesAreRead()
@@ -179,7 +180,7 @@ private slots:
         QVERIFY(emptyTitle() == u"Since when?" && w->says("sinceEmpty", "Only a saved connection"));
         const qint64 before = relay->bytesToClient();
         enterRevision("4");
-        ETCDSCOPE_SOON(w->says("restoreTitle", "0 created · 1 changed · 0 deleted"));
+        ETCDSCOPE_SOON(w->compares("1 0 0", "restore"));
         const qint64 bytes = relay->bytesToClient() - before;
         QVERIFY2(bytes < 3'000, QByteArray::number(bytes).constData()); // the names alone have 3,000
         enterRevision("99");
@@ -193,7 +194,7 @@ private slots:
                        w->says("sinceUnknown", "may be missing"));
         QVERIFY(w->click("sinceAllKeys"));
         enterRevision("5");
-        ETCDSCOPE_SOON(w->says("restoreTitle", "0 or more deleted") &&
+        ETCDSCOPE_SOON(w->counts("restoreOnlySource", "≥0") &&
                        w->says("sinceUnknown", "Only the keys that this connection shows"));
         QVERIFY(w->click("sinceCopy"));
         ETCDSCOPE_SOON(QApplication::clipboard()->text().contains(u"# /outside ? may have existed before\n"));
@@ -210,7 +211,7 @@ private slots:
         open();
         QVERIFY(w->trigger("keys.changesSince"));
         enterRevision("33");
-        ETCDSCOPE_SOON(w->says("restoreTitle", "1 created · 1 changed · 3 deleted"));
+        ETCDSCOPE_SOON(w->compares("1 3 1", "restore"));
         QVERIFY(checkAll() && w->click("restoreStage") && apply());
         QVERIFY(all() == before);
     }
@@ -225,7 +226,8 @@ private slots:
         enterRevision("3");
         ETCDSCOPE_SOON(emptyTitle() == u"Not compared");
         QVERIFY(server->restart() && w->click("restoreStage"));
-        QVERIFY(w->says("sinceMessage", "Skipped 1") && w->says("pastTitle", "/b"));
+        QVERIFY(w->says("sinceMessage", "Skipped 1") &&
+                w->part<QAbstractItemView>("restoreRows")->currentIndex().data() == u"/b"_s);
         QVERIFY(keys().drafts().contains("/b") && keys().stage().changes().size() == 1);
     }
 
@@ -252,9 +254,7 @@ private slots:
         open();
         QVERIFY(w->trigger("keys.changesSince"));
         chooseFile(path);
-        ETCDSCOPE_SOON(w->says("restoreTitle", kind == "plain"
-                                                   ? "0 created · 1 changed · 1 deleted · 2 uncertain"
-                                                   : "1 created · 1 changed · 1 deleted"));
+        QVERIFY(w->compares(kind == "plain" ? "1 1 0–2" : "1 1 1", "restore"));
         QCOMPARE(w->says("sinceUnknown", "1 key(s) are not in the file"), kind == "etcdctl");
         QVERIFY(checkAll() && w->click("restoreStage") && apply());
         QCOMPARE(all(), kind == "plain" ? "/a 1 /b 1 /c 3 /same 1" : before);
@@ -383,16 +383,17 @@ private:
         QCOMPARE(w->says("sinceUnknown", ". " + count + " deleted"), unnamed > 0);
         QVERIFY(unnamed > 0 || !w->says("sinceUnknown", "deleted before"));
         const qint64 deleted = unnamed + std::ranges::count(listed, Deleted, &PastChange::kind);
-        QVERIFY(w->says("restoreTitle", "· " + QByteArray::number(deleted) + " deleted"));
+        QVERIFY(w->counts("restoreOnlySource", QByteArray::number(deleted)));
     }
 
     [[nodiscard]] QList<PastChange> rows() const
     {
-        return static_cast<RestoreModel *>(w->part<QAbstractItemView>("restoreTable")->model())->changes();
+        return static_cast<RestoreModel *>(w->part<QAbstractItemView>("restoreRows")->model())
+            ->shownChanges();
     }
     [[nodiscard]] bool checkAll() const
     {
-        return w->part<QAbstractButton>("restoreAll")->isChecked() || w->click("restoreAll");
+        return w->part<QCheckBox>("restoreAll")->checkState() == Qt::Checked || w->click("restoreAll");
     }
     [[nodiscard]] QString emptyTitle() const
     {

@@ -372,11 +372,11 @@ class TestRandomWalk : public QObject, walk::WalkLocations
         if (!run("view.transfer") || !press("transferCopy") || !w->choose("fromPlace", "Folder") ||
             !w->type("fromFolder", QFile::encodeName(path("git"))) || !w->type("toPrefix", "/w/") ||
             !w->choose("copyExisting", "Overwrite always") || !press("copyPreview") ||
-            !soon([this] { return says("copyStatus", "conflict"); }, 2'000))
+            !soon([this] { return says("copyStatus", "never deletes"); }, 2'000))
             return;
         for (const auto &[key, one] : m_exported) {
-            if (stored.contains(key) && stored[key].value != one.value &&
-                says("copyStatus", " 0 conflicting"))
+            if (stored.contains(key) && stored[key].value != one.value && !says("copyEffect", "conflict") &&
+                !says("copyEffect", "may have newer values"))
                 fail("an import denies a conflict", key);
             owedLeases -= key;
         }

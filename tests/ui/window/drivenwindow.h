@@ -72,7 +72,9 @@ public:
     /// The visible part with this name. For a field of a closed form in Transfer, it opens that form first.
     template<class T = QWidget> [[nodiscard]] T *part(const char *name) const
     {
-        for (const auto &[page, form, opener] : {std::array{"copy", "transferForms", "copyEdit"},
+        for (const auto &[page, form, opener] : {std::array{"copy", "fromSidePanel", "fromSide"},
+                                                 {"copy", "toSidePanel", "toSide"},
+                                                 {"copy", "copyOptionsPanel", "copyOptions"},
                                                  {"differences", "leftSidePanel", "leftSide"},
                                                  {"differences", "rightSidePanel", "rightSide"},
                                                  {"differences", "ignoreRulesPanel", "ignoreRules"}}) {
@@ -180,12 +182,14 @@ public:
         return row >= 0;
     }
     /// Chooses an entry of the menu that is open, or of a submenu.
-    [[nodiscard]] bool pick(const char *entry) const
+    [[nodiscard]] bool pick(const char *entry, const char *onlyIn = nullptr) const
     {
         QWidget *const menu = QApplication::activePopupWidget();
-        QList<QAction *> entries = menu ? menu->actions() : QList<QAction *>();
-        for (const QMenu *const submenu : menu ? menu->findChildren<QMenu *>() : QList<QMenu *>())
-            entries += submenu->actions();
+        QList<QAction *> entries = menu && !onlyIn ? menu->actions() : QList<QAction *>();
+        for (const QMenu *const submenu : menu ? menu->findChildren<QMenu *>() : QList<QMenu *>()) {
+            if (!onlyIn || submenu->title() == QLatin1String(onlyIn))
+                entries += submenu->actions();
+        }
         for (QAction *const action : std::as_const(entries)) {
             if (action->text() == QString::fromUtf8(entry)) {
                 menu->close();
@@ -196,20 +200,25 @@ public:
         return false;
     }
 
-    /// Waits for the counts of Compare: different, only in the source, only in the target, and same.
-    [[nodiscard]] bool compares(const QByteArray &expected) const
+    /// Waits for the counts above a list of differences: different, only in the source, only in the target,
+    /// and same. An import has no third count, and a restore no fourth.
+    [[nodiscard]] bool compares(const QByteArray &expected, const QByteArray &list = "differences") const
     {
         QByteArrayList shown;
         const auto areShown = [&] {
             shown.clear();
-            for (const char *name : {"differencesDifferent", "differencesOnlySource", "differencesOnlyTarget",
-                                     "differencesSame"}) {
-                if (const auto *const filter = visible<QAbstractButton>(name))
+            for (const char *kind : {"Different", "OnlySource", "OnlyTarget", "Same"}) {
+                if (const auto *const filter = visible<QAbstractButton>(QByteArray(list + kind).constData()))
                     shown += filter->text().section(u' ', -1).toUtf8();
             }
             return shown.join(' ') == expected;
         };
-        return soon(areShown) || (qInfo() << "Compare counts" << shown, false);
+        return soon(areShown) || (qInfo() << "The list counts" << shown, false);
+    }
+    /// The filter with this name counts exactly so many keys.
+    Claim counts(const QByteArray &filter, const QByteArray &number) const
+    {
+        return says(filter, "  " + number + '\n');
     }
 
     /// Confirms the sheet with this name, and waits until it has closed. Types the cluster's name only if

@@ -161,7 +161,7 @@ protected:
     {
         return w->trigger("view.transfer") && w->click("transferCopy") && w->choose("fromPlace", source) &&
                w->type("fromPrefix", from) && w->type("toPrefix", to) && w->click("copyPreview") &&
-               w->says("copyStatus", "conflicting");
+               w->says("copyStatus", "never deletes");
     }
 
     [[nodiscard]] bool startCopy() const

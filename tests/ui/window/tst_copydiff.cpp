@@ -188,8 +188,8 @@ private slots:
         Workspace::lead(
             w->view->workspace("keys"),
             ToFolderHistory{.folder = "/a/", .view = ToFolderHistory::View::Summary, .revision = 2});
-        QVERIFY(w->select("restoreTable", "port: "));
-        QCOMPARE(byKeyboard("pastRows"), diffOf(1, 3));
+        QVERIFY(w->select("restoreRows", "port: "));
+        QCOMPARE(byKeyboard("reviewRows"), diffOf(1, 3));
     }
 
     void soCanASaveAndItsConflict()

@@ -63,7 +63,8 @@ private slots:
         openTransfer();
         put({{"/a", "changed since"}});
         writeExport({"/a"});
-        QVERIFY(previewImport("keys") && w->says("copyStatus", "conflicts unknown"));
+        QVERIFY(previewImport("keys") && w->says("copyStatus", "never deletes") &&
+                !w->says("copyEffect", "conflict"));
     }
 
     void aDumpOfEtcdctlComesBackExactly()

@@ -5,6 +5,7 @@
 #include "tests/ui/window/transferfixture.h"
 
 #include <QLocale>
+#include <QRandomGenerator>
 #include <QSignalSpy>
 
 using namespace etcdscope;
@@ -72,14 +73,108 @@ private slots:
             there(command);
         openBoth();
         QVERIFY(preview("source", "/a/", "/b/") && w->choose("copyExisting", choice.constData()));
-        QVERIFY(w->says("copyStatus", "1 new") && w->says("copyStatus", "1 same") &&
-                w->says("copyStatus", "2 changed"));
-        QVERIFY(w->lists("copyRows", "/b/new"));
+        QVERIFY(w->counts("copyOnlySource", "1") && w->counts("copySame", "1") &&
+                w->counts("copyDifferent", "2"));
+        QVERIFY(w->lists("copyRows", "new|new|"));
         there("put /b/late theirs");
         ctl("put /a/new later"); // the copy is of the revision of the preview
         QVERIFY(copy());
         QCOMPARE(there(), expected + " /b/new 1 /b/same 1 /b/z z");
         QCOMPARE(fieldOfKey(*other, "/b/same", "Version"), 1);
+    }
+
+    /// Random keys are new, different or the same, and random boxes are toggled.
+    void exactlyTheCheckedKeysAreWritten_data()
+    {
+        QTest::addColumn<bool>("stages");
+        QTest::newRow("staged") << true;
+        QTest::newRow("directly") << false;
+    }
+
+    void exactlyTheCheckedKeysAreWritten()
+    {
+        QFETCH(bool, stages);
+        QRandomGenerator random(testSeed(111));
+        openTransfer();
+        std::vector<SampleKey> samples;
+        for (int i = 0; i < 40; ++i) {
+            if (const int kind = random.bounded(3); kind > 0)
+                samples.push_back({"/b/k" + QByteArray::number(i), kind == 1 ? "old" : "source"});
+        }
+        put(std::exchange(samples, {}));
+        for (int i = 0; i < 40; ++i)
+            samples.push_back({"/a/k" + QByteArray::number(i), "source"});
+        put(samples);
+        Contents expected = contentsOf(*server, "/b/");
+        QVERIFY(preview("source", "/a/", "/b/"));
+        QAbstractItemModel &rows = *w->part<QAbstractItemView>("copyRows")->model();
+        for (int row = 0; row < rows.rowCount(); ++row) {
+            const QModelIndex key = rows.index(row, 0);
+            const QByteArray name = key.data().toByteArray();
+            QCOMPARE(key.data(Qt::CheckStateRole).toInt() == Qt::Checked, !expected.contains(name));
+            const bool checks = row == 0 || random.bounded(2) == 1;
+            QVERIFY(rows.setData(key, checks ? Qt::Checked : Qt::Unchecked, Qt::CheckStateRole));
+            if (checks)
+                expected[name] = "source";
+        }
+        QVERIFY(stages ? w->click("copyStage") && apply() : copy());
+        QVERIFY(contentsOf(*server, "/b/") == expected);
+    }
+
+    void aCheckedKeyThatChangesAfterThePreviewIsKept()
+    {
+        for (const char *command :
+             {"put /b/1 old", "put /b/2 old", "put /a/1 new", "put /a/2 new", "put /a/3 new"})
+            ctl(command);
+        openTransfer();
+        QVERIFY(preview("source", "/a/", "/b/") && w->click("copyAll"));
+        QVERIFY(w->click("copyOnlySource")); // hidden keys are not written
+        QVERIFY(w->says("copyStage", "Stage 2 in source"));
+        ctl("put /b/2 theirs");
+        QVERIFY(copy() && w->says("copyMessage", "Skipped 1 key"));
+        QCOMPARE(all(), "/a/1 new /a/2 new /a/3 new /b/1 new /b/2 theirs");
+    }
+
+    void theProblemsAreThoseOfTheCheckedKeys()
+    {
+        openTransfer();
+        QFile file(path("a.properties"));
+        QVERIFY(file.open(QIODevice::WriteOnly) && file.write("/a.json={broken\n/b.json=[]\n") > 0);
+        file.close();
+        QVERIFY(w->trigger("keys.import") && w->type("fromFile", QFile::encodeName(path("a.properties"))));
+        QVERIFY(w->says("copyProblems", "a.json")); // without a click on Preview
+        QAbstractItemModel &rows = *w->part<QAbstractItemView>("copyRows")->model();
+        QVERIFY(rows.setData(rows.index(0, 0), Qt::Unchecked, Qt::CheckStateRole));
+        ETCDSCOPE_SOON(!w->visible<QWidget>("copyProblems"));
+        QVERIFY(w->click("copyPreview") && w->says("copyStage", "Stage 1 in")); // it stays unchecked
+        QVERIFY(copy());
+        QCOMPARE(all(), "/b.json []");
+    }
+
+    void aStoredCopyKeepsTheChecks()
+    {
+        CopyJob job{.source = {.ranges = KeyRange::prefix("/a/")}};
+        QVERIFY(CopyJob::fromBytes(job.toBytes())->choices.byHand.isEmpty());
+        job.choices.byHand = {{"/b/on", true}, {"/b/\xff", false}};
+        const QByteArray bytes = job.toBytes();
+        QCOMPARE(CopyJob::fromBytes(bytes)->choices.byHand, job.choices.byHand);
+        QVERIFY(CopyJob::fromBytes(bytes)->source.ranges == job.source.ranges);
+    }
+
+    void stageStandsInOnePlace()
+    {
+        for (const char *command : {"put /a/1 x", "put /b/2 x"})
+            ctl(command);
+        openTransfer();
+        const auto cornerOf = [this](const char *name) {
+            waitUntilIdle();
+            return w->part(name)->mapToGlobal(w->part(name)->rect().bottomRight());
+        };
+        QVERIFY(preview("source", "/a/", "/b/") && w->has("copyStage"));
+        const QPoint corner = cornerOf("copyStage");
+        QVERIFY(goTo("/a/") && w->trigger("keys.differences") && w->type("rightPrefix", "/b/") &&
+                w->click("differencesStart") && w->has("differencesStage"));
+        QCOMPARE(cornerOf("differencesStage"), corner);
     }
 
     void leasesAreTreatedAsChosen_data()
@@ -122,10 +217,7 @@ private slots:
     {
         ctl("put /a/1 x");
         openTransfer();
-        QVERIFY(w->trigger("view.transfer") && w->click("transferCopy") &&
-                standTogether("copyExpiring", "copyPreview"));
-        QVERIFY(preview("source", "/a/", "/b/") && standTogether("copyEffect", "copyStart") &&
-                w->click("copyStart"));
+        QVERIFY(preview("source", "/a/", "/b/") && w->click("copyStart"));
         QCOMPARE(w->part<QLabel>("copyingTitle")->text(), u"Copy 1 key(s) within source?"_s);
         QVERIFY(w->says("copyingEffect", "“/a/” is replaced with “/b/”") &&
                 standTogether("copyingEffect", "copyingConfirm"));
@@ -208,7 +300,7 @@ private slots:
         openBoth();
         keep("second");
         QVERIFY(w->trigger("view.transfer") && w->says("copyMessage", "from source is not finished"));
-        QCOMPARE(w->part<QLineEdit>("toPrefix")->text(), u"/new/"_s);
+        QCOMPARE(w->view->findChild<QLineEdit *>(u"toPrefix"_s)->text(), u"/new/"_s);
         checkLongCopy();
         ETCDSCOPE_SOON(!QFile::exists(path("second.copy")));
         QVERIFY(w->click("copyUndo") && apply());
@@ -276,7 +368,7 @@ private slots:
             ctl(command);
         openTransfer();
         QVERIFY(goTo("/a/") && w->trigger("keys.copyTo") && w->type("fromRevision", "3") &&
-                w->click("copyPreview") && w->says("copyStatus", "1 conflicting"));
+                w->click("copyPreview") && w->says("copyEffect", "1 key(s) conflict"));
         QVERIFY(w->choose("copyExisting", "Overwrite al") && copy());
         QCOMPARE(all(), "/a/1 old /a/2 old");
     }

@@ -107,9 +107,9 @@ private slots:
         QVERIFY(exportAll("keys.csv", "CSV") && !w->says("exportMessage", "cannot be imported"));
         const Contents exported = contentsOf(*server);
         ctl("del / --prefix");
-        QVERIFY(previewImport("keys.csv") && w->says("copyStatus", "2 new"));
+        QVERIFY(previewImport("keys.csv") && w->counts("copyOnlySource", "2"));
         QVERIFY(w->part<QAbstractButton>("fromGuards")->isChecked() && copy());
-        QVERIFY(w->says("copyStatus", "0 new"));
+        QVERIFY(w->counts("copyOnlySource", "0"));
         QCOMPARE(contentsOf(*server), exported);
     }
 
@@ -273,7 +273,7 @@ private slots:
         openTransfer();
         QVERIFY(exportAll("in"));
         openOther();
-        QVERIFY(previewImport("in") && w->says("copyStatus", "conflicting"));
+        QVERIFY(previewImport("in") && w->says("copyStatus", "never deletes"));
         writeFile("in", bytesOf("in").replace("\"/a\"", "\"/other\""));
         QVERIFY(startCopy() && w->says("copyMessage", "has changed since the preview"));
         QVERIFY(contentsOf(*other).empty());

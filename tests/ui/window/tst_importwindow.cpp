@@ -51,7 +51,7 @@ class TestImportWindow : public QObject, TransferFixture
     }
 
     /// Also waits for the comparison that follows a copy.
-    [[nodiscard]] bool copyAll() const { return copy() && w->says("copyStatus", "0 new"); }
+    [[nodiscard]] bool copyAll() const { return copy() && w->counts("copyOnlySource", "0"); }
 
     /// "a=1 b=2"
     [[nodiscard]] QByteArray stored() const
@@ -172,7 +172,7 @@ private slots:
 
     void anOptionOutdatesThePreview()
     {
-        QVERIFY(previewOf("a.json", R"({"t":{"a":1,"b":2}})") && w->says("copyStatus", "2 new"));
+        QVERIFY(previewOf("a.json", R"({"t":{"a":1,"b":2}})") && w->counts("copyOnlySource", "2"));
         QVERIFY(w->choose("fromJoiner", ".") && !w->has("copyStart"));
         QVERIFY(w->click("copyPreview") && w->select("copyRows", "t.b"));
         QVERIFY(w->choose("fromNesting", "One key per top") && !w->has("copyStart") && !w->has("fromJoiner"));
@@ -190,7 +190,7 @@ private slots:
 
     void theColumnsOfATableAreChosen()
     {
-        QVERIFY(previewOf("a.csv", "key,value,other\n/a,1,'=2+2\n") && w->says("copyStatus", "1 new"));
+        QVERIFY(previewOf("a.csv", "key,value,other\n/a,1,'=2+2\n") && w->counts("copyOnlySource", "1"));
         QVERIFY(!w->has("fromGuards"));
         QCOMPARE(w->part<QSpinBox>("fromHeaderRow")->value(), 1);
         QVERIFY(w->choose("fromValueColumn", "C: other") && !w->has("copyStart") && w->click("copyPreview") &&
@@ -240,15 +240,15 @@ private slots:
         w->window.resize(900, 460);
         QVERIFY(previewOf("a.csv", "key,value\n/a,'=1\n/b,2\n/c,3\n") &&
                 w->says("copyWarning", "apostrophe"));
-        for (const char *name : {"copyWarning", "copyEffect", "copyExisting", "copyEdit"})
+        for (const char *name : {"copyWarning", "copyEffect", "copyOptions", "copyStage"})
             QTRY_VERIFY2(w->part(name)->visibleRegion().boundingRect() == w->part(name)->rect(), name);
         const auto *const rows = w->part<QAbstractItemView>("copyRows");
         QTRY_VERIFY(rows->visualRect(rows->model()->index(2, 0)).bottom() < rows->viewport()->height());
-        QVERIFY(w->says("copySummary", "a.csv"));
+        QVERIFY(w->says("fromSide", "a.csv"));
         w->window.resize(1'366, 720);
         QTRY_VERIFY(w->part("copyRows")->parentWidget()->height() >= 720 * 55 / 100); // even with a warning
         w->window.resize(900, 460);
-        QVERIFY(w->click("copyEdit") && !w->has("copyEdit") && w->has("copyStart"));
+        QVERIFY(w->click("fromSide") && w->has("copyStart"));
         QTRY_COMPARE(w->part("fromPlace")->visibleRegion().boundingRect(), w->part("fromPlace")->rect());
     }
 
@@ -282,7 +282,7 @@ private slots:
         const QByteArray dump = ctl("get /a -w json");
         ctl("del /a");
         QVERIFY(previewOf("a.json", dump) && w->says("copyWarning", "TTL of the lease is not in the file"));
-        QVERIFY(!w->has("copyStart") && w->choose("copyExpiring", "Copy without") && copyAll());
+        QVERIFY(!w->part("copyStart")->isEnabled() && w->choose("copyExpiring", "Copy without") && copyAll());
         QVERIFY(stored().startsWith("/a="));
     }
 
@@ -296,7 +296,7 @@ private slots:
         QTRY_VERIFY(w->part("fromFolder")->hasFocus());
         QVERIFY(w->type("fromFolder", QFile::encodeName(path("config/"))) && w->type("toPrefix", "/app/") &&
                 w->click("copyPreview"));
-        QVERIFY(w->says("copyStatus", "1 new") && w->has("fromSkipped"));
+        QVERIFY(w->counts("copyOnlySource", "1") && w->has("fromSkipped"));
         QStringList skipped;
         for (const QListWidgetItem *item :
              w->part<QListWidget>("fromSkipped")->findItems({}, Qt::MatchContains))

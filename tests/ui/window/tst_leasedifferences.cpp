@@ -29,8 +29,8 @@ private slots:
         ctl("put /a/leased --ignore-value");
         open();
         travelTo(then);
-        QVERIFY(w->says("restoreTitle", "3 changed"));
-        QVERIFY(w->lists("restoreTable", "/a/permanent", "|no lease · 1|lease …"));
+        QVERIFY(w->counts("restoreDifferent", "3"));
+        QVERIFY(w->lists("restoreRows", "permanent", "|no lease → lease …"));
         QVERIFY(w->click("restoreStage") && apply());
         QCOMPARE(field("/a/permanent", "Lease"), 0);
         QCOMPARE(field("/a/leased", "Lease"), former);
@@ -74,13 +74,13 @@ private slots:
     void aCopyOverwritesAnotherExpiryOnce()
     {
         prepareBothSides();
-        QVERIFY(preview("source", "/a/", "/a/") && w->says("copyStatus", "3 changed"));
+        QVERIFY(preview("source", "/a/", "/a/") && w->counts("copyDifferent", "3"));
         QVERIFY(w->choose("copyExisting", "Overwrite always") && w->choose("copyExpiring", "Copy without") &&
-                w->says("copyStart", "2 Key"));
-        QVERIFY(w->choose("copyExpiring", "Keep") && w->says("copyStart", "3 Key"));
+                w->says("copyStage", "Stage 2 in"));
+        QVERIFY(w->choose("copyExpiring", "Keep") && w->says("copyStage", "Stage 3 in"));
         QVERIFY(w->says("copyWarning", "1 expiring key(s) in the destination") && copy());
         verifyDestination();
-        QVERIFY(preview("source", "/a/", "/a/") && w->says("copyStatus", "4 same"));
+        QVERIFY(preview("source", "/a/", "/a/") && w->counts("copySame", "4"));
     }
 
     void aKeyThatMovedToAnotherLeaseHasNotEnded()

@@ -151,7 +151,7 @@ private slots:
         QGuiApplication::clipboard()->setText(u"# settings\r\nHOST=db\r\nPORT=1\r\nPORT=5432\r\n"_s);
         press(Qt::Key_V, {"/b/0"});
         QVERIFY(w->click("copyLastWins") && w->says("copyEffect", "Read as .env") &&
-                w->select("copyRows", "/b/PORT"));
+                w->select("copyRows", "PORT|"));
         QCOMPARE(all(), initial);
         QVERIFY(copy());
         QCOMPARE(ctl("get --prefix /b/").simplified(), "/b/0 zero /b/HOST db /b/PORT 5432");
@@ -163,11 +163,11 @@ private slots:
         QCOMPARE(entry("/c/1").value, "one two");
 
         QGuiApplication::clipboard()->setText(u"etcdctl put /c/2 2\netcdctl put /c/3 \"$(hostname)\""_s);
-        ETCDSCOPE_SOON(w->part("copyPaste"));
+        ETCDSCOPE_SOON(w->part("fromPaste"));
         QTest::keyClick(w->part("fromFile"), Qt::Key_V, Qt::ControlModifier);
         QVERIFY(w->says("copyMessage", "Line 2 has $(") && w->has("fromFormat") && !w->has("copyStart"));
         QGuiApplication::clipboard()->setText(uR"({"/c/2": "2"})"_s);
-        QVERIFY(w->click("copyPaste") && w->says("copyEffect", "Read as JSON") && copy());
+        QVERIFY(w->click("fromPaste") && w->says("copyEffect", "Read as JSON") && copy());
         QCOMPARE(ctl("get --prefix /c/").simplified(), "/c/1 one two /c/2 2");
     }
 
@@ -245,7 +245,7 @@ private slots:
         w->window.bringToFront(m_source);
         drag(tabs, *data, tabs->tabRect(destination).center());
         ETCDSCOPE_SOON(view().isVisible());
-        QVERIFY(drop(*data, {20, 20}) && w->says("copyStatus", "2 new"));
+        QVERIFY(drop(*data, {20, 20}) && w->counts("copyOnlySource", "2"));
         QCOMPARE(there(), "");
         QVERIFY(w->click("copyStart") && w->says("copyMessage", "Copied 2") &&
                 !w->has("copyDeleteOriginals"));
@@ -302,7 +302,7 @@ private slots:
         press(Qt::Key_X, {"/a/"});
         addTab(std::make_unique<Session>(settings));
         press(Qt::Key_V, {"/a/"});
-        QVERIFY(w->says("copyStatus", "3 same") && !w->has("copyStart") && w->trigger("view.keys"));
+        QVERIFY(w->counts("copySame", "3") && !w->has("copyStart") && w->trigger("view.keys"));
         press(Qt::Key_V, {"/a/sub/"});
         QVERIFY(w->click("copyStart") && w->confirm("bulkDelete"));
         ETCDSCOPE_SOON(all() == "/a/sub/a/1 one /a/sub/a/2 two /a/sub/a/sub/3 three /b/0 zero");

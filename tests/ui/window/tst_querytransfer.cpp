@@ -236,7 +236,7 @@ private slots:
         openOther();
         QVERIFY(w->trigger("view.transfer") && w->click("transferCopy") &&
                 w->type("fromQuery", "@ttl > 5 min") && preview("source", "/a/", "/b/") &&
-                w->says("copyStatus", "2 new") && w->choose("copyExpiring", "Copy without"));
+                w->counts("copyOnlySource", "2") && w->choose("copyExpiring", "Copy without"));
         server->etcdctl({"lease", "revoke", QByteArray::number(lease, 16)});
         QVERIFY(copy());
         QVERIFY(contentsOf(*other) == (Contents{{"/b/1", "of /a/1"}, {"/b/2", "of /a/2"}}));
@@ -307,7 +307,7 @@ private slots:
                 w->says("copyEmpty", "No key of the snapshot matches"));
 
         request(TransferRequest::Kind::Restore, {{u"not state = on"_s}});
-        QVERIFY(w->click("copyPreview") && w->says("copyStatus", "3 same"));
+        QVERIFY(w->click("copyPreview") && w->counts("copySame", "3"));
         QVERIFY(w->says("copyEmpty", "The other keys are the same") &&
                 !w->says("copyEmpty", "No differences"));
         request(TransferRequest::Kind::Restore, {{u"not state = on"_s}}, {"/a/new", "/a/spoiled"});
@@ -337,7 +337,7 @@ private slots:
         openOther();
         QVERIFY(w->trigger("view.transfer") && w->click("transferCopy") &&
                 w->type("fromQuery", "state = up") && preview("source", "/app/", "/app/") &&
-                w->says("copyStatus", "1 new"));
+                w->counts("copyOnlySource", "1"));
         QVERIFY(setStates("down", "up") && copy());
         QCOMPARE(statesOf(*other, "/app/"), "a=down");
     }

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/transfer/namespace/planview.h"
 
+#include "ui/review/checkmark.h"
 #include "ui/text/format.h"
-#include "ui/transfer/checkmark.h"
 #include "ui/widgets/columnpolicy.h"
 #include "ui/widgets/framerow.h"
 #include "ui/widgets/headersort.h"

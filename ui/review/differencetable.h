@@ -18,14 +18,15 @@ class DifferenceTable final : public RowTable
     Q_DISABLE_COPY_MOVE(DifferenceTable)
 
 public:
-    DifferenceTable(DifferenceModel &model, QWidget *parent);
+    /// Its object name is `name` + "Rows", and that of the box in the header `name` + "All".
+    DifferenceTable(const QString &name, DifferenceModel &model, QWidget *parent);
 
     /// From top to bottom.
     [[nodiscard]] std::vector<int> selectedRowNumbers() const;
 
 signals:
-    /// The user has clicked this row's "Edit for…" link, or pressed Enter on a row that has one.
-    void editRequested(int row);
+    /// The user has clicked this row's link, or pressed Enter on a row that has one.
+    void linkActivated(int row);
 
 protected:
     void keyPressEvent(QKeyEvent *event) override;
@@ -37,8 +38,8 @@ private:
     void restoreCurrentRow();
 
     DifferenceModel &m_model;
-    std::optional<size_t> m_currentPlace; // the index of the current key, saved across a model reset
-    const void *m_listed = nullptr;       // the comparison that m_currentPlace refers to; never dereferenced
+    std::optional<size_t> m_currentItem; // saved across a model reset
+    quint64 m_generation = 0;            // of m_currentItem
 };
 
 } // namespace etcdscope

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "ui/transfer/differencetable.h"
+#include "ui/review/differencetable.h"
 
-#include "ui/transfer/checkmark.h"
-#include "ui/transfer/differencemodel.h"
+#include "ui/review/checkmark.h"
+#include "ui/review/differencemodel.h"
 #include "ui/widgets/columnpolicy.h"
 #include "ui/widgets/flatcells.h"
 #include "ui/widgets/headersort.h"
@@ -54,14 +54,16 @@ public:
         option.widget->style()->drawPrimitive(QStyle::PE_PanelItemViewItem, &option, painter, option.widget);
         if (index.column() == DifferenceModel::KeyColumn)
             return paintKey(*painter, withIndentedBox(option), index);
-        const QString link = m_model.editLinkText(m_model.keyAt(index.row()));
+        if (index.column() == DifferenceModel::TimeColumn)
+            return paintListCell(*painter, option, {.text = index.data().toString(), .tone = Tone::Muted});
+        const QString link = m_model.linkOf(m_model.itemOfRow(index.row()));
         QStyleOptionViewItem part = option;
         part.rect = editLinkRect(option.rect, link, *option.widget);
         if (!link.isEmpty())
             paintListCell(*painter, part, {.text = link, .tone = Tone::Information});
         part.rect = QStyle::alignedRect(option.direction, Qt::AlignLeft,
                                         option.rect.size() - QSize(part.rect.width(), 0), option.rect);
-        paintListCell(*painter, part, m_model.changeCell(index.row()));
+        paintListCell(*painter, part, m_model.changeOf(m_model.itemOfRow(index.row())));
     }
 
 protected:
@@ -168,47 +170,52 @@ protected:
 
 } // namespace
 
-DifferenceTable::DifferenceTable(DifferenceModel &model, QWidget *parent)
-    : RowTable(model, {0, 0}, parent, new CheckableHeader)
+DifferenceTable::DifferenceTable(const QString &name, DifferenceModel &model, QWidget *parent)
+    : RowTable(model, QList<int>(model.columnCount()), parent, new CheckableHeader)
     , m_model(model)
 {
-    setObjectName(QStringLiteral("differencesRows"));
+    setObjectName(name + QLatin1String("Rows"));
     setAccessibleName(tr("Compared keys"));
     setItemDelegate(new DifferenceDelegate(model, this));
     setMouseTracking(true);
-    ColumnPolicy::of(*this)->setRules(
-        {{.min = 20, .max = ColumnRule::unlimited}, {.min = 36, .max = ColumnRule::unlimited}});
     setContextMenuPolicy(Qt::ActionsContextMenu);
+    ColumnPolicy &columns = *ColumnPolicy::of(*this);
+    columns.setRule(DifferenceModel::KeyColumn, {.min = 20, .max = ColumnRule::unlimited});
+    columns.setRule(DifferenceModel::ChangeColumn, {.min = 30, .max = ColumnRule::unlimited});
+    if (model.columnCount() > DifferenceModel::TimeColumn) {
+        columns.setRule(DifferenceModel::TimeColumn, {.min = 34, .priority = 0});
+        addAction(columns.menu().menuAction());
+    }
     addAction((new HeaderSort(*this, *horizontalHeader()))->menuAction());
 
     QCheckBox *const all = static_cast<CheckableHeader *>(horizontalHeader())->box;
-    all->setObjectName(QStringLiteral("differencesAll"));
+    all->setObjectName(name + QLatin1String("All"));
     all->setAccessibleName(tr("Check all shown keys"));
     all->setToolTip(plainToolTip(all->accessibleName()));
     all->setFocusPolicy(Qt::TabFocus);
     connect(all, &QCheckBox::clicked, &model, &DifferenceModel::toggleAllChecks);
     const auto showChecks = [all, &model] {
         const DifferenceModel::Tally tally = model.checkCounts();
-        all->setEnabled(tally.stageable > 0);
-        all->setCheckState(tally.checked == 0                 ? Qt::Unchecked
-                           : tally.checked == tally.stageable ? Qt::Checked
-                                                              : Qt::PartiallyChecked);
+        all->setEnabled(tally.checkable > 0 && !model.isLocked());
+        all->setCheckState(tally.checked == 0     ? Qt::Unchecked
+                           : tally.unchecked == 0 ? Qt::Checked
+                                                  : Qt::PartiallyChecked);
     };
     connect(&model, &DifferenceModel::checksChanged, this, showChecks);
     connect(&model, &DifferenceModel::modelReset, this, showChecks);
     connect(&model, &DifferenceModel::modelAboutToBeReset, this, [this] {
-        m_listed = m_model.comparison().result.get();
-        m_currentPlace.reset();
+        m_generation = m_model.generation();
+        m_currentItem.reset();
         if (currentIndex().isValid())
-            m_currentPlace = m_model.keyIndexOfRow(currentIndex().row());
+            m_currentItem = m_model.itemOfRow(currentIndex().row());
     });
     connect(&model, &DifferenceModel::modelReset, this, &DifferenceTable::restoreCurrentRow);
 }
 
 void DifferenceTable::restoreCurrentRow()
 {
-    const bool isKnown = m_currentPlace && m_listed == m_model.comparison().result.get();
-    setCurrentIndex(m_model.index(isKnown ? std::max(m_model.rowOfKeyIndex(*m_currentPlace), 0) : 0, 0));
+    const bool isKnown = m_currentItem && m_generation == m_model.generation();
+    setCurrentIndex(m_model.index(isKnown ? std::max(m_model.rowOfItem(*m_currentItem), 0) : 0, 0));
 }
 
 std::vector<int> DifferenceTable::selectedRowNumbers() const
@@ -232,8 +239,8 @@ void DifferenceTable::keyPressEvent(QKeyEvent *event)
     if (isPlain && event->key() == Qt::Key_Space)
         m_model.toggleChecks(selectionModel()->hasSelection() ? selectedRowNumbers()
                                                               : std::vector{currentIndex().row()});
-    else if (isPlain && isEnter && !m_model.editLinkText(m_model.keyAt(currentIndex().row())).isEmpty())
-        emit editRequested(currentIndex().row());
+    else if (isPlain && isEnter && !m_model.linkOf(m_model.itemOfRow(currentIndex().row())).isEmpty())
+        emit linkActivated(currentIndex().row());
     else
         RowTable::keyPressEvent(event);
 }
@@ -243,7 +250,7 @@ bool DifferenceTable::hasLinkAt(const QPoint &position) const
     const QModelIndex cell = indexAt(position);
     if (cell.column() != DifferenceModel::ChangeColumn)
         return false;
-    const QRect link = editLinkRect(visualRect(cell), m_model.editLinkText(m_model.keyAt(cell.row())), *this);
+    const QRect link = editLinkRect(visualRect(cell), m_model.linkOf(m_model.itemOfRow(cell.row())), *this);
     return !link.isEmpty() && link.contains(position);
 }
 
@@ -259,7 +266,7 @@ void DifferenceTable::mouseReleaseEvent(QMouseEvent *event)
                          selectedRowNumbers().size() == 1;
     RowTable::mouseReleaseEvent(event);
     if (isClick && hasLinkAt(event->pos()))
-        emit editRequested(rowAt(event->pos().y()));
+        emit linkActivated(rowAt(event->pos().y()));
 }
 
 } // namespace etcdscope

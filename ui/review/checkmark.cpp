@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "ui/transfer/checkmark.h"
+#include "ui/review/checkmark.h"
 
 #include "ui/widgets/flatshapes.h"
 #include "ui/widgets/glyphs.h"
