@@ -1976,10 +1976,6 @@ Hilfe: &apos;%1 --help&apos;
         <translation>Verwenden Sie https:// statt http://.</translation>
     </message>
     <message>
-        <source>Edit the connection and choose another file under TLS.</source>
-        <translation>Bearbeiten Sie die Verbindung und wählen Sie unter „TLS“ eine andere Datei.</translation>
-    </message>
-    <message>
         <source>Tunnel</source>
         <translation>Tunnel</translation>
     </message>
@@ -2127,6 +2123,10 @@ Hilfe: &apos;%1 --help&apos;
     <message>
         <source>Check the proxy and the endpoint, or turn the proxy off for this connection.</source>
         <translation>Prüfen Sie den Proxy und den Endpunkt, oder schalten Sie den Proxy für diese Verbindung ab.</translation>
+    </message>
+    <message>
+        <source>Edit the connection and choose another file under Security.</source>
+        <translation>Bearbeiten Sie die Verbindung und wählen Sie unter „Sicherheit“ eine andere Datei.</translation>
     </message>
 </context>
 <context>
@@ -3274,10 +3274,6 @@ Hilfe: &apos;%1 --help&apos;
         <translation>Erneuern Sie das Zertifikat, oder prüfen Sie die Uhren beider Rechner.</translation>
     </message>
     <message>
-        <source>Connect to a name in the certificate, or set the server name under TLS.</source>
-        <translation>Verbinden Sie sich mit einem Namen aus dem Zertifikat, oder setzen Sie unter „TLS“ den Servernamen.</translation>
-    </message>
-    <message>
         <source>Ask the cluster&apos;s administrator for a new one.</source>
         <translation>Bitten Sie den Administrator des Clusters um ein neues.</translation>
     </message>
@@ -3531,6 +3527,10 @@ Hilfe: &apos;%1 --help&apos;
     <message>
         <source>The cluster rejected the request.</source>
         <translation>Der Cluster hat die Anfrage abgelehnt.</translation>
+    </message>
+    <message>
+        <source>Connect to a name in the certificate, or set the server name under Security.</source>
+        <translation>Verbinden Sie sich mit einem Namen aus dem Zertifikat, oder setzen Sie unter „Sicherheit“ den Servernamen.</translation>
     </message>
 </context>
 <context>
@@ -14450,34 +14450,6 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
         <translation>%1 von %2</translation>
     </message>
     <message>
-        <source>%1 new</source>
-        <translation>%1 neu</translation>
-    </message>
-    <message>
-        <source>%1 same</source>
-        <translation>%1 gleich</translation>
-    </message>
-    <message>
-        <source>%1 changed</source>
-        <translation>%1 anders</translation>
-    </message>
-    <message>
-        <source>%1 conflicting</source>
-        <translation>%1 mit Konflikt</translation>
-    </message>
-    <message>
-        <source>%1 cannot be stored</source>
-        <translation>%1 nicht speicherbar</translation>
-    </message>
-    <message>
-        <source>%1 without this prefix</source>
-        <translation>%1 ohne dieses Präfix</translation>
-    </message>
-    <message>
-        <source>the first %1 are listed</source>
-        <translation>die ersten %1 sind aufgelistet</translation>
-    </message>
-    <message>
         <source>There is nothing to write.</source>
         <translation>Es gibt nichts zu schreiben.</translation>
     </message>
@@ -14630,10 +14602,6 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
         <source>The copy can be resumed only until this tab is closed.</source>
         <translation>Das Kopieren lässt sich nur fortsetzen, bis dieser Tab geschlossen wird.</translation>
     </message>
-    <message>
-        <source>%1 left unchanged</source>
-        <translation>%1 unverändert belassen</translation>
-    </message>
     <message numerus="yes">
         <source>%Ln key(s) will be skipped, because the TTL of the lease is not in the file. To import such keys, choose “Copy without a TTL”.</source>
         <translation>
@@ -14722,14 +14690,6 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
             <numerusform>%Ln Schlüssel überschreiten etcds Standardlimit von %1 Bytes je Anfrage und werden eventuell abgelehnt. Der erste ist %2 mit %3 Bytes.</numerusform>
         </translation>
     </message>
-    <message>
-        <source>conflicts unknown</source>
-        <translation>Konflikte unbekannt</translation>
-    </message>
-    <message>
-        <source>A key conflicts if it was modified in the destination after the source was read, or after an earlier preview.</source>
-        <translation>Ein Schlüssel steht im Konflikt, wenn er im Ziel geändert wurde, nachdem die Quelle gelesen wurde, oder nach einer früheren Vorschau.</translation>
-    </message>
     <message numerus="yes">
         <source>%Ln matching key(s) are not in the snapshot and will be kept: %1.</source>
         <translation>
@@ -14802,16 +14762,31 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
             <numerusform>%Ln Schlüssel mit beendeter Lease werden übersprungen.</numerusform>
         </translation>
     </message>
+    <message>
+        <source>TTL %1</source>
+        <translation>TTL %1</translation>
+    </message>
+    <message>
+        <source>no TTL</source>
+        <translation>keine TTL</translation>
+    </message>
+    <message>
+        <source>lease ended</source>
+        <translation>Lease beendet</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln key(s) conflict: the destination changed after the source was read, or after an earlier preview.</source>
+        <translation>
+            <numerusform>%Ln Schlüssel steht im Konflikt: Das Ziel wurde nach dem Lesen der Quelle oder nach einer früheren Vorschau geändert.</numerusform>
+            <numerusform>%Ln Schlüssel stehen im Konflikt: Das Ziel wurde nach dem Lesen der Quelle oder nach einer früheren Vorschau geändert.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>TunnelText</name>
     <message>
         <source>The settings of the tunnel are not valid.</source>
         <translation>Die Einstellungen des Tunnels sind ungültig.</translation>
-    </message>
-    <message>
-        <source>Edit the connection under Tunnel.</source>
-        <translation>Bearbeiten Sie die Verbindung unter „Tunnel“.</translation>
     </message>
     <message>
         <source>The program %1 was not found.</source>
@@ -14898,16 +14873,8 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
         <translation>kubectl kennt diesen Kontext nicht.</translation>
     </message>
     <message>
-        <source>Choose another context under Tunnel.</source>
-        <translation>Wählen Sie unter „Tunnel“ einen anderen Kontext.</translation>
-    </message>
-    <message>
         <source>This pod or service does not exist, or is not running.</source>
         <translation>Dieser Pod oder Service existiert nicht oder läuft nicht.</translation>
-    </message>
-    <message>
-        <source>Check the namespace and the name under Tunnel, and the state of the pod.</source>
-        <translation>Prüfen Sie Namespace und Namen unter „Tunnel“ sowie den Zustand des Pods.</translation>
     </message>
     <message>
         <source>The pod or service does not answer on this port.</source>
@@ -14951,24 +14918,12 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
         <translation>ssh meldet sich für jede Verbindung neu an und bräuchte jedes Mal eine Antwort von Ihnen.</translation>
     </message>
     <message>
-        <source>Use a key in ssh-agent, or check &quot;Log in only once&quot; under Tunnel.</source>
-        <translation>Verwenden Sie einen Schlüssel in ssh-agent, oder wählen Sie unter „Tunnel“ die Option „Nur einmal anmelden“.</translation>
-    </message>
-    <message>
         <source>A certificate or key file does not exist on the SSH server.</source>
         <translation>Eine Zertifikats- oder Schlüsseldatei fehlt auf dem SSH-Server.</translation>
     </message>
     <message>
-        <source>Check its path under TLS.</source>
-        <translation>Prüfen Sie ihren Pfad unter TLS.</translation>
-    </message>
-    <message>
         <source>Your user may not read a certificate or key file on the SSH server.</source>
         <translation>Ihr Benutzer darf eine Zertifikats- oder Schlüsseldatei auf dem SSH-Server nicht lesen.</translation>
-    </message>
-    <message>
-        <source>Check &quot;Read them with sudo&quot; under TLS, or log in as another user.</source>
-        <translation>Wählen Sie unter TLS „Mit sudo lesen“, oder melden Sie sich als anderer Benutzer an.</translation>
     </message>
     <message>
         <source>A certificate or key file on the SSH server is larger than 1 MiB.</source>
@@ -15039,6 +14994,30 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
     <message>
         <source>The system settings send this connection through the proxy %1.</source>
         <translation>Die Systemeinstellungen leiten diese Verbindung über den Proxy %1.</translation>
+    </message>
+    <message>
+        <source>Edit the connection under Security.</source>
+        <translation>Bearbeiten Sie die Verbindung unter „Sicherheit“.</translation>
+    </message>
+    <message>
+        <source>Use a key in ssh-agent, or check &quot;Log in only once&quot; under Security.</source>
+        <translation>Verwenden Sie einen Schlüssel in ssh-agent, oder wählen Sie unter „Sicherheit“ die Option „Nur einmal anmelden“.</translation>
+    </message>
+    <message>
+        <source>Choose another context under Security.</source>
+        <translation>Wählen Sie unter „Sicherheit“ einen anderen Kontext.</translation>
+    </message>
+    <message>
+        <source>Check the namespace and the name under Security, and the state of the pod.</source>
+        <translation>Prüfen Sie Namespace und Namen unter „Sicherheit“ sowie den Zustand des Pods.</translation>
+    </message>
+    <message>
+        <source>Check its path under Security.</source>
+        <translation>Prüfen Sie ihren Pfad unter „Sicherheit“.</translation>
+    </message>
+    <message>
+        <source>Check &quot;Read them with sudo&quot; under Security, or log in as another user.</source>
+        <translation>Wählen Sie unter „Sicherheit“ „Mit sudo lesen“, oder melden Sie sich als anderer Benutzer an.</translation>
     </message>
 </context>
 <context>
@@ -17621,16 +17600,16 @@ Nicht verfügbar: %2</translation>
         <source>It has no values, probably because it was made with --keys-only.</source>
         <translation>Sie enthält keine Werte, vermutlich weil sie mit --keys-only erstellt wurde.</translation>
     </message>
-    <message>
-        <source>The file is newer than these keys, but its values are shown under “Then”.</source>
-        <translation>Die Datei ist neuer als diese Schlüssel, ihre Werte stehen aber unter „Damals“.</translation>
-    </message>
     <message numerus="yes">
         <source>%Ln key(s) are not in the file, but are not listed because they have not changed since the export.</source>
         <translation>
             <numerusform>%Ln Schlüssel fehlt in der Datei, wird aber nicht aufgelistet, weil er seit dem Export unverändert ist.</numerusform>
             <numerusform>%Ln Schlüssel fehlen in der Datei, werden aber nicht aufgelistet, weil sie seit dem Export unverändert sind.</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>The file is newer than these keys, but its values are shown as the old ones.</source>
+        <translation>Die Datei ist neuer als diese Schlüssel, aber ihre Werte werden als die alten gezeigt.</translation>
     </message>
 </context>
 <context>
@@ -19140,6 +19119,105 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
+    <name>etcdscope::ComparisonModel</name>
+    <message>
+        <source>Needs a value</source>
+        <translation>Braucht einen Wert</translation>
+    </message>
+    <message>
+        <source>Needs a value (%1)</source>
+        <translation>Braucht einen Wert (%1)</translation>
+    </message>
+    <message>
+        <source>Would lose a secret</source>
+        <translation>Würde ein Secret verlieren</translation>
+    </message>
+    <message>
+        <source>Would lose an ignored value (%1)</source>
+        <translation>Würde einen ignorierten Wert verlieren (%1)</translation>
+    </message>
+    <message>
+        <source>Unclear whether to replace “%1”</source>
+        <translation>Unklar, ob „%1“ ersetzt werden soll</translation>
+    </message>
+    <message>
+        <source>Cannot be parsed; turn off the ignore rules to stage it</source>
+        <translation>Nicht lesbar; schalten Sie zum Vormerken die Ignorierregeln aus</translation>
+    </message>
+    <message>
+        <source>May exist under its paired name; compare the whole prefix or turn off the ignore rules</source>
+        <translation>Existiert vielleicht unter dem gepaarten Namen; vergleichen Sie das ganze Präfix oder schalten Sie die Ignorierregeln aus</translation>
+    </message>
+    <message>
+        <source>Its ignored values cannot be kept; turn off the ignore rules to stage it</source>
+        <translation>Die ignorierten Werte lassen sich nicht erhalten; schalten Sie zum Vormerken die Ignorierregeln aus</translation>
+    </message>
+    <message>
+        <source>Has ignored values; turn off the ignore rules to delete it</source>
+        <translation>Enthält ignorierte Werte; schalten Sie zum Löschen die Ignorierregeln aus</translation>
+    </message>
+    <message>
+        <source>Not deleted, because the salvaged data may have lost it</source>
+        <translation>Wird nicht gelöscht, weil er in den geretteten Daten verloren sein kann</translation>
+    </message>
+    <message>
+        <source>Only one side can store this name or value</source>
+        <translation>Nur eine Seite kann diesen Namen oder Wert speichern</translation>
+    </message>
+    <message>
+        <source>Its lease has ended or is unknown</source>
+        <translation>Seine Lease ist beendet oder unbekannt</translation>
+    </message>
+    <message>
+        <source>staged</source>
+        <translation>vorgemerkt</translation>
+    </message>
+    <message>
+        <source>edited in %1</source>
+        <translation>in %1 bearbeitet</translation>
+    </message>
+    <message>
+        <source>another change is staged</source>
+        <translation>eine andere Änderung ist vorgemerkt</translation>
+    </message>
+    <message>
+        <source>new</source>
+        <translation>neu</translation>
+    </message>
+    <message>
+        <source>will be deleted</source>
+        <translation>wird gelöscht</translation>
+    </message>
+    <message>
+        <source>only in %1; check to delete</source>
+        <translation>nur in %1; zum Löschen anhaken</translation>
+    </message>
+    <message>
+        <source>only in %1</source>
+        <translation>nur in %1</translation>
+    </message>
+    <message>
+        <source>ignored</source>
+        <translation>ignoriert</translation>
+    </message>
+    <message>
+        <source>same</source>
+        <translation>gleich</translation>
+    </message>
+    <message>
+        <source>Edit for %1…</source>
+        <translation>Für %1 bearbeiten…</translation>
+    </message>
+    <message>
+        <source>kept</source>
+        <translation>bleibt</translation>
+    </message>
+    <message>
+        <source>kept (%1 has %2)</source>
+        <translation>bleibt (%1 hat %2)</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::CompletionPopup</name>
     <message>
         <source>writes since the key was created</source>
@@ -19858,6 +19936,45 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
+    <name>etcdscope::CopyModel</name>
+    <message>
+        <source>cannot be stored</source>
+        <translation>nicht speicherbar</translation>
+    </message>
+    <message>
+        <source>skipped: empty directory</source>
+        <translation>übersprungen: leeres Verzeichnis</translation>
+    </message>
+    <message>
+        <source>skipped: has a TTL</source>
+        <translation>übersprungen: hat TTL</translation>
+    </message>
+    <message>
+        <source>skipped: TTL unknown</source>
+        <translation>übersprungen: TTL unbekannt</translation>
+    </message>
+    <message>
+        <source>skipped: lease ended</source>
+        <translation>übersprungen: Lease beendet</translation>
+    </message>
+    <message>
+        <source>same</source>
+        <translation>gleich</translation>
+    </message>
+    <message>
+        <source>conflict</source>
+        <translation>Konflikt</translation>
+    </message>
+    <message>
+        <source>new</source>
+        <translation>neu</translation>
+    </message>
+    <message>
+        <source>empty directory</source>
+        <translation>leeres Verzeichnis</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::CopyPage</name>
     <message>
         <source>Empty &amp;directories become keys</source>
@@ -19868,24 +19985,12 @@ Nicht verfügbar: %2</translation>
         <translation>Vorschau</translation>
     </message>
     <message>
-        <source>Stage</source>
-        <translation>Vormerken</translation>
-    </message>
-    <message>
-        <source>Copy…</source>
-        <translation>Kopieren…</translation>
-    </message>
-    <message>
         <source>F&amp;rom</source>
         <translation>V&amp;on</translation>
     </message>
     <message>
         <source>&amp;Prefix</source>
         <translation>&amp;Präfix</translation>
-    </message>
-    <message>
-        <source>&amp;To</source>
-        <translation>&amp;Nach</translation>
     </message>
     <message>
         <source>New prefi&amp;x</source>
@@ -19914,13 +20019,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>At most %1 and %2 can be staged.</source>
         <translation>Höchstens %1 und %2 lassen sich vormerken.</translation>
-    </message>
-    <message numerus="yes">
-        <source>Copy %Ln Key(s)…</source>
-        <translation>
-            <numerusform>%Ln Schlüssel kopieren…</numerusform>
-            <numerusform>%Ln Schlüssel kopieren…</numerusform>
-        </translation>
     </message>
     <message>
         <source>No keys</source>
@@ -20054,13 +20152,6 @@ Nicht verfügbar: %2</translation>
         <source>Afterwards you are asked to delete the copied keys from %1.</source>
         <translation>Danach werden Sie gefragt, ob die kopierten Schlüssel aus %1 gelöscht werden sollen.</translation>
     </message>
-    <message numerus="yes">
-        <source>Copy %Ln Key(s)</source>
-        <translation>
-            <numerusform>%Ln Schlüssel kopieren</numerusform>
-            <numerusform>%Ln Schlüssel kopieren</numerusform>
-        </translation>
-    </message>
     <message>
         <source>The keys were copied. The originals remain, because their tab was closed.</source>
         <translation>Die Schlüssel wurden kopiert. Die Originale bleiben, weil ihr Tab geschlossen wurde.</translation>
@@ -20100,10 +20191,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Snapshots are read-only. Restore keys from the cluster&apos;s tab.</source>
         <translation>Snapshots sind schreibgeschützt. Stellen Sie Schlüssel im Tab des Clusters wieder her.</translation>
-    </message>
-    <message>
-        <source>To copy from another cluster or a snapshot, open it in another tab.</source>
-        <translation>Um aus einem anderen Cluster oder Snapshot zu kopieren, öffnen Sie ihn in einem weiteren Tab.</translation>
     </message>
     <message>
         <source>Values are read at revision %1.</source>
@@ -20157,17 +20244,6 @@ Nicht verfügbar: %2</translation>
         <source>Paste Text</source>
         <translation>Text einfügen</translation>
     </message>
-    <message>
-        <source>Import a file or pasted text, or copy keys into this cluster</source>
-        <translation>Eine Datei oder eingefügten Text importieren, oder Schlüssel in diesen Cluster kopieren</translation>
-    </message>
-    <message numerus="yes">
-        <source>Import %Ln Key(s)…</source>
-        <translation>
-            <numerusform>%Ln Schlüssel importieren…</numerusform>
-            <numerusform>%Ln Schlüssel importieren…</numerusform>
-        </translation>
-    </message>
     <message numerus="yes">
         <source>Import %Ln key(s) into %1?</source>
         <translation>
@@ -20202,6 +20278,108 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>(pasted text)</source>
         <translation>(eingefügter Text)</translation>
+    </message>
+    <message>
+        <source>&amp;API</source>
+        <translation>&amp;API</translation>
+    </message>
+    <message>
+        <source>Options</source>
+        <translation>Optionen</translation>
+    </message>
+    <message>
+        <source>Choose File…</source>
+        <translation>Datei wählen…</translation>
+    </message>
+    <message>
+        <source>Format Options…</source>
+        <translation>Formatoptionen…</translation>
+    </message>
+    <message>
+        <source>Drop a file here</source>
+        <translation>Datei hier ablegen</translation>
+    </message>
+    <message>
+        <source>Or choose a folder or a connection as the source above. To copy from another cluster or a snapshot, open it in another tab.</source>
+        <translation>Oder oben einen Ordner oder eine Verbindung als Quelle wählen. Um aus einem anderen Cluster oder einem Snapshot zu kopieren, öffnen Sie ihn in einem weiteren Tab.</translation>
+    </message>
+    <message>
+        <source>Only in the file</source>
+        <translation>Nur in der Datei</translation>
+    </message>
+    <message>
+        <source>Only in the folder</source>
+        <translation>Nur im Ordner</translation>
+    </message>
+    <message>
+        <source>Only in source</source>
+        <translation>Nur in der Quelle</translation>
+    </message>
+    <message>
+        <source>Only in %1</source>
+        <translation>Nur in %1</translation>
+    </message>
+    <message>
+        <source>Different</source>
+        <translation>Abweichend</translation>
+    </message>
+    <message>
+        <source>Same</source>
+        <translation>Gleich</translation>
+    </message>
+    <message>
+        <source>Only the first %1 differences are listed, so the options decide for all keys.</source>
+        <translation>Nur die ersten %1 Unterschiede sind aufgelistet, deshalb gelten die Optionen für alle Schlüssel.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln key(s) have no value in the file, and are left unchanged.</source>
+        <translation>
+            <numerusform>%Ln Schlüssel hat in der Datei keinen Wert und bleibt unverändert.</numerusform>
+            <numerusform>%Ln Schlüssel haben in der Datei keinen Wert und bleiben unverändert.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln key(s) without this prefix are skipped.</source>
+        <translation>
+            <numerusform>%Ln Schlüssel ohne dieses Präfix wird übersprungen.</numerusform>
+            <numerusform>%Ln Schlüssel ohne dieses Präfix werden übersprungen.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>A copy never deletes keys.</source>
+        <translation>Eine Kopie löscht nie Schlüssel.</translation>
+    </message>
+    <message>
+        <source>An import never deletes keys.</source>
+        <translation>Ein Import löscht nie Schlüssel.</translation>
+    </message>
+    <message>
+        <source>Preview Again</source>
+        <translation>Neue Vorschau</translation>
+    </message>
+    <message>
+        <source>Import Now…</source>
+        <translation>Jetzt importieren…</translation>
+    </message>
+    <message>
+        <source>Copy Now…</source>
+        <translation>Jetzt kopieren…</translation>
+    </message>
+    <message>
+        <source>Copy Now</source>
+        <translation>Jetzt kopieren</translation>
+    </message>
+    <message>
+        <source>Check the keys to write first.</source>
+        <translation>Haken Sie zuerst die zu schreibenden Schlüssel an.</translation>
+    </message>
+    <message>
+        <source>The values are being checked.</source>
+        <translation>Die Werte werden geprüft.</translation>
+    </message>
+    <message>
+        <source>The values are too large to list</source>
+        <translation>Die Werte sind zu groß für die Liste</translation>
     </message>
 </context>
 <context>
@@ -20604,108 +20782,12 @@ Nicht verfügbar: %2</translation>
 <context>
     <name>etcdscope::DifferenceModel</name>
     <message>
-        <source>Needs a value</source>
-        <translation>Braucht einen Wert</translation>
-    </message>
-    <message>
-        <source>Needs a value (%1)</source>
-        <translation>Braucht einen Wert (%1)</translation>
-    </message>
-    <message>
-        <source>Would lose a secret</source>
-        <translation>Würde ein Secret verlieren</translation>
-    </message>
-    <message>
-        <source>Would lose an ignored value (%1)</source>
-        <translation>Würde einen ignorierten Wert verlieren (%1)</translation>
-    </message>
-    <message>
-        <source>Unclear whether to replace “%1”</source>
-        <translation>Unklar, ob „%1“ ersetzt werden soll</translation>
-    </message>
-    <message>
-        <source>Cannot be parsed; turn off the ignore rules to stage it</source>
-        <translation>Nicht lesbar; schalten Sie zum Vormerken die Ignorierregeln aus</translation>
-    </message>
-    <message>
-        <source>May exist under its paired name; compare the whole prefix or turn off the ignore rules</source>
-        <translation>Existiert vielleicht unter dem gepaarten Namen; vergleichen Sie das ganze Präfix oder schalten Sie die Ignorierregeln aus</translation>
-    </message>
-    <message>
-        <source>Its ignored values cannot be kept; turn off the ignore rules to stage it</source>
-        <translation>Die ignorierten Werte lassen sich nicht erhalten; schalten Sie zum Vormerken die Ignorierregeln aus</translation>
-    </message>
-    <message>
-        <source>Has ignored values; turn off the ignore rules to delete it</source>
-        <translation>Enthält ignorierte Werte; schalten Sie zum Löschen die Ignorierregeln aus</translation>
-    </message>
-    <message>
-        <source>Not deleted, because the salvaged data may have lost it</source>
-        <translation>Wird nicht gelöscht, weil er in den geretteten Daten verloren sein kann</translation>
-    </message>
-    <message>
-        <source>Only one side can store this name or value</source>
-        <translation>Nur eine Seite kann diesen Namen oder Wert speichern</translation>
-    </message>
-    <message>
-        <source>new</source>
-        <translation>neu</translation>
-    </message>
-    <message>
-        <source>will be deleted</source>
-        <translation>wird gelöscht</translation>
-    </message>
-    <message>
-        <source>only in %1; check to delete</source>
-        <translation>nur in %1; zum Löschen anhaken</translation>
-    </message>
-    <message>
-        <source>only in %1</source>
-        <translation>nur in %1</translation>
-    </message>
-    <message>
-        <source>ignored</source>
-        <translation>ignoriert</translation>
-    </message>
-    <message>
-        <source>same</source>
-        <translation>gleich</translation>
-    </message>
-    <message>
-        <source>Edit for %1…</source>
-        <translation>Für %1 bearbeiten…</translation>
-    </message>
-    <message>
-        <source>kept</source>
-        <translation>bleibt</translation>
-    </message>
-    <message>
-        <source>kept (%1 has %2)</source>
-        <translation>bleibt (%1 hat %2)</translation>
-    </message>
-    <message>
         <source>Key</source>
         <translation>Schlüssel</translation>
     </message>
     <message>
         <source>Change</source>
         <translation>Änderung</translation>
-    </message>
-    <message>
-        <source>staged</source>
-        <translation>vorgemerkt</translation>
-    </message>
-    <message>
-        <source>edited in %1</source>
-        <translation>in %1 bearbeitet</translation>
-    </message>
-    <message>
-        <source>another change is staged</source>
-        <translation>eine andere Änderung ist vorgemerkt</translation>
-    </message>
-    <message>
-        <source>Its lease has ended or is unknown</source>
-        <translation>Seine Lease ist beendet oder unbekannt</translation>
     </message>
 </context>
 <context>
@@ -20726,36 +20808,12 @@ Nicht verfügbar: %2</translation>
         <translation>Wählen Sie abweichende Schlüssel aus, um ihre Änderungen zu sehen.</translation>
     </message>
     <message>
-        <source>What changes in %1</source>
-        <translation>Was sich in %1 ändert</translation>
-    </message>
-    <message>
-        <source>Different</source>
-        <translation>Abweichend</translation>
-    </message>
-    <message>
-        <source>Only in source</source>
-        <translation>Nur in der Quelle</translation>
-    </message>
-    <message>
-        <source>Only in %1</source>
-        <translation>Nur in %1</translation>
-    </message>
-    <message>
-        <source>Only in target</source>
-        <translation>Nur im Ziel</translation>
-    </message>
-    <message>
-        <source>Same</source>
-        <translation>Gleich</translation>
-    </message>
-    <message>
         <source>No keys are shown</source>
         <translation>Keine Schlüssel angezeigt</translation>
     </message>
     <message>
-        <source>Turn on a filter above to see its keys.</source>
-        <translation>Schalten Sie oben einen Filter ein, um seine Schlüssel zu sehen.</translation>
+        <source>Change the filters above to see more keys.</source>
+        <translation>Ändern Sie die Filter oben, um mehr Schlüssel zu sehen.</translation>
     </message>
 </context>
 <context>
@@ -20899,14 +20957,6 @@ Nicht verfügbar: %2</translation>
         <translation>Erneut vergleichen</translation>
     </message>
     <message>
-        <source>Stage %1 in %2</source>
-        <translation>%1 in %2 vormerken</translation>
-    </message>
-    <message>
-        <source>Check the keys to stage first.</source>
-        <translation>Haken Sie zuerst die Schlüssel an, die vorgemerkt werden sollen.</translation>
-    </message>
-    <message>
         <source>Single changes are staged without the ignore rules. Turn them off first.</source>
         <translation>Einzelne Änderungen werden ohne die Ignorierregeln vorgemerkt. Schalten Sie diese zuerst aus.</translation>
     </message>
@@ -20932,6 +20982,26 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>The source and the target are the same keys. Choose another target, or change its prefix.</source>
         <translation>Quelle und Ziel sind dieselben Schlüssel. Wählen Sie ein anderes Ziel, oder ändern Sie dessen Präfix.</translation>
+    </message>
+    <message>
+        <source>Different</source>
+        <translation>Abweichend</translation>
+    </message>
+    <message>
+        <source>Only in source</source>
+        <translation>Nur in der Quelle</translation>
+    </message>
+    <message>
+        <source>Only in %1</source>
+        <translation>Nur in %1</translation>
+    </message>
+    <message>
+        <source>Only in target</source>
+        <translation>Nur im Ziel</translation>
+    </message>
+    <message>
+        <source>Same</source>
+        <translation>Gleich</translation>
     </message>
 </context>
 <context>
@@ -21402,34 +21472,6 @@ Nicht verfügbar: %2</translation>
         <translation>Nie</translation>
     </message>
     <message>
-        <source>SRV &amp;domain:</source>
-        <translation>SRV-&amp;Domain:</translation>
-    </message>
-    <message>
-        <source>&amp;Service name:</source>
-        <translation>Dienst&amp;name:</translation>
-    </message>
-    <message>
-        <source>E&amp;ncrypted:</source>
-        <translation>&amp;Verschlüsselt:</translation>
-    </message>
-    <message>
-        <source>&amp;API:</source>
-        <translation>&amp;API:</translation>
-    </message>
-    <message>
-        <source>&amp;Base path:</source>
-        <translation>&amp;Basispfad:</translation>
-    </message>
-    <message>
-        <source>&amp;Version prefix:</source>
-        <translation>Versions&amp;präfix:</translation>
-    </message>
-    <message>
-        <source>&amp;Redirects:</source>
-        <translation>&amp;Umleitungen:</translation>
-    </message>
-    <message>
         <source>Line %1: %2</source>
         <comment>what is wrong there</comment>
         <translation>Zeile %1: %2</translation>
@@ -21457,10 +21499,6 @@ Nicht verfügbar: %2</translation>
         <translation>DNS und API</translation>
     </message>
     <message>
-        <source>Enter an address, or an SRV domain under “DNS and API”.</source>
-        <translation>Geben Sie eine Adresse ein, oder unter „DNS und API“ eine SRV-Domain.</translation>
-    </message>
-    <message>
         <source>&amp;Address:</source>
         <translation>&amp;Adresse:</translation>
     </message>
@@ -21477,20 +21515,56 @@ Nicht verfügbar: %2</translation>
         <translation>Nur nötig, wenn ein Proxy den Cluster unter einem Pfad anbietet.</translation>
     </message>
     <message>
-        <source>The base path is %1. You can change it under “DNS and API”.</source>
-        <translation>Der Basispfad ist %1. Sie können ihn unter „DNS und API“ ändern.</translation>
-    </message>
-    <message>
-        <source>One per line (Shift+Enter): host, host:port or URL. The default port is 2379. Any TLS setting implies https://.</source>
-        <translation>Eine pro Zeile (Umschalt+Eingabe): Host, Host:Port oder URL. Der Standardport ist 2379. Jede TLS-Einstellung bedeutet https://.</translation>
-    </message>
-    <message>
         <source>Configured endpoints only</source>
         <translation>Nur konfigurierte Endpunkte</translation>
     </message>
     <message>
         <source>Any host, without password</source>
         <translation>Jeder Host, ohne Passwort</translation>
+    </message>
+    <message>
+        <source>Enter a host, host:port or URL. The default port is 2379. Any TLS setting implies https://.</source>
+        <translation>Host, Host:Port oder URL eingeben. Der Standardport ist 2379. Jede TLS-Einstellung bedeutet https://.</translation>
+    </message>
+    <message>
+        <source>SRV domain:</source>
+        <translation>SRV-Domain:</translation>
+    </message>
+    <message>
+        <source>Service name:</source>
+        <translation>Dienstname:</translation>
+    </message>
+    <message>
+        <source>Encrypted:</source>
+        <translation>Verschlüsselt:</translation>
+    </message>
+    <message>
+        <source>API:</source>
+        <translation>API:</translation>
+    </message>
+    <message>
+        <source>Base path:</source>
+        <translation>Basispfad:</translation>
+    </message>
+    <message>
+        <source>Version prefix:</source>
+        <translation>Versionspräfix:</translation>
+    </message>
+    <message>
+        <source>Redirects:</source>
+        <translation>Umleitungen:</translation>
+    </message>
+    <message>
+        <source>Enter an address, or an SRV domain under Advanced.</source>
+        <translation>Geben Sie eine Adresse ein oder unter „Erweitert“ eine SRV-Domain.</translation>
+    </message>
+    <message>
+        <source>The base path is %1. You can change it under Advanced.</source>
+        <translation>Der Basispfad ist %1. Sie können ihn unter „Erweitert“ ändern.</translation>
+    </message>
+    <message>
+        <source>One per line (Shift+Enter). You can also paste an etcdctl command.</source>
+        <translation>Eine pro Zeile (Umschalt+Eingabe). Sie können auch einen etcdctl-Befehl einfügen.</translation>
     </message>
 </context>
 <context>
@@ -22564,6 +22638,10 @@ Nicht verfügbar: %2</translation>
         <source>Show</source>
         <translation>Anzeigen</translation>
     </message>
+    <message>
+        <source>Select the matching rows first.</source>
+        <translation>Wählen Sie zuerst die passenden Zeilen aus.</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::FolderPlanView</name>
@@ -22845,10 +22923,6 @@ Nicht verfügbar: %2</translation>
         <translation>Schreibgeschützt öffnen</translation>
     </message>
     <message>
-        <source>Open at start&amp;up</source>
-        <translation>&amp;Beim Start öffnen</translation>
-    </message>
-    <message>
         <source>Open at startup</source>
         <translation>Beim Start öffnen</translation>
     </message>
@@ -22859,10 +22933,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>&amp;Name:</source>
         <translation>&amp;Name:</translation>
-    </message>
-    <message>
-        <source>&amp;Folder:</source>
-        <translation>&amp;Ordner:</translation>
     </message>
     <message>
         <source>&amp;Environment:</source>
@@ -22905,32 +22975,12 @@ Nicht verfügbar: %2</translation>
         <translation>&amp;Eigene…</translation>
     </message>
     <message>
-        <source>Options</source>
-        <translation>Optionen</translation>
-    </message>
-    <message>
         <source>Color</source>
         <translation>Farbe</translation>
     </message>
     <message>
-        <source>&amp;Keep local data (unsaved edits, change history, key cache)</source>
-        <translation>Lokale Daten &amp;behalten (Entwürfe, Änderungsverlauf, Schlüssel-Cache)</translation>
-    </message>
-    <message>
-        <source>Keep local data (unsaved edits, change history, key cache)</source>
-        <translation>Lokale Daten behalten (Entwürfe, Änderungsverlauf, Schlüssel-Cache)</translation>
-    </message>
-    <message>
-        <source>Include secret &amp;values</source>
-        <translation>Auch &amp;Werte von Secrets</translation>
-    </message>
-    <message>
         <source>Include secret values</source>
         <translation>Auch Werte von Secrets</translation>
-    </message>
-    <message>
-        <source>&amp;Color</source>
-        <translation>Fa&amp;rbe</translation>
     </message>
     <message>
         <source>Edits survive a restart, and the tree opens faster. The files hold key names and some values, and only you can read them. Favorites and format choices are always saved.</source>
@@ -22945,24 +22995,32 @@ Nicht verfügbar: %2</translation>
         <translation>Gr&amp;au</translation>
     </message>
     <message>
-        <source>Keep only the change &amp;history, if a keychain can encrypt it</source>
-        <translation>Nur den Änderungs&amp;verlauf behalten, wenn ein Schlüsselbund ihn verschlüsseln kann</translation>
-    </message>
-    <message>
-        <source>Keep only the change history, if a keychain can encrypt it</source>
-        <translation>Nur den Änderungsverlauf behalten, wenn ein Schlüsselbund ihn verschlüsseln kann</translation>
-    </message>
-    <message>
-        <source>Remember the ti&amp;me and revision of visits</source>
-        <translation>Zeit und Revision von Besuchen &amp;merken</translation>
-    </message>
-    <message>
         <source>Remember the time and revision of visits</source>
         <translation>Zeit und Revision von Besuchen merken</translation>
     </message>
     <message>
-        <source>Environment l&amp;abel:</source>
-        <translation>Be&amp;zeichnung der Umgebung:</translation>
+        <source>Keep unsaved edits, change history and key cache</source>
+        <translation>Entwürfe, Änderungsverlauf und Schlüssel-Cache behalten</translation>
+    </message>
+    <message>
+        <source>Keep only the encrypted change history</source>
+        <translation>Nur den verschlüsselten Änderungsverlauf behalten</translation>
+    </message>
+    <message>
+        <source>The history is kept only if a keychain can encrypt it.</source>
+        <translation>Der Verlauf wird nur behalten, wenn ein Schlüsselbund ihn verschlüsseln kann.</translation>
+    </message>
+    <message>
+        <source>Folder:</source>
+        <translation>Ordner:</translation>
+    </message>
+    <message>
+        <source>Label:</source>
+        <translation>Beschriftung:</translation>
+    </message>
+    <message>
+        <source>Start Page</source>
+        <translation>Startseite</translation>
     </message>
 </context>
 <context>
@@ -23788,10 +23846,6 @@ Nicht verfügbar: %2</translation>
         <translation>Dateien auf dem SSH-Server</translation>
     </message>
     <message>
-        <source>The address is local to another host, and this ssh command cannot be used as a tunnel. Enter the SSH server under Tunnel in a connection.</source>
-        <translation>Die Adresse gilt nur auf einem anderen Rechner, und dieser ssh-Befehl eignet sich nicht als Tunnel. Tragen Sie den SSH-Server in einer Verbindung unter Tunnel ein.</translation>
-    </message>
-    <message>
         <source>The command uses sudo. Etcdscope uses it only if you agree.</source>
         <translation>Der Befehl verwendet sudo. Etcdscope verwendet es nur mit Ihrer Zustimmung.</translation>
     </message>
@@ -23870,6 +23924,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>The certificate files are not used, because the address begins with http://. Nothing is encrypted.</source>
         <translation>Die Zertifikatsdateien werden nicht verwendet, weil die Adresse mit http:// beginnt. Nichts wird verschlüsselt.</translation>
+    </message>
+    <message>
+        <source>The address is local to another host, and this ssh command cannot be used as a tunnel. Enter the SSH server under Security in a connection.</source>
+        <translation>Die Adresse gilt nur auf einem anderen Rechner, und dieser ssh-Befehl eignet sich nicht als Tunnel. Tragen Sie den SSH-Server in einer Verbindung unter „Sicherheit“ ein.</translation>
     </message>
 </context>
 <context>
@@ -25522,6 +25580,14 @@ Nicht verfügbar: %2</translation>
         <source>%1, preview</source>
         <translation>%1, Vorschau</translation>
     </message>
+    <message>
+        <source>All keys</source>
+        <translation>Alle Schlüssel</translation>
+    </message>
+    <message>
+        <source>Folder %1</source>
+        <translation>Ordner %1</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::KeyTreeDelegate</name>
@@ -25688,18 +25754,6 @@ Nicht verfügbar: %2</translation>
         <translation>Alle Schlüssel</translation>
     </message>
     <message>
-        <source>&amp;Prefixes:</source>
-        <translation>&amp;Präfixe:</translation>
-    </message>
-    <message>
-        <source>&amp;Separator:</source>
-        <translation>T&amp;rennzeichen:</translation>
-    </message>
-    <message>
-        <source>&amp;Load:</source>
-        <translation>&amp;Laden:</translation>
-    </message>
-    <message>
         <source>Keys</source>
         <translation>Schlüssel</translation>
     </message>
@@ -25722,6 +25776,18 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>One per line, or empty for all keys. Only keys with these prefixes are shown. Escape bytes as \xNN.</source>
         <translation>Eines pro Zeile, leer für alle Schlüssel. Nur Schlüssel mit diesen Präfixen werden gezeigt. Bytes als \xNN schreiben.</translation>
+    </message>
+    <message>
+        <source>Prefixes:</source>
+        <translation>Präfixe:</translation>
+    </message>
+    <message>
+        <source>Separator:</source>
+        <translation>Trennzeichen:</translation>
+    </message>
+    <message>
+        <source>Load:</source>
+        <translation>Laden:</translation>
     </message>
 </context>
 <context>
@@ -28756,44 +28822,12 @@ Nicht verfügbar: %2</translation>
         <translation>HTTP</translation>
     </message>
     <message>
-        <source>&amp;Transport:</source>
-        <translation>T&amp;ransport:</translation>
-    </message>
-    <message>
-        <source>&amp;Proxy:</source>
-        <translation>&amp;Proxy:</translation>
-    </message>
-    <message>
-        <source>&amp;Address:</source>
-        <translation>&amp;Adresse:</translation>
-    </message>
-    <message>
-        <source>&amp;User:</source>
-        <translation>&amp;Benutzer:</translation>
-    </message>
-    <message>
-        <source>Pass&amp;word:</source>
-        <translation>Pass&amp;wort:</translation>
-    </message>
-    <message>
-        <source>Co&amp;nnection timeout:</source>
-        <translation>&amp;Verbindungs-Timeout:</translation>
-    </message>
-    <message>
-        <source>Re&amp;quest timeout:</source>
-        <translation>A&amp;nfrage-Timeout:</translation>
-    </message>
-    <message>
         <source>Network</source>
         <translation>Netzwerk</translation>
     </message>
     <message>
         <source>Enter a host and port for the proxy.</source>
         <translation>Geben Sie Host und Port des Proxys ein.</translation>
-    </message>
-    <message>
-        <source>Use &amp;compression</source>
-        <translation>&amp;Komprimierung verwenden</translation>
     </message>
     <message>
         <source>Speeds up a slow link, but costs CPU time on the server.</source>
@@ -28810,6 +28844,38 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Saved, or prompt when needed</source>
         <translation>Gespeichert oder bei Bedarf abgefragt</translation>
+    </message>
+    <message>
+        <source>Use compression</source>
+        <translation>Komprimierung verwenden</translation>
+    </message>
+    <message>
+        <source>Transport:</source>
+        <translation>Transport:</translation>
+    </message>
+    <message>
+        <source>Proxy:</source>
+        <translation>Proxy:</translation>
+    </message>
+    <message>
+        <source>Address:</source>
+        <translation>Adresse:</translation>
+    </message>
+    <message>
+        <source>User:</source>
+        <translation>Benutzer:</translation>
+    </message>
+    <message>
+        <source>Password:</source>
+        <translation>Passwort:</translation>
+    </message>
+    <message>
+        <source>Connection timeout:</source>
+        <translation>Verbindungs-Timeout:</translation>
+    </message>
+    <message>
+        <source>Request timeout:</source>
+        <translation>Anfrage-Timeout:</translation>
     </message>
 </context>
 <context>
@@ -29361,106 +29427,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>%1 (%2)</source>
         <translation>%1 (%2)</translation>
-    </message>
-</context>
-<context>
-    <name>etcdscope::PairList</name>
-    <message>
-        <source>Source</source>
-        <translation>Quelle</translation>
-    </message>
-    <message>
-        <source>Destination</source>
-        <translation>Ziel</translation>
-    </message>
-    <message>
-        <source>(empty directory)</source>
-        <translation>(leeres Verzeichnis)</translation>
-    </message>
-    <message>
-        <source>%1, TTL %2</source>
-        <translation>%1, TTL %2</translation>
-    </message>
-    <message>
-        <source>cannot be stored</source>
-        <translation>nicht speicherbar</translation>
-    </message>
-    <message>
-        <source>%1 · − destination, + source</source>
-        <translation>%1 · − Ziel, + Quelle</translation>
-    </message>
-    <message>
-        <source>%1 · %2</source>
-        <comment>a lease, a value</comment>
-        <translation>%1 · %2</translation>
-    </message>
-    <message>
-        <source>TTL %1</source>
-        <translation>TTL %1</translation>
-    </message>
-    <message>
-        <source>no TTL</source>
-        <translation>keine TTL</translation>
-    </message>
-    <message>
-        <source>will be created</source>
-        <translation>wird angelegt</translation>
-    </message>
-    <message>
-        <source>skipped: empty directory</source>
-        <translation>übersprungen: leeres Verzeichnis</translation>
-    </message>
-    <message>
-        <source>skipped: has a TTL</source>
-        <translation>übersprungen: hat TTL</translation>
-    </message>
-    <message>
-        <source>will be overwritten</source>
-        <translation>wird überschrieben</translation>
-    </message>
-    <message>
-        <source>skipped: already exists</source>
-        <translation>übersprungen: existiert</translation>
-    </message>
-    <message>
-        <source>conflict, will be overwritten</source>
-        <translation>Konflikt, wird überschrieben</translation>
-    </message>
-    <message>
-        <source>skipped: conflict</source>
-        <translation>übersprungen: Konflikt</translation>
-    </message>
-    <message>
-        <source>TTL unknown</source>
-        <translation>TTL unbekannt</translation>
-    </message>
-    <message>
-        <source>skipped: TTL unknown</source>
-        <translation>übersprungen: TTL unbekannt</translation>
-    </message>
-    <message>
-        <source>Destination key</source>
-        <translation>Zielschlüssel</translation>
-    </message>
-    <message>
-        <source>Action</source>
-        <translation>Aktion</translation>
-    </message>
-    <message>
-        <source>Differing keys</source>
-        <translation>Abweichende Schlüssel</translation>
-    </message>
-    <message>
-        <source>These rows are always in the order of their keys.</source>
-        <translation>Diese Zeilen stehen immer in der Reihenfolge ihrer Schlüssel.</translation>
-    </message>
-    <message>
-        <source>skipped: lease ended</source>
-        <translation>übersprungen: Lease beendet</translation>
-    </message>
-    <message>
-        <source>lease ended</source>
-        <translation>Lease beendet</translation>
     </message>
 </context>
 <context>
@@ -30213,10 +30179,6 @@ Nicht verfügbar: %2</translation>
 <context>
     <name>etcdscope::ProfileForm</name>
     <message>
-        <source>Groups</source>
-        <translation>Gruppen</translation>
-    </message>
-    <message>
         <source>New Connection</source>
         <translation>Neue Verbindung</translation>
     </message>
@@ -30280,6 +30242,22 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>&amp;Keep Editing</source>
         <translation>&amp;Weiter bearbeiten</translation>
+    </message>
+    <message>
+        <source>Pages</source>
+        <translation>Seiten</translation>
+    </message>
+    <message>
+        <source>Security</source>
+        <translation>Sicherheit</translation>
+    </message>
+    <message>
+        <source>Local Data</source>
+        <translation>Lokale Daten</translation>
+    </message>
+    <message>
+        <source>Advanced</source>
+        <translation>Erweitert</translation>
     </message>
 </context>
 <context>
@@ -32109,23 +32087,6 @@ Nicht verfügbar: %2</translation>
 <context>
     <name>etcdscope::RestoreModel</name>
     <message>
-        <source>Key</source>
-        <translation>Schlüssel</translation>
-    </message>
-    <message>
-        <source>Then</source>
-        <translation>Damals</translation>
-    </message>
-    <message>
-        <source>Now</source>
-        <translation>Jetzt</translation>
-    </message>
-    <message>
-        <source>%1 · %2</source>
-        <comment>a lease, a value</comment>
-        <translation>%1 · %2</translation>
-    </message>
-    <message>
         <source>lease …%1</source>
         <translation>Lease …%1</translation>
     </message>
@@ -32158,79 +32119,24 @@ Nicht verfügbar: %2</translation>
         <translation>? gab es vielleicht schon</translation>
     </message>
     <message>
-        <source>(unknown)</source>
-        <translation>(unbekannt)</translation>
-    </message>
-    <message>
         <source>Last Write</source>
         <translation>Zuletzt geschrieben</translation>
     </message>
     <message>
-        <source>%1 %2</source>
-        <comment>a key, what has happened to it</comment>
-        <translation>%1 %2</translation>
-    </message>
-</context>
-<context>
-    <name>etcdscope::RestorePanel</name>
-    <message>
-        <source>All</source>
-        <translation>Alle</translation>
+        <source>will be deleted</source>
+        <translation>wird gelöscht</translation>
     </message>
     <message>
-        <source>No key selected</source>
-        <translation>Kein Schlüssel ausgewählt</translation>
+        <source>check to delete</source>
+        <translation>zum Löschen anhaken</translation>
     </message>
     <message>
-        <source>Nothing is written until you apply it in Changes.</source>
-        <translation>Geschrieben wird erst in „Änderungen“.</translation>
-    </message>
-    <message>
-        <source>Staged %1.</source>
-        <translation>%1 vorgemerkt.</translation>
-    </message>
-    <message>
-        <source>Changed keys</source>
-        <translation>Geänderte Schlüssel</translation>
+        <source>A lock key cannot be restored.</source>
+        <translation>Der Schlüssel einer Sperre lässt sich nicht zurückholen.</translation>
     </message>
     <message>
         <source>Its value was lost in a compaction.</source>
         <translation>Sein Wert ging bei einer Kompaktierung verloren.</translation>
-    </message>
-    <message>
-        <source>%1 created · %2 changed · %3 deleted</source>
-        <translation>%1 erstellt · %2 geändert · %3 gelöscht</translation>
-    </message>
-    <message>
-        <source>%1 · %2 uncertain</source>
-        <translation>%1 · %2 ungewiss</translation>
-    </message>
-    <message>
-        <source>%1 created · %2 changed · %3 or more deleted</source>
-        <translation>%1 erstellt · %2 geändert · %3 oder mehr gelöscht</translation>
-    </message>
-    <message>
-        <source>The first is selected.</source>
-        <translation>Der erste ist ausgewählt.</translation>
-    </message>
-    <message>
-        <source>These rows are always in the order of their keys.</source>
-        <translation>Diese Zeilen stehen immer in der Reihenfolge ihrer Schlüssel.</translation>
-    </message>
-    <message>
-        <source>%1 · lock keys cannot be rolled back</source>
-        <translation>%1 · kein Rollback für Schlüssel von Sperren</translation>
-    </message>
-    <message>
-        <source>Restore…</source>
-        <translation>Wiederherstellen…</translation>
-    </message>
-    <message numerus="yes">
-        <source>Restore %Ln Key(s)…</source>
-        <translation>
-            <numerusform>%Ln Schlüssel wiederherstellen…</numerusform>
-            <numerusform>%Ln Schlüssel wiederherstellen…</numerusform>
-        </translation>
     </message>
 </context>
 <context>
@@ -32330,6 +32236,14 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>All %1 results</source>
         <translation>Alle %1 Treffer</translation>
+    </message>
+    <message>
+        <source>Folder actions</source>
+        <translation>Aktionen für den Ordner</translation>
+    </message>
+    <message>
+        <source>Whole folder</source>
+        <translation>Ganzer Ordner</translation>
     </message>
 </context>
 <context>
@@ -34767,10 +34681,6 @@ Nicht verfügbar: %2</translation>
         </translation>
     </message>
     <message>
-        <source>Keys marked “?” may have existed before, so “All” leaves them unchecked.</source>
-        <translation>Schlüssel mit „?“ gab es möglicherweise schon vorher, deshalb hakt „Alle“ sie nicht an.</translation>
-    </message>
-    <message>
         <source>The server&apos;s status is unavailable, so a restore since this visit would go unnoticed.</source>
         <translation>Der Status des Servers ist nicht verfügbar, deshalb bliebe eine Wiederherstellung seit diesem Besuch unbemerkt.</translation>
     </message>
@@ -34794,6 +34704,49 @@ Nicht verfügbar: %2</translation>
         <source>Deletions have no time here. Each Change lists them with their revision.</source>
         <translation>Löschungen haben hier keine Zeit. „Jede Änderung“ zeigt sie mit ihrer Revision.</translation>
     </message>
+    <message>
+        <source>What has changed</source>
+        <translation>Was sich geändert hat</translation>
+    </message>
+    <message>
+        <source>Nothing is written until you apply it in Changes.</source>
+        <translation>Geschrieben wird erst in „Änderungen“.</translation>
+    </message>
+    <message>
+        <source>Keys marked “?” may have existed before, so each must be checked by itself.</source>
+        <translation>Schlüssel mit „?“ gab es vielleicht schon vorher, deshalb muss jeder einzeln angehakt werden.</translation>
+    </message>
+    <message>
+        <source>Changed</source>
+        <translation>Geändert</translation>
+    </message>
+    <message>
+        <source>Deleted</source>
+        <translation>Gelöscht</translation>
+    </message>
+    <message>
+        <source>Created</source>
+        <translation>Erstellt</translation>
+    </message>
+    <message>
+        <source>Stage Restore</source>
+        <translation>Zurückholen vormerken</translation>
+    </message>
+    <message numerus="yes">
+        <source>Stage Restore of %Ln Key(s)</source>
+        <translation>
+            <numerusform>Zurückholen vormerken (%Ln)</numerusform>
+            <numerusform>Zurückholen vormerken (%Ln)</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Staged %1.</source>
+        <translation>%1 vorgemerkt.</translation>
+    </message>
+    <message>
+        <source>The first is selected.</source>
+        <translation>Der erste ist ausgewählt.</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::SurveyPage</name>
@@ -34812,16 +34765,29 @@ Nicht verfügbar: %2</translation>
             <numerusform>%Ln Schlüssel vorgemerkt.</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>%Ln file(s) skipped</source>
-        <translation>
-            <numerusform>%Ln Datei übersprungen</numerusform>
-            <numerusform>%Ln Dateien übersprungen</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Show Changes</source>
         <translation>Änderungen anzeigen</translation>
+    </message>
+    <message>
+        <source>Source: %1</source>
+        <translation>Quelle: %1</translation>
+    </message>
+    <message>
+        <source>Target: %1</source>
+        <translation>Ziel: %1</translation>
+    </message>
+    <message>
+        <source>What changes in %1</source>
+        <translation>Änderung in %1</translation>
+    </message>
+    <message>
+        <source>Stage %1 in %2</source>
+        <translation>%1 in %2 vormerken</translation>
+    </message>
+    <message>
+        <source>Check the keys to stage first.</source>
+        <translation>Haken Sie zuerst die Schlüssel an, die vorgemerkt werden sollen.</translation>
     </message>
 </context>
 <context>
@@ -35447,14 +35413,6 @@ Nicht verfügbar: %2</translation>
         <translation>Spalten</translation>
     </message>
     <message>
-        <source>Keys: %1</source>
-        <translation>Schlüssel: %1</translation>
-    </message>
-    <message>
-        <source>Values: %1</source>
-        <translation>Werte: %1</translation>
-    </message>
-    <message>
         <source>Pairs</source>
         <translation>Paare</translation>
     </message>
@@ -35471,20 +35429,24 @@ Nicht verfügbar: %2</translation>
         <translation>Wert</translation>
     </message>
     <message>
-        <source>Text, or field &gt; 5</source>
-        <translation>Text, Feld &gt; 5</translation>
-    </message>
-    <message>
-        <source>Searches names and decoded values. Conditions work as in Keys.</source>
-        <translation>Durchsucht Namen und dekodierte Werte. Bedingungen gelten wie unter Schlüssel.</translation>
-    </message>
-    <message>
-        <source>Values: auto-detect</source>
-        <translation>Werte: automatisch</translation>
-    </message>
-    <message>
         <source>Auto-Detect</source>
         <translation>Automatisch</translation>
+    </message>
+    <message>
+        <source>Searches names and decoded values. Conditions such as “port &gt; 5” work too.</source>
+        <translation>Durchsucht Namen und dekodierte Werte. Auch Bedingungen wie „port &gt; 5“ funktionieren.</translation>
+    </message>
+    <message>
+        <source>The format of the values, the type of the keys, and the columns</source>
+        <translation>Das Format der Werte, der Typ der Schlüssel und die Spalten</translation>
+    </message>
+    <message>
+        <source>Format</source>
+        <translation>Format</translation>
+    </message>
+    <message>
+        <source>Key Type</source>
+        <translation>Schlüsseltyp</translation>
     </message>
 </context>
 <context>
@@ -35612,10 +35574,6 @@ Nicht verfügbar: %2</translation>
         <translation>Bericht &amp;kopieren</translation>
     </message>
     <message>
-        <source>Testing %1…</source>
-        <translation>%1 wird getestet…</translation>
-    </message>
-    <message>
         <source>&amp;Cancel</source>
         <translation>&amp;Abbrechen</translation>
     </message>
@@ -35636,11 +35594,37 @@ Nicht verfügbar: %2</translation>
         <source>&amp;Close</source>
         <translation>&amp;Schließen</translation>
     </message>
+    <message>
+        <source>Steps</source>
+        <translation>Schritte</translation>
+    </message>
+    <message>
+        <source>Step</source>
+        <translation>Schritt</translation>
+    </message>
+    <message>
+        <source>The steps are always in the order in which they run.</source>
+        <translation>Die Schritte stehen immer in der Reihenfolge, in der sie ausgeführt werden.</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::TestRun</name>
+    <message>
+        <source>Testing %1…</source>
+        <translation>%1 wird getestet…</translation>
+    </message>
     <message numerus="yes">
         <source>%n endpoint(s) working.</source>
         <translation>
             <numerusform>%n Endpunkt funktioniert.</numerusform>
             <numerusform>%n Endpunkte funktionieren.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Test passed: %n endpoint(s) working.</source>
+        <translation>
+            <numerusform>Test bestanden: %n Endpunkt funktioniert.</numerusform>
+            <numerusform>Test bestanden: %n Endpunkte funktionieren.</numerusform>
         </translation>
     </message>
     <message>
@@ -35650,6 +35634,13 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>The test was stopped.</source>
         <translation>Der Test wurde gestoppt.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %n endpoint(s) working.</source>
+        <translation>
+            <numerusform>In Ordnung: %1 von %n Endpunkt.</numerusform>
+            <numerusform>In Ordnung: %1 von %n Endpunkten.</numerusform>
+        </translation>
     </message>
     <message>
         <source>%1, %2: %3 %4</source>
@@ -35661,31 +35652,28 @@ Nicht verfügbar: %2</translation>
         <comment>names</comment>
         <translation>Das Zertifikat ist gültig für: %1.</translation>
     </message>
-    <message numerus="yes">
-        <source>%1 of %n endpoint(s) working.</source>
-        <translation>
-            <numerusform>In Ordnung: %1 von %n Endpunkt.</numerusform>
-            <numerusform>In Ordnung: %1 von %n Endpunkten.</numerusform>
-        </translation>
+</context>
+<context>
+    <name>etcdscope::TestSummary</name>
+    <message>
+        <source>Choose Certificates</source>
+        <translation>Zertifikate wählen</translation>
     </message>
     <message>
-        <source>Steps</source>
-        <translation>Schritte</translation>
+        <source>Accept Certificate…</source>
+        <translation>Zertifikat akzeptieren…</translation>
     </message>
     <message>
-        <source>Step</source>
-        <translation>Schritt</translation>
-    </message>
-    <message numerus="yes">
-        <source>Test passed: %n endpoint(s) working.</source>
-        <translation>
-            <numerusform>Test bestanden: %n Endpunkt funktioniert.</numerusform>
-            <numerusform>Test bestanden: %n Endpunkte funktionieren.</numerusform>
-        </translation>
+        <source>Details</source>
+        <translation>Details</translation>
     </message>
     <message>
-        <source>The steps are always in the order in which they run.</source>
-        <translation>Die Schritte stehen immer in der Reihenfolge, in der sie ausgeführt werden.</translation>
+        <source>Copy Report</source>
+        <translation>Bericht kopieren</translation>
+    </message>
+    <message>
+        <source>Test checks these steps, and writes nothing.</source>
+        <translation>„Testen“ prüft diese Schritte und schreibt nichts.</translation>
     </message>
 </context>
 <context>
@@ -36104,10 +36092,6 @@ Nicht verfügbar: %2</translation>
 <context>
     <name>etcdscope::TlsGroup</name>
     <message>
-        <source>&amp;Use These Files</source>
-        <translation>Diese Dateien &amp;verwenden</translation>
-    </message>
-    <message>
         <source>Use These Files</source>
         <translation>Diese Dateien verwenden</translation>
     </message>
@@ -36120,24 +36104,12 @@ Nicht verfügbar: %2</translation>
         <translation>Akzeptierte Zertifikate</translation>
     </message>
     <message>
-        <source>&amp;Remove</source>
-        <translation>&amp;Entfernen</translation>
-    </message>
-    <message>
         <source>Remove</source>
         <translation>Entfernen</translation>
     </message>
     <message>
-        <source>None</source>
-        <translation>Ohne</translation>
-    </message>
-    <message>
         <source>TLS settings only apply to https:// endpoints.</source>
         <translation>TLS-Einstellungen gelten nur für https://-Endpunkte.</translation>
-    </message>
-    <message>
-        <source>Server &amp;name:</source>
-        <translation>Server&amp;name:</translation>
     </message>
     <message>
         <source>Accepted certificates:</source>
@@ -36161,14 +36133,6 @@ Nicht verfügbar: %2</translation>
         <translation>Die Zertifikate von %1 liegen in %2.</translation>
     </message>
     <message>
-        <source>&amp;Files are on the SSH server</source>
-        <translation>Dateien auf dem SS&amp;H-Server</translation>
-    </message>
-    <message>
-        <source>Read them with su&amp;do</source>
-        <translation>Mit su&amp;do lesen</translation>
-    </message>
-    <message>
         <source>Custom</source>
         <comment>paths</comment>
         <translation>Eigene</translation>
@@ -36190,10 +36154,6 @@ Nicht verfügbar: %2</translation>
         <translation>Standardpfade</translation>
     </message>
     <message>
-        <source>Defa&amp;ult paths:</source>
-        <translation>St&amp;andardpfade:</translation>
-    </message>
-    <message>
         <source>%1 keeps its certificates in %2, which you cannot read. Copy that folder as root, and choose %3 in the copy as the CA certificate.</source>
         <comment>an installer, a folder, a file</comment>
         <translation>%1 legt seine Zertifikate in %2 ab, das Sie nicht lesen dürfen. Kopieren Sie den Ordner als root und wählen Sie in der Kopie %3 als CA-Zertifikat.</translation>
@@ -36205,6 +36165,22 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Same as endpoint host</source>
         <translation>Wie Endpunkt-Host</translation>
+    </message>
+    <message>
+        <source>Files are on the SSH server</source>
+        <translation>Dateien auf dem SSH-Server</translation>
+    </message>
+    <message>
+        <source>Read them with sudo</source>
+        <translation>Mit sudo lesen</translation>
+    </message>
+    <message>
+        <source>Default paths:</source>
+        <translation>Standardpfade:</translation>
+    </message>
+    <message>
+        <source>Server name:</source>
+        <translation>Servername:</translation>
     </message>
 </context>
 <context>
@@ -36436,10 +36412,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Stop</source>
         <translation>Stopp</translation>
-    </message>
-    <message>
-        <source>Edit</source>
-        <translation>Bearbeiten</translation>
     </message>
 </context>
 <context>
@@ -36723,34 +36695,6 @@ Nicht verfügbar: %2</translation>
         <translation>user@host:port oder ein Name aus ~/.ssh/config</translation>
     </message>
     <message>
-        <source>T&amp;unnel:</source>
-        <translation>T&amp;unnel:</translation>
-    </message>
-    <message>
-        <source>SS&amp;H server:</source>
-        <translation>SS&amp;H-Server:</translation>
-    </message>
-    <message>
-        <source>&amp;Jump hosts:</source>
-        <translation>&amp;Jump-Hosts:</translation>
-    </message>
-    <message>
-        <source>&amp;Key file:</source>
-        <translation>Schlüssel&amp;datei:</translation>
-    </message>
-    <message>
-        <source>&amp;Context:</source>
-        <translation>&amp;Kontext:</translation>
-    </message>
-    <message>
-        <source>&amp;Namespace:</source>
-        <translation>&amp;Namespace:</translation>
-    </message>
-    <message>
-        <source>&amp;Pod or service:</source>
-        <translation>&amp;Pod oder Service:</translation>
-    </message>
-    <message>
         <source>Context</source>
         <translation>Kontext</translation>
     </message>
@@ -36787,10 +36731,6 @@ Nicht verfügbar: %2</translation>
         <translation>Wählen Sie einen Pod oder Service, etwa pod/etcd-0 oder service/etcd.</translation>
     </message>
     <message>
-        <source>Enter the endpoints as the SSH server sees them: 127.0.0.1 is that server. The proxy under Network is not used.</source>
-        <translation>Geben Sie die Endpunkte aus Sicht des SSH-Servers ein: 127.0.0.1 ist dieser Server. Der Proxy unter „Netzwerk“ wird nicht verwendet.</translation>
-    </message>
-    <message>
         <source>kubectl found none.</source>
         <translation>kubectl hat nichts gefunden.</translation>
     </message>
@@ -36801,10 +36741,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>You are not allowed to list these. Type the name.</source>
         <translation>Sie dürfen diese nicht auflisten. Geben Sie den Namen ein.</translation>
-    </message>
-    <message>
-        <source>&amp;Log in only once</source>
-        <translation>Nur einma&amp;l anmelden</translation>
     </message>
     <message>
         <source>Log in only once</source>
@@ -36842,6 +36778,38 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Optional, comma-separated</source>
         <translation>Optional, kommagetrennt</translation>
+    </message>
+    <message>
+        <source>Type:</source>
+        <translation>Art:</translation>
+    </message>
+    <message>
+        <source>SSH server:</source>
+        <translation>SSH-Server:</translation>
+    </message>
+    <message>
+        <source>Jump hosts:</source>
+        <translation>Jump-Hosts:</translation>
+    </message>
+    <message>
+        <source>Key file:</source>
+        <translation>Schlüsseldatei:</translation>
+    </message>
+    <message>
+        <source>Context:</source>
+        <translation>Kontext:</translation>
+    </message>
+    <message>
+        <source>Namespace:</source>
+        <translation>Namespace:</translation>
+    </message>
+    <message>
+        <source>Pod or service:</source>
+        <translation>Pod oder Service:</translation>
+    </message>
+    <message>
+        <source>Enter the endpoints as the SSH server sees them: 127.0.0.1 is that server. The proxy under Advanced is not used.</source>
+        <translation>Geben Sie die Endpunkte so ein, wie der SSH-Server sie sieht: 127.0.0.1 ist dieser Server. Der Proxy unter „Erweitert“ wird nicht verwendet.</translation>
     </message>
 </context>
 <context>

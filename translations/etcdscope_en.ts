@@ -1088,6 +1088,13 @@
             <numerusform>%Ln keys whose lease has ended will be skipped.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%Ln key(s) conflict: the destination changed after the source was read, or after an earlier preview.</source>
+        <translation>
+            <numerusform>%Ln key conflict: the destination changed after the source was read, or after an earlier preview.</numerusform>
+            <numerusform>%Ln keys conflict: the destination changed after the source was read, or after an earlier preview.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>UsageCells</name>
@@ -1425,13 +1432,6 @@
 <context>
     <name>etcdscope::CopyPage</name>
     <message numerus="yes">
-        <source>Copy %Ln Key(s)…</source>
-        <translation>
-            <numerusform>Copy %Ln Key…</numerusform>
-            <numerusform>Copy %Ln Keys…</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>Copy %Ln key(s) within %1?</source>
         <translation>
             <numerusform>Copy %Ln key within %1?</numerusform>
@@ -1460,24 +1460,24 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>Copy %Ln Key(s)</source>
-        <translation>
-            <numerusform>Copy %Ln Key</numerusform>
-            <numerusform>Copy %Ln Keys</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Import %Ln Key(s)…</source>
-        <translation>
-            <numerusform>Import %Ln Key…</numerusform>
-            <numerusform>Import %Ln Keys…</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>Import %Ln key(s) into %1?</source>
         <translation>
             <numerusform>Import %Ln key into %1?</numerusform>
             <numerusform>Import %Ln keys into %1?</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln key(s) have no value in the file, and are left unchanged.</source>
+        <translation>
+            <numerusform>%Ln key have no value in the file, and are left unchanged.</numerusform>
+            <numerusform>%Ln keys have no value in the file, and are left unchanged.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln key(s) without this prefix are skipped.</source>
+        <translation>
+            <numerusform>%Ln key without this prefix are skipped.</numerusform>
+            <numerusform>%Ln keys without this prefix are skipped.</numerusform>
         </translation>
     </message>
 </context>
@@ -2252,16 +2252,6 @@
     </message>
 </context>
 <context>
-    <name>etcdscope::RestorePanel</name>
-    <message numerus="yes">
-        <source>Restore %Ln Key(s)…</source>
-        <translation>
-            <numerusform>Restore %Ln Key…</numerusform>
-            <numerusform>Restore %Ln Keys…</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>etcdscope::ReviewPage</name>
     <message numerus="yes">
         <source>Copies the diff of %Ln key(s), with secrets masked.</source>
@@ -2355,6 +2345,13 @@
             <numerusform>%Ln keys were deleted before the compaction and cannot be listed.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>Stage Restore of %Ln Key(s)</source>
+        <translation>
+            <numerusform>Stage Restore of %Ln Key</numerusform>
+            <numerusform>Stage Restore of %Ln Keys</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::SurveyPage</name>
@@ -2363,13 +2360,6 @@
         <translation>
             <numerusform>Staged %Ln key.</numerusform>
             <numerusform>Staged %Ln keys.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln file(s) skipped</source>
-        <translation>
-            <numerusform>%Ln file skipped</numerusform>
-            <numerusform>%Ln files skipped</numerusform>
         </translation>
     </message>
 </context>
@@ -2418,7 +2408,7 @@
     </message>
 </context>
 <context>
-    <name>etcdscope::TestDialog</name>
+    <name>etcdscope::TestRun</name>
     <message numerus="yes">
         <source>%n endpoint(s) working.</source>
         <translation>
@@ -2427,17 +2417,17 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%1 of %n endpoint(s) working.</source>
-        <translation>
-            <numerusform>%1 of %n endpoint working.</numerusform>
-            <numerusform>%1 of %n endpoints working.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>Test passed: %n endpoint(s) working.</source>
         <translation>
             <numerusform>Test passed: %n endpoint working.</numerusform>
             <numerusform>Test passed: %n endpoints working.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %n endpoint(s) working.</source>
+        <translation>
+            <numerusform>%1 of %n endpoint working.</numerusform>
+            <numerusform>%1 of %n endpoints working.</numerusform>
         </translation>
     </message>
 </context>

@@ -1962,10 +1962,6 @@ Try &apos;%1 --help&apos;.
         <translation>请用 https:// 代替 http://。</translation>
     </message>
     <message>
-        <source>Edit the connection and choose another file under TLS.</source>
-        <translation>请编辑连接，在 TLS 中选择其他文件。</translation>
-    </message>
-    <message>
         <source>Tunnel</source>
         <translation>隧道</translation>
     </message>
@@ -2113,6 +2109,10 @@ Try &apos;%1 --help&apos;.
     <message>
         <source>Check the proxy and the endpoint, or turn the proxy off for this connection.</source>
         <translation>请检查代理和端点，或为此连接关闭代理。</translation>
+    </message>
+    <message>
+        <source>Edit the connection and choose another file under Security.</source>
+        <translation>请编辑连接，在“安全”中选择其他文件。</translation>
     </message>
 </context>
 <context>
@@ -3254,10 +3254,6 @@ Try &apos;%1 --help&apos;.
         <translation>请更新证书，或检查两台计算机的时钟。</translation>
     </message>
     <message>
-        <source>Connect to a name in the certificate, or set the server name under TLS.</source>
-        <translation>请用证书中的名称连接，或在 TLS 中设置服务器名称。</translation>
-    </message>
-    <message>
         <source>Ask the cluster&apos;s administrator for a new one.</source>
         <translation>请向集群管理员索取新证书。</translation>
     </message>
@@ -3511,6 +3507,10 @@ Try &apos;%1 --help&apos;.
     <message>
         <source>The cluster rejected the request.</source>
         <translation>集群拒绝了该请求。</translation>
+    </message>
+    <message>
+        <source>Connect to a name in the certificate, or set the server name under Security.</source>
+        <translation>请用证书中的名称连接，或在“安全”中设置服务器名称。</translation>
     </message>
 </context>
 <context>
@@ -14341,34 +14341,6 @@ The certificate claims, without proof: %3</source>
         <translation>%1 / %2</translation>
     </message>
     <message>
-        <source>%1 new</source>
-        <translation>新增 %1</translation>
-    </message>
-    <message>
-        <source>%1 same</source>
-        <translation>相同 %1</translation>
-    </message>
-    <message>
-        <source>%1 changed</source>
-        <translation>有变化 %1</translation>
-    </message>
-    <message>
-        <source>%1 conflicting</source>
-        <translation>冲突 %1</translation>
-    </message>
-    <message>
-        <source>%1 cannot be stored</source>
-        <translation>无法存储 %1</translation>
-    </message>
-    <message>
-        <source>%1 without this prefix</source>
-        <translation>不带此前缀 %1</translation>
-    </message>
-    <message>
-        <source>the first %1 are listed</source>
-        <translation>已列出前 %1 个</translation>
-    </message>
-    <message>
         <source>There is nothing to write.</source>
         <translation>没有要写入的内容。</translation>
     </message>
@@ -14506,10 +14478,6 @@ The certificate claims, without proof: %3</source>
         <source>The copy can be resumed only until this tab is closed.</source>
         <translation>只能在关闭此标签页之前继续复制。</translation>
     </message>
-    <message>
-        <source>%1 left unchanged</source>
-        <translation>%1 个保持不变</translation>
-    </message>
     <message numerus="yes">
         <source>%Ln key(s) will be skipped, because the TTL of the lease is not in the file. To import such keys, choose “Copy without a TTL”.</source>
         <translation>
@@ -14593,14 +14561,6 @@ The certificate claims, without proof: %3</source>
             <numerusform>%Ln 个键超过了 etcd 默认的请求上限 %1 字节，可能被拒绝。第一个是 %2，共 %3 字节。</numerusform>
         </translation>
     </message>
-    <message>
-        <source>conflicts unknown</source>
-        <translation>冲突未知</translation>
-    </message>
-    <message>
-        <source>A key conflicts if it was modified in the destination after the source was read, or after an earlier preview.</source>
-        <translation>如果目标中的键在读取来源之后或上次预览之后被修改，即视为冲突。</translation>
-    </message>
     <message numerus="yes">
         <source>%Ln matching key(s) are not in the snapshot and will be kept: %1.</source>
         <translation>
@@ -14665,16 +14625,30 @@ The certificate claims, without proof: %3</source>
             <numerusform>将跳过 %Ln 个租约已结束的键。</numerusform>
         </translation>
     </message>
+    <message>
+        <source>TTL %1</source>
+        <translation>TTL %1</translation>
+    </message>
+    <message>
+        <source>no TTL</source>
+        <translation>无 TTL</translation>
+    </message>
+    <message>
+        <source>lease ended</source>
+        <translation>租约已结束</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln key(s) conflict: the destination changed after the source was read, or after an earlier preview.</source>
+        <translation>
+            <numerusform>%Ln 个键有冲突：目标在读取来源之后或在先前的预览之后被修改。</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>TunnelText</name>
     <message>
         <source>The settings of the tunnel are not valid.</source>
         <translation>隧道设置无效。</translation>
-    </message>
-    <message>
-        <source>Edit the connection under Tunnel.</source>
-        <translation>请在连接的“隧道”中修改。</translation>
     </message>
     <message>
         <source>The program %1 was not found.</source>
@@ -14761,16 +14735,8 @@ The certificate claims, without proof: %3</source>
         <translation>kubectl 中没有此上下文。</translation>
     </message>
     <message>
-        <source>Choose another context under Tunnel.</source>
-        <translation>请在“隧道”中选择其他上下文。</translation>
-    </message>
-    <message>
         <source>This pod or service does not exist, or is not running.</source>
         <translation>此 Pod 或服务不存在，或未在运行。</translation>
-    </message>
-    <message>
-        <source>Check the namespace and the name under Tunnel, and the state of the pod.</source>
-        <translation>请检查“隧道”中的命名空间和名称，以及 Pod 的状态。</translation>
     </message>
     <message>
         <source>The pod or service does not answer on this port.</source>
@@ -14814,24 +14780,12 @@ The certificate claims, without proof: %3</source>
         <translation>ssh 会为每个连接单独登录，每次都需要您作答。</translation>
     </message>
     <message>
-        <source>Use a key in ssh-agent, or check &quot;Log in only once&quot; under Tunnel.</source>
-        <translation>请使用 ssh-agent 中的密钥，或在“隧道”中勾选“仅登录一次”。</translation>
-    </message>
-    <message>
         <source>A certificate or key file does not exist on the SSH server.</source>
         <translation>SSH 服务器上缺少某个证书或私钥文件。</translation>
     </message>
     <message>
-        <source>Check its path under TLS.</source>
-        <translation>请在“TLS”中检查其路径。</translation>
-    </message>
-    <message>
         <source>Your user may not read a certificate or key file on the SSH server.</source>
         <translation>你的用户无权读取 SSH 服务器上的某个证书或私钥文件。</translation>
-    </message>
-    <message>
-        <source>Check &quot;Read them with sudo&quot; under TLS, or log in as another user.</source>
-        <translation>请在“TLS”中勾选“用 sudo 读取”，或以其他用户登录。</translation>
     </message>
     <message>
         <source>A certificate or key file on the SSH server is larger than 1 MiB.</source>
@@ -14902,6 +14856,30 @@ The certificate claims, without proof: %3</source>
     <message>
         <source>The system settings send this connection through the proxy %1.</source>
         <translation>系统设置使此连接经过代理 %1。</translation>
+    </message>
+    <message>
+        <source>Edit the connection under Security.</source>
+        <translation>请在连接的“安全”中修改。</translation>
+    </message>
+    <message>
+        <source>Use a key in ssh-agent, or check &quot;Log in only once&quot; under Security.</source>
+        <translation>请使用 ssh-agent 中的密钥，或在“安全”中勾选“仅登录一次”。</translation>
+    </message>
+    <message>
+        <source>Choose another context under Security.</source>
+        <translation>请在“安全”中选择其他上下文。</translation>
+    </message>
+    <message>
+        <source>Check the namespace and the name under Security, and the state of the pod.</source>
+        <translation>请检查“安全”中的命名空间和名称，以及 Pod 的状态。</translation>
+    </message>
+    <message>
+        <source>Check its path under Security.</source>
+        <translation>请在“安全”中检查其路径。</translation>
+    </message>
+    <message>
+        <source>Check &quot;Read them with sudo&quot; under Security, or log in as another user.</source>
+        <translation>请在“安全”中勾选“用 sudo 读取”，或以其他用户登录。</translation>
     </message>
 </context>
 <context>
@@ -17463,15 +17441,15 @@ Not available: %2</source>
         <source>It has no values, probably because it was made with --keys-only.</source>
         <translation>其中没有值，可能是用 --keys-only 生成的。</translation>
     </message>
-    <message>
-        <source>The file is newer than these keys, but its values are shown under “Then”.</source>
-        <translation>该文件比这些键更新，但它的值显示在“当时”一列。</translation>
-    </message>
     <message numerus="yes">
         <source>%Ln key(s) are not in the file, but are not listed because they have not changed since the export.</source>
         <translation>
             <numerusform>%Ln 个键不在文件中，但自导出以来没有变化，因此未列出。</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>The file is newer than these keys, but its values are shown as the old ones.</source>
+        <translation>文件比这些键更新，但其值显示为旧值。</translation>
     </message>
 </context>
 <context>
@@ -18967,6 +18945,105 @@ Not available: %2</source>
     </message>
 </context>
 <context>
+    <name>etcdscope::ComparisonModel</name>
+    <message>
+        <source>Needs a value</source>
+        <translation>需要填写值</translation>
+    </message>
+    <message>
+        <source>Needs a value (%1)</source>
+        <translation>需要填写值（%1）</translation>
+    </message>
+    <message>
+        <source>Would lose a secret</source>
+        <translation>会丢失机密信息</translation>
+    </message>
+    <message>
+        <source>Would lose an ignored value (%1)</source>
+        <translation>会丢失被忽略的值（%1）</translation>
+    </message>
+    <message>
+        <source>Unclear whether to replace “%1”</source>
+        <translation>不确定是否应替换“%1”</translation>
+    </message>
+    <message>
+        <source>Cannot be parsed; turn off the ignore rules to stage it</source>
+        <translation>无法解析；关闭忽略规则后可暂存</translation>
+    </message>
+    <message>
+        <source>May exist under its paired name; compare the whole prefix or turn off the ignore rules</source>
+        <translation>可能以对应的名称存在；请比较整个前缀或关闭忽略规则</translation>
+    </message>
+    <message>
+        <source>Its ignored values cannot be kept; turn off the ignore rules to stage it</source>
+        <translation>无法保留被忽略的值；关闭忽略规则后可暂存</translation>
+    </message>
+    <message>
+        <source>Has ignored values; turn off the ignore rules to delete it</source>
+        <translation>含有被忽略的值；关闭忽略规则后可删除</translation>
+    </message>
+    <message>
+        <source>Not deleted, because the salvaged data may have lost it</source>
+        <translation>不会删除，因为抢救出的数据可能丢失了此键</translation>
+    </message>
+    <message>
+        <source>Only one side can store this name or value</source>
+        <translation>只有一侧能存储此名称或值</translation>
+    </message>
+    <message>
+        <source>Its lease has ended or is unknown</source>
+        <translation>其租约已结束或未知</translation>
+    </message>
+    <message>
+        <source>staged</source>
+        <translation>已暂存</translation>
+    </message>
+    <message>
+        <source>edited in %1</source>
+        <translation>已在 %1 中编辑</translation>
+    </message>
+    <message>
+        <source>another change is staged</source>
+        <translation>已暂存另一项更改</translation>
+    </message>
+    <message>
+        <source>new</source>
+        <translation>新增</translation>
+    </message>
+    <message>
+        <source>will be deleted</source>
+        <translation>将被删除</translation>
+    </message>
+    <message>
+        <source>only in %1; check to delete</source>
+        <translation>仅在 %1 中；勾选即删除</translation>
+    </message>
+    <message>
+        <source>only in %1</source>
+        <translation>仅在 %1 中</translation>
+    </message>
+    <message>
+        <source>ignored</source>
+        <translation>已忽略</translation>
+    </message>
+    <message>
+        <source>same</source>
+        <translation>相同</translation>
+    </message>
+    <message>
+        <source>Edit for %1…</source>
+        <translation>为 %1 编辑…</translation>
+    </message>
+    <message>
+        <source>kept</source>
+        <translation>保留</translation>
+    </message>
+    <message>
+        <source>kept (%1 has %2)</source>
+        <translation>保留（%1 中为 %2）</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::CompletionPopup</name>
     <message>
         <source>writes since the key was created</source>
@@ -19681,6 +19758,45 @@ Not available: %2</source>
     </message>
 </context>
 <context>
+    <name>etcdscope::CopyModel</name>
+    <message>
+        <source>cannot be stored</source>
+        <translation>无法存储</translation>
+    </message>
+    <message>
+        <source>skipped: empty directory</source>
+        <translation>跳过：空目录</translation>
+    </message>
+    <message>
+        <source>skipped: has a TTL</source>
+        <translation>跳过：带有 TTL</translation>
+    </message>
+    <message>
+        <source>skipped: TTL unknown</source>
+        <translation>已跳过：TTL 未知</translation>
+    </message>
+    <message>
+        <source>skipped: lease ended</source>
+        <translation>已跳过：租约已结束</translation>
+    </message>
+    <message>
+        <source>same</source>
+        <translation>相同</translation>
+    </message>
+    <message>
+        <source>conflict</source>
+        <translation>冲突</translation>
+    </message>
+    <message>
+        <source>new</source>
+        <translation>新增</translation>
+    </message>
+    <message>
+        <source>empty directory</source>
+        <translation>空目录</translation>
+    </message>
+</context>
+<context>
     <name>etcdscope::CopyPage</name>
     <message>
         <source>Empty &amp;directories become keys</source>
@@ -19691,24 +19807,12 @@ Not available: %2</source>
         <translation>预览</translation>
     </message>
     <message>
-        <source>Stage</source>
-        <translation>暂存</translation>
-    </message>
-    <message>
-        <source>Copy…</source>
-        <translation>复制…</translation>
-    </message>
-    <message>
         <source>F&amp;rom</source>
         <translation>来源(&amp;R)</translation>
     </message>
     <message>
         <source>&amp;Prefix</source>
         <translation>前缀(&amp;P)</translation>
-    </message>
-    <message>
-        <source>&amp;To</source>
-        <translation>目标(&amp;T)</translation>
     </message>
     <message>
         <source>New prefi&amp;x</source>
@@ -19737,12 +19841,6 @@ Not available: %2</source>
     <message>
         <source>At most %1 and %2 can be staged.</source>
         <translation>最多可暂存 %1、%2。</translation>
-    </message>
-    <message numerus="yes">
-        <source>Copy %Ln Key(s)…</source>
-        <translation>
-            <numerusform>复制 %Ln 个键…</numerusform>
-        </translation>
     </message>
     <message>
         <source>No keys</source>
@@ -19872,12 +19970,6 @@ Not available: %2</source>
         <source>Afterwards you are asked to delete the copied keys from %1.</source>
         <translation>之后会询问是否从 %1 删除已复制的键。</translation>
     </message>
-    <message numerus="yes">
-        <source>Copy %Ln Key(s)</source>
-        <translation>
-            <numerusform>复制 %Ln 个键</numerusform>
-        </translation>
-    </message>
     <message>
         <source>The keys were copied. The originals remain, because their tab was closed.</source>
         <translation>键已复制。原键所在的标签页已关闭，因此原键保留。</translation>
@@ -19917,10 +20009,6 @@ Not available: %2</source>
     <message>
         <source>Snapshots are read-only. Restore keys from the cluster&apos;s tab.</source>
         <translation>快照为只读。请在集群的标签页中恢复键。</translation>
-    </message>
-    <message>
-        <source>To copy from another cluster or a snapshot, open it in another tab.</source>
-        <translation>要从其他集群或快照复制，请先在另一个标签页中打开它。</translation>
     </message>
     <message>
         <source>Values are read at revision %1.</source>
@@ -19974,16 +20062,6 @@ Not available: %2</source>
         <source>Paste Text</source>
         <translation>粘贴文本</translation>
     </message>
-    <message>
-        <source>Import a file or pasted text, or copy keys into this cluster</source>
-        <translation>导入文件或粘贴的文本，或将键复制到此集群</translation>
-    </message>
-    <message numerus="yes">
-        <source>Import %Ln Key(s)…</source>
-        <translation>
-            <numerusform>导入 %Ln 个键…</numerusform>
-        </translation>
-    </message>
     <message numerus="yes">
         <source>Import %Ln key(s) into %1?</source>
         <translation>
@@ -20017,6 +20095,106 @@ Not available: %2</source>
     <message>
         <source>(pasted text)</source>
         <translation>（粘贴的文本）</translation>
+    </message>
+    <message>
+        <source>&amp;API</source>
+        <translation>API(&amp;A)</translation>
+    </message>
+    <message>
+        <source>Options</source>
+        <translation>选项</translation>
+    </message>
+    <message>
+        <source>Choose File…</source>
+        <translation>选择文件…</translation>
+    </message>
+    <message>
+        <source>Format Options…</source>
+        <translation>格式选项…</translation>
+    </message>
+    <message>
+        <source>Drop a file here</source>
+        <translation>将文件拖放到此处</translation>
+    </message>
+    <message>
+        <source>Or choose a folder or a connection as the source above. To copy from another cluster or a snapshot, open it in another tab.</source>
+        <translation>或在上方选择文件夹或连接作为来源。要从其他集群或快照复制，请在另一个标签页中打开它。</translation>
+    </message>
+    <message>
+        <source>Only in the file</source>
+        <translation>仅在文件中</translation>
+    </message>
+    <message>
+        <source>Only in the folder</source>
+        <translation>仅在文件夹中</translation>
+    </message>
+    <message>
+        <source>Only in source</source>
+        <translation>仅在源中</translation>
+    </message>
+    <message>
+        <source>Only in %1</source>
+        <translation>仅在 %1 中</translation>
+    </message>
+    <message>
+        <source>Different</source>
+        <translation>不同</translation>
+    </message>
+    <message>
+        <source>Same</source>
+        <translation>相同</translation>
+    </message>
+    <message>
+        <source>Only the first %1 differences are listed, so the options decide for all keys.</source>
+        <translation>仅列出前 %1 项差异，因此所有键均按选项处理。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln key(s) have no value in the file, and are left unchanged.</source>
+        <translation>
+            <numerusform>%Ln 个键在文件中没有值，保持不变。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln key(s) without this prefix are skipped.</source>
+        <translation>
+            <numerusform>将跳过 %Ln 个没有此前缀的键。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>A copy never deletes keys.</source>
+        <translation>复制从不删除键。</translation>
+    </message>
+    <message>
+        <source>An import never deletes keys.</source>
+        <translation>导入从不删除键。</translation>
+    </message>
+    <message>
+        <source>Preview Again</source>
+        <translation>重新预览</translation>
+    </message>
+    <message>
+        <source>Import Now…</source>
+        <translation>立即导入…</translation>
+    </message>
+    <message>
+        <source>Copy Now…</source>
+        <translation>立即复制…</translation>
+    </message>
+    <message>
+        <source>Copy Now</source>
+        <translation>立即复制</translation>
+    </message>
+    <message>
+        <source>Check the keys to write first.</source>
+        <translation>请先勾选要写入的键。</translation>
+    </message>
+    <message>
+        <source>The values are being checked.</source>
+        <translation>正在检查值。</translation>
+    </message>
+    <message>
+        <source>The values are too large to list</source>
+        <translation>值太大，无法列出</translation>
     </message>
 </context>
 <context>
@@ -20415,108 +20593,12 @@ Not available: %2</source>
 <context>
     <name>etcdscope::DifferenceModel</name>
     <message>
-        <source>Needs a value</source>
-        <translation>需要填写值</translation>
-    </message>
-    <message>
-        <source>Needs a value (%1)</source>
-        <translation>需要填写值（%1）</translation>
-    </message>
-    <message>
-        <source>Would lose a secret</source>
-        <translation>会丢失机密信息</translation>
-    </message>
-    <message>
-        <source>Would lose an ignored value (%1)</source>
-        <translation>会丢失被忽略的值（%1）</translation>
-    </message>
-    <message>
-        <source>Unclear whether to replace “%1”</source>
-        <translation>不确定是否应替换“%1”</translation>
-    </message>
-    <message>
-        <source>Cannot be parsed; turn off the ignore rules to stage it</source>
-        <translation>无法解析；关闭忽略规则后可暂存</translation>
-    </message>
-    <message>
-        <source>May exist under its paired name; compare the whole prefix or turn off the ignore rules</source>
-        <translation>可能以对应的名称存在；请比较整个前缀或关闭忽略规则</translation>
-    </message>
-    <message>
-        <source>Its ignored values cannot be kept; turn off the ignore rules to stage it</source>
-        <translation>无法保留被忽略的值；关闭忽略规则后可暂存</translation>
-    </message>
-    <message>
-        <source>Has ignored values; turn off the ignore rules to delete it</source>
-        <translation>含有被忽略的值；关闭忽略规则后可删除</translation>
-    </message>
-    <message>
-        <source>Not deleted, because the salvaged data may have lost it</source>
-        <translation>不会删除，因为抢救出的数据可能丢失了此键</translation>
-    </message>
-    <message>
-        <source>Only one side can store this name or value</source>
-        <translation>只有一侧能存储此名称或值</translation>
-    </message>
-    <message>
-        <source>new</source>
-        <translation>新增</translation>
-    </message>
-    <message>
-        <source>will be deleted</source>
-        <translation>将被删除</translation>
-    </message>
-    <message>
-        <source>only in %1; check to delete</source>
-        <translation>仅在 %1 中；勾选即删除</translation>
-    </message>
-    <message>
-        <source>only in %1</source>
-        <translation>仅在 %1 中</translation>
-    </message>
-    <message>
-        <source>ignored</source>
-        <translation>已忽略</translation>
-    </message>
-    <message>
-        <source>same</source>
-        <translation>相同</translation>
-    </message>
-    <message>
-        <source>Edit for %1…</source>
-        <translation>为 %1 编辑…</translation>
-    </message>
-    <message>
-        <source>kept</source>
-        <translation>保留</translation>
-    </message>
-    <message>
-        <source>kept (%1 has %2)</source>
-        <translation>保留（%1 中为 %2）</translation>
-    </message>
-    <message>
         <source>Key</source>
         <translation>键</translation>
     </message>
     <message>
         <source>Change</source>
         <translation>更改</translation>
-    </message>
-    <message>
-        <source>staged</source>
-        <translation>已暂存</translation>
-    </message>
-    <message>
-        <source>edited in %1</source>
-        <translation>已在 %1 中编辑</translation>
-    </message>
-    <message>
-        <source>another change is staged</source>
-        <translation>已暂存另一项更改</translation>
-    </message>
-    <message>
-        <source>Its lease has ended or is unknown</source>
-        <translation>其租约已结束或未知</translation>
     </message>
 </context>
 <context>
@@ -20537,36 +20619,12 @@ Not available: %2</source>
         <translation>选中不同的键以查看其更改。</translation>
     </message>
     <message>
-        <source>What changes in %1</source>
-        <translation>%1 中的更改</translation>
-    </message>
-    <message>
-        <source>Different</source>
-        <translation>不同</translation>
-    </message>
-    <message>
-        <source>Only in source</source>
-        <translation>仅在源中</translation>
-    </message>
-    <message>
-        <source>Only in %1</source>
-        <translation>仅在 %1 中</translation>
-    </message>
-    <message>
-        <source>Only in target</source>
-        <translation>仅在目标中</translation>
-    </message>
-    <message>
-        <source>Same</source>
-        <translation>相同</translation>
-    </message>
-    <message>
         <source>No keys are shown</source>
         <translation>未显示任何键</translation>
     </message>
     <message>
-        <source>Turn on a filter above to see its keys.</source>
-        <translation>打开上方的筛选按钮以查看对应的键。</translation>
+        <source>Change the filters above to see more keys.</source>
+        <translation>更改上方的筛选条件以查看更多键。</translation>
     </message>
 </context>
 <context>
@@ -20708,14 +20766,6 @@ Not available: %2</source>
         <translation>重新比较</translation>
     </message>
     <message>
-        <source>Stage %1 in %2</source>
-        <translation>在 %2 中暂存 %1 个</translation>
-    </message>
-    <message>
-        <source>Check the keys to stage first.</source>
-        <translation>请先勾选要暂存的键。</translation>
-    </message>
-    <message>
         <source>Single changes are staged without the ignore rules. Turn them off first.</source>
         <translation>单处更改在暂存时不使用忽略规则。请先关闭这些规则。</translation>
     </message>
@@ -20740,6 +20790,26 @@ Not available: %2</source>
     <message>
         <source>The source and the target are the same keys. Choose another target, or change its prefix.</source>
         <translation>来源和目标是相同的键。请选择其他目标，或更改其前缀。</translation>
+    </message>
+    <message>
+        <source>Different</source>
+        <translation>不同</translation>
+    </message>
+    <message>
+        <source>Only in source</source>
+        <translation>仅在源中</translation>
+    </message>
+    <message>
+        <source>Only in %1</source>
+        <translation>仅在 %1 中</translation>
+    </message>
+    <message>
+        <source>Only in target</source>
+        <translation>仅在目标中</translation>
+    </message>
+    <message>
+        <source>Same</source>
+        <translation>相同</translation>
     </message>
 </context>
 <context>
@@ -21208,34 +21278,6 @@ Not available: %2</source>
         <translation>从不</translation>
     </message>
     <message>
-        <source>SRV &amp;domain:</source>
-        <translation>SRV 域名(&amp;D)：</translation>
-    </message>
-    <message>
-        <source>&amp;Service name:</source>
-        <translation>服务名(&amp;S)：</translation>
-    </message>
-    <message>
-        <source>E&amp;ncrypted:</source>
-        <translation>加密(&amp;N)：</translation>
-    </message>
-    <message>
-        <source>&amp;API:</source>
-        <translation>&amp;API：</translation>
-    </message>
-    <message>
-        <source>&amp;Base path:</source>
-        <translation>基础路径(&amp;B)：</translation>
-    </message>
-    <message>
-        <source>&amp;Version prefix:</source>
-        <translation>版本前缀(&amp;V)：</translation>
-    </message>
-    <message>
-        <source>&amp;Redirects:</source>
-        <translation>重定向(&amp;R)：</translation>
-    </message>
-    <message>
         <source>Line %1: %2</source>
         <comment>what is wrong there</comment>
         <translation>第 %1 行：%2</translation>
@@ -21263,10 +21305,6 @@ Not available: %2</source>
         <translation>DNS 和 API</translation>
     </message>
     <message>
-        <source>Enter an address, or an SRV domain under “DNS and API”.</source>
-        <translation>请输入地址，或在“DNS 和 API”中输入 SRV 域名。</translation>
-    </message>
-    <message>
         <source>&amp;Address:</source>
         <translation>地址(&amp;A)：</translation>
     </message>
@@ -21283,20 +21321,56 @@ Not available: %2</source>
         <translation>仅当代理在某个路径下提供集群服务时才需要。</translation>
     </message>
     <message>
-        <source>The base path is %1. You can change it under “DNS and API”.</source>
-        <translation>基础路径为 %1。可在“DNS 和 API”中更改。</translation>
-    </message>
-    <message>
-        <source>One per line (Shift+Enter): host, host:port or URL. The default port is 2379. Any TLS setting implies https://.</source>
-        <translation>每行一个（Shift+Enter）：主机、主机:端口或 URL。默认端口为 2379。任何 TLS 设置都意味着 https://。</translation>
-    </message>
-    <message>
         <source>Configured endpoints only</source>
         <translation>仅限已配置的端点</translation>
     </message>
     <message>
         <source>Any host, without password</source>
         <translation>任意主机，不带密码</translation>
+    </message>
+    <message>
+        <source>Enter a host, host:port or URL. The default port is 2379. Any TLS setting implies https://.</source>
+        <translation>输入主机、主机:端口或 URL。默认端口为 2379。任何 TLS 设置都意味着 https://。</translation>
+    </message>
+    <message>
+        <source>SRV domain:</source>
+        <translation>SRV 域名：</translation>
+    </message>
+    <message>
+        <source>Service name:</source>
+        <translation>服务名：</translation>
+    </message>
+    <message>
+        <source>Encrypted:</source>
+        <translation>加密：</translation>
+    </message>
+    <message>
+        <source>API:</source>
+        <translation>API：</translation>
+    </message>
+    <message>
+        <source>Base path:</source>
+        <translation>基础路径：</translation>
+    </message>
+    <message>
+        <source>Version prefix:</source>
+        <translation>版本前缀：</translation>
+    </message>
+    <message>
+        <source>Redirects:</source>
+        <translation>重定向：</translation>
+    </message>
+    <message>
+        <source>Enter an address, or an SRV domain under Advanced.</source>
+        <translation>请输入地址，或在“高级”中输入 SRV 域名。</translation>
+    </message>
+    <message>
+        <source>The base path is %1. You can change it under Advanced.</source>
+        <translation>基础路径为 %1。可在“高级”中更改。</translation>
+    </message>
+    <message>
+        <source>One per line (Shift+Enter). You can also paste an etcdctl command.</source>
+        <translation>每行一个（Shift+Enter）。也可以粘贴 etcdctl 命令。</translation>
     </message>
 </context>
 <context>
@@ -22364,6 +22438,10 @@ Not available: %2</source>
         <source>Show</source>
         <translation>显示</translation>
     </message>
+    <message>
+        <source>Select the matching rows first.</source>
+        <translation>请先选择匹配的行。</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::FolderPlanView</name>
@@ -22635,10 +22713,6 @@ Not available: %2</source>
         <translation>以只读方式打开</translation>
     </message>
     <message>
-        <source>Open at start&amp;up</source>
-        <translation>启动时打开(&amp;U)</translation>
-    </message>
-    <message>
         <source>Open at startup</source>
         <translation>启动时打开</translation>
     </message>
@@ -22649,10 +22723,6 @@ Not available: %2</source>
     <message>
         <source>&amp;Name:</source>
         <translation>名称(&amp;N)：</translation>
-    </message>
-    <message>
-        <source>&amp;Folder:</source>
-        <translation>文件夹(&amp;F)：</translation>
     </message>
     <message>
         <source>&amp;Environment:</source>
@@ -22695,32 +22765,12 @@ Not available: %2</source>
         <translation>自定义(&amp;C)…</translation>
     </message>
     <message>
-        <source>Options</source>
-        <translation>选项</translation>
-    </message>
-    <message>
         <source>Color</source>
         <translation>颜色</translation>
     </message>
     <message>
-        <source>&amp;Keep local data (unsaved edits, change history, key cache)</source>
-        <translation>保留本地数据（未保存的编辑、变更历史、键缓存）(&amp;K)</translation>
-    </message>
-    <message>
-        <source>Keep local data (unsaved edits, change history, key cache)</source>
-        <translation>保留本地数据（未保存的编辑、变更历史、键缓存）</translation>
-    </message>
-    <message>
-        <source>Include secret &amp;values</source>
-        <translation>包含机密值(&amp;V)</translation>
-    </message>
-    <message>
         <source>Include secret values</source>
         <translation>包含机密值</translation>
-    </message>
-    <message>
-        <source>&amp;Color</source>
-        <translation>颜色(&amp;C)</translation>
     </message>
     <message>
         <source>Edits survive a restart, and the tree opens faster. The files hold key names and some values, and only you can read them. Favorites and format choices are always saved.</source>
@@ -22735,24 +22785,32 @@ Not available: %2</source>
         <translation>灰色(&amp;A)</translation>
     </message>
     <message>
-        <source>Keep only the change &amp;history, if a keychain can encrypt it</source>
-        <translation>仅保留变更历史（需由密钥环加密）(&amp;H)</translation>
-    </message>
-    <message>
-        <source>Keep only the change history, if a keychain can encrypt it</source>
-        <translation>仅保留变更历史（需由密钥环加密）</translation>
-    </message>
-    <message>
-        <source>Remember the ti&amp;me and revision of visits</source>
-        <translation>记住每次访问的时间和修订版本(&amp;M)</translation>
-    </message>
-    <message>
         <source>Remember the time and revision of visits</source>
         <translation>记住每次访问的时间和修订版本</translation>
     </message>
     <message>
-        <source>Environment l&amp;abel:</source>
-        <translation>环境标签(&amp;A)：</translation>
+        <source>Keep unsaved edits, change history and key cache</source>
+        <translation>保留未保存的编辑、变更历史和键缓存</translation>
+    </message>
+    <message>
+        <source>Keep only the encrypted change history</source>
+        <translation>仅保留加密的变更历史</translation>
+    </message>
+    <message>
+        <source>The history is kept only if a keychain can encrypt it.</source>
+        <translation>仅当密钥环可以加密时才保留历史。</translation>
+    </message>
+    <message>
+        <source>Folder:</source>
+        <translation>文件夹：</translation>
+    </message>
+    <message>
+        <source>Label:</source>
+        <translation>标签：</translation>
+    </message>
+    <message>
+        <source>Start Page</source>
+        <translation>起始页</translation>
     </message>
 </context>
 <context>
@@ -23571,10 +23629,6 @@ Not available: %2</source>
         <translation>SSH 服务器上的文件</translation>
     </message>
     <message>
-        <source>The address is local to another host, and this ssh command cannot be used as a tunnel. Enter the SSH server under Tunnel in a connection.</source>
-        <translation>该地址是另一台主机的本地地址，而这条 ssh 命令无法用作隧道。请在连接的“隧道”中填写 SSH 服务器。</translation>
-    </message>
-    <message>
         <source>The command uses sudo. Etcdscope uses it only if you agree.</source>
         <translation>该命令使用了 sudo。Etcdscope 只在你同意后才会使用它。</translation>
     </message>
@@ -23652,6 +23706,10 @@ Not available: %2</source>
     <message>
         <source>The certificate files are not used, because the address begins with http://. Nothing is encrypted.</source>
         <translation>地址以 http:// 开头，因此不会使用证书文件。所有内容都不加密。</translation>
+    </message>
+    <message>
+        <source>The address is local to another host, and this ssh command cannot be used as a tunnel. Enter the SSH server under Security in a connection.</source>
+        <translation>该地址是另一台主机的本地地址，而这条 ssh 命令无法用作隧道。请在连接的“安全”中填写 SSH 服务器。</translation>
     </message>
 </context>
 <context>
@@ -25294,6 +25352,14 @@ Not available: %2</source>
         <source>%1, preview</source>
         <translation>%1，预览</translation>
     </message>
+    <message>
+        <source>All keys</source>
+        <translation>所有键</translation>
+    </message>
+    <message>
+        <source>Folder %1</source>
+        <translation>文件夹 %1</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::KeyTreeDelegate</name>
@@ -25460,18 +25526,6 @@ Not available: %2</source>
         <translation>所有键</translation>
     </message>
     <message>
-        <source>&amp;Prefixes:</source>
-        <translation>前缀(&amp;P)：</translation>
-    </message>
-    <message>
-        <source>&amp;Separator:</source>
-        <translation>分隔符(&amp;S)：</translation>
-    </message>
-    <message>
-        <source>&amp;Load:</source>
-        <translation>加载(&amp;L)：</translation>
-    </message>
-    <message>
         <source>Keys</source>
         <translation>键</translation>
     </message>
@@ -25494,6 +25548,18 @@ Not available: %2</source>
     <message>
         <source>One per line, or empty for all keys. Only keys with these prefixes are shown. Escape bytes as \xNN.</source>
         <translation>每行一个。只显示这些前缀下的键，留空则显示所有键。其他字节写作 \xNN。</translation>
+    </message>
+    <message>
+        <source>Prefixes:</source>
+        <translation>前缀：</translation>
+    </message>
+    <message>
+        <source>Separator:</source>
+        <translation>分隔符：</translation>
+    </message>
+    <message>
+        <source>Load:</source>
+        <translation>加载：</translation>
     </message>
 </context>
 <context>
@@ -28510,44 +28576,12 @@ Not available: %2</source>
         <translation>HTTP</translation>
     </message>
     <message>
-        <source>&amp;Transport:</source>
-        <translation>传输方式(&amp;T)：</translation>
-    </message>
-    <message>
-        <source>&amp;Proxy:</source>
-        <translation>代理(&amp;P)：</translation>
-    </message>
-    <message>
-        <source>&amp;Address:</source>
-        <translation>地址(&amp;A)：</translation>
-    </message>
-    <message>
-        <source>&amp;User:</source>
-        <translation>用户(&amp;U)：</translation>
-    </message>
-    <message>
-        <source>Pass&amp;word:</source>
-        <translation>密码(&amp;W)：</translation>
-    </message>
-    <message>
-        <source>Co&amp;nnection timeout:</source>
-        <translation>连接超时(&amp;N)：</translation>
-    </message>
-    <message>
-        <source>Re&amp;quest timeout:</source>
-        <translation>请求超时(&amp;Q)：</translation>
-    </message>
-    <message>
         <source>Network</source>
         <translation>网络</translation>
     </message>
     <message>
         <source>Enter a host and port for the proxy.</source>
         <translation>请输入代理的主机和端口。</translation>
-    </message>
-    <message>
-        <source>Use &amp;compression</source>
-        <translation>使用数据压缩(&amp;C)</translation>
     </message>
     <message>
         <source>Speeds up a slow link, but costs CPU time on the server.</source>
@@ -28564,6 +28598,38 @@ Not available: %2</source>
     <message>
         <source>Saved, or prompt when needed</source>
         <translation>已保存，或在需要时询问</translation>
+    </message>
+    <message>
+        <source>Use compression</source>
+        <translation>使用数据压缩</translation>
+    </message>
+    <message>
+        <source>Transport:</source>
+        <translation>传输方式：</translation>
+    </message>
+    <message>
+        <source>Proxy:</source>
+        <translation>代理：</translation>
+    </message>
+    <message>
+        <source>Address:</source>
+        <translation>地址：</translation>
+    </message>
+    <message>
+        <source>User:</source>
+        <translation>用户：</translation>
+    </message>
+    <message>
+        <source>Password:</source>
+        <translation>密码：</translation>
+    </message>
+    <message>
+        <source>Connection timeout:</source>
+        <translation>连接超时：</translation>
+    </message>
+    <message>
+        <source>Request timeout:</source>
+        <translation>请求超时：</translation>
     </message>
 </context>
 <context>
@@ -29111,106 +29177,6 @@ Not available: %2</source>
     <message>
         <source>%1 (%2)</source>
         <translation>%1（%2）</translation>
-    </message>
-</context>
-<context>
-    <name>etcdscope::PairList</name>
-    <message>
-        <source>Source</source>
-        <translation>来源</translation>
-    </message>
-    <message>
-        <source>Destination</source>
-        <translation>目标</translation>
-    </message>
-    <message>
-        <source>(empty directory)</source>
-        <translation>（空目录）</translation>
-    </message>
-    <message>
-        <source>%1, TTL %2</source>
-        <translation>%1，TTL %2</translation>
-    </message>
-    <message>
-        <source>cannot be stored</source>
-        <translation>无法存储</translation>
-    </message>
-    <message>
-        <source>%1 · − destination, + source</source>
-        <translation>%1 · − 目标，+ 来源</translation>
-    </message>
-    <message>
-        <source>%1 · %2</source>
-        <comment>a lease, a value</comment>
-        <translation>%1 · %2</translation>
-    </message>
-    <message>
-        <source>TTL %1</source>
-        <translation>TTL %1</translation>
-    </message>
-    <message>
-        <source>no TTL</source>
-        <translation>无 TTL</translation>
-    </message>
-    <message>
-        <source>will be created</source>
-        <translation>将创建</translation>
-    </message>
-    <message>
-        <source>skipped: empty directory</source>
-        <translation>跳过：空目录</translation>
-    </message>
-    <message>
-        <source>skipped: has a TTL</source>
-        <translation>跳过：带有 TTL</translation>
-    </message>
-    <message>
-        <source>will be overwritten</source>
-        <translation>将覆盖</translation>
-    </message>
-    <message>
-        <source>skipped: already exists</source>
-        <translation>跳过：已存在</translation>
-    </message>
-    <message>
-        <source>conflict, will be overwritten</source>
-        <translation>冲突，将覆盖</translation>
-    </message>
-    <message>
-        <source>skipped: conflict</source>
-        <translation>跳过：冲突</translation>
-    </message>
-    <message>
-        <source>TTL unknown</source>
-        <translation>TTL 未知</translation>
-    </message>
-    <message>
-        <source>skipped: TTL unknown</source>
-        <translation>已跳过：TTL 未知</translation>
-    </message>
-    <message>
-        <source>Destination key</source>
-        <translation>目标键</translation>
-    </message>
-    <message>
-        <source>Action</source>
-        <translation>操作</translation>
-    </message>
-    <message>
-        <source>Differing keys</source>
-        <translation>不一致的键</translation>
-    </message>
-    <message>
-        <source>These rows are always in the order of their keys.</source>
-        <translation>这些行始终按键的顺序排列。</translation>
-    </message>
-    <message>
-        <source>skipped: lease ended</source>
-        <translation>已跳过：租约已结束</translation>
-    </message>
-    <message>
-        <source>lease ended</source>
-        <translation>租约已结束</translation>
     </message>
 </context>
 <context>
@@ -29962,10 +29928,6 @@ Not available: %2</source>
 <context>
     <name>etcdscope::ProfileForm</name>
     <message>
-        <source>Groups</source>
-        <translation>分组</translation>
-    </message>
-    <message>
         <source>New Connection</source>
         <translation>新建连接</translation>
     </message>
@@ -30029,6 +29991,22 @@ Not available: %2</source>
     <message>
         <source>&amp;Keep Editing</source>
         <translation>继续编辑(&amp;K)</translation>
+    </message>
+    <message>
+        <source>Pages</source>
+        <translation>页面</translation>
+    </message>
+    <message>
+        <source>Security</source>
+        <translation>安全</translation>
+    </message>
+    <message>
+        <source>Local Data</source>
+        <translation>本地数据</translation>
+    </message>
+    <message>
+        <source>Advanced</source>
+        <translation>高级</translation>
     </message>
 </context>
 <context>
@@ -31834,23 +31812,6 @@ Not available: %2</source>
 <context>
     <name>etcdscope::RestoreModel</name>
     <message>
-        <source>Key</source>
-        <translation>键</translation>
-    </message>
-    <message>
-        <source>Then</source>
-        <translation>当时</translation>
-    </message>
-    <message>
-        <source>Now</source>
-        <translation>当前</translation>
-    </message>
-    <message>
-        <source>%1 · %2</source>
-        <comment>a lease, a value</comment>
-        <translation>%1 · %2</translation>
-    </message>
-    <message>
         <source>lease …%1</source>
         <translation>租约 …%1</translation>
     </message>
@@ -31883,78 +31844,24 @@ Not available: %2</source>
         <translation>? 此前可能已存在</translation>
     </message>
     <message>
-        <source>(unknown)</source>
-        <translation>（未知）</translation>
-    </message>
-    <message>
         <source>Last Write</source>
         <translation>最后写入</translation>
     </message>
     <message>
-        <source>%1 %2</source>
-        <comment>a key, what has happened to it</comment>
-        <translation>%1 %2</translation>
-    </message>
-</context>
-<context>
-    <name>etcdscope::RestorePanel</name>
-    <message>
-        <source>All</source>
-        <translation>全部</translation>
+        <source>will be deleted</source>
+        <translation>将被删除</translation>
     </message>
     <message>
-        <source>No key selected</source>
-        <translation>未选择键</translation>
+        <source>check to delete</source>
+        <translation>勾选以删除</translation>
     </message>
     <message>
-        <source>Nothing is written until you apply it in Changes.</source>
-        <translation>在“变更”中应用之前不会写入任何内容。</translation>
-    </message>
-    <message>
-        <source>Staged %1.</source>
-        <translation>已暂存 %1。</translation>
-    </message>
-    <message>
-        <source>Changed keys</source>
-        <translation>已变更的键</translation>
+        <source>A lock key cannot be restored.</source>
+        <translation>无法恢复锁的键。</translation>
     </message>
     <message>
         <source>Its value was lost in a compaction.</source>
         <translation>它的值已在压缩中丢失。</translation>
-    </message>
-    <message>
-        <source>%1 created · %2 changed · %3 deleted</source>
-        <translation>创建 %1 · 修改 %2 · 删除 %3</translation>
-    </message>
-    <message>
-        <source>%1 · %2 uncertain</source>
-        <translation>%1 · 不确定 %2</translation>
-    </message>
-    <message>
-        <source>%1 created · %2 changed · %3 or more deleted</source>
-        <translation>创建 %1 · 修改 %2 · 至少删除 %3</translation>
-    </message>
-    <message>
-        <source>The first is selected.</source>
-        <translation>已选中第一个。</translation>
-    </message>
-    <message>
-        <source>These rows are always in the order of their keys.</source>
-        <translation>这些行始终按键的顺序排列。</translation>
-    </message>
-    <message>
-        <source>%1 · lock keys cannot be rolled back</source>
-        <translation>%1 · 锁的键无法回滚</translation>
-    </message>
-    <message>
-        <source>Restore…</source>
-        <translation>恢复…</translation>
-    </message>
-    <message numerus="yes">
-        <source>Restore %Ln Key(s)…</source>
-        <translation>
-            <numerusform>恢复 %Ln 个键…</numerusform>
-        </translation>
     </message>
 </context>
 <context>
@@ -32054,6 +31961,14 @@ Not available: %2</source>
     <message>
         <source>All %1 results</source>
         <translation>全部 %1 个结果</translation>
+    </message>
+    <message>
+        <source>Folder actions</source>
+        <translation>文件夹操作</translation>
+    </message>
+    <message>
+        <source>Whole folder</source>
+        <translation>整个文件夹</translation>
     </message>
 </context>
 <context>
@@ -34480,10 +34395,6 @@ Not available: %2</source>
         </translation>
     </message>
     <message>
-        <source>Keys marked “?” may have existed before, so “All” leaves them unchecked.</source>
-        <translation>标有“?”的键可能之前就已存在，因此“全部”不会勾选它们。</translation>
-    </message>
-    <message>
         <source>The server&apos;s status is unavailable, so a restore since this visit would go unnoticed.</source>
         <translation>无法获取服务器状态，因此无法察觉此次访问之后是否做过恢复。</translation>
     </message>
@@ -34507,6 +34418,48 @@ Not available: %2</source>
         <source>Deletions have no time here. Each Change lists them with their revision.</source>
         <translation>此处的删除没有时间。“每项变更”会列出它们及其修订版本。</translation>
     </message>
+    <message>
+        <source>What has changed</source>
+        <translation>变更内容</translation>
+    </message>
+    <message>
+        <source>Nothing is written until you apply it in Changes.</source>
+        <translation>在“变更”中应用之前不会写入任何内容。</translation>
+    </message>
+    <message>
+        <source>Keys marked “?” may have existed before, so each must be checked by itself.</source>
+        <translation>标有“?”的键之前可能已存在，因此必须逐个勾选。</translation>
+    </message>
+    <message>
+        <source>Changed</source>
+        <translation>已修改</translation>
+    </message>
+    <message>
+        <source>Deleted</source>
+        <translation>已删除</translation>
+    </message>
+    <message>
+        <source>Created</source>
+        <translation>已创建</translation>
+    </message>
+    <message>
+        <source>Stage Restore</source>
+        <translation>暂存恢复</translation>
+    </message>
+    <message numerus="yes">
+        <source>Stage Restore of %Ln Key(s)</source>
+        <translation>
+            <numerusform>暂存 %Ln 个键的恢复</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Staged %1.</source>
+        <translation>已暂存 %1。</translation>
+    </message>
+    <message>
+        <source>The first is selected.</source>
+        <translation>已选中第一个。</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::SurveyPage</name>
@@ -34524,15 +34477,29 @@ Not available: %2</source>
             <numerusform>已暂存 %Ln 个键。</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>%Ln file(s) skipped</source>
-        <translation>
-            <numerusform>已跳过 %Ln 个文件</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Show Changes</source>
         <translation>显示更改</translation>
+    </message>
+    <message>
+        <source>Source: %1</source>
+        <translation>来源：%1</translation>
+    </message>
+    <message>
+        <source>Target: %1</source>
+        <translation>目标：%1</translation>
+    </message>
+    <message>
+        <source>What changes in %1</source>
+        <translation>%1 中的更改</translation>
+    </message>
+    <message>
+        <source>Stage %1 in %2</source>
+        <translation>在 %2 中暂存 %1 个</translation>
+    </message>
+    <message>
+        <source>Check the keys to stage first.</source>
+        <translation>请先勾选要暂存的键。</translation>
     </message>
 </context>
 <context>
@@ -35153,14 +35120,6 @@ Not available: %2</source>
         <translation>列</translation>
     </message>
     <message>
-        <source>Keys: %1</source>
-        <translation>键：%1</translation>
-    </message>
-    <message>
-        <source>Values: %1</source>
-        <translation>值：%1</translation>
-    </message>
-    <message>
         <source>Pairs</source>
         <translation>二元组</translation>
     </message>
@@ -35177,20 +35136,24 @@ Not available: %2</source>
         <translation>值</translation>
     </message>
     <message>
-        <source>Text, or field &gt; 5</source>
-        <translation>文本，或 字段 &gt; 5</translation>
-    </message>
-    <message>
-        <source>Searches names and decoded values. Conditions work as in Keys.</source>
-        <translation>搜索名称和解码后的值。条件的用法与“键”中相同。</translation>
-    </message>
-    <message>
-        <source>Values: auto-detect</source>
-        <translation>值：自动检测</translation>
-    </message>
-    <message>
         <source>Auto-Detect</source>
         <translation>自动检测</translation>
+    </message>
+    <message>
+        <source>Searches names and decoded values. Conditions such as “port &gt; 5” work too.</source>
+        <translation>搜索名称和解码后的值。也可以使用“port &gt; 5”这样的条件。</translation>
+    </message>
+    <message>
+        <source>The format of the values, the type of the keys, and the columns</source>
+        <translation>值的格式、键的类型和列</translation>
+    </message>
+    <message>
+        <source>Format</source>
+        <translation>格式</translation>
+    </message>
+    <message>
+        <source>Key Type</source>
+        <translation>键类型</translation>
     </message>
 </context>
 <context>
@@ -35318,10 +35281,6 @@ Not available: %2</source>
         <translation>复制报告(&amp;O)</translation>
     </message>
     <message>
-        <source>Testing %1…</source>
-        <translation>正在测试 %1…</translation>
-    </message>
-    <message>
         <source>&amp;Cancel</source>
         <translation>取消(&amp;C)</translation>
     </message>
@@ -35342,10 +35301,35 @@ Not available: %2</source>
         <source>&amp;Close</source>
         <translation>关闭(&amp;C)</translation>
     </message>
+    <message>
+        <source>Steps</source>
+        <translation>步骤</translation>
+    </message>
+    <message>
+        <source>Step</source>
+        <translation>步骤</translation>
+    </message>
+    <message>
+        <source>The steps are always in the order in which they run.</source>
+        <translation>步骤始终按执行顺序排列。</translation>
+    </message>
+</context>
+<context>
+    <name>etcdscope::TestRun</name>
+    <message>
+        <source>Testing %1…</source>
+        <translation>正在测试 %1…</translation>
+    </message>
     <message numerus="yes">
         <source>%n endpoint(s) working.</source>
         <translation>
             <numerusform>%n 个端点可用。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Test passed: %n endpoint(s) working.</source>
+        <translation>
+            <numerusform>测试通过：%n 个端点可用。</numerusform>
         </translation>
     </message>
     <message>
@@ -35355,6 +35339,12 @@ Not available: %2</source>
     <message>
         <source>The test was stopped.</source>
         <translation>测试已停止。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 of %n endpoint(s) working.</source>
+        <translation>
+            <numerusform>%n 个端点中有 %1 个可用。</numerusform>
+        </translation>
     </message>
     <message>
         <source>%1, %2: %3 %4</source>
@@ -35366,29 +35356,28 @@ Not available: %2</source>
         <comment>names</comment>
         <translation>证书适用于：%1。</translation>
     </message>
-    <message numerus="yes">
-        <source>%1 of %n endpoint(s) working.</source>
-        <translation>
-            <numerusform>%n 个端点中有 %1 个可用。</numerusform>
-        </translation>
+</context>
+<context>
+    <name>etcdscope::TestSummary</name>
+    <message>
+        <source>Choose Certificates</source>
+        <translation>选择证书</translation>
     </message>
     <message>
-        <source>Steps</source>
-        <translation>步骤</translation>
+        <source>Accept Certificate…</source>
+        <translation>接受证书…</translation>
     </message>
     <message>
-        <source>Step</source>
-        <translation>步骤</translation>
-    </message>
-    <message numerus="yes">
-        <source>Test passed: %n endpoint(s) working.</source>
-        <translation>
-            <numerusform>测试通过：%n 个端点可用。</numerusform>
-        </translation>
+        <source>Details</source>
+        <translation>详情</translation>
     </message>
     <message>
-        <source>The steps are always in the order in which they run.</source>
-        <translation>步骤始终按执行顺序排列。</translation>
+        <source>Copy Report</source>
+        <translation>复制报告</translation>
+    </message>
+    <message>
+        <source>Test checks these steps, and writes nothing.</source>
+        <translation>“测试”会检查这些步骤，不写入任何内容。</translation>
     </message>
 </context>
 <context>
@@ -35805,10 +35794,6 @@ Not available: %2</source>
 <context>
     <name>etcdscope::TlsGroup</name>
     <message>
-        <source>&amp;Use These Files</source>
-        <translation>使用这些文件(&amp;U)</translation>
-    </message>
-    <message>
         <source>Use These Files</source>
         <translation>使用这些文件</translation>
     </message>
@@ -35821,24 +35806,12 @@ Not available: %2</source>
         <translation>已接受的证书</translation>
     </message>
     <message>
-        <source>&amp;Remove</source>
-        <translation>移除(&amp;R)</translation>
-    </message>
-    <message>
         <source>Remove</source>
         <translation>移除</translation>
     </message>
     <message>
-        <source>None</source>
-        <translation>无</translation>
-    </message>
-    <message>
         <source>TLS settings only apply to https:// endpoints.</source>
         <translation>TLS 设置仅对 https:// 端点生效。</translation>
-    </message>
-    <message>
-        <source>Server &amp;name:</source>
-        <translation>服务器名称(&amp;N)：</translation>
     </message>
     <message>
         <source>Accepted certificates:</source>
@@ -35862,14 +35835,6 @@ Not available: %2</source>
         <translation>%1 的证书位于 %2。</translation>
     </message>
     <message>
-        <source>&amp;Files are on the SSH server</source>
-        <translation>文件位于 SSH 服务器上(&amp;F)</translation>
-    </message>
-    <message>
-        <source>Read them with su&amp;do</source>
-        <translation>用 sudo 读取(&amp;D)</translation>
-    </message>
-    <message>
         <source>Custom</source>
         <comment>paths</comment>
         <translation>自定义</translation>
@@ -35891,10 +35856,6 @@ Not available: %2</source>
         <translation>默认路径</translation>
     </message>
     <message>
-        <source>Defa&amp;ult paths:</source>
-        <translation>默认路径(&amp;U)：</translation>
-    </message>
-    <message>
         <source>%1 keeps its certificates in %2, which you cannot read. Copy that folder as root, and choose %3 in the copy as the CA certificate.</source>
         <comment>an installer, a folder, a file</comment>
         <translation>%1 的证书位于 %2，但你没有读取权限。请以 root 身份复制该文件夹，并选择副本中的 %3 作为 CA 证书。</translation>
@@ -35906,6 +35867,22 @@ Not available: %2</source>
     <message>
         <source>Same as endpoint host</source>
         <translation>与端点主机名相同</translation>
+    </message>
+    <message>
+        <source>Files are on the SSH server</source>
+        <translation>文件位于 SSH 服务器上</translation>
+    </message>
+    <message>
+        <source>Read them with sudo</source>
+        <translation>用 sudo 读取</translation>
+    </message>
+    <message>
+        <source>Default paths:</source>
+        <translation>默认路径：</translation>
+    </message>
+    <message>
+        <source>Server name:</source>
+        <translation>服务器名称：</translation>
     </message>
 </context>
 <context>
@@ -36137,10 +36114,6 @@ Not available: %2</source>
     <message>
         <source>Stop</source>
         <translation>停止</translation>
-    </message>
-    <message>
-        <source>Edit</source>
-        <translation>编辑</translation>
     </message>
 </context>
 <context>
@@ -36424,34 +36397,6 @@ Not available: %2</source>
         <translation>user@host:port，或 ~/.ssh/config 中的名称</translation>
     </message>
     <message>
-        <source>T&amp;unnel:</source>
-        <translation>隧道(&amp;U)：</translation>
-    </message>
-    <message>
-        <source>SS&amp;H server:</source>
-        <translation>SSH 服务器(&amp;H)：</translation>
-    </message>
-    <message>
-        <source>&amp;Jump hosts:</source>
-        <translation>跳板机(&amp;J)：</translation>
-    </message>
-    <message>
-        <source>&amp;Key file:</source>
-        <translation>私钥文件(&amp;K)：</translation>
-    </message>
-    <message>
-        <source>&amp;Context:</source>
-        <translation>上下文(&amp;C)：</translation>
-    </message>
-    <message>
-        <source>&amp;Namespace:</source>
-        <translation>命名空间(&amp;N)：</translation>
-    </message>
-    <message>
-        <source>&amp;Pod or service:</source>
-        <translation>Pod 或服务(&amp;P)：</translation>
-    </message>
-    <message>
         <source>Context</source>
         <translation>上下文</translation>
     </message>
@@ -36488,10 +36433,6 @@ Not available: %2</source>
         <translation>请选择 Pod 或服务，例如 pod/etcd-0 或 service/etcd。</translation>
     </message>
     <message>
-        <source>Enter the endpoints as the SSH server sees them: 127.0.0.1 is that server. The proxy under Network is not used.</source>
-        <translation>端点请按 SSH 服务器看到的地址填写：127.0.0.1 指该服务器。“网络”中的代理不会生效。</translation>
-    </message>
-    <message>
         <source>kubectl found none.</source>
         <translation>kubectl 未找到任何结果。</translation>
     </message>
@@ -36502,10 +36443,6 @@ Not available: %2</source>
     <message>
         <source>You are not allowed to list these. Type the name.</source>
         <translation>你无权列出这些项。请输入名称。</translation>
-    </message>
-    <message>
-        <source>&amp;Log in only once</source>
-        <translation>仅登录一次(&amp;L)</translation>
     </message>
     <message>
         <source>Log in only once</source>
@@ -36543,6 +36480,38 @@ Not available: %2</source>
     <message>
         <source>Optional, comma-separated</source>
         <translation>可选，以逗号分隔</translation>
+    </message>
+    <message>
+        <source>Type:</source>
+        <translation>类型：</translation>
+    </message>
+    <message>
+        <source>SSH server:</source>
+        <translation>SSH 服务器：</translation>
+    </message>
+    <message>
+        <source>Jump hosts:</source>
+        <translation>跳板机：</translation>
+    </message>
+    <message>
+        <source>Key file:</source>
+        <translation>私钥文件：</translation>
+    </message>
+    <message>
+        <source>Context:</source>
+        <translation>上下文：</translation>
+    </message>
+    <message>
+        <source>Namespace:</source>
+        <translation>命名空间：</translation>
+    </message>
+    <message>
+        <source>Pod or service:</source>
+        <translation>Pod 或服务：</translation>
+    </message>
+    <message>
+        <source>Enter the endpoints as the SSH server sees them: 127.0.0.1 is that server. The proxy under Advanced is not used.</source>
+        <translation>请按 SSH 服务器的视角输入端点：127.0.0.1 即该服务器。不使用“高级”中的代理。</translation>
     </message>
 </context>
 <context>

@@ -53,6 +53,7 @@ void TourGuide::open()
         return;
     m_panel = new TourPanel(&m_view);
     m_panel->showProgress(m_steps, m_current, false);
+    m_panel->setConnected(m_view.session().firstLink() != nullptr);
     m_view.addBar(*m_panel);
     connect(m_panel, &TourPanel::showMeRequested, this, &TourGuide::goToCurrentStep);
     connect(m_panel, &TourPanel::nextRequested, this, &TourGuide::turnToNextStep);
@@ -67,6 +68,8 @@ void TourGuide::open()
 void TourGuide::connectToPages()
 {
     constexpr Qt::ConnectionType once = Qt::UniqueConnection;
+    if (m_panel)
+        m_panel->setConnected(m_view.session().firstLink() != nullptr);
     for (Link *const link : m_view.session().links()) {
         connect(&link->keys().drafts(), &DraftStore::changed, this, &TourGuide::checkEditStep, once);
         connect(&link->keys().journal(), &Journal::added, this, &TourGuide::checkEditAndUndoSteps, once);

@@ -58,6 +58,11 @@ TourPanel::TourPanel(QWidget *parent)
     connect(closing, &QToolButton::clicked, this, &TourPanel::closeRequested);
 }
 
+void TourPanel::setConnected(bool isConnected)
+{
+    m_showMe->setEnabled(isConnected);
+}
+
 void TourPanel::showProgress(const QList<TourStep> &steps, int current, bool showsHint)
 {
     QStringList done;

@@ -28,6 +28,8 @@ public:
 
     /// `current` is an index into `steps`, or -1 if all are done.
     void showProgress(const QList<TourStep> &steps, int current, bool showsHint);
+    /// Show Me is disabled while the playground is still starting.
+    void setConnected(bool isConnected);
 
 signals:
     void showMeRequested();

@@ -23,6 +23,8 @@ namespace {
 
 constexpr int tabPadding = 12;
 constexpr int tabCloseSide = 20;
+constexpr int folderIconSide = 16;
+constexpr int folderIconRoom = 22;
 constexpr int maxTabLetters = 32;
 
 } // namespace
@@ -42,76 +44,97 @@ KeyTabBar::KeyTabBar(KeySpace &keys, QWidget *parent)
     setMouseTracking(true);
     connect(this, &QTabBar::currentChanged, this, [this](int index) {
         if (!m_isChanging) // the user switched tabs with an arrow key, the wheel or a screen reader
-            emit keyTabSelected(keyAt(index), !hasFocus());
+            emit keyTabSelected(contentAt(index), !hasFocus());
     });
     connect(&keys.drafts(), &DraftStore::changed, this, [this](const QByteArray &key) {
-        if (key == m_preview && m_keys.drafts().contains(key))
+        if (KeyTab(key) == m_preview && m_keys.drafts().contains(key))
             pin(key);
         else if (const int index = indexOf(key); index >= 0)
             updateTabDescription(index);
     });
 }
 
+QList<KeyTab> KeyTabBar::tabs() const
+{
+    QList<KeyTab> all;
+    for (int index = 0; index < count(); ++index)
+        all += contentAt(index);
+    return all;
+}
+
 QByteArrayList KeyTabBar::keys() const
 {
-    QByteArrayList all;
-    for (int index = 0; index < count(); ++index)
-        all += keyAt(index);
-    return all;
+    QByteArrayList names;
+    for (const KeyTab &tab : tabs()) {
+        if (!tab.isFolder)
+            names += tab.name;
+    }
+    return names;
 }
 
 QByteArrayList KeyTabBar::pinnedKeys() const
 {
     QByteArrayList pinned = keys();
-    pinned.removeOne(m_preview);
+    pinned.removeOne(previewKey());
     return pinned;
 }
 
-void KeyTabBar::select(const QByteArray &key)
+bool KeyTabBar::isEdited(const KeyTab &tab) const
 {
-    if (m_keys.drafts().contains(key)) {
-        pin(key);
-    } else if (indexOf(key) < 0) {
-        const QByteArray former = std::exchange(m_preview, key);
-        if (former.isEmpty()) {
-            append(key);
+    return !tab.isFolder && m_keys.drafts().contains(tab.name);
+}
+
+void KeyTabBar::select(const KeyTab &tab)
+{
+    if (isEdited(tab)) {
+        pin(tab);
+    } else if (indexOf(tab) < 0) {
+        const KeyTab former = std::exchange(m_preview, tab);
+        if (former == KeyTab()) {
+            append(tab);
         } else {
-            setTabData(indexOf(former), key);
+            setTabData(indexOf(former), QVariant::fromValue(tab));
             updateTitles();
-            emit keyTabRemoved(former);
+            announceRemoval(former);
         }
     }
     const QScopedValueRollback changing(m_isChanging, true);
-    setCurrentIndex(indexOf(key));
+    setCurrentIndex(indexOf(tab));
 }
 
-void KeyTabBar::pin(const QByteArray &key)
+void KeyTabBar::pin(const KeyTab &tab)
 {
-    if (key == m_preview)
-        m_preview.clear();
-    if (const int index = indexOf(key); index >= 0)
+    if (tab == m_preview)
+        m_preview = {};
+    if (const int index = indexOf(tab); index >= 0)
         updateTabDescription(index);
-    else if (!key.isEmpty())
-        append(key);
+    else if (tab != KeyTab())
+        append(tab);
 }
 
-void KeyTabBar::append(const QByteArray &key)
+void KeyTabBar::append(const KeyTab &tab)
 {
     const QScopedValueRollback changing(m_isChanging, true);
-    setTabData(addTab(QString()), key);
+    setTabData(addTab(QString()), QVariant::fromValue(tab));
     updateTitles();
     emit countChanged();
 }
 
-void KeyTabBar::remove(const QByteArray &key)
+void KeyTabBar::remove(const KeyTab &tab)
 {
     const QScopedValueRollback changing(m_isChanging, true);
-    if (key == m_preview)
-        m_preview.clear();
-    removeTab(indexOf(key));
+    if (tab == m_preview)
+        m_preview = {};
+    removeTab(indexOf(tab));
     updateTitles();
-    emit keyTabRemoved(key);
+    announceRemoval(tab);
     emit countChanged();
+}
+
+void KeyTabBar::announceRemoval(const KeyTab &tab)
+{
+    if (!tab.isFolder)
+        emit keyTabRemoved(tab.name);
 }
 
 void KeyTabBar::rename(const QByteArray &from, const QByteArray &to)
@@ -129,12 +152,14 @@ void KeyTabBar::setActive(bool isActive)
 }
 
 /// The last part of the name, with as many parent folders as it needs to differ from other tabs: "svc07/db".
-QString KeyTabBar::titleOf(const QByteArray &key, const QByteArrayList &all) const
+QString KeyTabBar::titleOf(const QByteArray &key, const QList<KeyTab> &all) const
 {
     const char separator = m_keys.index().separator();
     for (qsizetype start = key.size() - 2; start >= 0; --start) {
         const QByteArrayView tail = QByteArrayView(key).sliced(start);
-        const auto endsAlike = [&](const QByteArray &other) { return other.endsWith(tail) && other != key; };
+        const auto endsAlike = [&](const KeyTab &other) {
+            return other.name.endsWith(tail) && other.name != key;
+        };
         if (key[start] == separator && std::ranges::none_of(all, endsAlike))
             return printable(tail.sliced(1));
     }
@@ -143,13 +168,13 @@ QString KeyTabBar::titleOf(const QByteArray &key, const QByteArrayList &all) con
 
 void KeyTabBar::updateTitles()
 {
-    const QByteArrayList all = keys();
+    const QList<KeyTab> all = tabs();
     for (int index = 0; index < count(); ++index) {
-        QString title = titleOf(all[index], all);
+        QString title = all[index].name.isEmpty() ? tr("All keys") : titleOf(all[index].name, all);
         if (title.size() > maxTabLetters)
             title = title.first(maxTabLetters / 2) + u'…' + title.last(maxTabLetters / 2 - 1);
         title.replace(u'&', QLatin1String("&&"));
-        if (title != tabText(index))
+        if (title != tabText(index) || index == currentIndex()) // the current one may have gained an icon
             setTabText(index, title);
         updateTabDescription(index);
     }
@@ -157,11 +182,11 @@ void KeyTabBar::updateTitles()
 
 void KeyTabBar::updateTabDescription(int index)
 {
-    const QByteArray key = keyAt(index);
-    QString name = printable(key);
-    if (m_keys.drafts().contains(key))
+    const KeyTab tab = contentAt(index);
+    QString name = tab.isFolder ? tr("Folder %1").arg(printable(tab.name)) : printable(tab.name);
+    if (isEdited(tab))
         name = tr("%1, unsaved").arg(name);
-    else if (key == m_preview)
+    else if (tab == m_preview)
         name = tr("%1, preview").arg(name);
     if (name == accessibleTabName(index))
         return;
@@ -173,7 +198,7 @@ void KeyTabBar::updateTabDescription(int index)
 QSize KeyTabBar::tabSizeHint(int index) const
 {
     const int text = fontMetrics().size(Qt::TextShowMnemonic, tabText(index)).width();
-    return {text + tabPadding + tabCloseSide + 10,
+    return {text + (contentAt(index).isFolder ? folderIconRoom : 0) + tabPadding + tabCloseSide + 10,
             FrameRow::heightOf(FrameRow::Kind::Head, parentWidget()->fontMetrics())};
 }
 
@@ -209,10 +234,17 @@ void KeyTabBar::paintTab(QPainter &painter, int index) const
     style()->drawControl(QStyle::CE_TabBarTabShape, &tab, &painter, this);
     const QColor colour = palette().color(QPalette::WindowText);
     QFont titleFont = font();
-    titleFont.setItalic(keyAt(index) == m_preview);
+    titleFont.setItalic(contentAt(index) == m_preview);
     painter.setFont(titleFont);
     painter.setPen(colour);
-    painter.drawText(tab.rect.adjusted(tabPadding, 0, -tabPadding, 0),
+    const QRect inside = tab.rect.adjusted(tabPadding, 0, -tabPadding, 0);
+    const int iconRoom = contentAt(index).isFolder ? folderIconRoom : 0;
+    if (iconRoom > 0)
+        paintGlyph(painter,
+                   QStyle::alignedRect(layoutDirection(), Qt::AlignLeft | Qt::AlignVCenter,
+                                       {folderIconSide, folderIconSide}, inside),
+                   Glyph::Folder, colour);
+    painter.drawText(QStyle::visualRect(layoutDirection(), inside, inside.adjusted(iconRoom, 0, 0, 0)),
                      int(Qt::AlignVCenter) | Qt::TextHideMnemonic, tabText(index));
     const QColor accent = palette().color(QPalette::Active, QPalette::Highlight);
     if (tab.state & QStyle::State_Selected)
@@ -223,7 +255,7 @@ void KeyTabBar::paintTab(QPainter &painter, int index) const
     }
     painter.setRenderHint(QPainter::Antialiasing);
     const QRect close = closeRect(index);
-    if (m_keys.drafts().contains(keyAt(index)) && index != m_hoveredClose) {
+    if (isEdited(contentAt(index)) && index != m_hoveredClose) {
         painter.setPen(Qt::NoPen);
         painter.setBrush(accent);
         painter.drawEllipse(close.adjusted(6, 6, -6, -6));
@@ -237,8 +269,8 @@ void KeyTabBar::keyPressEvent(QKeyEvent *event)
 {
     if (event->key() != Qt::Key_Return && event->key() != Qt::Key_Enter)
         return QTabBar::keyPressEvent(event);
-    pin(keyAt(currentIndex()));
-    emit keyTabSelected(keyAt(currentIndex()), true);
+    pin(current());
+    emit keyTabSelected(current(), true);
 }
 
 void KeyTabBar::mousePressEvent(QMouseEvent *event)
@@ -249,10 +281,10 @@ void KeyTabBar::mousePressEvent(QMouseEvent *event)
     if (index < 0)
         return;
     if (event->button() == Qt::MiddleButton || (isLeft && closeRect(index).contains(event->pos()))) {
-        emit closeRequested(keyAt(index));
+        emit closeRequested(contentAt(index));
     } else {
         m_isDragging = isLeft;
-        emit keyTabSelected(keyAt(index), true);
+        emit keyTabSelected(contentAt(index), true);
     }
 }
 
@@ -275,7 +307,7 @@ void KeyTabBar::mouseMoveEvent(QMouseEvent *event)
 void KeyTabBar::mouseDoubleClickEvent(QMouseEvent *event)
 {
     if (m_isDragging && tabAt(event->pos()) == currentIndex())
-        pin(keyAt(currentIndex()));
+        pin(current());
     else
         mousePressEvent(event);
 }

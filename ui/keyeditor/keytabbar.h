@@ -3,13 +3,34 @@
 
 #include <QByteArrayList>
 #include <QTabBar>
+#include <utility>
 
 namespace etcdscope {
 
 class KeySpace;
 
-/// A tab for each open key. At most one is the preview tab, in italics, which is reused for the next key. A
-/// dot marks an unsaved edit. The bar only shows the tabs; KeyTabs opens their keys.
+/// What a tab shows. A key and a folder may have the same name.
+struct KeyTab
+{
+    KeyTab() = default;
+    KeyTab(QByteArray key) // NOLINT(google-explicit-constructor): most tabs are those of keys
+        : name(std::move(key))
+    {
+    }
+    [[nodiscard]] static KeyTab ofFolder(const QByteArray &prefix)
+    {
+        KeyTab tab(prefix);
+        tab.isFolder = true;
+        return tab;
+    }
+    bool operator==(const KeyTab &) const = default;
+
+    QByteArray name;
+    bool isFolder = false;
+};
+
+/// A tab for each open key or folder. At most one is the preview tab, in italics, which is reused for the
+/// next one. A dot marks an unsaved edit. The bar only shows the tabs; KeyTabs opens their keys.
 class KeyTabBar final : public QTabBar
 {
     Q_OBJECT
@@ -18,19 +39,21 @@ class KeyTabBar final : public QTabBar
 public:
     KeyTabBar(KeySpace &keys, QWidget *parent);
 
-    [[nodiscard]] QByteArray keyAt(int index) const { return tabData(index).toByteArray(); }
-    [[nodiscard]] QByteArrayList keys() const;
+    [[nodiscard]] KeyTab contentAt(int index) const { return tabData(index).value<KeyTab>(); }
+    [[nodiscard]] KeyTab current() const { return contentAt(currentIndex()); }
+    [[nodiscard]] QList<KeyTab> tabs() const;
+    [[nodiscard]] QByteArrayList keys() const; ///< without the folders
     [[nodiscard]] QByteArrayList pinnedKeys() const;
-    [[nodiscard]] const QByteArray &previewKey() const { return m_preview; }
+    [[nodiscard]] QByteArray previewKey() const { return m_preview.isFolder ? QByteArray() : m_preview.name; }
 
-    /// Makes the key's tab current. A key without one gets the preview tab, or a pinned tab if edited.
-    void select(const QByteArray &key);
-    /// Gives the key a permanent tab, which is not reused for the next key as the preview tab is.
-    void pin(const QByteArray &key);
-    void remove(const QByteArray &key);
+    /// Makes the tab current. What has none yet gets the preview tab, or a pinned tab if it is edited.
+    void select(const KeyTab &tab);
+    /// Makes the tab permanent, so that it is not reused as the preview tab is.
+    void pin(const KeyTab &tab);
+    void remove(const KeyTab &tab);
     /// Replaces the tab of `from` with a pinned tab for `to`, at the same position.
     void rename(const QByteArray &from, const QByteArray &to);
-    /// Pass false while no key is shown. Then no tab is painted as selected.
+    /// Pass false while no key or folder is shown. Then no tab is painted as selected.
     void setActive(bool isActive);
     [[nodiscard]] bool isActive() const { return m_isActive; }
 
@@ -38,8 +61,8 @@ public:
 
 signals:
     /// The user has selected a tab. `focusesValue` = the value's editor should get the focus.
-    void keyTabSelected(const QByteArray &key, bool focusesValue);
-    void closeRequested(const QByteArray &key);
+    void keyTabSelected(const etcdscope::KeyTab &tab, bool focusesValue);
+    void closeRequested(const etcdscope::KeyTab &tab);
     /// The key has no tab any more.
     void keyTabRemoved(const QByteArray &key);
     void countChanged();
@@ -54,16 +77,18 @@ protected:
     void leaveEvent(QEvent *event) override;
 
 private:
-    [[nodiscard]] int indexOf(const QByteArray &key) const { return int(keys().indexOf(key)); }
+    [[nodiscard]] int indexOf(const KeyTab &tab) const { return int(tabs().indexOf(tab)); }
     [[nodiscard]] QRect closeRect(int index) const;
-    [[nodiscard]] QString titleOf(const QByteArray &key, const QByteArrayList &all) const;
-    void append(const QByteArray &key);
+    [[nodiscard]] QString titleOf(const QByteArray &key, const QList<KeyTab> &all) const;
+    void append(const KeyTab &tab);
+    [[nodiscard]] bool isEdited(const KeyTab &tab) const;
+    void announceRemoval(const KeyTab &tab);
     void updateTitles();
     void updateTabDescription(int index);
     void paintTab(QPainter &painter, int index) const;
 
     KeySpace &m_keys;
-    QByteArray m_preview;
+    KeyTab m_preview;
     bool m_isActive = false;
     bool m_isChanging = false; // this class, not the user, is changing the current tab
     bool m_isDragging = false;

@@ -21,7 +21,6 @@ public:
     enum Role {
         remarkRole = Qt::UserRole, ///< true if the cell shows a remark instead of a value
         // The roles of a column header.
-        typeRole,       ///< the column's type name, such as "text" or "number"
         descendingRole, ///< a bool for the sorted column, otherwise invalid
         growsRole,      ///< true if the column gets a share of the spare width
         countdownRole,  ///< true if the column shows timeLeft()
@@ -34,8 +33,6 @@ public:
     [[nodiscard]] virtual int rowOfKey(const QByteArray &key) const = 0;
     /// The text to highlight in the cells.
     [[nodiscard]] virtual QString highlightedSearchText() const = 0;
-    /// Whether the column headers have a second line, which shows typeRole.
-    [[nodiscard]] virtual bool showsColumnTypes() const { return false; }
     [[nodiscard]] virtual std::span<const CellSpan> linkAndProblemSpansAt(const QModelIndex &) const
     {
         return {};

@@ -208,9 +208,9 @@ QVariant TableModel::headerData(int section, Qt::Orientation orientation, int ro
         return m_contents->layout.fields.contains(FieldPath())
                    ? column == TableColumn{TableColumn::Kind::Field}
                    : column.kind <= TableColumn::Kind::Field;
-    if (role == typeRole && section == 0)
+    if (role == Qt::ToolTipRole && section == 0)
         return formatName(m_contents->layout.keyType.name());
-    if (role == typeRole && kubectlHeading(column.path).isEmpty())
+    if (role == Qt::ToolTipRole && kubectlHeading(column.path).isEmpty())
         return QStringList{QString(),   tr("boolean"), tr("number"), tr("number"), tr("string"),
                            tr("bytes"), tr("list"),    tr("map"),    tr("tagged")}[int(
             kindOf(section).value_or(Datum::Kind::Null))];

@@ -42,7 +42,6 @@ public:
     {
         return m_contents->query.filter.pattern.text;
     }
-    [[nodiscard]] bool showsColumnTypes() const override { return true; }
 
     [[nodiscard]] int columnCount(const QModelIndex &parent = {}) const override
     {

@@ -125,7 +125,6 @@ QWidget *TablePanel::makePreview()
     QPushButton *const button = newActionButton(m_actions->open, this);
     setButtonRole(*button, ButtonRole::Link);
     m_name->setObjectName(QStringLiteral("tableRowName"));
-    m_name->setFont(monospaceFont());
     head->parts().addWidget(m_name, 1);
     head->parts().addWidget(m_format);
     head->parts().addWidget(m_secret);
@@ -400,6 +399,8 @@ void TablePanel::showCurrent()
     const TableRow *const row = m_model->rowAt(m_view->selectedCell());
     const TableLayout &table = m_model->contents()->layout;
     m_preview->setVisible(m_model->contents()->folders < qint64(m_model->contents()->rows.size()));
+    m_name->setFont(row ? monospaceFont() : font());
+    m_name->setForegroundRole(row ? QPalette::WindowText : QPalette::PlaceholderText);
     m_name->setText(row ? table.nameOf(row->entry.key).left(400) : tr("Select a row to see its value."));
     const auto previewed = row && !row->isFolder()
                                ? std::optional(std::pair(row->value(), table.encodingOf(row->entry.key)))

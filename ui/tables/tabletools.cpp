@@ -20,27 +20,24 @@ TableTools::TableTools(FolderTable &table, Preferences &preferences, QWidget *pa
     : QWidget(parent)
     , m_table(table)
     , m_preferences(preferences)
-    , m_choices(new QWidget(parent))
     , m_filter(new QueryField(this))
-    , m_keyType(new MenuButton(
-          QStringLiteral("tableKeyType"), [this](QMenu &menu) { fillKeyTypes(menu); }, this))
     , m_format(new MenuButton(
-          QStringLiteral("tableFormat"), [this](QMenu &menu) { fillFormats(menu); }, this))
-    , m_columns(new MenuButton(
-          QStringLiteral("tableColumns"), [this](QMenu &menu) { fillColumns(menu); }, this))
+          QStringLiteral("tableFormat"), [this](QMenu &menu) { fillFormats(menu); }, parent))
+    , m_columns(new QMenu(tr("Columns"), this))
 {
     m_filter->setObjectName(QStringLiteral("tableFilter"));
     m_filter->setAccessibleName(tr("Search rows"));
-    m_filter->setPlaceholderText(tr("Text, or field > 5"));
-    m_filter->setToolTip(tr("Searches names and decoded values. Conditions work as in Keys."));
+    m_filter->setPlaceholderText(tr("Search rows"));
+    m_filter->setToolTip(tr("Searches names and decoded values. Conditions such as “port > 5” work too."));
     m_filter->setMinimumWidth(100);
-    m_columns->setWords(tr("Columns"));
+    m_format->setToolTip(tr("The format of the values, the type of the keys, and the columns"));
+    connect(m_columns, &QMenu::aboutToShow, this, [this] {
+        m_columns->clear();
+        fillColumns(*m_columns);
+    });
     QHBoxLayout *const search = newRow(this, 4);
     search->addWidget(m_filter, 1);
     search->addWidget(m_filter->makeSavedQueriesButton(preferences, this));
-    QHBoxLayout *const choices = newRow(m_choices, styleSpacing);
-    for (QWidget *const button : {m_keyType, m_format, m_columns})
-        choices->addWidget(button);
     connect(m_filter, &QueryField::queryChanged, this, [this] {
         m_table.setQuery(
             {m_filter->interpretedQuery().text(), m_table.query().sorted, m_table.query().isDescending});
@@ -50,13 +47,25 @@ TableTools::TableTools(FolderTable &table, Preferences &preferences, QWidget *pa
     connect(&table, &FolderTable::changed, this, &TableTools::refresh);
 }
 
+QWidget &TableTools::choices() const
+{
+    return *m_format;
+}
+
+QAction *TableTools::columnsAction() const
+{
+    return m_columns->menuAction();
+}
+
 void TableTools::refresh()
 {
     const TableLayout &layout = m_table.contents()->layout;
-    m_keyType->setWords(tr("Keys: %1").arg(formatName(layout.keyType.name())));
-    m_format->setWords(layout.encoding.isAutomatic()
-                           ? tr("Values: auto-detect")
-                           : tr("Values: %1").arg(formatName(encodingName(layout.encoding))));
+    const QString values =
+        layout.encoding.isAutomatic() ? tr("Format") : formatName(encodingName(layout.encoding));
+    // The keys of a typed table are binary, so their type matters as much.
+    m_format->setWords(m_table.scope().isSlot
+                           ? QString(formatName(layout.keyType.name()) + QStringLiteral(" → ") + values)
+                           : values);
     if (!m_filter->hasFocus() || m_table.contents()->rows.empty()) // the offers stay while the user types
         m_filter->setCatalog(m_table.contents()->catalog);
     if (m_filter->interpretedQuery().text().pattern.text != m_table.query().filter.pattern.text)
@@ -85,6 +94,9 @@ void TableTools::fillFormats(QMenu &menu)
                    });
     menu.addAction(tr("Schema and Key Pattern…"), this,
                    [this, prefix, rule] { (new FormatDialog(m_preferences, prefix, rule, this))->open(); });
+    menu.addSeparator();
+    fillKeyTypes(*menu.addMenu(tr("Key Type")));
+    fillColumns(*menu.addMenu(tr("Columns")));
 }
 
 void TableTools::fillColumns(QMenu &menu)

@@ -4,6 +4,8 @@
 #include <QMenu>
 #include <QWidget>
 
+class QMenu;
+
 namespace etcdscope {
 
 class FolderTable;
@@ -23,7 +25,9 @@ public:
     TableTools(FolderTable &table, Preferences &preferences, QWidget *parent);
 
     [[nodiscard]] QueryField &filter() const { return *m_filter; }
-    [[nodiscard]] QWidget &choices() const { return *m_choices; }
+    /// The button that names the format. Its menu also has the key types and the columns.
+    [[nodiscard]] QWidget &choices() const;
+    [[nodiscard]] QAction *columnsAction() const;
 
 private:
     void refresh();
@@ -33,11 +37,9 @@ private:
 
     FolderTable &m_table;
     Preferences &m_preferences;
-    QWidget *m_choices;
     QueryField *m_filter;
-    MenuButton *m_keyType;
     MenuButton *m_format;
-    MenuButton *m_columns;
+    QMenu *m_columns;
 };
 
 } // namespace etcdscope

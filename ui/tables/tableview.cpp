@@ -72,10 +72,7 @@ public:
     {
     }
 
-    [[nodiscard]] QSize sizeHint() const override
-    {
-        return {0, (m_model.showsColumnTypes() ? 2 : 1) * fontMetrics().height() + 7};
-    }
+    [[nodiscard]] QSize sizeHint() const override { return {0, fontMetrics().height() + 7}; }
 
 protected:
     void paintSection(QPainter *painter, const QRect &area, int section) const override
@@ -94,9 +91,6 @@ protected:
         drawInOwnDirection(
             *painter, line, alignment,
             fontMetrics().elidedText(data(Qt::DisplayRole).toString() + arrow, Qt::ElideLeft, line.width()));
-        painter->setPen(toneText(palette(), Tone::Muted, QPalette::Window));
-        drawInOwnDirection(*painter, line.translated(0, line.height()), alignment,
-                           data(RowModel::typeRole).toString());
     }
 
 private:

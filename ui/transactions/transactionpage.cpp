@@ -81,6 +81,7 @@ TransactionPage::TransactionPage(KeySpace &keys, WriteTarget &target, std::funct
 {
     setObjectName(QStringLiteral("transactionPage"));
     auto *const sides = new QSplitter(this);
+    sides->setObjectName(QStringLiteral("txnSides"));
     sides->setChildrenCollapsible(false);
     sides->addWidget(m_editor);
     sides->addWidget(m_sheets);
@@ -343,6 +344,14 @@ void TransactionPage::showAnswer(const Transaction &transaction, const Result<Tr
                            text.arg(positionText(features, result->position.value)));
     m_responses->setRows(TxnWords(features, m_keys.preferences().rules())
                              .responses(transaction, result->succeeded, result->steps));
+}
+
+/// In a narrow window, the summary stands below the form, whose rows need the width.
+void TransactionPage::resizeEvent(QResizeEvent * /*event*/)
+{
+    constexpr int minWideWidth = 800;
+    findChild<QSplitter *>(QStringLiteral("txnSides"))
+        ->setOrientation(width() < minWideWidth ? Qt::Vertical : Qt::Horizontal);
 }
 
 void TransactionPage::keyPressEvent(QKeyEvent *event)

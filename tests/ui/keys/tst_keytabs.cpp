@@ -49,6 +49,23 @@ private slots:
         QCOMPARE(bar().previewKey(), "/b/c&d");
     }
 
+    void aFolderHasATabOfItsOwn()
+    {
+        edit("/a/db", u"two"_s);
+        m_f->select("/b/");
+        QVERIFY(bar().isActive());
+        QCOMPARE(bar().accessibleTabName(bar().currentIndex()), u"Folder /b/, preview"_s);
+        bar().pin(bar().current());
+        m_f->select("/b/db");
+        QCOMPARE(bar().count(), 3);
+        QCOMPARE(bar().pinnedKeys().join(' '), "/a/db");
+        QTest::mouseClick(&bar(), Qt::LeftButton, {}, bar().tabRect(1).topLeft() + QPoint(8, 8));
+        QVERIFY(m_f->find<QWidget>("folderPage")->isVisible());
+        QTest::mouseClick(&bar(), Qt::MiddleButton, {}, bar().tabRect(1).center());
+        QCOMPARE(bar().count(), 2);
+        QVERIFY(!m_f->find<QWidget>("folderPage")->isVisible());
+    }
+
     void aTabKeepsCursorScrollPositionFoldsAndUndo()
     {
         m_f->select("/long");

@@ -24,6 +24,10 @@
 #include <QListWidget>
 #include <QMenu>
 #include <QPushButton>
+#include <QScreen>
+#include <QScrollArea>
+#include <QScrollBar>
+#include <QTabWidget>
 #include <QTemporaryFile>
 
 #include <optional>
@@ -133,6 +137,7 @@ protected:
         openEverything("keys editor", [this] { QVERIFY(open("/app/port")); });
         m_opened.remove("keys.delete");
         openEverything("keys table", [this] { goTo("/app/users/"); });
+        QVERIFY(trigger("keys.table"));
         look("a folder");
         QVERIFY(trigger("keys.replaceInKeys") && waitFor("replaceText"));
         part("replacePrefix")->setProperty("text", QString());
@@ -299,12 +304,18 @@ protected:
         QTemporaryFile table;
         QVERIFY(table.open() && table.write("Prices;\nkey;value\n/a;'=1\n/b;Z\xfcrich\n") > 0 &&
                 table.flush());
-        QVERIFY(trigger("view.keys") && trigger("keys.import") && waitFor("fromFile"));
+        QVERIFY(trigger("view.keys") && trigger("keys.import") && click("fromSide") && waitFor("fromFile"));
+        look("the source of an import");
         part("fromFile")->setProperty("text", table.fileName());
         QVERIFY(click("copyPreview") && waitFor("copyProposedCharset"));
         look("a file that is not UTF-8");
         QVERIFY(click("copyProposedCharset") && waitFor("copyStart"));
         look("the preview of a table");
+        for (const char *form : {"fromSide", "toSide", "copyOptions"}) {
+            QVERIFY(click(form));
+            look(QByteArray("an import with ") + form);
+        }
+        QVERIFY(click("copyOptions"));
     }
 
     void walkConnections()
@@ -316,14 +327,16 @@ protected:
         m_run->window->showStartPage();
         look("the start page");
         openEverything("connections", [] {});
-        QVERIFY(trigger("connections.create") && waitFor("form.groups"));
-        auto *const groups = qobject_cast<QListWidget *>(part("form.groups"));
+        QVERIFY(trigger("connections.create") && waitFor("form.pages"));
+        auto *const groups = qobject_cast<QTabWidget *>(part("form.pages"));
         for (int group = 0; group < groups->count(); ++group) {
-            groups->setCurrentRow(group);
+            groups->setCurrentIndex(group);
+            verifyFormFits(*groups);
             look("the form, group " + QByteArray::number(group));
             for (auto *tunnel = qobject_cast<QComboBox *>(part("form.tunnel"));
                  tunnel && tunnel->currentIndex() < 2;) {
                 tunnel->setCurrentIndex(tunnel->currentIndex() + 1);
+                verifyFormFits(*groups);
                 look("the form, tunnel " + QByteArray::number(tunnel->currentIndex()));
             }
             if (auto *const tunnel = qobject_cast<QComboBox *>(part("form.tunnel")))
@@ -332,8 +345,18 @@ protected:
         front()
             ->findChild<QWidget *>(QStringLiteral("form.endpoints"))
             ->setProperty("plainText", m_server->endpoint());
-        QVERIFY(click("form.test") && waitFor("test.verdict"));
+        QVERIFY(click("form.test") && waitFor("form.copyReport"));
         look("the test of a connection");
+        QVERIFY(click("form.details") && waitFor("test.verdict"));
+        look("the details of a test");
+    }
+
+    /// On a screen of 1366x768, no page of the form scrolls.
+    void verifyFormFits(const QTabWidget &pages) const
+    {
+        const auto *const area = static_cast<QScrollArea *>(pages.currentWidget());
+        if (m_size.width() >= 1'366 && pages.screen()->availableSize().height() >= 768)
+            QTRY_VERIFY(!area->verticalScrollBar()->isVisible() && !area->horizontalScrollBar()->isVisible());
     }
 
     /// Opens and examines what the actions of these features lead to. `prepare` is called before each.
@@ -364,7 +387,7 @@ protected:
                 QWidget *const field = m_view->findChild<QWidget *>(QStringLiteral("sinceRevision"));
                 QTest::keyClicks(field, QStringLiteral("1"));
                 QTest::keyClick(field, Qt::Key_Return);
-                QVERIFY(waitFor("restoreTable"));
+                QVERIFY(waitFor("restoreRows"));
                 look("the changes since a revision");
             }
             leave();

@@ -20,6 +20,8 @@ inline constexpr QSize enlargedScreen(910, 466);
 /// The text that a widget has to show whole; empty if it has none. A CutLabel has its text in a tooltip too.
 inline QString textToFit(const QWidget &widget)
 {
+    if (widget.inherits("etcdscope::DropDown")) // it paints a part of its text, and has all in its tooltip
+        return {};
     if (const auto *const tool = qobject_cast<const QToolButton *>(&widget))
         return tool->toolButtonStyle() == Qt::ToolButtonIconOnly && !tool->icon().isNull() ? QString()
                                                                                            : tool->text();

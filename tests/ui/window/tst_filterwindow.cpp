@@ -229,7 +229,7 @@ private slots:
         QVERIFY(goTo("/f/") && finds("", "a"));
         w->part("folderPage")->setFixedWidth(400);
         QVERIFY(finds("@size > 0", "a"));
-        ETCDSCOPE_SOON(w->part("tableFilter")->width() > 300 && w->part("tableColumns"));
+        ETCDSCOPE_SOON(w->part("tableFilter")->width() > 300 && w->part("tableFormat"));
     }
 
     void aSlowFilterOfATableCanBeStopped()

@@ -167,7 +167,7 @@ private slots:
         });
         QCOMPARE(listed, ctl("get --prefix /many/ --keys-only --rev=13"));
         QVERIFY(w->click("travelRestore"));
-        QVERIFY(w->says("restoreTitle", "1 created · 1 changed · 1 deleted"));
+        QVERIFY(w->compares("1 1 1", "restore"));
         QVERIFY(w->says("restoreStage", "2 Key") && w->click("restoreAll") && w->click("restoreStage") &&
                 apply());
         QCOMPARE(ctl("get --prefix /many/"), ctl("get --prefix /many/ --rev=13"));

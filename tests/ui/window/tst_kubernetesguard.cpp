@@ -329,7 +329,7 @@ private slots:
         openTransfer();
         QVERIFY(exportAll("all"));
         store(web, "broken");
-        QVERIFY(previewImport("all") && w->says("copyStatus", "1 conflicting") &&
+        QVERIFY(previewImport("all") && w->says("copyEffect", "1 key(s) conflict") &&
                 w->choose("copyExisting", "Overwrite al") && startCopy());
         QVERIFY(asks("serves the change without validating") && !w->says("writeQuestion", "may be more"));
         QVERIFY(goOn() && w->says("copyMessage", "Imported"));

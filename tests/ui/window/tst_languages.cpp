@@ -69,11 +69,14 @@ class TestLanguages : public QObject, private ProgramTour
 
     void examine(QWidget &window, const QString &view) override
     {
+        // A dialog has the whole screen, also if the main window has only half of it.
+        const QSize room =
+            window.parentWidget() && m_size.height() == smallScreen.height() ? smallScreen : m_size;
         if (!window.inherits("QMenu") && window.parentWidget()) // as a window manager does
-            window.resize(window.size().boundedTo(m_size));
-        for (const QString &fault : textsThatDoNotFit(window, m_size)) {
+            window.resize(window.size().boundedTo(room));
+        for (const QString &fault : textsThatDoNotFit(window, room)) {
             // An answer may have changed the text just now.
-            const auto isMended = [&] { return !textsThatDoNotFit(window, m_size).contains(fault); };
+            const auto isMended = [&] { return !textsThatDoNotFit(window, room).contains(fault); };
             if (!m_faults.contains(fault) && !QTest::qWaitFor(isMended, 200))
                 m_faults.insert(fault, view);
         }
@@ -103,7 +106,11 @@ private slots:
     void everyTextFits_data()
     {
         QTest::addColumn<QByteArray>("row");
-        for (const char *row : {"longer", "de-150", "zh_CN-150", "mirrored"})
+        for (const char *row : {"longer", "de-150", "zh_CN-150", "mirrored", "en-half-dark"})
+            QTest::newRow(row) << QByteArray(row);
+        if (qEnvironmentVariableIsEmpty("ETCDSCOPE_PICTURES"))
+            return;
+        for (const char *row : {"en-full", "en-full-dark", "en-half", "de-full", "de-half", "zh_CN-full"})
             QTest::newRow(row) << QByteArray(row);
     }
 
@@ -113,13 +120,16 @@ private slots:
         const Language language(
             QString::fromLatin1(row == "longer" || row == "mirrored" ? "en" : row.split('-')[0].constData()));
         m_size = row.endsWith("-150") ? enlargedScreen : smallScreen;
-        QCOMPARE(Sheet::tr("Cancel") != u"Cancel", row.endsWith("-150")); // the translation is there
+        if (row.contains("-half"))
+            m_size.setWidth(683);
+        QCOMPARE(Sheet::tr("Cancel") != u"Cancel",
+                 row.startsWith("de") || row.startsWith("zh")); // the translation is there
         LongerEnglish longer;
         if (row == "longer")
             QApplication::installTranslator(&longer);
         QApplication::setLayoutDirection(row == "mirrored" ? Qt::RightToLeft : Qt::LeftToRight);
         m_faults.clear();
-        tour(ThemeChoice::Light);
+        tour(row.endsWith("-dark") ? ThemeChoice::Dark : ThemeChoice::Light);
         QVERIFY(m_view);
         const bool isRailRight =
             m_view->findChild<QWidget *>(QStringLiteral("session.rail"))->mapTo(m_view, QPoint()).x() > 600;

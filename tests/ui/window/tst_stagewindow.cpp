@@ -82,7 +82,7 @@ private slots:
         ETCDSCOPE_SOON(w->says("sinceUnknown", "no record of that time") &&
                        w->says("sinceUnknown", "may include older changes"));
         since("20 min");
-        ETCDSCOPE_SOON(w->part("restoreTable") && w->says("historyFacts", "revision 2"));
+        ETCDSCOPE_SOON(w->part("restoreRows") && w->says("historyFacts", "revision 2"));
         QVERIFY(!w->has("sinceUnknown"));
     }
 

@@ -34,6 +34,19 @@ private slots:
             QSKIP("the other writers are not installed, see ./dev");
     }
 
+    void theFooterActsOnTheSelectedRowsOrOnTheFolder()
+    {
+        for (const char *command : {"put /f/a 1", "put /f/b 2", "put /f/c 3", "put /other 4"})
+            ctl(command);
+        open();
+        QVERIFY(goTo("/f/") && w->says("folderBarScope", "Whole folder"));
+        QVERIFY(w->type("tableFilter", "b") && w->says("folderBarScope", "1 result"));
+        QVERIFY(!w->part("folderBarDelete")->isEnabled()); // it would delete the other keys too
+        QVERIFY(w->click("folderBarSelectAll") && w->says("folderBarScope", "1 selected"));
+        QVERIFY(w->click("folderBarDelete") && w->click("bulkDeleteConfirm"));
+        ETCDSCOPE_SOON(all() == "/f/a 1 /f/c 3 /other 4");
+    }
+
     /// As txaioetcd's documented example: MapUuidCbor in slot 1 and MapOidPickle in slot 2. Slot 3 is an
     /// index.
     void typedTablesAreWrittenAsTheLibraryWould()
@@ -98,7 +111,8 @@ private slots:
                          w->select("tableRows", row),
                      row);
         QVERIFY(w->trigger("keys.typedTables") && w->select("tableRows", "1, 2|") &&
-                w->click("tableKeyType") && w->pick("UUID") && w->click("tableFormat") && w->pick("CBOR"));
+                w->click("tableFormat") && w->pick("UUID", "Key Type") && w->click("tableFormat") &&
+                w->pick("CBOR"));
         open();
         keys().preferences().keepIn(file, false);
         QVERIFY(w->trigger("keys.typedTables") &&
@@ -309,7 +323,7 @@ private slots:
             if (closesWindow)
                 w->window.close();
             else
-                QTest::keyClick(w->window.focusWidget(), Qt::Key_W, Qt::ControlModifier);
+                w->window.findChild<QAction *>(u"file.closeTab"_s)->trigger();
             return w->says("unsavedText", "1 unsaved edit") && w->click("unsaved.keep");
         };
         QVERIFY(openCellWith("1,5") && asksBeforeClosing());

@@ -163,8 +163,9 @@ private slots:
     void theSampleTableIsReadyToImport()
     {
         QVERIFY(m_view->showWorkspace("transfer") && click("transferCopy") && click("copyPreview"));
-        const auto *const status = m_view->findChild<QLabel *>(u"copyStatus"_s);
-        QTRY_VERIFY_WITH_TIMEOUT(status->text().startsWith(u"1 new · 1 same · 1 changed"), patience);
+        for (const QString &name : {u"copyDifferent"_s, u"copyOnlySource"_s, u"copySame"_s})
+            QTRY_VERIFY_WITH_TIMEOUT(m_view->findChild<QAbstractButton *>(name)->text().endsWith(u" 1"),
+                                     patience);
         QVERIFY(m_view->showWorkspace("keys"));
     }
 

@@ -159,8 +159,8 @@ private slots:
         Workspace::lead(
             w->view->workspace("keys"),
             ToFolderHistory{.folder = "/a/", .view = ToFolderHistory::View::Summary, .revision = 2});
-        QVERIFY(w->select("restoreTable", "stringData.password: ••••••••"));
-        verifyCovered("pastRows", "pastShowValues");
+        QVERIFY(w->select("restoreRows", "stringData.password changed"));
+        verifyCovered("reviewRows", "reviewShowValues");
         QVERIFY(w->click("restoreStage") && w->select("stageList", "stringData.password changed"));
         verifyCovered("reviewRows", "reviewShowValues");
         QVERIFY(apply());

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/commands/shellcommand.h"
+#include "core/profiles/shellwords.h"
 #include "core/transfer/copyjob.h"
+#include "core/transfer/import/exactshell.h"
 #include "tests/support/etcdserver.h"
 #include "tests/support/seeds.h"
 #include "tests/support/shareddata.h"
@@ -113,6 +115,28 @@ private slots:
             }
         }
         compareWithBash(server, script, count);
+    }
+
+    /// The reader of connection settings repairs damaged text. An undamaged word means the same to both.
+    void connectionSettingsAreReadLikeValues()
+    {
+        m_random.seed(testSeed(111));
+        for (int compared = 0; compared < 5'000;) {
+            const QByteArray line = "etcdctl --password=" + randomWord() + " get\n";
+            ExactShell exact(line);
+            const QList<ExactShell::Word> expected = exact.next().words;
+            // Copying puts in blanks that do not break, and it joins continued lines.
+            const bool mayBeDamaged =
+                line.contains("\xc2\xa0") || line.contains("\\\n") || line.contains("\\ ");
+            if (expected.size() != 3 || expected[2].text != "get" || expected[1].wildcard != 0 ||
+                mayBeDamaged)
+                continue;
+            ShellVariables none;
+            const ShellWord read = ShellText(QString::fromUtf8(line)).next(none).value(1);
+            QVERIFY2(!read.complete || read.text.toUtf8() == expected[1].text,
+                     QByteArray(line + "is read as " + read.text.toUtf8()).constData());
+            ++compared;
+        }
     }
 
     void whatCopyAsWritesIsReadBack()

@@ -8,6 +8,7 @@
 #include "ui/widgets/menubutton.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
+#include "ui/workspace/actionregistry.h"
 
 #include <QHBoxLayout>
 #include <QLabel>
@@ -59,6 +60,20 @@ ResultBar::ResultBar(Source source, QWidget *parent)
     updateButtons();
 }
 
+void ResultBar::useActions(const QHash<ResultAction, QAction *> &actions)
+{
+    m_actions = actions;
+    setObjectName(QStringLiteral("folderBar"));
+    for (QWidget *const part : findChildren<QWidget *>())
+        part->setObjectName(part->objectName().replace(QLatin1String("result"), QLatin1String("folderBar")));
+    m_more->setToolTip(tr("Folder actions"));
+    m_more->setAccessibleName(m_more->toolTip());
+    for (const QAction *const action : actions)
+        connect(action, &QAction::changed, this, &ResultBar::updateButtons);
+    connect(this, &ResultBar::requested, this, [this](ResultAction action) { m_actions[action]->trigger(); });
+    updateButtons();
+}
+
 void ResultBar::setScope(const ResultScope &scope)
 {
     if (std::exchange(m_scope, scope) != scope)
@@ -73,6 +88,10 @@ void ResultBar::setWriteRefusal(const QString &refusal)
 
 QString ResultBar::refusalOf(ResultAction action) const
 {
+    if (!m_actions.isEmpty()) {
+        const bool isMeant = m_scope.refusal.isEmpty() || action == ResultAction::Export;
+        return isMeant ? ActionRegistry::reasonOf(m_actions[action]) : m_scope.refusal;
+    }
     if (action == ResultAction::Watch && m_source == Source::Snapshot)
         return tr("A snapshot cannot be watched.");
     if (action == ResultAction::Delete && !m_writeRefusal.isEmpty())
@@ -116,6 +135,8 @@ QString ResultBar::scopeTitle() const
 {
     if (m_scope.isSelection)
         return tr("%1 selected").arg(formatNumber(m_scope.count.value_or(0)));
+    if (!m_actions.isEmpty() && m_scope.query.isEmpty())
+        return tr("Whole folder");
     if (m_scope.hasUnloaded)
         return tr("All results, loaded or not");
     if (m_scope.count.value_or(0) == 0)
@@ -131,9 +152,10 @@ void ResultBar::fillMoreMenu(QMenu &menu)
             actions.append(action);
     }
     actions.append(ResultAction::Compare);
-    if (m_source == Source::Cluster)
+    if (m_source == Source::Cluster && m_actions.isEmpty())
         actions.append(ResultAction::Restore);
-    actions.append(ResultAction::CopyNames);
+    if (m_actions.isEmpty())
+        actions.append(ResultAction::CopyNames);
     menu.setToolTipsVisible(true);
     for (const ResultAction action : std::as_const(actions)) {
         QAction *const entry = menu.addAction(titleOf(action), this, [this, action] {
@@ -151,7 +173,7 @@ void ResultBar::fillMoreMenu(QMenu &menu)
 void ResultBar::updateButtons()
 {
     m_label->setText(scopeTitle());
-    m_selectAll->setVisible(m_scope.isSelection);
+    m_selectAll->setVisible(m_scope.isSelection || (!m_actions.isEmpty() && !m_scope.refusal.isEmpty()));
     for (const auto &[action, button] : std::as_const(m_buttons)) {
         const QString refusal = refusalOf(action);
         button->setEnabled(refusal.isEmpty());
@@ -166,7 +188,7 @@ void ResultBar::hideOverflowingButtons()
     const QMargins margins = parts().contentsMargins();
     int room = width() - margins.left() - margins.right() - m_label->sizeHint().width() -
                m_more->sizeHint().width() - parts().spacing();
-    if (m_scope.isSelection)
+    if (!m_selectAll->isHidden())
         room -= m_selectAll->sizeHint().width() + parts().spacing();
     for (const auto &[action, button] : std::as_const(m_buttons)) {
         room -= button->sizeHint().width() + parts().spacing();

@@ -4,19 +4,21 @@
 #include "ui/keylist/results/resultscope.h"
 #include "ui/widgets/framerow.h"
 
+#include <QHash>
 #include <QList>
 #include <QString>
 
 #include <utility>
 
+class QAction;
 class QLabel;
 class QMenu;
 class QPushButton;
 
 namespace etcdscope {
 
-/// The bar below the search results. It shows "All 16 results" or "2 selected", and buttons that act on those
-/// keys. Buttons that do not fit move into the menu "⋯".
+/// The bar below the search results, or below the keys of a folder. It shows "All 16 results" or "2
+/// selected", and buttons that act on those keys. Buttons that do not fit move into the menu "⋯".
 class ResultBar final : public FrameRow
 {
     Q_OBJECT
@@ -27,6 +29,9 @@ public:
 
     ResultBar(Source source, QWidget *parent);
 
+    /// Makes this the bar of a folder. Its buttons then trigger these actions, and are available when they
+    /// are.
+    void useActions(const QHash<ResultAction, QAction *> &actions);
     void setScope(const ResultScope &scope);
     [[nodiscard]] const ResultScope &scope() const { return m_scope; }
     /// Sets the reason why writes are refused, which disables Delete. Empty = writes are allowed.
@@ -53,6 +58,7 @@ private:
 
     const Source m_source;
     ResultScope m_scope;
+    QHash<ResultAction, QAction *> m_actions; // empty for search results
     QString m_writeRefusal;
     QLabel *m_label;
     QPushButton *m_selectAll;

@@ -153,7 +153,7 @@ QList<KeyCommand> KeyCommands::inspectCommands()
                                                     .text = tr("&Watch"),
                                                     .terms = tr("Watch This"),
                                                     .section = MenuSection::InspectKey,
-                                                    .places = {MenuBar, KeyMenu},
+                                                    .places = {MenuBar, KeyMenu, CommandPlace::Watch},
                                                     .takes = Takes::Rows,
                                                     .staysOnPage = true,
                                                     .whyNot = needsWatchableRow,

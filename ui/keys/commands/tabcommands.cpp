@@ -17,22 +17,17 @@ QString needsTab(const KeyContext &context)
     return context.panel.tabBar().count() > 0 ? QString() : KeyCommands::tr("No key is open.");
 }
 
-QString needsOpenKey(const KeyContext &context)
+QString needsShownTab(const KeyContext &context)
 {
-    return context.key.state() != OpenKey::State::Nothing ? QString() : KeyCommands::tr("No key is open.");
-}
-
-/// Closes the current key tab. While the panel shows a folder, that is the tab of the key shown last.
-void closeCurrentKey(const KeyContext &context)
-{
-    const KeyTabBar &bar = context.panel.tabBar();
-    context.tabs.close({bar.keyAt(bar.currentIndex())});
+    return context.panel.tabBar().isActive() || context.key.state() != OpenKey::State::Nothing
+               ? QString()
+               : KeyCommands::tr("No key is open.");
 }
 
 void closeOtherTabs(const KeyContext &context)
 {
-    QByteArrayList others = context.panel.tabBar().keys();
-    others.removeOne(context.key.key());
+    QList<KeyTab> others = context.panel.tabBar().tabs();
+    others.removeOne(context.panel.tabBar().current());
     context.tabs.close(others);
 }
 
@@ -59,8 +54,8 @@ QList<KeyCommand> KeyCommands::tabCommands()
          .text = tr("&Keep Key Open"),
          .places = {TabMenu},
          .takes = Takes::OpenKey,
-         .whyNot = needsOpenKey,
-         .run = [](const KeyContext &c) { c.panel.tabBar().pin(c.key.key()); }},
+         .whyNot = needsShownTab,
+         .run = [](const KeyContext &c) { c.panel.tabBar().pin(c.panel.tabBar().current()); }},
         {.id = "keys.closeTab",
          .text = tr("&Close Key"),
          .shortcut = Qt::CTRL | Qt::Key_W,
@@ -68,18 +63,18 @@ QList<KeyCommand> KeyCommands::tabCommands()
          .section = MenuSection::CloseKey,
          .places = {MenuBar, TabMenu},
          .whyNot = needsTab,
-         .run = closeCurrentKey},
+         .run = [](const KeyContext &c) { c.tabs.close({c.panel.tabBar().current()}); }},
         {.id = "keys.closeOtherTabs",
          .text = tr("Close &Other Keys"),
          .places = {TabMenu},
          .takes = Takes::OpenKey,
-         .whyNot = needsOpenKey,
+         .whyNot = needsShownTab,
          .run = closeOtherTabs},
         {.id = "keys.closeAllTabs",
          .text = tr("Close &All Keys"),
          .places = {TabMenu},
          .whyNot = needsTab,
-         .run = [](const KeyContext &c) { c.tabs.close(c.panel.tabBar().keys()); }},
+         .run = [](const KeyContext &c) { c.tabs.close(c.panel.tabBar().tabs()); }},
         {.id = "keys.reopenTab",
          .text = tr("&Reopen Closed Key"),
          .places = {TabMenu},

@@ -55,28 +55,28 @@ QList<KeyCommand> KeyCommands::transferCommands()
          .places = {MenuBar, ListMenu},
          .staysOnPage = true,
          .run = [](const KeyContext &c) { startTransfer(c, Kind::Import); }},
-        extendToSearchResults(ResultAction::Export,
-                              {.id = "keys.export",
-                               .text = tr("E&xport…"),
-                               .icon = Glyph::Download,
-                               .effect = Effect::Reads,
-                               .section = MenuSection::Transfer,
-                               .places = {MenuBar, KeyMenuUnderMore, ListMenu, FolderMenu},
-                               .takes = Takes::Rows,
-                               .staysOnPage = true,
-                               .run =
-                                   [](const KeyContext &c) {
-                                       if (c.source == CommandTarget::Source::Table ||
-                                           !c.panel.exportTableMatches())
-                                           startTransfer(c, Kind::Export);
-                                   }}),
+        extendToSearchResults(
+            ResultAction::Export,
+            {.id = "keys.export",
+             .text = tr("E&xport…"),
+             .icon = Glyph::Download,
+             .effect = Effect::Reads,
+             .section = MenuSection::Transfer,
+             .places = {MenuBar, KeyMenuUnderMore, ListMenu, FolderMenu, CommandPlace::Export},
+             .takes = Takes::Rows,
+             .staysOnPage = true,
+             .run =
+                 [](const KeyContext &c) {
+                     if (c.source == CommandTarget::Source::Table || !c.panel.exportTableMatches())
+                         startTransfer(c, Kind::Export);
+                 }}),
         extendToSearchResults(ResultAction::CopyTo,
                               {.id = "keys.copyTo",
                                .text = tr("Copy To…"),
                                .terms = tr("migrate from v2 to v3"),
                                .effect = Effect::Reads,
                                .section = MenuSection::MoreKeys,
-                               .places = {MenuBar, KeyMenu},
+                               .places = {MenuBar, KeyMenu, CommandPlace::CopyTo},
                                .takes = Takes::Rows,
                                .staysOnPage = true,
                                .run = [](const KeyContext &c) { startTransfer(c, Kind::CopyTo); }}),
@@ -86,7 +86,7 @@ QList<KeyCommand> KeyCommands::transferCommands()
                                .terms = tr("differences, compare clusters"),
                                .effect = Effect::Reads,
                                .section = MenuSection::MoreKeys,
-                               .places = {MenuBar, KeyMenu},
+                               .places = {MenuBar, KeyMenu, CompareFolder},
                                .takes = Takes::Rows,
                                .staysOnPage = true,
                                .run = [](const KeyContext &c) { startTransfer(c, Kind::Compare); }}),

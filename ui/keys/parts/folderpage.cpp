@@ -7,6 +7,7 @@
 #include "ui/keyeditor/applinks.h"
 #include "ui/keyeditor/commandplaces.h"
 #include "ui/keyeditor/locationrow.h"
+#include "ui/keylist/results/resultbar.h"
 #include "ui/keys/parts/directorypage.h"
 #include "ui/query/queryfield.h"
 #include "ui/tables/apppanel.h"
@@ -53,6 +54,8 @@ FolderPage::FolderPage(KeySpace &keys, const CommandPlaces &actions, WriteTarget
                                       .text = tr("Detect App in Folder"),
                                       .group = tr("Keys"),
                                       .effect = ActionRegistry::Effect::Reads}))
+    , m_bar(new ResultBar(
+          keys.store().features().changes ? ResultBar::Source::Cluster : ResultBar::Source::Snapshot, this))
     , m_footer(new FrameRow(FrameRow::Kind::Actions, this))
     , m_facts(new FactsLabel(this))
     , m_table(new TablePanel(keys, target, registry, this))
@@ -71,6 +74,11 @@ FolderPage::FolderPage(KeySpace &keys, const CommandPlaces &actions, WriteTarget
         connect(view->model(), &QAbstractItemModel::modelReset, this, &FolderPage::selectionChanged,
                 Qt::QueuedConnection);
     }
+    connect(this, &FolderPage::selectionChanged, this, &FolderPage::updateFooter);
+    connect(m_bar, &ResultBar::selectAllRequested, this, [this] {
+        shownTable().setFocus(Qt::OtherFocusReason);
+        shownTable().selectAll();
+    });
     connect(m_app, &AppPanel::titleChanged, this, &FolderPage::chooseView);
     connect(m_views, &QButtonGroup::idClicked, this, [this](int id) {
         m_keys.preferences().setTableChoice(m_title->key(), "showsKeys", id == 1 ? true : QVariant());
@@ -92,9 +100,11 @@ void FolderPage::buildLayout(const CommandPlaces &actions, QAction *recognizeApp
     const TableActions &rows = m_table->rowActions();
     m_newRow = newHeadButton(rows.newRow, this);
     m_newRow->setToolButtonStyle(Qt::ToolButtonIconOnly);
-    m_tableMenu = newMoreButton(
-        QStringLiteral("folderMore"), tr("Table actions"),
-        rows.all() + actions.actionsAt(CommandPlace::FolderMenu) + QList{m_recognize, recognizeApps}, this);
+    m_tableMenu =
+        newMoreButton(QStringLiteral("folderMore"), tr("Table actions"),
+                      rows.all() + QList{m_table->tools().columnsAction()} +
+                          actions.actionsAt(CommandPlace::FolderMenu) + QList{m_recognize, recognizeApps},
+                      this);
     m_directoryMenu = actions.makeMenuButton(this);
     connect(&rows, &TableActions::menuOpening, this, [&actions](QMenu &menu) { actions.fillKeyMenu(menu); });
     m_app->hideHeader();
@@ -120,12 +130,18 @@ void FolderPage::buildLayout(const CommandPlaces &actions, QAction *recognizeApp
     facts->parts().addWidget(m_title);
     facts->parts().addWidget(m_facts, 1);
     facts->parts().addWidget(&m_app->factsWidget(), 1);
-    m_footer->parts().addWidget(&m_table->tools().choices());
     m_footer->parts().addStretch(1);
     if (m_directory) {
         facts->parts().addWidget(m_directory, 1);
         m_footer->parts().addWidget(&m_directory->buttons());
     }
+    m_table->tools().choices().setFixedHeight(facts->height() - 1);
+    facts->parts().addWidget(&m_table->tools().choices());
+    m_bar->useActions({{ResultAction::Export, actions.actionAt(CommandPlace::Export)},
+                       {ResultAction::Watch, actions.actionAt(CommandPlace::Watch)},
+                       {ResultAction::CopyTo, actions.actionAt(CommandPlace::CopyTo)},
+                       {ResultAction::Delete, actions.actionAt(CommandPlace::Delete)},
+                       {ResultAction::Compare, actions.actionAt(CommandPlace::CompareFolder)}});
     m_links = new AppLinks(m_keys, this);
     framePage(*this,
               {.header = m_head,
@@ -133,7 +149,8 @@ void FolderPage::buildLayout(const CommandPlaces &actions, QAction *recognizeApp
                .content = newPane({.content = m_table, .empty = m_app}, this),
                .footer = newPane({.facts = m_links,
                                   .notices = m_directory ? m_directory->notices() : QList<MessageBar *>(),
-                                  .content = m_footer},
+                                  .content = m_footer,
+                                  .footer = m_bar},
                                  this)});
 }
 
@@ -216,8 +233,27 @@ void FolderPage::chooseView()
             shown.first()->setFocus(Qt::OtherFocusReason);
         part->hide();
     }
-    m_footer->setVisible(!showsApp || m_isExplicit);
     emit selectionChanged();
+}
+
+void FolderPage::setBesideResults(bool isBeside)
+{
+    m_isBesideResults = isBeside;
+    updateFooter();
+}
+
+void FolderPage::updateFooter()
+{
+    const qint64 selected = selectedRowCount();
+    const QString filter = m_app->isHidden() ? m_table->tools().filter().text() : m_app->filter().text();
+    ResultScope scope{.count = selected, .isSelection = selected > 0};
+    if (selected == 0 && !filter.isEmpty()) // the commands would act on the whole folder, not on the matches
+        scope = {.query = {.pattern = {.text = filter}},
+                 .count = shownTable().model()->rowCount(),
+                 .refusal = tr("Select the matching rows first.")};
+    m_bar->setScope(scope);
+    m_footer->setVisible(m_isExplicit && selected == 0);
+    m_bar->setVisible(selected > 0 || (!m_isExplicit && !m_isBesideResults));
 }
 
 TableView &FolderPage::shownTable() const
@@ -348,6 +384,7 @@ void FolderPage::refresh()
     if (source.isReading() && source.filtering() != FolderTable::Filtering::Stopped)
         facts += Fact{tr("loading…"), QString()};
     m_facts->setFacts(facts);
+    updateFooter();
 }
 
 void FolderPage::keyPressEvent(QKeyEvent *event)

@@ -23,6 +23,7 @@ class FactsLabel;
 class FrameRow;
 class KeyLabel;
 class MenuButton;
+class ResultBar;
 class TablePanel;
 class TableView;
 class WriteTarget;
@@ -46,6 +47,8 @@ public:
     void showSlot(const QByteArray &slot);
     /// Something has changed in the key space.
     void updateFolder(const KeyTarget &folder);
+    /// Beside search results, commands without selected rows mean those, so the folder hides its buttons.
+    void setBesideResults(bool isBeside);
     /// Something else is shown now.
     void leave();
     [[nodiscard]] TablePanel &table() const { return *m_table; }
@@ -84,6 +87,7 @@ private:
     [[nodiscard]] TableView &shownTable() const;
     [[nodiscard]] QByteArray appRoot() const;
     void refresh();
+    void updateFooter();
 
     KeySpace &m_keys;
     FrameRow *m_head;
@@ -94,13 +98,15 @@ private:
     QWidget *m_directoryMenu = nullptr;
     QButtonGroup *m_views;
     QAction *m_recognize;
-    FrameRow *m_footer;
+    ResultBar *m_bar;
+    FrameRow *m_footer; // of an explicit directory, in place of m_bar while no row is selected
     FactsLabel *m_facts;
     AppLinks *m_links = nullptr;
     TablePanel *m_table;
     AppPanel *m_app;
     QByteArray m_prefix; // that the owner knows to be shown
     bool m_isExplicit = false;
+    bool m_isBesideResults = false;
     DirectoryPage *m_directory = nullptr; // where directories are more than names
 };
 

@@ -85,6 +85,8 @@ void KeyNavigator::connectList()
             [this] { startNewKey(m_keys.feed().ranges().hull().begin); });
     connect(&m_browser, &KeyBrowser::resultsRequested, this, &KeyNavigator::actOnResults);
     connect(&m_browser.search(), &SearchBar::changed, this, &KeyNavigator::addSearchToHistory);
+    connect(&m_browser.search(), &SearchBar::changed, this,
+            [this] { m_panel.setBesideResults(m_browser.search().isActive()); });
     // Selected rows of a table win over their folder, so they must end when the user returns to the folder.
     // Leaving the search field is no such return.
     connect(qApp, &QApplication::focusChanged, this, [this](const QWidget *former, const QWidget *now) {
@@ -136,11 +138,14 @@ void KeyNavigator::connectPanel()
 
 void KeyNavigator::connectTabs()
 {
-    connect(&m_tabs, &KeyTabs::showRequested, this, [this](const QByteArray &key, bool focusesValue) {
-        goToListedKey(key);
+    connect(&m_tabs, &KeyTabs::showRequested, this, [this](const KeyTab &tab, bool focusesValue) {
+        if (tab.isFolder)
+            goTo({.kind = Location::Kind::Folder, .name = tab.name});
+        else
+            goToListedKey(tab.name);
         m_parts.turnToPage();
         if (focusesValue)
-            m_panel.page().focusValue();
+            m_panel.focusValue();
     });
     connect(&m_tabs, &KeyTabs::openKeyRenamed, this, [this](const QByteArray &key) {
         setLocation({.kind = Location::Kind::Key,
@@ -156,7 +161,8 @@ void KeyNavigator::connectTabs()
         m_isShowing = false;
         goTo({.query = m_browser.listedQuery()});
     });
-    connect(&m_browser.tree(), &KeyTreeView::tabRequested, &m_panel.tabBar(), &KeyTabBar::pin);
+    connect(&m_browser.tree(), &KeyTreeView::tabRequested, this,
+            [this](const QByteArray &key) { m_panel.tabBar().pin(key); });
 }
 
 void KeyNavigator::connectKeys()
@@ -329,6 +335,8 @@ void KeyNavigator::showInPanel()
         m_panel.showKey();
     } else {
         m_key.close();
+        if (at.kind == Location::Kind::Folder || at.kind == Location::Kind::Slot)
+            m_panel.tabBar().select(KeyTab::ofFolder(at.name));
         if (at.kind == Location::Kind::Folder)
             m_panel.showDirectory(shownTarget());
         else if (at.kind == Location::Kind::Slot)
@@ -338,6 +346,7 @@ void KeyNavigator::showInPanel()
     }
     if (at.tool)
         m_panel.showTool(at.tool, at.kind == Location::Kind::Folder ? at.name : QByteArray());
+    m_panel.setBesideResults(m_browser.search().isActive());
     m_isShowing = wasShowing;
     updateSelection();
 }
@@ -406,8 +415,7 @@ void KeyNavigator::openClickedRow()
     if (!m_parts.isNarrow())
         return;
     turnToPanel().showKey();
-    m_panel.page().setFocus(Qt::MouseFocusReason); // so that Escape works while the value loads
-    m_panel.page().focusValue();
+    focusPanel();
 }
 
 void KeyNavigator::addSearchToHistory()
@@ -439,8 +447,7 @@ void KeyNavigator::openTyped(const QByteArray &key, bool exactly)
     Location destination = locationOfRow(rowOfName(key));
     destination.origin = exactly ? Location::Origin::Other : Location::Origin::TypedName;
     goTo(destination);
-    m_parts.turnToPage();
-    m_panel.focusValue();
+    focusPanel();
 }
 
 /// If the open key does not exist but a folder of that name does, such as `/app/` for `/app`, goes there.
@@ -546,12 +553,21 @@ void KeyNavigator::focusList()
     turnToList().focusList();
 }
 
-void KeyNavigator::focusValue()
+void KeyNavigator::focusPanel()
 {
     m_parts.turnToPage();
-    if (m_panel.tabBar().isActive()) // the user means to work on this key, so keep its tab open
-        m_panel.tabBar().pin(m_key.key());
+    // While the value loads, nothing could take the focus from the hidden list, and the list would come back.
+    if (m_parts.coversList() && m_panel.page().isVisible())
+        m_panel.page().setFocus(Qt::OtherFocusReason);
     m_panel.focusValue();
+}
+
+void KeyNavigator::focusValue()
+{
+    if (m_panel.tabBar().isActive() &&
+        m_location.kind == Location::Kind::Key) // the user means to work on this key, so its tab stays
+        m_panel.tabBar().pin(m_key.key());
+    focusPanel();
 }
 
 } // namespace etcdscope

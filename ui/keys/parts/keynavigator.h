@@ -94,6 +94,7 @@ private:
     void showInList();
     void showInPanel();
     KeyPanel &turnToSheet();
+    void focusPanel();
     void leaveSheet();
     void updateSelection();
     void recordSelection();

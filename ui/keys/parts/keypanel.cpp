@@ -116,8 +116,9 @@ void KeyPanel::flush()
 void KeyPanel::updateTabBar()
 {
     const QWidget *const page = m_stack->currentWidget();
-    const bool showsKey = page == m_page || page == m_history;
-    m_tabBar->setActive(showsKey);
+    const bool showsFolder =
+        page == m_folder || (page == m_folderHistory && !m_folderHistory->folder().isEmpty());
+    m_tabBar->setActive(page == m_page || page == m_history || showsFolder);
     moveTabsTo(page == m_page            ? m_page->header()
                : page == m_history       ? m_history->header()
                : page == m_folderHistory ? m_folderHistory->header()
@@ -223,6 +224,7 @@ void KeyPanel::showFolderHistory(const ToFolderHistory &destination)
     }
     show(m_folderHistory);
     m_folderHistory->present(destination);
+    updateTabBar();
     m_folderHistory->setFocus(Qt::OtherFocusReason);
 }
 
@@ -293,6 +295,12 @@ void KeyPanel::updateDirectory(const KeyTarget &directory)
 {
     if (front() == m_folder)
         m_folder->updateFolder(directory);
+}
+
+void KeyPanel::setBesideResults(bool isBeside)
+{
+    if (m_folder)
+        m_folder->setBesideResults(isBeside);
 }
 
 void KeyPanel::showSlot(const QByteArray &slot)
@@ -491,6 +499,7 @@ void KeyPanel::showTool(QWidget *tool, const QByteArray &folder)
     tool == m_history ? showHistory() : show(tool);
     if (tool == m_folderHistory)
         m_folderHistory->resume(folder);
+    updateTabBar();
 }
 
 void KeyPanel::show(QWidget *page)

@@ -33,7 +33,7 @@ KeyTabs::KeyTabs(KeyPanel &panel, OpenKey &key, const CommandPlaces &actions, QO
         menu->popup(m_bar.mapToGlobal(place));
     });
     connect(&m_bar, &KeyTabBar::keyTabSelected, this, &KeyTabs::showRequested);
-    connect(&m_bar, &KeyTabBar::closeRequested, this, [this](const QByteArray &name) { close({name}); });
+    connect(&m_bar, &KeyTabBar::closeRequested, this, [this](const KeyTab &tab) { close({tab}); });
     connect(&m_bar, &KeyTabBar::countChanged, this, &KeyTabs::updateUndoState);
     connect(&m_bar, &KeyTabBar::keyTabRemoved, this, [this, &page = panel.page()](const QByteArray &name) {
         page.releaseEditor(name);
@@ -77,17 +77,19 @@ void KeyTabs::updateUndoState()
 
 void KeyTabs::reopen()
 {
-    const QByteArray key = m_closed.takeLast().key;
-    m_bar.pin(key);
-    emit showRequested(key, true);
+    const KeyTab tab = m_closed.takeLast().tab;
+    m_bar.pin(tab);
+    emit showRequested(tab, true);
     updateUndoState();
 }
 
 QByteArrayList KeyTabs::closedKeys() const
 {
     QByteArrayList keys;
-    for (const ClosedKey &closed : m_closed)
-        keys += closed.key;
+    for (const ClosedKey &closed : m_closed) {
+        if (!closed.tab.isFolder)
+            keys += closed.tab.name;
+    }
     return keys;
 }
 
@@ -109,19 +111,21 @@ void KeyTabs::open(const QByteArray &key, const std::optional<Entry> &listed)
 void KeyTabs::showAdjacentTab(int offset)
 {
     const int index = m_bar.currentIndex() + (m_bar.isActive() ? offset : 0);
-    emit showRequested(m_bar.keyAt((index + m_bar.count()) % m_bar.count()), true);
+    emit showRequested(m_bar.contentAt((index + m_bar.count()) % m_bar.count()), true);
 }
 
-void KeyTabs::close(const QByteArrayList &keys)
+void KeyTabs::close(const QList<KeyTab> &tabs)
 {
-    const bool closesCurrent = keys.contains(m_key.key());
-    addClosedKeys(keys);
-    for (const QByteArray &key : keys)
-        m_bar.remove(key);
+    const bool closesCurrent =
+        tabs.contains(KeyTab(m_key.key())) || (m_bar.isActive() && tabs.contains(m_bar.current()));
+    for (const KeyTab &tab : tabs) {
+        m_closed += ClosedKey{tab, Clock::now()};
+        m_bar.remove(tab);
+    }
     if (!closesCurrent)
         return;
     if (m_bar.count() > 0)
-        emit showRequested(m_bar.keyAt(m_bar.currentIndex()), true);
+        emit showRequested(m_bar.current(), true);
     else
         emit lastTabClosed();
 }

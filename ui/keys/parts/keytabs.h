@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/edit/stage/stage.h"
+#include "ui/keyeditor/keytabbar.h"
 
 #include <QByteArrayList>
 #include <QHash>
@@ -14,10 +15,10 @@ namespace etcdscope {
 
 class CommandPlaces;
 class KeyPanel;
-class KeyTabBar;
 class OpenKey;
 
-/// Switches, closes and reopens key tabs, and undoes a discard. A closed tab's edit stays. Owned by the view.
+/// Switches, closes and reopens the tabs of keys and folders, and undoes a discard. A closed tab's edit
+/// stays. Owned by the view.
 class KeyTabs final : public QObject
 {
     Q_OBJECT
@@ -32,7 +33,7 @@ public:
     void open(const QByteArray &key, const std::optional<Entry> &listed = {});
     /// Shows the tab `offset` places to the right, wrapping around. At least one tab must exist.
     void showAdjacentTab(int offset);
-    void close(const QByteArrayList &keys);
+    void close(const QList<KeyTab> &tabs);
     [[nodiscard]] bool canReopen() const { return !m_closed.isEmpty(); }
     /// When the key that reopen() brings back was closed. Requires canReopen().
     [[nodiscard]] Clock::time_point lastClosedAt() const { return m_closed.last().time; }
@@ -45,8 +46,8 @@ public:
     void undoDiscard();
 
 signals:
-    /// Asks the navigator to show this key. The navigator then calls open().
-    void showRequested(const QByteArray &key, bool focusesValue);
+    /// Asks the navigator to show this key or folder. For a key, the navigator then calls open().
+    void showRequested(const etcdscope::KeyTab &tab, bool focusesValue);
     void lastTabClosed();
     /// The open key was renamed to `key` while the panel showed something else.
     void openKeyRenamed(const QByteArray &key);
@@ -56,7 +57,7 @@ signals:
 private:
     struct ClosedKey
     {
-        QByteArray key;
+        KeyTab tab;
         Clock::time_point time;
     };
 
