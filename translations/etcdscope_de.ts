@@ -12706,8 +12706,8 @@ Exit-Status: 0, wenn kein Problem gefunden wurde, 1 bei einer Warnung oder Schli
 <context>
     <name>ReviewRows</name>
     <message>
-        <source>changed in the cluster</source>
-        <translation>im Cluster geändert</translation>
+        <source>Changed in the cluster meanwhile (= is there now):</source>
+        <translation>Inzwischen im Cluster geändert (= steht jetzt dort):</translation>
     </message>
 </context>
 <context>
@@ -16816,6 +16816,10 @@ Verbindet sich nur mit Ihren Clustern.</translation>
         <source>Anyone who can reach the cluster can then read, change and delete everything.</source>
         <translation>Jeder, der den Cluster erreicht, darf dann alles lesen, ändern und löschen.</translation>
     </message>
+    <message>
+        <source>Grant or revoke a role of %1 in %2</source>
+        <translation>Rolle von %1 in %2 erteilen oder entziehen</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::AcquireSheet</name>
@@ -17440,11 +17444,6 @@ Nicht verfügbar: %2</translation>
         <translation>Der Schlüsselbund ist nicht verfügbar (%1). Wählen Sie eine andere Option.</translation>
     </message>
     <message>
-        <source>The keychain is not available (%1).</source>
-        <comment>why</comment>
-        <translation>Der Schlüsselbund ist nicht verfügbar (%1).</translation>
-    </message>
-    <message>
         <source>Sign in with</source>
         <translation>Anmelden mit</translation>
     </message>
@@ -17474,11 +17473,6 @@ Nicht verfügbar: %2</translation>
         <translation>Die Anmeldeinformationsverwaltung ist nicht verfügbar (%1). Wählen Sie eine andere Option.</translation>
     </message>
     <message>
-        <source>The Credential Manager is not available (%1).</source>
-        <comment>why</comment>
-        <translation>Die Anmeldeinformationsverwaltung ist nicht verfügbar (%1).</translation>
-    </message>
-    <message>
         <source>General</source>
         <translation>Allgemein</translation>
     </message>
@@ -17501,6 +17495,14 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Never (always ask)</source>
         <translation>Nie (immer fragen)</translation>
+    </message>
+    <message>
+        <source>The Credential Manager is not available.</source>
+        <translation>Die Anmeldeinformationsverwaltung ist nicht verfügbar.</translation>
+    </message>
+    <message>
+        <source>The keychain is not available.</source>
+        <translation>Der Schlüsselbund ist nicht verfügbar.</translation>
     </message>
 </context>
 <context>
@@ -17623,14 +17625,6 @@ Nicht verfügbar: %2</translation>
         <translation>%2 aus der Warteschlange der Sperre „%1“ in %3 entfernen?</translation>
     </message>
     <message>
-        <source>Remove the leader %2 of “%1” in %3?</source>
-        <translation>Leader %2 von „%1“ in %3 entfernen?</translation>
-    </message>
-    <message>
-        <source>Remove the candidate %2 from “%1” in %3?</source>
-        <translation>Kandidat %2 aus „%1“ in %3 entfernen?</translation>
-    </message>
-    <message>
         <source>Nobody is waiting.</source>
         <translation>Niemand wartet.</translation>
     </message>
@@ -17669,6 +17663,14 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Revoke Lease…</source>
         <translation>Lease widerrufen…</translation>
+    </message>
+    <message>
+        <source>Remove the leader “%2” of “%1” in %3?</source>
+        <translation>Leader „%2“ von „%1“ in %3 entfernen?</translation>
+    </message>
+    <message>
+        <source>Remove the candidate “%2” from “%1” in %3?</source>
+        <translation>Kandidat „%2“ aus „%1“ in %3 entfernen?</translation>
     </message>
 </context>
 <context>
@@ -20102,7 +20104,7 @@ Nicht verfügbar: %2</translation>
     </message>
     <message>
         <source>Read as %1</source>
-        <translation>Als %1</translation>
+        <translation>Als %1 lesen</translation>
     </message>
     <message>
         <source>The source is empty.</source>
@@ -20347,11 +20349,11 @@ Nicht verfügbar: %2</translation>
     </message>
     <message>
         <source>A copy never deletes keys.</source>
-        <translation>Eine Kopie löscht nie Schlüssel.</translation>
+        <translation>Eine Kopie löscht nichts.</translation>
     </message>
     <message>
         <source>An import never deletes keys.</source>
-        <translation>Ein Import löscht nie Schlüssel.</translation>
+        <translation>Ein Import löscht nichts.</translation>
     </message>
     <message>
         <source>Preview Again</source>
@@ -21593,14 +21595,6 @@ Nicht verfügbar: %2</translation>
         <translation>%1 von %2</translation>
     </message>
     <message>
-        <source>1 event</source>
-        <translation>1 Ereignis</translation>
-    </message>
-    <message>
-        <source>%1 events</source>
-        <translation>%1 Ereignisse</translation>
-    </message>
-    <message>
         <source> · </source>
         <translation> · </translation>
     </message>
@@ -21836,6 +21830,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Select events of only one API.</source>
         <translation>Wählen Sie nur Ereignisse einer API.</translation>
+    </message>
+    <message>
+        <source>Search events</source>
+        <translation>Suchen</translation>
     </message>
 </context>
 <context>
@@ -23022,6 +23020,10 @@ Nicht verfügbar: %2</translation>
         <source>Start Page</source>
         <translation>Startseite</translation>
     </message>
+    <message>
+        <source>None</source>
+        <translation>Keiner</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::GoToLineBar</name>
@@ -23611,6 +23613,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Remove</source>
         <translation>Entfernen</translation>
+    </message>
+    <message>
+        <source>These checks are skipped for the keys that match. Add a rule below.</source>
+        <translation>Diese Prüfungen entfallen für passende Schlüssel. Fügen Sie unten eine Regel hinzu.</translation>
     </message>
 </context>
 <context>
@@ -27394,10 +27400,6 @@ Nicht verfügbar: %2</translation>
         <translation>Details der Anfrage</translation>
     </message>
     <message>
-        <source>Select a request to see its details.</source>
-        <translation>Wählen Sie eine Anfrage, um ihre Details zu sehen.</translation>
-    </message>
-    <message>
         <source>&amp;Writes only</source>
         <translation>&amp;Nur schreibende</translation>
     </message>
@@ -27440,6 +27442,18 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Clears finished requests</source>
         <translation>Entfernt beendete Anfragen</translation>
+    </message>
+    <message>
+        <source>Select a request.</source>
+        <translation>Anfrage wählen.</translation>
+    </message>
+    <message>
+        <source>Request actions</source>
+        <translation>Aktionen für Anfragen</translation>
+    </message>
+    <message>
+        <source>Close Requests</source>
+        <translation>Anfragen schließen</translation>
     </message>
 </context>
 <context>
@@ -28467,6 +28481,10 @@ Nicht verfügbar: %2</translation>
         <source>%1 is unreachable.</source>
         <translation>%1 ist nicht erreichbar.</translation>
     </message>
+    <message>
+        <source>the same.</source>
+        <translation>unverändert.</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::MessageBar</name>
@@ -29251,10 +29269,6 @@ Nicht verfügbar: %2</translation>
         <translation>Die Verbindung wurde geschlossen.</translation>
     </message>
     <message>
-        <source>Not checked without their EncryptionConfiguration: %1.</source>
-        <translation>Ohne ihre EncryptionConfiguration nicht geprüft: %1.</translation>
-    </message>
-    <message>
         <source>Not checked, because only the key management service can decrypt them: %1.</source>
         <translation>Nicht geprüft, weil nur der Key Management Service sie entschlüsseln kann: %1.</translation>
     </message>
@@ -29295,12 +29309,12 @@ Nicht verfügbar: %2</translation>
         <translation>Nicht geprüft: Schlüssel ab %1, die dieser Benutzer nicht lesen darf oder die Verbindung ausschließt.</translation>
     </message>
     <message>
-        <source>Choose File…</source>
-        <translation>Datei wählen…</translation>
-    </message>
-    <message>
         <source>Namespaces could not be read, so the check for missing namespaces was skipped.</source>
         <translation>Die Namespaces waren nicht lesbar, daher wurde nicht auf fehlende Namespaces geprüft.</translation>
+    </message>
+    <message>
+        <source>Not checked, because the EncryptionConfiguration is missing: %1.</source>
+        <translation>Nicht geprüft, weil die EncryptionConfiguration fehlt: %1.</translation>
     </message>
 </context>
 <context>
@@ -29852,13 +29866,6 @@ Nicht verfügbar: %2</translation>
         <source>Objects</source>
         <translation>Objekte</translation>
     </message>
-    <message numerus="yes">
-        <source>%Ln object(s): %1</source>
-        <translation>
-            <numerusform>%Ln Objekt: %1</numerusform>
-            <numerusform>%Ln Objekte: %1</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Select only if missing from the cluster</source>
         <translation>Nur auswählen, wenn im Cluster nicht vorhanden</translation>
@@ -29878,6 +29885,13 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Notes</source>
         <translation>Hinweise</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 (%Ln object(s))</source>
+        <translation>
+            <numerusform>%1 (%Ln Objekt)</numerusform>
+            <numerusform>%1 (%Ln Objekte)</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -32116,7 +32130,7 @@ Nicht verfügbar: %2</translation>
     </message>
     <message>
         <source>? may have existed before</source>
-        <translation>? gab es vielleicht schon</translation>
+        <translation>? existierte evtl. schon</translation>
     </message>
     <message>
         <source>Last Write</source>
@@ -32127,16 +32141,16 @@ Nicht verfügbar: %2</translation>
         <translation>wird gelöscht</translation>
     </message>
     <message>
-        <source>check to delete</source>
-        <translation>zum Löschen anhaken</translation>
-    </message>
-    <message>
         <source>A lock key cannot be restored.</source>
         <translation>Der Schlüssel einer Sperre lässt sich nicht zurückholen.</translation>
     </message>
     <message>
         <source>Its value was lost in a compaction.</source>
         <translation>Sein Wert ging bei einer Kompaktierung verloren.</translation>
+    </message>
+    <message>
+        <source>Its earlier state is unknown, so there is no diff.</source>
+        <translation>Sein früherer Zustand ist unbekannt, deshalb gibt es kein Diff.</translation>
     </message>
 </context>
 <context>
@@ -34686,11 +34700,11 @@ Nicht verfügbar: %2</translation>
     </message>
     <message>
         <source>Changes before %1 have no time: etcd stores none, and Etcdscope was not connected yet.</source>
-        <translation>Änderungen vor %1 haben keine Zeit: etcd speichert keine, und Etcdscope war noch nicht verbunden.</translation>
+        <translation>Änderungen vor %1 haben keinen Zeitstempel: etcd speichert keine, und Etcdscope war noch nicht verbunden.</translation>
     </message>
     <message>
         <source>Some changes have no time: etcd stores none, and Etcdscope did not see them happen.</source>
-        <translation>Einige Änderungen haben keine Zeit: etcd speichert keine, und Etcdscope hat sie nicht beobachtet.</translation>
+        <translation>Einige Änderungen haben keinen Zeitstempel: etcd speichert keine, und Etcdscope hat sie nicht beobachtet.</translation>
     </message>
     <message>
         <source>Keys have changed since this list was made at revision %1.</source>
@@ -34702,7 +34716,7 @@ Nicht verfügbar: %2</translation>
     </message>
     <message>
         <source>Deletions have no time here. Each Change lists them with their revision.</source>
-        <translation>Löschungen haben hier keine Zeit. „Jede Änderung“ zeigt sie mit ihrer Revision.</translation>
+        <translation>Löschungen haben hier keinen Zeitstempel. „Jede Änderung“ zeigt sie mit ihrer Revision.</translation>
     </message>
     <message>
         <source>What has changed</source>
@@ -34746,6 +34760,14 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>The first is selected.</source>
         <translation>Der erste ist ausgewählt.</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>unbekannt</translation>
+    </message>
+    <message>
+        <source>up to %1</source>
+        <translation>bis zu %1</translation>
     </message>
 </context>
 <context>
@@ -35927,6 +35949,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Lists the keys that differ from now. Nothing is written yet.</source>
         <translation>Listet die Schlüssel auf, die jetzt anders sind. Noch wird nichts geschrieben.</translation>
+    </message>
+    <message>
+        <source>Past keys · read-only</source>
+        <translation>Frühere Schlüssel</translation>
     </message>
 </context>
 <context>
@@ -37589,10 +37615,6 @@ Nicht verfügbar: %2</translation>
         <translation>Inhalt</translation>
     </message>
     <message>
-        <source>empty</source>
-        <translation>leer</translation>
-    </message>
-    <message>
         <source>chosen: %1</source>
         <translation>gewählt: %1</translation>
     </message>
@@ -37663,6 +37685,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>This view is read-only. Edit the value in Text or Hex.</source>
         <translation>Diese Ansicht ist schreibgeschützt. Bearbeiten Sie den Wert unter „Text“ oder „Hex“.</translation>
+    </message>
+    <message>
+        <source>Format</source>
+        <translation>Format</translation>
     </message>
 </context>
 <context>
@@ -37815,7 +37841,7 @@ Nicht verfügbar: %2</translation>
     </message>
     <message>
         <source>Read as %1</source>
-        <translation>Als %1</translation>
+        <translation>Als %1 lesen</translation>
     </message>
     <message>
         <source>Character Set…</source>

@@ -2039,10 +2039,10 @@
 <context>
     <name>etcdscope::PlanModel</name>
     <message numerus="yes">
-        <source>%Ln object(s): %1</source>
+        <source>%1 (%Ln object(s))</source>
         <translation>
-            <numerusform>%Ln object: %1</numerusform>
-            <numerusform>%Ln objects: %1</numerusform>
+            <numerusform>%1 (%Ln object)</numerusform>
+            <numerusform>%1 (%Ln objects)</numerusform>
         </translation>
     </message>
 </context>

@@ -12618,8 +12618,8 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
 <context>
     <name>ReviewRows</name>
     <message>
-        <source>changed in the cluster</source>
-        <translation>已在集群中更改</translation>
+        <source>Changed in the cluster meanwhile (= is there now):</source>
+        <translation>期间已在集群中变更（= 为当前值）：</translation>
     </message>
 </context>
 <context>
@@ -16668,6 +16668,10 @@ TLS：%3
         <source>Anyone who can reach the cluster can then read, change and delete everything.</source>
         <translation>此后任何能连到集群的人都可以读取、修改和删除所有内容。</translation>
     </message>
+    <message>
+        <source>Grant or revoke a role of %1 in %2</source>
+        <translation>在 %2 中授予或撤销 %1 的角色</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::AcquireSheet</name>
@@ -17281,11 +17285,6 @@ Not available: %2</source>
         <translation>密钥环不可用（%1）。请选择其他方式。</translation>
     </message>
     <message>
-        <source>The keychain is not available (%1).</source>
-        <comment>why</comment>
-        <translation>密钥环不可用（%1）。</translation>
-    </message>
-    <message>
         <source>Sign in with</source>
         <translation>登录方式</translation>
     </message>
@@ -17315,11 +17314,6 @@ Not available: %2</source>
         <translation>凭据管理器不可用（%1）。请选择其他方式。</translation>
     </message>
     <message>
-        <source>The Credential Manager is not available (%1).</source>
-        <comment>why</comment>
-        <translation>凭据管理器不可用（%1）。</translation>
-    </message>
-    <message>
         <source>General</source>
         <translation>常规</translation>
     </message>
@@ -17342,6 +17336,14 @@ Not available: %2</source>
     <message>
         <source>Never (always ask)</source>
         <translation>从不（每次询问）</translation>
+    </message>
+    <message>
+        <source>The Credential Manager is not available.</source>
+        <translation>凭据管理器不可用。</translation>
+    </message>
+    <message>
+        <source>The keychain is not available.</source>
+        <translation>密钥环不可用。</translation>
     </message>
 </context>
 <context>
@@ -17463,14 +17465,6 @@ Not available: %2</source>
         <translation>在 %3 中将 %2 移出锁“%1”的队列？</translation>
     </message>
     <message>
-        <source>Remove the leader %2 of “%1” in %3?</source>
-        <translation>在 %3 中移除“%1”的 Leader（%2）？</translation>
-    </message>
-    <message>
-        <source>Remove the candidate %2 from “%1” in %3?</source>
-        <translation>在 %3 中将候选者 %2 从“%1”移除？</translation>
-    </message>
-    <message>
         <source>Nobody is waiting.</source>
         <translation>无人等待。</translation>
     </message>
@@ -17509,6 +17503,14 @@ Not available: %2</source>
     <message>
         <source>Revoke Lease…</source>
         <translation>吊销租约…</translation>
+    </message>
+    <message>
+        <source>Remove the leader “%2” of “%1” in %3?</source>
+        <translation>要在 %3 中移除“%1”的领导者“%2”吗？</translation>
+    </message>
+    <message>
+        <source>Remove the candidate “%2” from “%1” in %3?</source>
+        <translation>要在 %3 中从“%1”移除候选者“%2”吗？</translation>
     </message>
 </context>
 <context>
@@ -20118,7 +20120,7 @@ Not available: %2</source>
     </message>
     <message>
         <source>Or choose a folder or a connection as the source above. To copy from another cluster or a snapshot, open it in another tab.</source>
-        <translation>或在上方选择文件夹或连接作为来源。要从其他集群或快照复制，请在另一个标签页中打开它。</translation>
+        <translation>或在上方选择文件夹或连接作为来源。要从其他集群或快照复制，请在另一标签页中打开。</translation>
     </message>
     <message>
         <source>Only in the file</source>
@@ -21399,14 +21401,6 @@ Not available: %2</source>
         <translation>%1 / %2</translation>
     </message>
     <message>
-        <source>1 event</source>
-        <translation>1 个事件</translation>
-    </message>
-    <message>
-        <source>%1 events</source>
-        <translation>%1 个事件</translation>
-    </message>
-    <message>
         <source> · </source>
         <translation> · </translation>
     </message>
@@ -21638,6 +21632,10 @@ Not available: %2</source>
     <message>
         <source>Select events of only one API.</source>
         <translation>请只选择同一 API 的事件。</translation>
+    </message>
+    <message>
+        <source>Search events</source>
+        <translation>搜索事件</translation>
     </message>
 </context>
 <context>
@@ -22812,6 +22810,10 @@ Not available: %2</source>
         <source>Start Page</source>
         <translation>起始页</translation>
     </message>
+    <message>
+        <source>None</source>
+        <translation>无</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::GoToLineBar</name>
@@ -23396,6 +23398,10 @@ Not available: %2</source>
     <message>
         <source>Remove</source>
         <translation>移除</translation>
+    </message>
+    <message>
+        <source>These checks are skipped for the keys that match. Add a rule below.</source>
+        <translation>匹配的键会跳过这些检查。可在下方添加规则。</translation>
     </message>
 </context>
 <context>
@@ -27161,10 +27167,6 @@ Not available: %2</source>
         <translation>请求详情</translation>
     </message>
     <message>
-        <source>Select a request to see its details.</source>
-        <translation>选择请求以查看详情。</translation>
-    </message>
-    <message>
         <source>&amp;Writes only</source>
         <translation>仅写入(&amp;W)</translation>
     </message>
@@ -27207,6 +27209,18 @@ Not available: %2</source>
     <message>
         <source>Clears finished requests</source>
         <translation>清除已完成的请求</translation>
+    </message>
+    <message>
+        <source>Select a request.</source>
+        <translation>请选择一个请求。</translation>
+    </message>
+    <message>
+        <source>Request actions</source>
+        <translation>请求操作</translation>
+    </message>
+    <message>
+        <source>Close Requests</source>
+        <translation>关闭请求</translation>
     </message>
 </context>
 <context>
@@ -28226,6 +28240,10 @@ Not available: %2</source>
         <source>%1 is unreachable.</source>
         <translation>%1 无法访问。</translation>
     </message>
+    <message>
+        <source>the same.</source>
+        <translation>不变。</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::MessageBar</name>
@@ -29003,10 +29021,6 @@ Not available: %2</source>
         <translation>连接已关闭。</translation>
     </message>
     <message>
-        <source>Not checked without their EncryptionConfiguration: %1.</source>
-        <translation>因缺少对应的 EncryptionConfiguration 而未检查：%1。</translation>
-    </message>
-    <message>
         <source>Not checked, because only the key management service can decrypt them: %1.</source>
         <translation>因只有密钥管理服务能解密而未检查：%1。</translation>
     </message>
@@ -29047,12 +29061,12 @@ Not available: %2</source>
         <translation>未检查：从 %1 起此用户无权读取或被连接排除的键。</translation>
     </message>
     <message>
-        <source>Choose File…</source>
-        <translation>选择文件…</translation>
-    </message>
-    <message>
         <source>Namespaces could not be read, so the check for missing namespaces was skipped.</source>
         <translation>无法读取命名空间，因此跳过了对缺失命名空间的检查。</translation>
+    </message>
+    <message>
+        <source>Not checked, because the EncryptionConfiguration is missing: %1.</source>
+        <translation>因缺少 EncryptionConfiguration 而未检查：%1。</translation>
     </message>
 </context>
 <context>
@@ -29602,12 +29616,6 @@ Not available: %2</source>
         <source>Objects</source>
         <translation>对象</translation>
     </message>
-    <message numerus="yes">
-        <source>%Ln object(s): %1</source>
-        <translation>
-            <numerusform>%Ln 个对象：%1</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Select only if missing from the cluster</source>
         <translation>仅在集群中缺失时选择</translation>
@@ -29627,6 +29635,12 @@ Not available: %2</source>
     <message>
         <source>Notes</source>
         <translation>说明</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 (%Ln object(s))</source>
+        <translation>
+            <numerusform>%1（%Ln 个对象）</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -31852,16 +31866,16 @@ Not available: %2</source>
         <translation>将被删除</translation>
     </message>
     <message>
-        <source>check to delete</source>
-        <translation>勾选以删除</translation>
-    </message>
-    <message>
         <source>A lock key cannot be restored.</source>
         <translation>无法恢复锁的键。</translation>
     </message>
     <message>
         <source>Its value was lost in a compaction.</source>
         <translation>它的值已在压缩中丢失。</translation>
+    </message>
+    <message>
+        <source>Its earlier state is unknown, so there is no diff.</source>
+        <translation>其先前的状态未知，因此没有差异可显示。</translation>
     </message>
 </context>
 <context>
@@ -34460,6 +34474,14 @@ Not available: %2</source>
         <source>The first is selected.</source>
         <translation>已选中第一个。</translation>
     </message>
+    <message>
+        <source>unknown</source>
+        <translation>未知</translation>
+    </message>
+    <message>
+        <source>up to %1</source>
+        <translation>最多 %1</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::SurveyPage</name>
@@ -35629,6 +35651,10 @@ Not available: %2</source>
     <message>
         <source>Lists the keys that differ from now. Nothing is written yet.</source>
         <translation>列出与现在不同的键。暂不写入任何内容。</translation>
+    </message>
+    <message>
+        <source>Past keys · read-only</source>
+        <translation>过去的键 · 只读</translation>
     </message>
 </context>
 <context>
@@ -37285,10 +37311,6 @@ Not available: %2</source>
         <translation>内容</translation>
     </message>
     <message>
-        <source>empty</source>
-        <translation>空</translation>
-    </message>
-    <message>
         <source>chosen: %1</source>
         <translation>已选定：%1</translation>
     </message>
@@ -37359,6 +37381,10 @@ Not available: %2</source>
     <message>
         <source>This view is read-only. Edit the value in Text or Hex.</source>
         <translation>此视图为只读。请在“文本”或“十六进制”中编辑该值。</translation>
+    </message>
+    <message>
+        <source>Format</source>
+        <translation>格式</translation>
     </message>
 </context>
 <context>

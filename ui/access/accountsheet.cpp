@@ -220,7 +220,10 @@ AccountSheet *AccountSheet::assignment(Realm &realm, const QByteArray &user, con
         const QByteArray who = users ? users->currentData().toByteArray() : user;
         const QByteArray what = roles ? roles->currentData().toByteArray() : role;
         if (who.isEmpty() || what.isEmpty()) {
-            sheet->setWords(tr("Grant or revoke a role in %1").arg(realm.target.text()), tr("Grant Role"));
+            sheet->setWords(
+                users ? tr("Grant or revoke a role in %1").arg(realm.target.text())
+                      : tr("Grant or revoke a role of %1 in %2").arg(shortName(user), realm.target.text()),
+                tr("Grant Role"));
             return Effect{.problem = who.isEmpty() ? tr("Choose a user.") : tr("Choose a role.")};
         }
         const bool takes = seen.rolesOf(who).contains(what);

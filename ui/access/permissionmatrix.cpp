@@ -103,6 +103,13 @@ public:
     }
 
 protected:
+    void paintEvent(QPaintEvent *event) override
+    {
+        QHeaderView::paintEvent(event);
+        // The style fills the room below the last row like a header.
+        QPainter(viewport())
+            .fillRect(viewport()->rect().adjusted(0, length() - offset(), 0, 0), palette().base());
+    }
     void paintSection(QPainter *painter, const QRect &rect, int row) const override
     {
         const auto told = [&](int role) { return model()->headerData(row, Qt::Vertical, role); };

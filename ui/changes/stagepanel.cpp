@@ -73,6 +73,7 @@ void StagePanel::addHeadButton(QWidget *button)
 
 void StagePanel::setFirstInHead(QWidget &part)
 {
+    part.setContentsMargins(0, 0, 8, 0);
     m_head->parts().insertWidget(0, &part);
 }
 

@@ -66,6 +66,8 @@ ClusterBoard::ClusterBoard(const Session &session, const ClusterMonitor &monitor
     m_metricsField->setAccessibleName(tr("Metrics URLs"));
     m_metricsField->setPlaceholderText(tr("Metrics URLs, separated by spaces, such as http://10.0.0.3:2381"));
     m_metricsField->hide();
+    m_metricsField->setFixedHeight(fieldHeight(fontMetrics()) + 12);
+    m_metricsField->setContentsMargins(12, 6, 12, 6);
     buildCharts(actions);
     buildLayout(actions);
     m_charts->advance(); // what was recorded before the board was first shown

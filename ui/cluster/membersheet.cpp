@@ -129,6 +129,8 @@ EffectSheet::Effect MemberSheet::effect() const
     const MemberChange wanted = change();
     const ClusterState &state = m_monitor.state();
     const Scenario scenario = Scenario::of(wanted);
+    if (wanted.kind == Remove && !problem().isEmpty()) // the consequences would only confuse
+        return {.problem = problem()};
     QStringList lines{consequence()};
     if (const QUrl leader = m_monitor.endpointFor(wanted); !leader.isEmpty() && !m_monitor.isTrusted(leader))
         lines += tr("The request goes to the leader at %1, with this tab's credentials, if any.")
@@ -138,8 +140,9 @@ EffectSheet::Effect MemberSheet::effect() const
         lines += tr("This tab has no other endpoint, so it loses its connection.");
     if (wanted.kind != MoveLeader) {
         lines += {QString(), tr("Now: %1").arg(QuorumText::summary(state))};
+        const QString after = QuorumText::summary(state, scenario);
         lines += (wanted.kind == Update ? tr("If it is unreachable there: %1") : tr("Afterwards: %1"))
-                     .arg(QuorumText::summary(state, scenario));
+                     .arg(after == QuorumText::summary(state) ? tr("the same.") : after);
     }
     const MemberState *const changed = state.find(wanted.id);
     const bool isChecked = wanted.adds() || (wanted.kind == Remove && changed && changed->isKnownToRun() &&

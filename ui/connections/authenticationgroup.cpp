@@ -155,10 +155,9 @@ void AuthenticationGroup::check()
                  : tr("The keychain is not available (%1). Choose another option.", "why"))
                 .arg(m_keychainProblem));
     else
-        m_keepingNote->explain((hasCredentialManager
-                                    ? tr("The Credential Manager is not available (%1).", "why")
-                                    : tr("The keychain is not available (%1).", "why"))
-                                   .arg(m_keychainProblem));
+        m_keepingNote->explain(hasCredentialManager ? tr("The Credential Manager is not available.")
+                                                    : tr("The keychain is not available."));
+    m_keepingNote->setToolTip(plainToolTip(m_keychainProblem));
 }
 
 void AuthenticationGroup::edited()

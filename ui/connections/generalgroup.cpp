@@ -261,7 +261,7 @@ void GeneralGroup::updateEnvironment()
 {
     const Environment now = environment();
     m_label->setPlaceholderText(
-        now.kind == Environment::Kind::Unspecified ? tr("Label") : environmentLabel({now.kind, {}, {}}));
+        now.kind == Environment::Kind::Unspecified ? tr("None") : environmentLabel({now.kind, {}, {}}));
     m_colourButton->setIcon(swatch(environmentColour(now), *this));
     m_chip->setEnvironment(now);
 }

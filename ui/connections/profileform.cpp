@@ -165,7 +165,7 @@ QWidget *ProfileForm::newColumns(const Sections &left, const Sections &right)
             column->addWidget(fields);
             column->addSpacing(8);
         }
-        column->addStretch();
+        column->addStretch(1);
         alignLabels(*side);
         row->addWidget(side, 1);
     }

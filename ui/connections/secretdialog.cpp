@@ -181,7 +181,6 @@ void SecretDialog::addKeeping(const Profile &profile)
     m_keeping->setCurrentIndex(m_keeping->findData(int(none ? Keeping::ThisRun : profile.secretKeeping)));
     auto *label = new QLabel(tr("Sa&ve"), this);
     label->setBuddy(m_keeping);
-    addColon(*label);
     m_layout->addWidget(label);
     m_layout->addWidget(m_keeping);
     m_layout->addWidget(m_note);

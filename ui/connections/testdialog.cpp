@@ -52,6 +52,7 @@ TestDialog::TestDialog(std::shared_ptr<TestRun> run, QWidget *parent)
     m_tree->setObjectName(QStringLiteral("test.stages"));
     m_tree->setAccessibleName(tr("Steps"));
     m_tree->setHeaderLabels({tr("Step"), tr("Result"), tr("Time"), tr("Details")});
+    m_tree->headerItem()->setTextAlignment(TimeColumn, Qt::AlignRight | Qt::AlignVCenter);
     m_tree->setUniformRowHeights(true);
     m_tree->setAllColumnsShowFocus(true);
     m_tree->header()->setStretchLastSection(true);

@@ -41,7 +41,7 @@ TestSummary::TestSummary(QWidget *parent)
     words->addLayout(buttons);
     auto *const row = new QHBoxLayout(this);
     row->setContentsMargins(12, 12, 12, 12);
-    row->setSpacing(12);
+    row->setSpacing(32);
     row->addWidget(m_stages, 0, Qt::AlignTop);
     row->addLayout(words, 1);
 

@@ -139,8 +139,7 @@ void TlsGroup::setHasSshTunnel(bool hasTunnel)
 void TlsGroup::showPlace()
 {
     const bool isRemote = m_onSshHost->isChecked();
-    if (isRemote || m_hasSshTunnel)
-        m_onSshHost->show(); // and it stays, because it may have the focus
+    m_onSshHost->setVisible(isRemote || m_hasSshTunnel || m_onSshHost->hasFocus());
     m_placeNote->complain(problem());
     m_sudo->setVisible(isRemote);
     m_installer->setVisible(isRemote);

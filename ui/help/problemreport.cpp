@@ -77,7 +77,7 @@ void describeSession(QTextStream &out, const Session &session)
         out << "  " << (link->api() == Api::V2 ? "v2" : "v3") << " API, etcd "
             << (status ? startOf(status->version, R"(^\d{1,3}(\.\d{1,3}){0,2})") : QStringLiteral("unknown"))
             << ", " << wordFor(link->keys().feed().state()) << ", " << link->keys().index().keyCount()
-            << " keys\n";
+            << (link->keys().index().keyCount() == 1 ? " key\n" : " keys\n");
     }
     if (session.lastError())
         describeError(out << "  Now: ", *session.lastError());

@@ -94,6 +94,10 @@ void KeyTabBar::select(const KeyTab &tab)
             append(tab);
         } else {
             setTabData(indexOf(former), QVariant::fromValue(tab));
+            if (former.isFolder) { // the user has only passed through it, on the way to a key
+                const QScopedValueRollback moving(m_isChanging, true);
+                moveTab(indexOf(tab), count() - 1);
+            }
             updateTitles();
             announceRemoval(former);
         }

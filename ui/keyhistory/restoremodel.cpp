@@ -153,8 +153,8 @@ ListCell RestoreModel::changeOf(size_t item) const
                                                                    change.now->value, encodingOf(change.key)})
                                                 : markOf(change),
                       leaseChangeText(change)};
-    if (!change.then && states()[item].hasChange)
-        parts += states()[item].isChecked ? tr("will be deleted") : tr("check to delete");
+    if (!change.then && states()[item].isChecked)
+        parts += tr("will be deleted");
     parts.removeAll(QString());
     const Tone tone = change.kind == PastChange::Kind::Created ? Tone::Added : Tone::Muted;
     return {.text = parts.join(QStringLiteral(" · ")),
@@ -165,16 +165,17 @@ std::function<ReviewItem(size_t)> RestoreModel::reviewItems() const
 {
     return [this, changes = m_changes](size_t item) {
         const PastChange &change = changes[qsizetype(item)];
-        // Without the old value there is no diff, so the present value stands alone.
         ReviewItem made{.key = change.key,
                         .before = valueOfSide(change.isOldValueKnown() ? change.then : change.now),
                         .after = valueOfSide(change.now),
-                        .note = change.isOldValueKnown() ? leaseChangeText(change) : markOf(change),
+                        .note = leaseChangeText(change),
                         .encoding = encodingOf(change.key)};
         if (change.isOldValueKnown() && !change.rollback)
             made.alert = tr("A lock key cannot be restored.");
         else if (!change.then && !change.now)
             made.alert = tr("Its value was lost in a compaction.");
+        else if (!change.isOldValueKnown())
+            made.alert = tr("Its earlier state is unknown, so there is no diff.");
         return made;
     };
 }

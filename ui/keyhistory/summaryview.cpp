@@ -343,11 +343,13 @@ void SummaryView::showCounts()
     // Nobody knows whether a key without a name would match the filter.
     const std::optional<qint64> unnamed = m_result.unnamedDeletions;
     const bool isExact = m_filter.isEmpty() ? unnamed.has_value() : unnamed == 0;
-    const QString deleted = isExact ? formatNumber(m_model->countOf(Deleted) + *unnamed)
-                                    : QString(u'≥' + formatNumber(m_model->countOf(Deleted)));
+    const qint64 known = m_model->countOf(Deleted) + (isExact ? *unnamed : 0);
+    const QString deleted = isExact     ? formatNumber(known)
+                            : known > 0 ? QString(formatNumber(known) + u'+')
+                                        : tr("unknown");
     QString created = formatNumber(m_model->countOf(Created));
     if (const qint64 uncertain = m_model->countOf(MaybeCreated); uncertain > 0)
-        created += u'–' + formatNumber(m_model->countOf(Created) + uncertain);
+        created = tr("up to %1").arg(formatNumber(m_model->countOf(Created) + uncertain));
     m_view->setFilters({tr("Changed"), tr("Deleted"), tr("Created"), {}},
                        {formatNumber(m_model->countOf(Changed)), deleted, created, {}});
 }

@@ -105,6 +105,7 @@ void TimeTravelPage::buildLayout()
 {
     m_title->setObjectName(QStringLiteral("travelTitle"));
     m_title->setText(tr("Loading history…"));
+    m_title->setFallback(tr("Past keys · read-only"));
     makeBold(m_title);
     m_message->setObjectName(QStringLiteral("travelMessage"));
     m_number->setObjectName(QStringLiteral("travelRevision"));

@@ -39,11 +39,12 @@ ListCell LeaseText::keys(const KnownLease &lease)
 {
     const qint64 count =
         lease.lastKeys.empty() || !lease.hasEnded() ? lease.keyCount : qint64(lease.lastKeys.size());
-    QStringList second{leaseText(lease.id)};
+    QStringList second;
     if (count > 1 && !lease.firstKey.isEmpty())
         second += tr("and %Ln more key(s)", nullptr, int(count - 1));
     if (const QString what = purpose(lease); !what.isEmpty())
         second += what;
+    second += leaseText(lease.id);
     ListCell cell{.text = shortName(lease.firstKey),
                   .second = second.join(tr(" · ")),
                   .isFixed = !lease.firstKey.isEmpty()};

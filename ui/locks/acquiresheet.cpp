@@ -62,8 +62,9 @@ AcquireSheet::AcquireSheet(WriteTarget &target, bool isElection, const std::vect
             m_recipe->setCurrentIndex(m_recipe->count() - 1);
     }
     m_name->setText(m_presented);
-    m_name->selectAll();
-    setFirstFocus(*this, isElection && !name.isEmpty() ? m_candidate : m_name);
+    QLineEdit *const first = isElection && !name.isEmpty() ? m_candidate : m_name;
+    first->selectAll();
+    setFirstFocus(*this, first);
     buildFields();
     buildLayout();
     fieldsChanged();
@@ -73,7 +74,6 @@ void AcquireSheet::buildFields()
 {
     const QByteArray host = QSysInfo::machineHostName().toUtf8();
     m_candidate->setText(host.isEmpty() ? QStringLiteral("localhost") : printable(host));
-    m_candidate->selectAll();
     m_ends->setObjectName(QStringLiteral("acquireEnds"));
     m_ends->addItems({tr("When the TTL expires"), tr("Only when released")});
     m_ends->setAccessibleName(tr("Ends"));

@@ -29,8 +29,8 @@ BreakSheet::BreakSheet(WriteTarget &target, const ObservedLock &lock, const Cont
     QString question = isHolder ? tr("Break the lock “%1” that %2 holds in %3?")
                                 : tr("Remove %2 from the queue for the lock “%1” in %3?");
     if (lock.isElection)
-        question = isHolder ? tr("Remove the leader %2 of “%1” in %3?")
-                            : tr("Remove the candidate %2 from “%1” in %3?");
+        question = isHolder ? tr("Remove the leader “%2” of “%1” in %3?")
+                            : tr("Remove the candidate “%2” from “%1” in %3?");
     target.showText(this, [this, question, name = shortName(lock.name), who = text.who(contender).text](
                               const QString &cluster) { title().setText(question.arg(name, who, cluster)); });
 

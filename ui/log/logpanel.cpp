@@ -5,18 +5,24 @@
 #include "ui/log/logfiltermodel.h"
 #include "ui/widgets/columnpolicy.h"
 #include "ui/widgets/filterfield.h"
+#include "ui/widgets/flatstyle.h"
 #include "ui/widgets/framerow.h"
+#include "ui/widgets/glyphs.h"
 #include "ui/widgets/headersort.h"
+#include "ui/widgets/layouts.h"
 #include "ui/widgets/listhabits.h"
 #include "ui/widgets/palette.h"
+#include "ui/widgets/plaintext.h"
 #include "ui/widgets/valueclipboard.h"
 #include "ui/workspace/actionregistry.h"
+#include "ui/workspace/itempage.h"
 #include "ui/workspace/pageframe.h"
 #include "ui/workspace/readingline.h"
 
 #include <QBoxLayout>
 #include <QCheckBox>
 #include <QHeaderView>
+#include <QLabel>
 #include <QLocale>
 #include <QMenu>
 #include <QMimeData>
@@ -34,18 +40,6 @@
 namespace etcdscope {
 
 namespace {
-
-QToolButton *buttonFor(QAction *action, QWidget *parent)
-{
-    auto *button = new QToolButton(parent);
-    action->setIconText(ActionRegistry::plainTextOf(action));
-    button->setDefaultAction(action);
-    button->setAutoRaise(true);
-    button->setFocusPolicy(Qt::TabFocus);
-    button->setObjectName(action->objectName() + QStringLiteral(".button"));
-    button->setAccessibleName(ActionRegistry::plainTextOf(action));
-    return button;
-}
 
 /// Qt gives the keyboard to the first row, which has scrolled away in a log that follows its end.
 class RequestTable final : public QTableView
@@ -114,7 +108,7 @@ LogPanel::LogPanel(OperationLogModel &log, CommandSource commands, ActionRegistr
 
     m_details->setObjectName(QStringLiteral("log.details"));
     m_details->setAccessibleName(tr("Request details"));
-    m_details->setPlaceholderText(tr("Select a request to see its details."));
+    m_details->setPlaceholderText(tr("Select a request."));
     m_details->setReadOnly(true);
     m_details->setFrameShape(QFrame::NoFrame);
     m_details->document()->setDocumentMargin(8); // as the cells above
@@ -128,7 +122,11 @@ LogPanel::LogPanel(OperationLogModel &log, CommandSource commands, ActionRegistr
 
     auto *head = new FrameRow(FrameRow::Kind::Head, this);
     QHBoxLayout &bar = head->parts();
-    bar.setContentsMargins(8, 0, 8, 1);
+    bar.setContentsMargins(12, 0, 8, 1);
+    QLabel *const title = plainLabel(tr("Requests"), head);
+    makeBold(title);
+    bar.addWidget(title);
+    bar.addSpacing(8);
     bar.addWidget(m_filter, 1);
     bar.addSpacing(8);
     auto *const writes = new QCheckBox(tr("&Writes only"), this);
@@ -138,8 +136,16 @@ LogPanel::LogPanel(OperationLogModel &log, CommandSource commands, ActionRegistr
     bar.addWidget(writes);
     bar.addWidget(m_heartbeats);
     bar.addStretch();
-    for (QAction *action : {m_copy, m_copyCommand, m_clear})
-        bar.addWidget(buttonFor(action, this));
+    bar.addWidget(newMoreButton(QStringLiteral("log.more"), tr("Request actions"),
+                                {m_copy, m_copyCommand, m_clear}, this));
+    auto *const closing = new QToolButton(head);
+    closing->setObjectName(QStringLiteral("log.close"));
+    closing->setIcon(glyphIcon(Glyph::Close));
+    closing->setAutoRaise(true);
+    closing->setAccessibleName(tr("Close Requests"));
+    closing->setToolTip(closing->accessibleName());
+    connect(closing, &QToolButton::clicked, this, &LogPanel::closeRequested);
+    bar.addWidget(closing);
     framePage(*this, {.header = head, .facts = m_reading, .content = m_splitter});
     setTabOrder(m_filter, writes);
     setTabOrder(writes, m_heartbeats);
@@ -223,7 +229,7 @@ void LogPanel::buildTable()
     columns->setHighlightSections(false);
     m_table->addAction((new HeaderSort(*m_table, *columns))->menuAction());
     new ColumnPolicy(*m_table, *columns,
-                     {{.min = 14},
+                     {{.min = 16},
                       {.min = 20},
                       {.min = 20, .max = ColumnRule::unlimited},
                       {.min = 13, .priority = 0},
@@ -275,6 +281,12 @@ void LogPanel::updateDetails()
         shown ? operationDetails(m_log.operation(m_filtered->mapToSource(current).row())) : QString();
     if (text != m_details->toPlainText())
         m_details->setPlainText(text);
+    m_details->setVisible(shown || width() >= narrowWindowWidth); // the columns need the room
+}
+
+void LogPanel::resizeEvent(QResizeEvent * /*event*/)
+{
+    updateDetails();
 }
 
 void LogPanel::updateActions()

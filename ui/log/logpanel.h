@@ -40,6 +40,10 @@ public:
 signals:
     /// The user has opened the revision of a request.
     void revisionActivated(const QByteArray &key, qint64 revision);
+    void closeRequested();
+
+protected:
+    void resizeEvent(QResizeEvent *event) override;
 
 private:
     void buildActions(ActionRegistry &actions);

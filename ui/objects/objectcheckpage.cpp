@@ -57,7 +57,6 @@ ObjectCheckPage::ObjectCheckPage(Session &session, const ApiServerPrefixes &pref
             [this] { m_check && m_check->isActive() ? m_check->stop() : start(); });
     connect(m_nothing, &EmptyView::activated, this, &ObjectCheckPage::start);
     connect(m_progress, &JobBar::progressRefreshed, this, &ObjectCheckPage::showProgress);
-    connect(m_gaps, &NoteLine::linkClicked, m_chooser, &EncryptionChooser::chooseFile);
     connect(m_view, &ObjectReportView::encryptionFileRequested, m_chooser, &EncryptionChooser::chooseFile);
     connect(m_view, &ObjectReportView::messageRequested, this, &ObjectCheckPage::messageRequested);
     connect(&m_link.keys().preferences(), &Preferences::changed, this,
@@ -249,15 +248,13 @@ void ObjectCheckPage::showNotes(const ObjectReport &report)
         if (objects > 0)
             gaps += sentence.arg(ObjectAdvice::objectsText(objects));
     };
-    addGap(report.notChecked.withoutKeys, tr("Not checked without their EncryptionConfiguration: %1."));
+    addGap(report.notChecked.withoutKeys,
+           tr("Not checked, because the EncryptionConfiguration is missing: %1."));
     addGap(report.notChecked.kms,
            tr("Not checked, because only the key management service can decrypt them: %1."));
     addGap(report.notChecked.tooLarge,
            tr("Not checked, because they are too large or too deeply nested: %1."));
-    // Offer no button if the EncryptionConfiguration failed to load: the tab's message bar already has one.
-    const bool offersFile =
-        report.notChecked.withoutKeys > 0 && !m_link.keys().preferences().encryptionFile().error;
-    m_gaps->setText(gaps.join(u'\n'), offersFile ? tr("Choose File…") : QString());
+    m_gaps->setText(gaps.join(u'\n'));
 
     QStringList remarks;
     if (report.lacksNamespaces)

@@ -176,8 +176,10 @@ void DifferenceView::arrangeHalves()
     if (auto *const fullWidth = m_review->findChild<FullWidthButton *>())
         fullWidth->setVisible(isWide);
     const bool isLow = height() < minStackedRows * listRowHeight(fontMetrics());
+    constexpr int minTitleDigits = 24; // the diff's title can shrink to nothing
     const bool fitsBoth = width() > m_filterRow->minimumSizeHint().width() + m_halves->handleWidth() +
-                                        m_review->minimumSizeHint().width();
+                                        m_review->minimumSizeHint().width() +
+                                        minTitleDigits * fontMetrics().horizontalAdvance(u'0');
     const bool isBeside = isWide || (isLow && fitsBoth);
     m_halves->setOrientation(isBeside ? Qt::Horizontal : Qt::Vertical);
     // In a very low view the list gets all the room, because neither part could be read above the other.

@@ -201,6 +201,7 @@ QWidget *ResolvePage::buildPanes()
     sides->addWidget(titledPane(
         tr("Theirs"), m_revision,
         {newChoice(tr("Accept Theirs"), "resolveTheirs", Theirs, Qt::ALT | Qt::Key_Right)}, m_sides[1]));
+    m_revision->setFallback({});
     sides->setChildrenCollapsible(false);
     sides->setSizes({1'000, 1'000});
     auto *const panes = new QSplitter(Qt::Vertical);

@@ -162,6 +162,7 @@ void SettingsDialog::addLooks(FormLayout &form, const ProgramSettings &settings)
     form.addRow(tr("&Theme:"), m_theme);
     form.addRow(tr("UI scal&e:"), m_scale);
     auto *const fontRow = new QHBoxLayout;
+    fontRow->setSpacing(8);
     fontRow->addWidget(m_font, 1);
     fontRow->addWidget(m_fontSize);
     auto *const label = new QLabel(tr("Editor &font:"), this);
@@ -192,6 +193,7 @@ void SettingsDialog::addConnections(FormLayout &form, const ProgramSettings &set
     form.addRow(tr("&Separator:"), m_separator);
     form.addRow(QString(), m_separatorNote);
     auto *const proxyRow = new QHBoxLayout;
+    proxyRow->setSpacing(8);
     proxyRow->addWidget(m_proxy);
     proxyRow->addWidget(m_host, 1);
     proxyRow->addWidget(m_port);

@@ -266,9 +266,8 @@ void EventList::showCount()
     const auto all = qint64(m_excerpt->events.size());
     QString text = m_model->rowCount() != all
                        ? tr("%1 of %2").arg(formatNumber(m_model->rowCount()), formatNumber(all))
-                   : all == 1 ? tr("1 event")
-                   : all > 1  ? tr("%1 events").arg(formatNumber(all))
-                              : QString();
+                   : all > 0 ? formatNumber(all)
+                             : QString();
     if (m_excerpt->droppedEvents > 0 && all > 0)
         text = tr("%1 · older events dropped: %2").arg(text, formatNumber(m_excerpt->droppedEvents));
     m_count->setText(text);

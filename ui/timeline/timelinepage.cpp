@@ -126,6 +126,7 @@ void TimelinePage::buildParts(ActionRegistry &registry)
     m_span = new SpanChooser(m_session != nullptr, m_head);
     m_since = new CutLabel(m_head);
     m_since->setObjectName(QStringLiteral("timelineSince"));
+    m_since->setFallback({});
     m_since->setForegroundRole(QPalette::PlaceholderText);
     m_logBar = new LogBar(m_logs, registry, m_head);
     m_reportButton = newHeadButton(m_report, m_head);

@@ -16,6 +16,8 @@ class QToolButton;
 
 namespace etcdscope {
 
+class CutLabel;
+
 class ActionRegistry;
 class EventList;
 class FrameRow;
@@ -107,7 +109,7 @@ private:
     SpanChooser *m_span = nullptr;
     MessageBar *m_notice = nullptr;
     FrameRow *m_head = nullptr;
-    QLabel *m_since = nullptr;
+    CutLabel *m_since = nullptr;
     QToolButton *m_reportButton = nullptr;
     LogBar *m_logBar = nullptr;
     TimelineCharts *m_charts = nullptr;

@@ -81,7 +81,7 @@ TransactionPage::TransactionPage(KeySpace &keys, WriteTarget &target, std::funct
 {
     setObjectName(QStringLiteral("transactionPage"));
     auto *const sides = new QSplitter(this);
-    sides->setObjectName(QStringLiteral("txnSides"));
+    stackWhenNarrow(*sides);
     sides->setChildrenCollapsible(false);
     sides->addWidget(m_editor);
     sides->addWidget(m_sheets);
@@ -174,6 +174,7 @@ QWidget *TransactionPage::newAnswerPage()
         newPane({.header = newTitle(m_words), .content = m_words, .footer = newLine(this)}, this), 1);
     column->addWidget(
         newPane({.header = newTitle(m_responses), .notices = {m_outcome}, .content = m_responses}, this), 1);
+    m_responses->parentWidget()->hide(); // until the first run
     return newPane({.content = halves, .notes = {m_undoNote, m_state}, .footer = buttons}, this);
 }
 
@@ -296,6 +297,7 @@ void TransactionPage::ask(const Transaction &transaction, const QString &text,
 
 void TransactionPage::clearAnswer()
 {
+    m_responses->parentWidget()->show();
     if (m_run->hasFocus()) // it is about to be disabled
         m_responses->setFocus(Qt::OtherFocusReason);
     m_outcome->dismiss();
@@ -344,14 +346,6 @@ void TransactionPage::showAnswer(const Transaction &transaction, const Result<Tr
                            text.arg(positionText(features, result->position.value)));
     m_responses->setRows(TxnWords(features, m_keys.preferences().rules())
                              .responses(transaction, result->succeeded, result->steps));
-}
-
-/// In a narrow window, the summary stands below the form, whose rows need the width.
-void TransactionPage::resizeEvent(QResizeEvent * /*event*/)
-{
-    constexpr int minWideWidth = 800;
-    findChild<QSplitter *>(QStringLiteral("txnSides"))
-        ->setOrientation(width() < minWideWidth ? Qt::Vertical : Qt::Horizontal);
 }
 
 void TransactionPage::keyPressEvent(QKeyEvent *event)

@@ -17,6 +17,7 @@
 #include <QVBoxLayout>
 
 #include <algorithm>
+#include <utility>
 
 namespace etcdscope {
 
@@ -194,9 +195,16 @@ void DropDown::paintEvent(QPaintEvent *)
     QRect room(QPoint(dropDownPadding + badgeWidth(), 0),
                QPoint(arrow.left() - dropDownPadding, height() - 1));
     painter.setPen(colour);
+    // The prefix tells which keys are meant, so a long name leaves it up to half of the room.
+    int reserved =
+        m_detail.isEmpty()
+            ? 0
+            : std::min(QFontMetrics(monospaceFont()).horizontalAdvance(m_detail) + dropDownPadding + 1,
+                       room.width() / 2);
     for (const auto &[words, font] : {std::pair{m_title, titleFont()}, {m_detail, monospaceFont()}}) {
         const QFontMetrics metrics(font);
-        const QString shown = metrics.elidedText(words, Qt::ElideMiddle, room.width());
+        const QString shown =
+            metrics.elidedText(words, Qt::ElideMiddle, room.width() - std::exchange(reserved, 0) + 1);
         painter.setFont(font);
         drawInOwnDirection(painter, placed(room), Qt::AlignLeft | Qt::AlignVCenter, shown);
         room.setLeft(room.left() + metrics.horizontalAdvance(shown) + dropDownPadding);

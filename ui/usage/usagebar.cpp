@@ -76,7 +76,12 @@ QRect UsageBar::barRect() const
 QList<QRect> UsageBar::partRects() const
 {
     const QRect bar = barRect();
-    const auto whole = double(std::max<qint64>(m_whole, 1));
+    qint64 sum = 0;
+    for (const Part &part : m_parts)
+        sum += part.bytes;
+    // The parts of an almost empty database still get a sliver, so that the legend explains something.
+    constexpr int minUsedWidth = 12;
+    const auto whole = double(std::max<qint64>(std::min(m_whole, sum * bar.width() / minUsedWidth), 1));
     QList<QRect> places;
     qint64 before = 0;
     for (const Part &part : m_parts) {

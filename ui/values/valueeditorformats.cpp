@@ -305,7 +305,7 @@ void ValueEditor::updateDetection()
                              m_document.detection().format != ValueFormat::Json &&
                              m_document.richContent() == RichContent::None && m_viewer.id != decodedViewer;
     m_bar->setEncoding(!isDetected                    ? tr("chosen: %1").arg(name)
-                       : m_document.bytes().isEmpty() ? tr("empty")
+                       : m_document.bytes().isEmpty() ? tr("Format")
                                                       : name,
                        isOnlyTried ? QString() : format);
     m_reader->setAccessibleName(m_viewer.id == recodedViewer ? m_text->accessibleName()

@@ -63,7 +63,8 @@ EventPanel::EventPanel(const EventLog &log, const QList<MessageBar *> &notices, 
     , m_view(new ValueChangeView(QStringLiteral("event"), this))
 {
     m_filter->setObjectName(QStringLiteral("eventFilter"));
-    m_filter->setPlaceholderText(tr("Search keys and values"));
+    m_filter->setPlaceholderText(tr("Search events"));
+    m_filter->setToolTip(tr("Search keys and values"));
     m_filter->showFindShortcut();
     m_reading = m_filter->makeInterpretationLine(this);
     m_filter->setAccessibleName(m_filter->placeholderText());

@@ -43,6 +43,12 @@ CutLabel::CutLabel(QWidget *parent)
     setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
 }
 
+void CutLabel::setFallback(const QString &text)
+{
+    m_fallback = text;
+    update();
+}
+
 bool CutLabel::event(QEvent *event)
 {
     if (event->type() != QEvent::ToolTip || !toolTip().isEmpty())
@@ -54,10 +60,12 @@ bool CutLabel::event(QEvent *event)
 
 void CutLabel::paintEvent(QPaintEvent *)
 {
+    const bool fits = fontMetrics().horizontalAdvance(text()) <= contentsRect().width();
     QPainter painter(this);
     painter.setPen(palette().color(foregroundRole()));
-    drawInOwnDirection(painter, contentsRect(), int(alignment()) | Qt::TextSingleLine,
-                       cutToWidth(text(), fontMetrics(), contentsRect().width()));
+    drawInOwnDirection(
+        painter, contentsRect(), int(alignment()) | Qt::TextSingleLine,
+        cutToWidth(fits ? text() : m_fallback.value_or(text()), fontMetrics(), contentsRect().width()));
 }
 
 void FactsLabel::setFacts(const QList<Fact> &facts)
@@ -89,25 +97,26 @@ void FactsLabel::paintEvent(QPaintEvent *event)
     const QColor plain = palette().color(QPalette::WindowText);
     const QFontMetrics metrics = fontMetrics();
     int x = 0;
-    if (alignment() & Qt::AlignRight) {
-        x = width() + factGap - 1;
-        for (const Fact &fact : std::as_const(m_facts))
-            x -= metrics.horizontalAdvance(fact.text()) + factGap;
-        x = std::max(x - int(m_facts.size()), 0); // the parts of a fact are rounded one by one
+    QList<Fact> shown; // a fact that does not fit is left out, because half a number would mislead
+    int used = 0;
+    for (const Fact &fact : std::as_const(m_facts)) {
+        const int needed = metrics.horizontalAdvance(fact.text()) + 1; // its parts are rounded one by one
+        if (!shown.isEmpty() && used + needed > width())
+            continue;
+        shown += fact;
+        used += needed + factGap;
     }
+    if (alignment() & Qt::AlignRight)
+        x = std::max(width() - used + factGap - 1, 0);
     const auto draw = [&](const QString &text, const QColor &colour) {
-        const QString shown = cutToWidth(text, metrics, width() - x);
-        const QRect place(x, 0, metrics.horizontalAdvance(shown) + 1, height());
+        const QString cut = cutToWidth(text, metrics, width() - x);
+        const QRect place(x, 0, metrics.horizontalAdvance(cut) + 1, height());
         painter.setPen(colour);
         drawInOwnDirection(painter, QStyle::visualRect(layoutDirection(), rect(), place),
-                           Qt::AlignVCenter | Qt::AlignLeft | Qt::TextSingleLine, shown);
+                           Qt::AlignVCenter | Qt::AlignLeft | Qt::TextSingleLine, cut);
         x += metrics.horizontalAdvance(text);
     };
-    for (const Fact &fact : m_facts) {
-        if (x > 0 && x + metrics.horizontalAdvance(fact.text()) > width()) { // half a number would mislead
-            draw(QStringLiteral("…"), muted);
-            break;
-        }
+    for (const Fact &fact : std::as_const(shown)) {
         const qsizetype at = fact.words.indexOf(QLatin1String("%1"));
         draw(at < 0 ? fact.words : fact.words.first(at), muted);
         if (at >= 0) {

@@ -3,6 +3,7 @@
 
 #include <QLabel>
 #include <QList>
+#include <optional>
 
 namespace etcdscope {
 
@@ -16,9 +17,15 @@ class CutLabel : public QLabel
 public:
     explicit CutLabel(QWidget *parent = nullptr);
 
+    /// Shows this instead of cutting a text that does not fit. It may be empty, for a text of little weight.
+    void setFallback(const QString &text);
+
 protected:
     bool event(QEvent *event) override;
     void paintEvent(QPaintEvent *event) override;
+
+private:
+    std::optional<QString> m_fallback;
 };
 
 /// A fact in words, such as "version 7": `%1` in the words stands for what they tell.

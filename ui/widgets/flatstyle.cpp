@@ -353,6 +353,9 @@ QSize FlatStyle::sizeFromContents(ContentsType type, const QStyleOption *option,
         size.rwidth() += 6; // subControlRect() indents the text
         size.setHeight(std::max(size.height(), fieldHeight(font)));
         break;
+    case CT_SpinBox:
+        size.setHeight(std::max(size.height(), fieldHeight(font)));
+        break;
     case CT_LineEdit:
         if (const auto *frame = qstyleoption_cast<const QStyleOptionFrame *>(option);
             frame && frame->lineWidth > 0)

@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/widgets/fullwidthbutton.h"
 
+#include "ui/widgets/layouts.h"
 #include "ui/widgets/listandpage.h"
 
 #include <QHideEvent>
 #include <QSplitter>
+#include <utility>
 
 namespace etcdscope {
 
@@ -16,6 +18,31 @@ FullWidthButton::FullWidthButton(QWidget *parent)
     setCheckable(true);
     setAutoRaise(true);
     connect(this, &QToolButton::toggled, this, &FullWidthButton::setFullWidth);
+}
+
+void FullWidthButton::showEvent(QShowEvent * /*event*/)
+{
+    window()->installEventFilter(this);
+    QMetaObject::invokeMethod(this, &FullWidthButton::hideInNarrowWindow, Qt::QueuedConnection);
+}
+
+bool FullWidthButton::eventFilter(QObject *watched, QEvent *event)
+{
+    if (event->type() == QEvent::Resize)
+        hideInNarrowWindow();
+    return QToolButton::eventFilter(watched, event);
+}
+
+/// There its pane has the whole width already, or the titles need the room.
+void FullWidthButton::hideInNarrowWindow()
+{
+    if (window()->width() >= narrowWindowWidth) {
+        if (std::exchange(m_isCrowdedOut, false))
+            show();
+    } else if (!isHidden() && !isChecked()) {
+        m_isCrowdedOut = true;
+        hide();
+    }
 }
 
 void FullWidthButton::hideEvent(QHideEvent *event)

@@ -16,10 +16,15 @@ public:
     explicit FullWidthButton(QWidget *parent);
 
 protected:
+    void showEvent(QShowEvent *event) override;
     void hideEvent(QHideEvent *event) override;
+    bool eventFilter(QObject *watched, QEvent *event) override;
 
 private:
     void setFullWidth(bool isFullWidth);
+    void hideInNarrowWindow();
+
+    bool m_isCrowdedOut = false;
 };
 
 } // namespace etcdscope

@@ -1,7 +1,34 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/widgets/layouts.h"
 
+#include <QEvent>
+#include <QSplitter>
+
 namespace etcdscope {
+
+namespace {
+
+class SplitterTurner final : public QObject
+{
+public:
+    using QObject::QObject;
+
+    bool eventFilter(QObject *watched, QEvent *event) override
+    {
+        if (auto *const splitter = qobject_cast<QSplitter *>(watched);
+            splitter && event->type() == QEvent::Resize)
+            splitter->setOrientation(splitter->window()->width() < narrowWindowWidth ? Qt::Vertical
+                                                                                     : Qt::Horizontal);
+        return false;
+    }
+};
+
+} // namespace
+
+void stackWhenNarrow(QSplitter &splitter)
+{
+    splitter.installEventFilter(new SplitterTurner(&splitter));
+}
 
 namespace {
 

@@ -662,6 +662,7 @@ void SessionView::buildRequests()
         if (isShown)
             m_requests->focusFirst();
     });
+    connect(m_requests, &LogPanel::closeRequested, m_pinLog, &QAction::trigger);
     connect(m_requests, &LogPanel::revisionActivated, this, [this](const QByteArray &key, qint64 revision) {
         if (Workspace *const keys = workspace(ToPast::page))
             Workspace::lead(keys, ToPast{.item = key, .revision = revision});

@@ -129,16 +129,22 @@ QSize StatusLine::minimumSizeHint() const
     return {200, QWidget::minimumSizeHint().height()};
 }
 
-/// Where not all facts fit, the endpoint leaves, then the user.
+/// Where not all facts fit, whole ones leave, the least important first. The state is cut last.
 void StatusLine::makeRoom()
 {
-    for (QLabel *label : {m_endpoint, m_reads, m_user})
+    const QList<QLabel *> dispensable{m_endpoint, m_reads, m_user, m_roundTrip, m_keys};
+    for (QLabel *label : dispensable)
         label->setVisible(!label->text().isEmpty());
-    for (QLabel *label : {m_endpoint, m_reads, m_user}) {
-        const int note = label == m_endpoint ? std::min(m_note->sizeHint().width(), width() / 4) : 0;
-        if (layout()->sizeHint().width() + note > width())
+    m_state->show();
+    const int note = m_note->fontMetrics().horizontalAdvance(m_note->text());
+    const auto lacksRoom = [this](int wanted) { return layout()->sizeHint().width() + wanted > width(); };
+    for (QLabel *label : dispensable) {
+        if (lacksRoom(std::min(note, width() / 2)))
             label->hide();
     }
+    // A note is gone in seconds, and the tab's dot shows a live state too.
+    if (note > 0 && m_state->state() == StatusDot::State::Live && lacksRoom(std::min(note, width() / 2)))
+        m_state->hide();
 }
 
 void StatusLine::resizeEvent(QResizeEvent *event)

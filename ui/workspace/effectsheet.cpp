@@ -89,7 +89,6 @@ void EffectSheet::showEffect(std::function<Effect()> effect, QWidget *preview)
     m_effect = std::move(effect);
     m_text = makeSentences(m_name + QLatin1String("Effect"), this);
     m_problem = makeSentences(m_name + QLatin1String("Problem"), this);
-    makeBold(m_problem);
     m_danger = new MessageBar(this);
     m_danger->setObjectName(m_name + QLatin1String("Danger"));
     m_danger->setClosable(false);

@@ -4,11 +4,13 @@
 #include "core/preferences/preferences.h"
 #include "ui/text/problemtext.h"
 #include "ui/widgets/columnpolicy.h"
+#include "ui/widgets/plaintext.h"
 
 #include <QBoxLayout>
 #include <QComboBox>
 #include <QDialogButtonBox>
 #include <QHeaderView>
+#include <QLabel>
 #include <QLineEdit>
 #include <QPushButton>
 #include <QTreeWidget>
@@ -60,6 +62,9 @@ IgnoredChecksDialog::IgnoredChecksDialog(Preferences &preferences, QWidget *pare
     newRule->addWidget(m_check);
     newRule->addWidget(add);
     auto *const layout = new QVBoxLayout(this);
+    QLabel *const purpose = makeSentences(QStringLiteral("ignoredChecksPurpose"), this);
+    purpose->setText(tr("These checks are skipped for the keys that match. Add a rule below."));
+    layout->addWidget(purpose);
     layout->addWidget(m_list);
     layout->addLayout(newRule);
     layout->addWidget(buttons);

@@ -204,12 +204,7 @@ private slots:
         writeFile(path("logins.csv"), "key,value\n/login/password,hunter2\n");
         QVERIFY(previewImport("logins.csv"));
         const auto cells = [this] {
-            QString all;
-            const auto *const view = w->part<QAbstractItemView>("reviewRows");
-            for (int column = 0;
-                 view && view->model()->rowCount() > 0 && column < view->model()->columnCount(); ++column)
-                all += view->model()->index(0, column).data().toString();
-            return all;
+            return QString::fromUtf8(textOf("reviewRows") + w->row("copyRows", "password"));
         };
         ETCDSCOPE_SOON(cells().contains(u"••••"));
         QVERIFY(!cells().contains(u"ter2"));

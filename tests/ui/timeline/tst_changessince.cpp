@@ -165,7 +165,7 @@ private slots:
         ETCDSCOPE_SOON(w->part("sinceOutdatedLink"));
         QVERIFY(w->click("sinceOutdatedLink"));
         ETCDSCOPE_SOON(w->compares("1 1 0", "restore"));
-        QVERIFY(w->type("sinceFilter", "/a") && w->counts("restoreOnlySource", "≥0"));
+        QVERIFY(w->type("sinceFilter", "/a") && w->counts("restoreOnlySource", "unknown"));
     }
 
     void withoutDeletionsOnlyChangedValuesAreRead()
@@ -194,7 +194,7 @@ private slots:
                        w->says("sinceUnknown", "may be missing"));
         QVERIFY(w->click("sinceAllKeys"));
         enterRevision("5");
-        ETCDSCOPE_SOON(w->counts("restoreOnlySource", "≥0") &&
+        ETCDSCOPE_SOON(w->counts("restoreOnlySource", "unknown") &&
                        w->says("sinceUnknown", "Only the keys that this connection shows"));
         QVERIFY(w->click("sinceCopy"));
         ETCDSCOPE_SOON(QApplication::clipboard()->text().contains(u"# /outside ? may have existed before\n"));
@@ -254,7 +254,7 @@ private slots:
         open();
         QVERIFY(w->trigger("keys.changesSince"));
         chooseFile(path);
-        QVERIFY(w->compares(kind == "plain" ? "1 1 0–2" : "1 1 1", "restore"));
+        QVERIFY(w->compares(kind == "plain" ? "1 1 2" : "1 1 1", "restore"));
         QCOMPARE(w->says("sinceUnknown", "1 key(s) are not in the file"), kind == "etcdctl");
         QVERIFY(checkAll() && w->click("restoreStage") && apply());
         QCOMPARE(all(), kind == "plain" ? "/a 1 /b 1 /c 3 /same 1" : before);

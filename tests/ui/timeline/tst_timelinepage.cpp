@@ -100,7 +100,7 @@ private slots:
         QVERIFY(table->verticalScrollBar()->value() > 400);
         for (int i = 0; i < 700; ++i)
             addDeletion(now - 30 * minute + i * 1'000, "/<b>later/");
-        ETCDSCOPE_SOON(w->says("timelineCount", "1,700 events"));
+        ETCDSCOPE_SOON(w->says("timelineCount", "1,700\n"));
         QCOMPARE(topRow(), top);
         QVERIFY(w->says("timelineText", "Below /jobs/500/") && !w->says("timelineText", "keys deleted"));
 
@@ -147,8 +147,7 @@ private slots:
         QTest::mousePress(charts, Qt::LeftButton, {}, at(15));
         QTest::mouseMove(charts, at(5));
         QTest::mouseRelease(charts, Qt::LeftButton, {}, at(5));
-        QVERIFY(qAbs(page()->span().begin - begin - 5 * minute) < 10'000 &&
-                w->says("timelineCount", "2 events"));
+        QVERIFY(qAbs(page()->span().begin - begin - 5 * minute) < 10'000 && w->says("timelineCount", "2\n"));
         QTest::keyClick(charts, Qt::Key_Home);
         for (int i = 0; i < 10; ++i)
             QTest::keyClick(charts, Qt::Key_Right, Qt::ShiftModifier);
@@ -156,9 +155,9 @@ private slots:
         QVERIFY(qAbs(page()->span().end - begin - 6 * minute) < 10'000 &&
                 w->says("timelineEmpty", "No events in this time range"));
         QTest::keyClick(charts, Qt::Key_Escape);
-        QVERIFY(w->says("timelineCount", "2 events"));
+        QVERIFY(w->says("timelineCount", "2\n"));
         QTest::keyClick(charts, Qt::Key_Escape);
-        QVERIFY(w->says("timelineCount", "4 events"));
+        QVERIFY(w->says("timelineCount", "4\n"));
 
         const QString other = EventText::titleOf(TimelineChart::Kind::Calls);
         QVERIFY(w->click("timelineChart1") && w->pick(other.toUtf8().constData()) &&

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/common/language.h"
 #include "app/tabs/rememberedtabs.h"
+#include "core/keys/indexcache.h"
 #include "tests/support/etcdserver.h"
 #include "tests/support/fulldisk.h"
 #include "tests/support/idle.h"
@@ -201,8 +202,16 @@ void TestApplication::keyNamesAreOnDiskOnlyWithConsent()
         return found.join(u' ').toUtf8();
     };
     // Returns what the status line said while the tree was not live yet, and what the window said then.
-    const auto visit = [this](const QByteArray &profilesMeanwhile = {}) {
+    const auto visit = [this, &server](const QByteArray &profilesMeanwhile = {}) {
+        server.freeze(); // a cache that is read after the server has answered is dropped unseen
         ProgramRun run(*m_folder);
+        (void)QTest::qWaitFor(
+            [&run] {
+                SessionView *const view = run.window->currentSession();
+                return view && (!view->session().indexCache() || !view->session().indexCache()->isReading());
+            },
+            30'000);
+        server.thaw();
         QString said;
         const bool isLive = QTest::qWaitFor(
             [&] {
@@ -213,7 +222,7 @@ void TestApplication::keyNamesAreOnDiskOnlyWithConsent()
                 return link && link->keys().feed().state() == LiveFeed::State::Live;
             },
             30'000);
-        waitUntilIdle(); // the server may answer before the cache is read
+        waitUntilIdle();
         if (!profilesMeanwhile.isEmpty() && write(path("profiles.json"), profilesMeanwhile)) {
             (void)QTest::qWaitFor([this] { return QDir(path("names")).isEmpty(); }, 30'000);
             emit run.window->closing(); // saves the tab

@@ -222,14 +222,15 @@ private slots:
             QVERIFY2(w->trigger(action) && w->says("tableMessage", "character 9"), action);
     }
 
-    void aNarrowTableGivesItsFilterARow()
+    void aNarrowTableKeepsItsFilterBesideItsTab()
     {
         ctl("put /f/a 1");
         open();
         QVERIFY(goTo("/f/") && finds("", "a"));
         w->part("folderPage")->setFixedWidth(400);
         QVERIFY(finds("@size > 0", "a"));
-        ETCDSCOPE_SOON(w->part("tableFilter")->width() > 300 && w->part("tableFormat"));
+        ETCDSCOPE_SOON(w->part("tableFilter")->width() >= 100 && w->part("keyTabs") &&
+                       w->part("tableFormat"));
     }
 
     void aSlowFilterOfATableCanBeStopped()

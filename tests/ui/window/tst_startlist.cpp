@@ -494,7 +494,8 @@ private slots:
         const QDir folder(m_folder->filePath(u"config"_s));
         QVERIFY(folder.mkpath(u"."_s) && QFile::copy(path, folder.filePath(u"db"_s)));
         drop(folder.path());
-        START_SOON(part<QLineEdit>("fromFolder") && part<QLineEdit>("fromFolder")->text() == folder.path());
+        START_SOON(part<QLineEdit>("toPrefix") &&
+                   part<QAbstractButton>("fromSide")->text() == u"Source: config");
 
         drop(fileWith(R"({"event":"created","key":"a","revision":5,"seen":1000,"value":"1"})"
                       "\n"));

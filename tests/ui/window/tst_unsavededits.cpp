@@ -229,7 +229,9 @@ private:
         } else if (choice < 10) {
             const QByteArrayList tabs = bar().keys();
             m_key = tabs[(tabs.indexOf(m_key) + 1) % tabs.size()];
-            press(Qt::Key_PageDown, Qt::ControlModifier);
+            do
+                press(Qt::Key_PageDown, Qt::ControlModifier);
+            while (bar().current().isFolder);
         } else if (choice == 10) {
             typeElsewhereAndUndo();
         } else if (choice == 11) {

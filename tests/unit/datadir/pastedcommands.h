@@ -4,8 +4,10 @@
 #include "tests/support/etcdcluster.h"
 #include "tests/support/realmember.h"
 
+#include <QFile>
 #include <QProcess>
 #include <QProcessEnvironment>
+#include <QTemporaryDir>
 #include <QTest>
 
 #include <csignal>
@@ -126,9 +128,13 @@ inline const QByteArray keysAfterFalling = "/changed new /new new /same old";
 [[nodiscard]] inline bool letFirstMemberFallBehind(EtcdCluster &cluster)
 {
     const auto arrives = [&](int member, const QByteArray &keys) {
-        // The hash is made of the database, which etcd commits for that.
-        return QTest::qWaitFor([&] { return keysOfMember(cluster.at(member)) == keys; }, 10'000) &&
-               !cluster.at(member).etcdctl({"endpoint", "hashkv"}).isEmpty();
+        // etcd commits its database before it sends a snapshot. Otherwise a kill could lose the last change.
+        const QTemporaryDir folder;
+        bool isSaved = false;
+        if (QTest::qWaitFor([&] { return keysOfMember(cluster.at(member)) == keys; }, 10'000))
+            cluster.at(member).etcdctl(
+                {"snapshot", "save", QFile::encodeName(folder.filePath(QStringLiteral("db")))}, {}, &isSaved);
+        return isSaved;
     };
     for (const char *key : {"/changed", "/gone", "/same"})
         cluster.at(1).etcdctl({"put", key, "old"});

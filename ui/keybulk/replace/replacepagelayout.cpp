@@ -106,6 +106,7 @@ void ReplacePage::buildLayout()
     m_skipped->hide();
     auto *const splitter = new QSplitter(this);
     splitter->setObjectName(QStringLiteral("replaceSplitter"));
+    stackWhenNarrow(*splitter);
     splitter->setChildrenCollapsible(false);
     splitter->addWidget(left);
     splitter->addWidget(m_diff);

@@ -353,6 +353,11 @@ void KeyPanel::showSeveral(qint64 rows)
     show(m_empty);
 }
 
+bool KeyPanel::showsHistory() const
+{
+    return front() == m_history || front() == m_folderHistory;
+}
+
 bool KeyPanel::showsRun() const
 {
     return m_run && front() == m_run;

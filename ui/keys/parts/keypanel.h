@@ -59,6 +59,7 @@ public:
     /// The versions of the open key.
     void showHistory();
     void showFolderHistory(const ToFolderHistory &destination);
+    [[nodiscard]] bool showsHistory() const; ///< of a key or a folder
     /// The selected rows of a folder's table or History, if one of these is the page; no more than `limit`.
     [[nodiscard]] QList<KeyTarget> selectedTableRows(qsizetype limit) const;
     [[nodiscard]] qint64 selectedTableRowCount() const;

@@ -135,9 +135,9 @@ QString MemberText::fullLearner(const ClusterState &state, quint64 id)
 QList<ListColumn> MemberText::columns(bool isV2)
 {
     return {{tr("Member")},
-            {tr("Status"), 20},
+            {tr("Status"), 18},
             {tr("Role"), 12},
-            {tr("If it stops"), 19},
+            {tr("If it stops"), 22},
             {isV2 ? tr("Index") : tr("Revision"), 11, true, true},
             {tr("DB size"), 21},
             {title(Figure::LogSync), 15, true, true}};

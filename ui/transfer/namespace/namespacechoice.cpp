@@ -80,6 +80,7 @@ void NamespaceChoice::buildSourceRow()
     m_revision->setFixedWidth(16 * m_revision->fontMetrics().horizontalAdvance(u'0'));
     m_hint = new CutLabel(row);
     m_hint->setObjectName(QStringLiteral("namespaceHint"));
+    m_hint->setFallback({});
     m_hint->setForegroundRole(QPalette::PlaceholderText);
     row->parts().addWidget(m_hint, 1);
     if (!m_isLive)

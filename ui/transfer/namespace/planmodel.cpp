@@ -158,7 +158,7 @@ ListCell PlanModel::remarkOf(PlanRange kind) const
         const QString shared = count > 1 && !isAboutCluster ? sharedRemarkText(one) : QString();
         const QString text = shared.isEmpty() ? remarkOf(first).text : shared;
         const bool namesObject = weight == Remark && one.remark == PlannedObject::Remark::MadeByKubernetes;
-        texts += count < kind.count && !namesObject ? tr("%Ln object(s): %1", nullptr, int(count)).arg(text)
+        texts += count < kind.count && !namesObject ? tr("%1 (%Ln object(s))", nullptr, int(count)).arg(text)
                                                     : text;
     }
     ListCell remark = remarkOf(groups.front().first);
