@@ -793,6 +793,14 @@
         <source>Nothing was written. %1</source>
         <translation>Nichts wurde geschrieben. %1</translation>
     </message>
+    <message>
+        <source>1 Key</source>
+        <translation>1 Schlüssel</translation>
+    </message>
+    <message>
+        <source>%1 Keys</source>
+        <translation>%1 Schlüssel</translation>
+    </message>
 </context>
 <context>
     <name>ChangeSummary</name>
@@ -9131,10 +9139,6 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
         <translation>Die gewählte Datei sagt nicht, wie diese Objekte derzeit geschrieben werden.</translation>
     </message>
     <message>
-        <source>The EncryptionConfiguration specifies the current write key.</source>
-        <translation>Die EncryptionConfiguration legt den aktuellen Schreibschlüssel fest.</translation>
-    </message>
-    <message>
         <source>Make sure that all API servers use the same file. Then rewrite all objects of this resource and check again.</source>
         <translation>Stellen Sie sicher, dass alle API-Server mit derselben Datei laufen. Schreiben Sie dann alle Objekte dieser Ressource neu und prüfen Sie erneut.</translation>
     </message>
@@ -9205,6 +9209,10 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
     <message>
         <source>Remaining: %1</source>
         <translation>Verblieben: %1</translation>
+    </message>
+    <message>
+        <source>Choose the EncryptionConfiguration to see whether these objects use the current key.</source>
+        <translation>Wählen Sie die EncryptionConfiguration, um zu sehen, ob diese Objekte den aktuellen Schlüssel verwenden.</translation>
     </message>
 </context>
 <context>
@@ -12706,8 +12714,8 @@ Exit-Status: 0, wenn kein Problem gefunden wurde, 1 bei einer Warnung oder Schli
 <context>
     <name>ReviewRows</name>
     <message>
-        <source>Changed in the cluster meanwhile (= is there now):</source>
-        <translation>Inzwischen im Cluster geändert (= steht jetzt dort):</translation>
+        <source>Changed in the cluster meanwhile:</source>
+        <translation>Inzwischen im Cluster geändert:</translation>
     </message>
 </context>
 <context>
@@ -17723,6 +17731,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Preview Again</source>
         <translation>Neue Vorschau</translation>
+    </message>
+    <message>
+        <source>You can undo this now, or later on the Changes page.</source>
+        <translation>Sie können das jetzt oder später auf der Seite „Änderungen“ rückgängig machen.</translation>
     </message>
 </context>
 <context>
@@ -23067,8 +23079,8 @@ Nicht verfügbar: %2</translation>
         <translation>Die ID muss eine Hexadezimalzahl von 1 bis 7fffffffffffffff sein.</translation>
     </message>
     <message>
-        <source>Keep &amp;alive while this tab is open</source>
-        <translation>A&amp;ktiv halten, solange der Tab offen ist</translation>
+        <source>Keep &amp;alive in this tab</source>
+        <translation>In diesem Tab a&amp;ktiv halten</translation>
     </message>
 </context>
 <context>
@@ -28482,8 +28494,12 @@ Nicht verfügbar: %2</translation>
         <translation>%1 ist nicht erreichbar.</translation>
     </message>
     <message>
-        <source>the same.</source>
-        <translation>unverändert.</translation>
+        <source>A wrong URL would not change that.</source>
+        <translation>Eine falsche URL würde daran nichts ändern.</translation>
+    </message>
+    <message>
+        <source>That does not change.</source>
+        <translation>Daran ändert sich nichts.</translation>
     </message>
 </context>
 <context>
@@ -29886,12 +29902,9 @@ Nicht verfügbar: %2</translation>
         <source>Notes</source>
         <translation>Hinweise</translation>
     </message>
-    <message numerus="yes">
-        <source>%1 (%Ln object(s))</source>
-        <translation>
-            <numerusform>%1 (%Ln Objekt)</numerusform>
-            <numerusform>%1 (%Ln Objekte)</numerusform>
-        </translation>
+    <message>
+        <source>%1 (%2 of %3)</source>
+        <translation>%1 (%2 von %3)</translation>
     </message>
 </context>
 <context>
@@ -31250,10 +31263,6 @@ Nicht verfügbar: %2</translation>
         <translation>In Schlüsseln ersetzen</translation>
     </message>
     <message>
-        <source>Replacements are staged. Nothing is written until you apply them.</source>
-        <translation>Ersetzungen werden vorgemerkt. Geschrieben wird erst, wenn Sie sie anwenden.</translation>
-    </message>
-    <message>
         <source>Skipped</source>
         <translation>Übersprungen</translation>
     </message>
@@ -31263,6 +31272,10 @@ Nicht verfügbar: %2</translation>
             <numerusform>%Ln Ersetzung</numerusform>
             <numerusform>%Ln Ersetzungen</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Type the text to find. Replacements are staged, so nothing is written until you apply them.</source>
+        <translation>Geben Sie den Suchtext ein. Ersetzungen werden vorgemerkt und erst beim Anwenden geschrieben.</translation>
     </message>
 </context>
 <context>
@@ -32465,10 +32478,6 @@ Nicht verfügbar: %2</translation>
         <translation>Slot %1</translation>
     </message>
     <message>
-        <source>New row in %1, copied from %2</source>
-        <translation>Neue Zeile in %1, kopiert von %2</translation>
-    </message>
-    <message>
         <source>New row in %1</source>
         <translation>Neue Zeile in %1</translation>
     </message>
@@ -32499,6 +32508,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>The new row is not staged yet.</source>
         <translation>Die neue Zeile ist noch nicht vorgemerkt.</translation>
+    </message>
+    <message>
+        <source>New row in %1, copied from row “%2”</source>
+        <translation>Neue Zeile in %1, kopiert aus Zeile „%2“</translation>
     </message>
 </context>
 <context>
@@ -32598,10 +32611,6 @@ Nicht verfügbar: %2</translation>
         <translation>Zusammenfassung</translation>
     </message>
     <message>
-        <source>It may delete %1 (currently %2).</source>
-        <translation>Sie kann %1 löschen (derzeit %2).</translation>
-    </message>
-    <message>
         <source>Up to 64 MiB of previous values are kept for Undo.</source>
         <translation>Bis zu 64 MiB vorheriger Werte werden für „Rückgängig“ aufbewahrt.</translation>
     </message>
@@ -32612,6 +32621,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Counting keys…</source>
         <translation>Schlüssel werden gezählt…</translation>
+    </message>
+    <message>
+        <source>Deleting %1 currently affects %2.</source>
+        <translation>Löschen: %1. Das betrifft derzeit %2.</translation>
     </message>
 </context>
 <context>
@@ -34760,14 +34773,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>The first is selected.</source>
         <translation>Der erste ist ausgewählt.</translation>
-    </message>
-    <message>
-        <source>unknown</source>
-        <translation>unbekannt</translation>
-    </message>
-    <message>
-        <source>up to %1</source>
-        <translation>bis zu %1</translation>
     </message>
 </context>
 <context>
@@ -37615,10 +37620,6 @@ Nicht verfügbar: %2</translation>
         <translation>Inhalt</translation>
     </message>
     <message>
-        <source>chosen: %1</source>
-        <translation>gewählt: %1</translation>
-    </message>
-    <message>
         <source>Value as formatted %1</source>
         <translation>Wert als formatiertes %1</translation>
     </message>
@@ -37689,6 +37690,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Format</source>
         <translation>Format</translation>
+    </message>
+    <message>
+        <source>Read as %1</source>
+        <translation>Gelesen als %1</translation>
     </message>
 </context>
 <context>

@@ -2037,16 +2037,6 @@
     </message>
 </context>
 <context>
-    <name>etcdscope::PlanModel</name>
-    <message numerus="yes">
-        <source>%1 (%Ln object(s))</source>
-        <translation>
-            <numerusform>%1 (%Ln object)</numerusform>
-            <numerusform>%1 (%Ln objects)</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>etcdscope::ProfileTreeModel</name>
     <message numerus="yes">
         <source>%n connection(s)</source>

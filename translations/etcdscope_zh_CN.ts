@@ -792,6 +792,14 @@
         <source>Nothing was written. %1</source>
         <translation>未写入任何内容。%1</translation>
     </message>
+    <message>
+        <source>1 Key</source>
+        <translation>1 个键</translation>
+    </message>
+    <message>
+        <source>%1 Keys</source>
+        <translation>%1 个键</translation>
+    </message>
 </context>
 <context>
     <name>ChangeSummary</name>
@@ -9070,10 +9078,6 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <translation>所选文件没有说明这些对象当前如何写入。</translation>
     </message>
     <message>
-        <source>The EncryptionConfiguration specifies the current write key.</source>
-        <translation>EncryptionConfiguration 指定当前用于写入的密钥。</translation>
-    </message>
-    <message>
         <source>Make sure that all API servers use the same file. Then rewrite all objects of this resource and check again.</source>
         <translation>请确保所有 API 服务器都使用同一个文件运行。然后重新写入此资源的所有对象，并再次检查。</translation>
     </message>
@@ -9144,6 +9148,10 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
     <message>
         <source>Remaining: %1</source>
         <translation>剩余：%1</translation>
+    </message>
+    <message>
+        <source>Choose the EncryptionConfiguration to see whether these objects use the current key.</source>
+        <translation>选择 EncryptionConfiguration，以查看这些对象是否使用当前密钥。</translation>
     </message>
 </context>
 <context>
@@ -12618,8 +12626,8 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
 <context>
     <name>ReviewRows</name>
     <message>
-        <source>Changed in the cluster meanwhile (= is there now):</source>
-        <translation>期间已在集群中变更（= 为当前值）：</translation>
+        <source>Changed in the cluster meanwhile:</source>
+        <translation>集群中在此期间的变更：</translation>
     </message>
 </context>
 <context>
@@ -17563,6 +17571,10 @@ Not available: %2</source>
     <message>
         <source>Preview Again</source>
         <translation>重新预览</translation>
+    </message>
+    <message>
+        <source>You can undo this now, or later on the Changes page.</source>
+        <translation>可以立即撤销，也可以稍后在“变更”页面撤销。</translation>
     </message>
 </context>
 <context>
@@ -22857,8 +22869,8 @@ Not available: %2</source>
         <translation>ID 必须是 1 到 7fffffffffffffff 之间的十六进制数。</translation>
     </message>
     <message>
-        <source>Keep &amp;alive while this tab is open</source>
-        <translation>标签页打开期间保活(&amp;A)</translation>
+        <source>Keep &amp;alive in this tab</source>
+        <translation>在此标签页中保活(&amp;A)</translation>
     </message>
 </context>
 <context>
@@ -28241,8 +28253,12 @@ Not available: %2</source>
         <translation>%1 无法访问。</translation>
     </message>
     <message>
-        <source>the same.</source>
-        <translation>不变。</translation>
+        <source>A wrong URL would not change that.</source>
+        <translation>即使 URL 有误，这一点也不会改变。</translation>
+    </message>
+    <message>
+        <source>That does not change.</source>
+        <translation>这一点不会改变。</translation>
     </message>
 </context>
 <context>
@@ -29636,11 +29652,9 @@ Not available: %2</source>
         <source>Notes</source>
         <translation>说明</translation>
     </message>
-    <message numerus="yes">
-        <source>%1 (%Ln object(s))</source>
-        <translation>
-            <numerusform>%1（%Ln 个对象）</numerusform>
-        </translation>
+    <message>
+        <source>%1 (%2 of %3)</source>
+        <translation>%1（%2 个，共 %3 个）</translation>
     </message>
 </context>
 <context>
@@ -30986,10 +31000,6 @@ Not available: %2</source>
         <translation>在多个键中替换</translation>
     </message>
     <message>
-        <source>Replacements are staged. Nothing is written until you apply them.</source>
-        <translation>替换会先暂存，应用之前不会写入任何内容。</translation>
-    </message>
-    <message>
         <source>Skipped</source>
         <translation>已跳过</translation>
     </message>
@@ -30998,6 +31008,10 @@ Not available: %2</source>
         <translation>
             <numerusform>%Ln 处替换</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Type the text to find. Replacements are staged, so nothing is written until you apply them.</source>
+        <translation>请输入要查找的文本。替换会先暂存，应用后才会写入。</translation>
     </message>
 </context>
 <context>
@@ -32188,10 +32202,6 @@ Not available: %2</source>
         <translation>槽位 %1</translation>
     </message>
     <message>
-        <source>New row in %1, copied from %2</source>
-        <translation>在 %1 中新建行，复制自 %2</translation>
-    </message>
-    <message>
         <source>New row in %1</source>
         <translation>在 %1 中新建行</translation>
     </message>
@@ -32222,6 +32232,10 @@ Not available: %2</source>
     <message>
         <source>The new row is not staged yet.</source>
         <translation>新行尚未暂存。</translation>
+    </message>
+    <message>
+        <source>New row in %1, copied from row “%2”</source>
+        <translation>在 %1 中新建行，复制自行“%2”</translation>
     </message>
 </context>
 <context>
@@ -32321,10 +32335,6 @@ Not available: %2</source>
         <translation>摘要</translation>
     </message>
     <message>
-        <source>It may delete %1 (currently %2).</source>
-        <translation>它可能删除%1（目前为 %2）。</translation>
-    </message>
-    <message>
         <source>Up to 64 MiB of previous values are kept for Undo.</source>
         <translation>最多保留 64 MiB 的旧值用于撤销。</translation>
     </message>
@@ -32335,6 +32345,10 @@ Not available: %2</source>
     <message>
         <source>Counting keys…</source>
         <translation>正在统计键…</translation>
+    </message>
+    <message>
+        <source>Deleting %1 currently affects %2.</source>
+        <translation>删除%1，目前涉及 %2。</translation>
     </message>
 </context>
 <context>
@@ -34473,14 +34487,6 @@ Not available: %2</source>
     <message>
         <source>The first is selected.</source>
         <translation>已选中第一个。</translation>
-    </message>
-    <message>
-        <source>unknown</source>
-        <translation>未知</translation>
-    </message>
-    <message>
-        <source>up to %1</source>
-        <translation>最多 %1</translation>
     </message>
 </context>
 <context>
@@ -37311,10 +37317,6 @@ Not available: %2</source>
         <translation>内容</translation>
     </message>
     <message>
-        <source>chosen: %1</source>
-        <translation>已选定：%1</translation>
-    </message>
-    <message>
         <source>Value as formatted %1</source>
         <translation>格式化为 %1 的值</translation>
     </message>
@@ -37385,6 +37387,10 @@ Not available: %2</source>
     <message>
         <source>Format</source>
         <translation>格式</translation>
+    </message>
+    <message>
+        <source>Read as %1</source>
+        <translation>按 %1 读取</translation>
     </message>
 </context>
 <context>

@@ -168,6 +168,7 @@ def a_call_of_the_log(me):
     me.fills("Filter requests", "Maintenance/Status")
     me.clicks("Requests", "table")
     me.presses("Down")
+    me.clicks("Request actions")
     me.clicks("Copy as Command")
     for shell in SHELLS:
         answer = me.pastes_into(shell)

@@ -121,7 +121,7 @@ def go_on_with_a_renamed_directory(me):
     me.selects("old/")
     me.presses("F2")
     me.fills("New name", me.name("new/"))
-    me.clicks("Rename 1 key")
+    me.clicks("Rename 1 Key")
     me.sees_selected("new/")
     me.expects("new/key", "1")
 

@@ -40,7 +40,7 @@ def rename(me, way):
     me.selects("old")
     me.asks_for("Rename…", way, "F2")
     me.fills("New name", me.name("new"))
-    me.clicks("Rename 1 key")
+    me.clicks("Rename 1 Key")
     me.expects("old", None)
     me.expects("new", "1")
 
@@ -52,7 +52,7 @@ def duplicate(me, way):
     me.selects("one")
     me.asks_for("Duplicate…", way)
     me.fills("New name", me.name("two"))
-    me.clicks("Duplicate 1 key")
+    me.clicks("Duplicate 1 Key")
     me.expects("one", "1")
     me.expects("two", "1")
 
@@ -132,7 +132,7 @@ def delete_a_directory(me, tree):
     me.has_in_both("e", "stays")
     me.selects("d/")
     me.presses("Delete")
-    me.clicks("Delete 3 keys*", "button")
+    me.clicks("Delete 3 Keys*", "button")
     me.clicks("Close")
     me.expects("d/0", None)
     me.expects("d/2", None)

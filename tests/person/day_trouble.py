@@ -135,7 +135,7 @@ def delete_what_a_limited_tab_shows(me):
     me.opens_the_window("--prefix", me.name("team-a/"))
     me.selects("")
     me.presses("Delete")
-    me.clicks("Delete 2 keys")
+    me.clicks("Delete 2 Keys")
     me.sees("Close")
     me.expects_on_server("team-a/one", None)
     me.expects_on_server("team-b/one", "x")

@@ -67,6 +67,8 @@ public:
         painter->save();
         if (index.data(PermissionMatrix::IsOwnRole).toBool())
             painter->fillRect(option.rect, toneBackground(palette, Tone::Information));
+        painter->setPen(palette.color(QPalette::Midlight)); // the same lines as beside the keys
+        painter->drawLine(option.rect.bottomLeft(), option.rect.bottomRight());
         if (option.state & QStyle::State_HasFocus) {
             painter->setPen(QPen(accent, 2));
             painter->drawRect(option.rect.adjusted(1, 1, -1, -1));
@@ -297,6 +299,7 @@ QTableView *newMatrixView(PermissionMatrix &matrix, QWidget *parent)
     view->setSelectionMode(QAbstractItemView::NoSelection);
     view->setTabKeyNavigation(false);
     view->setCornerButtonEnabled(false);
+    view->setShowGrid(false);
     view->horizontalHeader()->setDefaultSectionSize(14 * view->fontMetrics().horizontalAdvance(u'0'));
     view->verticalHeader()->setDefaultSectionSize(fieldHeight(view->fontMetrics()));
     view->verticalHeader()->setSectionResizeMode(QHeaderView::Fixed);

@@ -141,8 +141,12 @@ EffectSheet::Effect MemberSheet::effect() const
     if (wanted.kind != MoveLeader) {
         lines += {QString(), tr("Now: %1").arg(QuorumText::summary(state))};
         const QString after = QuorumText::summary(state, scenario);
-        lines += (wanted.kind == Update ? tr("If it is unreachable there: %1") : tr("Afterwards: %1"))
-                     .arg(after == QuorumText::summary(state) ? tr("the same.") : after);
+        if (after != QuorumText::summary(state))
+            lines += (wanted.kind == Update ? tr("If it is unreachable there: %1") : tr("Afterwards: %1"))
+                         .arg(after);
+        else
+            lines += wanted.kind == Update ? tr("A wrong URL would not change that.")
+                                           : tr("That does not change.");
     }
     const MemberState *const changed = state.find(wanted.id);
     const bool isChecked = wanted.adds() || (wanted.kind == Remove && changed && changed->isKnownToRun() &&

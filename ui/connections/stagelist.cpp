@@ -63,7 +63,10 @@ void StageList::showResult(const ConnectionTest::EndpointResult &result, bool ha
         row.dot->setState(dotOf(state), row.name);
         row.dot->setAccessibleDescription(stateText(state));
         row.dot->setVisible(isShown);
-        row.time->setText(state == Passed ? stageTimeText(microseconds) : QString());
+        const bool isSkipped = state == Waiting && result.stage(row.last).state == Skipped;
+        row.time->setText(state == Passed ? stageTimeText(microseconds)
+                          : isSkipped     ? stateText(Skipped)
+                                          : QString());
         row.time->setVisible(isShown);
     }
 }

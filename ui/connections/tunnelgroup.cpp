@@ -37,7 +37,6 @@ TunnelGroup::TunnelGroup(QWidget *parent)
     m_problemNote->setObjectName(QStringLiteral("form.tunnel.problem"));
 
     m_layout->addRow(tr("Type:"), m_kind);
-    m_layout->addRow(QString(), m_problemNote);
     m_layout->addRow(tr("SSH server:"), m_host);
     m_layout->addRow(tr("Jump hosts:"), m_jumpHosts);
     auto *keyLabel = plainLabel(tr("Key file:"), this);
@@ -52,6 +51,7 @@ TunnelGroup::TunnelGroup(QWidget *parent)
     m_choices[1].box->setAccessibleName(tr("Namespace"));
     m_choices[2].box->setAccessibleName(tr("Pod or service"));
 
+    m_layout->addRow(QString(), m_problemNote);
     m_layout->addRow(QString(), m_kindNote);
 
     m_rest.setSingleShot(true);

@@ -81,7 +81,7 @@ QuorumGuide::QuorumGuide(OpenTabs &openTabs, Session &session, QWidget *parent)
             showPage(m_pages->currentIndex() + 1);
     });
     connect(m_survivors, &SurvivorsPage::changed, this, &QuorumGuide::refresh);
-    resize(940, 660);
+    resize(940, 340);
     showPage(SafeWayPage);
 }
 
@@ -158,6 +158,8 @@ void QuorumGuide::showPage(int page)
         m_commands->setTask(m_task);
     }
     m_pages->setCurrentIndex(page);
+    if (page != SafeWayPage) // only the first page is short
+        resize(size().expandedTo({0, 660}));
     m_next->setText(page == SafeWayPage      ? tr("&Compare Survivors")
                     : page == ComparisonPage ? tr("Show &Commands")
                                              : tr("&Save as Snapshot…"));

@@ -12,6 +12,7 @@
 #include <QSslSocket>
 #include <QSysInfo>
 #include <QTextStream>
+#include <utility>
 
 namespace etcdscope {
 
@@ -86,17 +87,31 @@ void describeSession(QTextStream &out, const Session &session)
 void describeErrors(QTextStream &out, const OperationLogModel &log)
 {
     int count = 0;
+    int repeats = 0;
+    QString previous;
+    const auto endRepeats = [&] {
+        if (repeats > 0)
+            out << "      and " << std::exchange(repeats, 0) << " more like it\n";
+    };
     for (int row = log.rowCount() - 1; row >= 0 && count < mostErrors; --row) {
         const Operation &operation = log.operation(row);
         if (!operation.error || operation.cancelled)
             continue;
+        QString text;
+        QTextStream line(&text);
+        // The later parts of a v2 path can be the name of a user.
+        line << startOf(operation.method, R"(^(v2 [A-Z]+ (/v2)?/[a-z]+|[\w.]+/\w+))") << ": ";
+        describeError(line, *operation.error);
+        if (std::exchange(previous, text) == text) {
+            ++repeats;
+            continue;
+        }
+        endRepeats();
         if (count++ == 0)
             out << "  Last errors, the newest first:\n";
-        // The later parts of a v2 path can be the name of a user.
-        out << "    " << operation.started.toString(Qt::ISODate) << ' '
-            << startOf(operation.method, R"(^(v2 [A-Z]+ (/v2)?/[a-z]+|[\w.]+/\w+))") << ": ";
-        describeError(out, *operation.error);
+        out << "    " << operation.started.toString(Qt::ISODate) << ' ' << text;
     }
+    endRepeats();
     if (count == 0)
         out << "  No errors in the log.\n";
 }

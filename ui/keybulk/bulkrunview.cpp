@@ -130,8 +130,10 @@ void BulkRunView::update()
     const QString text = runText(*m_run);
     const bool allDone = m_run->state() == State::Finished && m_run->count(Outcome::Done) == m_run->total();
     const bool bar = (resting && !allDone) || m_run->state() == State::Waiting;
-    m_text->setText(bar ? QString() : text);
-    m_text->setVisible(!bar && !text.isEmpty());
+    const bool canUndo = resting && m_run->count(Outcome::Done) > 0 && m_run->plan().hasValues();
+    const QString hint = canUndo ? tr("You can undo this now, or later on the Changes page.") : QString();
+    m_text->setText(bar ? QString() : text.isEmpty() ? hint : text);
+    m_text->setVisible(!m_text->text().isEmpty());
     if (allDone && isVisible())
         announce(*m_title, QString(m_title->text() + u' ' + text).trimmed());
     const auto severity = m_run->count(Outcome::Refused) > 0 ? Severity::Critical
@@ -141,7 +143,7 @@ void BulkRunView::update()
         m_message->dismiss();
     else if (!m_message->isVisibleTo(this) || m_message->text() != text || m_message->severity() != severity)
         m_message->showMessage(severity, text);
-    m_undo->setVisible(resting && m_run->count(Outcome::Done) > 0 && m_run->plan().hasValues());
+    m_undo->setVisible(canUndo);
     const bool resumes = m_run->canResume();
     const bool previewsAgain = needsNewPreview(*m_run);
     m_action->setVisible(!resting || resumes || previewsAgain);

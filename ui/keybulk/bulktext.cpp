@@ -101,6 +101,11 @@ QString planText(const BulkPlan &plan)
     return keys == 0 ? text : BulkText::tr("%1 and %2", "keys and directories").arg(keysText(keys), text);
 }
 
+QString keysButtonText(qint64 keys)
+{
+    return keys == 1 ? BulkText::tr("1 Key") : BulkText::tr("%1 Keys").arg(formatNumber(keys));
+}
+
 QString nameOf(const SelectedKeys &selection)
 {
     if (selection.isOne())

@@ -11,6 +11,8 @@ namespace etcdscope {
 
 /// "1,204 keys", "5 keys and 2 directories".
 [[nodiscard]] QString planText(const BulkPlan &plan);
+/// "3 Keys", for a button.
+[[nodiscard]] QString keysButtonText(qint64 keys);
 /// "/app/", or "3 rows".
 [[nodiscard]] QString nameOf(const SelectedKeys &selection);
 /// Which keys below the selected rows are left alone because the session does not show them; else empty.

@@ -430,7 +430,7 @@ void RenameSheet::choicesChanged()
 {
     const qint64 keys = isReady() ? m_preview->plan()->size() : 0;
     const qint64 occupied = m_lookedUp ? qint64(m_targets->occupied().size()) : 0;
-    const QString text = keysText(std::max<qint64>(0, keys - occupied));
+    const QString text = keysButtonText(std::max<qint64>(0, keys - occupied));
     confirmButton().setText(hasProblems()
                                 ? forOperation(tr("Rename Anyway"), tr("Duplicate Anyway"), tr("Move Anyway"))
                                 : forOperation(tr("Rename %1"), tr("Duplicate %1"), tr("Move %1")).arg(text));

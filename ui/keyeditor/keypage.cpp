@@ -166,6 +166,7 @@ void KeyPage::buildLayout(Link &link)
     auto *const tools = new QHBoxLayout(valueTools);
     tools->setContentsMargins(4, 0, 4, 0);
     tools->setSpacing(0);
+    connect(m_body, &QStackedWidget::currentChanged, this, &KeyPage::bodyChanged);
     connect(m_body, &QStackedWidget::currentChanged, valueTools,
             [valueTools](int page) { valueTools->setVisible(page == EditorPage); });
     m_header->setObjectName(QStringLiteral("keyHeader"));
@@ -523,11 +524,17 @@ void KeyPage::askToReplaceStaged(bool isVerbatim)
                 .answers = {{tr("Replace Staged Change"), "replaceStagedButton", replace}}});
 }
 
+bool KeyPage::hasOwnBack() const
+{
+    return m_isResolving || m_body->currentIndex() == SavePage;
+}
+
 void KeyPage::setResolving(bool isResolving)
 {
     m_isResolving = isResolving;
     updateRefusals();
     emit resolvingChanged();
+    emit bodyChanged();
 }
 
 void KeyPage::editTimeToLive()

@@ -73,6 +73,8 @@ public:
     /// While another page resolves the conflicts of the edit, this one neither saves nor discards it.
     void setResolving(bool isResolving);
     [[nodiscard]] bool isResolving() const { return m_isResolving; }
+    /// Whether the page shows a Back button, as it does while the user reviews a save or resolves conflicts.
+    [[nodiscard]] bool hasOwnBack() const;
     void backToEditor();
     /// Goes back to the editor, and types there; see TypingGuard.
     void resumeTyping(const QString &text);
@@ -95,6 +97,8 @@ public:
 signals:
     void refusalsChanged();
     void resolvingChanged();
+    /// hasOwnBack() may have changed.
+    void bodyChanged();
     /// The person pressed Escape to go back to the list.
     void left();
     /// The user wants Resolve Conflicts. If `isBySave`, a save has met the conflict, and the user may be

@@ -346,10 +346,10 @@ void SummaryView::showCounts()
     const qint64 known = m_model->countOf(Deleted) + (isExact ? *unnamed : 0);
     const QString deleted = isExact     ? formatNumber(known)
                             : known > 0 ? QString(formatNumber(known) + u'+')
-                                        : tr("unknown");
+                                        : QStringLiteral("?");
     QString created = formatNumber(m_model->countOf(Created));
     if (const qint64 uncertain = m_model->countOf(MaybeCreated); uncertain > 0)
-        created = tr("up to %1").arg(formatNumber(m_model->countOf(Created) + uncertain));
+        created += u'–' + formatNumber(m_model->countOf(Created) + uncertain);
     m_view->setFilters({tr("Changed"), tr("Deleted"), tr("Created"), {}},
                        {formatNumber(m_model->countOf(Changed)), deleted, created, {}});
 }

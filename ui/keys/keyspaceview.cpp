@@ -111,12 +111,12 @@ void KeySpaceView::buildLayout(ActionRegistry &registry)
               {.content = m_browser, .notes = {m_marks}, .footer = reasonBar(registry, "listReason", left)});
     m_parts = new ListAndPage(QStringLiteral("keysSplitter"), left, right, this);
     const auto updateBack = [this, back] {
-        const bool hasOwnBack = m_panel->showsHistory() || m_panel->page().isResolving();
+        const bool hasOwnBack = m_panel->showsHistory() || m_panel->page().hasOwnBack();
         back->setVisible(m_parts->coversList() && !hasOwnBack);
     };
     connect(m_parts, &ListAndPage::coversListChanged, back, updateBack);
     connect(m_panel, &KeyPanel::frontChanged, back, updateBack);
-    connect(&m_panel->page(), &KeyPage::resolvingChanged, back, updateBack);
+    connect(&m_panel->page(), &KeyPage::bodyChanged, back, updateBack);
     connect(back, &BackToResults::clicked, this, [this] { m_navigator->focusList(); });
     framePage(*this, {.content = m_parts});
 }

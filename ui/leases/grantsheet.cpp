@@ -20,7 +20,7 @@ GrantSheet::GrantSheet(WriteTarget &target)
     : Sheet(target, QStringLiteral("grant"), Kind::Form)
     , m_timeToLive(new TimeToLiveField(false, this))
     , m_id(new QLineEdit(this))
-    , m_keep(new QCheckBox(tr("Keep &alive while this tab is open"), this))
+    , m_keep(new QCheckBox(tr("Keep &alive in this tab"), this))
 {
     title().setText(tr("Grant a lease in %1").arg(target.text()));
     confirmButton().setText(tr("Grant"));
@@ -34,7 +34,7 @@ GrantSheet::GrantSheet(WriteTarget &target)
     addField(tr("&TTL"), m_timeToLive);
     addField({}, m_timeToLive->makeEndNote());
     addField(tr("&ID (hex)"), m_id);
-    add(m_keep); // too long for the column of the fields
+    addField({}, m_keep);
     add(problem);
     setFirstFocus(*this, m_timeToLive);
 

@@ -63,9 +63,9 @@ AcquireSheet::AcquireSheet(WriteTarget &target, bool isElection, const std::vect
     }
     m_name->setText(m_presented);
     QLineEdit *const first = isElection && !name.isEmpty() ? m_candidate : m_name;
-    first->selectAll();
     setFirstFocus(*this, first);
     buildFields();
+    first->selectAll();
     buildLayout();
     fieldsChanged();
 }

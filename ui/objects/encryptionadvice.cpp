@@ -72,8 +72,11 @@ ObjectAdvice ObjectAdvice::of(const EncryptionUse &use, const ObjectReport &repo
         if (needsRewriting)
             effects += tr("This resource is stored in more than one way, so some objects were not rewritten "
                           "after a key rotation.");
-        effects += scope.hasKeys ? tr("The chosen file does not specify how these objects are written now.")
-                                 : tr("The EncryptionConfiguration specifies the current write key.");
+        effects +=
+            scope.hasKeys
+                ? tr("The chosen file does not specify how these objects are written now.")
+                : tr("Choose the EncryptionConfiguration to see whether these objects use the current key.");
+        advice.glyph = Glyph::Information;
         advice.offersFile = !scope.hasKeys;
         break;
     }

@@ -5,6 +5,7 @@
 #include "ui/connections/formgroup.h"
 #include "ui/text/format.h"
 #include "ui/widgets/flatstyle.h"
+#include "ui/widgets/framerow.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/taborder.h"
@@ -102,6 +103,7 @@ SettingsDialog::SettingsDialog(const ProgramSettings &saved, const ProgramSettin
     footer->addWidget(buttons);
     auto *const layout = new QVBoxLayout(this);
     layout->addWidget(scroll, 1);
+    layout->addWidget(newLine(this));
     layout->addLayout(footer);
     orderTabsByLayout(*this);
 
@@ -118,7 +120,7 @@ SettingsDialog::SettingsDialog(const ProgramSettings &saved, const ProgramSettin
     const int laterNotes = 3 * fontMetrics().lineSpacing(); // what is kept on disk is still being measured
     const int height =
         page->heightForWidth(width - margins) + laterNotes + buttons->sizeHint().height() + margins;
-    resize(QSize(width, height).boundedTo(screen()->availableSize() - QSize(32, 96)));
+    resize(QSize(width, height).boundedTo(screen()->availableSize() - QSize(32, 48)));
 }
 
 void SettingsDialog::addHeading(FormLayout &form, const QString &text)

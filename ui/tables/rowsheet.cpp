@@ -47,9 +47,9 @@ RowSheet::RowSheet(WriteTarget &target, const StoreFeatures &features, const Tab
     setWritesNothing();
     const QString table = layout.scope.isSlot ? tr("slot %1").arg(slotNumber(layout.scope.prefix))
                                               : shortName(layout.scope.prefix);
-    title().setText(example
-                        ? tr("New row in %1, copied from %2").arg(table, layout.nameOf(example->key).left(80))
-                        : tr("New row in %1").arg(table));
+    title().setText(
+        example ? tr("New row in %1, copied from row “%2”").arg(table, layout.nameOf(example->key).left(80))
+                : tr("New row in %1").arg(table));
     confirmButton().setText(tr("Stage Row"));
     new StageKey(*this, confirmButton());
     auto *const note = new NoteLine(Glyph::Warning, QStringLiteral("rowProblem"), this);

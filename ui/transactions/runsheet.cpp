@@ -64,7 +64,7 @@ void RunSheet::countNext()
         const QString range = TxnWords::keys(m_ranges.back());
         m_counted +=
             error ? tr("It may delete %1. They could not be counted. %2").arg(range, errorSentence(*error))
-                  : tr("It may delete %1 (currently %2).").arg(range, keysText(m_counting->total()));
+                  : tr("Deleting %1 currently affects %2.").arg(range, keysText(m_counting->total()));
         m_keys += error ? 0 : m_counting->total();
         m_isUncounted |= error.has_value();
         m_ranges.pop_back();

@@ -84,6 +84,8 @@ CopyPage::CopyPage(OpenPlaces &places, Session &session, FrameRow &head, QWidget
     }
     for (const DropDown *const button : {m_parts.sides[0], m_parts.sides[1], m_parts.options})
         connect(button, &DropDown::closed, this, [this] { m_previewDelay.start(0); });
+    for (const auto signal : {&DropDown::opened, &DropDown::closed})
+        connect(m_parts.sides[0], signal, this, &CopyPage::showEmptyText);
     m_previewDelay.setSingleShot(true);
     connect(&m_previewDelay, &QTimer::timeout, this, &CopyPage::previewIfReady);
     connect(m_preview, &QPushButton::clicked, this, [this] {
@@ -376,8 +378,9 @@ void CopyPage::showEmptyText()
 {
     if (m_sourceButtons->isAncestorOf(window()->focusWidget()) && !needsSource())
         m_preview->setFocus(Qt::OtherFocusReason);
-    m_sourceButtons->setVisible(needsSource());
-    if (needsSource())
+    const bool invites = needsSource() && !m_parts.sides[0]->isOpen(); // the form offers the same
+    m_sourceButtons->setVisible(invites);
+    if (invites)
         m_view->setEmptyText(
             tr("Drop a file here"),
             tr("Or choose a folder or a connection as the source above. To copy from another "

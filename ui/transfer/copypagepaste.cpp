@@ -20,10 +20,8 @@ void CopyPage::enablePasting()
     auto *const paste = new QPushButton(tr("Paste Text"), m_source);
     paste->setObjectName(QStringLiteral("fromPaste"));
     paste->setAutoDefault(true);
-    paste->setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Fixed);
-    m_source->addRow({}, paste);
+    m_source->findChild<QLineEdit *>(QStringLiteral("fromFile"))->parentWidget()->layout()->addWidget(paste);
     connect(paste, &QPushButton::clicked, this, &CopyPage::importClipboard);
-    connect(m_source, &PlaceForm::changed, paste, [this, paste] { paste->setVisible(m_source->isFile()); });
     m_source->findChild<QLineEdit *>(QStringLiteral("fromFile"))->installEventFilter(this);
     connect(m_source, &PlaceForm::readingChanged, this, [this] {
         if (hasPastedText()) // PlaceForm shows the import options only for a real file

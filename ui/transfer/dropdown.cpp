@@ -90,6 +90,7 @@ void DropDown::setOpen(bool opens)
     orderTabsByLayout(*m_panel);
     m_first->setFocus(Qt::OtherFocusReason);
     qApp->installEventFilter(this); // to close on a click outside, which does not always move the focus
+    emit opened();
 }
 
 /// Whether `widget` is in this window, but outside the button and its form. The form's own popups and dialogs

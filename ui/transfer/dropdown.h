@@ -35,6 +35,8 @@ public:
     [[nodiscard]] QSize minimumSizeHint() const override;
 
 signals:
+    /// The form has opened.
+    void opened();
     /// The form has closed.
     void closed();
 

@@ -303,7 +303,8 @@ void UsageTreemap::paintTile(QPainter &painter, const Tile &tile, const QByteArr
     if (place.width() < 3 * line || place.height() < line + 4)
         return;
     const bool isLarge = place.width() > 12 * line && place.height() > 6 * line;
-    const int margin = isLarge ? 12 : 4;
+    const bool hasRoom = place.width() > 6 * line && place.height() > 4 * line;
+    const int margin = hasRoom ? 12 : 4;
     QRect room = place.adjusted(margin, margin - 2, -margin, 0);
     const auto write = [&](const QString &text, const QFont &font, bool mayBeCut) {
         const QFontMetrics metrics(font);
@@ -318,7 +319,7 @@ void UsageTreemap::paintTile(QPainter &painter, const Tile &tile, const QByteArr
         sizeFont.setPointSizeF(font().pointSizeF() * 1.8);
     painter.setPen(palette().color(QPalette::Text));
     write(usageRowName(*tile.node->row, prefix),
-          isLarge && !tile.node->isRemainderRow() ? monospaceFont() : font(), true);
+          hasRoom && !tile.node->isRemainderRow() ? monospaceFont() : font(), true);
     write(formatSize(figures.storedBytes()), sizeFont, false);
     if (isLarge && !tile.node->isRemainderRow())
         write(UsageCells::largestPartText(figures), font(), false);

@@ -68,10 +68,8 @@ void ReviewRows::addConcurrentChangeDiff(const Source &source, const QByteArray 
     QList<TextRow> rows = unifiedRows(shownDifference(source, theirs, masked), 0, source.maxRows, &none);
     rows.removeIf([](const TextRow &row) { return row.foldedLine >= 0; });
     if (!rows.isEmpty())
-        left += headingRow(tr("Changed in the cluster meanwhile (= is there now):"));
+        left += headingRow(tr("Changed in the cluster meanwhile:"));
     for (TextRow &row : rows) {
-        if (row.kind == RowKind::Added)
-            row.text[0] = u'=';
         if (row.kind != RowKind::Heading)
             row.kind = RowKind::Changed;
     }

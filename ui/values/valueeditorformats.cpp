@@ -304,7 +304,7 @@ void ValueEditor::updateDetection()
     const bool isOnlyTried = formatted == "json" && hasNoFormat(encoding()) && named.format != "json" &&
                              m_document.detection().format != ValueFormat::Json &&
                              m_document.richContent() == RichContent::None && m_viewer.id != decodedViewer;
-    m_bar->setEncoding(!isDetected                    ? tr("chosen: %1").arg(name)
+    m_bar->setEncoding(!isDetected                    ? tr("Read as %1").arg(name)
                        : m_document.bytes().isEmpty() ? tr("Format")
                                                       : name,
                        isOnlyTried ? QString() : format);

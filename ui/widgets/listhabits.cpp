@@ -28,6 +28,7 @@ public:
         view.viewport()->installEventFilter(this);
         connect(qApp, &QApplication::focusChanged, this, [this] {
             m_isOver = true;
+            m_view.viewport()->update();
             deleteLater();
         });
         if (view.selectionModel())
@@ -44,7 +45,13 @@ public:
             return false;
         const QScopedValueRollback painting(m_isPainting, true);
         QCoreApplication::sendEvent(viewport, event);
-        QPainter(m_view.viewport()).fillRect(edgeRect(), flat::focusColour(m_view.palette()));
+        QPainter painter(m_view.viewport());
+        if (m_view.model() && m_view.model()->rowCount(m_view.rootIndex()) > 0) {
+            painter.fillRect(edgeRect(), flat::focusColour(m_view.palette()));
+        } else { // a bar would mark a row that is not there
+            painter.setPen(flat::focusColour(m_view.palette()));
+            painter.drawRect(m_view.viewport()->rect().adjusted(0, 0, -1, -1));
+        }
         return true;
     }
 
@@ -54,7 +61,10 @@ private:
     void redraw()
     {
         const QRect edge = edgeRect();
-        m_view.viewport()->update(edge.left(), 0, thickness, m_view.viewport()->height());
+        if (m_view.currentIndex().isValid())
+            m_view.viewport()->update(edge.left(), 0, thickness, m_view.viewport()->height());
+        else
+            m_view.viewport()->update();
     }
 
     /// The bar's place beside the current row, or at the top. If the row is scrolled away, 6 pixels stay.

@@ -306,7 +306,7 @@ protected:
                 table.flush());
         QVERIFY(trigger("view.keys") && trigger("keys.import") && click("fromSide") && waitFor("fromFile"));
         look("the source of an import");
-        part("fromFile")->setProperty("text", table.fileName());
+        m_view->findChild<QWidget *>(QStringLiteral("fromFile"))->setProperty("text", table.fileName());
         QVERIFY(click("copyPreview") && waitFor("copyProposedCharset"));
         look("a file that is not UTF-8");
         QVERIFY(click("copyProposedCharset") && waitFor("copyStart"));

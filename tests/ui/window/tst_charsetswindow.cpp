@@ -68,7 +68,7 @@ private slots:
         QVERIFY(goTo("/jp/text") && w->click("noteCharsets") && w->pick("Shift-JIS (Japanese)"));
         QVERIFY(w->click("valueFormat") && w->pick("Schema and Key Pattern…") && w->click("ruleKeep"));
         QVERIFY(goTo("/jp/json"));
-        ETCDSCOPE_SOON(w->says("valueFormat", "chosen: Shift-JIS > JSON"));
+        ETCDSCOPE_SOON(w->says("valueFormat", "Read as Shift-JIS > JSON"));
         KeyTreeModel &tree = w->view->findChild<KeyTreeView *>()->keys();
         ETCDSCOPE_SOON(
             KeyTreeDelegate::cellText(tree.indexOf("/jp/json").siblingAtColumn(KeyTreeModel::ValueColumn))

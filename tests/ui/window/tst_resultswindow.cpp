@@ -195,7 +195,7 @@ private slots:
         ETCDSCOPE_SOON(column() == "/svc/100 /svc/106");
         takeOutSecondRow();
         QVERIFY(w->says("resultScope", "1 selected") && w->click("resultDelete"));
-        QVERIFY(w->says("bulkDeleteConfirm", "Delete 1 key") && w->click("bulkDeleteConfirm"));
+        QVERIFY(w->says("bulkDeleteConfirm", "Delete 1 Key") && w->click("bulkDeleteConfirm"));
         ETCDSCOPE_SOON(keys().index().keyCount() == 11);
         QVERIFY(ctl("get /svc/100").isEmpty() && !ctl("get /svc/106").isEmpty());
     }

@@ -102,7 +102,7 @@ private slots:
         QCOMPARE(copied("txnCopyText"), "");
         QVERIFY(copied("txnCopyGo").contains("\t\tclientv3.OpDelete(\"/d/\", clientv3.WithPrefix()),\n") &&
                 w->click("txnRun"));
-        ETCDSCOPE_SOON(w->says("txnAskDanger", "currently 2 key"));
+        ETCDSCOPE_SOON(w->says("txnAskDanger", "currently affects 2 key"));
         QVERIFY(w->confirm("txnAsk"));
         ETCDSCOPE_SOON(textOf("txnResponses").contains("nested transaction: a comparison failed"));
         QCOMPARE(all(), "/inner 1");

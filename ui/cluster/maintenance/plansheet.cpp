@@ -54,7 +54,9 @@ PlanSheet::PlanSheet(WriteTarget &target, const ClusterMonitor &monitor, Session
     , m_keys(target.keys())
     , m_purpose(purpose)
     , m_member(member)
-    , m_steps(PlanText::newList(m_plan, m_state, false, this))
+    , m_steps(PlanText::newList(
+          m_plan, m_state, purpose == Purpose::Compact ? PlanText::Columns::Step : PlanText::Columns::Space,
+          this))
 {
     if (purpose == Purpose::Compact) {
         setWords(tr("Compact the history of %1?").arg(target.text()), tr("Compact"), true);

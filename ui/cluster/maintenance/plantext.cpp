@@ -12,9 +12,10 @@
 
 namespace etcdscope {
 
-GroupedList *PlanText::newList(const MaintenancePlan &plan, const ClusterState &state, bool showsProgress,
+GroupedList *PlanText::newList(const MaintenancePlan &plan, const ClusterState &state, Columns shown,
                                QWidget *parent)
 {
+    const bool showsProgress = shown == Columns::StateAndSpace;
     const auto cell = [&plan, &state, showsProgress](const QByteArray &id, int column) {
         if (id.toUInt() >= plan.steps.size())
             return ListCell();
@@ -24,6 +25,8 @@ GroupedList *PlanText::newList(const MaintenancePlan &plan, const ClusterState &
                    : ListCell{column == 0 ? name(plan, step, state) : figures(step, state)};
     };
     QList<GroupedList::Column> columns{{tr("Step")}, {tr("Space"), showsProgress ? 0 : 30}};
+    if (shown == Columns::Step)
+        columns.removeLast();
     if (showsProgress)
         columns.insert(1, GroupedList::Column{tr("State"), 26});
     auto *const list = new GroupedList(columns, GroupedList::Lines::One, cell, parent);

@@ -18,8 +18,9 @@ struct PlanText
 public:
     /// Makes a list with a row for each step. Both are borrowed. The owner calls
     /// GroupedList::setNumberedRows().
+    enum class Columns { Step, Space, StateAndSpace };
     [[nodiscard]] static GroupedList *newList(const MaintenancePlan &plan, const ClusterState &state,
-                                              bool showsProgress, QWidget *parent);
+                                              Columns shown, QWidget *parent);
     [[nodiscard]] static QString name(const MaintenancePlan &plan, const MaintenanceStep &step,
                                       const ClusterState &state);
     /// Empty if the plan skips no voter.

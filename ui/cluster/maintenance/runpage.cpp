@@ -17,7 +17,7 @@ RunPage::RunPage(MaintenanceRun &run, const ClusterState &state, const ClusterAc
     : ToolPage(QStringLiteral("run"), actions.showBoard)
     , m_run(&run)
     , m_cluster(state)
-    , m_steps(PlanText::newList(m_run->plan(), state, true, this))
+    , m_steps(PlanText::newList(m_run->plan(), state, PlanText::Columns::StateAndSpace, this))
 {
     body().addWidget(m_steps);
     m_steps->setNumberedRows(m_run->plan().steps.size());

@@ -36,11 +36,11 @@ ReplaceDiff::ReplaceDiff(char separator, QWidget *parent)
 void ReplaceDiff::showKey(const KeyMatches *key, const std::shared_ptr<const SecretRules> &secrets)
 {
     m_replacing.cancel();
-    m_key->setVisible(key != nullptr);
-    m_open->setVisible(key != nullptr);
+    m_key->parentWidget()->setVisible(key != nullptr);
     if (!key)
         return m_change->showNothing(tr("Replace in Keys"),
-                                     tr("Replacements are staged. Nothing is written until you apply them."));
+                                     tr("Type the text to find. Replacements are staged, so nothing is "
+                                        "written until you apply them."));
     m_key->setKey(key->write.key);
     if (key->skip)
         return m_change->showNothing(tr("Skipped"), ReplaceModel::skipReason(*key));

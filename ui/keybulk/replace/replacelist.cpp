@@ -97,7 +97,8 @@ private:
         };
         const KeyMatches::Match &match = m_model.keyAt(row).matches[m_model.matchAt(row)];
         const ReplaceModel::Excerpt excerpt = m_model.excerptAt(row);
-        draw(QString::number(match.line).rightJustified(3) + u' ' + excerpt.before, Tone::Muted);
+        draw(QString::number(match.line).rightJustified(3) + QLatin1String(":  ") + excerpt.before,
+             Tone::Muted);
         draw(excerpt.matched, match.isChecked ? Tone::Removed : Tone::Warning);
         if (match.isChecked)
             draw(excerpt.replacement, Tone::Added);

@@ -12,12 +12,13 @@ namespace etcdscope {
 
 namespace {
 
-/// Rounds up to 1, 2, 3, 4, 6 or 8 times a power of ten, and to at least 1.
+/// Rounds up to 1, 2, 3, 4, 6 or 8 times a power of ten, and to at least 1. Skips 3 itself, because the tick
+/// in the middle of the axis would not be a whole number.
 double roundedUp(double value)
 {
     const double decade = std::pow(10, std::floor(std::log10(std::max(value, 1.0))));
     for (const double digit : {1, 2, 3, 4, 6, 8}) {
-        if (digit * decade >= value)
+        if (digit * decade >= value && digit * decade != 3)
             return digit * decade;
     }
     return 10 * decade;

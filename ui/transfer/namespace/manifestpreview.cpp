@@ -127,7 +127,7 @@ void ManifestPreview::buildLayout()
     m_nothing->setBackgroundRole(QPalette::Base);
     m_nothing->setAutoFillBackground(true);
     // EmptyView's layout underestimates the height, because it ignores the maximum width of its labels.
-    m_nothing->setMinimumHeight(12 * fontMetrics().height());
+    m_nothing->setMinimumHeight(8 * fontMetrics().height());
     m_dropped->setForegroundRole(QPalette::PlaceholderText);
     m_dropped->setContentsMargins(16, 6, 12, 6);
     auto *const head = new FrameRow(FrameRow::Kind::Head, this);

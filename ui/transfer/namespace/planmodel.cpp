@@ -158,8 +158,9 @@ ListCell PlanModel::remarkOf(PlanRange kind) const
         const QString shared = count > 1 && !isAboutCluster ? sharedRemarkText(one) : QString();
         const QString text = shared.isEmpty() ? remarkOf(first).text : shared;
         const bool namesObject = weight == Remark && one.remark == PlannedObject::Remark::MadeByKubernetes;
-        texts += count < kind.count && !namesObject ? tr("%1 (%Ln object(s))", nullptr, int(count)).arg(text)
-                                                    : text;
+        texts += count < kind.count && !namesObject
+                     ? tr("%1 (%2 of %3)").arg(text, formatNumber(count), formatNumber(kind.count))
+                     : text;
     }
     ListCell remark = remarkOf(groups.front().first);
     remark.text = texts.join(QStringLiteral(" · "));

@@ -43,6 +43,8 @@ public:
         QStyleOptionViewItem look = option;
         if (index.column() == PlanModel::NameColumn) {
             look.state.setFlag(QStyle::State_Enabled, index.flags().testFlag(Qt::ItemIsUserCheckable));
+            for (const auto role : {QPalette::Text, QPalette::HighlightedText}) // the name stays readable
+                look.palette.setColor(QPalette::Disabled, role, toneText(option.palette, Tone::Muted));
             QStyledItemDelegate::paint(painter, look, index);
             initStyleOption(&look, index);
             const QRect box = look.widget->style()->subElementRect(QStyle::SE_ItemViewItemCheckIndicator,
