@@ -13,6 +13,11 @@ set(ETCDSCOPE_LESS_OPTIMISED "" CACHE STRING "Regular expression for targets wit
 set(ETCDSCOPE_HOT_TARGETS "" CACHE STRING "Regular expression for the only targets that Clang optimises; empty for all")
 set(ETCDSCOPE_SANITIZE "" CACHE STRING "Sanitizers to build with, as given to -fsanitize=")
 
+# Without a build type, nothing would be optimised.
+if(NOT CMAKE_BUILD_TYPE AND NOT CMAKE_CONFIGURATION_TYPES)
+  set(CMAKE_BUILD_TYPE Release CACHE STRING "Debug, Release, RelWithDebInfo, MinSizeRel or None" FORCE)
+endif()
+
 if(MSVC)
   message(FATAL_ERROR "Etcdscope needs the options and built-ins of GCC or Clang. On Windows, use MSYS2 (UCRT64).")
 endif()
