@@ -4,6 +4,8 @@ install(TARGETS etcdscope etcdscope-cli BUNDLE DESTINATION .)
 if(WIN32)
   install(TARGETS etcdscope_console etcdscope_library RUNTIME DESTINATION "${CMAKE_INSTALL_BINDIR}")
 endif()
+# No link leads out of docs, so all of them work in the installed copy.
+install(DIRECTORY "${CMAKE_SOURCE_DIR}/docs" DESTINATION "${CMAKE_INSTALL_DOCDIR}" PATTERN screenshots EXCLUDE)
 if(NOT ETCDSCOPE_FREEDESKTOP)
   return()
 endif()

@@ -138,6 +138,7 @@ def install_cli(installed, prefix):
     """Fills `prefix` with etcdscope-cli and its libraries. `installed` is a tree that is not bundled yet."""
     for name in ("bin/etcdscope-cli", "share/man/man1/etcdscope-cli.1.gz", "share/bash-completion/completions/etcdscope-cli"):
         put(prefix / name, installed / name)
+    shutil.copytree(installed / "share/doc/etcdscope/docs", prefix / "share/doc/etcdscope/docs")
     add_licences_of_compiled_in(prefix)
     bundle(prefix, CLI_PLUGINS, CLI_FROM_THE_SYSTEM)
 

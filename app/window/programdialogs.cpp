@@ -192,8 +192,8 @@ void ProgramDialogs::lookAtKept(SettingsDialog *dialog, bool deletes)
 void ProgramDialogs::openManual()
 {
     if (!m_manual) // the locale follows the language of the texts
-        m_manual =
-            new ManualDialog(QStringLiteral(":/manual/%1").arg(languageFor({QLocale().name()})), &m_window);
+        m_manual = new ManualDialog(QStringLiteral(":/docs/manual/%1").arg(languageFor({QLocale().name()})),
+                                    &m_window);
     if (const SessionView *const view = m_window.currentSession())
         m_manual->turnTo(QString::fromLatin1(view->currentWorkspace()) + QLatin1String(".md"));
     m_manual->show();

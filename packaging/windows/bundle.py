@@ -46,6 +46,7 @@ def fill(tree: Path, build: Path, cache: Cache) -> None:
         put(tree / "etcd.exe", cache.prefix / "bin/etcd.exe")
         etcd.add_etcd_licences(tree, cache)
     (tree / "share/doc/etcdscope/licenses").rename(tree / "licenses")
+    shutil.copytree(SOURCE / "docs", tree / "docs", ignore=shutil.ignore_patterns("screenshots"), dirs_exist_ok=True)
     shutil.rmtree(tree / "share")
 
 

@@ -27,7 +27,7 @@ CHECKS = {
     r"app/|core/|ui/": r"tst_layers|portable_sources",
     r"app/|ui/|translations/": r"translations",
     r"tests/": r"no_clock_assertions",
-    r"docs/manual/": r"tst_help",
+    r"docs/(manual/|command-line|app-definitions|limits|window-reference)": r"tst_help",
     r"tests/fuzz/corpus/": r"fuzz_framestoindex",
     r"tests/schedule/": r"changed_selection|schedule",
     r"packaging/|cmake/|CMake|CHANGELOG|app/verbs/|app/common/": r"installed_files",

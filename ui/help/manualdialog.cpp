@@ -6,6 +6,8 @@
 #include "ui/widgets/plaintext.h"
 
 #include <QAction>
+#include <QDesktopServices>
+#include <QDir>
 #include <QFile>
 #include <QFileInfo>
 #include <QGridLayout>
@@ -22,7 +24,7 @@ namespace etcdscope {
 namespace {
 
 constexpr int markdownRole = Qt::UserRole;
-constexpr int fileNameRole = Qt::UserRole + 1;
+constexpr int pathRole = Qt::UserRole + 1;
 
 QString readManualFile(const QString &path)
 {
@@ -34,10 +36,11 @@ QString readManualFile(const QString &path)
 
 ManualDialog::ManualDialog(const QString &folder, QWidget *parent)
     : QDialog(parent)
+    , m_folder(folder)
     , m_search(new FilterField(this))
     , m_chapters(new QListWidget(this))
     , m_nothing(makeSentences(QStringLiteral("manual.nothing"), this))
-    , m_page(new ManualPage(QFileInfo(folder).path(), this))
+    , m_page(new ManualPage(this))
 {
     setObjectName(QStringLiteral("manual"));
     setWindowTitle(tr("Manual"));
@@ -52,7 +55,7 @@ ManualDialog::ManualDialog(const QString &folder, QWidget *parent)
     m_page->setObjectName(QStringLiteral("manual.page"));
     m_nothing->setText(tr("No matching chapters."));
     m_nothing->hide();
-    readChapters(folder);
+    readChapters();
     m_chapters->setFixedWidth(std::clamp(m_chapters->sizeHintForColumn(0) + 16, 220, 340));
 
     auto *const layout = new QGridLayout(this);
@@ -73,34 +76,59 @@ ManualDialog::ManualDialog(const QString &folder, QWidget *parent)
     connect(m_search, &FilterField::left, this, &QDialog::reject);
     connect(m_chapters, &QListWidget::currentRowChanged, this, &ManualDialog::showChapter);
     // Queued, because the page must not replace its text while it handles the click.
-    connect(
-        m_page, &QTextBrowser::anchorClicked, this, [this](const QUrl &url) { turnTo(url.path()); },
-        Qt::QueuedConnection);
+    connect(m_page, &QTextBrowser::anchorClicked, this, &ManualDialog::followLink, Qt::QueuedConnection);
     m_chapters->setCurrentRow(0);
 }
 
-void ManualDialog::readChapters(const QString &folder)
+void ManualDialog::readChapters()
 {
-    static const QRegularExpression link(QStringLiteral(R"(\]\(([\w-]+\.md)\))"));
-    for (auto links = link.globalMatch(readManualFile(folder + QLatin1String("/index.md")));
+    static const QRegularExpression link(QStringLiteral(R"(\]\(([\w./-]+)\.md\))"));
+    for (auto links = link.globalMatch(readManualFile(m_folder + QLatin1String("/index.md")));
          links.hasNext();) {
-        const QString name = links.next().captured(1);
-        QString markdown = readManualFile(folder + u'/' + name);
-        auto *const item = new QListWidgetItem(markdown.section(u'\n', 0, 0).mid(2), m_chapters);
-        // Qt's first level of headings is too large, and the page finds pictures from the manual's root.
-        markdown.prepend(u'#').replace(QLatin1String("\n#"), QLatin1String("\n##"));
-        item->setData(markdownRole, markdown.replace(QLatin1String("](../"), QLatin1String("](")));
-        item->setData(fileNameRole, name);
+        const QString name = QDir::cleanPath(m_folder + u'/' + links.next().captured(1));
+        addPage(name + QLatin1String(".md"));
+        for (const QFileInfo &file : QDir(name).entryInfoList({QStringLiteral("*.md")}, QDir::Files)) {
+            QListWidgetItem *const item = addPage(file.filePath());
+            item->setText(QLatin1String("    ") + item->text());
+        }
     }
+}
+
+QListWidgetItem *ManualDialog::addPage(const QString &path)
+{
+    const QString markdown = readManualFile(path);
+    auto *const item = new QListWidgetItem(markdown.section(u'\n', 0, 0).mid(2), m_chapters);
+    item->setData(markdownRole, markdown);
+    item->setData(pathRole, path);
+    return item;
+}
+
+/// A page that the index does not name, such as one on the design, joins the list when a link leads to it.
+void ManualDialog::openPage(const QString &path)
+{
+    m_search->clear();
+    const QModelIndexList rows =
+        m_chapters->model()->match(m_chapters->model()->index(0, 0), pathRole, path, 1, Qt::MatchExactly);
+    if (!rows.isEmpty())
+        m_chapters->setCurrentRow(rows.first().row());
+    else if (QFile::exists(path))
+        m_chapters->setCurrentItem(addPage(path));
 }
 
 void ManualDialog::turnTo(const QString &fileName)
 {
-    m_search->clear();
-    for (int row = 0; row < m_chapters->count(); ++row) {
-        if (m_chapters->item(row)->data(fileNameRole).toString() == fileName)
-            m_chapters->setCurrentRow(row);
+    openPage(m_folder + u'/' + fileName);
+}
+
+void ManualDialog::followLink(const QUrl &link)
+{
+    if (!link.isRelative()) {
+        QDesktopServices::openUrl(link);
+        return;
     }
+    if (!link.path().isEmpty())
+        openPage(m_page->pathOf(link));
+    m_page->scrollToHeading(link.fragment());
 }
 
 QStringList ManualDialog::words() const
@@ -111,7 +139,7 @@ QStringList ManualDialog::words() const
 /// Shows a chapter that has the words in its title, or else the first chapter that has them.
 void ManualDialog::search()
 {
-    static const QRegularExpression unseen(QStringLiteral(R"(!\[.*\]\(.*\)|\]\([\w.-]+\)|[*`])"));
+    static const QRegularExpression unseen(QStringLiteral(R"(!\[.*\]\(.*\)|\]\([^\s)]+\)|[*`])"));
     const QStringList wanted = words();
     const auto hasAll = [&wanted](const QString &text) {
         return std::ranges::all_of(
@@ -136,7 +164,8 @@ void ManualDialog::showChapter()
 {
     const QListWidgetItem *const item = m_chapters->currentItem();
     m_page->setAccessibleName(item ? item->text() : tr("Manual"));
-    m_page->showChapter(item ? item->data(markdownRole).toString() : QString());
+    m_page->showChapter(item ? item->data(markdownRole).toString() : QString(),
+                        item ? item->data(pathRole).toString() : QString());
     m_page->mark(words());
 }
 

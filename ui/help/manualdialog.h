@@ -5,14 +5,15 @@
 
 class QLabel;
 class QListWidget;
+class QListWidgetItem;
 
 namespace etcdscope {
 
 class FilterField;
 class ManualPage;
 
-/// The manual: its chapters on the left, with a search field, and one chapter on the right. It stays open
-/// beside the window, and deletes itself when it is closed.
+/// The manual: its chapters and the reference on the left, with a search field, and one page on the right. It
+/// stays open beside the window, and deletes itself when it is closed.
 class ManualDialog final : public QDialog
 {
     Q_OBJECT
@@ -20,7 +21,7 @@ class ManualDialog final : public QDialog
 
 public:
     /// `folder` has the manual in one language: one Markdown file per chapter, and index.md, whose links give
-    /// their order.
+    /// their order. They may lead out of the folder. A page is followed by those in a folder of its name.
     ManualDialog(const QString &folder, QWidget *parent);
 
     /// Turns to the chapter in this file, such as "keys.md", if there is one. The names are the same in all
@@ -31,12 +32,16 @@ protected:
     void keyPressEvent(QKeyEvent *event) override;
 
 private:
-    void readChapters(const QString &folder);
+    void readChapters();
+    QListWidgetItem *addPage(const QString &path);
+    void openPage(const QString &path);
+    void followLink(const QUrl &link);
     [[nodiscard]] QStringList words() const;
     void search();
     void showChapter();
     void goToNextMatch();
 
+    const QString m_folder;
     FilterField *m_search;
     QListWidget *m_chapters;
     QLabel *m_nothing;

@@ -3,6 +3,9 @@
 
 #include "ui/widgets/palette.h"
 
+#include <QDir>
+#include <QFileInfo>
+#include <QRegularExpression>
 #include <QResizeEvent>
 #include <QScrollBar>
 #include <QTextBlock>
@@ -35,11 +38,24 @@ template<class Test> std::vector<QTextEdit::ExtraSelection> piecesOf(QTextDocume
     return pieces;
 }
 
+/// Moves each heading down a level, because Qt draws the first level too large.
+QString withSmallerHeadings(const QString &markdown)
+{
+    QStringList lines = markdown.split(u'\n');
+    bool isCode = false;
+    for (QString &line : lines) {
+        if (line.trimmed().startsWith(QLatin1String("```")))
+            isCode = !isCode;
+        else if (!isCode && line.startsWith(u'#'))
+            line.prepend(u'#');
+    }
+    return lines.join(u'\n');
+}
+
 } // namespace
 
-ManualPage::ManualPage(const QString &folder, QWidget *parent)
+ManualPage::ManualPage(QWidget *parent)
     : QTextBrowser(parent)
-    , m_folder(folder)
 {
     setOpenLinks(false);
     setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard |
@@ -50,15 +66,35 @@ ManualPage::ManualPage(const QString &folder, QWidget *parent)
     setFont(text);
 }
 
-void ManualPage::showChapter(const QString &markdown)
+void ManualPage::showChapter(const QString &markdown, const QString &path)
 {
+    m_folder = QFileInfo(path).path();
     setExtraSelections({});
     m_originals.clear();
-    setMarkdown(markdown);
+    setMarkdown(withSmallerHeadings(markdown));
     arrangeText();
     fitPictures();
     moveCursor(QTextCursor::Start);
     verticalScrollBar()->setValue(0);
+}
+
+QString ManualPage::pathOf(const QUrl &link) const
+{
+    return QDir::cleanPath(m_folder + u'/' + link.path());
+}
+
+void ManualPage::scrollToHeading(const QString &anchor)
+{
+    static const QRegularExpression punctuation(QStringLiteral(R"([^\w -])"),
+                                                QRegularExpression::UseUnicodePropertiesOption);
+    for (QTextBlock block = document()->begin(); block.isValid(); block = block.next()) {
+        if (block.blockFormat().headingLevel() == 0 ||
+            block.text().toLower().remove(punctuation).replace(u' ', u'-') != anchor)
+            continue;
+        moveCursor(QTextCursor::End); // so that the heading arrives at the top
+        setTextCursor(QTextCursor(block));
+        return;
+    }
 }
 
 void ManualPage::arrangeText()
@@ -88,6 +124,7 @@ void ManualPage::arrangeText()
         format.setBorderBrush(palette().midlight());
         format.setCellPadding(5);
         format.setBottomMargin(12);
+        format.setRightMargin(2); // or the border of a wide table would make the page scroll sideways
         table->setFormat(format);
     }
     edit.endEditBlock();
@@ -113,7 +150,7 @@ QVariant ManualPage::loadResource(int type, const QUrl &name)
     if (type != QTextDocument::ImageResource)
         return {};
     QImage &original = m_originals[name];
-    if (original.isNull() && !original.load(m_folder + u'/' + name.path()))
+    if (original.isNull() && !original.load(pathOf(name)))
         return {};
     const int width = std::clamp(viewport()->width() - 2 * pageMargin - 2, 1, original.width());
     QImage picture = original.scaledToWidth(qRound(width * devicePixelRatio()), Qt::SmoothTransformation);

@@ -14,10 +14,14 @@ class ManualPage final : public QTextBrowser
     Q_DISABLE_COPY_MOVE(ManualPage)
 
 public:
-    /// The paths of pictures begin in `folder`.
-    ManualPage(const QString &folder, QWidget *parent);
+    explicit ManualPage(QWidget *parent);
 
-    void showChapter(const QString &markdown);
+    /// `path` is the file that `markdown` was read from.
+    void showChapter(const QString &markdown, const QString &path);
+    /// The file that a link or a picture of this chapter names.
+    [[nodiscard]] QString pathOf(const QUrl &link) const;
+    /// `anchor` is the part of a link after "#", spelled as on GitHub. Does nothing if no heading has it.
+    void scrollToHeading(const QString &anchor);
     /// Marks these words wherever they stand, in any case, and scrolls to the first mark.
     void mark(const QStringList &words);
     /// Selects the next mark. False if there is none after the cursor.
@@ -31,7 +35,7 @@ private:
     void arrangeText();
     void fitPictures();
 
-    const QString m_folder;
+    QString m_folder;                ///< of this chapter
     QHash<QUrl, QImage> m_originals; ///< the pictures of this chapter, before scaling
 };
 

@@ -17,6 +17,7 @@
 #include <QScrollBar>
 #include <QSet>
 #include <QSysInfo>
+#include <QTextBlock>
 #include <QTextBrowser>
 #include <QWhatsThisClickedEvent>
 
@@ -33,14 +34,14 @@ class TestHelp : public QObject
 
     static QStringList filesIn(const QString &language)
     {
-        return QDir(QLatin1String(":/manual/") + language).entryList(QDir::Files);
+        return QDir(QLatin1String(":/docs/manual/") + language).entryList(QDir::Files);
     }
 
     static QString manualIn(const QString &language)
     {
         QString text;
         for (const QString &name : filesIn(language)) {
-            QFile file(QStringLiteral(":/manual/%1/%2").arg(language, name));
+            QFile file(QStringLiteral(":/docs/manual/%1/%2").arg(language, name));
             if (name != u"index.md" && file.open(QIODevice::ReadOnly))
                 text += QString::fromUtf8(file.readAll());
         }
@@ -68,12 +69,14 @@ private slots:
         auto *const chapters = part<QListWidget>(run, "manual.chapters");
         auto *const page = part<QTextBrowser>(run, "manual.page");
         QCOMPARE(filesIn(language), filesIn(QStringLiteral("en")));
-        QCOMPARE(chapters->count(), filesIn(language).size() - 1); // all but the index
+        const qsizetype chapterCount = filesIn(language).size() - 1; // all but the index
+        QCOMPARE(chapters->item(int(chapterCount))->text(), QStringLiteral("Details of the window"));
         QVERIFY(page->toPlainText().contains(word));
         QCOMPARE(namelessWidgets(*page->window()), QString());
         for (int row = 0; row < chapters->count(); ++row) {
             chapters->setCurrentRow(row);
-            QVERIFY2(!page->toPlainText().contains(u"**"), qPrintable(page->toPlainText()));
+            QVERIFY2(row >= chapterCount || !page->toPlainText().contains(u"**"),
+                     qPrintable(page->toPlainText()));
             QTRY_COMPARE(page->horizontalScrollBar()->maximum(), 0);
         }
         QWhatsThisClickedEvent link(QStringLiteral("finding-keys.md"));
@@ -81,7 +84,7 @@ private slots:
         QVERIFY(page->toPlainText().contains(u"@modified"));
         emit page->anchorClicked(QUrl(QStringLiteral("nospace.md")));
         QTRY_VERIFY(chapters->currentItem()->text().contains(u"NOSPACE"));
-        const QUrl picture(QStringLiteral("pictures/nospace.png"));
+        const QUrl picture(QStringLiteral("../pictures/nospace.png"));
         QVERIFY(page->toHtml().contains(u'"' + picture.path()));
         QVERIFY(!page->document()->resource(QTextDocument::ImageResource, picture).isNull());
         // Every link and picture is built in.
@@ -89,9 +92,42 @@ private slots:
         QVERIFY(targets.hasNext());
         while (targets.hasNext()) {
             const QString target = targets.next().captured(1);
-            QVERIFY2(QFile::exists(QDir::cleanPath(QStringLiteral(":/manual/%1/%2").arg(language, target))),
-                     qPrintable(target));
+            QVERIFY2(
+                QFile::exists(QDir::cleanPath(QStringLiteral(":/docs/manual/%1/%2").arg(language, target))),
+                qPrintable(target));
         }
+    }
+
+    void everyLinkOfTheReferenceLeadsToItsHeading()
+    {
+        const QTemporaryDir folder;
+        const ProgramRun run(folder);
+        part<QAction>(run, "help.manual")->trigger();
+        auto *const chapters = part<QListWidget>(run, "manual.chapters");
+        auto *const page = part<QTextBrowser>(run, "manual.page");
+        for (const char *title :
+             {"Command line", "etcdscope find", "App definitions", "Limits", "Details of the window"})
+            QVERIFY2(!chapters->findItems(QLatin1String(title), Qt::MatchEndsWith).isEmpty(), title);
+        static const QRegularExpression href(QStringLiteral("href=\"([\\w./#-]+)\""));
+        static const QRegularExpression nonLetter(QStringLiteral("[^a-z0-9]"));
+        int headings = 0;
+        const int pages = chapters->count();
+        for (int row = int(filesIn(QStringLiteral("en")).size()) - 1; row < pages; ++row) {
+            chapters->setCurrentRow(row);
+            for (auto links = href.globalMatch(page->toHtml()); links.hasNext();) {
+                const QUrl link(links.next().captured(1));
+                chapters->setCurrentRow(row);
+                emit page->anchorClicked(link);
+                QCoreApplication::sendPostedEvents(nullptr, QEvent::MetaCall);
+                QVERIFY2(link.path().isEmpty() || chapters->currentRow() != row, qPrintable(link.toString()));
+                if (!link.hasFragment())
+                    continue;
+                QCOMPARE(page->textCursor().block().text().toLower().remove(nonLetter),
+                         link.fragment().remove(nonLetter));
+                ++headings;
+            }
+        }
+        QVERIFY(headings > 20);
     }
 
     void theManualOpensAtTheWorkspace()
