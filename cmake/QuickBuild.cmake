@@ -59,13 +59,23 @@ if(ETCDSCOPE_HOT_TARGETS AND CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
 endif()
 
 function(etcdscope_header_set name)
-  cmake_parse_arguments(SET "OPTIMISED" "" "HEADERS;LIBRARIES" ${ARGN})
+  cmake_parse_arguments(SET "OPTIMISED;LESS_OPTIMISED" "" "HEADERS;LIBRARIES" ${ARGN})
   add_library(etcdscope_${name} OBJECT "${CMAKE_SOURCE_DIR}/cmake/precompiled.cpp")
   set_target_properties(etcdscope_${name} PROPERTIES AUTOMOC OFF AUTORCC OFF)
   target_link_libraries(etcdscope_${name} PRIVATE etcdscope_options Qt6::Core ${SET_LIBRARIES})
   target_precompile_headers(etcdscope_${name} PRIVATE ${SET_HEADERS})
   if(ETCDSCOPE_MOSTLY_UNOPTIMISED AND NOT SET_OPTIMISED)
     target_compile_options(etcdscope_${name} PRIVATE -O0)
+  endif()
+  if("Qt6::Widgets" IN_LIST SET_LIBRARIES)
+    target_include_directories(etcdscope_${name} SYSTEM
+                               PRIVATE $<TARGET_PROPERTY:Qt6::Network,INTERFACE_INCLUDE_DIRECTORIES>)
+  endif()
+  if(SET_LESS_OPTIMISED)
+    target_compile_options(etcdscope_${name} PRIVATE -Og)
+    set_target_properties(etcdscope_${name} PROPERTIES EXCLUDE_FROM_ALL ON)
+  elseif(ETCDSCOPE_LESS_OPTIMISED AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 13)
+    etcdscope_header_set(less_${name} LESS_OPTIMISED ${ARGN}) # these versions refuse a set of another level
   endif()
 endfunction()
 # Our own central headers instantiate many templates, which took half of the time of a batch. A change to one of them
@@ -88,8 +98,6 @@ set(OUR_WIDGETS_HEADERS
 set(TEST_HEADERS <QDir> <QProcess> <QRandomGenerator> <QSignalSpy> <QTemporaryDir> <QTest> <tests/support/waiting.h>)
 etcdscope_header_set(core_headers HEADERS ${CORE_HEADERS} ${OUR_CORE_HEADERS})
 etcdscope_header_set(widgets_headers HEADERS ${WIDGETS_HEADERS} ${OUR_WIDGETS_HEADERS} LIBRARIES Qt6::Widgets)
-target_include_directories(etcdscope_widgets_headers SYSTEM
-                           PRIVATE $<TARGET_PROPERTY:Qt6::Network,INTERFACE_INCLUDE_DIRECTORIES>)
 etcdscope_header_set(core_tests_headers HEADERS ${CORE_HEADERS} ${OUR_CORE_HEADERS} ${TEST_HEADERS} LIBRARIES Qt6::Network
                      etcdscope_qttest)
 etcdscope_header_set(widgets_tests_headers HEADERS ${WIDGETS_HEADERS} ${OUR_WIDGETS_HEADERS} ${TEST_HEADERS} LIBRARIES
@@ -111,6 +119,9 @@ function(etcdscope_quick_build target)
   if(ETCDSCOPE_LESS_OPTIMISED AND target MATCHES "${ETCDSCOPE_LESS_OPTIMISED}")
     # At this level GCC takes the copy of an empty std::optional for a use of its value.
     target_compile_options(${target} PRIVATE "$<$<CXX_COMPILER_ID:GNU>:-Og;-Wno-maybe-uninitialized>")
+    if(TARGET etcdscope_less_${kind}_headers)
+      string(PREPEND kind less_)
+    endif()
   endif()
   if(ETCDSCOPE_MOSTLY_UNOPTIMISED AND target MATCHES "${ETCDSCOPE_HOT_TARGETS}")
     set(kind hot)
