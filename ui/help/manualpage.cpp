@@ -58,6 +58,7 @@ ManualPage::ManualPage(QWidget *parent)
     : QTextBrowser(parent)
 {
     setOpenLinks(false);
+    setLineWrapMode(FixedPixelWidth);
     setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard |
                             Qt::LinksAccessibleByMouse);
     setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOn); // or the width of the pictures would depend on itself
@@ -124,7 +125,6 @@ void ManualPage::arrangeText()
         format.setBorderBrush(palette().midlight());
         format.setCellPadding(5);
         format.setBottomMargin(12);
-        format.setRightMargin(2); // or the border of a wide table would make the page scroll sideways
         table->setFormat(format);
     }
     edit.endEditBlock();
@@ -152,7 +152,7 @@ QVariant ManualPage::loadResource(int type, const QUrl &name)
     QImage &original = m_originals[name];
     if (original.isNull() && !original.load(pathOf(name)))
         return {};
-    const int width = std::clamp(viewport()->width() - 2 * pageMargin - 2, 1, original.width());
+    const int width = std::clamp(viewport()->width() - 2 * pageMargin - 6, 1, original.width());
     QImage picture = original.scaledToWidth(qRound(width * devicePixelRatio()), Qt::SmoothTransformation);
     picture.setDevicePixelRatio(devicePixelRatio());
     return picture;
@@ -161,8 +161,11 @@ QVariant ManualPage::loadResource(int type, const QUrl &name)
 void ManualPage::resizeEvent(QResizeEvent *event)
 {
     QTextBrowser::resizeEvent(event);
-    if (event->size().width() != event->oldSize().width())
-        fitPictures();
+    if (event->size().width() == event->oldSize().width())
+        return;
+    // Qt rounds the columns of a table up, which would make the page scroll sideways by a pixel.
+    setLineWrapColumnOrWidth(viewport()->width() - 4);
+    fitPictures();
 }
 
 void ManualPage::mark(const QStringList &words)

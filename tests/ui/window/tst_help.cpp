@@ -77,7 +77,8 @@ private slots:
             chapters->setCurrentRow(row);
             QVERIFY2(row >= chapterCount || !page->toPlainText().contains(u"**"),
                      qPrintable(page->toPlainText()));
-            QTRY_COMPARE(page->horizontalScrollBar()->maximum(), 0);
+            QTRY_VERIFY2(page->horizontalScrollBar()->maximum() == 0,
+                         qPrintable(chapters->currentItem()->text()));
         }
         QWhatsThisClickedEvent link(QStringLiteral("finding-keys.md"));
         QCoreApplication::sendEvent(run.window, &link);
