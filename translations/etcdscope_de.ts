@@ -1988,10 +1988,6 @@ Hilfe: &apos;%1 --help&apos;
         <translation>Tunnel</translation>
     </message>
     <message>
-        <source>Name</source>
-        <translation>Name</translation>
-    </message>
-    <message>
         <source>TCP connection</source>
         <translation>TCP-Verbindung</translation>
     </message>
@@ -2135,6 +2131,10 @@ Hilfe: &apos;%1 --help&apos;
     <message>
         <source>Edit the connection and choose another file under Security.</source>
         <translation>Bearbeiten Sie die Verbindung und wählen Sie unter „Sicherheit“ eine andere Datei.</translation>
+    </message>
+    <message>
+        <source>Name lookup</source>
+        <translation>Namensauflösung</translation>
     </message>
 </context>
 <context>
@@ -9211,8 +9211,8 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
         <translation>Verblieben: %1</translation>
     </message>
     <message>
-        <source>Choose the EncryptionConfiguration to see whether these objects use the current key.</source>
-        <translation>Wählen Sie die EncryptionConfiguration, um zu sehen, ob diese Objekte den aktuellen Schlüssel verwenden.</translation>
+        <source>Without the EncryptionConfiguration, it is unknown whether these objects use the current key.</source>
+        <translation>Ohne die EncryptionConfiguration ist unbekannt, ob diese Objekte den aktuellen Schlüssel verwenden.</translation>
     </message>
 </context>
 <context>
@@ -17420,7 +17420,7 @@ Nicht verfügbar: %2</translation>
     </message>
     <message>
         <source>None</source>
-        <translation>Keiner</translation>
+        <translation>Ohne</translation>
     </message>
     <message>
         <source>In the keychain</source>
@@ -17792,7 +17792,7 @@ Nicht verfügbar: %2</translation>
     </message>
     <message>
         <source>None</source>
-        <translation>Keiner</translation>
+        <translation>Ohne</translation>
     </message>
     <message>
         <source>Client &amp;key</source>
@@ -18003,16 +18003,16 @@ Nicht verfügbar: %2</translation>
         <translation>Änderungsverlauf leeren?</translation>
     </message>
     <message>
-        <source>Its previous values are deleted from this computer. These changes can no longer be undone.</source>
-        <translation>Die vorherigen Werte werden von diesem Rechner gelöscht. Diese Änderungen lassen sich dann nicht mehr rückgängig machen.</translation>
-    </message>
-    <message>
         <source>See what any client has changed since a time or a revision</source>
         <translation>Zeigt, was alle Clients seit einer Zeit oder Revision geändert haben</translation>
     </message>
     <message>
         <source>History of All Keys</source>
         <translation>Verlauf aller Schlüssel</translation>
+    </message>
+    <message>
+        <source>The saved previous values are deleted from this computer. These changes can no longer be undone.</source>
+        <translation>Die gespeicherten vorherigen Werte werden von diesem Computer gelöscht. Diese Änderungen lassen sich dann nicht mehr rückgängig machen.</translation>
     </message>
 </context>
 <context>
@@ -18230,10 +18230,6 @@ Nicht verfügbar: %2</translation>
         <translation>Metrik-URLs</translation>
     </message>
     <message>
-        <source>Metrics URLs, separated by spaces, such as http://10.0.0.3:2381</source>
-        <translation>Metrik-URLs, durch Leerzeichen getrennt, etwa http://10.0.0.3:2381</translation>
-    </message>
-    <message>
         <source>Time range</source>
         <translation>Zeitraum</translation>
     </message>
@@ -18260,6 +18256,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Cluster actions</source>
         <translation>Cluster-Aktionen</translation>
+    </message>
+    <message>
+        <source>Metrics URLs, such as http://10.0.0.3:2381. Enter applies, Esc cancels.</source>
+        <translation>Metrik-URLs wie http://10.0.0.3:2381. Enter übernimmt, Esc bricht ab.</translation>
     </message>
 </context>
 <context>
@@ -20020,11 +20020,11 @@ Nicht verfügbar: %2</translation>
     </message>
     <message>
         <source>Ex&amp;isting keys</source>
-        <translation>Vo&amp;rhandene</translation>
+        <translation>Vo&amp;rhandene Schlüssel</translation>
     </message>
     <message>
         <source>Expirin&amp;g keys</source>
-        <translation>&amp;Mit TTL</translation>
+        <translation>Schlüssel &amp;mit TTL</translation>
     </message>
     <message>
         <source>Enter another prefix, or an older revision.</source>
@@ -20930,7 +20930,7 @@ Nicht verfügbar: %2</translation>
     </message>
     <message>
         <source>Choose a source and a target above. To compare with another cluster or a snapshot, open it in another tab. One side can be a folder of files.</source>
-        <translation>Wählen Sie oben eine Quelle und ein Ziel. Öffnen Sie einen anderen Cluster oder einen Snapshot zum Vergleichen in einem weiteren Tab. Eine Seite kann ein Ordner mit Dateien sein.</translation>
+        <translation>Wählen Sie oben eine Quelle und ein Ziel. Öffnen Sie einen anderen Cluster oder einen Snapshot zum Vergleichen in einem weiteren Tab. Quelle oder Ziel kann auch ein Ordner mit Dateien sein.</translation>
     </message>
     <message>
         <source>Preparing the changes…</source>
@@ -22223,10 +22223,6 @@ Nicht verfügbar: %2</translation>
         <translation>Die externe Datei wird übernommen, sobald Sie den Fehler im Text hier beheben.</translation>
     </message>
     <message>
-        <source>Remove File</source>
-        <translation>Datei entfernen</translation>
-    </message>
-    <message>
         <source>Use External Lines</source>
         <translation>Externe Zeilen nehmen</translation>
     </message>
@@ -22243,16 +22239,20 @@ Nicht verfügbar: %2</translation>
         <translation>Datei verwerfen</translation>
     </message>
     <message>
-        <source>Open in an external editor. Saving there updates this edit.</source>
-        <translation>In einem externen Editor geöffnet. Speichern dort aktualisiert diese Änderung.</translation>
-    </message>
-    <message>
         <source>The file is not encrypted, and only you can read it. It is removed when you close the key&apos;s tab and have no unsaved edit. Your editor may keep its own copies.</source>
         <translation>Die Datei ist nicht verschlüsselt, und nur Sie können sie lesen. Sie wird entfernt, wenn Sie den Tab des Schlüssels ohne ungespeicherte Änderung schließen. Ihr Editor kann eigene Kopien behalten.</translation>
     </message>
     <message>
         <source>The temporary file could not be written.</source>
         <translation>Die temporäre Datei konnte nicht geschrieben werden.</translation>
+    </message>
+    <message>
+        <source>This value is open in an external editor. Saving there updates it here.</source>
+        <translation>Dieser Wert ist in einem externen Editor geöffnet. Speichern dort aktualisiert ihn hier.</translation>
+    </message>
+    <message>
+        <source>Stop Editing There</source>
+        <translation>Dort nicht mehr bearbeiten</translation>
     </message>
 </context>
 <context>
@@ -22990,7 +22990,7 @@ Nicht verfügbar: %2</translation>
     </message>
     <message>
         <source>Include secret values</source>
-        <translation>Auch Werte von Secrets</translation>
+        <translation>Auch geheime Werte</translation>
     </message>
     <message>
         <source>Edits survive a restart, and the tree opens faster. The files hold key names and some values, and only you can read them. Favorites and format choices are always saved.</source>
@@ -23034,7 +23034,7 @@ Nicht verfügbar: %2</translation>
     </message>
     <message>
         <source>None</source>
-        <translation>Keiner</translation>
+        <translation>Ohne</translation>
     </message>
 </context>
 <context>
@@ -23048,8 +23048,8 @@ Nicht verfügbar: %2</translation>
         <translation>Schließen (Esc)</translation>
     </message>
     <message>
-        <source>1 to %1, or line:column</source>
-        <translation>1 bis %1 oder Zeile:Spalte</translation>
+        <source>Line (of %1), or line:column</source>
+        <translation>Zeile (von %1) oder Zeile:Spalte</translation>
     </message>
 </context>
 <context>
@@ -23157,10 +23157,6 @@ Nicht verfügbar: %2</translation>
         </translation>
     </message>
     <message>
-        <source>No problems found</source>
-        <translation>Keine Probleme gefunden</translation>
-    </message>
-    <message>
         <source>Latest: %1</source>
         <translation>Zuletzt: %1</translation>
     </message>
@@ -23179,6 +23175,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Set Metrics URLs…</source>
         <translation>Metrik-URLs festlegen…</translation>
+    </message>
+    <message>
+        <source>No health problems found</source>
+        <translation>Keine Betriebsprobleme gefunden</translation>
     </message>
 </context>
 <context>
@@ -23881,7 +23881,7 @@ Nicht verfügbar: %2</translation>
     </message>
     <message>
         <source>Reads exports of Etcdscope, dbx, etcd-workbench, TableCraft and TablePro, without their passwords and keys. For etcdkeeper, paste its command line and its etcd-endpoint=… cookie above.</source>
-        <translation>Liest Exporte von Etcdscope, dbx, etcd-workbench, TableCraft und TablePro, ohne Passwörter und Schlüssel. Für etcdkeeper oben die Befehlszeile und das Cookie etcd-endpoint=… einfügen.</translation>
+        <translation>Liest Exporte von Etcdscope, dbx, etcd-workbench, TableCraft und TablePro, ohne Passwörter und private Schlüssel. Für etcdkeeper oben die Befehlszeile und das Cookie etcd-endpoint=… einfügen.</translation>
     </message>
     <message>
         <source>File p&amp;assphrase:</source>
@@ -26462,6 +26462,10 @@ Nicht verfügbar: %2</translation>
         <source>List actions</source>
         <translation>Listenaktionen</translation>
     </message>
+    <message>
+        <source>Back to List</source>
+        <translation>Zurück zur Liste</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::LiveSurvivors</name>
@@ -28134,7 +28138,7 @@ Nicht verfügbar: %2</translation>
     </message>
     <message>
         <source>The snapshot is stored as an unnamed temporary file in %1 (%2 free). It contains every value, including secrets, and is deleted with the next estimate or when this tab closes.</source>
-        <translation>Der Snapshot liegt in einer namenlosen Datei in %1, wo %2 frei sind. Er enthält alle Werte, auch Geheimnisse. Mit der nächsten Schätzung oder dem Schließen des Tabs ist er weg.</translation>
+        <translation>Der Snapshot liegt in einer namenlosen Datei in %1, wo %2 frei sind. Er enthält alle Werte, auch geheime. Er wird bei der nächsten Schätzung oder beim Schließen des Tabs gelöscht.</translation>
     </message>
 </context>
 <context>
@@ -28494,12 +28498,12 @@ Nicht verfügbar: %2</translation>
         <translation>%1 ist nicht erreichbar.</translation>
     </message>
     <message>
-        <source>A wrong URL would not change that.</source>
-        <translation>Eine falsche URL würde daran nichts ändern.</translation>
+        <source>The quorum is the same if the URL is wrong.</source>
+        <translation>Das Quorum bleibt auch bei einer falschen URL gleich.</translation>
     </message>
     <message>
-        <source>That does not change.</source>
-        <translation>Daran ändert sich nichts.</translation>
+        <source>The quorum stays as it is.</source>
+        <translation>Das Quorum bleibt, wie es ist.</translation>
     </message>
 </context>
 <context>
@@ -29657,10 +29661,6 @@ Nicht verfügbar: %2</translation>
         <translation>Berechtigung in %1 gewähren</translation>
     </message>
     <message>
-        <source>Deny keys to a role in %1</source>
-        <translation>Einer Rolle in %1 Schlüssel verbieten</translation>
-    </message>
-    <message>
         <source>The root role always has full access.</source>
         <translation>Die Rolle root hat immer Vollzugriff.</translation>
     </message>
@@ -29713,10 +29713,6 @@ Nicht verfügbar: %2</translation>
         <translation>Die Rolle hat diese Berechtigung nicht.</translation>
     </message>
     <message>
-        <source>etcd has no deny rules. These permissions have the same effect:</source>
-        <translation>etcd kennt keine Deny-Regeln. Diese Berechtigungen bewirken dasselbe:</translation>
-    </message>
-    <message>
         <source>Denied keys: %1</source>
         <translation>Verbotene Schlüssel: %1</translation>
     </message>
@@ -29763,6 +29759,14 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Revoke Write Access</source>
         <translation>Schreibzugriff entziehen</translation>
+    </message>
+    <message>
+        <source>Revoke a role&apos;s access to keys in %1</source>
+        <translation>Einer Rolle in %1 den Zugriff auf Schlüssel entziehen</translation>
+    </message>
+    <message>
+        <source>etcd has no deny rules, so the role&apos;s permissions change like this:</source>
+        <translation>etcd kennt keine Verbote, deshalb ändern sich die Berechtigungen der Rolle so:</translation>
     </message>
 </context>
 <context>
@@ -30052,6 +30056,14 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Whether the cluster keeps its quorum meanwhile is unknown. %1</source>
         <translation>Ob der Cluster währenddessen sein Quorum behält, ist unbekannt. %1</translation>
+    </message>
+    <message>
+        <source>Defragment the member %1 of %2?</source>
+        <translation>Member %1 von %2 defragmentieren?</translation>
+    </message>
+    <message>
+        <source>History already starts at revision %1. Keep less to remove anything.</source>
+        <translation>Der Verlauf beginnt bereits bei Revision %1. Behalten Sie weniger, damit etwas entfernt wird.</translation>
     </message>
 </context>
 <context>
@@ -30381,6 +30393,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>The keys will not expire. Existing keys are skipped.</source>
         <translation>Die Schlüssel laufen nicht ab. Vorhandene Schlüssel werden übersprungen.</translation>
+    </message>
+    <message>
+        <source>Keys of locks and elections are left out, because nobody holds them any more.</source>
+        <translation>Schlüssel von Sperren und Wahlen bleiben weg, weil niemand sie mehr hält.</translation>
     </message>
 </context>
 <context>
@@ -32163,7 +32179,7 @@ Nicht verfügbar: %2</translation>
     </message>
     <message>
         <source>Its earlier state is unknown, so there is no diff.</source>
-        <translation>Sein früherer Zustand ist unbekannt, deshalb gibt es kein Diff.</translation>
+        <translation>Der frühere Zustand ist unbekannt, deshalb gibt es keinen Diff.</translation>
     </message>
 </context>
 <context>
@@ -32357,6 +32373,10 @@ Nicht verfügbar: %2</translation>
             <numerusform>Kopiert den Diff von %Ln Schlüssel mit maskierten Secrets.</numerusform>
             <numerusform>Kopiert den Diff aller %Ln Schlüssel mit maskierten Secrets.</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Changes</source>
+        <translation>Änderungen</translation>
     </message>
 </context>
 <context>
@@ -34564,6 +34584,10 @@ Nicht verfügbar: %2</translation>
         <source>The session is live again.</source>
         <translation>Die Sitzung ist wieder live.</translation>
     </message>
+    <message>
+        <source>live</source>
+        <translation>live</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::SummaryView</name>
@@ -34740,10 +34764,6 @@ Nicht verfügbar: %2</translation>
         <translation>Geschrieben wird erst in „Änderungen“.</translation>
     </message>
     <message>
-        <source>Keys marked “?” may have existed before, so each must be checked by itself.</source>
-        <translation>Schlüssel mit „?“ gab es vielleicht schon vorher, deshalb muss jeder einzeln angehakt werden.</translation>
-    </message>
-    <message>
         <source>Changed</source>
         <translation>Geändert</translation>
     </message>
@@ -34773,6 +34793,18 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>The first is selected.</source>
         <translation>Der erste ist ausgewählt.</translation>
+    </message>
+    <message>
+        <source>Keys marked “?” may have existed before, so select them one by one.</source>
+        <translation>Schlüssel mit „?“ gab es vielleicht schon vorher. Wählen Sie sie deshalb einzeln aus.</translation>
+    </message>
+    <message>
+        <source>(unknown)</source>
+        <translation>(unbekannt)</translation>
+    </message>
+    <message>
+        <source>(at most %1)</source>
+        <translation>(höchstens %1)</translation>
     </message>
 </context>
 <context>
@@ -34806,7 +34838,7 @@ Nicht verfügbar: %2</translation>
     </message>
     <message>
         <source>What changes in %1</source>
-        <translation>Änderung in %1</translation>
+        <translation>Änderungen in %1</translation>
     </message>
     <message>
         <source>Stage %1 in %2</source>
@@ -35474,6 +35506,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Key Type</source>
         <translation>Schlüsseltyp</translation>
+    </message>
+    <message>
+        <source>Automatic</source>
+        <translation>Automatisch</translation>
     </message>
 </context>
 <context>
@@ -36711,7 +36747,7 @@ Nicht verfügbar: %2</translation>
     </message>
     <message>
         <source>None</source>
-        <translation>Keiner</translation>
+        <translation>Ohne</translation>
     </message>
     <message>
         <source>SSH</source>

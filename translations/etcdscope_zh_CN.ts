@@ -1974,10 +1974,6 @@ Try &apos;%1 --help&apos;.
         <translation>隧道</translation>
     </message>
     <message>
-        <source>Name</source>
-        <translation>名称解析</translation>
-    </message>
-    <message>
         <source>TCP connection</source>
         <translation>TCP 连接</translation>
     </message>
@@ -2121,6 +2117,10 @@ Try &apos;%1 --help&apos;.
     <message>
         <source>Edit the connection and choose another file under Security.</source>
         <translation>请编辑连接，在“安全”中选择其他文件。</translation>
+    </message>
+    <message>
+        <source>Name lookup</source>
+        <translation>名称解析</translation>
     </message>
 </context>
 <context>
@@ -6836,7 +6836,7 @@ Exit status: 0 if the key was found, 1 if it was not, 2 after an error.</source>
     <message numerus="yes">
         <source>%Ln cell(s) will keep an apostrophe that guards against formulas.</source>
         <translation>
-            <numerusform>%Ln 个单元格将保留用于防止公式的撇号。</numerusform>
+            <numerusform>%Ln 个单元格将保留开头的撇号（用于防止被当作公式）。</numerusform>
         </translation>
     </message>
     <message>
@@ -9150,8 +9150,8 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <translation>剩余：%1</translation>
     </message>
     <message>
-        <source>Choose the EncryptionConfiguration to see whether these objects use the current key.</source>
-        <translation>选择 EncryptionConfiguration，以查看这些对象是否使用当前密钥。</translation>
+        <source>Without the EncryptionConfiguration, it is unknown whether these objects use the current key.</source>
+        <translation>没有 EncryptionConfiguration，无法得知这些对象是否使用当前密钥。</translation>
     </message>
 </context>
 <context>
@@ -15397,7 +15397,7 @@ The certificate claims, without proof: %3</source>
     </message>
     <message>
         <source>since %1</source>
-        <translation>自 %1 起</translation>
+        <translation>自%1 起</translation>
     </message>
     <message>
         <source>writer %1</source>
@@ -17841,16 +17841,16 @@ Not available: %2</source>
         <translation>清除变更历史？</translation>
     </message>
     <message>
-        <source>Its previous values are deleted from this computer. These changes can no longer be undone.</source>
-        <translation>其中的旧值将从本机删除。清除后，这些变更将无法撤销。</translation>
-    </message>
-    <message>
         <source>See what any client has changed since a time or a revision</source>
         <translation>查看自某个时间或修订版本以来所有客户端的变更</translation>
     </message>
     <message>
         <source>History of All Keys</source>
         <translation>所有键的历史</translation>
+    </message>
+    <message>
+        <source>The saved previous values are deleted from this computer. These changes can no longer be undone.</source>
+        <translation>已保存的先前值将从此计算机上删除。这些变更将无法再撤销。</translation>
     </message>
 </context>
 <context>
@@ -18067,10 +18067,6 @@ Not available: %2</source>
         <translation>指标 URL</translation>
     </message>
     <message>
-        <source>Metrics URLs, separated by spaces, such as http://10.0.0.3:2381</source>
-        <translation>指标 URL，以空格分隔，例如 http://10.0.0.3:2381</translation>
-    </message>
-    <message>
         <source>Time range</source>
         <translation>时间范围</translation>
     </message>
@@ -18097,6 +18093,10 @@ Not available: %2</source>
     <message>
         <source>Cluster actions</source>
         <translation>集群操作</translation>
+    </message>
+    <message>
+        <source>Metrics URLs, such as http://10.0.0.3:2381. Enter applies, Esc cancels.</source>
+        <translation>指标 URL，例如 http://10.0.0.3:2381。按 Enter 应用，按 Esc 取消。</translation>
     </message>
 </context>
 <context>
@@ -20612,7 +20612,7 @@ Not available: %2</source>
     </message>
     <message>
         <source>Change</source>
-        <translation>更改</translation>
+        <translation>变更</translation>
     </message>
 </context>
 <context>
@@ -22024,10 +22024,6 @@ Not available: %2</source>
         <translation>修正此处文本中的错误后，将应用外部文件。</translation>
     </message>
     <message>
-        <source>Remove File</source>
-        <translation>移除文件</translation>
-    </message>
-    <message>
         <source>Use External Lines</source>
         <translation>使用外部的行</translation>
     </message>
@@ -22044,16 +22040,20 @@ Not available: %2</source>
         <translation>丢弃文件</translation>
     </message>
     <message>
-        <source>Open in an external editor. Saving there updates this edit.</source>
-        <translation>已在外部编辑器中打开。在那里保存会更新此编辑。</translation>
-    </message>
-    <message>
         <source>The file is not encrypted, and only you can read it. It is removed when you close the key&apos;s tab and have no unsaved edit. Your editor may keep its own copies.</source>
         <translation>该文件未加密，只有你能读取。在没有未保存编辑的情况下关闭该键的标签时，它会被删除。你的编辑器可能会保留自己的副本。</translation>
     </message>
     <message>
         <source>The temporary file could not be written.</source>
         <translation>无法写入临时文件。</translation>
+    </message>
+    <message>
+        <source>This value is open in an external editor. Saving there updates it here.</source>
+        <translation>此值已在外部编辑器中打开。在那里保存会更新此处的内容。</translation>
+    </message>
+    <message>
+        <source>Stop Editing There</source>
+        <translation>停止外部编辑</translation>
     </message>
 </context>
 <context>
@@ -22367,7 +22367,7 @@ Not available: %2</source>
     </message>
     <message>
         <source>since %1</source>
-        <translation>自 %1 起</translation>
+        <translation>自%1 起</translation>
     </message>
 </context>
 <context>
@@ -22838,8 +22838,8 @@ Not available: %2</source>
         <translation>关闭（Esc）</translation>
     </message>
     <message>
-        <source>1 to %1, or line:column</source>
-        <translation>1 到 %1，或 行:列</translation>
+        <source>Line (of %1), or line:column</source>
+        <translation>行号（共 %1 行），或“行:列”</translation>
     </message>
 </context>
 <context>
@@ -22946,10 +22946,6 @@ Not available: %2</source>
         </translation>
     </message>
     <message>
-        <source>No problems found</source>
-        <translation>未发现问题</translation>
-    </message>
-    <message>
         <source>Latest: %1</source>
         <translation>最近一次：%1</translation>
     </message>
@@ -22968,6 +22964,10 @@ Not available: %2</source>
     <message>
         <source>Set Metrics URLs…</source>
         <translation>设置指标 URL…</translation>
+    </message>
+    <message>
+        <source>No health problems found</source>
+        <translation>未发现健康问题</translation>
     </message>
 </context>
 <context>
@@ -26232,6 +26232,10 @@ Not available: %2</source>
         <source>List actions</source>
         <translation>列表操作</translation>
     </message>
+    <message>
+        <source>Back to List</source>
+        <translation>返回列表</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::LiveSurvivors</name>
@@ -27896,7 +27900,7 @@ Not available: %2</source>
     </message>
     <message>
         <source>The snapshot is stored as an unnamed temporary file in %1 (%2 free). It contains every value, including secrets, and is deleted with the next estimate or when this tab closes.</source>
-        <translation>快照以无名文件的形式保存在 %1（可用 %2）。其中包含所有值，也包括机密。下次估算或关闭此标签页时，它即消失。</translation>
+        <translation>快照以无名文件的形式保存在 %1（可用 %2）。其中包含所有值，也包括机密。下次估算或关闭此标签页时，会将其删除。</translation>
     </message>
 </context>
 <context>
@@ -28253,12 +28257,12 @@ Not available: %2</source>
         <translation>%1 无法访问。</translation>
     </message>
     <message>
-        <source>A wrong URL would not change that.</source>
-        <translation>即使 URL 有误，这一点也不会改变。</translation>
+        <source>The quorum is the same if the URL is wrong.</source>
+        <translation>即使 URL 有误，法定人数也不变。</translation>
     </message>
     <message>
-        <source>That does not change.</source>
-        <translation>这一点不会改变。</translation>
+        <source>The quorum stays as it is.</source>
+        <translation>法定人数保持不变。</translation>
     </message>
 </context>
 <context>
@@ -29407,10 +29411,6 @@ Not available: %2</source>
         <translation>在 %1 中授予权限</translation>
     </message>
     <message>
-        <source>Deny keys to a role in %1</source>
-        <translation>在 %1 中禁止角色访问部分键</translation>
-    </message>
-    <message>
         <source>The root role always has full access.</source>
         <translation>root 角色始终拥有全部权限。</translation>
     </message>
@@ -29463,10 +29463,6 @@ Not available: %2</source>
         <translation>该角色没有此权限。</translation>
     </message>
     <message>
-        <source>etcd has no deny rules. These permissions have the same effect:</source>
-        <translation>etcd 没有拒绝规则。以下权限可达到同样效果：</translation>
-    </message>
-    <message>
         <source>Denied keys: %1</source>
         <translation>被禁止的键：%1</translation>
     </message>
@@ -29513,6 +29509,14 @@ Not available: %2</source>
     <message>
         <source>Revoke Write Access</source>
         <translation>收回写入权限</translation>
+    </message>
+    <message>
+        <source>Revoke a role&apos;s access to keys in %1</source>
+        <translation>在 %1 中撤销角色对键的访问权限</translation>
+    </message>
+    <message>
+        <source>etcd has no deny rules, so the role&apos;s permissions change like this:</source>
+        <translation>etcd 没有拒绝规则，因此角色的权限将如下变化：</translation>
     </message>
 </context>
 <context>
@@ -29802,6 +29806,14 @@ Not available: %2</source>
     <message>
         <source>Whether the cluster keeps its quorum meanwhile is unknown. %1</source>
         <translation>在此期间集群能否保持法定人数尚不可知。%1</translation>
+    </message>
+    <message>
+        <source>Defragment the member %1 of %2?</source>
+        <translation>对 %2 的成员 %1 进行碎片整理？</translation>
+    </message>
+    <message>
+        <source>History already starts at revision %1. Keep less to remove anything.</source>
+        <translation>历史已从修订版本 %1 开始。请减少保留量，才能移除内容。</translation>
     </message>
 </context>
 <context>
@@ -30130,6 +30142,10 @@ Not available: %2</source>
     <message>
         <source>The keys will not expire. Existing keys are skipped.</source>
         <translation>这些键不会过期。已存在的键会被跳过。</translation>
+    </message>
+    <message>
+        <source>Keys of locks and elections are left out, because nobody holds them any more.</source>
+        <translation>锁和选举的键不会重建，因为已无人持有。</translation>
     </message>
 </context>
 <context>
@@ -32083,6 +32099,10 @@ Not available: %2</source>
             <numerusform>复制全部 %Ln 个键的差异，并遮盖机密。</numerusform>
         </translation>
     </message>
+    <message>
+        <source>Changes</source>
+        <translation>变更</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ReviewSection</name>
@@ -32235,7 +32255,7 @@ Not available: %2</source>
     </message>
     <message>
         <source>New row in %1, copied from row “%2”</source>
-        <translation>在 %1 中新建行，复制自行“%2”</translation>
+        <translation>在 %1 中新建行（从“%2”复制）</translation>
     </message>
 </context>
 <context>
@@ -34283,6 +34303,10 @@ Not available: %2</source>
         <source>The session is live again.</source>
         <translation>会话已恢复实时同步。</translation>
     </message>
+    <message>
+        <source>live</source>
+        <translation>实时</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::SummaryView</name>
@@ -34428,7 +34452,7 @@ Not available: %2</source>
     </message>
     <message>
         <source>Changes before %1 have no time: etcd stores none, and Etcdscope was not connected yet.</source>
-        <translation>%1 之前的变更没有时间：etcd 不保存时间，而 Etcdscope 当时尚未连接。</translation>
+        <translation>%1 之前的变更没有时间记录：etcd 不保存时间，而 Etcdscope 当时尚未连接。</translation>
     </message>
     <message>
         <source>Some changes have no time: etcd stores none, and Etcdscope did not see them happen.</source>
@@ -34453,10 +34477,6 @@ Not available: %2</source>
     <message>
         <source>Nothing is written until you apply it in Changes.</source>
         <translation>在“变更”中应用之前不会写入任何内容。</translation>
-    </message>
-    <message>
-        <source>Keys marked “?” may have existed before, so each must be checked by itself.</source>
-        <translation>标有“?”的键之前可能已存在，因此必须逐个勾选。</translation>
     </message>
     <message>
         <source>Changed</source>
@@ -34487,6 +34507,18 @@ Not available: %2</source>
     <message>
         <source>The first is selected.</source>
         <translation>已选中第一个。</translation>
+    </message>
+    <message>
+        <source>Keys marked “?” may have existed before, so select them one by one.</source>
+        <translation>标有“?”的键之前可能已存在，因此请逐个选择。</translation>
+    </message>
+    <message>
+        <source>(unknown)</source>
+        <translation>（未知）</translation>
+    </message>
+    <message>
+        <source>(at most %1)</source>
+        <translation>（最多 %1）</translation>
     </message>
 </context>
 <context>
@@ -34519,11 +34551,11 @@ Not available: %2</source>
     </message>
     <message>
         <source>What changes in %1</source>
-        <translation>%1 中的更改</translation>
+        <translation>%1 中的变更</translation>
     </message>
     <message>
         <source>Stage %1 in %2</source>
-        <translation>在 %2 中暂存 %1 个</translation>
+        <translation>在 %2 中暂存 %1 个键</translation>
     </message>
     <message>
         <source>Check the keys to stage first.</source>
@@ -35182,6 +35214,10 @@ Not available: %2</source>
     <message>
         <source>Key Type</source>
         <translation>键类型</translation>
+    </message>
+    <message>
+        <source>Automatic</source>
+        <translation>自动</translation>
     </message>
 </context>
 <context>

@@ -54,7 +54,7 @@ PermissionSheet::PermissionSheet(Realm &realm, Purpose purpose, const QByteArray
     } else if (purpose == Purpose::Add) {
         setWords(tr("Grant a permission in %1").arg(target().text()), tr("Grant"));
     } else {
-        setWords(tr("Deny keys to a role in %1").arg(target().text()), tr("Revoke Access"), true);
+        setWords(tr("Revoke a role's access to keys in %1").arg(target().text()), tr("Revoke Access"), true);
         m_uses->setCurrentIndex(BothRow);
     }
     propose([this, purpose, role](AccountChanges &changes) {
@@ -169,7 +169,7 @@ EffectSheet::Effect PermissionSheet::exclude(AccountChanges &changes, const QByt
     changes = changesToExclude(realm().accounts(), role, denied);
     if (changes.empty())
         return {.problem = tr("The role does not have this permission.")};
-    QStringList lines{tr("etcd has no deny rules. These permissions have the same effect:")};
+    QStringList lines{tr("etcd has no deny rules, so the role's permissions change like this:")};
     KeyRanges touched;
     for (const AccountChange &change : changes) {
         const auto &[keys, reads, writes] = change.permission;

@@ -341,12 +341,11 @@ void ChangesView::discardAll()
 void ChangesView::askToForget()
 {
     m_stack->setCurrentWidget(m_sides);
-    ask(*this,
-        {.name = "journalQuestion",
-         .title = tr("Clear the change history?"),
-         .text =
-             tr("Its previous values are deleted from this computer. These changes can no longer be undone."),
-         .answers = {{tr("Clear History"), "journalForget", [this] { m_keys.journal().clear(); }}}});
+    ask(*this, {.name = "journalQuestion",
+                .title = tr("Clear the change history?"),
+                .text = tr("The saved previous values are deleted from this computer. These changes can no "
+                           "longer be undone."),
+                .answers = {{tr("Clear History"), "journalForget", [this] { m_keys.journal().clear(); }}}});
 }
 
 QByteArrayList ChangesView::selectedKeys() const

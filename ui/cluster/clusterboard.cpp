@@ -64,7 +64,8 @@ ClusterBoard::ClusterBoard(const Session &session, const ClusterMonitor &monitor
     m_metricsNote->setContentsMargins(12, 4, 12, 4);
     m_metricsField->setObjectName(QStringLiteral("metricsAddresses"));
     m_metricsField->setAccessibleName(tr("Metrics URLs"));
-    m_metricsField->setPlaceholderText(tr("Metrics URLs, separated by spaces, such as http://10.0.0.3:2381"));
+    m_metricsField->setPlaceholderText(
+        tr("Metrics URLs, such as http://10.0.0.3:2381. Enter applies, Esc cancels."));
     m_metricsField->hide();
     m_metricsField->setFixedHeight(fieldHeight(fontMetrics()) + 12);
     m_metricsField->setContentsMargins(12, 6, 12, 6);

@@ -200,7 +200,7 @@ void HealthPane::showHealth(const Health &health, std::vector<FindingText> probl
         problems, [](const FindingText &one) { return one.finding.severity != Severity::Note; });
     m_title->setText(count > 0                                     ? tr("%n problem(s)", nullptr, int(count))
                      : health.verdict == Health::Verdict::Checking ? QString()
-                                                                   : tr("No problems found"));
+                                                                   : tr("No health problems found"));
     m_noteSection->setSummary(QString::number(notes.size()));
     m_noteSection->setVisible(!notes.empty());
     const bool hasNewRows =

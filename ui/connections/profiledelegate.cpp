@@ -5,6 +5,7 @@
 #include "ui/connections/profiletreemodel.h"
 #include "ui/text/connections/profiletext.h"
 #include "ui/widgets/glyphs.h"
+#include "ui/widgets/listcell.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/statusdot.h"
 #include "ui/widgets/textdirection.h"
@@ -172,16 +173,13 @@ private:
     }
 
     /// Writes the second line, if there is one, and returns the place of the first.
-    QRect firstLine(QString second)
+    QRect firstLine(const QString &second)
     {
         if (second.isEmpty())
             return m_rest;
         QRect lower = m_rest.adjusted(0, m_rest.height() / 2 + 1, 0, 0);
-        // Facts that do not fit are left out whole, from the end.
-        const QString dot = QStringLiteral(" · ");
-        while (second.contains(dot) && QFontMetrics(smallFont()).horizontalAdvance(second) > lower.width())
-            second.truncate(second.lastIndexOf(dot));
-        write(lower, second, smallFont(), colourOf(Tone::Muted));
+        write(lower, wholeFactsThatFit(second, QFontMetrics(smallFont()), lower.width()), smallFont(),
+              colourOf(Tone::Muted));
         return m_rest.adjusted(0, 0, 0, -lower.height());
     }
 

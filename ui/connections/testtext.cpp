@@ -215,7 +215,7 @@ QString stageName(TestStage stage)
     case TestStage::Tunnel:
         return TestText::tr("Tunnel");
     case TestStage::Name:
-        return TestText::tr("Name");
+        return TestText::tr("Name lookup");
     case TestStage::Tcp:
         return TestText::tr("TCP connection");
     case TestStage::Tls:

@@ -209,7 +209,11 @@ void TunnelGroup::showKind()
             choice.note->explain({});
         }
     }
-    m_problemNote->warn(problem());
+    // What is still to be entered is a hint, not a mistake.
+    if (isKubectl || m_host->text().isEmpty())
+        m_problemNote->explain(problem());
+    else
+        m_problemNote->warn(problem());
     m_kindNote->explain(
         isSsh
             ? tr("Enter the endpoints as the SSH server sees them: 127.0.0.1 is that server. The proxy under "

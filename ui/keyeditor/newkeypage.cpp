@@ -145,7 +145,7 @@ NewKeyPage::NewKeyPage(OpenTabs &openTabs, KeySpace &keys, WriteTarget &target, 
     m_make->setVisible(m_make->count() > 1);
     m_lease->setVisible(features.leases);
     setButtonRole(*m_create, ButtonRole::Main);
-    auto *const head = new FrameRow(FrameRow::Kind::Section, this);
+    auto *const head = new FrameRow(FrameRow::Kind::Head, this);
     head->parts().addWidget(m_title, 1);
     auto *const buttons = new FrameRow(FrameRow::Kind::Actions, this);
     buttons->parts().addStretch(1);

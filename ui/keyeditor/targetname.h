@@ -12,7 +12,7 @@ namespace etcdscope {
 /// The name of a connection for a button. A long name is elided in the middle, so that the button fits.
 [[nodiscard]] inline QString nameOnButton(const WriteTarget &target, const QFontMetrics &metrics)
 {
-    return metrics.elidedText(target.text(), Qt::ElideMiddle, 19 * metrics.horizontalAdvance(u'0'))
+    return metrics.elidedText(target.text(), Qt::ElideMiddle, 24 * metrics.horizontalAdvance(u'0'))
         .replace(u'&', QLatin1String("&&"));
 }
 

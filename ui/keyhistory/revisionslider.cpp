@@ -141,7 +141,7 @@ void RevisionSlider::paintEvent(QPaintEvent *)
     QString time = visitText(revision());
     if (time.isEmpty() && isSliderDown())
         time = revisionTimeText(m_clock, revision());
-    if (m_seesChanges)
+    if (m_seesChanges && (!time.isEmpty() || !m_changes.empty()))
         painter.drawText(rect().adjusted(0, 2, -12, 0), Qt::AlignTop | Qt::AlignRight,
                          time.isEmpty() ? tr("Bars: changes since connecting") : time);
     const int handle = xOf(revision());

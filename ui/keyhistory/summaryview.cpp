@@ -295,7 +295,7 @@ QString SummaryView::caveatsText() const
         sentences += tr("%Ln key(s) were deleted before the compaction and cannot be listed.", nullptr,
                         int(*changes.unnamedDeletions));
     if (uncertain > 0)
-        sentences += tr("Keys marked “?” may have existed before, so each must be checked by itself.");
+        sentences += tr("Keys marked “?” may have existed before, so select them one by one.");
     if (m_sinceRevision && m_chooser->baseline().visit.history == Visit::History::Unchecked)
         sentences +=
             tr("The server's status is unavailable, so a restore since this visit would go unnoticed.");
@@ -346,10 +346,10 @@ void SummaryView::showCounts()
     const qint64 known = m_model->countOf(Deleted) + (isExact ? *unnamed : 0);
     const QString deleted = isExact     ? formatNumber(known)
                             : known > 0 ? QString(formatNumber(known) + u'+')
-                                        : QStringLiteral("?");
+                                        : tr("(unknown)");
     QString created = formatNumber(m_model->countOf(Created));
     if (const qint64 uncertain = m_model->countOf(MaybeCreated); uncertain > 0)
-        created += u'–' + formatNumber(m_model->countOf(Created) + uncertain);
+        created = tr("(at most %1)").arg(formatNumber(m_model->countOf(Created) + uncertain));
     m_view->setFilters({tr("Changed"), tr("Deleted"), tr("Created"), {}},
                        {formatNumber(m_model->countOf(Changed)), deleted, created, {}});
 }

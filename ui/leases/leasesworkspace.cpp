@@ -385,9 +385,9 @@ void LeasesWorkspace::setLease(const QByteArray &key, LeaseChoice choice)
 
 void LeasesWorkspace::askToPutBack()
 {
-    auto *const sheet = new PutBackSheet(target(), restorable(m_page->contents()),
-                                         m_board.find(currentId())->clock.granted() / 1'000,
-                                         m_link.keys().preferences().rules());
+    auto *const sheet =
+        new PutBackSheet(target(), m_page->contents(), m_board.find(currentId())->clock.granted() / 1'000,
+                         m_link.keys().preferences().rules());
     connect(sheet, &PutBackSheet::accepted, this, [this, sheet](const std::vector<Write> &writes) {
         const Consent consent = sheet->consent();
         sheets().closeSheet();

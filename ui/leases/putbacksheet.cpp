@@ -18,12 +18,13 @@
 
 namespace etcdscope {
 
-PutBackSheet::PutBackSheet(WriteTarget &target, const LeaseContents &contents, qint64 seconds,
+PutBackSheet::PutBackSheet(WriteTarget &target, const LeaseContents &all, qint64 seconds,
                            const FormatRules &rules)
     : Sheet(target, QStringLiteral("putBack"), Kind::Form)
     , m_keys(new LeaseKeyTable(QStringLiteral("putBackKeys"), this))
     , m_timeToLive(new TimeToLiveField(true, this))
 {
+    const LeaseContents contents = restorable(all);
     title().setText(tr("Recreate %1 in %2?").arg(keysText(qint64(contents.entries.size())), target.text()));
     confirmButton().setText(tr("Recreate"));
     m_keys->setFormats(rules);
@@ -36,6 +37,11 @@ PutBackSheet::PutBackSheet(WriteTarget &target, const LeaseContents &contents, q
     addField({}, m_timeToLive->makeEndNote());
     add(facts);
     add(m_keys);
+    if (contents.entries.size() < all.entries.size()) {
+        QLabel *const locks = makeSentences(QStringLiteral("putBackLocks"), this);
+        locks->setText(tr("Keys of locks and elections are left out, because nobody holds them any more."));
+        add(locks);
+    }
     m_keys->list().fitToRows();
     setFirstFocus(*this, m_timeToLive);
 

@@ -19,9 +19,8 @@ class PutBackSheet final : public Sheet
     Q_DISABLE_COPY_MOVE(PutBackSheet)
 
 public:
-    /// `contents` has at least one entry. `seconds` is the suggested time to live; 0 = none.
-    PutBackSheet(WriteTarget &target, const LeaseContents &contents, qint64 seconds,
-                 const FormatRules &rules);
+    /// restorable() leaves at least one entry of `all`. `seconds` is the suggested time to live; 0 = none.
+    PutBackSheet(WriteTarget &target, const LeaseContents &all, qint64 seconds, const FormatRules &rules);
 
 signals:
     void accepted(const std::vector<etcdscope::Write> &writes);

@@ -72,10 +72,9 @@ ObjectAdvice ObjectAdvice::of(const EncryptionUse &use, const ObjectReport &repo
         if (needsRewriting)
             effects += tr("This resource is stored in more than one way, so some objects were not rewritten "
                           "after a key rotation.");
-        effects +=
-            scope.hasKeys
-                ? tr("The chosen file does not specify how these objects are written now.")
-                : tr("Choose the EncryptionConfiguration to see whether these objects use the current key.");
+        effects += scope.hasKeys ? tr("The chosen file does not specify how these objects are written now.")
+                                 : tr("Without the EncryptionConfiguration, it is unknown whether these "
+                                      "objects use the current key.");
         advice.glyph = Glyph::Information;
         advice.offersFile = !scope.hasKeys;
         break;

@@ -81,6 +81,7 @@ ReviewPage::ReviewPage(QWidget *parent)
 void ReviewPage::setTitle(const QString &title)
 {
     m_title->setText(title);
+    m_title->setFallback(tr("Changes"));
 }
 
 void ReviewPage::addFooter(QWidget *footer)

@@ -64,7 +64,8 @@ void TableTools::refresh()
         layout.encoding.isAutomatic() ? tr("Format") : formatName(encodingName(layout.encoding));
     // The keys of a typed table are binary, so their type matters as much.
     m_format->setWords(m_table.scope().isSlot
-                           ? QString(formatName(layout.keyType.name()) + QStringLiteral(" → ") + values)
+                           ? QString(formatName(layout.keyType.name()) + QStringLiteral(" → ") +
+                                     (layout.encoding.isAutomatic() ? tr("Automatic") : values))
                            : values);
     if (!m_filter->hasFocus() || m_table.contents()->rows.empty()) // the offers stay while the user types
         m_filter->setCatalog(m_table.contents()->catalog);

@@ -39,7 +39,7 @@ GoToLineBar::GoToLineBar(QWidget *parent)
 void GoToLineBar::open(int lineCount)
 {
     m_field->clear();
-    m_field->setPlaceholderText(tr("1 to %1, or line:column").arg(lineCount));
+    m_field->setPlaceholderText(tr("Line (of %1), or line:column").arg(lineCount));
     show();
     m_field->setFocus(Qt::ShortcutFocusReason);
 }

@@ -12,6 +12,7 @@
 #include "ui/values/exittext.h"
 #include "ui/values/valuechangeview.h"
 #include "ui/watch/eventmodel.h"
+#include "ui/widgets/columnpolicy.h"
 #include "ui/widgets/cutlabel.h"
 #include "ui/widgets/emptyview.h"
 #include "ui/widgets/filterfield.h"
@@ -82,6 +83,11 @@ EventPanel::EventPanel(const EventLog &log, const QList<MessageBar *> &notices, 
     m_follow->setToolTip(tr("Scrolls to new events"));
     m_follow->setChecked(true);
     m_table->setObjectName(QStringLiteral("eventTable"));
+    ColumnPolicy::of(*m_table)->setRules({{.min = 15, .max = 18},
+                                          {.min = 11, .priority = 0},
+                                          {.min = 16, .max = ColumnRule::unlimited},
+                                          {.min = 12, .max = 17},
+                                          {.max = ColumnRule::unlimited}});
     m_table->setAccessibleName(tr("Events"));
     explainFixedOrder(
         *m_table->horizontalHeader(),
@@ -248,6 +254,7 @@ void EventPanel::showState()
     const QString count = tr("%Ln event(s)", nullptr, rows);
     m_count->setText(forgotten > 0 ? tr("%1 · %2 older ones dropped").arg(count, formatNumber(forgotten))
                                    : count);
+    m_count->setFallback(forgotten > 0 ? count : formatNumber(rows));
     m_table->parentWidget()->setVisible(rows > 0);
     m_nothing->setVisible(rows == 0);
     if (isMistaken) {

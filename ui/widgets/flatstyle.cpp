@@ -15,6 +15,7 @@
 #include <QScopeGuard>
 #include <QStyleOption>
 #include <QTabBar>
+#include <QToolButton>
 
 #include <algorithm>
 
@@ -109,9 +110,15 @@ void FlatStyle::drawPrimitive(PrimitiveElement element, const QStyleOption *opti
     case PE_PanelButtonCommand:
         flat::drawPushButton(*painter, *option, roleOf(widget));
         return;
-    case PE_PanelButtonTool:
-        flat::drawToolButton(*painter, *option, widget ? widget->property(joinProperty).toInt() : 0);
+    case PE_PanelButtonTool: {
+        QStyleOption panel = *option;
+        // The arrow shows that a section is open. A tint would make it look selected.
+        if (const auto *tool = qobject_cast<const QToolButton *>(widget);
+            tool && tool->arrowType() == Qt::DownArrow)
+            panel.state &= ~State_On;
+        flat::drawToolButton(*painter, panel, widget ? widget->property(joinProperty).toInt() : 0);
         return;
+    }
     case PE_FrameLineEdit:
     case PE_PanelLineEdit:
         if (const auto *frame = qstyleoption_cast<const QStyleOptionFrame *>(option);
@@ -205,9 +212,7 @@ void FlatStyle::drawControl(ControlElement element, const QStyleOption *option, 
             label.QStyleOptionHeader::operator=(*qstyleoption_cast<const QStyleOptionHeader *>(option));
         label.palette.setColor(QPalette::ButtonText, toneText(label.palette, Tone::Muted, QPalette::Window));
         label.state &= ~State_On; // not in bold for the column of the current cell
-        const bool isFirst = label.position == QStyleOptionHeader::Beginning ||
-                             label.position == QStyleOptionHeader::OnlyOneSection;
-        const int more = widget ? flat::morePadding(widget->parentWidget(), isFirst) : 0;
+        const int more = widget ? flat::morePadding(widget->parentWidget(), false) : 0;
         label.rect.adjust(more, 0, -more, 0);
         QProxyStyle::drawControl(element, &label, painter, widget);
         return;

@@ -33,6 +33,14 @@ void paintSpan(QPainter &painter, const QRect &area, const ListCell::Span &span,
 
 } // namespace
 
+QString wholeFactsThatFit(QString facts, const QFontMetrics &metrics, int width)
+{
+    const QString dot = QStringLiteral(" · ");
+    while (facts.contains(dot) && metrics.horizontalAdvance(facts) > width)
+        facts.truncate(facts.lastIndexOf(dot));
+    return facts;
+}
+
 void paintListCell(QPainter &painter, const QStyleOptionViewItem &option, const ListCell &cell)
 {
     const QPalette &palette = option.palette;
@@ -79,7 +87,8 @@ void paintListCell(QPainter &painter, const QStyleOptionViewItem &option, const 
             track.setWidth(qRound(lower.width() * std::clamp(*cell.share, 0.0, 1.0)));
             painter.fillRect(placed(track), bar);
         } else {
-            write(lower, cell.second, small, Tone::Muted, Qt::ElideRight);
+            write(lower, wholeFactsThatFit(cell.second, QFontMetrics(small), lower.width()), small,
+                  Tone::Muted, Qt::ElideRight);
         }
     }
     QFont font = cell.isFixed ? monospaceFont() : option.font;

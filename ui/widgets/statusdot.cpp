@@ -6,6 +6,7 @@
 
 #include <QIcon>
 #include <QPainter>
+#include <utility>
 
 namespace etcdscope {
 
@@ -67,9 +68,17 @@ int StatusDot::shapeSize() const
     return m_isShapeShown ? fontMetrics().ascent() : 0;
 }
 
+void StatusDot::setShortText(const QString &text)
+{
+    if (std::exchange(m_shortText, text) == text)
+        return;
+    updateGeometry();
+    update();
+}
+
 QSize StatusDot::sizeHint() const
 {
-    const int words = m_text.isEmpty() ? 0 : gap + fontMetrics().horizontalAdvance(m_text) + 1;
+    const int words = m_text.isEmpty() ? 0 : gap + fontMetrics().horizontalAdvance(shownText()) + 1;
     return {shapeSize() + words, fontMetrics().height() + 2};
 }
 
@@ -87,7 +96,7 @@ void StatusDot::paintEvent(QPaintEvent *)
     painter.setPen(palette().color(QPalette::WindowText));
     const QRect words = rect().adjusted(size + gap, 0, 0, 0);
     painter.drawText(words, Qt::AlignVCenter | Qt::AlignLeft | Qt::TextSingleLine,
-                     fontMetrics().elidedText(m_text, Qt::ElideRight, words.width()));
+                     fontMetrics().elidedText(shownText(), Qt::ElideRight, words.width()));
 }
 
 QIcon StatusDot::icon(State state, const QWidget &view)

@@ -27,6 +27,8 @@ public:
     /// Sets the state and its words, which are also the accessible name. If there is not enough room, the end
     /// of the words is cut off.
     void setState(State state, const QString &text);
+    /// Shows this in the place of the words, unless it is empty. The accessible name stays.
+    void setShortText(const QString &text);
     /// Leaves the shape out, where another mark stands in its place.
     void setShapeShown(bool isShown);
     [[nodiscard]] State state() const { return m_state; }
@@ -45,9 +47,11 @@ protected:
 
 private:
     [[nodiscard]] int shapeSize() const;
+    [[nodiscard]] const QString &shownText() const { return m_shortText.isEmpty() ? m_text : m_shortText; }
 
     State m_state = State::Idle;
     QString m_text;
+    QString m_shortText;
     bool m_isShapeShown = true;
 };
 

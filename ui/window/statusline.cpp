@@ -135,16 +135,16 @@ void StatusLine::makeRoom()
     const QList<QLabel *> dispensable{m_endpoint, m_reads, m_user, m_roundTrip, m_keys};
     for (QLabel *label : dispensable)
         label->setVisible(!label->text().isEmpty());
-    m_state->show();
+    m_state->setShortText({});
     const int note = m_note->fontMetrics().horizontalAdvance(m_note->text());
     const auto lacksRoom = [this](int wanted) { return layout()->sizeHint().width() + wanted > width(); };
     for (QLabel *label : dispensable) {
         if (lacksRoom(std::min(note, width() / 2)))
             label->hide();
     }
-    // A note is gone in seconds, and the tab's dot shows a live state too.
+    // A note is gone in seconds, and matters more than the revision.
     if (note > 0 && m_state->state() == StatusDot::State::Live && lacksRoom(std::min(note, width() / 2)))
-        m_state->hide();
+        m_state->setShortText(tr("live"));
 }
 
 void StatusLine::resizeEvent(QResizeEvent *event)

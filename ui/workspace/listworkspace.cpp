@@ -7,6 +7,7 @@
 #include "ui/widgets/layouts.h"
 #include "ui/widgets/listandpage.h"
 #include "ui/widgets/messagebar.h"
+#include "ui/workspace/backbutton.h"
 #include "ui/workspace/itempage.h"
 #include "ui/workspace/location.h"
 #include "ui/workspace/pageframe.h"
@@ -90,7 +91,19 @@ void ListWorkspace::buildLayout()
     m_doubt->setClosable(false);
     m_nothing->hide();
     m_left = new QWidget(this);
-    m_parts = new ListAndPage(m_name + QLatin1String("Splitter"), m_left, m_sheets, this);
+    auto *const right = new QWidget(this);
+    auto *const backRow = new FrameRow(FrameRow::Kind::Second, right);
+    QToolButton *const back =
+        newBackButton(QByteArray(m_look.id + "Back").constData(), tr("Back to List"), backRow);
+    backRow->parts().setContentsMargins(8, 0, 8, 1);
+    backRow->parts().addWidget(back);
+    backRow->parts().addStretch(1);
+    backRow->hide();
+    framePage(*right, {.header = backRow, .content = m_sheets});
+    m_parts = new ListAndPage(m_name + QLatin1String("Splitter"), m_left, right, this);
+    connect(m_parts, &ListAndPage::coversListChanged, backRow,
+            [this, backRow] { backRow->setVisible(m_parts->coversList()); });
+    connect(back, &QToolButton::clicked, this, &ListWorkspace::focusFirst); // an open sheet keeps the page
     m_parts->setLeastWidths(m_look.isCompact ? 240 : 360, 420);
     m_parts->splitter().setStretchFactor(0, m_look.isCompact ? 0 : 1);
     m_parts->splitter().setStretchFactor(1, 1);
@@ -146,7 +159,7 @@ QPushButton *ListWorkspace::showDoubt(const QString &text, const QString &button
         m_doubt->dismiss();
     if (text.isEmpty() || (!m_doubt->isHidden() && m_doubt->text() == text))
         return nullptr;
-    m_doubt->showMessage(Severity::Note, text);
+    m_doubt->showMessage(Severity::Warning, text);
     return button.isEmpty() ? nullptr : m_doubt->addButton(button, m_name + QLatin1String("DoubtLink"));
 }
 

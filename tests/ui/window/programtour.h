@@ -196,7 +196,7 @@ protected:
         QVERIFY(trigger("keys.watch"));
         look("a watch");
         ctl("put /app/port 11");
-        QVERIFY(trigger("session.pinLog"));
+        QVERIFY(waitFor("eventTable") && trigger("session.pinLog"));
         look("the requests");
         QVERIFY(trigger("session.pinLog"));
         for (const QByteArray id :

@@ -117,6 +117,19 @@ private slots:
                  QStringList({leaseText(first) + u"\t/copied/a"_s, leaseText(second) + u"\t/copied/b"_s}));
     }
 
+    void aNarrowWindowLeadsBackFromALeaseToTheList()
+    {
+        leaseWithKeys(m_server, 600, {"/narrow"});
+        w->window.resize(683, 700);
+        QVERIFY(w->trigger("view.leases"));
+        QVERIFY(w->select("leasesList", "/narrow"));
+        QVERIFY(!w->part("leasesBack"));
+        QTest::keyClick(w->part("leasesList"), Qt::Key_Return);
+        ETCDSCOPE_SOON(!w->part("leasesList"));
+        QVERIFY(w->click("leasesBack"));
+        ETCDSCOPE_SOON(w->part("leasesList"));
+    }
+
     void oneKeyOfALeaseChangesOrAllDo()
     {
         const qint64 shared = leaseWithKeys(m_server, 600, {"/a", "/b", "/c"});

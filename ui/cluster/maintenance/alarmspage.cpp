@@ -63,6 +63,7 @@ void AlarmsPage::refresh()
     for (const Alarm &alarm : m_cluster.alarms)
         ids.insert(alarm.kind + ' ' + QByteArray::number(alarm.memberId));
     m_list->setRows({ids.begin(), ids.end()});
+    m_list->setHeaderHidden(ids.empty());
     if (!selected() && !ids.empty())
         m_list->select(*ids.begin());
     say(!ids.empty()              ? tr("%n alarm(s)", nullptr, int(ids.size()))

@@ -84,7 +84,11 @@ PlanSheet::PlanSheet(WriteTarget &target, const ClusterMonitor &monitor, Session
         connect(m_culprit, &NoteLine::linkClicked, this, [this] { Workspace::lead(this, ToUsage()); });
         m_count = addLine(tr("&Revisions to keep"), "planNumber", QStringLiteral("1"));
     } else {
-        setWords(tr("Defragment %1?").arg(target.text()), tr("Defragment"));
+        setWords(
+            member == 0
+                ? tr("Defragment %1?").arg(target.text())
+                : tr("Defragment the member %1 of %2?").arg(MemberText::name(m_state, member), target.text()),
+            tr("Defragment"));
     }
     connect(addSideButton(tr("Copy as Commands"), QStringLiteral("planCopy")), &QPushButton::clicked, this,
             &PlanSheet::copyRequested);
@@ -226,6 +230,11 @@ Position PlanSheet::choosePosition(Effect &effect) const
     effect.text +=
         tr("The cluster is at revision %1. Every key keeps its current value.").arg(formatNumber(newest)) +
         u'\n';
+    if (oldest <= m_historyStart && m_purpose == Purpose::Compact) {
+        effect.problem = tr("History already starts at revision %1. Keep less to remove anything.")
+                             .arg(formatNumber(m_historyStart));
+        return {};
+    }
     if (oldest <= m_historyStart) {
         effect.text += tr("History already starts at revision %1, so compacting to %2 removes nothing.")
                            .arg(formatNumber(m_historyStart), formatNumber(oldest)) +

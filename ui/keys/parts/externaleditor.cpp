@@ -318,7 +318,7 @@ QString ExternalEditor::statusOf(const ExternalEdit &edit)
     case ExternalEdit::Problem::Blocked:
         return tr("The external file will be applied once you fix the error in the text here.");
     }
-    return tr("Open in an external editor. Saving there updates this edit.");
+    return tr("This value is open in an external editor. Saving there updates it here.");
 }
 
 void ExternalEditor::updateStatusBar()
@@ -341,7 +341,7 @@ void ExternalEditor::addButtons(ExternalEdit *edit)
         connect(m_status->addButton(text, QLatin1String(name)), &QPushButton::clicked, edit, clicked);
     };
     if (edit->problem() == ExternalEdit::Problem::None) {
-        add(tr("Remove File"), "externalStop", [this, edit] {
+        add(tr("Stop Editing There"), "externalStop", [this, edit] {
             edit->readNow();
             if (edit->problem() != ExternalEdit::Problem::None)
                 return;
