@@ -180,6 +180,7 @@ void ManualPage::mark(const QStringList &words)
     std::ranges::sort(marks, {}, [](const ExtraSelection &one) { return one.cursor.position(); });
     setExtraSelections(marks);
     moveCursor(QTextCursor::Start);
+    verticalScrollBar()->setValue(0);
     goToNextMark();
 }
 

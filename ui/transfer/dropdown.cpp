@@ -202,10 +202,7 @@ void DropDown::paintEvent(QPaintEvent *)
             ? 0
             : std::min(QFontMetrics(monospaceFont()).horizontalAdvance(m_detail) + dropDownPadding + 1,
                        room.width() / 2);
-    const bool fitsInBold =
-        QFontMetrics(titleFont()).horizontalAdvance(m_title) <= room.width() - reserved + 1;
-    for (const auto &[words, font] :
-         {std::pair{m_title, fitsInBold ? titleFont() : this->font()}, {m_detail, monospaceFont()}}) {
+    for (const auto &[words, font] : {std::pair{m_title, titleFont()}, {m_detail, monospaceFont()}}) {
         const QFontMetrics metrics(font);
         const QString shown =
             metrics.elidedText(words, Qt::ElideMiddle, room.width() - std::exchange(reserved, 0) + 1);

@@ -38,10 +38,11 @@ SurveyPage::SurveyPage(const QString &name, OpenPlaces &places, FrameRow &head, 
     , m_places(places)
     , m_bar(new QWidget(&head))
     , m_head(head)
+    , m_sides(new QWidget(m_bar))
     , m_ownRow(new FrameRow(FrameRow::Kind::Head, this))
 {
     m_ownRow->hide();
-    m_bar->setMinimumWidth(1); // it moves to m_ownRow before it gets too narrow
+    m_bar->setMinimumWidth(1); // its sides move to m_ownRow before it gets too narrow
     m_bar->hide();
     head.parts().insertWidget(1, m_bar, 1);
     installEventFilter(this);
@@ -64,15 +65,18 @@ void SurveyPage::layOut(DifferenceModel &model, const Parts &parts)
     setButtonRole(*m_stage, ButtonRole::Main);
     replaceCardWithFooter();
     static_cast<QBoxLayout *>(layout())->insertWidget(0, m_ownRow);
+    QHBoxLayout *const sides = newRow(m_sides, 6);
+    sides->addWidget(parts.sides[0]);
+    sides->addWidget(plainLabel(isRightToLeft() ? QStringLiteral("←") : QStringLiteral("→"), m_sides));
+    sides->addWidget(parts.sides[1]);
+    if (parts.swap)
+        sides->addWidget(parts.swap);
+    sides->addStretch();
+    m_sides->setMinimumWidth(1);
     QHBoxLayout *const row = newRow(m_bar, 6);
     row->setContentsMargins(16, 0, 0, 0);
-    row->addWidget(parts.sides[0]);
-    row->addWidget(plainLabel(isRightToLeft() ? QStringLiteral("←") : QStringLiteral("→"), m_bar));
-    row->addWidget(parts.sides[1]);
-    if (parts.swap)
-        row->addWidget(parts.swap);
-    row->addStretch();
-    row->addWidget(parts.options);
+    row->addWidget(m_sides, 1);
+    row->addWidget(parts.options, 0, Qt::AlignRight);
     parts.options->setFlat(true);
     orderTabsByLayout(*m_bar->parentWidget());
 }
@@ -81,12 +85,12 @@ void SurveyPage::showSides(bool isSwapped)
 {
     DropDown *const source = m_parts.sides[isSwapped ? 1 : 0];
     DropDown *const target = m_parts.sides[isSwapped ? 0 : 1];
-    if (auto *const row = static_cast<QHBoxLayout *>(m_bar->layout()); row->indexOf(source) != 0) {
+    if (auto *const row = static_cast<QHBoxLayout *>(m_sides->layout()); row->indexOf(source) != 0) {
         row->removeWidget(source);
         row->removeWidget(target);
         row->insertWidget(0, source); // on both sides of the arrow
         row->insertWidget(2, target);
-        orderTabsByLayout(*m_bar->parentWidget());
+        orderTabsByLayout(*m_head.parentWidget());
     }
     for (const PlaceForm *const side : {m_source, m_destination}) {
         DropDown *const button = m_parts.sides[side == m_source ? 0 : 1];
@@ -113,7 +117,8 @@ void SurveyPage::closeForms()
 {
     for (DropDown *const button : {m_parts.sides[0], m_parts.sides[1], m_parts.options})
         button->setOpen(false);
-    if (m_bar->isAncestorOf(window()->focusWidget())) // so that it moves on to the result
+    const QWidget *const focus = window()->focusWidget();
+    if (m_bar->isAncestorOf(focus) || m_sides->isAncestorOf(focus)) // so that it moves on to the result
         m_parts.start->setFocus(Qt::OtherFocusReason);
 }
 
@@ -256,15 +261,15 @@ void SurveyPage::noteWrite()
 
 void SurveyPage::resizeEvent(QResizeEvent * /*event*/)
 {
-    constexpr int minBarDigits = 70; // two names that can be told apart, and the options
+    constexpr int minBarDigits = 95; // two whole names of usual length, and the options
     const int room = width() - m_head.parts().itemAt(0)->sizeHint().width();
-    FrameRow *const row = room < minBarDigits * fontMetrics().horizontalAdvance(u'0') ? m_ownRow : &m_head;
-    if (m_bar->parentWidget() == row)
+    const bool isNarrow = room < minBarDigits * fontMetrics().horizontalAdvance(u'0');
+    if (isNarrow == (m_sides->parentWidget() == m_ownRow))
         return;
-    row->parts().insertWidget(row == m_ownRow ? 0 : 1, m_bar, 1);
-    m_bar->layout()->setContentsMargins(row == m_ownRow ? 0 : 16, 0, 0, 0);
-    m_bar->setVisible(isVisible());
-    m_ownRow->setVisible(row == m_ownRow);
+    (isNarrow ? &m_ownRow->parts() : static_cast<QHBoxLayout *>(m_bar->layout()))
+        ->insertWidget(0, m_sides, 1);
+    m_sides->show();
+    m_ownRow->setVisible(isNarrow);
     orderTabsByLayout(*m_head.parentWidget());
 }
 

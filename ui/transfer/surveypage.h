@@ -38,8 +38,8 @@ protected:
         QPushButton *start = nullptr; ///< F5 presses it
     };
 
-    /// While the page is shown, m_bar stands in `head`, after the first part. In a narrow window it gets a
-    /// row of its own.
+    /// While the page is shown, m_bar stands in `head`, after the first part. In a narrow window, the
+    /// two sides get a row of their own.
     SurveyPage(const QString &name, OpenPlaces &places, FrameRow &head, QWidget *parent);
     ~SurveyPage() override;
 
@@ -110,6 +110,7 @@ private:
     void rememberEqualFolder();
 
     FrameRow &m_head;
+    QWidget *m_sides; ///< the two sides, in m_bar or in m_ownRow
     FrameRow *m_ownRow;
     std::unique_ptr<Survey> m_survey;
     std::array<FormatRules, 2> m_formats;
