@@ -10335,10 +10335,6 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
         <source>%1 Whether writes work is unknown.</source>
         <translation>%1 Ob Schreibvorgänge gelingen, ist unbekannt.</translation>
     </message>
-    <message>
-        <source>%1 No member may fail.</source>
-        <translation>%1 Kein Member darf ausfallen.</translation>
-    </message>
     <message numerus="yes">
         <source>%1 %n member(s) may fail.</source>
         <translation>
@@ -10432,6 +10428,10 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
     <message>
         <source>Whether the disk of %1 works cannot be confirmed from here.</source>
         <translation>Ob der Datenträger von %1 funktioniert, lässt sich von hier aus nicht bestätigen.</translation>
+    </message>
+    <message>
+        <source>%1 One failure would lose the quorum.</source>
+        <translation>%1 Ein Ausfall würde das Quorum kosten.</translation>
     </message>
 </context>
 <context>
@@ -17816,10 +17816,6 @@ Nicht verfügbar: %2</translation>
         <translation>Diese Dateien enthalten weder ein CA- noch ein Client-Zertifikat.</translation>
     </message>
     <message>
-        <source>Find in &amp;Folder…</source>
-        <translation>Im &amp;Ordner suchen…</translation>
-    </message>
-    <message>
         <source>&amp;CA certificate</source>
         <translation>C&amp;A-Zertifikat</translation>
     </message>
@@ -17846,6 +17842,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Too many files (over %1). Choose the certificate folder.</source>
         <translation>Zu viele Dateien (über %1). Wählen Sie den Zertifikatsordner.</translation>
+    </message>
+    <message>
+        <source>Find Certificates in &amp;Folder…</source>
+        <translation>Zertifikate im &amp;Ordner suchen…</translation>
     </message>
 </context>
 <context>
@@ -21171,10 +21171,6 @@ Nicht verfügbar: %2</translation>
         <translation>Weiter zurück lesen</translation>
     </message>
     <message>
-        <source>The history up to %1 was compacted.</source>
-        <translation>Der Verlauf bis %1 wurde kompaktiert.</translation>
-    </message>
-    <message>
         <source>etcd does not confirm that it has sent all changes.</source>
         <translation>etcd bestätigt nicht, dass es alle Änderungen gesendet hat.</translation>
     </message>
@@ -21220,6 +21216,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Revision %1 was compacted.</source>
         <translation>Revision %1 wurde kompaktiert.</translation>
+    </message>
+    <message>
+        <source>The history before %1 was compacted.</source>
+        <translation>Der Verlauf vor %1 wurde kompaktiert.</translation>
     </message>
 </context>
 <context>
@@ -22622,7 +22622,7 @@ Nicht verfügbar: %2</translation>
     </message>
     <message>
         <source>last modified %1</source>
-        <translation>zuletzt geändert %1</translation>
+        <translation>geändert bei %1</translation>
     </message>
     <message>
         <source>loading…</source>
@@ -22938,7 +22938,7 @@ Nicht verfügbar: %2</translation>
     </message>
     <message>
         <source>None. Use “/” for subfolders.</source>
-        <translation>Keiner. Unterordner mit „/“.</translation>
+        <translation>Ohne. Unterordner mit „/“.</translation>
     </message>
     <message>
         <source>&amp;Name:</source>
@@ -23048,8 +23048,8 @@ Nicht verfügbar: %2</translation>
         <translation>Schließen (Esc)</translation>
     </message>
     <message>
-        <source>Line (of %1), or line:column</source>
-        <translation>Zeile (von %1) oder Zeile:Spalte</translation>
+        <source>Line or line:column (last line: %1)</source>
+        <translation>Zeile oder Zeile:Spalte (letzte Zeile: %1)</translation>
     </message>
 </context>
 <context>
@@ -25223,10 +25223,6 @@ Nicht verfügbar: %2</translation>
         <translation>Nur die neuesten Versionen wurden gelesen. Ältere zeigt „Damalige Schlüssel“.</translation>
     </message>
     <message>
-        <source>The history up to %1 was compacted.</source>
-        <translation>Der Verlauf bis %1 wurde kompaktiert.</translation>
-    </message>
-    <message>
         <source>No versions were found.</source>
         <translation>Es wurden keine Versionen gefunden.</translation>
     </message>
@@ -25237,6 +25233,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Restores the value of %1.</source>
         <translation>Holt den Wert von %1 zurück.</translation>
+    </message>
+    <message>
+        <source>The history before %1 was compacted.</source>
+        <translation>Der Verlauf vor %1 wurde kompaktiert.</translation>
     </message>
 </context>
 <context>
@@ -28130,7 +28130,7 @@ Nicht verfügbar: %2</translation>
     </message>
     <message>
         <source>This loads its disk and the network, and its DB size can grow faster meanwhile. With authentication enabled, it requires the root role.</source>
-        <translation>Das belastet seine Festplatte und das Netz, und seine Datei kann derweil schneller wachsen. Bei eingeschalteter Authentifizierung ist die Rolle root nötig.</translation>
+        <translation>Das belastet seine Festplatte und das Netz, und seine Datenbankdatei kann währenddessen schneller wachsen. Bei eingeschalteter Authentifizierung ist die Rolle root nötig.</translation>
     </message>
     <message>
         <source>Checking free space…</source>
@@ -28498,12 +28498,12 @@ Nicht verfügbar: %2</translation>
         <translation>%1 ist nicht erreichbar.</translation>
     </message>
     <message>
-        <source>The quorum is the same if the URL is wrong.</source>
-        <translation>Das Quorum bleibt auch bei einer falschen URL gleich.</translation>
-    </message>
-    <message>
         <source>The quorum stays as it is.</source>
         <translation>Das Quorum bleibt, wie es ist.</translation>
+    </message>
+    <message>
+        <source>A wrong URL would not affect the quorum.</source>
+        <translation>Eine falsche URL hätte keine Folgen für das Quorum.</translation>
     </message>
 </context>
 <context>
@@ -29641,10 +29641,6 @@ Nicht verfügbar: %2</translation>
         <translation>kein Ende</translation>
     </message>
     <message>
-        <source>&amp;Deny</source>
-        <translation>Verbiete&amp;n</translation>
-    </message>
-    <message>
         <source>&amp;Allow</source>
         <translation>Erl&amp;auben</translation>
     </message>
@@ -29767,6 +29763,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>etcd has no deny rules, so the role&apos;s permissions change like this:</source>
         <translation>etcd kennt keine Verbote, deshalb ändern sich die Berechtigungen der Rolle so:</translation>
+    </message>
+    <message>
+        <source>Re&amp;voke</source>
+        <translation>Entziehe&amp;n</translation>
     </message>
 </context>
 <context>
@@ -30062,8 +30062,8 @@ Nicht verfügbar: %2</translation>
         <translation>Member %1 von %2 defragmentieren?</translation>
     </message>
     <message>
-        <source>History already starts at revision %1. Keep less to remove anything.</source>
-        <translation>Der Verlauf beginnt bereits bei Revision %1. Behalten Sie weniger, damit etwas entfernt wird.</translation>
+        <source>Nothing to compact: the history already starts at revision %1. Keep fewer revisions.</source>
+        <translation>Nichts zu kompaktieren: Der Verlauf beginnt bereits bei Revision %1. Behalten Sie weniger Revisionen.</translation>
     </message>
 </context>
 <context>
@@ -34593,7 +34593,7 @@ Nicht verfügbar: %2</translation>
     <name>etcdscope::SummaryView</name>
     <message>
         <source>Copy Diff of All</source>
-        <translation>Diff von allen kopieren</translation>
+        <translation>Alle Diffs kopieren</translation>
     </message>
     <message>
         <source>Mark in Tree</source>
@@ -36878,6 +36878,10 @@ Nicht verfügbar: %2</translation>
         <source>Enter the endpoints as the SSH server sees them: 127.0.0.1 is that server. The proxy under Advanced is not used.</source>
         <translation>Geben Sie die Endpunkte so ein, wie der SSH-Server sie sieht: 127.0.0.1 ist dieser Server. Der Proxy unter „Erweitert“ wird nicht verwendet.</translation>
     </message>
+    <message>
+        <source>Choose or type</source>
+        <translation>Wählen oder eingeben</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::TxnEditor</name>
@@ -37135,10 +37139,6 @@ Nicht verfügbar: %2</translation>
         </translation>
     </message>
     <message>
-        <source>Nothing was staged.</source>
-        <translation>Nichts wurde vorgemerkt.</translation>
-    </message>
-    <message>
         <source>Lock keys are not recreated, because no client would release them.</source>
         <translation>Schlüssel von Sperren werden nicht wieder angelegt, weil kein Client sie freigeben würde.</translation>
     </message>
@@ -37176,6 +37176,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>The key&apos;s lease has ended.</source>
         <translation>Die Lease des Schlüssels ist beendet.</translation>
+    </message>
+    <message>
+        <source>Nothing was undone.</source>
+        <translation>Nichts wurde rückgängig gemacht.</translation>
     </message>
 </context>
 <context>

@@ -10256,10 +10256,6 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <source>%1 Whether writes work is unknown.</source>
         <translation>%1 能否写入尚不可知。</translation>
     </message>
-    <message>
-        <source>%1 No member may fail.</source>
-        <translation>%1不能容忍任何成员故障。</translation>
-    </message>
     <message numerus="yes">
         <source>%1 %n member(s) may fail.</source>
         <translation>
@@ -10352,6 +10348,10 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
     <message>
         <source>Whether the disk of %1 works cannot be confirmed from here.</source>
         <translation>无法从这里确认 %1 的磁盘是否正常。</translation>
+    </message>
+    <message>
+        <source>%1 One failure would lose the quorum.</source>
+        <translation>%1只要一个成员故障，就会失去法定人数。</translation>
     </message>
 </context>
 <context>
@@ -17656,10 +17656,6 @@ Not available: %2</source>
         <translation>这些文件中没有 CA 证书或客户端证书。</translation>
     </message>
     <message>
-        <source>Find in &amp;Folder…</source>
-        <translation>在文件夹中查找(&amp;F)…</translation>
-    </message>
-    <message>
         <source>&amp;CA certificate</source>
         <translation>CA 证书(&amp;C)</translation>
     </message>
@@ -17686,6 +17682,10 @@ Not available: %2</source>
     <message>
         <source>Too many files (over %1). Choose the certificate folder.</source>
         <translation>文件过多（超过 %1 个）。请选择证书文件夹。</translation>
+    </message>
+    <message>
+        <source>Find Certificates in &amp;Folder…</source>
+        <translation>在文件夹中查找证书(&amp;F)…</translation>
     </message>
 </context>
 <context>
@@ -20979,10 +20979,6 @@ Not available: %2</source>
         <translation>继续读取</translation>
     </message>
     <message>
-        <source>The history up to %1 was compacted.</source>
-        <translation>%1 及之前的历史已被压缩。</translation>
-    </message>
-    <message>
         <source>etcd does not confirm that it has sent all changes.</source>
         <translation>etcd 不会确认已发送所有变更。</translation>
     </message>
@@ -21027,6 +21023,10 @@ Not available: %2</source>
     <message>
         <source>Revision %1 was compacted.</source>
         <translation>修订版本 %1 已被压缩。</translation>
+    </message>
+    <message>
+        <source>The history before %1 was compacted.</source>
+        <translation>%1 之前的历史已被压缩。</translation>
     </message>
 </context>
 <context>
@@ -22838,8 +22838,8 @@ Not available: %2</source>
         <translation>关闭（Esc）</translation>
     </message>
     <message>
-        <source>Line (of %1), or line:column</source>
-        <translation>行号（共 %1 行），或“行:列”</translation>
+        <source>Line or line:column (last line: %1)</source>
+        <translation>行号或“行:列”（最后一行：%1）</translation>
     </message>
 </context>
 <context>
@@ -24996,10 +24996,6 @@ Not available: %2</source>
         <translation>只读取了最新的版本。更早的版本请使用“浏览当时的键”。</translation>
     </message>
     <message>
-        <source>The history up to %1 was compacted.</source>
-        <translation>%1 及之前的历史已被压缩。</translation>
-    </message>
-    <message>
         <source>No versions were found.</source>
         <translation>未找到任何版本。</translation>
     </message>
@@ -25010,6 +25006,10 @@ Not available: %2</source>
     <message>
         <source>Restores the value of %1.</source>
         <translation>恢复%1 的值。</translation>
+    </message>
+    <message>
+        <source>The history before %1 was compacted.</source>
+        <translation>%1 之前的历史已被压缩。</translation>
     </message>
 </context>
 <context>
@@ -28257,12 +28257,12 @@ Not available: %2</source>
         <translation>%1 无法访问。</translation>
     </message>
     <message>
-        <source>The quorum is the same if the URL is wrong.</source>
-        <translation>即使 URL 有误，法定人数也不变。</translation>
-    </message>
-    <message>
         <source>The quorum stays as it is.</source>
         <translation>法定人数保持不变。</translation>
+    </message>
+    <message>
+        <source>A wrong URL would not affect the quorum.</source>
+        <translation>即使 URL 有误，也不影响法定人数。</translation>
     </message>
 </context>
 <context>
@@ -29391,10 +29391,6 @@ Not available: %2</source>
         <translation>无终点</translation>
     </message>
     <message>
-        <source>&amp;Deny</source>
-        <translation>禁止(&amp;D)</translation>
-    </message>
-    <message>
         <source>&amp;Allow</source>
         <translation>允许(&amp;A)</translation>
     </message>
@@ -29517,6 +29513,10 @@ Not available: %2</source>
     <message>
         <source>etcd has no deny rules, so the role&apos;s permissions change like this:</source>
         <translation>etcd 没有拒绝规则，因此角色的权限将如下变化：</translation>
+    </message>
+    <message>
+        <source>Re&amp;voke</source>
+        <translation>撤销(&amp;V)</translation>
     </message>
 </context>
 <context>
@@ -29812,8 +29812,8 @@ Not available: %2</source>
         <translation>对 %2 的成员 %1 进行碎片整理？</translation>
     </message>
     <message>
-        <source>History already starts at revision %1. Keep less to remove anything.</source>
-        <translation>历史已从修订版本 %1 开始。请减少保留量，才能移除内容。</translation>
+        <source>Nothing to compact: the history already starts at revision %1. Keep fewer revisions.</source>
+        <translation>没有可压缩的内容：历史已从修订版本 %1 开始。请减少保留的修订版本。</translation>
     </message>
 </context>
 <context>
@@ -36535,7 +36535,7 @@ Not available: %2</source>
     </message>
     <message>
         <source>The first endpoint is forwarded to the pod or service. Use etcd&apos;s port and a host named in the certificate, such as 127.0.0.1:2379. Other members are unreachable. Other users of this computer can use the tunnel too.</source>
-        <translation>第一个端点会转发到该 Pod 或服务。请填写 etcd 的端口和证书中包含的主机，例如 127.0.0.1:2379。其他成员无法访问。本机的其他用户也能使用此隧道。</translation>
+        <translation>第一个端点会转发到该 Pod 或服务。请填写 etcd 的端口和证书中包含的主机，例如 127.0.0.1:2379。无法通过此隧道访问其他成员。本机的其他用户也能使用此隧道。</translation>
     </message>
     <message>
         <source>Tunnels use the installed ssh or kubectl.</source>
@@ -36580,6 +36580,10 @@ Not available: %2</source>
     <message>
         <source>Enter the endpoints as the SSH server sees them: 127.0.0.1 is that server. The proxy under Advanced is not used.</source>
         <translation>请按 SSH 服务器的视角输入端点：127.0.0.1 即该服务器。不使用“高级”中的代理。</translation>
+    </message>
+    <message>
+        <source>Choose or type</source>
+        <translation>选择或输入</translation>
     </message>
 </context>
 <context>
@@ -36836,10 +36840,6 @@ Not available: %2</source>
         </translation>
     </message>
     <message>
-        <source>Nothing was staged.</source>
-        <translation>未暂存任何内容。</translation>
-    </message>
-    <message>
         <source>Lock keys are not recreated, because no client would release them.</source>
         <translation>锁的键不会重新创建，因为没有客户端会释放它们。</translation>
     </message>
@@ -36876,6 +36876,10 @@ Not available: %2</source>
     <message>
         <source>The key&apos;s lease has ended.</source>
         <translation>此键的租约已结束。</translation>
+    </message>
+    <message>
+        <source>Nothing was undone.</source>
+        <translation>没有撤销任何内容。</translation>
     </message>
 </context>
 <context>

@@ -44,7 +44,7 @@ PermissionSheet::PermissionSheet(Realm &realm, Purpose purpose, const QByteArray
         if (!role.isEmpty())
             setFirstFocus(*this, m_key);
     }
-    m_uses = addChoice(purpose == Purpose::Exclude ? tr("&Deny") : tr("&Allow"), "permissionUses",
+    m_uses = addChoice(purpose == Purpose::Exclude ? tr("Re&voke") : tr("&Allow"), "permissionUses",
                        {tr("Read"), tr("Write and delete"), tr("Read, write and delete")});
     if (purpose == Purpose::Edit) {
         const Permission now = realm.accounts().permissionOf(role, range);

@@ -110,7 +110,7 @@ void Undoer::stage(quint64 id, const QByteArray &key)
             QStringList sentences{
                 added > 0 ? tr("The undo is staged: %Ln change(s). Nothing is written until you apply.",
                                nullptr, int(added))
-                          : tr("Nothing was staged.")};
+                          : tr("Nothing was undone.")};
             if (added > 0 && before > 0)
                 sentences += tr("Apply also writes the changes that you staged earlier.");
             if (leftOut > 0)

@@ -145,7 +145,7 @@ EffectSheet::Effect MemberSheet::effect() const
             lines += (wanted.kind == Update ? tr("If it is unreachable there: %1") : tr("Afterwards: %1"))
                          .arg(after);
         else
-            lines += wanted.kind == Update ? tr("The quorum is the same if the URL is wrong.")
+            lines += wanted.kind == Update ? tr("A wrong URL would not affect the quorum.")
                                            : tr("The quorum stays as it is.");
     }
     const MemberState *const changed = state.find(wanted.id);

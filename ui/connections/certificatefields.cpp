@@ -36,8 +36,8 @@ CertificateFields::CertificateFields(FormLayout &layout, const QByteArray &prefi
           named(new QLineEdit(layout.parentWidget()), (prefix + ".passphrase").constData(), tr("Passphrase")))
     , m_choice(named(new QComboBox(layout.parentWidget()), (prefix + ".clients").constData(),
                      tr("Certificates found")))
-    , m_folder(named(new QPushButton(tr("Find in &Folder…"), layout.parentWidget()),
-                     (prefix + ".findFiles").constData(), tr("Find in &Folder…")))
+    , m_folder(named(new QPushButton(tr("Find Certificates in &Folder…"), layout.parentWidget()),
+                     (prefix + ".findFiles").constData(), tr("Find Certificates in &Folder…")))
     , m_searchNote(new FieldNote(m_folder))
 {
     const auto addFile = [&](CertificateRow row, const char *name, const QString &label,

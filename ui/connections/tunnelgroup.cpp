@@ -209,11 +209,14 @@ void TunnelGroup::showKind()
             choice.note->explain({});
         }
     }
-    // What is still to be entered is a hint, not a mistake.
-    if (isKubectl || m_host->text().isEmpty())
-        m_problemNote->explain(problem());
-    else
-        m_problemNote->warn(problem());
+    // The placeholder of an empty field says what it needs.
+    const TunnelSettings::Field wrong = settings().wrongField();
+    bool isEmpty = wrong == TunnelSettings::Field::Host && m_host->text().isEmpty();
+    for (const Choice &choice : m_choices) {
+        choice.box->lineEdit()->setPlaceholderText(choice.field == wrong ? tr("Choose or type") : QString());
+        isEmpty = isEmpty || (choice.field == wrong && choice.box->currentText().isEmpty());
+    }
+    m_problemNote->warn(isEmpty ? QString() : problem());
     m_kindNote->explain(
         isSsh
             ? tr("Enter the endpoints as the SSH server sees them: 127.0.0.1 is that server. The proxy under "

@@ -197,7 +197,7 @@ void EachChangeView::showState()
     }
     const bool isCompacted = link.isEmpty() && notes.isEmpty() && oldest > std::max<qint64>(m_since, 1);
     if (isCompacted)
-        notes += tr("The history up to %1 was compacted.").arg(revisionText(oldest));
+        notes += tr("The history before %1 was compacted.").arg(revisionText(oldest));
     if (history.isEndInDoubt())
         notes += tr("etcd does not confirm that it has sent all changes.");
     if (features.changes && feed.state() != LiveFeed::State::Live)

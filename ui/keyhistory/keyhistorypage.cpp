@@ -281,7 +281,7 @@ void KeyHistoryPage::showSummary(const std::vector<KeyVersion> &versions)
     else if (m_history->isCut())
         notes += tr("Only the newest versions were read. For older ones, use “Browse Keys Then”.");
     else if (m_history->span().oldest > 1)
-        notes += tr("The history up to %1 was compacted.").arg(revisionText(m_history->span().oldest));
+        notes += tr("The history before %1 was compacted.").arg(revisionText(m_history->span().oldest));
     const bool hasNone = versions.empty() && (!m_log || m_log->isFinished());
     if (hasNone)
         notes.prepend(tr("No versions were found."));

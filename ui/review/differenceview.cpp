@@ -176,7 +176,7 @@ void DifferenceView::arrangeHalves()
     if (auto *const fullWidth = m_review->findChild<FullWidthButton *>())
         fullWidth->setVisible(isWide);
     const bool isLow = height() < minStackedRows * listRowHeight(fontMetrics());
-    constexpr int minTitleDigits = 24; // the diff's title can shrink to nothing
+    constexpr int minTitleDigits = 10; // the diff's title shrinks to one word
     const bool fitsBoth = width() > m_filterRow->minimumSizeHint().width() + m_halves->handleWidth() +
                                         m_review->minimumSizeHint().width() +
                                         minTitleDigits * fontMetrics().horizontalAdvance(u'0');

@@ -276,6 +276,7 @@ void CopyPage::offerAnswers(const TransferFailure &failure)
             },
             Qt::QueuedConnection);
     };
+    setButtonRole(*m_preview, ButtonRole::Ordinary); // it would only fail in the same way
     if (fault.cause == ImportFault::Cause::Text && fault.text.proposed) {
         offer(tr("Read as %1").arg(charsetName(*fault.text.proposed)), "copyProposedCharset",
               [&fault](ImportChoice &choice) { choice.charset = fault.text.proposed; });
@@ -478,7 +479,7 @@ void CopyPage::updateButtons()
     const bool differs =
         hasResult() && survey()->counts().all() > survey()->counts().of(KeyPair::Standing::Same);
     const bool prefersStaging = differs && survey()->hasAllRows() && !m_isPaste;
-    m_preview->setVisible(!m_run && m_sourceButtons->isHidden());
+    m_preview->setVisible(!m_run && !needsSource());
     m_preview->setText(hasResult() ? tr("Preview Again") : tr("Preview"));
     setButtonRole(*m_preview, hasResult() ? ButtonRole::Ordinary : ButtonRole::Main);
     setObjection(*m_preview, problem());

@@ -261,7 +261,7 @@ void SurveyPage::noteWrite()
 
 void SurveyPage::resizeEvent(QResizeEvent * /*event*/)
 {
-    constexpr int minBarDigits = 95; // two whole names of usual length, and the options
+    constexpr int minBarDigits = 70; // two names that can be told apart, and the options
     const int room = width() - m_head.parts().itemAt(0)->sizeHint().width();
     const bool isNarrow = room < minBarDigits * fontMetrics().horizontalAdvance(u'0');
     if (isNarrow == (m_sides->parentWidget() == m_ownRow))

@@ -39,7 +39,7 @@ GoToLineBar::GoToLineBar(QWidget *parent)
 void GoToLineBar::open(int lineCount)
 {
     m_field->clear();
-    m_field->setPlaceholderText(tr("Line (of %1), or line:column").arg(lineCount));
+    m_field->setPlaceholderText(tr("Line or line:column (last line: %1)").arg(lineCount));
     show();
     m_field->setFocus(Qt::ShortcutFocusReason);
 }

@@ -254,7 +254,7 @@ void EventPanel::showState()
     const QString count = tr("%Ln event(s)", nullptr, rows);
     m_count->setText(forgotten > 0 ? tr("%1 · %2 older ones dropped").arg(count, formatNumber(forgotten))
                                    : count);
-    m_count->setFallback(forgotten > 0 ? count : formatNumber(rows));
+    m_count->setFallback(forgotten > 0 ? count : QString());
     m_table->parentWidget()->setVisible(rows > 0);
     m_nothing->setVisible(rows == 0);
     if (isMistaken) {

@@ -23,6 +23,7 @@ EmptyView::EmptyView(QWidget *parent)
     for (QLabel *const label : {m_title, m_explanation}) {
         label->setTextFormat(Qt::PlainText);
         label->setWordWrap(true);
+        label->setContentsMargins(0, 1, 0, 0); // the dots of an Ö stand above some fonts' first line
         label->setAlignment(Qt::AlignHCenter | Qt::AlignTop);
     }
     m_button->setAutoDefault(false);

@@ -212,7 +212,9 @@ void FlatStyle::drawControl(ControlElement element, const QStyleOption *option, 
             label.QStyleOptionHeader::operator=(*qstyleoption_cast<const QStyleOptionHeader *>(option));
         label.palette.setColor(QPalette::ButtonText, toneText(label.palette, Tone::Muted, QPalette::Window));
         label.state &= ~State_On; // not in bold for the column of the current cell
-        const int more = widget ? flat::morePadding(widget->parentWidget(), false) : 0;
+        const bool isFirst = label.position == QStyleOptionHeader::Beginning ||
+                             label.position == QStyleOptionHeader::OnlyOneSection;
+        const int more = widget ? flat::morePadding(widget->parentWidget(), isFirst) : 0;
         label.rect.adjust(more, 0, -more, 0);
         QProxyStyle::drawControl(element, &label, painter, widget);
         return;

@@ -41,7 +41,9 @@ class TestCopyWindow : public QObject, TransferFixture
     void checkLongCopy()
     {
         otherRelay->setBytesPerSecond(0);
-        QVERIFY(w->click("copyResume") && w->says("copyMessage", "Copied"));
+        QVERIFY(w->click("copyResume"));
+        // Copying 6 MB takes seconds of processor time, which a busy machine stretches beyond the usual wait.
+        QTRY_VERIFY_WITH_TIMEOUT(w->says("copyMessage", "Copied"), 120'000);
         Contents expected = contentsOf(*server, "/many/");
         expected["0"] = "foreign";
         QVERIFY(contentsOf(*other, "/new/") == expected);

@@ -72,7 +72,7 @@ private slots:
             ctl(words);
         QVERIFY(w->trigger("keys.history"));
         QVERIFY(w->says("historyFacts", "3 in the cluster · 1 stored locally · 1 unavailable"));
-        QVERIFY(w->says("historyNote", "up to revision 4 was compacted"));
+        QVERIFY(w->says("historyNote", "before revision 4 was compacted"));
         ETCDSCOPE_SOON(textOf("historyRows").contains("- four\n+ five"));
         QVERIFY(w->select("historyTable", "~ Changed|two → three · by you"));
         QVERIFY(w->trigger("historyCompare"));

@@ -231,9 +231,10 @@ Position PlanSheet::choosePosition(Effect &effect) const
     effect.text +=
         tr("The cluster is at revision %1. Every key keeps its current value.").arg(formatNumber(newest)) +
         u'\n';
-    if (oldest <= m_historyStart && m_purpose == Purpose::Compact) {
-        effect.problem = tr("History already starts at revision %1. Keep less to remove anything.")
-                             .arg(formatNumber(m_historyStart));
+    if (oldest < m_historyStart && m_purpose == Purpose::Compact) {
+        effect.problem =
+            tr("Nothing to compact: the history already starts at revision %1. Keep fewer revisions.")
+                .arg(formatNumber(m_historyStart));
         return {};
     }
     if (oldest <= m_historyStart) {

@@ -46,7 +46,7 @@ QString QuorumText::summary(const ClusterState &state, const Scenario &scenario)
     if (quorum.writes == Prediction::Unknown)
         return tr("%1 Whether writes work is unknown.").arg(counts);
     if (quorum.spare)
-        return (quorum.spare == 0 ? tr("%1 No member may fail.")
+        return (quorum.spare == 0 ? tr("%1 One failure would lose the quorum.")
                                   : tr("%1 %n member(s) may fail.", nullptr, *quorum.spare))
             .arg(counts);
     const QString critical = scenario.kind == Scenario::Kind::Now ? criticalMembers(state) : QString();
