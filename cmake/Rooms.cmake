@@ -21,10 +21,10 @@ function(etcdscope_tests room)
   list(TRANSFORM TESTS_USES PREPEND etcdscope_)
   target_link_libraries(test_${room} PRIVATE etcdscope_options etcdscope_testmain etcdscope_qttest Qt6::Core Qt6::Network
                                              ${TESTS_USES} ${TESTS_LIBRARIES})
-  etcdscope_quick_build(test_${room})
-  etcdscope_compile_together(test_${room})
   # Tests are long functions that run once, and Qt Test itself names the line that fails.
   target_compile_options(test_${room} PRIVATE "$<$<AND:$<CXX_COMPILER_ID:GNU>,$<NOT:$<CONFIG:Debug>>>:-Og;-g0>")
+  etcdscope_quick_build(test_${room})
+  etcdscope_compile_together(test_${room})
 endfunction()
 
 # etcdscope_test_classes(room CLASSES name ... LABELS ... [TIMEOUT s])

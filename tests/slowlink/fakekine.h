@@ -41,7 +41,7 @@ private:
     {
         const QByteArray body = m_server.request(request).body.mid(5);
         Message message;
-        message.ParseFromArray(body.constData(), int(body.size()));
+        (void)message.ParseFromArray(body.constData(), int(body.size()));
         return message;
     }
     [[nodiscard]] qint64 revision() const { return qint64(m_log.size()); }

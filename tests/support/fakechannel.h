@@ -35,7 +35,7 @@ public:
     template<class Request> [[nodiscard]] Request request() const
     {
         Request message;
-        message.ParseFromArray(m_request.constData(), int(m_request.size()));
+        (void)message.ParseFromArray(m_request.constData(), int(m_request.size()));
         return message;
     }
 

@@ -37,8 +37,7 @@ void hideLeases(const etcdserverpb::RangeRequest &request, etcdserverpb::RangeRe
 template<class Message> Message parsedMessage(const std::string &framed)
 {
     Message message;
-    message.ParseFromString(framed.substr(messageHeadSize));
-    return message;
+    return message.ParseFromString(framed.substr(messageHeadSize)) ? message : Message();
 }
 
 std::string answerOfNewerEtcd(const QByteArray &path, const std::string &request, const std::string &answer)
