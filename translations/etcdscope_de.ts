@@ -34799,12 +34799,16 @@ Nicht verfügbar: %2</translation>
         <translation>Schlüssel mit „?“ gab es vielleicht schon vorher. Wählen Sie sie deshalb einzeln aus.</translation>
     </message>
     <message>
-        <source>(unknown)</source>
-        <translation>(unbekannt)</translation>
+        <source>unknown</source>
+        <translation>unbekannt</translation>
     </message>
     <message>
-        <source>(at most %1)</source>
-        <translation>(höchstens %1)</translation>
+        <source>at most %1</source>
+        <translation>höchstens %1</translation>
+    </message>
+    <message>
+        <source>%1:</source>
+        <translation>%1:</translation>
     </message>
 </context>
 <context>

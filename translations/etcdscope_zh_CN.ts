@@ -34513,12 +34513,16 @@ Not available: %2</source>
         <translation>标有“?”的键之前可能已存在，因此请逐个选择。</translation>
     </message>
     <message>
-        <source>(unknown)</source>
-        <translation>（未知）</translation>
+        <source>unknown</source>
+        <translation>未知</translation>
     </message>
     <message>
-        <source>(at most %1)</source>
-        <translation>（最多 %1）</translation>
+        <source>at most %1</source>
+        <translation>最多 %1</translation>
+    </message>
+    <message>
+        <source>%1:</source>
+        <translation>%1：</translation>
     </message>
 </context>
 <context>

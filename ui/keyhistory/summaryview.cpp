@@ -346,11 +346,15 @@ void SummaryView::showCounts()
     const qint64 known = m_model->countOf(Deleted) + (isExact ? *unnamed : 0);
     const QString deleted = isExact     ? formatNumber(known)
                             : known > 0 ? QString(formatNumber(known) + u'+')
-                                        : tr("(unknown)");
+                                        : tr("unknown");
     QString created = formatNumber(m_model->countOf(Created));
     if (const qint64 uncertain = m_model->countOf(MaybeCreated); uncertain > 0)
-        created = tr("(at most %1)").arg(formatNumber(m_model->countOf(Created) + uncertain));
-    m_view->setFilters({tr("Changed"), tr("Deleted"), tr("Created"), {}},
+        created = tr("at most %1").arg(formatNumber(m_model->countOf(Created) + uncertain));
+    // "Deleted unknown" would read like a broken sentence.
+    const auto title = [](const QString &name, const QString &count) {
+        return count.front().isDigit() && count.back().isDigit() ? name : tr("%1:").arg(name);
+    };
+    m_view->setFilters({tr("Changed"), title(tr("Deleted"), deleted), title(tr("Created"), created), {}},
                        {formatNumber(m_model->countOf(Changed)), deleted, created, {}});
 }
 

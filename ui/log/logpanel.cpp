@@ -103,7 +103,7 @@ LogPanel::LogPanel(OperationLogModel &log, CommandSource commands, ActionRegistr
 
     m_heartbeats->setObjectName(QStringLiteral("log.heartbeats"));
     m_heartbeats->setAccessibleName(tr("Show heartbeats"));
-    m_heartbeats->setToolTip(tr("Periodic background status checks"));
+    m_heartbeats->setToolTip(plainToolTip(tr("Periodic background status checks")));
     connect(m_heartbeats, &QCheckBox::toggled, m_filtered, &LogFilterModel::setShowBackground);
 
     m_details->setObjectName(QStringLiteral("log.details"));
@@ -143,7 +143,7 @@ LogPanel::LogPanel(OperationLogModel &log, CommandSource commands, ActionRegistr
     closing->setIcon(glyphIcon(Glyph::Close));
     closing->setAutoRaise(true);
     closing->setAccessibleName(tr("Close Requests"));
-    closing->setToolTip(closing->accessibleName());
+    closing->setToolTip(plainToolTip(closing->accessibleName()));
     connect(closing, &QToolButton::clicked, this, &LogPanel::closeRequested);
     bar.addWidget(closing);
     framePage(*this, {.header = head, .facts = m_reading, .content = m_splitter});
@@ -195,7 +195,7 @@ void LogPanel::buildActions(ActionRegistry &actions)
                                          .group = group,
                                          .shortcuts = {QKeySequence::Find}});
     ActionRegistry::offerOnAllPages({m_clear, filter});
-    m_clear->setToolTip(tr("Clears finished requests"));
+    m_clear->setToolTip(plainToolTip(tr("Clears finished requests")));
     connect(m_copy, &QAction::triggered, this, &LogPanel::copyRows);
     connect(m_copyCommand, &QAction::triggered, this, &LogPanel::copyCommand);
     connect(m_clear, &QAction::triggered, &m_log, &OperationLogModel::clear);

@@ -208,8 +208,7 @@ private slots:
         QCOMPARE(textOfRow(rowOf("CustomResourceDefinition")),
                  "[ ] CustomResourceDefinition|1|Still in prod");
         QCOMPARE(textOfRow(rowOf("Secret", "db-login")), "[ ] db-login||Encrypted with key2");
-        QVERIFY(textOfRow(rowOf("Secret")).startsWith("[-] Secret|1 of 2|1 object") &&
-                textOfRow(rowOf("Secret")).endsWith(": Encrypted with key2"));
+        QCOMPARE(textOfRow(rowOf("Secret")), "[-] Secret|1 of 2|Encrypted with key2 (1 of 2)");
         QCOMPARE(list()->currentIndex(), rowOf("Namespace"));
         tick("Secret", "db-login");
         QVERIFY(w->says("namespaceNoManifest", "Encrypted with key2") &&

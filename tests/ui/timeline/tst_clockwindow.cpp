@@ -187,7 +187,8 @@ private slots:
         QVERIFY(ctl("get /a --rev=3").contains('3') && ctl("get /old --rev=2").isEmpty());
 
         QVERIFY(w->trigger("maintenance.compact"));
-        ETCDSCOPE_SOON(w->says("planEffect", "History already starts at revision 3"));
+        ETCDSCOPE_SOON(w->says("planProblem", "history already starts at revision 3"));
+        QVERIFY(!w->part("planConfirm")->isEnabled());
         QVERIFY(!w->says("planDanger", "permanently lost"));
         QVERIFY(w->choose("planMeaning", "Last N") && w->type("planCount", "1") &&
                 w->says("planDanger", "permanently lost"));
