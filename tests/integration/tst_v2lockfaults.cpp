@@ -211,6 +211,7 @@ void TestV2LockFaults::doubtIsLookedInto()
     QVERIFY(claim);
     holder->release();
     TRY_STATE(holder, ClaimState::Released);
+    far.polls.dropConnections(); // as a session does: the poll before may have left an idle one, now frozen
     far.locks.reconnect();
     QTRY_COMPARE_WITH_TIMEOUT(claim->state(), ClaimState::Held, 10'000); // sooner than by itself
 }
