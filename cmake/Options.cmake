@@ -27,6 +27,10 @@ if(ETCDSCOPE_UNITY AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   # A source that is compiled with others counts as a header, where this warning is right.
   target_compile_options(etcdscope_options INTERFACE -Wno-subobject-linkage)
 endif()
+if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 16)
+  # The code of moc asks on purpose whether a type is complete, and works with either answer.
+  target_compile_options(etcdscope_options INTERFACE -Wno-sfinae-incomplete)
+endif()
 # GCC spends a tenth of its time collecting its own garbage. It need not, where each of Ninja's jobs can have 1.5 GB.
 cmake_host_system_information(RESULT megabytes QUERY TOTAL_PHYSICAL_MEMORY)
 cmake_host_system_information(RESULT cores QUERY NUMBER_OF_LOGICAL_CORES)

@@ -27,24 +27,34 @@ LogFilterModel::LogFilterModel(OperationLogModel &log, QObject *parent)
     setSourceModel(&log);
 }
 
+void LogFilterModel::filterAgain()
+{
+#if QT_VERSION >= QT_VERSION_CHECK(6, 10, 0)
+    beginFilterChange();
+    endFilterChange();
+#else
+    invalidateFilter();
+#endif
+}
+
 void LogFilterModel::setShowBackground(bool show)
 {
     if (m_showBackground == show)
         return;
     m_showBackground = show;
-    invalidateFilter();
+    filterAgain();
 }
 
 void LogFilterModel::setWritesOnly(bool only)
 {
     m_writesOnly = only;
-    invalidateFilter();
+    filterAgain();
 }
 
 void LogFilterModel::setFilter(const TextFilter &filter)
 {
     m_filter = filter;
-    invalidateFilter();
+    filterAgain();
 }
 
 void LogFilterModel::sort(int column, Qt::SortOrder order)

@@ -36,6 +36,8 @@ protected:
     [[nodiscard]] bool lessThan(const QModelIndex &left, const QModelIndex &right) const override;
 
 private:
+    void filterAgain();
+
     [[nodiscard]] QVariant display(const QModelIndex &index) const;
     [[nodiscard]] QVariant toolTip(const QModelIndex &index) const;
 

@@ -34,7 +34,7 @@ bool drawPlainCell(const QStyle &style, QPainter &painter, const QStyleOptionVie
 {
     using Item = QStyleOptionViewItem;
     const bool needsMoreThanText = item.features & (Item::HasDecoration | Item::HasCheckIndicator) ||
-                                   item.state & (QStyle::State_Editing | QStyle::State_HasFocus);
+                                   item.state & QStyle::State_HasFocus;
     if (needsMoreThanText || !item.showDecorationSelected || item.text.contains(u'\n') ||
         item.text.contains(QChar::LineSeparator))
         return false;

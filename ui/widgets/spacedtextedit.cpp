@@ -120,8 +120,13 @@ bool SpacedTextEdit::viewportEvent(QEvent *event)
     case QEvent::DragMove:
     case QEvent::Drop: {
         auto *const drop = static_cast<QDropEvent *>(event);
-        QDragMoveEvent moved(snapToNearestLine(drop->position()).toPoint(), drop->possibleActions(),
-                             drop->mimeData(), drop->buttons(), drop->modifiers(), drop->type());
+#if QT_VERSION >= QT_VERSION_CHECK(6, 12, 0)
+        const QPointF place = snapToNearestLine(drop->position());
+#else
+        const QPoint place = snapToNearestLine(drop->position()).toPoint();
+#endif
+        QDragMoveEvent moved(place, drop->possibleActions(), drop->mimeData(), drop->buttons(),
+                             drop->modifiers(), drop->type());
         moved.setDropAction(drop->dropAction());
         const bool isHandled = deliver(moved);
         drop->setDropAction(moved.dropAction());
