@@ -204,6 +204,11 @@ Survey::~Survey()
                                           expected = std::move(m_expected)] {});
 }
 
+Call<ProblemReport> Survey::findProblems(const CopyChoices &choices)
+{
+    return m_validation->validateCopy(*m_to, m_rows, choices);
+}
+
 CopyTotals Survey::totals(const CopyChoices &choices) const
 {
     using Sort = KeyPair::Sort;

@@ -111,10 +111,7 @@ public:
         return m_validation ? m_validation->report(choices) : ProblemReport();
     }
     /// The same with regard to it. This validates the values again, and needs all rows.
-    [[nodiscard]] Call<ProblemReport> findProblems(const CopyChoices &choices)
-    {
-        return m_validation->validateCopy(*m_to, m_rows, choices);
-    }
+    [[nodiscard]] Call<ProblemReport> findProblems(const CopyChoices &choices);
     [[nodiscard]] const SourceFacts &sourceFacts() const { return m_facts; }
     /// Of the query, on all sides to which it was applied.
     [[nodiscard]] const QueryTally &tally() const { return m_tally; }
