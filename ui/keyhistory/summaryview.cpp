@@ -51,7 +51,7 @@ SummaryView::SummaryView(const Sources &sources, BaselineChooser &chooser, QWidg
     , m_copier(new DiffCopier(this))
 {
     m_leased->setObjectName(QStringLiteral("sinceLeased"));
-    m_view->addFilter(m_leased);
+    m_view->setExtraFilter(m_leased);
     m_view->setReviewTitle(tr("What has changed"));
     m_footer = makeFooter();
     connect(m_leased, &QCheckBox::toggled, this, &SummaryView::applyFilter);

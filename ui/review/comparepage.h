@@ -104,6 +104,8 @@ private:
     SecretButton *m_secret;
     MessageBar *m_message;
     CutLabel *m_position = nullptr;
+    QPushButton *m_previous = nullptr;
+    QPushButton *m_next = nullptr;
     ValuePair m_pair;
     QList<LineRange> m_changes; // their rows
     LineRange m_chosen;         // of m_changes

@@ -40,10 +40,10 @@ QWidget *ComparePage::buildFooter()
         connect(button, &QPushButton::clicked, this, act);
         return button;
     };
-    add(tr("Previous"), "comparePrevious", [this] {
-        goToChange(m_chosen.first - 1);
-    })->setShortcut(Qt::SHIFT | Qt::Key_F7);
-    add(tr("Next"), "compareNext", [this] { goToChange(m_chosen.end()); })->setShortcut(Qt::Key_F7);
+    m_previous = add(tr("Previous"), "comparePrevious", [this] { goToChange(m_chosen.first - 1); });
+    m_previous->setShortcut(Qt::SHIFT | Qt::Key_F7);
+    m_next = add(tr("Next"), "compareNext", [this] { goToChange(m_chosen.end()); });
+    m_next->setShortcut(Qt::Key_F7);
     m_sides[0].take = add({}, "compareToLeft", [this] { takeTo(0); });
     m_sides[1].take = add({}, "compareToRight", [this] { takeTo(1); });
     for (const Side &side : m_sides)
@@ -141,6 +141,8 @@ void ComparePage::updateTaking()
                         : m_chosen.count > 1
                             ? tr("%1 of %2 changes").arg(formatNumber(m_chosen.count), count)
                             : tr("Change %1 of %2").arg(formatNumber(m_chosen.first + 1), count));
+    m_previous->setEnabled(!m_changes.isEmpty());
+    m_next->setEnabled(!m_changes.isEmpty());
     const std::array copies{tr("Copy to Left"), tr("Copy to Right")};
     const std::array deletions{tr("Stage Deletion on Left"), tr("Stage Deletion on Right")};
     for (const size_t i : {0, 1}) {

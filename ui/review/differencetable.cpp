@@ -3,6 +3,7 @@
 
 #include "ui/review/checkmark.h"
 #include "ui/review/differencemodel.h"
+#include "ui/widgets/accessibility.h"
 #include "ui/widgets/columnpolicy.h"
 #include "ui/widgets/flatcells.h"
 #include "ui/widgets/headersort.h"
@@ -127,7 +128,7 @@ protected:
         QCheckBox::paintEvent(event);
         QStyleOptionButton option;
         initStyleOption(&option);
-        const int inset = hasFocus() ? 2 : 0; // keep the focus outline visible
+        const int inset = hasFocus() ? 3 : 0; // a gap sets the focus outline apart from the mark
         const QRect box = style()->subElementRect(QStyle::SE_CheckBoxIndicator, &option, this);
         QPainter painter(this);
         paintCheckMark(painter, box.adjusted(inset, inset, -inset, -inset), checkState());
@@ -141,6 +142,7 @@ public:
         : QHeaderView(Qt::Horizontal)
         , box(new AllRowsBox(this))
     {
+        setAccessibleRole(*this, QAccessible::Grouping); // Qt's own would not list the box
     }
 
     QCheckBox *const box;

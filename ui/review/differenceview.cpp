@@ -27,6 +27,7 @@ DifferenceView::DifferenceView(const QString &name, DifferenceModel &model, QWid
     , m_model(model)
     , m_filters(new QButtonGroup(this))
     , m_filterRow(new FrameRow(FrameRow::Kind::Head, this))
+    , m_overflowRow(new FrameRow(FrameRow::Kind::Second, this))
     , m_table(new DifferenceTable(name, model, this))
     , m_empty(new EmptyView(this))
     , m_review(new ReviewPage(this))
@@ -44,7 +45,8 @@ DifferenceView::DifferenceView(const QString &name, DifferenceModel &model, QWid
         filter->setChecked(m_filters->id(filter) != int(DifferenceModel::Kind::Same));
     }
     m_review->nothing().setContent({}, tr("Select keys that differ to see their changes."));
-    m_halves->addWidget(newPane({.header = m_filterRow, .content = m_table, .empty = m_empty}, this));
+    m_halves->addWidget(
+        newPane({.header = m_filterRow, .facts = m_overflowRow, .content = m_table, .empty = m_empty}, this));
     m_halves->addWidget(m_review);
     m_halves->setChildrenCollapsible(false);
     m_halves->setSizes({5'840, 6'360});
@@ -77,8 +79,9 @@ void DifferenceView::setFilters(const Labels &titles, const Labels &counts)
     joinButtons(shown);
 }
 
-void DifferenceView::addFilter(QWidget *control)
+void DifferenceView::setExtraFilter(QWidget *control)
 {
+    m_extraFilter = control;
     m_filterRow->parts().addWidget(control);
 }
 
@@ -165,6 +168,26 @@ bool DifferenceView::event(QEvent *event)
     return QWidget::event(event);
 }
 
+void DifferenceView::placeExtraFilter()
+{
+    const bool isWanted = m_extraFilter && !m_extraFilter->isHidden() && !m_filterRow->isHidden();
+    const QHBoxLayout &parts = m_filterRow->parts();
+    const QMargins margins = parts.contentsMargins();
+    const bool overflows =
+        isWanted && margins.left() + parts.itemAt(0)->sizeHint().width() + parts.spacing() +
+                            m_extraFilter->sizeHint().width() + margins.right() >
+                        (m_halves->orientation() == Qt::Horizontal ? m_halves->sizes().first() : width());
+    m_overflowRow->setVisible(overflows);
+    if (FrameRow *const row = overflows ? m_overflowRow : m_filterRow;
+        isWanted && m_extraFilter->parentWidget() != row) {
+        const bool hadFocus = m_extraFilter->hasFocus();
+        row->parts().addWidget(m_extraFilter);
+        m_extraFilter->show();
+        if (hadFocus)
+            m_extraFilter->setFocus();
+    }
+}
+
 /// Puts the diff beside the list, or below it in a narrow window that is tall enough for both.
 void DifferenceView::arrangeHalves()
 {
@@ -182,6 +205,7 @@ void DifferenceView::arrangeHalves()
                                         minTitleDigits * fontMetrics().horizontalAdvance(u'0');
     const bool isBeside = isWide || (isLow && fitsBoth);
     m_halves->setOrientation(isBeside ? Qt::Horizontal : Qt::Vertical);
+    placeExtraFilter();
     // In a very low view the list gets all the room, because neither part could be read above the other.
     constexpr int minLinesForBoth = 15;
     m_review->setVisible(m_model.rowCount() > 0 &&

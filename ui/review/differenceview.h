@@ -33,8 +33,9 @@ public:
 
     /// Labels the filters, in the order of DifferenceModel::Kind. One without a title is hidden.
     void setFilters(const Labels &titles, const Labels &counts);
-    /// Adds a control that also chooses rows, after the filter buttons.
-    void addFilter(QWidget *control);
+    /// Shows a control that also chooses rows, after the filter buttons, or below them where the row is too
+    /// short.
+    void setExtraFilter(QWidget *control);
     void setReviewTitle(const QString &title);
     /// Sets what is shown if no key differs.
     void setEmptyText(const QString &title, const QString &explanation);
@@ -56,12 +57,15 @@ private:
     void applyFilters();
     void updateEmptyText();
     void updateVisibleParts();
+    void placeExtraFilter();
     void arrangeHalves();
     void reviewSelection();
 
     DifferenceModel &m_model;
     QButtonGroup *m_filters;
     FrameRow *m_filterRow;
+    FrameRow *m_overflowRow;
+    QWidget *m_extraFilter = nullptr;
     DifferenceTable *m_table;
     EmptyView *m_empty;
     ReviewPage *m_review;
