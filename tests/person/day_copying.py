@@ -167,9 +167,12 @@ def a_call_of_the_log(me):
     me.clicks("Show heartbeats")
     me.fills("Filter requests", "Maintenance/Status")
     me.clicks("Requests", "table")
-    me.presses("Down")
-    me.clicks("Request actions")
-    me.clicks("Copy as Command")
+
+    def selects_a_row():
+        me.presses("Down")
+        return "Maintenance/Status" in me.sees("Request details", "text").text
+    wait_until(selects_a_row, "no request for the status is listed")
+    me.asks_for("Copy as Command", "context menu")
     for shell in SHELLS:
         answer = me.pastes_into(shell)
         assert me.cluster.endpoint.encode() in answer, answer

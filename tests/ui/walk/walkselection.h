@@ -67,7 +67,7 @@ protected:
         }
         soon([this] { return !shows("bulkDeleteReading"); });
         if (!says("bulkDeleteConfirm", "Anyway") &&
-            !says("bulkDeleteConfirm", "Delete " + QByteArray::number(meant.size()) + " key"))
+            !says("bulkDeleteConfirm", "Delete " + QByteArray::number(meant.size()) + " Key"))
             fail("Delete counts other keys than the highlighted ones", rows.join(' '));
         if (shows("bulkDeleteTyped"))
             (void)w->type("bulkDeleteTyped", w->view->session().name().toUtf8());

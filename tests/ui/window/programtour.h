@@ -52,8 +52,10 @@ protected:
                                  .arg(QLatin1String(QTest::currentDataTag()))
                                  .arg(m_views, 3, 10, QChar(u'0'))
                                  .arg(view);
-        if (const QDir folder(qEnvironmentVariable("ETCDSCOPE_PICTURES")); folder.isAbsolute())
+        if (const QDir folder(qEnvironmentVariable("ETCDSCOPE_PICTURES")); folder.isAbsolute()) {
+            waitUntilIdle();
             window.grab().save(folder.filePath(name));
+        }
     }
 
     void tour(ThemeChoice theme)
