@@ -801,6 +801,14 @@
         <source>%1 Keys</source>
         <translation>%1 Schlüssel</translation>
     </message>
+    <message>
+        <source>1 Directory</source>
+        <translation>1 Verzeichnis</translation>
+    </message>
+    <message>
+        <source>%1 Directories</source>
+        <translation>%1 Verzeichnisse</translation>
+    </message>
 </context>
 <context>
     <name>ChangeSummary</name>
@@ -9334,18 +9342,6 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
         <translation>vom Server beantwortet</translation>
     </message>
     <message>
-        <source>put</source>
-        <translation>put</translation>
-    </message>
-    <message>
-        <source>delete</source>
-        <translation>delete</translation>
-    </message>
-    <message>
-        <source>transaction</source>
-        <translation>Transaktion</translation>
-    </message>
-    <message>
         <source>%1 ms</source>
         <translation>%1 ms</translation>
     </message>
@@ -9441,6 +9437,14 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
     <message>
         <source>canceled</source>
         <translation>abgebrochen</translation>
+    </message>
+    <message>
+        <source>%1 (put)</source>
+        <translation>%1 (put)</translation>
+    </message>
+    <message>
+        <source>%1 (delete)</source>
+        <translation>%1 (delete)</translation>
     </message>
 </context>
 <context>
@@ -25063,6 +25067,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Not saved, kept only in this tab</source>
         <translation>Ungespeichert, nur in diesem Tab</translation>
+    </message>
+    <message>
+        <source>No changes yet</source>
+        <translation>Noch unverändert</translation>
     </message>
 </context>
 <context>

@@ -800,6 +800,14 @@
         <source>%1 Keys</source>
         <translation>%1 个键</translation>
     </message>
+    <message>
+        <source>1 Directory</source>
+        <translation>1 个目录</translation>
+    </message>
+    <message>
+        <source>%1 Directories</source>
+        <translation>%1 个目录</translation>
+    </message>
 </context>
 <context>
     <name>ChangeSummary</name>
@@ -9272,18 +9280,6 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <translation>服务器已响应</translation>
     </message>
     <message>
-        <source>put</source>
-        <translation>写入</translation>
-    </message>
-    <message>
-        <source>delete</source>
-        <translation>删除</translation>
-    </message>
-    <message>
-        <source>transaction</source>
-        <translation>事务</translation>
-    </message>
-    <message>
         <source>%1 ms</source>
         <translation>%1 ms</translation>
     </message>
@@ -9379,6 +9375,14 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
     <message>
         <source>canceled</source>
         <translation>已取消</translation>
+    </message>
+    <message>
+        <source>%1 (put)</source>
+        <translation>%1（写入）</translation>
+    </message>
+    <message>
+        <source>%1 (delete)</source>
+        <translation>%1（删除）</translation>
     </message>
 </context>
 <context>
@@ -24836,6 +24840,10 @@ Not available: %2</source>
     <message>
         <source>Not saved, kept only in this tab</source>
         <translation>未保存，仅保留在此标签页中</translation>
+    </message>
+    <message>
+        <source>No changes yet</source>
+        <translation>尚无更改</translation>
     </message>
 </context>
 <context>

@@ -106,6 +106,18 @@ QString keysButtonText(qint64 keys)
     return keys == 1 ? BulkText::tr("1 Key") : BulkText::tr("%1 Keys").arg(formatNumber(keys));
 }
 
+QString planButtonText(const BulkPlan &plan)
+{
+    const qint64 directories = plan.directories();
+    const qint64 keys = plan.size() - directories;
+    if (directories == 0)
+        return keysButtonText(keys);
+    const QString text = directories == 1 ? BulkText::tr("1 Directory")
+                                          : BulkText::tr("%1 Directories").arg(formatNumber(directories));
+    return keys == 0 ? text
+                     : BulkText::tr("%1 and %2", "keys and directories").arg(keysButtonText(keys), text);
+}
+
 QString nameOf(const SelectedKeys &selection)
 {
     if (selection.isOne())

@@ -13,6 +13,8 @@ namespace etcdscope {
 [[nodiscard]] QString planText(const BulkPlan &plan);
 /// "3 Keys", for a button.
 [[nodiscard]] QString keysButtonText(qint64 keys);
+/// "5 Keys and 2 Directories", for a button.
+[[nodiscard]] QString planButtonText(const BulkPlan &plan);
 /// "/app/", or "3 rows".
 [[nodiscard]] QString nameOf(const SelectedKeys &selection);
 /// Which keys below the selected rows are left alone because the session does not show them; else empty.

@@ -379,11 +379,8 @@ void DeleteSheet::nameButton()
     m_stage->setEnabled(m_single ? m_single->entry.has_value()
                                  : isReady && m_preview->fitsJournal() && m_preview->plan()->size() > 0);
     confirmButton().setText(hasProblems() ? tr("Delete Anyway")
-                            : isReady     ? tr("Delete %1")
-                                            .arg(m_preview->plan()->directories() > 0
-                                                     ? planText(*m_preview->plan())
-                                                     : keysButtonText(m_preview->plan()->size()))
-                                      : tr("Delete"));
+                            : isReady     ? tr("Delete %1").arg(planButtonText(*m_preview->plan()))
+                                          : tr("Delete"));
     check();
 }
 

@@ -79,14 +79,16 @@ public:
 
 QString shortCall(const Operation &operation)
 {
-    if (operation.txn && operation.mutates)
-        return operation.txn->kind == TxnNote::Kind::Put      ? OperationText::tr("put")
-               : operation.txn->kind == TxnNote::Kind::Delete ? OperationText::tr("delete")
-                                                              : OperationText::tr("transaction");
     const QString method = QString::fromLatin1(operation.method);
     const qsizetype slash = method.lastIndexOf(u'/');
     const qsizetype dot = slash > 0 ? method.lastIndexOf(u'.', slash) : -1;
-    return method.mid(dot + 1);
+    const QString name = method.mid(dot + 1);
+    const bool writes = operation.txn && operation.mutates;
+    if (writes && operation.txn->kind == TxnNote::Kind::Put)
+        return OperationText::tr("%1 (put)").arg(name);
+    if (writes && operation.txn->kind == TxnNote::Kind::Delete)
+        return OperationText::tr("%1 (delete)").arg(name);
+    return name;
 }
 
 QString durationText(qint64 microseconds)

@@ -12,6 +12,7 @@ class Session;
 struct Operation;
 
 /// Returns a short name for a narrow column: "KV/Range" for "etcdserverpb.KV/Range".
+/// A transaction that only puts or deletes says so: "KV/Txn (put)".
 [[nodiscard]] QString shortCall(const Operation &operation);
 
 /// "0.21 ms", "12.3 ms", "1.25 s": three digits.

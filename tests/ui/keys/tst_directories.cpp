@@ -464,7 +464,7 @@ void TestDirectories::anEmptyDirectoryIsDeleted()
     f->press(Qt::Key_Delete);
     QTRY_VERIFY(f->isShown("deleteSheet"));
     QTRY_VERIFY(f->find<QPushButton>("bulkDeleteConfirm")->isEnabled());
-    QCOMPARE(f->find<QPushButton>("bulkDeleteConfirm")->text(), QStringLiteral("Delete 1 directory"));
+    QCOMPARE(f->find<QPushButton>("bulkDeleteConfirm")->text(), QStringLiteral("Delete 1 Directory"));
     f->click("bulkDeleteConfirm");
     QTRY_VERIFY(!f->store->entry("/empty/"));
 }
