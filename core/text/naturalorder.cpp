@@ -2,6 +2,7 @@
 #include "core/text/naturalorder.h"
 
 #include <algorithm>
+#include <cstring>
 
 namespace etcdscope {
 namespace {
@@ -32,12 +33,23 @@ qsizetype firstWordLength(QByteArrayView text)
     return std::find_if_not(text.begin(), text.end(), isWordByte) - text.begin();
 }
 
+qsizetype commonPrefixLength(QByteArrayView left, QByteArrayView right)
+{
+    constexpr qsizetype step = 8; // neighbouring keys share long prefixes
+    const qsizetype shorter = std::min(left.size(), right.size());
+    qsizetype length = 0;
+    while (length + step <= shorter && std::memcmp(left.data() + length, right.data() + length, step) == 0)
+        length += step;
+    while (length < shorter && left[length] == right[length])
+        ++length;
+    return length;
+}
+
 } // namespace
 
 int compareNaturally(QByteArrayView left, QByteArrayView right)
 {
-    const qsizetype common =
-        std::mismatch(left.begin(), left.end(), right.begin(), right.end()).first - left.begin();
+    const qsizetype common = commonPrefixLength(left, right);
     const QByteArrayView leftRest = left.sliced(common);
     const QByteArrayView rightRest = right.sliced(common);
     if (endsInNumber(left.first(common)) || (startsWithDigit(leftRest) && startsWithDigit(rightRest))) {

@@ -66,6 +66,7 @@ void CopyModel::setPreview(Keys keys, const Facts &facts)
     std::vector<State> fresh;
     if (m_listing) {
         const QSet<QByteArray> unchecked = std::exchange(m_unchecked, {});
+        fresh.reserve(m_listing->keys.size());
         for (const Key &key : m_listing->keys) {
             State &state = fresh.emplace_back(initialState(key));
             state.isChecked = state.isChecked && (isLocked() || !unchecked.contains(key.pair->name));
