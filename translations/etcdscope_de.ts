@@ -10472,10 +10472,6 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
         <translation>Mit %1 entschlüsselt</translation>
     </message>
     <message>
-        <source>Was not encrypted</source>
-        <translation>War nicht verschlüsselt</translation>
-    </message>
-    <message>
         <source>A past run of its CronJob</source>
         <translation>Ein früherer Lauf seines CronJobs</translation>
     </message>
@@ -10578,10 +10574,6 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
     <message>
         <source>They have invalid quantities</source>
         <translation>Sie haben ungültige Mengenangaben</translation>
-    </message>
-    <message>
-        <source>They are encrypted</source>
-        <translation>Sie sind verschlüsselt</translation>
     </message>
     <message>
         <source>They cannot be decoded</source>
@@ -10754,6 +10746,14 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
     <message>
         <source>It is named %1, unlike its key, and would overwrite that object.</source>
         <translation>Es heißt %1, anders als sein Schlüssel, und würde dieses Objekt überschreiben.</translation>
+    </message>
+    <message>
+        <source>Stored unencrypted</source>
+        <translation>Unverschlüsselt gespeichert</translation>
+    </message>
+    <message>
+        <source>Encrypted</source>
+        <translation>Verschlüsselt</translation>
     </message>
 </context>
 <context>
@@ -17684,6 +17684,14 @@ Nicht verfügbar: %2</translation>
         <source>Remove the candidate “%2” from “%1” in %3?</source>
         <translation>Kandidat „%2“ aus „%1“ in %3 entfernen?</translation>
     </message>
+    <message>
+        <source>The leader is not notified and may continue as if it still led.</source>
+        <translation>Der Leader erfährt es nicht und macht vielleicht weiter, als wäre er es noch.</translation>
+    </message>
+    <message>
+        <source>The leader stays the same. The client is not notified and may keep waiting.</source>
+        <translation>Der Leader bleibt derselbe. Der Client erfährt es nicht und wartet vielleicht weiter.</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::BulkRunView</name>
@@ -20319,7 +20327,7 @@ Nicht verfügbar: %2</translation>
     </message>
     <message>
         <source>Or choose a folder or a connection as the source above. To copy from another cluster or a snapshot, open it in another tab.</source>
-        <translation>Oder oben einen Ordner oder eine Verbindung als Quelle wählen. Um aus einem anderen Cluster oder einem Snapshot zu kopieren, öffnen Sie ihn in einem weiteren Tab.</translation>
+        <translation>Oder wählen Sie oben einen Ordner oder eine Verbindung als Quelle. Um aus einem anderen Cluster oder einem Snapshot zu kopieren, öffnen Sie ihn in einem weiteren Tab.</translation>
     </message>
     <message>
         <source>Only in the file</source>
@@ -20368,10 +20376,6 @@ Nicht verfügbar: %2</translation>
         <translation>Eine Kopie löscht nichts.</translation>
     </message>
     <message>
-        <source>An import never deletes keys.</source>
-        <translation>Ein Import löscht nichts.</translation>
-    </message>
-    <message>
         <source>Preview Again</source>
         <translation>Neue Vorschau</translation>
     </message>
@@ -20398,6 +20402,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>The values are too large to list</source>
         <translation>Die Werte sind zu groß für die Liste</translation>
+    </message>
+    <message>
+        <source>Import never deletes.</source>
+        <translation>Ein Import löscht nichts.</translation>
     </message>
 </context>
 <context>
@@ -22942,7 +22950,7 @@ Nicht verfügbar: %2</translation>
     </message>
     <message>
         <source>None. Use “/” for subfolders.</source>
-        <translation>Ohne. Unterordner mit „/“.</translation>
+        <translation>Keiner. „/“ trennt Unterordner.</translation>
     </message>
     <message>
         <source>&amp;Name:</source>
@@ -23585,15 +23593,15 @@ Nicht verfügbar: %2</translation>
     </message>
     <message>
         <source>Ignore rules</source>
-        <translation>Regeln</translation>
+        <translation>Ignorierregeln</translation>
     </message>
     <message>
         <source>Ignore rules (%1)</source>
-        <translation>Regeln (%1)</translation>
+        <translation>Ignorierregeln (%1)</translation>
     </message>
     <message>
         <source>Ignore rules (off)</source>
-        <translation>Regeln (aus)</translation>
+        <translation>Ignorierregeln (aus)</translation>
     </message>
     <message>
         <source>Answer the question above to see the differences.</source>
@@ -25007,6 +25015,10 @@ Nicht verfügbar: %2</translation>
         <source>Value: %1</source>
         <translation>Wert: %1</translation>
     </message>
+    <message>
+        <source>written %1</source>
+        <translation>geschrieben %1</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::KeyFinder</name>
@@ -25069,8 +25081,8 @@ Nicht verfügbar: %2</translation>
         <translation>Ungespeichert, nur in diesem Tab</translation>
     </message>
     <message>
-        <source>No changes yet</source>
-        <translation>Noch unverändert</translation>
+        <source>Being edited</source>
+        <translation>In Bearbeitung</translation>
     </message>
 </context>
 <context>
@@ -25115,14 +25127,6 @@ Nicht verfügbar: %2</translation>
         <translation>Der Verlauf ließ sich nicht lesen. %1</translation>
     </message>
     <message>
-        <source>versions: %1 in the cluster</source>
-        <translation>Versionen: %1 im Cluster</translation>
-    </message>
-    <message>
-        <source>versions: %1 in the snapshot</source>
-        <translation>Versionen: %1 im Snapshot</translation>
-    </message>
-    <message>
         <source>If the key was created and deleted earlier, those versions may be missing.</source>
         <translation>Wurde der Schlüssel früher angelegt und gelöscht, können diese Versionen fehlen.</translation>
     </message>
@@ -25157,10 +25161,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>entry %1</source>
         <translation>Eintrag %1</translation>
-    </message>
-    <message>
-        <source>versions: %1 in the database</source>
-        <translation>Versionen: %1 in der Datenbank</translation>
     </message>
     <message>
         <source>Retry</source>
@@ -25245,6 +25245,18 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>The history before %1 was compacted.</source>
         <translation>Der Verlauf vor %1 wurde kompaktiert.</translation>
+    </message>
+    <message>
+        <source>Versions: %1 in the cluster</source>
+        <translation>Versionen: %1 im Cluster</translation>
+    </message>
+    <message>
+        <source>Versions: %1 in the database</source>
+        <translation>Versionen: %1 in der Datenbank</translation>
+    </message>
+    <message>
+        <source>Versions: %1 in the snapshot</source>
+        <translation>Versionen: %1 im Snapshot</translation>
     </message>
 </context>
 <context>
@@ -27469,7 +27481,7 @@ Nicht verfügbar: %2</translation>
     </message>
     <message>
         <source>Select a request.</source>
-        <translation>Anfrage wählen.</translation>
+        <translation>Wählen Sie eine Anfrage.</translation>
     </message>
     <message>
         <source>Request actions</source>
@@ -27946,10 +27958,6 @@ Nicht verfügbar: %2</translation>
         <translation>%1 (%2)</translation>
     </message>
     <message>
-        <source>changed %1</source>
-        <translation>geändert %1</translation>
-    </message>
-    <message>
         <source>as of %1</source>
         <translation>Stand %1</translation>
     </message>
@@ -27980,6 +27988,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Choose File…</source>
         <translation>Datei wählen…</translation>
+    </message>
+    <message>
+        <source>changed at %1</source>
+        <translation>geändert bei %1</translation>
     </message>
 </context>
 <context>
@@ -28137,16 +28149,16 @@ Nicht verfügbar: %2</translation>
         <translation>Der Member %1 liest seine ganze Datenbank und sendet sie als Snapshot. Wie groß dieser ist, sagt er nicht.</translation>
     </message>
     <message>
-        <source>This loads its disk and the network, and its DB size can grow faster meanwhile. With authentication enabled, it requires the root role.</source>
-        <translation>Das belastet seine Festplatte und das Netz, und seine Datenbankdatei kann währenddessen schneller wachsen. Bei eingeschalteter Authentifizierung ist die Rolle root nötig.</translation>
-    </message>
-    <message>
         <source>Checking free space…</source>
         <translation>Freier Platz wird geprüft…</translation>
     </message>
     <message>
         <source>The snapshot is stored as an unnamed temporary file in %1 (%2 free). It contains every value, including secrets, and is deleted with the next estimate or when this tab closes.</source>
         <translation>Der Snapshot liegt in einer namenlosen Datei in %1, wo %2 frei sind. Er enthält alle Werte, auch geheime. Er wird bei der nächsten Schätzung oder beim Schließen des Tabs gelöscht.</translation>
+    </message>
+    <message>
+        <source>This puts load on its disk and the network, and its DB size can grow faster meanwhile. With authentication enabled, it requires the root role.</source>
+        <translation>Das belastet seine Festplatte und das Netz, und seine Datenbankdatei kann währenddessen schneller wachsen. Bei eingeschalteter Authentifizierung ist die Rolle root nötig.</translation>
     </message>
 </context>
 <context>
@@ -29297,14 +29309,6 @@ Nicht verfügbar: %2</translation>
         <translation>Die Verbindung wurde geschlossen.</translation>
     </message>
     <message>
-        <source>Not checked, because only the key management service can decrypt them: %1.</source>
-        <translation>Nicht geprüft, weil nur der Key Management Service sie entschlüsseln kann: %1.</translation>
-    </message>
-    <message>
-        <source>Not checked, because they are too large or too deeply nested: %1.</source>
-        <translation>Nicht geprüft, weil zu groß oder zu tief verschachtelt: %1.</translation>
-    </message>
-    <message>
         <source>Checked %1 at revision %2, below %3</source>
         <translation>%1 bei Revision %2 geprüft, unter %3</translation>
     </message>
@@ -29341,8 +29345,16 @@ Nicht verfügbar: %2</translation>
         <translation>Die Namespaces waren nicht lesbar, daher wurde nicht auf fehlende Namespaces geprüft.</translation>
     </message>
     <message>
-        <source>Not checked, because the EncryptionConfiguration is missing: %1.</source>
-        <translation>Nicht geprüft, weil die EncryptionConfiguration fehlt: %1.</translation>
+        <source>Skipped %1, because the EncryptionConfiguration is missing.</source>
+        <translation>%1 übersprungen, weil die EncryptionConfiguration fehlt.</translation>
+    </message>
+    <message>
+        <source>Skipped %1 that only the key management service can decrypt.</source>
+        <translation>%1 übersprungen: Nur der Key Management Service kann das entschlüsseln.</translation>
+    </message>
+    <message>
+        <source>Skipped %1 because of size or depth of nesting.</source>
+        <translation>%1 wegen der Größe oder der Tiefe der Verschachtelung übersprungen.</translation>
     </message>
 </context>
 <context>
@@ -30881,7 +30893,7 @@ Nicht verfügbar: %2</translation>
     <name>etcdscope::RecentKeyFinder</name>
     <message>
         <source>Recent keys</source>
-        <translation>Letzte Schlüssel</translation>
+        <translation>Zuletzt geöffnete Schlüssel</translation>
     </message>
 </context>
 <context>
@@ -32451,10 +32463,6 @@ Nicht verfügbar: %2</translation>
         <translation>Die Lease %1 wurde nicht widerrufen. %2</translation>
     </message>
     <message>
-        <source>Its owner loses its place in a lock or an election. It notices that only if it watches its lease.</source>
-        <translation>Ihr Besitzer verliert seinen Platz in einer Sperre oder Wahl. Er merkt das nur, wenn er seine Lease beobachtet.</translation>
-    </message>
-    <message>
         <source>Revoked the lease %1 and deleted %2.</source>
         <translation>Lease %1 widerrufen und %2 gelöscht.</translation>
     </message>
@@ -32489,6 +32497,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Revoke Anyway</source>
         <translation>Trotzdem widerrufen</translation>
+    </message>
+    <message>
+        <source>The client loses its lock or candidacy, and notices that only if it watches the lease.</source>
+        <translation>Der Client verliert seine Sperre oder Kandidatur und merkt das nur, wenn er die Lease beobachtet.</translation>
     </message>
 </context>
 <context>
@@ -34421,10 +34433,6 @@ Nicht verfügbar: %2</translation>
         <translation>Fremde löschen</translation>
     </message>
     <message>
-        <source>Keep Mine</source>
-        <translation>Meine behalten</translation>
-    </message>
-    <message>
         <source>Recreate</source>
         <translation>Neu anlegen</translation>
     </message>
@@ -34451,6 +34459,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Replace the ended lease of %1</source>
         <translation>Beendete Lease von %1 ersetzen</translation>
+    </message>
+    <message>
+        <source>Accept Mine</source>
+        <translation>Meine übernehmen</translation>
     </message>
 </context>
 <context>
@@ -35236,6 +35248,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Copy Field V&amp;alue</source>
         <translation>Feld&amp;wert kopieren</translation>
+    </message>
+    <message>
+        <source>&amp;Open Folder</source>
+        <translation>Ordner ö&amp;ffnen</translation>
     </message>
 </context>
 <context>

@@ -10392,10 +10392,6 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <translation>已用 %1 解密</translation>
     </message>
     <message>
-        <source>Was not encrypted</source>
-        <translation>未曾加密</translation>
-    </message>
-    <message>
         <source>A past run of its CronJob</source>
         <translation>其 CronJob 过去的一次运行</translation>
     </message>
@@ -10498,10 +10494,6 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
     <message>
         <source>They have invalid quantities</source>
         <translation>它们含有无效的数量</translation>
-    </message>
-    <message>
-        <source>They are encrypted</source>
-        <translation>它们已加密</translation>
     </message>
     <message>
         <source>They cannot be decoded</source>
@@ -10674,6 +10666,14 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
     <message>
         <source>It is named %1, unlike its key, and would overwrite that object.</source>
         <translation>它的名称是 %1，与其键不符，会覆盖那个对象。</translation>
+    </message>
+    <message>
+        <source>Stored unencrypted</source>
+        <translation>以未加密形式存储</translation>
+    </message>
+    <message>
+        <source>Encrypted</source>
+        <translation>已加密</translation>
     </message>
 </context>
 <context>
@@ -17524,6 +17524,14 @@ Not available: %2</source>
         <source>Remove the candidate “%2” from “%1” in %3?</source>
         <translation>要在 %3 中从“%1”移除候选者“%2”吗？</translation>
     </message>
+    <message>
+        <source>The leader is not notified and may continue as if it still led.</source>
+        <translation>领导者不会收到通知，可能会继续以领导者身份运行。</translation>
+    </message>
+    <message>
+        <source>The leader stays the same. The client is not notified and may keep waiting.</source>
+        <translation>领导者保持不变。该客户端不会收到通知，可能会继续等待。</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::BulkRunView</name>
@@ -20183,10 +20191,6 @@ Not available: %2</source>
         <translation>复制从不删除键。</translation>
     </message>
     <message>
-        <source>An import never deletes keys.</source>
-        <translation>导入从不删除键。</translation>
-    </message>
-    <message>
         <source>Preview Again</source>
         <translation>重新预览</translation>
     </message>
@@ -20213,6 +20217,10 @@ Not available: %2</source>
     <message>
         <source>The values are too large to list</source>
         <translation>值太大，无法列出</translation>
+    </message>
+    <message>
+        <source>Import never deletes.</source>
+        <translation>导入不会删除任何键。</translation>
     </message>
 </context>
 <context>
@@ -24781,6 +24789,10 @@ Not available: %2</source>
         <source>Value: %1</source>
         <translation>值：%1</translation>
     </message>
+    <message>
+        <source>written %1</source>
+        <translation>写入于 %1</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::KeyFinder</name>
@@ -24842,8 +24854,8 @@ Not available: %2</source>
         <translation>未保存，仅保留在此标签页中</translation>
     </message>
     <message>
-        <source>No changes yet</source>
-        <translation>尚无更改</translation>
+        <source>Being edited</source>
+        <translation>正在编辑</translation>
     </message>
 </context>
 <context>
@@ -24888,14 +24900,6 @@ Not available: %2</source>
         <translation>无法读取历史。%1</translation>
     </message>
     <message>
-        <source>versions: %1 in the cluster</source>
-        <translation>集群中有 %1 个版本</translation>
-    </message>
-    <message>
-        <source>versions: %1 in the snapshot</source>
-        <translation>快照中有 %1 个版本</translation>
-    </message>
-    <message>
         <source>If the key was created and deleted earlier, those versions may be missing.</source>
         <translation>如果此键更早时曾被创建又删除，那些版本可能缺失。</translation>
     </message>
@@ -24930,10 +24934,6 @@ Not available: %2</source>
     <message>
         <source>entry %1</source>
         <translation>条目 %1</translation>
-    </message>
-    <message>
-        <source>versions: %1 in the database</source>
-        <translation>版本：数据库中 %1 个</translation>
     </message>
     <message>
         <source>Retry</source>
@@ -25018,6 +25018,18 @@ Not available: %2</source>
     <message>
         <source>The history before %1 was compacted.</source>
         <translation>%1 之前的历史已被压缩。</translation>
+    </message>
+    <message>
+        <source>Versions: %1 in the cluster</source>
+        <translation>集群中有 %1 个版本</translation>
+    </message>
+    <message>
+        <source>Versions: %1 in the database</source>
+        <translation>数据库中有 %1 个版本</translation>
+    </message>
+    <message>
+        <source>Versions: %1 in the snapshot</source>
+        <translation>快照中有 %1 个版本</translation>
     </message>
 </context>
 <context>
@@ -27713,10 +27725,6 @@ Not available: %2</source>
         <translation>%1（%2）</translation>
     </message>
     <message>
-        <source>changed %1</source>
-        <translation>修改于 %1</translation>
-    </message>
-    <message>
         <source>as of %1</source>
         <translation>截至 %1</translation>
     </message>
@@ -27747,6 +27755,10 @@ Not available: %2</source>
     <message>
         <source>Choose File…</source>
         <translation>选择文件…</translation>
+    </message>
+    <message>
+        <source>changed at %1</source>
+        <translation>更改于 %1</translation>
     </message>
 </context>
 <context>
@@ -27899,16 +27911,16 @@ Not available: %2</source>
         <translation>成员 %1 将读取其整个数据库并以快照形式发送，但未告知其大小。</translation>
     </message>
     <message>
-        <source>This loads its disk and the network, and its DB size can grow faster meanwhile. With authentication enabled, it requires the root role.</source>
-        <translation>这会增加其磁盘和网络的负载，期间其文件可能增长得更快。启用认证时需要 root 角色。</translation>
-    </message>
-    <message>
         <source>Checking free space…</source>
         <translation>正在检查可用空间…</translation>
     </message>
     <message>
         <source>The snapshot is stored as an unnamed temporary file in %1 (%2 free). It contains every value, including secrets, and is deleted with the next estimate or when this tab closes.</source>
         <translation>快照以无名文件的形式保存在 %1（可用 %2）。其中包含所有值，也包括机密。下次估算或关闭此标签页时，会将其删除。</translation>
+    </message>
+    <message>
+        <source>This puts load on its disk and the network, and its DB size can grow faster meanwhile. With authentication enabled, it requires the root role.</source>
+        <translation>这会增加其磁盘和网络的负载，期间其文件可能增长得更快。启用认证时需要 root 角色。</translation>
     </message>
 </context>
 <context>
@@ -29049,14 +29061,6 @@ Not available: %2</source>
         <translation>连接已关闭。</translation>
     </message>
     <message>
-        <source>Not checked, because only the key management service can decrypt them: %1.</source>
-        <translation>因只有密钥管理服务能解密而未检查：%1。</translation>
-    </message>
-    <message>
-        <source>Not checked, because they are too large or too deeply nested: %1.</source>
-        <translation>因过大或嵌套过深而未检查：%1。</translation>
-    </message>
-    <message>
         <source>Checked %1 at revision %2, below %3</source>
         <translation>已在修订版本 %2 检查 %3 下的 %1</translation>
     </message>
@@ -29093,8 +29097,16 @@ Not available: %2</source>
         <translation>无法读取命名空间，因此跳过了对缺失命名空间的检查。</translation>
     </message>
     <message>
-        <source>Not checked, because the EncryptionConfiguration is missing: %1.</source>
-        <translation>因缺少 EncryptionConfiguration 而未检查：%1。</translation>
+        <source>Skipped %1, because the EncryptionConfiguration is missing.</source>
+        <translation>已跳过 %1，因为缺少 EncryptionConfiguration。</translation>
+    </message>
+    <message>
+        <source>Skipped %1 that only the key management service can decrypt.</source>
+        <translation>已跳过 %1，只有密钥管理服务才能解密。</translation>
+    </message>
+    <message>
+        <source>Skipped %1 because of size or depth of nesting.</source>
+        <translation>已跳过 %1，因为过大或嵌套过深。</translation>
     </message>
 </context>
 <context>
@@ -32175,10 +32187,6 @@ Not available: %2</source>
         <translation>租约 %1 未吊销。%2</translation>
     </message>
     <message>
-        <source>Its owner loses its place in a lock or an election. It notices that only if it watches its lease.</source>
-        <translation>其所有者将失去在锁或选举中的位置。只有监视自身租约的客户端才会察觉。</translation>
-    </message>
-    <message>
         <source>Revoked the lease %1 and deleted %2.</source>
         <translation>已吊销租约 %1，并删除了 %2。</translation>
     </message>
@@ -32213,6 +32221,10 @@ Not available: %2</source>
     <message>
         <source>Revoke Anyway</source>
         <translation>仍然吊销</translation>
+    </message>
+    <message>
+        <source>The client loses its lock or candidacy, and notices that only if it watches the lease.</source>
+        <translation>客户端会失去锁或候选资格，且只有在监视该租约时才会察觉。</translation>
     </message>
 </context>
 <context>
@@ -34140,10 +34152,6 @@ Not available: %2</source>
         <translation>删除对方的</translation>
     </message>
     <message>
-        <source>Keep Mine</source>
-        <translation>保留我的</translation>
-    </message>
-    <message>
         <source>Recreate</source>
         <translation>重新创建</translation>
     </message>
@@ -34170,6 +34178,10 @@ Not available: %2</source>
     <message>
         <source>Replace the ended lease of %1</source>
         <translation>替换%1已结束的租约</translation>
+    </message>
+    <message>
+        <source>Accept Mine</source>
+        <translation>采用我的</translation>
     </message>
 </context>
 <context>
@@ -34946,6 +34958,10 @@ Not available: %2</source>
     <message>
         <source>Copy Field V&amp;alue</source>
         <translation>复制字段值(&amp;A)</translation>
+    </message>
+    <message>
+        <source>&amp;Open Folder</source>
+        <translation>打开文件夹(&amp;O)</translation>
     </message>
 </context>
 <context>

@@ -251,7 +251,7 @@ def restore_what_somebody_overwrote(me):
     me.somebody_writes("port", "1")
     me.sees_value("1")
     me.presses("Escape", "ctrl+h")
-    me.sees("versions: 2 in the cluster")
+    me.sees("Versions: 2 in the cluster")
     me.presses("Down")
     me.clicks("Restore…")
     me.confirms_save()

@@ -73,7 +73,7 @@ AccessQuestion::AccessQuestion(const Realm &realm, QWidget *parent)
                makeSentences(name + QStringLiteral("Why"), this), new QPushButton(this)};
         row.word->setObjectName(name);
         row.give->setObjectName(name + QStringLiteral("Give"));
-        makeBold(use);
+        use->setContentsMargins(0, 0, 8, 0);
         makeBold(row.word);
         const int line = grid->rowCount();
         for (int column = 0; QWidget * part : std::initializer_list<QWidget *>{row.sign, use, row.word})

@@ -221,7 +221,7 @@ void StagePanel::addConflict(ReviewItem &item, const SharedChange &change)
         item.remedies +=
             {tr("Resolve Conflicts"), "reviewResolve", [this, change] { resolve(change->write); }};
     item.remedies += {!item.after      ? tr("Delete Theirs")
-                      : change->theirs ? tr("Keep Mine")
+                      : change->theirs ? tr("Accept Mine")
                                        : tr("Recreate"),
                       "reviewKeepMine",
                       [this, change, mine = item.after] { settle(change, mine.value_or(QByteArray())); }};

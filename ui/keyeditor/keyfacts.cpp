@@ -54,7 +54,7 @@ void KeyFacts::setFacts(const std::optional<Entry> &entry, const QString &words)
     facts += features.history ? Fact{tr("revision %1"), modified, entry->modRevision}
                               : Fact{tr("index %1"), modified};
     if (times)
-        facts += Fact{QStringLiteral("%1"), shortTimesText(*times)};
+        facts += Fact{tr("written %1"), shortTimesText(*times)};
     const auto at = [&](qint64 revision) {
         return withRevisionTime(positionText(features, revision), &clock, revision);
     };

@@ -177,7 +177,7 @@ QString KeyFooter::noteText()
 QString KeyFooter::changedText(const Draft &draft)
 {
     if (draft.value == draft.base.value) // as long as an external editor has saved nothing
-        return tr("No changes yet");
+        return tr("Being edited");
     // One typed character changes all of a cipher text, and lengths far before it in a binary format.
     const Encoding &encoding = m_editor->encoding();
     const bool hasLines = QByteArrayList{"text", "json", "yaml"}.contains(encoding.format);

@@ -45,14 +45,15 @@ void Popover::dismiss()
 void Popover::updatePosition()
 {
     constexpr int gap = 4;
+    constexpr int margin = 8;
     constexpr int digits = 56;
     const QRect page = parentWidget()->rect();
     const int wanted = std::max(digits * fontMetrics().horizontalAdvance(u'0'), minimumSizeHint().width());
-    const int wide = std::min(wanted, page.width() - 2 * gap);
+    const int wide = std::min(wanted, page.width() - 2 * margin);
     const int high = hasHeightForWidth() ? heightForWidth(wide) : sizeHint().height();
     const int below = m_anchor.mapTo(parentWidget(), QPoint(0, m_anchor.height())).y() + gap;
     const int top = std::max(std::min(below, page.height() - high), 0);
-    setGeometry(QStyle::visualRect(layoutDirection(), page, {page.width() - wide - gap, top, wide, high}));
+    setGeometry(QStyle::visualRect(layoutDirection(), page, {page.width() - wide - margin, top, wide, high}));
 }
 
 bool Popover::event(QEvent *event)

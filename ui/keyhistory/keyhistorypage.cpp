@@ -263,9 +263,9 @@ void KeyHistoryPage::showSummary(const std::vector<KeyVersion> &versions)
     for (const KeyVersion &one : versions)
         counts[size_t(one.source)] +=
             one.source == KeyVersion::Source::Gone ? one.version : !one.isDeletion && !one.isVoid;
-    QList<Fact> facts{{m_key.features().changes ? tr("versions: %1 in the cluster")
-                       : m_log                  ? tr("versions: %1 in the database")
-                                                : tr("versions: %1 in the snapshot"),
+    QList<Fact> facts{{m_key.features().changes ? tr("Versions: %1 in the cluster")
+                       : m_log                  ? tr("Versions: %1 in the database")
+                                                : tr("Versions: %1 in the snapshot"),
                        formatNumber(counts[0])}};
     if (counts[1] > 0)
         facts += Fact{tr("%1 stored locally"), formatNumber(counts[1])};

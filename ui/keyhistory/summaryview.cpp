@@ -350,11 +350,10 @@ void SummaryView::showCounts()
     QString created = formatNumber(m_model->countOf(Created));
     if (const qint64 uncertain = m_model->countOf(MaybeCreated); uncertain > 0)
         created = tr("at most %1").arg(formatNumber(m_model->countOf(Created) + uncertain));
-    // "Deleted unknown" would read like a broken sentence.
-    const auto title = [](const QString &name, const QString &count) {
-        return count.front().isDigit() && count.back().isDigit() ? name : tr("%1:").arg(name);
-    };
-    m_view->setFilters({tr("Changed"), title(tr("Deleted"), deleted), title(tr("Created"), created), {}},
+    // "Deleted unknown" would read like a broken sentence, so then all titles get a colon.
+    const bool hasWords = !isExact || m_model->countOf(MaybeCreated) > 0;
+    const auto title = [hasWords](const QString &name) { return hasWords ? tr("%1:").arg(name) : name; };
+    m_view->setFilters({title(tr("Changed")), title(tr("Deleted")), title(tr("Created")), {}},
                        {formatNumber(m_model->countOf(Changed)), deleted, created, {}});
 }
 

@@ -96,8 +96,8 @@ void RevokeSheet::showKeys(const LeaseContents &contents)
 
     const KnownLease *const lease = m_link.leaseBoard()->find(contents.id);
     if (lease && !lease->lockKey.isEmpty())
-        m_owner->setText(tr("Its owner loses its place in a lock or an election. It notices that only "
-                            "if it watches its lease."));
+        m_owner->setText(tr("The client loses its lock or candidacy, and notices that only if it watches "
+                            "the lease."));
     else if (lease && lease->clock.renewer() == LeaseClock::Renewer::AnotherClient &&
              !lease->clock.isRunningOut())
         m_owner->setText(tr("Its owner is still running and may write the keys again. To take a server out "

@@ -248,12 +248,9 @@ void ObjectCheckPage::showNotes(const ObjectReport &report)
         if (objects > 0)
             gaps += sentence.arg(ObjectAdvice::objectsText(objects));
     };
-    addGap(report.notChecked.withoutKeys,
-           tr("Not checked, because the EncryptionConfiguration is missing: %1."));
-    addGap(report.notChecked.kms,
-           tr("Not checked, because only the key management service can decrypt them: %1."));
-    addGap(report.notChecked.tooLarge,
-           tr("Not checked, because they are too large or too deeply nested: %1."));
+    addGap(report.notChecked.withoutKeys, tr("Skipped %1, because the EncryptionConfiguration is missing."));
+    addGap(report.notChecked.kms, tr("Skipped %1 that only the key management service can decrypt."));
+    addGap(report.notChecked.tooLarge, tr("Skipped %1 because of size or depth of nesting."));
     m_gaps->setText(gaps.join(u'\n'));
 
     QStringList remarks;

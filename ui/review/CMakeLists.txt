@@ -1,8 +1,6 @@
 etcdscope_room(
   ui_review
   SOURCES
-  checkmark.cpp
-  checkmark.h
   comparepage.cpp
   comparepage.h
   comparepagetaking.cpp

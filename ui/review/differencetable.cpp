@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/review/differencetable.h"
 
-#include "ui/review/checkmark.h"
 #include "ui/review/differencemodel.h"
 #include "ui/widgets/accessibility.h"
 #include "ui/widgets/columnpolicy.h"
@@ -83,14 +82,11 @@ private:
         const QStyle &style = *option.widget->style();
         QStyleOptionViewItem box = option;
         box.rect = style.subElementRect(QStyle::SE_ItemViewItemCheckIndicator, &option, option.widget);
-        box.state = QStyle::State_Off;
+        box.state = option.checkState == Qt::Checked ? QStyle::State_On : QStyle::State_Off;
         if (index.flags().testFlag(Qt::ItemIsUserCheckable))
             box.state |= QStyle::State_Enabled;
         painter.save();
-        painter.setOpacity(box.state.testFlag(QStyle::State_Enabled) ? 1 : 0.5);
         style.drawPrimitive(QStyle::PE_IndicatorItemViewItemCheck, &box, &painter, option.widget);
-        painter.setOpacity(1);
-        paintCheckMark(painter, box.rect, option.checkState);
 
         const QFontMetrics metrics(monospaceFont());
         QRect room =
@@ -123,16 +119,6 @@ public:
 
 protected:
     void nextCheckState() override {}
-    void paintEvent(QPaintEvent *event) override
-    {
-        QCheckBox::paintEvent(event);
-        QStyleOptionButton option;
-        initStyleOption(&option);
-        const int inset = hasFocus() ? 3 : 0; // a gap sets the focus outline apart from the mark
-        const QRect box = style()->subElementRect(QStyle::SE_CheckBoxIndicator, &option, this);
-        QPainter painter(this);
-        paintCheckMark(painter, box.adjusted(inset, inset, -inset, -inset), checkState());
-    }
 };
 
 class CheckableHeader final : public QHeaderView

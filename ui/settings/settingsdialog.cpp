@@ -116,7 +116,7 @@ SettingsDialog::SettingsDialog(const ProgramSettings &saved, const ProgramSettin
     check();
     m_language->setFocus();
     const int margins = 48;
-    const int width = std::max(640, page->minimumSizeHint().width() + margins);
+    const int width = std::max(760, page->minimumSizeHint().width() + margins);
     const int laterNotes = 3 * fontMetrics().lineSpacing(); // what is kept on disk is still being measured
     const int height =
         page->heightForWidth(width - margins) + laterNotes + buttons->sizeHint().height() + margins;

@@ -159,6 +159,7 @@ void TableActions::refresh()
     const bool isField = m_parts.model.columns().value(current.column()).kind == TableColumn::Kind::Field;
     const bool isKeyOfFolder = row && row->keyOfColumn(m_parts.model.columns().value(current.column()).path);
     const Stage &staged = m_parts.keys.stage();
+    open->setText(row && row->isFolder() ? tr("&Open Folder") : tr("&Open Key"));
     for (QAction *const action : std::as_const(m_all)) {
         const bool edits = action == m_edit || action == m_remove;
         const bool needsCurrent = action == m_edit || action == open || action == m_copyCell;

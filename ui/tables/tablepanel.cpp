@@ -121,6 +121,8 @@ void TablePanel::buildLayout()
 QWidget *TablePanel::makePreview()
 {
     auto *const preview = new QWidget(this);
+    preview->setAutoFillBackground(true); // it looks the same without a value
+    preview->setBackgroundRole(QPalette::Base);
     auto *const head = new FrameRow(FrameRow::Kind::Section, preview);
     QPushButton *const button = newActionButton(m_actions->open, this);
     setButtonRole(*button, ButtonRole::Link);

@@ -3,6 +3,7 @@
 
 #include "ui/tables/rowmodel.h"
 #include "ui/widgets/columnpolicy.h"
+#include "ui/widgets/framerow.h"
 #include "ui/widgets/palette.h"
 #include "ui/widgets/textdirection.h"
 #include "ui/workspace/question.h"
@@ -72,22 +73,25 @@ public:
     {
     }
 
-    [[nodiscard]] QSize sizeHint() const override { return {0, fontMetrics().height() + 7}; }
+    [[nodiscard]] QSize sizeHint() const override
+    {
+        return {0, FrameRow::heightOf(FrameRow::Kind::Second, fontMetrics())};
+    }
 
 protected:
     void paintSection(QPainter *painter, const QRect &area, int section) const override
     {
         const auto data = [&](int role) { return m_model.headerData(section, Qt::Horizontal, role); };
         painter->fillRect(area, palette().window());
-        painter->fillRect(area.adjusted(0, area.height() - 1, 0, 0), palette().mid());
+        painter->fillRect(area.adjusted(0, area.height() - 1, 0, 0), palette().midlight());
         const QVariant isDescending = data(RowModel::descendingRole);
         const QString arrow = !isDescending.isValid() ? QString()
                               : isDescending.toBool() ? QStringLiteral(" ↓")
                                                       : QStringLiteral(" ↑");
-        const QRect line(area.left() + cellPadding, area.top() + 3, area.width() - 2 * cellPadding,
-                         fontMetrics().height());
+        const QRect line(area.left() + cellPadding, area.top() + (area.height() - fontMetrics().height()) / 2,
+                         area.width() - 2 * cellPadding, fontMetrics().height());
         const int alignment = data(Qt::TextAlignmentRole).toInt();
-        painter->setPen(palette().color(QPalette::WindowText));
+        painter->setPen(toneText(palette(), Tone::Muted, QPalette::Window));
         drawInOwnDirection(
             *painter, line, alignment,
             fontMetrics().elidedText(data(Qt::DisplayRole).toString() + arrow, Qt::ElideLeft, line.width()));

@@ -446,7 +446,7 @@ void CopyPage::showNotes()
             note->setText({});
         if (!isWorking())
             status().setText(m_run           ? TransferText::mapping(m_run->job().mapping)
-                             : needsSource() ? tr("An import never deletes keys.")
+                             : needsSource() ? tr("Import never deletes.")
                                              : problem());
         return;
     }
@@ -471,7 +471,7 @@ void CopyPage::showNotes()
     m_effect->setText(sentences.join(u' '));
     status().setText(m_isMove            ? QString()
                      : m_source->place() ? tr("A copy never deletes keys.")
-                                         : tr("An import never deletes keys."));
+                                         : tr("Import never deletes."));
 }
 
 void CopyPage::updateButtons()

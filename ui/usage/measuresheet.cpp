@@ -49,7 +49,7 @@ EffectSheet::Effect MeasureSheet::describe() const
                        .arg(member, formatSize(m_bytes))
                  : tr("The member %1 reads its whole database and sends it as a snapshot of unknown size.")
                        .arg(member);
-    parts += tr("This loads its disk and the network, and its DB size can grow faster meanwhile. With "
+    parts += tr("This puts load on its disk and the network, and its DB size can grow faster meanwhile. With "
                 "authentication enabled, it requires the root role.");
     if (!m_room)
         return {.text = parts.join(u"\n\n"), .problem = tr("Checking free space…")};

@@ -11,11 +11,14 @@
 
 #include <QAbstractButton>
 #include <QAbstractItemView>
+#include <QApplication>
 #include <QPainter>
 #include <QScopeGuard>
 #include <QStyleOption>
 #include <QTabBar>
+#include <QTabWidget>
 #include <QToolButton>
+#include <QTreeView>
 
 #include <algorithm>
 
@@ -51,6 +54,46 @@ void strengthenOutline(QPainter &painter, const QStyleOption &option)
         flat::drawFocus(painter, option);
     else if (isDark(option.palette))
         flat::drawBox(painter, option.rect, Qt::transparent, option.palette.color(QPalette::Mid));
+}
+
+/// Fusion draws "partially checked" as a grey square, which looks disabled.
+void drawCheckBox(QPainter &painter, const QStyleOption &option)
+{
+    const QPalette palette = QApplication::palette(); // a list's own palette has only a pale highlight
+    const bool isEnabled = option.state & QStyle::State_Enabled;
+    const bool hasFocus = option.state & QStyle::State_HasFocus;
+    const QRect &box = option.rect;
+    if (!(option.state & (QStyle::State_On | QStyle::State_NoChange))) {
+        const QColor border = !isEnabled ? palette.color(QPalette::Mid)
+                              : hasFocus ? flat::focusColour(palette)
+                                         : toneText(palette, Tone::Muted);
+        flat::drawBox(painter, box, palette.color(isEnabled ? QPalette::Base : QPalette::Window), border);
+        if (hasFocus)
+            flat::drawBox(painter, box.adjusted(1, 1, -1, -1), Qt::transparent, border);
+        return;
+    }
+    const QColor fill = palette.color(QPalette::Active, isEnabled ? QPalette::Highlight : QPalette::Mid);
+    const QColor mark =
+        palette.color(QPalette::Active, isEnabled ? QPalette::HighlightedText : QPalette::Text);
+    flat::drawBox(painter, box, fill, fill);
+    if (hasFocus)
+        flat::drawBox(painter, box.adjusted(1, 1, -1, -1), Qt::transparent, mark);
+    if (option.state & QStyle::State_NoChange)
+        painter.fillRect(box.left() + 3, box.center().y(), box.width() - 6, 2, mark);
+    else
+        paintGlyph(painter, box.adjusted(1, 1, -1, -1), Glyph::Check, mark);
+}
+
+/// Null unless `widget` is a list or a text with a frame around it.
+const QAbstractScrollArea *framedArea(const QWidget *widget)
+{
+    const auto *const area = qobject_cast<const QAbstractScrollArea *>(widget);
+    return area && area->frameShape() == QFrame::StyledPanel ? area : nullptr;
+}
+
+bool hasIconAndText(const QStyleOptionButton &button)
+{
+    return !button.icon.isNull() && !button.text.isEmpty();
 }
 
 /// Fusion's ring is darker than the window, which leaves nothing of it on a dark ground.
@@ -132,14 +175,21 @@ void FlatStyle::drawPrimitive(PrimitiveElement element, const QStyleOption *opti
         }
         break;
     case PE_Frame:
-        if (qobject_cast<const QAbstractItemView *>(widget))
-            return flat::drawBox(*painter, option->rect, Qt::transparent,
-                                 option->palette.color(QPalette::Mid));
+        if (const QAbstractScrollArea *const area = framedArea(widget)) {
+            const bool showsFocus =
+                option->state & State_HasFocus && !qobject_cast<const QAbstractItemView *>(widget);
+            return flat::drawBox(
+                *painter, option->rect, option->palette.color(area->viewport()->backgroundRole()),
+                showsFocus ? flat::focusColour(option->palette) : option->palette.color(QPalette::Mid));
+        }
         [[fallthrough]];
     case PE_PanelMenu:
-    case PE_IndicatorCheckBox:
         QProxyStyle::drawPrimitive(element, option, painter, widget);
         strengthenOutline(*painter, *option);
+        return;
+    case PE_IndicatorCheckBox:
+    case PE_IndicatorItemViewItemCheck:
+        drawCheckBox(*painter, *option);
         return;
     case PE_IndicatorRadioButton:
         drawRadioButton(*painter, *option);
@@ -153,7 +203,13 @@ void FlatStyle::drawPrimitive(PrimitiveElement element, const QStyleOption *opti
             flat::drawFocus(*painter, *option);
         return;
     case PE_FrameTabBarBase:
-        return; // each tab draws its own line
+        // Each tab draws its own line. The bar of a tab widget goes on after the last tab.
+        if (qobject_cast<const QTabBar *>(widget) && qobject_cast<const QTabWidget *>(widget->parent())) {
+            painter->fillRect(widget->rect(), tabRowColour(option->palette));
+            painter->fillRect(QRect(0, widget->height() - 1, widget->width(), 1),
+                              option->palette.color(QPalette::Midlight));
+        }
+        return;
     case PE_PanelScrollAreaCorner:
         painter->fillRect(option->rect, option->palette.color(QPalette::Window));
         return;
@@ -214,8 +270,12 @@ void FlatStyle::drawControl(ControlElement element, const QStyleOption *option, 
         label.state &= ~State_On; // not in bold for the column of the current cell
         const bool isFirst = label.position == QStyleOptionHeader::Beginning ||
                              label.position == QStyleOptionHeader::OnlyOneSection;
-        const int more = widget ? flat::morePadding(widget->parentWidget(), isFirst) : 0;
-        label.rect.adjust(more, 0, -more, 0);
+        const QWidget *const view = widget ? widget->parentWidget() : nullptr;
+        const int more = flat::morePadding(view, isFirst);
+        // In a tree the first cells begin after the branch indicators.
+        const auto *const tree = qobject_cast<const QTreeView *>(view);
+        const int indent = isFirst && tree && tree->rootIsDecorated() ? tree->indentation() : 0;
+        label.rect = visualRect(label.direction, label.rect, label.rect.adjusted(more + indent, 0, -more, 0));
         QProxyStyle::drawControl(element, &label, painter, widget);
         return;
     }
@@ -226,12 +286,14 @@ void FlatStyle::drawControl(ControlElement element, const QStyleOption *option, 
         QProxyStyle::drawControl(element, &label, painter, widget);
         return;
     }
-    if (element == CE_PushButtonLabel && roleOf(widget) != ButtonRole::Ordinary &&
-        option->state & State_Enabled) {
+    if (element == CE_PushButtonLabel) {
         QStyleOptionButton label = *qstyleoption_cast<const QStyleOptionButton *>(option);
-        label.palette.setColor(QPalette::ButtonText, roleOf(widget) == ButtonRole::Link
-                                                         ? label.palette.color(QPalette::Link)
-                                                         : QColor(Qt::white));
+        if (hasIconAndText(label))
+            label.text.prepend(u' '); // Fusion lets the two almost touch
+        if (roleOf(widget) != ButtonRole::Ordinary && option->state & State_Enabled)
+            label.palette.setColor(QPalette::ButtonText, roleOf(widget) == ButtonRole::Link
+                                                             ? label.palette.color(QPalette::Link)
+                                                             : QColor(Qt::white));
         QProxyStyle::drawControl(element, &label, painter, widget);
         return;
     }
@@ -425,6 +487,8 @@ QIcon FlatStyle::standardIcon(StandardPixmap icon, const QStyleOption *option, c
 QRect FlatStyle::subElementRect(SubElement element, const QStyleOption *option, const QWidget *widget) const
 {
     const QRect place = QProxyStyle::subElementRect(element, option, widget);
+    if (element == SE_ShapedFrameContents && framedArea(widget))
+        return place.adjusted(1, 1, -1, -1); // the content must not paint over the round corners
     if (element == SE_ItemViewItemText) {
         const int more = flat::morePadding(option, widget);
         return place.adjusted(more, 0, -more, 0);

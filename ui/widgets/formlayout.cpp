@@ -9,6 +9,7 @@
 #include <QBoxLayout>
 #include <QEvent>
 #include <QGuiApplication>
+#include <QPlainTextEdit>
 
 #include <utility>
 
@@ -168,6 +169,8 @@ void FormLayout::addRow(QLabel *label, QWidget *field)
     const bool hasLines = qobject_cast<QLabel *>(field) || qobject_cast<QAbstractScrollArea *>(field);
     if (label && hasLines) // align the label with the field's first line
         setAlignment(label, Qt::AlignLeft | Qt::AlignTop);
+    if (const auto *const text = qobject_cast<QPlainTextEdit *>(field); label && text)
+        label->setContentsMargins(0, text->frameWidth() + int(text->document()->documentMargin()) - 1, 0, 0);
 }
 
 void FormLayout::addRow(QLabel *label, QLayout *fields)

@@ -48,7 +48,8 @@ public:
         QPainter painter(m_view.viewport());
         if (m_view.model() && m_view.model()->rowCount(m_view.rootIndex()) > 0) {
             painter.fillRect(edgeRect(), flat::focusColour(m_view.palette()));
-        } else { // a bar would mark a row that is not there
+        } else if (m_view.window()->testAttribute(Qt::WA_KeyboardFocusChange)) {
+            // A bar would mark a row that is not there. Only those who use Tab need the frame.
             painter.setPen(flat::focusColour(m_view.palette()));
             painter.drawRect(m_view.viewport()->rect().adjusted(0, 0, -1, -1));
         }

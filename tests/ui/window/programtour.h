@@ -151,8 +151,10 @@ protected:
         QTest::keyClicks(m_run->window->focusWidget(), QStringLiteral("user"));
         look("a search");
         // In a narrow field a menu stands for this button.
-        QVERIFY(
-            QMetaObject::invokeMethod(m_view->findChild<QWidget *>(QStringLiteral("searchValues")), "click"));
+        for (QWidget *const button : m_view->findChildren<QWidget *>(QStringLiteral("searchValues"))) {
+            if (button->parentWidget()->isVisible())
+                QVERIFY(QMetaObject::invokeMethod(button, "click"));
+        }
         look("a search in values");
         QVERIFY(trigger("keys.filter"));
         QTest::keyClicks(m_run->window->focusWidget(), QStringLiteral("@key ~ app"));

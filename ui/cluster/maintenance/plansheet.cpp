@@ -205,7 +205,7 @@ EffectSheet::Effect PlanSheet::makePlan()
         effect.problem = tr("The cluster has no leader.");
     m_steps->setNumberedRows(m_plan.steps.size());
     m_steps->fitToRows();
-    m_steps->setVisible(!m_plan.steps.empty());
+    m_steps->parentWidget()->setVisible(!m_plan.steps.empty()); // with its lines
     return effect;
 }
 

@@ -32,7 +32,7 @@ public:
         switch (m_object.remark) {
         case Remark::None:
             return m_object.encryptedBy        ? tr("Decrypted with %1").arg(m_keyName)
-                   : m_object.kind == "Secret" ? tr("Was not encrypted")
+                   : m_object.kind == "Secret" ? tr("Stored unencrypted")
                                                : QString();
         case Remark::MadeByKubernetes:
             return m_object.kind == "Lease"
@@ -148,7 +148,7 @@ public:
             return m_object.problem == DecryptionProblem::MissingKey ||
                            m_object.problem == DecryptionProblem::Rejected
                        ? tr("The chosen file does not decrypt them")
-                       : tr("They are encrypted");
+                       : tr("Encrypted");
         case Remark::Undecodable:
             return tr("They cannot be decoded");
         case Remark::Paused:

@@ -238,7 +238,7 @@ void ManifestPreview::showHead()
             {one->problem ? tr("encrypted with %1") : tr("decrypted with %1"),
              tr("%1 (%2)").arg(shortName(one->encryptedBy->keyName), shortName(one->encryptedBy->provider))});
     if (one && one->modified.isValid()) {
-        facts.append({tr("changed %1"),
+        facts.append({tr("changed at %1"),
                       withRevisionTime(revisionText(one->modified.value), m_clock, one->modified.value),
                       one->modified.value});
         facts.append({QStringLiteral("%1"), formatSize(one->value.size())});

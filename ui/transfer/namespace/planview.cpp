@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/transfer/namespace/planview.h"
 
-#include "ui/review/checkmark.h"
 #include "ui/text/format.h"
 #include "ui/widgets/columnpolicy.h"
 #include "ui/widgets/framerow.h"
@@ -45,11 +44,7 @@ public:
             look.state.setFlag(QStyle::State_Enabled, index.flags().testFlag(Qt::ItemIsUserCheckable));
             for (const auto role : {QPalette::Text, QPalette::HighlightedText}) // the name stays readable
                 look.palette.setColor(QPalette::Disabled, role, toneText(option.palette, Tone::Muted));
-            QStyledItemDelegate::paint(painter, look, index);
-            initStyleOption(&look, index);
-            const QRect box = look.widget->style()->subElementRect(QStyle::SE_ItemViewItemCheckIndicator,
-                                                                   &look, look.widget);
-            return paintCheckMark(*painter, box, look.checkState);
+            return QStyledItemDelegate::paint(painter, look, index);
         }
         option.widget->style()->drawPrimitive(QStyle::PE_PanelItemViewItem, &option, painter, option.widget);
         look.displayAlignment = index.column() == PlanModel::CountColumn ? Qt::AlignRight : Qt::AlignLeft;
