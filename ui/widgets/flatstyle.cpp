@@ -62,26 +62,28 @@ void drawCheckBox(QPainter &painter, const QStyleOption &option)
     const QPalette palette = QApplication::palette(); // a list's own palette has only a pale highlight
     const bool isEnabled = option.state & QStyle::State_Enabled;
     const bool hasFocus = option.state & QStyle::State_HasFocus;
-    const QRect &box = option.rect;
-    if (!(option.state & (QStyle::State_On | QStyle::State_NoChange))) {
-        const QColor border = !isEnabled ? palette.color(QPalette::Mid)
-                              : hasFocus ? flat::focusColour(palette)
-                                         : toneText(palette, Tone::Muted);
-        flat::drawBox(painter, box, palette.color(isEnabled ? QPalette::Base : QPalette::Window), border);
+    const QColor border = !isEnabled ? palette.color(QPalette::Mid)
+                          : hasFocus ? flat::focusColour(palette)
+                                     : toneText(palette, Tone::Muted);
+    const bool isMarked = option.state & (QStyle::State_On | QStyle::State_NoChange);
+    if (!isMarked || hasFocus)
+        flat::drawBox(painter, option.rect, palette.color(isEnabled ? QPalette::Base : QPalette::Window),
+                      border);
+    if (!isMarked) {
         if (hasFocus)
-            flat::drawBox(painter, box.adjusted(1, 1, -1, -1), Qt::transparent, border);
+            flat::drawBox(painter, option.rect.adjusted(1, 1, -1, -1), Qt::transparent, border);
         return;
     }
+    const int inset = hasFocus ? 3 : 0; // a gap sets the focus outline apart from the mark
+    const QRect box = option.rect.adjusted(inset, inset, -inset, -inset);
     const QColor fill = palette.color(QPalette::Active, isEnabled ? QPalette::Highlight : QPalette::Mid);
     const QColor mark =
         palette.color(QPalette::Active, isEnabled ? QPalette::HighlightedText : QPalette::Text);
     flat::drawBox(painter, box, fill, fill);
-    if (hasFocus)
-        flat::drawBox(painter, box.adjusted(1, 1, -1, -1), Qt::transparent, mark);
     if (option.state & QStyle::State_NoChange)
-        painter.fillRect(box.left() + 3, box.center().y(), box.width() - 6, 2, mark);
+        painter.fillRect(box.left() + box.width() / 4, box.center().y(), box.width() / 2, 2, mark);
     else
-        paintGlyph(painter, box.adjusted(1, 1, -1, -1), Glyph::Check, mark);
+        paintGlyph(painter, hasFocus ? box : box.adjusted(1, 1, -1, -1), Glyph::Check, mark);
 }
 
 /// Null unless `widget` is a list or a text with a frame around it.

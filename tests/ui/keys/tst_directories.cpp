@@ -477,8 +477,8 @@ void TestDirectories::aDirectoryIsDeletedKeyByKey()
     f->press(Qt::Key_Delete);
     QTRY_VERIFY(f->find<QPushButton>("bulkDeleteConfirm")->isEnabled());
     const QString offer = f->find<QPushButton>("bulkDeleteConfirm")->text();
-    QVERIFY2(offer.startsWith(QLatin1String("Delete 3 key")), qPrintable(offer));
-    QVERIFY2(offer.endsWith(QLatin1String("and 2 directories")), qPrintable(offer));
+    QVERIFY2(offer.startsWith(QLatin1String("Delete 3 Key")), qPrintable(offer));
+    QVERIFY2(offer.endsWith(QLatin1String("and 2 Directories")), qPrintable(offer));
     QVERIFY(text("bulkDeleteFacts").contains(QLatin1String("one by one")));
     f->store->put("/app/c", "changed after the preview");
     f->click("bulkDeleteConfirm");

@@ -149,7 +149,7 @@ private slots:
         };
 
         QVERIFY(goTo("/old") && w->says("keyFacts", "revision 2") && !w->says("keyFacts", ":"));
-        QVERIFY(goTo("/a") && w->says("keyFacts", "revision 4 · " + shown(4)));
+        QVERIFY(goTo("/a") && w->says("keyFacts", "revision 4 · written " + shown(4)));
         QVERIFY(w->trigger("keys.travel"));
         ETCDSCOPE_SOON(w->says("travelTitle", "revision 3 (" + shown(3) + ')'));
         QVERIFY(travelTo("2") && w->says("travelTitle", "revision 2 ·"));

@@ -233,7 +233,7 @@ private slots:
         QStringList names;
         for (int row = 0; row < table->model()->rowCount(); ++row)
             names += table->model()->index(row, 1).data().toString();
-        QCOMPARE(names.join(u' '), u"put delete transaction"_s);
+        QCOMPARE(names.join(u' '), u"KV/Txn (put) KV/Txn (delete) KV/Txn"_s);
         table->selectAll();
         QVERIFY(w->trigger("log.copyCommand"));
         const QByteArray written = all();
