@@ -119,8 +119,9 @@ private slots:
         const auto key = WorkKey::fromText(
             QJsonDocument::fromJson(bytesOf(encrypted + u"/key.json"_s))[u"secret"].toString());
         QVERIFY(key);
-        for (const QString &folder : {dataPath(u"stored/1.1.0"_s), encrypted, dataPath(u"stored/1.2.0"_s),
-                                      dataPath(u"stored/8fef83c"_s), dataPath(u"stored/1.3.0"_s)}) {
+        for (const QString &folder :
+             {dataPath(u"stored/1.1.0"_s), encrypted, dataPath(u"stored/1.2.0"_s),
+              dataPath(u"stored/8fef83c"_s), dataPath(u"stored/1.3.0"_s), dataPath(u"stored/1.4.0"_s)}) {
             QList<UnreadField> unread;
             const auto saved =
                 ProfileDocument::fromBytes(bytesOf(folder + u"/config/profiles.json"_s), &unread);
@@ -351,6 +352,24 @@ private slots:
         QCOMPARE(work->origin.otherClusters, QStringList());
     }
 
+    void workOfVersion8KeepsAMask()
+    {
+        const QByteArray bytes = bytesOf(storedPath(u"1.4.0/masked.work"_s));
+        const qsizetype body = bytes.indexOf('\n') + 1 + 32;
+        QCOMPARE(bytes.mid(body, 4).toHex(), "00000008"); // the version follows the checksum
+        const auto work = SavedWork::fromBytes(bytes);
+        QVERIFY(work);
+        QCOMPARE(work->drafts.size(), 1);
+        QCOMPARE(work->drafts[0].key, "/shop/db");
+        QCOMPARE(work->drafts[0].value, R"({"host":"db.example","word":"not-a-real-one"})");
+        QCOMPARE(work->masks.keys(), QByteArrayList{"/shop/db"});
+        const QList<KeptMask> masks = work->masks.first();
+        QCOMPARE(masks.size(), 1);
+        QCOMPARE(masks[0].bytes, "not-a-real-one");
+        QCOMPARE(masks[0].count, 1);
+        QCOMPARE(masks[0].masked, QList<qint32>{0});
+    }
+
     void copyJobOfVersion3()
     {
         const auto job = CopyJob::fromBytes(bytesOf(storedPath(u"af243ec/copy.job"_s)));
@@ -373,6 +392,19 @@ private slots:
         const auto job = CopyJob::fromBytes(bytesOf(storedPath(u"1.3.0/copy.job"_s)));
         QVERIFY(job && job->source.import.format == ImportFormat::EtcdctlPuts);
         QVERIFY(job->source.file.endsWith(u"/puts.sh") && job->total == 60'000);
+    }
+
+    void copyJobOfVersion5NamesTheKeysCheckedByHand()
+    {
+        const QByteArray bytes = bytesOf(storedPath(u"1.4.0/copy.job"_s));
+        QVERIFY(bytes.startsWith("etcdscope copy 5\n"));
+        const auto job = CopyJob::fromBytes(bytes);
+        QVERIFY(job);
+        QCOMPARE(job->source.file, u"/tmp/shop/settings.json"_s);
+        QCOMPARE(job->total, 4);
+        QCOMPARE(job->choices.existing, CopyChoices::Existing::Skip);
+        QCOMPARE(job->choices.byHand.keys(true), QByteArrayList{"/shop/host"});
+        QCOMPARE(job->choices.byHand.keys(false), QByteArrayList{"/shop/debug"});
     }
 
     void timelineOfVersion5()
