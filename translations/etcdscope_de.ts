@@ -22010,7 +22010,7 @@ Nicht verfügbar: %2</translation>
     </message>
     <message>
         <source>Only you can read the file. It has no address, user or password of the connection.</source>
-        <translation>Nur Sie können die Datei lesen. Sie enthält weder Adresse noch Benutzer oder Passwort der Verbindung.</translation>
+        <translation>Die Datei ist nur für Sie lesbar und enthält weder Adresse noch Benutzer noch Passwort der Verbindung.</translation>
     </message>
     <message>
         <source>Export Keys</source>
@@ -23022,7 +23022,7 @@ Nicht verfügbar: %2</translation>
     </message>
     <message>
         <source>Keep unsaved edits, change history and key cache</source>
-        <translation>Entwürfe, Änderungsverlauf und Schlüssel-Cache behalten</translation>
+        <translation>Ungespeicherte Änderungen, Verlauf und Cache behalten</translation>
     </message>
     <message>
         <source>Keep only the encrypted change history</source>
@@ -34815,8 +34815,8 @@ Nicht verfügbar: %2</translation>
         <translation>Der erste ist ausgewählt.</translation>
     </message>
     <message>
-        <source>Keys marked “?” may have existed before, so select them one by one.</source>
-        <translation>Schlüssel mit „?“ gab es vielleicht schon vorher. Wählen Sie sie deshalb einzeln aus.</translation>
+        <source>Keys marked “?” may have existed before, so check them one by one.</source>
+        <translation>Schlüssel mit „?“ gab es vielleicht schon vorher. Haken Sie sie deshalb einzeln an.</translation>
     </message>
     <message>
         <source>unknown</source>
@@ -36541,7 +36541,7 @@ Nicht verfügbar: %2</translation>
     </message>
     <message>
         <source>Compare</source>
-        <translation>Vergleichen</translation>
+        <translation>Vergleich</translation>
     </message>
     <message>
         <source>Restore Namespace</source>

@@ -34529,8 +34529,8 @@ Not available: %2</source>
         <translation>已选中第一个。</translation>
     </message>
     <message>
-        <source>Keys marked “?” may have existed before, so select them one by one.</source>
-        <translation>标有“?”的键之前可能已存在，因此请逐个选择。</translation>
+        <source>Keys marked “?” may have existed before, so check them one by one.</source>
+        <translation>标有“?”的键之前可能已存在，因此请逐个勾选。</translation>
     </message>
     <message>
         <source>unknown</source>

@@ -228,6 +228,7 @@ void ProfileForm::buildButtons()
     setButtonRole(*m_open, ButtonRole::Main);
     auto *const footer = new FrameRow(FrameRow::Kind::Actions, this);
     QHBoxLayout *const row = &footer->parts();
+    row->setContentsMargins(16, 1, 16, 0); // in line with the fields
     row->addWidget(testing);
     row->addWidget(paste);
     row->addStretch(1);

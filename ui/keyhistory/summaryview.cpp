@@ -295,7 +295,7 @@ QString SummaryView::caveatsText() const
         sentences += tr("%Ln key(s) were deleted before the compaction and cannot be listed.", nullptr,
                         int(*changes.unnamedDeletions));
     if (uncertain > 0)
-        sentences += tr("Keys marked “?” may have existed before, so select them one by one.");
+        sentences += tr("Keys marked “?” may have existed before, so check them one by one.");
     if (m_sinceRevision && m_chooser->baseline().visit.history == Visit::History::Unchecked)
         sentences +=
             tr("The server's status is unavailable, so a restore since this visit would go unnoticed.");

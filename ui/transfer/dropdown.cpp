@@ -123,10 +123,13 @@ bool DropDown::eventFilter(QObject *watched, QEvent *event)
 void DropDown::placePanel()
 {
     constexpr int panelDigits = 72;
+    constexpr int margin = 8;
     alignLabels(*m_panel);
     const QWidget &page = *m_panel->parentWidget();
-    const int panelWidth = std::min(panelDigits * fontMetrics().horizontalAdvance(u'0'), page.width());
-    const int left = std::clamp(page.mapFromGlobal(mapToGlobal(QPoint())).x(), 0, page.width() - panelWidth);
+    const int panelWidth =
+        std::min(panelDigits * fontMetrics().horizontalAdvance(u'0'), page.width() - 2 * margin);
+    const int left =
+        std::clamp(page.mapFromGlobal(mapToGlobal(QPoint())).x(), margin, page.width() - panelWidth - margin);
     const int wanted =
         m_panel->hasHeightForWidth() ? m_panel->heightForWidth(panelWidth) : m_panel->sizeHint().height();
     const int top = page.isAncestorOf(this) ? mapTo(&page, rect().bottomLeft()).y() + 6 : 0;
