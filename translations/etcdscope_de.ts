@@ -25084,6 +25084,10 @@ Nicht verfügbar: %2</translation>
         <source>Being edited</source>
         <translation>In Bearbeitung</translation>
     </message>
+    <message>
+        <source>Edited</source>
+        <translation>Geändert</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::KeyFormat</name>

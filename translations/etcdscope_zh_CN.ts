@@ -24857,6 +24857,10 @@ Not available: %2</source>
         <source>Being edited</source>
         <translation>正在编辑</translation>
     </message>
+    <message>
+        <source>Edited</source>
+        <translation>已编辑</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::KeyFormat</name>

@@ -133,6 +133,7 @@ void KeyFooter::sayPassing(const QString &text)
 void KeyFooter::updateNote()
 {
     m_note->setText(noteText());
+    m_note->setFallback(m_key.draft() && !m_key.isWriting() ? tr("Edited") : m_note->text());
     m_note->setToolTip(plainToolTip(m_note->text()));
     m_note->setContentsMargins(m_key.draft() || m_editor->isBlocked() ? 2 * draftDotSize + 2 : 0, 0, 0, 0);
     m_note->setMaximumWidth(m_note->text().isEmpty() ? 1 : m_note->sizeHint().width() + 12);
