@@ -10,6 +10,7 @@
 #include <QSettings>
 #include <QTabWidget>
 #include <QTemporaryDir>
+#include <QThreadPool>
 #include <QTreeView>
 
 namespace etcdscope {
@@ -47,6 +48,11 @@ struct ProgramRun
         return window->findChild<QTreeView *>(QStringLiteral("connections.list"));
     }
 
+    /// A real program ends only when its workers have written their files. This member is destroyed last.
+    struct WorkersFinish
+    {
+        ~WorkersFinish() { QThreadPool::globalInstance()->waitForDone(); }
+    } workersFinish;
     QSettings settings;
     Application program;
     MainWindow *window = nullptr;

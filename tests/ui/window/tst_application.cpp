@@ -21,7 +21,6 @@
 #include <QListWidget>
 #include <QMenuBar>
 #include <QTabWidget>
-#include <QThreadPool>
 
 using namespace etcdscope;
 
@@ -188,7 +187,6 @@ void TestApplication::keyNamesAreOnDiskOnlyWithConsent()
     const QByteArray refusing =
         QByteArray(consenting).replace("\"autoOpen\"", "\"keepWork\":false,\"autoOpen\"");
     const auto filesWithNames = [this] {
-        QThreadPool::globalInstance()->waitForDone();
         QStringList found;
         for (QDirIterator files(m_folder->path(), QDir::Files, QDirIterator::Subdirectories);
              files.hasNext();) {

@@ -29,7 +29,6 @@
 #include <QTabWidget>
 #include <QTcpServer>
 #include <QTest>
-#include <QThreadPool>
 
 #include <algorithm>
 #include <memory>
@@ -368,7 +367,6 @@ private slots:
         QVERIFY(view()->workspace("changes")->isVisible());
 
         m_run.reset();
-        QVERIFY(QThreadPool::globalInstance()->waitForDone());
         QFile::remove(m_folder->filePath(u"tabs.json"_s));
         start();
         START_SOON(lists(u"1 staged change"_s));
@@ -387,7 +385,6 @@ private slots:
         START_SOON(isLive() && view()->session().firstLink()->keys().drafts().isKept());
         putOnStage(view()->session().firstLink()->keys(), {Write::create("/c", "staged")});
         m_run.reset();
-        QVERIFY(QThreadPool::globalInstance()->waitForDone());
         const QFileInfoList files = QDir(m_folder->filePath(u"work"_s)).entryInfoList({u"*.work"_s});
         QVERIFY(!files.isEmpty() && QFile::resize(files.first().filePath(), 9));
         QFile::remove(m_folder->filePath(u"tabs.json"_s));
