@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/base/heartbeat.h"
+#include "tests/support/dragposition.h"
 #include "tests/support/testclass.h"
 #include "tests/support/timing.h"
 #include "tests/ui/keys/keysfixture.h"
@@ -34,7 +35,7 @@ bool drop(QWidget *on, const QList<QUrl> &urls)
     QMimeData mime;
     mime.setUrls(urls);
     const QPoint at = on->rect().center();
-    QDragEnterEvent enter(at, Qt::CopyAction, &mime, Qt::LeftButton, {});
+    QDragEnterEvent enter(DragPosition{at}, Qt::CopyAction, &mime, Qt::LeftButton, {});
     QCoreApplication::sendEvent(on, &enter);
     if (!enter.isAccepted())
         return false;

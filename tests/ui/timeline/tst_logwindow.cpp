@@ -4,6 +4,7 @@
 #include "core/timeline/logset.h"
 #include "core/timeline/sessionobservers.h"
 #include "core/timeline/timelinerecorder.h"
+#include "tests/support/dragposition.h"
 #include "tests/support/etcdserver.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/window/programrun.h"
@@ -70,7 +71,7 @@ class TestLogWindow final : public QObject
         for (const QString &path : paths)
             urls += QUrl::fromLocalFile(path);
         data.setUrls(urls);
-        QDragEnterEvent enters(QPoint(5, 5), Qt::CopyAction, &data, Qt::LeftButton, {});
+        QDragEnterEvent enters(DragPosition(5, 5), Qt::CopyAction, &data, Qt::LeftButton, {});
         QDropEvent drops(QPointF(5, 5), Qt::CopyAction, &data, Qt::LeftButton, {});
         QCoreApplication::sendEvent(window, &enters);
         QCoreApplication::sendEvent(window, &drops);

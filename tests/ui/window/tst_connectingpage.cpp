@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/profiles/profilestore.h"
+#include "tests/support/dragposition.h"
 #include "tests/support/etcdserver.h"
 #include "tests/support/nginxfront.h"
 #include "tests/support/opensslfolder.h"
@@ -194,7 +195,7 @@ void TestConnectingPage::act(const QString &verb, const QString &rest)
             urls += QUrl::fromLocalFile(path);
         QMimeData data;
         data.setUrls(urls);
-        QDragEnterEvent enter({9, 9}, Qt::CopyAction | Qt::MoveAction, &data, Qt::LeftButton, {});
+        QDragEnterEvent enter(DragPosition(9, 9), Qt::CopyAction | Qt::MoveAction, &data, Qt::LeftButton, {});
         QDropEvent drop({9, 9}, Qt::CopyAction | Qt::MoveAction, &data, Qt::LeftButton, {});
         QApplication::sendEvent(&view()->connecting(), &enter);
         QApplication::sendEvent(&view()->connecting(), &drop);

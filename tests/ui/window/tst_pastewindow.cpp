@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/datadir/snapshotopening.h"
 #include "core/models/keytreemodel.h"
+#include "tests/support/dragposition.h"
 #include "tests/ui/window/transferfixture.h"
 #include "ui/keylist/keybrowser.h"
 #include "ui/keys/clipboard/keymimedata.h"
@@ -60,9 +61,11 @@ class TestPasteWindow : public QObject, TransferFixture
 
     static void drag(QWidget *widget, const QMimeData &data, QPoint position)
     {
-        QDragEnterEvent enter(position, Qt::CopyAction | Qt::MoveAction, &data, Qt::LeftButton, {});
+        QDragEnterEvent enter(DragPosition{position}, Qt::CopyAction | Qt::MoveAction, &data, Qt::LeftButton,
+                              {});
         QApplication::sendEvent(widget, &enter);
-        QDragMoveEvent move(position, Qt::CopyAction | Qt::MoveAction, &data, Qt::LeftButton, {});
+        QDragMoveEvent move(DragPosition{position}, Qt::CopyAction | Qt::MoveAction, &data, Qt::LeftButton,
+                            {});
         QApplication::sendEvent(widget, &move);
     }
 

@@ -4,6 +4,7 @@
 #include "core/profiles/profilestore.h"
 #include "core/session/session.h"
 #include "core/watch/eventlog.h"
+#include "tests/support/dragposition.h"
 #include "tests/support/etcdcluster.h"
 #include "tests/support/etcdserver.h"
 #include "tests/support/putonstage.h"
@@ -147,7 +148,7 @@ class TestStartList : public QObject
     {
         QMimeData data;
         data.setUrls({QUrl::fromLocalFile(path)});
-        QDragEnterEvent enters(QPoint(5, 5), Qt::CopyAction, &data, Qt::LeftButton, {});
+        QDragEnterEvent enters(DragPosition(5, 5), Qt::CopyAction, &data, Qt::LeftButton, {});
         QDropEvent drops(QPointF(5, 5), Qt::CopyAction, &data, Qt::LeftButton, {});
         QCoreApplication::sendEvent(m_run->window, &enters);
         QCoreApplication::sendEvent(m_run->window, &drops);
