@@ -1,10 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/widgets/flatshapes.h"
 
+#include "ui/widgets/glyphs.h"
 #include "ui/widgets/palette.h"
 
+#include <QApplication>
 #include <QPainter>
 #include <QStyleOption>
+
+#include <algorithm>
 
 namespace etcdscope::flat {
 
@@ -152,6 +156,58 @@ void drawTab(QPainter &painter, const QStyleOptionTab &option)
                          palette.color(QPalette::Midlight));
     if (option.state & QStyle::State_HasFocus && option.state & QStyle::State_KeyboardFocusChange)
         drawFocus(painter, option);
+}
+
+/// Fusion draws "partially checked" as a grey square, which looks disabled.
+void drawCheckBox(QPainter &painter, const QStyleOption &option)
+{
+    const QPalette palette = QApplication::palette(); // a list's own palette has only a pale highlight
+    const bool isEnabled = option.state & QStyle::State_Enabled;
+    const bool hasFocus = option.state & QStyle::State_HasFocus;
+    const QColor border = !isEnabled ? palette.color(QPalette::Mid)
+                          : hasFocus ? focusColour(palette)
+                                     : toneText(palette, Tone::Muted);
+    const bool isMarked = option.state & (QStyle::State_On | QStyle::State_NoChange);
+    if (!isMarked || hasFocus)
+        drawBox(painter, option.rect, palette.color(isEnabled ? QPalette::Base : QPalette::Window), border);
+    if (!isMarked) {
+        if (hasFocus)
+            drawBox(painter, option.rect.adjusted(1, 1, -1, -1), Qt::transparent, border);
+        return;
+    }
+    const int inset = hasFocus ? 3 : 0; // a gap sets the focus outline apart from the mark
+    const QRect box = option.rect.adjusted(inset, inset, -inset, -inset);
+    const QColor fill = palette.color(QPalette::Active, isEnabled ? QPalette::Highlight : QPalette::Mid);
+    const QColor mark =
+        palette.color(QPalette::Active, isEnabled ? QPalette::HighlightedText : QPalette::Text);
+    drawBox(painter, box, fill, fill);
+    if (option.state & QStyle::State_NoChange)
+        painter.fillRect(box.left() + box.width() / 4, box.center().y(), box.width() / 2, 2, mark);
+    else
+        paintGlyph(painter, hasFocus ? box : box.adjusted(1, 1, -1, -1), Glyph::Check, mark);
+}
+
+/// Fusion's ring is darker than the window, which leaves nothing of it on a dark ground.
+void drawRadioButton(QPainter &painter, const QStyleOption &option)
+{
+    const QPalette &palette = option.palette;
+    const bool isEnabled = option.state & QStyle::State_Enabled;
+    const QColor ring = !isEnabled                              ? palette.color(QPalette::Mid)
+                        : option.state & QStyle::State_HasFocus ? focusColour(palette)
+                                                                : toneText(palette, Tone::Muted);
+    const QPointF centre = QRectF(option.rect).center();
+    const double outer = (std::min(option.rect.width(), option.rect.height()) - 1) / 2.0;
+    painter.save();
+    painter.setRenderHint(QPainter::Antialiasing);
+    painter.setPen(QPen(ring, 1));
+    painter.setBrush(touched(palette.color(isEnabled ? QPalette::Base : QPalette::Window), option));
+    painter.drawEllipse(centre, outer, outer);
+    if (option.state & QStyle::State_On) {
+        painter.setPen(Qt::NoPen);
+        painter.setBrush(palette.color(QPalette::Text));
+        painter.drawEllipse(centre, outer / 2, outer / 2);
+    }
+    painter.restore();
 }
 
 } // namespace etcdscope::flat

@@ -23,6 +23,8 @@ void drawPushButton(QPainter &painter, const QStyleOption &option, ButtonRole ro
 /// Draws one of several joined buttons. Only the outer corners are round. `neighbours` has Neighbour flags.
 void drawJoined(QPainter &painter, const QStyleOption &option, int neighbours);
 void drawToolButton(QPainter &painter, const QStyleOption &option, int neighbours);
+void drawCheckBox(QPainter &painter, const QStyleOption &option);
+void drawRadioButton(QPainter &painter, const QStyleOption &option);
 /// The current tab has the colour of the page below it.
 void drawTab(QPainter &painter, const QStyleOptionTab &option);
 

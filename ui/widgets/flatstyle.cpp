@@ -56,36 +56,6 @@ void strengthenOutline(QPainter &painter, const QStyleOption &option)
         flat::drawBox(painter, option.rect, Qt::transparent, option.palette.color(QPalette::Mid));
 }
 
-/// Fusion draws "partially checked" as a grey square, which looks disabled.
-void drawCheckBox(QPainter &painter, const QStyleOption &option)
-{
-    const QPalette palette = QApplication::palette(); // a list's own palette has only a pale highlight
-    const bool isEnabled = option.state & QStyle::State_Enabled;
-    const bool hasFocus = option.state & QStyle::State_HasFocus;
-    const QColor border = !isEnabled ? palette.color(QPalette::Mid)
-                          : hasFocus ? flat::focusColour(palette)
-                                     : toneText(palette, Tone::Muted);
-    const bool isMarked = option.state & (QStyle::State_On | QStyle::State_NoChange);
-    if (!isMarked || hasFocus)
-        flat::drawBox(painter, option.rect, palette.color(isEnabled ? QPalette::Base : QPalette::Window),
-                      border);
-    if (!isMarked) {
-        if (hasFocus)
-            flat::drawBox(painter, option.rect.adjusted(1, 1, -1, -1), Qt::transparent, border);
-        return;
-    }
-    const int inset = hasFocus ? 3 : 0; // a gap sets the focus outline apart from the mark
-    const QRect box = option.rect.adjusted(inset, inset, -inset, -inset);
-    const QColor fill = palette.color(QPalette::Active, isEnabled ? QPalette::Highlight : QPalette::Mid);
-    const QColor mark =
-        palette.color(QPalette::Active, isEnabled ? QPalette::HighlightedText : QPalette::Text);
-    flat::drawBox(painter, box, fill, fill);
-    if (option.state & QStyle::State_NoChange)
-        painter.fillRect(box.left() + box.width() / 4, box.center().y(), box.width() / 2, 2, mark);
-    else
-        paintGlyph(painter, hasFocus ? box : box.adjusted(1, 1, -1, -1), Glyph::Check, mark);
-}
-
 /// Null unless `widget` is a list or a text with a frame around it.
 const QAbstractScrollArea *framedArea(const QWidget *widget)
 {
@@ -96,29 +66,6 @@ const QAbstractScrollArea *framedArea(const QWidget *widget)
 bool hasIconAndText(const QStyleOptionButton &button)
 {
     return !button.icon.isNull() && !button.text.isEmpty();
-}
-
-/// Fusion's ring is darker than the window, which leaves nothing of it on a dark ground.
-void drawRadioButton(QPainter &painter, const QStyleOption &option)
-{
-    const QPalette &palette = option.palette;
-    const bool isEnabled = option.state & QStyle::State_Enabled;
-    const QColor ring = !isEnabled                              ? palette.color(QPalette::Mid)
-                        : option.state & QStyle::State_HasFocus ? flat::focusColour(palette)
-                                                                : toneText(palette, Tone::Muted);
-    const QPointF centre = QRectF(option.rect).center();
-    const double radius = (std::min(option.rect.width(), option.rect.height()) - 1) / 2.0;
-    painter.save();
-    painter.setRenderHint(QPainter::Antialiasing);
-    painter.setPen(QPen(ring, 1));
-    painter.setBrush(flat::touched(palette.color(isEnabled ? QPalette::Base : QPalette::Window), option));
-    painter.drawEllipse(centre, radius, radius);
-    if (option.state & QStyle::State_On) {
-        painter.setPen(Qt::NoPen);
-        painter.setBrush(palette.color(QPalette::Text));
-        painter.drawEllipse(centre, radius / 2, radius / 2);
-    }
-    painter.restore();
 }
 
 } // namespace
@@ -191,10 +138,10 @@ void FlatStyle::drawPrimitive(PrimitiveElement element, const QStyleOption *opti
         return;
     case PE_IndicatorCheckBox:
     case PE_IndicatorItemViewItemCheck:
-        drawCheckBox(*painter, *option);
+        flat::drawCheckBox(*painter, *option);
         return;
     case PE_IndicatorRadioButton:
-        drawRadioButton(*painter, *option);
+        flat::drawRadioButton(*painter, *option);
         return;
     case PE_FrameFocusRect:
         if (qobject_cast<const QAbstractButton *>(widget) && widget->inherits("QPushButton"))
