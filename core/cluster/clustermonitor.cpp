@@ -73,8 +73,10 @@ void ClusterMonitor::setWatched(bool isWatched)
 {
     m_isWatched = isWatched;
     m_status.setClusterPageVisible(isWatched);
-    if (isWatched && m_tick.isActive())
+    if (isWatched && m_tick.isActive()) {
         refresh();
+        recordSoon(); // the metrics are seldom read while nobody looks
+    }
 }
 
 void ClusterMonitor::refresh()
@@ -109,7 +111,8 @@ void ClusterMonitor::tick()
 {
     const qint64 number = m_ticks++;
     constexpr qint64 extraRound = 2; // a rate needs two answers
-    const bool records = number % (readingInterval / pollTimes::tick) == 0 || number == extraRound;
+    const bool records = std::exchange(m_isReadingDue, false) ||
+                         number % (readingInterval / pollTimes::tick) == 0 || number == extraRound;
     if (m_isWatched) {
         if (number % 2 == 0)
             list();

@@ -42,6 +42,8 @@ public:
     void setWatched(bool isWatched);
     /// Asks everybody now, also on a new TLS connection.
     void refresh();
+    /// Takes the next reading for the charts within a second.
+    void recordSoon() { m_isReadingDue = true; }
     /// Like refresh(), and changed() follows even if no answer has news.
     void confirm();
     /// Lists the alarms where no status has them. That adds a raft entry, so only the user may cause it.
@@ -123,6 +125,7 @@ private:
     Call<bool> m_askingAuthentication;
     std::optional<qint64> m_authenticationAskedAt; // empty = it is due
     qint64 m_ticks = 0;
+    bool m_isReadingDue = false;
     double m_listedMark = 0; // membershipMark() when the members were last listed
     QUrl m_listSource;       // where the members are listed if the endpoint in use is foreign
     bool m_isWatched = false;

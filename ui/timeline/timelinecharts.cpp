@@ -239,7 +239,9 @@ TimelineCharts::Readout TimelineCharts::readoutOf(const Row &row) const
     constexpr qint64 stillCurrent = 30'000;
     const bool hasBars = row.chart->kind == TimelineChart::Kind::SlowestRequest;
     const qint64 time = cursorTime();
-    const qint64 reach = (m_excerpt->span.end - m_excerpt->span.begin) / maxPointsPerLine() / 2;
+    // The newest sample holds until the next one is due.
+    const qint64 reach = std::max((m_excerpt->span.end - m_excerpt->span.begin) / maxPointsPerLine() / 2,
+                                  m_isLive && m_excerpt->span.end - time < fresh ? fresh : 0);
     const TimelineEvent *const event = selectedEvent();
     const bool showsPeak = time == 0 && (hasBars || !m_isLive);
     const auto pointOf = [&](const TimelineChart::Line &line) {

@@ -186,6 +186,7 @@ void MaintenanceTools::run(const PlanSheet &sheet)
         m_lastEnded = m_run;
         m_isUnseen = !m_run->isVisible();
         m_monitor.refresh();
+        m_monitor.recordSoon(); // or the charts would contradict the new DB size in the table
         emit messageRequested(m_run->headline());
         emit changed();
     });
