@@ -2186,7 +2186,7 @@ Hilfe: &apos;%1 --help&apos;
     </message>
     <message>
         <source>%1 has an unknown kind, so its fields have no names.</source>
-        <translation>%1 hat einen unbekannten Kind, daher haben die Felder keine Namen.</translation>
+        <translation>%1 hat eine unbekannte Art, daher haben die Felder keine Namen.</translation>
     </message>
     <message>
         <source>Nothing was copied: the text exceeds 32 MiB</source>
@@ -9156,7 +9156,7 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
     </message>
     <message>
         <source>Kind does not match folder</source>
-        <translation>Kind passt nicht zum Ordner</translation>
+        <translation>Art passt nicht zum Ordner</translation>
     </message>
     <message>
         <source>Stored in a removed API version</source>
@@ -9248,7 +9248,7 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
     </message>
     <message>
         <source>This kind is unknown to Kubernetes %1, so fields outside metadata are shown by number.</source>
-        <translation>Kubernetes %1 kennt diesen Kind nicht; Felder außerhalb von metadata stehen mit ihrer Nummer da.</translation>
+        <translation>Kubernetes %1 kennt diese Art nicht; Felder außerhalb von metadata stehen mit ihrer Nummer da.</translation>
     </message>
     <message>
         <source>The API server cannot read this object (%1). Listing its kind fails until it is fixed or deleted.</source>
@@ -10419,7 +10419,7 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
     </message>
     <message>
         <source>Would lose quorum</source>
-        <translation>Quorum ginge verloren</translation>
+        <translation>Quorumverlust</translation>
     </message>
     <message>
         <source>The disk of %1 seems to hang, so it does not vote. etcd does not notice that, and may accept a change that stops the cluster.</source>
@@ -10541,7 +10541,7 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
     </message>
     <message>
         <source>Their controllers are not restored</source>
-        <translation>Ihre Controller werden nicht wiederhergestellt</translation>
+        <translation>Die zugehörigen Controller werden nicht wiederhergestellt</translation>
     </message>
     <message>
         <source>They get new cluster IPs</source>
@@ -10697,11 +10697,11 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
     </message>
     <message>
         <source>Recreated by their controllers, possibly with other values</source>
-        <translation>Ihre Controller legen sie neu an, vielleicht mit anderen Werten</translation>
+        <translation>Werden von ihren Controllern neu angelegt, vielleicht mit anderen Werten</translation>
     </message>
     <message>
         <source>Recreated by their controllers</source>
-        <translation>Ihre Controller legen sie neu an</translation>
+        <translation>Werden von ihren Controllern neu angelegt</translation>
     </message>
     <message>
         <source>Recreated from their Services</source>
@@ -15357,10 +15357,6 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
         <translation>Gelöscht</translation>
     </message>
     <message>
-        <source>Overhead</source>
-        <translation>Overhead</translation>
-    </message>
-    <message>
         <source>Keys</source>
         <translation>Schlüssel</translation>
     </message>
@@ -15447,10 +15443,6 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
         <translation>Anzahl alter Revisionen: %1</translation>
     </message>
     <message>
-        <source>Overhead: %1</source>
-        <translation>Overhead: %1</translation>
-    </message>
-    <message>
         <source>Now: %1 writes, %2 deletes and %3 per second</source>
         <translation>Jetzt: %1 Schreibvorgänge, %2 Löschungen und %3 pro Sekunde</translation>
     </message>
@@ -15476,10 +15468,6 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
     <message>
         <source>Values of deleted keys</source>
         <translation>Werte gelöschter Schlüssel</translation>
-    </message>
-    <message>
-        <source>Key names, metadata and unfilled pages</source>
-        <translation>Schlüsselnamen, Metadaten und nicht gefüllte Seiten</translation>
     </message>
     <message>
         <source>Number of existing keys</source>
@@ -15514,10 +15502,6 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
         <translation>Gruppieren, sortieren und Spalten wählen</translation>
     </message>
     <message>
-        <source>Current values, old revisions, deleted keys and overhead</source>
-        <translation>Aktuelle Werte, alte Revisionen, gelöschte Schlüssel und Overhead</translation>
-    </message>
-    <message>
         <source>%1/s</source>
         <translation>%1/s</translation>
     </message>
@@ -15528,6 +15512,22 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
     <message>
         <source>Last hour (as observed): %1 writes, %2 deletes and %3 per second</source>
         <translation>Letzte Stunde (soweit beobachtet): %1 Schreibvorgänge, %2 Löschungen und %3 pro Sekunde</translation>
+    </message>
+    <message>
+        <source>Key overhead</source>
+        <translation>Metadaten</translation>
+    </message>
+    <message>
+        <source>The part of the overhead that these keys cause: names, metadata and unfilled pages</source>
+        <translation>Der Teil des Overheads, den diese Schlüssel verursachen: Namen, Metadaten und nicht gefüllte Seiten</translation>
+    </message>
+    <message>
+        <source>Current values, old revisions, deleted keys and key overhead</source>
+        <translation>Aktuelle Werte, alte Revisionen, gelöschte Schlüssel und Metadaten</translation>
+    </message>
+    <message>
+        <source>Key overhead: %1</source>
+        <translation>Metadaten: %1</translation>
     </message>
 </context>
 <context>
@@ -16451,10 +16451,6 @@ Verbindet sich nur mit Ihren Clustern.</translation>
         <translation>Dieser Speicher hat keine Benutzer.</translation>
     </message>
     <message>
-        <source>Filter users and roles</source>
-        <translation>Benutzer und Rollen filtern</translation>
-    </message>
-    <message>
         <source>Select one to see its permissions.</source>
         <translation>Wählen Sie einen Eintrag, um seine Berechtigungen zu sehen.</translation>
     </message>
@@ -16557,6 +16553,10 @@ Verbindet sich nur mit Ihren Clustern.</translation>
     <message>
         <source>A user added without a password cannot get one, so delete it and add it again.</source>
         <translation>Ein ohne Passwort angelegter Benutzer kann keines erhalten; löschen Sie ihn und legen Sie ihn neu an.</translation>
+    </message>
+    <message>
+        <source>Filter by name</source>
+        <translation>Namen filtern</translation>
     </message>
 </context>
 <context>
@@ -16667,10 +16667,6 @@ Verbindet sich nur mit Ihren Clustern.</translation>
     <message>
         <source>Delete</source>
         <translation>Löschen</translation>
-    </message>
-    <message>
-        <source>No key is deleted.</source>
-        <translation>Kein Schlüssel wird gelöscht.</translation>
     </message>
     <message>
         <source>It no longer exists.</source>
@@ -16797,10 +16793,6 @@ Verbindet sich nur mit Ihren Clustern.</translation>
         <translation>Ohne Authentifizierung kann etcd kein Passwort prüfen. Daher wird root mit diesem Passwort neu angelegt; es ersetzt das alte. root behält seine Rollen und erhält die Rolle root.</translation>
     </message>
     <message>
-        <source>The user root is added with this password and the root role.</source>
-        <translation>Der Benutzer root wird mit diesem Passwort und der Rolle root angelegt.</translation>
-    </message>
-    <message>
         <source>Anonymous clients lose all access immediately.</source>
         <translation>Anonyme Clients verlieren sofort jeden Zugriff.</translation>
     </message>
@@ -16831,6 +16823,14 @@ Verbindet sich nur mit Ihren Clustern.</translation>
     <message>
         <source>Grant or revoke a role of %1 in %2</source>
         <translation>Rolle von %1 in %2 erteilen oder entziehen</translation>
+    </message>
+    <message>
+        <source>No keys are deleted.</source>
+        <translation>Kein Schlüssel wird gelöscht.</translation>
+    </message>
+    <message>
+        <source>The root user is added with this password and the root role.</source>
+        <translation>Der Benutzer root wird mit diesem Passwort und der Rolle root angelegt.</translation>
     </message>
 </context>
 <context>
@@ -17057,6 +17057,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>A member raises NOSPACE when its DB size reaches the quota, and CORRUPT when its data differs from the other members. Alarms stay active until disarmed.</source>
         <translation>Ein Member löst NOSPACE aus, wenn seine Datenbank die Quota erreicht, und CORRUPT, wenn seine Daten von denen der anderen abweichen. Ein Alarm bleibt, bis ihn jemand aufhebt.</translation>
+    </message>
+    <message>
+        <source>An alarm appears here as soon as a member reports it.</source>
+        <translation>Ein Alarm erscheint hier, sobald ein Member ihn meldet.</translation>
     </message>
 </context>
 <context>
@@ -17685,12 +17689,12 @@ Nicht verfügbar: %2</translation>
         <translation>Kandidat „%2“ aus „%1“ in %3 entfernen?</translation>
     </message>
     <message>
-        <source>The leader is not notified and may continue as if it still led.</source>
-        <translation>Der Leader erfährt es nicht und macht vielleicht weiter, als wäre er es noch.</translation>
-    </message>
-    <message>
         <source>The leader stays the same. The client is not notified and may keep waiting.</source>
         <translation>Der Leader bleibt derselbe. Der Client erfährt es nicht und wartet vielleicht weiter.</translation>
+    </message>
+    <message>
+        <source>The leader is not notified and may continue as if it were still the leader.</source>
+        <translation>Der Leader erfährt es nicht und macht vielleicht weiter, als wäre er es noch.</translation>
     </message>
 </context>
 <context>
@@ -17815,10 +17819,6 @@ Nicht verfügbar: %2</translation>
         <translation>Ohne Datei gelten die Zertifikate des Systems.</translation>
     </message>
     <message>
-        <source>Saved, or prompt when needed</source>
-        <translation>Gespeichert oder bei Bedarf abgefragt</translation>
-    </message>
-    <message>
         <source>%1: %2</source>
         <comment>a file, its certificate</comment>
         <translation>%1: %2</translation>
@@ -17834,10 +17834,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Passp&amp;hrase:</source>
         <translation>&amp;Passphrase:</translation>
-    </message>
-    <message>
-        <source>Drop files or a folder here</source>
-        <translation>Dateien oder Ordner hier ablegen</translation>
     </message>
     <message>
         <source>Select a certificate</source>
@@ -17858,6 +17854,14 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Find Certificates in &amp;Folder…</source>
         <translation>Zertifikate im &amp;Ordner suchen…</translation>
+    </message>
+    <message>
+        <source>Drop files or a folder</source>
+        <translation>Dateien oder Ordner hier ablegen</translation>
+    </message>
+    <message>
+        <source>Saved, or asked for</source>
+        <translation>Gespeichert oder abgefragt</translation>
     </message>
 </context>
 <context>
@@ -17933,7 +17937,7 @@ Nicht verfügbar: %2</translation>
     </message>
     <message>
         <source>Undo La&amp;st</source>
-        <translation>Letzte&amp;s rückgängig</translation>
+        <translation>Rück&amp;gängig</translation>
     </message>
     <message>
         <source>&amp;Discard All</source>
@@ -18015,16 +18019,16 @@ Nicht verfügbar: %2</translation>
         <translation>Änderungsverlauf leeren?</translation>
     </message>
     <message>
-        <source>See what any client has changed since a time or a revision</source>
-        <translation>Zeigt, was alle Clients seit einer Zeit oder Revision geändert haben</translation>
-    </message>
-    <message>
         <source>History of All Keys</source>
         <translation>Verlauf aller Schlüssel</translation>
     </message>
     <message>
-        <source>The saved previous values are deleted from this computer. These changes can no longer be undone.</source>
+        <source>The saved previous values are deleted from this computer. You will no longer be able to undo these changes.</source>
         <translation>Die gespeicherten vorherigen Werte werden von diesem Computer gelöscht. Diese Änderungen lassen sich dann nicht mehr rückgängig machen.</translation>
+    </message>
+    <message>
+        <source>History of All Keys: what any client has changed since a time or a revision</source>
+        <translation>Verlauf aller Schlüssel: was Clients seit einem Zeitpunkt oder einer Revision geändert haben</translation>
     </message>
 </context>
 <context>
@@ -18197,22 +18201,6 @@ Nicht verfügbar: %2</translation>
         <translation>Member</translation>
     </message>
     <message>
-        <source>Last 5 minutes</source>
-        <translation>Letzte 5 Minuten</translation>
-    </message>
-    <message>
-        <source>Last 15 minutes</source>
-        <translation>Letzte 15 Minuten</translation>
-    </message>
-    <message>
-        <source>Last hour</source>
-        <translation>Letzte Stunde</translation>
-    </message>
-    <message>
-        <source>Last 6 hours</source>
-        <translation>Letzte 6 Stunden</translation>
-    </message>
-    <message>
         <source>Show</source>
         <translation>Anzeigen</translation>
     </message>
@@ -18272,6 +18260,22 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Metrics URLs, such as http://10.0.0.3:2381. Enter applies, Esc cancels.</source>
         <translation>Metrik-URLs wie http://10.0.0.3:2381. Enter übernimmt, Esc bricht ab.</translation>
+    </message>
+    <message>
+        <source>Up to 5 minutes</source>
+        <translation>Bis zu 5 Minuten</translation>
+    </message>
+    <message>
+        <source>Up to 15 minutes</source>
+        <translation>Bis zu 15 Minuten</translation>
+    </message>
+    <message>
+        <source>Up to 1 hour</source>
+        <translation>Bis zu 1 Stunde</translation>
+    </message>
+    <message>
+        <source>Up to 6 hours</source>
+        <translation>Bis zu 6 Stunden</translation>
     </message>
 </context>
 <context>
@@ -19319,7 +19323,7 @@ Nicht verfügbar: %2</translation>
     </message>
     <message>
         <source>Kubernetes kind, such as Pod</source>
-        <translation>Kubernetes-Kind, etwa Pod</translation>
+        <translation>Kubernetes-Art, etwa Pod</translation>
     </message>
     <message>
         <source>Kubernetes object name</source>
@@ -21533,16 +21537,8 @@ Nicht verfügbar: %2</translation>
         <translation>Laut SRV-Einträgen</translation>
     </message>
     <message>
-        <source>Discovers endpoints through DNS, such as _etcd-client-ssl._tcp. Any TLS setting forces https://.</source>
-        <translation>Findet Endpunkte per DNS, z. B. _etcd-client-ssl._tcp. TLS-Einstellungen erzwingen https://.</translation>
-    </message>
-    <message>
         <source>Only needed if a proxy serves the cluster under a path prefix.</source>
         <translation>Nur nötig, wenn ein Proxy den Cluster unter einem Pfad anbietet.</translation>
-    </message>
-    <message>
-        <source>Configured endpoints only</source>
-        <translation>Nur konfigurierte Endpunkte</translation>
     </message>
     <message>
         <source>Any host, without password</source>
@@ -21591,6 +21587,14 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>One per line (Shift+Enter). You can also paste an etcdctl command.</source>
         <translation>Eine pro Zeile (Umschalt+Eingabe). Sie können auch einen etcdctl-Befehl einfügen.</translation>
+    </message>
+    <message>
+        <source>Discovers addresses through DNS, such as _etcd-client-ssl._tcp. Any TLS setting forces https://.</source>
+        <translation>Findet Adressen per DNS, z. B. _etcd-client-ssl._tcp. TLS-Einstellungen erzwingen https://.</translation>
+    </message>
+    <message>
+        <source>Configured addresses only</source>
+        <translation>Nur konfigurierte Adressen</translation>
     </message>
 </context>
 <context>
@@ -22883,10 +22887,6 @@ Nicht verfügbar: %2</translation>
         <translation>Regel speichern</translation>
     </message>
     <message>
-        <source>* matches any characters. If several rules match, the most specific one wins. Rules are saved for this connection and change no value.</source>
-        <translation>* steht für beliebige Zeichen. Passen mehrere Regeln, gilt die genaueste. Regeln werden für diese Verbindung gespeichert und ändern keinen Wert.</translation>
-    </message>
-    <message>
         <source>Format Rule</source>
         <translation>Formatregel</translation>
     </message>
@@ -22909,6 +22909,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Loading schema…</source>
         <translation>Schema wird geladen…</translation>
+    </message>
+    <message>
+        <source>* matches any characters. If several rules match, the most specific one wins. Rules are saved for this connection and do not change values.</source>
+        <translation>* steht für beliebige Zeichen. Passen mehrere Regeln, gilt die genaueste. Regeln werden für diese Verbindung gespeichert und ändern keinen Wert.</translation>
     </message>
 </context>
 <context>
@@ -23384,6 +23388,10 @@ Nicht verfügbar: %2</translation>
         <source>lease %1</source>
         <translation>Lease %1</translation>
     </message>
+    <message>
+        <source>Loading…</source>
+        <translation>Lädt…</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::HistoryModel</name>
@@ -23592,18 +23600,6 @@ Nicht verfügbar: %2</translation>
         </translation>
     </message>
     <message>
-        <source>Ignore rules</source>
-        <translation>Ignorierregeln</translation>
-    </message>
-    <message>
-        <source>Ignore rules (%1)</source>
-        <translation>Ignorierregeln (%1)</translation>
-    </message>
-    <message>
-        <source>Ignore rules (off)</source>
-        <translation>Ignorierregeln (aus)</translation>
-    </message>
-    <message>
         <source>Answer the question above to see the differences.</source>
         <translation>Beantworten Sie die Frage oben, um die Unterschiede zu sehen.</translation>
     </message>
@@ -23614,6 +23610,18 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>The first word belongs to %1, and the second to %2.</source>
         <translation>Das erste Wort gehört zu %1, das zweite zu %2.</translation>
+    </message>
+    <message>
+        <source>Ignore Rules</source>
+        <translation>Ignorierregeln</translation>
+    </message>
+    <message>
+        <source>Ignore Rules (%1)</source>
+        <translation>Ignorierregeln (%1)</translation>
+    </message>
+    <message>
+        <source>Ignore Rules (off)</source>
+        <translation>Ignorierregeln (aus)</translation>
     </message>
 </context>
 <context>
@@ -23641,6 +23649,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>These checks are skipped for the keys that match. Add a rule below.</source>
         <translation>Diese Prüfungen entfallen für passende Schlüssel. Fügen Sie unten eine Regel hinzu.</translation>
+    </message>
+    <message>
+        <source>No checks are ignored.</source>
+        <translation>Keine Prüfung wird ignoriert.</translation>
     </message>
 </context>
 <context>
@@ -27441,11 +27453,11 @@ Nicht verfügbar: %2</translation>
     </message>
     <message>
         <source>&amp;Writes only</source>
-        <translation>&amp;Nur schreibende</translation>
+        <translation>&amp;Nur Schreibzugriffe</translation>
     </message>
     <message>
         <source>Writes only</source>
-        <translation>Nur schreibende</translation>
+        <translation>Nur Schreibzugriffe</translation>
     </message>
     <message>
         <source>&amp;Copy</source>
@@ -27979,7 +27991,7 @@ Nicht verfügbar: %2</translation>
     </message>
     <message>
         <source>Expand a kind and select an object.</source>
-        <translation>Klappen Sie ein Kind auf und wählen Sie ein Objekt.</translation>
+        <translation>Klappen Sie eine Art auf und wählen Sie ein Objekt.</translation>
     </message>
     <message>
         <source>Check the objects to restore.</source>
@@ -28021,7 +28033,7 @@ Nicht verfügbar: %2</translation>
     </message>
     <message>
         <source>Nothing is written to a cluster. Save the file, then apply it:</source>
-        <translation>In einen Cluster wird nichts geschrieben. Speichern Sie die Datei und wenden Sie sie an:</translation>
+        <translation>Es wird nichts in einen Cluster geschrieben. Speichern Sie die Datei und wenden Sie sie an:</translation>
     </message>
     <message numerus="yes">
         <source>Anyone who has the file can read its %Ln Secret(s).</source>
@@ -28904,10 +28916,6 @@ Nicht verfügbar: %2</translation>
         <translation>SOCKS5</translation>
     </message>
     <message>
-        <source>Saved, or prompt when needed</source>
-        <translation>Gespeichert oder bei Bedarf abgefragt</translation>
-    </message>
-    <message>
         <source>Use compression</source>
         <translation>Komprimierung verwenden</translation>
     </message>
@@ -28938,6 +28946,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Request timeout:</source>
         <translation>Anfrage-Timeout:</translation>
+    </message>
+    <message>
+        <source>Saved, or asked for</source>
+        <translation>Gespeichert oder abgefragt</translation>
     </message>
 </context>
 <context>
@@ -29528,10 +29540,6 @@ Nicht verfügbar: %2</translation>
         <source>Loading keys…</source>
         <translation>Schlüssel werden geladen…</translation>
     </message>
-    <message>
-        <source>Revision %1</source>
-        <translation>Revision %1</translation>
-    </message>
 </context>
 <context>
     <name>etcdscope::PastValuePanel</name>
@@ -29553,7 +29561,7 @@ Nicht verfügbar: %2</translation>
     </message>
     <message>
         <source>%1 · same value as now</source>
-        <translation>%1 · gleicher Wert wie jetzt</translation>
+        <translation>%1 · wie jetzt</translation>
     </message>
     <message>
         <source>%1 · then → now</source>
@@ -29912,7 +29920,7 @@ Nicht verfügbar: %2</translation>
     </message>
     <message>
         <source>Select only if missing from the cluster</source>
-        <translation>Nur auswählen, wenn im Cluster nicht vorhanden</translation>
+        <translation>Nur wenn sie im Cluster fehlt</translation>
     </message>
     <message>
         <source>An older CRD can remove fields from objects in every namespace.</source>
@@ -30478,10 +30486,6 @@ Nicht verfügbar: %2</translation>
 <context>
     <name>etcdscope::QueryRows</name>
     <message>
-        <source>text, or a condition such as status = active</source>
-        <translation>Text oder eine Bedingung wie status = active</translation>
-    </message>
-    <message>
         <source>Only keys that &amp;match</source>
         <translation>Nur Treff&amp;er für</translation>
     </message>
@@ -30536,6 +30540,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Search as text</source>
         <translation>Als Text suchen</translation>
+    </message>
+    <message>
+        <source>text, or e.g. status = active</source>
+        <translation>Text oder z. B. status = active</translation>
     </message>
 </context>
 <context>
@@ -31646,6 +31654,10 @@ Nicht verfügbar: %2</translation>
         <source>The regular expression timed out.</source>
         <translation>Timeout beim regulären Ausdruck.</translation>
     </message>
+    <message>
+        <source>Not searched yet</source>
+        <translation>Noch nicht gesucht</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ReplayBar</name>
@@ -32022,7 +32034,7 @@ Nicht verfügbar: %2</translation>
     </message>
     <message>
         <source>Accept Theirs</source>
-        <translation>Fremde nehmen</translation>
+        <translation>Fremde übernehmen</translation>
     </message>
     <message>
         <source>Result</source>
@@ -32503,7 +32515,7 @@ Nicht verfügbar: %2</translation>
         <translation>Trotzdem widerrufen</translation>
     </message>
     <message>
-        <source>The client loses its lock or candidacy, and notices that only if it watches the lease.</source>
+        <source>The client loses its lock or candidacy, and only finds out if it watches the lease.</source>
         <translation>Der Client verliert seine Sperre oder Kandidatur und merkt das nur, wenn er die Lease beobachtet.</translation>
     </message>
 </context>
@@ -32997,7 +33009,7 @@ Nicht verfügbar: %2</translation>
     <name>etcdscope::SearchBar</name>
     <message>
         <source>Search, or type a full key</source>
-        <translation>Suchen oder Schlüssel eingeben</translation>
+        <translation>Suche oder Schlüssel</translation>
     </message>
     <message>
         <source>Aa</source>
@@ -33271,11 +33283,6 @@ Nicht verfügbar: %2</translation>
         <translation>Der Schlüsselbund ist nicht verfügbar (%1). Das Passwort bleibt bis zum Beenden erhalten.</translation>
     </message>
     <message>
-        <source>The keychain is not available (%1).</source>
-        <comment>why</comment>
-        <translation>Der Schlüsselbund ist nicht verfügbar (%1).</translation>
-    </message>
-    <message>
         <source>Passphrase for %1</source>
         <comment>a file</comment>
         <translation>Passphrase für %1</translation>
@@ -33306,17 +33313,20 @@ Nicht verfügbar: %2</translation>
         <translation>Die Anmeldeinformationsverwaltung ist nicht verfügbar (%1). Das Passwort bleibt bis zum Beenden erhalten.</translation>
     </message>
     <message>
-        <source>The Credential Manager is not available (%1).</source>
-        <comment>why</comment>
-        <translation>Die Anmeldeinformationsverwaltung ist nicht verfügbar (%1).</translation>
-    </message>
-    <message>
         <source>In memory only</source>
         <translation>Nur im Arbeitsspeicher</translation>
     </message>
     <message>
         <source>Never (always ask)</source>
         <translation>Nie (immer fragen)</translation>
+    </message>
+    <message>
+        <source>The Credential Manager is not available.</source>
+        <translation>Die Anmeldeinformationsverwaltung ist nicht verfügbar.</translation>
+    </message>
+    <message>
+        <source>The keychain is not available.</source>
+        <translation>Der Schlüsselbund ist nicht verfügbar.</translation>
     </message>
 </context>
 <context>
@@ -33663,14 +33673,6 @@ Nicht verfügbar: %2</translation>
         <translation>SOCKS5</translation>
     </message>
     <message>
-        <source>Can also be turned off per connection. Open tabs stop saving immediately.</source>
-        <translation>Auch pro Verbindung abschaltbar. Offene Tabs speichern sofort nichts mehr.</translation>
-    </message>
-    <message>
-        <source>Local data</source>
-        <translation>Lokale Daten</translation>
-    </message>
-    <message>
         <source>No local data.</source>
         <translation>Keine lokalen Daten.</translation>
     </message>
@@ -33714,6 +33716,14 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Timelines, visits and the key cache go too. This cannot be undone. Open tabs keep their edits, history and timeline. Saved connections, favorites and clusters are not affected.</source>
         <translation>Auch Zeitleisten, Besuche und der Schlüssel-Cache werden gelöscht. Das lässt sich nicht rückgängig machen. Offene Tabs behalten Änderungen, Verlauf und Zeitleiste. Gespeicherte Verbindungen, Favoriten und Cluster bleiben unverändert.</translation>
+    </message>
+    <message>
+        <source>Can also be turned off per connection. When it is off, open tabs stop saving at once.</source>
+        <translation>Auch pro Verbindung abschaltbar. Ist es aus, speichern offene Tabs sofort nichts mehr.</translation>
+    </message>
+    <message>
+        <source>Local Data</source>
+        <translation>Lokale Daten</translation>
     </message>
 </context>
 <context>
@@ -34171,18 +34181,6 @@ Nicht verfügbar: %2</translation>
 <context>
     <name>etcdscope::SpanChooser</name>
     <message>
-        <source>Last %1 minutes</source>
-        <translation>Letzte %1 Minuten</translation>
-    </message>
-    <message>
-        <source>Last %1 hours</source>
-        <translation>Letzte %1 Stunden</translation>
-    </message>
-    <message>
-        <source>Last %1 days</source>
-        <translation>Letzte %1 Tage</translation>
-    </message>
-    <message>
         <source>Time range. Drag in the charts to zoom in.</source>
         <translation>Zeitraum. Ziehen Sie in den Diagrammen, um zu vergrößern.</translation>
     </message>
@@ -34193,6 +34191,18 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Log time range</source>
         <translation>Log-Zeitraum</translation>
+    </message>
+    <message>
+        <source>Up to %1 minutes</source>
+        <translation>Bis zu %1 Minuten</translation>
+    </message>
+    <message>
+        <source>Up to %1 hours</source>
+        <translation>Bis zu %1 Stunden</translation>
+    </message>
+    <message>
+        <source>Up to %1 days</source>
+        <translation>Bis zu %1 Tage</translation>
     </message>
 </context>
 <context>
@@ -34442,7 +34452,7 @@ Nicht verfügbar: %2</translation>
     </message>
     <message>
         <source>Accept Theirs</source>
-        <translation>Fremde nehmen</translation>
+        <translation>Fremde übernehmen</translation>
     </message>
     <message>
         <source>No staged changes</source>
@@ -34801,13 +34811,13 @@ Nicht verfügbar: %2</translation>
     </message>
     <message>
         <source>Stage Restore</source>
-        <translation>Zurückholen vormerken</translation>
+        <translation>Wiederherstellung vormerken</translation>
     </message>
     <message numerus="yes">
         <source>Stage Restore of %Ln Key(s)</source>
         <translation>
-            <numerusform>Zurückholen vormerken (%Ln)</numerusform>
-            <numerusform>Zurückholen vormerken (%Ln)</numerusform>
+            <numerusform>Wiederherstellung vormerken (%Ln)</numerusform>
+            <numerusform>Wiederherstellung vormerken (%Ln)</numerusform>
         </translation>
     </message>
     <message>
@@ -35450,6 +35460,18 @@ Nicht verfügbar: %2</translation>
         <source>No matching rows.</source>
         <translation>Keine passenden Zeilen.</translation>
     </message>
+    <message>
+        <source>Press Enter to see the keys in this folder.</source>
+        <translation>Die Eingabetaste zeigt die Schlüssel in diesem Ordner.</translation>
+    </message>
+    <message>
+        <source>There are no keys here. Press Insert to add one.</source>
+        <translation>Hier gibt es keine Schlüssel. Mit der Taste Einfg legen Sie einen an.</translation>
+    </message>
+    <message>
+        <source>There are no keys here.</source>
+        <translation>Hier gibt es keine Schlüssel.</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::TableQueryLine</name>
@@ -35767,7 +35789,7 @@ Nicht verfügbar: %2</translation>
         <translation>Bericht kopieren</translation>
     </message>
     <message>
-        <source>Test checks these steps, and writes nothing.</source>
+        <source>Click Test to check these steps. Nothing is written.</source>
         <translation>„Testen“ prüft diese Schritte und schreibt nichts.</translation>
     </message>
 </context>
@@ -35805,10 +35827,6 @@ Nicht verfügbar: %2</translation>
         <translation>„%1“ ist keine gültige TTL. Geben Sie eine Zahl mit Einheit ein, z. B. 90 s, 10 min oder 7 d, oder eine künftige Uhrzeit wie 14:30.</translation>
     </message>
     <message>
-        <source>none, or e.g. 90 s, 10 min, 14:30</source>
-        <translation>keine, oder z. B. 90 s, 10 min, 14:30</translation>
-    </message>
-    <message>
         <source> s</source>
         <translation> s</translation>
     </message>
@@ -35823,6 +35841,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>The maximum TTL is %1 seconds.</source>
         <translation>Die maximale TTL ist %1 Sekunden.</translation>
+    </message>
+    <message>
+        <source>none, or e.g. 90 s, 14:30</source>
+        <translation>keine, oder z. B. 90 s</translation>
     </message>
 </context>
 <context>
@@ -36790,10 +36812,6 @@ Nicht verfügbar: %2</translation>
         <translation>kubectl port-forward</translation>
     </message>
     <message>
-        <source>user@host:port, or a name in ~/.ssh/config</source>
-        <translation>user@host:port oder ein Name aus ~/.ssh/config</translation>
-    </message>
-    <message>
         <source>Context</source>
         <translation>Kontext</translation>
     </message>
@@ -36863,10 +36881,6 @@ Nicht verfügbar: %2</translation>
         <translation>ssh öffnet einen Port. Auch andere Benutzer dieses Rechners können ihn verwenden und erreichen alles, was der SSH-Server erreicht.</translation>
     </message>
     <message>
-        <source>The first endpoint is forwarded to the pod or service. Use etcd&apos;s port and a host named in the certificate, such as 127.0.0.1:2379. Other members are unreachable. Other users of this computer can use the tunnel too.</source>
-        <translation>Der erste Endpunkt wird zum Pod oder Service weitergeleitet. Er braucht den Port von etcd und einen Host aus dem Zertifikat, etwa 127.0.0.1:2379. Andere Member sind nicht erreichbar. Auch andere Benutzer dieses Rechners können den Tunnel verwenden.</translation>
-    </message>
-    <message>
         <source>Tunnels use the installed ssh or kubectl.</source>
         <translation>Tunnel nutzen das installierte ssh oder kubectl.</translation>
     </message>
@@ -36907,12 +36921,24 @@ Nicht verfügbar: %2</translation>
         <translation>Pod oder Service:</translation>
     </message>
     <message>
-        <source>Enter the endpoints as the SSH server sees them: 127.0.0.1 is that server. The proxy under Advanced is not used.</source>
-        <translation>Geben Sie die Endpunkte so ein, wie der SSH-Server sie sieht: 127.0.0.1 ist dieser Server. Der Proxy unter „Erweitert“ wird nicht verwendet.</translation>
-    </message>
-    <message>
         <source>Choose or type</source>
         <translation>Wählen oder eingeben</translation>
+    </message>
+    <message>
+        <source>Enter the addresses as the SSH server sees them: 127.0.0.1 is that server. The proxy under Advanced is not used.</source>
+        <translation>Geben Sie die Adressen aus Sicht des SSH-Servers ein.</translation>
+    </message>
+    <message>
+        <source>The first address is forwarded to the pod or service. Use etcd&apos;s port and a host named in the certificate, such as 127.0.0.1:2379. Other members are unreachable. Other users of this computer can use the tunnel too.</source>
+        <translation>Die erste Adresse wird zum Pod oder Service weitergeleitet. Sie braucht den Port von etcd und einen Host aus dem Zertifikat, etwa 127.0.0.1:2379. Andere Member sind nicht erreichbar. Auch andere Benutzer dieses Rechners können den Tunnel verwenden.</translation>
+    </message>
+    <message>
+        <source>user@host:port, or an alias</source>
+        <translation>user@host:port oder ein Alias</translation>
+    </message>
+    <message>
+        <source>An alias is the name of a host in ~/.ssh/config.</source>
+        <translation>Ein Alias ist der Name eines Hosts in ~/.ssh/config.</translation>
     </message>
 </context>
 <context>

@@ -10617,11 +10617,11 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
     </message>
     <message>
         <source>Recreated by their controllers, possibly with other values</source>
-        <translation>其控制器会重新创建它们，值可能不同</translation>
+        <translation>将由控制器重新创建，值可能不同</translation>
     </message>
     <message>
         <source>Recreated by their controllers</source>
-        <translation>其控制器会重新创建它们</translation>
+        <translation>将由控制器重新创建</translation>
     </message>
     <message>
         <source>Recreated from their Services</source>
@@ -14399,13 +14399,13 @@ The certificate claims, without proof: %3</source>
     <message numerus="yes">
         <source>%Ln expiring key(s) will be copied without a TTL.</source>
         <translation>
-            <numerusform>%Ln 个会过期的键将不带 TTL 复制。</numerusform>
+            <numerusform>%Ln 个带 TTL 的键将不带 TTL 复制。</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>%Ln expiring key(s) will be skipped.</source>
         <translation>
-            <numerusform>将跳过 %Ln 个会过期的键。</numerusform>
+            <numerusform>将跳过 %Ln 个带 TTL 的键。</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -14429,7 +14429,7 @@ The certificate claims, without proof: %3</source>
     <message numerus="yes">
         <source>%Ln expiring key(s) in the destination will become permanent.</source>
         <translation>
-            <numerusform>目标中 %Ln 个会过期的键将变为永久键。</numerusform>
+            <numerusform>目标中 %Ln 个带 TTL 的键将变为永久键。</numerusform>
         </translation>
     </message>
     <message numerus="yes">
@@ -15219,10 +15219,6 @@ The certificate claims, without proof: %3</source>
         <translation>已删除</translation>
     </message>
     <message>
-        <source>Overhead</source>
-        <translation>开销</translation>
-    </message>
-    <message>
         <source>Keys</source>
         <translation>键</translation>
     </message>
@@ -15307,10 +15303,6 @@ The certificate claims, without proof: %3</source>
         <translation>旧修订版本数量：%1</translation>
     </message>
     <message>
-        <source>Overhead: %1</source>
-        <translation>开销：%1</translation>
-    </message>
-    <message>
         <source>Now: %1 writes, %2 deletes and %3 per second</source>
         <translation>现在：每秒 %1 次写入、%2 次删除、%3</translation>
     </message>
@@ -15335,10 +15327,6 @@ The certificate claims, without proof: %3</source>
     <message>
         <source>Values of deleted keys</source>
         <translation>已删除键的值</translation>
-    </message>
-    <message>
-        <source>Key names, metadata and unfilled pages</source>
-        <translation>键名、元数据和未填满的页</translation>
     </message>
     <message>
         <source>Number of existing keys</source>
@@ -15373,10 +15361,6 @@ The certificate claims, without proof: %3</source>
         <translation>分组、排序和选择列</translation>
     </message>
     <message>
-        <source>Current values, old revisions, deleted keys and overhead</source>
-        <translation>当前值、旧修订版本、已删除的键和开销</translation>
-    </message>
-    <message>
         <source>%1/s</source>
         <translation>%1/s</translation>
     </message>
@@ -15387,6 +15371,22 @@ The certificate claims, without proof: %3</source>
     <message>
         <source>Last hour (as observed): %1 writes, %2 deletes and %3 per second</source>
         <translation>最近一小时（观测值）：每秒 %1 次写入、%2 次删除、%3</translation>
+    </message>
+    <message>
+        <source>Key overhead</source>
+        <translation>键的开销</translation>
+    </message>
+    <message>
+        <source>The part of the overhead that these keys cause: names, metadata and unfilled pages</source>
+        <translation>这些键造成的那部分开销：键名、元数据和未填满的页</translation>
+    </message>
+    <message>
+        <source>Current values, old revisions, deleted keys and key overhead</source>
+        <translation>当前值、旧修订版本、已删除的键和键的开销</translation>
+    </message>
+    <message>
+        <source>Key overhead: %1</source>
+        <translation>键的开销：%1</translation>
     </message>
 </context>
 <context>
@@ -16303,10 +16303,6 @@ TLS：%3
         <translation>此存储没有用户。</translation>
     </message>
     <message>
-        <source>Filter users and roles</source>
-        <translation>筛选用户和角色</translation>
-    </message>
-    <message>
         <source>Select one to see its permissions.</source>
         <translation>选择一项以查看其权限。</translation>
     </message>
@@ -16409,6 +16405,10 @@ TLS：%3
     <message>
         <source>A user added without a password cannot get one, so delete it and add it again.</source>
         <translation>此用户添加时未设密码，etcd 不接受为其设置密码。请删除后重新添加。</translation>
+    </message>
+    <message>
+        <source>Filter by name</source>
+        <translation>按名称筛选</translation>
     </message>
 </context>
 <context>
@@ -16519,10 +16519,6 @@ TLS：%3
     <message>
         <source>Delete</source>
         <translation>删除</translation>
-    </message>
-    <message>
-        <source>No key is deleted.</source>
-        <translation>不会删除任何键。</translation>
     </message>
     <message>
         <source>It no longer exists.</source>
@@ -16649,10 +16645,6 @@ TLS：%3
         <translation>认证禁用时 etcd 无法校验密码，因此将用此密码重新创建 root，旧密码随之失效。它保留原有角色，并获得 root 角色。</translation>
     </message>
     <message>
-        <source>The user root is added with this password and the root role.</source>
-        <translation>将用此密码添加 root 用户，并授予 root 角色。</translation>
-    </message>
-    <message>
         <source>Anonymous clients lose all access immediately.</source>
         <translation>匿名客户端将立即失去全部访问权限。</translation>
     </message>
@@ -16683,6 +16675,14 @@ TLS：%3
     <message>
         <source>Grant or revoke a role of %1 in %2</source>
         <translation>在 %2 中授予或撤销 %1 的角色</translation>
+    </message>
+    <message>
+        <source>No keys are deleted.</source>
+        <translation>不会删除任何键。</translation>
+    </message>
+    <message>
+        <source>The root user is added with this password and the root role.</source>
+        <translation>将用此密码添加 root 用户，并授予 root 角色。</translation>
     </message>
 </context>
 <context>
@@ -16908,6 +16908,10 @@ Not available: %2</source>
     <message>
         <source>A member raises NOSPACE when its DB size reaches the quota, and CORRUPT when its data differs from the other members. Alarms stay active until disarmed.</source>
         <translation>成员的数据库达到配额时会触发 NOSPACE，数据与其他成员不一致时会触发 CORRUPT。告警会一直保留，直到有人解除。</translation>
+    </message>
+    <message>
+        <source>An alarm appears here as soon as a member reports it.</source>
+        <translation>成员报告告警后，告警会立即显示在这里。</translation>
     </message>
 </context>
 <context>
@@ -17525,12 +17529,12 @@ Not available: %2</source>
         <translation>要在 %3 中从“%1”移除候选者“%2”吗？</translation>
     </message>
     <message>
-        <source>The leader is not notified and may continue as if it still led.</source>
-        <translation>领导者不会收到通知，可能会继续以领导者身份运行。</translation>
-    </message>
-    <message>
         <source>The leader stays the same. The client is not notified and may keep waiting.</source>
         <translation>领导者保持不变。该客户端不会收到通知，可能会继续等待。</translation>
+    </message>
+    <message>
+        <source>The leader is not notified and may continue as if it were still the leader.</source>
+        <translation>领导者不会收到通知，可能会继续以领导者身份运行。</translation>
     </message>
 </context>
 <context>
@@ -17655,10 +17659,6 @@ Not available: %2</source>
         <translation>未指定文件时使用系统证书。</translation>
     </message>
     <message>
-        <source>Saved, or prompt when needed</source>
-        <translation>已保存，或在需要时询问</translation>
-    </message>
-    <message>
         <source>%1: %2</source>
         <comment>a file, its certificate</comment>
         <translation>%1：%2</translation>
@@ -17674,10 +17674,6 @@ Not available: %2</source>
     <message>
         <source>Passp&amp;hrase:</source>
         <translation>口令(&amp;H)：</translation>
-    </message>
-    <message>
-        <source>Drop files or a folder here</source>
-        <translation>将文件或文件夹拖到此处</translation>
     </message>
     <message>
         <source>Select a certificate</source>
@@ -17698,6 +17694,14 @@ Not available: %2</source>
     <message>
         <source>Find Certificates in &amp;Folder…</source>
         <translation>在文件夹中查找证书(&amp;F)…</translation>
+    </message>
+    <message>
+        <source>Drop files or a folder</source>
+        <translation>将文件或文件夹拖到此处</translation>
+    </message>
+    <message>
+        <source>Saved, or asked for</source>
+        <translation>已保存，或在需要时询问</translation>
     </message>
 </context>
 <context>
@@ -17853,16 +17857,16 @@ Not available: %2</source>
         <translation>清除变更历史？</translation>
     </message>
     <message>
-        <source>See what any client has changed since a time or a revision</source>
-        <translation>查看自某个时间或修订版本以来所有客户端的变更</translation>
-    </message>
-    <message>
         <source>History of All Keys</source>
         <translation>所有键的历史</translation>
     </message>
     <message>
-        <source>The saved previous values are deleted from this computer. These changes can no longer be undone.</source>
+        <source>The saved previous values are deleted from this computer. You will no longer be able to undo these changes.</source>
         <translation>已保存的先前值将从此计算机上删除。这些变更将无法再撤销。</translation>
+    </message>
+    <message>
+        <source>History of All Keys: what any client has changed since a time or a revision</source>
+        <translation>所有键的历史：自某个时间或修订版本以来，任何客户端所做的更改</translation>
     </message>
 </context>
 <context>
@@ -18034,22 +18038,6 @@ Not available: %2</source>
         <translation>成员</translation>
     </message>
     <message>
-        <source>Last 5 minutes</source>
-        <translation>最近 5 分钟</translation>
-    </message>
-    <message>
-        <source>Last 15 minutes</source>
-        <translation>最近 15 分钟</translation>
-    </message>
-    <message>
-        <source>Last hour</source>
-        <translation>最近 1 小时</translation>
-    </message>
-    <message>
-        <source>Last 6 hours</source>
-        <translation>最近 6 小时</translation>
-    </message>
-    <message>
         <source>Show</source>
         <translation>显示</translation>
     </message>
@@ -18109,6 +18097,22 @@ Not available: %2</source>
     <message>
         <source>Metrics URLs, such as http://10.0.0.3:2381. Enter applies, Esc cancels.</source>
         <translation>指标 URL，例如 http://10.0.0.3:2381。按 Enter 应用，按 Esc 取消。</translation>
+    </message>
+    <message>
+        <source>Up to 5 minutes</source>
+        <translation>最多 5 分钟</translation>
+    </message>
+    <message>
+        <source>Up to 15 minutes</source>
+        <translation>最多 15 分钟</translation>
+    </message>
+    <message>
+        <source>Up to 1 hour</source>
+        <translation>最多 1 小时</translation>
+    </message>
+    <message>
+        <source>Up to 6 hours</source>
+        <translation>最多 6 小时</translation>
     </message>
 </context>
 <context>
@@ -19858,7 +19862,7 @@ Not available: %2</source>
     </message>
     <message>
         <source>Expirin&amp;g keys</source>
-        <translation>会过期的键(&amp;G)</translation>
+        <translation>带 TTL 的键(&amp;G)</translation>
     </message>
     <message>
         <source>Enter another prefix, or an older revision.</source>
@@ -20677,7 +20681,7 @@ Not available: %2</source>
     </message>
     <message>
         <source>Both sides have the same names and values, and the same keys expire.</source>
-        <translation>两侧的名称和值相同，会过期的键也相同。</translation>
+        <translation>两侧的名称和值相同，带 TTL 的键也相同。</translation>
     </message>
     <message>
         <source>Only one side can be a folder of files.</source>
@@ -20753,7 +20757,7 @@ Not available: %2</source>
     </message>
     <message>
         <source>Choose a source and a target above. To compare with another cluster or a snapshot, open it in another tab. One side can be a folder of files.</source>
-        <translation>请在上方选择源和目标。要与其他集群或快照比较，请在另一个标签页中打开它。其中一侧可以是存放文件的文件夹。</translation>
+        <translation>请在上方选择源和目标。要与其他集群或快照比较，请在另一个标签页中打开它。其中一侧可以是本地文件夹。</translation>
     </message>
     <message>
         <source>Preparing the changes…</source>
@@ -21339,16 +21343,8 @@ Not available: %2</source>
         <translation>依照 SRV 记录</translation>
     </message>
     <message>
-        <source>Discovers endpoints through DNS, such as _etcd-client-ssl._tcp. Any TLS setting forces https://.</source>
-        <translation>通过 DNS 发现更多端点，如 _etcd-client-ssl._tcp。只要有 TLS 设置，它们就始终使用 https://。</translation>
-    </message>
-    <message>
         <source>Only needed if a proxy serves the cluster under a path prefix.</source>
         <translation>仅当代理在某个路径下提供集群服务时才需要。</translation>
-    </message>
-    <message>
-        <source>Configured endpoints only</source>
-        <translation>仅限已配置的端点</translation>
     </message>
     <message>
         <source>Any host, without password</source>
@@ -21397,6 +21393,14 @@ Not available: %2</source>
     <message>
         <source>One per line (Shift+Enter). You can also paste an etcdctl command.</source>
         <translation>每行一个（Shift+Enter）。也可以粘贴 etcdctl 命令。</translation>
+    </message>
+    <message>
+        <source>Discovers addresses through DNS, such as _etcd-client-ssl._tcp. Any TLS setting forces https://.</source>
+        <translation>通过 DNS 发现更多地址，如 _etcd-client-ssl._tcp。只要有 TLS 设置，它们就始终使用 https://。</translation>
+    </message>
+    <message>
+        <source>Configured addresses only</source>
+        <translation>仅限已配置的地址</translation>
     </message>
 </context>
 <context>
@@ -22673,10 +22677,6 @@ Not available: %2</source>
         <translation>保存规则</translation>
     </message>
     <message>
-        <source>* matches any characters. If several rules match, the most specific one wins. Rules are saved for this connection and change no value.</source>
-        <translation>* 匹配任意字符。多条规则匹配时，以最具体的为准。规则随此连接保存，不会修改任何值。</translation>
-    </message>
-    <message>
         <source>Format Rule</source>
         <translation>格式规则</translation>
     </message>
@@ -22699,6 +22699,10 @@ Not available: %2</source>
     <message>
         <source>Loading schema…</source>
         <translation>正在加载 Schema…</translation>
+    </message>
+    <message>
+        <source>* matches any characters. If several rules match, the most specific one wins. Rules are saved for this connection and do not change values.</source>
+        <translation>* 匹配任意字符。多条规则匹配时，以最具体的为准。规则随此连接保存，不会修改任何值。</translation>
     </message>
 </context>
 <context>
@@ -23172,6 +23176,10 @@ Not available: %2</source>
         <source>lease %1</source>
         <translation>租约 %1</translation>
     </message>
+    <message>
+        <source>Loading…</source>
+        <translation>正在加载…</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::HistoryModel</name>
@@ -23377,18 +23385,6 @@ Not available: %2</source>
         </translation>
     </message>
     <message>
-        <source>Ignore rules</source>
-        <translation>忽略规则</translation>
-    </message>
-    <message>
-        <source>Ignore rules (%1)</source>
-        <translation>忽略规则（%1）</translation>
-    </message>
-    <message>
-        <source>Ignore rules (off)</source>
-        <translation>忽略规则（已关闭）</translation>
-    </message>
-    <message>
         <source>Answer the question above to see the differences.</source>
         <translation>回答上方的问题后即可查看差异。</translation>
     </message>
@@ -23399,6 +23395,18 @@ Not available: %2</source>
     <message>
         <source>The first word belongs to %1, and the second to %2.</source>
         <translation>第一个词属于 %1，第二个词属于 %2。</translation>
+    </message>
+    <message>
+        <source>Ignore Rules</source>
+        <translation>忽略规则</translation>
+    </message>
+    <message>
+        <source>Ignore Rules (%1)</source>
+        <translation>忽略规则（%1）</translation>
+    </message>
+    <message>
+        <source>Ignore Rules (off)</source>
+        <translation>忽略规则（已关闭）</translation>
     </message>
 </context>
 <context>
@@ -23426,6 +23434,10 @@ Not available: %2</source>
     <message>
         <source>These checks are skipped for the keys that match. Add a rule below.</source>
         <translation>匹配的键会跳过这些检查。可在下方添加规则。</translation>
+    </message>
+    <message>
+        <source>No checks are ignored.</source>
+        <translation>没有被忽略的检查。</translation>
     </message>
 </context>
 <context>
@@ -28658,10 +28670,6 @@ Not available: %2</source>
         <translation>SOCKS5</translation>
     </message>
     <message>
-        <source>Saved, or prompt when needed</source>
-        <translation>已保存，或在需要时询问</translation>
-    </message>
-    <message>
         <source>Use compression</source>
         <translation>使用数据压缩</translation>
     </message>
@@ -28692,6 +28700,10 @@ Not available: %2</source>
     <message>
         <source>Request timeout:</source>
         <translation>请求超时：</translation>
+    </message>
+    <message>
+        <source>Saved, or asked for</source>
+        <translation>已保存，或在需要时询问</translation>
     </message>
 </context>
 <context>
@@ -29277,10 +29289,6 @@ Not available: %2</source>
     <message>
         <source>Loading keys…</source>
         <translation>正在加载键…</translation>
-    </message>
-    <message>
-        <source>Revision %1</source>
-        <translation>修订版本 %1</translation>
     </message>
 </context>
 <context>
@@ -30227,10 +30235,6 @@ Not available: %2</source>
 <context>
     <name>etcdscope::QueryRows</name>
     <message>
-        <source>text, or a condition such as status = active</source>
-        <translation>文本，或 status = active 这样的条件</translation>
-    </message>
-    <message>
         <source>Only keys that &amp;match</source>
         <translation>仅限匹配的键(&amp;M)</translation>
     </message>
@@ -30285,6 +30289,10 @@ Not available: %2</source>
     <message>
         <source>Search as text</source>
         <translation>作为文本搜索</translation>
+    </message>
+    <message>
+        <source>text, or e.g. status = active</source>
+        <translation>文本，或如 status = active</translation>
     </message>
 </context>
 <context>
@@ -31376,6 +31384,10 @@ Not available: %2</source>
         <source>The regular expression timed out.</source>
         <translation>正则表达式超时。</translation>
     </message>
+    <message>
+        <source>Not searched yet</source>
+        <translation>尚未搜索</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ReplayBar</name>
@@ -32227,7 +32239,7 @@ Not available: %2</source>
         <translation>仍然吊销</translation>
     </message>
     <message>
-        <source>The client loses its lock or candidacy, and notices that only if it watches the lease.</source>
+        <source>The client loses its lock or candidacy, and only finds out if it watches the lease.</source>
         <translation>客户端会失去锁或候选资格，且只有在监视该租约时才会察觉。</translation>
     </message>
 </context>
@@ -32995,11 +33007,6 @@ Not available: %2</source>
         <translation>密钥环不可用（%1）。密码将保留到退出。</translation>
     </message>
     <message>
-        <source>The keychain is not available (%1).</source>
-        <comment>why</comment>
-        <translation>密钥环不可用（%1）。</translation>
-    </message>
-    <message>
         <source>Passphrase for %1</source>
         <comment>a file</comment>
         <translation>%1 的口令</translation>
@@ -33030,17 +33037,20 @@ Not available: %2</source>
         <translation>凭据管理器不可用（%1）。密码将保留到退出。</translation>
     </message>
     <message>
-        <source>The Credential Manager is not available (%1).</source>
-        <comment>why</comment>
-        <translation>凭据管理器不可用（%1）。</translation>
-    </message>
-    <message>
         <source>In memory only</source>
         <translation>仅存于内存</translation>
     </message>
     <message>
         <source>Never (always ask)</source>
         <translation>从不（每次询问）</translation>
+    </message>
+    <message>
+        <source>The Credential Manager is not available.</source>
+        <translation>凭据管理器不可用。</translation>
+    </message>
+    <message>
+        <source>The keychain is not available.</source>
+        <translation>密钥环不可用。</translation>
     </message>
 </context>
 <context>
@@ -33387,14 +33397,6 @@ Not available: %2</source>
         <translation>SOCKS5</translation>
     </message>
     <message>
-        <source>Can also be turned off per connection. Open tabs stop saving immediately.</source>
-        <translation>也可以只为单个连接关闭此项。已打开的标签页会立即停止保存。</translation>
-    </message>
-    <message>
-        <source>Local data</source>
-        <translation>本地数据</translation>
-    </message>
-    <message>
         <source>No local data.</source>
         <translation>没有本地数据。</translation>
     </message>
@@ -33438,6 +33440,14 @@ Not available: %2</source>
     <message>
         <source>Timelines, visits and the key cache go too. This cannot be undone. Open tabs keep their edits, history and timeline. Saved connections, favorites and clusters are not affected.</source>
         <translation>时间线、访问记录和键缓存也会被删除。此操作无法撤销。已打开的标签页会保留其编辑、历史和时间线。已保存的连接、收藏和集群不受影响。</translation>
+    </message>
+    <message>
+        <source>Can also be turned off per connection. When it is off, open tabs stop saving at once.</source>
+        <translation>也可以只为单个连接关闭此项。关闭后，已打开的标签页会立即停止保存。</translation>
+    </message>
+    <message>
+        <source>Local Data</source>
+        <translation>本地数据</translation>
     </message>
 </context>
 <context>
@@ -33893,18 +33903,6 @@ Not available: %2</source>
 <context>
     <name>etcdscope::SpanChooser</name>
     <message>
-        <source>Last %1 minutes</source>
-        <translation>最近 %1 分钟</translation>
-    </message>
-    <message>
-        <source>Last %1 hours</source>
-        <translation>最近 %1 小时</translation>
-    </message>
-    <message>
-        <source>Last %1 days</source>
-        <translation>最近 %1 天</translation>
-    </message>
-    <message>
         <source>Time range. Drag in the charts to zoom in.</source>
         <translation>时间范围。在图表中拖动可放大。</translation>
     </message>
@@ -33915,6 +33913,18 @@ Not available: %2</source>
     <message>
         <source>Log time range</source>
         <translation>日志时间范围</translation>
+    </message>
+    <message>
+        <source>Up to %1 minutes</source>
+        <translation>最多 %1 分钟</translation>
+    </message>
+    <message>
+        <source>Up to %1 hours</source>
+        <translation>最多 %1 小时</translation>
+    </message>
+    <message>
+        <source>Up to %1 days</source>
+        <translation>最多 %1 天</translation>
     </message>
 </context>
 <context>
@@ -34516,7 +34526,7 @@ Not available: %2</source>
     </message>
     <message>
         <source>Stage Restore</source>
-        <translation>暂存恢复</translation>
+        <translation>暂存恢复操作</translation>
     </message>
     <message numerus="yes">
         <source>Stage Restore of %Ln Key(s)</source>
@@ -35159,6 +35169,18 @@ Not available: %2</source>
         <source>No matching rows.</source>
         <translation>没有匹配的行。</translation>
     </message>
+    <message>
+        <source>Press Enter to see the keys in this folder.</source>
+        <translation>按 Enter 查看此文件夹中的键。</translation>
+    </message>
+    <message>
+        <source>There are no keys here. Press Insert to add one.</source>
+        <translation>这里没有键。按 Insert 添加。</translation>
+    </message>
+    <message>
+        <source>There are no keys here.</source>
+        <translation>这里没有键。</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::TableQueryLine</name>
@@ -35472,7 +35494,7 @@ Not available: %2</source>
         <translation>复制报告</translation>
     </message>
     <message>
-        <source>Test checks these steps, and writes nothing.</source>
+        <source>Click Test to check these steps. Nothing is written.</source>
         <translation>“测试”会检查这些步骤，不写入任何内容。</translation>
     </message>
 </context>
@@ -35510,10 +35532,6 @@ Not available: %2</source>
         <translation>“%1”不是有效的 TTL。请输入带单位的数字，如 90 s、10 min 或 7 d，或将来的时间，如 14:30。</translation>
     </message>
     <message>
-        <source>none, or e.g. 90 s, 10 min, 14:30</source>
-        <translation>无，或例如 90 s、10 min、14:30</translation>
-    </message>
-    <message>
         <source> s</source>
         <translation> s</translation>
     </message>
@@ -35528,6 +35546,10 @@ Not available: %2</source>
     <message>
         <source>The maximum TTL is %1 seconds.</source>
         <translation>TTL 最多为 %1 秒。</translation>
+    </message>
+    <message>
+        <source>none, or e.g. 90 s, 14:30</source>
+        <translation>无，或如 90 s、14:30</translation>
     </message>
 </context>
 <context>
@@ -36493,10 +36515,6 @@ Not available: %2</source>
         <translation>kubectl port-forward</translation>
     </message>
     <message>
-        <source>user@host:port, or a name in ~/.ssh/config</source>
-        <translation>user@host:port，或 ~/.ssh/config 中的名称</translation>
-    </message>
-    <message>
         <source>Context</source>
         <translation>上下文</translation>
     </message>
@@ -36566,10 +36584,6 @@ Not available: %2</source>
         <translation>ssh 会监听一个端口。本机的其他用户也能使用该端口，并访问 SSH 服务器能访问的一切。</translation>
     </message>
     <message>
-        <source>The first endpoint is forwarded to the pod or service. Use etcd&apos;s port and a host named in the certificate, such as 127.0.0.1:2379. Other members are unreachable. Other users of this computer can use the tunnel too.</source>
-        <translation>第一个端点会转发到该 Pod 或服务。请填写 etcd 的端口和证书中包含的主机，例如 127.0.0.1:2379。无法通过此隧道访问其他成员。本机的其他用户也能使用此隧道。</translation>
-    </message>
-    <message>
         <source>Tunnels use the installed ssh or kubectl.</source>
         <translation>隧道使用已安装的 ssh 或 kubectl。</translation>
     </message>
@@ -36610,12 +36624,24 @@ Not available: %2</source>
         <translation>Pod 或服务：</translation>
     </message>
     <message>
-        <source>Enter the endpoints as the SSH server sees them: 127.0.0.1 is that server. The proxy under Advanced is not used.</source>
-        <translation>请按 SSH 服务器的视角输入端点：127.0.0.1 即该服务器。不使用“高级”中的代理。</translation>
-    </message>
-    <message>
         <source>Choose or type</source>
         <translation>选择或输入</translation>
+    </message>
+    <message>
+        <source>Enter the addresses as the SSH server sees them: 127.0.0.1 is that server. The proxy under Advanced is not used.</source>
+        <translation>地址请按 SSH 服务器看到的地址填写。</translation>
+    </message>
+    <message>
+        <source>The first address is forwarded to the pod or service. Use etcd&apos;s port and a host named in the certificate, such as 127.0.0.1:2379. Other members are unreachable. Other users of this computer can use the tunnel too.</source>
+        <translation>第一个地址会转发到该 Pod 或服务。请填写 etcd 的端口和证书中包含的主机，例如 127.0.0.1:2379。无法通过此隧道访问其他成员。本机的其他用户也能使用此隧道。</translation>
+    </message>
+    <message>
+        <source>user@host:port, or an alias</source>
+        <translation>user@host:port，或别名</translation>
+    </message>
+    <message>
+        <source>An alias is the name of a host in ~/.ssh/config.</source>
+        <translation>别名是 ~/.ssh/config 中的主机名称。</translation>
     </message>
 </context>
 <context>

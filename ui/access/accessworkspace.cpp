@@ -48,7 +48,7 @@ AccessWorkspace::AccessWorkspace(Session &session, ActionRegistry &registry, QWi
     : ListWorkspace({.id = "access",
                      .title = tr("Access"),
                      .glyph = Glyph::User,
-                     .filter = tr("Filter users and roles"),
+                     .filter = tr("Filter by name"),
                      .unchosen = tr("No user or role selected"),
                      .unchosenText = tr("Select one to see its permissions."),
                      .columns = {{tr("Name")}, {tr("Roles or users"), 19}},

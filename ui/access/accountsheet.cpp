@@ -204,7 +204,7 @@ AccountSheet *AccountSheet::deletion(Realm &realm, const Account &account)
             changes.push_back({AccountVerb::RevokeRole, user, account.name});
         changes.push_back(account.isRole ? AccountChange{AccountVerb::DeleteRole, {}, account.name}
                                          : AccountChange{AccountVerb::DeleteUser, account.name});
-        return Effect{sheet->differenceFor(account) + u'\n' + tr("No key is deleted."),
+        return Effect{sheet->differenceFor(account) + u'\n' + tr("No keys are deleted."),
                       account.isIn(realm.accounts()) ? QString() : tr("It no longer exists.")};
     });
     return sheet;
@@ -249,7 +249,7 @@ AccountSheet *AccountSheet::enabling(Realm &realm)
                               ? tr("etcd cannot check a password while authentication is disabled, so root "
                                    "is recreated with this password, which replaces the old one. It keeps "
                                    "its roles and gets the root role.")
-                              : tr("The user root is added with this password and the root role."),
+                              : tr("The root user is added with this password and the root role."),
                           tr("This tab then signs in as root. The password is not saved anywhere.")};
         QStringList losses{realm.isV3() ? tr("Anonymous clients lose all access immediately.")
                                         : tr("Anonymous clients get the guest role, which can read and write "

@@ -155,9 +155,9 @@ void ChangesView::buildLayout()
     for (QAction *const action : {m_actions.undoLast, m_actions.discard, m_actions.transaction})
         m_stage->addHeadButton(newHeadButton(action, this));
     if (m_keys.store().features().history) {
-        auto *const since = new QAction(tr("History of All Keys"), this);
+        auto *const since = new QAction(glyphIcon(Glyph::History), tr("History of All Keys"), this);
         since->setObjectName(QStringLiteral("changesSince"));
-        since->setToolTip(tr("See what any client has changed since a time or a revision"));
+        since->setToolTip(tr("History of All Keys: what any client has changed since a time or a revision"));
         connect(since, &QAction::triggered, this, [this] { Workspace::lead(this, ToFolderHistory()); });
         m_journal->addHeadButton(newHeadButton(since, this));
     }
@@ -343,8 +343,8 @@ void ChangesView::askToForget()
     m_stack->setCurrentWidget(m_sides);
     ask(*this, {.name = "journalQuestion",
                 .title = tr("Clear the change history?"),
-                .text = tr("The saved previous values are deleted from this computer. These changes can no "
-                           "longer be undone."),
+                .text = tr("The saved previous values are deleted from this computer. You will no longer "
+                           "be able to undo these changes."),
                 .answers = {{tr("Clear History"), "journalForget", [this] { m_keys.journal().clear(); }}}});
 }
 
@@ -385,8 +385,9 @@ void ChangesView::showEvent(QShowEvent *)
 /// In a narrow window the lists stand above the differences. A low one has no room for that.
 void ChangesView::resizeEvent(QResizeEvent *)
 {
-    for (QToolButton *const button : m_stage->findChildren<QToolButton *>()) {
-        if (!button->icon().isNull())
+    for (QToolButton *const button :
+         m_stage->findChildren<QToolButton *>() + m_journal->findChildren<QToolButton *>()) {
+        if (button->defaultAction() && !button->icon().isNull())
             button->setToolButtonStyle(width() < 1'140 ? Qt::ToolButtonIconOnly
                                                        : Qt::ToolButtonTextBesideIcon);
     }

@@ -120,10 +120,10 @@ void ClusterBoard::buildCharts(const ClusterActions &actions)
     auto *const span = new QComboBox(tools);
     span->setObjectName(QStringLiteral("chartSpan"));
     span->setAccessibleName(tr("Time range"));
-    span->addItem(tr("Last 5 minutes"), 5 * 60'000);
-    span->addItem(tr("Last 15 minutes"), 15 * 60'000);
-    span->addItem(tr("Last hour"), 60 * 60'000);
-    span->addItem(tr("Last 6 hours"), ClusterMonitor::historySpan);
+    span->addItem(tr("Up to 5 minutes"), 5 * 60'000);
+    span->addItem(tr("Up to 15 minutes"), 15 * 60'000);
+    span->addItem(tr("Up to 1 hour"), 60 * 60'000);
+    span->addItem(tr("Up to 6 hours"), ClusterMonitor::historySpan);
     tools->parts().addWidget(span);
     QToolButton *const paused = newHeadButton(actions.pause, tools);
     paused->hide(); // it is there to say that the charts stand still, and to end that
@@ -133,6 +133,7 @@ void ClusterBoard::buildCharts(const ClusterActions &actions)
     m_shownTime->setObjectName(QStringLiteral("chartTime"));
     tools->parts().addWidget(m_legend, 1);
     tools->parts().addWidget(m_shownTime);
+    tools->parts().addSpacing(8);
     m_chartChoice = new QWidget(tools);
     auto *const choice = new QButtonGroup(m_chartChoice);
     m_chartChoice->setLayout(newSegments(

@@ -54,7 +54,7 @@ CertificateFields::CertificateFields(FormLayout &layout, const QByteArray &prefi
         connect(field, &FileField::changed, &m_rest, qOverload<>(&QTimer::start));
         connect(field, &FileField::changed, this, &CertificateFields::changed);
     };
-    addFile(AuthorityRow, ".authority", tr("&CA certificate"), tr("Drop files or a folder here"));
+    addFile(AuthorityRow, ".authority", tr("&CA certificate"), tr("Drop files or a folder"));
     addFile(ClientRow, ".certificate", tr("Client c&ertificate"), tr("None"));
     addFile(KeyRow, ".key", tr("Client &key"), tr("None"));
     layout.addRow(tr("Passp&hrase:"), m_passphrase);
@@ -64,7 +64,7 @@ CertificateFields::CertificateFields(FormLayout &layout, const QByteArray &prefi
 
     m_rows[AuthorityRow].field->line()->setToolTip(tr("Without a file, the system's certificates are used."));
     makePasswordField(*m_passphrase);
-    m_passphrase->setPlaceholderText(tr("Saved, or prompt when needed"));
+    m_passphrase->setPlaceholderText(tr("Saved, or asked for"));
     m_choice->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
     m_choice->setPlaceholderText(tr("Select a certificate"));
     m_choice->hide();

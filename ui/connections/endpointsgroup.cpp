@@ -114,7 +114,7 @@ EndpointsGroup::EndpointsGroup(QWidget *parent)
     setFieldHint(
         *m_endpoints,
         tr("Enter a host, host:port or URL. The default port is 2379. Any TLS setting implies https://."));
-    setFieldHint(*m_domain, tr("Discovers endpoints through DNS, such as _etcd-client-ssl._tcp. Any TLS "
+    setFieldHint(*m_domain, tr("Discovers addresses through DNS, such as _etcd-client-ssl._tcp. Any TLS "
                                "setting forces https://."));
     setFieldHint(*m_basePath, tr("Only needed if a proxy serves the cluster under a path prefix."));
     setFieldHint(*m_versionPrefix, tr("Replaces /v2, as in python-etcd."));
@@ -128,7 +128,7 @@ EndpointsGroup::EndpointsGroup(QWidget *parent)
     m_api->addItem(tr("Detect automatically"), int(Profile::ApiChoice::Auto));
     m_api->addItem(tr("v3"), int(Profile::ApiChoice::V3));
     m_api->addItem(tr("v2"), int(Profile::ApiChoice::V2));
-    m_redirects->addItem(tr("Configured endpoints only"), int(Redirects::SameEndpoints));
+    m_redirects->addItem(tr("Configured addresses only"), int(Redirects::SameEndpoints));
     m_redirects->addItem(tr("Never"), int(Redirects::Refuse));
     m_redirects->addItem(tr("Any host, without password"), int(Redirects::Follow));
 

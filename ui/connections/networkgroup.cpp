@@ -52,7 +52,7 @@ NetworkGroup::NetworkGroup(QWidget *parent)
     m_port->setSpecialValueText(tr("Port"));
     m_host->setPlaceholderText(tr("Host"));
     makePasswordField(*m_password);
-    m_password->setPlaceholderText(tr("Saved, or prompt when needed"));
+    m_password->setPlaceholderText(tr("Saved, or asked for"));
 
     auto *const address = new QWidget(this);
     QHBoxLayout *const hostRow = newRow(address, 8);

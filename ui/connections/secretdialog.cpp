@@ -134,6 +134,8 @@ void SecretDialog::addFields(const Profile &profile)
 {
     const auto add = [this](QWidget *field, bool isOfToken = false) {
         QLabel *const label = plainLabel(field->accessibleName(), this);
+        addColon(*label);
+        label->setContentsMargins(0, 4, 0, 0); // nearer to its own field than to the one above
         m_layout->addWidget(label);
         m_layout->addWidget(field);
         if (m_method && field != m_method)
@@ -181,6 +183,8 @@ void SecretDialog::addKeeping(const Profile &profile)
     m_keeping->setCurrentIndex(m_keeping->findData(int(none ? Keeping::ThisRun : profile.secretKeeping)));
     auto *label = new QLabel(tr("Sa&ve"), this);
     label->setBuddy(m_keeping);
+    addColon(*label);
+    label->setContentsMargins(0, 4, 0, 0);
     m_layout->addWidget(label);
     m_layout->addWidget(m_keeping);
     m_layout->addWidget(m_note);
@@ -311,9 +315,9 @@ void SecretDialog::explain()
                  : tr("The keychain is not available (%1). The password is kept until you quit.", "why"))
                 .arg(problem));
     else
-        m_note->explain((hasCredentialManager ? tr("The Credential Manager is not available (%1).", "why")
-                                              : tr("The keychain is not available (%1).", "why"))
-                            .arg(problem));
+        m_note->explain(hasCredentialManager ? tr("The Credential Manager is not available.")
+                                             : tr("The keychain is not available."));
+    m_note->setToolTip(plainToolTip(problem));
 }
 
 } // namespace etcdscope

@@ -82,7 +82,8 @@ void TestSummary::refresh()
     ConnectionTest::EndpointResult untested;
     untested.stages.resize(ConnectionTest::stageCount);
     m_stages->showResult(furthest ? *furthest : untested, m_run && m_run->settings().tunnel.isSet());
-    m_verdict->setText(m_run ? m_run->verdict().text : tr("Test checks these steps, and writes nothing."));
+    m_verdict->setText(m_run ? m_run->verdict().text
+                             : tr("Click Test to check these steps. Nothing is written."));
     m_verdict->setForegroundRole(m_run ? QPalette::Text : QPalette::PlaceholderText);
     m_advice = hasEnded && furthest && furthest->failedStage() ? adviceFor(*furthest, m_run->settings())
                                                                : ConnectAdvice();

@@ -31,7 +31,8 @@ TunnelGroup::TunnelGroup(QWidget *parent)
     m_kind->addItem(tr("SSH"), int(TunnelSettings::Kind::Ssh));
     m_kind->addItem(tr("kubectl port-forward"), int(TunnelSettings::Kind::Kubectl));
     setFieldHint(*m_kind, tr("Tunnels use the installed ssh or kubectl."));
-    m_host->setPlaceholderText(tr("user@host:port, or a name in ~/.ssh/config"));
+    m_host->setPlaceholderText(tr("user@host:port, or an alias"));
+    setFieldHint(*m_host, tr("An alias is the name of a host in ~/.ssh/config."));
     m_jumpHosts->setPlaceholderText(tr("Optional, comma-separated"));
     m_identity->line()->setPlaceholderText(tr("From ssh-agent or ~/.ssh/config"));
     m_problemNote->setObjectName(QStringLiteral("form.tunnel.problem"));
@@ -219,9 +220,9 @@ void TunnelGroup::showKind()
     m_problemNote->warn(isEmpty ? QString() : problem());
     m_kindNote->explain(
         isSsh
-            ? tr("Enter the endpoints as the SSH server sees them: 127.0.0.1 is that server. The proxy under "
+            ? tr("Enter the addresses as the SSH server sees them: 127.0.0.1 is that server. The proxy under "
                  "Advanced is not used.")
-        : isKubectl ? tr("The first endpoint is forwarded to the pod or service. Use etcd's port and a host "
+        : isKubectl ? tr("The first address is forwarded to the pod or service. Use etcd's port and a host "
                          "named in the certificate, such as 127.0.0.1:2379. Other members are unreachable. "
                          "Other users of this computer can use the tunnel too.")
                     : QString());

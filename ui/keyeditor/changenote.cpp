@@ -26,7 +26,10 @@ void ChangeNote::follow()
 {
     m_deletion = 0;
     const Stage &stage = m_key.keys().stage();
-    if (const SharedChange change = stage.find(m_key.key())) {
+    const SharedChange change = stage.find(m_key.key());
+    const bool hasConflict = change && stage.isInConflict(*change);
+    setSeverity(hasConflict ? Severity::Warning : Severity::Note);
+    if (change) {
         const Write &write = change->write;
         const QString text =
             write.wanted == Write::Wanted::Value  ? tr("Showing your staged value, which is not applied yet.")
@@ -34,8 +37,7 @@ void ChangeNote::follow()
             : write.partner.isEmpty()
                 ? tr("This key is staged for deletion.")
                 : tr("This key is staged to be renamed to %1.").arg(shortName(write.partner));
-        return setText(stage.isInConflict(*change) ? tr("%1 The change has a conflict.").arg(text) : text,
-                       tr("Review"));
+        return setText(hasConflict ? tr("%1 The change has a conflict.").arg(text) : text, tr("Review"));
     }
     if (m_key.state() == OpenKey::State::Absent) {
         for (const auto &[id, run] : m_key.keys().journal().runs()) {

@@ -25,13 +25,15 @@ public:
     [[nodiscard]] MessageBar *bar() const { return m_bar; }
     /// `link` is the button's label. Both are plain text. An empty `text` hides the bar.
     void setText(const QString &text, const QString &link = {});
+    /// Applies to the texts that are set from now on.
+    void setSeverity(Severity severity) { m_severity = severity; }
 
 signals:
     void linkClicked();
 
 private:
     MessageBar *m_bar;
-    const Severity m_severity;
+    Severity m_severity;
 };
 
 } // namespace etcdscope

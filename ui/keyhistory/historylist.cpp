@@ -159,7 +159,7 @@ void HistoryList::showChange(int row, int olderRow)
     const PastValue before = olderRow < 0 ? m_model->valueBefore(row) : m_model->valueAfter(olderRow);
     const PastValue after = m_model->valueAfter(row);
     if (before.state == PastValue::State::Loading || after.state == PastValue::State::Loading)
-        return m_view->showNothing({});
+        return m_view->showNothing(tr("Loading…"));
     const KeyVersion &version = m_model->versionAt(row);
     if (const PastValue &shown = version.isDeletion ? before : after; !shown.isKnown()) {
         return m_view->showNothing(tr("This value is unavailable"),

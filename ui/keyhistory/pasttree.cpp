@@ -30,8 +30,6 @@ PastTree::PastTree(KeySpace &present, Position at, Place place, QWidget *parent)
 {
     KeyTreeView &tree = m_browser->tree();
     tree.setAccessibleName(tr("Keys at revision %1").arg(formatNumber(at.value)));
-    tree.keys().setHeaderData(KeyTreeModel::NameColumn, Qt::Horizontal,
-                              tr("Revision %1").arg(formatNumber(at.value)), Qt::DisplayRole);
     for (const FormatRule &rule : present.preferences().rules().all()) // the search asks m_keys for them
         m_keys.preferences().setRule(rule);
     AppRules::of(m_keys).mirrorRulesOf(present);

@@ -168,6 +168,7 @@ std::function<ReviewItem(size_t)> RestoreModel::reviewItems() const
         ReviewItem made{.key = change.key,
                         .before = valueOfSide(change.isOldValueKnown() ? change.then : change.now),
                         .after = valueOfSide(change.now),
+                        .isBeforeKnown = change.kind != PastChange::Kind::MaybeCreated,
                         .note = leaseChangeText(change),
                         .encoding = encodingOf(change.key)};
         if (change.isOldValueKnown() && !change.rollback)

@@ -348,13 +348,16 @@ void SummaryView::showCounts()
                             : known > 0 ? QString(formatNumber(known) + u'+')
                                         : tr("unknown");
     QString created = formatNumber(m_model->countOf(Created));
-    if (const qint64 uncertain = m_model->countOf(MaybeCreated); uncertain > 0)
+    QString changed = formatNumber(m_model->countOf(Changed));
+    if (const qint64 uncertain = m_model->countOf(MaybeCreated); uncertain > 0) {
         created = tr("at most %1").arg(formatNumber(m_model->countOf(Created) + uncertain));
+        changed = m_model->countOf(Changed) > 0 ? QString(changed + u'+') : tr("unknown");
+    }
     // "Deleted unknown" would read like a broken sentence, so then all titles get a colon.
     const bool hasWords = !isExact || m_model->countOf(MaybeCreated) > 0;
     const auto title = [hasWords](const QString &name) { return hasWords ? tr("%1:").arg(name) : name; };
     m_view->setFilters({title(tr("Changed")), title(tr("Deleted")), title(tr("Created")), {}},
-                       {formatNumber(m_model->countOf(Changed)), deleted, created, {}});
+                       {changed, deleted, created, {}});
 }
 
 void SummaryView::updateStageButton()

@@ -82,7 +82,7 @@ KeyBrowser::KeyBrowser(KeySpace &keys, const Environment &environment, QWidget *
 {
     setObjectName(QStringLiteral("keyBrowser"));
     const StoreFeatures features = keys.store().features();
-    nameColumns(*m_model, features, environmentLabel(environment));
+    nameColumns(*m_model, features, environment.isProduction() ? environmentLabel(environment) : QString());
     if (auto *const delegate = qobject_cast<KeyTreeDelegate *>(m_tree->itemDelegate()))
         delegate->setClock(&(present ? present : &keys)->feed().clock());
     m_model->setDraftTest([&drafts = keys.drafts()](const QByteArray &key) { return drafts.contains(key); });

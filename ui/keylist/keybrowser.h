@@ -46,8 +46,8 @@ class KeyBrowser final : public QWidget
     Q_DISABLE_COPY_MOVE(KeyBrowser)
 
 public:
-    /// `environment` heads the tree. If `keys` are those of a past revision, `present` has the newest; it is
-    /// borrowed.
+    /// A production `environment` heads the tree. If `keys` are those of a past revision, `present` has the
+    /// newest; it is borrowed.
     KeyBrowser(KeySpace &keys, const Environment &environment, QWidget *parent = nullptr,
                KeySpace *present = nullptr);
     ~KeyBrowser() override;

@@ -96,7 +96,7 @@ void RevokeSheet::showKeys(const LeaseContents &contents)
 
     const KnownLease *const lease = m_link.leaseBoard()->find(contents.id);
     if (lease && !lease->lockKey.isEmpty())
-        m_owner->setText(tr("The client loses its lock or candidacy, and notices that only if it watches "
+        m_owner->setText(tr("The client loses its lock or candidacy, and only finds out if it watches "
                             "the lease."));
     else if (lease && lease->clock.renewer() == LeaseClock::Renewer::AnotherClient &&
              !lease->clock.isRunningOut())

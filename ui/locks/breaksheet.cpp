@@ -41,7 +41,7 @@ BreakSheet::BreakSheet(WriteTarget &target, const ObservedLock &lock, const Cont
             tr("The leader is not stopped, and what happens next depends on the application. Patroni holds a "
                "new election, which can end in a failover. For a planned change, use patronictl switchover.");
     else if (lock.isElection)
-        lines += isHolder ? tr("The leader is not notified and may continue as if it still led.")
+        lines += isHolder ? tr("The leader is not notified and may continue as if it were still the leader.")
                           : tr("The leader stays the same. The client is not notified and may keep waiting.");
     else
         lines += isHolder ? tr("The holder is not notified and may continue as if it still had the lock.")

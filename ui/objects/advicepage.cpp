@@ -134,6 +134,7 @@ void AdvicePage::setAdvice(const ObjectAdvice &advice)
     offer(m_actions.history, m_history, advice.offersHistory);
     offer(m_actions.chooseFile, m_chooseFile, advice.offersFile);
     offer(m_actions.copy, m_copy, !advice.command.isEmpty());
+    setFooterVisible(advice.offersHistory || advice.offersFile || !advice.command.isEmpty());
     m_actions.open->setEnabled(!advice.key.isEmpty());
     m_actions.open->setText(advice.key.endsWith('/') ? tr("Open Folder") : tr("Open Key"));
     m_actions.open->setIconText(m_actions.open->text());

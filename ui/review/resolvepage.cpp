@@ -220,6 +220,7 @@ void ResolvePage::buildLayout()
     m_key->setFont(monospaceFont());
     m_position->setObjectName(QStringLiteral("resolvePosition"));
     m_status->setObjectName(QStringLiteral("resolveStatus"));
+    m_status->setFallback({}); // the head has the count too
     m_message->setObjectName(QStringLiteral("resolveMessage"));
     m_previous = newButton(
         tr("Previous"), "resolvePrevious", [this] { goTo(m_current - 1); }, Qt::SHIFT | Qt::Key_F7);

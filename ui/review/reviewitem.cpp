@@ -14,6 +14,8 @@ ListCell ReviewItem::title() const
         const bool staysThere = newName.startsWith(folder) && newName != folder;
         text += QStringLiteral(" → ") + printable(newName.mid(staysThere ? folder.size() : 0, longestName));
     }
+    if (!isBeforeKnown)
+        return {.text = QStringLiteral("? ") + text, .isFixed = true};
     return {.text = readableKey.isEmpty() ? text : QStringLiteral("%1 · %2").arg(readableKey, text),
             .glyph = !newName.isEmpty() ? Glyph::GoTo
                      : !after           ? Glyph::Remove

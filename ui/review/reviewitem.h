@@ -27,6 +27,7 @@ struct ReviewItem
     QByteArray newName = {};               ///< empty = the key is not renamed
     std::optional<QByteArray> before = {}; ///< empty = the key did not exist
     std::optional<QByteArray> after = {};  ///< empty = the key is deleted
+    bool isBeforeKnown = true;             ///< if not, the sign of the change is "?"
     QString note = {};                     ///< stands in the head
     QString readableKey = {};              ///< stands before the bytes of the key: "slot 2 · 300"
     Encoding encoding = {};                ///< of the values

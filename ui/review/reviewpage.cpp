@@ -117,6 +117,13 @@ void ReviewPage::follow()
         section->setScrolledOut(bar.value() - section->y());
 }
 
+void ReviewPage::resizeEvent(QResizeEvent *)
+{
+    constexpr int digitsForWords = 76; // below that, the title would have no room
+    const bool isNarrow = width() < digitsForWords * fontMetrics().horizontalAdvance(u'0');
+    m_copy->setToolButtonStyle(isNarrow ? Qt::ToolButtonIconOnly : Qt::ToolButtonTextBesideIcon);
+}
+
 void ReviewPage::copyDiff()
 {
     m_collector.start([this, items = m_items, count = m_count, keys = std::vector<ComparedValues>(),

@@ -47,6 +47,9 @@ public:
     /// Whether all items of the page are on it.
     [[nodiscard]] bool isFilled() const { return !m_slicer.isActive(); }
 
+protected:
+    void resizeEvent(QResizeEvent *event) override;
+
 private:
     void fill();
     void follow();

@@ -127,6 +127,7 @@ void SettingsDialog::addHeading(FormLayout &form, const QString &text)
 {
     QLabel *const heading = plainLabel(text, this);
     makeBold(heading);
+    heading->setContentsMargins(0, form.count() > 0 ? 8 : 0, 0, 0);
     form.addRow(heading, new QHBoxLayout);
 }
 
@@ -230,14 +231,15 @@ void SettingsDialog::addDisk(FormLayout &form, const ProgramSettings &settings)
     m_restores->setChecked(m_menu.restoreSessions->isChecked());
     m_keepWork->setChecked(settings.keepWork);
     auto *const keepNote = new FieldNote(m_keepWork);
-    keepNote->explain(tr("Can also be turned off per connection. Open tabs stop saving immediately."));
+    keepNote->explain(
+        tr("Can also be turned off per connection. When it is off, open tabs stop saving at once."));
     m_delete->setObjectName(QStringLiteral("settings.delete"));
     m_delete->setAutoDefault(false);
     m_delete->setEnabled(false);
     m_delete->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
     connect(m_delete, &QPushButton::clicked, this, &SettingsDialog::confirmDeletion);
 
-    addHeading(form, tr("Local data"));
+    addHeading(form, tr("Local Data"));
     for (QWidget *part : std::initializer_list<QWidget *>{m_restores, m_keepWork, keepNote, m_delete, m_kept})
         form.addRow(QString(), part);
 }

@@ -20,6 +20,7 @@
 #include "ui/values/secretbutton.h"
 #include "ui/values/valuereader.h"
 #include "ui/widgets/cutlabel.h"
+#include "ui/widgets/emptyview.h"
 #include "ui/widgets/filterfield.h"
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/framerow.h"
@@ -90,6 +91,7 @@ TablePanel::TablePanel(KeySpace &keys, WriteTarget &target, ActionRegistry &regi
     , m_format(plainLabel({}, this))
     , m_secret(new SecretButton(QStringLiteral("table"), this))
     , m_value(new ValueReader(this))
+    , m_noValue(makeSentences(QStringLiteral("tableNoValue"), this))
 {
     m_table.setPaused(true);
     setFirstFocus(*this, m_view);
@@ -135,11 +137,10 @@ QWidget *TablePanel::makePreview()
     m_value->setObjectName(QStringLiteral("tableValue"));
     m_value->setAccessibleName(tr("Row value"));
     m_value->setFrameShape(QFrame::NoFrame);
-    QSizePolicy keepsRoom = m_value->sizePolicy();
-    keepsRoom.setRetainSizeWhenHidden(true);
-    m_value->setSizePolicy(keepsRoom);
     m_value->setMinimumHeight(listRowHeight(fontMetrics()));
-    framePage(*preview, {.header = head, .content = m_value});
+    m_noValue->setAlignment(Qt::AlignCenter);
+    m_noValue->setForegroundRole(QPalette::PlaceholderText);
+    framePage(*preview, {.header = head, .content = m_value, .empty = m_noValue});
     connect(m_value, &CodeEditor::loaded, this, [this] {
         const DecodedValue &value = m_value->decoded().value;
         m_format->setText(value.layers.isEmpty() ? QString()
@@ -408,6 +409,13 @@ void TablePanel::showCurrent()
                                ? std::optional(std::pair(row->value(), table.encodingOf(row->entry.key)))
                                : std::nullopt;
     m_value->setVisible(previewed.has_value());
+    m_noValue->setVisible(!previewed);
+    m_noValue->setText(row ? tr("Press Enter to see the keys in this folder.") : QString());
+    const bool showsAll = m_table.isComplete() && m_model->contents()->query.filter.isEmpty();
+    setTextWhileEmpty(*m_view, !showsAll ? QString()
+                               : m_actions->newRow->isEnabled()
+                                   ? tr("There are no keys here. Press Insert to add one.")
+                                   : tr("There are no keys here."));
     const QByteArray key = row ? row->entry.key : QByteArray();
     const bool isOtherKey = std::exchange(m_previewedKey, key) != key;
     if (isOtherKey)

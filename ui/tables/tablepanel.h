@@ -98,6 +98,7 @@ private:
     QLabel *m_format;
     SecretButton *m_secret;
     ValueReader *m_value;
+    QLabel *m_noValue; // in place of m_value
     QByteArray m_previewedKey;
     Call<void> m_covering;
     std::optional<std::pair<QByteArray, Encoding>> m_previewed;

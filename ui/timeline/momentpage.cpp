@@ -84,6 +84,7 @@ MomentPage::MomentPage(LogSet &logs, const PastKeys &past, QAction *keys, QWidge
 void MomentPage::setTexts(const QString &title, const QString &text, bool showsRequests)
 {
     m_title->setText(title);
+    m_facts->parentWidget()->setVisible(!m_facts->text().isEmpty());
     m_text->setText(text);
     m_text->setVisible(!text.isEmpty());
     m_ranking->setVisible(showsRequests);

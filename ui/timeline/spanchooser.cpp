@@ -117,13 +117,14 @@ void SpanChooser::setMinutes(int minutes)
     emit timeSpanChanged();
 }
 
+/// "Up to", because the charts leave out the time before the recording began.
 QString SpanChooser::durationLabel(int minutes)
 {
     constexpr int day = 24 * 60;
     return minutes == 0     ? tr("All time")
-           : minutes < 120  ? tr("Last %1 minutes").arg(minutes)
-           : minutes <= day ? tr("Last %1 hours").arg(minutes / 60)
-                            : tr("Last %1 days").arg(minutes / day);
+           : minutes < 120  ? tr("Up to %1 minutes").arg(minutes)
+           : minutes <= day ? tr("Up to %1 hours").arg(minutes / 60)
+                            : tr("Up to %1 days").arg(minutes / day);
 }
 
 void SpanChooser::fillMenu(QMenu &menu)

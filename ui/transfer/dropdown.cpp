@@ -76,6 +76,7 @@ void DropDown::setOpen(bool opens)
 {
     if (opens == isOpen())
         return;
+    update();
     if (!opens) {
         qApp->removeEventFilter(this);
         if (m_panel->isAncestorOf(window()->focusWidget()))
@@ -188,7 +189,8 @@ void DropDown::paintEvent(QPaintEvent *)
     QStylePainter painter(this);
     QStyleOptionButton option;
     initStyleOption(&option);
-    if (!isFlat() || hasFocus() || underMouse())
+    option.state.setFlag(QStyle::State_On, isOpen());
+    if (!isFlat() || isOpen() || hasFocus() || underMouse())
         painter.drawPrimitive(QStyle::PE_PanelButtonCommand, option);
     const auto placed = [this](const QRect &area) {
         return QStyle::visualRect(layoutDirection(), rect(), area);

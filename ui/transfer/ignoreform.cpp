@@ -112,8 +112,8 @@ QString IgnoreForm::title() const
     for (const QLineEdit *const list : m_lists)
         count += IgnoreRules::entriesOf(list->text()).size();
     if (count == 0)
-        return tr("Ignore rules");
-    return m_isOn->isChecked() ? tr("Ignore rules (%1)").arg(count) : tr("Ignore rules (off)");
+        return tr("Ignore Rules");
+    return m_isOn->isChecked() ? tr("Ignore Rules (%1)").arg(count) : tr("Ignore Rules (off)");
 }
 
 bool IgnoreForm::hasOpenWordOrderQuestion() const

@@ -35,7 +35,7 @@ public:
     void setSides(const PlaceForm &source, const PlaceForm &target);
     /// The bar that asks which word of `stg=prod` is the source's, if that is not saved. The page places it.
     [[nodiscard]] MessageBar *wordOrderQuestionBar() const { return m_question; }
-    /// The text for the button that opens this form, such as "Ignore rules (4)".
+    /// The text for the button that opens this form, such as "Ignore Rules (4)".
     [[nodiscard]] QString title() const;
     /// Empty while the user has turned the rules off.
     [[nodiscard]] IgnoreRules rules() const;

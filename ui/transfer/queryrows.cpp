@@ -39,7 +39,7 @@ QueryRows::QueryRows(const QString &name, FormLayout &form, QWidget *parent)
 {
     m_field->setObjectName(name + QLatin1String("Query"));
     m_field->setAccessibleName(tr("Key filter"));
-    m_field->setPlaceholderText(tr("text, or a condition such as status = active"));
+    m_field->setPlaceholderText(tr("text, or e.g. status = active"));
     m_field->installEventFilter(this);
     m_line->setObjectName(name + QLatin1String("QueryLine"));
     form.addRow(tr("Only keys that &match"), m_field);

@@ -53,7 +53,7 @@ QString UsageCells::title(UsageColumn column, const UsageGrouping &grouping)
     case UsageColumn::Deleted:
         return tr("Deleted");
     case UsageColumn::Overhead:
-        return tr("Overhead");
+        return tr("Key overhead");
     case UsageColumn::Total:
         return tr("Total");
     case UsageColumn::Keys:
@@ -98,9 +98,9 @@ QString UsageCells::explanation(UsageColumn column)
     case UsageColumn::Deleted:
         return tr("Values of deleted keys");
     case UsageColumn::Overhead:
-        return tr("Key names, metadata and unfilled pages");
+        return tr("The part of the overhead that these keys cause: names, metadata and unfilled pages");
     case UsageColumn::Total:
-        return tr("Current values, old revisions, deleted keys and overhead");
+        return tr("Current values, old revisions, deleted keys and key overhead");
     case UsageColumn::Keys:
         return tr("Number of existing keys");
     case UsageColumn::Writes:
@@ -202,7 +202,7 @@ QString UsageCells::sizeDetails(const UsageNode &node, bool isExact)
         lines += tr("Deleted: %1 in %2").arg(formatSize(figures.deletedBytes), keysText(figures.deletedKeys));
     if (figures.oldRevisions > 0)
         lines += tr("Number of old revisions: %1").arg(formatNumber(figures.oldRevisions));
-    lines += tr("Overhead: %1").arg(formatSize(figures.overheadBytes));
+    lines += tr("Key overhead: %1").arg(formatSize(figures.overheadBytes));
     if (!isExact)
         lines += tr("Everything except current values is estimated.");
     return lines.join(u'\n');

@@ -46,8 +46,8 @@ constexpr std::array<UsageColumnSpec, usageColumnCount - 1> usageColumnSpecs{{
     {UsageColumn::Keys, 9, nullptr},
     {UsageColumn::Old, 11, nullptr},
     {UsageColumn::Current, 11, nullptr},
+    {UsageColumn::Overhead, 10, nullptr}, // without it, the parts of a row do not add up to its total
     {UsageColumn::Bytes, 12, nullptr},
-    {UsageColumn::Overhead, 10, nullptr},
     {UsageColumn::Deleted, 10, nullptr},
     {UsageColumn::Writes, 10, "writes"},
     {UsageColumn::Deletes, 10, "deletes"},

@@ -151,7 +151,7 @@ void FormatDialog::check()
     m_note->setText(!m_schemaProblem.isEmpty() ? m_schemaProblem
                     : matches
                         ? tr("* matches any characters. If several rules match, the most specific one wins. "
-                             "Rules are saved for this connection and change no value.")
+                             "Rules are saved for this connection and do not change values.")
                         : tr("This pattern does not match %1.").arg(printable(m_key.left(100))));
     m_message->setEnabled(m_message->count() > 0);
     m_save->setEnabled(m_schemaProblem.isEmpty() && !m_pattern->currentText().isEmpty());

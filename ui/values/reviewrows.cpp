@@ -69,10 +69,6 @@ void ReviewRows::addConcurrentChangeDiff(const Source &source, const QByteArray 
     rows.removeIf([](const TextRow &row) { return row.foldedLine >= 0; });
     if (!rows.isEmpty())
         left += headingRow(tr("Changed in the cluster meanwhile:"));
-    for (TextRow &row : rows) {
-        if (row.kind != RowKind::Heading)
-            row.kind = RowKind::Changed;
-    }
     left += rows;
 }
 

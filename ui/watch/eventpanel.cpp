@@ -96,6 +96,7 @@ EventPanel::EventPanel(const EventLog &log, const QList<MessageBar *> &notices, 
     m_nothing->setObjectName(QStringLiteral("eventsNothing"));
     m_head->parts().setContentsMargins(8, 0, 8, 1);
     m_head->parts().addWidget(m_filter, 2);
+    m_head->parts().addSpacing(16); // or the star would look like the icon of the count
     m_head->parts().addWidget(m_count, 1);
     m_head->parts().addWidget(m_follow);
     m_view->addTool(new FullWidthButton(this));

@@ -4,6 +4,7 @@
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/plaintext.h"
 
+#include <QAbstractItemView>
 #include <QLabel>
 #include <QPushButton>
 #include <QVBoxLayout>
@@ -114,6 +115,27 @@ QString EmptyView::title() const
 QString EmptyView::explanation() const
 {
     return m_explanation->text();
+}
+
+void setTextWhileEmpty(QAbstractItemView &list, const QString &text)
+{
+    const QString name = QStringLiteral("textWhileEmpty");
+    auto *label = list.viewport()->findChild<QLabel *>(name);
+    if (!label) {
+        label = makeSentences(name, list.viewport());
+        label->setAlignment(Qt::AlignCenter);
+        label->setForegroundRole(QPalette::PlaceholderText);
+        label->setAttribute(Qt::WA_TransparentForMouseEvents);
+        (new QVBoxLayout(list.viewport()))->addWidget(label);
+        const QAbstractItemModel *const model = list.model();
+        const auto follow = [label, model] { label->setVisible(model->rowCount() == 0); };
+        QObject::connect(model, &QAbstractItemModel::modelReset, label, follow);
+        QObject::connect(model, &QAbstractItemModel::layoutChanged, label, follow);
+        QObject::connect(model, &QAbstractItemModel::rowsInserted, label, follow);
+        QObject::connect(model, &QAbstractItemModel::rowsRemoved, label, follow);
+        follow();
+    }
+    label->setText(text);
 }
 
 } // namespace etcdscope

@@ -4,6 +4,7 @@
 #include <QStringList>
 #include <QWidget>
 
+class QAbstractItemView;
 class QLabel;
 class QPushButton;
 
@@ -44,5 +45,9 @@ private:
     QWidget *m_links = nullptr;
     QStringList m_linkNames;
 };
+
+/// Shows `text` in the middle of `list` while that has no rows. Unlike an EmptyView, it leaves the list in
+/// its place, with its column headers and the focus. The list must keep its model. `text` is plain text.
+void setTextWhileEmpty(QAbstractItemView &list, const QString &text);
 
 } // namespace etcdscope

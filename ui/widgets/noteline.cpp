@@ -38,9 +38,22 @@ void NoteLine::setText(const QString &text, const QString &link)
     setVisible(!text.isEmpty());
 }
 
+QString NoteLine::text() const
+{
+    return m_text->text();
+}
+
+void NoteLine::makeRowOfPage()
+{
+    setContentsMargins(16, 4, 12, 4);
+    m_hasLine = true;
+}
+
 void NoteLine::paintEvent(QPaintEvent *)
 {
     QPainter painter(this);
+    if (m_hasLine)
+        painter.fillRect(0, 0, width(), 1, palette().color(QPalette::Midlight));
     glyphIcon(m_glyph).paint(
         &painter,
         QStyle::alignedRect(layoutDirection(), Qt::AlignLeft | Qt::AlignVCenter, {16, 16}, contentsRect()));

@@ -23,6 +23,9 @@ public:
 
     /// Both are plain text.
     void setText(const QString &text, const QString &link = {});
+    [[nodiscard]] QString text() const;
+    /// Gives it the margins of a row of a page, and a line at the top.
+    void makeRowOfPage();
 
 signals:
     void linkClicked();
@@ -34,6 +37,7 @@ private:
     const Glyph m_glyph;
     QLabel *m_text;
     QPushButton *m_link;
+    bool m_hasLine = false;
 };
 
 } // namespace etcdscope

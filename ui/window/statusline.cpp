@@ -145,6 +145,7 @@ void StatusLine::makeRoom()
     // A note is gone in seconds, and matters more than the revision.
     if (note > 0 && m_state->state() == StatusDot::State::Live && lacksRoom(std::min(note, width() / 2)))
         m_state->setShortText(tr("live"));
+    layout()->activate(); // showing all labels above has squeezed the others
 }
 
 void StatusLine::resizeEvent(QResizeEvent *event)

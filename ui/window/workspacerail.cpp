@@ -33,7 +33,7 @@ public:
     {
         if (toolButtonStyle() == Qt::ToolButtonIconOnly)
             return {narrowWidth - 4, iconSide + 16};
-        return {std::max(railWidth - 5, fontMetrics().horizontalAdvance(text()) + 8),
+        return {std::max(railWidth - 5, fontMetrics().horizontalAdvance(text()) + 12),
                 std::max(entryHeight, iconSide + fontMetrics().height() + 12)};
     }
 

@@ -4,6 +4,7 @@
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/formlayout.h"
 #include "ui/widgets/messagebar.h"
+#include "ui/widgets/noteline.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/widgets/taborder.h"
 #include "ui/workspace/confirmationfield.h"
@@ -88,7 +89,7 @@ void EffectSheet::showEffect(std::function<Effect()> effect, QWidget *preview)
 {
     m_effect = std::move(effect);
     m_text = makeSentences(m_name + QLatin1String("Effect"), this);
-    m_problem = makeSentences(m_name + QLatin1String("Problem"), this);
+    m_problem = new NoteLine(Glyph::Information, m_name + QLatin1String("Problem"), this);
     m_danger = new MessageBar(this);
     m_danger->setObjectName(m_name + QLatin1String("Danger"));
     m_danger->setClosable(false);
@@ -135,10 +136,9 @@ void EffectSheet::follow()
         now.isChecking = true;
     }
     m_isChecking = now.isChecking;
-    for (const auto &[label, text] : {std::pair{m_text, now.text}, {m_problem, now.problem}}) {
-        label->setText(text);
-        label->setVisible(!text.isEmpty());
-    }
+    m_text->setText(now.text);
+    m_text->setVisible(!now.text.isEmpty());
+    m_problem->setText(now.problem);
     const QString alert = QString(now.danger + u'\n' + now.warning).trimmed();
     if (alert.isEmpty())
         m_danger->dismiss();

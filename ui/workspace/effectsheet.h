@@ -17,6 +17,7 @@ class QLineEdit;
 namespace etcdscope {
 
 class MessageBar;
+class NoteLine;
 class PrefixField;
 
 /// A sheet that says what a change will do, and follows the fields and the cluster while it is open. It can
@@ -79,7 +80,7 @@ private:
     bool m_hasFields = false;
     QList<QLineEdit *> m_lines;
     QLabel *m_text = nullptr;
-    QLabel *m_problem = nullptr;
+    NoteLine *m_problem = nullptr;
     MessageBar *m_danger = nullptr;
     ConfirmationField *m_typedName = nullptr;
     bool m_isSending = false;

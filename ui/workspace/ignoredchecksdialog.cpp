@@ -4,6 +4,7 @@
 #include "core/preferences/preferences.h"
 #include "ui/text/problemtext.h"
 #include "ui/widgets/columnpolicy.h"
+#include "ui/widgets/emptyview.h"
 #include "ui/widgets/plaintext.h"
 
 #include <QBoxLayout>
@@ -40,6 +41,7 @@ IgnoredChecksDialog::IgnoredChecksDialog(Preferences &preferences, QWidget *pare
     m_list->setRootIsDecorated(false);
     m_list->header()->setSortIndicator(-1, Qt::AscendingOrder);
     m_list->setSortingEnabled(true);
+    setTextWhileEmpty(*m_list, tr("No checks are ignored."));
     new ColumnPolicy(*m_list, *m_list->header(), {{.min = 40}, {.max = ColumnRule::unlimited}});
     m_pattern->setObjectName(QStringLiteral("ignoredPattern"));
     m_pattern->setAccessibleName(tr("Key pattern"));

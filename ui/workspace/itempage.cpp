@@ -71,6 +71,11 @@ QPushButton *ItemPage::addButton(QAction *action)
     return button;
 }
 
+void ItemPage::setFooterVisible(bool isVisible)
+{
+    m_buttons->setVisible(isVisible);
+}
+
 QToolButton *newHeadButton(QAction *action, QWidget *parent)
 {
     auto *const button = new QToolButton(parent);

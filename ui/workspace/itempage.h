@@ -36,6 +36,8 @@ protected:
     QToolButton *addHeadButton(QAction *action);
     /// Adds a button at the bottom, after the others.
     QPushButton *addButton(QAction *action);
+    /// For a page that has hidden all of its buttons.
+    void setFooterVisible(bool isVisible);
 
 private:
     FrameRow *m_head;

@@ -24,8 +24,8 @@ void framePage(QWidget &page, const PageParts &parts)
     add(parts.content, 1);
     add(parts.empty, 1);
     for (QWidget *const note : parts.notes) {
-        if (qobject_cast<NoteLine *>(note))
-            note->setContentsMargins(16, 4, 12, 4);
+        if (auto *const line = qobject_cast<NoteLine *>(note))
+            line->makeRowOfPage();
         add(note, 0);
     }
     add(parts.footer, 0);

@@ -23,7 +23,7 @@ struct PageParts
 };
 
 /// Lays out `page`, which must have no layout yet, and makes it the parent of the parts. A NoteLine among the
-/// notes gets the usual margins. The layout has the object name "pageFrame".
+/// notes becomes a row of the page. The layout has the object name "pageFrame".
 void framePage(QWidget &page, const PageParts &parts);
 
 [[nodiscard]] QWidget *newPane(const PageParts &parts, QWidget *parent);

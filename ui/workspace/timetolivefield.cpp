@@ -25,7 +25,7 @@ TimeToLiveField::TimeToLiveField(bool mayBeEmpty, QWidget *parent)
     addItem(tr("1 h"), 3'600);
     addItem(tr("1 day"), 86'400);
     setCurrentIndex(mayBeEmpty ? -1 : 0);
-    lineEdit()->setPlaceholderText(mayBeEmpty ? tr("none, or e.g. 90 s, 10 min, 14:30") : tr("10 min"));
+    lineEdit()->setPlaceholderText(mayBeEmpty ? tr("none, or e.g. 90 s, 14:30") : tr("10 min"));
     lineEdit()->setAccessibleName(accessibleName());
     lineEdit()->setObjectName(QStringLiteral("timeToLiveText"));
     setMinimumContentsLength(10);

@@ -254,7 +254,7 @@ private slots:
         open();
         QVERIFY(w->trigger("keys.changesSince"));
         chooseFile(path);
-        QVERIFY(w->compares(kind == "plain" ? "1 1 2" : "1 1 1", "restore"));
+        QVERIFY(w->compares(kind == "plain" ? "1+ 1 2" : "1 1 1", "restore"));
         QCOMPARE(w->says("sinceUnknown", "1 key(s) are not in the file"), kind == "etcdctl");
         QVERIFY(checkAll() && w->click("restoreStage") && apply());
         QCOMPARE(all(), kind == "plain" ? "/a 1 /b 1 /c 3 /same 1" : before);

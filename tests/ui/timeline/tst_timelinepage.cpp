@@ -55,7 +55,7 @@ private slots:
         ETCDSCOPE_SOON(w->says("timelineEmpty", "No events since") &&
                        w->says("timelineSince", "recorded since"));
         QCOMPARE(namelessWidgets(w->window), QString());
-        QVERIFY(w->click("timelineSpan") && w->pick("Last 6 hours"));
+        QVERIFY(w->click("timelineSpan") && w->pick("Up to 6 hours"));
         const QJsonObject saved = w->view->workspace("cluster")->saveState();
         QVERIFY(w->click("clusterShowMembers") && w->has("clusterMembers") && !w->has("timelinePage"));
         QVERIFY(w->part<QAbstractButton>("clusterShowMembers")->isChecked() && !w->has("clusterRecent"));
@@ -65,7 +65,7 @@ private slots:
         w->view->workspace("cluster")->restoreState(saved);
         QCOMPARE(w->window.focusWidget(), focus);
         QVERIFY(w->trigger("view.cluster") && w->has("timelinePage") &&
-                w->says("timelineSpan", "Last 6 hours"));
+                w->says("timelineSpan", "Up to 6 hours"));
     }
 
     void aRestartIsToldOnMembers()

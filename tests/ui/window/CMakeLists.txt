@@ -51,6 +51,7 @@ etcdscope_tests(
 target_compile_definitions(test_ui_window PRIVATE ETCDSCOPE_PROGRAM="$<TARGET_FILE:etcdscope>"
                                                   ETCDSCOPE_MEASURE="$<TARGET_FILE:etcdscope-measure>")
 target_compile_definitions(test_ui_window PRIVATE ETCDSCOPE_DEFINITIONS_PAGE="${CMAKE_SOURCE_DIR}/docs/app-definitions.md")
+target_compile_definitions(test_ui_window PRIVATE ETCDSCOPE_VERSION="${PROJECT_VERSION}")
 target_compile_definitions(test_ui_window PRIVATE ETCDSCOPE_KEY_COMMANDS="${CMAKE_CURRENT_SOURCE_DIR}/keycommands.txt")
 add_dependencies(test_ui_window etcdscope etcdscope-measure)
 

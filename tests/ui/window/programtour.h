@@ -79,6 +79,7 @@ protected:
 
     void begin(ThemeChoice theme)
     {
+        QCoreApplication::setApplicationVersion(QStringLiteral(ETCDSCOPE_VERSION)); // as main() does
         m_views = 0;
         m_opened.clear();
         m_server.emplace(EtcdServer::hasV2() ? v2Options() : EtcdOptions());
@@ -384,6 +385,8 @@ protected:
             one->trigger();
             if (id == "keys.history" || id == "keys.allHistory" || id == "keys.travel")
                 QTRY_VERIFY2_WITH_TIMEOUT(!isReading(), id.constData(), 30'000);
+            if (id == "keys.history") // the values are read after the list
+                QVERIFY(waitFor("historyCopy"));
             if (id == "session.signIn") // the dialog opens once the keychain has answered
                 QVERIFY(waitFor("secrets.cancel"));
             look(id);

@@ -7,6 +7,7 @@
 #include <QAbstractButton>
 #include <QComboBox>
 #include <QHeaderView>
+#include <QLineEdit>
 #include <QRegularExpression>
 #include <QToolButton>
 
@@ -61,6 +62,14 @@ inline bool isCutOff(const QWidget &widget)
     return false;
 }
 
+inline bool cutsPlaceholder(const QLineEdit &field)
+{
+    constexpr int frameAndPadding = 8;
+    const QMargins margins = field.textMargins();
+    return field.text().isEmpty() && field.fontMetrics().horizontalAdvance(field.placeholderText()) >
+                                         field.width() - margins.left() - margins.right() - frameAndPadding;
+}
+
 /// The cells on screen that are a long number and lose some of it.
 inline QStringList cutNumbers(const QAbstractItemView &view)
 {
@@ -109,6 +118,9 @@ inline QStringList textsThatDoNotFit(const QWidget &window, QSize screen = small
             note(*widget, "is too small", text);
         else if (!text.isEmpty() && isCutOff(*widget))
             note(*widget, "is cut off", text);
+        if (const auto *const field = qobject_cast<const QLineEdit *>(widget);
+            field && cutsPlaceholder(*field))
+            note(*widget, "cuts its placeholder", field->placeholderText());
         if (const auto *const view = qobject_cast<const QAbstractItemView *>(widget)) {
             for (const QString &column : cutNumbers(*view))
                 note(*widget, "cuts a number", column);

@@ -195,10 +195,10 @@ private slots:
 
         QVERIFY(choose(u"usageColumn.revisions"_s));
         w->window.resize(960, 700);
-        ETCDSCOPE_SOON(table()->width() < 700 && w->part("usageTreemap") && shows(Bytes));
+        ETCDSCOPE_SOON(table()->width() < 700 && w->part("usageTreemap") && shows(Overhead));
         breakdown.restoreState(withRevisions);
         w->window.resize(900, 700);
-        ETCDSCOPE_SOON(!w->part("usageTreemap") && shows(Bytes));
+        ETCDSCOPE_SOON(!w->part("usageTreemap") && shows(Overhead));
         QVERIFY(w->click("usageMore") && QApplication::activePopupWidget()->actions().contains(
                                              w->view->findChild<QAction *>(u"usage.history"_s)));
         QApplication::activePopupWidget()->close();

@@ -3,6 +3,7 @@
 
 #include "ui/text/cluster/membertext.h"
 #include "ui/text/keytext.h"
+#include "ui/widgets/emptyview.h"
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/groupedlist.h"
 #include "ui/widgets/taborder.h"
@@ -37,6 +38,7 @@ AlarmsPage::AlarmsPage(const ClusterMonitor &monitor, const ClusterActions &acti
     m_list->setObjectName(QStringLiteral("alarmsList"));
     m_list->setAccessibleName(tr("Alarms"));
     m_list->setMenuActions({actions.disarm});
+    setTextWhileEmpty(*m_list, tr("An alarm appears here as soon as a member reports it."));
     body().addWidget(m_list);
     setFirstFocus(*this, m_list);
     addButton(actions.raiseAlarm);

@@ -283,10 +283,10 @@ void ReplacePage::updateStatus()
     const QString note = problem();
     if (!isRunning) {
         m_progress.stop();
-        if (summary != m_summary->text() || note != m_note->text())
+        if ((m_scan && summary != m_summary->text()) || note != m_note->text())
             announce(*this, note.isEmpty() ? summary : note);
     }
-    m_summary->setText(summary);
+    m_summary->setText(summary.isEmpty() ? tr("Not searched yet") : summary);
     m_note->setText(note);
     m_note->setVisible(!note.isEmpty());
     m_stop->setVisible(isRunning);

@@ -372,7 +372,7 @@ void FolderPage::refresh()
         facts += source.isComplete() && !source.isPaused() && contents.folders > 0
                      ? Fact{tr("%1 in subfolders"), formatNumber(all - contents.keys)}
                      : Fact{tr("%1 of them in the table"), formatNumber(contents.keys)};
-    if (contents.keys > 0)
+    if (contents.keys > 0 && contents.keys == all) // or it would seem to be the size of all keys
         facts += Fact{tr("values %1"), formatSize(contents.bytes)};
     if (contents.leased > 0)
         facts += Fact{tr("%1 with a lease"), formatNumber(contents.leased)};

@@ -142,9 +142,7 @@ void ManifestPreview::buildLayout()
     second->parts().addWidget(m_facts, 1);
     m_stack->addWidget(m_view);
     m_stack->addWidget(m_nothingArea);
-    framePage(
-        *this,
-        {.header = head, .facts = second, .content = m_stack, .notes = {newLine(this), m_advice, m_dropped}});
+    framePage(*this, {.header = head, .facts = second, .content = m_stack, .notes = {m_advice, m_dropped}});
 }
 
 void ManifestPreview::setFile(const SharedPlan &plan, const QBitArray &ticked)
@@ -201,8 +199,8 @@ void ManifestPreview::refresh()
     showHead();
     if (!object()) {
         m_showValues->hide();
-        m_dropped->setText(m_plan ? tr("Select an object to see which fields its manifest omits.")
-                                  : QString());
+        m_dropped->setText(tr("Select an object to see which fields its manifest omits."));
+        m_dropped->setVisible(m_plan != nullptr);
         if (m_plan && showsObjectsAsStored())
             return showNothing(tr("No object selected"), tr("Expand a kind and select an object."));
         return showFile(m_file.get());
@@ -269,6 +267,7 @@ void ManifestPreview::showObject(const PreviewedObject &shown)
     m_showValues->setVisible(shown.isSecret);
     m_dropped->setText(shown.dropped.isEmpty() ? QString()
                                                : tr("Omitted: %1.").arg(printable(shown.dropped.join(", "))));
+    m_dropped->setVisible(!shown.dropped.isEmpty());
     if (shown.uncoveredFile) {
         showFile(shown.uncoveredFile.get());
     } else if (shown.alone && shown.alone->count() > 0) {

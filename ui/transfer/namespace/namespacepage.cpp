@@ -108,7 +108,7 @@ void NamespacePage::buildLayout()
     m_lists->addWidget(m_empty);
     m_lists->addWidget(m_list);
     (new QVBoxLayout(m_encryptionRow))->addWidget(m_encryption);
-    m_encryptionRow->layout()->setContentsMargins(16, 6, 8, 0);
+    m_encryptionRow->layout()->setContentsMargins(16, 6, 8, 6);
     QWidget *const left = newPane({.header = m_choice->nameRow(), .content = m_lists}, this);
     m_sides->setChildrenCollapsible(false);
     // Ignore the children's minimum width, or the page could not shrink enough to stack them vertically.
@@ -116,11 +116,10 @@ void NamespacePage::buildLayout()
     m_sides->addWidget(left);
     m_sides->addWidget(m_preview);
     m_sides->setSizes({5'100, 4'900});
-    framePage(*this, {.facts = m_encryptionRow,
-                      .notices = {m_message},
-                      .content = newPane({.header = m_choice->sourceRow(), .content = m_sides}, this),
-                      .notes = {newLine(this)},
-                      .footer = m_saveBar});
+    QWidget *const content =
+        newPane({.header = m_choice->sourceRow(), .facts = m_encryptionRow, .content = m_sides}, this);
+    framePage(*this,
+              {.notices = {m_message}, .content = content, .notes = {newLine(this)}, .footer = m_saveBar});
     setFirstFocus(*this, m_choice->firstField());
 }
 
@@ -140,7 +139,7 @@ void NamespacePage::updateLayout()
         row->layout()->addWidget(m_encryption);
         orderTabsByLayout(*m_head.parentWidget());
     }
-    m_encryptionRow->layout()->setAlignment(m_encryption, hasError ? Qt::Alignment() : Qt::AlignRight);
+    m_encryptionRow->layout()->setAlignment(m_encryption, hasError ? Qt::Alignment() : Qt::AlignLeft);
     m_encryptionRow->setVisible(row == m_encryptionRow);
     m_encryption->setVisible(isVisible());
     if (focus)
