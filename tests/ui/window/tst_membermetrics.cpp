@@ -11,6 +11,7 @@
 #include <QContextMenuEvent>
 #include <QHeaderView>
 #include <QMenu>
+#include <QRegularExpression>
 #include <QScrollBar>
 #include <QTest>
 #include <QTimer>
@@ -57,7 +58,9 @@ private slots:
         QVERIFY(table->model()->index(1, 0).data(Qt::ToolTipRole).toString().contains(u"number of puts"));
         ETCDSCOPE_SOON(w->row("memberFigures", "put_total") == "etcd_mvcc_put_total|0|0/s|");
         server.etcdctl({"put", "/a", "1"});
-        ETCDSCOPE_SOON(w->row("memberFigures", "put_total").startsWith("etcd_mvcc_put_total|1|0."));
+        // The next reading comes after one to five seconds.
+        const QRegularExpression hasRate(uR"(^etcd_mvcc_put_total\|1\|(0\.|1)[.\d]*/s\|$)"_s);
+        ETCDSCOPE_SOON(QString::fromUtf8(w->row("memberFigures", "put_total")).contains(hasRate));
 
         QVERIFY(w->type("memberFilter", "nothing like it") &&
                 w->says("memberMetricsNote", "No metric matches"));
