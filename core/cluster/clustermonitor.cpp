@@ -113,6 +113,8 @@ void ClusterMonitor::tick()
     constexpr qint64 extraRound = 2; // a rate needs two answers
     const bool records = std::exchange(m_isReadingDue, false) ||
                          number % (readingInterval / pollTimes::tick) == 0 || number == extraRound;
+    if (records)
+        m_wasWatchedAtReading = m_isWatched;
     if (m_isWatched) {
         if (number % 2 == 0)
             list();
@@ -337,7 +339,8 @@ void ClusterMonitor::record()
         while (one.history.front().time < now - historySpan)
             one.history.pop_front();
     }
-    m_answers.hasSparseMetrics = !m_isWatched;
+    // If the page was opened during this round, the next reading still has to fill the gap.
+    m_answers.hasSparseMetrics = !m_isWatched || !m_wasWatchedAtReading;
     m_state.quotaWarning = quotaWarning(m_state, now);
     emit recorded();
 }

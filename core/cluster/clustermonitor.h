@@ -126,8 +126,9 @@ private:
     std::optional<qint64> m_authenticationAskedAt; // empty = it is due
     qint64 m_ticks = 0;
     bool m_isReadingDue = false;
-    double m_listedMark = 0; // membershipMark() when the members were last listed
-    QUrl m_listSource;       // where the members are listed if the endpoint in use is foreign
+    bool m_wasWatchedAtReading = false; // when the newest reading for the charts was asked for
+    double m_listedMark = 0;            // membershipMark() when the members were last listed
+    QUrl m_listSource;                  // where the members are listed if the endpoint in use is foreign
     bool m_isWatched = false;
     QTimer m_tick;
     QTimer m_soon;
