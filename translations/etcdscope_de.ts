@@ -1477,10 +1477,6 @@ Exit-Status: 0 ohne Probleme, 1 bei Problemen, 2 nach einem Fehler oder wenn Sch
         <translation>Erstellt</translation>
     </message>
     <message>
-        <source>Changed</source>
-        <translation>Geändert</translation>
-    </message>
-    <message>
         <source>Lease</source>
         <translation>Lease</translation>
     </message>
@@ -1515,6 +1511,10 @@ Exit-Status: 0 ohne Probleme, 1 bei Problemen, 2 nach einem Fehler oder wenn Sch
     <message>
         <source>Problem</source>
         <translation>Problem</translation>
+    </message>
+    <message>
+        <source>Revision</source>
+        <translation>Revision</translation>
     </message>
 </context>
 <context>
@@ -4013,6 +4013,10 @@ Hilfe: &apos;%1 --help&apos;
     <message>
         <source>It has started without the data that the cluster expects. Mount its data directory again. If that is lost, use Replace Member on the Cluster page, or remove the member and add it again.</source>
         <translation>Er wurde ohne die Daten gestartet, die der Cluster erwartet. Binden Sie sein Datenverzeichnis wieder ein. Ist es verloren, wählen Sie „Member ersetzen“ auf der Seite „Cluster“, oder entfernen Sie den Member und fügen Sie ihn neu hinzu.</translation>
+    </message>
+    <message>
+        <source>You revoked the lease of %1</source>
+        <translation>Sie haben eine Lease widerrufen: %1</translation>
     </message>
 </context>
 <context>
@@ -7256,10 +7260,6 @@ Lease %2, dezimal %3</translation>
     <message>
         <source>%1 deleted</source>
         <translation>%1 gelöscht</translation>
-    </message>
-    <message>
-        <source>by you</source>
-        <translation>von Ihnen</translation>
     </message>
     <message>
         <source>this window</source>
@@ -15243,10 +15243,6 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
         <translation>Ein Wort beginnt mit einem typografischen Anführungszeichen oder einem Gedankenstrich. Geben Sie stattdessen &quot; oder -- ein. Gehört das Zeichen zu einem Schlüssel oder Wert, setzen Sie diesen in gerade Anführungszeichen.</translation>
     </message>
     <message>
-        <source>%1 of at most %2 operations, %3 of at most %4.</source>
-        <translation>%1 von höchstens %2 Operationen, %3 von höchstens %4.</translation>
-    </message>
-    <message>
         <source>all keys</source>
         <translation>alle Schlüssel</translation>
     </message>
@@ -15285,6 +15281,10 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
     <message>
         <source>Never (no comparisons)</source>
         <translation>Nie (keine Vergleiche)</translation>
+    </message>
+    <message>
+        <source>Longest list: %1 of at most %2 operations. Size: %3 of at most %4.</source>
+        <translation>Längste Liste: %1 von höchstens %2 Operationen. Größe: %3 von höchstens %4.</translation>
     </message>
 </context>
 <context>
@@ -15424,7 +15424,7 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
     </message>
     <message>
         <source>%1, mostly overhead</source>
-        <translation>%1, vor allem Overhead</translation>
+        <translation>%1, vor allem Metadaten</translation>
     </message>
     <message>
         <source>Current: %1 in %2</source>
@@ -16831,6 +16831,10 @@ Verbindet sich nur mit Ihren Clustern.</translation>
     <message>
         <source>The root user is added with this password and the root role.</source>
         <translation>Der Benutzer root wird mit diesem Passwort und der Rolle root angelegt.</translation>
+    </message>
+    <message>
+        <source>Clients need the new password once authentication is enabled.</source>
+        <translation>Clients brauchen das neue Passwort, sobald die Authentifizierung aktiviert ist.</translation>
     </message>
 </context>
 <context>
@@ -19069,7 +19073,7 @@ Nicht verfügbar: %2</translation>
     </message>
     <message>
         <source>Enter another key to compare.</source>
-        <translation>Anderen Schlüssel eingeben.</translation>
+        <translation>Zum Vergleich anderen Schlüssel eingeben.</translation>
     </message>
     <message>
         <source>%1 · shown with its staged change</source>
@@ -22634,7 +22638,7 @@ Nicht verfügbar: %2</translation>
     </message>
     <message>
         <source>%1 in subfolders</source>
-        <translation>%1 in Unterordnern</translation>
+        <translation>davon %1 in Unterordnern</translation>
     </message>
     <message>
         <source>last modified %1</source>
@@ -25030,6 +25034,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>written %1</source>
         <translation>geschrieben %1</translation>
+    </message>
+    <message>
+        <source>written about %1</source>
+        <translation>geschrieben gegen %1</translation>
     </message>
 </context>
 <context>
@@ -27958,10 +27966,6 @@ Nicht verfügbar: %2</translation>
         <translation>Wie gespeichert</translation>
     </message>
     <message>
-        <source>not in the file</source>
-        <translation>nicht in der Datei</translation>
-    </message>
-    <message>
         <source>encrypted with %1</source>
         <translation>verschlüsselt mit %1</translation>
     </message>
@@ -28008,6 +28012,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>changed at %1</source>
         <translation>geändert bei %1</translation>
+    </message>
+    <message>
+        <source>left out of the manifests</source>
+        <translation>nicht in den Manifesten</translation>
     </message>
 </context>
 <context>
@@ -30097,6 +30105,10 @@ Nicht verfügbar: %2</translation>
         <source>Nothing to compact: the history already starts at revision %1. Keep fewer revisions.</source>
         <translation>Nichts zu kompaktieren: Der Verlauf beginnt bereits bei Revision %1. Behalten Sie weniger Revisionen.</translation>
     </message>
+    <message>
+        <source>Nothing to compact: the history already starts at revision %1. Enter a later revision.</source>
+        <translation>Nichts zu kompaktieren: Der Verlauf beginnt bereits bei Revision %1. Geben Sie eine spätere Revision ein.</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::PlanView</name>
@@ -30428,7 +30440,7 @@ Nicht verfügbar: %2</translation>
     </message>
     <message>
         <source>Keys of locks and elections are left out, because nobody holds them any more.</source>
-        <translation>Schlüssel von Sperren und Wahlen bleiben weg, weil niemand sie mehr hält.</translation>
+        <translation>Schlüssel von Sperren und Wahlen werden ausgelassen, weil niemand sie mehr hält.</translation>
     </message>
 </context>
 <context>
@@ -32324,6 +32336,10 @@ Nicht verfügbar: %2</translation>
         <source>Whole folder</source>
         <translation>Ganzer Ordner</translation>
     </message>
+    <message>
+        <source>There are no keys here.</source>
+        <translation>Hier gibt es keine Schlüssel.</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ResultEditor</name>
@@ -33719,7 +33735,7 @@ Nicht verfügbar: %2</translation>
     </message>
     <message>
         <source>Can also be turned off per connection. When it is off, open tabs stop saving at once.</source>
-        <translation>Auch pro Verbindung abschaltbar. Ist es aus, speichern offene Tabs sofort nichts mehr.</translation>
+        <translation>Auch pro Verbindung abschaltbar. Ausschalten gilt sofort, auch für offene Tabs.</translation>
     </message>
     <message>
         <source>Local Data</source>
@@ -34879,12 +34895,22 @@ Nicht verfügbar: %2</translation>
         <translation>Änderungen in %1</translation>
     </message>
     <message>
-        <source>Stage %1 in %2</source>
-        <translation>%1 in %2 vormerken</translation>
-    </message>
-    <message>
         <source>Check the keys to stage first.</source>
         <translation>Haken Sie zuerst die Schlüssel an, die vorgemerkt werden sollen.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Stage %Ln Key(s) in %1</source>
+        <translation>
+            <numerusform>%Ln Schlüssel in %1 vormerken</numerusform>
+            <numerusform>%Ln Schlüssel in %1 vormerken</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Stage %Ln Key(s)</source>
+        <translation>
+            <numerusform>%Ln Schlüssel vormerken</numerusform>
+            <numerusform>%Ln Schlüssel vormerken</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -35836,7 +35862,7 @@ Nicht verfügbar: %2</translation>
     </message>
     <message>
         <source>If set now, it expires in %1, at %2, unless renewed.</source>
-        <translation>Jetzt gesetzt, läuft sie ohne Erneuerung in %1 ab, um %2.</translation>
+        <translation>Ohne Erneuerung läuft diese TTL in %1 ab, also um %2.</translation>
     </message>
     <message>
         <source>The maximum TTL is %1 seconds.</source>

@@ -2352,6 +2352,20 @@
             <numerusform>Staged %Ln keys.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>Stage %Ln Key(s) in %1</source>
+        <translation>
+            <numerusform>Stage %Ln Key in %1</numerusform>
+            <numerusform>Stage %Ln Keys in %1</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Stage %Ln Key(s)</source>
+        <translation>
+            <numerusform>Stage %Ln Key</numerusform>
+            <numerusform>Stage %Ln Keys</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::TableActions</name>

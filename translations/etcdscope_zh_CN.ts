@@ -1463,10 +1463,6 @@ Exit status: 0 if there is no problem, 1 if there are some, 2 after an error or 
         <translation>已创建</translation>
     </message>
     <message>
-        <source>Changed</source>
-        <translation>已修改</translation>
-    </message>
-    <message>
         <source>Lease</source>
         <translation>租约</translation>
     </message>
@@ -1501,6 +1497,10 @@ Exit status: 0 if there is no problem, 1 if there are some, 2 after an error or 
     <message>
         <source>Problem</source>
         <translation>问题</translation>
+    </message>
+    <message>
+        <source>Revision</source>
+        <translation>修订版本</translation>
     </message>
 </context>
 <context>
@@ -3988,6 +3988,10 @@ Try &apos;%1 --help&apos;.
     <message>
         <source>It has started without the data that the cluster expects. Mount its data directory again. If that is lost, use Replace Member on the Cluster page, or remove the member and add it again.</source>
         <translation>它启动时缺少集群所预期的数据。请重新挂载其数据目录。如果目录已丢失，请使用“集群”页面上的“替换成员”，或移除该成员后重新添加。</translation>
+    </message>
+    <message>
+        <source>You revoked the lease of %1</source>
+        <translation>你吊销了 %1的租约</translation>
     </message>
 </context>
 <context>
@@ -7216,10 +7220,6 @@ Lease %2, in decimal %3</source>
     <message>
         <source>%1 deleted</source>
         <translation>已删除 %1</translation>
-    </message>
-    <message>
-        <source>by you</source>
-        <translation>由你操作</translation>
     </message>
     <message>
         <source>this window</source>
@@ -15105,10 +15105,6 @@ The certificate claims, without proof: %3</source>
         <translation>有一个词以弯引号或长破折号开头。请改为输入 &quot; 或 --。如果该符号是键或值的一部分，请用直引号把它们括起来。</translation>
     </message>
     <message>
-        <source>%1 of at most %2 operations, %3 of at most %4.</source>
-        <translation>%1 个操作（最多 %2 个），%3（最多 %4）。</translation>
-    </message>
-    <message>
         <source>all keys</source>
         <translation>所有键</translation>
     </message>
@@ -15147,6 +15143,10 @@ The certificate claims, without proof: %3</source>
     <message>
         <source>Never (no comparisons)</source>
         <translation>从不（无比较条件）</translation>
+    </message>
+    <message>
+        <source>Longest list: %1 of at most %2 operations. Size: %3 of at most %4.</source>
+        <translation>最长的列表：%1 个操作（最多 %2 个）。大小：%3（最多 %4）。</translation>
     </message>
 </context>
 <context>
@@ -16683,6 +16683,10 @@ TLS：%3
     <message>
         <source>The root user is added with this password and the root role.</source>
         <translation>将用此密码添加 root 用户，并授予 root 角色。</translation>
+    </message>
+    <message>
+        <source>Clients need the new password once authentication is enabled.</source>
+        <translation>启用认证后，客户端需要使用新密码。</translation>
     </message>
 </context>
 <context>
@@ -24805,6 +24809,10 @@ Not available: %2</source>
         <source>written %1</source>
         <translation>写入于 %1</translation>
     </message>
+    <message>
+        <source>written about %1</source>
+        <translation>约写入于 %1</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::KeyFinder</name>
@@ -27725,10 +27733,6 @@ Not available: %2</source>
         <translation>原始内容</translation>
     </message>
     <message>
-        <source>not in the file</source>
-        <translation>不在文件中</translation>
-    </message>
-    <message>
         <source>encrypted with %1</source>
         <translation>用 %1 加密</translation>
     </message>
@@ -27775,6 +27779,10 @@ Not available: %2</source>
     <message>
         <source>changed at %1</source>
         <translation>更改于 %1</translation>
+    </message>
+    <message>
+        <source>left out of the manifests</source>
+        <translation>不包含在清单中</translation>
     </message>
 </context>
 <context>
@@ -29846,6 +29854,10 @@ Not available: %2</source>
     <message>
         <source>Nothing to compact: the history already starts at revision %1. Keep fewer revisions.</source>
         <translation>没有可压缩的内容：历史已从修订版本 %1 开始。请减少保留的修订版本。</translation>
+    </message>
+    <message>
+        <source>Nothing to compact: the history already starts at revision %1. Enter a later revision.</source>
+        <translation>没有可压缩的内容：历史已从修订版本 %1 开始。请输入更晚的修订版本。</translation>
     </message>
 </context>
 <context>
@@ -32049,6 +32061,10 @@ Not available: %2</source>
     <message>
         <source>Whole folder</source>
         <translation>整个文件夹</translation>
+    </message>
+    <message>
+        <source>There are no keys here.</source>
+        <translation>这里没有键。</translation>
     </message>
 </context>
 <context>
@@ -34592,12 +34608,20 @@ Not available: %2</source>
         <translation>%1 中的变更</translation>
     </message>
     <message>
-        <source>Stage %1 in %2</source>
-        <translation>在 %2 中暂存 %1 个键</translation>
-    </message>
-    <message>
         <source>Check the keys to stage first.</source>
         <translation>请先勾选要暂存的键。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Stage %Ln Key(s) in %1</source>
+        <translation>
+            <numerusform>在 %1 中暂存 %Ln 个键</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Stage %Ln Key(s)</source>
+        <translation>
+            <numerusform>暂存 %Ln 个键</numerusform>
+        </translation>
     </message>
 </context>
 <context>

@@ -118,9 +118,10 @@ void OwnWrites::updateEventOfRun(const Growth &growth)
         .isFolder = !isSingle,
         .count = added,
         .words = ownWritesWord(sum.created + sum.changed, sum.deleted, sum.renamed + growth.missing),
-        .formerWords = sum.hasUnknown                          ? u"unknown"_s
-                       : growth.tag.kind == RunTag::Kind::Undo ? u"undo"_s
-                                                               : QString()};
+        .formerWords = sum.hasUnknown                                ? u"unknown"_s
+                       : growth.tag.kind == RunTag::Kind::Undo       ? u"undo"_s
+                       : growth.tag.kind == RunTag::Kind::Revocation ? u"revocation"_s
+                                                                     : QString()};
     auto open = std::ranges::find(m_open, growth.tag.id, &Open::run);
     if (open != m_open.end()) {
         const TimelineEvent &former = open->event;
@@ -129,7 +130,7 @@ void OwnWrites::updateEventOfRun(const Growth &growth)
         event.end = growth.time;
         event.firstRevision = former.firstRevision;
         event.count += former.count;
-    } else if (isSingle && mergeSingleKeyEdit(growth, event)) {
+    } else if (isSingle && growth.tag.kind != RunTag::Kind::Revocation && mergeSingleKeyEdit(growth, event)) {
         return;
     } else {
         open = m_open.insert(m_open.end(), {.run = growth.tag.id});

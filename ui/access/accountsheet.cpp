@@ -176,7 +176,9 @@ AccountSheet *AccountSheet::password(Realm &realm, const QByteArray &user)
     sheet->addPassword(tr("New &password"));
     sheet->propose([=, &realm](AccountChanges &changes) {
         changes = {{.kind = AccountVerb::SetPassword, .user = user, .password = sheet->m_password->text()}};
-        Effect effect{tr("Clients that use the old password are locked out immediately."),
+        Effect effect{realm.accounts().isEnabled
+                          ? tr("Clients that use the old password are locked out immediately.")
+                          : tr("Clients need the new password once authentication is enabled."),
                       sheet->passwordProblem()};
         if (user == realm.session.settings().login.user.toUtf8()) {
             effect.text +=

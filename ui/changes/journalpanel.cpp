@@ -51,7 +51,7 @@ JournalPanel::JournalPanel(KeySpace &keys, Undoer &undoer, QWidget *parent)
     , m_list(new GroupedList(
           {{tr("Time"), 7, false, true},
            {tr("Change")},
-           {keys.store().features().history ? tr("Revision") : tr("Index"), 11, false, true},
+           {keys.store().features().history ? tr("Revision") : tr("Index"), 11, true, true},
            {tr("Undo"), std::max(8, int(std::max(tr("Undo…").size(), tr("Redo…").size())) + 3), false, true}},
           GroupedList::Lines::Two, std::bind_front(&JournalPanel::cell, this), this))
     , m_note(makeSentences(QStringLiteral("journalNote"), this))

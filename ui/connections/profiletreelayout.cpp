@@ -117,7 +117,7 @@ void ProfileTree::fitColumns()
     const int work = std::max(widths.work + ProfileDelegate::markWidth + buttonMargin + buttons,
                               header()->sectionSizeHint(ProfileTreeModel::WorkColumn));
     const int rest = std::max(viewport()->width() - seen - work, 0);
-    const int name = rest * 2 / 5;
+    const int name = isNarrow ? rest / 2 : rest * 2 / 5;
     setColumnWidth(ProfileTreeModel::NameColumn, name);
     setColumnWidth(ProfileTreeModel::HealthColumn, rest - name);
     if (!isNarrow)

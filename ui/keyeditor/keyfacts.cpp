@@ -5,6 +5,7 @@
 #include "core/keys/livefeed.h"
 #include "ui/text/format.h"
 #include "ui/text/storetext.h"
+#include "ui/text/timetext.h"
 #include "ui/widgets/cutlabel.h"
 #include "ui/widgets/plaintext.h"
 #include "ui/workspace/clocktext.h"
@@ -53,7 +54,10 @@ void KeyFacts::setFacts(const std::optional<Entry> &entry, const QString &words)
     }
     facts += features.history ? Fact{tr("revision %1"), modified, entry->modRevision}
                               : Fact{tr("index %1"), modified};
-    if (times)
+    // A span of a few seconds would read as the duration of the write. The tooltip has it.
+    if (times && times->latest / 1'000 != times->earliest / 1'000 && isNarrowSpan(*times))
+        facts += Fact{tr("written about %1"), momentText(times->latest)};
+    else if (times)
         facts += Fact{tr("written %1"), shortTimesText(*times)};
     const auto at = [&](qint64 revision) {
         return withRevisionTime(positionText(features, revision), &clock, revision);

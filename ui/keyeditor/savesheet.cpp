@@ -99,7 +99,9 @@ SaveSheet::SaveSheet(WriteTarget &target, KeySpace &keys, QWidget *parent)
     QHBoxLayout &buttons = static_cast<FrameRow *>(confirmButton().parentWidget())->parts();
     buttons.removeWidget(stage);
     buttons.insertWidget(buttons.indexOf(&confirmButton()), stage);
-    buttons.insertWidget(0, new FullWidthButton(this));
+    auto *const fullWidth = new FullWidthButton(this);
+    fullWidth->setAutoRaise(false); // without a frame, it would look like a status line here
+    buttons.insertWidget(0, fullWidth);
     buttons.insertWidget(1, m_secret);
     orderTabsByLayout(*this);
     target.showText(this, [this](const QString &) { nameButton(); });

@@ -5,6 +5,8 @@ etcdscope_room(
   baselinechooser.h
   baselinefile.cpp
   baselinefile.h
+  changecelldelegate.cpp
+  changecelldelegate.h
   changemarks.cpp
   changemarks.h
   eachchangeview.cpp

@@ -3,6 +3,7 @@
 
 #include "core/edit/keyspace.h"
 #include "core/history/keyhistory.h"
+#include "ui/keyhistory/changecelldelegate.h"
 #include "ui/text/errortext.h"
 #include "ui/text/format.h"
 #include "ui/text/keytext.h"
@@ -35,6 +36,7 @@ HistoryList::HistoryList(KeySpace &keys, HistoryModel::Scope scope, QWidget *par
 {
     m_table->setObjectName(QStringLiteral("historyTable"));
     m_table->setAccessibleName(tr("Changes"));
+    m_table->setItemDelegateForColumn(HistoryModel::ChangeColumn, new ChangeCellDelegate(this));
     m_table->setVerticalScrollMode(QAbstractItemView::ScrollPerItem);
     explainFixedOrder(*m_table->horizontalHeader(), tr("The newest change is always first."));
     const bool isFolder = scope == HistoryModel::Scope::Folder;

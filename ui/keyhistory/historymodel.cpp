@@ -271,11 +271,19 @@ QString HistoryModel::changeText(int row) const
                            .encoding = encodingOf(version.key)}));
         parts += version.isDeletion && !text.isEmpty() ? tr("was %1").arg(text) : text;
     }
-    if (before.isKnown() && after.bytes)
-        parts += leaseChangeText(before, after);
-    parts += originText(version);
+    parts += notesText(row);
     parts.removeAll(QString());
     return parts.join(QStringLiteral(" · "));
+}
+
+QString HistoryModel::notesText(int row) const
+{
+    const PastValue before = valueBefore(row);
+    const PastValue after = valueAfter(row);
+    QStringList notes{before.isKnown() && after.bytes ? leaseChangeText(before, after) : QString(),
+                      originText(versionAt(row))};
+    notes.removeAll(QString());
+    return notes.join(QStringLiteral(" · "));
 }
 
 QString HistoryModel::timeText(const KeyVersion &version, bool isExact) const
@@ -285,8 +293,7 @@ QString HistoryModel::timeText(const KeyVersion &version, bool isExact) const
                            ? m_keys.feed().clock().timeOf(version.revision)
                            : std::nullopt;
     // A change that was seen live has a time of its own. The clock only knows between which probes it came.
-    constexpr qint64 longestProbeInterval = 10'000; // milliseconds
-    if (times && (isExact || times->latest - times->earliest > longestProbeInterval))
+    if (times && (isExact || !isNarrowSpan(*times)))
         return shortTimesText(*times);
     if (times && version.time == 0)
         return momentText(times->latest);
@@ -341,6 +348,12 @@ QVariant HistoryModel::data(const QModelIndex &index, int role) const
         return cellText(row, column);
     case Qt::AccessibleTextRole:
         return cellText(row, column);
+    case NotesRole:
+        if (column != ChangeColumn || isHeading(row) || version.source == Source::Gone)
+            return {};
+        if (const QString notes = QStringLiteral(" · ") + notesText(row); changeText(row).endsWith(notes))
+            return notes;
+        return {};
     case Qt::ToolTipRole:
         if (column == TimeColumn && timeText(version).size() == 1)
             return plainToolTip(tr("etcd stores no times, and Etcdscope did not see this change happen."));

@@ -29,6 +29,8 @@ class HistoryModel final : public QAbstractTableModel
 
 public:
     enum Column { RevisionColumn, TimeColumn, KeyColumn, EventColumn, ChangeColumn, ColumnCount };
+    /// The end of the text of a Change cell that is no part of a value, with its separator.
+    static constexpr int NotesRole = Qt::UserRole + 100;
     enum class Scope { OneKey, Folder };
     /// Reads the value of a request in a write-ahead log. The result is empty if the file has changed.
     using LogReader = std::function<Call<std::optional<QByteArray>>(const KeyVersion &)>;
@@ -82,6 +84,7 @@ private:
     [[nodiscard]] QString timeText(const KeyVersion &version, bool isExact = false) const;
     [[nodiscard]] QString eventText(int row) const;
     [[nodiscard]] QString changeText(int row) const;
+    [[nodiscard]] QString notesText(int row) const;
     [[nodiscard]] DeletionCause causeOf(int row) const;
 
     KeySpace &m_keys;

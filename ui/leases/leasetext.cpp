@@ -99,7 +99,11 @@ ListCell LeaseText::remaining(const KnownLease &lease, const LeaseBoard &board)
     const LeaseClock &clock = lease.clock;
     const qint64 now = steadyNow();
     if (lease.hasEnded())
-        return {.text = left(lease, board), .sortValue = lease.endedAt - now};
+        return {.text = left(lease, board),
+                .second = lease.lastKeys.empty() || !board.leases().countsDown()
+                              ? QString()
+                              : tr("%1 deleted").arg(keysText(qint64(lease.lastKeys.size()))),
+                .sortValue = lease.endedAt - now};
     switch (clock.phase(now)) {
     case LeaseClock::Phase::Unknown:
         return {.text = left(lease, board), .tone = Tone::Muted};
@@ -128,13 +132,8 @@ ListCell LeaseText::remaining(const KnownLease &lease, const LeaseBoard &board)
 ListCell LeaseText::keeper(const KnownLease &lease, const LeaseBoard &board)
 {
     const LeaseClock &clock = lease.clock;
-    if (!board.leases().countsDown())
+    if (!board.leases().countsDown() || lease.hasEnded())
         return {};
-    if (lease.hasEnded())
-        return {.text = lease.lastKeys.empty()
-                            ? QString()
-                            : tr("%1 deleted").arg(keysText(qint64(lease.lastKeys.size()))),
-                .second = lease.end == KnownLease::End::RevokedHere ? tr("by you") : QString()};
     if (board.leases().isKeptAlive(lease.id))
         return {.text = tr("this window"),
                 .second = tr("every %1").arg(roughly(clock.granted() / 3)),

@@ -13,7 +13,7 @@ struct ListColumn
 {
     QString title;
     int digits = 0;        ///< the width in digits; 0 = the column shares the remaining width
-    bool mayFold = false;  ///< in a narrow list, its text moves into the second line of the first column
+    bool mayFold = false;  ///< in a narrow list, its text moves into the second line of the wide column
     bool isNumber = false; ///< right-aligned, and widened rather than cut
 };
 

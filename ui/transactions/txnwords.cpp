@@ -197,7 +197,7 @@ QString TxnWords::size(const Transaction &transaction) const
     if (!m_features.transactions)
         return {};
     const TransactionFacts facts = factsOf(transaction);
-    const QString text = tr("%1 of at most %2 operations, %3 of at most %4.")
+    const QString text = tr("Longest list: %1 of at most %2 operations. Size: %3 of at most %4.")
                              .arg(formatNumber(facts.operations), formatNumber(m_features.transactionLimit),
                                   formatSize(facts.bytes), formatSize(m_features.requestLimit));
     return facts.operations > m_features.transactionLimit || facts.bytes > m_features.requestLimit

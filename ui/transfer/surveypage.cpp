@@ -108,9 +108,19 @@ QString SurveyPage::shortTitle(const PlaceForm &side) const
 void SurveyPage::showTarget(const PlaceForm &target, qint64 checkedKeys)
 {
     m_view->setReviewTitle(tr("What changes in %1").arg(shortTitle(target)));
-    m_stage->setText(
-        tr("Stage %1 in %2").arg(formatNumber(checkedKeys), withPlainAmpersands(shortTitle(target))));
+    m_targetTitle = shortTitle(target);
+    m_checkedKeys = int(checkedKeys);
+    nameStageButton();
     setObjection(*m_stage, checkedKeys > 0 ? QString() : tr("Check the keys to stage first."));
+}
+
+void SurveyPage::nameStageButton()
+{
+    // A narrow window has no room for the target here. The head of the diff names it.
+    m_stage->setText(
+        window()->width() < narrowWindowWidth
+            ? tr("Stage %Ln Key(s)", nullptr, m_checkedKeys)
+            : tr("Stage %Ln Key(s) in %1", nullptr, m_checkedKeys).arg(withPlainAmpersands(m_targetTitle)));
 }
 
 void SurveyPage::closeForms()
@@ -261,6 +271,7 @@ void SurveyPage::noteWrite()
 
 void SurveyPage::resizeEvent(QResizeEvent * /*event*/)
 {
+    nameStageButton();
     constexpr int minBarDigits = 70; // two names that can be told apart, and the options
     const int room = width() - m_head.parts().itemAt(0)->sizeHint().width();
     const bool isNarrow = room < minBarDigits * fontMetrics().horizontalAdvance(u'0');

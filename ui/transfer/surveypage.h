@@ -105,6 +105,7 @@ protected:
 
 private:
     void watchSide(size_t side, const PlaceForm &form);
+    void nameStageButton();
     void noteWrite();
     void takeSurvey();
     void rememberEqualFolder();
@@ -112,6 +113,8 @@ private:
     FrameRow &m_head;
     QWidget *m_sides; ///< the two sides, in m_bar or in m_ownRow
     FrameRow *m_ownRow;
+    QString m_targetTitle;
+    int m_checkedKeys = 0;
     std::unique_ptr<Survey> m_survey;
     std::array<FormatRules, 2> m_formats;
     std::array<Position, 2> m_lastChanges = {}; // on each side of m_survey

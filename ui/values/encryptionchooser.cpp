@@ -28,6 +28,7 @@ EncryptionChooser::EncryptionChooser(Preferences &preferences, QWidget *parent)
 {
     setObjectName(QStringLiteral("encryptionChooser"));
     QLabel *const label = plainLabel(tr("Decrypt Secrets with"), this);
+    label->setForegroundRole(QPalette::PlaceholderText);
     label->setBuddy(m_button);
     addColon(*label);
     m_button->setObjectName(QStringLiteral("encryptionFile"));

@@ -75,8 +75,11 @@ void ValueBar::setMenuActions(const QList<QAction *> &actions)
 
 void ValueBar::setEncoding(const QString &encoding, const QString &format)
 {
-    m_encoding->setWords(encoding);
-    m_encoding->setAccessibleName(tr("Format: %1").arg(encoding));
+    const QString labelled = tr("Format: %1").arg(encoding);
+    // Next to the views, "Text" alone would look like one more view.
+    const bool repeatsView = encoding == format || encoding == m_viewers.value(textViewer)->text();
+    m_encoding->setWords(repeatsView && isAncestorOf(m_format) ? labelled : encoding);
+    m_encoding->setAccessibleName(labelled);
     m_viewers.value(decodedViewer)->setText(format);
     m_viewers.value(decodedViewer)->setAccessibleName(format);
     m_viewers.value(decodedViewer)->setVisible(!format.isEmpty());

@@ -122,6 +122,8 @@ void FlatStyle::drawPrimitive(PrimitiveElement element, const QStyleOption *opti
                           hasFocus ? flat::focusColour(palette) : palette.color(QPalette::Mid));
             return;
         }
+        if (!(option->state & State_Enabled))
+            return; // the grey of the spin box or combo box around it shows
         break;
     case PE_Frame:
         if (const QAbstractScrollArea *const area = framedArea(widget)) {
@@ -297,6 +299,12 @@ void FlatStyle::drawComplexControl(ComplexControl control, const QStyleOptionCom
         flat::drawArrow(*painter, visualRect(button->direction, button->rect, end), Qt::DownArrow,
                         button->palette.color(QPalette::ButtonText));
         return;
+    }
+    if (const auto *const spin = qstyleoption_cast<const QStyleOptionSpinBox *>(option);
+        spin && !(spin->state & State_Enabled)) {
+        QStyleOptionSpinBox grey = *spin;
+        grey.palette.setBrush(QPalette::Base, spin->palette.window());
+        return QProxyStyle::drawComplexControl(control, &grey, painter, widget);
     }
     if (control != CC_ScrollBar) {
         QProxyStyle::drawComplexControl(control, option, painter, widget);

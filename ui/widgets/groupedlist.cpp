@@ -137,7 +137,9 @@ void GroupedList::setFixedOrder(const QString &reason)
 ListCell GroupedList::cellOf(const QByteArray &id, int column) const
 {
     ListCell cell = m_cells(id, column);
-    for (int other = 1; column == 0 && other < m_columns.size(); ++other) {
+    const auto wide = std::ranges::find(m_columns, 0, &Column::digits);
+    const bool takesFolded = column == (wide == m_columns.end() ? 0 : wide - m_columns.begin());
+    for (int other = 1; takesFolded && other < m_columns.size(); ++other) {
         const QString folded = isColumnHidden(other) ? m_cells(id, other).text : QString();
         if (std::ranges::any_of(folded, [](QChar c) { return c.isLetterOrNumber(); }))
             cell.second = tr("%1 · %2").arg(folded, cell.second);

@@ -48,6 +48,12 @@ QString timesText(const RevisionClock::Times &times, QDate today)
     return spanOfTimesText(ClockWords::tr("between %1 and %2"), times, today);
 }
 
+bool isNarrowSpan(const RevisionClock::Times &times)
+{
+    constexpr qint64 longestProbeInterval = 10'000; // milliseconds
+    return times.latest - times.earliest <= longestProbeInterval;
+}
+
 QString shortTimesText(const RevisionClock::Times &times, QDate today)
 {
     return spanOfTimesText(QStringLiteral("%1–%2"), times, today);

@@ -13,6 +13,8 @@ namespace etcdscope {
 
 /// "14:01:05" if both times are in the same second, else "between 14:01:05 and 14:01:10".
 [[nodiscard]] QString timesText(const RevisionClock::Times &times, QDate today = QDate::currentDate());
+/// Whether the times are as close as two probes of a live tab, so that one moment can stand for both.
+[[nodiscard]] bool isNarrowSpan(const RevisionClock::Times &times);
 /// A short form of timesText(): "14:01:05–14:01:10".
 [[nodiscard]] QString shortTimesText(const RevisionClock::Times &times, QDate today = QDate::currentDate());
 

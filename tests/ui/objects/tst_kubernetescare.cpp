@@ -156,7 +156,7 @@ private slots:
         QVERIFY(w->type("keyFilter", "spec.replicas = 3"));
         QTest::keyClick(w->window.focusWidget(), Qt::Key_Return);
         QVERIFY(w->select("queryResults", "web30|3|2/3|0|2|30h|"));
-        QCOMPARE(headings("queryResults"), u"Key ↑|replicas|Ready|Up-to-date|Available|Age|Changed"_s);
+        QCOMPARE(headings("queryResults"), u"Key ↑|replicas|Ready|Up-to-date|Available|Age|Revision"_s);
         const QAbstractItemModel *const results = w->part<QTableView>("queryResults")->model();
         QTRY_VERIFY(results->headerData(1, Qt::Horizontal, Qt::TextAlignmentRole).toInt() & Qt::AlignRight);
         QVERIFY(results->index(0, 1).data(Qt::TextAlignmentRole).toInt() & Qt::AlignRight);

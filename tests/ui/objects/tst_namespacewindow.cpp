@@ -350,7 +350,7 @@ private slots:
         QVERIFY(w->click("namespaceManifest"));
         list()->setCurrentIndex(rowOf("Pod"));
         ETCDSCOPE_SOON(previewed().contains("kind: Pod\n") && !previewed().contains("---"));
-        QVERIFY(w->says("namespaceFacts", "not in the file"));
+        QVERIFY(w->says("namespaceFacts", "left out of the manifests"));
     }
 
     void aLiveTabFindsTheRevisionBeforeADeletion()

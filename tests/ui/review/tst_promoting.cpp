@@ -130,8 +130,8 @@ private slots:
                 step(w->click("ignoreSecrets")));
         ETCDSCOPE_SOON(listed() == "[x]giftcards/api_url giftcards/db.json [x]giftcards/port");
         QVERIFY(w->lists("differencesRows", "db.json|Needs a value (password)"));
-        QVERIFY(w->says("differencesStage", "Stage 2 in destination") && step(w->click("differencesStage")) &&
-                w->says("differencesMessage", "Staged 2"));
+        QVERIFY(w->says("differencesStage", "Stage 2 Key(s) in destination") &&
+                step(w->click("differencesStage")) && w->says("differencesMessage", "Staged 2"));
         const QRect cell = table().visualRect(table().model()->index(1, 1));
         QTest::mouseClick(table().viewport(), Qt::LeftButton, {}, {cell.right() - 20, cell.center().y()});
         QVERIFY(step(production->isVisible()));
@@ -315,7 +315,8 @@ private slots:
         w->window.resize(1'000, 700);
         ETCDSCOPE_SOON(isBelow());
 
-        QVERIFY(w->click("differencesOnlySource") && w->says("differencesStage", "Stage 4 in destination"));
+        QVERIFY(w->click("differencesOnlySource") &&
+                w->says("differencesStage", "Stage 4 Key(s) in destination"));
         QTest::keyClick(&table(), Qt::Key_Return, Qt::ControlModifier);
         ETCDSCOPE_SOON(keys().stage().changes().size() == 4);
         QVERIFY(apply());

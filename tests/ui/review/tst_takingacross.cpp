@@ -59,7 +59,7 @@ private slots:
     void aFolderIsPromotedWithItsDeletions()
     {
         compareFolders();
-        QVERIFY(w->says("differencesStage", "Stage 2 in destination"));
+        QVERIFY(w->says("differencesStage", "Stage 2 Key(s) in destination"));
         QVERIFY(w->click("differencesAll") && w->click("differencesStage") && apply());
         QVERIFY(contentsOf(*other) == contentsOf(*server));
     }

@@ -6,6 +6,7 @@
 #include "tests/support/testclass.h"
 #include "tests/ui/window/changesfixture.h"
 #include "ui/cluster/clusterworkspace.h"
+#include "ui/text/timetext.h"
 #include "ui/transfer/transferworkspace.h"
 #include "ui/usage/usageworkspace.h"
 #include "ui/watch/watchworkspace.h"
@@ -149,7 +150,9 @@ private slots:
         };
 
         QVERIFY(goTo("/old") && w->says("keyFacts", "revision 2") && !w->says("keyFacts", ":"));
-        QVERIFY(goTo("/a") && w->says("keyFacts", "revision 4 · written " + shown(4)));
+        QVERIFY(goTo("/a") && w->says("keyFacts", "revision 4 · written "));
+        QVERIFY(w->says("keyFacts", momentText(clock.timeOf(4)->latest).toUtf8()));
+        QVERIFY(w->part("keyFacts")->toolTip().toUtf8().contains(shown(4)));
         QVERIFY(w->trigger("keys.travel"));
         ETCDSCOPE_SOON(w->says("travelTitle", "revision 3 (" + shown(3) + ')'));
         QVERIFY(travelTo("2") && w->says("travelTitle", "revision 2 ·"));

@@ -54,6 +54,9 @@ private slots:
         QCOMPARE(line({.kind = Kind::Burst, .isFolder = true}), u"Burst of writes |  | Cluster"_s);
         QVERIFY(line({.kind = Kind::OwnWrites, .count = 2, .words = u"delete"_s, .formerWords = u"unknown"_s})
                     .startsWith(u"You may have changed 2 key"));
+        QVERIFY(
+            line({.kind = Kind::OwnWrites, .count = 2, .words = u"delete"_s, .formerWords = u"revocation"_s})
+                .startsWith(u"You revoked the lease of 2 key"));
     }
 
     void rowsHaveTheirFigures()

@@ -131,7 +131,7 @@ private slots:
         openTransfer();
         QVERIFY(preview("source", "/a/", "/b/") && w->click("copyAll"));
         QVERIFY(w->click("copyOnlySource")); // hidden keys are not written
-        QVERIFY(w->says("copyStage", "Stage 2 in source"));
+        QVERIFY(w->says("copyStage", "Stage 2 Key(s) in source"));
         ctl("put /b/2 theirs");
         QVERIFY(copy() && w->says("copyMessage", "Skipped 1 key"));
         QCOMPARE(all(), "/a/1 new /a/2 new /a/3 new /b/1 new /b/2 theirs");
@@ -148,7 +148,7 @@ private slots:
         QAbstractItemModel &rows = *w->part<QAbstractItemView>("copyRows")->model();
         QVERIFY(rows.setData(rows.index(0, 0), Qt::Unchecked, Qt::CheckStateRole));
         ETCDSCOPE_SOON(!w->visible<QWidget>("copyProblems"));
-        QVERIFY(w->click("copyPreview") && w->says("copyStage", "Stage 1 in")); // it stays unchecked
+        QVERIFY(w->click("copyPreview") && w->says("copyStage", "Stage 1 Key(s) in")); // it stays unchecked
         QVERIFY(copy());
         QCOMPARE(all(), "/b.json []");
     }

@@ -76,8 +76,8 @@ private slots:
         prepareBothSides();
         QVERIFY(preview("source", "/a/", "/a/") && w->counts("copyDifferent", "3"));
         QVERIFY(w->choose("copyExisting", "Overwrite always") && w->choose("copyExpiring", "Copy without") &&
-                w->says("copyStage", "Stage 2 in"));
-        QVERIFY(w->choose("copyExpiring", "Keep") && w->says("copyStage", "Stage 3 in"));
+                w->says("copyStage", "Stage 2 Key(s) in"));
+        QVERIFY(w->choose("copyExpiring", "Keep") && w->says("copyStage", "Stage 3 Key(s) in"));
         QVERIFY(w->says("copyWarning", "1 expiring key(s) in the destination") && copy());
         verifyDestination();
         QVERIFY(preview("source", "/a/", "/a/") && w->counts("copySame", "4"));

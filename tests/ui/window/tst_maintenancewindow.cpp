@@ -21,6 +21,7 @@
 #include <QFile>
 #include <QFileDialog>
 #include <QGuiApplication>
+#include <QLineEdit>
 #include <QPushButton>
 #include <QTemporaryDir>
 #include <QTest>
@@ -69,6 +70,10 @@ private slots:
         }
         QVERIFY(w->trigger("maintenance.defragmentMember") && w->confirm("plan"));
         ETCDSCOPE_SOON(w->says("runState", "freed"));
+
+        QVERIFY(w->trigger("maintenance.compact"));
+        ETCDSCOPE_SOON(w->part<QLineEdit>("planNumber")->text() == u"8"); // where the history starts
+        ETCDSCOPE_SOON(!w->part("planConfirm")->isEnabled());
     }
 
     void theWayOutOfNoSpace()

@@ -291,6 +291,20 @@ private slots:
         QCOMPARE(m_events.size(), 3U);
     }
 
+    void eachRevokedLeaseIsAnEvent()
+    {
+        OwnWrites own('/');
+        for (const char *key : {"/app/a", "/app/b"}) {
+            JournalRun run;
+            run.tag = {.id = quint64(++m_revision), .kind = RunTag::Kind::Revocation};
+            run.append({.key = key, .position = {m_revision}});
+            own.markRunGrown(run, m_now += 1'000);
+            flush(own);
+        }
+        QCOMPARE(m_events.size(), 2U);
+        QCOMPARE(m_events[2].formerWords, u"revocation"_s);
+    }
+
     void aRunTellsOnlyWhatIsNew()
     {
         OwnWrites own('/');

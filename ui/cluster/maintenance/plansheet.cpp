@@ -100,8 +100,12 @@ PlanSheet::PlanSheet(WriteTarget &target, const ClusterMonitor &monitor, Session
     if (!m_count)
         return;
     connect(&usage, &SessionUsage::historySpanRead, this, [this](qint64 oldest) {
-        if (std::exchange(m_historyStart, oldest) != oldest)
-            follow();
+        if (std::exchange(m_historyStart, oldest) == oldest)
+            return;
+        // A proposal before the start of the history would mean nothing.
+        if (m_revision && !m_revision->isModified() && m_revision->text().toLongLong() < oldest)
+            m_revision->setText(QString::number(oldest));
+        follow();
     });
     usage.checkCompaction();
 }
@@ -231,9 +235,14 @@ Position PlanSheet::choosePosition(Effect &effect) const
     effect.text +=
         tr("The cluster is at revision %1. Every key keeps its current value.").arg(formatNumber(newest)) +
         u'\n';
-    if (oldest < m_historyStart && m_purpose == Purpose::Compact) {
+    // Keeping the last N revisions may be repeated without new writes. The run then says so.
+    const bool hasNoEffect = isCount ? oldest < m_historyStart : oldest <= m_historyStart;
+    if (hasNoEffect && m_purpose == Purpose::Compact) {
         effect.problem =
-            tr("Nothing to compact: the history already starts at revision %1. Keep fewer revisions.")
+            (isCount
+                 ? tr("Nothing to compact: the history already starts at revision %1. Keep fewer revisions.")
+                 : tr("Nothing to compact: the history already starts at revision %1. Enter a later "
+                      "revision."))
                 .arg(formatNumber(m_historyStart));
         return {};
     }

@@ -88,6 +88,8 @@ void ResultBar::setWriteRefusal(const QString &refusal)
 
 QString ResultBar::refusalOf(ResultAction action) const
 {
+    if (m_scope.isEmptyFolder && (action == ResultAction::Export || action == ResultAction::CopyTo))
+        return tr("There are no keys here.");
     if (!m_actions.isEmpty()) {
         const bool isMeant = m_scope.refusal.isEmpty() || action == ResultAction::Export;
         return isMeant ? ActionRegistry::reasonOf(m_actions[action]) : m_scope.refusal;

@@ -102,7 +102,7 @@ QString subjectTitle(const QuerySubject &subject, const QList<QuerySubject> &oth
     case QuerySubject::Kind::Created:
         return ColumnWords::tr("Created");
     case QuerySubject::Kind::Modified:
-        return ColumnWords::tr("Changed");
+        return ColumnWords::tr("Revision");
     case QuerySubject::Kind::Lease:
         return ColumnWords::tr("Lease");
     case QuerySubject::Kind::TimeToLive:

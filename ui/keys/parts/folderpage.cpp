@@ -251,6 +251,7 @@ void FolderPage::updateFooter()
         scope = {.query = {.pattern = {.text = filter}},
                  .count = shownTable().model()->rowCount(),
                  .refusal = tr("Select the matching rows first.")};
+    scope.isEmptyFolder = m_isEmpty;
     m_bar->setScope(scope);
     m_footer->setVisible(m_isExplicit && selected == 0);
     m_bar->setVisible(selected > 0 || (!m_isExplicit && !m_isBesideResults));
@@ -384,6 +385,7 @@ void FolderPage::refresh()
     if (source.isReading() && source.filtering() != FolderTable::Filtering::Stopped)
         facts += Fact{tr("loading…"), QString()};
     m_facts->setFacts(facts);
+    m_isEmpty = all == 0 && contents.rows.empty() && source.isComplete();
     updateFooter();
 }
 

@@ -104,7 +104,8 @@ private:
     AppLinks *m_links = nullptr;
     TablePanel *m_table;
     AppPanel *m_app;
-    QByteArray m_prefix; // that the owner knows to be shown
+    QByteArray m_prefix;    // that the owner knows to be shown
+    bool m_isEmpty = false; ///< the folder was read, and has no keys
     bool m_isExplicit = false;
     bool m_isBesideResults = false;
     DirectoryPage *m_directory = nullptr; // where directories are more than names

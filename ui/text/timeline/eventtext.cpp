@@ -377,6 +377,8 @@ private:
                     .sentence = tr("A response was lost, so some outcomes are unknown."),
                     .severity = Warning};
         }
+        if (m_event.formerWords == u"revocation")
+            return {tr("You revoked the lease of %1").arg(keys), keyOrFolderText()};
         const QString title = m_event.formerWords == u"undo" ? tr("You undid changes of %1")
                               : m_event.words == u"put"      ? tr("You wrote %1")
                               : m_event.words == u"delete"   ? tr("You deleted %1")

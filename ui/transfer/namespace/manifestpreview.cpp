@@ -230,7 +230,7 @@ void ManifestPreview::showHead()
                                                                                      : QString());
     QList<Fact> facts;
     if (one && !m_ticked.testBit(m_selected.first))
-        facts.append({tr("not in the file"), {}});
+        facts.append({tr("left out of the manifests"), {}});
     if (one && one->encryptedBy)
         facts.append(
             {one->problem ? tr("encrypted with %1") : tr("decrypted with %1"),

@@ -22,6 +22,7 @@
 #include <QSignalBlocker>
 #include <QStandardItemModel>
 
+#include <algorithm>
 #include <utility>
 
 namespace etcdscope {
@@ -57,6 +58,9 @@ NamespaceChoice::NamespaceChoice(NamespaceReader &reader, bool isLive, MessageBa
 {
     buildSourceRow();
     buildNameRow();
+    const int labelWidth = std::max(m_revisionLabel->sizeHint().width(), m_nameLabel->sizeHint().width());
+    for (QLabel *const label : {m_revisionLabel, m_nameLabel})
+        label->setMinimumWidth(labelWidth); // the two fields then stand in one column
     connect(m_prefix, &QComboBox::currentIndexChanged, this,
             [this](int index) { m_reader.start(m_clusters.value(index), m_reader.revision(), {}); });
     connect(m_revision, &QLineEdit::editingFinished, this, &NamespaceChoice::applyTypedRevision);
@@ -74,7 +78,7 @@ void NamespaceChoice::buildSourceRow()
     m_prefixLabel = addLabelledField(*row, tr("&Prefix"), m_prefix, "namespacePrefix");
     m_prefix->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
     m_prefix->setMinimumContentsLength(16);
-    addLabelledField(*row, tr("&Revision"), m_revision, "namespaceRevision");
+    m_revisionLabel = addLabelledField(*row, tr("&Revision"), m_revision, "namespaceRevision");
     m_revision->setFont(monospaceFont());
     m_revision->setPlaceholderText(tr("latest"));
     m_revision->setFixedWidth(16 * m_revision->fontMetrics().horizontalAdvance(u'0'));
@@ -98,7 +102,7 @@ void NamespaceChoice::buildNameRow()
     auto *const row = new FrameRow(FrameRow::Kind::Head, m_page);
     m_nameRow = row;
     row->parts().setSpacing(8);
-    addLabelledField(*row, tr("&Namespace"), m_name, "namespaceName");
+    m_nameLabel = addLabelledField(*row, tr("&Namespace"), m_name, "namespaceName");
     QFont bold = m_name->font();
     bold.setBold(true);
     m_name->setFont(bold);

@@ -59,6 +59,8 @@ private:
     FrameRow *m_nameRow = nullptr;
     CutLabel *m_hint = nullptr;
     QLabel *m_prefixLabel = nullptr;
+    QLabel *m_revisionLabel = nullptr;
+    QLabel *m_nameLabel = nullptr;
     QComboBox *m_prefix;
     QLineEdit *m_revision;
     QComboBox *m_name;
