@@ -24505,6 +24505,10 @@ Nicht verfügbar: %2</translation>
         <translation>Dieser Schlüssel wurde gelöscht.</translation>
     </message>
     <message>
+        <source>These keys are only staged. Apply them first.</source>
+        <translation>Diese Schlüssel sind nur vorgemerkt. Wenden Sie sie zuerst an.</translation>
+    </message>
+    <message>
         <source>Staged only. Apply or unstage it in Changes.</source>
         <translation>Nur vorgemerkt. In „Änderungen“ anwenden oder nicht mehr vormerken.</translation>
     </message>

@@ -24286,6 +24286,10 @@ Not available: %2</source>
         <translation>此键已被删除。</translation>
     </message>
     <message>
+        <source>These keys are only staged. Apply them first.</source>
+        <translation>这些键仅已暂存。请先应用。</translation>
+    </message>
+    <message>
         <source>Staged only. Apply or unstage it in Changes.</source>
         <translation>仅已暂存。请在“变更”中应用或取消暂存。</translation>
     </message>

@@ -29,17 +29,25 @@ int lastStoredRow(const KeyTreeModel &model, const ExpandedRows::Span &span)
     return std::min(span.last, model.storedRowCount(folder) - 1);
 }
 
+struct RowCounts
+{
+    qint64 stored = 0;
+    qint64 all = 0;
+};
+
 /// Folders that share a line count once.
-qint64 countHighlightedRows(const KeyTreeView &tree)
+RowCounts countHighlightedRows(const KeyTreeView &tree)
 {
     const KeyTreeModel &model = tree.keys();
-    qint64 rows = 0;
+    RowCounts rows;
     for (const ExpandedRows::Span &span : tree.selectedKeys().spans()) {
         const QModelIndex first = model.indexOfRow({span.directory, span.first});
         const bool isCounted =
             tree.outermostOnLine(first) != first && tree.selectedKeys().holds(model.rowAt(first.parent()));
-        if (!isCounted)
-            rows += std::max(lastStoredRow(model, span) - span.first + 1, 0);
+        if (isCounted)
+            continue;
+        rows.stored += std::max(lastStoredRow(model, span) - span.first + 1, 0);
+        rows.all += span.last - span.first + 1;
     }
     return rows;
 }
@@ -145,14 +153,15 @@ SelectedKeys selectionOf(const KeyTreeView &tree, char separator)
         for (BulkPart &part : partsOfSpan(tree, span, separator))
             result.parts.push_back(std::move(part));
     }
-    if (result.parts.empty())
-        return result;
-    result.rows = countHighlightedRows(tree);
-    if (!result.isOne())
-        return result;
-    QList<KeyTarget> rows = rowsOf(tree, std::numeric_limits<int>::max());
-    rows.removeIf([](const KeyTarget &row) { return row.isStaged; });
-    return selectionOf(rows.value(0), separator);
+    const RowCounts highlighted = countHighlightedRows(tree);
+    result.rows = result.parts.empty() ? 0 : highlighted.stored;
+    if (result.isOne()) {
+        QList<KeyTarget> rows = rowsOf(tree, std::numeric_limits<int>::max());
+        rows.removeIf([](const KeyTarget &row) { return row.isStaged; });
+        result = selectionOf(rows.value(0), separator);
+    }
+    result.stagedRows = highlighted.all - result.rows;
+    return result;
 }
 
 } // namespace etcdscope

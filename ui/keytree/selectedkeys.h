@@ -20,7 +20,8 @@ struct SelectedKeys
 {
     std::vector<BulkPart> parts;
     qint64 rows = 0;
-    KeyTarget only; ///< the one row, when it is one
+    qint64 stagedRows = 0; ///< highlighted rows of the tree besides `rows`, which stand for no stored key
+    KeyTarget only;        ///< the one row, when it is one
     /// What the list is limited to, when keys below the rows, or between them, lie outside: `parts` are only
     /// what lies inside.
     KeyRanges limit = {};

@@ -10,9 +10,11 @@
 #include "tests/ui/keys/paintedrows.h"
 #include "ui/keylist/keybrowser.h"
 #include "ui/keys/keyspaceview.h"
+#include "ui/keys/parts/keynavigator.h"
 
 #include <QApplication>
 #include <QClipboard>
+#include <QLabel>
 #include <QLineEdit>
 #include <QPushButton>
 #include <QSignalSpy>
@@ -157,6 +159,43 @@ private slots:
         putOnStage(*f->keys, {Write::create("/one/new", "v")});
         perform("arrow /one/, click /one/, ctrl /one/new");
         QVERIFY(f->workspace->openView().browser().selection().isEmpty());
+    }
+
+    void stagedRowsCountAndAreCopied_data()
+    {
+        QTest::addColumn<QByteArray>("gestures");
+        QTest::addColumn<QString>("names");
+        QTest::newRow("staged row last") << "click /top, ctrl /one/new"_ba << u"/one/new /top"_s;
+        QTest::newRow("stored row last") << "click /one/new, ctrl /top"_ba << u"/one/new /top"_s;
+        QTest::newRow("two stored rows")
+            << "click /app/, ctrl /top, ctrl /one/new"_ba << u"/app/ /one/new /top"_s;
+        QTest::newRow("no stored row") << "click /one/new, ctrl /one/newer"_ba << u"/one/new /one/newer"_s;
+    }
+    void stagedRowsCountAndAreCopied()
+    {
+        QFETCH(const QByteArray, gestures);
+        QFETCH(const QString, names);
+        show();
+        putOnStage(*f->keys, {Write::create("/one/new", "v"), Write::create("/one/newer", "v")});
+        perform("arrow /one/, " + gestures);
+        QTRY_COMPARE(f->find<QLabel>("emptyTitle")->text(), u"%1 rows selected"_s.arg(names.count(u' ') + 1));
+        for (const char *const command : {"keys.copyKeyAs", "keys.copyKey"}) {
+            QApplication::clipboard()->clear();
+            f->action(command)->trigger();
+            QCOMPARE(QApplication::clipboard()->text().replace(u'\n', u' '), names);
+        }
+    }
+
+    void deletingOnlyStagedRowsSaysWhatToDo()
+    {
+        show();
+        putOnStage(*f->keys, {Write::create("/one/new", "v"), Write::create("/one/newer", "v")});
+        perform("arrow /one/, click /one/new, ctrl /one/newer");
+        const QSignalSpy messages(&f->workspace->openView().navigator(),
+                                  &KeyNavigator::statusMessageRequested);
+        f->action("keys.delete")->trigger();
+        QTRY_COMPARE(messages.size(), 1);
+        QCOMPARE(messages[0][0].toString(), u"These keys are only staged. Apply them first."_s);
     }
 
 private:

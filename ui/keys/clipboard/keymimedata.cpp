@@ -23,7 +23,8 @@ std::unique_ptr<KeyMimeData> KeyMimeData::fromSelection(KeyNavigator &navigator)
         emit navigator.statusMessageRequested(KeyCopier::limitText());
         return nullptr;
     }
-    const QList<KeyTarget> rows = selected.isOne() ? QList{selected.only} : target.rows(KeyCopier::maxRows);
+    const QList<KeyTarget> rows =
+        selected.isOne() && !target.hasSeveral() ? QList{selected.only} : target.rows(KeyCopier::maxRows);
     if (rows.isEmpty())
         return nullptr;
     std::vector<KeyRange> ranges;

@@ -25,7 +25,7 @@ namespace {
 /// Returns the names that a copy command acts on. If there are none, the status line says why.
 QByteArrayList keysToCopy(const KeyContext &context, bool alsoFolders)
 {
-    if (context.selection.isOne())
+    if (context.selection.isOne() && !context.hasSeveral)
         return {context.selection.only.bytes};
     if (context.selection.rows > KeyCopier::maxRows) {
         context.showStatus(KeyCopier::limitText());
@@ -135,7 +135,7 @@ QList<KeyCommand> KeyCommands::copyCommands(const StoreFeatures &features)
     };
     // `etcdctl get` and `del` need only the name, so they also work for a deleted or only staged key.
     const auto needsName = [needsEtcdctl](KeyContext c) {
-        c.target.isGoing = c.target.isStaged = false;
+        c.target.isGoing = c.target.isStaged = c.areAllStaged = false;
         return needsEtcdctl(c);
     };
     const auto copyStoredAs = [](void (KeyCopier::*copy)(const QByteArrayList &), KeyCommand command) {

@@ -23,7 +23,7 @@ QString KeyCommands::needsRow(const KeyContext &context)
 QString KeyCommands::needsStoredRow(const KeyContext &context)
 {
     if (context.hasSeveral)
-        return {};
+        return context.areAllStaged ? tr("These keys are only staged. Apply them first.") : QString();
     if (context.target.isGoing)
         return tr("This key was deleted.");
     if (context.target.isStaged)
@@ -33,9 +33,8 @@ QString KeyCommands::needsStoredRow(const KeyContext &context)
 
 QString KeyCommands::needsStoredKey(const KeyContext &context)
 {
-    if (context.hasSeveral)
-        return {};
-    return context.target.isDirectory() ? tr("This is a folder, not a key.") : needsStoredRow(context);
+    return context.target.isDirectory() && !context.hasSeveral ? tr("This is a folder, not a key.")
+                                                               : needsStoredRow(context);
 }
 
 QString KeyCommands::needsEditor(const KeyContext &context)

@@ -34,6 +34,7 @@ KeyContext KeyContext::forRunning(bool checked) const
     if (now.source() != CommandTarget::Source::List || !now.hasSeveral())
         context.listedRows = now.rows(CommandTarget::maxRows);
     context.selection = now.keys();
+    context.areAllStaged = now.hasSeveral() && context.selection.isEmpty();
     context.isChecked = checked;
     return context;
 }

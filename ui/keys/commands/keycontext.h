@@ -57,7 +57,8 @@ struct KeyContext
     QList<KeyTarget> listedRows =
         {}; ///< for rows(); empty if those are several rows of the tree or the results
     SelectedKeys selection = {};
-    bool isChecked = false; ///< the new state of a toggle
+    bool areAllStaged = false; ///< none of several rows has a stored key
+    bool isChecked = false;    ///< the new state of a toggle
 
     /// Returns a copy with the current target, for KeyCommand::whyNot. It has no side effects.
     [[nodiscard]] KeyContext forChecking() const;
