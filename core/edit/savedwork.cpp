@@ -160,6 +160,8 @@ private:
             write.isTyped = write.wanted == Write::Wanted::Value && change.undoes == 0;
         if (m_version > 6)
             one(write.isVerbatim);
+        // The file does not say where other values came from, so a staged deletion has to keep them too.
+        write.isTypedInForm = write.wanted == Write::Wanted::Value && change.undoes == 0;
         if (m_reads)
             shared = sharedChange(std::move(change));
     }

@@ -87,6 +87,21 @@ private slots:
         QCOMPARE(m_pending->stage().find(imported.key)->write.value, "1");
     }
 
+    void aDeletionKeepsACellEditAfterARestart()
+    {
+        const Entry row{.key = "/row", .value = "0", .modRevision = 5};
+        Write cell = Write::save(row, "1");
+        cell.isTypedInForm = true;
+        QVERIFY(m_pending->put({cell}).blockedKey.isEmpty());
+        SavedWork work;
+        work.staged = m_pending->stage().changes();
+        m_pending.emplace(m_journal, m_preferences);
+        m_pending->restoreUnwritten(*SavedWork::fromBytes(work.toBytes()));
+        QVERIFY(m_pending->put({Write::remove(row)}).blockedKey.isEmpty());
+        QVERIFY(m_pending->drafts().contains(row.key));
+        QCOMPARE(m_pending->drafts().find(row.key)->value, "1");
+    }
+
     void typedTextSurvivesACellEditAndARename()
     {
         m_pending->endEdit(m_stored.key);
