@@ -12,9 +12,9 @@ namespace etcdscope {
 
 /// Returns the keys and folders whose lines have the colour of a selection on screen, from the top. It does
 /// not ask the selection model.
-inline QByteArrayList highlightedRows(KeyTreeView &tree)
+inline QList<KeyTarget> highlightedTargets(KeyTreeView &tree)
 {
-    QByteArrayList rows;
+    QList<KeyTarget> rows;
     tree.doItemsLayout();
     for (int line = 0; line < tree.lineCount(); ++line) {
         tree.scrollTo(tree.indexOnLine(line));
@@ -24,9 +24,18 @@ inline QByteArrayList highlightedRows(KeyTreeView &tree)
             tree.viewport()->grab({name.center().x(), name.top() + 2, 1, 1}).toImage().pixelColor(0, 0);
         if (colour.rgb() == tree.palette().color(QPalette::Active, QPalette::Highlight).rgb() ||
             colour.rgb() == tree.palette().color(QPalette::Inactive, QPalette::Highlight).rgb())
-            rows += tree.targetAt(row).bytes;
+            rows += tree.targetAt(row);
     }
     return rows;
+}
+
+/// Returns the names of highlightedTargets().
+inline QByteArrayList highlightedRows(KeyTreeView &tree)
+{
+    QByteArrayList names;
+    for (const KeyTarget &row : highlightedTargets(tree))
+        names += row.bytes;
+    return names;
 }
 
 inline void clickLine(KeyTreeView &tree, int line, Qt::KeyboardModifiers modifiers)

@@ -56,7 +56,7 @@ protected:
     void deleteHighlightedRows()
     {
         const QByteArrayList rows = highlightedRows(view().tree());
-        const QByteArrayList meant = storedKeysOf(rows);
+        const QByteArrayList meant = storedKeysOf(highlightedTargets(view().tree()));
         trace += "\n    highlighted " + rows.join(' ');
         if (meant.isEmpty() || !run("keys.delete"))
             return;
@@ -83,18 +83,20 @@ protected:
     }
 
 private:
-    /// A highlighted folder stands for all of its keys, unless rows in it are highlighted too.
-    [[nodiscard]] QByteArrayList storedKeysOf(const QByteArrayList &rows) const
+    /// A highlighted folder stands for all of its keys, unless rows in it are highlighted too. One of them
+    /// may be a key with the folder's own name.
+    [[nodiscard]] QByteArrayList storedKeysOf(const QList<KeyTarget> &rows) const
     {
-        const auto isIn = [](const QByteArray &key, const QByteArray &folder) {
-            return folder.endsWith('/') && key != folder && key.startsWith(folder);
+        const auto isIn = [](const QByteArray &name, const KeyTarget &folder) {
+            return folder.isDirectory() && name.startsWith(folder.bytes);
         };
         QByteArrayList keys;
-        for (const QByteArray &row : rows) {
-            if (std::ranges::any_of(rows, [&](const QByteArray &other) { return isIn(other, row); }))
+        for (const KeyTarget &row : rows) {
+            if (std::ranges::any_of(
+                    rows, [&](const KeyTarget &other) { return other != row && isIn(other.bytes, row); }))
                 continue;
             for (const auto &[key, one] : stored) {
-                if (key == row || isIn(key, row))
+                if (key == row.bytes || isIn(key, row))
                     keys += key;
             }
         }
