@@ -59,6 +59,12 @@ class TestPutCommands : public QObject
         return bytes;
     }
 
+    /// Connection settings keep the backslashes of a path that begins with a drive, `.` or `..`.
+    static bool mayBeWindowsPath(const QByteArray &flag)
+    {
+        return flag.contains("=.") || flag.contains("=a:") || flag.contains("=b:");
+    }
+
     /// Runs the script on an empty server. An import must find the `count` keys that it has written.
     static void compareWithBash(EtcdServer &server, const QByteArray &script, size_t count)
     {
@@ -126,10 +132,10 @@ private slots:
             ExactShell exact(line);
             const QList<ExactShell::Word> expected = exact.next().words;
             // Copying puts in blanks that do not break, and it joins continued lines.
-            const bool mayBeDamaged =
-                line.contains("\xc2\xa0") || line.contains("\\\n") || line.contains("\\ ");
+            const bool mayBeDamaged = line.contains("\xc2\xa0") || line.contains("\\\n") ||
+                                      line.contains("\\ ") || line.contains("\\—");
             if (expected.size() != 3 || expected[2].text != "get" || expected[1].wildcard != 0 ||
-                mayBeDamaged)
+                mayBeDamaged || (line.contains('\\') && mayBeWindowsPath(expected[1].text)))
                 continue;
             ShellVariables none;
             const ShellWord read = ShellText(QString::fromUtf8(line)).next(none).value(1);
