@@ -121,6 +121,10 @@ if(ETCDSCOPE_HAS_SANITIZERS)
   # The check of dynamic types would need the type information of the classes that are left out.
   target_compile_options(test_sanitized PRIVATE ${FUZZ_CHECKS} -fno-sanitize=vptr)
   target_link_options(test_sanitized PRIVATE ${FUZZ_CHECKS})
+  # With its checks of null pointers, GCC cannot evaluate a constant in abseil, which a newer protobuf includes.
+  if(TARGET absl::base AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
+    target_compile_options(test_sanitized PRIVATE -fno-sanitize=null,nonnull-attribute,returns-nonnull-attribute)
+  endif()
 endif()
 if(ETCDSCOPE_HAS_LIBFUZZER)
   execute_process(COMMAND "${CMAKE_CXX_COMPILER}" -print-file-name=libclang_rt.fuzzer_no_main-${CMAKE_SYSTEM_PROCESSOR}.a
