@@ -174,9 +174,10 @@ std::unique_ptr<LockClaim> TestV2LockFaults::deafClaim(TcpRelay &relay, Party &f
     auto claim = far.locks.acquire(m_name, lasting(60));
     const auto watch = far.locks.watch();
     const QSignalSpy stands(watch.get(), &LockWatch::changed);
-    const auto isQuiet = [&] {
-        QCoreApplication::processEvents(); // an answer may lead to the next read
-        return claim->ahead() == 1 && !stands.isEmpty() && underWay == 0;
+    int quietTurns = 0;
+    const auto isQuiet = [&] { // an answer may lead to the next read, which is reported a turn later
+        quietTurns = claim->ahead() == 1 && !stands.isEmpty() && underWay == 0 ? quietTurns + 1 : 0;
+        return quietTurns >= 3;
     };
     if (!QTest::qWaitFor(isQuiet, longTime))
         return nullptr;

@@ -211,6 +211,8 @@ protected:
                 QVERIFY(waitFor("locksList"));
             if (id == "usage")
                 QVERIFY(waitFor("usageMark"));
+            if (id == "access") // the first user is selected once all accounts are read
+                QVERIFY(waitFor("matrix"));
             waitUntilIdle(); // for the rows
             look(id);
             for (int row = 0; row < 4; ++row) {

@@ -84,7 +84,10 @@ private slots:
         ETCDSCOPE_SOON(w->says("keyMessage", "You deleted"));
         QVERIFY(w->trigger("changes.undoWrite") && apply());
         QCOMPARE(all(), "/a 1");
-        QVERIFY(goTo("/a") && w->trigger("keys.save") && w->confirm("save"));
+        QVERIFY(goTo("/a"));
+        // Until the page has read the key again, Save would try to create it, and meet a conflict.
+        ETCDSCOPE_SOON(w->says("keyFacts", "revision " + QByteArray::number(field("/a", "ModRevision"))));
+        QVERIFY(w->trigger("keys.save") && w->confirm("save"));
         ETCDSCOPE_SOON(all() == "/a 2");
     }
 
