@@ -51,9 +51,11 @@ private:
             ++m_at;
         return m_at >= m_text.size();
     }
+    /// It copies the bytes, because GCC 16.2 turns a slice of a view here into a crash.
+    bool comesNext(QByteArrayView sign) { return !atEnd() && m_text.mid(m_at, sign.size()) == sign; }
     bool take(QByteArrayView sign)
     {
-        const bool isThere = !atEnd() && QByteArrayView(m_text).sliced(m_at).startsWith(sign);
+        const bool isThere = comesNext(sign);
         m_at += isThere ? sign.size() : 0;
         return isThere;
     }
@@ -63,7 +65,7 @@ private:
         require(value.has_value(), ParseProblem::Number);
         return value.value_or(0);
     }
-    bool atComment() { return !atEnd() && QByteArrayView(m_text).sliced(m_at).startsWith("# "); }
+    bool atComment() { return comesNext("# "); }
     QByteArray word(QByteArrayView ends = " \t");
     QByteArray escape();
     void readArguments(qsizetype least);
