@@ -12,8 +12,12 @@ namespace etcdscope {
 
 QString languageFor(const QStringList &wishes)
 {
+    bool wantsTraditional = false;
     for (const QString &wish : wishes) {
         const QLocale locale(wish);
+        wantsTraditional |= locale.script() == QLocale::TraditionalHanScript;
+        if (wantsTraditional && wish == QLatin1String("zh")) // a newer Qt adds it after zh-TW
+            continue;
         if (locale.language() == QLocale::English)
             break;
         if (locale.language() == QLocale::German)

@@ -129,8 +129,9 @@ TextReplacer::TextReplacer(TextSearch search, std::shared_ptr<std::atomic<bool>>
     const QRegularExpression whole(boundary + "(?:"_L1 + withLastLineStart(given.pattern()) +
                                    "\\E(?x)\n)"_L1 + boundary);
     if (!given.isValid() || !whole.isValid()) {
-        m_mistake = {.offset =
-                         std::clamp<qsizetype>(given.patternErrorOffset(), 0, given.pattern().size() - 1),
+        // Newer versions of PCRE2 point behind the wrong character, and older ones at it.
+        const qsizetype offset = given.patternErrorOffset() - QRegularExpression(u")"_s).patternErrorOffset();
+        m_mistake = {.offset = std::clamp<qsizetype>(offset, 0, given.pattern().size() - 1),
                      .detail = (given.isValid() ? whole : given).errorString()};
         m_search.text.clear();
         return;

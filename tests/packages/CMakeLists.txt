@@ -15,7 +15,7 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND NOT ETCDSCOPE_SANITIZE)
   target_link_libraries(probe_hardened PRIVATE etcdscope_hardening)
   target_compile_options(probe_hardened PRIVATE -O2 -g1)
   target_compile_options(probe_unhardened PRIVATE -O0 -g1 -fno-stack-protector -fno-stack-clash-protection
-                                                  -U_FORTIFY_SOURCE)
+                                                  -U_FORTIFY_SOURCE -D_GLIBCXX_NO_ASSERTIONS)
   target_link_options(probe_unhardened PRIVATE -no-pie LINKER:-z,lazy,-z,execstack)
   add_test(NAME hardened_build COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/hardened" $<TARGET_FILE:probe_hardened>
                                        $<TARGET_FILE:probe_unhardened>)

@@ -106,7 +106,7 @@ private slots:
         QCOMPARE(changed(R"({"a":1,"password":"one"})", R"({"a":2,"password":"one"})"), u"none");
         QCOMPARE(changed("{\"u\":\"pg://a:one@x\"}", "{\"u\":\"pg://a:two@y\"}"), u"u");
         QCOMPARE(changed("{\"u\":\"pg://a:one@x\"}", "{\"u\":\"pg://a:one@y\"}"), u"none");
-        QCOMPARE(changed("run --password one now", "run --password two now"), u"");
+        QCOMPARE(changed("run --password one now", "run --password two now"), QString());
     }
 
     void aSecretThatIsCommentedOutIsNotDeleted()
