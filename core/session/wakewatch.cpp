@@ -67,12 +67,14 @@ void WakeWatch::followNetwork()
     // Not every system has a backend. Without one, lost connections must be noticed by themselves.
     if (!QNetworkInformation::loadBackendByFeatures(QNetworkInformation::Feature::Reachability))
         return;
-    const auto *information = QNetworkInformation::instance();
-    connect(information, &QNetworkInformation::reachabilityChanged, this,
-            [this](QNetworkInformation::Reachability reachability) {
-                if (reachability != QNetworkInformation::Reachability::Disconnected)
-                    emit woke();
-            });
+    const auto noteChange = [this](QNetworkInformation::Reachability reachability) {
+        if (reachability != QNetworkInformation::Reachability::Disconnected)
+            emit woke();
+    };
+    // GLib's backend begins as disconnected, and corrects that a moment later. That is no change.
+    QTimer::singleShot(interval, this, [this, noteChange] {
+        connect(QNetworkInformation::instance(), &QNetworkInformation::reachabilityChanged, this, noteChange);
+    });
 }
 
 } // namespace etcdscope
