@@ -129,7 +129,7 @@ TextReplacer::TextReplacer(TextSearch search, std::shared_ptr<std::atomic<bool>>
     const QRegularExpression whole(boundary + "(?:"_L1 + withLastLineStart(given.pattern()) +
                                    "\\E(?x)\n)"_L1 + boundary);
     if (!given.isValid() || !whole.isValid()) {
-        // Newer versions of PCRE2 point behind the wrong character, and older ones at it.
+        // Older versions of PCRE2 point at the mistake, and newer ones just after it.
         const qsizetype offset = given.patternErrorOffset() - QRegularExpression(u")"_s).patternErrorOffset();
         m_mistake = {.offset = std::clamp<qsizetype>(offset, 0, given.pattern().size() - 1),
                      .detail = (given.isValid() ? whole : given).errorString()};
