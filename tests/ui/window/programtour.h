@@ -211,8 +211,9 @@ protected:
                 QVERIFY(waitFor("locksList"));
             if (id == "usage")
                 QVERIFY(waitFor("usageMark"));
-            if (id == "access") // the first user is selected once all accounts are read
-                QVERIFY(waitFor("matrix"));
+            // The first user's page is made once all accounts are read. A narrow window does not show it.
+            if (id == "access")
+                QTRY_VERIFY_WITH_TIMEOUT(m_view->findChild<QWidget *>(QStringLiteral("matrix")), 30'000);
             waitUntilIdle(); // for the rows
             look(id);
             for (int row = 0; row < 4; ++row) {
