@@ -42,8 +42,8 @@ public:
     {
         if (detail::isWaiting) {
             const bool holds = holdsNow();
-            if (!holds)
-                detail::describeLastLook = m_describe;
+            if (!holds && detail::describeLastLook)
+                *detail::describeLastLook = m_describe;
             return holds;
         }
         if (!m_isDenied)

@@ -11,8 +11,9 @@ namespace etcdscope::detail {
 
 /// Whether this thread is inside qWaitFor(). Helpers that would wait by themselves then only look once.
 inline thread_local bool isWaiting = false;
-/// Describes what the current wait saw when it last looked. Empty if its condition does not tell.
-inline thread_local std::function<QByteArray()> describeLastLook;
+/// Where a condition can leave a description of what it saw, for the current wait. Null outside a wait.
+/// It is a pointer because MinGW cannot link an inline thread_local variable that has a destructor.
+inline thread_local std::function<QByteArray()> *describeLastLook = nullptr;
 
 } // namespace etcdscope::detail
 
@@ -24,11 +25,12 @@ template<class Predicate, class... Timeout>
 [[nodiscard]] bool waitAndLogTimeout(Predicate predicate, Timeout... timeout)
 {
     const QScopedValueRollback waiting(etcdscope::detail::isWaiting, true);
-    const QScopedValueRollback lastLook(etcdscope::detail::describeLastLook, {});
+    std::function<QByteArray()> describe;
+    const QScopedValueRollback lastLook(etcdscope::detail::describeLastLook, &describe);
     if (qWaitFor(std::move(predicate), timeout...))
         return true;
-    if (etcdscope::detail::describeLastLook)
-        qInfo("%s", etcdscope::detail::describeLastLook().constData());
+    if (describe)
+        qInfo("%s", describe().constData());
     qInfo("a wait ran out");
     return false;
 }
