@@ -69,9 +69,10 @@ void V2ChangeStreamTest::aCutEventIsNoSilence()
     Watched cut;
     for (Watched *one : {&silent, &cut}) {
         one->server.onRequest = [one](int request) {
+            // After a closed connection Qt may send a poll twice, so the answer depends on what it asks.
             if (request == 0)
                 one->server.write(request, head(2'000));
-            else if (request == 1)
+            else if (one->server.request(request).path.endsWith("waitIndex=11"))
                 one->server.answerJson(
                     request,
                     R"({"errorCode":401,"message":"The event in requested index is outdated and cleared",)"
