@@ -43,6 +43,7 @@ private slots:
     }
     void copiesAgreeWithPython()
     {
+        ETCDSCOPE_SKIP_ON_WINDOWS("needs Python");
         QFETCH(const int, syntax);
         QFETCH(const QByteArray, writer);
         QFETCH(const QByteArray, reader);
@@ -56,9 +57,6 @@ private slots:
             " t = " +
             writer + "\n cases.append([t, " + reader + "])\nprint(json.dumps(cases))";
         const QJsonArray cases = QJsonDocument::fromJson(outputOf("/usr/bin/python3 -", script)).array();
-#ifdef Q_OS_WIN
-        QSKIP("needs Python");
-#endif
         QCOMPARE(cases.size(), 200);
         for (const QJsonValue one : cases) {
             const QByteArray text = one[0].toString().toUtf8();
