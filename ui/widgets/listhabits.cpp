@@ -7,6 +7,7 @@
 #include <QAbstractItemView>
 #include <QApplication>
 #include <QPainter>
+#include <QPointer>
 #include <QScopedValueRollback>
 #include <QScrollBar>
 #include <QStyle>
@@ -26,9 +27,11 @@ public:
         , m_view(view)
     {
         view.viewport()->installEventFilter(this);
-        connect(qApp, &QApplication::focusChanged, this, [this] {
+        // A list also loses the focus while it is destroyed, when it can no longer be asked for its viewport.
+        connect(qApp, &QApplication::focusChanged, this, [this, viewport = QPointer(view.viewport())] {
             m_isOver = true;
-            m_view.viewport()->update();
+            if (viewport)
+                viewport->update();
             deleteLater();
         });
         if (view.selectionModel())
