@@ -94,16 +94,27 @@ QByteArray unparsedValue(const QByteArray &text, SecretSpan place)
 {
     const bool isInQuotes = place.begin > 0 && text[place.begin - 1] == '"' && text.mid(place.end, 1) == "\"";
     QByteArray written = text.sliced(place.begin, place.end - place.begin);
+    if (!mayHaveEscapes(written))
+        return written;
     const QJsonValue string =
         QJsonDocument::fromJson(isInQuotes ? "[\"" + written + "\"]" : '[' + written + ']').array().at(0);
     return string.isString() ? string.toString().toUtf8() : written;
+}
+
+/// JSON without escapes reads as it is written. Other formats also fold lines or drop indentation.
+bool needsParsing(const QByteArray &text, TextSyntax syntax, SecretSpan place)
+{
+    return syntax != TextSyntax::Json || place.begin == place.end ||
+           mayHaveEscapes(QByteArrayView(text).sliced(place.begin, place.end - place.begin));
 }
 
 } // namespace
 
 QByteArrayList fieldValuesAt(const QByteArray &text, TextSyntax syntax, const std::vector<SecretSpan> &places)
 {
-    const std::optional<Datum> fields = places.empty() ? std::nullopt : fieldsOf(text, syntax);
+    const bool isParsed =
+        std::ranges::any_of(places, [&](SecretSpan place) { return needsParsing(text, syntax, place); });
+    const std::optional<Datum> fields = isParsed ? fieldsOf(text, syntax) : std::nullopt;
     std::vector<const Datum *> scalars;
     if (fields)
         collectScalars(*fields, scalars);

@@ -84,6 +84,18 @@ private slots:
         QVERIFY(fieldValuesAt(text.chopped(1), TextSyntax::Json, {{3, 3}}).first().isNull());
     }
 
+    void aSecretReadsTheSameBesideOneWithEscapes()
+    {
+        const QByteArray fields =
+            "{\"password\": \"grün 1\", \"secret\": 1234.50, \"url\": \"pg://app:pw@db\"";
+        const auto valuesIn = [](const QByteArray &text) {
+            return fieldValuesAt(text, TextSyntax::Json, SecretFinder{withRules()}.find(text));
+        };
+        const QByteArrayList plain{"grün 1", "1234.50", "pw"};
+        QCOMPARE(valuesIn(fields + '}'), plain);
+        QCOMPARE(valuesIn(fields + ", \"token\": \"a\\tb\"}"), plain + QByteArrayList{"a\tb"});
+    }
+
     void aPemKeyHasItsLines()
     {
         const QByteArray pem = "-----BEGIN PRIVATE KEY-----\nMIIEvQIBADANBgkq\n-----END PRIVATE KEY-----\n";
