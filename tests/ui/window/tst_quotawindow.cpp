@@ -86,8 +86,15 @@ private slots:
         ETCDSCOPE_SOON(w->says("runTitle", "a test write succeeded"));
     }
 
+    void aPlanThatFreesTooLittleSaysSoAndCanRun_data()
+    {
+        QTest::addColumn<bool>("isPlanOpen");
+        QTest::newRow("keys are deleted before the next plan") << false;
+        QTest::newRow("keys are deleted while it is open") << true;
+    }
     void aPlanThatFreesTooLittleSaysSoAndCanRun()
     {
+        QFETCH(const bool, isPlanOpen);
         // The quota comes last, because the number of free pages would depend on the pace of the writes.
         EtcdServer server;
         QVERIFY(server.start());
@@ -109,10 +116,15 @@ private slots:
         QVERIFY(w->confirm("plan"));
         ETCDSCOPE_SOON(w->says("runState", "still too full"));
 
+        if (isPlanOpen) {
+            lead(ToCluster{ToCluster::Task::Recover});
+            ETCDSCOPE_SOON(w->says("planDanger", "does not free enough"));
+        }
         const qint64 deleted = member().status.value_or(MemberStatus()).position.value + 1;
         server.etcdctl({"del", "--prefix", "/blobs/"});
         ETCDSCOPE_SOON(member().status.value_or(MemberStatus()).position.value == deleted);
-        lead(ToCluster{ToCluster::Task::Recover});
+        if (!isPlanOpen)
+            lead(ToCluster{ToCluster::Task::Recover});
         ETCDSCOPE_SOON(!w->says("planCulprit", "Analyzing") && w->says("planEffect", "enough") &&
                        !w->says("planDanger", "does not free enough"));
     }

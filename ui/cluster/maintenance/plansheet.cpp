@@ -82,6 +82,7 @@ PlanSheet::PlanSheet(WriteTarget &target, const ClusterMonitor &monitor, Session
         m_culprit = new NoteLine(Glyph::Usage, QStringLiteral("planCulprit"), this);
         add(m_culprit);
         connect(m_culprit, &NoteLine::linkClicked, this, [this] { Workspace::lead(this, ToUsage()); });
+        connect(&usage, &SessionUsage::liveStatisticsUpdated, this, &PlanSheet::recountAfterDeletions);
         m_count = addLine(tr("&Revisions to keep"), "planNumber", QStringLiteral("1"));
     } else {
         setWords(
@@ -118,19 +119,27 @@ void PlanSheet::keepSince(qint64 revision)
     m_revision->setText(QString::number(revision));
 }
 
-/// The user may come back from deleting keys, which changes no size. A measurement is too dear to drop for
-/// that.
 void PlanSheet::showEvent(QShowEvent *event)
 {
     EffectSheet::showEvent(event);
-    if (m_purpose != Purpose::Recover || isSurveying(m_usage))
+    if (m_purpose != Purpose::Recover)
         return;
-    const std::shared_ptr<const UsageReport> report = m_usage.unfilteredReport();
-    if (report && !report->isExact && report->at.value < newestRevision(m_state))
-        m_usage.refreshIfQuick();
-    else
-        m_usage.refreshIfStale();
+    recountAfterDeletions();
+    m_usage.refreshIfStale();
     follow();
+}
+
+/// Deleting keys changes no size, so only the revision shows that an estimate is out of date. An exact
+/// measurement costs too much to drop for that. Without the alarm, writes would keep the count running.
+void PlanSheet::recountAfterDeletions()
+{
+    const std::shared_ptr<const UsageReport> report = m_usage.unfilteredReport();
+    const bool isFull = std::ranges::count(m_state.alarms, QByteArray("NOSPACE"), &Alarm::kind) > 0;
+    if (!isVisible() || !isFull || isSurveying(m_usage) || !report || report->isExact)
+        return;
+    const qint64 newest = newestRevision(m_state);
+    if (report->at.value < newest && std::exchange(m_recountedAt, newest) != newest)
+        m_usage.refreshIfQuick();
 }
 
 void PlanSheet::showCulprit()

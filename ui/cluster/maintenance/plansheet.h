@@ -53,6 +53,7 @@ private:
     void judgeMembers(Effect &effect) const;
     void sayGain(Effect &effect, Position position) const;
     void showCulprit();
+    void recountAfterDeletions();
 
     const ClusterMonitor &m_monitor;
     const ClusterState &m_state;
@@ -63,6 +64,7 @@ private:
     MaintenancePlan m_plan;
     RevisionReader m_reader;
     qint64 m_historyStart = 0; // 0 = not known
+    qint64 m_recountedAt = 0;  // the cluster's revision then, so that a count that fails is not repeated
     // Null where the purpose does not need them.
     QLineEdit *m_revision = nullptr;
     QLineEdit *m_count = nullptr;
