@@ -4,6 +4,7 @@
 #include "core/edit/stage/stage.h"
 #include "core/edit/write.h"
 #include "core/models/keytreemodel.h"
+#include "tests/support/idle.h"
 #include "tests/support/putonstage.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/keys/keysfixture.h"
@@ -132,6 +133,7 @@ private slots:
             return KeyTreeDelegate::cellText(model().indexOf(key).siblingAtColumn(KeyTreeModel::ValueColumn));
         };
         QTRY_COMPARE(valueOf("/app/a"), u"alpha"_s);
+        waitUntilIdle(); // selecting a row measures the names, and must not see the long key
         const int names = head.sectionSize(KeyTreeModel::NameColumn);
         const QByteArray key = "/app/" + QByteArray(90, 'n');
         f->store->put(key, "long");
