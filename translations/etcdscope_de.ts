@@ -6035,6 +6035,10 @@ Exit-Status: 0, wenn ein Schlüssel gefunden wurde, 1, wenn keiner, 2 nach einem
         <translation>Das gibt nicht genug frei: Etwa %1 bleiben, erlaubt sind unter %2.</translation>
     </message>
     <message>
+        <source>Delete keys first, or raise --quota-backend-bytes.</source>
+        <translation>Löschen Sie zuerst Schlüssel, oder erhöhen Sie --quota-backend-bytes.</translation>
+    </message>
+    <message>
         <source>Delete keys first, keep fewer revisions, or raise --quota-backend-bytes.</source>
         <translation>Löschen Sie zuerst Schlüssel, behalten Sie weniger Revisionen oder erhöhen Sie --quota-backend-bytes.</translation>
     </message>

@@ -6003,6 +6003,10 @@ Exit status: 0 if a key was found, 1 if none was, 2 after an error.</source>
         <translation>无法释放足够的空间：约剩 %1，须低于 %2。</translation>
     </message>
     <message>
+        <source>Delete keys first, or raise --quota-backend-bytes.</source>
+        <translation>请先删除键，或调高 --quota-backend-bytes。</translation>
+    </message>
+    <message>
         <source>Delete keys first, keep fewer revisions, or raise --quota-backend-bytes.</source>
         <translation>请先删除键、减少保留的修订版本，或调高 --quota-backend-bytes。</translation>
     </message>

@@ -113,6 +113,7 @@ private slots:
         ETCDSCOPE_SOON(shows(u"/blobs/"_s));
         lead(ToCluster{ToCluster::Task::Recover});
         ETCDSCOPE_SOON(w->says("planCulprit", "/blobs/") && w->says("planDanger", "does not free enough"));
+        QVERIFY(!w->says("planDanger", "keep fewer revisions")); // it keeps only one
         QVERIFY(w->confirm("plan"));
         ETCDSCOPE_SOON(w->says("runState", "still too full"));
 

@@ -62,9 +62,11 @@ GainText GainText::describeQuotaRecovery(const ClusterState &state, const UsageR
         report->isExact
             ? tr("This does not free enough: about %1 will stay, and the limit is %2.")
             : tr("This probably does not free enough: an estimated %1 will stay, and the limit is %2.");
-    return {.text = withSizes(verdict, stays) + u' ' +
-                    tr("Delete keys first, keep fewer revisions, or raise --quota-backend-bytes."),
-            .isTooLittle = true};
+    const QString advice =
+        revision < report->at.value
+            ? tr("Delete keys first, keep fewer revisions, or raise --quota-backend-bytes.")
+            : tr("Delete keys first, or raise --quota-backend-bytes.");
+    return {.text = withSizes(verdict, stays) + u' ' + advice, .isTooLittle = true};
 }
 
 } // namespace etcdscope
