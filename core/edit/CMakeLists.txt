@@ -22,6 +22,8 @@ etcdscope_room(
   bulk/bulktargets.h
   bulk/rangereader.cpp
   bulk/rangereader.h
+  cellbackup.cpp
+  cellbackup.h
   deletioncauses.cpp
   deletioncauses.h
   draft.cpp

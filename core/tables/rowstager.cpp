@@ -3,6 +3,8 @@
 
 #include "core/base/background.h"
 #include "core/base/chained.h"
+#include "core/base/onworker.h"
+#include "core/edit/cellbackup.h"
 #include "core/edit/keyspace.h"
 #include "core/store/readsteps.h"
 #include "core/values/valuetext.h"
@@ -79,6 +81,52 @@ struct RowStager::Plan
         }
     }
 };
+
+RowStager::RowStager(KeySpace &keys)
+    : m_keys(keys)
+{
+}
+
+RowStager::~RowStager()
+{
+    dropBackup();
+}
+
+void RowStager::backUp(Edit edit)
+{
+    const SharedChange staged = m_keys.stage().find(edit.rows.front().key);
+    m_backingUp = onWorker(
+        this,
+        [edit = std::move(edit), staged] {
+            Plan made;
+            made.add(edit, edit.rows.front(), staged, {});
+            return made;
+        },
+        [this, staged](const Plan &made) {
+            if (made.refusal)
+                return;
+            if (made.writes.empty())
+                return dropBackup();
+            const Write &write = made.writes.front();
+            Draft draft{.key = write.key,
+                        .base = write.expected.value_or(Entry{.key = write.key}),
+                        .isNew = !write.expected,
+                        .value = write.value};
+            if (draft.isNew && staged) {
+                draft.lease = staged->write.lease;
+                draft.timeToLive = staged->write.timeToLive;
+            }
+            m_backup = &CellBackup::of(m_keys.pending());
+            m_backup->setDraft(std::move(draft));
+        });
+}
+
+void RowStager::dropBackup()
+{
+    m_backingUp.cancel();
+    if (const QPointer<CellBackup> backup = std::exchange(m_backup, nullptr))
+        backup->setDraft({});
+}
 
 void RowStager::stage(Edit edit)
 {

@@ -1,18 +1,22 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/base/call.h"
 #include "core/tables/slots.h"
 #include "core/tables/tablecontents.h"
 
 #include <QList>
 #include <QMap>
 #include <QObject>
+#include <QPointer>
 
 #include <deque>
 #include <optional>
 #include <vector>
 
 namespace etcdscope {
+
+class CellBackup;
 
 /// Turns edits of rows into staged changes, one edit after the other. As txaioetcd does, it changes the rows
 /// of a table's indexes with them. An edit is staged as a whole or not at all.
@@ -48,13 +52,15 @@ public:
     };
 
     /// `keys` is borrowed.
-    explicit RowStager(KeySpace &keys)
-        : m_keys(keys)
-    {
-    }
+    explicit RowStager(KeySpace &keys);
+    ~RowStager() override;
 
     /// staged() or refused() follows from the event loop.
     void stage(Edit edit);
+    /// Makes the first row of an edit that is still being typed the CellBackup. If the text is no valid
+    /// value, the last valid one stays.
+    void backUp(Edit edit);
+    void dropBackup();
     /// The number of edits that are neither staged nor refused yet.
     [[nodiscard]] int editsUnderWay() const { return int(m_edits.size()); }
     /// Samples the slots. An index whose field was found once stays known.
@@ -77,6 +83,8 @@ private:
     KeySpace &m_keys;
     QMap<QByteArray, TableIndex> m_indexes; // by slot
     std::deque<Edit> m_edits;               // the first is under way
+    QPointer<CellBackup> m_backup;          // null unless backUp() has filled it
+    Call<void> m_backingUp;
 };
 
 } // namespace etcdscope

@@ -84,6 +84,10 @@ AppPanel::AppPanel(KeySpace &keys, bool isPast, QWidget *parent)
     connect(m_view, &TableView::linkClicked, this, &AppPanel::goToLinkTarget, Qt::QueuedConnection);
     connect(m_view->horizontalHeader(), &QHeaderView::sectionClicked, this, &AppPanel::sortBy);
     connect(m_model, &RowModel::cellEdited, this, &AppPanel::stageCells);
+    connect(m_view, &TableView::cellTextChanged, this, [this](const QModelIndex &cell, const QString &text) {
+        m_stager.backUp(editOfCell(cell, text));
+    });
+    connect(m_view, &TableView::editingChanged, &m_stager, &RowStager::dropBackup);
     connect(&m_stager, &RowStager::refused, this,
             [this](const RowStager::Refusal &refusal, const RowStager::Edit &edit) {
                 refuse(QString::fromUtf8(edit.typed), TableActions::refusalText(refusal, edit.layout));
@@ -399,10 +403,25 @@ void AppPanel::sortBy(int column)
     rebuildTable();
 }
 
-void AppPanel::stageCells(const QModelIndex &cell, const QString &text)
+/// The edit has only the row of `cell`.
+RowStager::Edit AppPanel::editOfCell(const QModelIndex &cell, const QString &text) const
 {
     const AppTable &table = *m_model->table();
     const AppObjectType &type = *table.source.type;
+    const AppSpot &spot = m_model->cellAt(cell)->spot;
+    // A format in the app's definition overrides the user's format rules, as it does when values are read.
+    const QByteArray format = type.path.isFolder ? QByteArray("text") : type.format;
+    return {.layout = {.scope = {table.source.folder},
+                       .rules = format.isEmpty() ? table.source.rules : FormatRules(),
+                       .encoding = {format}},
+            .rows = {table.storedEntry(spot.key)},
+            .path = format == "properties" ? FieldPath{spot.path.join('.')} : spot.path,
+            .typed = text.toUtf8()};
+}
+
+void AppPanel::stageCells(const QModelIndex &cell, const QString &text)
+{
+    const AppTable &table = *m_model->table();
     const FieldPath path = m_model->cellAt(cell)->spot.path;
     std::vector<int> places = m_view->selectedPlaces();
     if (!std::ranges::binary_search(places, cell.row()))
@@ -410,13 +429,8 @@ void AppPanel::stageCells(const QModelIndex &cell, const QString &text)
     if (std::ssize(places) > RowStager::mostRows)
         return refuse(text, tr("Nothing was staged. At most %1 rows can be changed at once.")
                                 .arg(formatNumber(RowStager::mostRows)));
-    // A format in the app's definition overrides the user's format rules, as it does when values are read.
-    const QByteArray format = type.path.isFolder ? QByteArray("text") : type.format;
-    RowStager::Edit edit{.layout = {.scope = {table.source.folder},
-                                    .rules = format.isEmpty() ? table.source.rules : FormatRules(),
-                                    .encoding = {format}},
-                         .path = format == "properties" ? FieldPath{path.join('.')} : path,
-                         .typed = text.toUtf8()};
+    RowStager::Edit edit = editOfCell(cell, text);
+    edit.rows.clear();
     for (const int place : places) {
         const AppSpot &spot = table.rows[place].cells[cell.column()].spot;
         if (spot.key.isEmpty() || spot.path != path)

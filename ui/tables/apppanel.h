@@ -69,6 +69,7 @@ private:
     void goToLinkTarget(const QByteArray &target);
     void openCurrentLink();
     void sortBy(int column);
+    [[nodiscard]] RowStager::Edit editOfCell(const QModelIndex &cell, const QString &text) const;
     void stageCells(const QModelIndex &cell, const QString &text);
     void refuse(const QString &typed, const QString &reason);
     void warn(const QString &text);

@@ -128,12 +128,23 @@ TableActions::TableActions(const Parts &parts, ActionRegistry &registry)
 
 void TableActions::connectEdits()
 {
+    const auto editOf = [this](const QModelIndex &cell, const QString &text) {
+        return RowStager::Edit{.layout = m_parts.model.contents()->layout,
+                               .path = m_parts.model.columns()[cell.column()].path,
+                               .typed = text.toUtf8(),
+                               .isText = m_parts.model.kindOf(cell.column()) == Datum::Kind::Text};
+    };
     connect(&m_parts.model, &TableModel::cellEdited, this,
-            [this](const QModelIndex &cell, const QString &text) {
-                stage({.path = m_parts.model.columns()[cell.column()].path,
-                       .typed = text.toUtf8(),
-                       .isText = m_parts.model.kindOf(cell.column()) == Datum::Kind::Text});
+            [this, editOf](const QModelIndex &cell, const QString &text) { stage(editOf(cell, text)); });
+    connect(&m_parts.view, &TableView::cellTextChanged, this,
+            [this, editOf](const QModelIndex &cell, const QString &text) {
+                if (const TableRow *const row = m_parts.model.rowAt(cell); row && !row->isFolder()) {
+                    RowStager::Edit edit = editOf(cell, text);
+                    edit.rows = {row->entry};
+                    m_stager.backUp(std::move(edit));
+                }
             });
+    connect(&m_parts.view, &TableView::editingChanged, &m_stager, &RowStager::dropBackup);
     connect(&m_stager, &RowStager::refused, this,
             [this](const RowStager::Refusal &refusal, const RowStager::Edit &edit) {
                 refuse(edit, refusalText(refusal, edit.layout));

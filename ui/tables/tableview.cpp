@@ -170,6 +170,11 @@ public:
             m_model.headerData(index.column(), Qt::Horizontal, Qt::DisplayRole).toString());
         editor->setMaxLength(std::numeric_limits<int>::max());
         editor->setText(index.data(Qt::EditRole).toString());
+        connect(editor, &QLineEdit::textChanged, &m_view,
+                [&view = m_view, cell = QPersistentModelIndex(index)](const QString &text) {
+                    if (cell.isValid())
+                        emit view.cellTextChanged(cell, text);
+                });
         emit m_view.editingChanged(true);
         return editor;
     }

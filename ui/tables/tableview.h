@@ -50,6 +50,8 @@ public:
 signals:
     /// The editor of a cell was opened or closed.
     void editingChanged(bool isEditing);
+    /// The text in the open editor has changed.
+    void cellTextChanged(const QModelIndex &cell, const QString &text);
     /// The key of an action was pressed that is not available.
     void refused(QAction *action);
     void linkClicked(const QByteArray &target);

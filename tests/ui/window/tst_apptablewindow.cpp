@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "core/edit/cellbackup.h"
 #include "core/models/keytreemodel.h"
 #include "tests/support/shareddata.h"
 #include "tests/support/testclass.h"
@@ -78,10 +79,13 @@ private slots:
         QTest::keyClick(rows(), Qt::Key_F2);
         QVERIFY(w->type("tableCell", "77") && !w->window.close());
         QVERIFY(w->says("unsavedText", "1 unsaved edit") && w->click("unsaved.keep"));
+        const std::optional<Draft> &backup = CellBackup::of(keys().pending()).draft();
+        ETCDSCOPE_SOON(backup && backup->value == "77");
         QVERIFY(w->says("tableCell", "77") && w->trigger("go.back"));
         const QByteArray key = "traefik/http/routers/shop/priority";
         ETCDSCOPE_SOON(keys().stage().find(key));
         QCOMPARE(keys().stage().find(key)->write.value, "77");
+        QVERIFY(!backup);
     }
 
     void refusedTextReturnsToItsCell()

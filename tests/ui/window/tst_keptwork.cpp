@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/storage/workoffer.h"
 #include "app/storage/workshelf.h"
+#include "core/edit/savedwork.h"
 #include "tests/support/fulldisk.h"
 #include "tests/support/putonstage.h"
 #include "tests/support/shareddata.h"
@@ -9,6 +10,7 @@
 #include "tests/ui/window/programrun.h"
 #include "ui/locks/locksworkspace.h"
 
+#include <QAbstractItemView>
 #include <QApplication>
 #include <QDir>
 #include <QProcess>
@@ -61,6 +63,55 @@ private slots:
         ETCDSCOPE_SOON(keys().stage().counts().changes == 2);
         QVERIFY(apply());
         QCOMPARE(all(), "/a 1 /b 1 /c staged");
+    }
+
+    void theTextOfAnOpenCellIsOnDisk_data()
+    {
+        QTest::addColumn<QByteArray>("end");
+        for (const char *end : {"crash", "escape", "enter", "close"})
+            QTest::newRow(end) << QByteArray(end);
+    }
+    void theTextOfAnOpenCellIsOnDisk()
+    {
+        QFETCH(const QByteArray, end);
+        ctl(R"(put /f/a {"n":1})");
+        openKept();
+        QVERIFY(goTo("/f/") && w->select("tableRows", "a|1|"));
+        auto *const rows = w->part<QAbstractItemView>("tableRows");
+        rows->setCurrentIndex(rows->currentIndex().siblingAtColumn(1));
+        QTest::keyClick(rows, Qt::Key_F2);
+        QVERIFY(w->type("tableCell", "77"));
+        const QString path = keys().workPath();
+        const auto valuesOnDisk = [&path] {
+            QFile file(path);
+            WorkKeys none;
+            QByteArrayList values;
+            const auto work =
+                SavedWork::fromFile(file.open(QFile::ReadOnly) ? file.readAll() : QByteArray(), none);
+            for (const Draft &draft : work ? work->drafts : QList<Draft>())
+                values += draft.value;
+            return values;
+        };
+        ETCDSCOPE_SOON(valuesOnDisk() == QByteArrayList{R"({"n":77})"});
+        QCOMPARE(keys().drafts().size(), 0);
+
+        QVERIFY(QFile::copy(path, m_folder->filePath(u"crashed"_s)));
+        if (end == "escape" || end == "enter") {
+            QTest::keyClick(w->part("tableCell"), end == "enter" ? Qt::Key_Return : Qt::Key_Escape);
+            ETCDSCOPE_SOON(valuesOnDisk().isEmpty() && bool(keys().stage().find("/f/a")) == (end == "enter"));
+        }
+        closeTab();
+        if (end == "crash") {
+            QFile::remove(path);
+            QVERIFY(QFile::rename(m_folder->filePath(u"crashed"_s), path));
+        }
+        openKept();
+        QCOMPARE(keys().drafts().contains("/f/a"), end == "crash");
+        QCOMPARE(entry("/f/a").value, R"({"n":1})");
+        if (end == "crash") {
+            QCOMPARE(keys().drafts().find("/f/a")->value, R"({"n":77})");
+            QCOMPARE(keys().drafts().find("/f/a")->base.modRevision, entry("/f/a").modRevision);
+        }
     }
 
     void workOfAnotherClusterIsOfferedOnce()
