@@ -42,18 +42,22 @@ class Text:
     def some(self, length):
         return "".join(random.choice(LETTERS) for _ in range(length))
 
+    def some_typed(self, length):
+        """Without line breaks, because Enter also indents. Pasting and the hex view add them."""
+        return self.some(length).replace("\n", "n")
+
     def replace_one(self):
         self.replace_by_as_many(1)
 
     def replace_by_as_many(self, most=6):
         place = self.select(most)
-        text = self.some(place[1] - place[0])
+        text = self.some_typed(place[1] - place[0])
         self.me.types(text)
         self.put(place, text)
 
     def type(self):
         place = self.select(0)
-        text = self.some(random.randint(1, 5))
+        text = self.some_typed(random.randint(1, 5))
         self.me.types(text)
         self.put(place, text)
 

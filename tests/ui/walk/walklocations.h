@@ -207,7 +207,7 @@ private:
              table ? table->selectionModel()->selectedIndexes() : QModelIndexList()) {
             if (row.column() ==
                 0) // selectedRows() misses a row whose other columns came after it was selected
-                keys += title() + row.data().toString().toUtf8();
+                keys += title() + row.data().toString().toUtf8().replace("(no name)", "");
         }
         return keys;
     }
