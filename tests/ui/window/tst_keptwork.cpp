@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/storage/workoffer.h"
 #include "app/storage/workshelf.h"
+#include "core/edit/cellbackup.h"
 #include "core/edit/savedwork.h"
 #include "tests/support/fulldisk.h"
 #include "tests/support/putonstage.h"
@@ -76,29 +77,16 @@ private slots:
         QFETCH(const QByteArray, end);
         ctl(R"(put /f/a {"n":1})");
         openKept();
-        QVERIFY(goTo("/f/") && w->select("tableRows", "a|1|"));
-        auto *const rows = w->part<QAbstractItemView>("tableRows");
-        rows->setCurrentIndex(rows->currentIndex().siblingAtColumn(1));
-        QTest::keyClick(rows, Qt::Key_F2);
-        QVERIFY(w->type("tableCell", "77"));
+        QVERIFY(goTo("/f/") && typeInCell("a|1|", "77"));
         const QString path = keys().workPath();
-        const auto valuesOnDisk = [&path] {
-            QFile file(path);
-            WorkKeys none;
-            QByteArrayList values;
-            const auto work =
-                SavedWork::fromFile(file.open(QFile::ReadOnly) ? file.readAll() : QByteArray(), none);
-            for (const Draft &draft : work ? work->drafts : QList<Draft>())
-                values += draft.value;
-            return values;
-        };
-        ETCDSCOPE_SOON(valuesOnDisk() == QByteArrayList{R"({"n":77})"});
+        ETCDSCOPE_SOON(workOnDisk().drafts.value(0).value == R"({"n":77})");
         QCOMPARE(keys().drafts().size(), 0);
 
         QVERIFY(QFile::copy(path, m_folder->filePath(u"crashed"_s)));
         if (end == "escape" || end == "enter") {
             QTest::keyClick(w->part("tableCell"), end == "enter" ? Qt::Key_Return : Qt::Key_Escape);
-            ETCDSCOPE_SOON(valuesOnDisk().isEmpty() && bool(keys().stage().find("/f/a")) == (end == "enter"));
+            ETCDSCOPE_SOON(workOnDisk().drafts.isEmpty() &&
+                           bool(keys().stage().find("/f/a")) == (end == "enter"));
         }
         closeTab();
         if (end == "crash") {
@@ -112,6 +100,17 @@ private slots:
             QCOMPARE(keys().drafts().find("/f/a")->value, R"({"n":77})");
             QCOMPARE(keys().drafts().find("/f/a")->base.modRevision, entry("/f/a").modRevision);
         }
+    }
+
+    void aSecretInAnOpenCellNeedsAKeychain()
+    {
+        ctl(R"(put /f/a {"password":"hunter2"})");
+        openKept();
+        QVERIFY(goTo("/f/") && w->trigger("view.revealSecrets") && typeInCell("a|hunter2|", "hunter3"));
+        ETCDSCOPE_SOON(CellBackup::of(keys().pending()).draft());
+        putOnStage(keys(), {Write::create("/c", "staged")}); // shows when the file has been written
+        ETCDSCOPE_SOON(workOnDisk().staged.size() == 1);
+        QVERIFY(CellBackup::of(keys().pending()).draft() && workOnDisk().drafts.isEmpty());
     }
 
     void workOfAnotherClusterIsOfferedOnce()
@@ -254,6 +253,24 @@ private:
         CommandLine line;
         line.endpoints = settings.endpoints;
         return line;
+    }
+    [[nodiscard]] SavedWork workOnDisk() const
+    {
+        QFile file(keys().workPath());
+        WorkKeys none;
+        const auto work =
+            SavedWork::fromFile(file.open(QFile::ReadOnly) ? file.readAll() : QByteArray(), none);
+        return work ? *work : SavedWork();
+    }
+    /// Leaves the editor of the row's first field open.
+    [[nodiscard]] bool typeInCell(const QByteArray &row, const QByteArray &text) const
+    {
+        if (!w->select("tableRows", row))
+            return false;
+        auto *const rows = w->part<QAbstractItemView>("tableRows");
+        rows->setCurrentIndex(rows->currentIndex().siblingAtColumn(1));
+        QTest::keyClick(rows, Qt::Key_F2);
+        return w->type("tableCell", text);
     }
     void closeTab()
     {
