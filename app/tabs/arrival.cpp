@@ -2,6 +2,7 @@
 #include "app/tabs/arrival.h"
 
 #include "app/common/commandline.h"
+#include "core/edit/openkey.h"
 #include "core/session/session.h"
 #include "ui/keys/keyspaceview.h"
 #include "ui/keys/keysworkspace.h"
@@ -100,7 +101,8 @@ void Arrival::proceed()
         keys->openView().openDirectory(prefix, false);
     for (const QByteArray &prefix : m_expandChildren)
         keys->openView().openDirectory(prefix, true);
-    if (m_key)
+    // As the first row it may be open already, and going there again would close its history.
+    if (m_key && keys->current().key() != *m_key)
         keys->goToKey(*m_key);
     restartQuiet();
 }
