@@ -113,7 +113,7 @@ private slots:
             const QByteArray name = parent + QByteArray::number(n);
             if (random.bounded(10) == 0)
                 return remove(name);
-            put(name, random.bounded(300));
+            put(name, random.bounded(top == "/t1/" ? 600 : 300)); // so that chance makes no other the top
             for (const QByteArray &one : {top, parent, name})
                 writes[one] += m_now >= counted ? 1 : 0;
         });

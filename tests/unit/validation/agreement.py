@@ -78,7 +78,7 @@ def explanation(kind, text, problems):
         return "libyaml refuses a colon before a bracket or comma in a flow collection; PyYAML does not"
     if kind == "yaml" and not problems and re.search(r"[&*]\w+[./]", text):
         return "YAML allows a dot or a slash in an anchor, so the text is not checked; PyYAML does not"
-    if kind == "yaml" and not problems and re.search(r"[{\[ ]:\S", text):
+    if kind == "yaml" and not problems and re.search(r"[{\[ ,]:\S", text):
         return "YAML allows a plain text that begins with a colon in a flow collection; PyYAML does not"
     if kind == "yaml" and problems and re.search(r"\|\n +\t", text):
         return "libyaml refuses a tab at the start of a block's first line; PyYAML does not"
