@@ -22,8 +22,6 @@ etcdscope_room(
   bulk/bulktargets.h
   bulk/rangereader.cpp
   bulk/rangereader.h
-  cellbackup.cpp
-  cellbackup.h
   deletioncauses.cpp
   deletioncauses.h
   draft.cpp

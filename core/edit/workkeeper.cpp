@@ -9,7 +9,6 @@
 #include "core/base/onworker.h"
 #include "core/base/storedfile.h"
 #include "core/base/wholefile.h"
-#include "core/edit/cellbackup.h"
 #include "core/edit/pendingchanges.h"
 #include "core/edit/savedwork.h"
 #include "core/edit/workconflicts.h"
@@ -167,7 +166,6 @@ WorkKeeper::WorkKeeper(PendingChanges &pending, Journal &journal, TemplateStore 
     connect(m_log.get(), &WriteAheadLog::aboutToAppend, this, &WorkKeeper::requestKey);
     connect(&pending.drafts(), &DraftStore::changed, this, &WorkKeeper::changed);
     connect(&pending.drafts(), &DraftStore::newKeyChanged, this, &WorkKeeper::changed);
-    connect(&CellBackup::of(pending), &CellBackup::changed, this, &WorkKeeper::changed);
     connect(&journal, &Journal::changed, this, &WorkKeeper::changed);
     connect(&pending.stage(), &Stage::changed, this, &WorkKeeper::changed);
     connect(&templates, &TemplateStore::changed, this, &WorkKeeper::changed);
@@ -443,8 +441,7 @@ void WorkKeeper::endKeyWait()
 bool WorkKeeper::hasWork() const
 {
     const DraftStore &drafts = m_pending.drafts();
-    const bool hasEdits =
-        drafts.size() > 0 || !drafts.newKey().isEmpty() || CellBackup::of(m_pending).draft();
+    const bool hasEdits = drafts.size() > 0 || !drafts.newKey().isEmpty() || m_cellBackup;
     return hasEdits || !m_journal.runs().empty() || m_pending.stage().counts().changes > 0 ||
            !m_templates.texts().isEmpty();
 }
@@ -554,6 +551,12 @@ void WorkKeeper::removeStoredSecrets()
     (void)save();
 }
 
+void WorkKeeper::setCellBackup(std::optional<Draft> draft)
+{
+    m_cellBackup = std::move(draft);
+    changed();
+}
+
 void WorkKeeper::changed()
 {
     m_dirty = true;
@@ -595,8 +598,8 @@ Call<void> WorkKeeper::save()
     if (m_isWaitingForKey)
         return m_deferredSaves.emplace_back().call();
     SavedWork work = workOf(m_pending.drafts(), m_journal, m_pending.stage(), m_templates);
-    if (const auto &cell = CellBackup::of(m_pending).draft(); cell && !m_pending.drafts().contains(cell->key))
-        work.drafts += *cell;
+    if (m_cellBackup && !m_pending.drafts().contains(m_cellBackup->key))
+        work.drafts += *m_cellBackup;
     m_conflicts->insertStoredSides(work);
     work.origin = m_origin;
     work.lastIntent = m_log->lastIntentNumber();

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/base/call.h"
+#include "core/edit/draft.h"
 #include "core/edit/secretfilter.h"
 #include "core/edit/workorigin.h"
 
@@ -62,6 +63,10 @@ public:
     void stop();
     /// Writes the file now. An error if it cannot, or if this keeper does not have the file.
     [[nodiscard]] Call<void> save();
+    /// Sets the edit that the text in an open table cell would make. It is no pending change yet, so only the
+    /// file has it. After a crash, it comes back as an unsaved edit of its key.
+    void setCellBackup(std::optional<Draft> draft);
+    [[nodiscard]] const std::optional<Draft> &cellBackup() const { return m_cellBackup; }
     /// Adds to the origin in the file. A connection that is not empty replaces the former one.
     void addOrigin(const WorkOrigin &origin);
     [[nodiscard]] const WorkOrigin &origin() const { return m_origin; }
@@ -198,6 +203,7 @@ private:
     std::unique_ptr<WriteAheadLog> m_log;
     std::unique_ptr<WorkConflicts> m_conflicts;
     WorkOrigin m_origin;
+    std::optional<Draft> m_cellBackup;
 };
 
 } // namespace etcdscope

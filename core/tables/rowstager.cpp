@@ -4,7 +4,6 @@
 #include "core/base/background.h"
 #include "core/base/chained.h"
 #include "core/base/onworker.h"
-#include "core/edit/cellbackup.h"
 #include "core/edit/keyspace.h"
 #include "core/store/readsteps.h"
 #include "core/values/valuetext.h"
@@ -116,16 +115,17 @@ void RowStager::backUp(Edit edit)
                 draft.lease = staged->write.lease;
                 draft.timeToLive = staged->write.timeToLive;
             }
-            m_backup = &CellBackup::of(m_keys.pending());
-            m_backup->setDraft(std::move(draft));
+            m_backupKeeper = m_keys.workKeeper();
+            if (m_backupKeeper)
+                m_backupKeeper->setCellBackup(std::move(draft));
         });
 }
 
 void RowStager::dropBackup()
 {
     m_backingUp.cancel();
-    if (const QPointer<CellBackup> backup = std::exchange(m_backup, nullptr))
-        backup->setDraft({});
+    if (const QPointer<WorkKeeper> keeper = std::exchange(m_backupKeeper, nullptr))
+        keeper->setCellBackup({});
 }
 
 void RowStager::stage(Edit edit)

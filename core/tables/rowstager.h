@@ -16,7 +16,7 @@
 
 namespace etcdscope {
 
-class CellBackup;
+class WorkKeeper;
 
 /// Turns edits of rows into staged changes, one edit after the other. As txaioetcd does, it changes the rows
 /// of a table's indexes with them. An edit is staged as a whole or not at all.
@@ -57,8 +57,8 @@ public:
 
     /// staged() or refused() follows from the event loop.
     void stage(Edit edit);
-    /// Makes the first row of an edit that is still being typed the CellBackup. If the text is no valid
-    /// value, the last valid one stays.
+    /// Passes the first row of an edit that is still being typed to WorkKeeper::setCellBackup(). If the text
+    /// is no valid value, the last valid one stays.
     void backUp(Edit edit);
     void dropBackup();
     /// The number of edits that are neither staged nor refused yet.
@@ -83,7 +83,7 @@ private:
     KeySpace &m_keys;
     QMap<QByteArray, TableIndex> m_indexes; // by slot
     std::deque<Edit> m_edits;               // the first is under way
-    QPointer<CellBackup> m_backup;          // null unless backUp() has filled it
+    QPointer<WorkKeeper> m_backupKeeper;    // null unless it has a backup from this object
     Call<void> m_backingUp;
 };
 

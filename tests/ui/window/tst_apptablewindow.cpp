@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/edit/cellbackup.h"
 #include "core/models/keytreemodel.h"
 #include "tests/support/shareddata.h"
 #include "tests/support/testclass.h"
@@ -17,6 +16,7 @@
 #include <QJsonDocument>
 #include <QJsonObject>
 #include <QTableView>
+#include <QTemporaryDir>
 #include <QTest>
 
 using namespace etcdscope;
@@ -76,10 +76,11 @@ private slots:
         QVERIFY(openWith(u"traefik"_s, "traefik/http/services/") && w->select("appTable", "api-svc|"));
         QVERIFY(goTo("traefik/http/routers/") && w->select("appTable", "shop|"));
         rows()->setCurrentIndex(rows()->currentIndex().siblingAtColumn(5));
+        const QTemporaryDir folder;
+        const std::optional<Draft> &backup = keys().keepWork(folder.filePath(u"work"_s)).cellBackup();
         QTest::keyClick(rows(), Qt::Key_F2);
         QVERIFY(w->type("tableCell", "77") && !w->window.close());
         QVERIFY(w->says("unsavedText", "1 unsaved edit") && w->click("unsaved.keep"));
-        const std::optional<Draft> &backup = CellBackup::of(keys().pending()).draft();
         ETCDSCOPE_SOON(backup && backup->value == "77");
         QVERIFY(w->says("tableCell", "77") && w->trigger("go.back"));
         const QByteArray key = "traefik/http/routers/shop/priority";

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "app/storage/workoffer.h"
 #include "app/storage/workshelf.h"
-#include "core/edit/cellbackup.h"
 #include "core/edit/savedwork.h"
 #include "tests/support/fulldisk.h"
 #include "tests/support/putonstage.h"
@@ -107,10 +106,10 @@ private slots:
         ctl(R"(put /f/a {"password":"hunter2"})");
         openKept();
         QVERIFY(goTo("/f/") && w->trigger("view.revealSecrets") && typeInCell("a|hunter2|", "hunter3"));
-        ETCDSCOPE_SOON(CellBackup::of(keys().pending()).draft());
+        ETCDSCOPE_SOON(keys().workKeeper()->cellBackup());
         putOnStage(keys(), {Write::create("/c", "staged")}); // shows when the file has been written
         ETCDSCOPE_SOON(workOnDisk().staged.size() == 1);
-        QVERIFY(CellBackup::of(keys().pending()).draft() && workOnDisk().drafts.isEmpty());
+        QVERIFY(keys().workKeeper()->cellBackup() && workOnDisk().drafts.isEmpty());
     }
 
     void workOfAnotherClusterIsOfferedOnce()
