@@ -41,6 +41,13 @@ def free_port():
         return probe.getsockname()[1]
 
 
+def reserved_port():
+    """A free port with a closed connection on it. For a minute, the kernel gives it to nobody else, but etcd can bind it."""
+    with socket.create_server(("127.0.0.1", 0)) as probe, socket.create_connection(probe.getsockname()):
+        probe.accept()[0].close()
+        return probe.getsockname()[1]
+
+
 def has_v2():
     """etcd 3.6 has removed the v2 API."""
     return b"--enable-v2" in subprocess.run(["etcd", "--help"], stdout=subprocess.PIPE, stderr=subprocess.STDOUT).stdout
@@ -95,9 +102,9 @@ class Server(Client):
     """It dies with this process at the latest."""
 
     def __init__(self, *flags, scheme="http"):
-        super().__init__(f"127.0.0.1:{free_port()}")
+        super().__init__(f"127.0.0.1:{reserved_port()}")
         self.folder = tempfile.TemporaryDirectory()
-        client, peer = f"{scheme}://{self.endpoint}", f"http://127.0.0.1:{free_port()}"
+        client, peer = f"{scheme}://{self.endpoint}", f"http://127.0.0.1:{reserved_port()}"
         log = Path(self.folder.name, "log")
         with log.open("w") as file:
             self.process = subprocess.Popen(
