@@ -146,8 +146,7 @@ void LeaseBoard::removeKey(KnownLease &lease, const Change &change)
         const Position before{change.revision - 1};
         if (std::exchange(lease.lastKeysAt, before) != before)
             lease.lastKeys.clear();
-        if (lease.lastKeys.size() < mostLastKeys)
-            lease.lastKeys.push_back(change.key.toByteArray());
+        lease.lastKeys.push_back(change.key.toByteArray());
         lease.endedAt = steadyNow(); // if it turns out to have ended
     }
     lease.askAt = 0;

@@ -65,7 +65,6 @@ class LeaseBoard final : public QObject, private KeyListener
 
 public:
     static constexpr size_t mostEnded = 500;
-    static constexpr size_t mostLastKeys = 10'000; ///< of one lease
 
     /// All are borrowed. The index is still empty.
     LeaseBoard(Leases &leases, KeyStore &store, KeyIndex &index);

@@ -30,6 +30,26 @@ Call<LeaseContents> withValues(LeaseContents contents, KeyStore &store, size_t m
         });
 }
 
+/// Deletes keys whose values could not be read, so that the guard reads samples of them.
+class UnreadRemovals final : public Writes
+{
+public:
+    explicit UnreadRemovals(std::vector<QByteArray> keys)
+        : m_keys(std::move(keys))
+    {
+    }
+
+    [[nodiscard]] quint32 size() const override { return quint32(m_keys.size()); }
+    [[nodiscard]] std::vector<Write> at(quint32 group) const override
+    {
+        return {Write::removeUnread(m_keys[group])};
+    }
+    [[nodiscard]] bool hasValues() const override { return false; }
+
+private:
+    const std::vector<QByteArray> m_keys;
+};
+
 } // namespace
 
 const Entry *LeaseContents::entryOf(const QByteArray &key) const
@@ -77,17 +97,19 @@ Call<qint64> revokeAsSeen(LeaseBoard &board, KeySpace &keys, const LeaseContents
 {
     std::vector<Write> removals;
     std::ranges::transform(seen.entries, std::back_inserter(removals), &Write::remove);
-    const CheckedWrites checked{.writes = WriteList::apart(std::move(removals)),
+    const CheckedWrites checked{.writes = seen.valueError ? std::make_shared<UnreadRemovals>(seen.keys)
+                                                          : WriteList::apart(std::move(removals)),
                                 .isPart = seen.entries.size() < seen.keys.size(),
                                 .isRevocation = true};
     auto reading = afterCheck<LeaseContents>(
-        checkWrites(keys.store(), keys.guard(), checked, {}), &board, [&board, &keys, id = seen.id] {
-            return readContents(board.leases(), keys.store(), id, LeaseBoard::mostLastKeys);
-        });
+        checkWrites(keys.store(), keys.guard(), checked, {}), &board,
+        [&board, &keys, id = seen.id] { return readContents(board.leases(), keys.store(), id); });
     return chained<qint64>(
-        std::move(reading), &board, [&board, &keys, seenKeys = seen.keys](const Result<LeaseContents> &now) {
-            if (!now) {
-                Error error = now.error();
+        std::move(reading), &board,
+        [&board, &keys, seenKeys = seen.keys,
+         expectsUndo = !seen.valueError](const Result<LeaseContents> &now) {
+            if (!now || (expectsUndo && now->valueError)) {
+                Error error = now ? *now->valueError : now.error();
                 error.fate = RequestFate::NotSent; // the revocation was not
                 return answered<qint64>(error);
             }

@@ -40,6 +40,7 @@ struct LeaseContents
 ///
 /// etcd cannot compare and revoke in one step. So the keys are read again just before, and a key that was not
 /// seen gives a Conflict. A key that is attached in the moment between is deleted unseen.
+/// If `seen` has its values and they cannot be read again, nothing is revoked: undo would lack them.
 [[nodiscard]] Call<qint64> revokeAsSeen(LeaseBoard &board, KeySpace &keys, const LeaseContents &seen);
 
 } // namespace etcdscope

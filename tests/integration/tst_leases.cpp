@@ -4,6 +4,7 @@
 #include "tests/integration/sessionfixture.h"
 #include "tests/support/journalentries.h"
 #include "tests/support/otherclient.h"
+#include "tests/support/tcprelay.h"
 #include "tests/support/testclass.h"
 
 #include <QCoreApplication>
@@ -110,6 +111,41 @@ private slots:
         QCOMPARE(entriesOf(link().keys().journal()).front().before->value, "of /a");
     }
 
+    void aRevocationWaitsForThePreviousValues()
+    {
+        QFETCH_GLOBAL(const bool, throughGateway);
+        const QByteArray key = "/not-readable";
+        const qint64 id = leaseWithKeys(m_server, 600, {key});
+        TcpRelay relay(m_server.port());
+        open(settingsFor({QUrl(u"http://127.0.0.1:%1"_s.arg(relay.port()))}));
+        const LeaseContents seen = *awaited(readContents(board().leases(), link().keys().store(), id));
+        relay.loseAnswersTo(throughGateway ? key.toBase64() : key);
+        const Result<qint64> revoked = awaited(revokeAsSeen(board(), link().keys(), seen));
+        QCOMPARE(fieldOfKey(m_server, key, "Lease"), id);
+        QVERIFY(!revoked);
+        QCOMPARE(revoked.error().fate, RequestFate::NotSent);
+    }
+
+    void aRevocationKeepsAllPreviousValues()
+    {
+        const qint64 id = leaseWithManyKeys();
+        const LeaseContents seen = *awaited(readContents(board().leases(), link().keys().store(), id));
+        QCOMPARE(*awaited(revokeAsSeen(board(), link().keys(), seen)), manyKeys);
+        const JournalRun &run = link().keys().journal().runs().rbegin()->second;
+        QCOMPARE(run.tag.kind, RunTag::Kind::Revocation);
+        QCOMPARE(run.missing, 0);
+    }
+
+    void allKeysOfAnEndedLeaseCanBeRecreated()
+    {
+        const qint64 id = leaseWithManyKeys();
+        board().follow(*this, {id});
+        m_server.etcdctl({"lease", "revoke", QByteArray::number(id, 16)});
+        ETCDSCOPE_SOON(lease(id).hasEnded() && link().keys().index().keyCount() == 0);
+        const auto last = awaited(readLastContents(lease(id), link().keys().store()));
+        QCOMPARE(std::ssize(restorable(*last).entries), manyKeys);
+    }
+
     void aTimeToLiveMakesOneLeaseForAllKeys()
     {
         KeyWriter &writer = link().keys().writer();
@@ -131,6 +167,20 @@ private slots:
     }
 
 private:
+    static constexpr int manyKeys = 10'100;
+
+    [[nodiscard]] qint64 leaseWithManyKeys()
+    {
+        const qint64 id = leaseWithKeys(m_server, 600, {});
+        std::vector<Write> writes;
+        writes.reserve(manyKeys);
+        for (int i = 0; i < manyKeys; ++i)
+            writes.push_back(Write::create("/k/" + QByteArray::number(i), "v", LeaseChoice::of(id)));
+        KeyWriter &writer = link().keys().writer();
+        const bool isWritten = awaited(writer.outcomeOf(writer.startAll(writes)))->written == manyKeys;
+        const auto isIndexed = [this] { return link().keys().index().keyCount() == manyKeys; };
+        return isWritten && QTest::qWaitFor(isIndexed, 60'000) ? id : 0;
+    }
     void open(SessionSettings settings)
     {
         QFETCH_GLOBAL(const bool, throughGateway);

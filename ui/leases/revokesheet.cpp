@@ -57,7 +57,7 @@ RevokeSheet::RevokeSheet(WriteTarget &target, Link &link, qint64 lease)
     setFirstFocus(*this, &backButton());
     check();
 
-    m_reading = readContents(*link.leases(), link.keys().store(), lease, LeaseKeyTable::mostValues);
+    m_reading = readContents(*link.leases(), link.keys().store(), lease);
     m_reading.then(this, [this](const Result<LeaseContents> &contents) {
         m_keys->setVisible(contents && !contents->keys.empty());
         if (contents)
@@ -78,12 +78,14 @@ void RevokeSheet::showKeys(const LeaseContents &contents)
                                  : tr("This deletes %1 immediately.").arg(keysText(count))};
     if (outside > 0)
         facts += tr("That includes %1 not shown in this tab.").arg(keysText(outside));
-    m_facts->setText(facts.join(u' '));
-    m_keys->setContents(contents);
-    m_keys->list().fitToRows();
     qsizetype bytes = 0;
     for (const Entry &entry : contents.entries)
         bytes += Journal::bytesFor(entry.key.size(), entry.value.size(), 0);
+    if (contents.entries.size() < contents.keys.size() || bytes > m_link.keys().journal().byteLimit())
+        facts += tr("This cannot be fully undone: some values could not be read, or are too large to keep.");
+    m_facts->setText(facts.join(u' '));
+    m_keys->setContents(contents);
+    m_keys->list().fitToRows();
     m_undoNote->setWriteSize(bytes);
     m_confirmation->ask(std::max(count, 1), {});
     std::vector<KeyRange> ranges;

@@ -206,6 +206,37 @@ private slots:
         ETCDSCOPE_SOON(!exists(web));
     }
 
+    void aRevocationIsCheckedBeyondItsFirstKeys_data()
+    {
+        QTest::addColumn<int>("count");
+        QTest::addColumn<int>("valueSize");
+        QTest::addColumn<bool>("isUndoable");
+        QTest::newRow("many keys") << 600 << 1 << true;
+        QTest::newRow("too large to keep") << 68 << 1'000'000 << false;
+    }
+    void aRevocationIsCheckedBeyondItsFirstKeys()
+    {
+        QFETCH(const int, count);
+        QFETCH(const int, valueSize);
+        QFETCH(const bool, isUndoable);
+        const qint64 lease = leaseWithKeys(*server, 600, {"/mine"});
+        server->etcdctl({"put", "--lease", QByteArray::number(lease, 16), web}, service);
+        open({leasesWorkspace()});
+        QVERIFY(awaited(forEachCall(size_t(count), 4, &keys(), [&](size_t i) {
+            Transaction write;
+            write.success.emplace_back(PutStep{"/plain/" + QByteArray::number(i), QByteArray(valueSize, 'x'),
+                                               LeaseChoice::of(lease)});
+            return withoutValue(keys().store().commit(write));
+        })));
+        QVERIFY(w->trigger("view.leases") && w->select("leasesList", "/mine") && w->trigger("leases.revoke"));
+        QVERIFY(w->says("revokeFacts", "This deletes"));
+        QVERIFY(isUndoable ? !w->says("revokeFacts", "undone")
+                           : w->says("revokeFacts", "cannot be fully undone"));
+        QVERIFY(w->confirm("revoke", w->part("revokeTyped") != nullptr) && asks("(Service shop/web)") &&
+                decline());
+        QVERIFY(exists(web));
+    }
+
     void aFolderIsAskedAboutOnce()
     {
         open({transferWorkspace()});
