@@ -4,6 +4,7 @@
 #include "core/apps/apprules.h"
 #include "core/base/onworker.h"
 #include "core/edit/keyspace.h"
+#include "core/keys/livefeed.h"
 #include "core/preferences/preferences.h"
 #include "core/values/secret.h"
 #include "ui/query/queryfield.h"
@@ -69,6 +70,19 @@ QueryText queryForOtherPages(const Query &query)
         !pattern.startsWith(u'/'))
         pattern.prepend(u'*');
     return text;
+}
+
+bool mayHaveSubfolders(KeySpace &keys, const QByteArray &prefix)
+{
+    const KeyIndex &index = keys.index();
+    const auto folder = index.findDirectory(prefix);
+    if (!folder || !keys.feed().isComplete())
+        return true;
+    for (int row = 0; row < index.rowCount(*folder); ++row) {
+        if (index.row(*folder, row).isDirectory())
+            return true;
+    }
+    return false;
 }
 
 } // namespace
@@ -243,7 +257,8 @@ int TablePanel::unstagedEditCount() const
 }
 
 /// Transfer knows neither the table's names of keys nor its staged values. So it gets the very rows, where
-/// these are all matches and not too many.
+/// these are all matches and not too many. Otherwise it gets the query, but only if that means the same
+/// there: Transfer would find plain text in the folder's own name too, and always searches subfolders.
 bool TablePanel::exportMatches()
 {
     constexpr size_t maxSingleKeys = 10'000;
@@ -269,8 +284,13 @@ bool TablePanel::exportMatches()
                                             : KeyRange::single(row.entry.key));
         }
         request->selection = KeyRanges(std::move(ranges));
+    } else if (query.kind() == Query::Kind::Condition &&
+               (m_table.scope().isDeep || !mayHaveSubfolders(m_keys, m_table.scope().prefix))) {
+        request->query = query.text();
     } else {
-        request->query = queryForOtherPages(query);
+        return refuse(tr("The table is not fully loaded, or more than %1 rows match. Load all rows, or enter "
+                         "a query on the Transfer page, which also searches subfolders.")
+                          .arg(formatNumber(qint64(maxSingleKeys))));
     }
     if (request->selection.isEmpty() && request->query.isEmpty())
         return refuse(tr("No matching rows."));

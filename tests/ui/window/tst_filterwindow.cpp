@@ -104,6 +104,27 @@ private slots:
         QVERIFY(goTo("/f/") && finds("status = up", "a b"));
     }
 
+    void aLargeTableExportsNoOtherKeysThanItsMatches()
+    {
+        fill(10'100);
+        ctl(R"(put /many/0 {"status":"up"})");
+        ctl(R"(put /many/sub/c {"status":"up"})");
+        open({transferWorkspace()});
+        const auto exports = [this](const char *filter) {
+            if (!goTo("/many/") || !finds(filter, "0"))
+                return false;
+            w->part<QAbstractItemView>("tableRows")->clearSelection();
+            return w->trigger("keys.export");
+        };
+        QVERIFY(exports("status = up"));
+        QVERIFY(w->says("tableMessage", "not fully loaded"));
+
+        ctl("del /many/sub/c");
+        ETCDSCOPE_SOON(!keys().index().findDirectory("/many/sub/"));
+        QVERIFY(exports("status = up"));
+        QVERIFY(w->says("exportCount", "1 key"));
+    }
+
     void aTableReadsPatternsWordsAndCommands()
     {
         for (const char *words :
