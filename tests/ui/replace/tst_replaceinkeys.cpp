@@ -233,7 +233,9 @@ private slots:
         ETCDSCOPE_SOON(w->view->findChild<KeysWorkspace *>()->viewOf(v2));
         w->view->findChild<KeysWorkspace *>()->openKeySpace(v2);
         ETCDSCOPE_SOON(v2.index().find("/d/a"));
-        QVERIFY(preview("x", "y", "1 match") && stage());
+        QVERIFY(preview("x", "y", "1 match"));
+        QVERIFY(shows("replaceProblem", "Hidden keys"));
+        QVERIFY(stage());
         auto *const applyV2 = w->view->findChildren<QAction *>(u"changes.apply"_s).constLast();
         ETCDSCOPE_SOON(applyV2->isEnabled());
         applyV2->trigger();

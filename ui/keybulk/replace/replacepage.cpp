@@ -17,6 +17,7 @@
 #include "ui/text/format.h"
 #include "ui/text/pendingtext.h"
 #include "ui/text/query/rightstext.h"
+#include "ui/text/query/searchtext.h"
 #include "ui/values/valuefinder.h"
 #include "ui/widgets/announce.h"
 #include "ui/widgets/cutlabel.h"
@@ -261,6 +262,8 @@ QString ReplacePage::problem() const
             !m_prefix->bytes().isEmpty())
             return tr("Only keys below %1 were searched. Clear that field to search all keys.")
                 .arg(printable(m_prefix->bytes()));
+        if (m_keys.store().features().hiddenKeys)
+            return QStringList{missingText(m_link.rights()), hiddenKeysText()}.join(u' ').trimmed();
         return missingText(m_link.rights());
     }
 }
