@@ -57,8 +57,8 @@ bool isJsonLines(const QByteArray &text)
 /// Recognizes JSON, XML or YAML by a beginning that leaves no doubt, even if the rest is broken. Else Plain.
 TextSyntax unmistakableSyntax(const QByteArray &text)
 {
-    static const QRegularExpression json(
-        QStringLiteral(R"(\A\s*(?:\[\s*)*(?:\{\s*["\x{201c}\x{201d}\x{201e}]|(?<=\[)\s*"[^"\n]*"\s*[,\]]))"));
+    static const QRegularExpression json(QStringLiteral(
+        R"(\A\s*(?:\[\s*)*(?:\{\s*\\*["\x{201c}\x{201d}\x{201e}]|(?<=\[)\s*\\*"[^"\n]*"\s*[,\]]))"));
     static const QRegularExpression nestedYaml(QStringLiteral(
         R"(\A(?:(?:#.*|---|\h*)\r?\n)*+(?:[-\w.]+: .*\n)*+[-\w.]+:\h*\r?\n\h+(?:- |[-\w.]+:\s))"));
     if (std::ranges::none_of(text, [](char c) { return c == '{' || c == '[' || c == '<' || c == '\n'; }))

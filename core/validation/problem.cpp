@@ -90,10 +90,13 @@ Problems withAppProblems(const Problems &general, Problems app)
             return isSameFault && other.kind != Problem::Kind::NotChecked && (other.isNew || !problem.isNew);
         };
         const auto same = std::ranges::find_if(found, repeats);
-        if (same == found.cend() && !problem.isFromSiblings)
+        if (same == found.cend() && !problem.isFromSiblings) {
             app += problem;
-        else if (same != found.cend() && !same->fix)
+        } else if (same != found.cend() && !same->fix) {
             app[same - found.cbegin()].fix = problem.fix;
+            if (same->kind == problem.kind) // the character explains the fix
+                app[same - found.cbegin()].character = problem.character;
+        }
     }
     return app;
 }

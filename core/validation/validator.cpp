@@ -78,6 +78,25 @@ std::optional<ProblemFix> commaFix(const Document &document)
     return std::nullopt;
 }
 
+/// Repairs JSON such as {\"a\":1}, whose quotes were escaped for a shell that then kept the backslashes.
+/// Backslashes that are not before a quote stay, because shells differ in whether they need escaping.
+std::optional<ProblemFix> backslashFix(const Document &document)
+{
+    const QByteArray rest = document.text.mid(document.error->offset);
+    const qsizetype perQuote = rest.indexOf('"');
+    if (document.syntax != TextSyntax::Json || perQuote <= 0 || rest.left(perQuote).count('\\') != perQuote)
+        return std::nullopt;
+    ProblemFix fix{ProblemFix::Action::Remove, document.error->offset, document.text.size()};
+    qsizetype backslashes = 0;
+    for (const char c : rest) {
+        if (c == '"') // a quote inside a string keeps JSON's own backslash
+            fix.text.chop(backslashes - backslashes / (perQuote + 1));
+        backslashes = c == '\\' ? backslashes + 1 : 0;
+        fix.text += c;
+    }
+    return document.parseErrorOf(fix.appliedTo(document.text)) ? std::nullopt : std::optional(fix);
+}
+
 Problem problemOfError(const Document &document)
 {
     using enum DecodingProblem;
@@ -96,6 +115,11 @@ Problem problemOfError(const Document &document)
         problem.kind = Problem::Kind::DuplicateKey;
         problem.field =
             shownFieldName(std::exchange(problem.error.detail, {}).section(u'.', -1).toStdString());
+        return problem;
+    }
+    problem.fix = backslashFix(document);
+    if (problem.fix) {
+        problem.character = U'\\';
         return problem;
     }
     problem.fix = commaFix(document);

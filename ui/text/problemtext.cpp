@@ -158,6 +158,8 @@ QString ProblemText::causeSentence(const Problem &problem)
             return tr("Cannot be saved: %1.").arg(DecodingText::problem(problem.error));
         if (isConflictMarker(problem))
             return tr("Unresolved merge conflict.");
+        if (problem.character == U'\\')
+            return tr("Not valid JSON: the quotes are escaped with backslashes, as for a shell.");
         if (problem.line == 0)
             return DecodingText::notDecoded(problem.error);
         return (problem.isFromSiblings ? tr("Not valid %1, unlike the other keys in this folder: %2.")
@@ -214,7 +216,7 @@ QString ProblemText::fixLabel(const Problem &problem)
     case ProblemFix::Action::Rename:
         return tr("Rename");
     case ProblemFix::Action::Remove:
-        return tr("Remove");
+        return problem.character == U'\\' ? tr("Remove Backslashes") : tr("Remove");
     case ProblemFix::Action::ReplaceWithSpace:
         return tr("Replace with Space");
     case ProblemFix::Action::RemoveComma:
