@@ -10,6 +10,7 @@ namespace etcdscope {
 namespace {
 
 constexpr int maxDefinitionDepth = 16;
+constexpr qsizetype maxAliasedBytes = qsizetype(256) * 1024;
 
 /// A YAML node. All scalars are text, so that `no` and `010` stay as they are written.
 struct DefinitionNode
@@ -55,11 +56,23 @@ private:
                      QString::fromLatin1(message).replace(QLatin1String("%1"), QString::fromUtf8(part))};
     }
 
+    Node resolveAlias(const Node &alias)
+    {
+        if (!m_anchors.contains(alias.text))
+            fail(alias, "aliases must name an earlier single value; put text that begins with * in quotes");
+        m_aliasedBytes += m_anchors.value(alias.text).size();
+        if (m_aliasedBytes > maxAliasedBytes)
+            fail(alias, "aliases repeat more than 256 KiB");
+        return {.text = m_anchors.value(alias.text), .line = alias.line};
+    }
+
     Node readNode(const YamlParser::Event &start, int depth)
     {
         Node node{.type = start.type, .text = start.text, .line = start.line};
         if (start.type == NodeType::Alias)
-            fail(node, "aliases are not supported; put text that begins with * in quotes");
+            return resolveAlias(node);
+        if (start.type == NodeType::Scalar && !start.anchor.isEmpty())
+            m_anchors.insert(start.anchor, start.text);
         if (depth > maxDefinitionDepth)
             fail(node, "nested too deeply");
         QSet<QByteArray> names;
@@ -393,6 +406,8 @@ private:
 
     YamlParser m_yaml;
     std::vector<Node> m_targets;
+    QHash<QByteArray, QByteArray> m_anchors;
+    qsizetype m_aliasedBytes = 0;
 };
 
 } // namespace

@@ -82,7 +82,9 @@ private slots:
         row("invalid YAML", fileWith({"title: a", "noun: a: b"}), 8);
         row("unknown setting: requierd", fileWith({"fields:", "  port:", "    requierd: true"}), 9);
         row("title appears twice", fileWith({"title: a", "title: b"}), 8);
-        row("aliases", fileWith({"title: &a b", "noun: *a"}), 8);
+        row("an earlier single value", fileWith({"known: &a [b]", "secrets: *a"}), 8);
+        row("aliases repeat more", fileWith({"title: &a " + QByteArray(100'000, 'b'), "known: [*a, *a, *a]"}),
+            8);
         row("nested too deeply", fileWith({"known: " + QByteArray(40, '[') + QByteArray(40, ']')}), 7);
         row("expected one of: string", fileWith({"fields: {port: int}"}), 7);
         row("min needs a number", fileWith({"title: a", "min: few"}), 8);
@@ -108,6 +110,14 @@ private slots:
         QVERIFY2(error->message.contains(QLatin1String(QTest::currentDataTag())), qPrintable(error->message));
         QTEST(int(error->line), "line");
         QCOMPARE(error->file, u"own.yaml"_s);
+    }
+
+    void anAliasRepeatsAValue()
+    {
+        QCOMPARE(
+            storedText(*own({"fields:", "  low: {pattern: &digit '^[0-9]$'}", "  high: {pattern: *digit}"},
+                            {"{'low':'1','high':'2'}", "{'low':'1','high':'x'}"})),
+            u"b BadForm high"_s);
     }
 
     void badFileIsSkippedAndOwnFileWins()
