@@ -2,6 +2,7 @@
 """Compares Etcdscope's verdicts on the keys of apps with those of the real programs.
 
     agreement.py JUDGE traefik [--seed N] [--count N]   seeded mutations of a configuration
+    agreement.py JUDGE rules [--seed N] [--count N]     seeded rules of Traefik's HTTP and TCP routers
     agreement.py JUDGE coredns                          slips in records
     agreement.py JUDGE patroni                          a healthy cluster through a switchover, and then slips
 
@@ -250,21 +251,26 @@ def ask_traefik(options, etcd, folder, keys):
                   f"--providers.etcd.endpoints={etcd.endpoint}", f"--providers.file.filename={folder}/file.yaml"],
                  log) as process:
         state = wait_for(outcome)
-        complaints = [f"{name}: {one['error']}" for kind in ("routers", "services", "middlewares")
+        complaints = [f"{name}: {one['error']}" for kind in ("routers", "tcpRouters", "services", "middlewares")
                       for name, one in state.get(kind, {}).items() if one.get("error")]
         statuses = [request(web, "/api/version", headers={"Host": host + ".test"})[0] for host in HOSTS]
         process.kill()
     return (["whole: " + state["refusal"]] if "refusal" in state else complaints), statuses
 
 
-def traefik(options, etcd, folder):
+def start_traefik_backend(folder):
+    """Also writes the file provider's configuration. Returns the keys of a healthy Traefik that uses both."""
     server = http.server.ThreadingHTTPServer((LOOPBACK, 0), Backend)
     threading.Thread(target=server.serve_forever, daemon=True).start()
     backend = f"http://{LOOPBACK}:{server.server_port}"
     with open(f"{folder}/file.yaml", "w") as file:
         json.dump({"http": {"middlewares": {"shared": {"headers": {"frameDeny": True}}},
                             "services": {"legacy": {"loadBalancer": {"servers": [{"url": backend}]}}}}}, file)
-    keys = traefik_keys(backend)
+    return traefik_keys(backend)
+
+
+def traefik(options, etcd, folder):
+    keys = start_traefik_backend(folder)
     healthy, verdict = ask_traefik(options, etcd, folder, keys), judge(options, keys)
     print(f"{len(keys)} keys; Traefik: {healthy}; we: {verdict}", flush=True)
     if healthy != ([], [200, 200, 401, 301, 200, 200]) or verdict["stored"] or verdict["apps"] != ["Traefik"]:
@@ -292,6 +298,76 @@ def traefik(options, etcd, folder):
     for name, number in sorted(count.items()):
         print(f"{number:4} {name}")
     return count["rejected, flagged"] >= 0.9 * count["rejected"] and count["accepted, flagged"] <= 0.02 * count["accepted"]
+
+
+ARGUMENTS = {
+    "host": ["shop.test", "a-1.b_2.test", "*", "*.shop.test", "192.0.2.1", "Shop.Test.", "xn--bcher-kva.test"],
+    "path": ["/", "/api/v1", "/a,b", "/(old)", "/b\u00fccher", "/{id:[0-9]+}"],
+    "word": ["GET", "h2", "X-Id", "a=b", "a, b", "Hots(x) & y", "acme-tls/1"],
+    "ip": ["192.0.2.1", "10.0.0.0/8", "::1", "2001:db8::/32", "::ffff:192.0.2.1", "1:2:3:4:5:6:7:8", "0.0.0.0/0"],
+    "regexp": [r"^.+\.shop\.test$", "^/(a|b)(/.*)?$", r"(?i)\.(?:png|jpe?g)\z", r"[^/\]]{1,3}?", r"(?P<id>\d+)",
+               "[[:alpha:]-]+", r"\Q(*\E\pL", "{name:[a-z]+}.test", "^/(?!admin)", r"(a)\1", "*.shop.test"],
+}
+SHARED_MATCHERS = "ClientIP=ip Host=host Path=path PathPrefix=path Method=word Query=word Query=word,word "
+MATCHERS = {
+    ("http", "v3"): SHARED_MATCHERS + "HostRegexp=regexp PathRegexp=regexp Header=word,word HeaderRegexp=word,regexp "
+                                      "QueryRegexp=word,regexp",
+    ("http", "v2"): SHARED_MATCHERS + "Host=host,host HostHeader=host HostRegexp=host Path=path,path ClientIP=ip,ip "
+                                      "Headers=word,word HeadersRegexp=word,regexp",
+    ("tcp", "v3"): "HostSNI=host HostSNIRegexp=regexp ClientIP=ip ALPN=word",
+    ("tcp", "v2"): "HostSNI=host HostSNI=host,host HostSNIRegexp=host ClientIP=ip,ip ALPN=word,word",
+}
+
+
+def random_rule(dice, matchers, depth=0):
+    if depth < 2 and dice.random() < 0.35:
+        operator = dice.choice([" && ", " || ", "&&", " ||\n  "])
+        both = operator.join(random_rule(dice, matchers, depth + 1) for _ in range(2))
+        return dice.choice(["{}", "({})", "!( {} )"]).format(both)
+    name, kinds = dice.choice(matchers.split()).split("=")
+    name = dice.choice([name] * 12 + [name.lower(), name.upper(), name.capitalize(), name[0].lower() + name[1:], "!" + name])
+    values = [dice.choice(ARGUMENTS[kind]) for kind in kinds.split(",")]
+    return f"{name}({', '.join(json.dumps(value) if dice.random() < 0.1 else f'`{value}`' for value in values)})"
+
+
+def with_slip(dice, rule):
+    """A slip is made anywhere, whatever our definition covers, and may be harmless."""
+    at = dice.randrange(len(rule))
+    return dice.choice([
+        rule[:at] + rule[at + 1:], rule[:at] + rule[at] + rule[at:], rule[:at] + rule[at].swapcase() + rule[at + 1:],
+        rule[:at] + dice.choice(" \n,()[*!&|\\\"'`\u00e4") + rule[at:], rule[:at + 1], rule.replace("`)", "`, `/b`)", 1),
+        rule.replace(*dice.choice([("&&", "&"), ("||", "|"), ("&&", "and"), ("||", ""), ("`", '"'), ("`)", "`,)")]))])
+
+
+def random_router(dice):
+    protocol, syntax = dice.choice([("http", "v3")] * 2 + list(MATCHERS))
+    rule = random_rule(dice, MATCHERS[protocol, syntax])
+    fields = {"rule": with_slip(dice, rule) if dice.random() < 0.5 else rule, "service": "shop",
+              "ruleSyntax": dice.choice([syntax] * 4 + [None, "v2"]), "tls": dice.choice(["true"] * 6 + ["false", None])}
+    return protocol, {name: value for name, value in fields.items() if value is not None}
+
+
+def traefik_rules(options, etcd, folder):
+    """Traefik judges 100 routers at each start."""
+    healthy = {**start_traefik_backend(folder), "traefik/tcp/services/shop/loadBalancer/servers/left/address": f"{LOOPBACK}:1"}
+    dice = random.Random(options.seed)
+    count = collections.Counter()
+    for start in range(0, options.count, 100):
+        routers = {f"r{number}": random_router(dice) for number in range(start, min(start + 100, options.count))}
+        keys = {**healthy, **{f"traefik/{protocol}/routers/{name}/{field}": value
+                              for name, (protocol, fields) in routers.items() for field, value in fields.items()}}
+        complaints = dict(one.split(": ", 1) for one in ask_traefik(options, etcd, folder, keys)[0])
+        assert "whole" not in complaints, complaints
+        problems = {key.split("/")[3]: summary for key, summary, _ in judge(options, keys)["stored"]}
+        assert problems.keys() <= routers.keys(), problems
+        for name, router in routers.items():
+            complaint = complaints.get(name + "@etcd")
+            count[bool(complaint), name in problems] += 1
+            if bool(complaint) != (name in problems):
+                print("WRONG", router, complaint[-100:] if complaint else problems[name], flush=True)
+    rejected, accepted = (count[side, True] + count[side, False] for side in (True, False))
+    print(f"flagged: {count[True, True]} of {rejected} rejected rules, and {count[False, True]} of {accepted} accepted ones")
+    return count[True, True] >= 0.97 * rejected and count[False, True] <= 0.002 * accepted
 
 
 # CoreDNS
@@ -422,7 +498,7 @@ def patroni(options, etcd, folder):
 
 
 def main():
-    apps = {"traefik": traefik, "coredns": coredns, "patroni": patroni}
+    apps = {"traefik": traefik, "rules": traefik_rules, "coredns": coredns, "patroni": patroni}
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("judge")
     parser.add_argument("app", choices=apps)

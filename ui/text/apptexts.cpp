@@ -58,6 +58,8 @@ namespace etcdscope {
     QT_TRANSLATE_NOOP("AppText", "Target"),
     QT_TRANSLATE_NOOP("AppText", "Timeline"),
     QT_TRANSLATE_NOOP("AppText", "Type"),
+    QT_TRANSLATE_NOOP("AppText", "UDP Routers"),
+    QT_TRANSLATE_NOOP("AppText", "UDP Services"),
     QT_TRANSLATE_NOOP("AppText", "URI"),
     QT_TRANSLATE_NOOP("AppText", "Upstream"),
     QT_TRANSLATE_NOOP("AppText", "Upstreams"),
@@ -66,7 +68,34 @@ namespace etcdscope {
     QT_TRANSLATE_NOOP("AppText", "A host cannot contain whitespace."),
     QT_TRANSLATE_NOOP("AppText", "A route needs either uri or uris."),
     QT_TRANSLATE_NOOP("AppText", "A route needs upstream, upstream_id, service_id, plugins or script."),
-    QT_TRANSLATE_NOOP("AppText", "A rule has the form Host(`name`), with backticks around each argument."),
+    QT_TRANSLATE_NOOP(
+        "AppText", "A rule has the form Matcher(`value`), with backticks around each argument. No argument "
+                   "may be empty. Join matchers with && or ||, and break a line only after these."),
+    QT_TRANSLATE_NOOP("AppText", "The rule has an unknown matcher. Use Host, HostRegexp, Path, PathPrefix, "
+                                 "PathRegexp, Method, Header, HeaderRegexp, Query, QueryRegexp or ClientIP."),
+    QT_TRANSLATE_NOOP("AppText",
+                      "The rule has an unknown matcher. With ruleSyntax v2, use Host, HostHeader, "
+                      "HostRegexp, Path, PathPrefix, Method, Headers, HeadersRegexp, Query or ClientIP."),
+    QT_TRANSLATE_NOOP("AppText",
+                      "The rule has an unknown matcher. Use HostSNI, HostSNIRegexp, ClientIP or ALPN."),
+    QT_TRANSLATE_NOOP(
+        "AppText",
+        "A matcher has too many arguments. Repeat it for each value, joined by ||, or set ruleSyntax to v2."),
+    QT_TRANSLATE_NOOP("AppText", "Header and HeaderRegexp take a name and a value."),
+    QT_TRANSLATE_NOOP(
+        "AppText", "With ruleSyntax v2, Headers, HeadersRegexp and Query take pairs of a name and a value."),
+    QT_TRANSLATE_NOOP("AppText", "A path in the rule must begin with a slash."),
+    QT_TRANSLATE_NOOP("AppText",
+                      "A host in the rule must be ASCII. Write an international name in Punycode."),
+    QT_TRANSLATE_NOOP("AppText", "ClientIP takes an IP address or a CIDR range, such as 192.0.2.0/24."),
+    QT_TRANSLATE_NOOP(
+        "AppText",
+        "A regular expression in the rule is not valid in Go, which has no lookarounds or backreferences."),
+    QT_TRANSLATE_NOOP(
+        "AppText",
+        "HostSNI takes * or an ASCII host name. Unless ruleSyntax is v2, the name may begin with “*.”."),
+    QT_TRANSLATE_NOOP("AppText", "HostSNI with a host name needs TLS. Set tls to true, or use HostSNI(`*`)."),
+    QT_TRANSLATE_NOOP("AppText", "The protocol acme-tls/1 is reserved for Traefik itself."),
     QT_TRANSLATE_NOOP("AppText", "A running instance does not register again while its lease lives."),
     QT_TRANSLATE_NOOP(
         "AppText", "Since go-zero 1.9.0, a running instance registers again at once. Older versions do not."),

@@ -102,6 +102,13 @@ class TestBuiltInApps : public QObject
              {"http/middlewares/zip/compress/ncludedContentTypes/0=a/b"},
              "http/middlewares/zip/compress/ncludedContentTypes/0 UnknownField ncludedContentTypes "
              "includedContentTypes");
+        slip("a named server", name, {"http/services/api-svc/loadBalancer/servers/left/url=http://a:1"}, "");
+        slip("a named server with a bad URL", name, {"http/services/api-svc/loadBalancer/servers/left/url=a"},
+             "http/services/api-svc/loadBalancer/servers/left/url BadForm url");
+        slip("a UDP router without its service", name, {"udp/routers/dns/service=gone"},
+             "udp/routers/dns/service MissingTarget gone", "drops the router");
+        slip("a TCP router without a rule", name, {"tcp/routers/db/service=db@file"},
+             "tcp/routers/db/service MissingField rule", "drops the router");
         slip("README", name, {"README=Ask Ann first."}, "");
         slip("the same provider", name, {"http/routers/shop/service=shop-svc@etcd"}, "");
         slip("other providers", name,
@@ -319,6 +326,11 @@ private slots:
         QCOMPARE(storedText(*analyzed({{"/traefik/http/routers/shop/rule", "Host(`a`)"},
                                        {"/traefik/http/routers/shop/service", "api@internal"}})),
                  u"http/routers/shop/rule Rule"_s);
+        QCOMPARE(storedText(*analyzed({{"/traefik/tcp/routers/db/rule", "HostSNI(`*`)"},
+                                       {"/traefik/tcp/routers/db/service", "db@file"}})),
+                 u"tcp/routers/db/rule Rule"_s);
+        QCOMPARE(storedText(*analyzed({{"/traefik/udp/routers/dns/service", "dns@file"}})),
+                 u"udp/routers/dns/service Rule"_s);
         for (const char *const name : {"coredns", "patroni-healthy"}) {
             std::vector<Entry> entries = dump(name);
             for (Entry &entry : entries)
@@ -393,6 +405,98 @@ private slots:
         QVERIFY2(effect.isEmpty() || said.contains(effect), qPrintable(said));
     }
 
+    /// Traefik 3.7.1 disables the routers that have a `message`, and serves the others.
+    void rulesAreJudgedAsByTraefik_data()
+    {
+        QTest::addColumn<QByteArray>("router");
+        QTest::addColumn<QByteArray>("syntax");
+        QTest::addColumn<QByteArray>("rule");
+        QTest::addColumn<QString>("message");
+        const auto row = [](const char *protocol, const char *syntax, const char *rule, const char *message) {
+            QTest::addRow("%s %s %s", protocol, syntax, rule)
+                << QByteArray("traefik/"_ba + protocol + "/routers/r/") << QByteArray(syntax)
+                << QByteArray(rule) << QString::fromUtf8(message);
+        };
+        row("http", "", "Host(`a`, `b`)", "too many");
+        row("http", "v2", "Host(`a`, `b`)", "");
+        row("http", "V2", "Host(`a`, `b`)", "too many");
+        row("http", "", "Query(`a`, `b`, `c`)", "too many");
+        row("http", "", "Query(`a`, `b`,) && Query(`a, b`)", "");
+        row("http", "", "Hots(`a`)", "unknown matcher");
+        row("http", "", "Host(`a`) && !(pathPrefix(`/`))", "unknown matcher");
+        row("http", "", "HOST(`a`) || pathprefix(`/`) || Clientip(`::1`)", "");
+        row("http", "", "HostSNI(`a`)", "unknown matcher");
+        row("http", "", "Headers(`a`, `b`)", "unknown matcher");
+        row("http", "v2", "Headers(`a`, `b`)", "");
+        row("http", "v2", "Header(`a`, `b`)", "unknown matcher");
+        row("http", "", "Header(`a`)", "a name and a value");
+        row("http", "v2", "Query(`a=b`, `c`)", "pairs");
+        row("http", "v2", "Query(`a=b`, `c`, `d`)", "");
+        row("http", "", "Host(`a`) & Path(`/`)", "has the form");
+        row("http", "", "Host(`a`) | Path(`/`)", "has the form");
+        row("http", "", "Host(`a`) Path(`/`)", "has the form");
+        row("http", "", "Host(`a`) &&", "has the form");
+        row("http", "", "Host(`a`)\n&& Path(`/`)", "has the form");
+        row("http", "", "Host()", "has the form");
+        row("http", "", "Host(``)", "has the form");
+        row("http", "", "PathRegexp(\"a\\.b\")", "has the form");
+        row("http", "", "Host(`a`) &&\n  Path(`/`) // new", "");
+        row("http", "", "PathPrefix(`api`)", "slash");
+        row("http", "", "Host(`bücher.test`)", "ASCII");
+        row("http", "", "ClientIP(`10.0.0.256`)", "CIDR");
+        row("http", "v2", "ClientIP(`::1`, `10.0.0.0/33`)", "CIDR");
+        row("http", "", "ClientIP(`2001:db8::/32`)", "");
+        row("http", "", "HostRegexp(`*.shop.test`)", "regular expression");
+        row("http", "", "PathRegexp(`^/(?!admin)`)", "regular expression");
+        row("http", "", "PathRegexp(`(?i)^/api(/v[0-9]+)?\\.json$`)", "");
+        row("tcp", "", "HostSNI(`*.shop.test`) && ALPN(`h2`)", "");
+        row("tcp", "v2", "HostSNI(`*.shop.test`)", "host name");
+        row("tcp", "", "HostSNI(`a`, `b`)", "too many");
+        row("tcp", "v2", "HostSNI(`a`, `b`)", "");
+        row("tcp", "", "Host(`a`)", "unknown matcher");
+        row("tcp", "", "HostSNI(`a`) & ALPN(`h2`)", "has the form");
+        row("tcp", "", "ClientIP(`db`)", "CIDR");
+        row("tcp", "", "HostSNIRegexp(`(a`)", "regular expression");
+        row("tcp", "", "ALPN(`acme-tls/1`)", "reserved");
+    }
+
+    void rulesAreJudgedAsByTraefik()
+    {
+        QFETCH(const QByteArray, router);
+        QFETCH(const QByteArray, syntax);
+        QFETCH(const QByteArray, rule);
+        QFETCH(const QString, message);
+        std::vector<Entry> entries{
+            {router + "rule", rule}, {router + "service", "s@file"}, {router + "tls", "true"}};
+        if (!syntax.isEmpty())
+            entries.push_back({router + "rulesyntax", syntax});
+        AppProblems found = analyzed(entries)->problems();
+        const Problems problems = found[router + "rule"];
+        QCOMPARE(found.size(), size_t(1));
+        QCOMPARE(problems.size(), message.isEmpty() ? 0 : 1);
+        QVERIFY2(problems.value(0).app.detail.contains(message), qPrintable(problems.value(0).app.detail));
+    }
+
+    void aLongRuleIsCheckedToItsEnd()
+    {
+        const SharedAnalysis before = analyzed(dump("traefik"));
+        const QByteArray start = "http/routers/shop/rule=" + "Host(`www.shop.test`) || "_ba.repeated(2'000);
+        QCOMPARE(judgedText(*before, {start + "Host(`a`)"}), QString());
+        QCOMPARE(judgedText(*before, {start + "Host(`a`, `b`)"}), u"http/routers/shop/rule Rule rule"_s);
+    }
+
+    void aHostNameNeedsTlsInATcpRouter()
+    {
+        const SharedAnalysis before = analyzed(
+            {{"traefik/tcp/routers/db/rule", "HostSNI(`*`)"}, {"traefik/tcp/routers/db/service", "db@file"}});
+        const QByteArray named = "tcp/routers/db/rule=HostSNI(`db.test`)";
+        QCOMPARE(storedText(*before), QString());
+        QCOMPARE(judgedText(*before, {named}), u"tcp/routers/db/rule Rule rule"_s);
+        QCOMPARE(judgedText(*before, {named, "tcp/routers/db/tls=false"}),
+                 u"tcp/routers/db/rule Rule rule"_s);
+        QCOMPARE(judgedText(*before, {named, "tcp/routers/db/tls/passthrough=true"}), QString());
+    }
+
     void everyOptionOfTraefikIsKnown()
     {
         QFile file(dataPath(u"apps/traefik-options.txt"_s));
@@ -404,7 +508,7 @@ private slots:
         for (const QByteArray &option : options) {
             const QString problems = judgedText(*before, {option + "=1"});
             QVERIFY2(!problems.contains(u"UnknownField") && !problems.contains(u"WrongType") &&
-                         (option.startsWith("http/routers/") || !problems.contains(u"Rule")),
+                         (option.contains("/routers/") || !problems.contains(u"Rule")),
                      qPrintable(problems));
         }
     }
