@@ -71,6 +71,8 @@ struct LinePatterns
     const QRegularExpression word{uR"(^[\w.:@-]+$)"_s};
     const QRegularExpression path{uR"(^[\w.-]*/[^,;|\t]*$)"_s};
     const QRegularExpression fieldsOrHexOutput{uR"(^(("ClusterID"|"Key") : |(\\x[\da-f]{2})+$))"_s};
+    const QRegularExpression plainGet{u'^' + ExactShell::promptPattern() +
+                                      uR"((?!.*(-w|--write-out)[ =]?json).*\betcdctl(\.exe)? (.* )?get )"_s};
 };
 
 const LinePatterns &linePatterns()
@@ -204,7 +206,8 @@ std::optional<ImportFormat> recogniseTextFormat(QByteArrayView start, const QStr
         return Yaml;
     const FirstLines lines(start);
     const std::optional<ImportFormat> named = formatNamedBy(fileName);
-    if (lines.firstLineMatches(linePatterns().fieldsOrHexOutput))
+    if (lines.firstLineMatches(linePatterns().fieldsOrHexOutput) ||
+        lines.firstLineMatches(linePatterns().plainGet))
         return EtcdctlPlain;
     if (isWorkbenchText(lines))
         return Workbench;

@@ -327,6 +327,8 @@ private slots:
         refused("cut short", "2F612F62\n31\n2F612F63\n", Cause::KeyWithoutValue, 3);
         refused("not hex", "2F61\n3x\n", Cause::NotHex, 2, "k.ewkv");
         refused("plain", "/a\n{\"x\":1,\"y\":2}\n/b\nx: 1\ny=2\n", Cause::PlainOutput, 0, "dump.txt");
+        refused("plain, after a prompt", "[ops@oven ~]$ sudo etcdctl --user a get /a\n/a\nx: 1\n",
+                Cause::PlainOutput, 0);
         refused("plain, misnamed", "/a\n1\n", Cause::PlainOutput, 0, "dump.csv");
         refused("plain, with commas", "/peers\na/1,b/2\n", Cause::PlainOutput, 0);
         refused("plain, with URLs", "peers\nhttp://a,http://b\n", Cause::PlainOutput, 0);
