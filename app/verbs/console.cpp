@@ -73,20 +73,28 @@ void Console::showProgress(std::function<QString()> text)
     m_progress = std::move(text);
 }
 
+void Console::markIncomplete(const QString &cause)
+{
+    if (!cause.isEmpty() && !m_causes.contains(cause))
+        m_causes += cause;
+}
+
 void Console::finish(ExitStatus status)
 {
     showProgress({});
-    if (!std::exchange(m_isFinished, true))
-        QTimer::singleShot(0, this, [status] { QCoreApplication::exit(int(status)); });
+    if (std::exchange(m_isFinished, true))
+        return;
+    for (const QString &cause : std::as_const(m_causes))
+        printNote(cause);
+    const int code = int(m_causes.isEmpty() ? status : ExitStatus::Error);
+    QTimer::singleShot(0, this, [code] { QCoreApplication::exit(code); });
 }
 
 void Console::fail(const QString &cause)
 {
-    if (m_isFinished)
-        return;
-    printNote(cause);
+    markIncomplete(cause);
     if (m_hasWritten)
-        printNote(tr("The output is incomplete."));
+        markIncomplete(tr("The output is incomplete."));
     finish(ExitStatus::Error);
 }
 

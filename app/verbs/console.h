@@ -6,7 +6,7 @@
 #include <QByteArray>
 #include <QElapsedTimer>
 #include <QObject>
-#include <QString>
+#include <QStringList>
 #include <QTimer>
 
 #include <functional>
@@ -39,6 +39,11 @@ public:
     /// printed. A null function turns progress off. An empty result draws nothing.
     void showProgress(std::function<QString()> text);
 
+    /// Records why the result lacks a part of the input. The subcommand goes on, but finish() then prints
+    /// `cause` and exits with the status 2. Ignores an empty or repeated `cause`.
+    void markIncomplete(const QString &cause);
+    [[nodiscard]] const QStringList &incompleteCauses() const { return m_causes; }
+
     /// finish() and fail() end the event loop, and only the first call counts. If there was output already,
     /// fail() also warns that the output is incomplete.
     void finish(ExitStatus status);
@@ -51,6 +56,7 @@ private:
     const bool m_isTerminal;
     const bool m_mayReachTerminal; // stdout is a terminal or a pipe, not a file
     std::function<QString()> m_progress;
+    QStringList m_causes;
     QTimer m_redraw;
     QElapsedTimer m_quiet;
     bool m_hasWritten = false;

@@ -140,8 +140,7 @@ private:
     void finishWithSummary()
     {
         if (!m_old.requestedRanges().minus(comparedRanges()).isEmpty())
-            m_account.markIncomplete(
-                KeyInput::tr("The source shows only some of the keys. Choose those with --prefix."));
+            m_console.markIncomplete(VerbSource::hiddenKeysAdvice());
         m_account.addToTotal(-m_diff.equalKeys());
         m_account.addPassed(m_diff.equalKeys());
         m_account.finishWithSummary(tr("%1 in total: %2 same, %3 different, %4 not compared."));

@@ -46,9 +46,7 @@ Call<void> EndpointAgreement::probeEndpoint(const QUrl &endpoint, bool isRepeate
                     m_link.maintenance()->status(), this,
                     [this, endpoint](const Result<MemberStatus> &) { return probeEndpoint(endpoint, true); });
             if (isRefused && endpoint != m_link.endpoint())
-                m_console.printNote(
-                    tr("Warning: %1 does not accept the login of %2. It may be a different cluster.")
-                        .arg(endpointText(endpoint), endpointText(m_link.endpoint())));
+                refuseEndpoint(endpoint, false);
             if (!status)
                 return answered<void>({});
             const auto take = [this, endpoint, status](const Result<std::vector<Member>> &members) {
@@ -61,7 +59,7 @@ Call<void> EndpointAgreement::probeEndpoint(const QUrl &endpoint, bool isRepeate
         });
 }
 
-/// Warns if `endpoint` is a separate server with the current server's member ID, as identical flags can
+/// Fails if `endpoint` is a separate server with the current server's member ID, as identical flags can
 /// cause. The same server would report a `raftIndex` between its indexes before and after the probe.
 Call<void> EndpointAgreement::checkSameServer(const QUrl &endpoint, qint64 raftIndex)
 {
@@ -69,7 +67,7 @@ Call<void> EndpointAgreement::checkSameServer(const QUrl &endpoint, qint64 raftI
                         [this, endpoint, raftIndex](const MemberStatus &after) {
                             if (after.memberId == m_first.memberId &&
                                 (raftIndex < m_first.raftIndex || raftIndex > after.raftIndex))
-                                warnOfOtherCluster(endpoint);
+                                refuseEndpoint(endpoint);
                         });
 }
 
@@ -78,22 +76,23 @@ void EndpointAgreement::compareEndpoints()
     const auto own = m_views.find(m_link.endpoint());
     for (const auto &[endpoint, view] : m_views) {
         if (own != m_views.end() && areDifferentClusters(own->second, view))
-            warnOfOtherCluster(endpoint);
+            refuseEndpoint(endpoint);
     }
 }
 
-void EndpointAgreement::warnOfOtherCluster(const QUrl &endpoint)
+void EndpointAgreement::refuseEndpoint(const QUrl &endpoint, bool isCertain)
 {
-    if (m_warned.contains(endpoint))
-        return;
-    m_warned += endpoint;
-    m_console.printNote(tr("Warning: %1 and %2 are different clusters. Keys are read from %1.")
-                            .arg(endpointText(m_link.endpoint()), endpointText(endpoint)));
+    m_hasFailed = true;
+    const QString cause = isCertain
+                              ? tr("%1 and %2 are different clusters.")
+                              : tr("%2 does not accept the login of %1. It may be a different cluster.");
+    m_console.fail(cause.arg(endpointText(m_link.endpoint()), endpointText(endpoint)) + u' ' +
+                   tr("Give only the endpoints of one cluster."));
 }
 
 void EndpointAgreement::finishEndpointCheck()
 {
-    if (!std::exchange(m_isDone, true))
+    if (!m_hasFailed && !std::exchange(m_isDone, true))
         emit endpointCheckFinished();
 }
 

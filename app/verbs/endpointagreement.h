@@ -5,7 +5,6 @@
 #include "core/cluster/endpointview.h"
 
 #include <QObject>
-#include <QSet>
 #include <QUrl>
 
 #include <map>
@@ -15,7 +14,7 @@ namespace etcdscope {
 class Console;
 class Link;
 
-/// Probes all endpoints while a subcommand runs, and warns on stderr if they are different clusters.
+/// Probes all endpoints for a subcommand, and ends it with an error if they are different clusters.
 class EndpointAgreement final : public QObject
 {
     Q_OBJECT
@@ -26,6 +25,7 @@ public:
     EndpointAgreement(Link &link, Console &console, qint64 connectTime);
 
     /// Whether all endpoints have answered, or the short time limit for their answers has passed.
+    /// It stays false after an error.
     [[nodiscard]] bool isEndpointCheckFinished() const { return m_isDone; }
 
 signals:
@@ -35,16 +35,16 @@ private:
     [[nodiscard]] Call<void> probeEndpoint(const QUrl &endpoint, bool isRepeated = false);
     [[nodiscard]] Call<void> checkSameServer(const QUrl &endpoint, qint64 raftIndex);
     void compareEndpoints();
-    void warnOfOtherCluster(const QUrl &endpoint);
+    void refuseEndpoint(const QUrl &endpoint, bool isCertain = true);
     void finishEndpointCheck();
 
     Link &m_link;
     Console &m_console;
     std::map<QUrl, EndpointView> m_views;
     MemberStatus m_first; // the first status of the current endpoint
-    QSet<QUrl> m_warned;
     Call<void> m_asking;
     bool m_isDone = false;
+    bool m_hasFailed = false;
 };
 
 } // namespace etcdscope

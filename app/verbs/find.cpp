@@ -99,6 +99,7 @@ private:
         // --fields stops at a broken app definition file, because that app's secrets would not be masked.
         if (usesApps && !addUserDefinitions(rules, m_console, !m_columns.isEmpty()))
             return;
+        m_search = {.query = m_query.text(), .rules = rules};
         m_keys = KeySource::open(
             {.ranges = m_source.readableRanges(),
              .at = m_source.requestedRevision(),
@@ -130,15 +131,18 @@ private:
                 return printFields(*part);
             if (*part)
                 return print(textOf(**part), [this] { readNext(); });
-            const QByteArray rest =
-                m_output == FindOutput::Count ? QByteArray::number(m_matches) + '\n' : textOf({});
-            m_source.afterEndpointCheck([this, rest] {
-                print(rest, [this] {
-                    m_matches > 0 ? finishWithNotes()
-                                  : m_source.whenApisAreKnown([this] { finishWithNotes(); });
-                });
-            });
+            m_console.markIncomplete(unreadValuesText(m_keys->facts().tally));
+            m_source.searchOtherApi(m_search, [this] { print(lastLine(), [this] { finishWithNotes(); }); });
         });
+    }
+
+    [[nodiscard]] QByteArray lastLine()
+    {
+        if (m_output != FindOutput::Json)
+            return m_output == FindOutput::Count ? QByteArray::number(m_matches) + '\n' : QByteArray();
+        const QByteArray line = m_heldLine.isEmpty() ? headOfJson() : m_heldLine;
+        // Without its count, the file is known to be incomplete wherever it is read later.
+        return m_console.incompleteCauses().isEmpty() ? withKeyCount(line, m_matches) : line;
     }
 
     void printFields(const SharedPart &part)
@@ -170,26 +174,31 @@ private:
         return text;
     }
 
+    [[nodiscard]] QByteArray headOfJson() const
+    {
+        SourceFacts facts = m_keys->facts();
+        if (const auto &status = m_source.link().pulse().status())
+            facts.clusterId = status->clusterId;
+        const KeyRanges &ranges = m_source.readableRanges();
+        if (ranges.size() == 1 && ranges.front() == KeyRange::prefix(ranges.front().begin))
+            facts.prefix = ranges.front().begin;
+        return openHeadLine(facts);
+    }
+
+    /// Holds the newest line back, because the last line gets the count.
     [[nodiscard]] QByteArray jsonOf(const SourcePart &part)
     {
-        QByteArray text;
-        if (!std::exchange(m_hasHead, true)) {
-            SourceFacts facts = m_keys->facts();
-            if (const auto &status = m_source.link().pulse().status())
-                facts.clusterId = status->clusterId;
-            const KeyRanges &ranges = m_source.readableRanges();
-            if (ranges.size() == 1 && ranges.front() == KeyRange::prefix(ranges.front().begin))
-                facts.prefix = ranges.front().begin;
-            text = openHeadLine(facts);
-        }
+        QByteArray text = m_heldLine.isEmpty() ? headOfJson() : m_heldLine;
         for (qsizetype i = 0; i < part.keys.size(); ++i)
             appendKeyLine(text, part, i);
-        return m_console.isTerminal() ? withEscapedControls(text) : text;
+        m_heldLine = text.sliced(text.lastIndexOf('\n', -2) + 1);
+        return text.chopped(m_heldLine.size());
     }
 
     void print(const QByteArray &text, const std::function<void()> &proceed)
     {
-        m_writing = m_console.write(text);
+        m_writing = m_console.write(
+            m_output == FindOutput::Json && m_console.isTerminal() ? withEscapedControls(text) : text);
         m_writing.then(this, [this, proceed](const Result<Console::Reader> &reader) {
             if (!reader)
                 m_console.fail(tr("The output cannot be written: %1").arg(reader.error().detail));
@@ -239,6 +248,7 @@ private:
     const QList<QuerySubject> m_columns;
     Console &m_console;
     VerbSource m_source;
+    SourceChoice m_search; // for the other API
     std::unique_ptr<KeySource> m_keys;
     std::optional<FindFields> m_fields;
     Call<SharedPart> m_reading;
@@ -246,7 +256,7 @@ private:
     Call<Console::Reader> m_writing;
     qint64 m_matches = 0;
     int m_brokenKeys = 0; // printed keys that contain the output's separator: a line feed or a null byte
-    bool m_hasHead = false;
+    QByteArray m_heldLine;
 };
 
 QString findUsageProblem(const QCommandLineParser &parser)
@@ -350,7 +360,8 @@ Verb findVerb()
             .details = FindRun::tr("A query is plain text, or conditions on fields and key metadata:") +
                        u'\n' + withShellQuotes(examples) + u'\n' +
                        FindRun::tr("The default source is the ETCDCTL_ variables, then 127.0.0.1:2379.\nExit "
-                                   "status: 0 if a key was found, 1 if none was, 2 after an error."),
+                                   "status: 0 if a key was found, 1 if none was, 2 after an error or if the "
+                                   "input is incomplete."),
             .options = own + QList{encryptionOption()} + sourceOptions(),
             .start = startFind};
 }

@@ -80,6 +80,13 @@ QString nothingFoundSentence(const Query &query, const QueryTally &tally, Positi
         .arg(formatNumber(at.value), queryMeaning(query));
 }
 
+QString unreadValuesText(const QueryTally &tally)
+{
+    if (tally.encrypted + tally.undecodable + tally.tooCostly + tally.lackingFacts == 0)
+        return {};
+    return FindText::tr("What was skipped may match too. To leave it out, add a condition on @key.");
+}
+
 QStringList adviceSentences(const Query &query)
 {
     QStringList sentences;

@@ -6,6 +6,7 @@
 #include "core/session/link.h"
 #include "core/store/readsteps.h"
 #include "core/transfer/exportlines.h"
+#include "core/transfer/keysource.h"
 #include "core/values/hexdump.h"
 #include "core/values/valuetext.h"
 #include "ui/text/decodingtext.h"
@@ -124,7 +125,8 @@ private:
         else if (value.error)
             m_console.printNote(DecodingText::notDecoded(*value.error));
         else if (shown.text.size() >= longestText)
-            m_console.printNote(tr("The text is very long and may be cut. For the exact bytes, use --raw."));
+            m_console.markIncomplete(
+                tr("The text is very long and may be cut. For the exact bytes, use --raw."));
         const bool hasText = value.encoding.format != "binary" && !(value.error && shown.text.isEmpty());
         if (!m_isJson)
             return hasText ? safeLines(m_console, shown.text + (shown.text.endsWith('\n') ? "" : "\n"))
@@ -159,16 +161,16 @@ private:
             m_console.printNote(absenceText(store().features().completeness));
         }
         if (m_history && m_history->isCut())
-            m_console.printNote(tr("Only the newest %1 or so versions are read.")
-                                    .arg(formatNumber(KeyHistory::mostVersions)));
+            m_console.markIncomplete(tr("Only the newest %1 or so versions are read.")
+                                         .arg(formatNumber(KeyHistory::mostVersions)));
         else if (m_history && m_history->span().oldest > 1)
             m_console.printNote(tr("The history before revision %1 has been compacted.")
                                     .arg(formatNumber(m_history->span().oldest)));
         if (m_history && m_history->mayMissLives())
             m_console.printNote(
                 tr("The key may also have existed briefly at revisions that were not sampled."));
-        m_source.afterEndpointCheck(
-            [this] { m_console.finish(m_isFound ? ExitStatus::Success : ExitStatus::Nothing); });
+        m_source.searchOtherApi(
+            {}, [this] { m_console.finish(m_isFound ? ExitStatus::Success : ExitStatus::Nothing); });
     }
 
     const bool m_isRaw;
@@ -213,7 +215,7 @@ Verb getVerb()
             .arguments = u"KEY"_s,
             .summary = GetRun::tr("Prints the decoded value of a key."),
             .details = GetRun::tr("Secrets are not masked.\nExit status: 0 if the key was found, 1 if it was "
-                                  "not, 2 after an error."),
+                                  "not, 2 after an error or if the input is incomplete."),
             .options = own + sourceOptions({u"prefix"_s}),
             .start = startGet};
 }

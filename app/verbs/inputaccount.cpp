@@ -56,12 +56,6 @@ void InputAccount::addOutsidePrefix(qint64 keys, const QByteArray &example)
     m_total += keys;
 }
 
-void InputAccount::markIncomplete(const QString &sentence)
-{
-    if (!sentence.isEmpty() && !m_gaps.contains(sentence))
-        m_gaps += sentence;
-}
-
 qint64 InputAccount::countOf(Omission::Cause cause) const
 {
     return std::ranges::count(m_skipped, cause, [](const auto &skipped) { return skipped.second.cause; });
@@ -71,14 +65,15 @@ void InputAccount::finishWithSummary(const QString &summary, bool hasFindings)
 {
     using enum Omission::Cause;
     if (m_total != m_passed + m_failed + notChecked())
-        markIncomplete(tr("Some keys have no result. Please report this as a bug."));
+        m_console.markIncomplete(tr("Some keys have no result. Please report this as a bug."));
     if (m_total == m_outside + countOf(Chosen) && (m_outside > 0 || (m_total == 0 && m_needsKey)))
-        markIncomplete(tr("No key begins with the prefix."));
+        m_console.markIncomplete(tr("No key begins with the prefix."));
     const bool fails =
         hasFindings || m_failed > 0 || (m_options.contains(u"strict") && countOf(NoVerdict) > 0);
-    const ExitStatus status = !m_gaps.isEmpty() || countOf(Unread) > 0 ? ExitStatus::Error
-                              : fails                                  ? ExitStatus::Warning
-                                                                       : ExitStatus::Success;
+    const bool isIncomplete = !m_console.incompleteCauses().isEmpty() || countOf(Unread) > 0;
+    const ExitStatus status = isIncomplete ? ExitStatus::Error
+                              : fails      ? ExitStatus::Warning
+                                           : ExitStatus::Success;
     const bool isQuiet =
         (m_options.contains(u"quiet") || m_options.contains(u"q")) && status != ExitStatus::Error;
     if (!isQuiet)
@@ -114,8 +109,6 @@ void InputAccount::printOmissions() const
     if (m_outside > 0)
         m_console.printNote(tr("The prefix leaves out %Ln key(s), such as %1.", nullptr, int(m_outside))
                                 .arg(printable(m_firstOutside)));
-    for (const QString &gap : m_gaps)
-        m_console.printNote(gap);
 }
 
 QByteArray InputAccount::json() const
@@ -135,8 +128,8 @@ QByteArray InputAccount::json() const
             .arg(notChecked())
             .arg(m_outside)
             .toUtf8();
-    if (!m_gaps.isEmpty())
-        appendExportedBytes(json += ',', "incomplete", m_gaps.join(u' ').toUtf8());
+    if (const QStringList &causes = m_console.incompleteCauses(); !causes.isEmpty())
+        appendExportedBytes(json += ',', "incomplete", causes.join(u' ').toUtf8());
     return json + R"(,"skipped":[)" + skipped.join(',') + "]}}\n";
 }
 

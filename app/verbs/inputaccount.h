@@ -53,8 +53,6 @@ public:
     /// Makes the exit status 2 if --prefix matches no key, since it is probably mistyped. Call it for a
     /// cluster or a snapshot, whose keys outside the prefix are never read or counted.
     void requireKeyWithPrefix() { m_needsKey = m_options.contains(u"prefix"); }
-    /// Records that an unknown number of keys was not read, so the status is 2. Ignores an empty `sentence`.
-    void markIncomplete(const QString &sentence);
 
     /// Prints the skipped keys and the summary, and ends the subcommand. In `summary`, %1 to %4 are the
     /// total, passed, failed and unchecked keys. With `hasFindings`, the exit status is at least 1.
@@ -74,7 +72,6 @@ private:
     qint64 m_outside = 0;
     QByteArray m_firstOutside;
     std::map<QByteArray, Omission> m_skipped;
-    QStringList m_gaps;
     bool m_needsKey = false;
     Call<Console::Reader> m_printing;
 };

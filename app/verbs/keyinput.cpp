@@ -113,8 +113,9 @@ void KeyInput::openPath(const QString &path)
 
 void KeyInput::openSource(SourceRequest request)
 {
+    request.folderPrefix = m_request.folderPrefix;
     m_source = std::make_unique<VerbSource>(std::move(request), m_console);
-    connect(m_source.get(), &VerbSource::opened, this, [this] { m_source->afterEndpointCheck(m_opened); });
+    connect(m_source.get(), &VerbSource::opened, this, m_opened);
 }
 
 void KeyInput::listFiles()
@@ -206,7 +207,6 @@ SharedPart KeyInput::countAndFilterKeys(const SharedPart &part)
     for (qsizetype i = 0; i < keys.size(); ++i) {
         if (keys.at(i).kind != Entry::Kind::Value)
             continue;
-        m_hasKeys = true;
         m_account.addToTotal(1);
         if (rest && exclusions().matches(keys.key(i))) {
             m_account.addSkipped(keys.key(i).toByteArray(), InputFiles::excludedOmission());
@@ -236,33 +236,23 @@ void KeyInput::countUnreadFiles(const KeyRanges &ranges)
 
 void KeyInput::reportUnreadKeys(const std::function<void()> &proceed)
 {
-    m_account.markIncomplete(salvagedText(m_facts.completeness));
+    m_console.markIncomplete(salvagedText(m_facts.completeness));
     if (m_fileSource) {
         const SortedFileSource::Counts &counts = m_fileSource->keyCounts();
         const QString name = nameOfInput(m_request.paths.first());
         m_account.addOutsidePrefix(counts.outside, counts.firstOutside);
         if (counts.entries < m_facts.keys)
-            m_account.markIncomplete(
+            m_console.markIncomplete(
                 tr("%1 is cut short. Keys announced in its header: %2. Keys that follow: %3.")
                     .arg(name, formatNumber(m_facts.keys), formatNumber(counts.entries)));
         if (m_facts.import.isPartial)
-            m_account.markIncomplete(
-                tr("%1 has only a part of the keys, as after etcdctl get --limit.").arg(name));
+            m_console.markIncomplete(name + u": "_s + partialFileText(m_facts.import));
     }
     if (!m_source)
         return proceed();
-    if (!m_source->hiddenRanges().within(KeyRange::prefix(m_request.folderPrefix)).isEmpty())
-        m_account.markIncomplete(tr("The source shows only some of the keys. Choose those with --prefix."));
     if (keySpace()->store().features().hiddenKeys)
         m_console.printNote(tr("The v2 API does not list names that begin with “_”."));
-    if (m_hasKeys)
-        return proceed();
-    const QByteArray &prefix = m_request.folderPrefix;
-    m_source->findV2Keys(prefix.isEmpty() ? m_request.source.prefixes : QByteArrayList{prefix},
-                         [this, proceed](const QString &sentence) {
-                             m_account.markIncomplete(sentence);
-                             proceed();
-                         });
+    m_source->searchOtherApi({}, proceed);
 }
 
 void KeyInput::fail(const TransferFailure &failure)

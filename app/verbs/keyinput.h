@@ -87,7 +87,6 @@ private:
     QPointer<SortedFileSource> m_fileSource; // the first source that was opened for m_keyFile
     SourceFacts m_facts;
     bool m_isOpen = false;
-    bool m_hasKeys = false;
     Call<void> m_opening;
     Call<SharedPart> m_reading;
 };

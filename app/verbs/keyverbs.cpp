@@ -47,7 +47,7 @@ bool addUserDefinitions(FormatRules &rules, Console &console, bool needsAll)
     const DefinitionFiles files =
         readDefinitionFiles(QStandardPaths::writableLocation(QStandardPaths::AppConfigLocation) + u"/apps"_s);
     for (const DefinitionError &error : files.errors)
-        console.printNote(skippedDefinitionText(error));
+        console.markIncomplete(skippedDefinitionText(error));
     rules.setApps(files.definitions);
     if (!needsAll || files.errors.isEmpty())
         return true;

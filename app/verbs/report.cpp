@@ -28,6 +28,7 @@
 #include "ui/text/format.h"
 #include "ui/text/kinetext.h"
 #include "ui/text/report/reportfacts.h"
+#include "ui/text/report/reportfindings.h"
 #include "ui/text/report/reportmarkdown.h"
 #include "ui/text/report/reportoutput.h"
 #include "ui/text/textfaultsentence.h"
@@ -277,9 +278,9 @@ private:
         HashCheck &hashes = m_facts.cluster->hashes;
         hashes.isRequired = m_choice.comparesHashes;
         if (hashes.error && hashes.error->kind == ErrorKind::Unsupported)
-            m_console.printNote(tr("Comparing hashes needs etcd 3.3 or later."));
+            m_console.markIncomplete(tr("Comparing hashes needs etcd 3.3 or later."));
         else if (hashes.error)
-            m_console.printNote(
+            m_console.markIncomplete(
                 tr("Not all hashes could be read. That needs the root role, and each member in "
                    "--endpoints. %1")
                     .arg(errorSentence(*hashes.error)));
@@ -299,6 +300,7 @@ private:
                 return;
             m_usage->disconnect(this);
             m_facts.captureUsage(*m_usage);
+            m_console.markIncomplete(m_facts.usageFailure);
             print();
         });
     }
@@ -307,6 +309,9 @@ private:
     {
         if (m_facts.logs) // done last, because the timeline uses the member names from the cluster
             m_facts.captureTimeline({.logs = m_facts.logs.get()}, {});
+        if (m_facts.cluster && reportHealth(m_facts).verdict < Health::Verdict::Healthy)
+            m_console.markIncomplete(
+                tr("Not all members could be checked. Give the address of each member with --endpoints."));
         const std::vector<ReportFinding> findings = reportFindings(m_facts);
         const ExitStatus status = seriousCount(findings) > 0 ? ExitStatus::Warning : ExitStatus::Success;
         const QByteArray text = m_choice.isJson ? withEscapedControls(reportAsJson(m_facts, findings))
@@ -378,17 +383,14 @@ Result<ReportRun::Choice> readReportChoice(const QCommandLineParser &parser)
     const QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
     if (choice.logs.isEmpty() || choice.withUsage || choice.comparesHashes ||
         isSourceGiven(parser, environment)) {
-        Result<SourceRequest> request = readSourceOptions(parser, environment);
+        Result<SourceRequest> request = readSourceOptions(parser, environment, true);
         if (!request)
             return request.error();
         if (choice.comparesHashes && !request->snapshot.isEmpty())
             return Error::local(ReportRun::tr("--compare-hashes needs a running cluster."));
         choice.snapshots = parser.values(u"snapshot"_s);
-        if (!choice.snapshots.isEmpty())
-            request->warnings.clear(); // drops "Only the last --snapshot is read": report reads all
         request->readsKeys = choice.withUsage;
         request->choice.salvages = true; // damage is reported as a finding, not as an error
-        request->tellsOfRecovery = false;
         choice.source = std::move(*request);
     }
     return choice;
@@ -433,7 +435,8 @@ Verb reportVerb()
         .details = ReportRun::tr(
             "The report is Markdown, and has no values or secrets.\nThe default source is the ETCDCTL_ "
             "variables, then 127.0.0.1:2379. With --log and neither, no cluster is queried.\nExit status: 0 "
-            "if nothing wrong was found, 1 for a warning or worse, 2 if no report could be made."),
+            "if nothing wrong was found, 1 for a warning or worse, 2 after an error or if the input is "
+            "incomplete."),
         .options = options,
         .start = startReport};
 }

@@ -223,9 +223,13 @@ Result<void> readSourceLocation(const QCommandLineParser &parser, const QProcess
         return Error::local(
             OptionText::tr("%1 cannot be used together with %2.", "two options").arg(one, other));
     };
+    if (parser.values(u"profile"_s).size() > 1 ||
+        (parser.values(u"snapshot"_s).size() > 1 && !request.isForReport))
+        return Error::local(
+            OptionText::tr("Give only one --snapshot or --profile. Run the subcommand once for each."));
     if (parser.isSet(u"snapshot"_s)) {
         for (const QString &other : {u"profile"_s, u"api"_s, u"quorum"_s}) {
-            if (parser.isSet(other))
+            if (parser.isSet(other) && (other != u"api" || parser.value(other) != u"v3"))
                 return refuse(u"--snapshot"_s, u"--"_s + other);
         }
         if (!flag.isEmpty())
@@ -234,9 +238,6 @@ Result<void> readSourceLocation(const QCommandLineParser &parser, const QProcess
         const QStringList paths = parser.values(u"snapshot"_s);
         if (request.snapshot.isEmpty() || paths.contains(QString()))
             return Error::local(OptionText::tr("--snapshot needs the name of a file."));
-        for (const QString &ignored : paths.first(paths.size() - 1))
-            request.warnings +=
-                OptionText::tr("Only the last --snapshot is read. %1 is ignored.").arg(ignored);
         return {};
     }
     if (!parser.isSet(u"profile"_s))
@@ -347,9 +348,9 @@ QStringList withValuesOfSwitches(QStringList arguments)
 }
 
 Result<SourceRequest> readSourceOptions(const QCommandLineParser &parser,
-                                        const QProcessEnvironment &environment)
+                                        const QProcessEnvironment &environment, bool isForReport)
 {
-    SourceRequest request;
+    SourceRequest request{.isForReport = isForReport};
     if (const Result<void> taken = readSourceLocation(parser, environment, request); !taken)
         return taken.error();
     if (const Result<void> taken = readRecoveryOptions(parser, request); !taken)

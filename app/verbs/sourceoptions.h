@@ -30,9 +30,11 @@ struct SourceRequest
     Profile profile = {};                 ///< its id is null unless it is a saved connection
     std::optional<QString> password = {}; ///< holds the token if Profile::usesToken is set
     QByteArrayList prefixes = {};         ///< empty = all keys of the source
+    QByteArray folderPrefix = {};         ///< the subcommand does not need the keys outside it
     Position at = {};                     ///< the revision to read; invalid = the newest
     bool isOneKey = false; ///< `prefixes` holds one exact key; the user's permissions are not looked up
     bool needsV3 = false;
+    bool isForReport = false; ///< damage and different clusters are findings, and no errors
     bool quorumReads = false; ///< read v2 keys through the quorum
     bool readsKeys = true;    ///< false = the subcommand needs no keys, as for a health report
     std::shared_ptr<const EncryptionKeys> encryptionKeys = {}; ///< from --encryption-config
@@ -40,7 +42,6 @@ struct SourceRequest
     RecoveryChoice choice = {.keys = RecoveryChoice::Keys::Certain}; ///< how `snapshot` is read
     /// The snapshot's path was not given with --snapshot, so --salvage and similar options do not apply.
     bool isChoiceFixed = false;
-    bool tellsOfRecovery = true; ///< print notes on stderr about salvaged keys and replayed WAL entries
     /// If set, it is called with the error when `snapshot` cannot be opened, and the subcommand goes on.
     std::function<void(const QString &)> onUnreadable = {};
     /// If set, it is called in place of an error when the only member in reach is being defragmented.
@@ -56,9 +57,11 @@ struct SourceRequest
 [[nodiscard]] QStringList withValuesOfSwitches(QStringList arguments);
 
 /// Parses the options that choose a source, without connecting. Flags override environment variables. Without
-/// either, the endpoint is etcdctl's default. The detail of an error is a sentence for the user.
+/// either, the endpoint is etcdctl's default. The detail of an error is a sentence for the user. Only a
+/// report takes several snapshots; the request has the last.
 [[nodiscard]] Result<SourceRequest> readSourceOptions(const QCommandLineParser &parser,
-                                                      const QProcessEnvironment &environment);
+                                                      const QProcessEnvironment &environment,
+                                                      bool isForReport = false);
 
 /// Whether a flag or a variable points to a cluster or a snapshot. Timeouts and API versions do not count.
 [[nodiscard]] bool isSourceGiven(const QCommandLineParser &parser, const QProcessEnvironment &environment);

@@ -175,7 +175,7 @@ private:
         m_console.showProgress([this] { return progressText(); });
         connect(m_survey.get(), &Job::finished, this, [this] {
             if (m_survey->report())
-                m_source.afterEndpointCheck([this] { print(*m_survey->report()); });
+                print(*m_survey->report());
             else
                 m_console.fail(failureText());
         });
@@ -308,7 +308,8 @@ Verb usageVerb()
             .summary = UsageRun::tr("Prints what fills the database file."),
             .details = UsageRun::tr("The figures of a cluster are an estimate, unless --exact is given. "
                                     "Those of a snapshot are exact.\nThe default source is the ETCDCTL_ "
-                                    "variables, then 127.0.0.1:2379.\nExit status: 0, or 2 after an error."),
+                                    "variables, then 127.0.0.1:2379.\nExit status: 0, or 2 after an error or "
+                                    "if the input is incomplete."),
             .options = options,
             .start = startUsage};
 }

@@ -6,6 +6,7 @@
 #include "app/common/processstart.h"
 #include "app/verbs/console.h"
 #include "app/verbs/endpointagreement.h"
+#include "app/verbs/findtext.h"
 #include "app/verbs/spool.h"
 #include "app/verbs/terminalsecrets.h"
 #include "core/base/chained.h"
@@ -70,6 +71,17 @@ QString describeRanges(const KeyRanges &ranges)
             names += printable(range.begin) + QStringLiteral(" … ") + printable(range.end);
     }
     return names.join(QStringLiteral(", "));
+}
+
+KeyRanges rangesIn(Api api, const QByteArrayList &prefixes)
+{
+    return KeyRanges::prefixes(api == Api::V2 ? V2Finder::rooted(prefixes) : prefixes);
+}
+
+KeyRanges requestedRangesOf(const SourceRequest &request, Api api)
+{
+    const KeyRanges ranges = rangesIn(api, request.prefixes);
+    return request.isOneKey ? KeyRanges(KeyRange::single(ranges.front().begin)) : ranges;
 }
 
 QString pipeFaultSentence(const SnapshotFault &fault, const QString &name)
@@ -179,9 +191,11 @@ void VerbSource::openSnapshotSession()
     }
     if (!loss && m_request.choice.keys == RecoveryChoice::Keys::Uncertain)
         return refuseSnapshot(tr("The database is intact, so it has no uncertain keys."));
-    for (const QString &note : m_request.tellsOfRecovery ? recoveryNotes() : QStringList())
+    for (const QString &note : m_request.isForReport ? QStringList() : recoveryNotes())
         m_console.printNote(note);
     m_session->open();
+    if (!m_request.isForReport)
+        m_console.markIncomplete(salvagedText(link().keys().store().features().completeness));
     chooseRanges();
 }
 
@@ -285,7 +299,7 @@ void VerbSource::connectToCluster()
     m_session = std::make_unique<Session>(m_settings);
     m_session->setSshAnswerer(m_secrets);
     connect(m_session.get(), &Session::opened, this, [this, began = steadyNow()] {
-        if (m_session->settings().endpoints.size() > 1 && link().members())
+        if (m_session->settings().endpoints.size() > 1 && link().members() && !m_request.isForReport)
             m_agreement = std::make_unique<EndpointAgreement>(link(), m_console, steadyNow() - began);
     });
     connect(m_session.get(), &Session::opened, this, &VerbSource::chooseRanges, Qt::QueuedConnection);
@@ -363,20 +377,14 @@ void VerbSource::chooseRanges()
         return m_console.fail(tr("This needs the v3 API. The keys of v2 are not in the database file."));
     if (m_request.at.isValid() && !link().keys().store().features().history)
         return m_console.fail(tr("The v2 API keeps no older revisions, so --rev cannot be used."));
-    const auto rangesOf = [this](const QByteArrayList &prefixes) {
-        return KeyRanges::prefixes(link().api() == Api::V2 ? V2Finder::rooted(prefixes) : prefixes);
-    };
-    KeyRanges requested = rangesOf(m_request.prefixes);
-    if (m_request.isOneKey)
-        requested = KeyRange::single(requested.front().begin);
-    const KeyRanges shown = rangesOf(m_settings.prefixes);
+    const KeyRanges requested = requestedRangesOf(m_request, link().api());
+    const KeyRanges shown = rangesIn(link().api(), m_settings.prefixes);
     m_ranges = requested.within(shown);
-    m_asked = m_request.prefixes.isEmpty() ? m_ranges : requested;
     if (m_ranges != requested && !m_request.prefixes.isEmpty()) {
         const QString limit = tr("This connection is limited to %1.").arg(describeRanges(shown));
         if (m_ranges.isEmpty())
             return m_console.fail(limit);
-        m_console.printNote(limit);
+        markHidden(requested.minus(shown), limit);
     }
     if (!m_request.isOneKey)
         m_rights = link().askRights();
@@ -401,15 +409,29 @@ void VerbSource::narrowRanges(const AccessRights &rights)
         return checkRevision();
     const QByteArray &first = denied.front().begin;
     m_probe = link().keys().store().get(first.isEmpty() ? successorOf(first) : first);
-    m_probe.then(this, [this, readable](const Result<ReadResult> &read) {
+    m_probe.then(this, [this, readable, denied](const Result<ReadResult> &read) {
         if (!read && read.error().kind == ErrorKind::PermissionDenied) {
             m_ranges = readable;
             m_isLimitedByRights = true;
-            m_console.printNote(
+            markHidden(
+                denied,
                 tr("This user may only read %1. Other keys are left out.").arg(describeRanges(readable)));
         }
         checkRevision();
     });
+}
+
+void VerbSource::markHidden(const KeyRanges &hidden, const QString &cause)
+{
+    if (hidden.within(KeyRange::prefix(m_request.folderPrefix)).isEmpty())
+        return;
+    m_console.markIncomplete(cause);
+    m_console.markIncomplete(hiddenKeysAdvice());
+}
+
+QString VerbSource::hiddenKeysAdvice()
+{
+    return tr("The source shows only some of the keys. Choose those with --prefix.");
 }
 
 void VerbSource::checkRevision()
@@ -439,7 +461,7 @@ void VerbSource::finishOpening()
         keys.preferences().readOnly(preferencesPath(state, m_session->settings(), link().api()));
     }
     keys.preferences().setEncryptionKeys(m_request.encryptionKeys);
-    emit opened();
+    afterEndpointCheck([this] { emit opened(); });
 }
 
 QStringList VerbSource::omissionNotes() const
@@ -458,8 +480,6 @@ QStringList VerbSource::omissionNotes() const
     if (!m_settings.prefixes.isEmpty() && m_request.prefixes.isEmpty())
         sentences += tr("This connection is limited to %1.")
                          .arg(describeRanges(KeyRanges::prefixes(m_settings.prefixes)));
-    if (m_session->links().size() > 1)
-        sentences += tr("The cluster also has the v2 API. Its keys are only read with --api v2.");
     if (link().keys().store().features().hiddenKeys)
         sentences += tr("The v2 API does not list names that begin with “_”.");
     return sentences;
@@ -569,26 +589,35 @@ void VerbSource::whenApisAreKnown(const std::function<void()> &proceed)
     timer->start(3'000);
 }
 
-void VerbSource::findV2Keys(const QByteArrayList &prefixes,
-                            const std::function<void(const QString &)> &proceed)
+void VerbSource::searchOtherApi(SourceChoice search, const std::function<void()> &proceed)
 {
-    if (m_snapshot) {
-        const bool hasSome = m_snapshot->member() && m_snapshot->member()->hasV2Keys;
-        return proceed(hasSome ? tr("There are no v3 keys, and the v2 keys cannot be read from files.")
-                               : QString());
-    }
-    whenApisAreKnown([this, prefixes, proceed] {
+    // Only v3 has revisions, so --rev chooses the API too.
+    if (m_request.profile.api != Profile::ApiChoice::Auto || m_request.at.isValid())
+        return proceed();
+    if (m_snapshot && m_snapshot->member() && m_snapshot->member()->hasV2Keys)
+        m_console.markIncomplete(tr("The v2 keys cannot be read from files. To read only the v3 keys, use "
+                                    "--snapshot with --api v3."));
+    search.ranges = requestedRangesOf(m_request, Api::V2).within(rangesIn(Api::V2, {m_request.folderPrefix}));
+    search.namesOnly = true;
+    whenApisAreKnown([this, search, proceed] {
         if (m_session->links().size() < 2)
-            return proceed({});
+            return proceed();
         KeySpace &keys = m_session->links().back()->keys();
-        keys.feed().limitTo(KeyRanges::prefixes(V2Finder::rooted(m_settings.prefixes)));
-        m_v2Keys = KeySource::open(
-            {.ranges = KeyRanges::prefixes(V2Finder::rooted(prefixes)), .namesOnly = true}, &keys);
-        letFinish(m_v2Keys->next(), this, [proceed](const Result<SharedPart> &part) {
-            const bool isEmpty = part && !*part;
-            proceed(isEmpty ? QString()
-                            : tr("The cluster also has the v2 API. Its keys are only read with --api v2."));
-        });
+        keys.feed().limitTo(rangesIn(Api::V2, m_settings.prefixes));
+        m_v2Keys = KeySource::open(search, &keys);
+        readV2Keys(proceed);
+    });
+}
+
+void VerbSource::readV2Keys(const std::function<void()> &proceed)
+{
+    letFinish(m_v2Keys->next(), this, [this, proceed](const Result<SharedPart> &part) {
+        if (part && *part && (*part)->keys.isEmpty())
+            return readV2Keys(proceed);
+        if (!part || *part || !unreadValuesText(m_v2Keys->facts().tally).isEmpty())
+            m_console.markIncomplete(tr("The cluster also has v2 keys that may match, and they are left out. "
+                                        "Choose the API with --api v2 or --api v3."));
+        proceed();
     });
 }
 

@@ -33,10 +33,12 @@ class Link;
 class Session;
 class SnapshotOpening;
 class TerminalSecrets;
+struct SourceChoice;
 
 /// Opens the cluster or snapshot of a subcommand as a read-only session, which loads no index and writes no
 /// file. Unlike the window, it gives up when every endpoint has failed. It calls Console::fail() if the
-/// source cannot be opened, or stops answering while keys are read.
+/// source cannot be opened, or stops answering while keys are read. It calls Console::markIncomplete() if
+/// requested keys are hidden or lost.
 class VerbSource final : public QObject
 {
     Q_OBJECT
@@ -52,11 +54,9 @@ public:
     /// The requested keys, limited to the connection's prefixes and to the user's read permissions.
     [[nodiscard]] const KeyRanges &readableRanges() const { return m_ranges; }
     [[nodiscard]] bool isLimitedByRights() const { return m_isLimitedByRights; }
-    /// The requested keys that the connection's prefixes or the user's permissions hide.
-    [[nodiscard]] KeyRanges hiddenRanges() const { return m_asked.minus(m_ranges); }
     [[nodiscard]] Position requestedRevision() const { return m_request.at; }
     [[nodiscard]] bool isSnapshot() const { return !m_request.snapshot.isEmpty(); }
-    /// Notes on keys that this source cannot show, such as v2 keys. They are printed when nothing was found.
+    /// Notes on keys that this source cannot show. They are printed when nothing was found.
     [[nodiscard]] QStringList omissionNotes() const;
     [[nodiscard]] QString failureText(const Error &error) const;
     /// Ends the subcommand with failureText(). If a client certificate was denied access, it first checks
@@ -64,12 +64,13 @@ public:
     void fail(const Error &error);
     /// Calls `proceed` once the check that all endpoints are one cluster is done; at once for one endpoint.
     void afterEndpointCheck(const std::function<void()> &proceed);
-    /// Calls `proceed` once it is known whether the cluster also has the v2 API, or after three seconds.
-    void whenApisAreKnown(const std::function<void()> &proceed);
-    /// Calls `proceed` with a warning if unread v2 keys may exist under `prefixes`, or else with "".
-    void findV2Keys(const QByteArrayList &prefixes, const std::function<void(const QString &)> &proceed);
+    /// Calls `proceed` after it has marked the input as incomplete if the cluster also has v2 keys that were
+    /// requested and may match `search`. Call it once, after the keys are read.
+    void searchOtherApi(SourceChoice search, const std::function<void()> &proceed);
+    [[nodiscard]] static QString hiddenKeysAdvice();
 
 signals:
+    /// Comes only after the check that all endpoints are one cluster.
     void opened();
 
 private:
@@ -87,6 +88,10 @@ private:
     void narrowRanges(const AccessRights &rights);
     void checkRevision();
     void finishOpening();
+    void markHidden(const KeyRanges &hidden, const QString &cause);
+    /// Calls `proceed` once it is known whether the cluster also has the v2 API, or after three seconds.
+    void whenApisAreKnown(const std::function<void()> &proceed);
+    void readV2Keys(const std::function<void()> &proceed);
     [[nodiscard]] QString refusalText(const Error &error) const;
 
     SourceRequest m_request;
@@ -98,7 +103,6 @@ private:
     std::unique_ptr<Session> m_session;
     std::unique_ptr<EndpointAgreement> m_agreement; // null for a single endpoint
     std::unique_ptr<KeySource> m_v2Keys;
-    KeyRanges m_asked;
     KeyRanges m_ranges;
     std::optional<KeyRanges> m_readable; // what the user's roles may read; nullopt = all keys, or unknown
     bool m_isLimitedByRights = false;

@@ -43,6 +43,13 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
+/// A torn tail loses nothing, because etcd has never acknowledged that write.
+bool losesRequests(const MemberFault &fault)
+{
+    return fault.kind == MemberFault::Kind::LogNotRead || fault.kind == MemberFault::Kind::ArchiveDamaged ||
+           (fault.log && fault.log->kind != RaftLogFault::Kind::TornTail);
+}
+
 /// Prints the requests in batches, so that output for a slow reader does not pile up in memory.
 class WalRun final : public QObject
 {
@@ -145,6 +152,9 @@ private:
         m_console.printNote(MemberFilesText::inUse(*m_files));
         for (const MemberFaultText &fault : MemberFilesText::faults(*m_files))
             m_console.printNote(QString(fault.headline + u' ' + fault.detail).trimmed());
+        if (m_found.unreadable > 0 || std::ranges::any_of(m_files->faults, losesRequests))
+            m_console.markIncomplete(tr("A part of the WAL could not be read, so requests may be missing."));
+        m_console.markIncomplete(unreadValuesText(m_found.tally));
     }
 
     void finishWithNotes()
@@ -284,7 +294,8 @@ Verb walVerb()
         .details = WalRun::tr("The query is that of find. Plain text also finds a user:") + u'\n' +
                    withShellQuotes(examples) + u'\n' +
                    WalRun::tr("Passwords, their hashes and tokens are never printed.\n"
-                              "Exit status: 0 if a request was found, 1 if none was, 2 after an error."),
+                              "Exit status: 0 if a request was found, 1 if none was, 2 after an error or if "
+                              "the input is incomplete."),
         .options =
             {{u"snapshot"_s, WalRun::tr("Another way to give FOLDER: a data directory, or an archive of it."),
               u"FOLDER"_s},

@@ -43,7 +43,12 @@ void appendExportedBytes(QByteArray &text, const char *name, QByteArrayView byte
 
 QByteArray openHeadLine(const SourceFacts &facts)
 {
-    return startOfHead(facts) + "}\n";
+    return startOfHead(facts) + R"(,"countAtEnd":true})" + '\n';
+}
+
+QByteArray withKeyCount(const QByteArray &line, qint64 keys)
+{
+    return line.chopped(2) + R"(,"keys":)" + QByteArray::number(keys) + "}\n";
 }
 
 QByteArray headLine(const SourceFacts &facts, const ExportCounts &counts)

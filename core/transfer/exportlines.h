@@ -18,8 +18,10 @@ struct ExportCounts
 
 /// Has the same length whatever the counts are, so that it can be written again when they are known.
 [[nodiscard]] QByteArray headLine(const SourceFacts &facts, const ExportCounts &counts);
-/// A head without counts, for lines that go into a pipe.
+/// A head for lines that go into a pipe. It announces that the last line has the number of keys.
 [[nodiscard]] QByteArray openHeadLine(const SourceFacts &facts);
+/// Adds the number of keys to the last line after openHeadLine(). Without keys, that line is the head.
+[[nodiscard]] QByteArray withKeyCount(const QByteArray &line, qint64 keys);
 /// Appends a member of an object: `"name":"text"`, or `"nameBase64":"…"` unless the bytes are UTF-8.
 void appendExportedBytes(QByteArray &text, const char *name, QByteArrayView bytes);
 /// Appends the line of one key, with its line end.

@@ -134,7 +134,7 @@ struct FileSource::Reading
         facts.position = {head.revision};
         facts.prefix = head.prefix;
         facts.completeness = std::max(head.completeness, facts.import.head.completeness);
-        const qint64 announced = facts.import.head.keys;
+        const qint64 announced = facts.import.isPartial ? -1 : facts.import.head.keys;
         facts.keys = announced < 0 ? -1 : std::max<qint64>(announced - repeatedKeys - replacedKeys, 0);
     }
 

@@ -25,3 +25,5 @@ add_test(NAME verb_everyday COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/everyday" "$<TA
 set_tests_properties(verb_everyday PROPERTIES LABELS integration SKIP_RETURN_CODE 77 TIMEOUT 400)
 add_test(NAME verb_limits COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/limits" "$<TARGET_FILE:etcdscope>")
 set_tests_properties(verb_limits PROPERTIES LABELS integration SKIP_RETURN_CODE 77 TIMEOUT 400)
+add_test(NAME verb_incomplete COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/incomplete" "$<TARGET_FILE:etcdscope-cli>")
+set_tests_properties(verb_incomplete PROPERTIES LABELS integration SKIP_RETURN_CODE 77 TIMEOUT 400)

@@ -272,6 +272,17 @@ QString separatorName(char separator)
     }
 }
 
+QString partialFileText(const ImportFacts &facts)
+{
+    if (facts.used.format == ImportFormat::Export)
+        return ImportFaultText::tr("The file is incomplete: its end is missing, or the find command that "
+                                   "wrote it could not read all keys.");
+    return facts.used.format == ImportFormat::Apisix
+               ? ImportFaultText::tr("The list has fewer items than its total. Some pages may be missing.")
+               : ImportFaultText::tr(
+                     "The file is incomplete: etcd reported more keys, probably because of --limit.");
+}
+
 QString importFaultText(const ImportFault &fault)
 {
     return ImportFaultText::of(fault);

@@ -5,6 +5,7 @@
 
 namespace etcdscope {
 
+struct ImportFacts;
 struct ImportFault;
 struct TransferFailure;
 
@@ -12,6 +13,8 @@ struct TransferFailure;
 [[nodiscard]] QString importFaultText(const ImportFault &fault);
 /// Like importFaultText(), for a place that accepts either a file of keys or a snapshot.
 [[nodiscard]] QString keyFileFailureText(const TransferFailure &failure);
+/// Explains ImportFacts::isPartial.
+[[nodiscard]] QString partialFileText(const ImportFacts &facts);
 [[nodiscard]] QString separatorName(char separator);
 
 } // namespace etcdscope

@@ -3,6 +3,7 @@
 
 #include "core/text/charset.h"
 #include "ui/text/format.h"
+#include "ui/text/importfaulttext.h"
 #include "ui/text/keytext.h"
 
 namespace etcdscope {
@@ -103,10 +104,7 @@ QStringList ImportText::warnings(const ImportFacts &facts)
                          : tr("The values were decoded from Base64, and some are binary. If jq already "
                               "decoded them, import etcdctl’s own output instead.");
     if (facts.isPartial)
-        sentences +=
-            facts.used.format == ImportFormat::Apisix
-                ? tr("The list has fewer items than its total. Some pages may be missing.")
-                : tr("The file is incomplete: etcd reported more keys, probably because of --limit.");
+        sentences += partialFileText(facts);
     if (facts.guardedCells > 0 && facts.used.removesGuards != true)
         sentences += tr("%Ln cell(s) will keep an apostrophe that guards against formulas.", nullptr,
                         int(facts.guardedCells));

@@ -30,6 +30,7 @@ private:
                 return readKey();
             readHead();
         }
+        m_facts.isPartial = m_awaitedCounts > 0;
         return std::nullopt;
     }
 
@@ -40,16 +41,25 @@ private:
             m_record.fail(ImportFault::Cause::UnknownVersion, version);
         const quint64 cluster = m_record.text("cluster").toULongLong(nullptr, 16);
         const qint64 revision = wholeJsonNumber(m_record.text("revision")).value_or(0);
-        const qint64 keys =
-            std::clamp<qint64>(wholeJsonNumber(m_record.text("keys")).value_or(-1), -1, maxCount);
         FileHead &head = m_facts.head;
         const bool isFirst = !std::exchange(m_hasHead, true);
         head.isV2 = head.isV2 || m_record.text("api") == "v2";
         head.clusterId = isFirst || cluster == head.clusterId ? cluster : 0;
         head.revision = isFirst ? revision : std::min(head.revision, revision);
-        head.keys = isFirst ? keys : keys < 0 || head.keys < 0 ? -1 : std::min(head.keys + keys, maxCount);
+        head.keys = isFirst ? 0 : head.keys;
+        if (m_record.text("countAtEnd") == "true" && !m_record.find("keys"))
+            ++m_awaitedCounts;
+        else
+            addKeyCount();
         head.completeness = std::max(head.completeness, completenessOfMark(m_record.text("salvaged")));
         proposePrefix(bytesOf("prefix", "prefixBase64").value_or(QByteArray()));
+    }
+
+    void addKeyCount()
+    {
+        const qint64 keys = std::min(wholeJsonNumber(m_record.text("keys")).value_or(-1), maxCount);
+        qint64 &sum = m_facts.head.keys;
+        sum = keys < 0 || sum < 0 ? -1 : std::min(sum + keys, maxCount);
     }
 
     std::optional<ImportedKey> readKey()
@@ -78,6 +88,10 @@ private:
                                            decoded && (key.value.endsWith('=') || decoded->isValidUtf8()));
         }
         readExpiry(key);
+        if (m_record.find("keys") && m_awaitedCounts > 0) {
+            --m_awaitedCounts;
+            addKeyCount();
+        }
         recordUnusedMembers(m_record.unused());
         return key;
     }
@@ -123,7 +137,8 @@ private:
     JsonRecord m_record{m_json,
                         {"key", "value", "keyBase64", "valueBase64", "directory", "lease", "ttl", "format",
                          "version", "api", "cluster", "revision", "prefix", "prefixBase64", "keys", "name",
-                         "salvaged"}};
+                         "salvaged", "countAtEnd"}};
+    qint64 m_awaitedCounts = 0; // headers of `find --json` whose last line has not come yet
     bool m_isAtStart = true;
     bool m_hasHead = false;
 };

@@ -148,8 +148,8 @@ ImportFormat formatOfShapes(const std::vector<JsonShape> &shapes, bool isList)
         first.is("flags", JsonStream::Kind::Number) && hasValue && first.hasOnly({"key", "flags", "value"});
     if (isPair && first.has("flags") && (isList || isConsulItem))
         return Consul;
-    const bool isExportItem =
-        hasValue && first.hasOnly({"key", "keybase64", "value", "valuebase64", "directory", "lease", "ttl"});
+    const bool isExportItem = hasValue && first.hasOnly({"key", "keybase64", "value", "valuebase64",
+                                                         "directory", "lease", "ttl", "keys"});
     const bool isSingleRecord = isPair && (hasEtcdRevisions(first) || isExportItem);
     const bool isRecord = isList ? isPair || hasValue || shapes.size() == 1 : isSingleRecord;
     if (!isRecord)

@@ -262,6 +262,19 @@ private slots:
         QVERIFY(w->has("keyFilter") && w->part("keyFilter")->hasFocus());
     }
 
+    void theOutputOfFindIsCalledIncompleteWithoutItsLastLine()
+    {
+        const QByteArray start = R"({"format":"etcdscope-export","version":1,"countAtEnd":true})"
+                                 "\n"
+                                 R"({"key":"/a","value":"1"})"
+                                 "\n";
+        QVERIFY(previewOf("cut.jsonl", start));
+        QVERIFY(w->says("copyWarning", "its end is missing"));
+        QVERIFY(previewOf("whole.jsonl", start + R"({"key":"/b","value":"2","keys":2})"));
+        QVERIFY(w->counts("copyOnlySource", "2"));
+        QVERIFY(!w->has("copyWarning"));
+    }
+
     void aDumpWithoutValuesEmptiesNoKeyUnasked()
     {
         ctl("put /a 1");

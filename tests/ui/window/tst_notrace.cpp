@@ -163,14 +163,17 @@ class TestNoTrace : public QObject
         exported.write(outputOfProgram(QStringLiteral(ETCDSCOPE_PROGRAM),
                                        QStringList{u"find"_s, u"--json"_s, u"port"_s} + place.flags));
         exported.close();
-        QStringList commands{u"find --values 80"_s, u"get /app/port"_s, u"check --prefix /app/"_s,
-                             u"report"_s, u"diff --prefix /app/ --against "_s + exported.fileName()};
+        QStringList commands{u"find --values 80"_s, u"get /app/port"_s, u"check --summary --prefix /app/"_s,
+                             u"report"_s,
+                             u"diff --summary --prefix /app/ --against "_s + exported.fileName()};
         if (!isV2)
             commands += {u"get /app/port --history"_s, u"usage"_s, u"manifests -n shop"_s};
         for (const QString &command : std::as_const(commands)) {
+            // The status 2 for the keys of the other API, or for hidden ones, comes with results.
             int status = 0;
-            outputOfProgram(QStringLiteral(ETCDSCOPE_PROGRAM), command.split(u' ') + place.flags, &status);
-            QVERIFY2(status < 2 || command.startsWith(u"manifests"),
+            const QByteArray output = outputOfProgram(QStringLiteral(ETCDSCOPE_PROGRAM),
+                                                      command.split(u' ') + place.flags, &status);
+            QVERIFY2(status < 2 || !output.isEmpty() || command.startsWith(u"manifests"),
                      qPrintable(command)); // no such namespace
         }
     }
