@@ -114,6 +114,8 @@ QString BaselineFile::limitsText() const
                         "since the export.",
                         nullptr, int(leftOut));
     sentences += salvagedText(facts.completeness);
+    if (facts.import.isPartial)
+        sentences += partialFileText(facts.import);
     sentences.removeAll(QString());
     return sentences.join(u' ');
 }
