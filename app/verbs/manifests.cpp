@@ -5,11 +5,13 @@
 #include "app/verbs/sourceoptions.h"
 #include "app/verbs/verbsource.h"
 #include "core/base/call.h"
+#include "core/base/chained.h"
 #include "core/base/onworker.h"
 #include "core/base/printable.h"
 #include "core/base/result.h"
 #include "core/edit/keyspace.h"
 #include "core/objects/apiserverprefixes.h"
+#include "core/objects/lostnamespaces.h"
 #include "core/objects/namespaceplan.h"
 #include "core/preferences/preferences.h"
 #include "core/session/link.h"
@@ -44,11 +46,9 @@ class ManifestsRun final : public QObject
     Q_DISABLE_COPY_MOVE(ManifestsRun)
 
 public:
-    ManifestsRun(QByteArray name, bool wantsAll, bool wantsDefinitions, SourceRequest request,
-                 Console &console)
+    ManifestsRun(QByteArray name, const QCommandLineParser &parser, SourceRequest request, Console &console)
         : m_name(std::move(name))
-        , m_wantsAll(wantsAll)
-        , m_wantsDefinitions(wantsDefinitions)
+        , m_options(parser.optionNames())
         , m_givenPrefixes(request.prefixes)
         , m_console(console)
         , m_source(std::move(request), console)
@@ -118,7 +118,7 @@ private:
             if (!succeeded(planned))
                 return;
             m_plan = *planned;
-            m_plan->objects.empty() ? failForEmptyPlan() : buildManifestFile();
+            m_plan->objects.empty() ? failForEmptyPlan() : compareWithCluster();
         });
     }
 
@@ -141,21 +141,39 @@ private:
         });
     }
 
-    /// One bit per planned object: whether the options ask for it, even if no manifest can be made for it.
-    [[nodiscard]] QBitArray objectsToPrint() const
+    /// An older revision of a cluster is compared with its newest one, as in the window.
+    void compareWithCluster()
     {
-        QBitArray bits(qsizetype(m_plan->objects.size()));
-        for (qsizetype i = 0; i < bits.size(); ++i) {
-            const PlannedObject &object = m_plan->objects[size_t(i)];
-            bits.setBit(i, (m_wantsAll || object.advice != PlannedObject::Advice::NotNeeded) &&
-                               (m_wantsDefinitions || !object.isDefinition()));
-        }
-        return bits;
+        m_existing.resize(qsizetype(m_plan->objects.size()));
+        if (m_source.isSnapshot() || !m_objects.at.isValid() || m_options.contains(u"all") ||
+            m_options.contains(u"existing"))
+            return buildManifestFile(m_options.contains(u"crds") || m_options.contains(u"all"));
+        m_comparing = chained<QBitArray>(
+            readNamespacePhases(keys().store(), {m_objects.prefixes, {}, m_objects.encryptionKeys}), this,
+            [this](const Result<NamespacePhases> &phases) {
+                return phases ? findExisting(keys().store(), m_plan, phases->terminating.contains(m_name))
+                              : answered<QBitArray>(phases.error());
+            });
+        m_comparing.then(this, [this](const Result<QBitArray> &existing) {
+            if (!succeeded(existing))
+                return;
+            m_existing = *existing;
+            buildManifestFile(true);
+        });
     }
 
-    void buildManifestFile()
+    void buildManifestFile(bool withDefinitions)
     {
-        const QBitArray chosen = objectsToPrint();
+        withDefinitions = withDefinitions && !m_options.contains(u"no-crds");
+        QBitArray chosen = m_plan->preselectedObjects(withDefinitions);
+        // An object without a manifest counts as chosen, so that its absence is an error.
+        for (qsizetype i = 0; i < chosen.size(); ++i) {
+            const PlannedObject &object = m_plan->objects[size_t(i)];
+            if (m_options.contains(u"all") || object.advice == PlannedObject::Advice::Impossible)
+                chosen.setBit(i, withDefinitions || !object.isDefinition());
+        }
+        chosen &= ~m_existing;
+        m_chosenCount = chosen.count(true);
         m_writing = onWorker(
             this, [plan = m_plan, chosen] { return manifestFile(*plan, chosen, SecretValues::Shown); },
             [this](ManifestFile file) {
@@ -181,14 +199,20 @@ private:
         m_console.printNote(
             tr("Printed %1 of %Ln object(s) of the namespace “%2”, as at revision %3.", nullptr, int(total))
                 .arg(formatNumber(m_file.objects), printable(m_name), formatNumber(m_plan->at.value)));
-        for (const QString &line : manifestFileLines(*m_plan, m_file))
+        for (const QString &line : manifestFileLines(*m_plan, m_file, m_existing))
             m_console.printNote(line);
+        if (const auto existing = int(m_existing.count(true)); existing > 0)
+            m_console.printNote(
+                tr("Left out %Ln object(s) that the cluster still has. To print them too, add "
+                   "--existing.",
+                   nullptr, existing));
         if (std::ranges::count(m_plan->objects, DecryptionProblem::NoKeys, &PlannedObject::problem) > 0)
             m_console.printNote(tr("Give the EncryptionConfiguration with --encryption-config."));
-        if (m_file.hasDefinitions)
-            m_console.printNote(tr("Use --no-crds if the cluster still has the CRDs. An older CRD can remove "
+        const QBitArray definitions = m_plan->preselectedObjects(true) ^ m_plan->preselectedObjects(false);
+        if (!m_file.hasDefinitions && (definitions & ~m_existing).count(true) > 0)
+            m_console.printNote(tr("Add --crds only if the cluster lacks the CRDs. An older CRD can remove "
                                    "fields from objects in every namespace."));
-        const qsizetype missing = objectsToPrint().count(true) - m_file.objects;
+        const qsizetype missing = m_chosenCount - m_file.objects;
         if (missing > 0)
             m_console.fail(tr("%Ln object(s) have no manifest.", nullptr, int(missing)));
         else
@@ -196,17 +220,19 @@ private:
     }
 
     const QByteArray m_name;
-    const bool m_wantsAll;
-    const bool m_wantsDefinitions;
+    const QStringList m_options;
     const QByteArrayList m_givenPrefixes;
     const std::shared_ptr<std::atomic<qint64>> m_objectsRead = std::make_shared<std::atomic<qint64>>(0);
     Console &m_console;
     VerbSource m_source;
     ObjectSource m_objects;
     SharedPlan m_plan;
+    QBitArray m_existing;
+    qsizetype m_chosenCount = 0;
     ManifestFile m_file;
     Call<QByteArrayList> m_names;
     Call<SharedPlan> m_planning;
+    Call<QBitArray> m_comparing;
     Call<void> m_writing;
     Call<Console::Reader> m_printing;
 };
@@ -223,8 +249,7 @@ std::unique_ptr<QObject> startManifests(const QCommandLineParser &parser, Consol
         refuseUsage(console, parser, request.error().detail);
         return nullptr;
     }
-    return std::make_unique<ManifestsRun>(names.first().toUtf8(), parser.isSet(u"all"_s),
-                                          !parser.isSet(u"no-crds"_s), std::move(*request), console);
+    return std::make_unique<ManifestsRun>(names.first().toUtf8(), parser, std::move(*request), console);
 }
 
 } // namespace
@@ -233,12 +258,15 @@ Verb manifestsVerb()
 {
     const QList<QCommandLineOption> own{
         {{u"n"_s, u"namespace"_s}, ManifestsRun::tr("The namespace whose objects are printed."), u"NAME"_s},
-        {u"all"_s, ManifestsRun::tr("Also prints Events, and the objects that Kubernetes recreates.")},
-        {u"no-crds"_s, ManifestsRun::tr("Omits CustomResourceDefinitions. Use it for a running cluster.")},
+        {u"crds"_s,
+         ManifestsRun::tr("Also prints CustomResourceDefinitions, for a cluster that lacks them.")},
+        {u"existing"_s, ManifestsRun::tr("With --rev, also prints the objects that the cluster still has.")},
+        {u"all"_s, ManifestsRun::tr("Prints every object, including CRDs, Events and finished Jobs.")},
+        {u"no-crds"_s, ManifestsRun::tr("Never prints CustomResourceDefinitions.")},
         encryptionOption()};
     const QString examples =
         u"  etcdscope manifests --snapshot backup.db --namespace shop --encryption-config enc.yaml\n"
-        u"  etcdscope manifests --profile staging --rev 48213 -n shop --no-crds | kubectl apply -f -\n"_s;
+        u"  etcdscope manifests --profile staging --rev 48213 -n shop | kubectl apply -f -\n"_s;
     return {.name = u"manifests"_s,
             .arguments = {},
             .summary = ManifestsRun::tr("Prints a Kubernetes namespace for kubectl apply."),

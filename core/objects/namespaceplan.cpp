@@ -148,11 +148,18 @@ std::vector<KeyRange> relatedKeys(const NamespaceReading &reading)
 
 } // namespace
 
-QBitArray NamespacePlan::objectsAdvisedToRestore() const
+QBitArray NamespacePlan::preselectedObjects(bool withDefinitions) const
 {
     QBitArray bits(qsizetype(objects.size()));
-    for (qsizetype i = 0; i < bits.size(); ++i)
-        bits.setBit(i, objects[size_t(i)].advice == PlannedObject::Advice::Restore);
+    for (qsizetype i = 0; i < bits.size(); ++i) {
+        const PlannedObject &one = objects[size_t(i)];
+        // Restore a Secret even if an operator owns it. The operator would otherwise generate a new password,
+        // which does not match the data on a restored volume.
+        const bool isOwnedSecret = one.kind == "Secret" && one.remark == PlannedObject::Remark::Owned;
+        const bool isNeeded =
+            one.advice == PlannedObject::Advice::Restore && one.remark != PlannedObject::Remark::RunsAgain;
+        bits.setBit(i, isOwnedSecret || (isNeeded && (withDefinitions || !one.isDefinition())));
+    }
     return bits;
 }
 
@@ -182,12 +189,14 @@ Call<SharedPlan> planNamespace(KeyStore &store, const ObjectSource &source, cons
     });
 }
 
-Call<QBitArray> findExisting(KeyStore &store, const SharedPlan &plan)
+Call<QBitArray> findExisting(KeyStore &store, const SharedPlan &plan, bool isTerminating)
 {
     // Objects of one kind are adjacent in the plan and share a folder, so one range covers them.
     std::vector<KeyRange> ranges;
     QByteArrayView folder;
     for (const PlannedObject &object : plan->objects) {
+        if (isTerminating && (object.isNamespaced || object.kind == "Namespace"))
+            continue;
         if (!object.isNamespaced) {
             ranges.push_back(KeyRange::single(object.key));
         } else if (folder.isEmpty() || !object.key.startsWith(folder)) {

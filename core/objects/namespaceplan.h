@@ -94,7 +94,9 @@ struct NamespacePlan
     std::shared_ptr<const EncryptionKeys> encryptionKeys = {};
     Completeness completeness = Completeness::Complete; ///< not Complete if the database is damaged
 
-    [[nodiscard]] QBitArray objectsAdvisedToRestore() const;
+    /// The objects that are restored by default, unless the cluster still has them. An older CRD can remove
+    /// fields in every namespace, so set `withDefinitions` only if it is known which CRDs the cluster has.
+    [[nodiscard]] QBitArray preselectedObjects(bool withDefinitions) const;
 };
 
 using SharedPlan = std::shared_ptr<const NamespacePlan>;
@@ -113,8 +115,10 @@ using SharedPlan = std::shared_ptr<const NamespacePlan>;
 [[nodiscard]] Call<SharedPlan> planNamespace(KeyStore &store, const ObjectSource &source,
                                              const QByteArray &name,
                                              std::shared_ptr<std::atomic<qint64>> objectsRead = {});
-/// A bit for each object of `plan`, set if its key exists in `store` now.
-[[nodiscard]] Call<QBitArray> findExisting(KeyStore &store, const SharedPlan &plan);
+/// A bit for each object of `plan`, set if its key exists in `store` now. If the namespace `isTerminating`
+/// there, its objects are about to be deleted, and do not count as existing.
+[[nodiscard]] Call<QBitArray> findExisting(KeyStore &store, const SharedPlan &plan,
+                                           bool isTerminating = false);
 
 /// The file for `kubectl apply -f`.
 struct ManifestFile

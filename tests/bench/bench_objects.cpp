@@ -74,7 +74,7 @@ double timeOfManifests(WorkspaceBench &bench, const QByteArrayList &prefixes, qi
     Call<SharedPlan> planning = planNamespace(keys.store(), {.prefixes = prefixes}, numbered("team-", 100));
     planning.then(&keys, [&printed](const Result<SharedPlan> &plan) {
         printed =
-            plan ? manifestFile(**plan, (*plan)->objectsAdvisedToRestore(), SecretValues::Shown).objects : 0;
+            plan ? manifestFile(**plan, (*plan)->preselectedObjects(true), SecretValues::Shown).objects : 0;
     });
     const double time = bench.waitFor([&printed] { return printed.has_value(); });
     if (*printed != objects)

@@ -362,8 +362,8 @@ private slots:
         const std::map<QString, QJsonValue> others = byName(m_api.objects());
 
         const QTemporaryDir home;
-        const Printed manifests =
-            manifestsOf(home, {u"--snapshot"_s, m_api.path("backup.db"), u"--namespace"_s, u"shop"_s});
+        const Printed manifests = manifestsOf(
+            home, {u"--snapshot"_s, m_api.path("backup.db"), u"--namespace"_s, u"shop"_s, u"--crds"_s});
         QVERIFY2(manifests.ok, manifests.errors.constData());
         const QByteArray password = QByteArray("invented-for-the-test").toBase64();
         QVERIFY(manifests.output.contains(password) && !manifests.errors.contains(password));
@@ -451,9 +451,9 @@ private slots:
         QVERIFY(soonPrints(u"create -n other -f -"_s, "june created",
                            "apiVersion: example.org/v1\nkind: Payout\nmetadata: {name: june}\niban: XX00\n"));
 
-        const Printed manifests = manifestsOf(QTemporaryDir(), {u"--endpoint"_s, m_etcd.url().toString(),
-                                                                u"--rev"_s, QString::number(whole->value),
-                                                                u"-n"_s, u"billing"_s, u"--no-crds"_s});
+        const Printed manifests =
+            manifestsOf(QTemporaryDir(), {u"--endpoint"_s, m_etcd.url().toString(), u"--rev"_s,
+                                          QString::number(whole->value), u"-n"_s, u"billing"_s});
         QVERIFY2(manifests.ok, manifests.errors.constData());
         for (const QByteArray &remark :
              QByteArrayList{"StatefulSet db: Its rollout was unfinished", "Deployment web: It is paused",

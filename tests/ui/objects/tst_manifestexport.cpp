@@ -76,7 +76,7 @@ private slots:
         const auto read = std::make_shared<std::atomic<qint64>>(0);
         const SharedPlan plan = *awaited(planNamespace(store, source, "shop", read));
         QCOMPARE(read->load(), 451);
-        QCOMPARE(plan->objectsAdvisedToRestore().count(true), 452);
+        QCOMPARE(plan->preselectedObjects(true).count(true), 452);
         QCOMPARE(plan->objects.front().remark, PlannedObject::Remark::NamespaceGone);
         QVERIFY((*awaited(planNamespace(store, source, "s")))->objects.empty());
 

@@ -120,7 +120,7 @@ private slots:
         QVERIFY(named("orphan").remark == Remark::OwnerGone && named("orphan").detail == "Deployment");
         QVERIFY(named("web-1-a").remark == Remark::Owned && named("web-1-a").detail == "ReplicaSet");
         QCOMPARE(named("alone").remark, Remark::RunsAgain);
-        QCOMPARE(manifestFile(m_plan, m_plan.objectsAdvisedToRestore(), SecretValues::Shown).objects, 7);
+        QCOMPARE(manifestFile(m_plan, m_plan.preselectedObjects(true), SecretValues::Shown).objects, 6);
         QCOMPARE(manifestFile(m_plan, QBitArray(11, true), SecretValues::Shown).objects, 10);
     }
 
@@ -187,7 +187,7 @@ private slots:
         QCOMPARE(with(Advice::Restore),
                  "CustomResourceDefinition/widgets.example.com Deployment/web Widget/sealed");
         QCOMPARE(memberAt(named("sealed").manifest.datum, {"apiVersion"}).bytes(), "example.com/v2");
-        QVERIFY(manifestFile(m_plan, m_plan.objectsAdvisedToRestore(), SecretValues::Shown).hasDefinitions);
+        QVERIFY(manifestFile(m_plan, m_plan.preselectedObjects(true), SecretValues::Shown).hasDefinitions);
     }
 
     void statusStaysUnlessItsVersionHasTheSubresource()
@@ -259,7 +259,7 @@ private slots:
         add("Lease", "left-out");
         plan();
         const ManifestFile file =
-            manifestFile(m_plan, m_plan.objectsAdvisedToRestore(), SecretValues::Covered, 1);
+            manifestFile(m_plan, m_plan.preselectedObjects(true), SecretValues::Covered, 1);
         QVERIFY(!file.text.contains("Zmlyc3Q") && file.text.contains("c2Vjb25k"));
         QCOMPARE(file.firstLines, (std::vector<qsizetype>{0, 8, -1}));
         QCOMPARE(file.lineCounts, (std::vector<qsizetype>{7, 7, 0}));

@@ -101,7 +101,7 @@ qsizetype likenessOfNames(const QByteArray &wanted, const QByteArray &name)
 
 } // namespace
 
-QStringList manifestFileLines(const NamespacePlan &plan, const ManifestFile &file)
+QStringList manifestFileLines(const NamespacePlan &plan, const ManifestFile &file, const QBitArray &existing)
 {
     constexpr qsizetype maxLeftOutNames = 3;
     const auto isImpossible = [&plan](size_t i) {
@@ -111,7 +111,9 @@ QStringList manifestFileLines(const NamespacePlan &plan, const ManifestFile &fil
     QStringList lines;
 
     const auto whyLeftOut = [&](size_t i) {
-        return isIn(i) || isImpossible(i) ? QString() : sharedRemarkText(plan.objects[i]);
+        return isIn(i) || isImpossible(i) || existing.testBit(qsizetype(i))
+                   ? QString()
+                   : sharedRemarkText(plan.objects[i]);
     };
     for (const auto &[first, names] : remarkedObjects(plan, whyLeftOut))
         lines += ManifestSentences::tr("Left out: %1 %2 (%3).", "a kind, names, the reason")
@@ -134,7 +136,7 @@ QStringList manifestFileLines(const NamespacePlan &plan, const ManifestFile &fil
     lines += ManifestSentences::usageNotes(file.secrets, file.needsServerSide);
 
     const auto obstacle = [&](size_t i) {
-        return isImpossible(i) ? remarkAdvice(plan.objects[i]) : QString();
+        return isImpossible(i) && !existing.testBit(qsizetype(i)) ? remarkAdvice(plan.objects[i]) : QString();
     };
     for (const auto &[first, names] : remarkedObjects(plan, obstacle))
         lines += ManifestSentences::tr("No manifest for %1 %2: %3", "a kind, names, the reason")

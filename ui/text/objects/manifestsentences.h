@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include <QBitArray>
 #include <QByteArray>
 #include <QByteArrayList>
 #include <QString>
@@ -13,8 +14,9 @@ struct ManifestTally;
 struct NamespacePlan;
 
 /// Notes on an exported manifest file: what it leaves out, which objects need attention, and how to apply it.
-/// Objects of one kind with the same remark share a line.
-[[nodiscard]] QStringList manifestFileLines(const NamespacePlan &plan, const ManifestFile &file);
+/// Objects of one kind with the same remark share a line. Those in `existing` are not mentioned.
+[[nodiscard]] QStringList manifestFileLines(const NamespacePlan &plan, const ManifestFile &file,
+                                            const QBitArray &existing);
 
 /// Says that `wanted` does not exist, and lists the namespaces in `existing`, which must not be empty. If
 /// there are many, it lists only the most similar names.

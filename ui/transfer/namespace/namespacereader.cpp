@@ -274,18 +274,10 @@ Call<void> NamespaceReader::compareObjects()
     if (!m_plan || !m_cluster || !m_phases)
         return skippedStep();
     m_comparisonError.reset();
-    const auto take = [this](const QBitArray &existing) {
-        m_existing = existing;
-        if (statusInCluster(m_name) != Fate::Terminating)
-            return;
-        // The objects of a terminating namespace are about to be deleted, so they do not count as existing.
-        for (qsizetype i = 0; i < existing.size(); ++i) {
-            const PlannedObject &object = m_plan->objects[size_t(i)];
-            if (object.isNamespaced || object.kind == "Namespace")
-                m_existing.clearBit(i);
-        }
-    };
-    return optionalStep(withoutValue(findExisting(m_cluster->store(), m_plan), take), &m_comparisonError);
+    const auto take = [this](const QBitArray &existing) { m_existing = existing; };
+    const bool isTerminating = statusInCluster(m_name) == Fate::Terminating;
+    return optionalStep(withoutValue(findExisting(m_cluster->store(), m_plan, isTerminating), take),
+                        &m_comparisonError);
 }
 
 NamespaceReader::Fate NamespaceReader::statusInCluster(const QByteArray &name) const

@@ -44,6 +44,7 @@ void PlanModel::addKinds()
 {
     std::vector<TopRow> needed{{tr("To restore"), {.text = tr("in apply order")}}};
     std::vector<TopRow> others{{tr("Not needed"), {.text = tr("Events and objects owned by controllers")}}};
+    const QBitArray preselected = m_plan ? m_plan->preselectedObjects(m_isCompared) : QBitArray();
     QHash<QByteArray, int> namesakes;
     for (qsizetype first = 0, end = 0; first < m_ticked.size(); first = end) {
         const PlannedObject &kind = object(first);
@@ -53,9 +54,9 @@ void PlanModel::addKinds()
         bool isNeeded = false;
         for (; end < m_ticked.size() && object(end).kind == kind.kind && object(end).group == kind.group;
              ++end) {
-            const bool usual = choices.ofAll.value_or(isPreselected(end) && !m_existing.testBit(end));
+            const bool usual = choices.ofAll.value_or(preselected.testBit(end) && !m_existing.testBit(end));
             m_ticked.setBit(end, canRestore(end) && choices.byKey.value(object(end).key, usual));
-            isNeeded |= isPreselected(end) || object(end).advice != PlannedObject::Advice::NotNeeded;
+            isNeeded |= preselected.testBit(end) || object(end).advice != PlannedObject::Advice::NotNeeded;
             row.possible += canRestore(end) ? 1 : 0;
             row.ticked += m_ticked.testBit(end) ? 1 : 0;
         }
@@ -72,17 +73,6 @@ void PlanModel::addKinds()
 bool PlanModel::canRestore(qsizetype index) const
 {
     return object(index).advice != PlannedObject::Advice::Impossible;
-}
-
-bool PlanModel::isPreselected(qsizetype index) const
-{
-    const PlannedObject &one = object(index);
-    // Restore a Secret even if an operator owns it. The operator would otherwise generate a new password,
-    // which does not match the data on a restored volume.
-    if (one.kind == "Secret" && one.remark == PlannedObject::Remark::Owned)
-        return true;
-    return one.advice == PlannedObject::Advice::Restore && one.remark != PlannedObject::Remark::RunsAgain &&
-           (m_isCompared || !one.isDefinition());
 }
 
 ListCell PlanModel::remarkOf(qsizetype index) const

@@ -86,7 +86,6 @@ private:
         return m_plan->objects[size_t(index)];
     }
     [[nodiscard]] bool canRestore(qsizetype index) const;
-    [[nodiscard]] bool isPreselected(qsizetype index) const;
     [[nodiscard]] ListCell remarkOf(qsizetype index) const;
     [[nodiscard]] ListCell remarkOf(PlanRange kind) const;
 
