@@ -321,7 +321,7 @@ QList<QCommandLineOption> sourceOptions(const QStringList &refused)
          OptionText::tr("Reads the keys of a damaged database: certain (the default) or uncertain."),
          u"KEYS"_s},
         {u"unused-pages"_s, OptionText::tr("With --salvage, also searches unreferenced pages.")},
-        {u"apply"_s, OptionText::tr("Replays the WAL in memory: agreed (committed entries) or all."),
+        {u"apply"_s, OptionText::tr("WAL entries to include: agreed (committed, the default) or all."),
          u"WHICH"_s}};
     QCommandLineOption listProfiles(u"list-profiles"_s); // used by the shell completion scripts
     listProfiles.setFlags(QCommandLineOption::HiddenFromHelp);

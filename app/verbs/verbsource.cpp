@@ -176,15 +176,16 @@ void VerbSource::openSnapshotSession()
     m_settings.loadsKeys = false;
     m_session = std::make_unique<Session>(m_settings, m_snapshot->services());
     const std::optional<DatabaseLoss> &loss = m_session->snapshot()->facts().loss;
-    if (loss && !m_request.choice.salvages) {
-        QString sentences = LossText::headline(*loss, member);
+    if (!m_request.choice.salvages && (loss || (member && member->mayLackWrites()))) {
+        QString sentences =
+            loss ? LossText::headline(*loss, member) : MemberFilesText::missingWrites(*member);
         if (m_request.isChoiceFixed)
             sentences += u' ' + tr("To read what is left of it, give it with --snapshot and add --salvage.");
+        else if (!loss)
+            sentences += u' ' + tr("To read what is left of it, add --salvage.");
         else if (!member || !member->databaseName.isEmpty())
             sentences += u' ' + tr("Details: %1.").arg(loss->detail) + u' ' +
                          tr("To read what is left of it, add --salvage.");
-        else if (member->replay->resultOfApplying(RecoveryChoice::Apply::Agreed).requests > 0)
-            sentences += u' ' + tr("To rebuild the keys from the WAL, add --apply agreed.");
         else
             sentences += u' ' + tr("%1 wal prints the requests in the WAL.").arg(programName());
         return refuseSnapshot(nameOfInput(m_request.snapshot) + QStringLiteral(": ") + sentences);
@@ -201,7 +202,6 @@ void VerbSource::openSnapshotSession()
 
 QStringList VerbSource::recoveryNotes() const
 {
-    using Apply = RecoveryChoice::Apply;
     const SnapshotFacts &facts = m_session->snapshot()->facts();
     const std::shared_ptr<const MemberFiles> &member = m_snapshot->member();
     QStringList notes{LossText::summary(facts, member.get())};
@@ -215,19 +215,10 @@ QStringList VerbSource::recoveryNotes() const
     }
     if (!member)
         return notes;
-    notes << MemberFilesText::inUse(*member) << MemberFilesText::v2Keys(*member);
-    const LogReplay::Reach agreed = member->replay->resultOfApplying(Apply::Agreed);
-    const LogReplay::Reach all = member->replay->resultOfApplying(Apply::All);
-    if (facts.choice.apply == Apply::None && agreed.revision > facts.position.value)
-        notes += tr("The WAL has %Ln committed request(s) that the database lacks.", nullptr,
-                    int(agreed.requests)) +
-                 u' ' + tr("To apply them in memory, add --apply agreed.");
-    if (facts.choice.apply != Apply::All && all.revision > agreed.revision)
-        notes += tr("%Ln more request(s) may have been committed. To apply them too, use --apply all.",
-                    nullptr, int(all.requests - agreed.requests));
-    if (const LogReplay::Reach &wanted = facts.choice.apply == Apply::All ? all : agreed; wanted.isCutShort)
-        notes += tr("Requests after WAL entry %1 cannot be applied, so newer changes may be missing.")
-                     .arg(formatNumber(wanted.lastIndex));
+    notes << MemberFilesText::inUse(*member) << MemberFilesText::v2Keys(*member)
+          << MemberFilesText::missingWrites(*member);
+    if (const QString omitted = MemberFilesText::omittedRequests(*member); !omitted.isEmpty())
+        notes += omitted + u' ' + tr("To include them, add --apply all.");
     if (const MemberFaultText verdict = MemberFilesText::verdict(*member); verdict.severity != Severity::Note)
         notes += verdict.headline;
     return notes;

@@ -27,6 +27,14 @@ bool MemberFiles::isOnlyVoter() const
                                [this](const Member &one) { return one.isLearner != (one.id == memberId); });
 }
 
+bool MemberFiles::mayLackWrites() const
+{
+    using enum MemberFault::Kind;
+    // A stop among the uncommitted entries counts too, because damage can hide a later commit index.
+    return replay->resultOfApplying(RecoveryChoice::Apply::All).isCutShort || has(NoLog) || has(LogNotRead) ||
+           has(DatabaseAhead);
+}
+
 RequestStatus MemberFiles::statusOf(const RaftLog::Entry &entry) const
 {
     if (entry.isOverwritten)

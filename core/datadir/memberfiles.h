@@ -66,7 +66,8 @@ struct MemberFiles
     std::vector<MemberFault> faults = {}; ///< worst first
 
     std::shared_ptr<const RaftLog> log = {}; ///< never null, but it may be empty
-    /// The database after applying SnapshotFacts::choice. Never null: without a database it starts out empty.
+    /// The database plus the committed WAL entries, or all with Apply::All. Never null, even without a
+    /// database.
     std::shared_ptr<const SnapshotContents> contents = {};
     std::shared_ptr<const LogReplay> replay = {}; ///< never null
     /// Whether the database is damaged, and replaying the WAL alone reaches at least the same revision. Only
@@ -83,6 +84,8 @@ struct MemberFiles
     [[nodiscard]] const SnapshotFacts &facts() const;
     [[nodiscard]] bool has(MemberFault::Kind kind) const;
     [[nodiscard]] bool isOnlyVoter() const;
+    /// Whether `contents` may lack committed writes, because the WAL is missing or not applied to its end.
+    [[nodiscard]] bool mayLackWrites() const;
     [[nodiscard]] RequestStatus statusOf(const RaftLog::Entry &entry) const;
 };
 

@@ -2,8 +2,11 @@
 #include "core/datadir/snapshotopening.h"
 
 #include "core/base/background.h"
+#include "core/datadir/memberfiles.h"
 #include "core/snapshot/snapshotcontents.h"
 #include "core/snapshot/snapshotservices.h"
+
+#include <algorithm>
 
 namespace etcdscope {
 
@@ -42,7 +45,10 @@ bool SnapshotOpening::isUnpacking() const
 Services SnapshotOpening::services() const
 {
     Q_ASSERT(m_files.contents);
-    return snapshotServices(m_files.contents, m_files.member);
+    const bool lacksWrites = m_files.member && m_files.member->mayLackWrites();
+    return snapshotServices(m_files.contents, m_files.member,
+                            std::max(m_files.contents->facts.completeness(),
+                                     lacksWrites ? Completeness::Incomplete : Completeness::Complete));
 }
 
 } // namespace etcdscope

@@ -45,6 +45,8 @@ public:
         , m_progress(progress)
     {
         m_facts.isDataDirectory = true;
+        // etcd applies the committed entries at its start, so the database alone is never the member's state.
+        m_facts.choice.apply = std::max(m_facts.choice.apply, RecoveryChoice::Apply::Agreed);
         m_files->path = m_facts.path;
         m_database.isArchiveDamaged = m_facts.loss.has_value();
     }
@@ -255,8 +257,6 @@ private:
         SnapshotFacts &facts = m_contents->facts = m_facts;
         facts.modified = modified;
         facts.loss.reset();
-        if (facts.choice.apply == RecoveryChoice::Apply::None)
-            facts.choice.apply = RecoveryChoice::Apply::Agreed;
         m_contents->makeEmpty();
         m_files->databaseName.clear();
         m_files->databaseIndex = 0;

@@ -29,8 +29,7 @@ struct SurvivorReading
 SurvivorReading readSurvivor(const QString &path, SnapshotProgress &progress)
 {
     using enum SnapshotFault::Kind;
-    const StoredFiles files =
-        readStoredFiles(path, {.salvages = true, .apply = RecoveryChoice::Apply::Agreed}, progress);
+    const StoredFiles files = readStoredFiles(path, {.salvages = true}, progress);
     if (files.member)
         return {.survivor = Survivor::of(*files.member, progress.isCancelled)};
     const SnapshotFault::Kind kind = files.fault ? files.fault->kind : NotAFile;

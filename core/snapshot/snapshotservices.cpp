@@ -27,15 +27,16 @@ struct OverContents
 class SnapshotKeyStore final : public KeyStore, public SalvagedStore, private OverContents
 {
 public:
-    explicit SnapshotKeyStore(const OverContents &contents)
+    SnapshotKeyStore(const OverContents &contents, Completeness completeness)
         : OverContents(contents)
+        , m_completeness(completeness)
     {
     }
 
     [[nodiscard]] Api api() const override { return Api::V3; }
     [[nodiscard]] StoreFeatures features() const override
     {
-        return {.changes = false, .completeness = m_contents->facts.completeness()};
+        return {.changes = false, .completeness = m_completeness};
     }
     [[nodiscard]] bool reportsTrueRevisionAt(Position at) const override
     {
@@ -75,6 +76,9 @@ public:
             return SnapshotReader(*contents).run(transaction);
         });
     }
+
+private:
+    const Completeness m_completeness;
 };
 
 class RefusedKeepAlive final : public LeaseKeepAlive
@@ -174,10 +178,10 @@ public:
 } // namespace
 
 Services snapshotServices(const std::shared_ptr<const SnapshotContents> &contents,
-                          const std::shared_ptr<const MemberFiles> &member)
+                          const std::shared_ptr<const MemberFiles> &member, Completeness completeness)
 {
     const OverContents shared{contents};
-    return {.keys = std::make_unique<SnapshotKeyStore>(shared),
+    return {.keys = std::make_unique<SnapshotKeyStore>(shared, completeness),
             .members = std::make_unique<SnapshotMembers>(shared),
             .access = std::make_unique<SnapshotAccess>(shared),
             .leases = std::make_unique<SnapshotLeases>(shared),

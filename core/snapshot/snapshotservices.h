@@ -14,6 +14,7 @@ struct SnapshotContents;
 /// file. Every change fails with ErrorKind::ReadOnly, and nothing uses the network. There is no Maintenance,
 /// because a file has no status of a member, and there are no locks. `member` is only carried.
 [[nodiscard]] Services snapshotServices(const std::shared_ptr<const SnapshotContents> &contents,
-                                        const std::shared_ptr<const MemberFiles> &member = {});
+                                        const std::shared_ptr<const MemberFiles> &member,
+                                        Completeness completeness);
 
 } // namespace etcdscope

@@ -6,18 +6,13 @@
 #include "ui/datadir/statuspanel.h"
 #include "ui/text/datadir/membertext.h"
 #include "ui/text/format.h"
-#include "ui/text/keytext.h"
 #include "ui/text/revisiontext.h"
-#include "ui/widgets/menubutton.h"
 #include "ui/widgets/taborder.h"
 #include "ui/workspace/itempage.h"
-#include "ui/workspace/opentabs.h"
 
 #include <QBoxLayout>
-#include <QMenu>
 #include <QPushButton>
 
-#include <optional>
 #include <utility>
 
 namespace etcdscope {
@@ -61,13 +56,10 @@ bool canShowRevision(const MemberFiles &files, qint64 revision)
            (!facts.compacted.isValid() || revision >= facts.compacted.value);
 }
 
-MemberCards::MemberCards(OpenTabs &openTabs, std::shared_ptr<const MemberFiles> files, QAction *saveSnapshot,
-                         QWidget *parent)
+MemberCards::MemberCards(std::shared_ptr<const MemberFiles> files, QAction *saveSnapshot, QWidget *parent)
     : QWidget(parent)
-    , m_openTabs(openTabs)
     , m_files(std::move(files))
     , m_row(new QBoxLayout(QBoxLayout::LeftToRight, this))
-    , m_buttons(new QBoxLayout(QBoxLayout::TopToBottom))
 {
     m_row->setContentsMargins(0, 0, 0, 0);
     m_row->setSpacing(0);
@@ -91,20 +83,8 @@ MemberCards::MemberCards(OpenTabs &openTabs, std::shared_ptr<const MemberFiles> 
     }
 
     StatusPanel *const saved = m_cards.back();
-    auto *const apply = new MenuButton(
-        QStringLiteral("applyRequests"), [this](QMenu &menu) { fillWalReplayMenu(menu); }, saved);
-    const SnapshotFacts &facts = m_files->facts();
-    apply->setWords(facts.appliedRequests > 0
-                        ? tr("%Ln request(s) applied", nullptr, int(facts.appliedRequests))
-                        : tr("Apply in Memory"));
-    apply->setToolTip(
-        tr("Selects which WAL requests this tab applies on top of the database. The files do not change."));
-    apply->setVisible(m_files->replay->resultOfApplying(RecoveryChoice::Apply::All).requests > 0);
-    m_buttons->setSpacing(2);
-    m_buttons->addWidget(newActionButton(saveSnapshot, saved));
-    m_buttons->addWidget(apply, 0, Qt::AlignHCenter);
     saved->horizontalLayout().addSpacing(8);
-    saved->horizontalLayout().addLayout(m_buttons);
+    saved->horizontalLayout().addWidget(newActionButton(saveSnapshot, saved));
     orderTabsByLayout(*saved);
     setNarrow(false);
 }
@@ -112,43 +92,12 @@ MemberCards::MemberCards(OpenTabs &openTabs, std::shared_ptr<const MemberFiles> 
 void MemberCards::setNarrow(bool isNarrow)
 {
     m_row->setDirection(isNarrow ? QBoxLayout::TopToBottom : QBoxLayout::LeftToRight);
-    m_buttons->setDirection(isNarrow ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
     for (StatusPanel *card : m_cards) {
         card->setForm(isNarrow ? StatusPanel::Form::Line : StatusPanel::Form::Card);
         m_row->setStretchFactor(card, isNarrow ? 0 : card == m_cards.back() ? 4 : 3);
     }
     for (QWidget *line : std::as_const(m_lines))
         line->setVisible(!isNarrow);
-}
-
-void MemberCards::fillWalReplayMenu(QMenu &menu)
-{
-    using Apply = RecoveryChoice::Apply;
-    const RecoveryChoice chosen = m_files->facts().choice;
-    const auto add = [&](Apply apply, const QString &words) {
-        const LogReplay::Reach reach = m_files->replay->resultOfApplying(apply);
-        QString text =
-            tr("%1: %2 at revision %3").arg(words, keysText(reach.keys), formatNumber(reach.revision));
-        if (const std::optional<DatabaseLoss> &loss = m_files->facts().loss; loss && loss->uncertainKeys > 0)
-            text = tr("%1, counting uncertain keys").arg(text);
-        addChoice(menu, text, apply == chosen.apply, [this, chosen, apply] {
-            RecoveryChoice choice = chosen;
-            choice.apply = apply;
-            if (choice != chosen)
-                m_openTabs.reopenFiles(*this, choice);
-        });
-    };
-    const qint64 agreed = m_files->replay->resultOfApplying(Apply::Agreed).requests;
-    const qint64 all = m_files->replay->resultOfApplying(Apply::All).requests;
-    if (!chosen.ignoresDatabase)
-        add(Apply::None, tr("Database only"));
-    if (agreed > 0 || chosen.apply == Apply::Agreed)
-        add(Apply::Agreed, tr("With %Ln committed request(s)", nullptr, int(agreed)));
-    if (all > agreed || chosen.apply == Apply::All)
-        add(Apply::All, tr("Also with %Ln possibly uncommitted request(s)", nullptr, int(all - agreed)));
-    if (const LogReplay::Reach reach = m_files->replay->resultOfApplying(Apply::All); reach.isCutShort)
-        menu.addAction(tr("The entries after %1 cannot be applied").arg(formatNumber(reach.lastIndex)))
-            ->setEnabled(false);
 }
 
 } // namespace etcdscope

@@ -8,27 +8,23 @@
 
 class QAction;
 class QBoxLayout;
-class QMenu;
 
 namespace etcdscope {
 
-class OpenTabs;
 class StatusPanel;
 struct MemberFiles;
 
 /// Whether the data directory has the keys at this revision: it is neither compacted nor in the future.
 [[nodiscard]] bool canShowRevision(const MemberFiles &files, qint64 revision);
 
-/// The three status cards of a data directory: its database, its WAL, and the recoverable data. The last card
-/// has a menu that selects which WAL requests are applied in memory.
+/// The three status cards of a data directory: its database, its WAL, and the recoverable data.
 class MemberCards final : public QWidget
 {
     Q_OBJECT
     Q_DISABLE_COPY_MOVE(MemberCards)
 
 public:
-    MemberCards(OpenTabs &openTabs, std::shared_ptr<const MemberFiles> files, QAction *saveSnapshot,
-                QWidget *parent);
+    MemberCards(std::shared_ptr<const MemberFiles> files, QAction *saveSnapshot, QWidget *parent);
 
     /// If narrow, the cards are stacked vertically, one line each.
     void setNarrow(bool isNarrow);
@@ -37,12 +33,8 @@ signals:
     void revisionRequested(qint64 revision);
 
 private:
-    void fillWalReplayMenu(QMenu &menu);
-
-    OpenTabs &m_openTabs;
     const std::shared_ptr<const MemberFiles> m_files;
     QBoxLayout *m_row;
-    QBoxLayout *m_buttons;
     std::array<StatusPanel *, 3> m_cards = {};
     QList<QWidget *> m_lines; // the separators between the cards
 };

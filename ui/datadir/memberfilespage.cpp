@@ -67,7 +67,7 @@ MemberFilesPage::MemberFilesPage(OpenTabs &openTabs, Session &session, OutcomeMa
     Preferences &preferences = session.firstLink()->keys().preferences();
     FrameRow *const head = buildHead(actions);
     QWidget *const identity = buildIdentity();
-    m_cards = new MemberCards(openTabs, m_files, actions.saveSnapshot, this);
+    m_cards = new MemberCards(m_files, actions.saveSnapshot, this);
     m_list = new RequestList(m_files, preferences, registry, this);
     m_pane = new RequestPane(openTabs, m_files, preferences, registry, this);
     m_parts = new ListAndPage(QStringLiteral("requestSplitter"), m_list, m_pane, this);

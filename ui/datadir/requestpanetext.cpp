@@ -111,11 +111,11 @@ QString RequestPaneText::markDetails(const MemberFiles &files, const RequestRows
     if (mark.head == RequestStatus::Applied)
         return tr("The requests below this line are applied to the database.");
     if (mark.head == RequestStatus::Agreed)
-        return tr("The requests below this line are committed, but not yet in this member's database. They "
-                  "can be applied in memory and saved in a snapshot.");
+        return tr("The requests below this line are committed, but not yet in this member's database. This "
+                  "tab includes them, as etcd does at its start.");
     if (mark.head)
         return tr("These files do not show whether the requests below this line were committed. They may "
-                  "have been acknowledged to clients. You choose whether to apply them in memory.");
+                  "have been acknowledged to clients.");
 
     const RaftLogFault &fault = files.log->facts().faults[mark.fault];
     QStringList lines{MemberFaultText::of({.log = fault}, files).detail};

@@ -9,6 +9,7 @@
 #include "ui/datadir/restorecommandsview.h"
 #include "ui/datadir/sentences.h"
 #include "ui/text/datadir/losstext.h"
+#include "ui/text/datadir/membertext.h"
 #include "ui/text/datadir/savetext.h"
 #include "ui/text/format.h"
 #include "ui/widgets/jobbar.h"
@@ -177,15 +178,12 @@ void SaveSnapshotDialog::addRequestChoices(QWidget &choices)
         m_requests->addButton(button, int(apply));
         button->setChecked(apply != All || m_source.facts().choice.apply == All);
     };
-    if (!m_source.facts().choice.ignoresDatabase)
-        add(None, tr("&Database only"), u"saveSnapshotDatabase"_s);
-    const qint64 agreed = m_member->replay->resultOfApplying(Agreed).requests;
-    if (agreed > 0)
-        add(Agreed,
-            m_source.facts().choice.ignoresDatabase ? tr("Rebuilt from the co&mmitted WAL requests")
-                                                    : tr("With the missing co&mmitted requests"),
-            u"saveSnapshotAgreed"_s);
-    if (m_member->replay->resultOfApplying(All).requests > agreed)
+    add(Agreed,
+        m_source.facts().choice.ignoresDatabase ? tr("Rebuilt from the co&mmitted WAL requests")
+                                                : tr("With the co&mmitted WAL requests"),
+        u"saveSnapshotAgreed"_s);
+    if (m_member->replay->resultOfApplying(All).requests >
+        m_member->replay->resultOfApplying(Agreed).requests)
         add(All, tr("Also with possibly u&ncommitted requests"), u"saveSnapshotAll"_s);
     connect(m_requests, &QButtonGroup::idClicked, this, &SaveSnapshotDialog::showWarning);
 }
@@ -247,9 +245,8 @@ void SaveSnapshotDialog::showWarning()
             sentences += tr("The omitted requests may have been acknowledged to clients.");
         if (chosen.apply == All)
             sentences += tr("The cluster may have dropped the possibly uncommitted requests.");
-        if (replay.resultOfApplying(All).isCutShort)
-            sentences += tr("Entries after %1 cannot be applied, so later changes are missing.")
-                             .arg(formatNumber(replay.resultOfApplying(All).lastIndex));
+        if (m_member->mayLackWrites())
+            sentences += MemberFilesText::missingWrites(*m_member);
     }
     if (sentences.isEmpty() || m_commands->isVisible())
         m_warning->dismiss();

@@ -64,7 +64,8 @@ QString salvagedText(Completeness completeness)
     case Completeness::Complete:
         break;
     case Completeness::Incomplete:
-        return StoreWords::tr("This is incomplete: it has only the certain keys of a damaged database.");
+        return StoreWords::tr(
+            "This is incomplete: it has only the certain keys of a damaged database or WAL.");
     case Completeness::Uncertain:
         return StoreWords::tr("These keys are uncertain: they may have had other values, or may have been "
                               "deleted. Other keys are missing.");
@@ -77,8 +78,9 @@ QString absenceText(Completeness completeness)
     if (completeness == Completeness::Complete)
         return {};
     return completeness == Completeness::Incomplete
-               ? StoreWords::tr("The database is damaged or missing. A key that is not here may be among the "
-                                "uncertain keys, or lost.")
+               ? StoreWords::tr(
+                     "The database or the WAL is damaged or missing. A key that is not here may be "
+                     "among the uncertain keys, or lost.")
                : StoreWords::tr("The database is damaged. A key that is not here may be among the certain "
                                 "keys, or lost.");
 }

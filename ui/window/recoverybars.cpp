@@ -123,30 +123,30 @@ void RecoveryBars::addSalvageBar(const SnapshotFacts &facts, const MemberFiles *
 void RecoveryBars::addWalBars(const SnapshotFacts &facts, const MemberFiles &member)
 {
     using Apply = RecoveryChoice::Apply;
-    const LogReplay::Reach agreed = member.replay->resultOfApplying(Apply::Agreed);
+    if (member.mayLackWrites())
+        addBar("session.missingWrites", Severity::Warning, MemberFilesText::missingWrites(member))
+            .setClosable(false);
     if (member.canBeRebuilt && !facts.choice.ignoresDatabase)
         addReopenButton(
             addBar("session.rebuildable", Severity::Note,
                    tr("The WAL starts at its first entry, so the keys can be rebuilt from it as far as it "
                       "can be replayed.")),
-            tr("Rebuild from WAL"), "session.rebuild", {.apply = Apply::Agreed, .ignoresDatabase = true});
+            tr("Rebuild from WAL"), "session.rebuild", {.ignoresDatabase = true});
     RecoveryChoice other = facts.choice;
-    if (facts.appliedRequests > 0) {
-        const bool hasUnagreed = facts.appliedRequests > agreed.requests;
-        MessageBar &bar = addBar("session.applied", hasUnagreed ? Severity::Warning : Severity::Note,
-                                 LossText::appliedWalRequestsNote(facts));
-        bar.setClosable(false);
-        other.apply = Apply::None;
-        other.ignoresDatabase = false;
-        addReopenButton(bar, tr("Show Database Only"), "session.databaseAlone", other);
-    } else if (agreed.revision > facts.position.value && member.faults.empty()) {
-        // Offer the unapplied WAL requests only for healthy files. Otherwise the Cluster page reports them.
-        other.apply = Apply::Agreed;
-        addReopenButton(addBar("session.lacking", Severity::Note,
-                               tr("The WAL has %Ln committed request(s) that the database lacks.", nullptr,
-                                  int(agreed.requests))),
-                        tr("Apply in Memory"), "session.applyAgreed", other);
-    }
+    other.apply = Apply::All;
+    if (const QString omitted = MemberFilesText::omittedRequests(member); !omitted.isEmpty())
+        addReopenButton(addBar("session.omitted", Severity::Warning, omitted), tr("Include Requests"),
+                        "session.includeOmitted", other);
+    const bool hasUnagreed = facts.appliedRequests > member.replay->resultOfApplying(Apply::Agreed).requests;
+    if (!hasUnagreed && !facts.choice.ignoresDatabase)
+        return;
+    MessageBar &bar = addBar("session.applied", hasUnagreed ? Severity::Warning : Severity::Note,
+                             LossText::appliedWalRequestsNote(facts));
+    bar.setClosable(false);
+    other.apply = Apply::Agreed;
+    other.ignoresDatabase = hasUnagreed && facts.choice.ignoresDatabase;
+    addReopenButton(bar, hasUnagreed ? tr("Show Committed Only") : tr("Use Database"), "session.undoChoice",
+                    other);
 }
 
 void RecoveryBars::addProgress()

@@ -149,7 +149,7 @@ private slots:
             stops += run.window().focusWidget()->objectName();
         }
         const QRegularExpression order(
-            u"memberMore.*databaseCardText.*saveAsButton.*applyRequests.*requestFilter.*requestGroup.*"
+            u"memberMore.*databaseCardText.*saveAsButton.*requestFilter.*requestGroup.*"
             "requestTable.*requestMore.*requestValueText"_s);
         QVERIFY2(stops.join(u' ').contains(order), qPrintable(stops.join(u' ')));
 
@@ -168,7 +168,6 @@ private slots:
         ETCDSCOPE_SOON(run.rowWith("|8|") >= 0);
         const auto *const model = static_cast<RequestModel *>(tableOf(run)->model());
         QCOMPARE(model->linkedRevision(run.rowWith("|4|")), 0); // compacted
-        QCOMPARE(model->linkedRevision(run.rowWith("|9|")), 0); // not applied
         const QModelIndex link = model->index(run.rowWith("|7|"), RequestModel::Revision);
         tableOf(run)->scrollTo(link);
         QTest::mouseClick(tableOf(run)->viewport(), Qt::LeftButton, {},
@@ -244,19 +243,10 @@ private slots:
         ETCDSCOPE_SOON(run.shows("aHVudGVyMg") || run.shows("hunter2"));
     }
 
-    void appliesTheAgreedRequestsOnRequest()
+    void theTabHasTheCommittedRequests()
     {
         const FilesPageRun run(m_intact->path());
-        ETCDSCOPE_SOON(run.part("applyRequests"));
-        run.part<QAbstractButton>("applyRequests")->click();
-        auto *const menu = qobject_cast<QMenu *>(QApplication::activePopupWidget());
-        QVERIFY(menu && menu->actions().size() == 2 && menu->actions().first()->isChecked());
-        QVERIFY(menu->actions().last()->text().endsWith(u"at revision 11"));
-        menu->close();
-        menu->actions().last()->trigger();
-        ETCDSCOPE_SOON(run.part("applyRequests") &&
-                       run.part("applyRequests")->accessibleName().endsWith(u"applied") &&
-                       run.rowWith("|11|") >= 0);
+        ETCDSCOPE_SOON(run.rowWith("|11|") >= 0);
         QCOMPARE(static_cast<RequestModel *>(tableOf(run)->model())->linkedRevision(run.rowWith("|11|")), 11);
     }
 

@@ -5,6 +5,7 @@
 #include "core/transfer/exportformat.h"
 #include "core/transfer/folderexport.h"
 #include "tests/support/claim.h"
+#include "tests/support/etcdcluster.h"
 #include "tests/support/etcdserver.h"
 #include "tests/support/otherclient.h"
 #include "tests/support/realmember.h"
@@ -181,7 +182,7 @@ private slots:
              QStringList{m_member->path(), m_member->path() + u"/member"_s, archive,
                          m_member->path() + u"/member/snap"_s, m_member->segments()[0]}) {
             start({path});
-            ETCDSCOPE_SOON(isLoaded(m_name) && view()->summary().state == u"data directory at revision 7");
+            ETCDSCOPE_SOON(isLoaded(m_name) && view()->summary().state == u"data directory at revision 8");
         }
         QVERIFY(view()->summary().files.contains(u"written by etcd 3."));
         QVERIFY(!view()->summary().alert && view()->currentWorkspace() == "keys" &&
@@ -193,17 +194,38 @@ private slots:
         QCOMPARE(checksumOfFolder(m_member->path()), before);
     }
 
-    void requestsAreAppliedInTheTabsPlace()
+    void aDataDirectoryHasItsCommittedRequests()
     {
         start({u"--snapshot"_s, m_member->path(), u"--key"_s, u"/new/42"_s});
-        ETCDSCOPE_SOON(isLoaded(m_name) && shows("newnewnew") && shows("that the database lacks"));
-        QVERIFY(!has("/only-in-the-log") && click("session.applyAgreed"));
-        ETCDSCOPE_SOON(part("session.applied") && isLoaded(m_name) && has("/only-in-the-log") &&
-                       shows("newnewnew"));
-        QVERIFY(m_run->window->tabs().size() == 1 && view()->showWorkspace("access"));
-        QVERIFY(click("session.databaseAlone"));
-        ETCDSCOPE_SOON(!part("session.applied") && isLoaded(m_name) && !has("/only-in-the-log"));
-        QCOMPARE(view()->currentWorkspace(), "access");
+        ETCDSCOPE_SOON(isLoaded(m_name) && shows("newnewnew") && has("/only-in-the-log"));
+        QVERIFY(!part("session.applied") && !part("session.missingWrites"));
+    }
+
+    void uncommittedRequestsAreIncludedOnRequest()
+    {
+        EtcdCluster cluster({.arguments = {u"--election-timeout=3000"_s}}, 2);
+        QVERIFY(cluster.start());
+        const int leader = cluster.leader();
+        QVERIFY(leader >= 0);
+        cluster.killMember(1 - leader);
+        cluster.at(leader).etcdctl({"--command-timeout=1s", "put", "/unsure", "1"});
+        cluster.killMember(leader);
+        start({dataDirectoryOf(cluster.at(leader))});
+        ETCDSCOPE_SOON(part("session.omitted") && keys().feed().isComplete());
+        QVERIFY(!has("/unsure") && click("session.includeOmitted"));
+        ETCDSCOPE_SOON(part("session.applied") && !part("session.omitted") && has("/unsure"));
+        QVERIFY(click("session.undoChoice"));
+        ETCDSCOPE_SOON(part("session.omitted") && keys().feed().isComplete() && !has("/unsure"));
+    }
+
+    void aMissingWalMakesTheKeysIncomplete()
+    {
+        const CopiedMember copy(m_member->path());
+        QVERIFY(QFileInfo(copy.segments().first()).dir().removeRecursively());
+        start({copy.path()});
+        ETCDSCOPE_SOON(part("session.missingWrites") && shows("newer changes may be missing"));
+        QCOMPARE(view()->session().firstLink()->keys().store().features().completeness,
+                 Completeness::Incomplete);
     }
 
     void aFailedReopeningLeavesTheTab()
@@ -226,11 +248,12 @@ private slots:
 
     void aMissingDatabaseIsNotCalledDamaged()
     {
-        const QString archive = m_files.filePath(u"log.tar"_s);
-        QCOMPARE(QProcess::execute(u"tar"_s, {u"--exclude=*.tmp"_s, u"-cf"_s, archive, u"-C"_s,
-                                              m_member->path(), u"member/wal"_s}),
-                 0);
-        start({archive});
+        // The WAL of a restored member lacks the first keys, so it cannot replace the database.
+        EtcdServer server(quickMember());
+        QVERIFY(server.start() && server.saveBackup() && server.restoreBackup());
+        server.kill();
+        QVERIFY(QFile::remove(server.databasePath()));
+        start({dataDirectoryOf(server)});
         ETCDSCOPE_SOON(shows("The database is missing or empty.") &&
                        view()->summary().alert.word == u"No database" &&
                        view()->summary().state == u"data directory, revision unknown");
@@ -347,8 +370,10 @@ private slots:
         ETCDSCOPE_SOON(shows("The damaged database is ignored.") && isLoaded(m_name) &&
                        has("/only-in-the-log"));
         QVERIFY(!part("session.salvaged") && !part("session.rebuild"));
-        QVERIFY(click("session.databaseAlone"));
+        QVERIFY(m_run->window->tabs().size() == 1 && view()->showWorkspace("access"));
+        QVERIFY(click("session.undoChoice"));
         ETCDSCOPE_SOON(part("session.salvaged") && part("session.rebuild"));
+        QCOMPARE(view()->currentWorkspace(), "access");
     }
 
     void uncertainKeysGetATabOfTheirOwn()

@@ -248,7 +248,7 @@ private slots:
 
         const CopiedMember copy(server);
         QVERIFY(QFile::remove(copy.databasePath()));
-        const StoredFiles real = open(dataDirectoryOf(server), Apply::None);
+        const StoredFiles real = open(server.databasePath(), Apply::None);
         const StoredFiles made = open(copy.path(), Apply::Agreed);
         QVERIFY(!real.fault && !made.fault);
         QCOMPARE(int(made.member->replay->resultOfApplying(Apply::Agreed).stop), int(LogReplay::Stop::None));
@@ -302,7 +302,7 @@ private slots:
         const CopiedMember copy(server);
         QVERIFY(QFile::remove(copy.databasePath()));
         const StoredFiles made = open(copy.path(), Apply::Agreed);
-        const StoredFiles real = open(dataDirectoryOf(server), Apply::None);
+        const StoredFiles real = open(server.databasePath(), Apply::None);
         QVERIFY(!real.fault && !made.fault);
         QCOMPARE(changeLines(*made.contents, 1), changeLines(*real.contents, 1));
         QCOMPARE(made.contents->facts.alarms.size(), 1);

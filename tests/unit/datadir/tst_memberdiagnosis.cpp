@@ -381,7 +381,7 @@ private slots:
         QCOMPARE(bare->name, whole->name);
         QCOMPARE(bare->version, whole->version);
         QCOMPARE(bare->clusterId, whole->clusterId);
-        QVERIFY(bare->facts().loss); // its empty store proves nothing
+        QVERIFY(!bare->facts().loss && !bare->mayLackWrites()); // the WAL has every request
         QCOMPARE(bare->replay->resultOfApplying(RecoveryChoice::Apply::Agreed).keys, 45);
     }
 

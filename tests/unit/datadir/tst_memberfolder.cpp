@@ -176,7 +176,8 @@ private slots:
         const testing::CopiedMember copy(m_member->path());
         QVERIFY(QFile::remove(copy.databasePath()) && QFile::link(copy.databasePath(), copy.databasePath()));
         const StoredFiles found = read(copy.path());
-        QVERIFY(found.member && found.member->log->size() > 3 && found.contents->facts.loss);
+        QVERIFY(found.member && found.member->log->size() > 3);
+        QCOMPARE(found.contents->facts.position.value, 4); // the WAL has every request
         QCOMPARE(found.member->faults.front().kind, MemberFault::Kind::DatabaseNotRead);
         QVERIFY(!found.member->faults.front().words.isEmpty());
 

@@ -94,6 +94,25 @@ std::vector<MemberFaultText> MemberFilesText::faults(const MemberFiles &files)
     return texts;
 }
 
+QString MemberFilesText::missingWrites(const MemberFiles &files)
+{
+    if (const LogReplay::Reach all = files.replay->resultOfApplying(RecoveryChoice::Apply::All);
+        all.isCutShort)
+        return tr("Requests after WAL entry %1 cannot be applied, so newer changes may be missing.")
+            .arg(formatNumber(all.lastIndex));
+    return files.mayLackWrites() ? tr("The WAL is missing or incomplete, so newer changes may be missing.")
+                                 : QString();
+}
+
+QString MemberFilesText::omittedRequests(const MemberFiles &files)
+{
+    const LogReplay::Reach shown = files.replay->resultOfApplying(files.facts().choice.apply);
+    const LogReplay::Reach all = files.replay->resultOfApplying(RecoveryChoice::Apply::All);
+    return all.revision > shown.revision ? tr("%Ln more request(s) may have been committed.", nullptr,
+                                              int(all.requests - shown.requests))
+                                         : QString();
+}
+
 QString MemberFilesText::v2Keys(const MemberFiles &files)
 {
     return files.hasV2Keys ? tr("This member has been used with the v2 API. Its v2 keys are not included: "
@@ -206,10 +225,9 @@ MemberFilesText::Card MemberFilesText::savedCard(const MemberFiles &files)
     if (loss->uncertainKeys > 0 || shown.requests > agreed.requests) {
         keys = tr("%Ln certain key(s)", nullptr, int(loss->certainKeys));
         card.revision = shown.revision;
-        card.note = dottedParts(
-            {loss->uncertainKeys > 0 ? tr("Also %Ln uncertain key(s)", nullptr, int(loss->uncertainKeys))
-                                     : tr("keys may be missing"),
-             agreed.requests > shown.requests ? tr("without the newer entries") : QString()});
+        card.note = loss->uncertainKeys > 0
+                        ? tr("Also %Ln uncertain key(s)", nullptr, int(loss->uncertainKeys))
+                        : tr("keys may be missing");
     } else {
         card.note = dottedParts({card.note, tr("keys may be missing")});
     }

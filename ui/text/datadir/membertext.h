@@ -63,6 +63,10 @@ public:
     [[nodiscard]] static std::vector<MemberFaultText> faults(const MemberFiles &files);
     /// Warns that a member is running on the files. Empty if none is.
     [[nodiscard]] static QString inUse(const MemberFiles &files);
+    /// Says why the newest writes may be missing. Empty unless MemberFiles::mayLackWrites().
+    [[nodiscard]] static QString missingWrites(const MemberFiles &files);
+    /// Counts the requests that may have been committed, but are not applied. Empty if none changes a key.
+    [[nodiscard]] static QString omittedRequests(const MemberFiles &files);
     /// Says that the v2 keys are left out; empty if the files show none.
     [[nodiscard]] static QString v2Keys(const MemberFiles &files);
 

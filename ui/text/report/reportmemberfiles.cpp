@@ -40,6 +40,8 @@ std::vector<ReportFinding> storedFileFindings(const ReportFacts &facts)
             findings.push_back(
                 {one.id, one.severity,
                  joinedSentences(QStringList{one.headline, one.etcdWords, one.detail} + one.steps)});
+        if (member->mayLackWrites() && MemberFilesText::verdict(*member).severity == Note)
+            findings.push_back({u"wal-not-applied"_s, Warning, MemberFilesText::missingWrites(*member)});
         if (member->isInUse)
             findings.push_back({u"in-use"_s, Note, MemberFilesText::inUse(*member)});
     }
