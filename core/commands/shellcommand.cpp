@@ -357,15 +357,28 @@ QString etcdctlRequireRoom(qint64 quota, const EtcdctlAccess &access)
             QStringLiteral(
                 " | Set-Variable said\n"
                 R"(if ("$said" -notmatch '"DBSize" : (\d+)' -or [long]$Matches[1] -ge 0.9 * [long]%1) )"
-                "{ %2; $global:LASTEXITCODE = 1 }")
+                R"({ %2; $global:LASTEXITCODE = if ("$said" -match '"DBSize"') { 3 } else { 1 } })")
                 .arg(bytes, complaint));
     }
     const QString bytes = quota > 0 ? QString::number(quota)
                                     : QStringLiteral("${QUOTA_BYTES:?set it to %1}").arg(QLatin1String(what));
     return QStringLiteral(R"((size=$(%1 | sed -n 's/^"DBSize" : //p'))"
                           "\n"
-                          R"(  [ "$size" -lt $((%2 / 10 * 9)) ] || { printf '%s\n' %3 >&2; false; }))")
+                          R"(  [ "${size:?}" -lt $((%2 / 10 * 9)) ] || { printf '%s\n' %3 >&2; exit 3; }))")
         .arg(etcdctlCommand(verb, access), bytes, complaint);
+}
+
+QString etcdctlIfFull(const QStringList &checks, const QStringList &commands, const EtcdctlAccess &access)
+{
+    if (!isForPowerShell(access))
+        return QStringLiteral("{ { %1\n} 2>/dev/null || [ $? -ne 3 ] || {\n%2\n}; }")
+            .arg(checks.join(u" &&\n"), commands.join(u" &&\n"));
+    const PowerShellBlock block(access);
+    return block.join({block.around(QStringLiteral("& {")), etcdctlSequence(checks, access),
+                       block.around(QStringLiteral("} | Out-Null\nif ($LASTEXITCODE -eq 3) {")),
+                       etcdctlSequence(commands, access),
+                       block.around(QStringLiteral("} else { $global:LASTEXITCODE = 0 }"))},
+                      u"\n");
 }
 
 QString etcdctlCompare(QByteArrayView key, qint64 createRevision)

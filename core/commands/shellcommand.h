@@ -62,8 +62,13 @@ struct EtcdctlAccess
 [[nodiscard]] QString etcdctlAwaitCompaction(qint64 revision, const EtcdctlAccess &access);
 
 /// Returns a command that fails unless the DB size of the member at the endpoint is below 90 % of `quota`
-/// bytes. With 0, it takes the quota from the variable QUOTA_BYTES.
+/// bytes. With 0, it takes the quota from the variable QUOTA_BYTES. Its status is 3 only if the size is too
+/// large.
 [[nodiscard]] QString etcdctlRequireRoom(qint64 quota, const EtcdctlAccess &access);
+/// Returns one command for etcdctlSequence(). It runs `commands` only if one of the `checks`, which come from
+/// etcdctlRequireRoom(), finds its member too full.
+[[nodiscard]] QString etcdctlIfFull(const QStringList &checks, const QStringList &commands,
+                                    const EtcdctlAccess &access);
 
 /// Returns `etcdctl txn` with this input, see txnText().
 [[nodiscard]] QString etcdctlTxn(const QString &input, const EtcdctlAccess &access);

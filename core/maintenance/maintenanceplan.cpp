@@ -52,8 +52,11 @@ MaintenancePlan MaintenancePlan::recovery(const ClusterState &state, Position po
 {
     using enum MaintenanceStep::Kind;
     MaintenancePlan plan = compaction(state, position, true);
-    for (const MaintenanceStep &step : defragmentation(state).steps)
-        plan.steps.push_back(step);
+    const std::vector<MaintenanceStep> defragmenting = defragmentation(state).steps;
+    plan.steps.insert(plan.steps.end(), defragmenting.begin(), defragmenting.end());
+    for (MaintenanceStep &step : plan.steps)
+        step.isOnlyIfFull = true;
+    plan.steps.insert(plan.steps.begin(), defragmenting.begin(), defragmenting.end());
     for (const auto kind : {CheckQuota, Disarm, TryWriting})
         plan.steps.push_back({kind});
     for (const MemberState &one : state.members) {

@@ -25,7 +25,8 @@ struct MaintenanceStep
         Working,
         Recovering, ///< the member is defragmented, and has to catch up
         Done,
-        Skipped, ///< Compact: that history is gone already; CheckQuota: the quota is not known
+        Skipped,   ///< Compact: that history is gone already; CheckQuota: the quota is not known
+        NotNeeded, ///< see `isOnlyIfFull`
         Failed,
     };
 
@@ -37,6 +38,7 @@ struct MaintenanceStep
     double quotaShare = 0;
     qint64 startedAt = 0; ///< as steadyNow()
     std::optional<Error> error = {};
+    bool isOnlyIfFull = false; ///< runs only if the defragmentations before it have left a voter too full
 };
 
 /// What a MaintenanceRun will do. The user sees it first.
@@ -51,7 +53,8 @@ struct MaintenancePlan
     /// Of the member `only`, or with 0 of all voters that can be reached, the leader last. Learners refuse
     /// it.
     [[nodiscard]] static MaintenancePlan defragmentation(const ClusterState &state, quint64 only = 0);
-    /// The way out of NOSPACE. It skips dead voters if the others have a quorum.
+    /// The way out of NOSPACE. It defragments first, and compacts only if that is not enough. It skips dead
+    /// voters if the others have a quorum.
     [[nodiscard]] static MaintenancePlan recovery(const ClusterState &state, Position position);
 
     /// The learners because of which recovery() cannot succeed. A learner cannot be defragmented, so its file

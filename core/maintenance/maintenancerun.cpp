@@ -6,6 +6,7 @@
 #include "core/base/steadytime.h"
 
 #include <algorithm>
+#include <span>
 
 namespace etcdscope {
 
@@ -50,6 +51,10 @@ void MaintenanceRun::begin()
         return end(State::Finished);
     if (state() == State::Stopping)
         return end(State::Stopped);
+    if (step().isOnlyIfFull && step().kind == StepKind::Compact && hasFreedEnough()) {
+        for (; step().isOnlyIfFull; ++m_next)
+            step().state = StepState::NotNeeded;
+    }
     switch (step().kind) {
     case StepKind::Compact:
         return work(withoutValue(m_maintenance.compact(m_plan.position, false)));
@@ -181,6 +186,17 @@ void MaintenanceRun::defragment()
 }
 
 // --- the end of NOSPACE ---
+
+/// Where the quota is unknown, the size at which the database was full stands for it.
+bool MaintenanceRun::hasFreedEnough() const
+{
+    return std::ranges::all_of(std::span(m_plan.steps).first(m_next), [this](const MaintenanceStep &done) {
+        const MemberState *const one = m_cluster.find(done.memberId);
+        const double quota = one ? one->now[Figure::Quota] : qQNaN();
+        return double(done.sizeAfter) <
+               (quota > 0 ? quota : double(done.sizeBefore)) * MaintenancePlan::mostQuotaShare;
+    });
+}
 
 /// The sizes of the voters are those after the last defragmentation.
 void MaintenanceRun::checkQuota()

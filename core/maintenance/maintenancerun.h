@@ -54,6 +54,7 @@ private:
     void askVoters();
     [[nodiscard]] quint64 findUnhealthy();
     void defragment();
+    [[nodiscard]] bool hasFreedEnough() const;
     void checkQuota();
     [[nodiscard]] Call<void> disarm();
     [[nodiscard]] Call<void> tryWriting();

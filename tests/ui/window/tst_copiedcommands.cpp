@@ -128,7 +128,7 @@ private slots:
         state.members.emplace_back().member.id = 1;
         state.members.back().endpoint = server->url();
         state.members.back().now[Figure::Quota] = 2e9;
-        const MaintenancePlan plan{{{Compact}, {Defragment, 1}, {Disarm}}, {2}};
+        const MaintenancePlan plan{{{Compact}, {Defragment, 1}}, {2}};
         const QByteArray said = pasted(PlanText::commands(plan, state, etcdctlAccess(w->view->session())));
         QVERIFY2(said.startsWith("compacted revision 2 Finished defragmenting"), said.constData());
 
@@ -138,7 +138,9 @@ private slots:
             return pasted(u"{ %1\n} 2>&1 || echo stopped"_s.arg(PlanText::commands(
                 MaintenancePlan::recovery(state, {revision}), state, etcdctlAccess(w->view->session()))));
         };
-        QVERIFY(recover(2).contains("Finished defragmenting"));
+        QCOMPARE(recover(2).count("Finished defragmenting"), 1);
+        state.members.back().now[Figure::Quota] = qQNaN(); // a missing QUOTA_BYTES is no reason to compact
+        QCOMPARE(recover(2).count("Finished defragmenting"), 1);
         state.members.back().now[Figure::Quota] = 1'000;
         QVERIFY(recover(2).endsWith("so the alarm stays. stopped"));
         QVERIFY(recover(1'000'000).endsWith("is a future revision stopped"));

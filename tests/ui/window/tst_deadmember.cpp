@@ -39,8 +39,10 @@ private slots:
         for (int i = 0; i < 3; ++i)
             server.etcdctl({"txn"}, puts + "\n\n");
         bool fits = true;
+        // Two versions fill over 90 % of the quota, so that defragmenting alone is not enough.
         for (int i = 0; i < 100 && fits; ++i)
-            server.etcdctl({"put", "/large"}, QByteArray(250'000, 'x'), &fits);
+            server.etcdctl({"put", "/large"}, QByteArray(1'380'000, 'x'), &fits);
+        server.etcdctl({"del", "/large"});
         QVERIFY(server.etcdctl({"alarm", "list"}).contains("NOSPACE"));
         open(settingsAt(server.port()));
         QVERIFY(w->trigger("view.cluster"));

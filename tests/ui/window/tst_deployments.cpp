@@ -51,11 +51,11 @@ private slots:
             advertised.at(i).setListening(false);
         }
         bool fits = true;
-        // Two keys fill over 90 % of the quota. With small ones, free pages could raise the alarm much
+        // Two values fill over 90 % of the quota. With small ones, free pages could raise the alarm much
         // earlier.
         for (int i = 0; i < 200 && fits; ++i)
             cluster.at(0).etcdctl({"put", "/k" + QByteArray::number(isHistory ? 0 : i)},
-                                  QByteArray(isHistory ? 60'000 : 1'400'000, 'x'), &fits);
+                                  QByteArray(1'400'000, 'x'), &fits);
         open(settingsAt(cluster.at(0).port()));
         QVERIFY(w->trigger("view.cluster"));
         ETCDSCOPE_SOON(!state().alarms.empty() && state().members[2].reach == MemberState::Reach::Hidden &&
@@ -69,11 +69,11 @@ private slots:
         for (TcpRelay &address : advertised) // as on a node
             address.setListening(true);
         OtherClient shell(u"sh"_s, {u"-c"_s, commands + u"\necho status $?"_s});
-        QVERIFY(shell.says(isHistory ? "status 0" : "status 1"));
+        QVERIFY(shell.says(isHistory ? "status 0" : "status 3"));
         for (int i = 0; i < 3; ++i)
-            QCOMPARE(cluster.at(i).log().count("starting defragment"), 1);
+            QCOMPARE(cluster.at(i).log().count("starting defragment"), 2);
         QCOMPARE(cluster.at(0).etcdctl({"alarm", "list"}).contains("NOSPACE"), !isHistory);
-        QCOMPARE(commands.count(u"endpoint status"), 3);
+        QCOMPARE(commands.count(u"endpoint status"), 6);
     }
 
     void behindABalancerMaintenanceUsesTheOwnAddresses()

@@ -17,6 +17,7 @@
 #include <QAbstractButton>
 #include <QApplication>
 #include <QByteArray>
+#include <QClipboard>
 #include <QLabel>
 #include <QLineEdit>
 #include <QObject>
@@ -69,8 +70,7 @@ private slots:
 
     void endingNoSpaceNamesTheCulpritAndFreesEnough()
     {
-        EtcdServer server({.arguments = {u"--quota-backend-bytes=4000000"_s}});
-        QVERIFY(server.start());
+        EtcdServer server;
         fill(server, [](int) { return QByteArray("/app/hot"); });
         open(server);
         ETCDSCOPE_SOON(w->says("window.tabAlert", "Full"));
@@ -86,6 +86,43 @@ private slots:
         ETCDSCOPE_SOON(w->says("runTitle", "a test write succeeded"));
     }
 
+    void theHistoryIsCompactedOnlyIfDefragmentingIsNotEnough_data()
+    {
+        QTest::addColumn<bool>("isEnough");
+        QTest::addColumn<bool>("usesShell");
+        QTest::newRow("enough") << true << false;
+        QTest::newRow("not enough") << false << false;
+        QTest::newRow("enough, with copied commands") << true << true;
+        QTest::newRow("not enough, with copied commands") << false << true;
+    }
+    void theHistoryIsCompactedOnlyIfDefragmentingIsNotEnough()
+    {
+        QFETCH(const bool, isEnough);
+        QFETCH(const bool, usesShell);
+        EtcdServer server;
+        fill(server, [](int) { return QByteArray("/app/hot"); });
+        if (isEnough)
+            server.etcdctl({"compact", "--physical", "30"});
+        open(server);
+        ETCDSCOPE_SOON(w->says("window.tabAlert", "Full"));
+        lead(ToCluster{ToCluster::Task::Recover});
+        QVERIFY(w->says("planDanger", "If defragmenting is not enough"));
+        if (usesShell) {
+            QVERIFY(w->click("planCopy"));
+            OtherClient shell(u"sh"_s,
+                              {u"-c"_s, QGuiApplication::clipboard()->text() + u"\necho status $?"_s});
+            QVERIFY(shell.says("status 0"));
+        } else {
+            QVERIFY(w->confirm("plan"));
+            ETCDSCOPE_SOON(w->says("runTitle", "a test write succeeded"));
+            QVERIFY(w->lists("maintenanceSteps", "Compact to", isEnough ? "Not needed" : "Done"));
+        }
+        bool hasHistory = false;
+        server.etcdctl({"get", "/app/hot", "--keys-only", "--rev=30"}, {}, &hasHistory);
+        QCOMPARE(hasHistory, isEnough);
+        QCOMPARE(server.etcdctl({"put", "/more", "x"}), "OK\n");
+    }
+
     void aPlanThatFreesTooLittleSaysSoAndCanRun_data()
     {
         QTest::addColumn<bool>("isPlanOpen");
@@ -95,18 +132,8 @@ private slots:
     void aPlanThatFreesTooLittleSaysSoAndCanRun()
     {
         QFETCH(const bool, isPlanOpen);
-        // The quota comes last, because the number of free pages would depend on the pace of the writes.
         EtcdServer server;
-        QVERIFY(server.start());
-        for (int i = 0; i < 42; ++i)
-            server.etcdctl({"put", "/blobs/" + QByteArray::number(i)}, QByteArray(100'000, 'x'));
-        server.etcdctl({"defrag"});
-        server.stop();
-        server.addArguments({u"--quota-backend-bytes=4000000"_s});
-        QVERIFY(server.restart());
-        bool fits = true;
-        server.etcdctl({"put", "/more", "x"}, {}, &fits);
-        QVERIFY(!fits);
+        fill(server, [](int i) { return QByteArray("/blobs/" + QByteArray::number(i)); });
         open(server);
         ETCDSCOPE_SOON(w->says("window.tabAlert", "Full"));
         QVERIFY(w->trigger("view.usage"));
@@ -165,12 +192,20 @@ private:
         ETCDSCOPE_SOON(w->view->workspace("usage") && w->view->session().monitor()->state().leaderId != 0 &&
                        member().now[Figure::Quota] > 0);
     }
-    /// Writes until the server refuses.
-    static void fill(const EtcdServer &server, QByteArray (*keyOf)(int))
+    /// Starts the server, writes revisions 2 to 43, and raises NOSPACE. The quota comes last, because the
+    /// number of free pages would depend on the pace of the writes.
+    static void fill(EtcdServer &server, QByteArray (*keyOf)(int))
     {
+        QVERIFY(server.start());
+        for (int i = 0; i < 42; ++i)
+            server.etcdctl({"put", keyOf(i)}, QByteArray(100'000, 'x'));
+        server.etcdctl({"defrag"});
+        server.stop();
+        server.addArguments({u"--quota-backend-bytes=4000000"_s});
+        QVERIFY(server.restart());
         bool fits = true;
-        for (int i = 0; i < 200 && fits; ++i)
-            server.etcdctl({"put", keyOf(i)}, QByteArray(100'000, 'x'), &fits);
+        server.etcdctl({"put", "/more", "x"}, {}, &fits);
+        QVERIFY(!fits);
     }
     [[nodiscard]] const MemberState &member() const
     {

@@ -32,6 +32,13 @@ GainText GainText::describeQuotaRecovery(const ClusterState &state, const UsageR
     const auto withSizes = [limit](const QString &sentence, qint64 bytes) {
         return sentence.arg(formatSize(bytes), formatSize(limit));
     };
+    double inUse = qQNaN();
+    for (const MemberState &one : state.members)
+        inUse = std::fmax(inUse, one.now[Figure::DatabaseInUse]);
+    if (inUse > 0 && inUse < double(limit)) {
+        return {.text = withSizes(tr("Defragmenting should be enough: %1 is in use, and the limit is %2."),
+                                  qint64(inUse))};
+    }
     const std::optional<qint64> after = report ? report->sizeAfterDefragmenting(revision) : std::nullopt;
     if (after && *after < limit) {
         return {.text = withSizes(
@@ -39,13 +46,6 @@ GainText GainText::describeQuotaRecovery(const ClusterState &state, const UsageR
                         ? tr("This frees enough: about %1 will stay, and the limit is %2.")
                         : tr("This should free enough: an estimated %1 will stay, and the limit is %2."),
                     *after)};
-    }
-    double inUse = qQNaN();
-    for (const MemberState &one : state.members)
-        inUse = std::fmax(inUse, one.now[Figure::DatabaseInUse]);
-    if (inUse > 0 && inUse < double(limit)) {
-        return {.text = withSizes(tr("This frees enough: at most %1 will stay, and the limit is %2."),
-                                  qint64(inUse))};
     }
     if (!report)
         return {.text = tr("Whether this frees enough is not known yet.")};

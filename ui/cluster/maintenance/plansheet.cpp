@@ -261,9 +261,13 @@ Position PlanSheet::choosePosition(Effect &effect) const
                        u'\n';
         return {oldest};
     }
-    effect.warning = tr("The history before revision %1 is permanently lost. Clients that watch from there "
-                        "must reload their keys.")
-                         .arg(withRevisionTime(formatNumber(oldest), &m_keys.feed().clock(), oldest));
+    const QString loss =
+        m_purpose == Purpose::Recover
+            ? tr("If defragmenting is not enough, the history before revision %1 is permanently lost. "
+                 "Clients that watch from there must then reload their keys.")
+            : tr("The history before revision %1 is permanently lost. Clients that watch from there must "
+                 "reload their keys.");
+    effect.warning = loss.arg(withRevisionTime(formatNumber(oldest), &m_keys.feed().clock(), oldest));
     return {oldest};
 }
 
@@ -275,7 +279,7 @@ void PlanSheet::addStallWarning(Effect &effect) const
     const ClusterGraph graph = m_state.graph();
     std::map<Prediction, std::vector<quint64>> members;
     for (const MaintenanceStep &step : m_plan.steps) {
-        if (step.kind == MaintenanceStep::Kind::Defragment)
+        if (step.kind == MaintenanceStep::Kind::Defragment && !step.isOnlyIfFull)
             members[predictWrites(graph, {Scenario::Kind::Stop, step.memberId})].push_back(step.memberId);
     }
     if (members.contains(Prediction::No)) {

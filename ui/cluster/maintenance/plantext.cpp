@@ -20,9 +20,10 @@ GroupedList *PlanText::newList(const MaintenancePlan &plan, const ClusterState &
         if (id.toUInt() >= plan.steps.size())
             return ListCell();
         const MaintenanceStep &step = plan.steps[id.toUInt()];
-        return column == 1 && showsProgress
-                   ? progress(step)
-                   : ListCell{column == 0 ? name(plan, step, state) : figures(step, state)};
+        if (column == 0)
+            return ListCell{step.isOnlyIfFull ? tr("If still too full: %1").arg(name(plan, step, state))
+                                              : name(plan, step, state)};
+        return column == 1 && showsProgress ? progress(step) : ListCell{figures(step, state)};
     };
     QList<GroupedList::Column> columns{{tr("Step")}, {tr("Space"), showsProgress ? 0 : 30}};
     if (shown == Columns::Step)
@@ -81,6 +82,8 @@ ListCell PlanText::progress(const MaintenanceStep &step)
         return {.text = step.kind == MaintenanceStep::Kind::Compact ? tr("Already compacted")
                                                                     : tr("Quota unknown"),
                 .glyph = Glyph::Information};
+    case NotNeeded:
+        return {.text = tr("Not needed"), .tone = Tone::Muted};
     case Failed:
         break;
     }
@@ -99,7 +102,7 @@ QString PlanText::figures(const MaintenanceStep &step, const ClusterState &state
             .arg(formatSize(step.sizeBefore), formatSize(step.sizeAfter),
                  formatSize(std::max<qint64>(step.sizeBefore - step.sizeAfter, 0)));
     const MemberState *const one = state.find(step.memberId);
-    if (!one || !one->status)
+    if (!one || !one->status || step.isOnlyIfFull)
         return {};
     return tr("DB size %1, in use %2")
         .arg(formatSize(one->status->databaseSize),
@@ -156,19 +159,24 @@ QString PlanText::commands(const MaintenancePlan &plan, const ClusterState &stat
                                 access);
     for (size_t i = 0; has(AwaitCompaction) && i < members.size(); ++i)
         lines += etcdctlAwaitCompaction(plan.position.value, accessTo(members[i]));
+    QStringList defragmenting;
     for (size_t i = 0; defragments && i < members.size(); ++i)
-        lines += etcdctlCommand("defrag --command-timeout=1h", accessTo(members[i]));
-    // etcdctl can only disarm all alarms.
-    if (!has(Disarm) || members.empty() ||
-        std::ranges::count(state.alarms, QByteArray("CORRUPT"), &Alarm::kind) > 0)
+        defragmenting += etcdctlCommand("defrag --command-timeout=1h", accessTo(members[i]));
+    lines += defragmenting;
+    if (!has(Disarm) || members.empty())
         return etcdctlSequence(lines, access);
     double smallestQuota = qQNaN();
     for (const MemberState &one : state.members)
         smallestQuota = std::fmin(smallestQuota, one.now[Figure::Quota]);
+    QStringList checks;
     for (const MemberState *one : members) {
         const double quota = qIsNaN(one->now[Figure::Quota]) ? smallestQuota : one->now[Figure::Quota];
-        lines += etcdctlRequireRoom(qIsNaN(quota) ? 0 : qint64(quota), accessTo(one));
+        checks += etcdctlRequireRoom(qIsNaN(quota) ? 0 : qint64(quota), accessTo(one));
     }
+    lines = defragmenting << etcdctlIfFull(checks, lines, access) << checks;
+    // etcdctl can only disarm all alarms.
+    if (std::ranges::count(state.alarms, QByteArray("CORRUPT"), &Alarm::kind) > 0)
+        return etcdctlSequence(lines, access);
     lines += etcdctlCommand("alarm disarm", isForNode ? accessTo(members.back()) : access);
     // Each member checks its own quota for a lease, which expires by itself.
     for (const MemberState *one : members)

@@ -9,6 +9,7 @@
 
 #include <QPushButton>
 
+#include <algorithm>
 #include <optional>
 
 namespace etcdscope {
@@ -94,6 +95,9 @@ QString RunPage::explanation() const
                     : tr("“%1” failed. %2"))
             .arg(PlanText::name(m_run->plan(), step, m_cluster), why);
     }
+    if (gained && std::ranges::count(m_run->plan().steps, MaintenanceStep::State::NotNeeded,
+                                     &MaintenanceStep::state) > 0)
+        return tr("The members freed %1. The history was not compacted.").arg(formatSize(*gained));
     if (gained)
         return tr("The members freed %1.").arg(formatSize(*gained));
     return m_run->state() == Job::State::Finished ? tr("Only defragmenting makes the files smaller.")

@@ -96,10 +96,6 @@ FindingText FindingText::withoutWindow(const ClusterFinding &finding, const Clus
                     .arg(errorSentence(*state.listError));
         }
         break;
-    case NoSpace:
-        text.advice.remove(u' ' +
-                           tr("“Clear NOSPACE Alarm…” does both, but also discards all older revisions."));
-        break;
     case Split:
         text.advice = QString(text.advice + u' ' + text.details + u' ' + text.fix).trimmed();
         break;

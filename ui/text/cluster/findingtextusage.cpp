@@ -98,8 +98,7 @@ FindingText FindingText::ofSpace(const ClusterFinding &finding, const ClusterSta
         text.advice = isMostlyFree
                           ? tr("The cluster accepts only reads and deletes. Defragment the members and "
                                "disarm the alarm.") +
-                                u' ' + little + u' ' +
-                                tr("“Clear NOSPACE Alarm…” does both, but also discards all older revisions.")
+                                u' ' + little
                           : tr("The cluster accepts only reads and deletes. Compact, which discards all "
                                "older revisions, then defragment and disarm the alarm.") +
                                 u' ' + ifKeysFill;
