@@ -78,9 +78,12 @@ FolderWriter::Failure FolderWriter::compareKey(const SourcePart &part, qsizetype
         ++m_plan.directories;
         return std::nullopt;
     }
+    if (part.seconds[size_t(i)] != 0) {
+        ++m_plan.expiring;
+        return std::nullopt;
+    }
     const QByteArray key = part.keys.key(i).sliced(m_order.prefix.size()).toByteArray();
     const FolderListing::Item *const file = markKeyAsExisting(key);
-    m_plan.expiring += part.seconds[size_t(i)] != 0;
     if (++m_plan.keys > FolderListing::maxEntries)
         return tooManyForFolder(-1);
     if (!file) {
@@ -143,7 +146,7 @@ FolderWriter::Failure FolderWriter::write(const SourcePart &part, const std::ato
             continue;
         const QByteArray key = part.keys.key(i).sliced(m_order.prefix.size()).toByteArray();
         const auto target = m_targets.constFind(key);
-        if (target == m_targets.constEnd())
+        if (target == m_targets.constEnd() || part.seconds[size_t(i)] != 0) // a v2 key may have got a TTL
             continue;
         Result<void> written;
         if (target->existing == DiskFolder::Existing::Refuse && isHashedName(target->path))

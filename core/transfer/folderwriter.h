@@ -22,12 +22,13 @@ namespace etcdscope {
 struct FolderPlan
 {
     qint64 keys = 0;        ///< the keys that have a file after the export
-    qint64 expiring = 0;    ///< how many of `keys` have a lease or TTL, which a file cannot store
+    qint64 expiring = 0;    ///< keys with a lease or TTL; they get no file, which would make them permanent
     qint64 directories = 0; ///< empty v2 directories, which get no file
     qint64 skipped = 0;     ///< links, pipes and devices in the folder, which are left alone
     qint64 created = 0;
-    QByteArrayList replaced = {};  ///< files whose content differs from the key's value
-    QByteArrayList unmatched = {}; ///< files within the exported ranges for which no key exists
+    QByteArrayList replaced = {}; ///< files whose content differs from the key's value
+    QByteArrayList unmatched =
+        {}; ///< files within the exported ranges for which no key exists, or only an expiring one
     /// False if the source is a damaged database, which may have lost the keys of the `unmatched` files.
     bool mayDelete = true;
 

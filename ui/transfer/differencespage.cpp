@@ -133,6 +133,7 @@ void DifferencesPage::setSwapped(bool isSwapped)
     m_ignore->setSides(source(), target());
     showChoices();
     refresh();
+    emit sidesChanged();
 }
 
 void DifferencesPage::showChoices()
@@ -179,6 +180,12 @@ void DifferencesPage::present(const TransferRequest &request)
         left.query = {};
     m_source->present(left);
     m_destination->choose(other == all.end() ? request.keys : other->keys, request.prefix);
+    setSwapped(false);
+}
+
+void DifferencesPage::takeSides(const SurveyPage &other)
+{
+    SurveyPage::takeSides(other);
     setSwapped(false);
 }
 

@@ -37,13 +37,20 @@ public:
     void present(const TransferRequest &request);
     /// Compares at once if only one other place is open, and otherwise opens the form of the target.
     void compareOrChooseTarget();
+    [[nodiscard]] const PlaceForm &source() const override
+    {
+        return m_isSwapped ? *m_destination : *m_source;
+    }
+    [[nodiscard]] const PlaceForm &target() const override
+    {
+        return m_isSwapped ? *m_source : *m_destination;
+    }
+    void takeSides(const SurveyPage &other) override;
 
 protected:
     void showEvent(QShowEvent *event) override;
 
 private:
-    [[nodiscard]] const PlaceForm &source() const { return m_isSwapped ? *m_destination : *m_source; }
-    [[nodiscard]] const PlaceForm &target() const { return m_isSwapped ? *m_source : *m_destination; }
     [[nodiscard]] bool hasFolder() const;
     /// The target's side in the survey, whose source is always the folder if there is one.
     [[nodiscard]] size_t sideOfTarget() const { return m_isSwapped == m_destination->isFolder() ? 1 : 0; }

@@ -103,7 +103,7 @@ QList<OfferedFormat> offeredFormats()
          [](const FormatRules &) { return jsonLinesFormat(); }},
         {ExportPage::tr("Folder (one file per key)"), nullptr,
          ExportPage::tr("One file per key, with its exact bytes, for example for git. The names are without "
-                        "the prefix. Leases and TTLs are not kept."),
+                        "the prefix. Keys with a lease or TTL are skipped."),
          nullptr},
         {ExportPage::tr("YAML (decoded values)"), "yaml",
          ExportPage::tr("Human-readable. Only text values can be imported again."), yamlFormat},
@@ -256,6 +256,10 @@ void ExportPage::showPreview()
         m_count->setText({});
     else if (waitsForEnter())
         m_count->setText(tr("Counting matches requires reading the values."), tr("Count Keys"));
+    else if (outcome && isToFolder() && outcome->certainty == ExportPreview::Certainty::Exact &&
+             outcome->keys > 0)
+        m_count->setText(
+            tr("%Ln key(s) will be exported, except any that expire.", nullptr, int(outcome->keys)));
     else if (outcome)
         m_count->setText(TransferText::count(*outcome), outcome->error ? tr("Count Again") : QString());
     else if (m_preview.isCounting())

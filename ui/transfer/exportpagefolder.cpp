@@ -92,6 +92,11 @@ void ExportPage::finishFolder(const FolderExport &run, FolderExport::Step step)
             tr("The export to %1 failed. %2 %3").arg(path, cause, FolderPlanView::unfinishedText(plan)));
     } else {
         QString missing = TransferText::leftOut(m_compared);
+        if (plan.expiring > 0)
+            missing +=
+                u' ' +
+                tr("Skipped %Ln expiring key(s), because a file cannot store a TTL. JSON Lines keeps TTLs.",
+                   nullptr, int(plan.expiring));
         if (m_compared.completeness != Completeness::Complete)
             missing +=
                 u' ' +

@@ -67,6 +67,9 @@ void FolderPlanView::showPlan(const FolderPlan &plan, const QString &folder)
         sentences += tr("No file needs to be written.");
     if (!plan.unmatched.isEmpty())
         sentences += tr("There is no key for %Ln file(s).", nullptr, int(plan.unmatched.size()));
+    if (plan.expiring > 0)
+        sentences +=
+            tr("%Ln expiring key(s) will be skipped, and count as missing.", nullptr, int(plan.expiring));
     if (!plan.mayDelete)
         sentences += tr("The keys come from a damaged database. No file is deleted, and the folder will not "
                         "tell the salvaged keys from the others.");
@@ -113,8 +116,6 @@ QString FolderPlanView::outcomeText(const FolderPlan &plan)
         sentences += tr("Skipped %Ln key(s) that disappeared during the export.", nullptr, int(gone));
     if (plan.skipped > 0)
         sentences += tr("Skipped %Ln link(s) or special file(s).", nullptr, int(plan.skipped));
-    if (plan.expiring > 0)
-        sentences += tr("The TTL of %Ln key(s) was not exported.", nullptr, int(plan.expiring));
     if (plan.directories > 0)
         sentences += tr("Skipped %Ln empty directories.", nullptr, int(plan.directories));
     return sentences.join(u' ');

@@ -285,6 +285,12 @@ void PlaceForm::restore(const KeySpace *keys, const QByteArray &prefix, const So
     arrange();
 }
 
+void PlaceForm::copyFrom(const PlaceForm &other, bool isPrefixTyped)
+{
+    restore(other.keys(), other.prefix(), other.choice());
+    m_prefix->setModified(isPrefixTyped);
+}
+
 void PlaceForm::propose(const QByteArray &prefix)
 {
     if (!m_prefix->isModified())

@@ -65,6 +65,9 @@ public:
     void enter();
     /// Shows what a copy has stored.
     void restore(const KeySpace *keys, const QByteArray &prefix, const SourceChoice &choice);
+    /// Shows the side that `other` shows. If that cannot be chosen here, as a file in Compare, nothing is
+    /// chosen. With `isPrefixTyped`, propose() leaves the prefix alone.
+    void copyFrom(const PlaceForm &other, bool isPrefixTyped);
     /// Takes this prefix unless the user has typed one here.
     void propose(const QByteArray &prefix);
 

@@ -161,8 +161,17 @@ void SurveyPage::connectSides(PlaceForm *source, PlaceForm *destination, Session
         if (sharesPrefix())
             m_destination->propose(m_source->prefix());
     });
-    for (const PlaceForm *const side : {source, destination})
+    for (const PlaceForm *const side : {source, destination}) {
         connect(side, &PlaceForm::changed, this, &SurveyPage::forgetSurvey);
+        connect(side, &PlaceForm::changed, this, &SurveyPage::sidesChanged);
+    }
+}
+
+void SurveyPage::takeSides(const SurveyPage &other)
+{
+    message().dismiss();
+    m_source->copyFrom(other.source(), false);
+    m_destination->copyFrom(other.target(), other.target().prefix() != other.source().prefix());
 }
 
 QString SurveyPage::problem() const

@@ -27,6 +27,16 @@ class SurveyPage : public TransferPage
 {
     Q_OBJECT
 
+public:
+    [[nodiscard]] virtual const PlaceForm &source() const { return *m_source; }
+    [[nodiscard]] virtual const PlaceForm &target() const { return *m_destination; }
+    /// Shows the sides of `other`, in the same direction. Its target must be one that this page offers.
+    virtual void takeSides(const SurveyPage &other);
+
+signals:
+    /// A side or the direction has changed.
+    void sidesChanged();
+
 protected:
     struct Parts
     {

@@ -45,7 +45,7 @@ TransferWorkspace::TransferWorkspace(const TabContext &tab, std::shared_ptr<Open
                                           this));
     m_head->parts().addStretch();
     framePage(*this, {.header = m_head, .content = m_sheets});
-    connect(m_pages, &QButtonGroup::idClicked, this, [this](int page) { turnTo(Page(page)); });
+    connect(m_pages, &QButtonGroup::idClicked, this, [this](int page) { carrySidesTo(turnTo(Page(page))); });
     connect(m_sheets, &SheetStack::sheetLeft, this, &TransferWorkspace::focusFirst);
     connect(&tab.session, &Session::linkAdded, this, &TransferWorkspace::addPlaces);
     addPlaces();
@@ -116,9 +116,11 @@ QWidget *TransferWorkspace::turnTo(Page page)
         connect(m_copy, &CopyPage::sheetMade, m_sheets, &SheetStack::present);
         connect(m_copy, &CopyPage::snapshotRequested, this, &Workspace::snapshotRequested);
         connect(m_copy, &TransferPage::stateChanged, this, &Workspace::badgeChanged);
+        connect(m_copy, &SurveyPage::sidesChanged, this, [this] { m_newestSides = m_copy; });
     } else if (page == Differences && !m_differences) {
         m_differences = new DifferencesPage(*m_places, m_tab.session, *m_head, this);
         m_differences->present({.keys = &m_tab.session.firstLink()->keys()});
+        connect(m_differences, &SurveyPage::sidesChanged, this, [this] { m_newestSides = m_differences; });
     } else if (page == Namespace && !m_namespace) {
         m_namespace =
             new NamespacePage(m_tab.openTabs, *m_objectKeys, m_tab.observers.apiServerPrefixes(*m_objectKeys),
@@ -131,6 +133,25 @@ QWidget *TransferWorkspace::turnTo(Page page)
     m_sheets->closeSheet();
     m_sheets->setPage(shown);
     return shown;
+}
+
+/// Copy and Compare show the sides that were chosen last in either, so that the direction never turns round.
+void TransferWorkspace::carrySidesTo(const QWidget *page)
+{
+    if (!m_newestSides || m_newestSides == page || (page != m_copy && page != m_differences) ||
+        !m_newestSides->source().problemOfPlace().isEmpty())
+        return;
+    // A copy writes only to this tab, and cannot filter its target. An import that is set up stays.
+    const PlaceForm &target = m_newestSides->target();
+    const bool isNarrowed =
+        target.hasSelection() || target.choice().isFiltered() || target.choice().at.isValid();
+    const bool fitsCopy = target.place() && target.place()->workspace == this && !isNarrowed;
+    if (page == m_differences)
+        m_differences->takeSides(*m_newestSides);
+    else if (fitsCopy && !m_copy->unfinished() &&
+             !(m_copy->source().isFile() && m_copy->source().problemOfPlace().isEmpty()))
+        m_copy->takeSides(*m_newestSides);
+    m_newestSides = nullptr;
 }
 
 void TransferWorkspace::showEvent(QShowEvent *)

@@ -18,6 +18,7 @@ class KeySpace;
 class NamespacePage;
 class OpenPlaces;
 class SheetStack;
+class SurveyPage;
 
 /// Keys in and out: export, import and copy, the differences of two places, and the manifests of a Kubernetes
 /// namespace. The pages are made when they are first needed.
@@ -51,6 +52,7 @@ private:
     void lookForCopy(KeySpace &keys);
     void offerNamespacePage();
     QWidget *turnTo(Page page);
+    void carrySidesTo(const QWidget *page);
 
     const TabContext m_tab;
     const std::shared_ptr<OpenPlaces> m_places;
@@ -60,7 +62,8 @@ private:
     ExportPage *m_export = nullptr;
     CopyPage *m_copy = nullptr;
     DifferencesPage *m_differences = nullptr;
-    KeySpace *m_objectKeys = nullptr; // those of the v3 API, where Kubernetes objects may be
+    const SurveyPage *m_newestSides = nullptr; // the page whose sides the other one has not taken yet
+    KeySpace *m_objectKeys = nullptr;          // those of the v3 API, where Kubernetes objects may be
     NamespacePage *m_namespace = nullptr;
 };
 

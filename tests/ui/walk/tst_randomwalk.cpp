@@ -361,8 +361,9 @@ class TestRandomWalk : public QObject, walk::WalkLocations
                 !w->type("exportPrefix", "/w/") || !startExport("git") ||
                 !soon([this] { return says("exportMessage", "Exported"); }, 2'000))
                 return;
-            std::ranges::copy_if(stored, std::inserter(m_exported, m_exported.end()),
-                                 [](const auto &one) { return one.first.startsWith("/w/"); });
+            std::ranges::copy_if(stored, std::inserter(m_exported, m_exported.end()), [](const auto &one) {
+                return one.first.startsWith("/w/") && !one.second.expires;
+            });
             const bool hasSecret = std::ranges::any_of(
                 m_exported, [](const auto &one) { return one.second.value.contains(walk::secretStart); });
             if (hasSecret != says("exportMessage", "in the clear"))
@@ -400,9 +401,10 @@ class TestRandomWalk : public QObject, walk::WalkLocations
             stored[key].expires, stored[key].lease);
         noteForeignChange(Author::Other);
         const bool isCompared =
-            run("view.transfer") && press("transferDifferences") && w->type("leftPrefix", "/s/") &&
-            w->type("rightPrefix", "/w/") && w->type("ignoreFields", "swap") &&
-            w->type("ignoreWords", "stg=file") &&
+            run("view.transfer") && press("transferDifferences") &&
+            w->choose("leftPlace", w->part<QComboBox>("rightPlace")->currentText().toLatin1().constData()) &&
+            w->type("leftPrefix", "/s/") && w->type("rightPrefix", "/w/") &&
+            w->type("ignoreFields", "swap") && w->type("ignoreWords", "stg=file") &&
             (visible<QCheckBox>("ignoreSecrets")->isChecked() || press("ignoreSecrets")) &&
             press("differencesStart") &&
             soon([&] { return w->select("differencesRows", key.sliced(3) + '|'); }, 2'000);

@@ -66,6 +66,88 @@ private slots:
         QVERIFY(contentsOf(*other) == contentsOf(*server));
     }
 
+    void noExportMakesAnExpiringKeyPermanent_data()
+    {
+        QTest::addColumn<QByteArray>("format");
+        for (const char *format : {"Folder", "JSON", "YAML", "CSV"})
+            QTest::newRow(format) << QByteArray(format);
+    }
+
+    void noExportMakesAnExpiringKeyPermanent()
+    {
+        QFETCH(const QByteArray, format);
+        const bool isFolder = format == "Folder";
+        const char *const name = isFolder ? "git" : "keys";
+        leaseWithKeys(*server, 600, {"leader"});
+        ctl("put port 1");
+        openTransfer();
+        QVERIFY(exportAll(name, format.constData()));
+        QVERIFY(w->says("exportMessage", isFolder ? "Skipped 1 expiring key" : "Exported 2 key"));
+        openOther();
+        QVERIFY(w->trigger("view.transfer") && w->click("transferCopy") &&
+                w->choose("fromPlace", isFolder ? "Folder" : "File") &&
+                w->type(isFolder ? "fromFolder" : "fromFile", QFile::encodeName(path(name))) &&
+                w->click("copyPreview") && copy());
+        QCOMPARE(contentsOf(*other).size(), isFolder ? 1U : 2U);
+        QVERIFY(isFolder || grantedFor(*other, "leader") == 600);
+    }
+
+    void theOldFileOfAnExpiringKeyIsOrphaned()
+    {
+        leaseWithKeys(*server, 600, {"/app/leader"});
+        writeFile("git/leader", "former");
+        openTransfer();
+        QVERIFY(exportToFolder("/app/") && w->says("exportPlan", "1 expiring key(s) will be skipped"));
+        QVERIFY(w->click("exportDelete") && w->click("exportProceed") &&
+                w->says("exportMessage", "Deleted 1 file"));
+        QCOMPARE(filesIn("git"), QStringList());
+    }
+
+    void compareAndCopyKeepTheDirectionAndTheFolder()
+    {
+        for (const char *command : {"put /app/a new", "put /beside new"})
+            ctl(command);
+        other->etcdctl({"put", "/copy/a", "old"});
+        other->etcdctl({"put", "/beside", "old"});
+        const Contents source = contentsOf(*server);
+        const auto shows = [this](const char *side, const QString &text) {
+            return w->part(side) && w->part<QAbstractButton>(side)->text().contains(text);
+        };
+        openTransfer();
+        openOther();
+        QVERIFY(w->trigger("view.transfer") && w->click("transferDifferences") &&
+                w->click("differencesSwap"));
+        QVERIFY(preview("source", "/app/", "/copy/") && w->click("transferExport") &&
+                w->click("transferDifferences"));
+        QVERIFY(w->click("differencesStart") && w->compares("1 0 0 0"));
+        QVERIFY(w->click("differencesStage") && apply());
+        QVERIFY(contentsOf(*other) == (Contents{{"/beside", "old"}, {"/copy/a", "new"}}));
+        QVERIFY(contentsOf(*server) == source);
+
+        QVERIFY(w->trigger("view.transfer") && w->type("rightPrefix", "/again/") &&
+                w->click("transferCopy") && copy());
+        QVERIFY(contentsOf(*other, "/again/") == (Contents{{"a", "new"}}));
+
+        // A copy cannot write to another tab, so it keeps its sides, and Compare keeps its own.
+        QVERIFY(w->click("transferDifferences") && w->click("differencesSwap") && w->click("transferCopy"));
+        QVERIFY(shows("fromSide", u"Source: source"_s));
+        QVERIFY(w->click("transferDifferences") && shows("leftSide", u"Target: source"_s));
+
+        writeFile("git/a", "edited");
+        QVERIFY(w->click("transferCopy") && w->choose("fromPlace", "Folder") &&
+                w->type("fromFolder", QFile::encodeName(path("git"))) && w->click("transferDifferences"));
+        QVERIFY(shows("leftSide", u"Source: git"_s) && w->click("differencesStart") &&
+                w->compares("1 0 0 0"));
+
+        // Compare takes no file, so only the target is kept. The import stays as it was set up.
+        QVERIFY(w->click("transferCopy") && w->choose("fromPlace", "File") &&
+                w->type("fromFile", QFile::encodeName(path("git/a"))) && w->click("transferDifferences"));
+        QVERIFY(w->says("differencesStatus", "Choose a connection") &&
+                shows("rightSide", u"Target: destination"_s));
+        QVERIFY(w->choose("leftPlace", "source") && w->click("transferCopy") &&
+                shows("fromSide", u"Source: a"_s));
+    }
+
     void editedFilesAreStagedAndApplied_data()
     {
         QTest::addColumn<QByteArray>("side");
@@ -86,7 +168,7 @@ private slots:
                                     "put /app/linked/k 1", "put /beside 1"})
             ctl(command);
         openTransfer();
-        QVERIFY(exportToFolder("/app/") && w->says("exportMessage", "The TTL of 2 key"));
+        QVERIFY(exportToFolder("/app/") && w->says("exportMessage", "Skipped 2 expiring key"));
         QCOMPARE(bytesOf("git/db/port"), "1");
         ETCDSCOPE_SOON(w->part("exportKeys"));
         const QAbstractItemModel *const preview = w->part<QAbstractItemView>("exportKeys")->model();
@@ -95,6 +177,7 @@ private slots:
 
         writeFile("git/.git/HEAD", "ref");
         writeFile("git/db/port", expected["/app/db/port"] = "2\r\n");
+        writeFile("git/leased2", expected["/app/leased2"]);
         writeFile("git/leased", expected["/app/leased"] = "edited");
         writeFile("git/50%.txt", expected["/app/50%.txt"] = "new");
         QVERIFY(QFile::remove(path("git/gone")) && QFile::remove(path("git/link")) &&
