@@ -41,6 +41,13 @@ qsizetype JournalEntry::bytes() const
     return Journal::bytesFor(key.size(), before ? before->value.size() : 0, after ? after->size() : 0);
 }
 
+JournalRun JournalRun::withoutEntries() const
+{
+    JournalRun empty = *this;
+    empty.removeEntries();
+    return empty;
+}
+
 void JournalRun::append(JournalEntry entry)
 {
     Summary &sum = m_summary;
@@ -195,6 +202,7 @@ void Journal::noteTakenBack(quint64 id, qint64 entries, Position position)
         found = run.tag.undoes < run.tag.id ? m_runs.find(run.tag.undoes) : m_runs.end();
     }
     emit changed();
+    emit takenBack();
 }
 
 void Journal::restore(const std::vector<JournalRun> &older)
@@ -213,6 +221,7 @@ void Journal::restore(const std::vector<JournalRun> &older)
 void Journal::settle(const JournalRun &run)
 {
     const quint64 id = run.tag.id;
+    const bool isRecovered = m_runs.at(id).summary().hasUnfinished && !run.summary().hasUnfinished;
     m_bytes += run.summary().bytes - m_runs.at(id).summary().bytes;
     if (run.size() == 0 && run.missing == 0) {
         m_runs.erase(id);
@@ -221,7 +230,8 @@ void Journal::settle(const JournalRun &run)
         trim(id);
     }
     emit changed();
-    emit settled(id);
+    if (isRecovered)
+        emit settled(id);
 }
 
 void Journal::clear()

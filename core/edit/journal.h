@@ -88,6 +88,7 @@ public:
         m_size = 0;
         m_summary = {};
     }
+    [[nodiscard]] JournalRun withoutEntries() const;
     [[nodiscard]] qsizetype size() const { return m_size; }
     [[nodiscard]] const JournalEntry &at(qsizetype i) const { return m_blocks[i / blockSize][i % blockSize]; }
     [[nodiscard]] const Summary &summary() const { return m_summary; }
@@ -136,7 +137,7 @@ public:
     void noteTakenBack(quint64 id, qint64 entries, Position position);
     /// Adds the runs of an earlier start of the program.
     void restore(const std::vector<JournalRun> &older);
-    /// Replaces a run that had unfinished entries. A run that has written nothing is removed.
+    /// Replaces a run with what reading its keys has shown. A run that has written nothing is removed.
     void settle(const JournalRun &run);
     void clear();
 
@@ -160,9 +161,11 @@ signals:
     /// A run has renamed a key, also if the journal does not keep that. The position may be invalid.
     void renamed(const QByteArray &from, const QByteArray &to, etcdscope::Position position);
     void changed();
+    /// After noteTakenBack().
+    void takenBack();
     /// After restore().
     void restored();
-    /// After settle(). The run may be gone.
+    /// After settle() has removed the last unfinished entry of a run. The run may be gone.
     void settled(quint64 id);
 
 private:

@@ -42,18 +42,6 @@ bool isOldName(const JournalRun &run, qsizetype i)
     return !run.at(i).after && i + 1 < run.size() && run.at(i + 1).key == run.at(i).partner;
 }
 
-JournalRun withoutEntries(const JournalRun &run)
-{
-    JournalRun empty;
-    empty.tag = run.tag;
-    empty.time = run.time;
-    empty.missing = run.missing;
-    empty.withheld = run.withheld;
-    empty.displaced = run.displaced;
-    empty.isIncomplete = run.isIncomplete;
-    return empty;
-}
-
 } // namespace
 
 JournalRecovery::JournalRecovery(KeySpace &keys)
@@ -65,16 +53,28 @@ JournalRecovery::JournalRecovery(KeySpace &keys)
         if (!m_reading.isActive())
             m_pause.start(0);
     });
+    connect(&keys.journal(), &Journal::added, this, [this](quint64 id) {
+        if (const JournalRun *const run = m_keys.journal().find(id); run && run->summary().hasUnknown)
+            m_unanswered.insert(id);
+    });
+    connect(&keys.feed(), &LiveFeed::stateChanged, this, [this] {
+        if (m_keys.feed().state() != LiveFeed::State::Live || m_unanswered.isEmpty())
+            return;
+        m_toSettle.unite(std::exchange(m_unanswered, {}));
+        if (!m_reading.isActive())
+            m_pause.start(0);
+    });
 }
 
 void JournalRecovery::recoverNextUnfinishedRun()
 {
     const auto &runs = m_keys.journal().runs();
-    const auto found =
-        std::ranges::find_if(runs, [](const auto &run) { return run.second.summary().hasUnfinished; });
+    const auto found = std::ranges::find_if(runs, [this](const auto &run) {
+        return run.second.summary().hasUnfinished || m_toSettle.contains(run.first);
+    });
     m_run = found == runs.end() ? JournalRun() : found->second;
     m_next = 0;
-    m_settled = withoutEntries(m_run);
+    m_settled = m_run.withoutEntries();
     m_done.clear();
     m_unknown.clear();
     if (found == runs.end())
@@ -86,13 +86,19 @@ void JournalRecovery::recoverNextUnfinishedRun()
     readNextKeys();
 }
 
+bool JournalRecovery::needsReading(const JournalEntry &entry) const
+{
+    return entry.outcome == JournalEntry::Outcome::Unfinished ||
+           (entry.outcome == JournalEntry::Outcome::Unknown && m_toSettle.contains(m_run.tag.id));
+}
+
 void JournalRecovery::readNextKeys()
 {
     qsizetype end = std::min(m_next + entriesAtOnce, m_run.size());
     end += isOldName(m_run, end - 1) ? 1 : 0;
     std::vector<QByteArray> names;
     for (qsizetype i = m_next; i < end; ++i) {
-        if (m_run.at(i).outcome == JournalEntry::Outcome::Unfinished)
+        if (needsReading(m_run.at(i)))
             names.push_back(m_run.at(i).key);
     }
     m_reading = readKeys(m_keys.store(), names, {}, DeniedKeys::Fail);
@@ -109,7 +115,7 @@ void JournalRecovery::resolveEntries(qsizetype end, const Result<std::vector<Ent
         now.insert((*read)[i].key, &(*read)[i]);
     const auto outcomeAt = [&](qsizetype i) -> std::optional<JournalEntry::Outcome> {
         const JournalEntry &entry = m_run.at(i);
-        if (entry.outcome != Unfinished)
+        if (!needsReading(entry))
             return entry.outcome;
         return read ? outcomeByReading(entry, now.value(entry.key)) : Unknown;
     };
@@ -148,7 +154,8 @@ void JournalRecovery::finishRecoveryOfRun()
     m_backoff.reset();
     m_pause.start(0);
     const JournalRun *const now = journal.find(m_run.tag.id);
-    if (!now || now->size() != m_run.size() || now->missing != m_run.missing)
+    if (!now || now->size() != m_run.size() || now->missing != m_run.missing ||
+        now->takenBack != m_run.takenBack)
         return;
     QSet<QByteArray> unknownKeys;
     for (JournalEntry &entry : m_unknown) {
@@ -157,9 +164,13 @@ void JournalRecovery::finishRecoveryOfRun()
         unknownKeys.insert(entry.key);
         m_settled.append(std::move(entry));
     }
-    removeWrittenWork();
-    if (m_run.tag.undoes != 0 && !m_done.isEmpty())
-        journal.noteTakenBack(m_run.tag.undoes, m_done.size(), m_settled.summary().position);
+    m_toSettle.remove(m_run.tag.id);
+    // Without a crash, the editor and the stage still know their writes, and settle them by themselves.
+    if (m_run.summary().hasUnfinished) {
+        removeWrittenWork();
+        if (m_run.tag.undoes != 0 && !m_done.isEmpty())
+            journal.noteTakenBack(m_run.tag.undoes, m_done.size(), m_settled.summary().position);
+    }
     journal.settle(m_settled);
 }
 

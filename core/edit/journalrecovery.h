@@ -7,6 +7,7 @@
 
 #include <QHash>
 #include <QObject>
+#include <QSet>
 #include <QTimer>
 
 #include <vector>
@@ -16,7 +17,8 @@ namespace etcdscope {
 class KeySpace;
 
 /// After a crash, finds the outcome of each unfinished journal entry by reading its key. It starts by itself
-/// when runs are restored, and retries while the cluster does not answer.
+/// when runs are restored, and retries while the cluster does not answer. It does the same for writes whose
+/// answer was lost with the connection, once the feed is live again.
 ///
 /// - The key is in the intended state: the entry is Done. Its draft or staged change is removed.
 /// - The key certainly was not written, or is as it was before: the entry is removed.
@@ -31,6 +33,7 @@ public:
 
 private:
     void recoverNextUnfinishedRun();
+    [[nodiscard]] bool needsReading(const JournalEntry &entry) const;
     void readNextKeys();
     void resolveEntries(qsizetype end, const Result<std::vector<Entry>> &read);
     void recordOutcome(JournalEntry entry, JournalEntry::Outcome outcome);
@@ -41,6 +44,8 @@ private:
     QTimer m_pause;
     Backoff m_backoff{500, 5'000};
     Call<std::vector<Entry>> m_reading;
+    QSet<quint64> m_unanswered; // runs with unknown outcomes, until the feed becomes live
+    QSet<quint64> m_toSettle;   // those runs after that
 
     // The state of the run that is being recovered.
     JournalRun m_run;

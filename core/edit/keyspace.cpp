@@ -60,6 +60,7 @@ KeySpace::KeySpace(std::unique_ptr<KeyStore> store, char separator, QObject *par
     m_pending.trackRenames();
     useJobs(m_ownJobs);
     followQuietRefreshes(*this);
+    m_guard.useFeed(m_feed);
     m_guard.setValidator(
         [this](std::shared_ptr<const Writes> writes) { return validateRun(*this, std::move(writes)); });
     connect(&m_feed, &LiveFeed::applied, this, [this] { noteGainedExpiries(m_pending, m_index); });

@@ -107,6 +107,8 @@ void KeyWriter::commit(WriteReview review, const QByteArray &key, qint64 newLeas
     WriteRun *const run = work.get();
     connect(run, &Job::finished, this, [this, tag, run, key, newLease] {
         const WriteOutcome outcome = summaryOf(*run, key);
+        if (run->total() > 1) // nobody resumes it
+            run->journalUnknown();
         // Revoking deletes keys. A single write is the only one that certainly has not used the lease.
         if (newLease != 0 && run->total() == 1 && outcome.written == 0 &&
             outcome.kind != WriteOutcome::Kind::Unknown)

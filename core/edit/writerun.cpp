@@ -2,8 +2,10 @@
 #include "core/edit/writerun.h"
 
 #include "core/base/diagnosticlog.h"
+#include "core/edit/guard/writeguard.h"
 #include "core/edit/uploadwindow.h"
 #include "core/edit/writebatch.h"
+#include "core/keys/livefeed.h"
 
 #include <algorithm>
 #include <limits>
@@ -79,6 +81,8 @@ WriteRun::WriteRun(WriteReview review, Journal &journal, Persistence persistence
         abandon();
         pump();
     });
+    if (persistence != Persistence::Once)
+        requireSameHistory();
 }
 
 WriteRun::~WriteRun() = default;
@@ -86,6 +90,30 @@ WriteRun::~WriteRun() = default;
 void WriteRun::shareWindow(std::shared_ptr<UploadWindow> window)
 {
     m_window = std::move(window);
+}
+
+void WriteRun::requireSameHistory()
+{
+    m_feed = m_review.guard().feed();
+    if (!m_feed)
+        return;
+    connect(m_feed, &LiveFeed::historyReplaced, this, &WriteRun::forgetHistory);
+    connect(m_feed, &LiveFeed::stateChanged, this, &WriteRun::onFeedStateChanged, Qt::QueuedConnection);
+    connect(m_feed, &LiveFeed::progressed, this, [this] { m_backoff.reset(); }); // a long listing is no fault
+}
+
+void WriteRun::onFeedStateChanged()
+{
+    if (m_feed->state() != LiveFeed::State::Live)
+        return;
+    if (state() == State::Waiting) {
+        m_retry.start(0);
+    } else if (WriteRun::canResume() && count(Outcome::Unknown) > 0) {
+        m_onlyReads = true;
+        m_backoff.reset();
+        setState(State::Running);
+        pump();
+    }
 }
 
 void WriteRun::start()
@@ -128,6 +156,7 @@ void WriteRun::resume()
     m_error.reset();
     m_backoff.reset();
     m_refusals = 0;
+    m_onlyReads = false;
     setState(State::Running);
     checkAndKeep();
     QMetaObject::invokeMethod(this, &WriteRun::pump, Qt::QueuedConnection);
@@ -168,7 +197,7 @@ void WriteRun::pump()
             rest(State::Stopped);
         return;
     }
-    if (m_keeping.isActive() || runFirst())
+    if (m_keeping.isActive() || waitsForHistory() || runFirst())
         return;
     if (const LinkSpeed link = m_store.linkSpeed(); link.isRemote && !m_window && !fitsOneTransaction())
         m_window = std::make_shared<UploadWindow>(link);
@@ -181,8 +210,24 @@ void WriteRun::pump()
         if (state() != State::Running)
             return;
     }
-    if (m_flights.empty() && !runLast())
+    if (m_flights.empty() && m_onlyReads && progress() < total())
+        rest(State::Stopped);
+    else if (m_flights.empty() && !runLast())
         rest(State::Finished);
+}
+
+/// Outcomes that were found by reading count only in the same history, so they delay the end too.
+bool WriteRun::waitsForHistory()
+{
+    const bool isAllAnswered = progress() == total() && m_settledByReading == 0;
+    if (!m_feed || !m_feed->isHistoryInDoubt() || isAllAnswered)
+        return false;
+    if (!m_flights.empty() || isSettingOutcomes()) // pump() is called again when they end
+        return true;
+    m_feed->retryNow();
+    waitAndRetry(m_feed->lastError().value_or(
+        Error{.kind = ErrorKind::Unavailable, .detail = QStringLiteral("the history is not confirmed yet")}));
+    return true;
 }
 
 void WriteRun::addWork(quint32 first, quint32 last)
@@ -223,11 +268,14 @@ qint64 WriteRun::bytesInFlight() const
 
 std::optional<WriteBatch> WriteRun::nextBatch()
 {
-    if (!m_again.empty()) {
-        WriteBatch batch = std::move(m_again.front());
-        m_again.pop_front();
+    const auto again = m_onlyReads ? std::ranges::find_if(m_again, &WriteBatch::isLost) : m_again.begin();
+    if (again != m_again.end()) {
+        WriteBatch batch = std::move(*again);
+        m_again.erase(again);
         return batch;
     }
+    if (m_onlyReads)
+        return std::nullopt;
     WriteBatch batch{.isSentOnce = m_persistence == Persistence::Once,
                      .hasValues = m_writes->hasValues(),
                      .isUnsure = m_isUnsure};
@@ -347,8 +395,12 @@ void WriteRun::settle(Flight *flight)
     flight->batch.isLost = true;
     flight->batch.isUnsure = true;
     flight->call = flight->batch.read(m_store);
-    flight->call.then(this,
-                      [this, flight](const Result<TransactionResult> &result) { settled(flight, result); });
+    flight->call.then(this, [this, flight, reached = m_position](const Result<TransactionResult> &result) {
+        // Positions never go back within one history. This also holds where no feed is running.
+        if (result && result->position.isValid() && result->position < reached)
+            forgetHistory();
+        settled(flight, result);
+    });
 }
 
 void WriteRun::settled(Flight *flight, const Result<TransactionResult> &result)

@@ -20,6 +20,7 @@
 
 namespace etcdscope {
 
+class LiveFeed;
 class UploadWindow;
 struct WriteBatch;
 
@@ -31,6 +32,10 @@ struct WriteBatch;
 /// overwritten. If the answer to a transaction is lost, the run reads the keys to find out what happened. The
 /// run adds to the journal what it has written. Where the journal is kept on disk, nothing is sent before the
 /// former values are there.
+///
+/// After a lost connection, the address may lead to a restored backup. So the run sends nothing until the
+/// feed has confirmed the history; only a single save does not wait for that. A run that has given up reads
+/// its keys with an unknown outcome by itself once the feed is live, and writes nothing then.
 ///
 /// With AllOrNothing, the run is also Stopped when a key was not as expected. It is Finished when every group
 /// has its outcome. KeyWriter, BulkRunner and larger jobs own the runs; only a BulkRun is in the JobList.
@@ -82,7 +87,7 @@ public:
     void stop() final;
     void resume() final;
     /// True in the states Stopped and Failed, except with Persistence::Once or after forgetHistory().
-    [[nodiscard]] bool canResume() const final;
+    [[nodiscard]] bool canResume() const override;
     /// Adds the groups with an unknown outcome to the journal. Call it once, for a run that will not be
     /// resumed.
     void journalUnknown();
@@ -127,9 +132,14 @@ protected:
     /// Gives up the calls that runFirst() and runLast() have started. Called when a cancelled run stops
     /// waiting for them.
     virtual void abandon() {}
-    /// Whether the subclass knows outcomes that it has not set yet.
+    /// Whether the subclass knows outcomes that it has not set yet, or is waiting for them.
     [[nodiscard]] virtual bool isSettingOutcomes() const { return false; }
 
+    /// Makes the run wait for a confirmed history, and end if it is replaced. The constructor does this
+    /// unless the persistence is Once.
+    void requireSameHistory();
+    /// The run only settles unknown outcomes, and must not write.
+    [[nodiscard]] bool onlyReads() const { return m_onlyReads; }
     /// Starts whatever comes next. To be called whenever a piece of work has ended.
     void pump();
     /// Adds the groups from `first` up to but not including `last`.
@@ -149,6 +159,7 @@ protected:
     [[nodiscard]] bool isStopping() const { return state() == State::Stopping; }
 
     KeyStore &m_store;
+    Journal &m_journal;
 
 private:
     struct Flight;
@@ -159,6 +170,8 @@ private:
     };
 
     void checkAndKeep();
+    [[nodiscard]] bool waitsForHistory();
+    void onFeedStateChanged();
     [[nodiscard]] bool fitsOneTransaction() const;
     [[nodiscard]] StoreFeatures batchLimits() const;
     [[nodiscard]] qint64 bytesInFlight() const;
@@ -174,7 +187,7 @@ private:
     void abandonFlights();
     void rest(State state);
 
-    Journal &m_journal;
+    LiveFeed *m_feed = nullptr; // null unless the run requires the same history
     const WriteReview m_review;
     const std::shared_ptr<const Writes> m_writes;
     const Persistence m_persistence;
@@ -198,6 +211,7 @@ private:
     Backoff m_backoff{1'000, 2'000}; // of m_retry
     int m_refusals = 0;              // while nothing is Done
     bool m_isUnsure = false;
+    bool m_onlyReads = false;
     bool m_isOfAnotherHistory = false;
 };
 

@@ -215,6 +215,19 @@ void LiveFeed::reconnect(qint64 silence)
     setState(State::Reconnecting);
 }
 
+void LiveFeed::retryNow()
+{
+    if (m_retry.isActive() && !m_isPolling)
+        m_retry.start(0);
+}
+
+bool LiveFeed::isHistoryInDoubt() const
+{
+    if (m_isPolling || m_state == State::Live || m_state == State::Idle || m_state == State::Failed)
+        return false;
+    return m_state == State::Reconnecting || m_bridging || m_lastError;
+}
+
 qint64 LiveFeed::staleFor() const
 {
     return m_state == State::Live || !m_stale.isValid() ? 0 : m_stale.elapsed() + m_silence;

@@ -99,6 +99,8 @@ public:
     /// While Live, asks the store whether it still has the same history. Without an answer the watches count
     /// as lost.
     void check();
+    /// Makes the next attempt after a loss now, if the feed is waiting for it.
+    void retryNow();
     /// Empties the index and loads anew. For whoever has found out that the store has another history than
     /// the index, for instance because a key has another value at the same revision.
     void replaceHistory();
@@ -135,6 +137,9 @@ public:
     [[nodiscard]] const FeedLag &lag() const { return *m_lag; }
     /// Live, and neither behind nor possibly behind.
     [[nodiscard]] bool isCurrent() const;
+    /// The connection was lost, and the store has not confirmed since that it has the same history. False
+    /// while the feed is stopped, has failed or polls, because no confirmation will come then.
+    [[nodiscard]] bool isHistoryInDoubt() const;
     /// The keys are those of an earlier session, and have not been up to date since.
     [[nodiscard]] bool isFromCache() const { return m_isFromCache; }
     [[nodiscard]] qint64 loadedKeys() const { return m_index.keyCount() - m_index.unlistedCount(); }

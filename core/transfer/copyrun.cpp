@@ -17,6 +17,7 @@
 #include <QDir>
 #include <QFile>
 #include <QFileInfo>
+#include <QSet>
 
 #include <set>
 #include <utility>
@@ -42,6 +43,7 @@ CopyRun::CopyRun(CopyJob job, KeySpace &to, Consent consent)
     , m_consent(std::move(consent))
     , m_path(m_job.source.import.pasted.isEmpty() ? jobPath(to) : QString()) // pasted text is never stored
     , m_isLeftOver(m_job.run != 0)
+    , m_isConfirmed(!m_isLeftOver)
     , m_mayFindOwnWrites(m_job.run != 0)
 {
     if (m_job.run == 0)
@@ -50,6 +52,10 @@ CopyRun::CopyRun(CopyJob job, KeySpace &to, Consent consent)
     connect(&to, &KeySpace::workKept, this, [this] {
         if (m_to.workPath().isEmpty() && !m_isKeeping)
             removeJob();
+    });
+    connect(&to.journal(), &Journal::takenBack, this, [this] {
+        if (!isActive() && state() != State::Finished && !isCountValid())
+            emit stateChanged();
     });
 }
 
@@ -91,7 +97,15 @@ void CopyRun::forgetHistory()
 
 bool CopyRun::canResume() const
 {
-    return !m_isOfAnotherHistory && m_failure.cause != TransferFailure::Cause::Changed;
+    return !m_isOfAnotherHistory && m_failure.cause != TransferFailure::Cause::Changed &&
+           m_failure.cause != TransferFailure::Cause::Unconfirmed;
+}
+
+bool CopyRun::isCountValid() const
+{
+    const JournalRun *const run = m_to.journal().find(m_job.run);
+    return !m_isOfAnotherHistory && m_failure.cause != TransferFailure::Cause::Unconfirmed &&
+           !(run && run->takenBack > 0);
 }
 
 void CopyRun::discard()
@@ -138,7 +152,7 @@ void CopyRun::resume()
         return;
     setState(State::Running);
     m_hasRested = true;
-    if (unknown() > 0)
+    if (unknown() > 0 || (m_writes && m_writes->isActive()))
         m_writes->resume();
     else
         m_writes ? repeatPart() : keepJob();
@@ -181,12 +195,8 @@ void CopyRun::readNext()
     if (!m_pairing) {
         m_pairing = std::make_unique<Pairing>(KeySource::open(m_job.source, m_from), m_to, m_job.mapping,
                                               m_job.passed);
-        if (m_isLeftOver && m_to.store().features().history) {
-            m_pairing->pairSkipped();
-            const JournalRun *const run = m_to.journal().find(m_job.run);
-            for (qsizetype i = m_journalled.size(); run && i < run->size(); ++i)
-                m_journalled.insert(run->at(i).key);
-        }
+        if (m_mayFindOwnWrites || m_job.passed > 0)
+            startRecount();
         if (m_job.choices.expiring != CopyChoices::Expiring::SameTime)
             m_pairing->ignoreSourceExpiry();
         connect(m_pairing.get(), &Pairing::paired, this, &CopyRun::take);
@@ -197,6 +207,21 @@ void CopyRun::readNext()
     m_pairing->next();
 }
 
+void CopyRun::startRecount()
+{
+    m_pairing->pairSkipped();
+    m_mayFindOwnWrites = true;
+    m_job.written = m_job.leftAlone = m_job.refused = 0;
+    if (m_copied)
+        m_copied->clear();
+    m_journalled.clear();
+    const JournalRun *const run = m_to.journal().find(m_job.run);
+    for (qsizetype i = 0; run && i < run->size(); ++i) {
+        const JournalEntry &entry = run->at(i);
+        m_journalled.insert(entry.key, entry.before ? std::optional(entry.before->value) : std::nullopt);
+    }
+}
+
 void CopyRun::take(std::vector<KeyPair> &pairs)
 {
     if (m_pairing->startedAt() < m_job.previewedAt)
@@ -204,55 +229,96 @@ void CopyRun::take(std::vector<KeyPair> &pairs)
     m_afterPart = m_job;
     m_afterPart.passed = std::max(m_job.passed, m_pairing->passed());
     m_step = recoverJournal(pairs);
-    std::erase_if(pairs, [this](const KeyPair &pair) {
-        if (pair.wasPassed || pair.keepsValue || !m_job.choices.byHand.value(pair.name, true))
-            return true;
-        const bool isNewer = pair.there && pair.there->modRevision > m_job.previewedAt.value;
-        // A check by hand was for the value of the preview, and not for a later one.
-        const bool isTaken =
-            isNewer ? m_job.choices.takes(pair.standing, pair.sort) : m_job.choices.takes(pair);
-        if (isNewer && pair.standing == KeyPair::Standing::Same)
-            m_afterPart.written += m_mayFindOwnWrites;
-        else if (isNewer && !isTaken)
-            ++m_afterPart.leftAlone;
-        return !isTaken;
-    });
+    std::erase_if(pairs, [this](const KeyPair &pair) { return !takesOrCounts(pair); });
     const auto taken = std::make_shared<std::vector<KeyPair>>(std::move(pairs));
     m_step.then(this, [this, taken](const Result<void> &read) {
-        if (read || read.error().kind == ErrorKind::Compacted) // then finish() counts them as missing
-            prepareWrites(taken);
-        else
+        m_isConfirmed = m_isConfirmed || confirmsHistory();
+        if (!read)
             rest(State::Failed, {TransferFailure::Cause::Destination, read.error()});
+        else if (!m_isConfirmed && !taken->empty())
+            rest(State::Failed, {TransferFailure::Cause::Unconfirmed});
+        else
+            prepareWrites(taken);
     });
 }
 
-/// A program that was killed has lost entries if the disk was full, or if it had no write-ahead log yet.
+/// Returns whether the key is to be written. Otherwise counts it, if the outcome has to mention it.
+bool CopyRun::takesOrCounts(const KeyPair &pair)
+{
+    if (pair.keepsValue || !m_job.choices.byHand.value(pair.name, true))
+        return false;
+    const auto journalled = m_journalled.constFind(pair.name);
+    const bool isJournalled = journalled != m_journalled.cend();
+    const bool isNewer = pair.there && pair.there->modRevision > m_job.previewedAt.value;
+    if (!isNewer && (pair.there || !isJournalled || !*journalled))
+        return m_job.choices.takes(pair);
+    if (pair.standing == KeyPair::Standing::Same) {
+        if (isJournalled) // recoverJournal() has the others
+            countAsWritten(pair);
+        return false;
+    }
+    const bool isUndone = isJournalled && pair.there && *journalled == pair.there->value;
+    // A check by hand was for the value of the preview, and not for a later one.
+    const bool isTaken =
+        isJournalled || pair.wasPassed ? isUndone : m_job.choices.takes(pair.standing, pair.sort);
+    m_afterPart.leftAlone += isTaken ? 0 : 1;
+    return isTaken;
+}
+
+void CopyRun::countAsWritten(const KeyPair &pair)
+{
+    ++m_afterPart.written;
+    if (m_copied)
+        m_copied->add(pair.source.key, CopiedKeys::Version::of(pair.source.modRevision, pair.source.value));
+}
+
+/// A backup that has a write of this copy, or its undo, was made after the preview.
+bool CopyRun::confirmsHistory() const
+{
+    const JournalRun *const run = m_to.journal().find(m_job.run);
+    return m_pairing->startedAt() == m_job.previewedAt || m_afterPart.written > 0 ||
+           (run && run->takenBack > 0 && run->takenBackAt <= m_pairing->startedAt());
+}
+
+/// Counts the writes of an earlier attempt that the journal lacks. A program that was killed has lost entries
+/// if the disk was full, or if it had no write-ahead log yet; these are added again.
 Call<void> CopyRun::recoverJournal(const std::vector<KeyPair> &pairs)
 {
-    std::map<QByteArray, Entry> lost;
+    std::map<QByteArray, KeyPair> lost;
     for (const KeyPair &pair : pairs) {
-        if (m_isLeftOver && m_to.store().features().history && pair.standing == KeyPair::Standing::Same &&
-            !pair.keepsValue && pair.there->modRevision > m_job.previewedAt.value &&
-            !m_journalled.contains(pair.name) && m_job.choices.allows(pair.sort) &&
-            m_job.choices.byHand.value(pair.name, true))
-            lost[pair.name] = *pair.there;
+        if (m_mayFindOwnWrites && pair.standing == KeyPair::Standing::Same && !pair.keepsValue &&
+            pair.there->modRevision > m_job.previewedAt.value && !m_journalled.contains(pair.name) &&
+            m_job.choices.allows(pair.sort) && m_job.choices.byHand.value(pair.name, true))
+            lost.emplace(pair.name, pair);
     }
+    const bool hasHistory = m_to.store().features().history;
     std::vector<QByteArray> names;
-    for (const auto &[name, now] : lost)
-        names.push_back(name);
-    const auto add = [this, lost = std::move(lost)](const std::vector<Entry> &then) {
-        for (const auto &[name, now] : lost) {
-            Write write = Write::create(name, now.value, LeaseChoice::of(now.lease));
-            if (const auto before = std::ranges::lower_bound(then, name, {}, &Entry::key);
-                before != then.end() && before->key == name)
+    for (auto one = lost.begin(); hasHistory && one != lost.end(); ++one)
+        names.push_back(one->first);
+    const auto add = [this, hasHistory,
+                      lost = std::move(lost)](const Result<std::vector<Entry>> &then) -> Result<void> {
+        if (!then && then.error().kind != ErrorKind::Compacted)
+            return then.error();
+        for (const auto &[name, pair] : lost) {
+            if (!then || !hasHistory) { // finish() counts it as missing in the journal
+                countAsWritten(pair);
+                continue;
+            }
+            Write write = Write::create(name, pair.there->value, LeaseChoice::of(pair.there->lease));
+            if (const auto before = std::ranges::lower_bound(*then, name, {}, &Entry::key);
+                before != then->end() && before->key == name)
                 write.expected = *before;
-            if (!write.expected ||
-                (write.expected->value != now.value &&
-                 m_job.choices.byHand.value(name, m_job.choices.wants(KeyPair::Standing::Changed))))
-                m_to.journal().add({write}, {m_job.run}, {now.modRevision});
+            if (write.expected &&
+                (write.expected->value == write.value ||
+                 !m_job.choices.byHand.value(name, m_job.choices.wants(KeyPair::Standing::Changed))))
+                continue;
+            countAsWritten(pair);
+            if (m_isLeftOver)
+                m_to.journal().add({write}, {m_job.run}, {pair.there->modRevision});
         }
+        return {};
     };
-    return withoutValue(readKeys(m_to.store(), names, m_job.previewedAt, DeniedKeys::Fail), add);
+    return readKeys(m_to.store(), names, m_job.previewedAt, DeniedKeys::Fail).transform(add);
 }
 
 void CopyRun::prepareWrites(const std::shared_ptr<std::vector<KeyPair>> &taken)
@@ -279,7 +345,7 @@ Call<void> CopyRun::leaveOutDeleted(const std::shared_ptr<std::vector<KeyPair>> 
     std::vector<QByteArray> names;
     for (const KeyPair &pair : *pairs) {
         if (!pair.there && !m_job.wereAllNew && m_to.store().features().history &&
-            m_job.choices.existing != CopyChoices::Existing::Overwrite)
+            (pair.wasPassed || m_job.choices.existing != CopyChoices::Existing::Overwrite))
             names.push_back(pair.name);
     }
     std::ranges::sort(names);
@@ -329,6 +395,7 @@ WriteReview CopyRun::reviewOf(const std::vector<KeyPair> &pairs) const
 
 void CopyRun::write(WriteReview review, const std::vector<KeyPair> &pairs)
 {
+    dropEntriesOf(pairs);
     std::vector<qint64> granted;
     m_originals.clear();
     for (const KeyPair &pair : pairs) {
@@ -356,6 +423,26 @@ void CopyRun::write(WriteReview review, const std::vector<KeyPair> &pairs)
     m_writes->start();
 }
 
+/// A key that is written again gets a new journal entry, and undo needs one entry per key.
+void CopyRun::dropEntriesOf(const std::vector<KeyPair> &pairs)
+{
+    QSet<QByteArray> names;
+    for (const KeyPair &pair : pairs) {
+        if (m_journalled.contains(pair.name))
+            names.insert(pair.name);
+    }
+    const JournalRun *const run = m_to.journal().find(m_job.run);
+    if (!run || names.isEmpty())
+        return;
+    JournalRun rest = run->withoutEntries();
+    rest.takenBack = std::max<qint64>(0, run->takenBack - names.size());
+    for (qsizetype i = 0; i < run->size(); ++i) {
+        if (!names.contains(run->at(i).key))
+            rest.append(run->at(i));
+    }
+    m_to.journal().settle(rest);
+}
+
 /// Reads the part in hand again, and grants new leases for it. What was written of it is found to be the
 /// same.
 void CopyRun::repeatPart()
@@ -367,11 +454,22 @@ void CopyRun::repeatPart()
 
 void CopyRun::takeOutcomes()
 {
+    if (!m_writes || m_writes->isActive())
+        return;
+    if (m_writes->isOfAnotherHistory())
+        m_isOfAnotherHistory = true;
+    if (!isActive()) { // the part has settled its unknown outcomes by reading
+        emit stateChanged();
+        return;
+    }
+    if (m_isOfAnotherHistory)
+        return rest(State::Failed);
     for (quint32 i = 0; i < m_originals.size(); ++i) {
         if (m_writes->outcomeOf(i) == KeyOutcome::Done)
             m_copied->add(m_originals[i].first, m_originals[i].second);
     }
-    if (m_hasRested && unknown() == 0 && m_writes->count(KeyOutcome::Refused) > 0)
+    const bool hasOnlySettled = state() == State::Running && m_writes->state() == State::Stopped;
+    if (m_hasRested && unknown() == 0 && (hasOnlySettled || m_writes->count(KeyOutcome::Refused) > 0))
         return repeatPart();
     if (m_writes->state() != State::Finished) {
         return m_writes->state() == State::Stopped

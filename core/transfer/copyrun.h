@@ -7,8 +7,8 @@
 #include "core/transfer/pairing.h"
 
 #include <QElapsedTimer>
+#include <QHash>
 #include <QPointer>
-#include <QSet>
 
 #include <map>
 #include <memory>
@@ -23,9 +23,12 @@ class FileClaim;
 /// written under a comparison with that. All writes are one run of the journal, so they are undone as one.
 ///
 /// Where the destination keeps its work on disk, the job lies beside that until it is finished or discarded.
-/// So a copy goes on after the program was killed. Keys that were written after the last note of progress
-/// are then found to be the same. Those that the journal has lost are added to it again, with their values
-/// at the revision of the preview.
+/// So a copy goes on after the program was killed. Writes that the journal has lost are then added to it
+/// again, with their values at the revision of the preview.
+///
+/// A resumed copy trusts no saved count. It reads all its keys again, counts those that have its value, and
+/// writes again what was undone. It does not overwrite what others have changed since it came by. After a
+/// restart of the program, it first needs evidence that the destination has the history of the preview.
 class CopyRun final : public Job
 {
     Q_OBJECT
@@ -69,6 +72,8 @@ public:
     [[nodiscard]] qint64 written() const; ///< certainly, so far
     /// False while an earlier run of the program may have written more than the job says.
     [[nodiscard]] bool knowsAllWrites() const { return !m_mayFindOwnWrites || state() == State::Finished; }
+    /// False if an undo or a restored backup may have taken back some of written().
+    [[nodiscard]] bool isCountValid() const;
     /// Keys that were sent without an answer. resume() finds out what became of them.
     [[nodiscard]] qint64 unknown() const;
     /// The first key that the destination has refused in this session, with its error.
@@ -86,7 +91,12 @@ private:
     void removeJob();
     void keepJob();
     void readNext();
+    void startRecount();
     void take(std::vector<KeyPair> &pairs);
+    [[nodiscard]] bool takesOrCounts(const KeyPair &pair);
+    void countAsWritten(const KeyPair &pair);
+    [[nodiscard]] bool confirmsHistory() const;
+    void dropEntriesOf(const std::vector<KeyPair> &pairs);
     void prepareWrites(const std::shared_ptr<std::vector<KeyPair>> &taken);
     [[nodiscard]] Call<void> recoverJournal(const std::vector<KeyPair> &pairs);
     [[nodiscard]] Call<void> leaveOutDeleted(const std::shared_ptr<std::vector<KeyPair>> &pairs);
@@ -116,8 +126,9 @@ private:
     TransferFailure m_failure;
     QElapsedTimer m_kept;
     Call<void> m_step;
-    QSet<QByteArray> m_journalled; // when m_pairing began
+    QHash<QByteArray, std::optional<QByteArray>> m_journalled; // previous values, when m_pairing began
     const bool m_isLeftOver;
+    bool m_isConfirmed;      // the destination has the history of the preview
     bool m_mayFindOwnWrites; // an earlier attempt has written keys that the job does not count
     bool m_isOfAnotherHistory = false;
     bool m_hasRested = false; // m_writes has, so its leases may have ended

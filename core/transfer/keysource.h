@@ -118,6 +118,7 @@ struct TransferFailure
         RepeatedKey,  ///< `key` stands in `firstLine` and again, with another value or expiry, in `line`
         Changed,      ///< the source has other keys than in the preview
         OtherHistory, ///< one side was restored from a backup, or is another cluster now
+        Unconfirmed,  ///< nothing shows that the destination still has the history of the preview
     };
 
     Cause cause = Cause::Source;

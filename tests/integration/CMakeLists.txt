@@ -3,6 +3,8 @@ etcdscope_tests(
   integration
   SOURCES
   bulkfixture.h
+  bulkjob.h
+  tst_bulkfaults.cpp
   faultfixture.h
   faultwriter.cpp
   faultwriter.h
@@ -34,6 +36,7 @@ etcdscope_tests(
   coordination
   transactions
   transfer
+  replace
   session
   diagnosis
   usage
@@ -84,5 +87,10 @@ etcdscope_test_classes(
 etcdscope_test_classes(integration CLASSES liveapps v2writing watchrecord LABELS integration)
 etcdscope_test_classes(integration CLASSES exactusage killedwrites snapshotfile LABELS integration)
 etcdscope_test_classes(integration CLASSES olderservers LABELS integration)
+add_test(NAME bulk_faults COMMAND test_integration tst_bulkfaults everyJobWithEveryFault)
+add_test(NAME one_bulk_fault COMMAND test_integration tst_bulkfaults oneCaseOfEachFault aRangeDeleteSparesOlderKeysThatCameBack
+                                     aResumedCopyLeavesLaterChangesAlone)
+set_tests_properties(bulk_faults one_bulk_fault PROPERTIES LABELS integration SKIP_RETURN_CODE 77 TIMEOUT 1200 ENVIRONMENT
+                                                           QTEST_FUNCTION_TIMEOUT=1200000)
 # The campaigns of seeded faults. tst_faultscluster stays as their short case.
-etcdscope_long_tests(tst_faultsload tst_faultswatch tst_hostileserver tst_killedwrites)
+etcdscope_long_tests(bulk_faults tst_faultsload tst_faultswatch tst_hostileserver tst_killedwrites)

@@ -298,6 +298,10 @@ QString ChangeText::outcome(const StageApply::Report &report, const Stage &stage
                   "Applying again is safe.",
                   nullptr, int(stage.counts().unsure)) +
                (report.written > 0 ? u' ' + written : QString());
+    case OtherHistory:
+        return tr("Stopped because the cluster's data was replaced, for example by a backup. Changes that "
+                  "were already written may be gone. They are in Change History, and the others are still "
+                  "staged.");
     case Stopped:
         break;
     }

@@ -37,6 +37,9 @@ QString leftAlone(const BulkRun &run)
     add(Outcome::Pending, BulkText::tr("%1 not done yet"));
     if (run.createdMeanwhile() > 0)
         parts += BulkText::tr("%1 skipped (created since the preview)").arg(keysText(run.createdMeanwhile()));
+    if (run.unlistedDeletions() > 0)
+        parts += BulkText::tr("%1 more deleted than the preview listed, which Undo cannot bring back")
+                     .arg(keysText(run.unlistedDeletions()));
     return parts.isEmpty() ? QString()
                            : BulkText::tr("%1.", "ends a sentence").arg(parts.join(BulkText::tr("; ")));
 }
@@ -176,9 +179,11 @@ QString runText(const BulkRun &run)
     const QString sum = rest.isEmpty() ? doneText(run) : doneText(run) + QLatin1Char(' ') + rest;
     const QString why = run.error() ? errorText(*run.error()) : QString();
     if (run.isOfAnotherHistory() && !run.isActive())
-        return BulkText::tr("Stopped because the cluster's data was replaced, for example by a backup. %1 "
-                            "Select the remaining keys again.")
-            .arg(sum);
+        return BulkText::tr(
+            "Stopped because the cluster's data was replaced, for example by a backup. Earlier "
+            "writes may be gone. Check the keys, and select them again.");
+    if (run.isUndone() && !run.isActive() && run.state() != State::Finished)
+        return BulkText::tr("Not finished, and its writes were undone. Select the keys again to start over.");
     switch (run.state()) {
     case State::Ready:
     case State::Running:

@@ -44,6 +44,9 @@ QString TransferText::failure(const TransferFailure &failure)
             .arg(shortName(failure.key), formatNumber(failure.firstLine), formatNumber(failure.line));
     case Changed:
         return tr("The source has changed since the preview. Start again with a new preview.");
+    case Unconfirmed:
+        return tr("The destination has changed, and has none of the keys that this copy wrote. It may have "
+                  "been restored from a backup. Start again with a new preview.");
     case OtherHistory:
         return tr("One side was restored from a backup, or is another cluster now. Start again with a new "
                   "preview.");
@@ -265,8 +268,9 @@ QString TransferText::outcome(const CopyRun &run)
         sentences +=
             tr("The copy from %1 is not finished.")
                 .arg(job.source.file.isEmpty() ? job.sourceName : QFileInfo(job.source.file).fileName());
-        sentences += run.knowsAllWrites() ? tr("%Ln key(s) written so far.", nullptr, written)
-                                          : tr("At least %Ln key(s) written so far.", nullptr, written);
+        if (run.isCountValid())
+            sentences += run.knowsAllWrites() ? tr("%Ln key(s) written so far.", nullptr, written)
+                                              : tr("At least %Ln key(s) written so far.", nullptr, written);
     }
     if (run.state() == CopyRun::State::Failed)
         sentences += failure(run.failure());

@@ -155,18 +155,18 @@ bool BulkDelete::runFirst()
             survey(*m_toSurvey);
         return true;
     }
-    if (m_pieces.empty())
+    if (m_pieces.empty() || onlyReads())
         return m_slicer.isActive(); // what is about to get an outcome is not sent
-    sendRanges();
+    takeNextRanges();
+    countRanges();
     return true;
 }
 
-void BulkDelete::sendRanges()
+void BulkDelete::takeNextRanges()
 {
     // One comparison more than there are ranges.
     const int most = std::max(1, m_store.features().transactionLimit - (m_wholeDirectories ? 0 : 1));
     const qint64 mostBytes = m_store.features().requestLimit / 2;
-    Transaction transaction;
     qint64 bytes = 0;
     quint32 keys = 0;
     m_current.clear();
@@ -176,10 +176,50 @@ void BulkDelete::sendRanges()
         keys += piece.last - piece.first;
         if (!m_current.empty() && (bytes > mostBytes || keys > mostInRange))
             break;
-        transaction.success.push_back(RemoveStep{.range = piece.range});
         m_current.push_back(piece);
         m_pieces.pop_front();
     }
+}
+
+void BulkDelete::countRanges()
+{
+    Transaction counting;
+    qint64 listed = 0;
+    for (const Piece &piece : m_current) {
+        if (piece.range.extent == KeyRange::Extent::Single || m_wholeDirectories)
+            continue;
+        counting.success.push_back(
+            ReadStep{.range = piece.range, .keysOnly = true, .limit = 1, .at = m_plan->position()});
+        listed += piece.last - piece.first;
+    }
+    if (counting.success.empty())
+        return sendRanges();
+    m_isCounting = true;
+    m_call = m_store.commit(counting);
+    m_call.then(this, [this, listed](const Result<TransactionResult> &read) {
+        m_isCounting = false;
+        qint64 found = 0;
+        for (size_t i = 0; read && i < read->steps.size(); ++i)
+            found += read->steps[i].count;
+        if (isStopping()) {
+            m_pieces.insert(m_pieces.begin(), m_current.begin(), m_current.end());
+        } else if (read && found == listed) {
+            return sendRanges();
+        } else if (read || read.error().kind == ErrorKind::Compacted) {
+            m_disturbed.insert(m_disturbed.end(), m_current.begin(), m_current.end());
+            goByKey();
+        } else {
+            rangesRefused(read.error());
+        }
+        pump();
+    });
+}
+
+void BulkDelete::sendRanges()
+{
+    Transaction transaction;
+    for (const Piece &piece : m_current)
+        transaction.success.push_back(RemoveStep{.range = piece.range});
     if (!m_wholeDirectories) {
         // The newest key of the plan has to be there too. A backup that has it is from after its revision, so
         // that whatever is written once the backup is restored has a later one. The revision of the preview
@@ -207,26 +247,33 @@ quint32 BulkDelete::newestOfCurrent() const
     return newest;
 }
 
+/// Nothing was deleted.
+void BulkDelete::rangesRefused(const Error &error)
+{
+    if (error.mayPass() || error.concernsAll()) {
+        m_pieces.insert(m_pieces.begin(), m_current.begin(), m_current.end());
+        m_current.clear();
+        if (error.mayPass())
+            waitAndRetry(error);
+        else
+            fail(error);
+    } else if (m_wholeDirectories) {
+        setOutcome(m_current.front().first, Outcome::Refused, error);
+        markCurrent(Outcome::Pending, Outcome::Refused);
+        m_current.clear();
+    } else {
+        goByKey(); // no right to all of a range, for one, can be a right to some of its keys
+    }
+}
+
 void BulkDelete::rangesAnswered(Result<TransactionResult> result)
 {
     if (!result) {
-        const Error &error = result.error();
-        if (error.mayHaveHappened()) {
+        if (result.error().mayHaveHappened()) {
             lose();
-            waitAndRetry(error);
-        } else if (error.mayPass() || error.concernsAll()) {
-            m_pieces.insert(m_pieces.begin(), m_current.begin(), m_current.end());
-            m_current.clear();
-            if (error.mayPass())
-                waitAndRetry(error);
-            else
-                fail(error);
-        } else if (m_wholeDirectories) {
-            setOutcome(m_current.front().first, Outcome::Refused, error);
-            markCurrent(Outcome::Pending, Outcome::Refused);
-            m_current.clear();
+            waitAndRetry(result.error());
         } else {
-            goByKey(); // no right to all of a range, for one, can be a right to some of its keys
+            rangesRefused(result.error());
         }
         pump();
         return;
@@ -242,6 +289,10 @@ void BulkDelete::rangesAnswered(Result<TransactionResult> result)
         m_disturbed.insert(m_disturbed.end(), m_current.begin(), m_current.end());
         goByKey();
     } else if (removed >= expected) {
+        if (!m_wholeDirectories && removed > expected) {
+            m_unlisted += removed - expected;
+            m_journal.addMissing({id()}, removed - expected);
+        }
         markCurrent(Outcome::Pending, Outcome::Done, result->position);
         m_current.clear();
     } else if (m_wholeDirectories) {
@@ -266,7 +317,10 @@ void BulkDelete::abandon()
 {
     if (m_call.isActive()) {
         m_call.cancel();
-        lose();
+        if (std::exchange(m_isCounting, false))
+            m_pieces.insert(m_pieces.begin(), m_current.begin(), m_current.end());
+        else
+            lose();
     }
     m_reader.reset();
 }

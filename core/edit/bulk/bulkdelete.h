@@ -12,10 +12,11 @@ class RangeReader;
 
 /// Deletes the keys of a plan. It does not delete keys that somebody created or changed after the preview.
 ///
-/// First, the run deletes whole ranges. One transaction compares that nobody wrote into the range since the
-/// preview, and deletes the range. If somebody did write, WriteRun deletes the keys of the range in batches
-/// and compares each key. The same happens to all keys if the store cannot compare ranges, or if the plan is
-/// filtered.
+/// First, the run deletes whole ranges. It counts a range as it was at the preview, because a restored
+/// backup can bring back older keys, which no comparison notices. Then one transaction compares that nobody
+/// wrote into the range since the preview, and deletes the range. If either check fails, WriteRun deletes the
+/// keys of the range in batches and compares each key. The same happens to all keys if the store cannot
+/// compare ranges, or if the plan is filtered.
 ///
 /// If the store has explicit directories, the run deletes the keys first and then the directories, starting
 /// with the innermost ones. A directory that is not empty by then stays. With `wholeDirectories`, the run
@@ -40,7 +41,10 @@ protected:
     bool runFirst() override;
     bool runLast() override;
     void abandon() override;
-    [[nodiscard]] bool isSettingOutcomes() const override { return m_slicer.isActive(); }
+    [[nodiscard]] bool isSettingOutcomes() const override
+    {
+        return m_slicer.isActive() || m_call.isActive() || m_reader;
+    }
 
 private:
     /// A range, and the numbers of its keys in the plan: from `first` up to but not including `last`.
@@ -70,7 +74,10 @@ private:
     void cutKeys();
     /// Adds the innermost directories that were not tried yet. Returns false if there are none.
     bool addDirectories();
+    void takeNextRanges();
+    void countRanges();
     void sendRanges();
+    void rangesRefused(const Error &error);
     void rangesAnswered(Result<TransactionResult> result);
     [[nodiscard]] quint32 newestOfCurrent() const;
     [[nodiscard]] bool isAsPlanned(quint32 key, qint64 modRevision, QByteArrayView value) const;
@@ -96,7 +103,8 @@ private:
     Survey m_purpose = Survey::Loss;
     quint32 m_next = 0; // in the plan: probably the next key of the survey
     bool m_looked = false;
-    std::deque<Mark> m_marks; // applied in slices, because each can be about 100,000 keys
+    bool m_isCounting = false; // m_call only reads
+    std::deque<Mark> m_marks;  // applied in slices, because each can be about 100,000 keys
     Slicer m_slicer;
 };
 

@@ -19,6 +19,15 @@ public:
     [[nodiscard]] qint64 createdMeanwhile() const { return m_created; }
     /// The names of those keys, at most mostExceptions.
     [[nodiscard]] const std::vector<QByteArray> &createdNames() const { return m_createdNames; }
+    /// How many more keys the server has deleted than the preview listed. They cannot be undone.
+    [[nodiscard]] qint64 unlistedDeletions() const { return m_unlisted; }
+    /// Whether the user has undone writes of this run. Its outcomes no longer tell what the cluster has.
+    [[nodiscard]] bool isUndone() const
+    {
+        const JournalRun *const run = m_journal.find(id());
+        return run && run->takenBack > 0;
+    }
+    [[nodiscard]] bool canResume() const final { return WriteRun::canResume() && !isUndone(); }
 
 protected:
     BulkRun(WriteReview review, Journal &journal, std::shared_ptr<const BulkPlan> plan, BulkKind kind,
@@ -27,10 +36,12 @@ protected:
         , m_plan(std::move(plan))
         , m_kind(kind)
     {
+        connect(&journal, &Journal::takenBack, this, &WriteRun::progressed);
     }
 
     const std::shared_ptr<const BulkPlan> m_plan;
     qint64 m_created = 0;
+    qint64 m_unlisted = 0;
     std::vector<QByteArray> m_createdNames;
 
 private:

@@ -14,6 +14,8 @@
 
 namespace etcdscope {
 
+class LiveFeed;
+
 /// What a review has found, and the user has not seen yet.
 struct WriteFindings
 {
@@ -62,6 +64,10 @@ public:
     void setFoundPrefixes(const QByteArrayList &prefixes) { m_foundPrefixes = prefixes; }
     [[nodiscard]] const QByteArrayList &foundPrefixes() const { return m_foundPrefixes; }
 
+    /// Bulk jobs write only while this feed has no doubt about the cluster's history. It is borrowed.
+    void useFeed(LiveFeed &feed) { m_feed = &feed; }
+    [[nodiscard]] LiveFeed *feed() const { return m_feed; } ///< may be null
+
     /// Whether nothing was sent because the user has declined.
     [[nodiscard]] static bool isDeclined(const Error &error);
 
@@ -76,6 +82,7 @@ private:
     Question m_question;
     Validator m_validator;
     ObjectReader m_reader;
+    LiveFeed *m_feed = nullptr;
     bool m_isProduction = false;
     QByteArrayList m_foundPrefixes;
     QHash<quint64, Answer> m_answers; // by Case::run

@@ -33,6 +33,7 @@ public:
     void assignLeases(LeaseAssignment assign);
 
     [[nodiscard]] KeyStore &store() const { return *m_store; }
+    [[nodiscard]] WriteGuard &guard() const { return *m_guard; }
     [[nodiscard]] const RunTag &tag() const { return m_tag; }
     [[nodiscard]] const std::shared_ptr<const Writes> &writes() const { return m_writes; }
 

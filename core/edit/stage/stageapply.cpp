@@ -56,7 +56,11 @@ private:
 class PartRun final : public WriteRun
 {
 public:
-    using WriteRun::WriteRun;
+    PartRun(WriteReview review, Journal &journal)
+        : WriteRun(std::move(review), journal, Persistence::Once)
+    {
+        requireSameHistory();
+    }
 
 private:
     bool runFirst() override
@@ -257,7 +261,7 @@ void StageApply::write(WriteReview review)
     const bool hasDirectories =
         m_keys.store().features().explicitDirectories &&
         std::ranges::any_of(changes, [](const SharedChange &change) { return change->write.isDirectory(); });
-    m_run = std::make_unique<PartRun>(std::move(review), m_keys.journal(), WriteRun::Persistence::Once);
+    m_run = std::make_unique<PartRun>(std::move(review), m_keys.journal());
     m_keys.pending().setBeingWritten(changes);
     m_run->keepGroupsApart();
     if (hasDirectories || m_stage.counts().deletions > 0)
@@ -307,6 +311,8 @@ void StageApply::written()
     m_report.position = run.position();
     m_report.settledByReading |= run.settledByReading() > 0;
     m_report.error = run.exceptions().empty() ? run.error() : run.exceptions().front().error;
+    if (run.isOfAnotherHistory())
+        return end(Report::Kind::OtherHistory);
     if (run.count(KeyOutcome::Done) == run.total())
         return end(Report::Kind::Applied);
     if (run.count(KeyOutcome::Unknown) > 0)
@@ -320,6 +326,8 @@ void StageApply::written()
         const bool isTooLarge = m_check.learnLimit(*m_report.error, m_parts.at(part).size(), bytes);
         return end(isTooLarge ? Report::Kind::TooLarge : Report::Kind::Failed);
     }
+    if (run.state() == State::Failed && run.exceptions().empty())
+        return end(Report::Kind::Failed);
     if (!m_mayGoOn)
         return end(Report::Kind::Stopped);
     m_check.start(StageCheck::Depth::All); // a comparison has failed: which one?
@@ -334,7 +342,8 @@ void StageApply::end(Report::Kind kind)
     QTimer::singleShot(100, this, [parts = std::exchange(m_parts, {})]() mutable {
         QThreadPool::globalInstance()->start([last = std::move(parts)] {});
     });
-    m_report.kind = m_stage.counts().unsure > 0 ? Report::Kind::Unknown : kind;
+    m_report.kind =
+        m_stage.counts().unsure > 0 && kind != Report::Kind::OtherHistory ? Report::Kind::Unknown : kind;
     setState(m_report.kind == Report::Kind::Applied   ? State::Finished
              : m_report.kind == Report::Kind::Stopped ? State::Stopped
                                                       : State::Failed);

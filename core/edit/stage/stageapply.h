@@ -34,11 +34,12 @@ public:
     {
         enum class Kind {
             Applied,
-            Blocked,  ///< the stage has conflicts or ended leases
-            TooLarge, ///< the server has lower limits; parts() knows them now
-            Failed,   ///< see `error`
-            Unknown,  ///< no answer came; see StagedChange::isUnsure
-            Stopped,  ///< cancelled, or the stage was edited during the check
+            Blocked,      ///< the stage has conflicts or ended leases
+            TooLarge,     ///< the server has lower limits; parts() knows them now
+            Failed,       ///< see `error`
+            Unknown,      ///< no answer came; see StagedChange::isUnsure
+            Stopped,      ///< cancelled, or the stage was edited during the check
+            OtherHistory, ///< the cluster's data was replaced, so `written` may no longer be true
         };
 
         Kind kind = Kind::Applied;
