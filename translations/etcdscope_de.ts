@@ -319,10 +319,6 @@
         <translation>Eine Route braucht entweder uri oder uris.</translation>
     </message>
     <message>
-        <source>A rule has the form Host(`name`), with backticks around each argument.</source>
-        <translation>Eine Regel hat die Form Host(`name`), mit Backticks um jedes Argument.</translation>
-    </message>
-    <message>
         <source>A running instance does not register again while its lease lives.</source>
         <translation>Eine laufende Instanz registriert sich nicht neu, solange ihre Lease besteht.</translation>
     </message>
@@ -598,6 +594,70 @@
         <source>It never sees this cluster.</source>
         <translation>Es sieht diesen Cluster nie.</translation>
     </message>
+    <message>
+        <source>UDP Routers</source>
+        <translation>UDP-Router</translation>
+    </message>
+    <message>
+        <source>UDP Services</source>
+        <translation>UDP-Services</translation>
+    </message>
+    <message>
+        <source>A rule has the form Matcher(`value`), with backticks around each argument. No argument may be empty. Join matchers with &amp;&amp; or ||, and break a line only after these.</source>
+        <translation>Eine Regel hat die Form Matcher(`Wert`), mit Backticks um jedes Argument. Kein Argument darf leer sein. Verbinden Sie Matcher mit &amp;&amp; oder ||, und brechen Sie Zeilen nur danach um.</translation>
+    </message>
+    <message>
+        <source>The rule has an unknown matcher. Use Host, HostRegexp, Path, PathPrefix, PathRegexp, Method, Header, HeaderRegexp, Query, QueryRegexp or ClientIP.</source>
+        <translation>Die Regel hat einen unbekannten Matcher. Verwenden Sie Host, HostRegexp, Path, PathPrefix, PathRegexp, Method, Header, HeaderRegexp, Query, QueryRegexp oder ClientIP.</translation>
+    </message>
+    <message>
+        <source>The rule has an unknown matcher. With ruleSyntax v2, use Host, HostHeader, HostRegexp, Path, PathPrefix, Method, Headers, HeadersRegexp, Query or ClientIP.</source>
+        <translation>Die Regel hat einen unbekannten Matcher. Verwenden Sie bei ruleSyntax v2 Host, HostHeader, HostRegexp, Path, PathPrefix, Method, Headers, HeadersRegexp, Query oder ClientIP.</translation>
+    </message>
+    <message>
+        <source>The rule has an unknown matcher. Use HostSNI, HostSNIRegexp, ClientIP or ALPN.</source>
+        <translation>Die Regel hat einen unbekannten Matcher. Verwenden Sie HostSNI, HostSNIRegexp, ClientIP oder ALPN.</translation>
+    </message>
+    <message>
+        <source>A matcher has too many arguments. Repeat it for each value, joined by ||, or set ruleSyntax to v2.</source>
+        <translation>Ein Matcher hat zu viele Argumente. Wiederholen Sie ihn für jeden Wert, verbunden mit ||, oder setzen Sie ruleSyntax auf v2.</translation>
+    </message>
+    <message>
+        <source>Header and HeaderRegexp take a name and a value.</source>
+        <translation>Header und HeaderRegexp erwarten einen Namen und einen Wert.</translation>
+    </message>
+    <message>
+        <source>With ruleSyntax v2, Headers, HeadersRegexp and Query take pairs of a name and a value.</source>
+        <translation>Bei ruleSyntax v2 erwarten Headers, HeadersRegexp und Query Paare aus Name und Wert.</translation>
+    </message>
+    <message>
+        <source>A path in the rule must begin with a slash.</source>
+        <translation>Ein Pfad in der Regel muss mit einem Schrägstrich beginnen.</translation>
+    </message>
+    <message>
+        <source>A host in the rule must be ASCII. Write an international name in Punycode.</source>
+        <translation>Ein Host in der Regel muss ASCII sein. Schreiben Sie einen internationalen Namen in Punycode.</translation>
+    </message>
+    <message>
+        <source>ClientIP takes an IP address or a CIDR range, such as 192.0.2.0/24.</source>
+        <translation>ClientIP erwartet eine IP-Adresse oder einen CIDR-Bereich wie 192.0.2.0/24.</translation>
+    </message>
+    <message>
+        <source>A regular expression in the rule is not valid in Go, which has no lookarounds or backreferences.</source>
+        <translation>Ein regulärer Ausdruck in der Regel ist in Go ungültig. Go kennt weder Lookarounds noch Rückverweise.</translation>
+    </message>
+    <message>
+        <source>HostSNI takes * or an ASCII host name. Unless ruleSyntax is v2, the name may begin with “*.”.</source>
+        <translation>HostSNI erwartet * oder einen ASCII-Hostnamen. Außer bei ruleSyntax v2 darf der Name mit „*.“ beginnen.</translation>
+    </message>
+    <message>
+        <source>HostSNI with a host name needs TLS. Set tls to true, or use HostSNI(`*`).</source>
+        <translation>HostSNI mit einem Hostnamen braucht TLS. Setzen Sie tls auf true, oder verwenden Sie HostSNI(`*`).</translation>
+    </message>
+    <message>
+        <source>The protocol acme-tls/1 is reserved for Traefik itself.</source>
+        <translation>Das Protokoll acme-tls/1 ist Traefik selbst vorbehalten.</translation>
+    </message>
 </context>
 <context>
     <name>BackButton</name>
@@ -786,10 +846,6 @@
         <translation>%1 umbenannt</translation>
     </message>
     <message>
-        <source>Stopped because the cluster&apos;s data was replaced, for example by a backup. %1 Select the remaining keys again.</source>
-        <translation>Gestoppt, weil die Daten des Clusters ersetzt wurden, etwa durch ein Backup. %1 Wählen Sie die übrigen Schlüssel erneut aus.</translation>
-    </message>
-    <message>
         <source>Nothing was written. %1</source>
         <translation>Nichts wurde geschrieben. %1</translation>
     </message>
@@ -808,6 +864,18 @@
     <message>
         <source>%1 Directories</source>
         <translation>%1 Verzeichnisse</translation>
+    </message>
+    <message>
+        <source>%1 more deleted than the preview listed, which Undo cannot bring back</source>
+        <translation>%1 mehr gelöscht, als die Vorschau zeigte; „Rückgängig“ holt sie nicht zurück</translation>
+    </message>
+    <message>
+        <source>Stopped because the cluster&apos;s data was replaced, for example by a backup. Earlier writes may be gone. Check the keys, and select them again.</source>
+        <translation>Angehalten, weil die Daten des Clusters ersetzt wurden, etwa durch ein Backup. Schon Geschriebenes kann fehlen. Prüfen Sie die Schlüssel und wählen Sie sie erneut aus.</translation>
+    </message>
+    <message>
+        <source>Not finished, and its writes were undone. Select the keys again to start over.</source>
+        <translation>Nicht beendet, und das Geschriebene wurde rückgängig gemacht. Wählen Sie die Schlüssel erneut aus, um neu zu beginnen.</translation>
     </message>
 </context>
 <context>
@@ -1236,6 +1304,10 @@
     <message>
         <source>A lease has ended.</source>
         <translation>Eine Lease ist beendet.</translation>
+    </message>
+    <message>
+        <source>Stopped because the cluster&apos;s data was replaced, for example by a backup. Changes that were already written may be gone. They are in Change History, and the others are still staged.</source>
+        <translation>Angehalten, weil die Daten des Clusters ersetzt wurden, etwa durch ein Backup. Schon geschriebene Änderungen können fehlen. Sie stehen im Änderungsverlauf, die anderen sind noch vorgemerkt.</translation>
     </message>
 </context>
 <context>
@@ -4531,12 +4603,6 @@ Hilfe: &apos;%1 --help&apos;
         <translation>Eine Abfrage ist reiner Text oder Bedingungen an Felder und Schlüssel-Metadaten:</translation>
     </message>
     <message>
-        <source>The default source is the ETCDCTL_ variables, then 127.0.0.1:2379.
-Exit status: 0 if a key was found, 1 if none was, 2 after an error.</source>
-        <translation>Ohne Quelle gelten die ETCDCTL_-Variablen, sonst 127.0.0.1:2379.
-Exit-Status: 0, wenn ein Schlüssel gefunden wurde, 1, wenn keiner, 2 nach einem Fehler.</translation>
-    </message>
-    <message>
         <source>Prints these fields after each key, separated by tabs: a,b,@modified</source>
         <translation>Gibt nach jedem Schlüssel diese Felder aus, durch Tabulatoren getrennt: a,b,@modified</translation>
     </message>
@@ -4547,6 +4613,12 @@ Exit-Status: 0, wenn ein Schlüssel gefunden wurde, 1, wenn keiner, 2 nach einem
     <message>
         <source>Finds all words of the query, in any order.</source>
         <translation>Findet alle Wörter der Abfrage, in beliebiger Reihenfolge.</translation>
+    </message>
+    <message>
+        <source>The default source is the ETCDCTL_ variables, then 127.0.0.1:2379.
+Exit status: 0 if a key was found, 1 if none was, 2 after an error or if the input is incomplete.</source>
+        <translation>Ohne Quelle gelten die ETCDCTL_-Variablen, sonst 127.0.0.1:2379.
+Exit-Status: 0, wenn ein Schlüssel gefunden wurde, 1, wenn keiner, 2 nach einem Fehler oder bei unvollständiger Eingabe.</translation>
     </message>
 </context>
 <context>
@@ -4615,6 +4687,10 @@ Exit-Status: 0, wenn ein Schlüssel gefunden wurde, 1, wenn keiner, 2 nach einem
     <message>
         <source>To use the query as a regular expression, add --regex.</source>
         <translation>Mit --regex gilt die Abfrage als regulärer Ausdruck.</translation>
+    </message>
+    <message>
+        <source>What was skipped may match too. To leave it out, add a condition on @key.</source>
+        <translation>Auch das Übersprungene kann passen. Um es auszuschließen, ergänzen Sie eine Bedingung für @key.</translation>
     </message>
 </context>
 <context>
@@ -5132,10 +5208,6 @@ Exit-Status: 0, wenn ein Schlüssel gefunden wurde, 1, wenn keiner, 2 nach einem
     <message>
         <source>Member information may be stale.</source>
         <translation>Was über die Member bekannt ist, kann veraltet sein.</translation>
-    </message>
-    <message>
-        <source>“Clear NOSPACE Alarm…” does both, but also discards all older revisions.</source>
-        <translation>„NOSPACE beheben…“ erledigt beides, verwirft aber auch alle älteren Revisionen.</translation>
     </message>
     <message>
         <source>Clear NOSPACE Alarm…</source>
@@ -6027,10 +6099,6 @@ Exit-Status: 0, wenn ein Schlüssel gefunden wurde, 1, wenn keiner, 2 nach einem
         <translation>Das gibt genug frei: Etwa %1 bleiben, erlaubt sind unter %2.</translation>
     </message>
     <message>
-        <source>This frees enough: at most %1 will stay, and the limit is %2.</source>
-        <translation>Das gibt genug frei: Höchstens %1 bleiben, erlaubt sind unter %2.</translation>
-    </message>
-    <message>
         <source>This does not free enough: about %1 will stay, and the limit is %2.</source>
         <translation>Das gibt nicht genug frei: Etwa %1 bleiben, erlaubt sind unter %2.</translation>
     </message>
@@ -6061,6 +6129,10 @@ Exit-Status: 0, wenn ein Schlüssel gefunden wurde, 1, wenn keiner, 2 nach einem
     <message>
         <source>This probably does not free enough: an estimated %1 will stay, and the limit is %2.</source>
         <translation>Geschätzt gibt das nicht genug frei: Etwa %1 bleiben, erlaubt sind unter %2.</translation>
+    </message>
+    <message>
+        <source>Defragmenting should be enough: %1 is in use, and the limit is %2.</source>
+        <translation>Defragmentieren sollte genügen: %1 sind belegt, die Grenze liegt bei %2.</translation>
     </message>
 </context>
 <context>
@@ -6127,9 +6199,9 @@ Exit-Status: 0, wenn ein Schlüssel gefunden wurde, 1, wenn keiner, 2 nach einem
     </message>
     <message>
         <source>Secrets are not masked.
-Exit status: 0 if the key was found, 1 if it was not, 2 after an error.</source>
+Exit status: 0 if the key was found, 1 if it was not, 2 after an error or if the input is incomplete.</source>
         <translation>Secrets werden nicht maskiert.
-Exit-Status: 0, wenn der Schlüssel gefunden wurde, sonst 1; 2 nach einem Fehler.</translation>
+Exit-Status: 0, wenn der Schlüssel gefunden wurde, 1, wenn nicht, 2 nach einem Fehler oder bei unvollständiger Eingabe.</translation>
     </message>
 </context>
 <context>
@@ -6814,6 +6886,18 @@ Exit-Status: 0, wenn der Schlüssel gefunden wurde, sonst 1; 2 nach einem Fehler
         <source>Line %1 has a backslash before a quote. Windows PowerShell 5 drops it, and PowerShell 7.3 keeps it. Remove the prompt, and write the value as it should be stored.</source>
         <translation>Zeile %1 hat einen Backslash vor einem Anführungszeichen. Windows PowerShell 5 entfernt ihn, PowerShell 7.3 behält ihn. Entfernen Sie den Prompt und schreiben Sie den Wert so, wie er gespeichert werden soll.</translation>
     </message>
+    <message>
+        <source>The file is incomplete: its end is missing, or the find command that wrote it could not read all keys.</source>
+        <translation>Die Datei ist unvollständig: Ihr Ende fehlt, oder der Befehl find, der sie schrieb, konnte nicht alle Schlüssel lesen.</translation>
+    </message>
+    <message>
+        <source>The list has fewer items than its total. Some pages may be missing.</source>
+        <translation>Die Liste hat weniger Einträge, als „total“ angibt. Vielleicht fehlen Seiten.</translation>
+    </message>
+    <message>
+        <source>The file is incomplete: etcd reported more keys, probably because of --limit.</source>
+        <translation>Die Datei ist unvollständig: etcd hat weitere Schlüssel gemeldet, vermutlich wegen --limit.</translation>
+    </message>
 </context>
 <context>
     <name>ImportText</name>
@@ -6923,10 +7007,6 @@ Exit-Status: 0, wenn der Schlüssel gefunden wurde, sonst 1; 2 nach einem Fehler
         </translation>
     </message>
     <message>
-        <source>The list has fewer items than its total. Some pages may be missing.</source>
-        <translation>Die Liste hat weniger Einträge, als „total“ angibt. Vielleicht fehlen Seiten.</translation>
-    </message>
-    <message>
         <source>In line %1, a comment ends the value or the next line continues it. Programs differ here, so check that value.</source>
         <translation>In Zeile %1 beendet ein Kommentar den Wert, oder die nächste Zeile setzt ihn fort. Programme lesen das verschieden; prüfen Sie diesen Wert.</translation>
     </message>
@@ -6949,10 +7029,6 @@ Exit-Status: 0, wenn der Schlüssel gefunden wurde, sonst 1; 2 nach einem Fehler
     <message>
         <source>The file has keys without values, probably because of --keys-only. New keys are created empty, and existing keys keep their values.</source>
         <translation>Die Datei enthält Schlüssel ohne Werte, vermutlich wegen --keys-only. Neue Schlüssel werden leer erstellt, vorhandene behalten ihre Werte.</translation>
-    </message>
-    <message>
-        <source>The file is incomplete: etcd reported more keys, probably because of --limit.</source>
-        <translation>Die Datei ist unvollständig: etcd hat weitere Schlüssel gemeldet, vermutlich wegen --limit.</translation>
     </message>
     <message>
         <source>Line %1 has \n, \t or \\, which are imported literally. jq and MySQL use them as escapes.</source>
@@ -7098,20 +7174,12 @@ Exit-Status: 0, wenn der Schlüssel gefunden wurde, sonst 1; 2 nach einem Fehler
         <translation>Die Ausgabe lässt sich nicht schreiben: %1</translation>
     </message>
     <message>
-        <source>%1 has only a part of the keys, as after etcdctl get --limit.</source>
-        <translation>%1 enthält nur einen Teil der Schlüssel, wie nach etcdctl get --limit.</translation>
-    </message>
-    <message>
         <source>%1 has no values, as after etcdctl get --keys-only.</source>
         <translation>%1 enthält keine Werte, wie nach etcdctl get --keys-only.</translation>
     </message>
     <message>
         <source>Fix or remove the app definition. Without it, its checks and masks would be missing.</source>
         <translation>Korrigieren oder entfernen Sie die App-Definition. Ohne sie würden ihre Prüfungen und Maskierungen fehlen.</translation>
-    </message>
-    <message>
-        <source>The source shows only some of the keys. Choose those with --prefix.</source>
-        <translation>Die Quelle zeigt nur einen Teil der Schlüssel. Wählen Sie diese mit --prefix.</translation>
     </message>
     <message>
         <source>Is put before the keys of a folder or a file. For a folder, the default is --prefix.</source>
@@ -8155,18 +8223,6 @@ Lease %2, dezimal %3</translation>
         <translation>Vielleicht gibt es ihn in einer anderen Revision.</translation>
     </message>
     <message>
-        <source>Use --no-crds if the cluster still has the CRDs. An older CRD can remove fields from objects in every namespace.</source>
-        <translation>Verwenden Sie --no-crds, wenn der Cluster die CRDs noch hat. Eine ältere CRD kann Felder aus Objekten in allen Namespaces entfernen.</translation>
-    </message>
-    <message>
-        <source>Omits CustomResourceDefinitions. Use it for a running cluster.</source>
-        <translation>Lässt CustomResourceDefinitions weg. Für einen laufenden Cluster empfohlen.</translation>
-    </message>
-    <message>
-        <source>Also prints Events, and the objects that Kubernetes recreates.</source>
-        <translation>Gibt auch Events aus und die Objekte, die Kubernetes neu anlegt.</translation>
-    </message>
-    <message>
         <source>Prints a Kubernetes namespace for kubectl apply.</source>
         <translation>Gibt einen Kubernetes-Namespace für kubectl apply aus.</translation>
     </message>
@@ -8175,6 +8231,33 @@ Lease %2, dezimal %3</translation>
 Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <translation>Ohne Quelle gelten die ETCDCTL_-Variablen, sonst 127.0.0.1:2379.
 Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Left out %Ln object(s) that the cluster still has. To print them too, add --existing.</source>
+        <translation>
+            <numerusform>%Ln Objekt ausgelassen, das der Cluster noch hat. Mit --existing wird es auch ausgegeben.</numerusform>
+            <numerusform>%Ln Objekte ausgelassen, die der Cluster noch hat. Mit --existing werden sie auch ausgegeben.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Add --crds only if the cluster lacks the CRDs. An older CRD can remove fields from objects in every namespace.</source>
+        <translation>Ergänzen Sie --crds nur, wenn dem Cluster die CRDs fehlen. Eine ältere CRD kann Felder aus Objekten in jedem Namespace entfernen.</translation>
+    </message>
+    <message>
+        <source>Also prints CustomResourceDefinitions, for a cluster that lacks them.</source>
+        <translation>Gibt auch CustomResourceDefinitions aus, für einen Cluster, dem sie fehlen.</translation>
+    </message>
+    <message>
+        <source>With --rev, also prints the objects that the cluster still has.</source>
+        <translation>Gibt mit --rev auch die Objekte aus, die der Cluster noch hat.</translation>
+    </message>
+    <message>
+        <source>Prints every object, including CRDs, Events and finished Jobs.</source>
+        <translation>Gibt jedes Objekt aus, auch CRDs, Events und beendete Jobs.</translation>
+    </message>
+    <message>
+        <source>Never prints CustomResourceDefinitions.</source>
+        <translation>Gibt nie CustomResourceDefinitions aus.</translation>
     </message>
 </context>
 <context>
@@ -8344,10 +8427,6 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
         </translation>
     </message>
     <message>
-        <source>without the newer entries</source>
-        <translation>ohne die neueren Einträge</translation>
-    </message>
-    <message>
         <source>No problems found in these files.</source>
         <translation>Keine Probleme in diesen Dateien gefunden.</translation>
     </message>
@@ -8415,6 +8494,21 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
         <source>%1 at %2</source>
         <comment>keys, a revision</comment>
         <translation>%1 bei %2</translation>
+    </message>
+    <message>
+        <source>Requests after WAL entry %1 cannot be applied, so newer changes may be missing.</source>
+        <translation>Anfragen nach WAL-Eintrag %1 lassen sich nicht anwenden, daher können neuere Änderungen fehlen.</translation>
+    </message>
+    <message>
+        <source>The WAL is missing or incomplete, so newer changes may be missing.</source>
+        <translation>Das WAL fehlt oder ist unvollständig, daher können neuere Änderungen fehlen.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln more request(s) may have been committed.</source>
+        <translation>
+            <numerusform>%Ln weitere Anfrage wurde vielleicht committet.</numerusform>
+            <numerusform>%Ln weitere Anfragen wurden vielleicht committet.</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -9614,6 +9708,14 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
         <source>The steps are always in the order in which they run.</source>
         <translation>Die Schritte stehen immer in der Reihenfolge, in der sie ausgeführt werden.</translation>
     </message>
+    <message>
+        <source>If still too full: %1</source>
+        <translation>Falls noch zu voll: %1</translation>
+    </message>
+    <message>
+        <source>Not needed</source>
+        <translation>Nicht nötig</translation>
+    </message>
 </context>
 <context>
     <name>ProblemText</name>
@@ -9916,6 +10018,14 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
     <message>
         <source>Not checked: line %1 has syntax that only a shell can read.</source>
         <translation>Nicht geprüft: Zeile %1 hat eine Syntax, die nur eine Shell lesen kann.</translation>
+    </message>
+    <message>
+        <source>Not valid JSON: the quotes are escaped with backslashes, as for a shell.</source>
+        <translation>Kein gültiges JSON: Die Anführungszeichen sind wie für eine Shell mit Backslashes maskiert.</translation>
+    </message>
+    <message>
+        <source>Remove Backslashes</source>
+        <translation>Backslashes entfernen</translation>
     </message>
 </context>
 <context>
@@ -11727,14 +11837,6 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
         <translation>--key-levels braucht eine Zahl ab 0.</translation>
     </message>
     <message>
-        <source>The report is Markdown, and has no values or secrets.
-The default source is the ETCDCTL_ variables, then 127.0.0.1:2379. With --log and neither, no cluster is queried.
-Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no report could be made.</source>
-        <translation>Der Bericht ist Markdown und enthält keine Werte oder Geheimnisse.
-Ohne Quelle gelten die ETCDCTL_-Variablen, dann 127.0.0.1:2379. Mit --log und ohne beides wird kein Cluster gefragt.
-Exit-Status: 0, wenn kein Problem gefunden wurde, 1 bei einer Warnung oder Schlimmerem, 2, wenn kein Bericht möglich war.</translation>
-    </message>
-    <message>
         <source>--log and --snapshot cannot both read standard input.</source>
         <translation>--log und --snapshot können nicht beide die Standardeingabe lesen.</translation>
     </message>
@@ -11753,6 +11855,18 @@ Exit-Status: 0, wenn kein Problem gefunden wurde, 1 bei einer Warnung oder Schli
     <message>
         <source>Also reads metrics here, as from --listen-metrics-urls. Repeat it or use commas.</source>
         <translation>Liest Metriken auch hier, etwa von --listen-metrics-urls. Wiederholbar, oder mit Kommas.</translation>
+    </message>
+    <message>
+        <source>Not all members could be checked. Give the address of each member with --endpoints.</source>
+        <translation>Nicht alle Member konnten geprüft werden. Geben Sie mit --endpoints die Adresse jedes Members an.</translation>
+    </message>
+    <message>
+        <source>The report is Markdown, and has no values or secrets.
+The default source is the ETCDCTL_ variables, then 127.0.0.1:2379. With --log and neither, no cluster is queried.
+Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 after an error or if the input is incomplete.</source>
+        <translation>Der Bericht ist Markdown und enthält keine Werte oder Geheimnisse.
+Ohne Quelle gelten die ETCDCTL_-Variablen, sonst 127.0.0.1:2379. Mit --log und ohne beides wird kein Cluster abgefragt.
+Exit-Status: 0, wenn nichts gefunden wurde, 1 bei einer Warnung oder Schlimmerem, 2 nach einem Fehler oder bei unvollständiger Eingabe.</translation>
     </message>
 </context>
 <context>
@@ -12053,14 +12167,6 @@ Exit-Status: 0, wenn kein Problem gefunden wurde, 1 bei einer Warnung oder Schli
         <translation>Die Anfragen unter dieser Zeile sind auf die Datenbank angewendet.</translation>
     </message>
     <message>
-        <source>The requests below this line are committed, but not yet in this member&apos;s database. They can be applied in memory and saved in a snapshot.</source>
-        <translation>Die Anfragen unter dieser Zeile sind committet, aber noch nicht in der Datenbank dieses Members. Sie lassen sich im Speicher anwenden und in einem Snapshot sichern.</translation>
-    </message>
-    <message>
-        <source>These files do not show whether the requests below this line were committed. They may have been acknowledged to clients. You choose whether to apply them in memory.</source>
-        <translation>Diese Dateien zeigen nicht, ob die Anfragen unter dieser Zeile committet wurden. Sie können Clients bestätigt worden sein. Sie entscheiden, ob sie im Speicher angewendet werden.</translation>
-    </message>
-    <message>
         <source>A later leader overwrote this request, so it was never applied.</source>
         <translation>Ein späterer Leader hat diese Anfrage überschrieben. Sie wurde also nie ausgeführt.</translation>
     </message>
@@ -12135,6 +12241,14 @@ Exit-Status: 0, wenn kein Problem gefunden wurde, 1 bei einer Warnung oder Schli
     <message>
         <source>Written at revision %1.</source>
         <translation>Geschrieben bei Revision %1.</translation>
+    </message>
+    <message>
+        <source>The requests below this line are committed, but not yet in this member&apos;s database. This tab includes them, as etcd does at its start.</source>
+        <translation>Die Anfragen unter dieser Zeile sind committet, aber noch nicht in der Datenbank dieses Members. Dieser Tab bezieht sie ein, wie etcd beim Start.</translation>
+    </message>
+    <message>
+        <source>These files do not show whether the requests below this line were committed. They may have been acknowledged to clients.</source>
+        <translation>Diese Dateien zeigen nicht, ob die Anfragen unter dieser Zeile committet wurden. Sie können Clients bestätigt worden sein.</translation>
     </message>
 </context>
 <context>
@@ -13528,10 +13642,6 @@ Exit-Status: 0, wenn kein Problem gefunden wurde, 1 bei einer Warnung oder Schli
         <translation>Liest die Schlüssel einer beschädigten Datenbank: certain (Standard) oder uncertain.</translation>
     </message>
     <message>
-        <source>Only the last --snapshot is read. %1 is ignored.</source>
-        <translation>Nur der letzte --snapshot wird gelesen. %1 wird ignoriert.</translation>
-    </message>
-    <message>
         <source>CA certificate that verifies the server.</source>
         <translation>CA-Zertifikat, mit dem der Server geprüft wird.</translation>
     </message>
@@ -13550,10 +13660,6 @@ Exit-Status: 0, wenn kein Problem gefunden wurde, 1 bei einer Warnung oder Schli
     <message>
         <source>With --salvage, also searches unreferenced pages.</source>
         <translation>Durchsucht mit --salvage auch nicht referenzierte Seiten.</translation>
-    </message>
-    <message>
-        <source>Replays the WAL in memory: agreed (committed entries) or all.</source>
-        <translation>Spielt das WAL im Speicher ab: agreed (committete Einträge) oder all.</translation>
     </message>
     <message>
         <source>Reads this snapshot or data directory, also in an archive or a pipe. - is stdin.</source>
@@ -13586,6 +13692,14 @@ Exit-Status: 0, wenn kein Problem gefunden wurde, 1 bei einer Warnung oder Schli
     <message>
         <source>--base-path differs from the path in the address.</source>
         <translation>--base-path weicht vom Pfad in der Adresse ab.</translation>
+    </message>
+    <message>
+        <source>Give only one --snapshot or --profile. Run the subcommand once for each.</source>
+        <translation>Geben Sie --snapshot oder --profile nur einmal an. Führen Sie den Unterbefehl für jedes einzeln aus.</translation>
+    </message>
+    <message>
+        <source>WAL entries to include: agreed (committed, the default) or all.</source>
+        <translation>Einzubeziehende WAL-Einträge: agreed (committet, Standard) oder all.</translation>
     </message>
 </context>
 <context>
@@ -13765,20 +13879,12 @@ Exit-Status: 0, wenn kein Problem gefunden wurde, 1 bei einer Warnung oder Schli
         <translation>von einem Member gelesen, evtl. veraltet</translation>
     </message>
     <message>
-        <source>This is incomplete: it has only the certain keys of a damaged database.</source>
-        <translation>Dies ist unvollständig: Es enthält nur die sicheren Schlüssel einer beschädigten Datenbank.</translation>
-    </message>
-    <message>
         <source>These keys are uncertain: they may have had other values, or may have been deleted. Other keys are missing.</source>
         <translation>Diese Schlüssel sind unsicher: Sie hatten vielleicht andere Werte oder waren gelöscht. Andere Schlüssel fehlen.</translation>
     </message>
     <message>
         <source>The database is damaged. A key that is not here may be among the certain keys, or lost.</source>
         <translation>Die Datenbank ist beschädigt. Ein Schlüssel, der hier fehlt, kann unter den sicheren Schlüsseln oder verloren sein.</translation>
-    </message>
-    <message>
-        <source>The database is damaged or missing. A key that is not here may be among the uncertain keys, or lost.</source>
-        <translation>Die Datenbank ist beschädigt oder fehlt. Ein Schlüssel, der hier fehlt, kann unter den unsicheren Schlüsseln oder verloren sein.</translation>
     </message>
     <message>
         <source>%1 behind</source>
@@ -13804,6 +13910,14 @@ Exit-Status: 0, wenn kein Problem gefunden wurde, 1 bei einer Warnung oder Schli
     <message>
         <source>Writes arrive faster than the connection can deliver them. Key names and the open key are polled until the load drops.</source>
         <translation>Es wird mehr geschrieben, als die Verbindung überträgt. Bis die Last sinkt, werden Schlüsselnamen und der offene Schlüssel regelmäßig neu geladen.</translation>
+    </message>
+    <message>
+        <source>This is incomplete: it has only the certain keys of a damaged database or WAL.</source>
+        <translation>Das ist unvollständig: Es enthält nur die sicheren Schlüssel einer beschädigten Datenbank oder eines beschädigten WAL.</translation>
+    </message>
+    <message>
+        <source>The database or the WAL is damaged or missing. A key that is not here may be among the uncertain keys, or lost.</source>
+        <translation>Die Datenbank oder das WAL ist beschädigt oder fehlt. Ein Schlüssel, der hier fehlt, kann unter den unsicheren Schlüsseln sein oder verloren.</translation>
     </message>
 </context>
 <context>
@@ -14796,6 +14910,10 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
             <numerusform>%Ln Schlüssel steht im Konflikt: Das Ziel wurde nach dem Lesen der Quelle oder nach einer früheren Vorschau geändert.</numerusform>
             <numerusform>%Ln Schlüssel stehen im Konflikt: Das Ziel wurde nach dem Lesen der Quelle oder nach einer früheren Vorschau geändert.</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>The destination has changed, and has none of the keys that this copy wrote. It may have been restored from a backup. Start again with a new preview.</source>
+        <translation>Das Ziel hat sich geändert und hat keinen der Schlüssel, die diese Kopie schrieb. Vielleicht wurde es aus einem Backup wiederhergestellt. Beginnen Sie mit einer neuen Vorschau.</translation>
     </message>
 </context>
 <context>
@@ -15969,10 +16087,10 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
     <message>
         <source>The figures of a cluster are an estimate, unless --exact is given. Those of a snapshot are exact.
 The default source is the ETCDCTL_ variables, then 127.0.0.1:2379.
-Exit status: 0, or 2 after an error.</source>
+Exit status: 0, or 2 after an error or if the input is incomplete.</source>
         <translation>Die Zahlen eines Clusters sind ohne --exact geschätzt. Die eines Snapshots sind genau.
-Ohne Quelle gelten die ETCDCTL_-Variablen, danach 127.0.0.1:2379.
-Exit-Status: 0, oder 2 nach einem Fehler.</translation>
+Ohne Quelle gelten die ETCDCTL_-Variablen, sonst 127.0.0.1:2379.
+Exit-Status: 0, oder 2 nach einem Fehler oder bei unvollständiger Eingabe.</translation>
     </message>
 </context>
 <context>
@@ -16109,12 +16227,6 @@ Exit-Status: 0, oder 2 nach einem Fehler.</translation>
         <translation>Die Abfrage ist die von find. Einfacher Text findet auch einen Benutzer:</translation>
     </message>
     <message>
-        <source>Passwords, their hashes and tokens are never printed.
-Exit status: 0 if a request was found, 1 if none was, 2 after an error.</source>
-        <translation>Passwörter, ihre Hashes und Tokens werden nie ausgegeben.
-Exit-Status: 0, wenn eine Anfrage gefunden wurde, 1, wenn keine, 2 nach einem Fehler.</translation>
-    </message>
-    <message>
         <source>Only prints deletes, writes, leases, members or access.</source>
         <translation>Gibt nur eine Gruppe aus: deletes, writes, leases, members oder access.</translation>
     </message>
@@ -16181,6 +16293,16 @@ Exit-Status: 0, wenn eine Anfrage gefunden wurde, 1, wenn keine, 2 nach einem Fe
     <message>
         <source>Only prints entries with this index or a lower one.</source>
         <translation>Gibt nur Einträge bis zu diesem Index aus.</translation>
+    </message>
+    <message>
+        <source>A part of the WAL could not be read, so requests may be missing.</source>
+        <translation>Ein Teil des WAL war nicht lesbar, daher können Anfragen fehlen.</translation>
+    </message>
+    <message>
+        <source>Passwords, their hashes and tokens are never printed.
+Exit status: 0 if a request was found, 1 if none was, 2 after an error or if the input is incomplete.</source>
+        <translation>Passwörter, ihre Hashes und Tokens werden nie ausgegeben.
+Exit-Status: 0, wenn eine Anfrage gefunden wurde, 1, wenn keine, 2 nach einem Fehler oder bei unvollständiger Eingabe.</translation>
     </message>
 </context>
 <context>
@@ -21409,12 +21531,16 @@ Nicht verfügbar: %2</translation>
 <context>
     <name>etcdscope::EndpointAgreement</name>
     <message>
-        <source>Warning: %1 does not accept the login of %2. It may be a different cluster.</source>
-        <translation>Warnung: %1 akzeptiert die Anmeldung von %2 nicht. Es kann ein anderer Cluster sein.</translation>
+        <source>%1 and %2 are different clusters.</source>
+        <translation>%1 und %2 sind verschiedene Cluster.</translation>
     </message>
     <message>
-        <source>Warning: %1 and %2 are different clusters. Keys are read from %1.</source>
-        <translation>Warnung: %1 und %2 sind verschiedene Cluster. Schlüssel werden von %1 gelesen.</translation>
+        <source>%2 does not accept the login of %1. It may be a different cluster.</source>
+        <translation>%2 akzeptiert die Anmeldung von %1 nicht. Es kann ein anderer Cluster sein.</translation>
+    </message>
+    <message>
+        <source>Give only the endpoints of one cluster.</source>
+        <translation>Geben Sie nur die Endpunkte eines Clusters an.</translation>
     </message>
 </context>
 <context>
@@ -22073,10 +22199,6 @@ Nicht verfügbar: %2</translation>
         <translation>Eine Zeile je Schlüssel mit seinen genauen Bytes und seiner TTL. Ein Import stellt beides wieder her.</translation>
     </message>
     <message>
-        <source>One file per key, with its exact bytes, for example for git. The names are without the prefix. Leases and TTLs are not kept.</source>
-        <translation>Eine Datei je Schlüssel mit seinen genauen Bytes, etwa für git. Die Namen sind ohne Präfix. Leases und TTLs bleiben nicht erhalten.</translation>
-    </message>
-    <message>
         <source>Cancel</source>
         <translation>Abbrechen</translation>
     </message>
@@ -22190,6 +22312,24 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>For kubectl apply, without server-assigned fields. Secrets are written decrypted, with their values. Other keys are skipped. An import does not restore the keys.</source>
         <translation>Für kubectl apply, ohne vom Server vergebene Felder. Secrets werden entschlüsselt mit ihren Werten geschrieben. Andere Schlüssel werden übersprungen. Ein Import stellt die Schlüssel nicht wieder her.</translation>
+    </message>
+    <message>
+        <source>One file per key, with its exact bytes, for example for git. The names are without the prefix. Keys with a lease or TTL are skipped.</source>
+        <translation>Eine Datei je Schlüssel mit den genauen Bytes, etwa für git. Die Namen sind ohne das Präfix. Schlüssel mit Lease oder TTL werden übersprungen.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln key(s) will be exported, except any that expire.</source>
+        <translation>
+            <numerusform>%Ln Schlüssel wird exportiert, sofern er nicht abläuft.</numerusform>
+            <numerusform>%Ln Schlüssel werden exportiert, außer denen, die ablaufen.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Skipped %Ln expiring key(s), because a file cannot store a TTL. JSON Lines keeps TTLs.</source>
+        <translation>
+            <numerusform>%Ln ablaufender Schlüssel übersprungen, weil eine Datei keine TTL speichern kann. JSON Lines behält TTLs.</numerusform>
+            <numerusform>%Ln ablaufende Schlüssel übersprungen, weil eine Datei keine TTL speichern kann. JSON Lines behält TTLs.</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -22788,13 +22928,6 @@ Nicht verfügbar: %2</translation>
         </translation>
     </message>
     <message numerus="yes">
-        <source>The TTL of %Ln key(s) was not exported.</source>
-        <translation>
-            <numerusform>Die TTL von %Ln Schlüssel wurde nicht exportiert.</numerusform>
-            <numerusform>Die TTL von %Ln Schlüsseln wurde nicht exportiert.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>Skipped %Ln empty directories.</source>
         <translation>
             <numerusform>%Ln leeres Verzeichnis übersprungen.</numerusform>
@@ -22812,6 +22945,13 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Files</source>
         <translation>Dateien</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln expiring key(s) will be skipped, and count as missing.</source>
+        <translation>
+            <numerusform>%Ln ablaufender Schlüssel wird übersprungen und gilt als fehlend.</numerusform>
+            <numerusform>%Ln ablaufende Schlüssel werden übersprungen und gelten als fehlend.</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -28194,54 +28334,6 @@ Nicht verfügbar: %2</translation>
     </message>
 </context>
 <context>
-    <name>etcdscope::MemberCards</name>
-    <message numerus="yes">
-        <source>%Ln request(s) applied</source>
-        <translation>
-            <numerusform>%Ln Anfrage angewendet</numerusform>
-            <numerusform>%Ln Anfragen angewendet</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Apply in Memory</source>
-        <translation>Im Speicher anwenden</translation>
-    </message>
-    <message>
-        <source>The entries after %1 cannot be applied</source>
-        <translation>Die Einträge nach %1 lassen sich nicht anwenden</translation>
-    </message>
-    <message>
-        <source>%1, counting uncertain keys</source>
-        <translation>%1, unsichere Schlüssel mitgezählt</translation>
-    </message>
-    <message>
-        <source>Selects which WAL requests this tab applies on top of the database. The files do not change.</source>
-        <translation>Wählt, welche WAL-Anfragen dieser Tab auf die Datenbank anwendet. Die Dateien ändern sich nicht.</translation>
-    </message>
-    <message>
-        <source>Database only</source>
-        <translation>Nur die Datenbank</translation>
-    </message>
-    <message numerus="yes">
-        <source>With %Ln committed request(s)</source>
-        <translation>
-            <numerusform>Mit %Ln committeten Anfrage</numerusform>
-            <numerusform>Mit %Ln committeten Anfragen</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Also with %Ln possibly uncommitted request(s)</source>
-        <translation>
-            <numerusform>Auch mit %Ln evtl. nicht committeten Anfrage</numerusform>
-            <numerusform>Auch mit %Ln evtl. nicht committeten Anfragen</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1: %2 at revision %3</source>
-        <translation>%1: %2 bei Revision %3</translation>
-    </message>
-</context>
-<context>
     <name>etcdscope::MemberFilesPage</name>
     <message>
         <source>&amp;Find</source>
@@ -30117,6 +30209,10 @@ Nicht verfügbar: %2</translation>
         <source>Nothing to compact: the history already starts at revision %1. Enter a later revision.</source>
         <translation>Nichts zu kompaktieren: Der Verlauf beginnt bereits bei Revision %1. Geben Sie eine spätere Revision ein.</translation>
     </message>
+    <message>
+        <source>If defragmenting is not enough, the history before revision %1 is permanently lost. Clients that watch from there must then reload their keys.</source>
+        <translation>Genügt das Defragmentieren nicht, geht der Verlauf vor Revision %1 endgültig verloren. Clients, die ab dort beobachten, müssen dann ihre Schlüssel neu laden.</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::PlanView</name>
@@ -31061,10 +31157,6 @@ Nicht verfügbar: %2</translation>
         <translation>Ungenutzte Seiten durchsuchen</translation>
     </message>
     <message>
-        <source>Apply in Memory</source>
-        <translation>Im Speicher anwenden</translation>
-    </message>
-    <message>
         <source>Cancel</source>
         <translation>Abbrechen</translation>
     </message>
@@ -31097,19 +31189,20 @@ Nicht verfügbar: %2</translation>
         <translation>Aus WAL neu aufbauen</translation>
     </message>
     <message>
-        <source>Show Database Only</source>
-        <translation>Nur Datenbank zeigen</translation>
-    </message>
-    <message numerus="yes">
-        <source>The WAL has %Ln committed request(s) that the database lacks.</source>
-        <translation>
-            <numerusform>Das WAL hat %Ln committete Anfrage, die der Datenbank fehlt.</numerusform>
-            <numerusform>Das WAL hat %Ln committete Anfragen, die der Datenbank fehlen.</numerusform>
-        </translation>
-    </message>
-    <message>
         <source>Reloading files…</source>
         <translation>Dateien werden neu geladen…</translation>
+    </message>
+    <message>
+        <source>Include Requests</source>
+        <translation>Anfragen einbeziehen</translation>
+    </message>
+    <message>
+        <source>Show Committed Only</source>
+        <translation>Nur Committetes zeigen</translation>
+    </message>
+    <message>
+        <source>Use Database</source>
+        <translation>Datenbank verwenden</translation>
     </message>
 </context>
 <context>
@@ -32542,6 +32635,10 @@ Nicht verfügbar: %2</translation>
         <source>The client loses its lock or candidacy, and only finds out if it watches the lease.</source>
         <translation>Der Client verliert seine Sperre oder Kandidatur und merkt das nur, wenn er die Lease beobachtet.</translation>
     </message>
+    <message>
+        <source>This cannot be fully undone: some values could not be read, or are too large to keep.</source>
+        <translation>Das lässt sich nicht ganz rückgängig machen: Einige Werte waren nicht lesbar oder sind zu groß zum Aufbewahren.</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::RowModel</name>
@@ -32666,6 +32763,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Maintenance incomplete</source>
         <translation>Wartung unvollständig</translation>
+    </message>
+    <message>
+        <source>The members freed %1. The history was not compacted.</source>
+        <translation>Die Member haben %1 freigegeben. Der Verlauf wurde nicht kompaktiert.</translation>
     </message>
 </context>
 <context>
@@ -32853,10 +32954,6 @@ Nicht verfügbar: %2</translation>
         <translation>Er erhält nur die sicheren Schlüssel (%1).</translation>
     </message>
     <message>
-        <source>Entries after %1 cannot be applied, so later changes are missing.</source>
-        <translation>Einträge nach %1 lassen sich nicht anwenden, daher fehlen spätere Änderungen.</translation>
-    </message>
-    <message>
         <source>Writing the snapshot…</source>
         <translation>Der Snapshot wird geschrieben…</translation>
     </message>
@@ -32957,16 +33054,8 @@ Nicht verfügbar: %2</translation>
         <translation>Schlüssel: %1. Revision: %2. Einträge aus dem WAL: %3.</translation>
     </message>
     <message>
-        <source>&amp;Database only</source>
-        <translation>Nur die &amp;Datenbank</translation>
-    </message>
-    <message>
         <source>Rebuilt from the co&amp;mmitted WAL requests</source>
         <translation>Aus den co&amp;mmitteten WAL-Anfragen neu aufgebaut</translation>
-    </message>
-    <message>
-        <source>With the missing co&amp;mmitted requests</source>
-        <translation>Mit den fehlenden co&amp;mmitteten Anfragen</translation>
     </message>
     <message>
         <source>Also with possibly u&amp;ncommitted requests</source>
@@ -33027,6 +33116,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Reading files…</source>
         <translation>Dateien werden gelesen…</translation>
+    </message>
+    <message>
+        <source>With the co&amp;mmitted WAL requests</source>
+        <translation>Mit den co&amp;mmitteten WAL-Anfragen</translation>
     </message>
 </context>
 <context>
@@ -35505,6 +35598,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>There are no keys here.</source>
         <translation>Hier gibt es keine Schlüssel.</translation>
+    </message>
+    <message>
+        <source>The table is not fully loaded, or more than %1 rows match. Load all rows, or enter a query on the Transfer page, which also searches subfolders.</source>
+        <translation>Die Tabelle ist nicht ganz geladen, oder mehr als %1 Zeilen passen. Laden Sie alle Zeilen, oder geben Sie auf der Seite „Transfer“ eine Abfrage ein, die auch Unterordner durchsucht.</translation>
     </message>
 </context>
 <context>
@@ -38076,10 +38173,6 @@ Nicht verfügbar: %2</translation>
         <translation>Dieser Benutzer darf nur %1 lesen. Andere Schlüssel werden ausgelassen.</translation>
     </message>
     <message>
-        <source>The cluster also has the v2 API. Its keys are only read with --api v2.</source>
-        <translation>Der Cluster hat auch die v2-API. Deren Schlüssel werden nur mit --api v2 gelesen.</translation>
-    </message>
-    <message>
         <source>The v2 API does not list names that begin with “_”.</source>
         <translation>Die v2-API listet keine Namen auf, die mit „_“ beginnen.</translation>
     </message>
@@ -38140,10 +38233,6 @@ Nicht verfügbar: %2</translation>
         <translation>Um stattdessen die unsicheren Schlüssel zu lesen, verwenden Sie --salvage=uncertain.</translation>
     </message>
     <message>
-        <source>To apply them in memory, add --apply agreed.</source>
-        <translation>Um sie im Speicher anzuwenden, fügen Sie --apply agreed hinzu.</translation>
-    </message>
-    <message>
         <source>To read it too, give the data directory: %1</source>
         <translation>Um es mitzulesen, geben Sie das Datenverzeichnis an: %1</translation>
     </message>
@@ -38158,28 +38247,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>--apply needs a data directory. %1 has no WAL.</source>
         <translation>--apply braucht ein Datenverzeichnis. %1 hat kein WAL.</translation>
-    </message>
-    <message>
-        <source>To rebuild the keys from the WAL, add --apply agreed.</source>
-        <translation>Um die Schlüssel aus dem WAL aufzubauen, fügen Sie --apply agreed hinzu.</translation>
-    </message>
-    <message numerus="yes">
-        <source>The WAL has %Ln committed request(s) that the database lacks.</source>
-        <translation>
-            <numerusform>Das WAL hat %Ln committete Anfrage, die der Datenbank fehlt.</numerusform>
-            <numerusform>Das WAL hat %Ln committete Anfragen, die der Datenbank fehlen.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln more request(s) may have been committed. To apply them too, use --apply all.</source>
-        <translation>
-            <numerusform>%Ln weitere Anfrage ist vielleicht committet. --apply all wendet auch sie an.</numerusform>
-            <numerusform>%Ln weitere Anfragen sind vielleicht committet. --apply all wendet auch sie an.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Requests after WAL entry %1 cannot be applied, so newer changes may be missing.</source>
-        <translation>Anfragen nach WAL-Eintrag %1 lassen sich nicht anwenden, daher können neuere Änderungen fehlen.</translation>
     </message>
     <message>
         <source>Unreferenced pages may have more keys. To search them, use --salvage=uncertain --unused-pages.</source>
@@ -38230,10 +38297,6 @@ Nicht verfügbar: %2</translation>
         <translation>Der Name im Client-Zertifikat, „%1“, ist kein etcd-Benutzer.</translation>
     </message>
     <message>
-        <source>There are no v3 keys, and the v2 keys cannot be read from files.</source>
-        <translation>Es gibt keine v3-Schlüssel, und die v2-Schlüssel können nicht aus Dateien gelesen werden.</translation>
-    </message>
-    <message>
         <source>If you have checked that this certificate is the server&apos;s, trust it with --fingerprint %1</source>
         <translation>Wenn Sie geprüft haben, dass dieses Zertifikat dem Server gehört, vertrauen Sie ihm mit --fingerprint %1</translation>
     </message>
@@ -38244,6 +38307,22 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>To connect without it, add %1 to no_proxy.</source>
         <translation>Um ohne ihn zu verbinden, fügen Sie %1 zu no_proxy hinzu.</translation>
+    </message>
+    <message>
+        <source>To include them, add --apply all.</source>
+        <translation>Mit --apply all werden sie einbezogen.</translation>
+    </message>
+    <message>
+        <source>The source shows only some of the keys. Choose those with --prefix.</source>
+        <translation>Die Quelle zeigt nur einen Teil der Schlüssel. Wählen Sie diese mit --prefix.</translation>
+    </message>
+    <message>
+        <source>The v2 keys cannot be read from files. To read only the v3 keys, use --snapshot with --api v3.</source>
+        <translation>Die v2-Schlüssel lassen sich nicht aus Dateien lesen. Um nur die v3-Schlüssel zu lesen, verwenden Sie --snapshot mit --api v3.</translation>
+    </message>
+    <message>
+        <source>The cluster also has v2 keys that may match, and they are left out. Choose the API with --api v2 or --api v3.</source>
+        <translation>Der Cluster hat auch v2-Schlüssel, die passen können; sie sind ausgelassen. Wählen Sie die API mit --api v2 oder --api v3.</translation>
     </message>
 </context>
 <context>

@@ -459,6 +459,13 @@
             <numerusform>%Ln objects have no manifest.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>Left out %Ln object(s) that the cluster still has. To print them too, add --existing.</source>
+        <translation>
+            <numerusform>Left out %Ln object that the cluster still has. To print it too, add --existing.</numerusform>
+            <numerusform>Left out %Ln objects that the cluster still has. To print them too, add --existing.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>MemberFilesText</name>
@@ -488,6 +495,13 @@
         <translation>
             <numerusform>Also %Ln uncertain key</numerusform>
             <numerusform>Also %Ln uncertain keys</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln more request(s) may have been committed.</source>
+        <translation>
+            <numerusform>%Ln more request may have been committed.</numerusform>
+            <numerusform>%Ln more requests may have been committed.</numerusform>
         </translation>
     </message>
 </context>
@@ -1602,6 +1616,20 @@
             <numerusform>This file cannot be imported, because %Ln values are written decoded, such as %1 (%2). To keep the exact bytes, export as JSON Lines.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%Ln key(s) will be exported, except any that expire.</source>
+        <translation>
+            <numerusform>%Ln key will be exported, unless it expires.</numerusform>
+            <numerusform>%Ln keys will be exported, except any that expire.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Skipped %Ln expiring key(s), because a file cannot store a TTL. JSON Lines keeps TTLs.</source>
+        <translation>
+            <numerusform>Skipped %Ln expiring key, because a file cannot store a TTL. JSON Lines keeps TTLs.</numerusform>
+            <numerusform>Skipped %Ln expiring keys, because a file cannot store a TTL. JSON Lines keeps TTLs.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::FileOpener</name>
@@ -1673,17 +1701,17 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>The TTL of %Ln key(s) was not exported.</source>
-        <translation>
-            <numerusform>The TTL of %Ln key was not exported.</numerusform>
-            <numerusform>The TTLs of %Ln keys were not exported.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>Skipped %Ln empty directories.</source>
         <translation>
             <numerusform>Skipped %Ln empty directory.</numerusform>
             <numerusform>Skipped %Ln empty directories.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln expiring key(s) will be skipped, and count as missing.</source>
+        <translation>
+            <numerusform>%Ln expiring key will be skipped, and counts as missing.</numerusform>
+            <numerusform>%Ln expiring keys will be skipped, and count as missing.</numerusform>
         </translation>
     </message>
 </context>
@@ -1929,30 +1957,6 @@
     </message>
 </context>
 <context>
-    <name>etcdscope::MemberCards</name>
-    <message numerus="yes">
-        <source>%Ln request(s) applied</source>
-        <translation>
-            <numerusform>%Ln request applied</numerusform>
-            <numerusform>%Ln requests applied</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>With %Ln committed request(s)</source>
-        <translation>
-            <numerusform>With %Ln committed request</numerusform>
-            <numerusform>With %Ln committed requests</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Also with %Ln possibly uncommitted request(s)</source>
-        <translation>
-            <numerusform>Also with %Ln possibly uncommitted request</numerusform>
-            <numerusform>Also with %Ln possibly uncommitted requests</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>etcdscope::MessageBar</name>
     <message numerus="yes">
         <source>%Ln more</source>
@@ -2108,16 +2112,6 @@
         <translation>
             <numerusform>%Ln key had a lease, which is not restored.</numerusform>
             <numerusform>%Ln keys had a lease, which is not restored.</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>etcdscope::RecoveryBars</name>
-    <message numerus="yes">
-        <source>The WAL has %Ln committed request(s) that the database lacks.</source>
-        <translation>
-            <numerusform>The WAL has %Ln committed request that the database lacks.</numerusform>
-            <numerusform>The WAL has %Ln committed requests that the database lacks.</numerusform>
         </translation>
     </message>
 </context>
@@ -2503,23 +2497,6 @@
         <translation>
             <numerusform>%Ln edit was not staged. Open %1 to see why.</numerusform>
             <numerusform>%Ln edits were not staged. Open %1 to see why.</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>etcdscope::VerbSource</name>
-    <message numerus="yes">
-        <source>The WAL has %Ln committed request(s) that the database lacks.</source>
-        <translation>
-            <numerusform>The WAL has %Ln committed request that the database lacks.</numerusform>
-            <numerusform>The WAL has %Ln committed requests that the database lacks.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln more request(s) may have been committed. To apply them too, use --apply all.</source>
-        <translation>
-            <numerusform>%Ln more request may have been committed. To apply it too, use --apply all.</numerusform>
-            <numerusform>%Ln more requests may have been committed. To apply them too, use --apply all.</numerusform>
         </translation>
     </message>
 </context>

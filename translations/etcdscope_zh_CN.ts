@@ -319,10 +319,6 @@
         <translation>路由需要 uri 或 uris 中的一个。</translation>
     </message>
     <message>
-        <source>A rule has the form Host(`name`), with backticks around each argument.</source>
-        <translation>规则的形式为 Host(`name`)，每个参数用反引号括起。</translation>
-    </message>
-    <message>
         <source>A running instance does not register again while its lease lives.</source>
         <translation>租约有效期间，运行中的实例不会重新注册。</translation>
     </message>
@@ -598,6 +594,70 @@
         <source>It never sees this cluster.</source>
         <translation>它永远看不到此集群。</translation>
     </message>
+    <message>
+        <source>UDP Routers</source>
+        <translation>UDP 路由器</translation>
+    </message>
+    <message>
+        <source>UDP Services</source>
+        <translation>UDP 服务</translation>
+    </message>
+    <message>
+        <source>A rule has the form Matcher(`value`), with backticks around each argument. No argument may be empty. Join matchers with &amp;&amp; or ||, and break a line only after these.</source>
+        <translation>规则的形式为 Matcher(`值`)，每个参数都用反引号括起，且不能为空。请用 &amp;&amp; 或 || 连接匹配器，并且只在其后换行。</translation>
+    </message>
+    <message>
+        <source>The rule has an unknown matcher. Use Host, HostRegexp, Path, PathPrefix, PathRegexp, Method, Header, HeaderRegexp, Query, QueryRegexp or ClientIP.</source>
+        <translation>规则含有未知的匹配器。请使用 Host、HostRegexp、Path、PathPrefix、PathRegexp、Method、Header、HeaderRegexp、Query、QueryRegexp 或 ClientIP。</translation>
+    </message>
+    <message>
+        <source>The rule has an unknown matcher. With ruleSyntax v2, use Host, HostHeader, HostRegexp, Path, PathPrefix, Method, Headers, HeadersRegexp, Query or ClientIP.</source>
+        <translation>规则含有未知的匹配器。ruleSyntax 为 v2 时，请使用 Host、HostHeader、HostRegexp、Path、PathPrefix、Method、Headers、HeadersRegexp、Query 或 ClientIP。</translation>
+    </message>
+    <message>
+        <source>The rule has an unknown matcher. Use HostSNI, HostSNIRegexp, ClientIP or ALPN.</source>
+        <translation>规则含有未知的匹配器。请使用 HostSNI、HostSNIRegexp、ClientIP 或 ALPN。</translation>
+    </message>
+    <message>
+        <source>A matcher has too many arguments. Repeat it for each value, joined by ||, or set ruleSyntax to v2.</source>
+        <translation>某个匹配器的参数过多。请为每个值重复该匹配器并用 || 连接，或将 ruleSyntax 设为 v2。</translation>
+    </message>
+    <message>
+        <source>Header and HeaderRegexp take a name and a value.</source>
+        <translation>Header 和 HeaderRegexp 需要一个名称和一个值。</translation>
+    </message>
+    <message>
+        <source>With ruleSyntax v2, Headers, HeadersRegexp and Query take pairs of a name and a value.</source>
+        <translation>ruleSyntax 为 v2 时，Headers、HeadersRegexp 和 Query 需要成对的名称和值。</translation>
+    </message>
+    <message>
+        <source>A path in the rule must begin with a slash.</source>
+        <translation>规则中的路径必须以斜杠开头。</translation>
+    </message>
+    <message>
+        <source>A host in the rule must be ASCII. Write an international name in Punycode.</source>
+        <translation>规则中的主机名必须是 ASCII。国际化域名请写成 Punycode。</translation>
+    </message>
+    <message>
+        <source>ClientIP takes an IP address or a CIDR range, such as 192.0.2.0/24.</source>
+        <translation>ClientIP 需要一个 IP 地址或 CIDR 范围，例如 192.0.2.0/24。</translation>
+    </message>
+    <message>
+        <source>A regular expression in the rule is not valid in Go, which has no lookarounds or backreferences.</source>
+        <translation>规则中的某个正则表达式在 Go 中无效。Go 不支持环视和反向引用。</translation>
+    </message>
+    <message>
+        <source>HostSNI takes * or an ASCII host name. Unless ruleSyntax is v2, the name may begin with “*.”.</source>
+        <translation>HostSNI 需要 * 或 ASCII 主机名。除非 ruleSyntax 为 v2，名称可以以“*.”开头。</translation>
+    </message>
+    <message>
+        <source>HostSNI with a host name needs TLS. Set tls to true, or use HostSNI(`*`).</source>
+        <translation>带主机名的 HostSNI 需要 TLS。请将 tls 设为 true，或使用 HostSNI(`*`)。</translation>
+    </message>
+    <message>
+        <source>The protocol acme-tls/1 is reserved for Traefik itself.</source>
+        <translation>协议 acme-tls/1 保留给 Traefik 自身使用。</translation>
+    </message>
 </context>
 <context>
     <name>BackButton</name>
@@ -785,10 +845,6 @@
         <translation>已重命名 %1</translation>
     </message>
     <message>
-        <source>Stopped because the cluster&apos;s data was replaced, for example by a backup. %1 Select the remaining keys again.</source>
-        <translation>集群数据已被替换（例如从备份恢复），操作已停止。%1 请重新选择其余的键。</translation>
-    </message>
-    <message>
         <source>Nothing was written. %1</source>
         <translation>未写入任何内容。%1</translation>
     </message>
@@ -807,6 +863,18 @@
     <message>
         <source>%1 Directories</source>
         <translation>%1 个目录</translation>
+    </message>
+    <message>
+        <source>%1 more deleted than the preview listed, which Undo cannot bring back</source>
+        <translation>比预览多删除了 %1 个，撤销无法恢复它们</translation>
+    </message>
+    <message>
+        <source>Stopped because the cluster&apos;s data was replaced, for example by a backup. Earlier writes may be gone. Check the keys, and select them again.</source>
+        <translation>已停止，因为集群的数据已被替换（例如从备份恢复）。之前的写入可能已丢失。请检查这些键并重新选择。</translation>
+    </message>
+    <message>
+        <source>Not finished, and its writes were undone. Select the keys again to start over.</source>
+        <translation>未完成，且其写入已被撤销。请重新选择这些键以重新开始。</translation>
     </message>
 </context>
 <context>
@@ -1222,6 +1290,10 @@
     <message>
         <source>A lease has ended.</source>
         <translation>有租约已结束。</translation>
+    </message>
+    <message>
+        <source>Stopped because the cluster&apos;s data was replaced, for example by a backup. Changes that were already written may be gone. They are in Change History, and the others are still staged.</source>
+        <translation>已停止，因为集群的数据已被替换（例如从备份恢复）。已写入的变更可能已丢失。它们在变更历史中，其余变更仍处于暂存状态。</translation>
     </message>
 </context>
 <context>
@@ -4501,12 +4573,6 @@ Try &apos;%1 --help&apos;.
         <translation>查询可以是纯文本，也可以是针对字段和键元数据的条件：</translation>
     </message>
     <message>
-        <source>The default source is the ETCDCTL_ variables, then 127.0.0.1:2379.
-Exit status: 0 if a key was found, 1 if none was, 2 after an error.</source>
-        <translation>未指定来源时，先使用 ETCDCTL_ 环境变量，其次是 127.0.0.1:2379。
-退出状态：找到键为 0，未找到为 1，出错为 2。</translation>
-    </message>
-    <message>
         <source>Prints these fields after each key, separated by tabs: a,b,@modified</source>
         <translation>在每个键之后输出这些字段，以制表符分隔：a,b,@modified</translation>
     </message>
@@ -4517,6 +4583,12 @@ Exit status: 0 if a key was found, 1 if none was, 2 after an error.</source>
     <message>
         <source>Finds all words of the query, in any order.</source>
         <translation>查找查询中的所有词，顺序不限。</translation>
+    </message>
+    <message>
+        <source>The default source is the ETCDCTL_ variables, then 127.0.0.1:2379.
+Exit status: 0 if a key was found, 1 if none was, 2 after an error or if the input is incomplete.</source>
+        <translation>未指定来源时，先使用 ETCDCTL_ 环境变量，其次是 127.0.0.1:2379。
+退出状态：找到键为 0，未找到为 1，出错或输入不完整为 2。</translation>
     </message>
 </context>
 <context>
@@ -4583,6 +4655,10 @@ Exit status: 0 if a key was found, 1 if none was, 2 after an error.</source>
     <message>
         <source>To use the query as a regular expression, add --regex.</source>
         <translation>要将查询用作正则表达式，请添加 --regex。</translation>
+    </message>
+    <message>
+        <source>What was skipped may match too. To leave it out, add a condition on @key.</source>
+        <translation>被跳过的内容也可能匹配。要排除它们，请添加针对 @key 的条件。</translation>
     </message>
 </context>
 <context>
@@ -5100,10 +5176,6 @@ Exit status: 0 if a key was found, 1 if none was, 2 after an error.</source>
     <message>
         <source>Member information may be stale.</source>
         <translation>已知的成员信息可能已过时。</translation>
-    </message>
-    <message>
-        <source>“Clear NOSPACE Alarm…” does both, but also discards all older revisions.</source>
-        <translation>“清除 NOSPACE 告警…”会完成这两步，但也会丢弃所有更早的修订版本。</translation>
     </message>
     <message>
         <source>Clear NOSPACE Alarm…</source>
@@ -5995,10 +6067,6 @@ Exit status: 0 if a key was found, 1 if none was, 2 after an error.</source>
         <translation>可以释放足够的空间：约剩 %1，须低于 %2。</translation>
     </message>
     <message>
-        <source>This frees enough: at most %1 will stay, and the limit is %2.</source>
-        <translation>可以释放足够的空间：最多剩 %1，须低于 %2。</translation>
-    </message>
-    <message>
         <source>This does not free enough: about %1 will stay, and the limit is %2.</source>
         <translation>无法释放足够的空间：约剩 %1，须低于 %2。</translation>
     </message>
@@ -6029,6 +6097,10 @@ Exit status: 0 if a key was found, 1 if none was, 2 after an error.</source>
     <message>
         <source>This probably does not free enough: an estimated %1 will stay, and the limit is %2.</source>
         <translation>据估算，无法释放足够的空间：约剩 %1，须低于 %2。</translation>
+    </message>
+    <message>
+        <source>Defragmenting should be enough: %1 is in use, and the limit is %2.</source>
+        <translation>整理碎片应该就够了：已使用 %1，上限为 %2。</translation>
     </message>
 </context>
 <context>
@@ -6095,9 +6167,9 @@ Exit status: 0 if a key was found, 1 if none was, 2 after an error.</source>
     </message>
     <message>
         <source>Secrets are not masked.
-Exit status: 0 if the key was found, 1 if it was not, 2 after an error.</source>
+Exit status: 0 if the key was found, 1 if it was not, 2 after an error or if the input is incomplete.</source>
         <translation>机密信息不会被遮盖。
-退出状态：找到键为 0，未找到为 1，出错为 2。</translation>
+退出状态：找到该键为 0，未找到为 1，出错或输入不完整为 2。</translation>
     </message>
 </context>
 <context>
@@ -6781,6 +6853,18 @@ Exit status: 0 if the key was found, 1 if it was not, 2 after an error.</source>
         <source>Line %1 has a backslash before a quote. Windows PowerShell 5 drops it, and PowerShell 7.3 keeps it. Remove the prompt, and write the value as it should be stored.</source>
         <translation>第 %1 行的引号前有反斜杠。Windows PowerShell 5 会去掉它，而 PowerShell 7.3 会保留它。请去掉提示符，并按应存储的样子写出值。</translation>
     </message>
+    <message>
+        <source>The file is incomplete: its end is missing, or the find command that wrote it could not read all keys.</source>
+        <translation>文件不完整：缺少结尾，或写入它的 find 命令未能读取所有键。</translation>
+    </message>
+    <message>
+        <source>The list has fewer items than its total. Some pages may be missing.</source>
+        <translation>列表的条目少于其 total 值，可能缺少某些分页。</translation>
+    </message>
+    <message>
+        <source>The file is incomplete: etcd reported more keys, probably because of --limit.</source>
+        <translation>文件不完整：etcd 报告还有更多的键，可能是因为使用了 --limit。</translation>
+    </message>
 </context>
 <context>
     <name>ImportText</name>
@@ -6886,10 +6970,6 @@ Exit status: 0 if the key was found, 1 if it was not, 2 after an error.</source>
         </translation>
     </message>
     <message>
-        <source>The list has fewer items than its total. Some pages may be missing.</source>
-        <translation>列表的条目少于其 total 值，可能缺少某些分页。</translation>
-    </message>
-    <message>
         <source>In line %1, a comment ends the value or the next line continues it. Programs differ here, so check that value.</source>
         <translation>第 %1 行的值被注释截断或延续到下一行。不同程序对此处理不同，请检查该值。</translation>
     </message>
@@ -6912,10 +6992,6 @@ Exit status: 0 if the key was found, 1 if it was not, 2 after an error.</source>
     <message>
         <source>The file has keys without values, probably because of --keys-only. New keys are created empty, and existing keys keep their values.</source>
         <translation>文件中的键没有值，可能是因为使用了 --keys-only。新键将以空值创建，已有的键保留原值。</translation>
-    </message>
-    <message>
-        <source>The file is incomplete: etcd reported more keys, probably because of --limit.</source>
-        <translation>文件不完整：etcd 报告还有更多的键，可能是因为使用了 --limit。</translation>
     </message>
     <message>
         <source>Line %1 has \n, \t or \\, which are imported literally. jq and MySQL use them as escapes.</source>
@@ -7060,20 +7136,12 @@ Exit status: 0 if the key was found, 1 if it was not, 2 after an error.</source>
         <translation>无法写入输出：%1</translation>
     </message>
     <message>
-        <source>%1 has only a part of the keys, as after etcdctl get --limit.</source>
-        <translation>%1 只包含部分键，如同 etcdctl get --limit 的输出。</translation>
-    </message>
-    <message>
         <source>%1 has no values, as after etcdctl get --keys-only.</source>
         <translation>%1 不包含值，如同 etcdctl get --keys-only 的输出。</translation>
     </message>
     <message>
         <source>Fix or remove the app definition. Without it, its checks and masks would be missing.</source>
         <translation>请修正或移除该应用定义。没有它，其检查和遮盖将会缺失。</translation>
-    </message>
-    <message>
-        <source>The source shows only some of the keys. Choose those with --prefix.</source>
-        <translation>来源只显示部分键。请用 --prefix 选择这些键。</translation>
     </message>
     <message>
         <source>Is put before the keys of a folder or a file. For a folder, the default is --prefix.</source>
@@ -8099,18 +8167,6 @@ Lease %2, in decimal %3</source>
         <translation>它可能存在于其他修订版本中。</translation>
     </message>
     <message>
-        <source>Use --no-crds if the cluster still has the CRDs. An older CRD can remove fields from objects in every namespace.</source>
-        <translation>如果集群仍有这些 CRD，请使用 --no-crds。较旧的 CRD 可能移除所有命名空间中对象的字段。</translation>
-    </message>
-    <message>
-        <source>Omits CustomResourceDefinitions. Use it for a running cluster.</source>
-        <translation>省略 CustomResourceDefinition。用于正在运行的集群。</translation>
-    </message>
-    <message>
-        <source>Also prints Events, and the objects that Kubernetes recreates.</source>
-        <translation>同时输出 Event 以及 Kubernetes 会重新创建的对象。</translation>
-    </message>
-    <message>
         <source>Prints a Kubernetes namespace for kubectl apply.</source>
         <translation>输出 Kubernetes 的一个命名空间，供 kubectl apply 使用。</translation>
     </message>
@@ -8119,6 +8175,32 @@ Lease %2, in decimal %3</source>
 Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <translation>未指定来源时使用 ETCDCTL_ 变量，其次是 127.0.0.1:2379。
 退出状态：0；出错或有对象没有清单时为 2。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Left out %Ln object(s) that the cluster still has. To print them too, add --existing.</source>
+        <translation>
+            <numerusform>已略去集群中仍存在的 %Ln 个对象。要一并输出，请添加 --existing。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Add --crds only if the cluster lacks the CRDs. An older CRD can remove fields from objects in every namespace.</source>
+        <translation>仅当集群缺少这些 CRD 时才添加 --crds。较旧的 CRD 可能会删除所有命名空间中对象的字段。</translation>
+    </message>
+    <message>
+        <source>Also prints CustomResourceDefinitions, for a cluster that lacks them.</source>
+        <translation>同时输出 CustomResourceDefinition，用于缺少它们的集群。</translation>
+    </message>
+    <message>
+        <source>With --rev, also prints the objects that the cluster still has.</source>
+        <translation>与 --rev 一起使用时，同时输出集群中仍存在的对象。</translation>
+    </message>
+    <message>
+        <source>Prints every object, including CRDs, Events and finished Jobs.</source>
+        <translation>输出所有对象，包括 CRD、Event 和已结束的 Job。</translation>
+    </message>
+    <message>
+        <source>Never prints CustomResourceDefinitions.</source>
+        <translation>从不输出 CustomResourceDefinition。</translation>
     </message>
 </context>
 <context>
@@ -8284,10 +8366,6 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         </translation>
     </message>
     <message>
-        <source>without the newer entries</source>
-        <translation>不含较新的条目</translation>
-    </message>
-    <message>
         <source>No problems found in these files.</source>
         <translation>未在这些文件中发现问题。</translation>
     </message>
@@ -8355,6 +8433,20 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <source>%1 at %2</source>
         <comment>keys, a revision</comment>
         <translation>%2 时的 %1</translation>
+    </message>
+    <message>
+        <source>Requests after WAL entry %1 cannot be applied, so newer changes may be missing.</source>
+        <translation>WAL 条目 %1 之后的请求无法应用，因此可能缺少较新的更改。</translation>
+    </message>
+    <message>
+        <source>The WAL is missing or incomplete, so newer changes may be missing.</source>
+        <translation>WAL 缺失或不完整，因此可能缺少较新的变更。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln more request(s) may have been committed.</source>
+        <translation>
+            <numerusform>另有 %Ln 个请求可能已提交。</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -9551,6 +9643,14 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <source>The steps are always in the order in which they run.</source>
         <translation>步骤始终按执行顺序排列。</translation>
     </message>
+    <message>
+        <source>If still too full: %1</source>
+        <translation>如果仍然过满：%1</translation>
+    </message>
+    <message>
+        <source>Not needed</source>
+        <translation>无需恢复</translation>
+    </message>
 </context>
 <context>
     <name>ProblemText</name>
@@ -9849,6 +9949,14 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
     <message>
         <source>Not checked: line %1 has syntax that only a shell can read.</source>
         <translation>未检查：第 %1 行的语法只有 shell 才能读取。</translation>
+    </message>
+    <message>
+        <source>Not valid JSON: the quotes are escaped with backslashes, as for a shell.</source>
+        <translation>不是有效的 JSON：引号像在 shell 中那样用反斜杠转义了。</translation>
+    </message>
+    <message>
+        <source>Remove Backslashes</source>
+        <translation>移除反斜杠</translation>
     </message>
 </context>
 <context>
@@ -11646,14 +11754,6 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <translation>--key-levels 需要一个不小于 0 的数字。</translation>
     </message>
     <message>
-        <source>The report is Markdown, and has no values or secrets.
-The default source is the ETCDCTL_ variables, then 127.0.0.1:2379. With --log and neither, no cluster is queried.
-Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no report could be made.</source>
-        <translation>报告为 Markdown 格式，不含值或机密。
-未指定来源时，先使用 ETCDCTL_ 变量，再使用 127.0.0.1:2379。若指定了 --log 且没有来源和变量，则不询问集群。
-退出状态：未发现问题为 0，有警告或更严重的问题为 1，无法生成报告为 2。</translation>
-    </message>
-    <message>
         <source>--log and --snapshot cannot both read standard input.</source>
         <translation>--log 和 --snapshot 不能同时读取标准输入。</translation>
     </message>
@@ -11672,6 +11772,18 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
     <message>
         <source>Also reads metrics here, as from --listen-metrics-urls. Repeat it or use commas.</source>
         <translation>也从此处读取指标，例如 --listen-metrics-urls 的地址。可重复使用或用逗号分隔。</translation>
+    </message>
+    <message>
+        <source>Not all members could be checked. Give the address of each member with --endpoints.</source>
+        <translation>未能检查所有成员。请用 --endpoints 指定每个成员的地址。</translation>
+    </message>
+    <message>
+        <source>The report is Markdown, and has no values or secrets.
+The default source is the ETCDCTL_ variables, then 127.0.0.1:2379. With --log and neither, no cluster is queried.
+Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 after an error or if the input is incomplete.</source>
+        <translation>报告为 Markdown 格式，不含值或机密。
+未指定来源时使用 ETCDCTL_ 变量，其次是 127.0.0.1:2379。使用 --log 且两者都未指定时，不查询任何集群。
+退出状态：未发现问题为 0，有警告或更严重的问题为 1，出错或输入不完整为 2。</translation>
     </message>
 </context>
 <context>
@@ -11971,14 +12083,6 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
         <translation>数据库已应用此行以下的请求。</translation>
     </message>
     <message>
-        <source>The requests below this line are committed, but not yet in this member&apos;s database. They can be applied in memory and saved in a snapshot.</source>
-        <translation>此行以下的请求已提交，但尚未写入该成员的数据库。可以在内存中应用它们，并保存到快照中。</translation>
-    </message>
-    <message>
-        <source>These files do not show whether the requests below this line were committed. They may have been acknowledged to clients. You choose whether to apply them in memory.</source>
-        <translation>这些文件无法说明此行以下的请求是否已提交。它们可能已向客户端确认。是否在内存中应用由你决定。</translation>
-    </message>
-    <message>
         <source>A later leader overwrote this request, so it was never applied.</source>
         <translation>后来的 Leader 覆盖了此请求，因此它从未被应用。</translation>
     </message>
@@ -12053,6 +12157,14 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
     <message>
         <source>Written at revision %1.</source>
         <translation>写入于修订版本 %1。</translation>
+    </message>
+    <message>
+        <source>The requests below this line are committed, but not yet in this member&apos;s database. This tab includes them, as etcd does at its start.</source>
+        <translation>此行以下的请求已提交，但尚未写入该成员的数据库。此标签页像 etcd 启动时那样包含了它们。</translation>
+    </message>
+    <message>
+        <source>These files do not show whether the requests below this line were committed. They may have been acknowledged to clients.</source>
+        <translation>这些文件无法表明此行以下的请求是否已提交。它们可能已向客户端确认。</translation>
     </message>
 </context>
 <context>
@@ -13425,10 +13537,6 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
         <translation>读取已损坏数据库的键：certain（默认）或 uncertain。</translation>
     </message>
     <message>
-        <source>Only the last --snapshot is read. %1 is ignored.</source>
-        <translation>只读取最后一个 --snapshot。%1 已被忽略。</translation>
-    </message>
-    <message>
         <source>CA certificate that verifies the server.</source>
         <translation>用于验证服务器的 CA 证书。</translation>
     </message>
@@ -13447,10 +13555,6 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
     <message>
         <source>With --salvage, also searches unreferenced pages.</source>
         <translation>配合 --salvage，同时搜索未被引用的页。</translation>
-    </message>
-    <message>
-        <source>Replays the WAL in memory: agreed (committed entries) or all.</source>
-        <translation>在内存中回放 WAL：agreed（已提交的条目）或 all。</translation>
     </message>
     <message>
         <source>Reads this snapshot or data directory, also in an archive or a pipe. - is stdin.</source>
@@ -13483,6 +13587,14 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
     <message>
         <source>--base-path differs from the path in the address.</source>
         <translation>--base-path 与地址中的路径不一致。</translation>
+    </message>
+    <message>
+        <source>Give only one --snapshot or --profile. Run the subcommand once for each.</source>
+        <translation>只能指定一个 --snapshot 或 --profile。请分别为每个运行一次子命令。</translation>
+    </message>
+    <message>
+        <source>WAL entries to include: agreed (committed, the default) or all.</source>
+        <translation>要包含的 WAL 条目：agreed（已提交，默认）或 all。</translation>
     </message>
 </context>
 <context>
@@ -13659,20 +13771,12 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
         <translation>读自单个成员，可能已过时</translation>
     </message>
     <message>
-        <source>This is incomplete: it has only the certain keys of a damaged database.</source>
-        <translation>内容不完整：仅包含已损坏数据库中确定的键。</translation>
-    </message>
-    <message>
         <source>These keys are uncertain: they may have had other values, or may have been deleted. Other keys are missing.</source>
         <translation>这些键不确定：它们可能有其他值，也可能已被删除。其他键不在其中。</translation>
     </message>
     <message>
         <source>The database is damaged. A key that is not here may be among the certain keys, or lost.</source>
         <translation>数据库已损坏。此处没有的键可能在确定的键中，也可能已丢失。</translation>
-    </message>
-    <message>
-        <source>The database is damaged or missing. A key that is not here may be among the uncertain keys, or lost.</source>
-        <translation>数据库已损坏或缺失。此处没有的键可能在不确定的键中，也可能已丢失。</translation>
     </message>
     <message>
         <source>%1 behind</source>
@@ -13698,6 +13802,14 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 if no rep
     <message>
         <source>Writes arrive faster than the connection can deliver them. Key names and the open key are polled until the load drops.</source>
         <translation>写入量超出了连接的传输能力。在写入减少之前，将定期重新加载键名和已打开的键。</translation>
+    </message>
+    <message>
+        <source>This is incomplete: it has only the certain keys of a damaged database or WAL.</source>
+        <translation>内容不完整：仅包含已损坏的数据库或 WAL 中确定的键。</translation>
+    </message>
+    <message>
+        <source>The database or the WAL is damaged or missing. A key that is not here may be among the uncertain keys, or lost.</source>
+        <translation>数据库或 WAL 已损坏或缺失。这里没有的键可能在不确定的键中，也可能已丢失。</translation>
     </message>
 </context>
 <context>
@@ -14658,6 +14770,10 @@ The certificate claims, without proof: %3</source>
         <translation>
             <numerusform>%Ln 个键有冲突：目标在读取来源之后或在先前的预览之后被修改。</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>The destination has changed, and has none of the keys that this copy wrote. It may have been restored from a backup. Start again with a new preview.</source>
+        <translation>目标已发生变化，且不含此次复制写入的任何键。它可能已从备份恢复。请重新预览后再开始。</translation>
     </message>
 </context>
 <context>
@@ -15823,10 +15939,10 @@ The certificate claims, without proof: %3</source>
     <message>
         <source>The figures of a cluster are an estimate, unless --exact is given. Those of a snapshot are exact.
 The default source is the ETCDCTL_ variables, then 127.0.0.1:2379.
-Exit status: 0, or 2 after an error.</source>
+Exit status: 0, or 2 after an error or if the input is incomplete.</source>
         <translation>未指定 --exact 时，集群的数据是估算值。快照的数据是精确的。
-未指定来源时，使用 ETCDCTL_ 变量，其次是 127.0.0.1:2379。
-退出状态：0，出错时为 2。</translation>
+未指定来源时使用 ETCDCTL_ 变量，其次是 127.0.0.1:2379。
+退出状态：0；出错或输入不完整为 2。</translation>
     </message>
 </context>
 <context>
@@ -15963,12 +16079,6 @@ Exit status: 0, or 2 after an error.</source>
         <translation>查询与 find 相同。纯文本还可查找用户：</translation>
     </message>
     <message>
-        <source>Passwords, their hashes and tokens are never printed.
-Exit status: 0 if a request was found, 1 if none was, 2 after an error.</source>
-        <translation>绝不输出密码、其哈希和令牌。
-退出状态：找到请求时为 0，未找到时为 1，出错时为 2。</translation>
-    </message>
-    <message>
         <source>Only prints deletes, writes, leases, members or access.</source>
         <translation>仅输出 deletes、writes、leases、members 或 access。</translation>
     </message>
@@ -16035,6 +16145,16 @@ Exit status: 0 if a request was found, 1 if none was, 2 after an error.</source>
     <message>
         <source>Only prints entries with this index or a lower one.</source>
         <translation>只输出索引不大于此值的条目。</translation>
+    </message>
+    <message>
+        <source>A part of the WAL could not be read, so requests may be missing.</source>
+        <translation>WAL 的一部分无法读取，因此可能缺少请求。</translation>
+    </message>
+    <message>
+        <source>Passwords, their hashes and tokens are never printed.
+Exit status: 0 if a request was found, 1 if none was, 2 after an error or if the input is incomplete.</source>
+        <translation>绝不输出密码、其哈希和令牌。
+退出状态：找到请求为 0，未找到为 1，出错或输入不完整为 2。</translation>
     </message>
 </context>
 <context>
@@ -21216,12 +21336,16 @@ Not available: %2</source>
 <context>
     <name>etcdscope::EndpointAgreement</name>
     <message>
-        <source>Warning: %1 does not accept the login of %2. It may be a different cluster.</source>
-        <translation>警告：%1 不接受 %2 的登录。它可能是另一个集群。</translation>
+        <source>%1 and %2 are different clusters.</source>
+        <translation>%1 和 %2 是不同的集群。</translation>
     </message>
     <message>
-        <source>Warning: %1 and %2 are different clusters. Keys are read from %1.</source>
-        <translation>警告：%1 和 %2 是不同的集群。键从 %1 读取。</translation>
+        <source>%2 does not accept the login of %1. It may be a different cluster.</source>
+        <translation>%2 不接受 %1 的登录。它可能是另一个集群。</translation>
+    </message>
+    <message>
+        <source>Give only the endpoints of one cluster.</source>
+        <translation>请只指定同一个集群的端点。</translation>
     </message>
 </context>
 <context>
@@ -21875,10 +21999,6 @@ Not available: %2</source>
         <translation>每个键一行，包含其精确字节和 TTL。导入时两者都会恢复。</translation>
     </message>
     <message>
-        <source>One file per key, with its exact bytes, for example for git. The names are without the prefix. Leases and TTLs are not kept.</source>
-        <translation>每个键一个文件，字节完全一致，例如可用于 git。名称不含前缀。不保留租约和 TTL。</translation>
-    </message>
-    <message>
         <source>Cancel</source>
         <translation>取消</translation>
     </message>
@@ -21991,6 +22111,22 @@ Not available: %2</source>
     <message>
         <source>For kubectl apply, without server-assigned fields. Secrets are written decrypted, with their values. Other keys are skipped. An import does not restore the keys.</source>
         <translation>供 kubectl apply 使用，不含服务器分配的字段。Secret 会解密后连同其值写入。其他键会被跳过。导入无法恢复这些键。</translation>
+    </message>
+    <message>
+        <source>One file per key, with its exact bytes, for example for git. The names are without the prefix. Keys with a lease or TTL are skipped.</source>
+        <translation>每个键一个文件，字节完全一致，例如用于 git。文件名不含前缀。带租约或 TTL 的键会被跳过。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln key(s) will be exported, except any that expire.</source>
+        <translation>
+            <numerusform>将导出 %Ln 个键，会过期的除外。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Skipped %Ln expiring key(s), because a file cannot store a TTL. JSON Lines keeps TTLs.</source>
+        <translation>
+            <numerusform>已跳过 %Ln 个会过期的键，因为文件无法保存 TTL。JSON Lines 会保留 TTL。</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -22580,12 +22716,6 @@ Not available: %2</source>
         </translation>
     </message>
     <message numerus="yes">
-        <source>The TTL of %Ln key(s) was not exported.</source>
-        <translation>
-            <numerusform>未导出 %Ln 个键的 TTL。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>Skipped %Ln empty directories.</source>
         <translation>
             <numerusform>未导出 %Ln 个空目录。</numerusform>
@@ -22602,6 +22732,12 @@ Not available: %2</source>
     <message>
         <source>Files</source>
         <translation>文件</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln expiring key(s) will be skipped, and count as missing.</source>
+        <translation>
+            <numerusform>将跳过 %Ln 个会过期的键，并视其为不存在。</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -27956,51 +28092,6 @@ Not available: %2</source>
     </message>
 </context>
 <context>
-    <name>etcdscope::MemberCards</name>
-    <message numerus="yes">
-        <source>%Ln request(s) applied</source>
-        <translation>
-            <numerusform>已应用 %Ln 个请求</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Apply in Memory</source>
-        <translation>在内存中应用</translation>
-    </message>
-    <message>
-        <source>The entries after %1 cannot be applied</source>
-        <translation>无法应用 %1 之后的条目</translation>
-    </message>
-    <message>
-        <source>%1, counting uncertain keys</source>
-        <translation>%1，含不确定的键</translation>
-    </message>
-    <message>
-        <source>Selects which WAL requests this tab applies on top of the database. The files do not change.</source>
-        <translation>选择此标签页在数据库之上应用哪些 WAL 请求。文件不会改变。</translation>
-    </message>
-    <message>
-        <source>Database only</source>
-        <translation>仅数据库</translation>
-    </message>
-    <message numerus="yes">
-        <source>With %Ln committed request(s)</source>
-        <translation>
-            <numerusform>加上 %Ln 个已提交的请求</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Also with %Ln possibly uncommitted request(s)</source>
-        <translation>
-            <numerusform>再加上 %Ln 个可能未提交的请求</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1: %2 at revision %3</source>
-        <translation>%1：修订版本 %3 时有 %2</translation>
-    </message>
-</context>
-<context>
     <name>etcdscope::MemberFilesPage</name>
     <message>
         <source>&amp;Find</source>
@@ -29867,6 +29958,10 @@ Not available: %2</source>
         <source>Nothing to compact: the history already starts at revision %1. Enter a later revision.</source>
         <translation>没有可压缩的内容：历史已从修订版本 %1 开始。请输入更晚的修订版本。</translation>
     </message>
+    <message>
+        <source>If defragmenting is not enough, the history before revision %1 is permanently lost. Clients that watch from there must then reload their keys.</source>
+        <translation>如果整理碎片还不够，修订版本 %1 之前的历史将永久丢失。从那里开始监听的客户端届时必须重新加载键。</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::PlanView</name>
@@ -30802,10 +30897,6 @@ Not available: %2</source>
         <translation>搜索未使用的页</translation>
     </message>
     <message>
-        <source>Apply in Memory</source>
-        <translation>在内存中应用</translation>
-    </message>
-    <message>
         <source>Cancel</source>
         <translation>取消</translation>
     </message>
@@ -30838,18 +30929,20 @@ Not available: %2</source>
         <translation>从 WAL 重建</translation>
     </message>
     <message>
-        <source>Show Database Only</source>
-        <translation>仅显示数据库</translation>
-    </message>
-    <message numerus="yes">
-        <source>The WAL has %Ln committed request(s) that the database lacks.</source>
-        <translation>
-            <numerusform>WAL 中有 %Ln 个数据库缺少的已提交请求。</numerusform>
-        </translation>
-    </message>
-    <message>
         <source>Reloading files…</source>
         <translation>正在重新加载文件…</translation>
+    </message>
+    <message>
+        <source>Include Requests</source>
+        <translation>包含这些请求</translation>
+    </message>
+    <message>
+        <source>Show Committed Only</source>
+        <translation>仅显示已提交的</translation>
+    </message>
+    <message>
+        <source>Use Database</source>
+        <translation>使用数据库</translation>
     </message>
 </context>
 <context>
@@ -32266,6 +32359,10 @@ Not available: %2</source>
         <source>The client loses its lock or candidacy, and only finds out if it watches the lease.</source>
         <translation>客户端会失去锁或候选资格，且只有在监视该租约时才会察觉。</translation>
     </message>
+    <message>
+        <source>This cannot be fully undone: some values could not be read, or are too large to keep.</source>
+        <translation>此操作无法完全撤销：部分值无法读取，或太大而无法保留。</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::RowModel</name>
@@ -32390,6 +32487,10 @@ Not available: %2</source>
     <message>
         <source>Maintenance incomplete</source>
         <translation>维护未完成</translation>
+    </message>
+    <message>
+        <source>The members freed %1. The history was not compacted.</source>
+        <translation>各成员共释放了 %1。历史未被压缩。</translation>
     </message>
 </context>
 <context>
@@ -32577,10 +32678,6 @@ Not available: %2</source>
         <translation>快照只包含确定的键（%1）。</translation>
     </message>
     <message>
-        <source>Entries after %1 cannot be applied, so later changes are missing.</source>
-        <translation>%1 之后的条目无法应用，因此缺少之后的更改。</translation>
-    </message>
-    <message>
         <source>Writing the snapshot…</source>
         <translation>正在写入快照…</translation>
     </message>
@@ -32681,16 +32778,8 @@ Not available: %2</source>
         <translation>键：%1。修订版本：%2。来自 WAL 的条目：%3。</translation>
     </message>
     <message>
-        <source>&amp;Database only</source>
-        <translation>仅数据库(&amp;D)</translation>
-    </message>
-    <message>
         <source>Rebuilt from the co&amp;mmitted WAL requests</source>
         <translation>由已提交的 WAL 请求重建(&amp;M)</translation>
-    </message>
-    <message>
-        <source>With the missing co&amp;mmitted requests</source>
-        <translation>加上缺少的已提交请求(&amp;M)</translation>
     </message>
     <message>
         <source>Also with possibly u&amp;ncommitted requests</source>
@@ -32751,6 +32840,10 @@ Not available: %2</source>
     <message>
         <source>Reading files…</source>
         <translation>正在读取文件…</translation>
+    </message>
+    <message>
+        <source>With the co&amp;mmitted WAL requests</source>
+        <translation>包含已提交的 WAL 请求(&amp;M)</translation>
     </message>
 </context>
 <context>
@@ -35212,6 +35305,10 @@ Not available: %2</source>
     <message>
         <source>There are no keys here.</source>
         <translation>这里没有键。</translation>
+    </message>
+    <message>
+        <source>The table is not fully loaded, or more than %1 rows match. Load all rows, or enter a query on the Transfer page, which also searches subfolders.</source>
+        <translation>表格未完全加载，或匹配的行超过 %1 行。请加载所有行，或在“传输”页面输入查询，该查询也会搜索子文件夹。</translation>
     </message>
 </context>
 <context>
@@ -37771,10 +37868,6 @@ Not available: %2</source>
         <translation>此用户只能读取 %1。其他键已略过。</translation>
     </message>
     <message>
-        <source>The cluster also has the v2 API. Its keys are only read with --api v2.</source>
-        <translation>该集群还提供 v2 API。只有使用 --api v2 才会读取其中的键。</translation>
-    </message>
-    <message>
         <source>The v2 API does not list names that begin with “_”.</source>
         <translation>v2 API 不会列出以“_”开头的名称。</translation>
     </message>
@@ -37835,10 +37928,6 @@ Not available: %2</source>
         <translation>要改为读取不确定的键，请使用 --salvage=uncertain。</translation>
     </message>
     <message>
-        <source>To apply them in memory, add --apply agreed.</source>
-        <translation>要在内存中应用它们，请添加 --apply agreed。</translation>
-    </message>
-    <message>
         <source>To read it too, give the data directory: %1</source>
         <translation>要同时读取它，请指定数据目录：%1</translation>
     </message>
@@ -37853,26 +37942,6 @@ Not available: %2</source>
     <message>
         <source>--apply needs a data directory. %1 has no WAL.</source>
         <translation>--apply 需要数据目录。%1 没有 WAL。</translation>
-    </message>
-    <message>
-        <source>To rebuild the keys from the WAL, add --apply agreed.</source>
-        <translation>要从 WAL 重建键，请加上 --apply agreed。</translation>
-    </message>
-    <message numerus="yes">
-        <source>The WAL has %Ln committed request(s) that the database lacks.</source>
-        <translation>
-            <numerusform>WAL 中有 %Ln 个数据库缺少的已提交请求。</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln more request(s) may have been committed. To apply them too, use --apply all.</source>
-        <translation>
-            <numerusform>另有 %Ln 个请求可能已提交。要一并应用，请使用 --apply all。</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Requests after WAL entry %1 cannot be applied, so newer changes may be missing.</source>
-        <translation>WAL 条目 %1 之后的请求无法应用，因此可能缺少较新的更改。</translation>
     </message>
     <message>
         <source>Unreferenced pages may have more keys. To search them, use --salvage=uncertain --unused-pages.</source>
@@ -37923,10 +37992,6 @@ Not available: %2</source>
         <translation>客户端证书中的名称“%1”不是 etcd 用户。</translation>
     </message>
     <message>
-        <source>There are no v3 keys, and the v2 keys cannot be read from files.</source>
-        <translation>没有 v3 键，而 v2 键无法从文件中读取。</translation>
-    </message>
-    <message>
         <source>If you have checked that this certificate is the server&apos;s, trust it with --fingerprint %1</source>
         <translation>如果已确认此证书属于该服务器，可用以下选项信任它：--fingerprint %1</translation>
     </message>
@@ -37937,6 +38002,22 @@ Not available: %2</source>
     <message>
         <source>To connect without it, add %1 to no_proxy.</source>
         <translation>如需不经代理连接，请将 %1 加入 no_proxy。</translation>
+    </message>
+    <message>
+        <source>To include them, add --apply all.</source>
+        <translation>要包含它们，请添加 --apply all。</translation>
+    </message>
+    <message>
+        <source>The source shows only some of the keys. Choose those with --prefix.</source>
+        <translation>来源只显示部分键。请用 --prefix 选择这些键。</translation>
+    </message>
+    <message>
+        <source>The v2 keys cannot be read from files. To read only the v3 keys, use --snapshot with --api v3.</source>
+        <translation>无法从文件读取 v2 键。若只读取 v3 键，请将 --snapshot 与 --api v3 一起使用。</translation>
+    </message>
+    <message>
+        <source>The cluster also has v2 keys that may match, and they are left out. Choose the API with --api v2 or --api v3.</source>
+        <translation>集群还有可能匹配的 v2 键，它们未包含在内。请用 --api v2 或 --api v3 选择 API。</translation>
     </message>
 </context>
 <context>
