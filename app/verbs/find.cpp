@@ -259,14 +259,21 @@ private:
     QByteArray m_heldLine;
 };
 
+QString conflictAmong(QStringList options, const QCommandLineParser &parser)
+{
+    options.removeIf([&parser](const QString &name) { return !parser.isSet(name); });
+    if (options.size() < 2)
+        return {};
+    return FindRun::tr("%1 cannot be used together with %2.", "two options")
+        .arg(u"--"_s + options[0], u"--"_s + options[1]);
+}
+
 QString findUsageProblem(const QCommandLineParser &parser)
 {
     const qsizetype queries = parser.positionalArguments().size() - 1;
     if (parser.isSet(u"kept"_s)) {
-        const bool hasOwn =
-            std::ranges::any_of(QStringList{u"values"_s, u"text"_s, u"regex"_s, u"fuzzy"_s, u"pattern"_s,
-                                            u"words"_s, u"match-case"_s},
-                                [&parser](const QString &name) { return parser.isSet(name); });
+        const bool hasOwn = std::ranges::any_of(
+            queryOptions(), [&parser](const QCommandLineOption &option) { return parser.isSet(option); });
         if (queries > 0 || hasOwn || parser.value(u"kept"_s).isEmpty())
             return FindRun::tr(
                 "--kept needs the name of a saved query, and replaces the query and its options.");
@@ -275,29 +282,9 @@ QString findUsageProblem(const QCommandLineParser &parser)
     }
     if (queries > 1) // do not echo the arguments: one may be a password
         return withShellQuotes(FindRun::tr("Only one query can be given. Put it in quotes: 'kind = Pod'"));
-    for (const QStringList &group : {QStringList{u"text"_s, u"regex"_s, u"fuzzy"_s, u"pattern"_s, u"words"_s},
-                                     QStringList{u"json"_s, u"count"_s, u"null"_s, u"fields"_s}}) {
-        QStringList given = group;
-        given.removeIf([&parser](const QString &name) { return !parser.isSet(name); });
-        if (given.size() > 1)
-            return FindRun::tr("%1 cannot be used together with %2.", "two options")
-                .arg(u"--"_s + given[0], u"--"_s + given[1]);
-    }
-    return {};
-}
-
-QueryText queryTextIn(const QCommandLineParser &parser)
-{
-    using enum KeyPattern::Kind;
-    return {.pattern = {.text = parser.positionalArguments().value(1),
-                        .kind = parser.isSet(u"regex"_s)     ? RegularExpression
-                                : parser.isSet(u"fuzzy"_s)   ? Fuzzy
-                                : parser.isSet(u"pattern"_s) ? Wildcard
-                                : parser.isSet(u"words"_s)   ? Words
-                                                             : Substring,
-                        .matchCase = parser.isSet(u"match-case"_s)},
-            .inValues = parser.isSet(u"values"_s),
-            .isLiteral = parser.isSet(u"text"_s)};
+    const QString problem = queryOptionsProblem(parser);
+    return problem.isEmpty() ? conflictAmong({u"json"_s, u"count"_s, u"null"_s, u"fields"_s}, parser)
+                             : problem;
 }
 
 std::unique_ptr<QObject> startFind(const QCommandLineParser &parser, Console &console)
@@ -306,7 +293,7 @@ std::unique_ptr<QObject> startFind(const QCommandLineParser &parser, Console &co
         refuseUsage(console, parser, problem);
         return nullptr;
     }
-    Query query(queryTextIn(parser));
+    Query query(queryTextIn(parser, parser.positionalArguments().value(1)));
     if (query.mistake()) {
         console.fail(markedMistake(query));
         return nullptr;
@@ -333,16 +320,39 @@ std::unique_ptr<QObject> startFind(const QCommandLineParser &parser, Console &co
 
 } // namespace
 
+QList<QCommandLineOption> queryOptions()
+{
+    return {{u"values"_s, FindRun::tr("Searches plain text in the values too, not only in the names.")},
+            {u"text"_s, FindRun::tr("Treats the query as plain text, even if it looks like a condition.")},
+            {u"regex"_s, FindRun::tr("Treats the query as a regular expression.")},
+            {u"fuzzy"_s, FindRun::tr("Uses fuzzy matching.")},
+            {u"pattern"_s, FindRun::tr("Treats the query as a pattern for the whole key, with * and ?.")},
+            {u"words"_s, FindRun::tr("Finds all words of the query, in any order.")},
+            {u"match-case"_s, FindRun::tr("Makes the search case-sensitive.")}};
+}
+
+QString queryOptionsProblem(const QCommandLineParser &parser)
+{
+    return conflictAmong({u"text"_s, u"regex"_s, u"fuzzy"_s, u"pattern"_s, u"words"_s}, parser);
+}
+
+QueryText queryTextIn(const QCommandLineParser &parser, const QString &text)
+{
+    using enum KeyPattern::Kind;
+    return {.pattern = {.text = text,
+                        .kind = parser.isSet(u"regex"_s)     ? RegularExpression
+                                : parser.isSet(u"fuzzy"_s)   ? Fuzzy
+                                : parser.isSet(u"pattern"_s) ? Wildcard
+                                : parser.isSet(u"words"_s)   ? Words
+                                                             : Substring,
+                        .matchCase = parser.isSet(u"match-case"_s)},
+            .inValues = parser.isSet(u"values"_s),
+            .isLiteral = parser.isSet(u"text"_s)};
+}
+
 Verb findVerb()
 {
     const QList<QCommandLineOption> own{
-        {u"values"_s, FindRun::tr("Searches plain text in the values too, not only in the names.")},
-        {u"text"_s, FindRun::tr("Treats the query as plain text, even if it looks like a condition.")},
-        {u"regex"_s, FindRun::tr("Treats the query as a regular expression.")},
-        {u"fuzzy"_s, FindRun::tr("Uses fuzzy matching.")},
-        {u"pattern"_s, FindRun::tr("Treats the query as a pattern for the whole key, with * and ?.")},
-        {u"words"_s, FindRun::tr("Finds all words of the query, in any order.")},
-        {u"match-case"_s, FindRun::tr("Makes the search case-sensitive.")},
         {u"kept"_s, FindRun::tr("Runs the connection's saved query with this name."), u"NAME"_s},
         {u"fields"_s, FindRun::tr("Prints these fields after each key, separated by tabs: a,b,@modified"),
          u"LIST"_s},
@@ -362,7 +372,7 @@ Verb findVerb()
                        FindRun::tr("The default source is the ETCDCTL_ variables, then 127.0.0.1:2379.\nExit "
                                    "status: 0 if a key was found, 1 if none was, 2 after an error or if the "
                                    "input is incomplete."),
-            .options = own + QList{encryptionOption()} + sourceOptions(),
+            .options = queryOptions() + own + QList{encryptionOption()} + sourceOptions(),
             .start = startFind};
 }
 

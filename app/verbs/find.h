@@ -2,10 +2,17 @@
 #pragma once
 
 #include "app/verbs/verbs.h"
+#include "core/query/querytext.h"
 
 namespace etcdscope {
 
 /// `etcdscope find QUERY` prints the keys that match a query. See docs/command-line/find.md.
 [[nodiscard]] Verb findVerb();
+
+/// The options that say how a query is read, for all subcommands that take one.
+[[nodiscard]] QList<QCommandLineOption> queryOptions();
+/// Says which of the queryOptions() cannot be used together; empty if there are none.
+[[nodiscard]] QString queryOptionsProblem(const QCommandLineParser &parser);
+[[nodiscard]] QueryText queryTextIn(const QCommandLineParser &parser, const QString &text);
 
 } // namespace etcdscope

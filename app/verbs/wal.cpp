@@ -2,6 +2,7 @@
 #include "app/verbs/wal.h"
 
 #include "app/verbs/console.h"
+#include "app/verbs/find.h"
 #include "app/verbs/findtext.h"
 #include "app/verbs/sourceoptions.h"
 #include "app/verbs/spool.h"
@@ -236,12 +237,9 @@ QString walUsageProblem(const QCommandLineParser &parser)
         return WalRun::tr("Name one data directory, as the first argument or with --snapshot.");
     if (walArguments(parser).size() > 2)
         return withShellQuotes(WalRun::tr("Only one query can be given. Put it in quotes: 'kind = Pod'"));
-    if (parser.isSet(u"text"_s) && parser.isSet(u"regex"_s))
-        return WalRun::tr("%1 cannot be used together with %2.", "two options")
-            .arg(u"--text"_s, u"--regex"_s);
     if (!requestGroupIn(parser))
         return WalRun::tr("--only needs one of these: %1").arg(u"deletes, writes, leases, members, access"_s);
-    return {};
+    return queryOptionsProblem(parser);
 }
 
 std::unique_ptr<QObject> startWal(const QCommandLineParser &parser, Console &console)
@@ -250,14 +248,8 @@ std::unique_ptr<QObject> startWal(const QCommandLineParser &parser, Console &con
         refuseUsage(console, parser, problem);
         return nullptr;
     }
-    using enum KeyPattern::Kind;
-    RequestFilter filter{
-        .query = Query({.pattern = {.text = walArguments(parser).value(1),
-                                    .kind = parser.isSet(u"regex"_s) ? RegularExpression : Substring,
-                                    .matchCase = parser.isSet(u"match-case"_s)},
-                        .inValues = parser.isSet(u"values"_s),
-                        .isLiteral = parser.isSet(u"text"_s)}),
-        .group = *requestGroupIn(parser)};
+    RequestFilter filter{.query = Query(queryTextIn(parser, walArguments(parser).value(1))),
+                         .group = *requestGroupIn(parser)};
     if (!readIndexOption(parser, u"from-index"_s, filter.firstIndex) ||
         !readIndexOption(parser, u"to-index"_s, filter.lastIndex) || filter.firstIndex > filter.lastIndex) {
         refuseUsage(console, parser,
@@ -285,30 +277,26 @@ std::unique_ptr<QObject> startWal(const QCommandLineParser &parser, Console &con
 
 Verb walVerb()
 {
+    const QList<QCommandLineOption> own{
+        {u"snapshot"_s, WalRun::tr("Another way to give FOLDER: a data directory, or an archive of it."),
+         u"FOLDER"_s},
+        {u"from-index"_s, WalRun::tr("Only prints entries with this index or a higher one."), u"N"_s},
+        {u"to-index"_s, WalRun::tr("Only prints entries with this index or a lower one."), u"N"_s},
+        {u"only"_s, WalRun::tr("Only prints deletes, writes, leases, members or access."), u"GROUP"_s}};
+    const QCommandLineOption json(u"json"_s, WalRun::tr("Prints one JSON object per line, with the values."));
     const QString examples = u"  etcdscope wal /var/lib/etcd --only deletes /config/limits.json\n"
                              u"  etcdscope wal member.tar.gz --json '@kind = Secret'\n"_s;
-    return {
-        .name = u"wal"_s,
-        .arguments = u"FOLDER [QUERY]"_s,
-        .summary = WalRun::tr("Prints the requests in the write-ahead log of a member."),
-        .details = WalRun::tr("The query is that of find. Plain text also finds a user:") + u'\n' +
-                   withShellQuotes(examples) + u'\n' +
-                   WalRun::tr("Passwords, their hashes and tokens are never printed.\n"
-                              "Exit status: 0 if a request was found, 1 if none was, 2 after an error or if "
-                              "the input is incomplete."),
-        .options =
-            {{u"snapshot"_s, WalRun::tr("Another way to give FOLDER: a data directory, or an archive of it."),
-              u"FOLDER"_s},
-             {u"from-index"_s, WalRun::tr("Only prints entries with this index or a higher one."), u"N"_s},
-             {u"to-index"_s, WalRun::tr("Only prints entries with this index or a lower one."), u"N"_s},
-             {u"only"_s, WalRun::tr("Only prints deletes, writes, leases, members or access."), u"GROUP"_s},
-             {u"values"_s, WalRun::tr("Searches plain text in the values too, not only in the names.")},
-             {u"text"_s, WalRun::tr("Treats the query as plain text, even if it looks like a condition.")},
-             {u"regex"_s, WalRun::tr("Treats the query as a regular expression.")},
-             {u"match-case"_s, WalRun::tr("Makes the search case-sensitive.")},
-             {u"json"_s, WalRun::tr("Prints one JSON object per line, with the values.")},
-             encryptionOption()},
-        .start = startWal};
+    return {.name = u"wal"_s,
+            .arguments = u"FOLDER [QUERY]"_s,
+            .summary = WalRun::tr("Prints the requests in the write-ahead log of a member."),
+            .details =
+                WalRun::tr("The query is that of find. Plain text also finds a user:") + u'\n' +
+                withShellQuotes(examples) + u'\n' +
+                WalRun::tr("Passwords, their hashes and tokens are never printed.\n"
+                           "Exit status: 0 if a request was found, 1 if none was, 2 after an error or if "
+                           "the input is incomplete."),
+            .options = own + queryOptions() + QList{json, encryptionOption()},
+            .start = startWal};
 }
 
 } // namespace etcdscope
