@@ -61,9 +61,10 @@ struct QueriedValue::Utf8Copy
     DecodedValue decoded;
 };
 
-QueriedValue::QueriedValue(FormatRules rules, std::shared_ptr<std::atomic<bool>> isCancelled)
+QueriedValue::QueriedValue(FormatRules rules, std::shared_ptr<std::atomic<bool>> isCancelled, CheckMode mode)
     : m_rules(std::move(rules))
     , m_limits{.isCancelled = std::move(isCancelled)}
+    , m_checkMode(mode)
 {
 }
 
@@ -79,7 +80,7 @@ void QueriedValue::reset(const QueriedKey &key)
     m_expanded.reset();
     m_hasFields = false;
     m_problems.reset();
-    m_problemObstacle.reset();
+    m_notChecked.reset();
     m_utf8.reset();
     m_hasTriedRecoding = false;
 }
@@ -201,25 +202,21 @@ const Problems &QueriedValue::problems()
     if (m_problems)
         return *m_problems;
     if (isEncrypted(bytes()) && whyUnreadable() == QueryVerdict::Encrypted) {
-        m_problemObstacle = QueryVerdict::Encrypted;
+        m_notChecked =
+            Problem{.kind = Problem::Kind::NotChecked, .error = {.problem = DecodingProblem::Encrypted}};
         return m_problems.emplace();
     }
-    Problems &found = m_problems.emplace(storedProblems(bytes().toByteArray(), chosenEncoding()));
+    Problems &found =
+        m_problems.emplace(checkedProblems(bytes().toByteArray(), chosenEncoding(), m_checkMode));
     if (!found.isEmpty() && found.constFirst().kind == Problem::Kind::NotChecked) {
-        const Problem &cause = found.constFirst();
-        const DecodingProblem why = cause.error.problem;
-        const bool isUndecodable = why == DecodingProblem::NoSchema || why == DecodingProblem::Malformed ||
-                                   why == DecodingProblem::InvalidUtf8;
-        m_problemObstacle = cause.isTemplate ? QueryVerdict::Template
-                            : isUndecodable  ? QueryVerdict::Undecodable
-                                             : QueryVerdict::NotChecked;
+        m_notChecked = found.constFirst();
         found.clear();
     }
     if (const StoredAppProblems *const apps = m_rules.appProblems().get()) {
         const auto ofApp = apps->keys.find(QByteArray::fromRawData(m_key->key.data(), m_key->key.size()));
         if (ofApp != apps->keys.end() && ofApp->second.value == bytes()) {
             found = withAppProblems(found, ofApp->second.problems);
-            m_problemObstacle.reset();
+            m_notChecked.reset();
         }
     }
     return found;
@@ -235,7 +232,15 @@ std::optional<QueryVerdict> QueriedValue::whyNotValidated()
     if (!isKnown())
         return QueryVerdict::LacksFact;
     (void)problems();
-    return m_problemObstacle;
+    if (!m_notChecked)
+        return std::nullopt;
+    const DecodingProblem why = m_notChecked->error.problem;
+    const bool isUndecodable = why == DecodingProblem::NoSchema || why == DecodingProblem::Malformed ||
+                               why == DecodingProblem::InvalidUtf8;
+    return m_notChecked->isTemplate            ? QueryVerdict::Template
+           : why == DecodingProblem::Encrypted ? QueryVerdict::Encrypted
+           : isUndecodable                     ? QueryVerdict::Undecodable
+                                               : QueryVerdict::NotChecked;
 }
 
 const DecodedValue &QueriedValue::decoded()

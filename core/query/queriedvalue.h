@@ -4,6 +4,7 @@
 #include "core/preferences/formatrules.h"
 #include "core/query/fieldtree.h"
 #include "core/query/querymatcher.h"
+#include "core/validation/checkmode.h"
 #include "core/validation/problem.h"
 #include "core/values/coding.h"
 #include "core/values/valuedecoder.h"
@@ -30,7 +31,7 @@ public:
         Decoded, ///< parsed by decodeValue(), see decoded()
     };
 
-    QueriedValue(FormatRules rules, std::shared_ptr<std::atomic<bool>> isCancelled);
+    QueriedValue(FormatRules rules, std::shared_ptr<std::atomic<bool>> isCancelled, CheckMode mode = {});
     ~QueriedValue();
 
     /// Borrows `key` until the next call.
@@ -60,10 +61,12 @@ public:
     [[nodiscard]] const FieldTree &fields();
     /// The format that fields() are read in, such as "toml" for a value whose encoding() is "text".
     [[nodiscard]] const QByteArray &fieldFormat();
-    /// See storedProblems() and FormatRules::appProblems(). Empty if whyNotValidated() has a value.
+    /// See checkedProblems() and FormatRules::appProblems(). Empty if whyNotValidated() has a value.
     [[nodiscard]] const Problems &problems();
     /// Why the validator could not check the value for @problem, if so. It does not need isKnown().
     [[nodiscard]] std::optional<QueryVerdict> whyNotValidated();
+    /// The same as a Problem::Kind::NotChecked. Valid after problems().
+    [[nodiscard]] const std::optional<Problem> &notChecked() const { return m_notChecked; }
     /// Whether problems() may be incomplete, because other keys of this key's app definition were not read.
     [[nodiscard]] bool hasUnreadAppDefinitionKeys() const;
     [[nodiscard]] const DecodedValue &decoded();
@@ -96,7 +99,8 @@ private:
     FieldTree m_fields; // built from m_expanded
     bool m_hasFields = false;
     std::optional<Problems> m_problems;
-    std::optional<QueryVerdict> m_problemObstacle;
+    std::optional<Problem> m_notChecked;
+    const CheckMode m_checkMode;
     std::unique_ptr<Utf8Copy> m_utf8;
     bool m_hasTriedRecoding = false;
     bool m_isCharsetGuessed = false;
