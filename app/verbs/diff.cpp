@@ -54,8 +54,10 @@ private:
         if (!rules)
             return;
         m_rules = withSecrets(*rules, m_new.keySpace()->preferences().secretPatterns(), m_reveals);
-        if (m_old.keySpace())
+        if (m_old.keySpace()) {
             m_account.requireKeyWithPrefix();
+            m_diff.compareExpiry();
+        }
         m_keys = {m_old.open(comparedRanges()), m_new.open(comparedRanges())};
         m_console.showProgress([] { return tr("Comparing…"); });
         readNext();
@@ -130,6 +132,8 @@ private:
             json += R"(,"lineEnds":[")" + before + R"(",")" + after + R"("])";
         if (const auto &[before, after] = diff.byteOrderMarks; !before.isEmpty())
             json += R"(,"byteOrderMarks":[")" + before + R"(",")" + after + R"("])";
+        if (const auto &[before, after] = diff.ttls; !before.isEmpty())
+            json += R"(,"ttls":[)" + QByteArray(before + ',' + after).replace("none", "null") + ']';
         for (size_t side = 0; side < key.values.size() && rules.secrets()->revealsAll(); ++side) {
             if (const std::optional<QByteArray> &value = key.values[side])
                 appendExportedBytes(json += ',', side == 0 ? "oldValue" : "newValue", *value);

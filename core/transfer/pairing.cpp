@@ -42,16 +42,20 @@ KeyPair::Sort sortOf(const KeyPair &pair, const StoreFeatures &features)
 
 bool hasOtherExpiry(const KeyPair &pair, const StoreFeatures &destination)
 {
-    if (pair.source.lease != 0 && pair.there->lease != 0)
-        return pair.seconds > 0 && pair.thereSeconds > 0 && pair.seconds != pair.thereSeconds;
     // Between two v2 stores, the time to live of a directory above the key is only known of the source.
     if (destination.explicitDirectories && pair.seconds > 0 && pair.source.lease == 0 &&
         !pair.source.timeToLive)
         return false;
-    return (pair.seconds != 0) != (pair.thereSeconds != 0);
+    return expiriesDiffer(pair.seconds, pair.thereSeconds, pair.source.lease != 0 && pair.there->lease != 0);
 }
 
 } // namespace
+
+bool expiriesDiffer(qint64 seconds, qint64 otherSeconds, bool areBothLeased)
+{
+    return areBothLeased ? seconds > 0 && otherSeconds > 0 && seconds != otherSeconds
+                         : (seconds != 0) != (otherSeconds != 0);
+}
 
 Pairing::Pairing(std::unique_ptr<KeySource> source, KeySpace &destination, Mapping mapping, qint64 skipped,
                  Position at)

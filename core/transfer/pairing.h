@@ -76,4 +76,7 @@ private:
     Call<void> m_askingLeases;
 };
 
+/// The rule of KeyPair::hasOtherExpiry. The times are as in SourcePart::seconds.
+[[nodiscard]] bool expiriesDiffer(qint64 seconds, qint64 otherSeconds, bool areBothLeased);
+
 } // namespace etcdscope

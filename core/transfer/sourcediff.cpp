@@ -2,6 +2,7 @@
 #include "core/transfer/sourcediff.h"
 
 #include "core/text/charset.h"
+#include "core/transfer/pairing.h"
 #include "core/values/otherchanges.h"
 #include "core/values/secret.h"
 
@@ -107,15 +108,22 @@ std::vector<UnequalKey> SourceDiff::add(size_t side, SharedPart part)
     m_sides[side].moveTo(0);
     const auto key = [](const Side &one) { return one.part->keys.key(one.next); };
     const auto value = [](const Side &one) { return one.part->keys.value(one.next); };
+    const auto seconds = [](const Side &one) { return one.part->seconds[size_t(one.next)]; };
+    const auto isLeased = [](const Side &one) { return one.part->keys.at(one.next).lease != 0; };
     std::vector<UnequalKey> found;
     for (auto &[left, right] = m_sides; (left.part || right.part) && !neededSide();) {
         const int order = !left.part ? 1 : !right.part ? -1 : key(left).compare(key(right));
-        if (order != 0 || value(left) != value(right))
+        const bool hasOtherExpiry =
+            order == 0 && m_comparesExpiry &&
+            expiriesDiffer(seconds(left), seconds(right), isLeased(left) && isLeased(right));
+        if (order != 0 || hasOtherExpiry || value(left) != value(right))
             found.push_back({key(order <= 0 ? left : right).toByteArray(),
                              {order <= 0 ? std::optional(value(left).toByteArray()) : std::nullopt,
                               order >= 0 ? std::optional(value(right).toByteArray()) : std::nullopt}});
         else
             ++m_equalKeys;
+        if (hasOtherExpiry)
+            found.back().seconds = {seconds(left), seconds(right)};
         left.moveTo(left.next + (order <= 0 ? 1 : 0));
         right.moveTo(right.next + (order >= 0 ? 1 : 0));
     }
@@ -127,7 +135,15 @@ UnifiedDiff UnifiedDiff::of(const UnequalKey &key, const FormatRules &rules)
     const Encoding encoding = rules.ruleOf(key.key).encoding;
     const ValuePair pair = withoutFormatsOfEmpty(
         {{key.values[0].value_or(QByteArray()), key.values[1].value_or(QByteArray())}, {encoding, encoding}});
-    return unifiedDiffOf(pair, pair.difference(), key.values[0] && key.values[1], false);
+    UnifiedDiff diff = key.values[0] == key.values[1]
+                           ? UnifiedDiff()
+                           : unifiedDiffOf(pair, pair.difference(), key.values[0] && key.values[1], false);
+    const auto ttl = [](qint64 seconds) {
+        return seconds == 0 ? QByteArray("none") : QByteArray::number(std::max<qint64>(seconds, 0));
+    };
+    if (key.seconds[0] != key.seconds[1])
+        diff.ttls = {ttl(key.seconds[0]), ttl(key.seconds[1])};
+    return diff;
 }
 
 UnifiedDiff UnifiedDiff::patchOf(const ValuePair &pair, bool existsOnBothSides)

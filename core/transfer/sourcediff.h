@@ -8,18 +8,21 @@
 
 namespace etcdscope {
 
-/// A key whose bytes differ between two sources.
+/// A key whose bytes or expiry differ between two sources.
 struct UnequalKey
 {
     QByteArray key;
     std::array<std::optional<QByteArray>, 2> values = {}; ///< old and new; std::nullopt = no such key
+    std::array<qint64, 2> seconds = {}; ///< as SourcePart::seconds; both are 0 unless the expiry differs
 };
 
 /// Compares two sources that are sorted in byte order, and holds only one batch of keys of each. Side 0 is
-/// the old one. It ignores leases, TTLs and directories.
+/// the old one. It ignores directories.
 class SourceDiff final
 {
 public:
+    /// Also reports keys that expire differently. Only for two key spaces, since few files store that.
+    void compareExpiry() { m_comparesExpiry = true; }
     /// The side (0 or 1) whose next batch must be passed to add(); std::nullopt after both have ended.
     [[nodiscard]] std::optional<size_t> neededSide() const;
     /// Takes the next part of neededSide(), or null at its end. Returns the differences that it reveals.
@@ -36,6 +39,7 @@ private:
     };
     std::array<Side, 2> m_sides;
     qint64 m_equalKeys = 0;
+    bool m_comparesExpiry = false;
 };
 
 /// The difference between the decoded values of a key.
@@ -48,6 +52,7 @@ struct UnifiedDiff
     // Differences that the hunks do not show, as {old, new}. A pair is empty if both sides agree.
     std::array<QByteArray, 2> lineEnds = {};       ///< "LF", "CRLF", "CR", or several, such as "LF+CRLF"
     std::array<QByteArray, 2> byteOrderMarks = {}; ///< the name of the character set, or "none"
+    std::array<QByteArray, 2> ttls = {};           ///< seconds, or "none"
 
     /// Diffs the key's two values, with secrets masked. A changed secret still shows. Call it on a worker.
     [[nodiscard]] static UnifiedDiff of(const UnequalKey &key, const FormatRules &rules);

@@ -53,6 +53,8 @@ QByteArray unifiedText(const UnifiedDiff &diff, const QByteArray &oldKey, const 
         text += note(UnifiedText::tr("Line ends: %1 (old), %2 (new)."), diff.lineEnds);
     if (!diff.byteOrderMarks[0].isEmpty())
         text += note(UnifiedText::tr("Byte order mark: %1 (old), %2 (new)."), diff.byteOrderMarks);
+    if (!diff.ttls[0].isEmpty())
+        text += note(UnifiedText::tr("TTL in seconds: %1 (old), %2 (new)."), diff.ttls);
     return text;
 }
 
