@@ -337,11 +337,11 @@ void TestBulkDelete::whatCameAfterABackupWasRestoredSurvives()
         run->resume();
         QVERIFY(fixture.rests(*run));
     }
-    QCOMPARE(run->state(), RunState::Finished);
+    QCOMPARE(run->state(), RunState::Stopped);
+    QVERIFY(run->isOfAnotherHistory());
     const auto left = fixture.read(KeyRange::prefix("/app/"));
-    QVERIFY(left.contains("/app/new"));
+    QCOMPARE(left.size(), size_t(4));
     QVERIFY(left.at("/app/new").modRevision <= preview->plan()->position().value);
-    QCOMPARE(run->createdNames(), std::vector<QByteArray>{"/app/new"});
 }
 
 void TestBulkDelete::aPlanOfAnotherHistoryIsNotGoneOnWith()

@@ -5,6 +5,7 @@
 #include "tests/support/seeds.h"
 
 #include <QJsonDocument>
+#include <QJsonObject>
 #include <QProcess>
 #include <QTemporaryDir>
 #include <QThreadPool>
@@ -161,7 +162,9 @@ private:
             const QByteArray name = QByteArray::number(i);
             const QByteArray value = "old" + name + QByteArray(1'000, 'x');
             keys.emplace_back("/k/" + name, value);
-            file.write(R"({"key":"/k/)" + name + R"(","value":")" + value + "\"}\n");
+            const QJsonObject line{{u"key"_s, QString::fromLatin1("/k/" + name)},
+                                   {u"value"_s, QString::fromLatin1(value)}};
+            file.write(QJsonDocument(line).toJson(QJsonDocument::Compact) + '\n');
             if (i % 10 == 0)
                 keys.emplace_back("/l/" + name, "to be overwritten");
         }

@@ -201,6 +201,8 @@ void BulkDelete::countRanges()
         qint64 found = 0;
         for (size_t i = 0; read && i < read->steps.size(); ++i)
             found += read->steps[i].count;
+        if (!read && read.error().serverMessage.contains(QLatin1String("is a future revision")))
+            forgetHistory(); // the cluster is behind the preview
         if (isStopping()) {
             m_pieces.insert(m_pieces.begin(), m_current.begin(), m_current.end());
         } else if (read && found == listed) {

@@ -8,6 +8,7 @@
 #include <QFile>
 #include <QLabel>
 #include <QLineEdit>
+#include <QScopeGuard>
 #include <QSignalSpy>
 #include <QTest>
 
@@ -260,6 +261,9 @@ private slots:
         QVERIFY(QFile::copy(path("first.copy"), path("second.copy")));
         w.reset();
         otherRelay->setBytesPerSecond(0);
+        // On a busy machine the relay would count as a remote link, and the upload would be throttled.
+        qputenv("ETCDSCOPE_REMOTE_RTT", "600000");
+        const auto restore = qScopeGuard([] { qunsetenv("ETCDSCOPE_REMOTE_RTT"); });
         openTransfer();
         openOther();
         keep("second");

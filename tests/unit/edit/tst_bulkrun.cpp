@@ -98,6 +98,17 @@ private:
         m_store->commits[number - 1].finish(
             TransactionResult{.succeeded = succeeded, .position = {60}, .steps = std::move(steps)});
     }
+    /// Answers transaction `number`, which counts the range at the revision of the preview.
+    bool counts(size_t number, qint64 keys)
+    {
+        const Transaction *const counting = sent(number);
+        if (!counting || std::get<ReadStep>(counting->success.at(0)).at.value != revision)
+            return false;
+        StepResult result;
+        result.count = keys;
+        answer(number, true, {result});
+        return true;
+    }
 
     std::unique_ptr<ScriptedKeyStore> m_store;
     std::unique_ptr<Journal> m_journal;
@@ -121,7 +132,8 @@ void TestBulkRun::cleanup()
 void TestBulkRun::theRangeIsGuardedByTheNewestKeyOfThePreview()
 {
     auto &run = begin(std::make_unique<BulkDelete>(*m_store, *m_journal, m_guard, planOf(3)));
-    const Transaction *range = sent(1);
+    QVERIFY(counts(1, 3));
+    const Transaction *range = sent(2);
     QVERIFY(range);
     QCOMPARE(range->conditions.size(), size_t(2));
     QCOMPARE(range->conditions[0].key, "/d/");
@@ -132,18 +144,19 @@ void TestBulkRun::theRangeIsGuardedByTheNewestKeyOfThePreview()
     QVERIFY(range->conditions[1].rangeEnd.isEmpty());
     QCOMPARE(range->conditions[1].number, 3);
     QCOMPARE(std::get<RemoveStep>(range->success[0]).range, KeyRange::prefix("/d/"));
-    answer(1, true, {removed(3)});
+    answer(2, true, {removed(3)});
     QTRY_COMPARE(run.state(), State::Finished);
     QCOMPARE(run.count(Outcome::Done), 3);
     QCOMPARE(entriesOf(*m_journal).size(), size_t(3));
-    QCOMPARE(m_store->transactions.size(), size_t(1));
+    QCOMPARE(m_store->transactions.size(), size_t(2));
 }
 
 void TestBulkRun::aLostRangeIsLookedAtBeforeAnythingIsSent()
 {
     auto &run = begin(std::make_unique<BulkDelete>(*m_store, *m_journal, m_guard, planOf(4)));
-    QVERIFY(sent(1));
-    m_store->commits[0].finish(lost());
+    QVERIFY(counts(1, 4));
+    QVERIFY(sent(2));
+    m_store->commits[1].finish(lost());
     QTRY_COMPARE(run.count(Outcome::Unknown), 4);
     QCOMPARE(run.state(), State::Waiting);
     QTRY_VERIFY(m_store->listing());
@@ -151,12 +164,12 @@ void TestBulkRun::aLostRangeIsLookedAtBeforeAnythingIsSent()
     // 1 is as it was, so the transaction has not happened; 3 was changed, the others went.
     m_store->listing()->give({{"/d/001", 2}, {"/d/003", 70}});
     m_store->listing()->end(2);
-    const Transaction *batch = sent(2);
+    const Transaction *batch = sent(3);
     QVERIFY(batch);
     QCOMPARE(batch->conditions.size(), size_t(1));
     QCOMPARE(batch->conditions[0].key, "/d/001");
     QCOMPARE(batch->conditions[0].number, 2);
-    answer(2, true, {removed(1)});
+    answer(3, true, {removed(1)});
     QTRY_VERIFY(m_store->openListings() == 1); // what is left at the end?
     m_store->listing()->give({{"/d/003", 70}, {"/d/004", 71}});
     m_store->listing()->end(2);
@@ -170,8 +183,9 @@ void TestBulkRun::aLostRangeIsLookedAtBeforeAnythingIsSent()
 void TestBulkRun::whatOthersDeletedIsNotOurs()
 {
     auto &run = begin(std::make_unique<BulkDelete>(*m_store, *m_journal, m_guard, planOf(3)));
-    QVERIFY(sent(1));
-    answer(1, true, {removed(2)});
+    QVERIFY(counts(1, 3));
+    QVERIFY(sent(2));
+    answer(2, true, {removed(2)});
     QTRY_VERIFY(m_store->listing());
     QCOMPARE(m_store->listing()->query.at.value, 59); // right before it
     m_store->listing()->give({{"/d/000", 1}, {"/d/002", 3}});
@@ -185,9 +199,10 @@ void TestBulkRun::whatOthersDeletedIsNotOurs()
 void TestBulkRun::whatIsNotLookedIntoIsNotCalledUntouched()
 {
     auto &run = begin(std::make_unique<BulkDelete>(*m_store, *m_journal, m_guard, planOf(3)));
-    QVERIFY(sent(1));
+    QVERIFY(counts(1, 3));
+    QVERIFY(sent(2));
     run.stop();
-    answer(1, true, {removed(2)});
+    answer(2, true, {removed(2)});
     QTRY_COMPARE(run.state(), State::Stopped);
     QCOMPARE(run.count(Outcome::Pending), 0);
     QCOMPARE(run.count(Outcome::Unknown), 3);
@@ -311,13 +326,15 @@ void TestBulkRun::oneRefusedKeyIsNamedAndTheRestGoesOn()
 void TestBulkRun::refusalsThatConcernAllStopIt()
 {
     auto &run = begin(std::make_unique<BulkDelete>(*m_store, *m_journal, m_guard, planOf(3)));
-    QVERIFY(sent(1));
-    m_store->commits[0].finish(refusal(ErrorKind::ReadOnly));
+    QVERIFY(counts(1, 3));
+    QVERIFY(sent(2));
+    m_store->commits[1].finish(refusal(ErrorKind::ReadOnly));
     QTRY_COMPARE(run.state(), State::Failed);
     QCOMPARE(run.count(Outcome::Pending), 3);
     run.resume();
-    QVERIFY(sent(2)); // the range again
-    answer(2, true, {removed(3)});
+    QVERIFY(counts(3, 3));
+    QVERIFY(sent(4)); // the range again
+    answer(4, true, {removed(3)});
     QTRY_COMPARE(run.state(), State::Finished);
 }
 
