@@ -14,6 +14,8 @@ namespace etcdscope {
 namespace {
 
 constexpr qsizetype entriesAtOnce = 1'024;
+// In ms. A write without an answer may still be applied until etcd gives it up, by default after 7 s.
+constexpr int lateWriteTime = 8'000;
 
 /// Infers from the key's current state `now` (null = missing) whether an interrupted write happened. Returns
 /// nothing if it did not, so that there is nothing to undo.
@@ -53,16 +55,20 @@ JournalRecovery::JournalRecovery(KeySpace &keys)
         if (!m_reading.isActive())
             m_pause.start(0);
     });
-    connect(&keys.journal(), &Journal::added, this, [this](quint64 id) {
-        if (const JournalRun *const run = m_keys.journal().find(id); run && run->summary().hasUnknown)
-            m_unanswered.insert(id);
-    });
-    connect(&keys.feed(), &LiveFeed::stateChanged, this, [this] {
+    const auto settleUnanswered = [this] {
         if (m_keys.feed().state() != LiveFeed::State::Live || m_unanswered.isEmpty())
             return;
         m_toSettle.unite(std::exchange(m_unanswered, {}));
         if (!m_reading.isActive())
             m_pause.start(0);
+    };
+    connect(&keys.feed(), &LiveFeed::stateChanged, this, settleUnanswered);
+    connect(&keys.journal(), &Journal::added, this, [this, settleUnanswered](quint64 id) {
+        const JournalRun *const run = m_keys.journal().find(id);
+        if (!run || !run->summary().hasUnknown || m_unanswered.contains(id))
+            return;
+        m_unanswered.insert(id);
+        QTimer::singleShot(lateWriteTime, this, settleUnanswered); // the feed may be live again already
     });
 }
 

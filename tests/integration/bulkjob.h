@@ -126,6 +126,8 @@ public:
         return keys().bulk().current() ? static_cast<Job *>(keys().bulk().current()) : &keys().apply();
     }
 
+    [[nodiscard]] bool canResume() { return job()->state() != Job::State::Finished && job()->canResume(); }
+
     /// The number of written keys that the job's page shows; empty if it shows none, or only a lower bound.
     [[nodiscard]] std::optional<qint64> reportedCount()
     {
@@ -152,7 +154,7 @@ public:
     /// Resumes the job, or starts it again where it cannot be resumed.
     [[nodiscard]] bool complete()
     {
-        if (job()->canResume()) {
+        if (canResume()) {
             job()->resume();
         } else if (job()->state() != Job::State::Finished) {
             const bool isStaged = !keys().stage().changes().isEmpty() || m_kind == u"undo";

@@ -257,12 +257,12 @@ private:
     /// A job that had ended before the fault has reported the truth of its time.
     void judgeRestored(const QString &kind)
     {
-        if (m_job->job()->canResume())
+        if (m_job->canResume())
             m_job->job()->resume();
         QVERIFY(m_job->comesToRest());
         QCOMPARE(differences(contents(), m_backup), 0);
         const bool hadEnded = m_job->job()->state() == Job::State::Finished;
-        QVERIFY(!m_job->job()->canResume());
+        QVERIFY(!m_job->canResume());
         QVERIFY2(hadEnded || m_job->reportedCount().value_or(0) == 0, qPrintable(kind));
     }
 
@@ -278,7 +278,7 @@ private:
         if (fault.endsWith(u"restore"))
             return judgeRestored(kind);
         judgeCount(kind, m_before);
-        const bool hadEnded = differences(contents(), m_after) == 0 && !m_job->job()->canResume();
+        const bool hadEnded = differences(contents(), m_after) == 0 && !m_job->canResume();
         if (sequel.startsWith(u"undo")) {
             QVERIFY(m_job->undo());
             QCOMPARE(differences(contents(), m_before), 0);
@@ -286,8 +286,8 @@ private:
         // Only a copy goes on after its undo. The other jobs start anew, as after no fault.
         if (hadEnded || sequel == u"undo" || (sequel != u"resume" && !m_job->isCopy()))
             return;
-        const Contents from = m_job->job()->canResume() ? m_before : contents();
-        const bool wasResumed = m_job->job()->canResume();
+        const Contents from = m_job->canResume() ? m_before : contents();
+        const bool wasResumed = m_job->canResume();
         if (!m_job->complete()) { // killed before its first write, a copy has no proof of the history
             QVERIFY(m_job->isCopy() && differences(contents(), m_before) == 0 && m_job->complete());
         }
