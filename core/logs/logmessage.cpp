@@ -5,6 +5,7 @@
 #include "core/logs/logscan.h"
 #include "core/logs/logtime.h"
 #include "core/text/duration.h"
+#include "core/text/secretnames.h"
 
 #include <algorithm>
 
@@ -140,14 +141,14 @@ bool readDurationAs(LogLine::Kind kind, std::string_view duration, LogLine &line
 
 bool endsWithDataWord(std::string_view text)
 {
-    QByteArray lower = bytesOf(text.substr(text.size() - std::min<size_t>(text.size(), 16))).toLower();
-    if (lower.endsWith('s'))
-        lower.chop(1);
-    for (const char *word : {"key", "value", "password", "token", "secret", "request"}) {
-        if (lower.endsWith(word))
-            return true;
-    }
-    return false;
+    const QByteArray lower = bytesOf(text.substr(text.size() - std::min<size_t>(text.size(), 16))).toLower();
+    const auto endsWith = [&lower](std::string_view word) {
+        const QByteArrayView ending(word);
+        return lower.endsWith(ending) ||
+               (lower.endsWith('s') && QByteArrayView(lower).chopped(1).endsWith(ending));
+    };
+    return endsWith("key") || endsWith("value") || endsWith("request") ||
+           std::ranges::any_of(secretNames, endsWith);
 }
 
 } // namespace

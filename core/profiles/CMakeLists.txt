@@ -52,6 +52,7 @@ etcdscope_room(
   USES
   base
   text
+  values
   net
   keys
   tunnel

@@ -2,6 +2,7 @@
 #include "core/profiles/unusedwords.h"
 
 #include "core/profiles/etcdctloptions.h"
+#include "core/values/secretscan.h"
 
 #include <QRegularExpression>
 
@@ -49,10 +50,11 @@ bool isKnownProgram(const QString &word)
 
 bool soundsSecret(const QString &name)
 {
-    static const QRegularExpression signs(
-        uR"(pass|pwd?\b|(?<!cluster.)token|secret|cred|jwt|bearer|login|api.?key|kennwort|密码|口令)"_s,
-        QRegularExpression::CaseInsensitiveOption);
-    return name.contains(signs) && !name.endsWith(u"file", Qt::CaseInsensitive);
+    // etcd's cluster token is only a name. What follows the command `login` may be a password.
+    static const QRegularExpression harmless(u"cluster.token|.*file$"_s,
+                                             QRegularExpression::CaseInsensitiveOption);
+    const QString rest = name.left(200).remove(harmless);
+    return mentionsSecret(rest.toStdString()) || rest.contains(u"login", Qt::CaseInsensitive);
 }
 
 QString shownFlag(const QString &word)

@@ -10,6 +10,7 @@ etcdscope_room(
   duration.h
   naturalorder.cpp
   naturalorder.h
+  secretnames.h
   shellprograms.h
   textinput.cpp
   textinput.h

@@ -156,6 +156,7 @@ etcdscope_room(
   valuemerge.h
   valuepair.cpp
   valuepair.h
+  valuesecrets.h
   valuetext.cpp
   valuetext.h
   visibletext.cpp

@@ -12,6 +12,8 @@
 #include "core/values/secretrules.h"
 #include "core/values/valuedecoder.h"
 #include "core/values/valuedetector.h"
+#include "core/values/valueline.h"
+#include "core/values/valuesecrets.h"
 
 #include <algorithm>
 #include <cstddef>
@@ -255,11 +257,26 @@ std::vector<SecretSpan> secretsInText(const QByteArray &text, const Encoding &en
     return encoding.secrets->secretsIn(encoding.key, {}, text);
 }
 
-/// Whether a binary or undecodable value has a secret in its raw bytes, which a hex dump would show.
-bool hasSecretBytes(const DecodedValue &value, const Encoding &encoding)
+/// The raw bytes of a binary or undecodable value count too, because a hex dump would show them.
+bool showsSecret(const ValueText &shown, const Encoding &encoding)
 {
-    return (value.error || value.encoding.format == "binary") &&
-           !secretsInText(value.layers.last(), encoding).empty();
+    const bool isRaw = shown.value.error || shown.value.encoding.format == "binary";
+    return !secretsInText(shown.text, encoding).empty() ||
+           (isRaw && !secretsInText(shown.value.layers.last(), encoding).empty());
+}
+
+bool isDecodedToItsEnd(const ValueText &shown)
+{
+    using enum DecodingProblem;
+    const DecodedValue &value = shown.value;
+    const DecodingProblem problem = value.error ? value.error->problem : Malformed;
+    const bool isStillWrapped =
+        value.encoding.format == "binary" &&
+        std::ranges::any_of(valueWrappers(), [&value](const ValueWrapper &wrapper) {
+            return wrapper.recognises(value.layers.last()) == ValueDecoder::Guess::Surely;
+        });
+    return problem != TooLarge && problem != TooDeep && problem != Repetitive && value.isUnwrapped() &&
+           !isStillWrapped && shown.text.size() < longestText;
 }
 
 /// Returns the parts of `text` that get masks. `text` is how `value` is shown.
@@ -506,8 +523,7 @@ bool hasSecretParts(const QByteArray &value, const Encoding &encoding)
         return false;
     if (isPlainlyReadable(value, encoding))
         return !secretsInText(value, encoding).empty();
-    const ValueText shown = textOfValue(value, encoding);
-    return !secretsInText(shown.text, encoding).empty() || hasSecretBytes(shown.value, encoding);
+    return showsSecret(textOfValue(value, encoding), encoding);
 }
 
 QByteArray maskedText(const QByteArray &text, const Encoding &encoding)
@@ -630,22 +646,27 @@ qsizetype countChangedSecrets(const QByteArray &before, const QByteArray &after,
     return difference ? difference->changedSecrets : 0;
 }
 
-bool holdsSecretQuickly(const std::shared_ptr<const SecretRules> &chosen, const QByteArray &key,
-                        const QByteArray &value)
+bool mayHaveSecret(const QByteArray &key, const QByteArray &value, const SecretRules *rules)
 {
-    constexpr qsizetype maxDecoded = qsizetype(64) * 1024;
+    return mayHaveSecret(value, {.key = key, .secrets = {std::shared_ptr<void>(), rules}}); // not owning
+}
+
+bool mayHaveSecret(const QByteArray &value, Encoding encoding)
+{
     static const auto builtIn = std::make_shared<const SecretRules>();
-    const std::shared_ptr<const SecretRules> &rules = chosen ? chosen : builtIn;
-    if (value.isEmpty() || rules->holdsSecret(key, value))
-        return !value.isEmpty();
-    const QByteArrayView start = QByteArrayView(value).first(std::min<qsizetype>(value.size(), 16));
-    const bool isBinary = uchar(value.front()) >= 0x80 ||
-                          std::ranges::any_of(start, [](char byte) { return uchar(byte) < '\t'; });
-    if (!isBinary || value.size() > maxDecoded || hasObjectMagic(value))
+    if (value.isEmpty() || (isEncrypted(value) && !encoding.encryptionKeys))
         return false;
-    const Encoding encoding{.key = key, .secrets = rules};
-    return !decodeValue(value, encoding, {.bytes = maxDecoded, .needsTree = false}).error &&
-           hasSecretParts(value, encoding);
+    if (!encoding.secrets)
+        encoding.secrets = builtIn;
+    if (isClearSecret(encoding.key, value) || encoding.secrets->holdsSecret(encoding.key, value))
+        return true;
+    if (isPlainlyReadable(value, encoding))
+        return false;
+    const ValueText shown = textOfValue(value, encoding, lineLimits());
+    return !isDecodedToItsEnd(shown) || showsSecret(shown, encoding) ||
+           (shown.value.layers.size() > 1 &&
+            encoding.secrets->holdsSecret(encoding.key, shown.value.layers.last())) ||
+           readSecret(value, withoutSecretRules(encoding), {});
 }
 
 } // namespace etcdscope

@@ -65,10 +65,6 @@ inline constexpr char changedSecretMark[] = "‹changed›";
 
 // The functions below do not look for Kubernetes Secrets.
 
-/// Like hasSecretParts(), but quick enough for the GUI thread and for millions of values. It also finds
-/// half-typed secrets, and decodes only small binary values. A null `chosen` means the built-in rules.
-[[nodiscard]] bool holdsSecretQuickly(const std::shared_ptr<const SecretRules> &chosen, const QByteArray &key,
-                                      const QByteArray &value);
 /// Whether the decoded value has a secret by the encoding's rules, even if the user has turned masking off.
 [[nodiscard]] bool hasSecretParts(const QByteArray &value, const Encoding &encoding);
 /// Returns the text of a whole value with one mask for each secret part.

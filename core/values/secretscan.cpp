@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/values/secretscan.h"
 
+#include "core/text/secretnames.h"
+
 #include <algorithm>
 #include <array>
 #include <initializer_list>
@@ -16,6 +18,8 @@ using Words = std::initializer_list<std::string_view>;
 constexpr size_t nowhere = std::string_view::npos;
 constexpr std::string_view whitespace = " \t\r\n";
 constexpr std::string_view digits = "0123456789";
+/// These name a secret only as a word of their own: `db_pass`, but not `bypass`.
+constexpr Words secretWords{"pass", "pwd", "pw", "psk", "cred", "creds", "jwt", "bearer"};
 
 bool isUpper(char c)
 {
@@ -129,6 +133,19 @@ bool isWebhook(std::string_view host, std::string_view path)
 {
     return host.starts_with("hooks.") || host.find(".webhook.") != nowhere ||
            startsWithOneOf(path, {"/api/webhooks/", "/hooks/"});
+}
+
+/// Whether the word is a token with the prefix of its issuer. Ordinary names have the short prefixes too.
+bool isIssuedToken(std::string_view word)
+{
+    static constexpr Words prefixes{
+        "sk_live_",  "sk_test_", "rk_live_",    "rk_test_", "whsec_",         "ghp_",  "gho_",     "ghu_",
+        "ghs_",      "ghr_",     "github_pat_", "glpat-",   "glrt-",          "glsa_", "xoxb-",    "xoxp-",
+        "xoxa-",     "xapp-1-",  "sk-ant-",     "sk-proj-", "hvs.",           "hvb.",  "pypi-AgE", "dop_v1_",
+        "dckr_pat_", "shpat_",   "AIza",        "ya29.",    "AGE-SECRET-KEY-"};
+    return word.size() >= 12 &&
+           (startsWithOneOf(word, prefixes) || (startsWithOneOf(word, {"sk-", "npm_", "hf_", "SG."}) &&
+                                                word.size() - word.find_last_of("_-") > 30));
 }
 
 /// Finds secrets in two linear passes: first by their field names, then by their own form, such as a JWT.
@@ -367,6 +384,8 @@ private:
         std::string_view name = textBetween(begin, end);
         if (name == "-" || name == "export")
             return end;
+        if (isIssuedToken(name))
+            addSecret(NameRole::Secret, begin, end);
         const bool isFirst = std::exchange(m_isFirstWord, false);
         if (beginsTag(begin - 1)) {
             if (byte(end) == ':') { // skip an XML namespace prefix
@@ -627,13 +646,10 @@ private:
 {
     const Letters letters(name);
     const std::string_view all = letters.all();
-    static const Words secretNames{
-        "password",      "passwords",     "passwd",      "passphrase",    "passwordhash", "secret",
-        "token",         "credential",    "credentials", "authorization", "requirepass",  "masterauth",
-        "secretkeybase", "clientkeydata", "webhookurl",  "slackapiurl",   "authheader",   "dockerconfigjson"};
-    if (endsWithOneOf(all, secretNames))
+    if (endsWithOneOf(all, secretNames) ||
+        (!name.empty() && uchar(name.back()) >= 0x80 && endsWithOneOf(name, secretNames)))
         return NameRole::Secret;
-    if (isOneOf(letters.lastWord(), {"pass", "pwd", "pw", "psk"}))
+    if (isOneOf(letters.lastWord(), secretWords))
         return endsWithOneOf(all, {"proxypass", "cgipass"}) ? NameRole::None : NameRole::KeyOrPath;
     for (const std::string_view noun : Words{"key", "keys", "users"}) {
         if (!endsWithOneOf(all, {noun}))
@@ -642,9 +658,15 @@ private:
         const std::string_view kind = all == noun ? above.all() : all.substr(0, all.size() - noun.size());
         if (noun == "users")
             return kind.ends_with("auth") ? NameRole::Logins : NameRole::None;
-        if (endsWithOneOf(kind, {"api", "secret", "private", "access", "signing", "encryption", "master",
-                                 "account", "license", "shared", "auth", "credentials", "tls", "ssl", "jwt",
-                                 "routing", "integration", "csrf", "jwedecrypt"}))
+        if (endsWithOneOf(kind, {"api",    "secret",     "private", "access",  "signing",     "encryption",
+                                 "master", "account",    "license", "shared",  "auth",        "credentials",
+                                 "tls",    "ssl",        "jwt",     "routing", "integration", "csrf",
+                                 "crypt",  "decryption", "aes",     "hmac",    "cipher",      "apiv",
+                                 "priv",   "unseal"}))
+            return NameRole::KeyOrPath;
+        // These are common names of folders and sections, so `app_key` is a secret, but not `/app/key`.
+        if (all != noun && endsWithOneOf(kind, {"app", "application", "admin", "sign", "merchant", "mch",
+                                                "subscription", "deploy"}))
             return NameRole::KeyOrPath;
     }
     return NameRole::None;
@@ -665,7 +687,21 @@ NameRole builtInRole(const SecretPath &path)
     if ((path.back() == "auth" && isBelow("auths")) ||
         (path.back() == "service_key" && isBelow("pagerduty_configs")))
         return NameRole::Secret;
-    return secretscan::roleOfName(path.back(), path.size() > 1 ? path[path.size() - 2] : "");
+    const std::string_view parent = path.size() > 1 ? path[path.size() - 2] : "";
+    if (path.back() == "key" && secretscan::roleOfName(parent, {}) == NameRole::KeyOrPath)
+        return NameRole::KeyOrPath; // `admin_key: [{name: ann, key: x}]`
+    return secretscan::roleOfName(path.back(), parent);
+}
+
+bool mentionsSecret(std::string_view name)
+{
+    const QByteArray lower = QByteArrayView(name).toByteArray().toLower();
+    const auto isInName = [&lower](std::string_view word) { return lower.contains(QByteArrayView(word)); };
+    // "key" may be followed by more, as in API_KEY_PROD.
+    return std::ranges::any_of(secretNames, isInName) ||
+           std::ranges::any_of(secretscan::secretWords, isInName) ||
+           std::max(builtInRole({name}),
+                    builtInRole({name.substr(0, size_t(lower.lastIndexOf("key") + 3))})) > NameRole::Logins;
 }
 
 std::vector<SecretSpan> scanForSecrets(const SecretScan &scan)

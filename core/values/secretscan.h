@@ -27,6 +27,8 @@ enum class NameRole {
 using SecretPath = std::vector<std::string_view>;
 
 [[nodiscard]] NameRole builtInRole(const SecretPath &path);
+/// Whether any part of `name` is a secret's name. It is for places where hiding too much does no harm.
+[[nodiscard]] bool mentionsSecret(std::string_view name);
 
 struct SecretScan
 {

@@ -3,6 +3,7 @@
 
 #include "core/kubernetes/valuemarks.h"
 #include "core/values/secret.h"
+#include "core/values/valuesecrets.h"
 
 namespace etcdscope {
 
@@ -12,7 +13,7 @@ void ValueExit::countIfSecret(const QByteArray &value, const Encoding &encoding)
         isEncrypted(value)
             // With decryption keys, an encrypted Secret may be copied or exported as clear text.
             ? encoding.encryptionKeys && isAnySecret(encoding.key, value)
-            : isClearSecret(encoding.key, value) || holdsSecretQuickly(encoding.secrets, encoding.key, value);
+            : mayHaveSecret(value, encoding);
     m_exposed += hasSecret ? 1 : 0;
 }
 

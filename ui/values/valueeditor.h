@@ -234,6 +234,8 @@ private:
     [[nodiscard]] std::function<TypedEdit()> editReader() const;
     [[nodiscard]] bool fillCover();
     [[nodiscard]] bool isWhollyMasked() const;
+    [[nodiscard]] bool canPasteOverMask() const;
+    void replaceMaskedValue(const QByteArray &text);
     void explainRefusedEdit(RefusedEditEvent &event);
 
     ValueDocument m_document;

@@ -32,6 +32,11 @@ bool ValueEditor::eventFilter(QObject *watched, QEvent *event)
 {
     if (event->type() == RefusedEditEvent::registeredType())
         explainRefusedEdit(*static_cast<RefusedEditEvent *>(event));
+    if (event->type() == QEvent::KeyPress && watched == shownWidget() && canPasteOverMask() &&
+        static_cast<QKeyEvent *>(event)->matches(QKeySequence::Paste)) {
+        textEditor()->paste();
+        return true;
+    }
     switch (event->type()) {
     case QEvent::ShortcutOverride:
     case QEvent::KeyPress:

@@ -22,11 +22,14 @@ void ValueEditor::connectMasks()
     for (const CodeEditor *const text : std::initializer_list<CodeEditor *>{m_text, m_reader, m_cover}) {
         connect(&text->masks(), &EditorMasks::showAllRequested, this, &ValueEditor::setShowsSecrets);
         connect(&text->masks(), &EditorMasks::hasUnrecognizedMaskChanged, this, &ValueEditor::updateNote);
+        connect(&text->masks(), &EditorMasks::replacementPasted, this, &ValueEditor::replaceMaskedValue);
         connect(&text->masks(), &EditorMasks::changed, this, [this] {
             m_finder->lookAgain();
             showProblems();
         });
     }
+    connect(m_cover, &CodeEditor::commandRefused, this, &ValueEditor::showRefusal);
+    connect(m_cover, &CodeEditor::pasteRefused, m_note, &ValueNote::sayPasteRefused);
     connect(m_note, &ValueNote::showSecretRequested, this, [this] {
         setShowsSecrets(true);
         focusViewer();
@@ -109,6 +112,28 @@ bool ValueEditor::fillCover()
 bool ValueEditor::isWhollyMasked() const
 {
     return textEditor() && textEditor()->masks().table().isWholeTextMasked();
+}
+
+/// Not in Hex, where it is unclear whether the clipboard has text or digits.
+bool ValueEditor::canPasteOverMask() const
+{
+    return m_editable && !m_document.isLocked() && isWhollyMasked() &&
+           (m_viewer.decodes() ? m_reader->isEditable() : m_viewer.id != hexViewer);
+}
+
+void ValueEditor::replaceMaskedValue(const QByteArray &text)
+{
+    if (text.isEmpty() || !canPasteOverMask())
+        return;
+    const EncodedValue value =
+        m_viewer.decodes() ? valueOfText(m_reader->decoded(), text) : EncodedValue{text};
+    if (value.error)
+        return showRefusal(tr("Nothing was pasted: the text does not fit this value's format. To edit the "
+                              "value, choose Show Secret."));
+    m_document.keepMasks({text, {{0, text.size()}}}, TextSyntax::Plain,
+                         m_viewer.decodes() ? std::optional(value.bytes) : std::nullopt);
+    replaceValue(value.bytes);
+    showHint(*shownWidget(), tr("The pasted text has replaced the value."));
 }
 
 void ValueEditor::explainRefusedEdit(RefusedEditEvent &event)

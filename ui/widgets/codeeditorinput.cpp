@@ -201,7 +201,9 @@ void CodeEditor::insertFromMimeData(const QMimeData *source)
     }
     const UnmaskedText pasted =
         copied ? *copied : UnmaskedText{text.replace(QChar(QChar::ParagraphSeparator), u'\n').toUtf8()};
-    const TextForm form = toTextForm(m_masks->m_table.hide(pasted.text, pasted.secrets));
+    if (m_masks->table().isWholeTextMasked())
+        return emit m_masks->replacementPasted(pasted.text);
+    const TextForm form = toTextForm(m_masks->hidePasted(pasted));
     if (!admits(form.text))
         return;
     QTextCursor cursor = textCursor();

@@ -8,6 +8,7 @@
 #include "core/values/maskedlines.h"
 #include "core/values/textsearch.h"
 #include "ui/widgets/codeeditor.h"
+#include "ui/widgets/softbreaks.h"
 #include "ui/widgets/valueclipboard.h"
 #include "ui/widgets/viewhint.h"
 
@@ -164,6 +165,32 @@ void EditorMasks::loadAndMaskText(const QByteArray &bytes)
 QByteArray EditorMasks::hideSecrets(const QByteArray &bytes)
 {
     return m_table.hide(bytes, m_finder ? m_finder->find(bytes) : std::vector<SecretSpan>());
+}
+
+/// Masks a text that is about to replace the selection: all of it in place of masks, else what is secret
+/// there.
+QByteArray EditorMasks::hidePasted(UnmaskedText pasted)
+{
+    if (!m_finder || m_table.isEmpty())
+        return m_table.hide(pasted.text, pasted.secrets);
+    const TextSnapshot document = m_editor.snapshot();
+    const auto part = [&](int from, int to) {
+        return m_table.restore(
+            SoftBreaks::joined(document.raw.mid(from, to - from), document.softStarts, from).toUtf8());
+    };
+    const QTextCursor cursor = m_editor.textCursor();
+    const QString selected = cursor.selectedText().simplified().remove(u' ');
+    const auto maskCount = std::ssize(m_table.restore(selected.toUtf8()).secrets);
+    if (maskCount > 0 && selected.size() == maskCount * TextMasks::maskLength)
+        return m_table.hide(pasted.text, {{0, pasted.text.size()}});
+    const QByteArray before = part(0, cursor.selectionStart()).text;
+    const QByteArray after = part(cursor.selectionEnd(), int(document.raw.size())).text;
+    const auto inPasted = [&](qsizetype at) {
+        return std::clamp<qsizetype>(at - before.size(), 0, pasted.text.size());
+    };
+    for (const SecretSpan span : SecretFinder{m_finder->encoding}.find(before + pasted.text + after))
+        pasted.secrets.push_back({inPasted(span.begin), inPasted(span.end)});
+    return m_table.hide(pasted.text, pasted.secrets);
 }
 
 void EditorMasks::reapplyMasks()

@@ -17,7 +17,8 @@ class CodeEditor;
 
 /// Masks the secrets in a CodeEditor, which owns it. The document has a placeholder character for each
 /// secret, and table() restores the secrets in all text that leaves the editor. Secrets are detected when a
-/// text is set, not while the user types, so nothing vanishes under the cursor. MaskView paints the masks.
+/// text is set or pasted among masks, not while the user types, so nothing vanishes under the cursor.
+/// MaskView paints the masks.
 ///
 /// Copy and Cut give the real text and say so. Pasting it into any CodeEditor masks it again. A primary
 /// selection or a drag that contains a mask offers no text to other programs.
@@ -62,6 +63,8 @@ signals:
     /// Secrets were masked or revealed. The value's bytes have not changed.
     void changed();
     void hasUnrecognizedMaskChanged();
+    /// CodeEditor::paste() was called while the whole text is one mask. The receiver replaces the value.
+    void replacementPasted(const QByteArray &text);
 
 private:
     friend class CodeEditor;
@@ -69,6 +72,7 @@ private:
     void loadAndMaskText(const QByteArray &bytes);
     [[nodiscard]] bool isLoading() const { return m_loading.isActive(); }
     [[nodiscard]] QByteArray hideSecrets(const QByteArray &bytes);
+    [[nodiscard]] QByteArray hidePasted(UnmaskedText pasted);
     void checkForUnrecognizedMasks();
     [[nodiscard]] QMimeData *newMimeData(const QString &selected);
     [[nodiscard]] static std::optional<UnmaskedText> copiedTextOf(const QMimeData &data);

@@ -9,6 +9,7 @@
 #include "ui/widgets/viewhint.h"
 
 #include <QContextMenuEvent>
+#include <QCoreApplication>
 #include <QKeyEvent>
 #include <QMenu>
 #include <QPainter>
@@ -177,6 +178,13 @@ void MaskView::showMenu(const QContextMenuEvent &event)
         menu->addAction(tr("Copy Secret"), this, [this, mask] {
             if (m_editor.masks().maskAt(mask)) // else the value has changed since the menu opened
                 m_editor.masks().copyValueAt(mask, true);
+        });
+    }
+    if (masks.table().isWholeTextMasked() &&
+        m_editor.isEditable()) { // Qt offers no Paste in a read-only text
+        menu->addAction(tr("Paste"), QKeySequence(QKeySequence::Paste), this, [this] {
+            QKeyEvent paste(QEvent::KeyPress, Qt::Key_V, Qt::ControlModifier);
+            QCoreApplication::sendEvent(&m_editor, &paste);
         });
     }
     if (masks.hasMasks() && !masks.table().isWholeTextMasked())

@@ -3,6 +3,7 @@
 #include "core/preferences/preferences.h"
 #include "core/text/charset.h"
 #include "core/values/valuedecoder.h"
+#include "core/values/valuesecrets.h"
 #include "tests/support/kubernetessecrets.h"
 #include "tests/support/seeds.h"
 #include "tests/support/testclass.h"
@@ -283,6 +284,141 @@ private slots:
         text().paste();
         QCOMPARE(editor().value(), "password: hunter2\na: 1\n");
         QVERIFY(!shows());
+    }
+
+    void aPasteOverAMaskIsMaskedAtOnce_data()
+    {
+        QTest::addColumn<QByteArray>("text"); // § is the secret
+        QTest::addColumn<int>("margin");      // how many characters around the mask are replaced too
+        QTest::addColumn<bool>("deletesFirst");
+        QTest::newRow("the mask") << QByteArray("{\"port\": 1, \"password\": \"§\"}\n") << 0 << false;
+        QTest::newRow("with its quotes") << QByteArray("{\"port\": 1, \"password\": \"§\"}\n") << 1 << false;
+        QTest::newRow("after deleting it") << QByteArray("port: 1\r\npassword: §\r\n") << 0 << true;
+        QTest::newRow("in a URL") << QByteArray("port: 1\nurl: pg://app:§@db/shop\n") << 0 << false;
+    }
+
+    void aPasteOverAMaskIsMaskedAtOnce()
+    {
+        QFETCH(const QByteArray, text);
+        QFETCH(const int, margin);
+        QFETCH(const bool, deletesFirst);
+        open(QByteArray(text).replace("§", "hunter2"));
+        editor().chooseViewer(textViewer);
+        editor().focusViewer();
+        bool wasShown = false;
+        const QObject listener;
+        connect(this->text().document(), &QTextDocument::contentsChanged, &listener,
+                [&] { wasShown = wasShown || this->text().toPlainText().contains(u"hunter"); });
+        this->text().select({mask() - margin, mask() + TextMasks::maskLength + margin});
+        if (deletesFirst)
+            f->press(Qt::Key_Backspace);
+        QGuiApplication::clipboard()->setText(margin > 0 ? u"\"hunter-new\""_s : u"hunter-new"_s);
+        f->press(Qt::Key_V, Qt::ControlModifier);
+        QCOMPARE(editor().value(), QByteArray(text).replace("§", "hunter-new"));
+        QVERIFY(!wasShown && !shows() && shows(u"port"_s));
+    }
+
+    void aPasteOverATokenStaysMaskedWithoutItsPrefix()
+    {
+        open("port: 1\npay: sk_live_hunter2hunter2\n");
+        QTest::mouseDClick(text().viewport(), Qt::LeftButton, {}, placeOf(mask()).center() + QPoint(8, 0));
+        QGuiApplication::clipboard()->setText(u"hunter3"_s);
+        f->press(Qt::Key_V, Qt::ControlModifier);
+        QCOMPARE(editor().value(), "port: 1\npay: hunter3\n");
+        f->select("/other");
+        f->select("/key");
+        QVERIFY(!shows());
+    }
+
+    void aPasteReplacesAValueThatIsAllSecret_data()
+    {
+        QTest::addColumn<QByteArray>("key");
+        QTest::addColumn<QByteArray>("value");
+        QTest::addColumn<QByteArrayList>("wrappers");
+        QTest::newRow("a password") << "/password"_ba
+                                    << "hunter2\nhunter3\n"_ba << QByteArrayList();
+        QTest::newRow("a token") << "/key"_ba
+                                 << "sk_live_hunter2hunter2"_ba << QByteArrayList();
+        QTest::newRow("a JWT") << "/key"_ba
+                               << "eyJhbGciOiJIUzI1NiJ9.eyJzdWIiOiJhbm4ifQ.c2lnbmF0dXJlcw"_ba
+                               << QByteArrayList();
+        QTest::newRow("compressed") << "/password"_ba
+                                    << wrapValue({.encoding = {"text", {"gzip"}}}, "hunter2")
+                                    << QByteArrayList{"gzip"};
+    }
+
+    void aPasteReplacesAValueThatIsAllSecret()
+    {
+        QFETCH(const QByteArray, key);
+        QFETCH(const QByteArray, value);
+        QFETCH(const QByteArrayList, wrappers);
+        open(value, key);
+        if (!wrappers.isEmpty())
+            editor().chooseViewer(decodedViewer);
+        QTRY_VERIFY(editor().textEditor() && text().masks().table().isWholeTextMasked());
+        editor().focusViewer();
+        for (const QString &useless : {QString(), u"••••••••"_s}) {
+            QGuiApplication::clipboard()->setText(useless);
+            f->press(Qt::Key_V, Qt::ControlModifier);
+            QCOMPARE(editor().value(), value);
+        }
+        QGuiApplication::clipboard()->setText(u"hunter-new"_s);
+        f->press(Qt::Key_V, Qt::ControlModifier);
+        QCOMPARE(decodeValue(editor().value(), {"text", wrappers}).layers.last(), "hunter-new");
+        QVERIFY(!shows() && f->keys->drafts().contains(key));
+        f->press(Qt::Key_Z, Qt::ControlModifier);
+        QCOMPARE(editor().value(), value);
+        QVERIFY(!shows());
+    }
+
+    void theMenuPastesOverAWholeMask()
+    {
+        open("hunter2", "/password");
+        QGuiApplication::clipboard()->setText(u"hunter-new"_s);
+        QContextMenuEvent request(QContextMenuEvent::Keyboard, {}, text().mapToGlobal(QPoint()));
+        QCoreApplication::sendEvent(&text(), &request);
+        auto *const menu = qobject_cast<QMenu *>(QApplication::activePopupWidget());
+        QVERIFY(menu);
+        const QList<QAction *> actions = menu->actions();
+        (*std::ranges::find(actions, u"Paste"_s, &QAction::text))->trigger();
+        menu->close();
+        QVERIFY(editor().value() == "hunter-new" && !shows());
+    }
+
+    void theEditorMasksWhatMayHaveASecret()
+    {
+        const QByteArrayList names{"password", "AppKey", "kennwort", "sortKey", "publicKey", "key", "port"};
+        const QByteArrayList contents{"plain", "sk_live_hunter2hunter2", "pg://app:hunter2@db/x", "${PW}",
+                                      "two words"};
+        const QByteArrayList formats{"json", "cbor", "msgpack"};
+        const QByteArrayList wrappers{"gzip", "base64", "zstd"};
+        const auto rules = std::make_shared<const SecretRules>(SecretPatterns{.fields = {u"port"_s}});
+        const SecretRules revealed(rules->patterns(), true);
+        ValueEditor shown(u"shown"_s);
+        shown.maskSecrets();
+        QRandomGenerator random(testSeed(119));
+        const auto pick = [&random](const QByteArrayList &list) {
+            return list[random.bounded(int(list.size()))];
+        };
+        std::array<int, 2> answers{};
+        for (int run = 0; run < 300; ++run) {
+            Datum map{Datum::Kind::Map};
+            map.add(Datum::ofText("host"), Datum::ofText("db.example"));
+            map.add(Datum::ofText(pick(names)), Datum::ofText(pick(contents)));
+            QByteArray value = random.bounded(10) == 0
+                                   ? testing::yamlSecret("hunter2")
+                                   : encodeValue({.encoding = {pick(formats)}}, map).bytes;
+            QVERIFY(!value.isEmpty());
+            for (int depth = random.bounded(3); depth > 0; --depth)
+                value = wrapValue({.encoding = {"binary", {pick(wrappers)}}}, value);
+            shown.openValue(value, hexViewer, {.key = "/key", .secrets = rules});
+            const bool isMasked = shown.textEditor() && shown.textEditor()->masks().hasMasks();
+            QVERIFY2(mayHaveSecret("/key", value, rules.get()) == isMasked,
+                     value.toPercentEncoding().constData());
+            QCOMPARE(mayHaveSecret("/key", value, &revealed), isMasked);
+            ++answers.at(isMasked ? 1 : 0);
+        }
+        QVERIFY(answers[0] > 20 && answers[1] > 20);
     }
 
     void theDotsOfAMaskAreNotPasted()

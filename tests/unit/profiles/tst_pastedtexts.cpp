@@ -144,6 +144,10 @@ void TestPastedTexts::noSecretIsNamed_data()
              "curl -u ann:swordfish --cert /p/c.pem:swordfish https://a:1/health",
              "A=(--user ann:swordfish); etcdctl ${A[@]}",
              "export DB_PASSWORD=swordfish",
+             "export KENNWORT=swordfish",
+             "export API_KEY_PROD=swordfish",
+             "etcdctl put /pay/APIv3Key swordfish",
+             "etcdctl put /apisix/admin_key swordfish",
              "password: swordfish",
          })
         QTest::newRow(text) << QString::fromUtf8(text) << true;

@@ -5,6 +5,7 @@
 #include "core/values/secretrules.h"
 #include "core/values/valueexit.h"
 #include "core/values/valuemerge.h"
+#include "core/values/valuesecrets.h"
 #include "core/values/visibletext.h"
 #include "tests/support/kubernetessecrets.h"
 #include "tests/support/shareddata.h"
@@ -78,6 +79,11 @@ private slots:
         add("Docker", "{\"auths\":{\"registry.test\":{\"auth\":\"§\"}}}");
         add(".pgpass", "db:5432:shop:app:§\n", "/home/.pgpass");
         add("APISIX CSRF", "{\"plugins\":{\"csrf\":{\"key\":\"§\",\"expires\":60}}}");
+        add("payment",
+            "Till:\n  APIv3Key: §\n  AppKey: §\n  EncodingAESKey: §\n  sortKey: a\n  publicKey: b\n");
+        add("kinds of keys", "aes_key=§\nadmin_key=§\nHMAC_KEY=§\nkey=a\n");
+        add("APISIX admin", "admin_key:\n  - name: ann\n    key: §\n    role: admin\n");
+        add("other languages", "Kennwort: §\n数据库密码: §\n用户: ann\n");
         add("PEM", "a\n-----BEGIN EC PRIVATE KEY-----\n§\n-----END EC PRIVATE KEY-----\n");
     }
 
@@ -100,6 +106,33 @@ private slots:
                 verifyMaskedEverywhere(packed(value), packed(with(text, secret + "2")), rulesOf(key));
             }
         }
+    }
+
+    void aTokenIsKnownByItsPrefix()
+    {
+        const QByteArray rest = QByteArray("Zq7").repeated(12);
+        for (const QByteArray prefix :
+             {"sk_live_", "ghp_", "github_pat_", "glpat-", "xoxb-", "hvs.", "AIza", "sk-", "npm_"}) {
+            for (const char *const text : {"§", "{\"pay\":\"§\",\"n\":1}", "run § now", "https://§@host/x"})
+                QCOMPARE(SecretRules().maskedField("/config", {}, with(text, prefix + rest)),
+                         with(text, secretMask));
+        }
+        for (const char *const text :
+             {"npm_config_registry_of_the_second_build=a", "pk_live_0123456789abcdef", "task_live_0123456789",
+              "sk-SK", "app:\n  key: region\n"})
+            QVERIFY2(!mayHaveSecret("/app/key", text, nullptr), text);
+    }
+
+    void whatIsNotScannedToItsEndMayHaveASecret()
+    {
+        const auto zipped = [](const QByteArray &bytes) {
+            return wrapValue({.encoding = {"binary", {"gzip"}}}, bytes);
+        };
+        const QByteArray small = zipped(QByteArray("port: 1\n").repeated(100));
+        QVERIFY(!mayHaveSecret("/k", small, nullptr) && !mayHaveSecret("/k", zipped(zipped(small)), nullptr));
+        QVERIFY(mayHaveSecret("/k", small.chopped(12), nullptr));
+        QVERIFY(mayHaveSecret("/k", zipped(zipped(zipped(small))), nullptr));
+        QVERIFY(mayHaveSecret("/k", zipped(QByteArray(qsizetype(17) * 1024 * 1024, ' ')), nullptr));
     }
 
     void aHashThatMayBelongToThePasswordIsMasked()
@@ -303,6 +336,7 @@ private:
                                        const Encoding &encoding)
     {
         QVERIFY(mayBeSecret(after, encoding) && hasSecretParts(after, encoding));
+        QVERIFY(mayHaveSecret(encoding.key, after, nullptr));
         const ChangeLine change = changeLine(before, after, encoding);
         const Difference difference = maskedValueDifference(before, after, encoding).value_or(Difference());
         const QByteArray text = maskedValueText(after, encoding).value_or(ValueText()).text;

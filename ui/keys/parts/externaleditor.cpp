@@ -4,13 +4,12 @@
 #include "core/base/onworker.h"
 #include "core/base/printable.h"
 #include "core/edit/openkey.h"
-#include "core/edit/secretfilter.h"
 #include "core/kubernetes/valuemarks.h"
 #include "core/preferences/preferences.h"
 #include "core/session/session.h"
 #include "core/values/externaltext.h"
-#include "core/values/secret.h"
 #include "core/values/syntaxdetection.h"
+#include "core/values/valuesecrets.h"
 #include "ui/keyeditor/external/editorcommand.h"
 #include "ui/keyeditor/external/externaledit.h"
 #include "ui/keyeditor/keypage.h"
@@ -53,18 +52,11 @@ struct ExternalEditor::Prepared
         record.fileText = text.text;
         commandLine = editorCommandLine(command, file->path(record));
         isEditable = text.isEditable;
-        isSecret = hasSecret(value) || hasSecret(record.draft.base.value) ||
-                   text.text.contains("PRIVATE KEY-----") ||
-                   SecretFilter{.rules = record.encoding.secrets}.withholds(key, text.text);
-    }
-
-    [[nodiscard]] bool hasSecret(const QByteArray &value) const
-    {
-        const bool isKnownSecret = hasSecretParts(value, record.encoding) || isEncrypted(value) ||
-                                   isAnySecret(record.draft.key, value) ||
-                                   richContentOf(value) == RichContent::Token;
-        return isKnownSecret || maskedSecret(value, withoutSecretRules(record.encoding)) ||
-               SecretFilter{.rules = record.encoding.secrets}.withholds(record.draft.key, value);
+        Encoding encoding = record.encoding;
+        encoding.key = key;
+        isSecret = std::ranges::any_of(
+            QByteArrayList{value, record.draft.base.value},
+            [&encoding](const QByteArray &one) { return isEncrypted(one) || mayHaveSecret(one, encoding); });
     }
 };
 
