@@ -36,6 +36,7 @@ _etcdscope() {
     case $previous in
     --api) choices='auto v3 v2' ;;
     --apply) choices='agreed all' ;;
+    --proxy) choices='none' ;;
     --salvage) choices='certain uncertain' ;;
     --only) choices='deletes writes leases members access' ;;
     --transport) choices='auto grpc gateway' ;;

@@ -10,6 +10,7 @@
 #include "core/profiles/profiledocument.h"
 #include "core/profiles/profileimport.h"
 #include "core/profiles/profilestore.h"
+#include "core/session/proxyroute.h"
 #include "core/values/encryption.h"
 #include "ui/text/connections/importtext.h"
 #include "ui/text/connections/profiletext.h"
@@ -228,7 +229,7 @@ Result<void> readSourceLocation(const QCommandLineParser &parser, const QProcess
         return Error::local(
             OptionText::tr("Give only one --snapshot or --profile. Run the subcommand once for each."));
     if (parser.isSet(u"snapshot"_s)) {
-        for (const QString &other : {u"profile"_s, u"api"_s, u"quorum"_s}) {
+        for (const QString &other : {u"profile"_s, u"api"_s, u"quorum"_s, u"proxy"_s}) {
             if (parser.isSet(other) && (other != u"api" || parser.value(other) != u"v3"))
                 return refuse(u"--snapshot"_s, u"--"_s + other);
         }
@@ -245,6 +246,24 @@ Result<void> readSourceLocation(const QCommandLineParser &parser, const QProcess
     if (!flag.isEmpty())
         return refuse(u"--profile"_s, flag);
     return readProfileOption(parser.value(u"profile"_s).trimmed(), request);
+}
+
+Result<void> readProxyOption(const QCommandLineParser &parser, SourceRequest &request)
+{
+    if (!parser.isSet(u"proxy"_s))
+        return {};
+    const QString text = parser.value(u"proxy"_s);
+    const QUrl url(text);
+    const std::optional<ProxySettings> proxy =
+        text == u"none" ? ProxySettings{ProxySettings::Kind::None, {}, 0, {}} : proxySettingsOf(url);
+    if (!proxy)
+        return Error::local(OptionText::tr("--proxy must be http://HOST:PORT, socks5://HOST:PORT or none."));
+    if (request.profile.tunnel.isSet())
+        return Error::local(
+            OptionText::tr("This connection has a tunnel, and uses no proxy. Leave out --proxy."));
+    request.profile.proxy = *proxy;
+    request.proxyPassword = url.password();
+    return {};
 }
 
 bool isKindOfKeys(const QString &word)
@@ -322,7 +341,10 @@ QList<QCommandLineOption> sourceOptions(const QStringList &refused)
          u"KEYS"_s},
         {u"unused-pages"_s, OptionText::tr("With --salvage, also searches unreferenced pages.")},
         {u"apply"_s, OptionText::tr("WAL entries to include: agreed (committed, the default) or all."),
-         u"WHICH"_s}};
+         u"WHICH"_s},
+        {u"proxy"_s,
+         OptionText::tr("Connects through this proxy: http://HOST:PORT, socks5://HOST:PORT or none."),
+         u"URL"_s}};
     QCommandLineOption listProfiles(u"list-profiles"_s); // used by the shell completion scripts
     listProfiles.setFlags(QCommandLineOption::HiddenFromHelp);
     for (QCommandLineOption &option : own) {
@@ -352,6 +374,8 @@ Result<SourceRequest> readSourceOptions(const QCommandLineParser &parser,
 {
     SourceRequest request{.isForReport = isForReport};
     if (const Result<void> taken = readSourceLocation(parser, environment, request); !taken)
+        return taken.error();
+    if (const Result<void> taken = readProxyOption(parser, request); !taken)
         return taken.error();
     if (const Result<void> taken = readRecoveryOptions(parser, request); !taken)
         return taken.error();

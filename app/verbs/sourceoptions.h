@@ -29,9 +29,10 @@ struct SourceRequest
     QString snapshot = {};                ///< a file, a folder or a pipe; empty = the cluster of `profile`
     Profile profile = {};                 ///< its id is null unless it is a saved connection
     std::optional<QString> password = {}; ///< holds the token if Profile::usesToken is set
-    QByteArrayList prefixes = {};         ///< empty = all keys of the source
-    QByteArray folderPrefix = {};         ///< the subcommand does not need the keys outside it
-    Position at = {};                     ///< the revision to read; invalid = the newest
+    std::optional<QString> proxyPassword = {}; ///< set with --proxy, which must not get a saved password
+    QByteArrayList prefixes = {};              ///< empty = all keys of the source
+    QByteArray folderPrefix = {};              ///< the subcommand does not need the keys outside it
+    Position at = {};                          ///< the revision to read; invalid = the newest
     bool isOneKey = false; ///< `prefixes` holds one exact key; the user's permissions are not looked up
     bool needsV3 = false;
     bool isForReport = false; ///< damage and different clusters are findings, and no errors

@@ -260,7 +260,9 @@ void VerbSource::makeSettings()
         missing += profile.usesToken ? SecretKind::Token : SecretKind::Password;
     if (!TlsFiles(profile.tls, {}).lockedFile().isEmpty())
         missing += SecretKind::KeyPassphrase;
-    if (!profile.proxy.user.isEmpty() && !profile.tunnel.isSet())
+    if (m_request.proxyPassword)
+        m_settings.proxyPassword = *m_request.proxyPassword;
+    else if (!profile.proxy.user.isEmpty() && !profile.tunnel.isSet())
         missing += SecretKind::ProxyPassword;
     findSecrets(missing);
 }
@@ -526,6 +528,15 @@ QString VerbSource::failureText(const Error &error) const
         if (proxy->source == ProxyRoute::Source::Environment)
             text += u' ' +
                     tr("To connect without it, add %1 to no_proxy.").arg(m_session->endpointInUse().host());
+    }
+    const bool isUnreached =
+        !m_session->firstLink() && (error.kind == ErrorKind::Network || error.kind == ErrorKind::Timeout);
+    if (QUrl unused = unusedProxyOf(m_settings, m_session->endpointInUse());
+        isUnreached && !unused.isEmpty()) {
+        if (!unused.userName().isEmpty())
+            unused.setPassword(QStringLiteral("PASSWORD"));
+        text += u' ' + unusedProxySentence(unused) + u' ' +
+                tr("To use it, add --proxy %1").arg(unused.toString(QUrl::FullyEncoded));
     }
     if (!m_request.profile.id.isNull())
         return text;

@@ -92,9 +92,13 @@ void EndpointTest::lookUp()
         m_gate = std::make_unique<SocketGate>(QList{m_result.endpoint});
         return connectTcp();
     }
+    if (proxy().type() == QNetworkProxy::DefaultProxy && !areProxiesKnown({m_result.endpoint})) {
+        m_proxyLookup =
+            lookUpProxies({m_result.endpoint}, this).then(this, [this](const Result<void> &) { lookUp(); });
+        return;
+    }
     const QString host = m_result.endpoint.host();
-    const ProxySettings::Kind proxy = m_settings.proxy.kind;
-    if (proxy == ProxySettings::Kind::Http || proxy == ProxySettings::Kind::Socks5) {
+    if (proxyInUse(proxy(), m_result.endpoint).type() != QNetworkProxy::NoProxy) {
         skip(Stage::Name); // the proxy does that
         connectTcp();
         return;
@@ -123,16 +127,11 @@ void EndpointTest::lookUp()
 
 void EndpointTest::connectTcp()
 {
-    if (proxy().type() == QNetworkProxy::DefaultProxy && !areProxiesKnown({m_result.endpoint})) {
-        m_proxyLookup = lookUpProxies({m_result.endpoint}, this).then(this, [this](const Result<void> &) {
-            connectTcp();
-        });
-        return;
-    }
     begin(Stage::Tcp);
     limit(Stage::Tcp);
     const QString host = m_result.endpoint.host();
-    m_connector = std::make_unique<HostConnector>(host, quint16(m_result.endpoint.port()), proxy(),
+    m_connector = std::make_unique<HostConnector>(host, quint16(m_result.endpoint.port()),
+                                                  proxyInUse(proxy(), m_result.endpoint),
                                                   [] { return std::make_unique<QSslSocket>(); });
     connect(m_connector.get(), &HostConnector::connected, this, [this, host](const auto &socket) {
         m_socket = std::static_pointer_cast<QSslSocket>(socket);
@@ -490,8 +489,7 @@ void EndpointTest::fail(Stage stage, Cause cause, const Error &error)
 void EndpointTest::makeSocket()
 {
     m_socket = std::shared_ptr<QSslSocket>(new QSslSocket, [](QSslSocket *own) { own->deleteLater(); });
-    if (proxy().type() != QNetworkProxy::DefaultProxy)
-        m_socket->setProxy(proxy());
+    m_socket->setProxy(proxyInUse(proxy(), m_result.endpoint));
 }
 
 void EndpointTest::dropSocket()

@@ -28,17 +28,6 @@ QStringList inTurn(const QList<QHostAddress> &addresses)
 
 } // namespace
 
-QNetworkProxy proxyInUse(const QNetworkProxy &proxy, const QString &host, quint16 port)
-{
-    if (proxy.type() != QNetworkProxy::DefaultProxy)
-        return proxy;
-    const auto proxies = QNetworkProxyFactory::proxyForQuery(QNetworkProxyQuery(host, port));
-    const auto found = std::ranges::find_if(proxies, [](const QNetworkProxy &one) {
-        return one.capabilities().testFlag(QNetworkProxy::TunnelingCapability);
-    });
-    return found == proxies.end() ? proxy : *found; // without any, Qt refuses to go there directly
-}
-
 HostConnector::HostConnector(QString host, quint16 port, QNetworkProxy proxy, MakeSocket makeSocket,
                              QObject *parent)
     : QObject(parent)
@@ -56,7 +45,6 @@ HostConnector::~HostConnector()
 
 void HostConnector::start()
 {
-    m_proxy = proxyInUse(m_proxy, m_host, m_port);
     const bool isAddress = !QHostAddress(m_host).isNull();
     if (isAddress || m_proxy.type() != QNetworkProxy::NoProxy) {
         connectToOneOf({m_host});

@@ -14,9 +14,6 @@ class QTcpSocket;
 
 namespace etcdscope {
 
-/// Resolves QNetworkProxy::DefaultProxy to the proxy that Qt would use for this host.
-[[nodiscard]] QNetworkProxy proxyInUse(const QNetworkProxy &proxy, const QString &host, quint16 port);
-
 /// Makes one TCP connection to a host. The host's addresses are tried in turn, see askInTurn(), so that a
 /// silent address does not delay the connection. A proxy gets the host name and chooses the address itself.
 /// There is no timeout: the owner calls stop().
@@ -31,6 +28,7 @@ public:
     /// Makes an unconnected socket for one attempt. HostConnector sets its proxy.
     using MakeSocket = std::function<std::unique_ptr<QTcpSocket>()>;
 
+    /// `proxy` is a result of proxyInUse().
     HostConnector(QString host, quint16 port, QNetworkProxy proxy, MakeSocket makeSocket,
                   QObject *parent = nullptr);
     ~HostConnector() override;

@@ -15,7 +15,7 @@ namespace {
 
 constexpr qsizetype maxPools = 12; // Qt starts a thread for each pool
 
-/// Chooses the same proxy as the QNetworkAccessManager `owner` would at that moment.
+/// Asks the proxy factory of `owner`, which every NetworkAccess has.
 class ProxyOfOwner final : public QNetworkProxyFactory
 {
 public:
@@ -26,10 +26,7 @@ public:
 
     QList<QNetworkProxy> queryProxy(const QNetworkProxyQuery &query) override
     {
-        if (QNetworkProxyFactory *const factory = m_owner.proxyFactory())
-            return factory->queryProxy(query);
-        const QNetworkProxy proxy = m_owner.proxy();
-        return proxy.type() == QNetworkProxy::DefaultProxy ? proxyForQuery(query) : QList{proxy};
+        return m_owner.proxyFactory()->queryProxy(query);
     }
 
 private:

@@ -11,6 +11,7 @@
 #include "core/net/operationtap.h"
 #include "core/net/pinnedconnection.h"
 #include "core/net/refusedreply.h"
+#include "core/net/systemproxies.h"
 #include "core/net/tlstrust.h"
 #include "core/net/unixendpoint.h"
 
@@ -87,22 +88,18 @@ void endAfterLostConnections(QNetworkReply *reply)
 class ProxyChoice final : public QNetworkProxyFactory
 {
 public:
-    ProxyChoice(const QNetworkProxy &usual, const QNetworkProxy &gate)
-        : m_usual(usual)
-        , m_gate(gate)
+    explicit ProxyChoice(const NetworkAccess &network)
+        : m_network(network)
     {
     }
 
     QList<QNetworkProxy> queryProxy(const QNetworkProxyQuery &query) override
     {
-        if (isSocket(query.url()))
-            return {m_gate};
-        return m_usual.type() == QNetworkProxy::DefaultProxy ? proxyForQuery(query) : QList{m_usual};
+        return {m_network.proxyFor(query.url())};
     }
 
 private:
-    const QNetworkProxy m_usual;
-    const QNetworkProxy m_gate;
+    const NetworkAccess &m_network;
 };
 
 } // namespace
@@ -111,6 +108,7 @@ NetworkAccess::NetworkAccess(QObject *parent)
     : QNetworkAccessManager(parent)
     , m_tap(std::make_unique<OperationTap>())
 {
+    setProxyFactory(new ProxyChoice(*this));
     connect(m_tap.get(), &OperationTap::started, this, &NetworkAccess::operationStarted);
     connect(m_tap.get(), &OperationTap::finished, this, &NetworkAccess::operationFinished);
 }
@@ -150,18 +148,17 @@ void NetworkAccess::setTlsIdentity(const TlsIdentity &identity)
         lane->setTlsIdentity(identity);
 }
 
-void NetworkAccess::setProxies(const QNetworkProxy &usual, const QNetworkProxy &gate)
+void NetworkAccess::setProxy(const QNetworkProxy &chosen, const std::optional<QNetworkProxy> &gate)
 {
-    m_usualProxy = usual;
+    m_chosenProxy = chosen;
     m_socketGate = gate;
-    setProxyFactory(new ProxyChoice(usual, gate));
+    for (const auto &lane : m_lanes)
+        lane->setProxy(chosen, gate);
 }
 
 QNetworkProxy NetworkAccess::proxyFor(const QUrl &url) const
 {
-    if (!proxyFactory())
-        return proxy();
-    return isSocket(url) ? m_socketGate : m_usualProxy;
+    return m_socketGate && isSocket(url) ? *m_socketGate : proxyInUse(m_chosenProxy, url);
 }
 
 void NetworkAccess::setConnectionTiming(const ConnectionTiming &timing)
@@ -213,9 +210,7 @@ NetworkAccess &NetworkAccess::lane()
     if (hasRoom())
         return *this;
     const auto free = std::ranges::find_if(m_lanes, [](const auto &lane) { return lane->hasRoom(); });
-    NetworkAccess &lane = free == m_lanes.end() ? *m_lanes.emplace_back(newLane()) : **free;
-    passProxies(lane); // nobody says when the proxy changes
-    return lane;
+    return free == m_lanes.end() ? *m_lanes.emplace_back(newLane()) : **free;
 }
 
 std::unique_ptr<NetworkAccess> NetworkAccess::newLane()
@@ -224,18 +219,10 @@ std::unique_ptr<NetworkAccess> NetworkAccess::newLane()
     lane->setCallPolicy(m_policy);
     lane->m_tls = m_tls;
     lane->setConnectionTiming(m_timing);
-    passProxies(*lane);
+    lane->setProxy(m_chosenProxy, m_socketGate);
     connect(lane.get(), &NetworkAccess::operationStarted, this, &NetworkAccess::operationStarted);
     connect(lane.get(), &NetworkAccess::operationFinished, this, &NetworkAccess::operationFinished);
     return lane;
-}
-
-void NetworkAccess::passProxies(NetworkAccess &lane) const
-{
-    if (proxyFactory())
-        lane.setProxies(m_usualProxy, m_socketGate);
-    else
-        lane.setProxy(proxy());
 }
 
 /// Two of the six are left for what takes the place of another before that has gone.

@@ -61,8 +61,11 @@ public:
     /// The same with a TLS configuration alone.
     void setTlsConfiguration(const QSslConfiguration &configuration);
 
-    /// Instead of setProxy(): requests to Unix sockets go through `gate`, and all others through `usual`.
-    void setProxies(const QNetworkProxy &usual, const QNetworkProxy &gate);
+    /// Sets the connection's own proxy; see proxyInUse(). Requests to Unix sockets go through `gate`, if
+    /// there is one. It hides Qt's function, which would pass over proxyFor().
+    void setProxy(const QNetworkProxy &chosen, const std::optional<QNetworkProxy> &gate = {});
+    /// The proxy that a request to `url` takes, or NoProxy.
+    [[nodiscard]] QNetworkProxy proxyFor(const QUrl &url) const;
 
     /// Sets the timeouts of new connections.
     void setConnectionTiming(const ConnectionTiming &timing);
@@ -115,13 +118,11 @@ private:
     Http2Session *newSession(const QUrl &url, ConnectionKind kind);
     [[nodiscard]] std::shared_ptr<LinkMeter> meterFor(const QUrl &url);
     [[nodiscard]] bool hasRoom() const;
-    void passProxies(NetworkAccess &lane) const;
-    [[nodiscard]] QNetworkProxy proxyFor(const QUrl &url) const;
 
     const CallPolicy *m_policy = nullptr;
     std::optional<TlsIdentity> m_tls; // empty until it is needed; see prepareTls()
-    QNetworkProxy m_usualProxy;       // both count only while there is a proxyFactory()
-    QNetworkProxy m_socketGate;
+    QNetworkProxy m_chosenProxy;
+    std::optional<QNetworkProxy> m_socketGate;
     ConnectionTiming m_timing;
     std::unique_ptr<OperationTap> m_tap;
     QHash<QByteArray, Http2Session *> m_sessions; // by origin; only sessions that still take requests

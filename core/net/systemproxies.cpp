@@ -111,16 +111,30 @@ QList<QNetworkProxyQuery> uncachedProxyQueries(const QList<QUrl> &endpoints)
     for (const QUrl &url : endpoints) {
         const bool isLocal =
             isSocket(url) || url.host() == u"localhost" || QHostAddress(url.host()).isLoopback();
-        if (isLocal || !CachedProxyFactory::installed)
-            continue;
-        queries += QNetworkProxyQuery(url);
-        queries += QNetworkProxyQuery(url.host(), url.port(url.scheme() == u"https" ? 443 : 80));
+        if (!isLocal && CachedProxyFactory::installed)
+            queries += QNetworkProxyQuery(url);
     }
     queries.removeIf([](const auto &query) { return CachedProxyFactory::installed->cache->has(query); });
     return queries;
 }
 
 } // namespace
+
+QNetworkProxy proxyInUse(const QNetworkProxy &chosen, const QUrl &url)
+{
+    if (chosen.type() != QNetworkProxy::DefaultProxy)
+        return chosen;
+    return url.scheme() == u"https" ? defaultProxyFor(url) : QNetworkProxy(QNetworkProxy::NoProxy);
+}
+
+QNetworkProxy defaultProxyFor(const QUrl &url)
+{
+    // libproxy does not know the "*" of curl and Go.
+    QString exceptions = qEnvironmentVariable("no_proxy") + u',' + qEnvironmentVariable("NO_PROXY");
+    if (usesSystemProxies() && exceptions.remove(u' ').split(u',').contains(QStringLiteral("*")))
+        return {QNetworkProxy::NoProxy};
+    return QNetworkProxyFactory::proxyForQuery(QNetworkProxyQuery(url)).value(0, {QNetworkProxy::NoProxy});
+}
 
 void useCachedProxies(ProxyLookup lookup, std::chrono::milliseconds maxAge)
 {

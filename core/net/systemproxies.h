@@ -10,11 +10,19 @@
 #include <chrono>
 #include <functional>
 
+namespace etcdscope {
+
+/// Decides the proxy of every request. `chosen` is the connection's own proxy, or DefaultProxy if it has
+/// none. Then only TLS follows defaultProxyFor(): a proxy could read the passwords and values in plain HTTP.
+/// Never returns DefaultProxy.
+[[nodiscard]] QNetworkProxy proxyInUse(const QNetworkProxy &chosen, const QUrl &url);
+
+/// The proxy that the program's settings or the system name for `url`, or NoProxy.
+[[nodiscard]] QNetworkProxy defaultProxyFor(const QUrl &url);
+
 // A proxy lookup can take seconds on Windows, which searches the network for a script (WPAD) and runs it for
 // each address. Qt does that lookup for every request, on the thread that connects. These functions do it on
 // a worker beforehand, and give Qt the results from a cache. Call them on the main thread.
-
-namespace etcdscope {
 
 using ProxyLookup = std::function<QList<QNetworkProxy>(const QNetworkProxyQuery &)>;
 

@@ -75,9 +75,7 @@ Call<CertificateDate> startBareHandshake(QObject &parent, const QSslConfiguratio
 
 Call<CertificateDate> findExpiredCertificate(NetworkAccess &network, const QUrl &url)
 {
-    const QNetworkProxy proxy = network.proxyFactory()
-                                    ? network.proxyFactory()->queryProxy(QNetworkProxyQuery(url)).value(0)
-                                    : network.proxy();
+    const QNetworkProxy proxy = network.proxyFor(url);
     return chained<CertificateDate>(onWorker<QSslConfiguration>(&network, &anonymousTlsConfiguration),
                                     &network, [&network, proxy, url](const Result<QSslConfiguration> &tls) {
                                         return startBareHandshake(network, *tls, proxy, url);

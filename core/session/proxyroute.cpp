@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/session/proxyroute.h"
 
-#include "core/net/hostconnector.h"
 #include "core/net/systemproxies.h"
 #include "core/net/unixendpoint.h"
 #include "core/session/sessionnetwork.h"
@@ -15,8 +14,7 @@ std::optional<ProxyRoute> proxyRouteOf(const SessionSettings &settings, const QU
     const bool isInherited = settings.proxy.kind == ProxySettings::Kind::System;
     if (settings.tunnel.isSet() || isSocket(endpoint) || (isInherited && !areProxiesKnown({endpoint})))
         return std::nullopt;
-    const QNetworkProxy proxy =
-        proxyInUse(networkProxy(settings.proxy, {}), endpoint.host(), quint16(endpoint.port()));
+    const QNetworkProxy proxy = proxyInUse(networkProxy(settings.proxy, {}), endpoint);
     if (proxy.hostName().isEmpty())
         return std::nullopt;
     QUrl url;
@@ -26,11 +24,39 @@ std::optional<ProxyRoute> proxyRouteOf(const SessionSettings &settings, const QU
         return ProxyRoute{url.authority(), Connection};
     if (!usesSystemProxies())
         return ProxyRoute{url.authority(), Preferences};
-    for (const char *const name : {"http_proxy", "all_proxy", "https_proxy", "HTTP_PROXY", "ALL_PROXY"}) {
+    for (const char *const name :
+         {"https_proxy", "HTTPS_PROXY", "http_proxy", "HTTP_PROXY", "all_proxy", "ALL_PROXY"}) {
         if (qEnvironmentVariable(name).contains(proxy.hostName(), Qt::CaseInsensitive))
             return ProxyRoute{url.authority(), Environment, QLatin1String(name)};
     }
     return ProxyRoute{url.authority(), System};
+}
+
+QUrl unusedProxyOf(const SessionSettings &settings, const QUrl &endpoint)
+{
+    if (settings.proxy.kind != ProxySettings::Kind::System || settings.tunnel.isSet() || isSocket(endpoint) ||
+        !areProxiesKnown({endpoint}) || proxyRouteOf(settings, endpoint))
+        return {};
+    const QNetworkProxy proxy = defaultProxyFor(endpoint);
+    QUrl url;
+    url.setScheme(QLatin1String(proxy.type() == QNetworkProxy::Socks5Proxy ? "socks5" : "http"));
+    if (!proxy.user().isEmpty())
+        url.setUserName(proxy.user());
+    url.setHost(proxy.hostName());
+    url.setPort(proxy.port());
+    return proxySettingsOf(url) ? url : QUrl();
+}
+
+std::optional<ProxySettings> proxySettingsOf(const QUrl &url)
+{
+    const bool isHttp = url.scheme() == u"http";
+    if ((!isHttp && url.scheme() != u"socks5") || url.host().isEmpty() || url.port() <= 0 ||
+        url.path().size() > 1)
+        return std::nullopt;
+    return ProxySettings{.kind = isHttp ? ProxySettings::Kind::Http : ProxySettings::Kind::Socks5,
+                         .host = url.host(),
+                         .port = url.port(),
+                         .user = url.userName()};
 }
 
 } // namespace etcdscope

@@ -8,6 +8,7 @@
 
 namespace etcdscope {
 
+struct ProxySettings;
 struct SessionSettings;
 
 /// The proxy that a connection goes through, and what has chosen it.
@@ -22,5 +23,12 @@ struct ProxyRoute
 
 /// Empty if the connection to `endpoint` is direct, or goes through a tunnel or a Unix socket.
 [[nodiscard]] std::optional<ProxyRoute> proxyRouteOf(const SessionSettings &settings, const QUrl &endpoint);
+
+/// The proxy to offer when `endpoint` was not reached directly: the default one, which plain HTTP does not
+/// take by itself. It has no password. Empty if there is none, or if the connection has made its own choice.
+[[nodiscard]] QUrl unusedProxyOf(const SessionSettings &settings, const QUrl &endpoint);
+
+/// Reads http://host:port or socks5://host:port, with or without a user. Empty for any other URL.
+[[nodiscard]] std::optional<ProxySettings> proxySettingsOf(const QUrl &url);
 
 } // namespace etcdscope

@@ -66,7 +66,7 @@ std::optional<Error> SessionNetwork::prepare(const SessionSettings &settings)
     const QNetworkProxy proxy = networkProxy(settings.proxy, settings.proxyPassword);
     for (NetworkAccess *network : {&m_calls, &m_polls}) {
         if (m_sockets)
-            network->setProxies(proxy, m_sockets->proxy());
+            network->setProxy(proxy, m_sockets->proxy());
         else if (!m_isConfined)
             network->setProxy(proxy);
         network->setAllowsCompression(settings.compression);

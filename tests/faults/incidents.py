@@ -142,7 +142,7 @@ class Incidents(unittest.TestCase):
         self.relay(FailingProxy, port, 0)
         # Qt uses no proxy for a loopback address. The proxy never looks this name up.
         for words in (["report"], ["get", "k"]):
-            done = self.run_program(*words, "--endpoints=http://etcd.invalid:2379",
+            done = self.run_program(*words, "--endpoints=https://etcd.invalid:2379",
                                     http_proxy=f"http://me:hush@127.0.0.1:{port}")
             self.assertEqual(done.returncode, 2)
             self.assertIn(f"The environment variable http_proxy sends this connection through the proxy 127.0.0.1:{port}.",

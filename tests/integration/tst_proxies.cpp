@@ -2,6 +2,7 @@
 //
 // Sessions and connection tests by way of proxies: HTTP and SOCKS5, with and without credentials, and an
 // nginx before the cluster.
+#include "core/net/systemproxies.h"
 #include "core/net/transporterror.h"
 #include "tests/integration/sessionfixture.h"
 #include "tests/integration/storefixture.h"
@@ -37,6 +38,13 @@ void setProxy(SessionSettings &settings, Proxy kind, const TestProxy &proxy, boo
     settings.proxyPassword = authenticated ? proxyPassword : QString();
 }
 
+void letTheSystemName(Proxy kind, const TestProxy &proxy)
+{
+    const QNetworkProxy named(kind == Proxy::Http ? QNetworkProxy::HttpProxy : QNetworkProxy::Socks5Proxy,
+                              QStringLiteral("127.0.0.1"), proxy.port());
+    useCachedProxies([named](const QNetworkProxyQuery &) { return QList{named}; });
+}
+
 } // namespace
 
 class TestProxies : public QObject
@@ -45,6 +53,11 @@ class TestProxies : public QObject
 
 private slots:
     void initTestCase();
+    void cleanup() { QNetworkProxy::setApplicationProxy(QNetworkProxy::NoProxy); }
+    void plainHttpPassesNoProxyOfTheSystem_data();
+    void plainHttpPassesNoProxyOfTheSystem();
+    void tlsFollowsTheSystem_data() { proxiesCarryTls_data(); }
+    void tlsFollowsTheSystem();
     void proxiesAreUsed_data();
     void proxiesAreUsed();
     void proxiesCarryTls_data();
@@ -73,6 +86,68 @@ void TestProxies::initTestCase()
             EtcdOptions{.tls = m_certificates.get(), .requireClientCertificate = true});
         QVERIFY(m_secure->start());
     }
+}
+
+void TestProxies::plainHttpPassesNoProxyOfTheSystem_data()
+{
+    QTest::addColumn<Profile::ApiChoice>("api");
+    QTest::addColumn<Transport>("transport");
+    QTest::newRow("gRPC") << Profile::ApiChoice::V3 << Transport::Grpc;
+    QTest::newRow("gateway") << Profile::ApiChoice::V3 << Transport::Gateway;
+    if (EtcdServer::hasV2())
+        QTest::newRow("v2") << Profile::ApiChoice::V2 << Transport::Auto;
+}
+
+void TestProxies::plainHttpPassesNoProxyOfTheSystem()
+{
+    QFETCH(const Profile::ApiChoice, api);
+    QFETCH(const Transport, transport);
+    EtcdServer server(api == Profile::ApiChoice::V2 ? v2Options() : EtcdOptions());
+    QVERIFY(server.start());
+    const TestProxy proxy(Proxy::Http);
+    letTheSystemName(Proxy::Http, proxy);
+    // It leads to this computer, but Qt does not take it for a local address, which would bypass any proxy.
+    const QUrl url(QStringLiteral("http://0.0.0.0:%1").arg(server.port()));
+    SessionSettings settings = settingsFor({url});
+    settings.api = api;
+    settings.transport = transport;
+    QCOMPARE(outcome(settings), QStringLiteral("works"));
+    Session session(settings);
+    session.open();
+    QTRY_VERIFY_WITH_TIMEOUT(isLive(session), 20'000);
+    NetworkAccess network;
+    const std::unique_ptr<NetworkAccess> lane = network.newLane();
+    for (const char *const path : {"/metrics", "/health", "/version"}) {
+        const QNetworkReply *const reply =
+            lane->get(QNetworkRequest(url.resolved(QUrl(QLatin1String(path)))));
+        QTRY_VERIFY(reply->isFinished());
+        QCOMPARE(reply->error(), QNetworkReply::NoError);
+    }
+    QCOMPARE(proxy.targets(), QByteArrayList());
+
+    QNetworkAccessManager ofQt; // shows that the proxy was there to be taken
+    ofQt.get(QNetworkRequest(url));
+    QTRY_VERIFY(!proxy.targets().isEmpty());
+}
+
+void TestProxies::tlsFollowsTheSystem()
+{
+    if (!m_secure)
+        QSKIP("openssl is not on PATH");
+    QFETCH(const Proxy, kind);
+    QFETCH(const Transport, transport);
+    const TestProxy proxy(kind);
+    letTheSystemName(kind, proxy);
+    SessionSettings settings = settingsFor({behind(*m_secure, QStringLiteral("https"))});
+    settings.transport = transport;
+    settings.tls.authorityFile = m_certificates->caFile();
+    settings.tls.certificateFile = m_certificates->clientFile();
+    settings.tls.keyFile = m_certificates->clientKeyFile();
+    settings.tls.serverName = QStringLiteral("127.0.0.1");
+    QCOMPARE(outcome(settings), QStringLiteral("works"));
+    Session session(settings);
+    session.open();
+    QTRY_VERIFY_WITH_TIMEOUT(isLive(session), 20'000);
 }
 
 void TestProxies::proxiesAreUsed_data()

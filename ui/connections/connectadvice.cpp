@@ -57,6 +57,17 @@ void adviseOnTrust(ConnectAdvice &advice, const ConnectionTest::EndpointResult &
         advice.remedy += u' ' + AdviceText::tr("The server also asks for a client certificate.");
 }
 
+void offerProxy(ConnectAdvice &advice, const QUrl &url)
+{
+    const std::optional<ProxySettings> proxy = proxySettingsOf(url);
+    if (!proxy)
+        return;
+    advice.remedy = QString(advice.remedy + u' ' + unusedProxySentence(url)).trimmed();
+    advice.fixText = AdviceText::tr("Use Proxy %1").arg(url.adjusted(QUrl::RemoveUserInfo).authority());
+    advice.fix = [chosen = *proxy](Profile &profile) { profile.proxy = chosen; };
+    advice.isFixRisky = true;
+}
+
 } // namespace
 
 ConnectAdvice adviceFor(const ConnectionTest::EndpointResult &result, const SessionSettings &tried)
@@ -164,6 +175,8 @@ ConnectAdvice adviceFor(const ConnectionTest::EndpointResult &result, const Sess
         advice.mayNeedTunnel = result.failedStage() <= ConnectionTest::Stage::Tcp;
         if (const QString hint = lostQuorumHint(error); !hint.isEmpty())
             advice.remedy = hint;
+        if (advice.mayNeedTunnel)
+            offerProxy(advice, unusedProxyOf(tried, result.endpoint));
     }
     return advice;
 }

@@ -17,6 +17,7 @@ struct ConnectAdvice
     QString fixText = {};                ///< for a button such as "Use https"; empty = there is none
     std::function<void(Profile &)> fix = {};
     bool mayNeedTunnel = false;
+    bool isFixRisky = false; ///< `fix` needs a button of its own, so that Enter does not choose it
 };
 
 /// `result` must have a failed stage. `tried` are the settings with which it has failed.

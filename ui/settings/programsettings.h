@@ -21,7 +21,7 @@ struct ProgramSettings
     QString fontFamily = {};  ///< of keys and values; empty = the desktop's fixed-width font
     int fontSize = 0;         ///< points; 0 = as the desktop's fixed-width font
     char separator = '/';     ///< for new connections, and for clusters that are opened by their address
-    ProxySettings proxy = {}; ///< for connections whose own proxy is of the kind System; it has no user
+    ProxySettings proxy = {}; ///< for TLS connections whose own proxy is of the kind System; it has no user
     bool keepWork = true;     ///< false = no session keeps work on disk, whatever its connection says
     Shell shell = usualShell; ///< of the commands that the user copies
     QString editor = {};      ///< the command of the external editor; empty = the system's text editor

@@ -296,8 +296,8 @@ void SettingsDialog::check()
     else if (!isProxyWhole)
         m_proxyNote->complain(tr("Enter a host and port for the proxy."));
     else
-        m_proxyNote->explain(
-            tr("Default for connections without their own proxy. Local addresses bypass it."));
+        m_proxyNote->explain(tr("Default for TLS connections without their own proxy. Plain HTTP and local "
+                                "addresses bypass it."));
     m_save->setEnabled(isOneByte && isProxyWhole && !hasLogin);
 }
 

@@ -116,6 +116,12 @@ QLayout *ConnectingPage::makeLinks()
         m_form->focusFirst();
         m_tunnel->hide();
     });
+    m_riskyFix = add("connect.fix", {}, [this] {
+        Profile wanted = profile();
+        m_advice.fix(wanted);
+        m_form->setProfile(wanted);
+        submit();
+    });
     m_certificate = add("connect.showCertificate", tr("Show Certificate"), &ConnectingPage::showCertificate);
     m_continue =
         add("connect.continue", tr("Continue Without Signing In"), [this] { m_attempt->endLockout(true); });
@@ -222,6 +228,8 @@ void ConnectingPage::showFailure(bool isAsked)
     }
     const auto failed = result.failedStage().value_or(ConnectionTest::Stage::Tcp);
     m_tunnel->setVisible(m_advice.mayNeedTunnel && !parts.contains(ConnectForm::Part::Tunnel));
+    m_riskyFix->setText(m_advice.fixText);
+    m_riskyFix->setVisible(m_advice.isFixRisky);
     m_recover->setVisible(m_session.lastError() && failed > ConnectionTest::Stage::Tunnel &&
                           !lostQuorumHint(*m_session.lastError()).isEmpty());
     m_trouble->show();
@@ -246,7 +254,8 @@ void ConnectingPage::showCertificate()
 /// An address that the user has changed since is not the one that the fix was for.
 bool ConnectingPage::offersFix() const
 {
-    return m_advice.fix && profile().endpoints == profileOf(m_attempt->triedSettings()).endpoints;
+    return m_advice.fix && !m_advice.isFixRisky &&
+           profile().endpoints == profileOf(m_attempt->triedSettings()).endpoints;
 }
 
 void ConnectingPage::submit()

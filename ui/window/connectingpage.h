@@ -75,6 +75,7 @@ private:
     ConnectForm *m_form = nullptr; // made at the first failure
     QLabel *m_problem;
     QPushButton *m_tunnel = nullptr;
+    QPushButton *m_riskyFix = nullptr;
     QPushButton *m_certificate = nullptr;
     QPushButton *m_continue = nullptr;
     QPushButton *m_cluster = nullptr;

@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "core/net/systemproxies.h"
 #include "core/profiles/profilestore.h"
 #include "tests/support/dragposition.h"
 #include "tests/support/etcdserver.h"
+#include "tests/support/hostname.h"
 #include "tests/support/nginxfront.h"
 #include "tests/support/opensslfolder.h"
+#include "tests/support/testproxy.h"
 #include "tests/support/tlscertificates.h"
 #include "tests/ui/window/programrun.h"
 #include "tests/ui/window/windowsupport.h"
@@ -51,6 +54,7 @@ private slots:
     void aSavedConnectionTakesTheChange();
     void aPasswordDoesNotFollowAnotherAddress();
     void aProxyThatFailsIsNamedAndCanBeLeftOut();
+    void theProxyOfTheSystemIsOfferedAndNotTaken();
     void theUserChoosesAmongSeveralCertificates();
     void aCorrectedAddressOfProductionIsProduction();
     void aWorkingConnectionIsNotTested();
@@ -372,6 +376,33 @@ void TestConnectingPage::aProxyThatFailsIsNamedAndCanBeLeftOut()
     QCOMPARE(shown<QAbstractButton>(u"connect.connect"_s)->text(), u"Connect &Without Proxy"_s);
     play(u"enter; keys"_s);
     QTRY_COMPARE(saved().first().proxy.kind, ProxySettings::Kind::None);
+}
+
+void TestConnectingPage::theProxyOfTheSystemIsOfferedAndNotTaken()
+{
+#ifdef Q_OS_LINUX
+    const TestProxy proxy(TestProxy::Kind::Http);
+    const HostName host("offered.test", {"127.0.0.2"}); // etcd listens only where the proxy leads
+    Profile profile;
+    profile.name = u"stored"_s;
+    profile.autoOpen = true;
+    profile.endpoints = {u"http://offered.test:%1"_s.arg(m_plain.port())};
+    restartWith(profile);
+    const QNetworkProxy named(QNetworkProxy::HttpProxy, u"127.0.0.1"_s, proxy.port());
+    useCachedProxies([named](const QNetworkProxyQuery &) { return QList{named}; });
+    play(u"sees Nothing is listening; enter; sees The proxy 127.0.0.1:%1 was not used"_s.arg(proxy.port()));
+    QCOMPARE(shown<QAbstractButton>(u"connect.connect"_s)->text(), u"C&onnect"_s);
+    play(u"enter; sees was not used"_s);
+    QCOMPARE(proxy.targets(), QByteArrayList());
+    QCOMPARE(shown<QAbstractButton>(u"connect.fix"_s)->text(), u"Use Proxy 127.0.0.1:%1"_s.arg(proxy.port()));
+    shown<QAbstractButton>(u"connect.fix"_s)->click();
+    play(u"keys"_s);
+    QVERIFY(!proxy.targets().isEmpty());
+    const ProxySettings chosen{ProxySettings::Kind::Http, u"127.0.0.1"_s, proxy.port(), {}};
+    QTRY_VERIFY(saved().first().proxy == chosen);
+#else
+    QSKIP("needs a host name of its own");
+#endif
 }
 
 void TestConnectingPage::aPasswordDoesNotFollowAnotherAddress()

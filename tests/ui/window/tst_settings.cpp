@@ -118,7 +118,7 @@ private slots:
         QVERIFY(view && view->session().firstLink()->keys().index().findDirectory("app:"));
     }
 
-    void theProxyCarriesSessionsWithoutOneOfTheirOwn()
+    void theProxyCarriesTlsSessionsWithoutOneOfTheirOwn()
     {
         const TestProxy proxy(TestProxy::Kind::Socks5);
         const QTemporaryDir folder;
@@ -132,9 +132,13 @@ private slots:
         save(run);
         QVERIFY(connectTo(run, address()));
         QVERIFY(proxy.targets().isEmpty());
-        const QByteArray far = "etcd.invalid:" + QByteArray::number(m_server.port());
+        // It leads to this computer, but Qt does not take it for a local address.
+        const QByteArray far = "0.0.0.0:" + QByteArray::number(m_server.port());
         QVERIFY(connectTo(run, QString::fromLatin1(far)));
-        QVERIFY(proxy.targets().contains(far));
+        QVERIFY(proxy.targets().isEmpty());
+        emit run.window->openRequested(
+            *EndpointSet::parse({QStringLiteral("https://%1").arg(QLatin1String(far))}), {});
+        QTRY_VERIFY(proxy.targets().contains(far));
     }
 
     void keptWorkIsDeletedAndThenNotKept()

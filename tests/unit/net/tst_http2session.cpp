@@ -44,7 +44,7 @@ struct Wire
     {
         if (!session) {
             session = std::make_unique<Http2Session>(server.url(), tls, timing,
-                                                     QNetworkProxy(QNetworkProxy::DefaultProxy), nullptr);
+                                                     QNetworkProxy(QNetworkProxy::NoProxy), nullptr);
         }
         QUrl url = server.url();
         url.setPath(QStringLiteral("/test.Service/Call"));
@@ -705,7 +705,7 @@ void TestHttp2Session::refusedConnection()
     Wire wire;
     const QUrl url = wire.server.url();
     wire.server.stopListening();
-    Http2Session session(url, wire.tls, wire.timing, QNetworkProxy(QNetworkProxy::DefaultProxy), nullptr);
+    Http2Session session(url, wire.tls, wire.timing, QNetworkProxy(QNetworkProxy::NoProxy), nullptr);
     QSignalSpy ended(&session, &Http2Session::ended);
     Http2Reply *reply = session.open(QNetworkRequest(url), nullptr, &wire.parent);
     QSignalSpy finished(reply, &QNetworkReply::finished);
@@ -722,7 +722,7 @@ void TestHttp2Session::unknownHost()
 {
     Wire wire;
     const QUrl url(QStringLiteral("http://no-such-host.invalid:2379"));
-    Http2Session session(url, wire.tls, wire.timing, QNetworkProxy(QNetworkProxy::DefaultProxy), nullptr);
+    Http2Session session(url, wire.tls, wire.timing, QNetworkProxy(QNetworkProxy::NoProxy), nullptr);
     Http2Reply *reply = session.open(QNetworkRequest(url), nullptr, &wire.parent);
     QTRY_VERIFY_WITH_TIMEOUT(reply->isFinished(), 11'000);
     QCOMPARE(reply->failure(), Failure::ConnectFailed);
@@ -736,7 +736,7 @@ void TestHttp2Session::handshakeThatNeverEnds()
     wire.server.setSaysSettings(false); // plaintext and silent
     QUrl url = wire.server.url();
     url.setScheme(QStringLiteral("https"));
-    Http2Session session(url, wire.tls, wire.timing, QNetworkProxy(QNetworkProxy::DefaultProxy), nullptr);
+    Http2Session session(url, wire.tls, wire.timing, QNetworkProxy(QNetworkProxy::NoProxy), nullptr);
     Http2Reply *reply = session.open(QNetworkRequest(url), nullptr, &wire.parent);
     QTRY_VERIFY(reply->isFinished());
     QCOMPARE(reply->failure(), Failure::TlsFailed);
@@ -749,7 +749,7 @@ void TestHttp2Session::handshakeBrokenOff()
     wire.server.setRawAnswer({}, true); // closes at the first bytes
     QUrl url = wire.server.url();
     url.setScheme(QStringLiteral("https"));
-    Http2Session session(url, wire.tls, wire.timing, QNetworkProxy(QNetworkProxy::DefaultProxy), nullptr);
+    Http2Session session(url, wire.tls, wire.timing, QNetworkProxy(QNetworkProxy::NoProxy), nullptr);
     Http2Reply *reply = session.open(QNetworkRequest(url), nullptr, &wire.parent);
     QTRY_VERIFY(reply->isFinished());
     QCOMPARE(reply->failure(), Failure::TlsFailed);
@@ -815,7 +815,7 @@ void TestHttp2Session::serverThatRefusesAlpnH2()
     QUrl url(QStringLiteral("https://127.0.0.1"));
     url.setPort(port);
     QObject parent;
-    Http2Session session(url, tls, {}, QNetworkProxy(QNetworkProxy::DefaultProxy), nullptr);
+    Http2Session session(url, tls, {}, QNetworkProxy(QNetworkProxy::NoProxy), nullptr);
     Http2Reply *reply = session.open(QNetworkRequest(url), nullptr, &parent);
     QTRY_VERIFY(reply->isFinished());
     QVERIFY2(reply->failure() == Failure::NoHttp2, qPrintable(reply->errorString()));

@@ -75,7 +75,7 @@ private slots:
     void oldAnswerServesUntilTheNewOneIsThere()
     {
         useSlowSystem(std::chrono::milliseconds(0));
-        m_answers.release(2);
+        m_answers.release();
         const Call<void> lookup = lookUpProxies({endpoint()}, this);
         QTRY_VERIFY(areProxiesKnown({endpoint()}));
         const auto portInUse = [this] {
@@ -113,7 +113,7 @@ private:
     /// The proxy leads every name to this computer.
     [[nodiscard]] QUrl endpoint() const
     {
-        return QUrl(u"http://etcd.invalid:%1"_s.arg(m_server.url().port()));
+        return QUrl(u"https://etcd.invalid:%1"_s.arg(m_server.url().port()));
     }
 
     [[nodiscard]] SessionSettings settingsFor(Transport transport) const

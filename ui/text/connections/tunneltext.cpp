@@ -142,6 +142,13 @@ QString proxySentence(const ProxyRoute &route)
         .arg(route.address);
 }
 
+QString unusedProxySentence(const QUrl &proxy)
+{
+    return TunnelText::tr(
+               "The proxy %1 was not used, because without TLS it could read passwords and values.")
+        .arg(proxy.adjusted(QUrl::RemoveUserInfo).authority());
+}
+
 QString tunnelSentence(const TunnelFailure &failure)
 {
     return TunnelText::of(failure).first;

@@ -3,6 +3,8 @@
 
 #include "core/tunnel/tunnelfailure.h"
 
+class QUrl;
+
 namespace etcdscope {
 
 struct ProxyRoute;
@@ -23,6 +25,8 @@ class Session;
 [[nodiscard]] const TunnelFailure *tunnelFailure(const Session &session);
 /// Names the proxy and what has chosen it.
 [[nodiscard]] QString proxySentence(const ProxyRoute &route);
+/// Names a proxy of unusedProxyOf(), and says why it was not used.
+[[nodiscard]] QString unusedProxySentence(const QUrl &proxy);
 /// Why a session cannot connect: the failure of its tunnel, or else its last error. Empty without either.
 [[nodiscard]] QString connectingFailureText(const Session &session);
 
