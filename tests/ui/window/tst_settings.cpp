@@ -136,9 +136,9 @@ private slots:
         const QByteArray far = "0.0.0.0:" + QByteArray::number(m_server.port());
         QVERIFY(connectTo(run, QString::fromLatin1(far)));
         QVERIFY(proxy.targets().isEmpty());
-        emit run.window->openRequested(
-            *EndpointSet::parse({QStringLiteral("https://%1").arg(QLatin1String(far))}), {});
-        QTRY_VERIFY(proxy.targets().contains(far));
+        const QString named = QStringLiteral("etcd.invalid:%1").arg(m_server.port());
+        emit run.window->openRequested(*EndpointSet::parse({QStringLiteral("https://%1").arg(named)}), {});
+        QTRY_VERIFY(proxy.targets().contains(named.toLatin1()));
     }
 
     void keptWorkIsDeletedAndThenNotKept()
