@@ -59,8 +59,8 @@ QString linkSocketName(const QString &configFolder)
 #ifdef Q_OS_WIN
     return name;
 #else
-    const QString runtime = qEnvironmentVariable("XDG_RUNTIME_DIR");
-    return QDir::isAbsolutePath(runtime) && isOwnerOnly(runtime) ? QDir(runtime).filePath(name) : QString();
+    const QString runtime = runtimeFolder();
+    return runtime.isEmpty() ? QString() : QDir(runtime).filePath(name);
 #endif
 }
 

@@ -71,8 +71,14 @@ QJsonObject objectOf(const RememberedTab &tab)
         {QStringLiteral("fromOthers"), tab.isFromOthers},
         {QStringLiteral("readOnly"), tab.readOnly},
         {QStringLiteral("keepWork"), tab.keepWork},
-        {QStringLiteral("workspaces"), tab.workspaces},
     };
+    QJsonObject states;
+    for (const QString &id : tab.workspaces.keys()) {
+        QJsonObject state = tab.workspaces[id].toObject();
+        state.remove(u"secret"); // see Workspace::saveState()
+        states.insert(id, state);
+    }
+    object.insert(u"workspaces", states);
     if (tab.tunnel.isSet())
         object.insert(QStringLiteral("tunnel"), tunnelToJson(tab.tunnel));
     if (tab.tls.isSet()) {

@@ -34,12 +34,14 @@
 #include "ui/locks/locksworkspace.h"
 #include "ui/transfer/transferworkspace.h"
 #include "ui/usage/usageworkspace.h"
+#include "ui/values/exittext.h"
 #include "ui/watch/watchworkspace.h"
 #include "ui/widgets/palette.h"
 #include "ui/window/mainwindow.h"
 #include "ui/window/sessionview.h"
 #include "ui/window/startpage.h"
 
+#include <QClipboard>
 #include <QCoreApplication>
 #include <QDir>
 #include <QFileOpenEvent>
@@ -78,6 +80,7 @@ Application::Application(CommandLine commandLine, QSettings &settings, const QSt
     m_window->addFinder(m_finder.get());
     m_window->addFinder(new RecentKeyFinder(*m_window));
     addCopyDiffCommand(*m_window);
+    connect(QGuiApplication::clipboard(), &QClipboard::dataChanged, this, &markCopiedSecret);
     connect(m_window.get(), &MainWindow::startPageMade, this, &Application::fillStartPage);
     connect(&m_profiles->connections, &Connections::problemFound, this, &Application::tellOfConnections);
     m_tabs = std::make_unique<TabConnections>(*m_window, *m_profiles);

@@ -5,6 +5,7 @@
 #include "core/base/background.h"
 #include "core/base/fileaccess.h"
 #include "core/base/fileclaim.h"
+#include "core/base/owneronly.h"
 #include "core/edit/workkeeper.h"
 #include "core/net/systemproxies.h"
 #include "core/preferences/preferences.h"
@@ -22,6 +23,7 @@
 #include <QNetworkProxy>
 #include <QSettings>
 #include <QThreadPool>
+#include <QUuid>
 #include <QWhatsThisClickedEvent>
 
 namespace etcdscope {
@@ -53,6 +55,14 @@ QString externalFolder(const QString &stateFolder)
     return stateFolder.isEmpty() ? QString() : QDir(stateFolder).filePath(QStringLiteral("external"));
 }
 
+/// Each state folder has its own, so that it neither recovers nor clears the files of another.
+QString externalRuntimeFolder(const QString &stateFolder)
+{
+    const QString runtime = runtimeFolder();
+    const QString id = QUuid::createUuidV5(QUuid(), stateFolder).toString(QUuid::Id128).left(8);
+    return runtime.isEmpty() ? QString() : QDir(runtime).filePath(QLatin1String("etcdscope-external-") + id);
+}
+
 QFileInfoList keptFiles(const QString &stateFolder, const char *shelf, const char *pattern)
 {
     return QDir(QDir(stateFolder).filePath(QLatin1String(shelf)))
@@ -78,6 +88,7 @@ void deleteKept(const QString &stateFolder)
     for (const QFileInfo &file : keptFiles(stateFolder, "preferences", "*.ini"))
         Preferences::forgetRecentIn(file.filePath());
     ExternalFile::removeUnused(externalFolder(stateFolder));
+    ExternalFile::removeUnused(externalRuntimeFolder(stateFolder));
 }
 
 qint64 keptBytes(const QString &stateFolder)
@@ -102,9 +113,9 @@ ProgramDialogs::ProgramDialogs(MainWindow &window, QSettings &store, const QStri
 {
     useProxy(m_settings.proxy);
     setChosenShell(m_settings.shell);
-    externalEditorSettings() = {m_settings.editor, externalFolder(stateFolder)};
-    QThreadPool::globalInstance()->start(
-        [root = externalFolder(stateFolder)] { ExternalFile::recover(root); });
+    externalEditorSettings() = {m_settings.editor, externalFolder(stateFolder), externalRuntimeFolder(stateFolder)};
+    for (const QString &root : {externalFolder(stateFolder), externalRuntimeFolder(stateFolder)})
+        QThreadPool::globalInstance()->start([root] { ExternalFile::recover(root); });
     window.installEventFilter(this);
     const auto add = [this](ActionRegistry::Spec spec, void (ProgramDialogs::*open)()) {
         spec.context = Qt::WindowShortcut;

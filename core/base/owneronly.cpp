@@ -1,13 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/base/owneronly.h"
 
-#ifndef Q_OS_WIN
-
 #include <QDir>
 #include <QFile>
 #include <QFileInfo>
 
 namespace etcdscope {
+
+QString runtimeFolder()
+{
+    const QString runtime = qEnvironmentVariable("XDG_RUNTIME_DIR");
+    return QDir::isAbsolutePath(runtime) && isOwnerOnly(runtime) ? runtime : QString();
+}
+
+#ifndef Q_OS_WIN
 
 namespace {
 
@@ -44,6 +50,6 @@ bool driveIgnoresRights(const QString & /*path*/)
     return false;
 }
 
-} // namespace etcdscope
-
 #endif
+
+} // namespace etcdscope

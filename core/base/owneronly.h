@@ -30,6 +30,9 @@ bool restrictToOwner(const QString &path);
 /// administrators do not count. False for a missing file, and on a Windows drive without permissions.
 [[nodiscard]] bool isOwnerOnly(const QString &path);
 
+/// $XDG_RUNTIME_DIR, which the system empties at logout. Empty if there is none, or others can read it.
+[[nodiscard]] QString runtimeFolder();
+
 /// Whether a file that was saved as owner-only is readable by others, because its drive ignores permissions.
 /// `path` is the saved file, or the folder with the saved files. Always false except on Windows.
 [[nodiscard]] bool driveIgnoresRights(const QString &path);

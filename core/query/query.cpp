@@ -5,11 +5,13 @@
 #include "core/query/querynumber.h"
 #include "core/query/queryparser.h"
 #include "core/query/querysyntax.h"
+#include "core/values/secretrules.h"
 
 #include <QRegularExpression>
 #include <QStringList>
 
 #include <algorithm>
+#include <functional>
 #include <utility>
 
 namespace etcdscope {
@@ -165,6 +167,23 @@ bool Query::needsValues() const
 bool Query::uses(QuerySubject::Kind kind) const
 {
     return std::ranges::any_of(subjects(), [kind](const QuerySubject &one) { return one.kind == kind; });
+}
+
+bool Query::hasSecret(const std::shared_ptr<const SecretRules> &rules, const QByteArray &key) const
+{
+    const SecretRules used = rules ? *rules : SecretRules();
+    const QByteArray typed = text().pattern.text.toUtf8();
+    if (kind() != Kind::Condition || mistake())
+        return used.holdsSecret(text().inValues ? key : QByteArray(), typed);
+    const bool isAboutSecrets = QByteArray(key + typed).toLower().contains("secret"); // of Kubernetes
+    const std::function<bool(const QueryNode &)> comparesSecret = [&](const QueryNode &node) {
+        const FieldPath &path = node.subject.path;
+        if (node.literal.isEmpty())
+            return std::ranges::any_of(node.children, comparesSecret);
+        return (isAboutSecrets && (path.value(0) == "data" || path.value(0) == "stringData")) ||
+               !used.secretsIn(key, path.join('.'), node.literal.toUtf8()).empty();
+    };
+    return comparesSecret(root());
 }
 
 QueryText Query::inEnglish() const

@@ -14,6 +14,8 @@
 
 namespace etcdscope {
 
+class SecretRules;
+
 struct QueryToken
 {
     enum class Kind { Field, Fact, Operator, Keyword, Literal, Bracket };
@@ -92,6 +94,10 @@ public:
     [[nodiscard]] QString asSeparateWords() const;
     [[nodiscard]] bool needsValues() const;
     [[nodiscard]] bool uses(QuerySubject::Kind kind) const;
+    /// Whether the query compares a secret field, or has a secret as its text. Then it must not be stored.
+    /// Null `rules` are the built-in ones. `key` is the key or prefix that is searched, if that is known.
+    [[nodiscard]] bool hasSecret(const std::shared_ptr<const SecretRules> &rules,
+                                 const QByteArray &key = {}) const;
     /// The same query with its numbers in the English form.
     [[nodiscard]] QueryText inEnglish() const;
     /// The same query for another language. Only the numbers that would be misread there are rewritten.

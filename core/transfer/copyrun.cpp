@@ -10,6 +10,8 @@
 #include "core/edit/guard/writecheck.h"
 #include "core/edit/keyspace.h"
 #include "core/edit/uploadwindow.h"
+#include "core/preferences/preferences.h"
+#include "core/query/query.h"
 #include "core/store/leases.h"
 #include "core/store/readsteps.h"
 #include "core/transfer/copyvalidation.h"
@@ -76,7 +78,11 @@ std::unique_ptr<CopyRun> CopyRun::leftOver(KeySpace &to)
 
 bool CopyRun::claimFile()
 {
-    if (!m_claim && !m_path.isEmpty() && !m_to.workPath().isEmpty()) {
+    const auto findsSecret = [this](KeySpace *keys) {
+        return keys && Query(m_job.source.query).hasSecret(keys->preferences().rules().secrets());
+    };
+    if (!m_claim && !m_path.isEmpty() && !m_to.workPath().isEmpty() &&
+        (m_isLeftOver || !(findsSecret(&m_to) || findsSecret(m_from)))) {
         QDir().mkpath(QFileInfo(m_path).path());
         m_claim = std::make_unique<FileClaim>(m_path);
         if (m_claim->take() != FileClaim::Outcome::Ours)

@@ -98,6 +98,10 @@ void QueryStar::showQueryMenu()
         keep->setEnabled(query.kind() != Query::Kind::Empty && !query.mistake());
         if (!keep->isEnabled())
             keep->setToolTip(tr("Type a complete query first."));
+        if (query.hasSecret(m_preferences->rules().secrets())) {
+            keep->setEnabled(false);
+            keep->setText(tr("To save this query, remove its secret"));
+        }
         menu->addSeparator();
     }
     for (const KeptQuery &kept : std::as_const(m_kept)) {

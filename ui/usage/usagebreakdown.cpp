@@ -2,6 +2,7 @@
 #include "ui/usage/usagebreakdown.h"
 
 #include "core/base/job.h"
+#include "core/preferences/preferences.h"
 #include "core/query/query.h"
 #include "core/query/querytext.h"
 #include "core/query/querytree.h"
@@ -75,6 +76,7 @@ public:
     void showLatestReport();
     void restoreSelection(bool scrolls);
     void fillMenu(QMenu &menu);
+    [[nodiscard]] bool hasSecret() const { return Query(filter).hasSecret(m_preferences.rules().secrets()); }
 
     UsageBreakdown &q;
     SessionUsage &usage;
@@ -97,6 +99,7 @@ private:
     bool eventFilter(QObject *watched, QEvent *event) override;
 
     std::shared_ptr<const UsageReport> m_shown;
+    const Preferences &m_preferences;
     UsageRowActions *m_actions;
     CatalogSample *m_sample;
     UsageTreemap *m_map = nullptr;
@@ -117,6 +120,7 @@ UsageBreakdown::Private::Private(UsageBreakdown &owner, KeySpace &keys, SessionU
     , usage(sessionUsage)
     , model(new UsageModel(&owner))
     , table(new UsageTable(*model, &owner))
+    , m_preferences(keys.preferences())
     , m_actions(new UsageRowActions(*model, *table->selectionModel(), registry, &owner))
     , m_sample(new CatalogSample(keys, &owner))
 {
@@ -339,6 +343,8 @@ void UsageBreakdown::Private::updateFilterStatus()
             if (m_shown->request.filter == filter &&
                 m_reading->reportMatches(figures.keys + figures.deletedKeys > 0))
                 return;
+            if (hasSecret())
+                facts.scope = UsageBreakdown::tr("The filter has a secret, so it is not restored at the next start.");
             facts.tally = m_shown->tally;
             facts.count = keysText(m_shown->root.figures.keys);
         }
@@ -460,7 +466,7 @@ QJsonObject UsageBreakdown::saveState() const
     if (grouping.kind == UsageGrouping::Kind::Subject)
         state.insert(QLatin1String("field"), grouping.subject.text());
     if (!d->filter.isEmpty())
-        state.insert(QLatin1String("filter"), d->filter.toJson());
+        state.insert(d->hasSecret() ? u"secret" : u"filter", d->filter.toJson());
     if (const QStringList columns = d->table->addedColumns(); !columns.isEmpty())
         state.insert(QLatin1String("columns"), columns.join(u' '));
     return state;
@@ -476,7 +482,7 @@ void UsageBreakdown::restoreState(const QJsonObject &state)
                                  .subject = subject.value_or(QuerySubject())};
     d->groups->setGrouping(grouping.kind == UsageGrouping::Kind::Subject && !subject ? UsageGrouping()
                                                                                      : grouping);
-    d->field->setQuery(QueryText::fromJson(state.value(QLatin1String("filter")).toObject()));
+    d->field->setQuery(QueryText::fromJson(state[state.contains(u"secret") ? u"secret" : u"filter"].toObject()));
     d->table->setAddedColumns(
         state.value(QLatin1String("columns")).toString().split(u' ', Qt::SkipEmptyParts));
     d->applyTypedFilter();

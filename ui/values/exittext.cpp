@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/values/exittext.h"
 
+#include "core/values/secretrules.h"
 #include "ui/widgets/valueclipboard.h"
 
 #include <QClipboard>
@@ -34,6 +35,15 @@ QString copyValues(const QString &text, const ValueExit &exit, const QString &no
     QGuiApplication::clipboard()->setMimeData(data);
     const QString secrets = exitText(exit);
     return secrets.isEmpty() ? note : note + QStringLiteral(" · ") + secrets;
+}
+
+void markCopiedSecret()
+{
+    // The data of other programs, and copied keys, are of derived classes.
+    const QMimeData *const data = QGuiApplication::clipboard()->mimeData();
+    if (data && data->metaObject() == &QMimeData::staticMetaObject &&
+        !data->hasFormat(QLatin1String(secretHintFormat)) && SecretRules().holdsSecret({}, data->text().toUtf8()))
+        copyShownText(data->text());
 }
 
 } // namespace etcdscope

@@ -14,5 +14,7 @@ namespace etcdscope {
 /// secrets in `text`. Returns `note` plus a sentence on those secrets, which the caller must show.
 [[nodiscard]] QString copyValues(const QString &text, const ValueExit &exit, const QString &note,
                                  const QByteArray &bytes = {});
+/// Marks the clipboard like a copied value if a label or a field of Qt has put a secret on it.
+void markCopiedSecret();
 
 } // namespace etcdscope

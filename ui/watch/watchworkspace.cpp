@@ -69,6 +69,11 @@ void setWatchNotice(MessageBar &notice, Severity severity, const QString &text)
         notice.showMessage(severity, text);
 }
 
+bool watchHasSecret(const Watcher::Options &options, const Session &session)
+{
+    return Query(options.query).hasSecret(session.firstLink()->keys().preferences().rules().secrets(), options.range.begin);
+}
+
 } // namespace
 
 WatchWorkspace::WatchWorkspace(OpenTabs &openTabs, Session &session, ActionRegistry &registry,
@@ -258,6 +263,9 @@ Watcher &WatchWorkspace::watch(Link &link, Watcher::Options options)
     Watcher &watcher = *owned;
     connect(&link.keys().feed(), &LiveFeed::historyReplaced, &watcher, &Watcher::restart);
     add(std::move(owned));
+    if (watchHasSecret(options, m_session))
+        m_sheets->message().showMessage(
+            Severity::Note, tr("The query has a secret, so this watch is not restored at the next start."));
     return watcher;
 }
 
@@ -296,27 +304,26 @@ PageSelection WatchWorkspace::selectedKeys() const
 
 QJsonObject WatchWorkspace::saveState() const
 {
-    QJsonArray watches;
+    QList<SavedWatch> watches;
     for (const auto &[id, source] : m_sources) {
         using enum EventSource::State;
         const auto *const watcher = qobject_cast<const Watcher *>(source.get());
         if (watcher && watcher->state() != Ended && watcher->state() != TimedOut)
             watches += SavedWatch{watcher->store().api(), watcher->options(), watcher->state() == Paused,
-                                  m_notifier->isWanted(id)}
-                           .toJson();
+                                  m_notifier->isWanted(id)};
     }
-    for (const SavedWatch &waiting : m_waiting)
-        watches += waiting.toJson();
-    if (watches.isEmpty())
-        return {};
-    return {{QStringLiteral("watches"), watches}};
+    QJsonObject state;
+    for (const SavedWatch &saved : watches + m_waiting) {
+        const QStringView member = watchHasSecret(saved.options, m_session) ? u"secret" : u"watches";
+        state.insert(member, state.value(member).toArray() + saved.toJson());
+    }
+    return state;
 }
 
 void WatchWorkspace::restoreState(const QJsonObject &state)
 {
-    const QJsonArray watches = state.value(u"watches").toArray();
-    for (const QJsonValue &watch : watches) {
-        if (const std::optional<SavedWatch> saved = SavedWatch::fromJson(watch.toObject()))
+    for (const QVariant &watch : state[u"watches"].toVariant().toList() + state[u"secret"].toVariant().toList()) {
+        if (const std::optional<SavedWatch> saved = SavedWatch::fromJson(watch.toJsonObject()))
             m_waiting += *saved;
     }
     if (!m_waiting.isEmpty())

@@ -11,6 +11,7 @@ QMimeData *newValueMimeData(const QString &text)
 {
     auto *const data = new QMimeData;
     data->setText(text);
+    data->setData(QLatin1String(secretHintFormat), "secret");
 #ifdef Q_OS_WIN
     // Qt registers an unknown MIME type as a clipboard format of that name. A DWORD of 0 means "no".
     for (const char *format : {"CanIncludeInClipboardHistory", "CanUploadToCloudClipboard"})

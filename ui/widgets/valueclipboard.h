@@ -7,8 +7,10 @@ class QMimeData;
 
 namespace etcdscope {
 
-/// Creates clipboard data for a text that contains etcd values. Any value may be a secret, so Windows is
-/// asked to keep it out of the clipboard history and the cloud clipboard. The caller owns the data.
+inline constexpr char secretHintFormat[] = "x-kde-passwordManagerHint";
+
+/// Creates clipboard data for a text that contains etcd values. Any part of a value may be a secret, so it is
+/// marked to stay out of clipboard histories and the cloud clipboard. The caller owns the data.
 [[nodiscard]] QMimeData *newValueMimeData(const QString &text);
 /// Copies displayed text or a single field with newValueMimeData(). For whole values, use copyValues().
 void copyShownText(const QString &text);

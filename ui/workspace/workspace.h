@@ -100,7 +100,8 @@ public:
     /// The number of leases that are kept alive. They expire after closing.
     [[nodiscard]] virtual int heldLeaseCount() const { return 0; }
 
-    /// Returns what the workspace shows, to restore it at the next start. Contains no secrets and no values.
+    /// Returns what the workspace shows, to restore it in another tab or at the next start. Contains no
+    /// values. Queries with a secret belong in the member "secret", which is never stored.
     [[nodiscard]] virtual QJsonObject saveState() const { return {}; }
     /// Restores the state from saveState() as soon as the data is there. Items that no longer exist are
     /// ignored.

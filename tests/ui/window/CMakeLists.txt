@@ -98,7 +98,7 @@ etcdscope_test_classes(
 etcdscope_test_classes(ui_window CLASSES appqueries LABELS ui integration)
 etcdscope_test_classes(ui_window CLASSES encryptedwork LABELS ui integration)
 etcdscope_test_classes(ui_window CLASSES quickstart tour LABELS ui integration)
-etcdscope_test_classes(ui_window CLASSES connectingpage startlist tabstorage LABELS ui integration)
+etcdscope_test_classes(ui_window CLASSES connectingpage plantedsecrets startlist tabstorage LABELS ui integration)
 etcdscope_test_classes(ui_window CLASSES apptablewindow LABELS ui integration)
 etcdscope_test_classes(ui_window CLASSES filterwindow LABELS ui integration)
 etcdscope_test_classes(ui_window CLASSES findverb LABELS ui integration)

@@ -18,7 +18,6 @@
 #include "ui/text/format.h"
 #include "ui/text/keytext.h"
 #include "ui/values/exittext.h"
-#include "ui/widgets/valueclipboard.h"
 #include "ui/workspace/chosenshell.h"
 
 #include <QClipboard>
@@ -76,9 +75,7 @@ void KeyCopier::setNames(QMimeData &data, const QByteArrayList &keys)
     QStringList lines;
     for (const QByteArray &key : keys)
         lines += printable(key);
-    const std::unique_ptr<QMimeData> text(newValueMimeData(lines.join(u'\n')));
-    for (const QString &format : text->formats())
-        data.setData(format, text->data(format));
+    data.setText(lines.join(u'\n'));
     if (keys.size() == 1 && lines.first().toUtf8() != keys.first())
         data.setData(QStringLiteral("application/octet-stream"), keys.first());
 }

@@ -117,6 +117,7 @@ void ExternalEditor::open()
     if (const ValueEditor &editor = m_page.editor(); editor.isBlocked())
         return m_failure->showMessage(Severity::Critical, editor.problem());
     const ExternalEditorSettings settings = externalEditorSettings();
+    const QString root = settings.runtimeFolder.isEmpty() ? settings.folder : settings.runtimeFolder;
     const ExternalEdit *const edit = editOf(m_key.key());
     const Draft fresh{.key = m_key.key(),
                       .base = m_key.base(),
@@ -124,7 +125,7 @@ void ExternalEditor::open()
                       .value = m_key.value()};
     Prepared prepared =
         edit ? Prepared{edit->file(), edit->record()}
-             : Prepared{std::make_shared<ExternalFile>(ExternalFile::newFolderIn(settings.folder)),
+             : Prepared{std::make_shared<ExternalFile>(ExternalFile::newFolderIn(root)),
                         {.owner = recoveryOwnerId(),
                          .draft = m_key.draft() ? *m_key.draft() : fresh,
                          .encoding = m_key.keys().preferences().rules().ruleOf(m_key.key()).encoding}};
@@ -245,14 +246,14 @@ void ExternalEditor::endEditOfClosedTab(const QByteArray &key)
 void ExternalEditor::recoverEdits()
 {
     KeySpace &keys = m_key.keys();
-    const QString root = externalEditorSettings().folder;
+    const ExternalEditorSettings settings = externalEditorSettings();
     const bool awaitsDrafts = m_session.settings().keepWork && keys.workKeeper() && !keys.drafts().isKept();
-    if (root.isEmpty() || awaitsDrafts || keys.feed().state() != LiveFeed::State::Live ||
+    if (settings.folder.isEmpty() || awaitsDrafts || keys.feed().state() != LiveFeed::State::Live ||
         recoveryOwnerId() == m_recoveredOwner)
         return;
     m_recoveredOwner = recoveryOwnerId();
     inBackground(
-        this, [root, name = m_recoveredOwner] { return ExternalFile::recover(root, name); },
+        this, [settings, name = m_recoveredOwner] { return ExternalFile::recover(settings.folder, name) + ExternalFile::recover(settings.runtimeFolder, name); },
         [this](const QList<ExternalFile::Recovered> &found) {
             for (const ExternalFile::Recovered &one : found) {
                 emit statusMessageRequested(
@@ -263,11 +264,11 @@ void ExternalEditor::recoverEdits()
 }
 
 /// Whether to keep the file for later recovery: its text could not be applied, drafts are stored on disk, and
-/// it has neither a secret nor production data.
+/// it has neither a secret nor production data. The runtime folder would lose it at logout.
 bool ExternalEditor::outlivesTab(const ExternalEdit &edit) const
 {
     return edit.problem() != ExternalEdit::Problem::None && m_key.keys().drafts().isKept() &&
-           !edit.record().isSensitive;
+           !edit.record().isSensitive && externalEditorSettings().runtimeFolder.isEmpty();
 }
 
 int ExternalEditor::countEditsAtRisk()
