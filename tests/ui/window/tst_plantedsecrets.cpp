@@ -29,9 +29,7 @@ using namespace Qt::StringLiterals;
 
 /// Plants secrets of each kind, works with them in the whole program, and looks for them in all that it wrote
 /// or sent to the system's proxy.
-class TestPlantedSecrets
-    : public QObject
-    , protected ProgramTour
+class TestPlantedSecrets : public QObject, protected ProgramTour
 {
     Q_OBJECT
 
@@ -54,7 +52,7 @@ class TestPlantedSecrets
     }
     QByteArray plantedField(const QByteArray &what, const QByteArray &name = "password")
     {
-        return R"({"host":"db",")" + name + R"(":")" + plant(what) + R"("})";
+        return QByteArray("{'host':'db','" + name + "':'" + plant(what) + "'}").replace('\'', '"');
     }
 
     /// The bytes, followed by what each gzip or zlib stream in them holds.
@@ -65,8 +63,14 @@ class TestPlantedSecrets
             QByteArrayView rest = QByteArrayView(bytes).sliced(at);
             if (rest.startsWith("\x1f\x8b\x08")) {
                 Inflater inflater;
-                for (auto part = inflater.next(rest); part && !part->isEmpty(); part = inflater.next(rest))
-                    all += withInflated(part->toByteArray());
+                QByteArray inflated;
+                for (; !rest.isEmpty() && !inflater.isComplete(); rest = rest.sliced(1)) {
+                    QByteArrayView byte = rest.first(1); // the stream's end is not known
+                    for (auto part = inflater.next(byte); part && !part->isEmpty();
+                         part = inflater.next(byte))
+                        inflated.append(*part);
+                }
+                all += withInflated(inflated);
             } else if (rest.startsWith("\x78\x01") || rest.startsWith("\x78\x5e") ||
                        rest.startsWith("\x78\x9c") || rest.startsWith("\x78\xda")) {
                 all += withInflated(qUncompress("\0\1\0\0"_ba + rest.toByteArray()));
@@ -128,25 +132,20 @@ class TestPlantedSecrets
         Profile saved;
         saved.name = u"lab"_s;
         saved.user = u"root"_s;
+        saved.autoOpen = true;
         saved.endpoints = {proxiedUrl().toString()};
         ProfileStore connections(m_folder.emplace().filePath(u"profiles.json"_s));
         connections.load();
         connections.add(saved);
         QVERIFY(connections.saveNow());
     }
-    void startProgram(const QString &profile = {})
+    void startProgram()
     {
-        CommandLine line;
-        line.profile = profile;
         qputenv("ETCDCTL_USER", QByteArray("root:" + m_secrets["login"]));
-        m_run.emplace(*m_folder, line, m_keychain ? &*m_keychain : nullptr);
+        m_run.emplace(*m_folder, CommandLine(), m_keychain ? &*m_keychain : nullptr);
         qunsetenv("ETCDCTL_USER"); // etcdctl looks at it too
         externalEditorSettings().command = u"true"_s;
         m_run->window->activateWindow();
-        if (!m_run->window->currentSession() && part("connections.list")) {
-            m_run->connections()->setCurrentIndex(m_run->connections()->model()->index(0, 0));
-            QTest::keyClick(m_run->connections(), Qt::Key_Return);
-        }
         ETCDSCOPE_SOON((m_view = m_run->window->currentSession()) && m_view->workspace("usage") &&
                        m_view->summary().level == SessionSummary::Level::Live && keys().drafts().isKept());
     }
@@ -205,7 +204,8 @@ class TestPlantedSecrets
         QVERIFY(shows(u"The filter has a secret"_s));
         // Another tab can take them over.
         for (const QString &page : {u"watch"_s, u"usage"_s})
-            QCOMPARE(secretsIn(QJsonDocument(m_view->workspaceStates()[page].toObject()).toJson()), u"field"_s);
+            QCOMPARE(secretsIn(QJsonDocument(m_view->workspaceStates()[page].toObject()).toJson()),
+                     u"field"_s);
         QVERIFY(search({}));
     }
     void leaveCopiesUnfinished()
@@ -278,13 +278,13 @@ private slots:
     void queriesWithSecretsAreRecognised()
     {
         const auto hasSecret = [](const QString &text, const QByteArray &key = {}) {
-            return Query(QueryText{.pattern = {text}}).hasSecret(
-                std::make_shared<SecretRules>(SecretPatterns{.fields = {u"db.code"_s}}), key);
+            return Query(QueryText{.pattern = {text}})
+                .hasSecret(std::make_shared<SecretRules>(SecretPatterns{.fields = {u"db.code"_s}}), key);
         };
         for (const QString &text :
-             {u"password = x1"_s, u"a = 1 and not (db.token != x1)"_s, u"password ~ x1"_s, u"db.code > 4711"_s,
-              u"password in (x1, x2)"_s, u"password = \"x1"_s, u"url = \"redis://me:x1@db\""_s,
-              u"redis://me:x1@db"_s, u"kind = Secret and data.a = eDE"_s})
+             {u"password = x1"_s, u"a = 1 and not (db.token != x1)"_s, u"password ~ x1"_s,
+              u"db.code > 4711"_s, u"password in (x1, x2)"_s, u"password = \"x1"_s,
+              u"url = \"redis://me:x1@db\""_s, u"redis://me:x1@db"_s, u"kind = Secret and data.a = eDE"_s})
             QVERIFY2(hasSecret(text), qPrintable(text));
         for (const QString &text : {u""_s, u"password"_s, u"has password"_s, u"password = \"\""_s,
                                     u"@key ~ /db/password"_s, u"user = ann"_s, u"data.a = 1"_s})
@@ -306,28 +306,30 @@ private slots:
         QFETCH(const bool, hasKeychain);
         if (hasKeychain)
             m_keychain.emplace();
-        m_values = {{"/s/field", plantedField("field")},
-                    {"/s/name", plantedField("name", "APIv3Key")},
-                    {"/s/db/password", plant("key")},
-                    {"/s/prefix", "sk_live_" + plant("prefix")},
-                    {"/s/base64", plantedField("Base64").toBase64()},
-                    {"/s/gzip", gzipped(plantedField("gzip"))},
-                    {"/s/pem", "-----BEGIN PRIVATE KEY-----\n" + plant("PEM") + "\n-----END PRIVATE KEY-----\n"},
-                    {"/s/manifest", testing::yamlSecret(plant("Secret")).replace("password", "greeting")},
-                    {"/s/ordinary", "hello " + plant("ordinary")}};
+        m_values = {
+            {"/s/field", plantedField("field")},
+            {"/s/name", plantedField("name", "APIv3Key")},
+            {"/s/db/password", plant("key")},
+            {"/s/prefix", "sk_live_" + plant("prefix")},
+            {"/s/base64", plantedField("Base64").toBase64()},
+            {"/s/gzip", gzipped(plantedField("gzip"))},
+            {"/s/pem", "-----BEGIN PRIVATE KEY-----\n" + plant("PEM") + "\n-----END PRIVATE KEY-----\n"},
+            {"/s/manifest", testing::yamlSecret(plant("Secret")).replace("password", "greeting")},
+            {"/s/ordinary", "hello " + plant("ordinary")}};
         const QByteArray ordinary = m_secrets.take("ordinary"); // may be on disk while the tab is open
         prepare();
 
         QNetworkProxyFactory::setUseSystemConfiguration(true);
         QNetworkAccessManager other; // shows that the proxy is in the way, and records
-        const std::unique_ptr<QNetworkReply> reply(other.post(
-            QNetworkRequest(proxiedUrl()), m_secrets["login"]));
+        const std::unique_ptr<QNetworkReply> reply(
+            other.post(QNetworkRequest(proxiedUrl()), m_secrets["login"]));
         ETCDSCOPE_SOON(reply->isFinished() && secretsIn(m_proxied) == u"login");
         m_proxied.clear();
 
         startProgram();
         for (const auto step : {&TestPlantedSecrets::browseAndCopy, &TestPlantedSecrets::searchAndWatch,
-                                &TestPlantedSecrets::leaveCopiesUnfinished, &TestPlantedSecrets::edit, &TestPlantedSecrets::deleteAll}) {
+                                &TestPlantedSecrets::leaveCopiesUnfinished, &TestPlantedSecrets::edit,
+                                &TestPlantedSecrets::deleteAll}) {
             QVERIFY(!QTest::currentTestFailed());
             (this->*step)();
             QCOMPARE(leaksIn(*m_folder), QString());
@@ -349,7 +351,7 @@ private slots:
         m_values = {{"/old", "1"}, {"/new", "1"}};
         prepare();
         const QTemporaryDir crashed; // a copy without a lock is what a crash leaves
-        startProgram(u"lab"_s);
+        startProgram();
         const ExternalEditorSettings places = externalEditorSettings();
         for (const QByteArray &key : m_values.keys()) {
             QVERIFY(open(key) && trigger("keys.openExternally") && waitFor("externalStop"));
@@ -364,7 +366,7 @@ private slots:
         QVERIFY(QDir().mkpath(places.folder) &&
                 QDir().rename(crashed.filePath(u"old"_s), places.folder + u"/etcdscope-old"_s) &&
                 QDir().rename(crashed.filePath(u"new"_s), places.runtimeFolder + u"/etcdscope-new"_s));
-        startProgram(u"lab"_s);
+        startProgram();
         for (const QByteArray &key : m_values.keys())
             ETCDSCOPE_SOON(keys().drafts().contains(key) && keys().drafts().find(key)->value == "2");
     }
