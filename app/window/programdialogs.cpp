@@ -113,7 +113,8 @@ ProgramDialogs::ProgramDialogs(MainWindow &window, QSettings &store, const QStri
 {
     useProxy(m_settings.proxy);
     setChosenShell(m_settings.shell);
-    externalEditorSettings() = {m_settings.editor, externalFolder(stateFolder), externalRuntimeFolder(stateFolder)};
+    externalEditorSettings() = {m_settings.editor, externalFolder(stateFolder),
+                                externalRuntimeFolder(stateFolder)};
     for (const QString &root : {externalFolder(stateFolder), externalRuntimeFolder(stateFolder)})
         QThreadPool::globalInstance()->start([root] { ExternalFile::recover(root); });
     window.installEventFilter(this);

@@ -344,7 +344,8 @@ void UsageBreakdown::Private::updateFilterStatus()
                 m_reading->reportMatches(figures.keys + figures.deletedKeys > 0))
                 return;
             if (hasSecret())
-                facts.scope = UsageBreakdown::tr("The filter has a secret, so it is not restored at the next start.");
+                facts.scope =
+                    UsageBreakdown::tr("The filter has a secret, so it is not restored at the next start.");
             facts.tally = m_shown->tally;
             facts.count = keysText(m_shown->root.figures.keys);
         }
@@ -482,7 +483,8 @@ void UsageBreakdown::restoreState(const QJsonObject &state)
                                  .subject = subject.value_or(QuerySubject())};
     d->groups->setGrouping(grouping.kind == UsageGrouping::Kind::Subject && !subject ? UsageGrouping()
                                                                                      : grouping);
-    d->field->setQuery(QueryText::fromJson(state[state.contains(u"secret") ? u"secret" : u"filter"].toObject()));
+    d->field->setQuery(
+        QueryText::fromJson(state[state.contains(u"secret") ? u"secret" : u"filter"].toObject()));
     d->table->setAddedColumns(
         state.value(QLatin1String("columns")).toString().split(u' ', Qt::SkipEmptyParts));
     d->applyTypedFilter();

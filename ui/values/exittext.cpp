@@ -42,7 +42,8 @@ void markCopiedSecret()
     // The data of other programs, and copied keys, are of derived classes.
     const QMimeData *const data = QGuiApplication::clipboard()->mimeData();
     if (data && data->metaObject() == &QMimeData::staticMetaObject &&
-        !data->hasFormat(QLatin1String(secretHintFormat)) && SecretRules().holdsSecret({}, data->text().toUtf8()))
+        !data->hasFormat(QLatin1String(secretHintFormat)) &&
+        SecretRules().holdsSecret({}, data->text().toUtf8()))
         copyShownText(data->text());
 }
 

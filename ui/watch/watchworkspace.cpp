@@ -71,7 +71,8 @@ void setWatchNotice(MessageBar &notice, Severity severity, const QString &text)
 
 bool watchHasSecret(const Watcher::Options &options, const Session &session)
 {
-    return Query(options.query).hasSecret(session.firstLink()->keys().preferences().rules().secrets(), options.range.begin);
+    return Query(options.query)
+        .hasSecret(session.firstLink()->keys().preferences().rules().secrets(), options.range.begin);
 }
 
 } // namespace
@@ -322,7 +323,8 @@ QJsonObject WatchWorkspace::saveState() const
 
 void WatchWorkspace::restoreState(const QJsonObject &state)
 {
-    for (const QVariant &watch : state[u"watches"].toVariant().toList() + state[u"secret"].toVariant().toList()) {
+    for (const QVariant &watch :
+         state[u"watches"].toVariant().toList() + state[u"secret"].toVariant().toList()) {
         if (const std::optional<SavedWatch> saved = SavedWatch::fromJson(watch.toJsonObject()))
             m_waiting += *saved;
     }

@@ -253,7 +253,11 @@ void ExternalEditor::recoverEdits()
         return;
     m_recoveredOwner = recoveryOwnerId();
     inBackground(
-        this, [settings, name = m_recoveredOwner] { return ExternalFile::recover(settings.folder, name) + ExternalFile::recover(settings.runtimeFolder, name); },
+        this,
+        [settings, name = m_recoveredOwner] {
+            return ExternalFile::recover(settings.folder, name) +
+                   ExternalFile::recover(settings.runtimeFolder, name);
+        },
         [this](const QList<ExternalFile::Recovered> &found) {
             for (const ExternalFile::Recovered &one : found) {
                 emit statusMessageRequested(
