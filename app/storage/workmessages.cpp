@@ -3,6 +3,7 @@
 
 #include "app/storage/conflictsdialog.h"
 #include "app/storage/keychainnotice.h"
+#include "core/base/fileaccess.h"
 #include "core/base/printable.h"
 #include "core/edit/savedwork.h"
 #include "core/edit/workconflicts.h"
@@ -25,6 +26,13 @@ constexpr const char *historyTopic = "change history"; // the topic "history" is
 QByteArray topicOfKey(const QString &path)
 {
     return "key " + path.toUtf8();
+}
+
+/// Puts the reason before `text` if `detail`, which ends with the system's error, says that the disk is full.
+QString withFullDisk(const QString &text, const QString &detail)
+{
+    const bool isFull = meansFullDisk(Error::local(detail.section(QLatin1String(": "), -1)));
+    return isFull ? QString(WorkMessages::tr("The disk is full.") + u' ' + text) : text;
 }
 
 } // namespace
@@ -69,8 +77,8 @@ void WorkMessages::connectEditKeeper(KeySpace &space, WorkKeeper &keeper)
             });
         });
     connect(&keeper, &WorkKeeper::failed, this, [this](const QString &detail) {
-        m_view.showProblem(tr("Unsaved edits cannot be kept on disk or read from there. Save them to the "
-                              "cluster before you close this window."),
+        m_view.showProblem(withFullDisk(tr("Unsaved edits cannot be kept on disk or read from there. Save them to the "
+                              "cluster before you close this window."), detail),
                            detail);
     });
     connectConflicts(space, keeper);
@@ -85,7 +93,7 @@ void WorkMessages::connectHistoryKeeper(WorkKeeper &keeper)
                                            "change history of this tab is saved once that one is closed.")});
     });
     connect(&keeper, &WorkKeeper::failed, this, [this](const QString &detail) {
-        m_view.showProblem(tr("The change history cannot be kept on disk or read from there."), detail);
+        m_view.showProblem(withFullDisk(tr("The change history cannot be kept on disk or read from there."), detail), detail);
     });
     connect(&keeper, &WorkKeeper::restored, this, [this] { m_view.messages().dismiss(historyTopic); });
 }
@@ -95,8 +103,8 @@ void WorkMessages::connectKeeper(WorkKeeper &keeper)
     connect(&keeper, &WorkKeeper::undoNotKept, this, [this](const QString &detail) {
         m_view.messages().show("undo",
                                {.severity = Severity::Warning,
-                                .text = tr("The change went ahead, but its previous values could not be "
-                                           "saved to disk. Undo may only work until you close this tab."),
+                                .text = withFullDisk(tr("The change went ahead, but its previous values could not be "
+                                           "saved to disk. Undo may only work until you close this tab."), detail),
                                 .details = detail});
     });
     connectEncryptionKeySignals(keeper);
@@ -246,11 +254,10 @@ void WorkMessages::connectSecretSignals(WorkKeeper &keeper)
             "secrets",
             {.text =
                  keeper.secrets().key
-                     ? tr("Unencrypted Secrets are not kept on disk, so their staged changes and undo last "
+                     ? tr("Unencrypted Secrets are not kept on disk, so their staged changes last "
                           "until this tab is closed. Encrypted Secrets are kept as ciphertext.")
                      : tr("Without an unlocked keychain, values with a secret are not kept on disk. Their "
-                          "staged changes and their "
-                          "undo last until this tab is closed. The options of a saved connection can allow "
+                          "staged changes last until this tab is closed. The options of a saved connection can allow "
                           "storing them.")});
     });
     connect(&keeper, &WorkKeeper::storedSecretsFound, this, [this, &keeper] {
@@ -261,7 +268,7 @@ void WorkMessages::connectSecretSignals(WorkKeeper &keeper)
         m_view.messages().show("stored secrets",
                                {.severity = Severity::Warning,
                                 .text = tr("Local data contains secret values. If you remove them, those "
-                                           "edits and their undo last until this tab is closed."),
+                                           "edits last until this tab is closed, and a later undo needs etcd's history."),
                                 .details = keeper.path(),
                                 .buttons = {{.text = tr("Remove from Disk"),
                                              .objectName = QStringLiteral("session.removeSecrets"),

@@ -35,6 +35,8 @@ struct JournalEntry
     Position position = {};               ///< of the write; invalid = unknown
     Outcome outcome = Outcome::Done;
     bool isDirectory = false;
+    /// The values were not stored, so those of `before` and `after` are empty. Undo reads etcd's history.
+    bool lacksValues = false;
 
     /// Empty for a write that leaves nothing to undo: a comparison, or a quiet renewal.
     [[nodiscard]] static std::optional<JournalEntry> of(const Write &write);

@@ -2,15 +2,17 @@
 #include "core/edit/savedwork.h"
 
 #include "core/base/envelope.h"
+#include "core/base/fileaccess.h"
 #include "core/kubernetes/secretmarks.h"
 #include "core/kubernetes/storedobject.h"
 
 #include <QDataStream>
-#include <QIODevice>
+#include <QFile>
 #include <QSet>
 
 #include <algorithm>
 #include <functional>
+#include <iterator>
 #include <map>
 #include <optional>
 #include <set>
@@ -22,11 +24,9 @@ namespace {
 
 constexpr auto workFormat = "work";
 constexpr QByteArrayView encryptedMagic("etcdscope encrypted work 1\n");
-constexpr quint32 formatVersion = 8;
-/// Work without kept masks is written in this version, which releases before 1.4 open too.
-constexpr quint32 versionWithoutMasks = 7;
-/// The file lists each withheld key among WorkOrigin::otherClusters, as this prefix and the key in
-/// hexadecimal. No file name has a slash, so older releases ignore these entries and still open the file.
+constexpr quint32 formatVersion = 9;
+/// Versions 7 and 8 list each withheld key among WorkOrigin::otherClusters, as this prefix and the key in
+/// hexadecimal.
 constexpr QLatin1String withheldKeyPrefix("withheld/");
 
 /// Reads or writes the fields of the file. One description serves both directions, so that they cannot
@@ -142,6 +142,8 @@ private:
             JournalEntry entry = m_reads ? JournalEntry() : run.at(i);
             all(entry.key, entry.before, entry.after, entry.lease, entry.timeToLive, entry.partner,
                 entry.position.value, entry.outcome, entry.isDirectory);
+            if (m_version > 8)
+                one(entry.lacksValues);
             if (m_reads)
                 run.append(std::move(entry));
         });
@@ -240,6 +242,12 @@ QByteArray SavedWork::encrypted(const QByteArray &plain, const WorkKey &with) co
     return header + with.encrypt(plain, header);
 }
 
+bool SavedWork::isEncryptedFile(const QString &path)
+{
+    QFile file(path);
+    return openFile(file, QIODevice::ReadOnly) && file.read(encryptedMagic.size()).startsWith(encryptedMagic);
+}
+
 Result<SavedWork> SavedWork::fromFile(const QByteArray &bytes, WorkKeys &keys)
 {
     if (!bytes.startsWith(encryptedMagic))
@@ -269,16 +277,12 @@ QByteArray SavedWork::toBytes() const
     QByteArray body;
     QDataStream stream(&body, QIODevice::WriteOnly);
     stream.setVersion(QDataStream::Qt_6_4);
-    const quint32 version = masks.isEmpty() ? versionWithoutMasks : formatVersion;
-    stream << version;
+    stream << formatVersion;
     SavedWork work = *this;
-    for (const QByteArray &name : withheld.keys)
-        work.origin.otherClusters += withheldKeyPrefix + QString::fromLatin1(name.toHex());
-    WorkFields fields(stream, version);
-    fields.all(work.drafts, work.runs, work.staged, work.templates, work.origin, work.lastIntent,
-               work.openIntents, work.newKey, work.withheld.changes);
-    if (!masks.isEmpty())
-        fields.all(work.masks);
+    WorkFields(stream, formatVersion)
+        .all(work.drafts, work.runs, work.staged, work.templates, work.origin, work.lastIntent,
+             work.openIntents, work.newKey, work.withheld.changes, work.masks, work.withheld.keys,
+             work.lastingRuns);
     return Envelope{.body = body}.toBytes(workFormat);
 }
 
@@ -310,6 +314,10 @@ Result<SavedWork> SavedWork::fromBytes(const QByteArray &bytes)
         fields.all(work.withheld.changes);
     if (version > 7)
         fields.all(work.masks);
+    if (version > 8)
+        fields.all(work.withheld.keys, work.lastingRuns);
+    for (size_t i = 0; version < 9 && i < work.runs.size(); ++i)
+        work.lastingRuns += work.runs[i].tag.id;
     if (stream.status() != QDataStream::Ok || !stream.atEnd())
         return unreadable("the file is damaged");
     work.staged = inOrder(std::move(work.staged));
@@ -326,7 +334,7 @@ void SavedWork::recover(const std::vector<WriteAheadFile::Record> &records)
 {
     const quint64 lastSaved = lastIntent;
     std::map<quint64, QSet<QByteArray>> savedKeys; // by run
-    for (const auto &[number, intended] : records) {
+    for (const auto &[number, intended, isOlderRecord] : records) {
         lastIntent = std::max(lastIntent, number);
         if (number <= lastSaved && !openIntents.contains(number))
             continue;
@@ -336,6 +344,8 @@ void SavedWork::recover(const std::vector<WriteAheadFile::Record> &records)
             run = runs.emplace(run);
             run->tag = intended.tag;
         }
+        if (isOlderRecord && !lastingRuns.contains(id))
+            lastingRuns += id;
         const auto [saved, isFirst] = savedKeys.try_emplace(id);
         for (qsizetype i = 0; isFirst && i < run->size(); ++i) {
             if (run->at(i).outcome != JournalEntry::Outcome::Unfinished)
@@ -352,6 +362,28 @@ void SavedWork::recover(const std::vector<WriteAheadFile::Record> &records)
     openIntents.clear();
 }
 
+SavedWork SavedWork::takeHistory()
+{
+    SavedWork history;
+    history.runs.swap(runs);
+    history.lastingRuns.swap(lastingRuns);
+    history.openIntents.swap(openIntents);
+    history.lastIntent = std::exchange(lastIntent, 0);
+    return history;
+}
+
+void SavedWork::addHistory(const SavedWork &history)
+{
+    const auto idOf = [](const JournalRun &run) { return run.tag.id; };
+    std::vector<JournalRun> both;
+    std::ranges::set_union(history.runs, runs, std::back_inserter(both), {}, idOf, idOf);
+    runs = std::move(both);
+    lastingRuns += history.lastingRuns;
+    openIntents += history.openIntents;
+    lastIntent = std::max(lastIntent, history.lastIntent);
+    key = key ? history.key : std::nullopt;
+}
+
 void SavedWork::findSecrets(const std::shared_ptr<const SecretRules> &rules)
 {
     const auto kept = std::make_shared<KeptMasks>();
@@ -360,7 +392,7 @@ void SavedWork::findSecrets(const std::shared_ptr<const SecretRules> &rules)
         for (const KeptMask &mask : ofKey)
             secrets.insert(mask.bytes);
     }
-    const SecretFilter filter{.rules = rules, .masks = kept};
+    const SecretFilter filter{.rules = rules, .key = key, .masks = kept};
     const auto noteValue = [&](const QByteArray &name, const QByteArray &value) {
         if (!filter.withholds(name, value))
             return;
@@ -415,13 +447,9 @@ bool SavedWork::withhold(const SecretFilter &filter)
     dropUnusedMasks();
     for (auto one = masks.begin(); one != masks.end(); ++one)
         one->removeIf([&](const KeptMask &mask) { return filter.withholds(one.key(), mask.bytes); });
-    bool hasWithheld = withheld.changes > 0;
-    for (JournalRun &run : runs) {
-        const qsizetype entries = run.size();
+    for (JournalRun &run : runs)
         run = filter.withoutSecrets(run);
-        hasWithheld = hasWithheld || run.size() < entries;
-    }
-    return hasWithheld;
+    return withheld.changes > 0;
 }
 
 void SavedWork::dropUnusedMasks()

@@ -32,7 +32,7 @@ struct WorkSummary
 };
 
 /// The person's work on a key space, as it is saved in a file. This is plain data, so that a worker thread
-/// can own it.
+/// can own it. A WorkKeeper saves it as two files of this format; see takeHistory().
 struct SavedWork
 {
     static constexpr qsizetype mostDraftBytes = 64 * 1024 * 1024;
@@ -40,6 +40,9 @@ struct SavedWork
     QList<Draft> drafts;
     NewKeyDraft newKey;
     std::vector<JournalRun> runs; ///< oldest first
+    /// The ids of the runs whose values outlive the tab also without encryption: those that were stored with
+    /// consent, or before the format had this list.
+    QList<quint64> lastingRuns;
     StagedChanges staged;         ///< their conflicts are not saved, but found again
     KeptMasks::Masks masks;       ///< of `drafts`, `newKey` and `staged`
     TemplateStore::Texts templates;
@@ -61,10 +64,14 @@ struct SavedWork
     [[nodiscard]] bool isEmpty() const { return !hasUnwritten() && runs.empty() && templates.isEmpty(); }
     /// Adds the writes of the log that `runs` may lack, as unfinished entries.
     void recover(const std::vector<WriteAheadFile::Record> &records);
-    /// Null stands for the built-in rules.
+    /// Moves the runs, and what belongs to them, into the result.
+    [[nodiscard]] SavedWork takeHistory();
+    /// The reverse. Runs that only this work has stay, because older formats have them in the work file.
+    void addHistory(const SavedWork &history);
+    /// Null stands for the built-in rules. In work that has a `key`, only Kubernetes Secrets count.
     void findSecrets(const std::shared_ptr<const SecretRules> &rules = {});
     [[nodiscard]] WorkSummary summary() const;
-    /// Takes out what the filter withholds. Returns whether the stage or the journal had any of it.
+    /// Takes out what the filter withholds. Returns whether the stage had any of it.
     bool withhold(const SecretFilter &filter);
     void dropUnusedMasks();
     /// Returns the contents of the file, with a version and a checksum.
@@ -73,6 +80,8 @@ struct SavedWork
     [[nodiscard]] static Result<SavedWork> fromBytes(const QByteArray &bytes);
     /// Returns the contents of the encrypted file. `plain` is this work in the format of any version.
     [[nodiscard]] QByteArray encrypted(const QByteArray &plain, const WorkKey &with) const;
+    /// Reads only the start of the file. Blocks.
+    [[nodiscard]] static bool isEncryptedFile(const QString &path);
     /// As fromBytes(), but also reads an encrypted file. See WorkKeys::missing().
     [[nodiscard]] static Result<SavedWork> fromFile(const QByteArray &bytes, WorkKeys &keys);
     /// Replaces a file with the encrypted `plain`, but only once that was read back and decrypted. Blocks.

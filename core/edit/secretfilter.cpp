@@ -4,12 +4,10 @@
 #include "core/kubernetes/secretmarks.h"
 #include "core/kubernetes/valuemarks.h"
 #include "core/values/keptmasks.h"
-#include "core/values/secret.h"
-#include "core/values/secretrules.h"
+#include "core/values/valuesecrets.h"
 
 #include <QRegularExpression>
 
-#include <algorithm>
 #include <utility>
 
 namespace etcdscope {
@@ -17,7 +15,7 @@ namespace etcdscope {
 namespace {
 
 /// Finds each key and its quoted value in the text of a transaction, and checks them for secrets.
-bool transactionHoldsSecret(const SecretRules &rules, const QString &text)
+bool transactionHoldsSecret(const SecretRules *rules, const QString &text)
 {
     static const QRegularExpression keyAndValue(QStringLiteral(
         R"re(\b(?:put|val|value)[\s(]+(?:--\S*\s+)*(?|"([^"]*)"|'([^']*)'|([^\s)]+))[ \t)=!<>]*["']?(.*))re"));
@@ -25,13 +23,39 @@ bool transactionHoldsSecret(const SecretRules &rules, const QString &text)
         return part.toUtf8().replace("\\\"", "\"").replace("\\n", "\n").replace("\\t", "\t");
     };
     for (const QRegularExpressionMatch &match : keyAndValue.globalMatch(text)) {
-        if (rules.holdsSecret(match.captured(1).toUtf8(), unescaped(match.captured(2))))
+        if (mayHaveSecret(match.captured(1).toUtf8(), unescaped(match.captured(2)), rules))
             return true;
     }
-    return rules.holdsSecret({}, unescaped(text));
+    return mayHaveSecret({}, unescaped(text), rules);
 }
 
 } // namespace
+
+bool hasValues(const JournalEntry &entry)
+{
+    return (entry.before && !entry.before->value.isEmpty()) || (entry.after && !entry.after->isEmpty());
+}
+
+void dropValues(JournalEntry &entry)
+{
+    entry.lacksValues = entry.lacksValues || hasValues(entry);
+    if (entry.before)
+        entry.before->value.clear();
+    if (entry.after)
+        entry.after->clear();
+}
+
+JournalRun withoutValues(const JournalRun &run, const std::function<bool(const JournalEntry &)> &isChosen)
+{
+    JournalRun rest = run.withoutEntries();
+    for (qsizetype i = 0; i < run.size(); ++i) {
+        JournalEntry entry = run.at(i);
+        if (isChosen(entry))
+            dropValues(entry);
+        rest.append(std::move(entry));
+    }
+    return rest;
+}
 
 bool SecretFilter::withholds(const QByteArray &name, const QByteArray &value) const
 {
@@ -39,7 +63,7 @@ bool SecretFilter::withholds(const QByteArray &name, const QByteArray &value) co
         return false;
     // The key decides, because a compressed or binary value does not have the masked bytes as they are.
     const auto hasSecret = [&] {
-        return (masks && masks->wasUsedFor(name)) || holdsSecretQuickly(rules, name, value);
+        return (masks && masks->wasUsedFor(name)) || mayHaveSecret(name, value, rules.get());
     };
     return (isClearSecret(name, value) || (!key && hasSecret())) && !stored.contains(value);
 }
@@ -67,7 +91,7 @@ bool SecretFilter::withholdsTemplate(const QString &text) const
     if (keepsAll)
         return false;
     const bool hasSecret =
-        quotesSecret(text) || (!key && transactionHoldsSecret(rules ? *rules : SecretRules(), text));
+        quotesSecret(text) || (!key && transactionHoldsSecret(rules.get(), text));
     return hasSecret && !stored.contains(text.toUtf8());
 }
 
@@ -82,30 +106,21 @@ StagedChanges SecretFilter::withoutSecrets(const StagedChanges &changes) const
     return removed == 0 ? changes : inOrder(std::move(rest));
 }
 
-JournalRun SecretFilter::withoutSecrets(const JournalRun &run) const
+JournalRun SecretFilter::withoutSecrets(const JournalRun &run, const FilteredRun &former) const
 {
     QSet<QByteArray> keys;
     for (qsizetype i = 0; i < run.size(); ++i) {
-        if (withholds(run.at(i)))
-            keys.insert(run.at(i).key);
-    }
-    if (keys.isEmpty())
-        return run;
-    JournalRun rest = run;
-    rest.removeEntries();
-    for (qsizetype i = 0; i < run.size(); ++i) {
         const JournalEntry &entry = run.at(i);
-        if (!keys.contains(entry.key) && !keys.contains(entry.partner)) {
-            rest.append(entry);
-        } else if (!entry.after || entry.partner.isEmpty()) { // count a rename once, by its old name
-            rest.withheld += entry.key;
-            ++rest.missing;
-        }
+        const JournalEntry *const seen = i < former.whole.size() ? &former.whole.at(i) : nullptr;
+        const bool isKnown = seen && seen->key == entry.key && seen->before == entry.before &&
+                             seen->after == entry.after && !(masks && masks->wasUsedFor(entry.key));
+        if (isKnown ? former.storable.at(i).lacksValues && !entry.lacksValues : withholds(entry))
+            keys.insert(entry.key);
     }
-    // With entries dropped, cap the number of undone ones, or a partly undone run would look fully undone.
-    if (!run.isTakenBack())
-        rest.takenBack = std::min<qint64>(run.takenBack, std::max<qsizetype>(rest.size() - 1, 0));
-    return rest;
+    const auto hasSecret = [&keys](const JournalEntry &entry) {
+        return keys.contains(entry.key) || keys.contains(entry.partner);
+    };
+    return keys.isEmpty() ? run : withoutValues(run, hasSecret);
 }
 
 } // namespace etcdscope

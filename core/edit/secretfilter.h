@@ -11,6 +11,7 @@
 #include <QSet>
 #include <QString>
 
+#include <functional>
 #include <memory>
 #include <optional>
 
@@ -28,8 +29,22 @@ struct WithheldWork
     [[nodiscard]] bool isEmpty() const { return keys.isEmpty() && changes == 0; }
 };
 
-/// Decides which work must not be stored on disk: Kubernetes Secrets always, and every other recognized
-/// secret if the files are not encrypted. It can be copied to a worker.
+/// A run, and what SecretFilter::withoutSecrets() has made of it.
+struct FilteredRun
+{
+    JournalRun whole = {};
+    JournalRun storable = {};
+};
+
+[[nodiscard]] bool hasValues(const JournalEntry &entry);
+/// Empties the values and sets JournalEntry::lacksValues, unless they are empty anyway.
+void dropValues(JournalEntry &entry);
+/// Returns the run after dropValues() for the chosen entries.
+[[nodiscard]] JournalRun withoutValues(const JournalRun &run,
+                                       const std::function<bool(const JournalEntry &)> &isChosen = hasValues);
+
+/// Decides which work must not be stored on disk: Kubernetes Secrets always, and whatever mayHaveSecret()
+/// finds if the files are not encrypted. It can be copied to a worker.
 struct SecretFilter
 {
     bool keepsAll = false; ///< the user has agreed that secrets are kept on disk
@@ -47,8 +62,9 @@ struct SecretFilter
 
     /// Returns the changes that may be stored. Both halves of a rename are kept or dropped together.
     [[nodiscard]] StagedChanges withoutSecrets(const StagedChanges &changes) const;
-    /// Returns the run with only the entries that may be stored. JournalRun::withheld gets the other keys.
-    [[nodiscard]] JournalRun withoutSecrets(const JournalRun &run) const;
+    /// Returns the run without the values of entries that have a secret, and of their partners in a rename.
+    /// Entries that are as in `former`, an earlier result of this filter, are not scanned again.
+    [[nodiscard]] JournalRun withoutSecrets(const JournalRun &run, const FilteredRun &former = {}) const;
 };
 
 } // namespace etcdscope

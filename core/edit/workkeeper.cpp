@@ -21,6 +21,7 @@
 
 #include <algorithm>
 #include <limits>
+#include <map>
 #include <utility>
 
 namespace etcdscope {
@@ -38,6 +39,11 @@ bool needsFile(const SavedWork &work)
 {
     return !work.isEmpty() || !work.withheld.isEmpty() || !work.openIntents.isEmpty() ||
            !work.origin.otherClusters.isEmpty();
+}
+
+QString historyPathOf(const QString &path)
+{
+    return path + QLatin1String(".history");
 }
 
 Result<QByteArray> workFileBytes(const QString &path)
@@ -58,9 +64,12 @@ Result<SavedWork> readWorkAndLog(const QString &path, WorkKeys *keys)
 {
     WorkKeys none;
     auto work = readWork(path, keys ? *keys : none);
+    const auto history = readWork(historyPathOf(path), keys ? *keys : none);
     const auto records = WriteAheadFile(path).read(keys);
-    if (!records)
-        return records.error();
+    if (!history || !records)
+        return history ? records.error() : history.error();
+    if (work && QFile::exists(historyPathOf(path)))
+        work->addHistory(*history);
     if (work)
         work->recover(*records);
     return work;
@@ -68,7 +77,7 @@ Result<SavedWork> readWorkAndLog(const QString &path, WorkKeys *keys)
 
 void removeWorkAndLog(const QString &path)
 {
-    for (const QString &file : {WriteAheadFile(path).path(), path}) {
+    for (const QString &file : {WriteAheadFile(path).path(), historyPathOf(path), path}) {
         removeFile(replacementOf(file));
         removeFile(file);
     }
@@ -90,40 +99,87 @@ struct WorkKeeper::File
     {
     }
 
-    [[nodiscard]] Result<void> write(const SavedWork &work, const std::optional<WorkKey> &key)
+    [[nodiscard]] Result<void> replace(const QString &path, const SavedWork &work,
+                                       const std::optional<WorkKey> &key, bool isNeeded)
     {
-        const QString &path = stored.path();
-        if (!needsFile(work)) {
-            log->removeUpTo(work.lastIntent);
+        if (!isNeeded) {
             if (QFile::exists(path) && !removeFile(path))
                 return Error::local(QStringLiteral("the file cannot be removed"));
             return {};
         }
         const QByteArray plain = work.toBytes();
-        const auto written = key && !wasReadBack
+        const auto written = key && !readBack.contains(path)
                                  ? work.migrate(path, plain, *key)
                                  : WholeFile(path, WholeFile::Rights::Owner)
                                        .writeDurably(key ? work.encrypted(plain, *key) : plain);
         if (!written)
             return written.error();
-        wasReadBack = key.has_value();
+        if (key)
+            readBack += path;
         synchronizeFolderOf(path);
-        if (work.openIntents.isEmpty())
-            log->removeUpTo(work.lastIntent);
-        return key ? log->encrypt(*key) : Result<void>();
+        return {};
+    }
+
+    [[nodiscard]] Result<void> writeHistory(SavedWork history, const SecretFilter &secrets,
+                                            const HistoryState &state)
+    {
+        if (savedState == state && !hasRunsInWorkFile)
+            return {};
+        if (state.dropsValues) { // the log has the values of writes that are still under way
+            const auto records = log->read();
+            if (!records)
+                return records.error();
+            history.recover(*records);
+        }
+        auto former = std::exchange(filtered, {});
+        if (std::exchange(filterChanges, state.filterChanges) != state.filterChanges)
+            former.clear();
+        for (JournalRun &run : history.runs) {
+            const quint64 id = run.tag.id;
+            const bool isPassing = state.dropsValues && !history.lastingRuns.contains(id);
+            filtered[id] = {run, isPassing ? withoutValues(run) : secrets.withoutSecrets(run, former[id])};
+            run = filtered[id].storable;
+        }
+        Result<void> written = replace(historyPathOf(stored.path()), history, secrets.key, needsFile(history));
+        if (!written)
+            return written;
+        savedState = state;
+        hasRunsInWorkFile = false;
+        if (state.dropsValues)
+            log->discard();
+        return {};
+    }
+
+    /// The history comes last: if a crash prevents it, the log still has its writes. Only runs that leave a
+    /// work file of an older format have to be safe first.
+    [[nodiscard]] Result<void> write(const SavedWork &work, const SavedWork &history,
+                                     const SecretFilter &secrets, const HistoryState &state)
+    {
+        Result<void> written = hasRunsInWorkFile ? writeHistory(history, secrets, state) : Result<void>();
+        if (written)
+            written = replace(stored.path(), work, secrets.key, needsFile(work) || needsFile(history));
+        if (written)
+            written = writeHistory(history, secrets, state);
+        if (written && history.openIntents.isEmpty())
+            log->removeUpTo(history.lastIntent);
+        return written && secrets.key ? log->encrypt(*secrets.key) : written;
     }
 
     StoredFile stored;
     const std::shared_ptr<WriteAheadFile> log;
     // The lock of `stored` guards these.
-    bool wasReadBack = false; ///< in its encrypted form
-    Withheld withheld;
+    QSet<QString> readBack; ///< the paths that were, in their encrypted form
+    QSet<QByteArray> withheld;
+    bool hasRunsInWorkFile = false;
+    HistoryState savedState;
+    std::map<quint64, FilteredRun> filtered; ///< by id
+    quint64 filterChanges = 0;               ///< as of `filtered`
 };
 
 struct WorkKeeper::Saving
 {
     QString complaint;
-    Withheld withheld;
+    QSet<QByteArray> withheld;
 };
 
 struct WorkKeeper::Reading
@@ -166,10 +222,14 @@ WorkKeeper::WorkKeeper(PendingChanges &pending, Journal &journal, TemplateStore 
     connect(m_log.get(), &WriteAheadLog::aboutToAppend, this, &WorkKeeper::requestKey);
     connect(&pending.drafts(), &DraftStore::changed, this, &WorkKeeper::changed);
     connect(&pending.drafts(), &DraftStore::newKeyChanged, this, &WorkKeeper::changed);
-    connect(&journal, &Journal::changed, this, &WorkKeeper::changed);
+    const auto historyChanged = [this] {
+        ++m_history.journalChanges;
+        changed();
+    };
+    connect(&journal, &Journal::changed, this, historyChanged);
     connect(&pending.stage(), &Stage::changed, this, &WorkKeeper::changed);
     connect(&templates, &TemplateStore::changed, this, &WorkKeeper::changed);
-    connect(m_log.get(), &WriteAheadLog::writeRunEnded, this, &WorkKeeper::changed);
+    connect(m_log.get(), &WriteAheadLog::writeRunEnded, this, historyChanged);
     // Pending work has moved to new names, which the log does not record. Save it as soon as the run has
     // ended.
     connect(&pending, &PendingChanges::renamed, this, [this] {
@@ -185,8 +245,21 @@ WorkKeeper::~WorkKeeper()
     m_pending.setKept(false);
     m_journal.setLog(nullptr);
     m_isWaitingForKey = false;
-    if (m_dirty && m_started)
+    m_history.dropsValues = !m_secrets.key && !m_secrets.keepsAll && hasPassingValues();
+    if ((m_dirty || m_history.dropsValues) && m_started)
         (void)save();
+}
+
+/// Whether the files may have values outside of the lasting runs.
+bool WorkKeeper::hasPassingValues() const
+{
+    for (const auto &[id, run] : m_journal.runs()) {
+        for (qsizetype i = 0; i < run.size() && !m_lastingRuns.contains(id); ++i) {
+            if (hasValues(run.at(i)))
+                return true;
+        }
+    }
+    return !m_log->unfinishedIntentNumbers().isEmpty();
 }
 
 void WorkKeeper::start()
@@ -218,7 +291,9 @@ void WorkKeeper::stop()
         [file = m_file] {
             const auto guard = file->stored.lock();
             file->log->discard();
-            return file->stored.remove();
+            const QString history = historyPathOf(file->stored.path());
+            const bool isHistoryRemoved = removeFile(history) || !QFile::exists(history);
+            return file->stored.remove() && isHistoryRemoved;
         },
         [this](bool isRemoved) {
             if (!isRemoved)
@@ -263,13 +338,13 @@ Result<void> WorkKeeper::encrypt(const QString &path, const WorkKey &key)
     FileClaim claim(path);
     if (claim.take() != FileClaim::Outcome::Ours)
         return Error::local(QStringLiteral("the file cannot be locked"));
-    // Reading without keys tells quickly what is encrypted already.
-    if (WorkKeys none; QFile::exists(path)) {
-        const Result<QByteArray> bytes = workFileBytes(path);
-        const Result<SavedWork> work = bytes ? SavedWork::fromFile(*bytes, none) : bytes.error();
+    for (const QString &file : {path, historyPathOf(path)}) {
+        if (!QFile::exists(file) || SavedWork::isEncryptedFile(file))
+            continue;
+        const Result<QByteArray> bytes = workFileBytes(file);
+        const Result<SavedWork> work = bytes ? SavedWork::fromBytes(*bytes) : bytes.error();
         // The bytes keep their version, which tells a WorkOffer whether users shared the file.
-        Result<void> migrated = work ? work->migrate(path, *bytes, key) : work.error();
-        if (!migrated && none.missing().isNull())
+        if (Result<void> migrated = work ? work->migrate(file, *bytes, key) : work.error(); !migrated)
             return migrated;
     }
     WorkKeys none;
@@ -282,16 +357,16 @@ Result<void> WorkKeeper::encrypt(const QString &path, const WorkKey &key)
 QStringList WorkKeeper::filesIn(const QString &folder, const QString &pattern)
 {
     const QDir files(folder);
-    const QString ending = WriteAheadFile(QString()).path();
     QStringList paths;
-    for (const QString &name : files.entryList({pattern, pattern + ending}, QDir::Files))
-        paths += files.filePath(name.endsWith(ending) ? name.chopped(ending.size()) : name);
+    for (const QString &ending : {QString(), WriteAheadFile(QString()).path(), historyPathOf({})}) {
+        for (const QString &name : files.entryList({pattern + ending}, QDir::Files))
+            paths += files.filePath(name.chopped(ending.size()));
+    }
     paths.removeDuplicates();
     return paths;
 }
 
-WorkKeeper::Reading WorkKeeper::readFile(File &file, WorkKeys keys,
-                                         const std::shared_ptr<const SecretRules> &rules)
+WorkKeeper::Reading WorkKeeper::readFile(File &file, WorkKeys keys, const SecretFilter &secrets)
 {
     const QString &path = file.stored.path();
     const auto guard = file.stored.lock();
@@ -300,6 +375,7 @@ WorkKeeper::Reading WorkKeeper::readFile(File &file, WorkKeys keys,
     if (reading.claim == FileClaim::Outcome::Others)
         return reading;
     auto work = readWork(path, keys);
+    const auto history = readWork(historyPathOf(path), keys);
     const auto records = file.log->read(&keys);
     reading.missingKey = keys.missing();
     if (!reading.missingKey.isNull()) {
@@ -319,12 +395,18 @@ WorkKeeper::Reading WorkKeeper::readFile(File &file, WorkKeys keys,
         reading.work = std::move(*work);
     else
         setAside(path, work.error());
+    file.hasRunsInWorkFile = !reading.work.runs.empty() || !reading.work.openIntents.isEmpty();
+    if (!history)
+        setAside(historyPathOf(path), history.error());
+    else if (QFile::exists(historyPathOf(path)))
+        reading.work.addHistory(*history);
     reading.hasLog = QFile::exists(file.log->path());
     if (records)
         reading.work.recover(*records);
     else
         setAside(file.log->path(), records.error());
-    reading.work.findSecrets(rules);
+    if (!secrets.keepsAll)
+        reading.work.findSecrets(secrets.rules);
     return reading;
 }
 
@@ -332,8 +414,8 @@ void WorkKeeper::read()
 {
     inBackground(
         this,
-        [file = m_file, keys = m_keys ? m_keys->loadedKeys() : WorkKeys(), rules = m_secrets.rules] {
-            return readFile(*file, keys, rules);
+        [file = m_file, keys = m_keys ? m_keys->loadedKeys() : WorkKeys(), secrets = m_secrets] {
+            return readFile(*file, keys, secrets);
         },
         [this, rules = m_secrets.rules](const Reading &reading) {
             if (m_stopped) {
@@ -356,7 +438,15 @@ void WorkKeeper::wait()
     if (m_waits++ != waitsUntilSaid)
         return;
     suspendLog();
-    emit waiting();
+    // The lock file that a crash has left cannot be replaced on a full disk.
+    letFinish(m_log->checkDiskSpace(1), this, [this](const Result<void> &room) {
+        if (m_started || m_stopped)
+            return;
+        if (room)
+            emit waiting();
+        else
+            emit failed(QStringLiteral("%1: %2").arg(m_path, room.error().detail));
+    });
 }
 
 /// Lets writes go on without the log.
@@ -418,6 +508,7 @@ void WorkKeeper::takeKey()
     if (!m_started || m_secrets.key)
         return;
     m_secrets.key = m_keys->loadedKeys().latest();
+    ++m_history.filterChanges;
     m_dirty = m_dirty || hasWork();
     emit encrypted();
     m_pending.emitKeptChanged();
@@ -466,10 +557,12 @@ void WorkKeeper::take(const Reading &reading)
             keys += draft.key;
     }
     addStoredSecrets(reading.work);
+    const bool hadRuns = !m_journal.runs().empty();
     m_pending.restore(mergeable, m_templates);
     addOrigin(std::exchange(m_origin, reading.work.origin));
     m_pause.stop();
     m_dirty = false; // what was just read need not be written
+    m_history.journalChanges = hadRuns || reading.hasLog || needsMigration ? 1 : 0;
     m_lostWork = reading.work.withheld;
     if (hadWork || reading.hasLog || needsMigration || !reading.work.withheld.isEmpty())
         changed();
@@ -503,6 +596,7 @@ void WorkKeeper::addOrigin(const WorkOrigin &origin)
 
 void WorkKeeper::addStoredSecrets(const SavedWork &work)
 {
+    m_lastingRuns += QSet<quint64>(work.lastingRuns.begin(), work.lastingRuns.end());
     if (m_secrets.keepsAll || work.secrets.isEmpty())
         return;
     m_secrets.stored += work.secrets;
@@ -537,6 +631,7 @@ void WorkKeeper::setSecretRules(const std::shared_ptr<const SecretRules> &rules)
         },
         [this, rules](const SavedWork &stored) {
             m_secrets.rules = rules;
+            ++m_history.filterChanges;
             addStoredSecrets(stored);
             m_pending.emitKeptChanged();
             changed();
@@ -546,6 +641,7 @@ void WorkKeeper::setSecretRules(const std::shared_ptr<const SecretRules> &rules)
 void WorkKeeper::removeStoredSecrets()
 {
     m_secrets.stored.clear();
+    ++m_history.filterChanges;
     m_hasStoredKubernetesSecrets = false;
     m_pending.emitKeptChanged();
     (void)save();
@@ -567,24 +663,24 @@ void WorkKeeper::changed()
 }
 
 WorkKeeper::Saving WorkKeeper::writeFile(File &file, quint64 version, const SavedWork &all,
-                                         const SecretFilter &secrets)
+                                         const SecretFilter &secrets, const HistoryState &state)
 {
     const auto guard = file.stored.lock();
-    const Result<void> saved = file.stored.save(version, [&] {
+    Result<void> saved = file.stored.save(version, [&] {
         SavedWork kept = all;
+        const SavedWork history = kept.takeHistory();
         file.withheld = {};
         if (!secrets.keepsAll && kept.withhold(secrets)) {
-            for (size_t i = 0; i < all.runs.size(); ++i) {
-                if (kept.runs[i].size() < all.runs[i].size())
-                    file.withheld.runs += all.runs[i].tag.id;
-            }
             for (const SharedChange &change : all.staged) {
                 if (!changeOf(kept.staged, change->write.key))
-                    file.withheld.changes += change->write.key;
+                    file.withheld += change->write.key;
             }
         }
-        return file.write(kept, secrets.key);
+        return file.write(kept, history, secrets, state);
     });
+    // A lock file that cannot be written does not tell why.
+    if (const Result<void> room = saved ? saved : file.log->checkDiskSpace(1); !room)
+        saved = room;
     return {saved ? QString() : QStringLiteral("%1: %2").arg(file.stored.path(), saved.error().detail),
             file.withheld};
 }
@@ -602,6 +698,10 @@ Call<void> WorkKeeper::save()
         work.drafts += *m_cellBackup;
     m_conflicts->insertStoredSides(work);
     work.origin = m_origin;
+    for (const JournalRun &run : work.runs) {
+        if (m_secrets.keepsAll || m_lastingRuns.contains(run.tag.id))
+            work.lastingRuns += run.tag.id;
+    }
     work.lastIntent = m_log->lastIntentNumber();
     work.openIntents = m_log->unfinishedIntentNumbers();
     const bool isWhole = work.draftsLeftOut == 0 && m_conflicts->all().isEmpty();
@@ -609,17 +709,17 @@ Call<void> WorkKeeper::save()
     if (work.draftsLeftOut > 0)
         emit failed(QStringLiteral("%1 drafts are too large to be kept").arg(work.draftsLeftOut));
     auto writing = onWorker<Saving>(
-        this, [all = std::move(work), secrets = m_secrets, file = m_file,
-               version = m_file->stored.nextVersion()] { return writeFile(*file, version, all, secrets); });
+        this, [all = std::move(work), secrets = m_secrets, file = m_file, state = m_history,
+               version = m_file->stored.nextVersion()] { return writeFile(*file, version, all, secrets, state); });
     const Promise<void> promise;
     letFinish(std::move(writing), this, [this, promise, isWhole](const Result<Saving> &saving) {
         if (!saving->complaint.isEmpty()) {
             m_pending.setKept(false);
             emit failed(saving->complaint);
         }
-        if (const Withheld former = std::exchange(m_withheld, saving->withheld); former != m_withheld) {
+        if (const auto former = std::exchange(m_withheld, saving->withheld); former != m_withheld) {
             m_pending.emitKeptChanged();
-            if (former == Withheld())
+            if (former.isEmpty())
                 emit secretsWithheld();
         }
         promise.finish(saving->complaint.isEmpty() && isWhole ? Result<void>()

@@ -29,17 +29,19 @@ struct SavedWork;
 /// Saves drafts, journal, stage and templates of one key space in a file, and restores them at the next
 /// start. Only this user can read the file (0600). It is written a short time after each change and when this
 /// object is destroyed. If there is nothing to save, there is no file. The former values of a write do not
-/// wait for that: the keeper gives the journal a WriteAheadLog.
+/// wait for that: the keeper gives the journal a WriteAheadLog. The journal has a second file, with the suffix
+/// ".history", which is written only when the journal changes. What is said of the file holds for both.
 ///
 /// Worker threads read and write the file. The program does not end before an open write has ended. A file
 /// that cannot be read is never overwritten: it is renamed with the suffix ".unreadable". If the renaming
 /// fails, nothing is saved.
 ///
-/// With useKeys(), both files are encrypted. The key is first asked for when there is something to store or
+/// With useKeys(), all files are encrypted. The key is first asked for when there is something to store or
 /// an encrypted file to read. A file whose key is missing is left as it is, and nothing is saved.
 ///
-/// What the SecretFilter withholds stays out of both files. The secrets that the files have already stay
-/// there until removeStoredSecrets().
+/// What the SecretFilter withholds stays out of all files. The secrets that the files have already stay
+/// there until removeStoredSecrets(). Without a key or keepSecrets(), the destructor also takes the journal's
+/// other values off the disk, but for those of SavedWork::lastingRuns.
 ///
 /// A file has one keeper at a time, among all running programs. If another keeper has the file, this one
 /// waits and saves nothing until then. The file's work is then merged with the work that was done meanwhile;
@@ -86,20 +88,20 @@ public:
     /// Null stands for the built-in rules. What is on disk stays there, also if a new rule matches it.
     void setSecretRules(const std::shared_ptr<const SecretRules> &rules);
     [[nodiscard]] const SecretFilter &secrets() const { return m_secrets; }
-    /// Whether the last save left out staged changes or entries of the journal, because they have secrets.
-    [[nodiscard]] bool withholdsSecrets() const { return m_withheld != Withheld(); }
-    [[nodiscard]] bool withholdsRun(quint64 id) const { return m_withheld.runs.contains(id); }
+    /// Whether the last save left out staged changes, because they have secrets.
+    [[nodiscard]] bool withholdsSecrets() const { return !m_withheld.isEmpty(); }
     [[nodiscard]] bool withholdsChange(const QByteArray &key) const
     {
-        return m_withheld.changes.contains(key);
+        return m_withheld.contains(key);
     }
-    /// Lets the secrets of a file that was read stay on disk. Call it when this keeper takes over that work.
+    /// Lets the secrets and lasting runs of a file that was read stay on disk. Call it when this keeper takes
+    /// over that work.
     void addStoredSecrets(const SavedWork &work);
     /// Takes them out of the file. The work on them stays in memory.
     void removeStoredSecrets();
 
     /// Returns the paths of the files in `folder` whose names match `pattern`, which ends with ".work". Of
-    /// some there may only be a write-ahead log so far. Blocks.
+    /// some there may only be a write-ahead log or a history. Blocks.
     [[nodiscard]] static QStringList filesIn(const QString &folder, const QString &pattern);
     /// Returns the work in a file, or nothing if the file has a keeper. A file that cannot be read has no
     /// work; see WorkKeys::missing(). `rules` are for SavedWork::findSecrets(). Blocks.
@@ -150,20 +152,22 @@ private:
     struct File;
     struct Reading;
 
-    struct Withheld
+    /// The history file is written when this differs from the last time. It has counters, not flags, because
+    /// a save is skipped if a later one overtakes it.
+    struct HistoryState
     {
-        QSet<quint64> runs;
-        QSet<QByteArray> changes;
+        quint64 journalChanges = 0;
+        quint64 filterChanges = 0;
+        bool dropsValues = false; ///< of all but the lasting runs
 
-        bool operator==(const Withheld &) const = default;
+        bool operator==(const HistoryState &) const = default;
     };
 
     struct Saving;
 
-    [[nodiscard]] static Reading readFile(File &file, WorkKeys keys,
-                                          const std::shared_ptr<const SecretRules> &rules);
+    [[nodiscard]] static Reading readFile(File &file, WorkKeys keys, const SecretFilter &secrets);
     [[nodiscard]] static Saving writeFile(File &file, quint64 version, const SavedWork &all,
-                                          const SecretFilter &secrets);
+                                          const SecretFilter &secrets, const HistoryState &state);
     void read();
     void wait();
     void suspendLog();
@@ -173,6 +177,7 @@ private:
     void endKeyWait();
     void reportStoredSecrets();
     [[nodiscard]] bool hasWork() const;
+    [[nodiscard]] bool hasPassingValues() const;
     void take(const Reading &reading);
     void changed();
 
@@ -196,7 +201,9 @@ private:
     Call<void> m_keyCall;
     Call<void> m_changingRules;
     std::vector<Promise<void>> m_deferredSaves;
-    Withheld m_withheld;
+    QSet<QByteArray> m_withheld; // the keys of staged changes
+    QSet<quint64> m_lastingRuns;
+    HistoryState m_history;
     WithheldWork m_lostWork;
     SecretFilter m_secrets;
     std::shared_ptr<File> m_file; // shared with the workers

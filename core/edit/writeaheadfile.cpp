@@ -30,6 +30,8 @@ constexpr QByteArrayView encryptedWalMagic("etcdscope write-ahead log 2\n"); // 
 constexpr size_t recordHead = 8; // bytes: the size of the record's body, and its CRC-32
 // A new record starts after this many bytes, so that the disk writes one while the next is encoded.
 constexpr size_t recordBytes = 1024 * 1024;
+// Begins the records whose entries have JournalEntry::lacksValues. Older ones begin with their number, from 1.
+constexpr char recordMark = 0;
 
 // Encodes numbers as protobuf varints. QDataStream is slower for 100,000 keys than etcd is at deleting them.
 
@@ -189,6 +191,7 @@ Result<void> writeRecord(QFile &file, const std::optional<WorkKey> &key, const W
     run.time = intent.time;
     run.missing = missing;
     RecordEncoder record;
+    record.out += recordMark;
     codeHead(record, number, run);
     record.out += entries;
     Result<void> written = writeAll(file, framedRecord(record.out, key));
@@ -221,12 +224,15 @@ Result<void> writeIntent(QFile &file, const std::optional<WorkKey> &key, const W
             std::optional<JournalEntry> entry = JournalEntry::of(write);
             if (!entry)
                 continue;
-            if (write.guard == Write::Guard::Nothing || entry->bytes() > room || isWithheld(write, *entry)) {
+            if (write.guard == Write::Guard::Nothing || entry->bytes() > room) {
                 ++missing;
                 continue;
             }
             room -= entry->bytes();
+            if (isWithheld(write, *entry))
+                dropValues(*entry);
             codeEntry(entries, *entry);
+            entries.number(entry->lacksValues);
         }
         if (entries.out.size() >= recordBytes) {
             if (Result<void> written = writeRecord(file, key, intent, 0, entries.out); !written)
@@ -241,11 +247,14 @@ Result<void> writeIntent(QFile &file, const std::optional<WorkKey> &key, const W
 std::optional<WriteAheadFile::Record> decodeRecord(QByteArrayView body)
 {
     WriteAheadFile::Record record;
-    RecordDecoder decoder{body};
+    record.isOfOlderFormat = !body.startsWith(recordMark);
+    RecordDecoder decoder{body.sliced(record.isOfOlderFormat ? 0 : 1)};
     codeHead(decoder, record.number, record.run);
     while (!decoder.rest.isEmpty() && !decoder.isDamaged) {
         JournalEntry entry{.outcome = JournalEntry::Outcome::Unfinished};
         codeEntry(decoder, entry);
+        if (!record.isOfOlderFormat)
+            decoder.number(entry.lacksValues);
         record.run.append(std::move(entry));
     }
     return decoder.isDamaged ? std::nullopt : std::optional(std::move(record));

@@ -21,7 +21,7 @@ struct WriteIntent
     std::shared_ptr<const Writes> writes = {};
     /// Limit on the sum of JournalEntry::bytes(). Of the keys beyond it, only their number is logged.
     qsizetype maxBytes = 0;
-    /// Of the keys that this filter withholds, only their number is logged. `secrets.key` encrypts the file.
+    /// Entries that this filter withholds are logged without their values. `secrets.key` encrypts the file.
     SecretFilter secrets = {};
 };
 
@@ -38,6 +38,7 @@ public:
     {
         quint64 number = 0;
         JournalRun run;
+        bool isOfOlderFormat = false; ///< see SavedWork::lastingRuns
     };
 
     /// The log's path is that of the work file plus ".wal".

@@ -13,8 +13,8 @@
 
 namespace etcdscope {
 
-/// Stores the previous values of keys on disk before their writes are sent. The work file is too slow for
-/// that, because it is rewritten whole. It gets the outcomes a little later, and then the log is removed.
+/// Stores the previous values of keys on disk before their writes are sent. The history file is too slow
+/// for that, because it is rewritten whole. It gets the outcomes a little later, and then the log is removed.
 ///
 /// A WorkKeeper owns the log, and writers reach it through Journal::beginWrites(). The log has a thread of
 /// its own, so that a save never waits for other work. The destructor waits for that thread.

@@ -1,5 +1,5 @@
 # Programs that measure, one JSON object a line. `./dev bench` builds and runs them; the target is `benches`.
-# Each takes --endpoint but bench_search, bench_editor, bench_logs, bench_wal and bench_view, which need no cluster.
+# Each takes --endpoint but bench_search, bench_editor, bench_history, bench_logs, bench_wal and bench_view, which need no cluster.
 set_directory_properties(PROPERTIES EXCLUDE_FROM_ALL ON)
 add_custom_target(benches)
 
@@ -12,7 +12,7 @@ function(etcdscope_bench name)
 endfunction()
 
 foreach(bench bench_index bench_fill bench_call bench_churn bench_put bench_watch bench_values bench_bulk
-              bench_save bench_beside bench_floor)
+              bench_save bench_beside bench_floor bench_history)
   etcdscope_bench(
     ${bench}
     Qt6::Network

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "core/base/fileaccess.h"
 #include "core/base/owneronly.h"
 #include "core/edit/draft.h"
 #include "core/edit/journal.h"
@@ -107,6 +108,7 @@ private slots:
     void lastChangeIsOnDiskAfterTheEnd();
     void whatCannotBeWrittenIsSaid();
     void fullDiskLosesNoDraft();
+    void aFullDiskIsNotAnotherTab();
     void whatIsTypedBeforeItIsReadIsWritten();
     void oneFileHasOneKeeper();
     void theNextKeeperGoesOnWithTheWork();
@@ -340,6 +342,27 @@ void TestWorkKeeper::fullDiskLosesNoDraft()
     QVERIFY(again.start());
     QCOMPARE(again.failed.size(), 0);
     QCOMPARE(again.restored[0][0].value<QByteArrayList>().contains("/a"), true);
+}
+
+void TestWorkKeeper::aFullDiskIsNotAnotherTab()
+{
+    QVERIFY(QDir().mkpath(QFileInfo(m_path).path()));
+    QFile leftByACrash(m_path + QStringLiteral(".lock"));
+    QVERIFY(leftByACrash.open(QIODevice::WriteOnly) &&
+            leftByACrash.setFileTime(QDateTime::fromSecsSinceEpoch(1'000), QFile::FileModificationTime));
+    leftByACrash.close();
+    Work work(m_path);
+    work.keeper->setWait(1);
+    {
+        const FullDisk disk;
+        if (!disk.isFull())
+            QSKIP("there is no limit on the size of files here");
+        work.keeper->start();
+        QTRY_COMPARE_WITH_TIMEOUT(work.failed.size() + work.waiting.size(), 1, 30'000);
+    }
+    QCOMPARE(work.waiting.size(), 0);
+    QVERIFY(meansFullDisk(Error::local(work.failed[0][0].toString().section(QLatin1String(": "), -1))));
+    QTRY_VERIFY_WITH_TIMEOUT(work.drafts.isKept(), 30'000); // there is room again
 }
 
 void TestWorkKeeper::whatIsTypedBeforeItIsReadIsWritten()

@@ -6,11 +6,13 @@
 #include "core/preferences/preferences.h"
 #include "tests/support/kubernetesencryption.h"
 #include "tests/support/kubernetessecrets.h"
+#include "tests/support/shareddata.h"
 #include "tests/support/testclass.h"
 
 #include <QByteArray>
 #include <QCryptographicHash>
 #include <QDataStream>
+#include <QDateTime>
 #include <QDir>
 #include <QFile>
 #include <QObject>
@@ -83,9 +85,111 @@ private slots:
         QCOMPARE(m_work->stage.changes().size(), 1);
         QCOMPARE(m_work->templates.texts().keys(), QStringList{u"plain"_s});
         const JournalRun &run = m_work->journal.runs().begin()->second;
-        QVERIFY(run.size() == 1 && run.at(0).before->value.startsWith("k8s:enc:"));
-        QCOMPARE(run.withheld, (QByteArrayList{key, "/old"}));
-        QCOMPARE(run.missing, 2);
+        QVERIFY(run.size() == 4 && run.missing == 0 && run.at(0).key == key && run.at(0).lacksValues);
+    }
+
+    void aCrashKeepsTheValuesWithoutASecret()
+    {
+        openWork();
+        workOnSecrets();
+        for (const bool isSaved : {false, true}) { // from the log, and from the history file
+            QVERIFY(!isSaved || save());
+            const SavedWork left = workAfterACrash();
+            QCOMPARE(left.runs.size(), size_t(1));
+            const JournalRun &run = left.runs.front();
+            QVERIFY(run.size() == 4 && run.missing == 0 && left.lastingRuns.isEmpty());
+            for (qsizetype i = 0; i < 3; ++i) // the third is the new name of the second
+                QVERIFY(run.at(i).lacksValues && !hasValues(run.at(i)));
+            QCOMPARE(run.at(0).before->modRevision, 4);
+            QVERIFY(!run.at(3).lacksValues && run.at(3).before->value.startsWith("k8s:enc:"));
+        }
+    }
+
+    void aCleanCloseKeepsKeysAndRevisions()
+    {
+        openWork();
+        deleteKey("/done", "first-value");
+        deleteKey("/open", "second-value", false);
+        m_work->pending.updateEdit({.key = "/draft", .base = {}, .isNew = true, .value = "typed"});
+        QVERIFY(save() && isOnDisk("first-value") && isOnDisk("second-value"));
+        closeWork();
+        QVERIFY(!isOnDisk("first-value") && !isOnDisk("second-value"));
+
+        openWork();
+        QCOMPARE(m_work->drafts.keys(), QByteArrayList{"/draft"});
+        QCOMPARE(m_work->journal.runs().size(), size_t(2));
+        const JournalEntry &done = m_work->journal.runs().begin()->second.at(0);
+        QVERIFY(done.key == "/done" && done.lacksValues && done.before->modRevision == 4 &&
+                done.position.value == 5);
+        const JournalEntry &open = m_work->journal.runs().rbegin()->second.at(0);
+        QVERIFY(open.key == "/open" && open.lacksValues && open.outcome == JournalEntry::Outcome::Unfinished);
+    }
+
+    void whatWasStoredWithConsentOutlivesEveryTab()
+    {
+        openWork(true);
+        deleteKey("/a", "first-value");
+        for (int start = 0; start < 2; ++start) {
+            openWork();
+            deleteKey("/b", "second-value");
+        }
+        closeWork();
+        QVERIFY(isOnDisk("first-value") && !isOnDisk("second-value"));
+    }
+
+    void whatEachReleaseStoredOutlivesEveryTab_data()
+    {
+        QTest::addColumn<QString>("stored");
+        for (const char *name : {"af243ec/edits.work", "af243ec/crashed.work", "1.4.0/masked.work"})
+            QTest::newRow(name) << dataPath(u"../stored/"_s + QLatin1String(name));
+    }
+    void whatEachReleaseStoredOutlivesEveryTab()
+    {
+        QFETCH(const QString, stored);
+        QVERIFY(QFile::copy(stored, path()));
+        QFile::copy(stored + u".wal"_s, path() + u".wal"_s);
+        const SavedWork before = workAfterACrash();
+        QVERIFY(!before.isEmpty());
+        for (int start = 0; start < 2; ++start) {
+            openWork();
+            deleteKey("/b", "second-value");
+        }
+        openWork();
+        QVERIFY(!isOnDisk("second-value"));
+        QCOMPARE(m_work->drafts.size(), before.drafts.size());
+        for (const JournalRun &run : before.runs) {
+            const JournalRun *const kept = m_work->journal.find(run.tag.id);
+            QVERIFY(kept && kept->size() == run.size() && kept->withheld == run.withheld);
+            for (qsizetype i = 0; i < run.size(); ++i)
+                QVERIFY(kept->at(i).before == run.at(i).before && kept->at(i).after == run.at(i).after);
+        }
+    }
+
+    void typingWritesOnlyTheDraft()
+    {
+        openWork(true);
+        deleteKey("/large", QByteArray(100'000, 'x'));
+        openWork(true);
+        QFile history(path() + u".history"_s);
+        const QDateTime longAgo = QDateTime::fromSecsSinceEpoch(1'000'000'000);
+        QVERIFY(history.open(QIODevice::ReadWrite) && history.setFileTime(longAgo, QFile::FileModificationTime));
+        history.close();
+        m_work->pending.updateEdit({.key = "/draft", .base = {}, .isNew = true, .value = "typed"});
+        QVERIFY(save() && isOnDisk("typed") && QFileInfo(path()).size() < 1'000);
+        closeWork();
+        QCOMPARE(QFileInfo(history.fileName()).lastModified(), longAgo);
+        QVERIFY(WorkKeeper::remove(path()) && QDir(m_folder->path()).isEmpty());
+    }
+
+    void aDamagedHistoryLosesNoDraft()
+    {
+        openWork();
+        deleteKey("/a", "first-value");
+        m_work->pending.updateEdit({.key = "/draft", .base = {}, .isNew = true, .value = "typed"});
+        closeWork();
+        QVERIFY(QFile::resize(path() + u".history"_s, 60));
+        openWork();
+        QVERIFY(m_work->drafts.contains("/draft") && QFile::exists(path() + u".history.unreadable"_s));
     }
 
     void aFileWithNoOtherWorkNamesTheLostEditsOnce()
@@ -179,6 +283,27 @@ private:
         return QTest::qWaitFor([&isDone] { return isDone.has_value(); }, 30'000) && *isDone;
     }
     [[nodiscard]] bool save() { return succeeds(m_work->keeper->save()); }
+
+    [[nodiscard]] QString path() const { return m_folder->filePath(u"a.work"_s); }
+    [[nodiscard]] SavedWork workAfterACrash() const
+    {
+        const QTemporaryDir copy;
+        for (const QString &name : {u"a.work"_s, u"a.work.wal"_s, u"a.work.history"_s})
+            QFile::copy(m_folder->filePath(name), copy.filePath(name));
+        return WorkKeeper::peek(copy.filePath(u"a.work"_s)).value_or(SavedWork());
+    }
+
+    void deleteKey(const QByteArray &name, const QByteArray &value, bool isAnswered = true)
+    {
+        const std::vector<Write> writes{Write::remove(Entry{.key = name, .value = value, .modRevision = 4})};
+        const RunTag tag = m_work->journal.newRun();
+        QVERIFY(succeeds(m_work->journal.beginWrites(
+            tag, std::make_shared<WriteList>(std::vector<std::vector<Write>>{writes}))));
+        if (!isAnswered)
+            return;
+        m_work->journal.add(writes, tag, {5});
+        m_work->journal.endWrites(tag.id);
+    }
 
     void workOnSecrets()
     {
