@@ -133,6 +133,7 @@ void TestWorkKeeper::bytesComeBackExactly()
     const Draft draft = draftOf(allBytes(), 9);
     {
         Work work(m_path);
+        work.keeper->keepSecrets(); // or the journal's values end with the tab
         QVERIFY(work.start());
         work.pending.updateEdit(draft);
         addEntry(work.journal, "/a");
