@@ -322,7 +322,7 @@ private slots:
         useOwnHome();
         QCOMPARE(runAndKill(u"work"_s), "kept: 1 1 1 5");
         QCOMPARE(filesWithPassword(), QStringList());
-        QCOMPARE(runAndKill(u"look"_s), "kept: 0 0 0 1");
+        QCOMPARE(runAndKill(u"look"_s), "kept: 0 0 0 5");
     }
 
     void aKillLeavesNoPasswordWithAKeychain()

@@ -98,9 +98,11 @@ class TestTabStorage : public QObject
     bool storesOnlyEncryptedWork() const
     {
         const QStringList files = storedFiles();
-        QFile file(m_folder->filePath(u"work/"_s + files.value(0)));
-        return files.size() == 1 && file.open(QIODevice::ReadOnly) &&
-               file.readAll().startsWith("etcdscope encrypted work");
+        const auto isEncrypted = [this](const QString &name) {
+            QFile file(m_folder->filePath(u"work/"_s + name));
+            return file.open(QIODevice::ReadOnly) && file.readAll().startsWith("etcdscope encrypted work");
+        };
+        return files.size() == 2 && std::ranges::all_of(files, isEncrypted); // the work and its history
     }
     const RevisionClock &revisionClock() const { return keys().feed().clock(); }
     /// Returns the revision of a new write once its time is known, or 0.
@@ -168,7 +170,7 @@ private slots:
         QCOMPARE(m_run->connections()->model()->rowCount(), 1);
         quit();
         const QStringList work = storedFiles().filter(u".work"_s);
-        QVERIFY(work.size() == 1 && !work.first().startsWith(u"address"));
+        QVERIFY(work.size() == 2 && work.filter(u"address"_s).isEmpty()); // the work and its history
         CommandLine line;
         line.profile = u"lab"_s;
         m_run.emplace(*m_folder, line);
