@@ -33,7 +33,7 @@ std::vector<const JournalEntry *> writtenBy(const Operation &operation, const Jo
         if (run.time < started || run.missing > 0 || run.summary().position.value < operation.revision)
             continue;
         for (qsizetype i = 0; i < run.size(); ++i) {
-            if (run.at(i).position.value == operation.revision)
+            if (run.at(i).position.value == operation.revision && !run.at(i).lacksValues)
                 entries.push_back(&run.at(i));
         }
     }

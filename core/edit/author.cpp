@@ -15,6 +15,8 @@ bool passesOnEarlierChange(const JournalEntry &own, const Entry &before)
         return false;
     if (!own.partner.isEmpty())
         return before.modRevision != 0;
+    if (own.lacksValues)
+        return own.before && own.before->modRevision != before.modRevision;
     return own.before && own.before->value == *own.after && *own.after != before.value;
 }
 

@@ -63,6 +63,7 @@ void JournalRun::append(JournalEntry entry)
     sum.position = std::max(sum.position, entry.position);
     sum.hasUnknown |= entry.outcome == JournalEntry::Outcome::Unknown;
     sum.hasUnknownLease |= !KeyLease(entry.lease).isKnown();
+    sum.lacksValues |= entry.lacksValues;
     if (entry.outcome == JournalEntry::Outcome::Unfinished)
         sum.hasUnfinished = true;
     else

@@ -42,6 +42,11 @@ struct JournalEntry
     [[nodiscard]] static std::optional<JournalEntry> of(const Write &write);
     /// How much of the journal's size limit the entry takes.
     [[nodiscard]] qsizetype bytes() const;
+    /// Whether the entry is of the key `name`, or of its rename. An empty name stands for all keys.
+    [[nodiscard]] bool concerns(const QByteArray &name) const
+    {
+        return name.isEmpty() || key == name || partner == name;
+    }
 };
 
 /// Names the run to which a write belongs.
@@ -69,7 +74,8 @@ public:
         bool hasUnknown = false;
         bool hasUnfinished = false;
         bool hasUnknownLease = false;
-        qsizetype bytes = 0; ///< without unfinished entries, which must not displace anything
+        bool lacksValues = false; ///< some entries do
+        qsizetype bytes = 0;      ///< without unfinished entries, which must not displace anything
 
         [[nodiscard]] qint64 keys() const { return created + changed + deleted + renamed; }
     };

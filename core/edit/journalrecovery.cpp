@@ -30,6 +30,8 @@ std::optional<JournalEntry::Outcome> outcomeByReading(const JournalEntry &entry,
         return isSameLife ? std::nullopt : std::optional(Unknown);
     if (before && entry.isDirectory) // a TTL change keeps a directory's revision, so it cannot be seen
         return Unknown;
+    if (entry.lacksValues) // without the value, this write cannot be told from that of another client
+        return before && now->modRevision == before->modRevision ? std::nullopt : std::optional(Unknown);
     const bool keepsLease = before && before->lease == entry.lease;
     const bool isAsIntended = now->value == *entry.after && (keepsLease || now->lease == entry.lease);
     if (isAsIntended && (!before || now->modRevision != before->modRevision))
@@ -189,7 +191,8 @@ void JournalRecovery::removeWrittenWork()
         if (place == m_done.cend())
             return false;
         const JournalEntry &entry = m_settled.at(*place);
-        return entry.after == value && revision <= (entry.before ? entry.before->modRevision : 0);
+        return entry.after == value && !(value && entry.lacksValues) &&
+               revision <= (entry.before ? entry.before->modRevision : 0);
     };
     StagedChanges written;
     for (const SharedChange &change : m_keys.stage().changes()) {

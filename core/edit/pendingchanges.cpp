@@ -510,7 +510,8 @@ void PendingChanges::moveWorkOfRenamedKeys()
             if (both.isWhole && (!draft.unencodedText || both.value == draft.value)) {
                 draft.value = both.value;
                 draft.base.value = *now->after;
-                draft.base.modRevision = to->position.value;
+                draft.base.createRevision = draft.base.modRevision = to->position.value;
+                draft.base.version = 1;
             }
         }
         m_drafts.restore(draft);

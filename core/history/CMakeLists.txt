@@ -11,6 +11,8 @@ etcdscope_room(
   historyspan.h
   indexscan.cpp
   indexscan.h
+  journalvalues.cpp
+  journalvalues.h
   keyhistory.cpp
   keyhistory.h
   keytimeline.cpp

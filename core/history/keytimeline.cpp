@@ -21,16 +21,17 @@ std::map<qint64, KeyVersion> keptVersions(const QByteArray &key, const Journal &
             if (entry.key != key)
                 continue;
             const Entry before = entry.before.value_or(Entry());
-            if (before.modRevision > 0)
-                versions.try_emplace(before.modRevision, KeyVersion{kept, before.modRevision, before.version,
-                                                                    false, before.lease, before.value});
+            if (before.modRevision > 0 && !entry.lacksValues) {
+                const KeyVersion former{kept, before.modRevision, before.version, false, before.lease};
+                versions.try_emplace(before.modRevision, former).first->second.value = before.value;
+            }
             if (entry.position.isValid())
                 versions[entry.position.value] = {kept,
                                                   entry.position.value,
                                                   entry.after ? before.version + 1 : 0,
                                                   !entry.after,
                                                   entry.lease,
-                                                  entry.after,
+                                                  entry.lacksValues ? std::nullopt : entry.after,
                                                   run.time,
                                                   true};
         }
@@ -92,6 +93,8 @@ std::vector<KeyVersion> timelineOf(const QByteArray &key, const std::vector<Entr
     for (const auto &[revision, one] : versions) {
         if (one.source == KeyVersion::Source::Journal && revision > oldest)
             continue; // of a history that a backup has replaced, or among the versions that were not read
+        if (one.source == KeyVersion::Source::Journal && !one.isDeletion && !one.value)
+            continue; // the value was not stored, so it is gone like any other
         if (const qint64 gone = one.version - 1 - (one.version > last ? last : 0);
             gone > 0 && revision <= oldest)
             timeline.push_back({.source = KeyVersion::Source::Gone, .version = gone});

@@ -10,6 +10,7 @@
 #include "core/edit/guard/writecheck.h"
 #include "core/edit/keyspace.h"
 #include "core/edit/uploadwindow.h"
+#include "core/history/journalvalues.h"
 #include "core/preferences/preferences.h"
 #include "core/query/query.h"
 #include "core/store/leases.h"
@@ -201,19 +202,28 @@ void CopyRun::readNext()
     if (!m_pairing) {
         m_pairing = std::make_unique<Pairing>(KeySource::open(m_job.source, m_from), m_to, m_job.mapping,
                                               m_job.passed);
-        if (m_mayFindOwnWrites || m_job.passed > 0)
-            startRecount();
         if (m_job.choices.expiring != CopyChoices::Expiring::SameTime)
             m_pairing->ignoreSourceExpiry();
         connect(m_pairing.get(), &Pairing::paired, this, &CopyRun::take);
         connect(m_pairing.get(), &Pairing::ended, this, &CopyRun::finish);
         connect(m_pairing.get(), &Pairing::failed, this,
                 [this](const TransferFailure &failure) { rest(State::Failed, failure); });
+        if (m_mayFindOwnWrites || m_job.passed > 0) {
+            const JournalRun *const found = m_to.journal().find(m_job.run);
+            const JournalRun run = found ? *found : JournalRun();
+            // The previous values tell which keys were undone. Without them, such keys are left alone.
+            m_step = (run.takenBack > 0 ? readLackingValues(m_to.store(), run) : answered<JournalRun>(run))
+                         .transform([this, run](const Result<JournalRun> &whole) {
+                             startRecount(whole ? *whole : run);
+                             return Result<void>();
+                         });
+            return m_step.then(this, [this](const Result<void> &) { readNext(); });
+        }
     }
     m_pairing->next();
 }
 
-void CopyRun::startRecount()
+void CopyRun::startRecount(const JournalRun &run)
 {
     m_pairing->pairSkipped();
     m_mayFindOwnWrites = true;
@@ -221,11 +231,8 @@ void CopyRun::startRecount()
     if (m_copied)
         m_copied->clear();
     m_journalled.clear();
-    const JournalRun *const run = m_to.journal().find(m_job.run);
-    for (qsizetype i = 0; run && i < run->size(); ++i) {
-        const JournalEntry &entry = run->at(i);
-        m_journalled.insert(entry.key, entry.before ? std::optional(entry.before->value) : std::nullopt);
-    }
+    for (qsizetype i = 0; i < run.size(); ++i)
+        m_journalled.insert(run.at(i).key, run.at(i));
 }
 
 void CopyRun::take(std::vector<KeyPair> &pairs)
@@ -256,14 +263,15 @@ bool CopyRun::takesOrCounts(const KeyPair &pair)
     const auto journalled = m_journalled.constFind(pair.name);
     const bool isJournalled = journalled != m_journalled.cend();
     const bool isNewer = pair.there && pair.there->modRevision > m_job.previewedAt.value;
-    if (!isNewer && (pair.there || !isJournalled || !*journalled))
+    if (!isNewer && (pair.there || !isJournalled || !journalled->before))
         return m_job.choices.takes(pair);
     if (pair.standing == KeyPair::Standing::Same) {
         if (isJournalled) // recoverJournal() has the others
             countAsWritten(pair);
         return false;
     }
-    const bool isUndone = isJournalled && pair.there && *journalled == pair.there->value;
+    const bool isUndone = isJournalled && pair.there && journalled->before && !journalled->lacksValues &&
+                          journalled->before->value == pair.there->value;
     // A check by hand was for the value of the preview, and not for a later one.
     const bool isTaken =
         isJournalled || pair.wasPassed ? isUndone : m_job.choices.takes(pair.standing, pair.sort);

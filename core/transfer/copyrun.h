@@ -91,7 +91,7 @@ private:
     void removeJob();
     void keepJob();
     void readNext();
-    void startRecount();
+    void startRecount(const JournalRun &run);
     void take(std::vector<KeyPair> &pairs);
     [[nodiscard]] bool takesOrCounts(const KeyPair &pair);
     void countAsWritten(const KeyPair &pair);
@@ -126,7 +126,7 @@ private:
     TransferFailure m_failure;
     QElapsedTimer m_kept;
     Call<void> m_step;
-    QHash<QByteArray, std::optional<QByteArray>> m_journalled; // previous values, when m_pairing began
+    QHash<QByteArray, JournalEntry> m_journalled; // when m_pairing began
     const bool m_isLeftOver;
     bool m_isConfirmed;      // the destination has the history of the preview
     bool m_mayFindOwnWrites; // an earlier attempt has written keys that the job does not count

@@ -24,6 +24,7 @@ etcdscope_room(
   store
   keys
   edit
+  history
   preferences
   tables
   net

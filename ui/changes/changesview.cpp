@@ -87,7 +87,7 @@ ChangesView::ChangesView(Session &session, Link &link, ActionRegistry &registry,
     , m_review(new ReviewPage(this))
     , m_stage(new StagePanel(link, *m_target, *m_sheets, this))
     , m_journal(new JournalPanel(m_keys, *m_undoer, this))
-    , m_undoNote(new UndoNote(m_keys.journal(), QStringLiteral("apply"), this))
+    , m_undoNote(new UndoNote(m_keys, QStringLiteral("apply"), this))
     , m_undoBar(new FrameRow(FrameRow::Kind::Actions, this))
     , m_undoText(makeSentences(QStringLiteral("undoText"), this))
 {
@@ -261,6 +261,11 @@ void ChangesView::refresh()
                                    write.wanted == Write::Wanted::Unchanged ? before : write.value.size());
     }
     m_undoNote->setWriteSize(bytes); // first, since it may resize the list
+    const StagedChanges changes = m_keys.stage().changes();
+    m_undoNote->checkValues(2 * quint32(changes.size()), [changes](quint32 i) {
+        const Write &write = changes[i / 2]->write;
+        return Entry{write.key, i % 2 == 0 && write.expected ? write.expected->value : write.value};
+    });
     if (m_stage->list().isEmpty() && !m_keys.stage().changes().isEmpty()) // also a stage restored from disk
         m_journal->list().selectionModel()->clear();
     m_stage->refresh();

@@ -112,7 +112,7 @@ QString ChangeText::title(const JournalRun &run, const Journal &journal, char se
         return (sum.created == keys ? tr("Created %1") : tr("Deleted %1")).arg(what);
     if (!run.withheld.isEmpty()) // the work file has only the names of these keys, not what happened to them
         return tr("Wrote or deleted %1").arg(what);
-    if (run.tag.kind == Staged || sum.changed != keys)
+    if (run.tag.kind == Staged || sum.changed != keys || sum.lacksValues)
         return tr("Changed %1").arg(what);
     return (run.at(0).after == run.at(0).before->value ? tr("Changed the TTL of %1") : tr("Saved %1"))
         .arg(what);
@@ -129,7 +129,7 @@ QString ChangeText::detail(const JournalRun &run, const StoreFeatures &features,
     if (run.isIncomplete)
         parts += tr("key count uncertain");
     QString onlyEffect;
-    if (run.size() == 1) {
+    if (run.size() == 1 && !sum.lacksValues) {
         const ReviewItem only = item(run, 0);
         onlyEffect = effect(
             only,
@@ -158,6 +158,9 @@ QString ChangeText::detail(const JournalRun &run, const StoreFeatures &features,
         if (count > 0 && run.size() > 1 && !(isInTitle && count == sum.keys()))
             parts += words.arg(formatNumber(count));
     }
+    if (sum.lacksValues)
+        parts += features.history ? tr("undo needs etcd's history") : tr("values not stored");
+    parts.removeAll(QString());
     parts.removeDuplicates();
     return parts.join(QStringLiteral(" · "));
 }
@@ -221,6 +224,11 @@ ReviewItem ChangeText::item(const JournalRun &run, qsizetype entry)
     const JournalEntry &from = run.at(entry);
     const bool isRenamed = entry + 1 < run.size() && run.at(entry + 1).key == from.partner;
     const JournalEntry &to = run.at(entry + isRenamed);
+    if (from.lacksValues || to.lacksValues)
+        return {.key = from.key,
+                .newName = isRenamed ? to.key : QByteArray(),
+                .isBeforeKnown = false,
+                .note = tr("values not stored")};
     return {.key = from.key,
             .newName = isRenamed ? to.key : QByteArray(),
             .before = from.before ? std::optional(from.before->value) : std::nullopt,

@@ -3,6 +3,7 @@
 
 #include "core/base/background.h"
 #include "core/edit/keyspace.h"
+#include "core/history/journalvalues.h"
 #include "core/preferences/preferences.h"
 #include "ui/changes/changetext.h"
 #include "ui/changes/undoer.h"
@@ -165,7 +166,7 @@ void JournalPanel::showMatches(const Matches &matches)
     else if (!m_keys.drafts().isKept())
         notes += tr("History and staged changes are kept until you close this tab.");
     else if (m_keys.workKeeper() && m_keys.workKeeper()->withholdsSecrets())
-        notes += tr("Changes with secrets are kept until you close this tab.");
+        notes += tr("Staged changes with secrets are kept until you close this tab.");
     m_note->setText(notes.join(u' '));
     m_note->setVisible(!notes.isEmpty());
     emit refreshed();
@@ -185,15 +186,10 @@ ListCell JournalPanel::cell(const QByteArray &id, int column) const
                 .toolTip = formatExactTime(time),
                 .tone = Tone::Muted};
     }
-    case TitleColumn: {
-        QStringList details{ChangeText::detail(*run, features, m_keys.preferences().rules())};
-        if (const WorkKeeper *const keeper = m_keys.workKeeper(); keeper && keeper->withholdsRun(run->tag.id))
-            details.prepend(tr("undo not saved on disk"));
-        details.removeAll(QString());
+    case TitleColumn:
         return {.text = ChangeText::title(*run, m_keys.journal(), m_keys.index().separator()),
-                .second = details.join(QStringLiteral(" · ")),
+                .second = ChangeText::detail(*run, features, m_keys.preferences().rules()),
                 .tone = run->isTakenBack() ? std::optional(Tone::Muted) : std::nullopt};
-    }
     case PositionColumn:
         return position == 0 ? ListCell()
                              : ListCell{.text = formatNumber(position),
@@ -212,19 +208,33 @@ void JournalPanel::fill(ReviewPage &review)
 {
     const Match match = m_matches.value(current());
     review.setTitle(ChangeText::title(match.run, m_keys.journal(), m_keys.index().separator()));
-    review.nothing().setContent(
-        tr("Previous values unknown"),
-        !match.run.withheld.isEmpty() ? tr("Values with secrets were not kept on disk.")
-        : match.run.missing > 0       ? tr("They were too large, were not read, or contain a secret.")
-                                      : tr("No response. The transaction may have run."));
-    review.setItems(match.entries.size(), [this, match](qsizetype row) {
-        ReviewItem item = ChangeText::item(match.run, match.entries[row]);
-        item.encoding = m_keys.preferences().rules().ruleOf(item.key).encoding;
-        if (match.run.summary().keys() > 1)
-            item.headAct = {tr("Undo This Key…"), "reviewUndo",
-                            [this, id = match.run.tag.id, key = item.key] { m_undoer.stage(id, key); }};
-        return item;
-    });
+    review.nothing().setContent(tr("Previous values unknown"),
+                                !match.run.withheld.isEmpty()
+                                    ? tr("Values with secrets were not kept on disk.")
+                                : match.run.missing > 0 ? tr("They were too large, or were not read.")
+                                                        : tr("No response. The transaction may have run."));
+    const bool needsValues = match.run.summary().lacksValues && !match.run.summary().hasUnfinished;
+    if (needsValues && (m_whole.tag.id != match.run.tag.id || m_whole.size() != match.run.size())) {
+        m_whole = match.run;
+        m_readingValues = readLackingValues(m_keys.store(), m_whole);
+        m_readingValues.then(this, [this](const Result<JournalRun> &whole) {
+            m_whole = whole ? *whole : JournalRun(); // after an error, the next call tries again
+            if (whole)
+                emit refreshed();
+        });
+    }
+    review.setItems(
+        match.entries.size(), [this, match, run = needsValues ? m_whole : match.run](qsizetype row) {
+            // The history has the written value only for a write whose position is known.
+            const JournalEntry &entry = run.at(match.entries[row]);
+            const bool isKnown = entry.position.isValid() || (!entry.after && entry.partner.isEmpty());
+            ReviewItem item = ChangeText::item(isKnown ? run : match.run, match.entries[row]);
+            item.encoding = m_keys.preferences().rules().ruleOf(item.key).encoding;
+            if (match.run.summary().keys() > 1)
+                item.headAct = {tr("Undo This Key…"), "reviewUndo",
+                                [this, id = match.run.tag.id, key = item.key] { m_undoer.stage(id, key); }};
+            return item;
+        });
 }
 
 } // namespace etcdscope

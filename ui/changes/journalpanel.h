@@ -64,6 +64,8 @@ private:
     GroupedList *m_list;
     QLabel *m_note;
     Matches m_matches;
+    JournalRun m_whole; // the run that lacked values and was shown last, with those that were read since
+    Call<JournalRun> m_readingValues;
     bool m_isSearching = false;
     bool m_isOutdated = false; // the search that is under way
 };

@@ -5,7 +5,9 @@
 #include "core/edit/guard/writevalidation.h"
 #include "core/edit/keyspace.h"
 #include "core/edit/stage/staging.h"
+#include "core/history/journalvalues.h"
 #include "ui/text/errortext.h"
+#include "ui/text/keytext.h"
 #include "ui/text/pendingtext.h"
 #include "ui/workspace/writetarget.h"
 
@@ -13,6 +15,31 @@
 #include <QStringList>
 
 namespace etcdscope {
+
+namespace {
+
+/// Names the keys that undoOf() leaves out for lack of their values. Empty if there are none.
+QString lackingValuesSentence(const JournalRun &run, const QByteArray &key, bool hasHistory)
+{
+    constexpr int mostNamed = 5;
+    QStringList names;
+    int count = 0;
+    for (qsizetype i = 0; i < run.size(); ++i) {
+        const JournalEntry &entry = run.at(i);
+        if (entry.lacksValues && entry.concerns(key) && ++count <= mostNamed + 1)
+            names += count <= mostNamed ? shortName(entry.key) : QStringLiteral("…");
+    }
+    const QString text =
+        hasHistory ? Undoer::tr("Skipped %Ln key(s): %1. The values were not stored, and etcd's history no "
+                                "longer has them, or you may not read them.",
+                                nullptr, count)
+                   : Undoer::tr("Skipped %Ln key(s): %1. The values were not stored, and the v2 API has no "
+                                "history.",
+                                nullptr, count);
+    return count == 0 ? QString() : text.arg(names.join(QStringLiteral(", ")));
+}
+
+} // namespace
 
 Undoer::Undoer(KeySpace &keys, const WriteTarget &target, QObject *parent)
     : QObject(parent)
@@ -51,8 +78,8 @@ bool Undoer::isQuick(quint64 id) const
         5 * 60'000; // milliseconds; later, a person no longer knows the former value
     const JournalRun *const run = m_keys.journal().find(id);
     return run && run->size() == 1 && run->missing == 0 && run->takenBack == 0 &&
-           !run->summary().hasUnknown && !run->summary().hasUnknownLease && !endedLock(run->at(0)) &&
-           QDateTime::currentMSecsSinceEpoch() - run->time < longestAge &&
+           !run->summary().hasUnknown && !run->summary().hasUnknownLease && !run->summary().lacksValues &&
+           !endedLock(run->at(0)) && QDateTime::currentMSecsSinceEpoch() - run->time < longestAge &&
            !m_target.environment().isProduction() && m_target.refusal().isEmpty() &&
            !m_keys.stage().find(run->at(0).key);
 }
@@ -101,9 +128,26 @@ void Undoer::stage(quint64 id, const QByteArray &key)
     if (const QString why = objection(id); !why.isEmpty())
         return emit reviewRequested(why);
     const JournalRun run = *m_keys.journal().find(id);
+    if (!run.summary().lacksValues)
+        return stageOpposite(run, key);
+    emit reviewRequested(tr("Reading the previous values from etcd's history…"));
+    Call<JournalRun> &reading = m_reading[{id, key}] = readLackingValues(m_keys.store(), run, key);
+    reading.then(this, [this, key](const Result<JournalRun> &whole) {
+        if (whole)
+            return stageOpposite(*whole, key);
+        emit reviewRequested(tr("Nothing was undone.") + u' ' + errorSentence(whole.error()));
+    });
+}
+
+void Undoer::stageOpposite(const JournalRun &run, const QByteArray &key)
+{
     inBackground(
-        this, [run, key] { return undoOf(run, key); },
-        [this, run, key](const StagedChanges &changes) {
+        this,
+        [run, key, hasHistory = m_keys.store().features().history] {
+            return std::pair(undoOf(run, key), lackingValuesSentence(run, key, hasHistory));
+        },
+        [this, run, key](const std::pair<StagedChanges, QString> &opposite) {
+            const auto &[changes, lacking] = opposite;
             const qint64 before = m_keys.stage().counts().changes;
             const qint64 leftOut = m_keys.pending().add(changes);
             const qint64 added = m_keys.stage().counts().changes - before;
@@ -118,10 +162,12 @@ void Undoer::stage(quint64 id, const QByteArray &key)
             if (run.summary().hasUnknownLease)
                 sentences += tr(
                     "The lease set by this change is not known, so existing keys keep their current lease.");
+            if (!lacking.isEmpty())
+                sentences += lacking;
             if (run.missing > 0 && key.isEmpty())
                 sentences +=
                     tr("Skipped %Ln key(s) whose previous value is unknown.", nullptr, int(run.missing));
-            else if (changes.size() < (key.isEmpty() ? run.size() : 1))
+            else if (lacking.isEmpty() && changes.size() < (key.isEmpty() ? run.size() : 1))
                 sentences += tr("Lock keys are not recreated, because no client would release them.");
             emit reviewRequested(sentences.join(u' '));
         });

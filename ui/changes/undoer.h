@@ -32,7 +32,7 @@ public:
     /// For a link that names the write. Writes at once if isQuick(). Otherwise, or if that meets an obstacle,
     /// it stages.
     void undo(quint64 id);
-    /// Stages the opposite of a run, or of its entry for `key`.
+    /// Stages the opposite of a run, or of its entry for `key`. Values that the journal lacks are read first.
     void stage(quint64 id, const QByteArray &key = {});
 
 signals:
@@ -43,11 +43,13 @@ signals:
 
 private:
     void writeUndo(quint64 id);
+    void stageOpposite(const JournalRun &run, const QByteArray &key);
 
     KeySpace &m_keys;
     const WriteTarget &m_target;
     Call<ProblemReport> m_checking; // an undo that harms an app is staged
     Call<WriteOutcome> m_writing;
+    std::map<std::pair<quint64, QByteArray>, Call<JournalRun>> m_reading; // by the arguments of stage()
 };
 
 } // namespace etcdscope

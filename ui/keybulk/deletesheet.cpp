@@ -41,7 +41,7 @@ DeleteSheet::DeleteSheet(KeySpace &keys, WriteTarget &target, QWidget *parent)
     , m_progress(new QProgressBar(this))
     , m_sample(new RowTextView(this))
     , m_facts(makeSentences(QStringLiteral("bulkDeleteFacts"), this))
-    , m_undoNote(new UndoNote(keys.journal(), QStringLiteral("bulkDelete"), this))
+    , m_undoNote(new UndoNote(keys, QStringLiteral("bulkDelete"), this))
     , m_whole(new QCheckBox(tr("Delete each &directory recursively, in one request"), this))
     , m_confirmation(new ConfirmationField(target, QStringLiteral("bulkDelete"), this))
     , m_stage(addStageButton(QStringLiteral("bulkDelete")))
@@ -152,6 +152,7 @@ void DeleteSheet::showKeyFacts(const std::optional<Entry> &entry)
         facts += tr("Your unsaved edit is kept.");
     m_facts->setText(facts.join(QLatin1Char('\n')));
     m_undoNote->setWriteSize(entry ? Journal::bytesFor(key.size(), entry->value.size(), 0) : 0);
+    m_undoNote->checkValues(entry ? 1 : 0, [entry](quint32) { return *entry; });
     nameButton();
 }
 
@@ -300,6 +301,8 @@ void DeleteSheet::showPlan()
     showKeySample(*m_sample, rows);
     m_facts->setText(factsText());
     m_undoNote->setWriteSize(m_preview->bytesInJournal());
+    m_undoNote->checkValues(plan->hasValues() ? plan->size() : 0,
+                            [plan](quint32 i) { return plan->entry(i); });
     m_whole->setVisible(!m_runner.features().transactions && plan->directories() > 0 && !plan->isFiltered());
     m_confirmation->ask(plan->size(),
                         m_selection.only.isDirectory() ? printable(m_selection.only.bytes) : QString());

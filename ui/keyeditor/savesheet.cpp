@@ -63,7 +63,7 @@ SaveSheet::SaveSheet(WriteTarget &target, KeySpace &keys, QWidget *parent)
     , m_keys(keys)
     , m_cause(new MessageBar(this))
     , m_limit(new MessageBar(this))
-    , m_undoNote(new UndoNote(keys.journal(), QStringLiteral("save"), this))
+    , m_undoNote(new UndoNote(keys, QStringLiteral("save"), this))
     , m_apiServer(new MessageBar(this))
     , m_stack(new QStackedWidget(this))
     , m_difference(new DiffView(QStringLiteral("diff"), DiffView::Height::Available, this))
@@ -161,6 +161,9 @@ void SaveSheet::showWrite(const Write &write, const QString &cause)
     m_overwrites = !cause.isEmpty();
     setKind(m_overwrites ? Kind::Question : Kind::Form);
     m_undoNote->setWriteSize(Journal::bytesFor(write.key.size(), base.value.size(), write.value.size()));
+    m_undoNote->checkValues(2, [write, base](quint32 i) {
+        return Entry{write.key, i == 0 ? base.value : write.value};
+    });
     QStringList sentences{cause};
     if (m_overwrites)
         sentences += write.expected ? tr("Saving overwrites that change.") : tr("Saving recreates the key.");

@@ -37,7 +37,7 @@ RevokeSheet::RevokeSheet(WriteTarget &target, Link &link, qint64 lease)
     , m_facts(makeSentences(QStringLiteral("revokeFacts"), this))
     , m_keys(new LeaseKeyTable(QStringLiteral("revokeKeys"), this))
     , m_owner(new NoteLine(Glyph::Warning, QStringLiteral("revokeOwner"), this))
-    , m_undoNote(new UndoNote(link.keys().journal(), QStringLiteral("revoke"), this))
+    , m_undoNote(new UndoNote(link.keys(), QStringLiteral("revoke"), this))
     , m_confirmation(new ConfirmationField(target, QStringLiteral("revoke"), this))
 {
     title().setText(tr("Revoke the lease %1 in %2?").arg(leaseText(lease), target.text()));

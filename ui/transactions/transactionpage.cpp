@@ -76,7 +76,7 @@ TransactionPage::TransactionPage(KeySpace &keys, WriteTarget &target, std::funct
     , m_responses(new RowTextView(this))
     , m_state(makeSentences(QStringLiteral("txnState"), this))
     , m_keepFormer(new QCheckBox(tr("Keep previous values"), this))
-    , m_undoNote(new UndoNote(keys.journal(), QStringLiteral("txn"), this))
+    , m_undoNote(new UndoNote(keys, QStringLiteral("txn"), this))
     , m_run(new QPushButton(this))
 {
     setObjectName(QStringLiteral("transactionPage"));

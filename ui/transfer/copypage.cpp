@@ -598,7 +598,7 @@ void CopyPage::ask()
     sheet->setWords(question(), isImport ? tr("Import") : tr("Copy"), overwritten > 0);
     sheet->expectProblems();
     sheet->setProblems(*m_report, isImport ? tr("Import Anyway") : tr("Copy Anyway"));
-    auto *const undoNote = new UndoNote(m_destination->keys()->journal(), QStringLiteral("copying"), sheet);
+    auto *const undoNote = new UndoNote(*m_destination->keys(), QStringLiteral("copying"), sheet);
     sheet->addRow({}, "copyingUndo", undoNote);
     undoNote->setWriteSize(survey()->journalBytes() /
                            std::max<qint64>(counts.all() - counts.of(KeyPair::Standing::Same), 1) *

@@ -43,6 +43,12 @@ QString NoteLine::text() const
     return m_text->text();
 }
 
+void NoteLine::setGlyph(Glyph glyph)
+{
+    m_glyph = glyph;
+    update();
+}
+
 void NoteLine::makeRowOfPage()
 {
     setContentsMargins(16, 4, 12, 4);

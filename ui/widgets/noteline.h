@@ -24,6 +24,8 @@ public:
     /// Both are plain text.
     void setText(const QString &text, const QString &link = {});
     [[nodiscard]] QString text() const;
+    void setGlyph(Glyph glyph);
+    [[nodiscard]] Glyph glyph() const { return m_glyph; }
     /// Gives it the margins of a row of a page, and a line at the top.
     void makeRowOfPage();
 
@@ -34,7 +36,7 @@ protected:
     void paintEvent(QPaintEvent *event) override;
 
 private:
-    const Glyph m_glyph;
+    Glyph m_glyph;
     QLabel *m_text;
     QPushButton *m_link;
     bool m_hasLine = false;

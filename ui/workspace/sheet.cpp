@@ -191,8 +191,9 @@ bool Sheet::waitsOnlyForCheck() const
 bool Sheet::showsWarning() const
 {
     return std::ranges::any_of(findChildren<QWidget *>(), [this](const QWidget *part) {
+        const auto *const note = qobject_cast<const UndoNote *>(part);
         return part->isVisible() && (part == m_problems || qobject_cast<const MessageBar *>(part) ||
-                                     qobject_cast<const UndoNote *>(part));
+                                     (note && note->glyph() == Glyph::Warning));
     });
 }
 

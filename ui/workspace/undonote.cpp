@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/workspace/undonote.h"
 
+#include "core/base/onworker.h"
+#include "core/edit/keyspace.h"
 #include "core/edit/writeaheadlog.h"
 #include "ui/text/format.h"
 
@@ -11,9 +13,10 @@
 
 namespace etcdscope {
 
-UndoNote::UndoNote(Journal &journal, const QString &name, QWidget *parent)
+UndoNote::UndoNote(KeySpace &keys, const QString &name, QWidget *parent)
     : NoteLine(Glyph::Warning, name + QLatin1String("UndoNote"), parent)
-    , m_journal(journal)
+    , m_keys(keys)
+    , m_journal(keys.journal())
 {
 }
 
@@ -28,13 +31,44 @@ void UndoNote::setWriteSize(qsizetype bytes, bool mayBeLarger)
         m_check = m_journal.log()->checkDiskSpace(std::min(bytes, m_journal.byteLimit()));
         m_check.then(this, [this](const Result<void> &room) {
             m_diskProblem = room ? QString() : room.error().detail;
-            setText(text());
+            refresh();
         });
     }
-    setText(text());
+    refresh();
 }
 
-QString UndoNote::text() const
+void UndoNote::checkValues(quint32 count, const std::function<Entry(quint32)> &at)
+{
+    const WorkKeeper *const keeper = m_keys.workKeeper();
+    if (!keeper || !keeper->secrets().key)
+        return;
+    const auto hasSecret = [count, at, secrets = keeper->secrets()] {
+        for (quint32 i = 0; i < count; ++i) {
+            if (const Entry entry = at(i); secrets.withholds(entry.key, entry.value))
+                return true;
+        }
+        return false;
+    };
+    m_secretCheck = onWorker(this, hasSecret, [this](bool isFound) {
+        m_hasSecret = isFound;
+        refresh();
+    });
+}
+
+QString UndoNote::lifetime() const
+{
+    const WorkKeeper *const keeper = m_keys.workKeeper();
+    if (m_bytes == 0 || !keeper || m_keys.workPath().isEmpty() || keeper->secrets().keepsAll ||
+        (keeper->secrets().key && !m_hasSecret))
+        return {};
+    const QString reason = keeper->secrets().key ? tr("Kubernetes Secrets are not stored.")
+                                                 : tr("Without a keychain, previous values are not stored.");
+    return m_keys.store().features().history
+               ? tr("%1 After this tab is closed, undo works until etcd compacts its history.").arg(reason)
+               : tr("%1 Undo works until this tab is closed.").arg(reason);
+}
+
+void UndoNote::refresh()
 {
     QStringList sentences;
     if (!m_diskProblem.isEmpty())
@@ -47,7 +81,10 @@ QString UndoNote::text() const
     else if (m_mayBeLarger && !m_journal.runs().empty())
         sentences += tr("If the deleted keys take more than %1, Change History drops its oldest changes.")
                          .arg(formatSize(m_journal.byteLimit() - m_journal.byteSize()));
-    return sentences.join(u' ');
+    setGlyph(sentences.isEmpty() ? Glyph::Information : Glyph::Warning);
+    if (const QString howLong = lifetime(); !howLong.isEmpty() && m_diskProblem.isEmpty())
+        sentences += howLong;
+    setText(sentences.join(u' '));
 }
 
 } // namespace etcdscope

@@ -65,7 +65,7 @@ StagedChanges undoOf(const JournalRun &run, const QByteArray &key)
     StagedChanges changes;
     for (qsizetype i = 0; i < run.size(); ++i) {
         const JournalEntry &entry = run.at(i);
-        if ((key.isEmpty() || entry.key == key || entry.partner == key) && !endedLock(entry))
+        if (entry.concerns(key) && !entry.lacksValues && !endedLock(entry))
             changes.append(sharedChange({oppositeOf(entry), run.tag.id}));
     }
     return inOrder(std::move(changes));

@@ -15,11 +15,13 @@ class BulkPlan;
 // These make changes for PendingChanges::add(). Their time grows with the number of keys; they may be called
 // on any thread.
 
-/// Returns the write that takes an entry back. It expects the key as this program left it.
+/// Returns the write that takes an entry back. It expects the key as this program left it. The entry
+/// must have its values.
 [[nodiscard]] Write oppositeOf(const JournalEntry &entry);
 /// Whether the entry deleted the key of a lock. Such a key is not brought back: nobody would release it.
 [[nodiscard]] bool endedLock(const JournalEntry &entry);
-/// Returns the changes that take back a run, or only its entry for `key` if that is not empty.
+/// Returns the changes that take back a run, or only its entry for `key` if that is not empty. Entries
+/// that lack their values are left out; see readLackingValues().
 [[nodiscard]] StagedChanges undoOf(const JournalRun &run, const QByteArray &key = {});
 
 /// Returns the changes that delete the keys of a plan with values.

@@ -57,8 +57,10 @@ private slots:
         QVERIFY(goTo("/a/db") && w->trigger("keys.viewText") && w->type("valueText", manifest("hunter3")));
         QCOMPARE(w->view->unsavedCount(), 1);
         ETCDSCOPE_SOON(w->says("keyPage", "kept only in this tab"));
-        QVERIFY(w->trigger("keys.save") && w->confirm("save"));
-        ETCDSCOPE_SOON(w->says("session.messages", "last until this tab is closed"));
+        QVERIFY(w->trigger("keys.save"));
+        ETCDSCOPE_SOON(w->says("saveUndoNote", "until etcd compacts its history"));
+        QVERIFY(w->confirm("save"));
+        ETCDSCOPE_SOON(!keys().drafts().contains("/a/db"));
         QVERIFY(w->trigger("view.changes") && w->select("journalList", "Saved /a/db") &&
                 w->trigger("changes.undo") && apply());
         QCOMPARE(entry("/a/db").value, manifest("hunter2"));
@@ -67,10 +69,8 @@ private slots:
 
         openKept();
         QVERIFY(!isOnDisk() && keys().stage().counts().changes == 1);
-        QVERIFY(w->trigger("view.changes") && w->select("journalList", "Wrote or deleted /a/db"));
-        const QByteArray row = w->row("journalList", "Wrote or deleted /a/db");
-        QVERIFY2(row.contains("cannot be undone") && row.contains("not on disk") && !row.contains("Undo…"),
-                 row.constData());
+        QVERIFY(w->trigger("view.changes") && w->select("journalList", "Changed /a/db"));
+        QVERIFY(w->row("journalList", "Changed /a/db").contains("undo needs etcd's history"));
     }
 
     void aCreatedOrDeletedSecretIsNotCalledChanged()
@@ -85,8 +85,11 @@ private slots:
 
         openKept();
         QVERIFY(!isOnDisk() && w->trigger("view.changes"));
-        QVERIFY(w->select("journalList", "Wrote or deleted /a/new"));
-        QVERIFY(w->select("journalList", "Wrote or deleted /a/old"));
+        QVERIFY(w->select("journalList", "Created /a/new"));
+        QVERIFY(w->select("journalList", "Deleted /a/old") && w->trigger("changes.undo"));
+        ETCDSCOPE_SOON(keys().stage().counts().changes == 1);
+        QVERIFY(apply());
+        QCOMPARE(entry("/a/old").value, manifest("hunter2"));
     }
 
     void withTheConsentItComesBack()

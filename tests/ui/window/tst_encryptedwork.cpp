@@ -243,9 +243,8 @@ private slots:
         ETCDSCOPE_SOON(keys().drafts().isKept());
         QVERIFY(workWithPasswords(keys()) && w->trigger("view.changes"));
         ETCDSCOPE_SOON(w->says("session.messages", "Without an unlocked keychain"));
-        QVERIFY(w->select("journalList", "undo not saved on disk") &&
-                w->select("stageList", "not saved on disk"));
-        QVERIFY(!w->lists("journalList", "/plain", "not saved"));
+        QVERIFY(w->select("stageList", "not saved on disk"));
+        QVERIFY(w->says("applyUndoNote", "until etcd compacts its history"));
         locked.open();
         QVERIFY(endsWell(keys().workKeeper()->save()) && w->view->unsavedCount() == 0);
 

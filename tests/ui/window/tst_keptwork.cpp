@@ -59,7 +59,7 @@ private slots:
         QCOMPARE(all(), "/a 2 /b 1");
         openKept();
         QVERIFY(keys().drafts().contains("/b") && w->trigger("view.changes") &&
-                w->select("journalList", "Saved /a") && w->trigger("changes.undo"));
+                w->select("journalList", "Changed /a") && w->trigger("changes.undo"));
         ETCDSCOPE_SOON(keys().stage().counts().changes == 2);
         QVERIFY(apply());
         QCOMPARE(all(), "/a 1 /b 1 /c staged");
@@ -169,6 +169,119 @@ private slots:
         QVERIFY(entry("/keep/saved").lease == lease && keys().drafts().contains("/keep/draft"));
     }
 
+    void aLaterUndoReadsTheHistory()
+    {
+        fill(1'100); // more than one part
+        ctl(R"(put /many/db {"password":"hunter2"})");
+        compact(); // of all revisions at which the keys were written, only the last is left
+        const QByteArray before = all();
+        openKept();
+        QVERIFY(goTo("/many/") && w->trigger("keys.delete"));
+        ETCDSCOPE_SOON(w->says("bulkDeleteUndoNote", "until etcd compacts its history"));
+        QVERIFY(w->confirm("bulkDelete", w->part("bulkDeleteTyped")));
+        ETCDSCOPE_SOON(w->part("bulkRunUndo"));
+        QCOMPARE(all(), "");
+
+        openKept();
+        QVERIFY(w->trigger("view.changes") && w->select("journalList", "undo needs etcd's history"));
+        QVERIFY(w->trigger("changes.undoWrite"));
+        ETCDSCOPE_SOON(keys().stage().counts().changes == 1'101);
+        QVERIFY(apply());
+        QCOMPARE(all(), before);
+    }
+
+    void laterUndosOfSavesAndOfASecret()
+    {
+        ctl("put /a first");
+        ctl("put /db/password hunter2");
+        openKept();
+        QVERIFY(save("/a", "second") && save("/a", "third") && goTo("/db/password") &&
+                w->trigger("keys.delete"));
+        ETCDSCOPE_SOON(w->says("bulkDeleteUndoNote", "until etcd compacts its history"));
+        QVERIFY(w->confirm("bulkDelete"));
+        ETCDSCOPE_SOON(keys().journal().runs().size() == 3);
+
+        openKept();
+        QVERIFY(w->trigger("view.changes") && w->select("journalList", "Changed /a"));
+        ETCDSCOPE_SOON(reviewShows("second") && reviewShows("third"));
+        for (const char *expected : {"/a third /db/password hunter2", "/a second /db/password hunter2",
+                                     "/a first /db/password hunter2"}) {
+            QVERIFY(w->trigger("changes.undoWrite"));
+            ETCDSCOPE_SOON(keys().stage().counts().changes == 1);
+            QVERIFY(startApply());
+            ETCDSCOPE_SOON(keys().stage().changes().isEmpty() && !keys().isBeingWritten());
+            QCOMPARE(all(), expected);
+        }
+    }
+
+    void aLaterUndoNamesWhatIsCompacted()
+    {
+        ctl("put /gone 1");
+        openKept();
+        putOnStage(keys(), {Write::remove(entry("/gone")), Write::create("/new", "2")});
+        QVERIFY(apply());
+        closeTab();
+        compact();
+
+        openKept();
+        QVERIFY(w->trigger("view.changes") && w->trigger("changes.undoWrite"));
+        ETCDSCOPE_SOON(w->says("changesMessage", ": /gone. The values were not stored"));
+        QVERIFY(apply());
+        QCOMPARE(all(), "");
+    }
+
+    void aLaterUndoTakesOnlyTheVersionThatItNames()
+    {
+        for (const char *words :
+             {"put /forbidden 0", "put /k/other 1", "put /k/same 2", "del --prefix /", "user add root:r",
+              "user grant-role root root", "role add k", "role grant-permission --prefix k readwrite /k/",
+              "user add ann:a", "user grant-role ann k", "auth enable"})
+            ctl(words);
+        settings.login = {.user = u"ann"_s, .password = u"a"_s};
+        open();
+        JournalRun run;
+        run.tag.id = 1;
+        // The entries of /k/other and /k/future are of a history that a backup has replaced.
+        for (const Entry &before :
+             {Entry{.key = "/forbidden", .createRevision = 2, .modRevision = 2, .version = 1},
+              Entry{.key = "/k/future", .createRevision = 99, .modRevision = 99, .version = 1},
+              Entry{.key = "/k/other", .createRevision = 2, .modRevision = 3, .version = 2},
+              Entry{.key = "/k/same", .createRevision = 4, .modRevision = 4, .version = 1}})
+            run.append({.key = before.key, .before = before, .lacksValues = true});
+        keys().journal().restore({run});
+        QVERIFY(w->trigger("view.changes") && w->trigger("changes.undoWrite"));
+        ETCDSCOPE_SOON(w->says("changesMessage", ": /forbidden, /k/future, /k/other. The values"));
+        QVERIFY(apply());
+        QCOMPARE(ctl("--user root:r get --prefix /").simplified(), "/k/same 2");
+    }
+
+    void anInterruptedWriteWithoutValuesIsNotGuessed()
+    {
+        for (const char *words : {"put /deleted 1", "put /saved 2", "put /untouched 3"})
+            ctl(words);
+        open();
+        JournalRun run;
+        run.tag.id = 1;
+        for (const QByteArray &key : QByteArrayList{"/deleted", "/saved", "/untouched"}) {
+            Entry before = entry(key);
+            before.value.clear();
+            run.append({.key = key,
+                        .before = before,
+                        .after = key == "/deleted" ? std::nullopt : std::optional(QByteArray("")),
+                        .outcome = JournalEntry::Outcome::Unfinished,
+                        .lacksValues = true});
+        }
+        ctl("del /deleted");
+        ctl("put /saved whose");
+        keys().journal().restore({run});
+        ETCDSCOPE_SOON(!keys().journal().find(1)->summary().hasUnfinished);
+        QVERIFY(w->trigger("view.changes") && w->trigger("changes.undoWrite"));
+        ETCDSCOPE_SOON(keys().stage().counts().changes == 2 && keys().stage().counts().conflicts == 1);
+        QCOMPARE(keys().stage().find("/deleted")->write.value, "1");
+        QCOMPARE(keys().stage().find("/saved")->write.value, "2");
+        QVERIFY(keys().stage().find("/saved")->isOvertaken);
+    }
+
     void thePreviewSaysThatTheDiskIsFull()
     {
         fill(20);
@@ -270,6 +383,13 @@ private:
         rows->setCurrentIndex(rows->currentIndex().siblingAtColumn(1));
         QTest::keyClick(rows, Qt::Key_F2);
         return w->type("tableCell", text);
+    }
+    void compact() const { ctl("compact " + QByteArray::number(field("/", "Revision"))); }
+    [[nodiscard]] bool reviewShows(const char *text) const
+    {
+        return std::ranges::any_of(w->part("review")->findChildren<QWidget *>(), [text](const QWidget *part) {
+            return part->isVisible() && part->property("plainText").toString().contains(QLatin1String(text));
+        });
     }
     void closeTab()
     {

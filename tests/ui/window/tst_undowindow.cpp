@@ -126,7 +126,9 @@ private slots:
             w.reset();
             QThreadPool::globalInstance()->waitForDone();
             open();
-            keys().keepWork(folder.filePath(u"work"_s)).start();
+            WorkKeeper &keeper = keys().keepWork(folder.filePath(u"work"_s));
+            keeper.keepSecrets(); // without that or a keychain, the values do not outlive the tab
+            keeper.start();
             ETCDSCOPE_SOON(keys().drafts().isKept());
         };
         restart();
