@@ -72,7 +72,7 @@ const QMap<QString, Rooms> &coreOrder()
         {QStringLiteral("core/cluster"), rooms("base store")},
         {QStringLiteral("core/maintenance"), rooms("base store keys cluster")},
         {QStringLiteral("core/access"), rooms("base store")},
-        {QStringLiteral("core/profiles"), rooms("base text net keys tunnel")},
+        {QStringLiteral("core/profiles"), rooms("base text values net keys tunnel")},
         // The session composes: the one place above the transports that knows them, beside the diagnosis.
         {QStringLiteral("core/session"),
          rooms("base net rpc v3 v2 store keys edit coordination cluster tunnel profiles")},
