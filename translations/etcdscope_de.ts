@@ -1309,6 +1309,14 @@
         <source>Stopped because the cluster&apos;s data was replaced, for example by a backup. Changes that were already written may be gone. They are in Change History, and the others are still staged.</source>
         <translation>Angehalten, weil die Daten des Clusters ersetzt wurden, etwa durch ein Backup. Schon geschriebene Änderungen können fehlen. Sie stehen im Änderungsverlauf, die anderen sind noch vorgemerkt.</translation>
     </message>
+    <message>
+        <source>undo needs etcd&apos;s history</source>
+        <translation>Rückgängig braucht den Verlauf von etcd</translation>
+    </message>
+    <message>
+        <source>values not stored</source>
+        <translation>Werte nicht gespeichert</translation>
+    </message>
 </context>
 <context>
     <name>Check</name>
@@ -1887,6 +1895,10 @@ Hilfe: &apos;%1 --help&apos;
     <message>
         <source>Connect &amp;Without Proxy</source>
         <translation>&amp;Ohne Proxy verbinden</translation>
+    </message>
+    <message>
+        <source>Use Proxy %1</source>
+        <translation>Proxy %1 verwenden</translation>
     </message>
 </context>
 <context>
@@ -2851,6 +2863,10 @@ Hilfe: &apos;%1 --help&apos;
     <message>
         <source>Prints no differences. The exit status says whether there are any.</source>
         <translation>Gibt keine Unterschiede aus. Der Exit-Status sagt, ob es welche gibt.</translation>
+    </message>
+    <message>
+        <source>TTL in seconds: %1 (old), %2 (new).</source>
+        <translation>TTL in Sekunden: %1 (alt), %2 (neu).</translation>
     </message>
 </context>
 <context>
@@ -8290,6 +8306,10 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
         <source>Copy Field Value</source>
         <translation>Feldwert kopieren</translation>
     </message>
+    <message>
+        <source>Paste</source>
+        <translation>Einfügen</translation>
+    </message>
 </context>
 <context>
     <name>MemberFilesText</name>
@@ -13701,6 +13721,18 @@ Exit-Status: 0, wenn nichts gefunden wurde, 1 bei einer Warnung oder Schlimmerem
         <source>WAL entries to include: agreed (committed, the default) or all.</source>
         <translation>Einzubeziehende WAL-Einträge: agreed (committet, Standard) oder all.</translation>
     </message>
+    <message>
+        <source>--proxy must be http://HOST:PORT, socks5://HOST:PORT or none.</source>
+        <translation>--proxy muss http://HOST:PORT, socks5://HOST:PORT oder none sein.</translation>
+    </message>
+    <message>
+        <source>This connection has a tunnel, and uses no proxy. Leave out --proxy.</source>
+        <translation>Diese Verbindung hat einen Tunnel und verwendet keinen Proxy. Lassen Sie --proxy weg.</translation>
+    </message>
+    <message>
+        <source>Connects through this proxy: http://HOST:PORT, socks5://HOST:PORT or none.</source>
+        <translation>Verbindet über diesen Proxy: http://HOST:PORT, socks5://HOST:PORT oder none.</translation>
+    </message>
 </context>
 <context>
     <name>SourceText</name>
@@ -15153,6 +15185,10 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
         <source>Check &quot;Read them with sudo&quot; under Security, or log in as another user.</source>
         <translation>Wählen Sie unter „Sicherheit“ „Mit sudo lesen“, oder melden Sie sich als anderer Benutzer an.</translation>
     </message>
+    <message>
+        <source>The proxy %1 was not used, because without TLS it could read passwords and values.</source>
+        <translation>Der Proxy %1 wurde nicht verwendet, weil er ohne TLS Passwörter und Werte lesen könnte.</translation>
+    </message>
 </context>
 <context>
     <name>TxnWords</name>
@@ -16210,11 +16246,6 @@ Exit-Status: 0, oder 2 nach einem Fehler oder bei unvollständiger Eingabe.</tra
         <translation>Nur eine Abfrage ist möglich. Setzen Sie sie in Anführungszeichen: &apos;kind = Pod&apos;</translation>
     </message>
     <message>
-        <source>%1 cannot be used together with %2.</source>
-        <comment>two options</comment>
-        <translation>%1 geht nicht zusammen mit %2.</translation>
-    </message>
-    <message>
         <source>--only needs one of these: %1</source>
         <translation>--only braucht eines davon: %1</translation>
     </message>
@@ -16229,10 +16260,6 @@ Exit-Status: 0, oder 2 nach einem Fehler oder bei unvollständiger Eingabe.</tra
     <message>
         <source>Only prints deletes, writes, leases, members or access.</source>
         <translation>Gibt nur eine Gruppe aus: deletes, writes, leases, members oder access.</translation>
-    </message>
-    <message>
-        <source>Searches plain text in the values too, not only in the names.</source>
-        <translation>Sucht einfachen Text auch in den Werten, nicht nur in den Namen.</translation>
     </message>
     <message>
         <source>%1 has no WAL. Name a data directory, which has member/wal.</source>
@@ -16253,18 +16280,6 @@ Exit-Status: 0, oder 2 nach einem Fehler oder bei unvollständiger Eingabe.</tra
     <message>
         <source>The WAL has no timestamps, and names users only while authentication is on.</source>
         <translation>Das WAL hat keine Zeitstempel und nennt Benutzer nur bei aktiver Authentifizierung.</translation>
-    </message>
-    <message>
-        <source>Treats the query as plain text, even if it looks like a condition.</source>
-        <translation>Nimmt die Abfrage als einfachen Text, auch wenn sie eine Bedingung sein könnte.</translation>
-    </message>
-    <message>
-        <source>Treats the query as a regular expression.</source>
-        <translation>Nimmt die Abfrage als regulären Ausdruck.</translation>
-    </message>
-    <message>
-        <source>Makes the search case-sensitive.</source>
-        <translation>Unterscheidet Groß- und Kleinschreibung.</translation>
     </message>
     <message>
         <source>Prints one JSON object per line, with the values.</source>
@@ -24272,14 +24287,6 @@ Nicht verfügbar: %2</translation>
         <translation>Für diesen Schlüssel rückgängig…</translation>
     </message>
     <message>
-        <source>Changes with secrets are kept until you close this tab.</source>
-        <translation>Änderungen mit Secrets bleiben, bis Sie den Tab schließen.</translation>
-    </message>
-    <message>
-        <source>undo not saved on disk</source>
-        <translation>Rückgängig nicht auf der Festplatte gesichert</translation>
-    </message>
-    <message>
         <source>Values with secrets were not kept on disk.</source>
         <translation>Werte mit Secrets wurden nicht auf der Festplatte gespeichert.</translation>
     </message>
@@ -24300,10 +24307,6 @@ Nicht verfügbar: %2</translation>
         <translation>Vorherige Werte unbekannt</translation>
     </message>
     <message>
-        <source>They were too large, were not read, or contain a secret.</source>
-        <translation>Sie waren zu groß, wurden nicht gelesen oder enthalten ein Secret.</translation>
-    </message>
-    <message>
         <source>No response. The transaction may have run.</source>
         <translation>Keine Antwort. Die Transaktion wurde möglicherweise ausgeführt.</translation>
     </message>
@@ -24314,6 +24317,14 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>History is stored encrypted. Staged changes are kept until you close this tab.</source>
         <translation>Der Verlauf wird verschlüsselt gespeichert. Vorgemerktes bleibt, bis Sie den Tab schließen.</translation>
+    </message>
+    <message>
+        <source>Staged changes with secrets are kept until you close this tab.</source>
+        <translation>Vorgemerkte Änderungen mit Secrets bleiben, bis Sie den Tab schließen.</translation>
+    </message>
+    <message>
+        <source>They were too large, or were not read.</source>
+        <translation>Sie waren zu groß oder wurden nicht gelesen.</translation>
     </message>
 </context>
 <context>
@@ -30729,6 +30740,10 @@ Nicht verfügbar: %2</translation>
         <source>Save</source>
         <translation>Speichern</translation>
     </message>
+    <message>
+        <source>To save this query, remove its secret</source>
+        <translation>Zum Speichern das Secret aus der Abfrage entfernen</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::QueryStatus</name>
@@ -33798,10 +33813,6 @@ Nicht verfügbar: %2</translation>
         <translation>Sprache, Skalierung und Schrift gelten nach einem Neustart.</translation>
     </message>
     <message>
-        <source>Default for connections without their own proxy. Local addresses bypass it.</source>
-        <translation>Standard für Verbindungen ohne eigenen Proxy. Gilt nicht für Adressen dieses Rechners.</translation>
-    </message>
-    <message>
         <source>Open Folder</source>
         <translation>Ordner öffnen</translation>
     </message>
@@ -33841,6 +33852,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Local Data</source>
         <translation>Lokale Daten</translation>
+    </message>
+    <message>
+        <source>Default for TLS connections without their own proxy. Plain HTTP and local addresses bypass it.</source>
+        <translation>Standard für TLS-Verbindungen ohne eigenen Proxy. Gilt nicht für unverschlüsseltes HTTP und Adressen dieses Rechners.</translation>
     </message>
 </context>
 <context>
@@ -37305,6 +37320,22 @@ Nicht verfügbar: %2</translation>
         <source>If the deleted keys take more than %1, Change History drops its oldest changes.</source>
         <translation>Belegen die gelöschten Schlüssel mehr als %1, verwirft der Änderungsverlauf die ältesten Änderungen.</translation>
     </message>
+    <message>
+        <source>Kubernetes Secrets are not stored.</source>
+        <translation>Kubernetes-Secrets werden nicht gespeichert.</translation>
+    </message>
+    <message>
+        <source>Without a keychain, previous values are not stored.</source>
+        <translation>Ohne Schlüsselbund werden die vorherigen Werte nicht gespeichert.</translation>
+    </message>
+    <message>
+        <source>%1 After this tab is closed, undo works until etcd compacts its history.</source>
+        <translation>%1 Nach dem Schließen des Tabs geht Rückgängig, bis etcd seinen Verlauf kompaktiert.</translation>
+    </message>
+    <message>
+        <source>%1 Undo works until this tab is closed.</source>
+        <translation>%1 Rückgängig geht, bis Sie den Tab schließen.</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::Undoer</name>
@@ -37369,6 +37400,24 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Nothing was undone.</source>
         <translation>Nichts wurde rückgängig gemacht.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Skipped %Ln key(s): %1. The values were not stored, and etcd&apos;s history no longer has them, or you may not read them.</source>
+        <translation>
+            <numerusform>%Ln Schlüssel übersprungen: %1. Die Werte wurden nicht gespeichert, und der Verlauf von etcd hat sie nicht mehr, oder Sie dürfen sie nicht lesen.</numerusform>
+            <numerusform>%Ln Schlüssel übersprungen: %1. Die Werte wurden nicht gespeichert, und der Verlauf von etcd hat sie nicht mehr, oder Sie dürfen sie nicht lesen.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Skipped %Ln key(s): %1. The values were not stored, and the v2 API has no history.</source>
+        <translation>
+            <numerusform>%Ln Schlüssel übersprungen: %1. Die Werte wurden nicht gespeichert, und die v2-API hat keinen Verlauf.</numerusform>
+            <numerusform>%Ln Schlüssel übersprungen: %1. Die Werte wurden nicht gespeichert, und die v2-API hat keinen Verlauf.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Reading the previous values from etcd&apos;s history…</source>
+        <translation>Die vorherigen Werte werden aus dem Verlauf von etcd gelesen…</translation>
     </message>
 </context>
 <context>
@@ -37467,6 +37516,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>&amp;Group By</source>
         <translation>&amp;Gruppieren nach</translation>
+    </message>
+    <message>
+        <source>The filter has a secret, so it is not restored at the next start.</source>
+        <translation>Der Filter enthält ein Secret und wird deshalb beim nächsten Start nicht wiederhergestellt.</translation>
     </message>
 </context>
 <context>
@@ -37924,6 +37977,14 @@ Nicht verfügbar: %2</translation>
         <source>Read as %1</source>
         <translation>Gelesen als %1</translation>
     </message>
+    <message>
+        <source>Nothing was pasted: the text does not fit this value&apos;s format. To edit the value, choose Show Secret.</source>
+        <translation>Nichts wurde eingefügt: Der Text passt nicht zum Format dieses Werts. Um den Wert zu bearbeiten, wählen Sie „Secret zeigen“.</translation>
+    </message>
+    <message>
+        <source>The pasted text has replaced the value.</source>
+        <translation>Der eingefügte Text hat den Wert ersetzt.</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ValueFiles</name>
@@ -38324,6 +38385,10 @@ Nicht verfügbar: %2</translation>
         <source>The cluster also has v2 keys that may match, and they are left out. Choose the API with --api v2 or --api v3.</source>
         <translation>Der Cluster hat auch v2-Schlüssel, die passen können; sie sind ausgelassen. Wählen Sie die API mit --api v2 oder --api v3.</translation>
     </message>
+    <message>
+        <source>To use it, add --proxy %1</source>
+        <translation>Um ihn zu verwenden, ergänzen Sie --proxy %1</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::WatchSheet</name>
@@ -38617,6 +38682,10 @@ Nicht verfügbar: %2</translation>
         <source>A snapshot cannot be watched. Use History to see past changes.</source>
         <translation>Ein Snapshot lässt sich nicht beobachten. „Verlauf“ zeigt frühere Änderungen.</translation>
     </message>
+    <message>
+        <source>The query has a secret, so this watch is not restored at the next start.</source>
+        <translation>Die Abfrage enthält ein Secret. Diese Beobachtung wird deshalb beim nächsten Start nicht wiederhergestellt.</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::WorkCleanup</name>
@@ -38743,20 +38812,24 @@ Nicht verfügbar: %2</translation>
         <translation>Konflikte lösen…</translation>
     </message>
     <message>
-        <source>Unencrypted Secrets are not kept on disk, so their staged changes and undo last until this tab is closed. Encrypted Secrets are kept as ciphertext.</source>
-        <translation>Unverschlüsselte Secrets werden nicht gespeichert: Ihre vorgemerkten Änderungen und „Rückgängig“ bleiben nur, bis Sie diesen Tab schließen. Verschlüsselte Secrets werden verschlüsselt gespeichert.</translation>
-    </message>
-    <message>
-        <source>Without an unlocked keychain, values with a secret are not kept on disk. Their staged changes and their undo last until this tab is closed. The options of a saved connection can allow storing them.</source>
-        <translation>Ohne entsperrten Schlüsselbund werden Werte mit einem Geheimnis nicht auf der Festplatte behalten. Ihre vorgemerkten Änderungen und ihr Rückgängig-Verlauf bleiben, bis Sie diesen Tab schließen. In den Optionen einer gespeicherten Verbindung können Sie das Speichern erlauben.</translation>
-    </message>
-    <message>
-        <source>Local data contains secret values. If you remove them, those edits and their undo last until this tab is closed.</source>
-        <translation>Die lokalen Daten enthalten Secrets. Wenn Sie sie entfernen, bleiben diese Änderungen und „Rückgängig“ nur, bis Sie diesen Tab schließen.</translation>
-    </message>
-    <message>
         <source>Remove from Disk</source>
         <translation>Von der Festplatte entfernen</translation>
+    </message>
+    <message>
+        <source>The disk is full.</source>
+        <translation>Die Platte ist voll.</translation>
+    </message>
+    <message>
+        <source>Unencrypted Secrets are not kept on disk, so their staged changes last until this tab is closed. Encrypted Secrets are kept as ciphertext.</source>
+        <translation>Unverschlüsselte Secrets werden nicht gespeichert: Ihre vorgemerkten Änderungen bleiben nur, bis Sie diesen Tab schließen. Verschlüsselte Secrets werden verschlüsselt gespeichert.</translation>
+    </message>
+    <message>
+        <source>Without an unlocked keychain, values with a secret are not kept on disk. Their staged changes last until this tab is closed. The options of a saved connection can allow storing them.</source>
+        <translation>Ohne entsperrten Schlüsselbund werden Werte mit einem Geheimnis nicht auf der Festplatte behalten. Ihre vorgemerkten Änderungen bleiben, bis Sie diesen Tab schließen. In den Optionen einer gespeicherten Verbindung können Sie das Speichern erlauben.</translation>
+    </message>
+    <message>
+        <source>Local data contains secret values. If you remove them, those edits last until this tab is closed, and a later undo needs etcd&apos;s history.</source>
+        <translation>Die lokalen Daten enthalten Secrets. Wenn Sie sie entfernen, bleiben diese Änderungen nur, bis Sie diesen Tab schließen, und „Rückgängig“ braucht danach den Verlauf von etcd.</translation>
     </message>
 </context>
 <context>

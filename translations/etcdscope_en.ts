@@ -2475,6 +2475,20 @@
             <numerusform>Skipped %Ln keys whose previous values are unknown.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>Skipped %Ln key(s): %1. The values were not stored, and etcd&apos;s history no longer has them, or you may not read them.</source>
+        <translation>
+            <numerusform>Skipped %Ln key: %1. The values were not stored, and etcd&apos;s history no longer has them, or you may not read them.</numerusform>
+            <numerusform>Skipped %Ln keys: %1. The values were not stored, and etcd&apos;s history no longer has them, or you may not read them.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Skipped %Ln key(s): %1. The values were not stored, and the v2 API has no history.</source>
+        <translation>
+            <numerusform>Skipped %Ln key: %1. The values were not stored, and the v2 API has no history.</numerusform>
+            <numerusform>Skipped %Ln keys: %1. The values were not stored, and the v2 API has no history.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::UnsavedEdits</name>

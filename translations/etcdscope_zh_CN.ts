@@ -1295,6 +1295,14 @@
         <source>Stopped because the cluster&apos;s data was replaced, for example by a backup. Changes that were already written may be gone. They are in Change History, and the others are still staged.</source>
         <translation>已停止，因为集群的数据已被替换（例如从备份恢复）。已写入的变更可能已丢失。它们在变更历史中，其余变更仍处于暂存状态。</translation>
     </message>
+    <message>
+        <source>undo needs etcd&apos;s history</source>
+        <translation>撤销需要 etcd 的历史</translation>
+    </message>
+    <message>
+        <source>values not stored</source>
+        <translation>值未存储</translation>
+    </message>
 </context>
 <context>
     <name>Check</name>
@@ -1873,6 +1881,10 @@ Try &apos;%1 --help&apos;.
     <message>
         <source>Connect &amp;Without Proxy</source>
         <translation>不使用代理连接(&amp;W)</translation>
+    </message>
+    <message>
+        <source>Use Proxy %1</source>
+        <translation>使用代理 %1</translation>
     </message>
 </context>
 <context>
@@ -2832,6 +2844,10 @@ Try &apos;%1 --help&apos;.
     <message>
         <source>Prints no differences. The exit status says whether there are any.</source>
         <translation>不输出差异。退出状态表明是否存在差异。</translation>
+    </message>
+    <message>
+        <source>TTL in seconds: %1 (old), %2 (new).</source>
+        <translation>TTL（秒）：%1（旧），%2（新）。</translation>
     </message>
 </context>
 <context>
@@ -8233,6 +8249,10 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <source>Copy Field Value</source>
         <translation>复制字段值</translation>
     </message>
+    <message>
+        <source>Paste</source>
+        <translation>粘贴</translation>
+    </message>
 </context>
 <context>
     <name>MemberFilesText</name>
@@ -13596,6 +13616,18 @@ Exit status: 0 if nothing wrong was found, 1 for a warning or worse, 2 after an 
         <source>WAL entries to include: agreed (committed, the default) or all.</source>
         <translation>要包含的 WAL 条目：agreed（已提交，默认）或 all。</translation>
     </message>
+    <message>
+        <source>--proxy must be http://HOST:PORT, socks5://HOST:PORT or none.</source>
+        <translation>--proxy 必须是 http://HOST:PORT、socks5://HOST:PORT 或 none。</translation>
+    </message>
+    <message>
+        <source>This connection has a tunnel, and uses no proxy. Leave out --proxy.</source>
+        <translation>此连接使用隧道，不使用代理。请去掉 --proxy。</translation>
+    </message>
+    <message>
+        <source>Connects through this proxy: http://HOST:PORT, socks5://HOST:PORT or none.</source>
+        <translation>通过此代理连接：http://HOST:PORT、socks5://HOST:PORT 或 none。</translation>
+    </message>
 </context>
 <context>
     <name>SourceText</name>
@@ -15013,6 +15045,10 @@ The certificate claims, without proof: %3</source>
         <source>Check &quot;Read them with sudo&quot; under Security, or log in as another user.</source>
         <translation>请在“安全”中勾选“用 sudo 读取”，或以其他用户登录。</translation>
     </message>
+    <message>
+        <source>The proxy %1 was not used, because without TLS it could read passwords and values.</source>
+        <translation>未使用代理 %1，因为没有 TLS 时它可以读取密码和值。</translation>
+    </message>
 </context>
 <context>
     <name>TxnWords</name>
@@ -16062,11 +16098,6 @@ Exit status: 0, or 2 after an error or if the input is incomplete.</source>
         <translation>只能给出一个查询。请用引号括起来：&apos;kind = Pod&apos;</translation>
     </message>
     <message>
-        <source>%1 cannot be used together with %2.</source>
-        <comment>two options</comment>
-        <translation>%1 不能与 %2 同时使用。</translation>
-    </message>
-    <message>
         <source>--only needs one of these: %1</source>
         <translation>--only 需要以下之一：%1</translation>
     </message>
@@ -16081,10 +16112,6 @@ Exit status: 0, or 2 after an error or if the input is incomplete.</source>
     <message>
         <source>Only prints deletes, writes, leases, members or access.</source>
         <translation>仅输出 deletes、writes、leases、members 或 access。</translation>
-    </message>
-    <message>
-        <source>Searches plain text in the values too, not only in the names.</source>
-        <translation>不仅在名称中，也在值中搜索纯文本。</translation>
     </message>
     <message>
         <source>%1 has no WAL. Name a data directory, which has member/wal.</source>
@@ -16105,18 +16132,6 @@ Exit status: 0, or 2 after an error or if the input is incomplete.</source>
     <message>
         <source>The WAL has no timestamps, and names users only while authentication is on.</source>
         <translation>WAL 没有时间戳，且仅在启用认证时记录用户。</translation>
-    </message>
-    <message>
-        <source>Treats the query as plain text, even if it looks like a condition.</source>
-        <translation>将查询视为纯文本，即使它可以读作条件。</translation>
-    </message>
-    <message>
-        <source>Treats the query as a regular expression.</source>
-        <translation>将查询视为正则表达式。</translation>
-    </message>
-    <message>
-        <source>Makes the search case-sensitive.</source>
-        <translation>区分大小写。</translation>
     </message>
     <message>
         <source>Prints one JSON object per line, with the values.</source>
@@ -24050,14 +24065,6 @@ Not available: %2</source>
         <translation>撤销此键…</translation>
     </message>
     <message>
-        <source>Changes with secrets are kept until you close this tab.</source>
-        <translation>含机密的变更仅保留到本标签页关闭。</translation>
-    </message>
-    <message>
-        <source>undo not saved on disk</source>
-        <translation>撤销记录未保存到磁盘</translation>
-    </message>
-    <message>
         <source>Values with secrets were not kept on disk.</source>
         <translation>含机密的值未保留在磁盘上。</translation>
     </message>
@@ -24078,10 +24085,6 @@ Not available: %2</source>
         <translation>旧值未知</translation>
     </message>
     <message>
-        <source>They were too large, were not read, or contain a secret.</source>
-        <translation>旧值太大未能保留、未曾读取，或含有机密。</translation>
-    </message>
-    <message>
         <source>No response. The transaction may have run.</source>
         <translation>未收到响应。事务可能已执行。</translation>
     </message>
@@ -24092,6 +24095,14 @@ Not available: %2</source>
     <message>
         <source>History is stored encrypted. Staged changes are kept until you close this tab.</source>
         <translation>历史已加密存储。暂存的变更仅保留到本标签页关闭。</translation>
+    </message>
+    <message>
+        <source>Staged changes with secrets are kept until you close this tab.</source>
+        <translation>含机密的暂存变更仅保留到本标签页关闭。</translation>
+    </message>
+    <message>
+        <source>They were too large, or were not read.</source>
+        <translation>旧值太大未能保留，或未曾读取。</translation>
     </message>
 </context>
 <context>
@@ -30477,6 +30488,10 @@ Not available: %2</source>
         <source>Save</source>
         <translation>保存</translation>
     </message>
+    <message>
+        <source>To save this query, remove its secret</source>
+        <translation>要保存此查询，请先移除其中的机密</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::QueryStatus</name>
@@ -33522,10 +33537,6 @@ Not available: %2</source>
         <translation>语言、缩放和字体在重启后生效。</translation>
     </message>
     <message>
-        <source>Default for connections without their own proxy. Local addresses bypass it.</source>
-        <translation>用于未单独设置代理的连接。本机地址直接访问。</translation>
-    </message>
-    <message>
         <source>Open Folder</source>
         <translation>打开文件夹</translation>
     </message>
@@ -33565,6 +33576,10 @@ Not available: %2</source>
     <message>
         <source>Local Data</source>
         <translation>本地数据</translation>
+    </message>
+    <message>
+        <source>Default for TLS connections without their own proxy. Plain HTTP and local addresses bypass it.</source>
+        <translation>用于未单独设置代理的 TLS 连接。明文 HTTP 和本机地址直接访问。</translation>
     </message>
 </context>
 <context>
@@ -37005,6 +37020,22 @@ Not available: %2</source>
         <source>If the deleted keys take more than %1, Change History drops its oldest changes.</source>
         <translation>如果被删除的键超过 %1，变更历史将丢弃最早的变更。</translation>
     </message>
+    <message>
+        <source>Kubernetes Secrets are not stored.</source>
+        <translation>Kubernetes Secret 不会被存储。</translation>
+    </message>
+    <message>
+        <source>Without a keychain, previous values are not stored.</source>
+        <translation>没有密钥环时不会存储旧值。</translation>
+    </message>
+    <message>
+        <source>%1 After this tab is closed, undo works until etcd compacts its history.</source>
+        <translation>%1关闭本标签页后，在 etcd 压缩其历史之前仍可撤销。</translation>
+    </message>
+    <message>
+        <source>%1 Undo works until this tab is closed.</source>
+        <translation>%1只能在本标签页关闭之前撤销。</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::Undoer</name>
@@ -37067,6 +37098,22 @@ Not available: %2</source>
     <message>
         <source>Nothing was undone.</source>
         <translation>没有撤销任何内容。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Skipped %Ln key(s): %1. The values were not stored, and etcd&apos;s history no longer has them, or you may not read them.</source>
+        <translation>
+            <numerusform>已跳过 %Ln 个键：%1。这些值未存储，且 etcd 的历史中已没有它们，或你无权读取。</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Skipped %Ln key(s): %1. The values were not stored, and the v2 API has no history.</source>
+        <translation>
+            <numerusform>已跳过 %Ln 个键：%1。这些值未存储，且 v2 API 没有历史。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Reading the previous values from etcd&apos;s history…</source>
+        <translation>正在从 etcd 的历史中读取旧值…</translation>
     </message>
 </context>
 <context>
@@ -37162,6 +37209,10 @@ Not available: %2</source>
     <message>
         <source>&amp;Group By</source>
         <translation>分组依据(&amp;G)</translation>
+    </message>
+    <message>
+        <source>The filter has a secret, so it is not restored at the next start.</source>
+        <translation>筛选条件含有机密，因此下次启动时不会恢复。</translation>
     </message>
 </context>
 <context>
@@ -37619,6 +37670,14 @@ Not available: %2</source>
         <source>Read as %1</source>
         <translation>按 %1 读取</translation>
     </message>
+    <message>
+        <source>Nothing was pasted: the text does not fit this value&apos;s format. To edit the value, choose Show Secret.</source>
+        <translation>未粘贴任何内容：文本不符合此值的格式。要编辑该值，请选择“显示机密”。</translation>
+    </message>
+    <message>
+        <source>The pasted text has replaced the value.</source>
+        <translation>粘贴的文本已替换该值。</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::ValueFiles</name>
@@ -38019,6 +38078,10 @@ Not available: %2</source>
         <source>The cluster also has v2 keys that may match, and they are left out. Choose the API with --api v2 or --api v3.</source>
         <translation>集群还有可能匹配的 v2 键，它们未包含在内。请用 --api v2 或 --api v3 选择 API。</translation>
     </message>
+    <message>
+        <source>To use it, add --proxy %1</source>
+        <translation>如需使用它，请添加 --proxy %1</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::WatchSheet</name>
@@ -38311,6 +38374,10 @@ Not available: %2</source>
         <source>A snapshot cannot be watched. Use History to see past changes.</source>
         <translation>快照无法监听。可通过“历史”查看过去的变更。</translation>
     </message>
+    <message>
+        <source>The query has a secret, so this watch is not restored at the next start.</source>
+        <translation>查询含有机密，因此下次启动时不会恢复此监听。</translation>
+    </message>
 </context>
 <context>
     <name>etcdscope::WorkCleanup</name>
@@ -38432,20 +38499,24 @@ Not available: %2</source>
         <translation>解决冲突…</translation>
     </message>
     <message>
-        <source>Unencrypted Secrets are not kept on disk, so their staged changes and undo last until this tab is closed. Encrypted Secrets are kept as ciphertext.</source>
-        <translation>未加密 Secret 的值不会保留在磁盘上。它们的暂存变更和撤销仅保留到本标签页关闭。已加密的 Secret 以密文形式保留。</translation>
-    </message>
-    <message>
-        <source>Without an unlocked keychain, values with a secret are not kept on disk. Their staged changes and their undo last until this tab is closed. The options of a saved connection can allow storing them.</source>
-        <translation>没有已解锁的密钥环时，含机密的值不会保留在磁盘上。它们的暂存变更和撤销仅保留到本标签页关闭。可在已保存连接的选项中允许存储它们。</translation>
-    </message>
-    <message>
-        <source>Local data contains secret values. If you remove them, those edits and their undo last until this tab is closed.</source>
-        <translation>本地数据包含机密值。如果将其移除，这些编辑及其撤销仅保留到本标签页关闭。</translation>
-    </message>
-    <message>
         <source>Remove from Disk</source>
         <translation>从磁盘移除</translation>
+    </message>
+    <message>
+        <source>The disk is full.</source>
+        <translation>磁盘已满。</translation>
+    </message>
+    <message>
+        <source>Unencrypted Secrets are not kept on disk, so their staged changes last until this tab is closed. Encrypted Secrets are kept as ciphertext.</source>
+        <translation>未加密 Secret 的值不会保留在磁盘上。它们的暂存变更仅保留到本标签页关闭。已加密的 Secret 以密文形式保留。</translation>
+    </message>
+    <message>
+        <source>Without an unlocked keychain, values with a secret are not kept on disk. Their staged changes last until this tab is closed. The options of a saved connection can allow storing them.</source>
+        <translation>没有已解锁的密钥环时，含机密的值不会保留在磁盘上。它们的暂存变更仅保留到本标签页关闭。可在已保存连接的选项中允许存储它们。</translation>
+    </message>
+    <message>
+        <source>Local data contains secret values. If you remove them, those edits last until this tab is closed, and a later undo needs etcd&apos;s history.</source>
+        <translation>本地数据包含机密值。如果将其移除，这些编辑仅保留到本标签页关闭，之后的撤销需要 etcd 的历史。</translation>
     </message>
 </context>
 <context>
