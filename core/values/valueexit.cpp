@@ -3,17 +3,24 @@
 
 #include "core/kubernetes/valuemarks.h"
 #include "core/values/secret.h"
+#include "core/values/secretrules.h"
 #include "core/values/valuesecrets.h"
 
 namespace etcdscope {
 
 void ValueExit::countIfSecret(const QByteArray &value, const Encoding &encoding)
 {
-    const bool hasSecret =
-        isEncrypted(value)
-            // With decryption keys, an encrypted Secret may be copied or exported as clear text.
-            ? encoding.encryptionKeys && isAnySecret(encoding.key, value)
-            : mayHaveSecret(value, encoding);
+    bool hasSecret = false;
+    if (isEncrypted(value)) {
+        // With decryption keys, an encrypted Secret may be copied or exported as clear text.
+        hasSecret = encoding.encryptionKeys && isAnySecret(encoding.key, value);
+    } else if (m_exposed > 0 && hasObjectMagic(value)) {
+        // The user will be warned anyway, and decoding every object would slow down the export of a cluster.
+        hasSecret = isClearSecret(encoding.key, value) ||
+                    (encoding.secrets && encoding.secrets->holdsSecret(encoding.key, value));
+    } else {
+        hasSecret = mayHaveSecret(value, encoding);
+    }
     m_exposed += hasSecret ? 1 : 0;
 }
 
