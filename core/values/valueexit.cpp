@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/values/valueexit.h"
 
+#include "core/kubernetes/secretmarks.h"
 #include "core/kubernetes/valuemarks.h"
 #include "core/values/secret.h"
 #include "core/values/secretrules.h"
