@@ -61,8 +61,9 @@ QString UndoNote::lifetime() const
     if (m_bytes == 0 || !keeper || m_keys.workPath().isEmpty() || keeper->secrets().keepsAll ||
         (keeper->secrets().key && !m_hasSecret))
         return {};
-    const QString reason = keeper->secrets().key ? tr("Kubernetes Secrets are not stored.")
-                                                 : tr("Without a keychain, previous values are not stored.");
+    const QString reason = keeper->secrets().key
+                               ? tr("Kubernetes Secrets are not stored.")
+                               : tr("Without a keychain, previous values are not stored permanently.");
     return m_keys.store().features().history
                ? tr("%1 After this tab is closed, undo works until etcd compacts its history.").arg(reason)
                : tr("%1 Undo works until this tab is closed.").arg(reason);
