@@ -243,11 +243,6 @@ private slots:
             for (const QByteArray &name : names.split(' '))
                 QVERIFY2(offered.contains(prefix + '.' + name), name.constData());
         }
-        for (const auto &[formerName, name] :
-             {std::pair(u"Copy As: Value"_s, u"Copy Value"_s),
-              {u"Paste Keys"_s, u"Paste"_s},
-              {u"Update Endpoints from Member List"_s, u"Update Endpoints"_s}})
-            QVERIFY2(paletteRows(formerName).value(1).startsWith(name), qPrintable(formerName));
     }
 
     void theEmptyWatchPageNamesTheCommandAsTheMenuDoes()

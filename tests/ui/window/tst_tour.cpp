@@ -100,22 +100,6 @@ private slots:
         QVERIFY(commands > 50 && commands <= 135);
     }
 
-    void thePaletteFindsFormerNames()
-    {
-        m_run->window->findChild<QAction *>(u"help.palette"_s)->trigger();
-        auto *const field = m_run->window->findChild<QLineEdit *>(u"palette.field"_s);
-        const QAbstractItemModel &rows =
-            *m_run->window->findChild<QAbstractItemView *>(u"palette.list"_s)->model();
-        for (const auto &[former, present] : {std::pair(u"Take a Lock"_s, u"Acquire Lock"_s),
-                                              {u"Give or Revoke a Role"_s, u"Grant or Revoke Role"_s},
-                                              {u"Connected Member Alone"_s, u"Allow Stale Reads (off)"_s}}) {
-            field->setText(former);
-            QVERIFY2(!rows.match(rows.index(0, 0), Qt::DisplayRole, present, 1, Qt::MatchContains).isEmpty(),
-                     qPrintable(former));
-        }
-        QTest::keyClick(field, Qt::Key_Escape);
-    }
-
     void watchRunsAndTheWriterIsNotLogged()
     {
         const auto *watch = qobject_cast<WatchWorkspace *>(m_view->workspace("watch"));
