@@ -37,8 +37,6 @@ private slots:
         const QString line = MemberFilesText::databaseCard(m_files).line;
         QVERIFY(line.startsWith(u"1 key") && line.endsWith(u" at revision 2"));
         QCOMPARE(MemberFilesText::logCard(m_files).title, u"The WAL is intact"_s);
-        QCOMPARE(MemberFilesText::withReportWording(MemberFilesText::logCard(m_files)).title,
-                 u"The log is intact"_s);
         QCOMPARE(MemberFilesText::savedCard(m_files).revision, 2);
     }
 

@@ -242,13 +242,4 @@ MemberFilesText::Card MemberFilesText::savedCard(const MemberFiles &files)
     return card;
 }
 
-MemberFilesText::Card MemberFilesText::withReportWording(Card card)
-{
-    card.title.replace(u"The WAL"_s, u"The log"_s)
-        .replace(u"is no WAL"_s, u"is no log"_s)
-        .replace(u"Recoverable data"_s, u"What can be saved"_s);
-    card.note.replace(u"all checksums match"_s, u"every checksum fits"_s);
-    return card;
-}
-
 } // namespace etcdscope

@@ -75,8 +75,6 @@ public:
     /// The card "Recoverable data": the database plus the committed WAL requests. If some keys are uncertain,
     /// it counts the tab's certain and uncertain keys separately.
     [[nodiscard]] static Card savedCard(const MemberFiles &files);
-    /// Restores the older phrases ("The log" for "The WAL") for a report, because scripts match them.
-    [[nodiscard]] static Card withReportWording(Card card);
 };
 
 } // namespace etcdscope

@@ -92,9 +92,8 @@ void addMemberFilesSection(ReportDocument &document, const ReportFacts &facts)
     ReportDocument::Table parts{
         {{ReportFilesText::tr("Files")}, {.title = ReportFilesText::tr("Details"), .isProse = true}}};
     for (const MemberFilesText::Card &card :
-         {MemberFilesText::databaseCard(files),
-          MemberFilesText::withReportWording(MemberFilesText::logCard(files)),
-          MemberFilesText::withReportWording(MemberFilesText::savedCard(files))})
+         {MemberFilesText::databaseCard(files), MemberFilesText::logCard(files),
+          MemberFilesText::savedCard(files)})
         parts.rows += {card.title, joinedSentences({card.line, card.note}, u" · "_s)};
     document.addTable(parts);
 }

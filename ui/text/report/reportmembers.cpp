@@ -69,9 +69,8 @@ public:
     {
         using enum Figure;
         ReportDocument::Table table{{{tr("Member")}, {tr("ID")}, {tr("Role")}, {tr("Version")}}};
-        // Scripts parse these column titles, so they stay fixed even where the window uses other terms.
-        for (const QString &title : {tr("Database file"), tr("In use"), tr("Quota")})
-            table.columns.push_back({title, true});
+        for (const Figure figure : {DatabaseSize, DatabaseInUse, Quota})
+            table.columns.push_back({MemberText::title(figure), true});
         table.columns.insert(table.columns.end(), {{tr("Address")}, {tr("Reach")}, {tr("If it stops")}});
         const ClusterGraph graph = state.graph();
         for (const MemberState &one : state.members) {
