@@ -13,7 +13,6 @@
 #include "app/verbs/terminal.h"
 #include "app/verbs/usage.h"
 #include "app/verbs/wal.h"
-#include "ui/text/audience.h"
 #include "ui/text/connections/profiletext.h"
 
 #include <QCommandLineParser>
@@ -171,7 +170,6 @@ int runVerbOrHelp(const QStringList &given, const QString &version)
 {
     // Print numbers in English format, which is the format that queries accept.
     QLocale::setDefault(QLocale(QLocale::English, QLocale::UnitedStates));
-    setAudience(Audience::Terminal);
     const QStringList arguments = withHelpAsOption(given);
     const std::optional<VerbCall> found = verbCallIn(arguments);
     if (!found)

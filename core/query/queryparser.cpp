@@ -353,7 +353,7 @@ private:
         if (isQuoted && !needsNumber)
             return true;
         QuerySpan span = isQuoted ? QuerySpan{whole.begin + 1, whole.end - 1} : whole;
-        // The UI shows a revision as "r 57" and a v2 index as "i 57", so accept that prefix.
+        // Saved queries may have a revision as "r 57", and a v2 index as "i 57".
         if (isRevision && QStringView(u"rRiI").contains(m_text[span.begin]))
             span.begin = skipBlanks(m_text.first(span.end), span.begin + 1);
         const std::optional<TypedNumber> typed =

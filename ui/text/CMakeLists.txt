@@ -6,8 +6,6 @@ etcdscope_room(
   alert.h
   apptexts.cpp
   apptexts.h
-  audience.cpp
-  audience.h
   cluster/alerttext.cpp
   cluster/alerttext.h
   cluster/chartscale.cpp

@@ -9,7 +9,6 @@
 #include "core/net/transporterror.h"
 #include "core/net/v2hazard.h"
 #include "core/store/maintenance.h"
-#include "ui/text/audience.h"
 
 #include <QCoreApplication>
 #include <QDir>
@@ -254,15 +253,13 @@ QString errorSentence(const Error &error)
     else if (error.isRedirect())
         summary = ErrorText::tr("The server redirects to another address.");
     const QString words = error.serverMessage.isEmpty() ? error.detail : error.serverMessage;
-    return audience() == Audience::Window && isSaidInFull(error) ? summary : withRawError(summary, words);
+    return isSaidInFull(error) ? summary : withRawError(summary, words);
 }
 
 QString withRawError(const QString &sentence, const QString &raw)
 {
     if (raw.isEmpty())
         return sentence;
-    if (audience() == Audience::Terminal)
-        return QStringLiteral("%1 (%2)").arg(sentence, raw);
     return ErrorText::tr("%1 Error: “%2”.", "a sentence, the technical words for it").arg(sentence, raw);
 }
 

@@ -8,7 +8,5 @@ namespace etcdscope {
 /// "revision 48,213" for v3, and "index 17" for v2. positionText() picks the right one for a store.
 [[nodiscard]] QString revisionText(qint64 revision);
 [[nodiscard]] QString indexText(qint64 index);
-/// Like revisionText() in the window, but "r 48,213" in the output of a subcommand. See Audience.
-[[nodiscard]] QString sharedRevisionText(qint64 revision);
 
 } // namespace etcdscope

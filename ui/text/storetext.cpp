@@ -5,7 +5,6 @@
 #include "core/keys/feedlag.h"
 #include "core/session/link.h"
 #include "core/values/textconversion.h"
-#include "ui/text/audience.h"
 #include "ui/text/errortext.h"
 #include "ui/text/format.h"
 #include "ui/text/keytext.h"
@@ -30,12 +29,6 @@ constexpr qint64 nearEnd = 10'000; // milliseconds
 QString revisionText(qint64 revision)
 {
     return StoreWords::tr("revision %1").arg(formatNumber(revision));
-}
-
-QString sharedRevisionText(qint64 revision)
-{
-    return audience() == Audience::Terminal ? QString(QLatin1String("r ") + formatNumber(revision))
-                                            : revisionText(revision);
 }
 
 QString indexText(qint64 index)

@@ -2,7 +2,6 @@
 #include "core/base/error.h"
 #include "core/base/printable.h"
 #include "tests/support/testclass.h"
-#include "ui/text/audience.h"
 #include "ui/text/errortext.h"
 #include "ui/text/keytext.h"
 #include "ui/text/storetext.h"
@@ -54,10 +53,6 @@ void TestKeyWords::theServersWordsAreKept()
     const QString sentence = errorSentence({.kind = error.kind});
     QCOMPARE(errorSentence(error), sentence);
     QVERIFY(errorText(error).endsWith(errorRemedy(error)));
-    setAudience(Audience::Terminal);
-    const QString printed = errorSentence(error);
-    setAudience(Audience::Window);
-    QCOMPARE(printed, sentence + QStringLiteral(" (etcdserver: mvcc: database space exceeded)"));
     error.serverMessage = QStringLiteral("disk full");
     QCOMPARE(errorSentence(error), sentence + QStringLiteral(" Error: “disk full”."));
 }

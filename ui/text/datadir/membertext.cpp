@@ -142,9 +142,9 @@ MemberFilesText::Card MemberFilesText::databaseCard(const MemberFiles &files)
     }
     const LogReplay::Reach stored = files.replay->resultOfApplying(RecoveryChoice::Apply::None);
     const QStringList file{u"snap/"_s + files.databaseName, formatSize(files.databaseBytes)};
-    Card card{.line = tr("%1 at %2", "keys, a revision")
-                          .arg(keysText(stored.keys), sharedRevisionText(stored.revision)),
-              .revision = stored.revision};
+    Card card{
+        .line = tr("%1 at %2", "keys, a revision").arg(keysText(stored.keys), revisionText(stored.revision)),
+        .revision = stored.revision};
     if (const std::optional<DatabaseLoss> &loss = files.facts().loss) {
         const bool isMild = fault && fault->effect == MemberFault::Effect::Starts;
         card.mark = isMild ? CardMark::Warning : CardMark::Critical;
@@ -205,10 +205,10 @@ MemberFilesText::Card MemberFilesText::savedCard(const MemberFiles &files)
 {
     const LogReplay::Reach agreed = files.replay->resultOfApplying(RecoveryChoice::Apply::Agreed);
     const bool hasDatabase = !files.databaseName.isEmpty();
-    Card card{.title = tr("Recoverable data"),
-              .line = tr("%1 at %2", "keys, a revision")
-                          .arg(keysText(agreed.keys), sharedRevisionText(agreed.revision)),
-              .revision = agreed.revision};
+    Card card{
+        .title = tr("Recoverable data"),
+        .line = tr("%1 at %2", "keys, a revision").arg(keysText(agreed.keys), revisionText(agreed.revision)),
+        .revision = agreed.revision};
     if (!hasDatabase && agreed.requests == 0)
         return {
             .title = card.title, .line = tr("No keys"), .note = tr("Individual values may be in the WAL")};
@@ -236,9 +236,8 @@ MemberFilesText::Card MemberFilesText::savedCard(const MemberFiles &files)
     card.mark = CardMark::Warning;
     if (loss->isEndLost)
         card.revision = 0;
-    card.line = loss->isEndLost
-                    ? keys
-                    : tr("%1 at %2", "keys, a revision").arg(keys, sharedRevisionText(card.revision));
+    card.line =
+        loss->isEndLost ? keys : tr("%1 at %2", "keys, a revision").arg(keys, revisionText(card.revision));
     return card;
 }
 

@@ -45,7 +45,7 @@ public:
 
         Mark mark = Mark::Plain;
         QString title = {};
-        QString line = {};   ///< "31,201 keys at r 48,210"
+        QString line = {};   ///< "31,201 keys at revision 48,210"
         QString note = {};   ///< a second line, shown in a muted colour
         qint64 revision = 0; ///< the revision that `line` names; 0 = none
     };

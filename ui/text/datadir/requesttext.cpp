@@ -236,7 +236,7 @@ RequestSubjectText requestSubjectText(const LoggedRequest &request, const Reques
     case Txn:
         return loggedTransactionText(request.step, outcome, matches);
     case Compact:
-        return {.note = RequestText::tr("up to %1", "a revision").arg(sharedRevisionText(request.number))};
+        return {.note = RequestText::tr("up to %1", "a revision").arg(revisionText(request.number))};
     case GrantLease:
         return {.note = RequestText::tr("%1, %2 s", "a lease, its seconds")
                             .arg(leaseText(request.lease), formatNumber(request.number))};

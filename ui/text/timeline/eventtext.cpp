@@ -279,9 +279,8 @@ private:
     [[nodiscard]] QString restoredRevisions() const
     {
         const qint64 after = m_event.words.toLongLong();
-        return joined(
-            {m_event.count > 0 ? tr("it was at %1").arg(sharedRevisionText(m_event.count)) : QString(),
-             after > 0 ? tr("next seen at %1").arg(sharedRevisionText(after)) : QString()});
+        return joined({m_event.count > 0 ? tr("it was at %1").arg(revisionText(m_event.count)) : QString(),
+                       after > 0 ? tr("next seen at %1").arg(revisionText(after)) : QString()});
     }
 
     [[nodiscard]] EventText leaderChanged() const
@@ -346,7 +345,7 @@ private:
 
     [[nodiscard]] EventText compacted() const
     {
-        const QString revision = sharedRevisionText(m_event.count);
+        const QString revision = revisionText(m_event.count);
         if (m_event.words == u"repeated") {
             return {tr("Compacted several times"), tr("the last time at %1").arg(revision),
                     tr("Only the newest compactions are listed one by one.")};
