@@ -27,7 +27,7 @@ IndexCache::IndexCache(const QString &path, std::function<QByteArray()> user, QO
                 return;
             if (image && *image)
                 m_image = std::move(**image);
-            else if (image)
+            else if (image && image->error().kind != ErrorKind::Unsupported)
                 reject(Flaw::Damaged, image->error().detail);
             emit read();
         });

@@ -4,8 +4,6 @@
 #include "core/base/fileaccess.h"
 #include "core/base/varint.h"
 #include "core/base/wholefile.h"
-#include "core/keys/indexwalk.h"
-#include "core/keys/keycursor.h"
 #include "core/keys/keytree.h"
 
 #include <QDataStream>
@@ -30,8 +28,8 @@ namespace etcdscope {
 
 namespace {
 
+constexpr QByteArrayView formatName("etcdscope key names ");
 constexpr QByteArrayView formatLine("etcdscope key names 3\n");
-constexpr QByteArrayView formatLineWithoutSlots("etcdscope key names 2\n");
 constexpr size_t frameBytes = 256 * 1024; // a frame ends after the row that reaches this
 constexpr size_t largestFrame = frameBytes + longestLabel + 64;
 constexpr quint32 mostPlaces = 100'000;
@@ -213,11 +211,10 @@ void writeDirectory(FrameWriter &out, const KeyTree &tree, DirectoryId id,
 class TreeReader
 {
 public:
-    TreeReader(FrameReader &in, KeyTree &tree, char separator, bool hasSlots)
+    TreeReader(FrameReader &in, KeyTree &tree, char separator)
         : m_in(in)
         , m_tree(tree)
         , m_separator(separator)
-        , m_hasSlots(hasSlots)
     {
     }
 
@@ -297,7 +294,7 @@ private:
 
     [[nodiscard]] bool startsSlot(std::string_view label, const Place &place) const
     {
-        return place.prefixSize == 0 && m_hasSlots && isInSlot(label, m_separator);
+        return place.prefixSize == 0 && isInSlot(label, m_separator);
     }
 
     /// Whether keyPiece() would cut a key as the label is cut. Of the shared bytes, only the last one can be
@@ -346,7 +343,6 @@ private:
     FrameReader &m_in;
     KeyTree &m_tree;
     const char m_separator;
-    const bool m_hasSlots;
     std::vector<Place> m_directories{Place()};
     std::vector<NewKeyRow> m_rows; // not yet in the tree
     std::string m_labels;          // of m_rows, up to m_used
@@ -354,34 +350,6 @@ private:
     size_t m_used = 0;
     qsizetype m_heapLeft = 0;
 };
-
-/// Version 2 has split the keys of typed tables at separators. Files these keys again.
-void gatherSlots(KeyTree &tree, char separator)
-{
-    const int rows = tree.rowNumber(rootDirectory, tree.lowerBound(rootDirectory, " "));
-    if (rows == 0)
-        return;
-    EntryBatch typed;
-    KeyCursor cursor(tree, separator);
-    for (cursor.seek({}); !cursor.isAtEnd() && QByteArrayView(cursor.key()).compare(" ") < 0;
-         cursor.advance()) {
-        if (const KeyRecord &one = cursor.record(); !one.isDirectory)
-            typed.append(cursor.key(), {},
-                         {.modRevision = one.modRevision, .version = one.version, .lease = one.lease});
-    }
-    const std::vector<DirectoryId> gone = tree.below(rootDirectory, 0, rows - 1);
-    tree.removeRows(rootDirectory, 0, rows - 1);
-    for (const DirectoryId one : gone)
-        tree.release(one);
-    tree.directory(rootDirectory).keyCount -= quint32(typed.size());
-
-    IndexData data;
-    data.separator = separator;
-    data.tree.swap(tree);
-    const KeyChanges changes(typed, 0, typed.size(), separator);
-    InsertWalk(data, InsertWalk::Kind::Listed).run(changes.all());
-    data.tree.swap(tree);
-}
 
 } // namespace
 
@@ -403,18 +371,15 @@ Result<IndexImage> readIndexFile(const QString &path)
     QFile file(path);
     if (!openFile(file, QIODevice::ReadOnly))
         return Error::local(file.errorString());
-    const QByteArray format = file.read(formatLine.size());
-    const bool hasSlots = format == formatLine;
-    if (!hasSlots && format != formatLineWithoutSlots)
-        return Error::local(QStringLiteral("the file has another format"));
+    if (const QByteArray format = file.read(formatLine.size()); format != formatLine)
+        return Error{.kind = format.startsWith(formatName) ? ErrorKind::Unsupported : ErrorKind::Local,
+                     .detail = QStringLiteral("the file has another format")};
     IndexImage image{.contents = {std::make_shared<KeyTree>()}};
     FrameReader in(file);
     in.ok = readFacts(in.take(in.fill()), image);
-    TreeReader(in, *image.contents.tree, image.separator, hasSlots).read();
+    TreeReader(in, *image.contents.tree, image.separator).read();
     if (!in.ok || !in.isAtEnd())
         return Error::local(QStringLiteral("the file is damaged before byte %1").arg(file.pos()));
-    if (!hasSlots)
-        gatherSlots(*image.contents.tree, image.separator);
     return image;
 }
 

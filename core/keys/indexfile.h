@@ -25,7 +25,8 @@ struct IndexImage
 };
 
 // The file is a line that names its format, and then frames of zstd with checksums. It has no values. Both
-// functions block, for some 50 ms for a million keys. Their errors are of kind Local.
+// functions block, for some 50 ms for a million keys. Errors are of kind Local, or Unsupported for
+// another version of the format.
 
 /// Writes the file whole or not at all, with the rights 0600. Rows that are going are left out. The index
 /// must not have had explicit directories, times to live or unlisted keys.

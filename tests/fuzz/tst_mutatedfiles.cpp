@@ -232,7 +232,7 @@ private slots:
     void keyNames()
     {
         QFETCH(const int, frame);
-        const QByteArray file = releasedFile(u"keys.names"_s);
+        const QByteArray file = releasedFile(u"../af243ec/keys.names"_s);
         const QByteArray head = firstLine(file);
         QByteArrayList contents = contentsOfFrames(file.sliced(head.size()));
         QCOMPARE(contents.size(), 2);

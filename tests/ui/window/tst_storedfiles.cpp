@@ -5,6 +5,7 @@
 #include "core/edit/savedwork.h"
 #include "core/edit/workkeeper.h"
 #include "core/edit/workkey.h"
+#include "core/keys/indexcache.h"
 #include "core/keys/indexfile.h"
 #include "core/models/keytreemodel.h"
 #include "core/preferences/preferences.h"
@@ -26,6 +27,7 @@
 #include <QCryptographicHash>
 #include <QHeaderView>
 #include <QJsonDocument>
+#include <QSignalSpy>
 #include <QTemporaryFile>
 
 using namespace etcdscope;
@@ -205,11 +207,20 @@ private slots:
                  (QByteArrayList{"place", "x"}));
     }
 
-    void keyNames_data() { laterReleases(); }
+    /// The names are read from the cluster again.
+    void keyNamesOfAnotherVersionAreNotCalledDamaged()
+    {
+        const QTemporaryDir folder;
+        write(folder.filePath(u"a.names"_s), bytesOf(storedPath(u"1e44c42/keys.names"_s)));
+        IndexCache cache(folder.filePath(u"a.names"_s), [] { return "reader"_ba; });
+        const QSignalSpy ignored(&cache, &IndexCache::ignored);
+        QVERIFY(QSignalSpy(&cache, &IndexCache::read).wait(30'000));
+        QVERIFY(ignored.isEmpty() && !cache.take(KeyRanges(KeyRange::prefix("/shop/")), '/'));
+    }
+
     void keyNames()
     {
-        QFETCH(const QString, release);
-        const Result<IndexImage> image = readIndexFile(storedPath(release + u"/keys.names"_s));
+        const Result<IndexImage> image = readIndexFile(storedPath(u"af243ec/keys.names"_s));
         QVERIFY(image && image->clusterId == 11 && image->user == "reader" &&
                 image->places.at(0).at.value == 7 && !image->sample.empty());
         KeyIndex index;

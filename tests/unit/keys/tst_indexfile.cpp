@@ -104,7 +104,7 @@ private slots:
         QCOMPARE(index.newestChange().key, newest);
     }
 
-    void typedKeysOfVersion2AreFiledUnderTheirSlot()
+    void typedKeysOutsideTheirSlotAreDamage()
     {
         KeyIndex index;
         const IndexImage old = imageOf(index);
@@ -114,13 +114,8 @@ private slots:
         const std::vector rows{row("\1\2a"), row("\1\2b"), row("plain")};
         old.contents.tree->insertRows(rootDirectory, {}, rows);
         QVERIFY(writeIndexFile(m_path, old));
-        QVERIFY(!readIndexFile(m_path)); // version 3 has no such rows
-        QFile file(m_path);
-        QVERIFY(file.open(QIODevice::ReadWrite) && file.write("etcdscope key names 2\n") > 0 && file.flush());
         const Result<IndexImage> image = readIndexFile(m_path);
-        QVERIFY(image);
-        index.setContents(image->contents);
-        QCOMPARE(allOf(index), QByteArray("3{\1\2 0 0 0\n2{a 5 1 0\nb 5 1 0\n}plain 5 1 0\n}"));
+        QVERIFY(!image && image.error().kind == ErrorKind::Local);
     }
 
     void everyDamageIsNoticed()
