@@ -9,8 +9,7 @@ class QLocalSocket;
 
 // How a program that was started with a link passes it to the one that is running. The server sends a
 // greeting, the client sends the link in UTF-8 with a zero byte after it, and the server confirms. The
-// same write has the client's activation token, if any, and another zero byte. Release 1.3.0 ignores that
-// part.
+// same write has the client's activation token, if any, and another zero byte.
 
 namespace etcdscope {
 

@@ -109,20 +109,14 @@ QByteArray CopyJob::toBytes() const
     out.setVersion(QDataStream::Qt_6_4);
     forEachField(*this, [&out](const auto &...fields) { (out << ... << fields); });
     writeImportChoice(out, source.import);
-    // A job has the lowest version that can hold it.
-    const ImportChoice &chosen = source.import;
     const bool hasQuery = !source.query.isEmpty();
-    const bool needsVersion4 = chosen.takesTtl || chosen.lastWins || chosen.format > ImportFormat::Folder;
-    const int version = !choices.byHand.isEmpty() ? jobVersion : needsVersion4 ? 4 : hasQuery ? 3 : 2;
-    if (version >= 4)
-        out << chosen.takesTtl << chosen.lastWins << hasQuery;
+    out << source.import.takesTtl << source.import.lastWins << hasQuery;
     if (hasQuery)
         writeJobQuery(out, *this);
-    if (version >= 5)
-        out << choices.byHand.keys(true) << choices.byHand.keys(false);
+    out << choices.byHand.keys(true) << choices.byHand.keys(false);
     for (const KeyRange &range : source.ranges)
         out << range.begin << range.end << range.extent;
-    return Envelope{version, body}.toBytes(jobFormat);
+    return Envelope{jobVersion, body}.toBytes(jobFormat);
 }
 
 std::optional<CopyJob> CopyJob::fromBytes(const QByteArray &bytes)

@@ -201,8 +201,8 @@ void IgnoreForm::loadRulesFromPreferences()
     reportChangedRules();
 }
 
-/// Until the user has said which side each word of `stg=prod` belongs to, the rules are saved as version 1,
-/// without "owners". Loading them then asks again. Equal sides have no direction, so the stored one stays.
+/// Until the user has said which side each word of `stg=prod` belongs to, the rules are saved without
+/// "owners". Loading them then asks again. Equal sides have no direction, so the stored one stays.
 void IgnoreForm::saveRulesToPreferences()
 {
     if (m_askedPair && *m_askedPair >= size_t(IgnoreRules::entriesOf(m_lists[Words]->text()).size()))
@@ -212,9 +212,8 @@ void IgnoreForm::saveRulesToPreferences()
         owners = QJsonDocument::fromJson(m_loaded.json.toUtf8()).object().value("owners"_L1).toArray();
     else if (!m_askedPair)
         owners = QJsonArray::fromStringList(sourceAndTargetIds());
-    QJsonObject json{{u"version"_s, owners.isEmpty() ? 1 : 2},
-                     {u"secrets"_s, m_secrets->isChecked()},
-                     {u"on"_s, m_isOn->isChecked()}};
+    QJsonObject json{
+        {u"version"_s, 2}, {u"secrets"_s, m_secrets->isChecked()}, {u"on"_s, m_isOn->isChecked()}};
     for (size_t i = 0; i < m_lists.size(); ++i)
         json[ignoreListNames[i]] = m_lists[i]->text();
     if (!owners.isEmpty())

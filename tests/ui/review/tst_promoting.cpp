@@ -350,7 +350,7 @@ private slots:
         QVERIFY(w->click("ignoreSecrets") && w->click("differencesSwap") && w->click("differencesSwap"));
         QVERIFY(w->click("ignoreSecondWord") && w->click("differencesStage") && apply());
         QCOMPARE(all(), "/a/url x.prod /b/url x.stg");
-        ETCDSCOPE_SOON(bytesOf("preferences.ini").contains(R"(\"version\":2)"));
+        ETCDSCOPE_SOON(bytesOf("preferences.ini").contains(R"(\"owners\":)"));
 
         openTransfer();
         keys().preferences().keepIn(path("preferences.ini"), false);

@@ -244,7 +244,7 @@ private slots:
                 job->leftAlone == 2 && job->refused == 1);
         QVERIFY(job->source.import == ImportChoice());
 
-        // Version 2 has the ImportChoice before the ranges. A job without a query is still written so.
+        // Version 2 has the ImportChoice before the ranges.
         const auto ofVersion2 = [](const QByteArray &removesGuards) {
             QByteArray body = bytesOf(storedPath(u"1e44c42/copy.job"_s)).mid(17 + 32);
             body.insert(body.size() - 24, QByteArray::fromHex("ffffffff ffffffff 01 2f 00 ffffffffffffffff "
@@ -252,11 +252,10 @@ private slots:
                                                               removesGuards + " 00 00 00"));
             return "etcdscope copy 2\n" + QCryptographicHash::hash(body, QCryptographicHash::Sha256) + body;
         };
-        QCOMPARE(job->toBytes(), ofVersion2("ff")); // the file decides about its apostrophes
-        for (const QByteArray &removesGuards : {"ff"_ba, "00"_ba, "01"_ba}) {
-            const QByteArray second = ofVersion2(removesGuards);
-            QCOMPARE(CopyJob::fromBytes(second).value_or(CopyJob()).toBytes(), second);
-        }
+        // Without a choice, the file decides about its apostrophes.
+        QCOMPARE(CopyJob::fromBytes(ofVersion2("ff")).value_or(CopyJob()).toBytes(), job->toBytes());
+        QVERIFY(job->toBytes().startsWith("etcdscope copy 5\n"));
+        QVERIFY(CopyJob::fromBytes(ofVersion2("01"))->source.import.removesGuards == true);
         // A job that a release began goes on as it began.
         QVERIFY(CopyJob::fromBytes(ofVersion2("00"))->source.import.removesGuards == false);
     }

@@ -105,7 +105,7 @@ private slots:
         job.source.picks = previewed.facts.picks;
         job.source.query = {{u"rest = 8"_s}}; // stands for a query whose result has changed
         const QByteArray bytes = job.toBytes();
-        QVERIFY(bytes.startsWith("etcdscope copy 3\n"));
+        QVERIFY(bytes.startsWith("etcdscope copy 5\n"));
         std::optional<CopyJob> again = CopyJob::fromBytes(bytes);
         QVERIFY(again && again->source.query == job.source.query && again->isQueryOfDestination);
         QCOMPARE(readAll(again->source).keys, previewed.keys);
