@@ -113,41 +113,19 @@ struct Options
         CommandLineText::tr(
             "Page to show: keys, watch, leases, locks, changes, cluster, usage, access, transfer or log."),
         QStringLiteral("NAME")};
-    QCommandLineOption screenshotDelay{QStringLiteral("screenshot-delay"), {}, QStringLiteral("SECONDS")};
     QCommandLineOption help{{QStringLiteral("h"), QStringLiteral("help")},
                             CommandLineText::tr("Shows this help.")};
     QCommandLineOption version{{QStringLiteral("v"), QStringLiteral("version")},
                                CommandLineText::tr("Shows the version.")};
 
-    Options()
-    {
-        expandChildren.setFlags(QCommandLineOption::HiddenFromHelp);
-        screenshotDelay.setFlags(QCommandLineOption::HiddenFromHelp);
-    }
+    Options() { expandChildren.setFlags(QCommandLineOption::HiddenFromHelp); }
 
     void addTo(QCommandLineParser &parser) const
     {
-        parser.addOptions({endpoint,
-                           profile,
-                           prefix,
-                           key,
-                           api,
-                           transport,
-                           basePath,
-                           versionPrefix,
-                           quorum,
-                           load,
-                           playground,
-                           snapshot,
-                           theme,
-                           screenshot,
-                           size,
-                           expand,
-                           expandChildren,
-                           workspace,
-                           screenshotDelay,
-                           help,
-                           version});
+        parser.addOptions({endpoint,   profile,        prefix,        key,        api,
+                           transport,  basePath,       versionPrefix, quorum,     load,
+                           playground, snapshot,       theme,         screenshot, size,
+                           expand,     expandChildren, workspace,     help,       version});
         parser.addOptions({measure, measureSeconds, measureSearch, measureFolder, measureState});
     }
 };
@@ -267,7 +245,6 @@ void readPlace(const QCommandLineParser &parser, const Options &options, Command
     readAll(options.expand, line.expand);
     readAll(options.expandChildren, line.expandChildren);
     line.workspace = parser.value(options.workspace).toUtf8();
-    line.screenshotDelay = parser.value(options.screenshotDelay).toUShort();
 
     const QString way = parser.value(options.transport);
     if (const auto transport = oneOf(way, transports))

@@ -44,7 +44,6 @@ struct CommandLine
     QString measureSearch; ///< text to type into the search while measuring; empty = none
     std::optional<QByteArray> measureFolder; ///< prefix of a directory to move around in while measuring
     QByteArray workspace;                    ///< the id of the workspace to show; empty = the first
-    int screenshotDelay = 0;                 ///< seconds, for charts to fill
     QList<QByteArray> expand;                ///< prefixes of directories to open
     QList<QByteArray> expandChildren;        ///< the same, with their subdirectories
 

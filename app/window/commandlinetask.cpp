@@ -49,10 +49,7 @@ void CommandLineTask::addTab(SessionView &view)
     auto *arrival = new Arrival(view, m_commandLine);
     emit startupNavigationBegan(view, *arrival);
     if (!m_commandLine.screenshot.isEmpty())
-        connect(arrival, &Arrival::arrived, this, [this] {
-            QTimer::singleShot(std::chrono::seconds(m_commandLine.screenshotDelay), this,
-                               &CommandLineTask::saveScreenshot);
-        });
+        connect(arrival, &Arrival::arrived, this, &CommandLineTask::saveScreenshot, Qt::QueuedConnection);
     if (!m_commandLine.workspace.isEmpty() && !view.showWorkspace(m_commandLine.workspace))
         printError(tr("There is no page “%1”.").arg(QString::fromUtf8(m_commandLine.workspace)));
 }
@@ -62,7 +59,7 @@ void CommandLineTask::startScreenshotTimeout()
     constexpr std::chrono::seconds timeout(30);
     if (m_commandLine.screenshot.isEmpty())
         return;
-    QTimer::singleShot(timeout + std::chrono::seconds(m_commandLine.screenshotDelay), this, [this] {
+    QTimer::singleShot(timeout, this, [this] {
         failIfUnattended(tr("No screenshot: the window was not ready within 30 seconds."));
     });
 }

@@ -226,7 +226,7 @@ class Installed:
                           "--key", "/config/payments/limits.json", "--screenshot", windows_path(picture))
             assert picture.exists()
         self.wine.run(self.home / "etcdscope.com", "--playground", "--key", "traefik/http/routers/admin/middlewares/0",
-                      "--screenshot-delay", "3", "--screenshot", windows_path(self.pictures / "app.png"))
+                      "--screenshot", windows_path(self.pictures / "app.png"))
 
     def the_playground_ends_with_a_killed_program(self):
         self.opens("--playground")

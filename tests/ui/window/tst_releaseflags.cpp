@@ -90,9 +90,7 @@ private slots:
         QTest::newRow("--endpoint URL --api v2 --quorum") << true;
         QTest::newRow("--playground --theme light") << false;
         QTest::newRow("--snapshot a.db") << false;
-        QTest::newRow(
-            "--endpoint URL --api auto --transport gateway --workspace cluster --screenshot-delay 1")
-            << false;
+        QTest::newRow("--endpoint URL --api auto --transport gateway --workspace cluster") << false;
         QTest::newRow("--endpoint URL/etcd --api v3 --transport grpc") << false; // gRPC ignores the path
     }
 
