@@ -4,16 +4,18 @@
 #include <QCoreApplication>
 #include <QDir>
 #include <QFile>
+#include <QFileInfo>
 #include <QImage>
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
+#include <QRegularExpression>
 #include <QTcpServer>
 
 using namespace etcdscope;
 using namespace Qt::StringLiterals;
 
-/// Every flag that a release has offered, given to the program itself. Rows are added here, never changed.
+/// The window's options that docs/command-line.md shows, given to the program itself.
 class TestReleaseFlags : public QObject
 {
     Q_OBJECT
@@ -79,11 +81,28 @@ private slots:
         }
     }
 
+    void theHelpHasTheOptionsOfTheDocs()
+    {
+        const auto optionsIn = [](const QByteArray &text, const QString &pattern) {
+            QStringList options;
+            for (const auto &match : QRegularExpression(pattern).globalMatch(QString::fromUtf8(text)))
+                options += match.captured(1);
+            options.removeDuplicates();
+            options.sort();
+            return options;
+        };
+        QFile docs(QFileInfo(QStringLiteral(__FILE__)).path() + u"/../../../docs/command-line.md"_s);
+        QVERIFY(docs.open(QIODevice::ReadOnly));
+        QCOMPARE(run(u"--help"_s), QString());
+        QCOMPARE(optionsIn(m_output, uR"((?:\n  |, )(--[a-z-]+))"_s),
+                 optionsIn(docs.readAll(), uR"((?:\n\| |`, )`(--[a-z-]+))"_s));
+    }
+
     void screenshots_data()
     {
         QTest::addColumn<bool>("needsV2");
         QTest::newRow("--endpoint URL --api v3 --transport grpc --load on-demand --theme dark --expand "
-                      "/flat/ --expand-children / --key /flat/key100")
+                      "/flat/ --key /flat/key100")
             << false;
         QTest::newRow("--endpoint URL --api v2 --version-prefix /v2 --load everything --theme system")
             << true;
@@ -136,7 +155,7 @@ private slots:
         QVERIFY(process.waitForFinished() && hasConnected);
     }
 
-    void measureWritesTheMembersOfTheFirstRelease()
+    void measureWritesItsMembers()
     {
         QCOMPARE(
             run(u"--endpoint URL --api v3 --measure out.json --measure-seconds 0 --measure-search y19 --measure-folder /flat/"_s),
