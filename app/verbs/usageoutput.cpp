@@ -2,10 +2,10 @@
 #include "app/verbs/usageoutput.h"
 
 #include "core/base/printable.h"
+#include "core/base/utf8.h"
 #include "core/usage/usageculprit.h"
 #include "core/usage/usagereport.h"
 #include "core/values/notation.h"
-#include "core/values/textconversion.h"
 #include "ui/text/format.h"
 #include "ui/text/textcolumns.h"
 #include "ui/text/usage/usagesentences.h"

@@ -43,6 +43,21 @@ int utf8Length(QByteArrayView bytes, qsizetype at, char32_t *codePoint)
     return length;
 }
 
+qsizetype firstInvalidUtf8(QByteArrayView bytes)
+{
+    if (bytes.isValidUtf8())
+        return -1;
+    char32_t codePoint = 0;
+    qsizetype at = 0;
+    while (at < bytes.size()) {
+        const int length = utf8Length(bytes, at, &codePoint);
+        if (length == 0)
+            return at;
+        at += length;
+    }
+    return -1;
+}
+
 QString wholeText(QByteArrayView utf8)
 {
     QStringDecoder decoder(QStringDecoder::Utf8,

@@ -10,6 +10,9 @@ namespace etcdscope {
 /// not valid UTF-8 (Unicode standard, table 3-7).
 [[nodiscard]] int utf8Length(QByteArrayView bytes, qsizetype at, char32_t *codePoint);
 
+/// Returns the offset of the first byte that is not valid UTF-8; -1 when all are valid.
+[[nodiscard]] qsizetype firstInvalidUtf8(QByteArrayView bytes);
+
 /// Converts UTF-8 to text and keeps a byte order mark at the start. QString::fromUtf8() drops it, which would
 /// turn a key or value into another one.
 [[nodiscard]] QString wholeText(QByteArrayView utf8);

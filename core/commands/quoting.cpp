@@ -3,7 +3,6 @@
 
 #include "core/base/printable.h"
 #include "core/base/utf8.h"
-#include "core/values/textconversion.h"
 
 #include <QStringList>
 

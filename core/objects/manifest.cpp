@@ -7,7 +7,6 @@
 #include "core/objects/servedversion.h"
 #include "core/values/notation.h"
 #include "core/values/secret.h"
-#include "core/values/textconversion.h"
 
 #include <QByteArrayView>
 

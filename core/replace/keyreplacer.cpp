@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/replace/keyreplacer.h"
 
+#include "core/base/utf8.h"
 #include "core/kubernetes/secretmarks.h"
 #include "core/query/textescapes.h"
 #include "core/values/jsonescapes.h"
 #include "core/values/secretfinder.h"
-#include "core/values/textconversion.h"
 
 #include <algorithm>
 #include <utility>

@@ -47,20 +47,15 @@ const KnownCharset &known(Charset charset)
 
 Recoded checkedUtf8(QByteArrayView bytes)
 {
-    for (qsizetype at = 0; at < bytes.size();) {
-        char32_t character = 0;
-        const int length = uchar(bytes[at]) < 0x80 ? 1 : utf8Length(bytes, at, &character);
-        if (length == 0) {
-            const auto lead = uchar(bytes[at]);
-            const QByteArrayView rest = bytes.sliced(at + 1);
-            const int wanted = lead < 0xe0 ? 1 : lead < 0xf0 ? 2 : 3;
-            const bool isCutOff = lead >= 0xc2 && lead <= 0xf4 && rest.size() < wanted &&
-                                  std::ranges::all_of(rest, [](char c) { return (c & 0xc0) == 0x80; });
-            return {bytes.first(at).toByteArray(), at, isCutOff};
-        }
-        at += length;
-    }
-    return {bytes.toByteArray()};
+    const qsizetype at = firstInvalidUtf8(bytes);
+    if (at < 0)
+        return {bytes.toByteArray()};
+    const auto lead = uchar(bytes[at]);
+    const QByteArrayView rest = bytes.sliced(at + 1);
+    const int wanted = lead < 0xe0 ? 1 : lead < 0xf0 ? 2 : 3;
+    const bool isCutOff = lead >= 0xc2 && lead <= 0xf4 && rest.size() < wanted &&
+                          std::ranges::all_of(rest, [](char c) { return (c & 0xc0) == 0x80; });
+    return {bytes.first(at).toByteArray(), at, isCutOff};
 }
 
 #ifdef Q_OS_WIN

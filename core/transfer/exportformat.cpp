@@ -2,10 +2,10 @@
 #include "core/transfer/exportformat.h"
 
 #include "core/base/printable.h"
+#include "core/base/utf8.h"
 #include "core/transfer/readableexport.h"
 #include "core/values/formats/yaml.h"
 #include "core/values/notation.h"
-#include "core/values/textconversion.h"
 #include "core/values/valuedecoder.h"
 
 #include <algorithm>

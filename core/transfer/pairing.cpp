@@ -2,10 +2,10 @@
 #include "core/transfer/pairing.h"
 
 #include "core/base/foreachcall.h"
+#include "core/base/utf8.h"
 #include "core/edit/keyspace.h"
 #include "core/store/leases.h"
 #include "core/store/readsteps.h"
-#include "core/values/textconversion.h"
 
 #include <algorithm>
 #include <set>

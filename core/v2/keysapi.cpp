@@ -9,7 +9,6 @@
 
 #include <QJsonDocument>
 #include <QJsonObject>
-#include <QStringDecoder>
 #include <QTimer>
 
 namespace etcdscope::v2 {
@@ -188,9 +187,7 @@ QString KeysApi::keyProblem(QByteArrayView key)
 {
     if (!key.startsWith('/'))
         return QStringLiteral("a key of the v2 API begins with a slash");
-    QStringDecoder decoder(QStringDecoder::Utf8, QStringConverter::Flag::Stateless);
-    (void)QString(decoder(key));
-    if (decoder.hasError())
+    if (!key.isValidUtf8())
         return QStringLiteral("a key of the v2 API is UTF-8");
     const QByteArrayView path = key.endsWith('/') ? key.first(key.size() - 1) : key;
     qsizetype begin = 1;

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/v2/keysform.h"
 
-#include <QStringDecoder>
-
 namespace etcdscope::v2 {
 
 namespace {
@@ -11,13 +9,6 @@ namespace {
 constexpr qsizetype longestForm = 10 * 1024 * 1024;
 /// Longer times overflow in the server, some of them to "for ever".
 constexpr qint64 longestTime = 1'000'000'000;
-
-bool isUtf8(const QByteArray &text)
-{
-    QStringDecoder decoder(QStringDecoder::Utf8, QStringConverter::Flag::Stateless);
-    (void)QString(decoder(text));
-    return !decoder.hasError();
-}
 
 class Form
 {
@@ -62,7 +53,7 @@ Problem problem(const char *text)
 
 Problem problemOfValue(const std::optional<QByteArray> &value)
 {
-    if (value && !isUtf8(*value))
+    if (value && !value->isValidUtf8())
         return problem("the value is not UTF-8: the v2 API would damage it");
     return std::nullopt;
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/validation/document.h"
 
+#include "core/base/utf8.h"
 #include "core/validation/declaredcharset.h"
 #include "core/validation/excuses.h"
 #include "core/values/configfields.h"
@@ -9,7 +10,6 @@
 #include "core/values/jsoncomments.h"
 #include "core/values/jsonscanner.h"
 #include "core/values/syntaxdetection.h"
-#include "core/values/textconversion.h"
 
 #include <QRegularExpression>
 

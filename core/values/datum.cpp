@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/values/datum.h"
 
-#include "core/values/textconversion.h"
+#include "core/base/utf8.h"
 
 #include <algorithm>
 #include <bit>

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/values/externaltext.h"
 
+#include "core/base/utf8.h"
 #include "core/kubernetes/storedobject.h"
 #include "core/values/linematch.h"
 #include "core/values/textconversion.h"

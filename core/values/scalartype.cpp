@@ -2,9 +2,9 @@
 #include "core/values/scalartype.h"
 
 #include "core/base/printable.h"
+#include "core/base/utf8.h"
 #include "core/values/coding.h"
 #include "core/values/hexdump.h"
-#include "core/values/textconversion.h"
 
 #include <QDateTime>
 #include <QRegularExpression>

@@ -60,34 +60,7 @@ int sequenceLength(uchar lead)
     return 0;
 }
 
-bool validSequence(const uchar *at, int length)
-{
-    const uchar second = length > 1 ? at[1] : 0x80;
-    // The second byte is where overlong forms, surrogates and values above U+10FFFF show (RFC 3629, section
-    // 4).
-    const uchar lowest = at[0] == 0xe0 ? 0xa0 : at[0] == 0xf0 ? 0x90 : 0x80;
-    const uchar highest = at[0] == 0xed ? 0x9f : at[0] == 0xf4 ? 0x8f : 0xbf;
-    if (second < lowest || second > highest)
-        return false;
-    return std::all_of(at + std::min(length, 2), at + length, [](uchar c) { return (c & 0xc0) == 0x80; });
-}
-
 } // namespace
-
-qsizetype firstInvalidUtf8(QByteArrayView bytes)
-{
-    if (bytes.isValidUtf8())
-        return -1;
-    const auto *const begin = reinterpret_cast<const uchar *>(bytes.data());
-    const auto *const end = begin + bytes.size();
-    for (const uchar *at = begin; at < end;) {
-        const int length = sequenceLength(*at);
-        if (length == 0 || end - at < length || !validSequence(at, length))
-            return at - begin;
-        at += length;
-    }
-    return -1;
-}
 
 QByteArrayView utf8Prefix(QByteArrayView bytes, qsizetype limit)
 {

@@ -59,7 +59,4 @@ struct TextForm
 /// not UTF-8 may be split anywhere.
 [[nodiscard]] QByteArrayView utf8Prefix(QByteArrayView bytes, qsizetype limit);
 
-/// Returns the offset of the first byte that is not valid UTF-8 (RFC 3629); -1 when all are valid.
-[[nodiscard]] qsizetype firstInvalidUtf8(QByteArrayView bytes);
-
 } // namespace etcdscope

@@ -2,9 +2,9 @@
 #include "ui/text/storetext.h"
 
 #include "core/base/steadytime.h"
+#include "core/base/utf8.h"
 #include "core/keys/feedlag.h"
 #include "core/session/link.h"
-#include "core/values/textconversion.h"
 #include "ui/text/errortext.h"
 #include "ui/text/format.h"
 #include "ui/text/keytext.h"

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "core/base/utf8.h"
 #include "core/values/formats/formats.h"
 #include "core/values/formats/schema.h"
 #include "core/values/notation.h"
-#include "core/values/textconversion.h"
 
 #include <QByteArrayView>
 #include <QList>

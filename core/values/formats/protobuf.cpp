@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/values/formats/protobuf.h"
 
+#include "core/base/utf8.h"
 #include "core/values/formats/formats.h"
 #include "core/values/notation.h"
-#include "core/values/textconversion.h"
 
 #include <QByteArrayView>
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "core/base/utf8.h"
 #include "core/values/formats/formats.h"
 #include "core/values/scalartype.h"
-#include "core/values/textconversion.h"
 
 #include <QByteArrayList>
 

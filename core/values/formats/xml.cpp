@@ -4,7 +4,6 @@
 #include "core/base/utf8.h"
 #include "core/values/formats/configtext.h"
 #include "core/values/formats/formats.h"
-#include "core/values/textconversion.h"
 
 #include <QRegularExpression>
 #include <QXmlStreamReader>

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "core/base/utf8.h"
 #include "core/values/textconversion.h"
 #include "tests/support/testclass.h"
 

@@ -11,7 +11,6 @@
 #include "core/values/formats/yaml.h"
 #include "core/values/hexdump.h"
 #include "core/values/jsonscanner.h"
-#include "core/values/textconversion.h"
 #include "core/values/valuedecoder.h"
 #include "ui/keys/clipboard/copiedmanifests.h"
 #include "ui/text/errortext.h"
