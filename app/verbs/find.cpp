@@ -14,6 +14,7 @@
 #include "core/base/result.h"
 #include "core/preferences/preferences.h"
 #include "core/query/query.h"
+#include "core/query/querytally.h"
 #include "core/session/link.h"
 #include "core/transfer/exportlines.h"
 #include "core/transfer/keysource.h"
@@ -217,6 +218,8 @@ private:
             sentences += m_source.link().keys().preferences().rules().encryptionKeys()
                              ? tr("The EncryptionConfiguration has no key that decrypts those values.")
                              : tr("To search encrypted values, add --encryption-config.");
+        if (facts.tally.remarks.contains(QueryRemark{QueryRemark::Kind::UnknownCharset}))
+            sentences += tr("Make that choice in the window, and name its connection with --profile.");
         if (m_source.isSnapshot() && !m_source.requestedRevision().isValid())
             sentences += snapshotTimeText(m_query);
         if (m_matches == 0) {

@@ -3,6 +3,8 @@
 
 #include <QStringDecoder>
 
+#include <algorithm>
+
 namespace etcdscope {
 
 int utf8Length(QByteArrayView bytes, qsizetype at, char32_t *codePoint)
@@ -56,6 +58,11 @@ qsizetype firstInvalidUtf8(QByteArrayView bytes)
         at += length;
     }
     return -1;
+}
+
+bool isAsciiText(QByteArrayView text)
+{
+    return std::ranges::all_of(text, [](uchar c) { return c < 0x80; });
 }
 
 QString wholeText(QByteArrayView utf8)

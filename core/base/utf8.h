@@ -13,6 +13,8 @@ namespace etcdscope {
 /// Returns the offset of the first byte that is not valid UTF-8; -1 when all are valid.
 [[nodiscard]] qsizetype firstInvalidUtf8(QByteArrayView bytes);
 
+[[nodiscard]] bool isAsciiText(QByteArrayView text);
+
 /// Converts UTF-8 to text and keeps a byte order mark at the start. QString::fromUtf8() drops it, which would
 /// turn a key or value into another one.
 [[nodiscard]] QString wholeText(QByteArrayView utf8);

@@ -77,8 +77,6 @@ etcdscope_room(
   querytext.h
   querytree.cpp
   querytree.h
-  recodedtext.cpp
-  recodedtext.h
   rowcells.cpp
   rowcells.h
   storedappproblems.h

@@ -373,6 +373,8 @@ std::vector<MatchingLine> matchingLines(QueriedValue &value, PlainTextSearch *se
 
 MatchingLine matchingExcerpt(QueriedValue &value, PlainTextSearch &search)
 {
+    if (value.secrets() && value.needsCharset()) // the secrets of unread text cannot be masked
+        return {};
     const bool isSecret = value.secretForDisplay().has_value();
     const bool isText = !isSecret && decoderOf(value.encoding().format).isText;
     const QByteArray content = value.form() != QueriedValue::Form::Decoded || value.decoded().layers.isEmpty()

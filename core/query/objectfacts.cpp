@@ -23,9 +23,8 @@ namespace etcdscope {
 
 namespace {
 
-QueryCell newestManagerCell(QueriedValue &stored)
+QueryCell newestManagerCell(QueriedValue &value)
 {
-    QueriedValue &value = stored.inUtf8();
     if (const std::optional<QueryVerdict> obstacle = value.whyFieldsUnreadable())
         return {.obstacle = obstacle};
     const FieldTree &tree = value.fields();

@@ -2,12 +2,13 @@
 #include "core/query/plaintextsearch.h"
 
 #include "core/base/printable.h"
+#include "core/base/utf8.h"
 #include "core/keys/searchreading.h"
 #include "core/query/fieldtree.h"
 #include "core/query/queriedvalue.h"
-#include "core/query/recodedtext.h"
 #include "core/query/textescapes.h"
 #include "core/query/verdictlogic.h"
+#include "core/text/charset.h"
 #include "core/values/jsonescapes.h"
 #include "core/values/jsonrewriter.h"
 #include "core/values/notation.h"
@@ -176,12 +177,12 @@ QueryVerdict PlainTextSearch::inDecoded(QueriedValue &value)
     if (decoded.layers.isEmpty() ||
         (decoded.layers.size() > 1 && has(inText(asStdView(decoded.layers.last())))))
         return found;
-    if (QueriedValue &text = *m_budget->exempt([&value] { return &value.inUtf8(); }); &text != &value) {
-        // If the character set was only guessed, a match counts, but no match means "unknown" instead of No.
-        if (!has(inValue(text)) && text.isCharsetGuessed() && m_dependsOnCharset)
-            found = eitherVerdict(found, QueryVerdict::Undecodable);
-        if (found != QueryVerdict::No)
+    if (value.needsCharset()) {
+        if (has(inResolvedEscapes(asStdView(decoded.layers.last()))))
             return found;
+        // The bytes have no match, which only rules out ASCII in a character set that stores it as it is.
+        if (m_dependsOnCharset || hasZerosOfUtf16(decoded.layers.last()))
+            found = eitherVerdict(found, QueryVerdict::Undecodable);
     }
     const bool isValidJson = decoder.syntax == TextSyntax::Json && !decoded.error;
     if (decoder.isText && !isValidJson && has(inResolvedEscapes(asStdView(decoded.layers.last()))))

@@ -3,7 +3,6 @@
 
 #include "core/kubernetes/valuemarks.h"
 #include "core/query/lenientfields.h"
-#include "core/query/recodedtext.h"
 #include "core/query/storedappproblems.h"
 #include "core/query/valuefields.h"
 #include "core/validation/validator.h"
@@ -39,27 +38,14 @@ bool isPlainLine(std::string_view bytes)
                           isBase64ByChance(QByteArray(bytes.data(), qsizetype(bytes.size()))));
 }
 
-} // namespace
-
-struct QueriedValue::Utf8Copy
+/// Whether unread text could have fields. One short line is more likely a binary ID, such as a UUID.
+bool mayHaveFields(const QByteArray &bytes)
 {
-    Utf8Copy(const QueriedValue &original, const DecodedValue &stored, const RecodedText &recoded)
-        : value(original.m_rules, original.m_limits.isCancelled)
-        , key(original.key())
-    {
-        const QByteArray format = stored.encoding.format == "binary" ? QByteArray() : stored.encoding.format;
-        decoded = decodeValue(recoded.text, Encoding{format}.withKeysOf(stored.encoding), value.m_limits);
-        key.value = QByteArrayView(decoded.layers.constFirst());
-        key.decoded = &decoded;
-        value.reset(key);
-        value.m_hasTriedRecoding = true;
-        value.m_isCharsetGuessed = recoded.isGuessed;
-    }
+    const bool mayBeId = bytes.size() <= QueriedValue::maxIdBytes && !bytes.contains('\n') && !bytes.contains('\0');
+    return !mayBeId && asStdView(bytes).find_first_of("=:<") != std::string_view::npos;
+}
 
-    QueriedValue value;
-    QueriedKey key;
-    DecodedValue decoded;
-};
+} // namespace
 
 QueriedValue::QueriedValue(FormatRules rules, std::shared_ptr<std::atomic<bool>> isCancelled, CheckMode mode)
     : m_rules(std::move(rules))
@@ -67,8 +53,6 @@ QueriedValue::QueriedValue(FormatRules rules, std::shared_ptr<std::atomic<bool>>
     , m_checkMode(mode)
 {
 }
-
-QueriedValue::~QueriedValue() = default;
 
 void QueriedValue::reset(const QueriedKey &key)
 {
@@ -81,27 +65,11 @@ void QueriedValue::reset(const QueriedKey &key)
     m_hasFields = false;
     m_problems.reset();
     m_notChecked.reset();
-    m_utf8.reset();
-    m_hasTriedRecoding = false;
 }
 
-QueriedValue &QueriedValue::inUtf8()
+bool QueriedValue::needsCharset()
 {
-    if (!isKnown() || form() != Form::Decoded)
-        return *this;
-    if (!std::exchange(m_hasTriedRecoding, true)) {
-        const DecodedValue &stored = decoded();
-        const bool isDetected = chosenFormat().format.isEmpty();
-        // Another character set is possible if the value was detected as binary, or if its text format was
-        // chosen by a rule or a table. A detected text format is always UTF-8.
-        const bool mayBeOtherText =
-            stored.encoding.format == "binary"
-                ? isDetected
-                : (!isDetected || stored.error) && decoderOf(stored.encoding.format).isText;
-        if (const std::optional<RecodedText> text = mayBeOtherText ? recodeForSearch(stored) : std::nullopt)
-            m_utf8 = std::make_unique<Utf8Copy>(*this, stored, *text);
-    }
-    return m_utf8 ? m_utf8->value : *this;
+    return isKnown() && form() == Form::Decoded && etcdscope::needsCharset(decoded(), chosenFormat());
 }
 
 std::optional<QueryVerdict> QueriedValue::whyUnreadable()
@@ -127,6 +95,7 @@ std::optional<QueryVerdict> QueriedValue::whyFieldsUnreadable()
     if (form() == Form::Decoded && decoded().encoding.format == "binary" && chosenFormat().format.isEmpty())
         isBroken = syntaxOfKey(m_key->key.toByteArray(), {}) != TextSyntax::Plain ||
                    beginsLikeJson(decoded().layers.last());
+    isBroken = isBroken || (needsCharset() && mayHaveFields(decoded().layers.last()));
     return isBroken ? std::optional(QueryVerdict::Undecodable) : std::nullopt;
 }
 

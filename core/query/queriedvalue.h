@@ -31,8 +31,11 @@ public:
         Decoded, ///< parsed by decodeValue(), see decoded()
     };
 
+    /// A value up to this size may be a binary ID that looks like text by chance.
+    static constexpr qsizetype maxIdBytes = 32;
+
     QueriedValue(FormatRules rules, std::shared_ptr<std::atomic<bool>> isCancelled, CheckMode mode = {});
-    ~QueriedValue();
+    ~QueriedValue() = default;
 
     /// Borrows `key` until the next call.
     void reset(const QueriedKey &key);
@@ -43,11 +46,8 @@ public:
     [[nodiscard]] std::optional<QueryVerdict> whyUnreadable();
     /// Why fields() is unavailable: as whyUnreadable(), and also Undecodable for text with a syntax error.
     [[nodiscard]] std::optional<QueryVerdict> whyFieldsUnreadable();
-    /// For text in another character set, such as GBK, returns a copy in UTF-8, which lasts until reset().
-    /// Returns this object for any other value.
-    [[nodiscard]] QueriedValue &inUtf8();
-    /// True for a copy from inUtf8() whose character set was guessed. Only its ASCII characters are certain.
-    [[nodiscard]] bool isCharsetGuessed() const { return m_isCharsetGuessed; }
+    /// See etcdscope::needsCharset(). Only the bytes of such a value can be searched.
+    [[nodiscard]] bool needsCharset();
 
     // The methods below require isKnown().
     [[nodiscard]] QByteArrayView bytes() const;
@@ -83,8 +83,6 @@ public:
     [[nodiscard]] ValueText displayText();
 
 private:
-    struct Utf8Copy;
-
     [[nodiscard]] bool mayBeConfigLine() const;
 
     FormatRules m_rules;
@@ -101,9 +99,6 @@ private:
     std::optional<Problems> m_problems;
     std::optional<Problem> m_notChecked;
     const CheckMode m_checkMode;
-    std::unique_ptr<Utf8Copy> m_utf8;
-    bool m_hasTriedRecoding = false;
-    bool m_isCharsetGuessed = false;
 };
 
 } // namespace etcdscope

@@ -8,7 +8,6 @@
 #include "core/query/kubectlcolumns.h"
 #include "core/query/objectfacts.h"
 #include "core/query/queriedvalue.h"
-#include "core/query/recodedtext.h"
 #include "core/query/valuefields.h"
 #include "core/values/secret.h"
 #include "core/values/secretrules.h"
@@ -148,16 +147,6 @@ QueryCell cellOfNamedValue(QueriedValue &value, const FieldPath &field, qsizetyp
     return cell.text || !isInNestedJson(value.fields(), finder) ? cell : QueryCell{QByteArray(secretMask)};
 }
 
-/// `text` comes from QueriedValue::inUtf8(). The cell is Undecodable if it would show guessed characters.
-QueryCell cellOfRecodedField(QueriedValue &text, const QuerySubject &column, qsizetype maxBytes)
-{
-    const QueryCell cell = cellsOfKey(text, {column}, maxBytes).front();
-    QByteArray letters = cell.text.value_or(column.path.join());
-    letters.replace(secretMask, "").replace("…", "");
-    const bool isGuessed = text.isCharsetGuessed() && !isAsciiText(letters);
-    return isGuessed ? QueryCell{.obstacle = QueryVerdict::Undecodable} : cell;
-}
-
 } // namespace
 
 std::vector<QueryCell> cellsOfKey(QueriedValue &value, const QList<QuerySubject> &columns, qsizetype maxBytes)
@@ -176,8 +165,6 @@ std::vector<QueryCell> cellsOfKey(QueriedValue &value, const QList<QuerySubject>
         QueryCell &cell = cells.emplace_back();
         if (!isField(column)) {
             cell = cellOfFact(value, column.kind, maxBytes);
-        } else if (column.kind == QuerySubject::Kind::Field && &value.inUtf8() != &value) {
-            cell = cellOfRecodedField(value.inUtf8(), column, maxBytes);
         } else if (const auto obstacle = column.kind == QuerySubject::Kind::Field
                                              ? value.whyFieldsUnreadable()
                                              : value.whyUnreadable()) {

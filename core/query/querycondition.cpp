@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/query/querycondition.h"
 
+#include "core/base/utf8.h"
 #include "core/kubernetes/valuemarks.h"
 #include "core/query/objectfacts.h"
 #include "core/query/queriedvalue.h"
-#include "core/query/recodedtext.h"
 #include "core/query/verdictlogic.h"
+#include "core/text/charset.h"
 #include "core/values/configline.h"
 #include "core/values/valuedecoder.h"
 
@@ -40,7 +41,7 @@ QueryVerdict evaluateFormat(QueriedValue &value, FieldComparison &comparison, bo
     QueryVerdict verdict = join(comparison.compareText(asStdView(encoding.format)),
                                 comparison.compareText(decoderOf(encoding.format).name));
     if (namesConfigFormat)
-        verdict = join(verdict, comparison.compareText(asStdView(value.inUtf8().fieldFormat())));
+        verdict = join(verdict, comparison.compareText(asStdView(value.fieldFormat())));
     if (isEncrypted(value.bytes()))
         verdict = join(verdict, comparison.compareText("encrypted"));
     for (const QByteArray &id : encoding.wrappers) {
@@ -78,8 +79,7 @@ QueryVerdict evaluateFields(const FieldTree &tree, FieldFinder &finder, FieldCom
 
 bool dependsOnCharset(const QueryNode &node)
 {
-    return node.kind == QueryNode::Kind::Matches || !isAsciiText(node.literal.toUtf8()) ||
-           !isAsciiText(node.subject.path.join());
+    return node.kind == QueryNode::Kind::Matches || !isAsciiText(node.literal.toUtf8());
 }
 
 } // namespace
@@ -116,23 +116,20 @@ QueryVerdict QueryCondition::evaluate(QueriedValue &value)
         return evaluateChildren(value);
     if (!m_finder)
         return evaluateFact(value, *m_comparison);
-    QueriedValue &text = value.inUtf8();
-    return &text == &value ? compareValue(value) : compareRecoded(value, text);
+    const bool isWholeValue = m_node->subject.kind == QuerySubject::Kind::Value;
+    return isWholeValue && value.needsCharset() ? compareBytes(value) : compareValue(value);
 }
 
-QueryVerdict QueryCondition::compareRecoded(QueriedValue &stored, QueriedValue &text)
+QueryVerdict QueryCondition::compareBytes(QueriedValue &value)
 {
-    const bool isField = m_node->subject.kind == QuerySubject::Kind::Field;
+    const QByteArray &bytes = value.decoded().layers.last();
     const bool isNegative = m_comparison->isNegative();
-    QueryVerdict verdict = compareValue(text);
-    if (text.isCharsetGuessed() && dependsOnCharset(*m_node) && (!isField || text.fields()[0].hasItems())) {
-        // The character set was guessed, so trust only a found literal. Any other result is unknown.
-        const bool isFound = verdict == QueryVerdict::Yes && !isNegative && !m_node->isOrder();
-        verdict = isFound ? verdict : QueryVerdict::Undecodable;
-    }
-    // A short binary ID may look like text by chance, so its hexadecimal form is compared too.
-    if (!isField && !stored.whyUnreadable() && stored.bytes().size() <= RecodedText::maxIdBytes)
-        verdict = (isNegative ? bothVerdicts : eitherVerdict)(verdict, compareValue(stored));
+    QueryVerdict verdict = m_comparison->compareText(asStdView(bytes), true);
+    const bool isFound = verdict == QueryVerdict::Yes && !isNegative && !m_node->isOrder();
+    if (!isFound && (dependsOnCharset(*m_node) || hasZerosOfUtf16(bytes)))
+        verdict = QueryVerdict::Undecodable;
+    if (!value.whyUnreadable() && bytes.size() <= QueriedValue::maxIdBytes) // an ID is compared as hex too
+        verdict = (isNegative ? bothVerdicts : eitherVerdict)(verdict, compareValue(value));
     return verdict;
 }
 

@@ -36,8 +36,8 @@ public:
 private:
     [[nodiscard]] QueryVerdict evaluateChildren(QueriedValue &value);
     [[nodiscard]] QueryVerdict compareValue(QueriedValue &value);
-    /// `text` is QueriedValue::inUtf8() of `stored`.
-    [[nodiscard]] QueryVerdict compareRecoded(QueriedValue &stored, QueriedValue &text);
+    /// Compares @value of a value that needs a character set.
+    [[nodiscard]] QueryVerdict compareBytes(QueriedValue &value);
     [[nodiscard]] QueryVerdict evaluateFact(QueriedValue &value, FieldComparison &comparison) const;
     [[nodiscard]] QueryVerdict evaluateLease(KeyLease lease, FieldComparison &comparison) const;
 

@@ -108,12 +108,10 @@ public:
         if (verdict == QueryVerdict::NotChecked)
             tally.addRemark(
                 {QueryRemark::Kind::NotChecked, {QuerySubject::Kind::Problem}, printable(value.key().key)});
-        if (verdict == QueryVerdict::Undecodable && value.inUtf8().isCharsetGuessed())
+        if (verdict == QueryVerdict::Undecodable && value.needsCharset())
             tally.addRemark({QueryRemark::Kind::UnknownCharset});
-        if (verdict == QueryVerdict::No && namesFields && value.isParsed()) {
-            QueriedValue &readable = value.inUtf8();
-            tally.withoutFields += int(!readable.whyFieldsUnreadable() && !readable.fields()[0].hasItems());
-        }
+        if (verdict == QueryVerdict::No && namesFields && value.isParsed())
+            tally.withoutFields += int(!value.whyFieldsUnreadable() && !value.fields()[0].hasItems());
     }
 
     void addUnknownFactRemarks(const QueriedKey &key)
@@ -133,7 +131,7 @@ public:
     {
         const QList<QuerySubject> &subjects = query.subjects();
         const bool areAllFound = !tally.isPresent.isEmpty() && absent.empty();
-        if (areAllFound || subjects.isEmpty() || (namesFields && value.inUtf8().whyFieldsUnreadable()))
+        if (areAllFound || subjects.isEmpty() || (namesFields && value.whyFieldsUnreadable()))
             return;
         if (tally.isPresent.isEmpty()) {
             for (const QuerySubject &subject : subjects) {
@@ -144,7 +142,7 @@ public:
         }
         bool hasNews = false;
         for (auto &[index, finder] : absent) {
-            if (!finder.find(value.inUtf8().fields(), false).empty() || finder.metUnresolvedYamlAlias())
+            if (!finder.find(value.fields(), false).empty() || finder.metUnresolvedYamlAlias())
                 tally.isPresent[index] = hasNews = true;
         }
         if (hasNews)
@@ -158,16 +156,15 @@ public:
         const bool isFound = isMatch && found.shouldSample(value);
         if ((!isSeen && !isFound) || value.whyUnreadable())
             return;
-        QueriedValue &readable = value.inUtf8();
         std::optional<FieldTree> masked;
         const std::optional<Datum> secret =
-            readable.fields()[0].hasItems() ? readable.secretWithMasks() : std::nullopt;
+            value.fields()[0].hasItems() ? value.secretWithMasks() : std::nullopt;
         if (secret)
             masked.emplace().read(*secret);
         if (isSeen)
-            tally.seen.add(masked ? *masked : readable.fields(), value.chosenEncoding());
+            tally.seen.add(masked ? *masked : value.fields(), value.chosenEncoding());
         if (isFound)
-            tally.found.add(masked ? *masked : readable.fields(), value.chosenEncoding());
+            tally.found.add(masked ? *masked : value.fields(), value.chosenEncoding());
     }
 
     const Query query;
@@ -246,9 +243,7 @@ std::vector<MatchingLine> QueryMatcher::matchingLines(const QueriedKey &key, qsi
     if (d->condition)
         d->condition->collectReasons(d->value, QueryVerdict::Yes, reasons);
     d->budget.restart();
-    // The position of a problem refers to the stored bytes, so @problem does not use the UTF-8 copy.
-    QueriedValue &shown = d->query.uses(QuerySubject::Kind::Problem) ? d->value : d->value.inUtf8();
-    return etcdscope::matchingLines(shown, d->plain && d->searchesValues ? &*d->plain : nullptr, reasons,
+    return etcdscope::matchingLines(d->value, d->plain && d->searchesValues ? &*d->plain : nullptr, reasons,
                                     most);
 }
 
@@ -258,7 +253,7 @@ MatchingLine QueryMatcher::excerpt(const QueriedKey &key)
     if (!d->plain || !d->searchesValues || d->plain->inValue(d->value) != QueryVerdict::Yes)
         return {};
     d->budget.restart();
-    return matchingExcerpt(d->value.inUtf8(), *d->plain);
+    return matchingExcerpt(d->value, *d->plain);
 }
 
 } // namespace etcdscope

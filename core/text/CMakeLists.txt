@@ -6,6 +6,8 @@ etcdscope_room(
   charsetproposal.cpp
   codepagewindows.cpp
   codepagewindows.h
+  declaredcharset.cpp
+  declaredcharset.h
   duration.cpp
   duration.h
   naturalorder.cpp

@@ -45,6 +45,11 @@ const KnownCharset &known(Charset charset)
     return *std::ranges::find(knownCharsets, charset, &KnownCharset::charset);
 }
 
+bool isBinaryByte(uchar c)
+{
+    return c < ' ' && (c < '\t' || c > '\r') && c != 0x1b;
+}
+
 Recoded checkedUtf8(QByteArrayView bytes)
 {
     const qsizetype at = firstInvalidUtf8(bytes);
@@ -165,6 +170,22 @@ std::optional<Charset> markedCharset(QByteArrayView bytes)
     if (bytes.startsWith("\xfe\xff"))
         return Charset::Utf16Be;
     return std::nullopt;
+}
+
+bool hasZerosOfUtf16(QByteArrayView bytes)
+{
+    const qsizetype units = std::min<qsizetype>(bytes.size() / 2, 32);
+    qsizetype withZero = 0;
+    for (qsizetype at = 0; at < 2 * units; at += 2) {
+        const auto other = uchar(bytes[at] | bytes[at + 1]);
+        withZero += (bytes[at] == 0 || bytes[at + 1] == 0) && other < 0x7f && !isBinaryByte(other) ? 1 : 0;
+    }
+    return withZero >= 2 && 2 * withZero >= units;
+}
+
+bool needsCharset(QByteArrayView bytes)
+{
+    return std::ranges::any_of(bytes, isBinaryByte) ? hasZerosOfUtf16(bytes) : !bytes.isValidUtf8();
 }
 
 } // namespace etcdscope

@@ -6,8 +6,6 @@ etcdscope_room(
   checkmode.h
   conflictmarkers.cpp
   conflictmarkers.h
-  declaredcharset.cpp
-  declaredcharset.h
   document.cpp
   document.h
   excuses.cpp

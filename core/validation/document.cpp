@@ -2,7 +2,7 @@
 #include "core/validation/document.h"
 
 #include "core/base/utf8.h"
-#include "core/validation/declaredcharset.h"
+#include "core/text/declaredcharset.h"
 #include "core/validation/excuses.h"
 #include "core/values/configfields.h"
 #include "core/values/configline.h"

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/values/valuedecoder.h"
 
+#include "core/text/declaredcharset.h"
 #include "core/values/charsetedit.h"
 #include "core/values/formats/floatwidth.h"
 #include "core/values/formats/formats.h"
@@ -127,13 +128,22 @@ bool fitsByChance(const ValueDecoder &decoder)
     return &decoder == &textDecoder || &decoder == &binaryDecoder || &decoder == &protobufDecoder;
 }
 
+/// The character set that a byte order mark names, or the declaration of XML that is not UTF-8.
+Charset ownCharset(const QByteArray &bytes)
+{
+    const bool mayBeXml = bytes.startsWith('<') || bytes.startsWith(QByteArrayView("\0<", 2));
+    if (mayBeXml && needsCharset(bytes))
+        return DeclaredCharset::ofXml(bytes).value_or(DeclaredCharset()).known.value_or(Charset::Utf8);
+    return markedCharset(bytes).value_or(Charset::Utf8);
+}
+
 DecodedValue detectLayers(DecodedValue value, const DecodingLimits &limits)
 {
     const QByteArray bytes = value.layers.last();
-    if (const Charset marked = markedCharset(bytes).value_or(Charset::Utf8); marked != Charset::Utf8) {
+    if (const Charset own = ownCharset(bytes); own != Charset::Utf8) {
         DecodedValue text = value;
-        text.encoding = withCharset(value.encoding, marked);
-        recodeLayer(text, marked, limits);
+        text.encoding = withCharset(value.encoding, own);
+        recodeLayer(text, own, limits);
         if (holdsText(text))
             return detectFormat(std::move(text), limits);
         if (text.error && settles(Guess::Maybe, text.error))
@@ -260,6 +270,14 @@ Charset charsetOf(const Encoding &encoding)
     return encoding.wrappers.isEmpty()
                ? Charset::Utf8
                : charsetNamed(QString::fromLatin1(encoding.wrappers.last())).value_or(Charset::Utf8);
+}
+
+bool needsCharset(const DecodedValue &value, const Encoding &chosen)
+{
+    const bool mayBeText = value.encoding.format == binaryDecoder.id
+                               ? chosen.format.isEmpty()
+                               : (!chosen.format.isEmpty() || value.error) && decoderOf(value.encoding.format).isText;
+    return mayBeText && value.isUnwrapped() && !value.decryptionProblem && needsCharset(value.layers.last());
 }
 
 Encoding withCharset(Encoding encoding, Charset charset)

@@ -88,9 +88,13 @@ struct EncodedValue
     std::optional<DecodingError> error = {};
 };
 
+/// Whether `value`, which was decoded with `chosen`, may be text that stays unread until the user chooses its
+/// character set.
+[[nodiscard]] bool needsCharset(const DecodedValue &value, const Encoding &chosen);
+
 /// Undoes the wrappers and reads the format. A chosen encoding that does not fit is an error. Detection ends
-/// with "text" or "binary", and takes a character set only from a byte order mark. If a character set is
-/// chosen but no format, it holds for texts without such a mark. Takes some 20 ms for 1 MiB.
+/// with "text" or "binary", and takes a character set only from a byte order mark or an XML declaration. If a
+/// character set is chosen but no format, it holds for texts without such a mark. Takes some 20 ms for 1 MiB.
 ///
 /// A value that Kubernetes has encrypted is decrypted first, whatever the encoding is. The functions below
 /// encrypt it again with the same key and a new nonce, so they never return its clear text.

@@ -38,7 +38,7 @@ etcdscope_sanitized_sources(
   profiledocument profileimport profilejson shellwords sshcommand unusedwords)
 etcdscope_sanitized_sources(
   query bareliteral catalogsampler completion exactdecimal fieldcatalog fieldcomparison fieldfinder fieldtree
-  fieldtreejson kubectlcells kubectlcolumns lenientfields objectfacts recodedtext textescapes
+  fieldtreejson kubectlcells kubectlcolumns lenientfields objectfacts textescapes
   matchinglines plaintextsearch queriedvalue query querycells querycondition querymatcher querynumber
   queryparser querysyntax querytally querytext querytree textpattern textreplacer valuefields)
 etcdscope_sanitized_sources(rpc fieldscanner gatewayjson grpcframes gzip hotdecoder status)

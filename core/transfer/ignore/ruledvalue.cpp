@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/transfer/ignore/ruledvalue.h"
 
+#include "core/base/utf8.h"
 #include "core/query/fieldfinder.h"
-#include "core/query/recodedtext.h"
 #include "core/query/valuefields.h"
 #include "core/values/configfields.h"
 #include "core/values/maskedlines.h"

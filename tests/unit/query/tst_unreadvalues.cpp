@@ -57,25 +57,25 @@ private slots:
         const char *const anyField = "status = active; status != active; has x; status not in (a)";
         const QByteArray gbk = everyday(u"gbk.properties"_s);
         for (const char *const key : {"/k", "/k.properties"}) {
-            row(key, key, gbk, "北京; name = 北京市; db.host ~ old; @value ~ 数据库; @format = binary",
-                "db-new; db.host = x; has port; name = 上海 and has port",
-                "上海; name = 上海; name != 北京市; name > 上海; has 名字; name matches ^.$; @value ~ 上海");
+            row(key, key, gbk, "db-old; @value ~ db-old; @format = binary", "db-new; @value ~ db-new",
+                "北京; 上海; name = 北京市; name != 北京市; db.host ~ old; has port; @value ~ 数据库");
         }
         row("GBK in gzip", "/k", wrapValue({.encoding = {"binary", {"gzip"}}, .layers = {{}, {}}}, gbk),
-            "北京; name ~ 北京", "has port", "上海");
-        row("Latin-1", "/k.properties", everyday(u"latin1.properties"_s),
-            "münchen; port = 80; greeting ~ Grüße", "port != 80; Berlin", "Köln; greeting !~ Köln");
-        row("Latin-1 JSON", "/k", "{\"city\":\"M\xfcnchen\",\"n\":1}", "München; n = 1", "n = 2", "Köln");
+            "db-old", "db-new", "北京; has port");
+        row("Latin-1", "/k.properties", everyday(u"latin1.properties"_s), "greeting; M\\xfcnchen", "Berlin",
+            "münchen; Köln; port = 80; port != 80");
+        row("Latin-1 with escapes", "/k", "a=\xfc\nurl=http\\://a\nb=\\u5317\n", "http://a; 北", "http://b", "京");
+        row("Latin-1 JSON", "/k", "{\"city\":\"M\xfcnchen\",\"n\":1}", "city", "town", "München; n = 1");
         row("an unknown script", "/k", "The title is \x81\xe9\x8f\xff\xe9\x90, and the port is 7",
             "port is 7", "port is 8", "é");
-        row("a Latin-1 word", "/k", "Gr\xf6\xdf\x65", "Größe; @value = Größe; @value = 4772f6df65", "a = ä",
-            "Köln");
+        row("a Latin-1 word", "/k", "Gr\xf6\xdf\x65", "@value ~ Gr; @value = 4772f6df65", "a = ä",
+            "Größe; @value = Größe");
         row("a declared character set", "/k", everyday(u"latin1.xml"_s), "Grüße; name = Grüße; name != Köln",
             "Köln; name = Köln", "");
-        row("UTF-16 without a mark", "/k", recodeFromUtf8("a=1\nb=two\n", Charset::Utf16Le).bytes,
-            "two; a = 1", "three; a = 2", "");
-        row("one bad byte", "/k", "a=1\nname=北京\nb=\xff and some more words\n", "北京; a = 1", "a = 2",
-            "name = 北京");
+        row("UTF-16 without a mark", "/k", recodeFromUtf8("a=1\nb=two\n", Charset::Utf16Le).bytes, "", "",
+            "two; three; a = 1; @value ~ two");
+        row("one bad byte", "/k", "a=1\nname=北京\nb=\xff and some more words\n", "北京", "fewer",
+            "a = 1; name = 北京");
         row("binary", "/k", QByteArray::fromHex("ff0001fe80"), "@value = ff0001fe80", "北京; a = 北京", "");
 
         row("comments", "/k", everyday(u"comment.json"_s), "status = active; sign in; @format = text",
@@ -143,8 +143,10 @@ private slots:
             FormatRules rules;
             rules.set({u"*"_s, encoding});
             QCOMPARE(QueryMatcher(queryOf(u"上海"_s), rules).match({.key = "/k", .value = gbk}), wanted);
-            QCOMPARE(QueryMatcher(queryOf(u"北京"_s), rules).match({.key = "/k", .value = gbk}),
-                     QueryVerdict::Yes);
+            for (const QString &text : {u"北京"_s, u"name = 北京市"_s}) {
+                QCOMPARE(QueryMatcher(queryOf(text), rules).match({.key = "/k", .value = gbk}),
+                         wanted == QueryVerdict::No ? QueryVerdict::Yes : wanted);
+            }
         }
     }
 
@@ -160,13 +162,19 @@ private slots:
         const auto excerpt = [&rules](const QString &query, const QByteArray &value) {
             return QueryMatcher(queryOf(query), rules).excerpt({.key = "/k", .value = value}).text;
         };
-        QCOMPARE(lastLine(u"name ~ 北京"_s, everyday(u"gbk.properties"_s)), "name=北京市");
-        QCOMPARE(excerpt(u"北京"_s, everyday(u"gbk.properties"_s)), "name=北京市");
         QCOMPARE(lastLine(u"status = active"_s, everyday(u"comment.json"_s)), "  \"status\": \"active\"");
         QCOMPARE(lastLine(u"b ~ x"_s, "a: 1\nb: {{ x }}/y\nc: 2\n"), "b: {{ x }}/y");
         QCOMPARE(excerpt(u"北"_s, "a=1\nb=\\u5317\n"), "b=\\u5317");
         QCOMPARE(excerpt(u"北"_s, "a=1\npassword=\\u5317\n"), "password=••••••••");
-        QCOMPARE(excerpt(u"grün"_s, "a=1\npassword=gr\xfcn\n"), "password=••••••••");
+        for (const Encoding &chosen : {Encoding(), Encoding{"text"}, Encoding{"properties"}}) {
+            rules.set({u"*"_s, chosen});
+            QVERIFY(!excerpt(u"password"_s, "a=\xfc\npassword=hunter2\n").contains("hunter2"));
+            QVERIFY(!lastLine(u"password"_s, "a=\xfc\npassword=hunter2\n").contains("hunter2"));
+        }
+        rules.set({u"*"_s, {{}, {"GBK"}}});
+        QCOMPARE(lastLine(u"name ~ 北京"_s, everyday(u"gbk.properties"_s)), "name=北京市");
+        QCOMPARE(excerpt(u"北京"_s, everyday(u"gbk.properties"_s)), "name=北京市");
+        QCOMPARE(excerpt(u"北"_s, "a=1\npassword=\xb1\xb1\n"), "password=••••••••");
     }
 
     void tablesHaveTheirColumns()

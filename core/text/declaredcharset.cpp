@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/validation/declaredcharset.h"
+#include "core/text/declaredcharset.h"
 
 #include <QRegularExpression>
 
