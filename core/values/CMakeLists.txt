@@ -115,8 +115,6 @@ etcdscope_room(
   notation.h
   otherchanges.cpp
   otherchanges.h
-  proposedencoding.cpp
-  proposedencoding.h
   resolution.cpp
   resolution.h
   richcontent.cpp

@@ -2,10 +2,8 @@
 #include "ui/values/valueanalysis.h"
 
 #include "core/base/background.h"
-#include "core/values/proposedencoding.h"
 #include "ui/values/valuereader.h"
 
-#include <tuple>
 #include <utility>
 
 namespace etcdscope {
@@ -13,7 +11,6 @@ namespace etcdscope {
 void ValueAnalysis::forget()
 {
     m_encoding = {};
-    m_proposal.reset();
 }
 
 void ValueAnalysis::look(const QByteArray &value, const QByteArray &saved, const Encoding &chosen)
@@ -27,7 +24,6 @@ void ValueAnalysis::look(const QByteArray &value, const QByteArray &saved, const
         m_encoding = chosen;
     } else if (m_encoding.isAutomatic() && value.size() <= quickValue) {
         const DecodedValue quick = decodeValue(value, chosen, quickLimits);
-        m_proposal = chosen.isAutomatic() ? proposedEncoding(quick) : std::nullopt;
         m_encoding = quick.encoding;
         isKnown = !quick.error;
     }
@@ -37,18 +33,16 @@ void ValueAnalysis::look(const QByteArray &value, const QByteArray &saved, const
         this,
         [=, isCancelled = m_isCancelled] {
             if (!chosen.format.isEmpty() || *isCancelled)
-                return std::tuple(chosen, std::optional<Encoding>());
+                return chosen;
             const bool isDamaged = isEdited && damageOf(saved, value, chosen);
             // What is valid for so many items is of that format.
-            const DecodedValue found =
-                decodeValue(isDamaged ? saved : value, chosen,
-                            {.items = 50'000, .needsTree = false, .isCancelled = isCancelled});
-            return std::tuple(found.encoding, chosen.isAutomatic() ? proposedEncoding(found) : std::nullopt);
+            return decodeValue(isDamaged ? saved : value, chosen,
+                            {.items = 50'000, .needsTree = false, .isCancelled = isCancelled}).encoding;
         },
         [this, isCancelled = m_isCancelled](const auto &found) {
             if (*isCancelled)
                 return;
-            std::tie(m_encoding, m_proposal) = found;
+            m_encoding = found;
             emit changed();
         });
 }

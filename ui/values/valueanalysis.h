@@ -7,7 +7,6 @@
 
 #include <atomic>
 #include <memory>
-#include <optional>
 
 namespace etcdscope {
 
@@ -28,15 +27,12 @@ public:
 
     /// For a damaged value that of the saved one. Automatic while it is not known.
     [[nodiscard]] const Encoding &encoding() const { return m_encoding; }
-    /// See proposedEncoding(). Nothing if an encoding is chosen.
-    [[nodiscard]] const std::optional<Encoding> &proposal() const { return m_proposal; }
 
 signals:
     void changed();
 
 private:
     Encoding m_encoding;
-    std::optional<Encoding> m_proposal;
     std::shared_ptr<std::atomic<bool>> m_isCancelled = std::make_shared<std::atomic<bool>>();
 };
 

@@ -245,7 +245,6 @@ private:
     QTimer m_commit;                    // gathers keystrokes in a large value
     bool m_held = false;                // an edit that edited() was not emitted for
     Call<void> m_committing;            // makes the bytes of a large text
-    std::optional<Encoding> m_proposal; // as of the last updateNote()
     bool m_awaitsEncoding = false;      // the viewer was picked without knowing it
     bool m_expandsStrings = false;      // the formatted view lays out the JSON in strings
     bool m_masksSecrets = false;

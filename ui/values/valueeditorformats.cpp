@@ -53,7 +53,7 @@ void ValueEditor::connectFormats()
             showIn(suitableViewer());
         else if (m_viewer.id == textViewer && m_document.isRecoded() && !m_held)
             showIn(textViewer);
-        else if (m_proposal != m_analysis->proposal())
+        else if (encoding().isBare("binary"))
             updateNote();
         if (shownWidget() == m_cover && !m_hasSecret && !m_findingSecrets.isActive())
             showViewerWidget(); // fillCover() has waited for the format
@@ -264,14 +264,13 @@ void ValueEditor::resumeText(const QByteArray &text)
 
 void ValueEditor::updateNote()
 {
-    m_proposal = m_analysis->proposal();
     m_objectNote->setText(m_viewer.id == decodedViewer ? ObjectText::remarks(m_reader->decoded())
                                                        : QString());
     if (m_viewer.isRich())
         return m_note->sayOfCredential(showsImage() ? CredentialText() : m_credential->shown());
     if (textEditor() && textEditor()->masks().hasUnrecognizedMask())
         return m_note->sayUnrecognizedMask();
-    m_note->update(m_viewer, m_editable && m_document.isLocked(), m_proposal, chosenEncoding().key);
+    m_note->update(m_viewer, m_editable && m_document.isLocked(), {encoding(), {m_document.bytes()}}, chosenEncoding());
 }
 
 void ValueEditor::updateDetection()

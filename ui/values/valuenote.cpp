@@ -10,7 +10,6 @@
 #include "ui/values/objecttext.h"
 #include "ui/values/valuereader.h"
 #include "ui/values/valueviewer.h"
-#include "ui/widgets/charsetbox.h"
 #include "ui/widgets/codeeditor.h"
 #include "ui/widgets/maskview.h"
 #include "ui/widgets/messagebar.h"
@@ -30,14 +29,14 @@ ValueNote::ValueNote(MessageBar &bar, const CodeEditor &text, const ValueReader 
 {
 }
 
-void ValueNote::update(const ValueViewer &viewer, bool isLocked, const std::optional<Encoding> &proposal,
-                       const QByteArray &key)
+void ValueNote::update(const ValueViewer &viewer, bool isLocked, const DecodedValue &stored, const Encoding &chosen)
 {
     const bool isText = viewer.id == textViewer;
-    if (proposal) {
-        propose(*proposal);
+    const DecodedValue &shown = viewer.decodes() ? m_reader.decoded().value : stored;
+    if (shown.encoding.format == "binary" && needsCharset(shown, chosen)) {
+        sayNotUtf8(shown.encoding);
     } else if (viewer.decodes() && m_reader.decoded().value.decryptionProblem) {
-        sayNotDecrypted(*m_reader.decoded().value.decryptionProblem, key);
+        sayNotDecrypted(*m_reader.decoded().value.decryptionProblem, chosen.key);
     } else if (viewer.decodes() && m_reader.error()) {
         sayNotDecoded();
     } else if (isLocked) {
@@ -92,9 +91,9 @@ void ValueNote::offerFile()
             &ValueNote::saveToFileRequested);
 }
 
-void ValueNote::offerCharsets(const QString &words, const Encoding &used)
+void ValueNote::offerCharsets(const Encoding &used)
 {
-    QPushButton *const button = m_bar.addButton(words, QStringLiteral("noteCharsets"));
+    QPushButton *const button = m_bar.addButton(tr("Character Set…"), QStringLiteral("noteCharsets"));
     connect(button, &QPushButton::clicked, this, [this, button, used] {
         auto *const menu = new QMenu(&m_bar); // a choice removes the button
         menu->setAttribute(Qt::WA_DeleteOnClose);
@@ -103,16 +102,12 @@ void ValueNote::offerCharsets(const QString &words, const Encoding &used)
     });
 }
 
-void ValueNote::propose(const Encoding &proposal)
+void ValueNote::sayNotUtf8(const Encoding &used)
 {
-    if (std::exchange(m_proposal, proposal) != proposal)
+    if (std::exchange(m_wrappers, used.wrappers) != used.wrappers)
         m_bar.dismiss(); // the same words can stand for other wrappers
-    const Charset charset = charsetOf(proposal);
-    if (!say(tr("This value is not UTF-8. It may be text in %1.").arg(CharsetBox::label(charset))))
-        return;
-    connect(m_bar.addButton(tr("Read as %1").arg(charsetName(charset)), QStringLiteral("noteReadAs")),
-            &QPushButton::clicked, this, [this, proposal] { emit encodingChosen(Encoding(proposal)); });
-    offerCharsets(tr("Other Character Set…"), withCharset({"binary", proposal.wrappers}, Charset::Utf8));
+    if (say(tr("This value is not UTF-8. If it is text, choose its character set.")))
+        offerCharsets({"binary", used.wrappers});
 }
 
 void ValueNote::sayNotDecrypted(DecryptionProblem problem, const QByteArray &key)
@@ -141,7 +136,7 @@ void ValueNote::sayNotDecoded()
                                                            : tr("%1 The original text is shown.").arg(text)))
         return;
     if (charsetNamed(error.step))
-        offerCharsets(tr("Character Set…"), m_reader.decoded().value.encoding);
+        offerCharsets(m_reader.decoded().value.encoding);
     if (!hasPlace)
         return;
     connect(m_bar.addButton(tr("Go to Error"), QStringLiteral("noteShowPlace")), &QPushButton::clicked, this,
@@ -174,7 +169,7 @@ void ValueNote::sayObstacle(const CodeEditor &editor)
         return;
     offerHex();
     if (isInvalid && &editor == &m_text)
-        offerCharsets(tr("Character Set…"), {"binary"});
+        offerCharsets({"binary"});
 }
 
 /// Until update(), which comes when everything is loaded.

@@ -6,8 +6,6 @@
 
 #include <QObject>
 
-#include <optional>
-
 class QString;
 
 namespace etcdscope {
@@ -16,6 +14,7 @@ class CodeEditor;
 class MessageBar;
 class ValueReader;
 struct CredentialText;
+struct DecodedValue;
 struct ValueViewer;
 
 /// Says in the bar above a value why the viewer does not show all of the value, or why the value cannot be
@@ -30,9 +29,8 @@ public:
     ValueNote(MessageBar &bar, const CodeEditor &text, const ValueReader &reader, QObject *parent);
 
     /// Says what is wrong with the value in `viewer`, or closes the bar. The editor calls this when the
-    /// viewer or the value changes. `proposal` is that of ValueAnalysis. `key` is as Encoding::key.
-    void update(const ValueViewer &viewer, bool isLocked, const std::optional<Encoding> &proposal,
-                const QByteArray &key);
+    /// viewer or the value changes. `stored` has the bytes and their encoding, with nothing unwrapped.
+    void update(const ValueViewer &viewer, bool isLocked, const DecodedValue &stored, const Encoding &chosen);
     /// In place of update(): shows the note of a certificate or a JWT, or closes the bar if it has none.
     void sayOfCredential(const CredentialText &credential);
     void sayLoading();
@@ -51,7 +49,7 @@ signals:
     /// The user wants to see the place where the value could not be decoded.
     void placeRequested(const etcdscope::DecodingError &error);
     void saveToFileRequested();
-    /// The user has accepted the proposed character set, or has chosen another.
+    /// The user has chosen a character set.
     void encodingChosen(const etcdscope::Encoding &encoding);
     /// The user wants to edit a Kubernetes object.
     void unlockRequested();
@@ -64,15 +62,15 @@ private:
     void offerFile();
     void sayNotDecoded();
     void sayNotDecrypted(DecryptionProblem problem, const QByteArray &key);
-    void offerCharsets(const QString &words, const Encoding &used);
-    void propose(const Encoding &proposal);
+    void offerCharsets(const Encoding &used);
+    void sayNotUtf8(const Encoding &used);
     void sayCut(const CodeEditor &editor);
     void sayObstacle(const CodeEditor &editor);
 
     MessageBar &m_bar;
     const CodeEditor &m_text;
     const ValueReader &m_reader;
-    Encoding m_proposal;
+    QByteArrayList m_wrappers; // as of the last sayNotUtf8()
     bool m_offersEncryptionFile = false;
 };
 

@@ -5,6 +5,7 @@
 #include "tests/ui/window/changesfixture.h"
 #include "ui/keytree/keytreedelegate.h"
 #include "ui/keytree/keytreeview.h"
+#include "ui/widgets/charsetbox.h"
 #include "ui/widgets/codeeditor.h"
 
 #include <QApplication>
@@ -87,7 +88,7 @@ private slots:
     {
         server->etcdctl({"put", "/jp"}, japanese());
         open();
-        QVERIFY(goTo("/jp") && w->click("noteReadAs") && retype("7", "8"));
+        QVERIFY(goTo("/jp") && w->click("noteCharsets") && w->pick("Shift-JIS (Japanese)") && retype("7", "8"));
         QKeyEvent typed(QEvent::KeyPress, Qt::Key_Udiaeresis, {}, QStringLiteral("ü"));
         QApplication::sendEvent(editor(), &typed);
         QVERIFY(w->says("valueNote", "line 2, column 6: Shift-JIS does not have the character ü (U+00FC)"));
@@ -120,15 +121,16 @@ private:
         return w->part<CodeEditor>(w->part("valueReader") != nullptr ? "valueReader" : "valueText");
     }
 
-    /// `charset` is the one that has to be proposed; empty if the value needs no choice.
+    /// `charset` is the one that has to be chosen; empty if the value needs no choice.
     void changesOneByte(const QByteArray &key, const QByteArray &value, const QByteArray &charset,
                         const QByteArray &text) const
     {
         server->etcdctl({"put", key}, value);
         QVERIFY(goTo(key));
         if (!charset.isEmpty()) {
-            ETCDSCOPE_SOON(w->says("valueNote", "It may be text in " + charset));
-            QVERIFY(w->has("valueHex") && w->click("noteReadAs"));
+            ETCDSCOPE_SOON(w->says("valueNote", "This value is not UTF-8. If it is text, choose its character set."));
+            QVERIFY(w->has("valueHex") && w->click("noteCharsets") &&
+                    w->pick(CharsetBox::label(charsetNamed(QString::fromLatin1(charset)).value()).toUtf8().constData()));
         }
         ETCDSCOPE_SOON(editor() && editor()->toPlainText().toUtf8().contains(text));
         QVERIFY(w->part("valueAsText")->property("checked").toBool());

@@ -5,7 +5,6 @@
 #include "core/values/charsetedit.h"
 #include "core/values/decodingerror.h"
 #include "core/values/encoding.h"
-#include "core/values/proposedencoding.h"
 #include "core/values/secret.h"
 #include "core/values/valuedecoder.h"
 #include "core/values/valueline.h"
@@ -33,7 +32,7 @@ class TestCharsetValues final : public QObject
     Q_OBJECT
 
 private slots:
-    void textIsProposedButNeverAssumed_data()
+    void textIsReadOnceItsSetIsChosen_data()
     {
         QTest::addColumn<Charset>("charset");
         QTest::addColumn<QByteArray>("text");
@@ -47,21 +46,24 @@ private slots:
         QTest::newRow("UTF-16 without a mark")
             << Charset::Utf16Be << QByteArray(R"(["Genève", 7])") << QStringLiteral("UTF-16BE > JSON");
     }
-    void textIsProposedButNeverAssumed()
+    void textIsReadOnceItsSetIsChosen()
     {
         QFETCH(const Charset, charset);
         QFETCH(const QByteArray, text);
         QFETCH(const QString, name);
         const QByteArray value = stored(text, charset);
         QCOMPARE(valueLine(value).kind, ValueLine::Kind::Binary);
-        const Encoding proposal = proposedEncoding(decodeValue(value)).value_or(Encoding());
-        const DecodedValue read = decodeValue(value, proposal);
+        QVERIFY(needsCharset(decodeValue(value), {}));
+        const Encoding chosen = withCharset({}, charset);
+        const DecodedValue read = decodeValue(value, chosen);
+        QVERIFY(!needsCharset(read, chosen));
         QCOMPARE(encodingName(read.encoding), name);
         QCOMPARE(read.layers.last(), text);
-        QCOMPARE(valueLine(value, proposal).text, QString::fromUtf8(text.simplified()));
+        QCOMPARE(valueLine(value, chosen).text, QString::fromUtf8(text.simplified()));
 
         const QByteArray packed = wrapValue({{"binary", {"gzip"}}}, value);
-        const Encoding inside = proposedEncoding(decodeValue(packed)).value_or(Encoding());
+        QVERIFY(needsCharset(decodeValue(packed), {}));
+        const Encoding inside = withCharset({.wrappers = {"gzip"}}, charset);
         QCOMPARE(encodingName(decodeValue(packed, inside).encoding), QStringLiteral("gzip > ") + name);
     }
 
@@ -73,19 +75,22 @@ private slots:
               "89504e470d0a1a0a0000000d4948445200000280000001e0",
               "6b3873000a090a0276311203506f64120d0a0b0a037765621a0473686f70"}) {
             const QByteArray value = QByteArray::fromHex(hex);
-            QVERIFY2(!proposedEncoding(decodeValue(value)), hex);
+            QVERIFY2(!needsCharset(decodeValue(value), {}), hex);
             if (decodeValue(value).encoding.format != "binary" || value.contains("PNG"))
                 QVERIFY2(decodeValue(value, western).encoding == decodeValue(value).encoding, hex);
         }
-        QRandomGenerator random(testSeed(7));
-        int proposed = 0;
-        for (int run = 0; run < 2'000; ++run) {
-            QByteArray id(16 << run % 3, '\0'); // UUIDs and hashes
-            for (char &byte : id)
-                byte = char(random.bounded(256));
-            proposed += proposedEncoding(decodeValue(id)) ? 1 : 0;
+    }
+
+    void anXmlDeclarationNeedsNoChoice()
+    {
+        for (const Charset charset : {Charset::Latin1, Charset::Gbk, Charset::Utf16Le, Charset::Utf16Be}) {
+            const QByteArray text = "<?xml version='1.0' encoding='" + charsetName(charset).toLatin1() + "'?><a>ü 7</a>";
+            const QByteArray value = stored(text, charset);
+            const ValueText shown = textOfValue(value, {});
+            QCOMPARE(charsetOf(shown.value.encoding), charset);
+            QCOMPARE(shown.text, text);
+            QCOMPARE(valueOfText(shown, QByteArray(text).replace('7', '9')).bytes, QByteArray(value).replace('7', '9'));
         }
-        QVERIFY2(proposed <= 10, QByteArray::number(proposed).constData());
     }
 
     void aByteOrderMarkNeedsNoChoiceAndStays()
