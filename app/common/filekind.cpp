@@ -186,15 +186,15 @@ RecognisedFile recogniseFolder(const QString &path)
     return {.kind = hasLog ? FileKind::OtherFolder : FileKind::KeyFolder, .path = path};
 }
 
-/// Reads the start of a text file. If it is not UTF-8, uses a guessed character set and puts it in `options`.
+/// Reads the start of a text file. Only ASCII tells what a file is, so Latin-1 without zero bytes stands in for an
+/// unknown character set, and is put in `options`. Whoever opens the file asks for the real one.
 QByteArray textHeadOf(const QString &path, TextOptions &options)
 {
-    TextInput input(path, options);
-    QByteArray head = input.peek(fileHeadSize);
-    if (!input.fault() || !input.fault()->proposed)
-        return head;
-    options.charset = input.fault()->proposed;
-    return TextInput(path, options).peek(fileHeadSize);
+    const QByteArray head = TextInput(path, {.charset = Charset::Utf8, .acceptsAnyBytes = true}).peek(fileHeadSize);
+    if (!needsCharset(head))
+        return TextInput(path).peek(fileHeadSize);
+    options.charset = Charset::Latin1;
+    return TextInput(path, options).peek(fileHeadSize).replace('\0', QByteArrayView());
 }
 
 /// The archive or compression format that remains after one layer of gzip or zstd is removed; empty if none.
@@ -222,8 +222,8 @@ RecognisedFile recogniseText(const QFileInfo &info, FileKind otherwise)
         return asKind(FileKind::ServerLog);
     const std::optional<ImportFormat> format = recogniseFormat(head, path);
     options.limit = maxConnectionsFileSize;
-    if (const WholeText whole = readWholeText(path, options);
-        !whole.fault && (holdsConnections(whole.utf8) || holdsCommands(whole.utf8, format)))
+    const QByteArray whole = readWholeText(path, options).utf8.replace('\0', QByteArrayView());
+    if (!whole.isEmpty() && (holdsConnections(whole) || holdsCommands(whole, format)))
         return asKind(FileKind::Connections);
     return asKind(!format                                ? otherwise
                   : format == ImportFormat::EtcdctlPlain ? FileKind::PlainOutput

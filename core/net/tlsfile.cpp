@@ -53,8 +53,11 @@ public:
         if (bytes.startsWith("\x30\x82"))
             return markDamaged(line);
         WholeText text = wholeTextOf(bytes, {.limit = TlsFile::maxSize});
-        if (text.fault && text.fault->cause == TextFault::Cause::NotInCharset) // not UTF-8: retry as Latin-1
-            text = wholeTextOf(bytes, {.charset = Charset::Latin1, .limit = TlsFile::maxSize});
+        if (text.fault && text.fault->cause == TextFault::Cause::NotInCharset) {
+            // PEM is ASCII, which this reads in every character set.
+            text = wholeTextOf(bytes, {.charset = Charset::Latin1, .limit = TlsFile::maxSize, .keepsLineEnds = true});
+            text = text.fault ? text : wholeTextOf(text.utf8.replace('\0', QByteArrayView()));
+        }
         if (text.fault) {
             if (depth == 0)
                 setKindFromTextFault(*text.fault);

@@ -3,7 +3,6 @@ etcdscope_room(
   SOURCES
   charset.cpp
   charset.h
-  charsetproposal.cpp
   codepagewindows.cpp
   codepagewindows.h
   declaredcharset.cpp

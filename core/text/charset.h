@@ -53,8 +53,4 @@ struct Recoded
 /// Whether `bytes` are no UTF-8 text, but could be text in some other character set.
 [[nodiscard]] bool needsCharset(QByteArrayView bytes);
 
-/// Guesses the character set in which `bytes` look most like text; std::nullopt if there is none. Show the
-/// guess to the user, unless it is UTF-8 or comes from a byte order mark. Only the first 64 KiB are examined.
-[[nodiscard]] std::optional<Charset> proposedCharset(QByteArrayView bytes);
-
 } // namespace etcdscope

@@ -155,10 +155,9 @@ struct TextInput::State
         std::optional<Charset> charset = markedCharset(unpacked);
         if (!charset)
             charset = options.charset;
-        if (!charset && unpacked.left(64).contains('\0')) {
-            const std::optional<Charset> proposed = proposedCharset(unpacked);
-            if (proposed == Charset::Utf16Le || proposed == Charset::Utf16Be)
-                charset = proposed;
+        if (!charset && !stop && hasZerosOfUtf16(unpacked)) {
+            stop = {.cause = NotInCharset, .line = 1, .hasZerosOfUtf16 = true};
+            unpacked.clear();
         }
         facts.charset = charset.value_or(Charset::Utf8);
         if (options.acceptsAnyBytes && (charset == Charset::Utf16Le || charset == Charset::Utf16Be))
@@ -180,25 +179,11 @@ struct TextInput::State
         const Recoded recoded = recodeToUtf8(unpacked, facts.charset);
         if (!recoded.ok() && (!recoded.isCutOff || isExhausted) && !stop) {
             const qint64 line = lineEnds + lineEndsIn(held + recoded.bytes) + 1;
-            const std::optional<Charset> proposed = proposeCharsetAt(recoded.failedAt);
-            stop = {.cause = NotInCharset, .line = line, .charset = facts.charset, .proposed = proposed};
+            stop = {.cause = NotInCharset, .line = line, .charset = facts.charset};
         }
         unpacked.remove(0, recoded.ok() ? unpacked.size() : recoded.failedAt);
         hasEnded = isExhausted || stop;
         return recoded.bytes;
-    }
-
-    std::optional<Charset> proposeCharsetAt(qsizetype offset)
-    {
-        if (facts.charset == Charset::Utf16Le || facts.charset == Charset::Utf16Be)
-            return std::nullopt;
-        unpackPiece();
-        // Back up to a character boundary. In a multi-byte charset, a byte below '0' is never a second byte.
-        while (offset > 0 && uchar(unpacked[offset - 1]) >= '0')
-            --offset;
-        const std::optional<Charset> proposed =
-            proposedCharset(QByteArrayView(unpacked).sliced(std::max<qsizetype>(offset - 1, 0)));
-        return proposed != facts.charset ? proposed : std::nullopt;
     }
 
     void appendToReady(const QByteArray &piece, bool isFirst)

@@ -23,7 +23,7 @@ struct TextFault
         LongLine,     ///< `line` has more than `limit` bytes
         Damaged,      ///< the compressed data is damaged or truncated; `detail` names its format
         Archive,      ///< an unsupported archive or compression, such as zip or tar; `detail` names it
-        NotInCharset, ///< `line` is not valid in `charset`; `proposed` may have a charset that fits
+        NotInCharset, ///< `line` is not valid in `charset`
         Cancelled,
     };
 
@@ -33,13 +33,12 @@ struct TextFault
     qint64 size = -1;
     qint64 limit = 0;
     Charset charset = Charset::Utf8;
-    std::optional<Charset> proposed = {};
+    bool hasZerosOfUtf16 = false; ///< the reason for NotInCharset; the file has no byte order mark
 };
 
 struct TextOptions
 {
-    /// The file's character set, unless a byte order mark overrides it. Without either, the file is read as
-    /// UTF-16 if it looks like that, and otherwise as UTF-8. TextFault::proposed may suggest another one.
+    /// The file's character set, unless a byte order mark overrides it. Without either, it is UTF-8.
     std::optional<Charset> charset = {};
     qint64 limit = -1;          ///< maximum bytes of the file, also after decompression; -1 = no limit
     bool keepsLineEnds = false; ///< false: CRLF and CR become LF

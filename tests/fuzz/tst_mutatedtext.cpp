@@ -69,15 +69,6 @@ private slots:
         }
     }
 
-    void proposals()
-    {
-        parseMutations(recodeFromUtf8("title=用户中心", Charset::Gbk).bytes, [](const QByteArray &bytes) {
-            const std::optional<Charset> charset = proposedCharset(bytes);
-            [&] { QVERIFY(!charset || recodeToUtf8(bytes, *charset).ok()); }();
-            return charset.has_value();
-        });
-    }
-
     void numbers()
     {
         parseMutations("-1,234,567", [](const QByteArray &bytes) {

@@ -303,12 +303,8 @@ void ImportDialog::readFile(std::optional<Charset> charset)
         [this, charset](const WholeText &text) {
             const bool isOther = text.fault && text.fault->cause == TextFault::Cause::NotInCharset;
             m_charsetRow->setVisible(charset || isOther);
-            if (charset || !isOther || !text.fault->proposed)
-                return takeText(text);
-            m_charset->setCharset(*text.fault->proposed);
-            m_charsetHint = textFaultSentence(*text.fault);
-            QMetaObject::invokeMethod(
-                this, [this] { readFile(m_charset->charset()); }, Qt::QueuedConnection);
+            m_charset->setCharset(text.facts.charset);
+            takeText(text);
         });
 }
 
@@ -320,8 +316,6 @@ void ImportDialog::takeText(const WholeText &text)
         show({});
         return showProblem(textFaultSentence(*text.fault));
     }
-    if (const QString hint = std::exchange(m_charsetHint, {}); !hint.isEmpty())
-        m_message->showMessage(Severity::Warning, hint);
     const QString commands = QString::fromUtf8(text.utf8);
     const bool isExport = looksLikeExport(commands);
     if (isExport && m_charsetRow->isHidden())

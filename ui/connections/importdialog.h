@@ -70,7 +70,6 @@ private:
     QLineEdit *m_passphrase;
     QWidget *m_charsetRow; // shown while the file at m_path is not UTF-8
     CharsetBox *m_charset;
-    QString m_charsetHint;
     QString m_path;
     QByteArray m_encrypted;
     Call<void> m_reading;

@@ -39,9 +39,10 @@ public:
                             "workbook as CSV.")
                        : tr("The file is compressed with %1. Extract it first.").arg(fault.detail);
         case NotInCharset:
-            return fault.proposed ? tr("Line %1 is not %2. It looks like %3.")
-                                        .arg(line, charsetName(fault.charset), charsetName(*fault.proposed))
-                                  : tr("Line %1 is not %2.").arg(line, charsetName(fault.charset));
+            return (fault.hasZerosOfUtf16
+                        ? tr("The file has the zero bytes of UTF-16, but no byte order mark.")
+                        : tr("Line %1 is not %2.").arg(line, charsetName(fault.charset))) +
+                   u' ' + tr("To convert the file, run “iconv -f CHARSET -t UTF-8” with its character set.");
         case Cancelled:
             break;
         }

@@ -15,6 +15,7 @@
 #include "ui/transfer/placeform.h"
 #include "ui/transfer/queryrows.h"
 #include "ui/transfer/transfertext.h"
+#include "ui/widgets/charsetbox.h"
 #include "ui/widgets/emptyview.h"
 #include "ui/widgets/flatstyle.h"
 #include "ui/widgets/formlayout.h"
@@ -277,9 +278,12 @@ void CopyPage::offerAnswers(const TransferFailure &failure)
             Qt::QueuedConnection);
     };
     setButtonRole(*m_preview, ButtonRole::Ordinary); // it would only fail in the same way
-    if (fault.cause == ImportFault::Cause::Text && fault.text.proposed) {
-        offer(tr("Read as %1").arg(charsetName(*fault.text.proposed)), "copyProposedCharset",
-              [&fault](ImportChoice &choice) { choice.charset = fault.text.proposed; });
+    if (fault.cause == ImportFault::Cause::Text && fault.text.cause == TextFault::Cause::NotInCharset) {
+        connect(message().addButton(tr("Choose Character Set…"), QStringLiteral("copyChooseCharset")),
+                &QPushButton::clicked, this, [this] {
+                    m_parts.sides[0]->setOpen(true);
+                    m_source->options()->findChild<CharsetBox *>()->setFocus(Qt::OtherFocusReason);
+                });
     } else if (isRepeat || fault.cause == ImportFault::Cause::NameTwice) {
         offer(tr("Last One Wins"), "copyLastWins", [](ImportChoice &choice) { choice.lastWins = true; });
     } else if (fault.cause == ImportFault::Cause::UnclearHeader) {

@@ -199,8 +199,8 @@ void TestPasting::anotherCharacterSetCanBeChosen()
     choose(fileWith("ETCDCTL_ENDPOINTS=a:1\nETCDCTL_USER=j\xfcrg\n"));
     auto *const box = part<CharsetBox>("import.charset");
     QTRY_VERIFY(box->isVisible());
-    QTRY_COMPARE(found(), u"Found: a:1, the user jürg"_s);
-    QVERIFY2(part<MessageBar>("import.message")->text().contains(u"not UTF-8"),
+    QCOMPARE(box->charset(), Charset::Utf8);
+    QVERIFY2(part<MessageBar>("import.message")->text().contains(u"Line 2 is not UTF-8"),
              qPrintable(part<MessageBar>("import.message")->text()));
     box->setCharset(Charset::Windows1251);
     emit box->activated(box->currentIndex());

@@ -12,6 +12,7 @@
 #include "ui/keyeditor/external/editorcommand.h"
 #include "ui/keys/keysworkspace.h"
 #include "ui/values/valueeditor.h"
+#include "ui/widgets/charsetbox.h"
 #include "ui/window/sessionview.h"
 #include "ui/workspace/sheet.h"
 
@@ -315,9 +316,11 @@ protected:
         QVERIFY(trigger("view.keys") && trigger("keys.import") && click("fromSide") && waitFor("fromFile"));
         look("the source of an import");
         m_view->findChild<QWidget *>(QStringLiteral("fromFile"))->setProperty("text", table.fileName());
-        QVERIFY(click("copyPreview") && waitFor("copyProposedCharset"));
+        QVERIFY(click("copyPreview") && waitFor("copyChooseCharset"));
         look("a file that is not UTF-8");
-        QVERIFY(click("copyProposedCharset") && waitFor("copyStart"));
+        QVERIFY(click("copyChooseCharset"));
+        m_view->findChild<CharsetBox *>(QStringLiteral("fromCharset"))->setCharset(Charset::Windows1252);
+        QVERIFY(click("copyPreview") && waitFor("copyStart"));
         look("the preview of a table");
         for (const char *form : {"fromSide", "toSide", "copyOptions"}) {
             QVERIFY(click(form));

@@ -157,16 +157,19 @@ private slots:
         QCOMPARE(stored(), expected);
     }
 
-    void anotherCharacterSetIsProposedAndNotTakenUnasked()
+    void anotherCharacterSetHasToBeChosen()
     {
         QVERIFY(previewOf("a.env", "A=1\nCITY=Z\xfcrich\n") &&
-                w->says("copyMessage", "Line 2 is not UTF-8. It looks like Windows-1252."));
+                w->says("copyMessage", "Line 2 is not UTF-8."));
         QVERIFY(!w->has("copyStart"));
         QCOMPARE(w->part<QComboBox>("fromCharset")->currentText(), u"UTF-8"_s);
         QVERIFY(w->choose("fromCharset", "Windows-1251") && !w->has("copyMessage") &&
                 w->click("copyPreview") && w->says("copyEffect", "(Windows-1251)"));
         QVERIFY(w->choose("fromCharset", "UTF-8") && w->click("copyPreview") &&
-                w->click("copyProposedCharset") && w->says("copyEffect", "(Windows-1252)") && copyAll());
+                w->click("copyChooseCharset"));
+        QCOMPARE(w->part("fromCharset")->window()->focusWidget(), w->part("fromCharset"));
+        QVERIFY(w->choose("fromCharset", "Windows-1252") && w->click("copyPreview") &&
+                w->says("copyEffect", "(Windows-1252)") && copyAll());
         QCOMPARE(stored(), "A=1 CITY=Zürich");
     }
 

@@ -547,7 +547,7 @@ private Q_SLOTS:
         const QByteArray line = lineAt(1, "anything");
         const QByteArray escaped = line.trimmed().replace('"', "\\\"");
         QTest::newRow("JSON") << line << true;
-        QTest::newRow("UTF-16") << recodeFromUtf8(line, Charset::Utf16Le).bytes << true;
+        QTest::newRow("UTF-16") << "\xff\xfe" + recodeFromUtf8(line, Charset::Utf16Le).bytes << true;
         QTest::newRow("after damage") << "\xff\xc3\n" + QByteArray(99, '\0') + line << true;
         QTest::newRow("text") << "2026-01-01 00:00:00.1 I | mvcc: store.index: compact 5\n"_ba << true;
         QTest::newRow("raft") << raftTextAt(1, "a1 became follower at term 2") << true;
@@ -709,7 +709,7 @@ private Q_SLOTS:
         QTest::newRow("not UTF-8, fenced") << "```json\n" + bad << 1 << QString();
         QTest::newRow("not UTF-8, gzip") << bad << 1 << u"gzip"_s;
         QTest::newRow("not UTF-8, zstd") << bad << 1 << u"zstd"_s;
-        QTest::newRow("UTF-16") << wide + wide << 0 << QString();
+        QTest::newRow("UTF-16") << "\xff\xfe" + wide + wide << 0 << QString();
         QTest::newRow("half a UTF-16 pair")
             << "\xff\xfe" + wide + QByteArray("x\x00\x00\xd8\n\x00", 6) + wide << 1 << QString();
         QTest::newRow("NULs") << half + QByteArray(200'001, '\0') + half << 1 << QString();

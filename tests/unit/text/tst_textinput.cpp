@@ -54,12 +54,11 @@ class TestTextInput : public QObject
 private slots:
     void everyWayOfSavingGivesTheSameLines();
     void aFenceCountsOnlyAroundTheWholeText();
-    void anotherCharacterSetIsProposedAndNeverTaken();
+    void anotherCharacterSetHasToBeChosen();
     void damageIsNotTakenForTheEnd();
     void limitsAreKept();
     void whatIsNoTextFileIsNamed();
-    void proposals_data();
-    void proposals();
+    void utf16WithoutAMarkHasToBeChosen();
     void noCharacterIsReplaced();
 };
 
@@ -105,7 +104,6 @@ void TestTextInput::everyWayOfSavingGivesTheSameLines()
         QCOMPARE(input.facts().isFenced, isFenced);
         QCOMPARE(input.bytesRead(), bytes.size());
     }
-    QCOMPARE(wholeTextOf(savedAs("a=Zürich", Charset::Utf16Le)).utf8, "a=Zürich");
 }
 
 void TestTextInput::aFenceCountsOnlyAroundTheWholeText()
@@ -116,7 +114,7 @@ void TestTextInput::aFenceCountsOnlyAroundTheWholeText()
     QCOMPARE(pastedText(QStringLiteral("\ufeff ~~~sh\r\nls\r\n~~~\r\n")), QStringLiteral(" \nls\n\n"));
 }
 
-void TestTextInput::anotherCharacterSetIsProposedAndNeverTaken()
+void TestTextInput::anotherCharacterSetHasToBeChosen()
 {
     const QByteArray text = QByteArray("a=b\r\n").repeated(20'000) + "name=订单服务\r\n";
     const QByteArray bytes = savedAs(text, Charset::Gbk);
@@ -127,13 +125,11 @@ void TestTextInput::anotherCharacterSetIsProposedAndNeverTaken()
     QVERIFY(input.fault());
     QCOMPARE(input.fault()->cause, TextFault::Cause::NotInCharset);
     QCOMPARE(input.fault()->line, 20'001);
-    QCOMPARE(input.fault()->proposed, Charset::Gbk);
     QCOMPARE(wholeTextOf(bytes, {.charset = Charset::Gbk, .keepsLineEnds = true}).utf8, text);
 
     const WholeText cutOff = wholeTextOf("a\ncaf\xe9");
     QVERIFY(cutOff.fault);
     QCOMPARE(cutOff.fault->line, 2);
-    QCOMPARE(cutOff.fault->proposed, Charset::Windows1252);
 }
 
 void TestTextInput::damageIsNotTakenForTheEnd()
@@ -190,37 +186,20 @@ void TestTextInput::whatIsNoTextFileIsNamed()
     QCOMPARE(wholeTextOf("PK\x03\x04rest").fault.value_or(TextFault()).detail, QStringLiteral("zip"));
 }
 
-void TestTextInput::proposals_data()
+void TestTextInput::utf16WithoutAMarkHasToBeChosen()
 {
-    QTest::addColumn<QByteArray>("bytes");
-    QTest::addColumn<QString>("proposed");
-    const auto rows = [](Charset charset, const QByteArrayList &texts) {
-        for (const QByteArray &text : texts) {
-            QTest::newRow((charsetName(charset).toUtf8() + ' ' + text).constData())
-                << savedAs(text, charset) << charsetName(charset);
+    for (const Charset charset : {Charset::Utf16Le, Charset::Utf16Be}) {
+        for (const char *const text : {"a=1\n", "a=Zürich", "名=1\n"}) {
+            const QByteArray bytes = savedAs(text, charset);
+            for (const bool acceptsAnyBytes : {false, true}) {
+                const WholeText refused = wholeTextOf(bytes, {.acceptsAnyBytes = acceptsAnyBytes});
+                QVERIFY2(refused.fault && refused.fault->hasZerosOfUtf16, text);
+            }
+            QCOMPARE(wholeTextOf(bytes, {.charset = charset}).utf8, text);
         }
-    };
-    rows(Charset::Utf8, {"plain", "Zürich 订单"});
-    rows(Charset::Windows1252, {"town=Köln\n", "Größe", "café", "it’s", "25 °C", "5 €", "“quoted” – so",
-                                "configuração do serviço", "déjà à Genève", "ÄNDERUNG"});
-    rows(Charset::Gbk, {"title=用户中心", "中文", "sex=男;", "数据库连接失败，请重试。", "北京市"});
-    rows(Charset::ShiftJis, {"表示=設定ファイル\n", "東京", "ありがとう"});
-    rows(Charset::Big5, {"資料庫連線設定", "台北市政府"});
-    rows(Charset::EucKr, {"데이터베이스 연결 설정"});
-    rows(Charset::Windows1251, {"город=Москва", "настройки сервиса"});
-    rows(Charset::Utf16Le, {"a=1\r\n", "\xef\xbb\xbf订单"});
-    rows(Charset::Utf16Be, {"a=1\r\n"});
-    QTest::newRow("protobuf") << QByteArray("\x0a\x03key\x10\x96\x01") << QString();
-    QTest::newRow("number") << QByteArray::fromHex("00000000000000ff") << QString();
-    QTest::newRow("numbers") << QByteArray::fromHex("0100020003000400") << QString();
-}
-
-void TestTextInput::proposals()
-{
-    QFETCH(QByteArray, bytes);
-    QFETCH(QString, proposed);
-    const std::optional<Charset> charset = proposedCharset(bytes);
-    QCOMPARE(charset ? charsetName(*charset) : QString(), proposed);
+    }
+    for (const char *const hex : {"000000000000007f", "0100020003000400", "6b65790a00760a"})
+        QVERIFY2(!wholeTextOf(QByteArray::fromHex(hex)).fault, hex);
 }
 
 void TestTextInput::noCharacterIsReplaced()
