@@ -211,28 +211,6 @@ std::unique_ptr<ServerStream> Kv::openRangeStream(const RangeQuery &query, Range
     return std::make_unique<RangeStreamCall>(m_channel, toMessage(query), decoder, options);
 }
 
-Call<etcdserverpb::PutResponse> Kv::put(const PutQuery &query, int deadline)
-{
-    return m_channel.call<etcdserverpb::PutResponse>(methods::put, toMessage(query),
-                                                     optionsFor(query.key, deadline));
-}
-
-Call<etcdserverpb::DeleteRangeResponse> Kv::deleteRange(const DeleteQuery &query, int deadline)
-{
-    return m_channel.call<etcdserverpb::DeleteRangeResponse>(methods::deleteRange, toMessage(query),
-                                                             optionsFor(query.range.key, deadline));
-}
-
-Call<etcdserverpb::TxnResponse> Kv::txn(const Txn &txn, int deadline)
-{
-    return this->txn(txn, optionsFor({}, deadline))
-        .transform([](const Result<TxnAnswer> &answer) -> Result<etcdserverpb::TxnResponse> {
-            if (!answer)
-                return answer.error();
-            return **answer;
-        });
-}
-
 Call<TxnAnswer> Kv::txn(const Txn &txn, CallOptions options)
 {
     const auto &steps = txn.message().success();

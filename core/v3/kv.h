@@ -138,14 +138,8 @@ public:
     [[nodiscard]] std::unique_ptr<ServerStream> openRangeStream(const RangeQuery &query,
                                                                 RangeDecoder &decoder, int deadline = 60'000);
 
-    [[nodiscard]] Call<etcdserverpb::PutResponse> put(const PutQuery &query, int deadline = 10'000);
-    [[nodiscard]] Call<etcdserverpb::DeleteRangeResponse> deleteRange(const DeleteQuery &query,
-                                                                      int deadline = 10'000);
-
-    /// If `txn` only reads, the call says so, and a read-only session lets it pass.
-    [[nodiscard]] Call<etcdserverpb::TxnResponse> txn(const Txn &txn, int deadline = 10'000);
-    /// The same with further options. What the policy needs to know is taken from `txn`, whatever `options`
-    /// say.
+    /// If `txn` only reads, the call says so, and a read-only session lets it pass. What the policy needs to
+    /// know is taken from `txn`, whatever `options` say.
     [[nodiscard]] Call<TxnAnswer> txn(const Txn &txn, CallOptions options);
 
     /// Discards the history before `revision`. With `physical`, the answer comes only when the space is free.

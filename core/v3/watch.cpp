@@ -182,16 +182,6 @@ bool Watch::requestProgress()
     return true;
 }
 
-qint64 Watch::nextRevision() const
-{
-    return m_decoder->next;
-}
-
-qint64 Watch::compactRevision() const
-{
-    return m_decoder->compactRevision;
-}
-
 quint64 Watch::clusterId() const
 {
     return m_decoder->clusterId;

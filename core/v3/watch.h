@@ -43,15 +43,15 @@ public:
     /// A response is complete, in however many parts it came. So all events of one revision come before this
     /// call, or all after it. `events` is the number of events; 0 means a progress notification. `revision`
     /// is the store's revision at that time. While the watch is catching up, it is greater than that of the
-    /// last event. So never resume from it after a response with events; use Watch::nextRevision().
+    /// last event. So never resume from it after a response with events, but from the last event.
     virtual void responseEnded(qint64 revision, qint64 events) = 0;
 };
 
 /// One watch on its own stream. The request has `hasleader`, so that a member that loses its leader ends the
 /// watch instead of going silent. Responses are split into fragments if the channel can only take whole
-/// messages. The watch does not reconnect: its owner makes a new one that starts at nextRevision(). Some
-/// servers send events older than the requested revision; they are dropped. The creator owns the watch, and
-/// destroying it ends the watch on the server. The sink is borrowed.
+/// messages. The watch does not reconnect: its owner makes a new one that starts after the last complete
+/// response. Some servers send events older than the requested revision; they are dropped. The creator owns
+/// the watch, and destroying it ends the watch on the server. The sink is borrowed.
 class Watch final : public QObject
 {
     Q_OBJECT
@@ -70,14 +70,6 @@ public:
 
     /// Asks the server for a progress notification. Returns false when the transport cannot do this.
     bool requestProgress();
-
-    /// The revision at which a new watch should start: the start revision, or the one after the last event of
-    /// the last complete response. Events passed on since the last responseEnded() are sent again, because
-    /// their revision may have been incomplete. 0 before a watch without start revision was created.
-    [[nodiscard]] qint64 nextRevision() const;
-
-    /// After finished() with Compacted: the oldest revision that the server still has. Otherwise 0.
-    [[nodiscard]] qint64 compactRevision() const;
 
     /// The id of the cluster; 0 until it answers.
     [[nodiscard]] quint64 clusterId() const;

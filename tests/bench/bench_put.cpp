@@ -3,6 +3,7 @@
 // as the cluster takes them or at a rate. The last put is a mark, `bench/mark`, whose value is when it was
 // sent.
 #include "core/rpc/channelprobe.h"
+#include "core/rpc/methods.h"
 #include "core/v3/kv.h"
 #include "tests/bench/benchkeys.h"
 #include "tests/bench/benchsupport.h"
@@ -55,13 +56,20 @@ struct Writer
             mark();
     }
 
+    [[nodiscard]] Call<etcdserverpb::PutResponse> send(const v3::PutQuery &query) const
+    {
+        CallOptions options;
+        options.deadline = 60'000;
+        return channel->call<etcdserverpb::PutResponse>(methods::put, v3::toMessage(query), options);
+    }
+
     void put(size_t slot, const QByteArray &key, const QByteArray &value)
     {
         v3::PutQuery query;
         query.key = key;
         query.value = value;
         ++underWay;
-        calls[slot] = v3::Kv(*channel).put(query, 60'000);
+        calls[slot] = send(query);
         calls[slot].then(QCoreApplication::instance(),
                          [this, slot](Result<etcdserverpb::PutResponse> result) {
                              --underWay;
@@ -89,7 +97,7 @@ struct Writer
         v3::PutQuery query;
         query.key = "bench/mark";
         query.value = QByteArray::number(now);
-        calls[0] = v3::Kv(*channel).put(query);
+        calls[0] = send(query);
         calls[0].then(QCoreApplication::instance(), [](Result<etcdserverpb::PutResponse> result) {
             QCoreApplication::exit(result ? 0 : 1);
         });

@@ -62,13 +62,13 @@ private:
             change.success.emplace_back(RemoveStep{.range = KeyRange::single(key)});
         if (before != 0)
             change.failure.emplace_back(ReadStep{.range = KeyRange::single(key)});
-        const auto written = answerOf(v3::Kv(*m_server->channel).txn(v3messages::txn(change)));
-        if (!written || !written->succeeded())
+        const auto written = answerOf(v3::Kv(*m_server->channel).txn(v3messages::txn(change), {}));
+        if (!written || !(*written)->succeeded())
             qFatal("kine has not taken the write of %s", key.constData());
-        m_server->keys[key] = written->header().revision();
+        m_server->keys[key] = (*written)->header().revision();
         if (!value)
             m_server->keys.erase(key);
-        return written->header().revision();
+        return (*written)->header().revision();
     }
     [[nodiscard]] KeyStore &store() const { return *m_server->services.keys; }
     [[nodiscard]] SessionSettings settings() const

@@ -88,13 +88,13 @@ private slots:
         v3::Txn reading;
         reading.when(v3messages::comparison(Condition::unchangedSince("c", 0)));
         reading.then(v3::RangeQuery{.range = v3::Range::single("r")});
-        QVERIFY(answerOf(kv.txn(reading)));
+        QVERIFY(answerOf(kv.txn(reading, {})));
         QVERIFY(channel.lastCall()->options().readOnly);
         QCOMPARE(channel.lastCall()->options().key, QByteArray("r"));
 
         v3::Txn writing = reading;
         writing.otherwise(v3::DeleteQuery{.range = v3::Range::single("d")});
-        QVERIFY(answerOf(kv.txn(writing)));
+        QVERIFY(answerOf(kv.txn(writing, {})));
         QVERIFY(!channel.lastCall()->options().readOnly);
         const auto message = channel.lastCall()->request<TxnRequest>();
         QCOMPARE(message.compare_size(), 1);
@@ -106,18 +106,14 @@ private slots:
     {
         FakeChannel channel;
         channel.expectReply(methods::range, RangeResponse());
-        channel.expectReply(methods::put, PutResponse());
-        channel.expectReply(methods::deleteRange, DeleteRangeResponse());
         channel.expectReply(methods::compact, CompactionResponse());
         StatusResponse status;
         status.set_version("3.4.23");
         channel.expectReply(methods::status, status);
 
         v3::Kv kv(channel);
-        QVERIFY(answerOf(kv.range({})));
-        QVERIFY(answerOf(kv.put({.key = "k", .value = {}})));
+        QVERIFY(answerOf(kv.range({.range = v3::Range::single("k")})));
         QCOMPARE(channel.lastCall()->options().key, QByteArray("k"));
-        QVERIFY(answerOf(kv.deleteRange({.range = v3::Range::single("d")})));
         QVERIFY(answerOf(kv.compact(9, true)));
         QCOMPARE(channel.lastCall()->request<CompactionRequest>().revision(), 9);
         QVERIFY(channel.lastCall()->request<CompactionRequest>().physical());
@@ -138,9 +134,9 @@ private slots:
     void droppedCallIsCancelled()
     {
         FakeChannel channel;
-        channel.expect(methods::put);
+        channel.expect(methods::range);
         {
-            auto call = v3::Kv(channel).put({.key = "k", .value = {}});
+            auto call = v3::Kv(channel).range({});
             QVERIFY(call.isActive());
         }
         QVERIFY(channel.lastCall()->isCancelled());

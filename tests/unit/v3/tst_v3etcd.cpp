@@ -118,7 +118,7 @@ private slots:
     {
         v3::Kv kv(*m_channel);
         const QByteArray key = m_prefix + everyByte();
-        const auto put = answerOf(kv.put({.key = key, .value = everyByte()}));
+        const auto put = putKey({.key = key, .value = everyByte()});
         QVERIFY2(put, qPrintable(errorOf(put).toString()));
         v3::RangeQuery query;
         query.range = v3::Range::single(key);
@@ -134,7 +134,7 @@ private slots:
     {
         const QByteArray value(1'400'000, '\xfe');
         v3::Kv kv(*m_channel);
-        QVERIFY(answerOf(kv.put({.key = m_prefix, .value = value})));
+        QVERIFY(putKey({.key = m_prefix, .value = value}));
         EtcdListing listing;
         v3::RangeQuery query;
         query.range = v3::Range::single(m_prefix);
@@ -147,7 +147,7 @@ private slots:
     void tooLargeRequestIsRefused()
     {
         const QByteArray value(1'700'000, 'x');
-        const Error error = errorOf(answerOf(v3::Kv(*m_channel).put({.key = m_prefix, .value = value})));
+        const Error error = errorOf(putKey({.key = m_prefix, .value = value}));
         QCOMPARE(name(error.kind), name(ErrorKind::TooLarge));
         QCOMPARE(error.fate, RequestFate::Answered);
     }
@@ -185,15 +185,15 @@ private slots:
         create.when(v3messages::comparison(Condition::absent(m_prefix)))
             .then(v3::PutQuery{.key = m_prefix, .value = "first"})
             .otherwise(v3::RangeQuery{.range = key});
-        const auto first = answerOf(kv.txn(create));
+        const auto first = answerOf(kv.txn(create, {}));
         QVERIFY2(first, qPrintable(errorOf(first).toString()));
-        QVERIFY(first->succeeded());
-        const auto second = answerOf(kv.txn(create));
+        QVERIFY((*first)->succeeded());
+        const auto second = answerOf(kv.txn(create, {}));
         QVERIFY(second);
-        QVERIFY(!second->succeeded());
-        QCOMPARE(second->responses(0).response_range().kvs(0).value(), std::string("first"));
+        QVERIFY(!(*second)->succeeded());
+        QCOMPARE((*second)->responses(0).response_range().kvs(0).value(), std::string("first"));
 
-        const auto removed = answerOf(kv.deleteRange({.range = key, .previous = true}));
+        const auto removed = deleteKeys({.range = key, .previous = true});
         QVERIFY(removed);
         QCOMPARE(removed->deleted(), 1);
         QCOMPARE(removed->prev_kvs(0).value(), std::string("first"));
@@ -202,10 +202,10 @@ private slots:
     void serversErrorsAreTold()
     {
         v3::Kv kv(*m_channel);
-        Error error = errorOf(answerOf(kv.put({.key = {}, .value = {}})));
+        Error error = errorOf(putKey({.key = {}, .value = {}}));
         QCOMPARE(name(error.kind), name(ErrorKind::Local));
         QCOMPARE(error.grpcCode, 3);
-        error = errorOf(answerOf(kv.put({.key = "k", .value = {}, .lease = 4711})));
+        error = errorOf(putKey({.key = "k", .value = {}, .lease = 4711}));
         QCOMPARE(name(error.kind), name(ErrorKind::NotFound));
         QCOMPARE(error.grpcCode, 5);
         v3::RangeQuery future;
@@ -229,17 +229,16 @@ private slots:
         QTRY_COMPARE(created.size(), 1);
         QVERIFY(watch.clusterId() != 0);
 
-        v3::Kv kv(*m_channel);
-        const auto put = answerOf(kv.put({.key = m_prefix + "x", .value = "1"}));
+        const auto put = putKey({.key = m_prefix + "x", .value = "1"});
         QVERIFY(put);
-        QVERIFY(answerOf(kv.put({.key = "elsewhere", .value = "1"})));
-        QVERIFY(answerOf(kv.deleteRange({.range = v3::Range::single(m_prefix + "x")})));
+        QVERIFY(putKey({.key = "elsewhere", .value = "1"}));
+        QVERIFY(deleteKeys({.range = v3::Range::single(m_prefix + "x")}));
         QTRY_COMPARE(sink.events.size(), 2);
         QVERIFY(!sink.events.at(0).isDelete && !sink.events.at(0).hasPrevious);
         QCOMPARE(sink.events.at(0).key, m_prefix + "x");
         QCOMPARE(sink.events.at(0).modRevision, put->header().revision());
         QVERIFY(sink.events.at(1).isDelete && sink.events.at(1).hasPrevious);
-        QCOMPARE(watch.nextRevision(), put->header().revision() + 3);
+        QCOMPARE(sink.events.at(1).modRevision, put->header().revision() + 2);
     }
 
     void watchCatchesUpFromARevision()
@@ -252,7 +251,7 @@ private slots:
         Events sink;
         v3::Watch watch(*m_channel, query, sink);
         QTRY_COMPARE(sink.events.size(), 3'000);
-        QTRY_COMPARE(watch.nextRevision(), sink.events.last().modRevision + 1);
+        QCOMPARE(sink.events.last().modRevision, currentRevision());
         const auto older = [](const auto &a, const auto &b) { return a.modRevision < b.modRevision; };
         QVERIFY(std::is_sorted(sink.events.begin(), sink.events.end(), older));
     }
@@ -261,10 +260,8 @@ private slots:
     {
         const qint64 before = currentRevision();
         const QByteArray value(900'000, 'v');
-        v3::Txn txn;
-        v3::Kv kv(*m_channel);
         for (int i = 0; i < 6; ++i)
-            QVERIFY(answerOf(kv.put({.key = m_prefix + QByteArray::number(i), .value = value})));
+            QVERIFY(putKey({.key = m_prefix + QByteArray::number(i), .value = value}));
         v3::WatchQuery query;
         query.range = v3::Range::prefix(m_prefix);
         query.startRevision = before + 1;
@@ -289,9 +286,8 @@ private slots:
         connect(&watch, &v3::Watch::finished, this,
                 [&end](const std::optional<Error> &error) { end = error; });
         QTRY_COMPARE(created.size(), 1);
-        v3::Kv kv(*m_channel);
-        QVERIFY(answerOf(kv.put({.key = m_prefix, .value = "1"})));
-        QVERIFY(answerOf(kv.deleteRange({.range = v3::Range::single(m_prefix)})));
+        QVERIFY(putKey({.key = m_prefix, .value = "1"}));
+        QVERIFY(deleteKeys({.range = v3::Range::single(m_prefix)}));
         QTRY_VERIFY(end.has_value());
         QVERIFY(!end->has_value());
         QCOMPARE(sink.events.size(), 1);
@@ -334,7 +330,7 @@ private slots:
                 [&end](const std::optional<Error> &error) { end = error; });
         QTRY_VERIFY(end.has_value());
         QCOMPARE(name(end->kind), name(ErrorKind::Compacted));
-        QVERIFY(watch.compactRevision() > old);
+        QVERIFY(end->detail.contains(QStringLiteral("before revision %1 ").arg(currentRevision())));
     }
 
     void progressIsAnswered()
@@ -398,6 +394,17 @@ private slots:
     }
 
 private:
+    [[nodiscard]] Result<etcdserverpb::PutResponse> putKey(const v3::PutQuery &query)
+    {
+        return answerOf(m_channel->call<etcdserverpb::PutResponse>(methods::put, v3::toMessage(query)));
+    }
+
+    [[nodiscard]] Result<etcdserverpb::DeleteRangeResponse> deleteKeys(const v3::DeleteQuery &query)
+    {
+        return answerOf(
+            m_channel->call<etcdserverpb::DeleteRangeResponse>(methods::deleteRange, v3::toMessage(query)));
+    }
+
     void putMany(int count)
     {
         v3::Kv kv(*m_channel);
@@ -407,7 +414,7 @@ private:
                 txn.then(v3::PutQuery{.key = m_prefix + QByteArray::number(j).rightJustified(6, '0'),
                                       .value = "v"});
             }
-            const auto answer = answerOf(kv.txn(txn));
+            const auto answer = answerOf(kv.txn(txn, {}));
             QVERIFY2(answer, qPrintable(errorOf(answer).toString()));
         }
     }

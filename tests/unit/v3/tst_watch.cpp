@@ -131,14 +131,12 @@ private slots:
     void eventsComeWithTheirResponses()
     {
         Watched watched(*m_channel, prefixFrom(0));
-        QCOMPARE(watched.watch->nextRevision(), 0);
         FakeCall &call = *m_channel->lastCall();
         call.push(created(100));
         QTRY_COMPARE(watched.createdAt, QList<qint64>{100});
-        QCOMPARE(watched.watch->nextRevision(), 101);
         QCOMPARE(watched.watch->clusterId(), 17);
 
-        WatchResponse response = changes(105, {{"/a/x", 102}});
+        WatchResponse response = changes(105, {{"/a/older", 100}, {"/a/x", 102}});
         auto &removal = *response.add_events();
         removal.set_type(mvccpb::Event::DELETE);
         removal.mutable_kv()->set_key("/a/y");
@@ -148,13 +146,14 @@ private slots:
         QTRY_COMPARE(watched.sink.seen,
                      (QStringList{QStringLiteral("put /a/x@102"), QStringLiteral("delete /a/y@103 was old"),
                                   QStringLiteral("end 105 2")}));
-        // Not from the header: while catching up that is ahead of the events.
-        QCOMPARE(watched.watch->nextRevision(), 104);
         QTRY_COMPARE(call.revision(), 105);
 
         call.push(changes(110, {}));
         QTRY_COMPARE(watched.sink.seen.last(), QStringLiteral("end 110 0"));
-        QCOMPARE(watched.watch->nextRevision(), 104);
+        // It goes on after the last event, not after the header: while catching up that is ahead.
+        call.push(changes(110, {{"/a/again", 103}, {"/a/z", 104}}));
+        QTRY_COMPARE(watched.sink.seen.mid(4),
+                     (QStringList{QStringLiteral("put /a/z@104"), QStringLiteral("end 110 1")}));
         QCOMPARE(watched.finished, 0);
     }
 
@@ -168,12 +167,13 @@ private slots:
         call.push(first);
         QTRY_COMPARE(watched.sink.seen, QStringList{QStringLiteral("put /a/x@12")});
         // The revision may go on in the next part: it is not behind us yet.
-        QCOMPARE(watched.watch->nextRevision(), 10);
         call.push(changes(20, {{"/a/y", 12}}));
         QTRY_COMPARE(watched.sink.seen,
                      (QStringList{QStringLiteral("put /a/x@12"), QStringLiteral("put /a/y@12"),
                                   QStringLiteral("end 20 2")}));
-        QCOMPARE(watched.watch->nextRevision(), 13);
+        call.push(changes(20, {{"/a/again", 12}, {"/a/z", 13}}));
+        QTRY_COMPARE(watched.sink.seen.mid(3),
+                     (QStringList{QStringLiteral("put /a/z@13"), QStringLiteral("end 20 1")}));
     }
 
     void eventsNotAskedForAreDropped()
@@ -228,7 +228,7 @@ private slots:
         call.push(gone);
         QTRY_COMPARE(watched.finished, 1);
         QCOMPARE(name(watched.error.value_or(Error()).kind), name(ErrorKind::Compacted));
-        QCOMPARE(watched.watch->compactRevision(), 40);
+        QVERIFY(watched.error.value_or(Error()).detail.contains(u"before revision 40 "));
         QVERIFY(watched.sink.seen.isEmpty());
         // The server leaves the stream open and silent.
         QVERIFY(call.isCancelled());
@@ -321,7 +321,6 @@ private slots:
         m_channel->lastCall()->drop();
         QTRY_COMPARE(watched.finished, 1);
         QCOMPARE(name(watched.error.value_or(Error()).kind), name(ErrorKind::Network));
-        QCOMPARE(watched.watch->nextRevision(), 7);
     }
 
     void cancelIsSilent()
