@@ -83,12 +83,10 @@ void Http2Stream::takeOutgoing(QIODevice *outgoing)
     if (const auto *stream = qobject_cast<OutgoingStream *>(outgoing)) {
         m_outgoing = outgoing;
         m_bodyStays = true;
-        const auto more = [this] {
+        connect(stream, &QIODevice::readyRead, this, [this] {
             if (m_session)
                 m_session->resume(m_id);
-        };
-        connect(stream, &QIODevice::readyRead, this, more);
-        connect(stream, &QIODevice::readChannelFinished, this, more);
+        });
     } else if (auto *buffer = qobject_cast<QBuffer *>(outgoing); buffer && buffer->pos() == 0) {
         m_body = buffer->data();
     } else {

@@ -131,16 +131,6 @@ std::shared_ptr<CallPermit> NetworkAccess::permit() const
     return m_policy ? m_policy->permit() : nullptr;
 }
 
-void NetworkAccess::setTlsConfiguration(const QSslConfiguration &configuration)
-{
-    setTlsIdentity({.configuration = configuration,
-                    .authorities = {},
-                    .serverName = {},
-                    .acceptedFingerprints = {},
-                    .warnings = {},
-                    .forms = {}});
-}
-
 void NetworkAccess::setTlsIdentity(const TlsIdentity &identity)
 {
     m_tls = identity;

@@ -58,8 +58,6 @@ public:
 
     /// Sets the identity for all new connections, by HTTP/2 and by Qt's HTTP. ALPN is added here.
     void setTlsIdentity(const TlsIdentity &identity);
-    /// The same with a TLS configuration alone.
-    void setTlsConfiguration(const QSslConfiguration &configuration);
 
     /// Sets the connection's own proxy; see proxyInUse(). Requests to Unix sockets go through `gate`, if
     /// there is one. It hides Qt's function, which would pass over proxyFor().

@@ -6,8 +6,8 @@
 
 namespace etcdscope {
 
-/// The request body of a stream that stays open: a sequential device to which the owner appends bytes until
-/// finish(). Pass it to NetworkAccess::post() as outgoing data. No END_STREAM is sent before finish().
+/// The request body of a stream that stays open: a sequential device to which the owner appends bytes. Pass
+/// it to NetworkAccess::post() as outgoing data. No END_STREAM is sent.
 class OutgoingStream final : public QIODevice
 {
     Q_OBJECT
@@ -17,12 +17,10 @@ public:
     explicit OutgoingStream(QObject *parent = nullptr);
 
     void append(const QByteArray &bytes);
-    void finish();
 
     [[nodiscard]] bool isSequential() const override { return true; }
     [[nodiscard]] qint64 bytesAvailable() const override;
-    /// True after finish(), when everything has been read.
-    [[nodiscard]] bool atEnd() const override;
+    [[nodiscard]] bool atEnd() const override { return false; }
 
 protected:
     qint64 readData(char *data, qint64 maxSize) override;
@@ -30,7 +28,6 @@ protected:
 
 private:
     QByteArray m_buffer;
-    bool m_finished = false;
 };
 
 } // namespace etcdscope

@@ -414,9 +414,10 @@ void TestLiveFeed::overTls()
     EtcdServer server(options);
     QVERIFY(server.start());
     StoreFixture fixture;
-    QSslConfiguration tls = QSslConfiguration::defaultConfiguration();
-    tls.setCaCertificates(QSslCertificate::fromPath(certificates.caFile()));
-    fixture.network().setTlsConfiguration(tls);
+    TlsIdentity tls;
+    tls.configuration = QSslConfiguration::defaultConfiguration();
+    tls.configuration.setCaCertificates(QSslCertificate::fromPath(certificates.caFile()));
+    fixture.network().setTlsIdentity(tls);
     QVERIFY(fixture.open(server.url()));
     QVERIFY(fixture.put({{"/t/1", "1"}}));
     startFeed(fixture);

@@ -87,7 +87,7 @@ private slots:
     void readyReadComesOncePerTurn();
     void largeRequestFollowsThePeersWindow();
 
-    void requestSideStaysOpenUntilFinished();
+    void requestSideStaysOpen();
     void endOfAnswerEndsOpenRequestSide();
 
     void stalledStreamDelaysNoOther();
@@ -345,7 +345,7 @@ void TestHttp2Session::largeRequestFollowsThePeersWindow()
     QVERIFY(wire.server.request(0).body == body);
 }
 
-void TestHttp2Session::requestSideStaysOpenUntilFinished()
+void TestHttp2Session::requestSideStaysOpen()
 {
     Wire wire;
     OutgoingStream requests;
@@ -362,10 +362,6 @@ void TestHttp2Session::requestSideStaysOpenUntilFinished()
     QTRY_COMPARE(wire.server.request(0).body, QByteArray("onetwo"));
     QVERIFY(!wire.server.request(0).ended);
 
-    requests.append("three");
-    requests.finish();
-    QTRY_VERIFY(wire.server.request(0).ended);
-    QCOMPARE(wire.server.request(0).body, QByteArray("onetwothree"));
     QVERIFY(!reply->isFinished());
     wire.server.sendTrailers(0, {{"grpc-status", "0"}});
     QTRY_VERIFY(reply->isFinished());
@@ -384,7 +380,6 @@ void TestHttp2Session::endOfAnswerEndsOpenRequestSide()
     QTRY_VERIFY(wire.server.request(0).reset.has_value());
     QCOMPARE(*wire.server.request(0).reset, quint32(NGHTTP2_NO_ERROR));
     requests.append("too late"); // goes nowhere and harms nobody
-    requests.finish();
 }
 
 void TestHttp2Session::stalledStreamDelaysNoOther()

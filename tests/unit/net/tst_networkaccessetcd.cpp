@@ -200,7 +200,6 @@ void TestNetworkAccessEtcd::openRequestSideKeepsWatchAlive()
     requests.append(QByteArray::fromHex("00000000021a00"));
     QTRY_VERIFY(!received.isEmpty());
     QVERIFY(!reply->isFinished());
-    requests.finish();
     received.clear();
     m_server->etcdctl({"put", "w", "again"});
     QTRY_VERIFY(received.contains("again"));
@@ -261,10 +260,11 @@ void TestNetworkAccessEtcd::tlsWithOwnAuthority()
     EtcdServer server({.tls = &certificates, .requireClientCertificate = true});
     QVERIFY(server.start());
 
-    QSslConfiguration tls = QSslConfiguration::defaultConfiguration();
-    tls.setCaCertificates(QSslCertificate::fromPath(certificates.caFile()));
+    TlsIdentity tls;
+    tls.configuration = QSslConfiguration::defaultConfiguration();
+    tls.configuration.setCaCertificates(QSslCertificate::fromPath(certificates.caFile()));
     NetworkAccess access;
-    access.setTlsConfiguration(tls);
+    access.setTlsIdentity(tls);
     std::unique_ptr<Http2Reply> nameless(
         post(access, server.url(), "etcdserverpb.KV/Range", RangeEverything));
     QTRY_VERIFY(nameless->isFinished());
@@ -282,9 +282,9 @@ void TestNetworkAccessEtcd::tlsWithOwnAuthority()
 
     QFile key(certificates.clientKeyFile());
     QVERIFY(key.open(QIODevice::ReadOnly));
-    tls.setPrivateKey(QSslKey(&key, QSsl::Ec));
-    tls.setLocalCertificate(QSslCertificate::fromPath(certificates.clientFile()).constFirst());
-    access.setTlsConfiguration(tls);
+    tls.configuration.setPrivateKey(QSslKey(&key, QSsl::Ec));
+    tls.configuration.setLocalCertificate(QSslCertificate::fromPath(certificates.clientFile()).constFirst());
+    access.setTlsIdentity(tls);
     std::unique_ptr<Http2Reply> reply(post(access, server.url(), "etcdserverpb.KV/Range", RangeEverything));
     QTRY_VERIFY(reply->isFinished());
     QVERIFY2(reply->failure() == Http2Reply::Failure::None, qPrintable(reply->errorString()));
@@ -405,10 +405,11 @@ void TestNetworkAccessEtcd::certificateOfAHostIsForItsName()
     const SilentPort silent(QHostAddress(QStringLiteral("127.0.0.2")), server.port());
     QVERIFY(silent.isSilent());
     const HostName host(name.toLatin1(), {"127.0.0.2", "127.0.0.1"});
-    QSslConfiguration tls = QSslConfiguration::defaultConfiguration();
-    tls.setCaCertificates(QSslCertificate::fromPath(certificates.caFile()));
+    TlsIdentity tls;
+    tls.configuration = QSslConfiguration::defaultConfiguration();
+    tls.configuration.setCaCertificates(QSslCertificate::fromPath(certificates.caFile()));
     NetworkAccess access;
-    access.setTlsConfiguration(tls);
+    access.setTlsIdentity(tls);
     QUrl url = server.url();
     url.setHost(name);
     Http2Reply *reply = post(access, url, "etcdserverpb.KV/Range", RangeEverything);

@@ -385,9 +385,10 @@ private slots:
         // No second try over another transport: that a certificate is wrong is not a matter of HTTP/2.
         QCOMPARE(name(errorOf(answerOf(openChannel(stranger, server.url()))).kind), name(ErrorKind::Tls));
 
-        QSslConfiguration tls = QSslConfiguration::defaultConfiguration();
-        QVERIFY(tls.addCaCertificates(certificates.caFile()));
-        m_network->setTlsConfiguration(tls);
+        TlsIdentity tls;
+        tls.configuration = QSslConfiguration::defaultConfiguration();
+        QVERIFY(tls.configuration.addCaCertificates(certificates.caFile()));
+        m_network->setTlsIdentity(tls);
         const auto channel = answerOf(openChannel(*m_network, server.url(), transport));
         QVERIFY2(channel, qPrintable(errorOf(channel).toString()));
         QVERIFY(answerOf(v3::Maintenance(**channel).status()));
