@@ -95,13 +95,6 @@ Call<std::vector<User>> AuthApi::users() const
             [](const Result<Response> &response) { return mapped<std::vector<User>>(response, usersOf); });
 }
 
-Call<User> AuthApi::user(const QString &name) const
-{
-    return m_client->send({.path = pathOf("users", name)}).transform([](const Result<Response> &response) {
-        return mapped<User>(response, userOf);
-    });
-}
-
 Call<void> AuthApi::createUser(const QString &name, const QString &password, const QStringList &roles) const
 {
     QJsonObject body = {{QStringLiteral("password"), password}};

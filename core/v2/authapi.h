@@ -28,7 +28,7 @@ struct Role
 struct User
 {
     QString name;
-    QStringList roles; ///< empty from servers before 2.3, which list only names: call user()
+    QStringList roles; ///< empty from servers before 2.3, which list only names
 };
 
 /// Users and roles: /v2/auth, since etcd 2.1. While authentication is on, nearly everything needs the user
@@ -47,7 +47,6 @@ public:
     [[nodiscard]] Call<void> setEnabled(bool enabled) const;
 
     [[nodiscard]] Call<std::vector<User>> users() const;
-    [[nodiscard]] Call<User> user(const QString &name) const;
     /// AlreadyExists when the user exists. This is checked first, because etcd would change the existing
     /// user's password.
     [[nodiscard]] Call<void> createUser(const QString &name, const QString &password,

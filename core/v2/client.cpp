@@ -72,11 +72,6 @@ bool Client::verify(const QUrl &endpoint, quint64 clusterId)
     return m_state->verify(endpoint, clusterId);
 }
 
-quint64 Client::clusterId() const
-{
-    return m_state->clusterId;
-}
-
 void Client::setQuorumReads(bool isChosen)
 {
     m_state->hasQuorumReads = isChosen;

@@ -29,7 +29,6 @@ struct Headers
 {
     quint64 clusterId = 0; ///< X-Etcd-Cluster-Id
     qint64 etcdIndex = 0;  ///< X-Etcd-Index; for a long poll, the index when the poll began
-    qint64 raftIndex = 0;  ///< X-Raft-Index
     qint64 raftTerm = 0;   ///< X-Raft-Term
     QByteArray date = {};  ///< Date, unparsed (RFC 9110, 5.6.7); for a long poll, when it began
 };
@@ -132,8 +131,6 @@ public:
     /// Tells the client that the endpoint in use may have stopped answering. The next request goes to the
     /// first endpoint that answers.
     void doubtEndpoint();
-    /// The id of the cluster that answered last; 0 = unknown.
-    [[nodiscard]] quint64 clusterId() const;
 
     /// Whether the user has chosen quorum reads, see Consistency::Monotonic. The default is false.
     void setQuorumReads(bool isChosen);

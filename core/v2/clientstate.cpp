@@ -27,8 +27,6 @@ void ClientState::setAuthorization(const QByteArray &header)
 void ClientState::answered(const QUrl &endpoint, const Headers &headers)
 {
     route.endpoints.markWorking(endpoint);
-    if (headers.clusterId != 0)
-        clusterId = headers.clusterId;
     // Only an answer about keys has an index; everything else is given to anybody.
     m_wasLetIn = m_wasLetIn || (headers.etcdIndex > 0 && !route.authorization.isEmpty());
 }
@@ -40,10 +38,8 @@ void ClientState::noteIndex(quint64 id, qint64 index)
     newestIndex = std::max(newestIndex, index);
 }
 
-Error ClientState::failed(const QUrl &endpoint, const Headers &headers, Error error)
+Error ClientState::failed(const QUrl &endpoint, Error error)
 {
-    if (headers.clusterId != 0)
-        clusterId = headers.clusterId;
     if (error.kind == ErrorKind::Unauthenticated && !route.authorization.isEmpty()) {
         // etcd has one answer to a wrong password and to a missing right.
         if (m_wasLetIn)

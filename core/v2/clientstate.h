@@ -31,7 +31,7 @@ public:
     /// Notes that an exchange with `endpoint` failed. Another endpoint is chosen if that may help. Returns
     /// the error as the caller has to see it, for instance PermissionDenied when the login is known to be
     /// right.
-    [[nodiscard]] Error failed(const QUrl &endpoint, const Headers &headers, Error error);
+    [[nodiscard]] Error failed(const QUrl &endpoint, Error error);
 
     /// It is not known yet whether the endpoint in use answers. Requests wait for chosen().
     [[nodiscard]] bool isInDoubt() const { return m_isInDoubt && route.endpoints.size() > 1; }
@@ -45,7 +45,6 @@ public:
     NetworkAccess &calls;
     NetworkAccess &polls;
     Route route;
-    quint64 clusterId = 0;
     QPointer<ClusterIdentity> identity;
     qint64 newestIndex = 0; ///< that this client has written or read
     bool hasQuorumReads = false;

@@ -160,7 +160,7 @@ void Delivery::awaitIndex(const Response &stale)
 void Delivery::attemptFailed(const Error &cause)
 {
     const QPointer<Delivery> self(this);
-    const Error error = m_state.failed(m_endpoint, m_exchange->headers(), cause);
+    const Error error = m_state.failed(m_endpoint, cause);
     if (!self || m_promise.ended())
         return;
     if (!mayGoElsewhere(error)) {

@@ -80,7 +80,6 @@ Headers headersOf(const QNetworkReply &reply)
 {
     return {.clusterId = reply.rawHeader("X-Etcd-Cluster-Id").toULongLong(nullptr, 16),
             .etcdIndex = reply.rawHeader("X-Etcd-Index").toLongLong(),
-            .raftIndex = reply.rawHeader("X-Raft-Index").toLongLong(),
             .raftTerm = reply.rawHeader("X-Raft-Term").toLongLong(),
             .date = reply.rawHeader("Date")};
 }

@@ -71,7 +71,7 @@ void LongPoll::exchangeFinished(const Result<Response> &response, bool wasCut)
         return;
     }
     const QPointer<LongPoll> self(this);
-    const Error error = m_state ? m_state->failed(m_endpoint, headers, response.error()) : response.error();
+    const Error error = m_state ? m_state->failed(m_endpoint, response.error()) : response.error();
     if (self)
         emit finished(error);
 }
@@ -96,7 +96,7 @@ void LongPoll::timeOver()
                 .fate = RequestFate::MaybeSent,
                 .detail = QStringLiteral("a poll was not answered in its time")};
     if (m_state && !wasWaiting)
-        error = m_state->failed(m_endpoint, headers, error);
+        error = m_state->failed(m_endpoint, error);
     if (self)
         emit finished(error);
 }

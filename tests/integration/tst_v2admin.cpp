@@ -138,7 +138,6 @@ void TestV2Admin::usersBeforeThereIsOne()
     const auto roles = V2ClientFixture::wait(m_auth->roles());
     V2_VERIFY_OK(roles);
     QVERIFY(std::ranges::find(*roles, QStringLiteral("root"), &v2::Role::name) != roles->end());
-    QCOMPARE(V2ClientFixture::wait(m_auth->user(QStringLiteral("nobody"))).error().kind, ErrorKind::NotFound);
     QCOMPARE(V2ClientFixture::wait(m_auth->role(QStringLiteral("none"))).error().kind, ErrorKind::NotFound);
 }
 
@@ -165,12 +164,9 @@ void TestV2Admin::usersAndRoles()
     V2_VERIFY_OK(V2ClientFixture::wait(m_auth->revokeRoles(name, {role})));
     QCOMPARE(V2ClientFixture::wait(m_auth->revokeRoles(name, {role})).error().kind, ErrorKind::Conflict);
     V2_VERIFY_OK(V2ClientFixture::wait(m_auth->grantRoles(name, {role})));
-    const auto user = V2ClientFixture::wait(m_auth->user(name));
-    V2_VERIFY_OK(user);
-    QCOMPARE(user->name, name);
-    QCOMPARE(user->roles, QStringList(role));
     const auto users = V2ClientFixture::wait(m_auth->users());
     QCOMPARE(users->size(), size_t(1));
+    QCOMPARE(users->front().name, name);
     QCOMPARE(users->front().roles, QStringList(role));
     V2_VERIFY_OK(V2ClientFixture::wait(m_auth->removeUser(name)));
     QCOMPARE(V2ClientFixture::wait(m_auth->removeUser(name)).error().kind, ErrorKind::NotFound);

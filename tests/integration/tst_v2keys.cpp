@@ -139,7 +139,6 @@ void TestV2Keys::setAndGet()
     QCOMPARE(created->action, Action::Set);
     QVERIFY(created->wasCreated && !created->previous);
     QVERIFY(created->headers.clusterId != 0 && created->headers.etcdIndex > 0);
-    QCOMPARE(m_fixture->client->clusterId(), created->headers.clusterId);
     const auto changed = set("/a/b", {.value = "2"});
     QCOMPARE(*changed->previous->value, QByteArray("1"));
     QVERIFY(!changed->wasCreated);

@@ -93,7 +93,6 @@ private slots:
     void credentialsStayAtHome();
     void redirectsWithoutEnd();
     void cleaningIsNotFollowed();
-    void clusterIdIsRemembered();
     void policyRefusesWrites();
     void ownWriteIsSeenAfterAFailover_data();
     void ownWriteIsSeenAfterAFailover();
@@ -554,23 +553,6 @@ void TestV2Client::cleaningIsNotFollowed()
         QVERIFY(!V2ClientFixture::wait(fixture.keys->createInOrder(key, "v")).ok());
     }
     QCOMPARE(server.requestCount(), 1);
-}
-
-void TestV2Client::clusterIdIsRemembered()
-{
-    ScriptedHttpServer server;
-    QByteArray id = "cdf818194e3a8c32";
-    server.onRequest = [&](int request) {
-        server.write(request, "HTTP/1.1 404 No\r\nX-Etcd-Cluster-Id: " + id +
-                                  "\r\nContent-Length: 17\r\n\r\n{\"errorCode\":100}");
-    };
-    V2ClientFixture fixture(server.url());
-    QCOMPARE(fixture.client->clusterId(), 0u);
-    (void)V2ClientFixture::wait(fixture.keys->get("/a"));
-    QCOMPARE(fixture.client->clusterId(), 0xcdf818194e3a8c32u);
-    id = "1";
-    (void)V2ClientFixture::wait(fixture.keys->get("/a"));
-    QCOMPARE(fixture.client->clusterId(), 1u);
 }
 
 void TestV2Client::policyRefusesWrites()
