@@ -50,11 +50,6 @@ struct RecentWrites
 
     [[nodiscard]] auto byBytes() const { return std::tuple(count.bytes, count.changes(), specificity()); }
     [[nodiscard]] auto byChanges() const { return std::tuple(count.changes(), count.bytes, specificity()); }
-    [[nodiscard]] bool contains(const RecentWrites &other) const
-    {
-        return isFolder && other.counter != counter &&
-               other.counter->nameView().startsWith(counter->nameView());
-    }
 
 private:
     /// Breaks ties: a key or a deep folder ranks above a parent folder with the same counts.
@@ -375,33 +370,6 @@ std::vector<WriteRate> WriteRates::topWriters(size_t most, qint64 now) const
     for (const RecentWrites &one : best)
         rates.push_back(of(one.counter->nameView().toByteArray(), one.isFolder, now));
     return rates;
-}
-
-WriteRate WriteRates::busiest(qint64 now) const
-{
-    const qint64 time = d->elapsedAt(now);
-    const WriteCount whole = d->all.minute.sum(time);
-    const std::vector<RecentWrites> recent = d->recentWrites(time);
-    for (const bool byBytes : {true, false}) {
-        const auto amount = [byBytes](const WriteCount &count) {
-            return byBytes ? count.bytes : count.changes();
-        };
-        std::vector<RecentWrites> large;
-        for (const RecentWrites &one : recent) {
-            if (amount(one.count) > 0 && 3 * amount(one.count) >= amount(whole))
-                large.push_back(one);
-        }
-        const RecentWrites *best = nullptr;
-        for (const RecentWrites &one : large) {
-            if ((!best || amount(one.count) > amount(best->count)) &&
-                std::ranges::none_of(large,
-                                     [&one](const RecentWrites &other) { return one.contains(other); }))
-                best = &one;
-        }
-        if (best)
-            return of(best->counter->nameView().toByteArray(), best->isFolder, now);
-    }
-    return total(now);
 }
 
 std::vector<WriteRates::Deleted> WriteRates::deletedAfter(Position oldest) const

@@ -80,9 +80,6 @@ public:
     /// Returns the top `most` keys and folders of the last minute by bytes, plus the top `most` by number of
     /// changes. The result has no duplicates, and is sorted by bytes, the most first.
     [[nodiscard]] std::vector<WriteRate> topWriters(size_t most, qint64 now) const;
-    /// Returns the deepest key or folder with a third of the last minute's bytes, or else of its changes. If
-    /// there is none, returns total().
-    [[nodiscard]] WriteRate busiest(qint64 now) const;
     /// Returns the observed puts after `oldest` to keys that were then deleted, by folder. No key counts in
     /// two folders. If there were more keys than counters, the sizes are estimates.
     [[nodiscard]] std::vector<Deleted> deletedAfter(Position oldest) const;

@@ -241,8 +241,7 @@ void TestLiveFeed::writesAreCountedOnceWithTheirSizes()
     m_server.etcdctl({"put", "/app/state", "while the watch was away"}); // blocks the event loop
     QTRY_COMPARE_WITH_TIMEOUT(told, 5'021, 15'000);
 
-    const WriteRate state = rates.busiest(now);
-    QCOMPARE(state.name, "/app/state");
+    const WriteRate state = rates.of("/app/state", false, now);
     QCOMPARE(state.now.writes, 2.0);
     QCOMPARE(state.now.bytes, 100'000.0);
     QCOMPARE(rates.of("/jobs/", true, now).now.deletes, 250.0);

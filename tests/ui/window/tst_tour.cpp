@@ -214,7 +214,10 @@ private slots:
         QVERIFY(!action("playground.startRunaway")->isEnabled());
         QVERIFY(click("playground.showUsage"));
         QVERIFY(m_view->workspace("usage")->isVisible());
-        QTRY_COMPARE_WITH_TIMEOUT(usage->rates()->busiest(steadyNow()).name, key, patience);
+        const auto isTopWriter = [&usage, &key] {
+            return std::ranges::count(usage->rates()->topWriters(5, steadyNow()), key, &WriteRate::name) == 1;
+        };
+        QTRY_VERIFY_WITH_TIMEOUT(isTopWriter(), patience);
         QTRY_VERIFY_WITH_TIMEOUT(!usage->notes().empty(), patience);
         QCOMPARE(usage->notes().front().key, key);
 

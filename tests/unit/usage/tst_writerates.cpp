@@ -64,7 +64,7 @@ private slots:
         QCOMPARE(key("/late").now.writes, 0.0);
         QCOMPARE(key("/late").since, 0);
         QVERIFY(key("/late").hour.writes > 0);
-        QVERIFY(m_rates->topWriters(10, m_now).empty() && m_rates->busiest(m_now).name.isEmpty());
+        QVERIFY(m_rates->topWriters(10, m_now).empty());
     }
 
     void timeWithoutAWatchCountsForNothing()
@@ -142,10 +142,9 @@ private slots:
             if (n > 25'000 && n % 2'500 == 0)
                 put("/config/slow", 100);
         });
-        const WriteRate busiest = m_rates->busiest(m_now);
-        QVERIFY(busiest.name == "/jobs/" && busiest.isFolder);
-        QCOMPARE(busiest.now.writes, 5'000.0);
-        QCOMPARE(busiest.now.deletes, 4'000.0);
+        const WriteRate jobs = m_rates->of("/jobs/", true, m_now);
+        QCOMPARE(jobs.now.writes, 5'000.0);
+        QCOMPARE(jobs.now.deletes, 4'000.0);
         QVERIFY(isNear(key("/config/slow").current.writes, 2));
         qint64 bytes = 0;
         for (const WriteRates::Deleted &deleted : m_rates->deletedAfter({1})) {
