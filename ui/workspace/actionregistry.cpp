@@ -45,20 +45,6 @@ QString toolTipFor(const QAction &action)
     return ActionRegistry::tr("%1 (%2)").arg(text, shortcut.toString(QKeySequence::NativeText));
 }
 
-bool shareShortcut(const QAction &a, const QAction &b)
-{
-    const auto mine = a.shortcuts();
-    const auto theirs = b.shortcuts();
-    return std::ranges::any_of(mine, [&theirs](const QKeySequence &one) {
-        return std::ranges::any_of(theirs, [&one](const QKeySequence &other) {
-            // A chord that begins with a whole shortcut of another action can never be typed to its end.
-            return !one.isEmpty() && !other.isEmpty() &&
-                   (one.matches(other) != QKeySequence::NoMatch ||
-                    other.matches(one) != QKeySequence::NoMatch);
-        });
-    });
-}
-
 /// Whether Qt offers a key press to `action`, owned by `owner`, while `other` has the focus.
 bool reachesInto(const QAction &action, const QWidget &owner, const QWidget &other)
 {
@@ -73,26 +59,6 @@ bool reachesInto(const QAction &action, const QWidget &owner, const QWidget &oth
         return &owner == &other;
     }
     return false;
-}
-
-/// The main window never has the focus itself. Such a shortcut names a key that the focused widget handles.
-bool isOnlyShown(const QAction &action)
-{
-    return action.shortcutContext() == Qt::WidgetShortcut && action.parent()->inherits("QMainWindow");
-}
-
-bool overlap(const QAction &a, const QAction &b)
-{
-    const auto *ownerOfA = qobject_cast<const QWidget *>(a.parent());
-    const auto *ownerOfB = qobject_cast<const QWidget *>(b.parent());
-    if (!ownerOfA || !ownerOfB || isOnlyShown(a) != isOnlyShown(b))
-        return false;
-    // WidgetShortcut needs the focus on its very widget; the other one then has to reach it there.
-    if (a.shortcutContext() == Qt::WidgetShortcut)
-        return reachesInto(b, *ownerOfB, *ownerOfA);
-    if (b.shortcutContext() == Qt::WidgetShortcut)
-        return reachesInto(a, *ownerOfA, *ownerOfB);
-    return reachesInto(a, *ownerOfA, *ownerOfB) || reachesInto(b, *ownerOfB, *ownerOfA);
 }
 
 /// The innermost widget around the action in which this property is a text; null if there is none.
@@ -374,20 +340,6 @@ void ActionRegistry::explain(const QAction &action, MessageBar &bar)
             bar.dismiss();
     });
     connect(this, &ActionRegistry::chosen, m_explained, [&bar] { bar.dismiss(); });
-}
-
-QList<std::pair<QAction *, QAction *>> ActionRegistry::conflicts() const
-{
-    QList<std::pair<QAction *, QAction *>> found;
-    for (qsizetype i = 0; i < m_actions.size(); ++i) {
-        for (qsizetype k = i + 1; k < m_actions.size(); ++k) {
-            QAction *a = m_actions[i];
-            QAction *b = m_actions[k];
-            if (a->isEnabled() && b->isEnabled() && shareShortcut(*a, *b) && overlap(*a, *b))
-                found.emplaceBack(a, b);
-        }
-    }
-    return found;
 }
 
 void ActionRegistry::setUnavailableIf(QAction *action, const QList<std::pair<bool, QString>> &reasons)

@@ -116,10 +116,6 @@ public:
     /// Returns the reason from refuseWrites() if it applies to the action; otherwise an empty text.
     [[nodiscard]] static QString writeRefusalOf(const QAction *action);
 
-    /// Returns pairs of enabled actions that have the same shortcut in overlapping scopes. There should be
-    /// none.
-    [[nodiscard]] QList<std::pair<QAction *, QAction *>> conflicts() const;
-
 signals:
     /// The user has chosen the action, from a menu, a button, a shortcut or the palette. Emitted just before
     /// the action is carried out.

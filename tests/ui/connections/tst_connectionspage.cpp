@@ -2,6 +2,7 @@
 #include "core/diagnosis/knownhealth.h"
 #include "tests/support/askedquestion.h"
 #include "tests/support/fulldisk.h"
+#include "tests/support/shortcutconflicts.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/connections/connectionsfixture.h"
 #include "ui/connections/connectionspage.h"
@@ -508,7 +509,7 @@ void TestConnectionsPage::everyControlHasItsNames()
         QVERIFY2(!widget->objectName().isEmpty(), widget->metaObject()->className());
         QVERIFY2(!widget->accessibleName().isEmpty(), qPrintable(widget->objectName()));
     }
-    QVERIFY(m_actions->conflicts().isEmpty());
+    QVERIFY(shortcutcheck::conflictsIn(*m_actions).isEmpty());
 }
 
 ETCDSCOPE_TEST_MAIN(TestConnectionsPage, QApplication)

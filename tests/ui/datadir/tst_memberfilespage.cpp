@@ -3,6 +3,7 @@
 #include "tests/support/kubernetessecrets.h"
 #include "tests/support/otherclient.h"
 #include "tests/support/realmember.h"
+#include "tests/support/shortcutconflicts.h"
 #include "tests/ui/datadir/filespagefixture.h"
 #include "tests/ui/window/windowsupport.h"
 #include "ui/datadir/requestmodel.h"
@@ -140,7 +141,7 @@ private slots:
         const QScrollBar *const bar = tableOf(run)->verticalScrollBar();
         QVERIFY(bar->maximum() > 0 && bar->value() == bar->maximum());
         QCOMPARE(namelessWidgets(run.window()), QString());
-        QVERIFY(run.window().actions().conflicts().isEmpty());
+        QVERIFY(shortcutcheck::conflictsIn(run.window().actions()).isEmpty());
 
         QStringList stops;
         run.part("datadir.whatToDoButton")->setFocus();

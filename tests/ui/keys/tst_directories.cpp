@@ -2,6 +2,7 @@
 #include "core/edit/openkey.h"
 #include "core/models/keytreemodel.h"
 #include "tests/support/journalentries.h"
+#include "tests/support/shortcutconflicts.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/keys/keysfixture.h"
 #include "ui/keyeditor/timetolivepanel.h"
@@ -624,7 +625,7 @@ void TestDirectories::onlyTheOpenKeySpaceIsRead()
     QTRY_COMPARE(f->workspace->current().state(), OpenKey::State::Present);
     QVERIFY(store->gets().contains("/three"));
     QVERIFY(!f->store->gets().contains("/three"));
-    QVERIFY(f->registry->conflicts().isEmpty());
+    QVERIFY(shortcutcheck::conflictsIn(*f->registry).isEmpty());
 }
 
 void TestDirectories::eachKeySpaceKeepsWhatItShows()

@@ -3,6 +3,7 @@
 #include "core/models/keytreemodel.h"
 #include "core/profiles/environment.h"
 #include "tests/support/scriptedkeystore.h"
+#include "tests/support/shortcutconflicts.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/keys/keysfixture.h"
 #include "ui/keylist/keybrowser.h"
@@ -424,7 +425,7 @@ void TestKeyBrowsing::everyButtonHasExactlyOneCommand()
 void TestKeyBrowsing::noTwoActionsShareAShortcut()
 {
     f->select("/app/alpha");
-    QVERIFY(f->registry->conflicts().isEmpty());
+    QVERIFY(shortcutcheck::conflictsIn(*f->registry).isEmpty());
     for (const QAction *action : f->registry->actions())
         QVERIFY(ActionRegistry::idOf(action).startsWith("keys.") ||
                 ActionRegistry::idOf(action).startsWith("go.") ||

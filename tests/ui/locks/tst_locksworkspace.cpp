@@ -2,6 +2,7 @@
 #include "core/session/session.h"
 #include "tests/support/askedquestion.h"
 #include "tests/support/scriptedkeystore.h"
+#include "tests/support/shortcutconflicts.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/locks/fakelocks.h"
 #include "tests/ui/window/windowsupport.h"
@@ -520,7 +521,7 @@ void TestLocksWorkspace::aReadOnlySessionChangesNothing()
     QCOMPARE(seen, writes + reads);
     QVERIFY(!m_locks->claim);
     QVERIFY(m_locks->removed.isEmpty());
-    QVERIFY(m_actions->conflicts().isEmpty());
+    QVERIFY(shortcutcheck::conflictsIn(*m_actions).isEmpty());
     m_actions->refuseWrites(m_window.get(), {});
     QSignalSpy unlock(m_window.get(), &Workspace::unlockRequested);
     action("locks.acquire")->trigger();

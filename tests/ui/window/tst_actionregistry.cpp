@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "tests/support/shortcutconflicts.h"
 #include "tests/support/testclass.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/workspace/actionregistry.h"
@@ -320,7 +321,7 @@ void TestActionRegistry::conflicts()
     QAction *one = add(named(first), "Ctrl+S", Qt::ShortcutContext(firstContext));
     QAction *other = add(named(second), "Ctrl+S", Qt::ShortcutContext(secondContext));
     add(named(second), "Ctrl+D", Qt::ShortcutContext(secondContext));
-    const auto found = m_registry->conflicts();
+    const auto found = shortcutcheck::conflictsIn(*m_registry);
     QCOMPARE(found.size(), conflict ? 1 : 0);
     if (conflict)
         QCOMPARE(found.first(), (std::pair<QAction *, QAction *>(one, other)));
@@ -330,16 +331,16 @@ void TestActionRegistry::disabledActionsDoNotConflict()
 {
     add(m_outer, "Ctrl+S");
     QAction *other = add(m_outer, "Ctrl+S");
-    QCOMPARE(m_registry->conflicts().size(), 1);
+    QCOMPARE(shortcutcheck::conflictsIn(*m_registry).size(), 1);
     ActionRegistry::setUnavailable(other, QStringLiteral("not now"));
-    QCOMPARE(m_registry->conflicts().size(), 0);
+    QCOMPARE(shortcutcheck::conflictsIn(*m_registry).size(), 0);
 }
 
 void TestActionRegistry::chordsConflictWithTheirBeginning()
 {
     add(m_outer, "Ctrl+K");
     add(m_outer, "Ctrl+K, Ctrl+S");
-    QCOMPARE(m_registry->conflicts().size(), 1);
+    QCOMPARE(shortcutcheck::conflictsIn(*m_registry).size(), 1);
 }
 
 void TestActionRegistry::windowsAreApart()
@@ -347,7 +348,7 @@ void TestActionRegistry::windowsAreApart()
     QWidget other;
     add(m_outer, "Ctrl+S", Qt::WindowShortcut);
     add(&other, "Ctrl+S", Qt::WindowShortcut);
-    QCOMPARE(m_registry->conflicts().size(), 0);
+    QCOMPARE(shortcutcheck::conflictsIn(*m_registry).size(), 0);
 }
 
 ETCDSCOPE_TEST_MAIN(TestActionRegistry, QApplication)

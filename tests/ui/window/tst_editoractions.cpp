@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/window/editoractions.h"
 
+#include "tests/support/shortcutconflicts.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/window/changesfixture.h"
 #include "ui/widgets/codeeditor.h"
@@ -24,7 +25,7 @@ private slots:
         begin();
         server->etcdctl({"put", "/y"}, "a: 1\nb: 2\n");
         open();
-        QVERIFY(goTo("/y") && w->window.actions().conflicts().isEmpty());
+        QVERIFY(goTo("/y") && shortcutcheck::conflictsIn(w->window.actions()).isEmpty());
         QTest::keyClick(w->window.focusWidget(), Qt::Key_Escape);
         QTest::keyClick(w->window.focusWidget(), Qt::Key_G, Qt::ControlModifier);
         QTest::keyClicks(w->window.focusWidget(), QStringLiteral("2\r"));

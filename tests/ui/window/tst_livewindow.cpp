@@ -6,6 +6,7 @@
 #include "tests/support/askedquestion.h"
 #include "tests/support/etcdserver.h"
 #include "tests/support/keysaccess.h"
+#include "tests/support/shortcutconflicts.h"
 #include "tests/ui/window/windowsupport.h"
 #include "ui/keys/keysworkspace.h"
 #include "ui/keytree/keytreeview.h"
@@ -296,7 +297,7 @@ void TestLiveWindow::noShortcutsConflict()
     QVERIFY(view);
     view->findChild<QAction *>(QStringLiteral("session.pinLog"))->setChecked(true);
     QStringList found;
-    for (const auto &[one, other] : m_window->actions().conflicts())
+    for (const auto &[one, other] : shortcutcheck::conflictsIn(m_window->actions()))
         found += one->objectName() + u' ' + other->objectName();
     QCOMPARE(found, QStringList());
     m_settings->remove(QStringLiteral("session/logBelow"));

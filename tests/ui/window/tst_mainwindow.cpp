@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
+#include "tests/support/shortcutconflicts.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/window/windowsupport.h"
 #include "ui/widgets/messagebar.h"
@@ -345,7 +346,7 @@ void TestMainWindow::noShortcutsConflict()
     addSession();
     addSession()->findChild<QAction *>(QStringLiteral("session.pinLog"))->setChecked(true);
     QStringList found;
-    for (const auto &[one, other] : m_window->actions().conflicts())
+    for (const auto &[one, other] : shortcutcheck::conflictsIn(m_window->actions()))
         found += one->objectName() + u' ' + other->objectName();
     QCOMPARE(found, QStringList());
 }

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/models/operationlogmodel.h"
+#include "tests/support/shortcutconflicts.h"
 #include "tests/support/testclass.h"
 #include "tests/ui/window/windowsupport.h"
 #include "ui/log/logpanel.h"
@@ -194,7 +195,7 @@ void TestSessionView::logStaysBelow()
     QVERIFY(!isShown());
     action("session.pinLog")->trigger();
     QVERIFY(part<QWidget>("log.table")->hasFocus());
-    QVERIFY(m_actions->conflicts().isEmpty());
+    QVERIFY(shortcutcheck::conflictsIn(*m_actions).isEmpty());
     m_view.reset();
     show(deafAddress());
     QVERIFY(isShown());

@@ -3,6 +3,7 @@
 #include "core/usage/sessionusage.h"
 #include "tests/support/etcdserver.h"
 #include "tests/support/otherclient.h"
+#include "tests/support/shortcutconflicts.h"
 #include "tests/ui/window/drivenwindow.h"
 #include "tests/ui/window/programrun.h"
 #include "ui/cluster/clusterworkspace.h"
@@ -107,7 +108,7 @@ private slots:
         w->part<QAbstractItemView>("usageTable")->setCurrentIndex({});
         QVERIFY(w->trigger("usage.culprit"));
         ETCDSCOPE_SOON(isHotKeySelected());
-        QCOMPARE(w->window.actions().conflicts().size(), 0);
+        QCOMPARE(shortcutcheck::conflictsIn(w->window.actions()).size(), 0);
 
         // Pages that the server has yet to free can hide about 1 MB of the growth.
         writeHotKey(20);
