@@ -253,13 +253,4 @@ const QByteArrayList &usualApiServerPrefixes()
     return prefixes;
 }
 
-bool isApiServerRecord(QByteArrayView prefix, QByteArrayView key)
-{
-    if (key == "compact_rev_key" || key.startsWith("/bootstrap/"))
-        return true;
-    if (const std::optional<ResourcePath> path = ResourcePath::below(prefix, key))
-        return path->isApiServerInternal();
-    return key.startsWith(prefix) && key.sliced(prefix.size()) == "health";
-}
-
 } // namespace etcdscope

@@ -67,9 +67,4 @@ struct ResourcePath
 /// "/registry/", and OpenShift's "/kubernetes.io/" and "/openshift.io/", in byte order.
 [[nodiscard]] const QByteArrayList &usualApiServerPrefixes();
 
-/// Whether the key is internal data of an API server, not an API object. That is a
-/// ResourcePath::isApiServerInternal() or "health" below `prefix`, "compact_rev_key", or the bootstrap data
-/// of k3s and RKE2.
-[[nodiscard]] bool isApiServerRecord(QByteArrayView prefix, QByteArrayView key);
-
 } // namespace etcdscope

@@ -57,14 +57,6 @@ Call<QByteArrayList> findApiServerPrefixes(KeyStore &store, const KeyRanges &rea
     return scanForPrefixes(store, nullptr, readable);
 }
 
-Call<QByteArrayList> findApiServerPrefixes(KeySpace &keys)
-{
-    const LiveFeed &feed = keys.feed();
-    const bool isCurrent = feed.isComplete() && feed.state() == LiveFeed::State::Live;
-    return scanForPrefixes(keys.store(), isCurrent ? &keys.index() : nullptr,
-                           feed.ranges().isEmpty() ? KeyRanges(KeyRange::all()) : feed.ranges());
-}
-
 ApiServerPrefixes::ApiServerPrefixes(KeySpace &keys)
     : m_keys(keys)
 {

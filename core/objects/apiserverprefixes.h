@@ -24,9 +24,6 @@ struct WatchedChanges;
 /// if no prefix is found. `store` is borrowed until the call ends.
 [[nodiscard]] Call<QByteArrayList> findApiServerPrefixes(KeyStore &store,
                                                          const KeyRanges &readable = KeyRange::all());
-/// The same, within the ranges that the user may read. If the index is complete and live, the names come from
-/// it, which saves most reads and allows a longer search.
-[[nodiscard]] Call<QByteArrayList> findApiServerPrefixes(KeySpace &keys);
 
 /// Tracks the API server prefixes of one key space, and scans again when objects appear outside of them. It
 /// sends no request unless a name in the index looks like an API server's. So if keys are loaded on demand,

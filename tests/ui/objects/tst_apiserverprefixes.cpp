@@ -4,6 +4,7 @@
 #include "core/edit/guard/writecheck.h"
 #include "core/edit/keyspace.h"
 #include "core/objects/apiserverprefixes.h"
+#include "core/objects/prefixscan.h"
 #include "core/session/session.h"
 #include "core/store/keystore.h"
 #include "core/timeline/sessionobservers.h"
@@ -123,8 +124,8 @@ private slots:
         CountingStore store(keys().store());
         QCOMPARE(joined(awaited(findApiServerPrefixes(store))), all);
         QVERIFY2(store.listings < 80, QByteArray::number(store.listings).constData());
-        ETCDSCOPE_SOON(keys().index().find("/tenant-a/secrets/shop/db"));
-        QCOMPARE(joined(awaited(findApiServerPrefixes(keys()))), all);
+        ETCDSCOPE_SOON(keys().index().find("/tenant-a/secrets/shop/db") && keys().feed().isComplete());
+        QCOMPARE(joined(awaited(scanForPrefixes(keys().store(), &keys().index(), KeyRange::all()))), all);
         QCOMPARE(joined(awaited(findApiServerPrefixes(store, KeyRange::prefix("/tenant-a/secrets/")))),
                  "/tenant-a/");
 

@@ -83,8 +83,7 @@ private slots:
     {
         for (const char *key : {"/a/masterleases/10.0.0.1", "/a/ranges/serviceips", "/a/peerserverleases/x",
                                 "/a/health", "compact_rev_key", "/bootstrap/0123abcd"})
-            QVERIFY2(isApiServerRecord("/a/", key) && !objectNamedBy(key), key);
-        QVERIFY(!isApiServerRecord("/a/", "/a/leases/shop/x") && !isApiServerRecord("/a/", "/b/health"));
+            QVERIFY2(!objectNamedBy(key), key);
     }
 
     void theContentConfirmsAPrefix()
