@@ -245,15 +245,6 @@ private:
 
 } // namespace
 
-LogDigest digestOfLogs(const QStringList &paths, const LogOptions &options)
-{
-    std::vector<LogSource> sources;
-    sources.reserve(size_t(paths.size()));
-    for (const QString &path : paths)
-        sources.push_back({.path = path});
-    return digestOfSources(sources, options);
-}
-
 LogDigest digestOfSources(const std::vector<LogSource> &sources, const LogOptions &options)
 {
     LogDigest digest;

@@ -186,7 +186,6 @@ struct LogOptions
 
 /// Reads and summarizes log files, which may be compressed. No malformed line stops the reading. Skips a log
 /// that equals an earlier one or is the start of a longer one, but never a pipe. Blocks.
-[[nodiscard]] LogDigest digestOfLogs(const QStringList &paths, const LogOptions &options = {});
 [[nodiscard]] LogDigest digestOfSources(const std::vector<LogSource> &sources,
                                         const LogOptions &options = {});
 

@@ -119,6 +119,15 @@ qint64 eventsOfKind(const LogDigest &digest, LogEvent::Kind kind)
     return std::ranges::count(digest.events, kind, &LogEvent::kind);
 }
 
+LogDigest digestOfLogs(const QStringList &paths, const LogOptions &options = {})
+{
+    std::vector<LogSource> sources;
+    sources.reserve(size_t(paths.size()));
+    for (const QString &path : paths)
+        sources.push_back({.path = path});
+    return digestOfSources(sources, options);
+}
+
 } // namespace
 
 class TestLogDigest final : public QObject
