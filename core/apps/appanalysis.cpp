@@ -264,16 +264,6 @@ bool AppAnalysis::matchesCondition(QueryMatcher &condition, const AppObject &obj
     return condition.matchUncounted(key) == QueryVerdict::Yes;
 }
 
-AppProblems AppAnalysis::problems() const
-{
-    AppProblems all;
-    for (const AppObject &object : objects) {
-        for (const AppProblem &one : object.problems)
-            all[one.spot.key] += one.problem;
-    }
-    return all;
-}
-
 Problem missingTarget(const AppDefinition &definition, const AppReference &reference)
 {
     constexpr qsizetype maxNameSize = 100;

@@ -87,8 +87,6 @@ struct AppAnalysis
     [[nodiscard]] QByteArray targetOf(const AppReference &reference) const;
     /// Whether `condition` is true for `object`. In the condition, `@key` is relative to the app's folder.
     [[nodiscard]] bool matchesCondition(QueryMatcher &condition, const AppObject &object) const;
-    /// Returns the problems of all objects, by key. A key without problems has no entry.
-    [[nodiscard]] AppProblems problems() const;
 };
 
 using SharedAnalysis = std::shared_ptr<const AppAnalysis>;

@@ -1,4 +1,4 @@
-etcdscope_tests(apps SOURCES appdumps.h USES base values validation preferences store query apps)
+etcdscope_tests(apps SOURCES appdumps.h appproblems.h USES base values validation preferences store query apps)
 etcdscope_test_classes(apps CLASSES builtinapps definitions LABELS unit)
 
 if(NOT WIN32)

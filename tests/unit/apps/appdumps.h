@@ -6,6 +6,7 @@
 #include "core/apps/appvalues.h"
 #include "core/apps/definitionfiles.h"
 #include "tests/support/shareddata.h"
+#include "tests/unit/apps/appproblems.h"
 
 #include <QFile>
 #include <QJsonArray>
@@ -115,7 +116,7 @@ inline QString textOf(const AppProblems &all, const QByteArray &root)
 
 inline QString storedText(const AppAnalysis &analysis)
 {
-    return textOf(analysis.problems(), analysis.installation.root);
+    return textOf(problemsByKey(analysis), analysis.installation.root);
 }
 
 inline AppProblems judged(const AppAnalysis &before, const QByteArrayList &lines)

@@ -7,6 +7,7 @@
 #include "core/apps/apprecognition.h"
 #include "core/apps/definitionfiles.h"
 #include "core/validation/validator.h"
+#include "tests/unit/apps/appproblems.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -60,7 +61,7 @@ QJsonObject judge(const QJsonObject &input)
         const std::span<const Entry> own = keys.below(installation.root);
         const SharedAnalysis analysis = AppAnalysis::of(installation, {{own.begin(), own.end()}}, {});
         apps += installation.definition->name;
-        addRows(found, analysis->problems());
+        addRows(found, problemsByKey(*analysis));
         addRows(added, problemsOfChanges(*analysis, changes, {}));
     }
     return {{u"apps"_s, apps}, {u"stored"_s, found}, {u"new"_s, added}, {u"general"_s, general}};

@@ -470,7 +470,7 @@ private slots:
             {router + "rule", rule}, {router + "service", "s@file"}, {router + "tls", "true"}};
         if (!syntax.isEmpty())
             entries.push_back({router + "rulesyntax", syntax});
-        AppProblems found = analyzed(entries)->problems();
+        AppProblems found = problemsByKey(*analyzed(entries));
         const Problems problems = found[router + "rule"];
         QCOMPARE(found.size(), size_t(1));
         QCOMPARE(problems.size(), message.isEmpty() ? 0 : 1);
@@ -532,7 +532,7 @@ private slots:
         for (const char *name : {"traefik-broken", "coredns-broken"}) {
             const SharedAnalysis before = analyzed(dump(name));
             AppChanges changes;
-            for (const auto &[key, problems] : before->problems()) {
+            for (const auto &[key, problems] : problemsByKey(*before)) {
                 if (const std::optional<ProblemFix> &fix = problems.first().fix)
                     changes.written.push_back({key, fix->appliedTo(before->keys.find(key)->value)});
             }
@@ -586,7 +586,7 @@ private slots:
     void unreadKeysAreNeverMissing()
     {
         const SharedAnalysis noServices = analyzed(dump("traefik"), builtInDefinitions(), "http/services/");
-        const AppProblems stored = noServices->problems();
+        const AppProblems stored = problemsByKey(*noServices);
         QCOMPARE(stored.size(), size_t(3));
         for (const auto &[key, problems] : stored)
             QVERIFY(problems.size() == 1 && problems.first().kind == Problem::Kind::NotChecked);

@@ -171,7 +171,7 @@ private slots:
     {
         const SharedAnalysis analysis =
             own({"fields: {peers: {refers: items}}"}, {"{'peers':[" + "'a',"_ba.repeated(50'000) + "'z']}"});
-        const Problems problems = analysis->problems().at("/own/a");
+        const Problems problems = problemsByKey(*analysis).at("/own/a");
         QCOMPARE(problems.size(), 1);
         QCOMPARE(problems.first().kind, Problem::Kind::NotChecked);
     }
@@ -225,7 +225,7 @@ private slots:
                 expectedNews += !model.contains(target) && !wasMissing ? 1 : 0;
             }
             QByteArrayList found;
-            for (const auto &[key, problems] : withChanges(*before, changes, {})->problems())
+            for (const auto &[key, problems] : problemsByKey(*withChanges(*before, changes, {})))
                 found += key;
             QCOMPARE(found, missing);
             qint64 news = 0;
