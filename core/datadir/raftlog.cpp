@@ -96,12 +96,6 @@ std::optional<QByteArray> RaftLog::dataOf(qsizetype row) const
     return data ? std::optional(data->toByteArray()) : std::nullopt;
 }
 
-RaftLog::Place RaftLog::placeOf(qsizetype row) const
-{
-    Reader reader(*this);
-    return reader.dataOf(row) ? reader.locationOfLastRead() : Place();
-}
-
 RaftLog::Reader::Reader(const RaftLog &log)
     : m_log(log)
 {

@@ -141,8 +141,6 @@ public:
     /// Reads the entry's raw data, which may contain a password. May wait for the disk. Empty if the file no
     /// longer has these bytes.
     [[nodiscard]] std::optional<QByteArray> dataOf(qsizetype row) const;
-    /// Reads the row from the file. For many rows, use a Reader.
-    [[nodiscard]] Place placeOf(qsizetype row) const;
 
 private:
     friend class RaftLogBuilder;

@@ -33,7 +33,9 @@ private slots:
     void healthyMemberHasGoodCards()
     {
         QCOMPARE(MemberFilesText::verdict(m_files).headline, u"No problems found in these files."_s);
-        QVERIFY(MemberFilesText::identityLine(m_files).startsWith(u"Name: test · Member: "));
+        const std::vector<MemberFilesText::Fact> identity = MemberFilesText::identity(m_files);
+        QVERIFY(identity.at(0).label == u"Name" && identity.at(0).value == u"test");
+        QVERIFY(identity.at(1).label == u"Member" && identity.at(1).value != u"unknown");
         const QString line = MemberFilesText::databaseCard(m_files).line;
         QVERIFY(line.startsWith(u"1 key") && line.endsWith(u" at revision 2"));
         QCOMPARE(MemberFilesText::logCard(m_files).title, u"The WAL is intact"_s);

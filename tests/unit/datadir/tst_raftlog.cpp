@@ -22,6 +22,12 @@ class TestRaftLog : public QObject
     using Log = testing::made::Log;
     using Kind = RaftLogFault::Kind;
 
+    static RaftLog::Place placeOf(const RaftLog &log, qsizetype row)
+    {
+        RaftLog::Reader reader(log);
+        return reader.dataOf(row) ? reader.locationOfLastRead() : RaftLog::Place();
+    }
+
     /// "index/term" for each row, then x = overwritten, ? = may be, + = after a fault.
     static QByteArray rowsOf(const RaftLog &log)
     {
@@ -99,7 +105,7 @@ private slots:
         QCOMPARE(log->dataOf(2), QByteArray());
         QVERIFY(log->at(3).isConfChange && !log->at(2).isConfChange);
         QVERIFY(!log->rowOf(0) && !log->rowOf(5));
-        const RaftLog::Place place = log->placeOf(3);
+        const RaftLog::Place place = placeOf(*log, 3);
         QCOMPARE(made.segments[0].mid(place.offset, 6), "change");
     }
 
@@ -325,7 +331,7 @@ private slots:
 
         SnapshotProgress progress;
         progress.isCancelled = true;
-        QVERIFY(!RaftLog::read({{made.names[0], log->placeOf(0).file}}, progress));
+        QVERIFY(!RaftLog::read({{made.names[0], placeOf(*log, 0).file}}, progress));
     }
 
     void realLogIsReadWithoutItsSecrets()
@@ -389,7 +395,7 @@ private slots:
         const auto whole = Log::readFiles(paths);
         QFile file(paths.last());
         QVERIFY(file.open(QIODevice::ReadWrite));
-        QVERIFY(file.seek((whole->placeOf(whole->size() - 1).offset / 512 + 2) * 512));
+        QVERIFY(file.seek((placeOf(*whole, whole->size() - 1).offset / 512 + 2) * 512));
         QVERIFY(file.write(isWiped ? QByteArray(512, '\0') : QByteArray("w")) > 0);
         file.close();
         QVERIFY(onlyFault(*Log::readFiles(paths)).value().kind ==

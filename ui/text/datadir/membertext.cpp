@@ -65,16 +65,6 @@ std::vector<MemberFilesText::Fact> MemberFilesText::identity(const MemberFiles &
             {tr("Last index"), known(log.lastIndex > 0, formatNumber(log.lastIndex))}};
 }
 
-QString MemberFilesText::identityLine(const MemberFiles &files)
-{
-    QStringList parts;
-    for (const Fact &fact : identity(files)) {
-        if (fact.value != tr("unknown"))
-            parts += tr("%1: %2", "a label, its value").arg(fact.label, fact.value);
-    }
-    return dottedParts(parts);
-}
-
 MemberFaultText MemberFilesText::verdict(const MemberFiles &files)
 {
     if (!files.faults.empty())

@@ -54,8 +54,6 @@ public:
     [[nodiscard]] static QString name(const MemberFiles &files);
     /// Name, member, cluster, version, term and last index. What the files do not say is "unknown".
     [[nodiscard]] static std::vector<Fact> identity(const MemberFiles &files);
-    /// identity() as one line, without the unknown fields.
-    [[nodiscard]] static QString identityLine(const MemberFiles &files);
 
     /// The worst fault. If there is none: "No problems found in these files.", with an empty `id` and `word`.
     [[nodiscard]] static MemberFaultText verdict(const MemberFiles &files);
