@@ -78,12 +78,6 @@ void LockBoard::taken(Result<std::vector<LockQueue>> queues)
     emit changed();
 }
 
-const LockQueue *LockBoard::queue(const QByteArray &name) const
-{
-    const auto found = std::ranges::find(m_queues, name, &LockQueue::name);
-    return found == m_queues.end() ? nullptr : &*found;
-}
-
 std::optional<qint64> LockBoard::timeLeft(const Contender &contender) const
 {
     if (!contender.timeToLive)

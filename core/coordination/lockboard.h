@@ -37,7 +37,6 @@ public:
 
     [[nodiscard]] bool isRead() const { return m_isRead; }                          ///< at least once
     [[nodiscard]] const std::vector<LockQueue> &queues() const { return m_queues; } ///< by name
-    [[nodiscard]] const LockQueue *queue(const QByteArray &name) const;
     /// Why the last attempt to read failed. queues() still has the older data.
     [[nodiscard]] const std::optional<Error> &error() const { return m_error; }
     /// Milliseconds until the contender's key expires, counted from the last reading; 0 when it should be

@@ -339,21 +339,25 @@ void TestV2Locks::theBoardFollowsOthers()
     LockBoard board(m_we->locks);
     board.start();
     QTRY_VERIFY_WITH_TIMEOUT(board.isRead(), longTime);
-    QVERIFY(!board.queue(m_name));
+    const auto queue = [this, &board]() -> const LockQueue * {
+        const auto found = std::ranges::find(board.queues(), m_name, &LockQueue::name);
+        return found == board.queues().end() ? nullptr : &*found;
+    };
+    QVERIFY(!queue());
     PythonLock python(m_server.port(), m_name);
     const QByteArray token = python.acquire(true, 60);
-    QTRY_VERIFY_WITH_TIMEOUT(board.queue(m_name), longTime);
-    const Contender holder = board.queue(m_name)->contenders[0];
+    QTRY_VERIFY_WITH_TIMEOUT(queue(), longTime);
+    const Contender holder = queue()->contenders[0];
     QCOMPARE(holder.token, token);
     QVERIFY(board.timeLeft(holder) > 0 && board.timeLeft(holder) <= 60'000);
     LockClaim *claim = board.adopt(m_we->locks.acquire(m_name, lasting(60)));
-    QTRY_COMPARE_WITH_TIMEOUT(board.queue(m_name)->contenders.size(), size_t(2), longTime);
-    QTRY_COMPARE_WITH_TIMEOUT(board.claimOf(board.queue(m_name)->contenders[1]), claim, longTime);
+    QTRY_COMPARE_WITH_TIMEOUT(queue()->contenders.size(), size_t(2), longTime);
+    QTRY_COMPARE_WITH_TIMEOUT(board.claimOf(queue()->contenders[1]), claim, longTime);
     QVERIFY(!board.claimOf(holder));
     QVERIFY(python.release());
-    QTRY_COMPARE_WITH_TIMEOUT(board.queue(m_name)->contenders.size(), size_t(1), longTime);
+    QTRY_COMPARE_WITH_TIMEOUT(queue()->contenders.size(), size_t(1), longTime);
     claim->release();
-    QTRY_VERIFY_WITH_TIMEOUT(!board.queue(m_name), longTime);
+    QTRY_VERIFY_WITH_TIMEOUT(!queue(), longTime);
     board.dismiss(claim);
     QVERIFY(board.claims().empty());
 }

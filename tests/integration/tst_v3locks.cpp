@@ -329,7 +329,9 @@ private:
     [[nodiscard]] std::vector<Contender> queue(const QByteArray &name,
                                                LockRecipe recipe = LockRecipe::Etcd) const
     {
-        const LockQueue *const found = board(recipe).queue(name);
+        const std::vector<LockQueue> &queues = board(recipe).queues();
+        const auto at = std::ranges::find(queues, name, &LockQueue::name);
+        const LockQueue *const found = at == queues.end() ? nullptr : &*at;
         return found ? found->contenders : std::vector<Contender>();
     }
 
