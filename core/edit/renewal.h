@@ -42,7 +42,6 @@ public:
     /// Ends without a signal. A renewal that was already sent may still take effect.
     void stop();
     [[nodiscard]] bool isActive() const { return m_active; }
-    [[nodiscard]] const QByteArray &key() const { return m_entry.key; }
 
 signals:
     void renewed();

@@ -20,7 +20,6 @@ public:
     /// Puts all parts into the directory `target`. BulkPart::parent is replaced by `target`.
     [[nodiscard]] static BulkMapping into(const BulkScope &scope, const QByteArray &target);
 
-    [[nodiscard]] bool isEmpty() const { return m_cuts.empty(); }
     [[nodiscard]] QByteArray nameFor(QByteArrayView key, quint32 part) const;
     [[nodiscard]] QByteArray nameFor(const BulkPlan &plan, quint32 key) const
     {

@@ -91,12 +91,4 @@ BulkScope::BulkScope(std::vector<BulkPart> parts)
     }
 }
 
-bool BulkScope::contains(QByteArrayView key) const
-{
-    const auto after = std::ranges::upper_bound(
-        m_parts, key, [](QByteArrayView one, QByteArrayView other) { return one < other; },
-        [](const BulkPart &part) { return QByteArrayView(part.range.begin); });
-    return after != m_parts.begin() && std::prev(after)->range.contains(key);
-}
-
 } // namespace etcdscope

@@ -34,8 +34,6 @@ public:
     explicit BulkScope(std::vector<BulkPart> parts);
 
     [[nodiscard]] const std::vector<BulkPart> &parts() const { return m_parts; }
-    [[nodiscard]] bool isEmpty() const { return m_parts.empty(); }
-    [[nodiscard]] bool contains(QByteArrayView key) const;
 
 private:
     std::vector<BulkPart> m_parts;

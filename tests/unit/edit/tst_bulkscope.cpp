@@ -38,27 +38,33 @@ private slots:
     void valuesCanBeDropped();
 };
 
+static bool isInScope(const BulkScope &scope, QByteArrayView key)
+{
+    return std::ranges::any_of(scope.parts(),
+                               [key](const BulkPart &part) { return part.range.contains(key); });
+}
+
 void TestBulkScope::aDirectoryEndsAtItsSeparator()
 {
     const BulkScope scope({BulkPart::directory("/app/", '/')});
-    QVERIFY(scope.contains("/app/"));
-    QVERIFY(scope.contains("/app/x"));
-    QVERIFY(scope.contains("/app/\xff\xff"));
-    QVERIFY(!scope.contains("/app"));
-    QVERIFY(!scope.contains("/apple"));
-    QVERIFY(!scope.contains("/app0"));
+    QVERIFY(isInScope(scope, "/app/"));
+    QVERIFY(isInScope(scope, "/app/x"));
+    QVERIFY(isInScope(scope, "/app/\xff\xff"));
+    QVERIFY(!isInScope(scope, "/app"));
+    QVERIFY(!isInScope(scope, "/apple"));
+    QVERIFY(!isInScope(scope, "/app0"));
 }
 
 void TestBulkScope::aKeyAndTheDirectoryOfItsNameAreApart()
 {
     const BulkScope key({BulkPart::key("/a", '/')});
-    QVERIFY(key.contains("/a"));
-    QVERIFY(!key.contains("/a/b"));
+    QVERIFY(isInScope(key, "/a"));
+    QVERIFY(!isInScope(key, "/a/b"));
     const BulkScope both({BulkPart::directory("/a/", '/'), BulkPart::key("/a", '/')});
     QCOMPARE(both.parts().size(), size_t(2));
-    QVERIFY(both.contains("/a"));
-    QVERIFY(both.contains("/a/b"));
-    QVERIFY(!both.contains("/a-b")); // lies between the two
+    QVERIFY(isInScope(both, "/a"));
+    QVERIFY(isInScope(both, "/a/b"));
+    QVERIFY(!isInScope(both, "/a-b")); // lies between the two
 }
 
 void TestBulkScope::whatLiesInAnotherPartIsTakenOnce()
@@ -93,11 +99,11 @@ void TestBulkScope::rowsAreTheKeysBetween()
     const BulkScope one({BulkPart::rows("/d/", "/d/a", "/d/a", false)});
     QCOMPARE(rangesOf(one), std::vector{KeyRange::single("/d/a")});
     const BulkScope some({BulkPart::rows("/d/", "/d/a", "/d/c", false)});
-    QVERIFY(some.contains("/d/a/below"));
-    QVERIFY(some.contains("/d/c"));
-    QVERIFY(!some.contains("/d/c/below")); // another row
+    QVERIFY(isInScope(some, "/d/a/below"));
+    QVERIFY(isInScope(some, "/d/c"));
+    QVERIFY(!isInScope(some, "/d/c/below")); // another row
     const BulkScope last({BulkPart::rows({}, "\xff/", "\xff\xff/", true)});
-    QVERIFY(last.contains("\xff\xff/x"));
+    QVERIFY(isInScope(last, "\xff\xff/x"));
 }
 
 void TestBulkScope::parentsAreUpToTheLastSeparator_data()
