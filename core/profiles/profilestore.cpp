@@ -376,11 +376,6 @@ Result<ProfileStore::Imported> ProfileStore::import(const QByteArray &bytes, con
     return result;
 }
 
-void ProfileStore::save()
-{
-    touch();
-}
-
 void ProfileStore::start()
 {
     if (m_job) // when it ends, what changed since is written

@@ -15,10 +15,10 @@
 namespace etcdscope {
 
 /// All profiles and folders, in memory and in one file. A change applies at once. Soon after, a worker thread
-/// writes it to the file. If that fails, saveFailed() is emitted, and the next change or save() tries again.
-/// If another program has changed the file, both changes are merged field by field. Values that the file
-/// cannot contain (a timeout of 0, a password in an address) are not kept in memory either. The destructor
-/// writes unsaved changes.
+/// writes it to the file. If that fails, saveFailed() is emitted, and the next change or saveNow() tries
+/// again. If another program has changed the file, both changes are merged field by field. Values that the
+/// file cannot contain (a timeout of 0, a password in an address) are not kept in memory either. The
+/// destructor writes unsaved changes.
 class ProfileStore final : public QObject
 {
     Q_OBJECT
@@ -102,9 +102,7 @@ public:
 
     [[nodiscard]] bool isSaved() const { return !m_job && m_now == m_base; }
     [[nodiscard]] const std::optional<Error> &lastError() const { return m_lastError; }
-    /// Writes unsaved changes, and takes over changes by other programs. Ends with saved() or saveFailed().
-    void save();
-    /// Like save(), but blocks until it is done. For the end of the program.
+    /// Writes unsaved changes, and takes over changes by other programs. Blocks. For the end of the program.
     Result<void> saveNow();
 
 signals:

@@ -330,8 +330,8 @@ void TestProfileFile::writeThatFailsLosesNothing()
 
         QVERIFY(QFile::remove(blocker));
         QSignalSpy saved(&store, &ProfileStore::saved);
-        store.save();
-        QTRY_COMPARE_WITH_TIMEOUT(saved.size(), 1, 30'000);
+        QVERIFY(store.saveNow());
+        QCOMPARE(saved.size(), 1);
         QVERIFY(!store.lastError());
     }
     ProfileStore store(path);
