@@ -38,11 +38,6 @@ WordSearch::WordSearch(KeyIndex &index, size_t maxHits, QObject *parent)
     connect(&m_slicer, &Slicer::finished, this, &WordSearch::progressed);
 }
 
-void WordSearch::start(const QString &text)
-{
-    start(KeyPattern{.text = text});
-}
-
 void WordSearch::start(const KeyPattern &pattern)
 {
     const QString &text = pattern.text;

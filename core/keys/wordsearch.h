@@ -25,8 +25,7 @@ class WordSearch final : public QObject
 public:
     WordSearch(KeyIndex &index, size_t maxHits, QObject *parent = nullptr);
 
-    /// Cancels the previous search. `text` is in printable form, and case is ignored. Blank finds nothing.
-    void start(const QString &text);
+    /// Cancels the previous search. The text is in printable form, and case is ignored. Blank finds nothing.
     /// Starts a search for a wildcard pattern. The text of any other kind of pattern is split into words.
     void start(const KeyPattern &pattern);
     [[nodiscard]] const QString &text() const { return m_text; }

@@ -16,7 +16,6 @@
 #include <QTimer>
 
 #include <algorithm>
-#include <numeric>
 #include <utility>
 
 namespace etcdscope {
@@ -389,13 +388,6 @@ void QuerySearch::resume()
     d->state = State::Reading;
     d->pass->resume();
     d->publishResultsSoon();
-}
-
-void QuerySearch::showRows(qint64 first, qint64 last)
-{
-    std::vector<qint64> rows(size_t(std::clamp<qint64>(last - first + 1, 0, maxShownRows)));
-    std::iota(rows.begin(), rows.end(), first);
-    showRows(rows);
 }
 
 void QuerySearch::showRows(const std::vector<qint64> &rows)

@@ -94,7 +94,6 @@ public:
     void stop(); ///< stops immediately, and keeps the results so far
     void resume();
     /// Reads the cells of these rows. resultsOrStateChanged() follows.
-    void showRows(qint64 first, qint64 last);
     void showRows(const std::vector<qint64> &rows); ///< loads the cells of the first 1,000 of `rows`
     /// Whether start() would read the store for this query.
     [[nodiscard]] bool wouldRead(const Query &query) const;

@@ -119,7 +119,7 @@ void measurePalette(KeyIndex &index, const QString &text)
     });
     heartbeat.start();
     clock.start();
-    search.start(text);
+    search.start({.text = text});
     loop.exec();
     report({{QStringLiteral("bench"), QStringLiteral("palette")},
             {QStringLiteral("pattern"), text},

@@ -241,7 +241,7 @@ private slots:
         QCOMPARE(m_keys->search.tally().searched, 1'000);
         put(manyKey(7), R"({"n":7})");
         put(manyKey(900), R"({"n":900})");
-        m_keys->search.showRows(0, 5);
+        m_keys->search.showRows({0, 1, 2, 3, 4, 5});
         QTRY_COMPARE(m_keys->cells(0) + m_keys->cells(1), "32"_ba);
         QCOMPARE(m_keys->find(u"@created = %1"_s.arg(revision)), QByteArray());
         QCOMPARE(m_keys->search.tally().skipped(), 0);
@@ -307,7 +307,7 @@ private slots:
         QCOMPARE(m_keys->text(), "/t/b /t/f /t/a /t/c /t/d /t/e"_ba);
         QCOMPARE(m_keys->groups(), "blue:0+2=36 red:2+2=42 none:4+2=44"_ba);
         QVERIFY(!search.row(0).cells);
-        search.showRows(0, 1);
+        search.showRows({0, 1});
         QTRY_COMPARE(m_keys->cells(1), "blue none"_ba);
         QVERIFY(!search.row(2).cells);
 
@@ -363,7 +363,7 @@ private slots:
         QVERIFY(m_link.put({{"/needle", "hay"}, {"/hay", "a NEEDLE in it"}}));
         QVERIFY(m_keys->load());
         QCOMPARE(m_keys->find(u"needle"_s), "/hay"_ba);
-        m_keys->search.showRows(0, 0);
+        m_keys->search.showRows({0});
         QTRY_COMPARE(m_keys->search.row(0).excerpt.text, "a NEEDLE in it"_ba);
         m_keys->start({});
         QCOMPARE(m_keys->search.state(), State::Idle);

@@ -22,8 +22,8 @@ class TestWordSearch : public QObject
         KeyIndex index;
         index.insertListing(batch, 0, batch.size());
         WordSearch search(index, 3);
-        search.start(QStringLiteral("/")); // replaced by the next
-        search.start(text);
+        search.start({.text = QStringLiteral("/")}); // replaced by the next
+        search.start({.text = text});
         if (!QTest::qWaitFor([&] { return !search.isActive(); }, 60'000))
             return "timeout";
         QByteArrayList found;
