@@ -57,7 +57,7 @@ public:
         VersionRole,                 ///< qlonglong
         LeaseRole,                   ///< qlonglong: KeyLease::stored()
         ExpiresRole,                 ///< qlonglong: as steadyNow(); 0 = never, or not known yet
-        RecentRole,                  ///< bool: changed after recentSince()
+        RecentRole,                  ///< bool: see setRecentSince()
         GoingRole,                   ///< bool: deleted, but still shown
         DraftRole,                   ///< bool: the key, or a key in the directory, has an unsaved draft
         StagedRole,                  ///< int: a Staged
@@ -110,7 +110,6 @@ public:
 
     /// Rows with a later modification count as recent. Before the first call no row does.
     void setRecentSince(qint64 revision);
-    [[nodiscard]] qint64 recentSince() const { return m_recentSince; }
     /// What is staged for a key, or for keys in a directory.
     enum Staged {
         NotStaged,

@@ -100,10 +100,6 @@ QVariant OperationLogModel::data(const QModelIndex &index, int role) const
 {
     Q_ASSERT(checkIndex(index, CheckIndexOption::IndexIsValid | CheckIndexOption::ParentIsInvalid));
     const Operation &operation = m_operations[size_t(index.row())];
-    if (role == OperationRole)
-        return QVariant::fromValue(operation);
-    if (role == BackgroundRole)
-        return isBackground(operation);
     if (role != Qt::DisplayRole)
         return {};
 

@@ -22,13 +22,6 @@ class OperationLogModel final : public QAbstractTableModel
 public:
     enum Column { Time, Call, Key, Revision, Duration, Result, ColumnCount };
 
-    enum Role {
-        /// The whole Operation, for every column.
-        OperationRole = Qt::UserRole,
-        /// bool: the program sends this regularly by itself, to check the cluster or to look for changes.
-        BackgroundRole,
-    };
-
     explicit OperationLogModel(int capacity = 10'000, QObject *parent = nullptr);
 
     /// Adds an operation that began, or updates one. An operation with an unknown id is added if it is newer
@@ -40,8 +33,8 @@ public:
 
     /// Precondition: 0 <= row < rowCount().
     [[nodiscard]] const Operation &operation(int row) const;
-    [[nodiscard]] int capacity() const { return m_capacity; }
 
+    /// Whether the program sends this regularly by itself, to check the cluster or to look for changes.
     [[nodiscard]] static bool isBackground(const Operation &operation);
 
     [[nodiscard]] int rowCount(const QModelIndex &parent = {}) const override;

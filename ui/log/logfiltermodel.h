@@ -18,7 +18,7 @@ class LogFilterModel final : public QSortFilterProxyModel
 public:
     explicit LogFilterModel(OperationLogModel &log, QObject *parent = nullptr);
 
-    /// Whether to show requests that the program repeats by itself, see OperationLogModel::BackgroundRole.
+    /// Whether to show requests that the program repeats by itself, see OperationLogModel::isBackground().
     /// Off by default.
     void setShowBackground(bool show);
 

@@ -174,7 +174,7 @@ void TestOperationLogModel::columnsGiveRawData()
     QCOMPARE(at(OperationLogModel::Revision).toLongLong(), 7);
     QCOMPARE(at(OperationLogModel::Duration).toLongLong(), 1234);
     QVERIFY(at(OperationLogModel::Result).toString().contains(QStringLiteral("gone")));
-    QCOMPARE(model.index(0, 0).data(OperationLogModel::OperationRole).value<Operation>().id, 1u);
+    QCOMPARE(model.operation(0).id, 1u);
 }
 
 void TestOperationLogModel::heartbeatsAreBackground()
@@ -183,8 +183,8 @@ void TestOperationLogModel::heartbeatsAreBackground()
     model.add(started(1));
     model.add(started(2, "etcdserverpb.Maintenance/Status"));
     QTRY_COMPARE(model.rowCount(), 2);
-    QVERIFY(!model.index(0, 0).data(OperationLogModel::BackgroundRole).toBool());
-    QVERIFY(model.index(1, 0).data(OperationLogModel::BackgroundRole).toBool());
+    QVERIFY(!OperationLogModel::isBackground(model.operation(0)));
+    QVERIFY(OperationLogModel::isBackground(model.operation(1)));
     Operation ofV2 = started(3, "v2 GET /v2/stats/self");
     QVERIFY(OperationLogModel::isBackground(ofV2));
     ofV2.method = "v2 GET /v2/keys";
