@@ -219,12 +219,6 @@ QModelIndex KeyTreeView::indexOnLine(int line, int column) const
     return row.directory != noDirectory ? m_model.indexOfRow(row, column) : QModelIndex();
 }
 
-QModelIndex KeyTreeView::indexBelow(const QModelIndex &index) const
-{
-    const int line = lineOf(index);
-    return line >= 0 ? indexOnLine(line + 1) : QModelIndex();
-}
-
 int KeyTreeView::levelOf(const QModelIndex &index) const
 {
     int level = 0;

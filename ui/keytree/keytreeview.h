@@ -73,7 +73,6 @@ public:
     /// -1 for what is in a collapsed directory.
     [[nodiscard]] int lineOf(const QModelIndex &index) const;
     [[nodiscard]] QModelIndex indexOnLine(int line, int column = 0) const;
-    [[nodiscard]] QModelIndex indexBelow(const QModelIndex &index) const;
     [[nodiscard]] int levelOf(const QModelIndex &index) const; ///< 0 for rows of the root
 
     [[nodiscard]] KeyTarget targetAt(const QModelIndex &index) const;

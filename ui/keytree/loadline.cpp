@@ -103,11 +103,6 @@ LoadLine::LoadLine(KeySpace &keys, QWidget *parent)
     updateNow();
 }
 
-QString LoadLine::text() const
-{
-    return m_text->text();
-}
-
 LoadLine::Need LoadLine::need() const
 {
     const LiveFeed &feed = m_keys.feed();

@@ -23,8 +23,6 @@ class LoadLine final : public FrameRow
 public:
     explicit LoadLine(KeySpace &keys, QWidget *parent = nullptr);
 
-    [[nodiscard]] QString text() const;
-
     enum class Need {
         None,    ///< the status line says all there is to say
         Passing, ///< until the keys are live: in the place of the heads of the columns

@@ -331,12 +331,6 @@ void ValueEditor::setEditable(bool editable)
     m_hex->setReadOnly(!editable || m_document.isLocked());
 }
 
-void ValueEditor::setViewer(const QByteArray &id)
-{
-    if (id != m_viewer.id)
-        showIn(id);
-}
-
 void ValueEditor::focusViewer()
 {
     shownWidget()->setFocus(Qt::OtherFocusReason);

@@ -124,9 +124,7 @@ public:
 
     void setEditable(bool editable);
     [[nodiscard]] bool isEditable() const { return m_editable; }
-    /// Shows the value in the viewer with this id.
-    void setViewer(const QByteArray &id);
-    /// The same when the user asked for the viewer: viewerChosen() follows.
+    /// Shows the value in the viewer with this id, which the user asked for: viewerChosen() follows.
     void chooseViewer(const QByteArray &id);
 
     /// The text on screen; null for hex and for an image.

@@ -40,7 +40,6 @@ public:
     /// While `part` is shown, the page that contains it has the whole width. `part` must be inside the page
     /// of a ListAndPage already; otherwise nothing happens.
     static void setFullWidth(QWidget &part, bool isFullWidth = true);
-    [[nodiscard]] bool isFullWidth() const { return m_isFullWidth; }
 
     [[nodiscard]] QSize sizeHint() const override;
     [[nodiscard]] QSize minimumSizeHint() const override;

@@ -17,7 +17,6 @@ class RestoredPage final : public QWidget
 public:
     explicit RestoredPage(const QString &name, QWidget *parent = nullptr);
 
-    [[nodiscard]] const QString &name() const { return m_name; }
     /// Emits requested(), unless that has happened before.
     void request();
     /// Says that opening the session needs a prompt, and waits for the button.

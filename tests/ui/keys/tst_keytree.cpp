@@ -215,7 +215,7 @@ void TestKeyTree::arrowsWalkTheLines()
                                      "/top", "/top"}));
     press(Qt::Key_Up);
     QCOMPARE(current(), QByteArray("/app/z"));
-    QCOMPARE(keyOf(m_view->indexBelow(at("/app/a/3"))), QByteArray("/app/b/"));
+    QCOMPARE(keyOf(m_view->indexOnLine(m_view->lineOf(at("/app/a/3")) + 1)), QByteArray("/app/b/"));
 }
 
 void TestKeyTree::leftAndRightWalkTheLevels()
@@ -544,7 +544,7 @@ void TestKeyTree::opennessSurvivesItsParents()
     Batch().put("/app/a/4", 2).put("/aaa/1", 2).apply(*m_index);
     QCOMPARE(m_view->lineOf(at("/app/a/4")), -1);
     m_view->expand(directory("/app/"));
-    QCOMPARE(keyOf(m_view->indexBelow(at("/app/a/3"))), QByteArray("/app/a/4"));
+    QCOMPARE(keyOf(m_view->indexOnLine(m_view->lineOf(at("/app/a/3")) + 1)), QByteArray("/app/a/4"));
     QVERIFY(!m_view->isExpanded(directory("/aaa/")));
     m_view->setCurrentIndex(directory("/app/"));
     m_view->collapseAllBelow();

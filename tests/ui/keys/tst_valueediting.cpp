@@ -42,7 +42,7 @@ private slots:
         open("a {\n\tb;\n}\n");
         f->type(u"x\t \t\t\t y"_s);
         QCOMPARE(editor().value(), "x\t \t\t\t ya {\n\tb;\n}\n");
-        editor().setViewer(hexViewer);
+        editor().chooseViewer(hexViewer);
         f->press(Qt::Key_Tab);
         QCOMPARE(QApplication::focusWidget()->objectName(), u"valueHex"_s);
         f->press(Qt::Key_Escape);

@@ -48,7 +48,6 @@ private:
     KeySpace &m_keys;
     QByteArray m_directory;
     std::optional<Entry> m_entry;
-    std::optional<Error> m_error;
     bool m_isRead = false;
     std::pair<qint64, qint64> m_known;
     Call<ReadResult> m_reading;
