@@ -157,7 +157,6 @@ public:
         bool servesV2 = false;           ///< the v2 API answers, and was wanted
         bool asksForCertificate = false; ///< the server wants one, and none is set; also when Tls failed
         QByteArray serverVersion;
-        QByteArray clusterVersion;
 
         [[nodiscard]] const StageResult &stage(Stage stage) const { return stages[size_t(stage)]; }
         /// Whether all stages that matter have Passed or Warned.

@@ -243,7 +243,6 @@ void EndpointTest::askVersion()
     get(QStringLiteral("/version"), [this](const QByteArray &answer) {
         const QJsonObject versions = QJsonDocument::fromJson(answer).object();
         m_result.serverVersion = versions.value(QLatin1String("etcdserver")).toString().toUtf8();
-        m_result.clusterVersion = versions.value(QLatin1String("etcdcluster")).toString().toUtf8();
         pass(Stage::Version, !m_result.serverVersion.isEmpty() ? Cause::None
                              : m_answersHttp                   ? Cause::VersionUnknown
                                                                : Cause::GrpcPort);

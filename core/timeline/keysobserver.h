@@ -36,7 +36,6 @@ public:
     /// revision and fills the WrittenBytes chart.
     KeysObserver(KeySpace &keys, Timeline &timeline, bool isMain);
 
-    [[nodiscard]] const KeySpace &keys() const { return m_keys; }
     /// Marks `revision` as written by this session, so that it is not counted as another client's change.
     void addOwnRevision(qint64 revision);
     /// Call this once a second. Changes that arrived at or after `undecidedSince` stay queued, because they
