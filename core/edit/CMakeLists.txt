@@ -20,8 +20,6 @@ etcdscope_room(
   bulk/bulkscope.h
   bulk/bulktargets.cpp
   bulk/bulktargets.h
-  bulk/rangereader.cpp
-  bulk/rangereader.h
   deletioncauses.cpp
   deletioncauses.h
   draft.cpp

@@ -6,6 +6,7 @@
 
 #include <QByteArrayView>
 #include <QElapsedTimer>
+#include <QPointer>
 
 #include <algorithm>
 #include <utility>
@@ -55,9 +56,15 @@ struct RangeScan::Part
 };
 
 RangeScan::RangeScan(KeyStore &store, const KeyIndex &index, Consistency consistency)
-    : m_store(store)
-    , m_index(index)
-    , m_wantsOnePosition(consistency == Consistency::OnePosition)
+    : RangeScan(store)
+{
+    m_index = &index;
+    m_wantsOnePosition = consistency == Consistency::OnePosition;
+}
+
+RangeScan::RangeScan(KeyStore &store, QObject *parent)
+    : QObject(parent)
+    , m_store(store)
 {
     m_pause.setSingleShot(true);
     connect(&m_pause, &QTimer::timeout, this, &RangeScan::pump);
@@ -65,7 +72,7 @@ RangeScan::RangeScan(KeyStore &store, const KeyIndex &index, Consistency consist
 
 RangeScan::~RangeScan() = default;
 
-void RangeScan::start(const KeyRanges &ranges, Position at)
+void RangeScan::startEach(std::vector<KeyRange> ranges, Position at)
 {
     m_parts.clear();
     m_ahead.clear();
@@ -74,7 +81,9 @@ void RangeScan::start(const KeyRanges &ranges, Position at)
     m_partSize = firstPart;
     m_knowsSizes = false;
     m_retry = {};
-    m_ranges.assign(ranges.begin(), ranges.end());
+    m_total = m_keys = m_bytes = 0;
+    m_rangeCount = ranges.size();
+    m_ranges = std::move(ranges);
     std::ranges::reverse(m_ranges);
     resume();
 }
@@ -94,14 +103,15 @@ void RangeScan::requeueParts()
         drop(*part);
     }
     m_parts.clear();
-    std::ranges::sort(m_ranges, std::greater(), &KeyRange::begin);
+    if (!isInOrder())
+        std::ranges::sort(m_ranges, std::greater(), &KeyRange::begin);
 }
 
 void RangeScan::resume()
 {
     m_isActive = true;
     m_pause.stop();
-    pump();
+    proceed([this] { pump(); });
 }
 
 void RangeScan::setPaused(bool paused)
@@ -110,8 +120,17 @@ void RangeScan::setPaused(bool paused)
         return;
     // A stream soon ends by itself. If it were held back, its deadline would pass.
     for (const auto &part : m_parts)
-        part->listing->setPaused(paused && !part->isStreamed);
-    pump();
+        part->listing->setPaused(paused && !part->isStreamed && !isInOrder());
+    proceed([this] { pump(); });
+}
+
+/// In order, `step` runs later, when neither a listing nor the owner is in the middle of a call.
+void RangeScan::proceed(const std::function<void()> &step)
+{
+    if (isInOrder())
+        QMetaObject::invokeMethod(this, step, Qt::QueuedConnection);
+    else
+        step();
 }
 
 std::optional<QByteArray> RangeScan::firstMissing() const
@@ -126,27 +145,28 @@ std::optional<QByteArray> RangeScan::firstMissing() const
 
 void RangeScan::pump()
 {
-    if (m_pause.isActive())
+    if (m_pause.isActive() || (isInOrder() && m_isPaused))
         return;
     if (m_ahead.size() > maxPartsAhead) {
         const std::optional<QByteArray> missing = firstMissing();
         std::erase_if(m_ahead, [&missing](const QByteArray &key) { return !missing || key < *missing; });
     }
-    const bool isSerial = (m_wantsOnePosition && (!m_at.isValid() || m_ahead.size() > maxPartsAhead)) ||
+    const bool isSerial = isInOrder() || (m_wantsOnePosition && (!m_at.isValid() || m_ahead.size() > maxPartsAhead)) ||
                           (m_isGentle && !m_store.linkSpeed().isRemote);
     const bool isWide = m_knowsSizes && m_store.linkSpeed().isRemote;
     const size_t most = isSerial ? 1 : isWide ? remotePartsAtOnce : partsAtOnce;
     // A guessed range may be huge, and for a page the server counts all of it.
-    const bool streams = m_store.features().streams && m_at.isValid() && m_index.keyCount() == 0 &&
+    const bool streams = !isInOrder() && m_store.features().streams && m_at.isValid() && m_index->keyCount() == 0 &&
                          !m_store.linkSpeed().isRemote && (!m_knowsSizes || m_partSize >= minStreamedPart);
     while (m_isActive && !m_isPaused && m_parts.size() < most) {
         const std::optional<KeyRange> range = nextRange();
         if (!range)
             break;
-        ListQuery query{.range = *range, .at = m_at, .keysOnly = m_keysOnly, .isStreamed = streams};
-        if (m_store.features().pages && !streams) // the range has more only where the index lacks keys
-            query.limit =
-                std::min<qint64>(m_index.keyCount() == 0 ? m_partSize : maxPartSize(), m_store.pageLimit());
+        ListQuery query{.range = *range, .keysOnly = m_keysOnly, .isStreamed = streams};
+        if (!isInOrder() || m_store.features().history)
+            query.at = m_at;
+        if (m_store.features().pages && !streams)
+            query.limit = std::min<qint64>(keyLimit(), m_store.pageLimit());
         Part *const part = m_parts.emplace_back(std::make_unique<Part>()).get();
         part->range = *range;
         part->wantedKeys = m_partSize;
@@ -154,7 +174,8 @@ void RangeScan::pump()
         part->age.start();
         part->listing = m_store.list(query);
         connect(part->listing.get(), &Listing::received, this, [this, part] {
-            take(*part, batchBytes);
+            if (!take(*part, isInOrder() ? 0 : batchBytes))
+                return;
             part->isCutOff = part->isStreamed && part->bytes >= streamBytes;
             if (part->isCutOff)
                 partFinished(part, std::nullopt);
@@ -166,9 +187,19 @@ void RangeScan::pump()
         emit finished(std::nullopt);
 }
 
+qint64 RangeScan::keyLimit() const
+{
+    if (!isInOrder()) // a part that the index has cut has more keys only where the index lacks some
+        return m_index->keyCount() == 0 ? m_partSize : maxPartSize();
+    constexpr qint64 firstKeys = 64; // while nothing is known of their size
+    constexpr qint64 mostKeys = 20'000;
+    const qint64 fitting = 8 * partBytes * m_keys / std::max<qint64>(m_bytes, 1);
+    return m_keysOnly ? mostKeys : m_keys == 0 ? firstKeys : std::clamp<qint64>(fitting, 16, mostKeys);
+}
+
 qint64 RangeScan::maxPartSize() const
 {
-    return m_index.keyCount() == 0 || m_store.linkSpeed().isRemote ? largestGuessedPart : largestPart;
+    return m_index->keyCount() == 0 || m_store.linkSpeed().isRemote ? largestGuessedPart : largestPart;
 }
 
 /// Cuts the next part from the ranges, after as many keys of the index as a part shall have.
@@ -180,11 +211,11 @@ std::optional<KeyRange> RangeScan::nextRange()
         return std::nullopt;
     const KeyRange range = m_ranges.back();
     m_ranges.pop_back();
-    if (!m_store.features().pages || range.extent == KeyRange::Extent::Single)
+    if (isInOrder() || !m_store.features().pages || range.extent == KeyRange::Extent::Single)
         return range;
     qint64 left = m_partSize;
     QByteArray end;
-    m_index.visit(range.begin, [&](QByteArrayView key, const KeyIndex::Row &) {
+    m_index->visit(range.begin, [&](QByteArrayView key, const KeyIndex::Row &) {
         if (!range.contains(key))
             return false;
         if (--left >= 0)
@@ -201,6 +232,8 @@ std::optional<KeyRange> RangeScan::nextRange()
 /// etcd counts all that is left of a range for every page, so a long rest is not paged through.
 void RangeScan::queueRest(const Part &part)
 {
+    if (isInOrder()) // its parts are few and large
+        return m_ranges.push_back(part.range.startingAt(successorOf(part.lastKey)));
     if (part.isCutOff) {
         const std::vector<KeyRange> rest = cutAfterStream(part.range, part.firstKey, part.lastKey);
         m_ranges.insert(m_ranges.end(), rest.begin(), rest.end());
@@ -213,24 +246,31 @@ void RangeScan::queueRest(const Part &part)
     std::ranges::sort(m_ranges, std::greater(), &KeyRange::begin);
 }
 
-void RangeScan::take(Part &part, qsizetype leastBytes)
+/// Returns false if a slot has destroyed the scan.
+bool RangeScan::take(Part &part, qsizetype leastBytes)
 {
     EntryBatch &pending = part.listing->pending();
     if (pending.isEmpty() || pending.byteSize() < leastBytes)
-        return;
+        return true;
     if (part.keys == 0)
         part.firstKey = pending.key(0).toByteArray();
     part.keys += pending.size();
     part.bytes += pending.byteSize();
+    m_keys += pending.size();
+    m_bytes += pending.byteSize();
     part.lastKey = pending.key(pending.size() - 1).toByteArray();
     m_retry.recordReceivedKeys(m_store.linkSpeed());
+    const QPointer<RangeScan> alive(this);
     emit received(pending);
-    pending.clear();
+    if (alive)
+        pending.clear();
+    return !alive.isNull();
 }
 
 void RangeScan::partFinished(Part *part, const std::optional<Error> &error)
 {
-    take(*part, 0);
+    if (!take(*part, 0))
+        return;
     // The rest of a broken part has to be of the same position as its first keys.
     if (m_wantsOnePosition && !m_at.isValid() && (!error || part->keys > 0))
         m_at = part->listing->position();
@@ -243,7 +283,8 @@ void RangeScan::partFinished(Part *part, const std::optional<Error> &error)
             std::ranges::any_of(m_parts, [](const auto &one) { return !one->listing->pending().isEmpty(); });
         if (hasArrived)
             m_retry.recordReceivedKeys(m_store.linkSpeed());
-        if (const std::optional<int> pause = m_retry.pauseAfter(*error)) {
+        const bool canGoOn = !isInOrder() || (m_store.features().history && m_at.isValid());
+        if (const std::optional<int> pause = canGoOn ? m_retry.pauseAfter(*error) : std::nullopt) {
             m_pause.start(*pause); // first, so that no slot starts a part
             for (const auto &other : m_parts)
                 take(*other, 0);
@@ -252,19 +293,20 @@ void RangeScan::partFinished(Part *part, const std::optional<Error> &error)
         }
         m_failedAt = part->range.begin;
         stop();
-        emit finished(error);
-        return;
+        return proceed([this, error] { emit finished(error); });
     }
     if ((part->isCutOff || part->listing->more()) && part->keys > 0)
         queueRest(*part);
-    if (part->keys > 0) {
+    if (isInOrder()) {
+        m_total = std::max(m_total, m_keys - part->keys + part->listing->total());
+    } else if (part->keys > 0) {
         if (m_wantsOnePosition)
             m_ahead.push_back(part->lastKey);
         const qint64 keySize = std::max<qint64>(part->bytes / part->keys, 1);
         qint64 size = partBytes / keySize;
         // Without an index, small parts would cost too many guessed cuts.
         if (const LinkSpeed link = m_store.linkSpeed();
-            link.isSlow() && !m_keysOnly && m_index.keyCount() > 0)
+            link.isSlow() && !m_keysOnly && m_index->keyCount() > 0)
             size =
                 std::min(size, pacedPartSize(part->wantedKeys, keySize, part->age.elapsed(), link.roundTrip));
         const qint64 largest = part->isStreamed ? maxPartSize() : std::min(2 * m_partSize, maxPartSize());
@@ -273,7 +315,7 @@ void RangeScan::partFinished(Part *part, const std::optional<Error> &error)
     }
     drop(*part);
     std::erase_if(m_parts, [part](const auto &one) { return one.get() == part; });
-    pump();
+    proceed([this] { pump(); });
 }
 
 /// The listing may be the sender.

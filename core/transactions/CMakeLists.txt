@@ -16,4 +16,5 @@ etcdscope_room(
   text
   validation
   store
+  keys
   edit)

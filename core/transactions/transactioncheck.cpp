@@ -3,7 +3,7 @@
 
 #include "core/base/chained.h"
 #include "core/base/foreachcall.h"
-#include "core/edit/bulk/rangereader.h"
+#include "core/keys/rangescan.h"
 #include "core/edit/guard/writecheck.h"
 #include "core/edit/guard/writeguard.h"
 #include "core/store/readsteps.h"
@@ -81,11 +81,11 @@ Call<void> examineRange(KeyStore &store, WriteGuard &guard, const KeyRange &rang
                         const std::shared_ptr<WriteExaminer> &examiner)
 {
     const Promise<void> promise;
-    auto *const reader = new RangeReader(store, {range}, {}, false, &guard);
+    auto *const reader = new RangeScan(store, &guard);
     const auto stop = [reader = QPointer(reader)] { delete reader.data(); };
     promise.onCancel(stop);
-    QObject::connect(reader, &RangeReader::received, reader,
-                     [=, seen = qint64(0)](quint32, const EntryBatch &batch) mutable {
+    QObject::connect(reader, &RangeScan::received, reader,
+                     [=, seen = qint64(0)](const EntryBatch &batch) mutable {
                          for (qsizetype i = 0; i < batch.size(); ++i) {
                              if (seen++ >= keysCountedInRange && examiner->hasEffects()) {
                                  examiner->markEffectsIncomplete();
@@ -95,13 +95,13 @@ Call<void> examineRange(KeyStore &store, WriteGuard &guard, const KeyRange &rang
                              examiner->add(Write::remove(batch.entry(i)));
                          }
                      });
-    QObject::connect(reader, &RangeReader::finished, reader, [=](const std::optional<Error> &error) {
+    QObject::connect(reader, &RangeScan::finished, reader, [=](const std::optional<Error> &error) {
         // Ignore a missing or forbidden range. The transaction itself will report that error better.
         const bool isFault = error && (error->mayPass() || error->kind == ErrorKind::Compacted);
         stop();
         promise.finish(isFault ? Result<void>(*error) : Result<void>());
     });
-    reader->start();
+    reader->start(range);
     return promise.call();
 }
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/edit/bulk/bulkdelete.h"
 
-#include "core/edit/bulk/rangereader.h"
+#include "core/keys/rangescan.h"
 #include "core/store/keyranges.h"
 
 #include <algorithm>
@@ -343,12 +343,11 @@ void BulkDelete::survey(Survey purpose)
     for (const Piece &piece : m_current)
         ranges.push_back(piece.range);
     const Position at = purpose == Survey::Shortage ? Position{m_deletedAt.value - 1} : Position();
-    m_reader = std::make_unique<RangeReader>(m_store, std::move(ranges), at,
-                                             purpose != Survey::Loss || !m_plan->hasValues());
-    connect(m_reader.get(), &RangeReader::received, this,
-            [this](quint32, const EntryBatch &batch) { compare(batch); });
-    connect(m_reader.get(), &RangeReader::finished, this, &BulkDelete::surveyed);
-    m_reader->start();
+    m_reader = std::make_unique<RangeScan>(m_store);
+    m_reader->setKeysOnly(purpose != Survey::Loss || !m_plan->hasValues());
+    connect(m_reader.get(), &RangeScan::received, this, &BulkDelete::compare);
+    connect(m_reader.get(), &RangeScan::finished, this, &BulkDelete::surveyed);
+    m_reader->startEach(std::move(ranges), at);
 }
 
 void BulkDelete::compare(const EntryBatch &batch)
@@ -378,7 +377,7 @@ void BulkDelete::compare(const EntryBatch &batch)
 /// Keys that are still Unknown were not found.
 void BulkDelete::surveyed(const std::optional<Error> &error)
 {
-    m_reader.release()->deleteLater(); // it speaks here
+    m_reader.reset();
     // Once that revision is compacted nobody can tell who deleted which keys. That they are gone is certain.
     const bool isForgotten = error && error->kind == ErrorKind::Compacted && m_purpose == Survey::Shortage;
     if (error && !isForgotten) {

@@ -8,7 +8,7 @@
 
 namespace etcdscope {
 
-class RangeReader;
+class RangeScan;
 
 /// Deletes the keys of a plan. It does not delete keys that somebody created or changed after the preview.
 ///
@@ -99,7 +99,7 @@ private:
     std::optional<Survey> m_toSurvey; // of m_current, once it is possible
     Position m_deletedAt;
     Call<TransactionResult> m_call;
-    std::unique_ptr<RangeReader> m_reader;
+    std::unique_ptr<RangeScan> m_reader;
     Survey m_purpose = Survey::Loss;
     quint32 m_next = 0; // in the plan: probably the next key of the survey
     bool m_looked = false;

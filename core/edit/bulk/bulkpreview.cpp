@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/edit/bulk/bulkpreview.h"
 
-#include "core/edit/bulk/rangereader.h"
 #include "core/edit/journal.h"
+#include "core/keys/rangescan.h"
 
 namespace etcdscope {
 
@@ -56,10 +56,10 @@ void BulkPreview::start()
     m_plan = std::make_shared<BulkPlan>(m_scope);
     if (m_filter)
         m_plan->setFiltered();
-    m_reader = std::make_unique<RangeReader>(m_store, rangesOf(m_scope), Position(), false);
-    connect(m_reader.get(), &RangeReader::received, this, &BulkPreview::receive);
-    connect(m_reader.get(), &RangeReader::finished, this, &BulkPreview::ended);
-    m_reader->start();
+    m_reader = std::make_unique<RangeScan>(m_store);
+    connect(m_reader.get(), &RangeScan::received, this, &BulkPreview::receive);
+    connect(m_reader.get(), &RangeScan::finished, this, &BulkPreview::ended);
+    m_reader->startEach(rangesOf(m_scope));
     emit started();
 }
 
@@ -77,8 +77,9 @@ qint64 BulkPreview::keysExpected() const
     return m_reader ? std::max(m_reader->total(), keysRead()) : keysRead();
 }
 
-void BulkPreview::receive(quint32 part, const EntryBatch &batch)
+void BulkPreview::receive(const EntryBatch &batch)
 {
+    const quint32 part = m_reader->currentRange();
     if (!m_filter)
         return take(part, batch);
     m_unfiltered.emplace_back(part, std::make_shared<EntryBatch>(batch));
@@ -115,7 +116,7 @@ void BulkPreview::take(quint32 part, const EntryBatch &batch, const std::vector<
             if (m_journalBytes > m_journalLimit) {
                 m_plan->dropValues();
                 if (!m_filter)
-                    m_reader->leaveOutValues();
+                    m_reader->setKeysOnly(true);
             }
         }
         m_plan->append(batch.key(i), batch.value(i), batch.at(i), part, m_plan->hasValues());
@@ -136,7 +137,7 @@ void BulkPreview::ended(const std::optional<Error> &error)
         m_plan->setPosition(m_reader->position());
     m_error = error;
     m_state = error ? State::Failed : State::Ready;
-    m_reader.release()->deleteLater(); // it speaks here
+    m_reader.reset();
     emit finished();
 }
 

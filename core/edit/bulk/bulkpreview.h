@@ -16,7 +16,7 @@
 namespace etcdscope {
 
 class KeyStore;
-class RangeReader;
+class RangeScan;
 
 /// The kinds of bulk operations.
 enum class BulkKind { Delete, Duplicate, Rename };
@@ -67,7 +67,7 @@ signals:
     void finished();
 
 private:
-    void receive(quint32 part, const EntryBatch &batch);
+    void receive(const EntryBatch &batch);
     void filterNext();
     void take(quint32 part, const EntryBatch &batch, const std::vector<bool> &taken = {});
     void ended(const std::optional<Error> &error);
@@ -77,7 +77,7 @@ private:
     const BulkKind m_kind;
     const qsizetype m_journalLimit;
     std::shared_ptr<BulkPlan> m_plan;
-    std::unique_ptr<RangeReader> m_reader;
+    std::unique_ptr<RangeScan> m_reader;
     State m_state = State::Cancelled;
     std::optional<Error> m_error;
     qsizetype m_journalBytes = 0;

@@ -127,6 +127,39 @@ private slots:
         QCOMPARE(one.received, numberedKeys(10));
     }
 
+    void inOrderEachKeyComesWithTheNumberOfItsRange()
+    {
+        ScriptedKeyStore store;
+        store.can.streams = true;
+        RangeScan scan(store);
+        QByteArrayList received;
+        bool hasSucceeded = false;
+        connect(&scan, &RangeScan::received, this, [&](const EntryBatch &batch) {
+            for (qsizetype i = 0; i < batch.size(); ++i)
+                received += QByteArray::number(scan.currentRange()) + batch.key(i).toByteArray();
+        });
+        connect(&scan, &RangeScan::finished, this,
+                [&](const std::optional<Error> &error) { hasSucceeded = !error; });
+        scan.startEach({KeyRange::span("/a", "/b"), KeyRange::span("/b", "/b"), KeyRange::from("/b")}, {10});
+        const auto answer = [&store](const QByteArray &begin, const QByteArray &key, qint64 total) {
+            QTRY_VERIFY(!store.listings.empty() && store.listing()->query.range.begin == begin);
+            QVERIFY(!store.listing()->query.isStreamed);
+            store.listing()->giveEntry({.key = key, .value = "v"});
+            store.listing()->end(total, total > 1);
+        };
+        answer("/a", "/a1", 2);
+        QCOMPARE(scan.total(), 2);
+        answer(successorOf("/a1"), "/a2", 1);
+        answer("/b", "/b", 1);
+        scan.setPaused(true);
+        QCoreApplication::processEvents();
+        QVERIFY(!hasSucceeded);
+        scan.setPaused(false);
+        QTRY_VERIFY(hasSucceeded);
+        QCOMPARE(received, QByteArrayList({"0/a1", "0/a2", "2/b"}));
+        QCOMPARE(scan.total(), 3);
+    }
+
     void aRemoteLinkCarriesNoChunksInVain()
     {
         const StreamedScan one({.isRemote = true});
