@@ -3,19 +3,20 @@
 // How EncryptionKeys reads the file that an API server gets with --encryption-provider-config.
 #include "core/kubernetes/valuemarks.h"
 #include "core/text/textinput.h"
-#include "core/text/yamlparser.h"
 #include "core/values/coding.h"
 #include "core/values/encryption.h"
 #include "core/values/encryptionentry.h"
+#include "core/values/formats/formats.h"
 
-#include <QHash>
 #include <QRegularExpression>
 #include <QSet>
 
+#include <sodium.h>
+
 #include <algorithm>
 #include <array>
-#include <deque>
 #include <memory>
+#include <span>
 #include <utility>
 #include <vector>
 
@@ -25,79 +26,21 @@ namespace {
 
 using EncryptionCause = EncryptionFileError::Cause;
 using FlawCause = EncryptionFileFlaw::Cause;
-using YamlType = YamlParser::Event::Type;
 
-struct ConfigurationNode
+void wipeTexts(Datum &datum)
 {
-    YamlType type = YamlType::Scalar;
-    qsizetype line = 0;
-    QByteArray text = {};
-    std::vector<const ConfigurationNode *> items = {}; ///< in a mapping, names and values alternate
-};
+    sodium_memzero(datum.text.data(), datum.text.size());
+    std::ranges::for_each(datum.items, wipeTexts);
+}
 
-/// A YAML tree with resolved aliases. Our YAML value decoder cannot be used, because it leaves aliases
-/// unresolved. libyaml's own loader takes quadratic time for many anchors or brackets.
-class ConfigurationTree
+/// Returns the first alias that the decoder has left because it has no anchor, or null.
+const Datum *findUndefinedAlias(const Datum &datum)
 {
-    Q_DISABLE_COPY_MOVE(ConfigurationTree)
-
-public:
-    explicit ConfigurationTree(const QByteArray &utf8)
-    {
-        YamlParser parser(utf8);
-        readItems(parser, documents, 0);
-        if (const auto &problem = parser.problem())
-            fail(problem->line, problem->words);
-    }
-
-    ~ConfigurationTree()
-    {
-        for (ConfigurationNode &node : m_nodes)
-            wipe(node.text);
-    }
-
-    std::vector<const ConfigurationNode *> documents; ///< must not be used if `error` is set
-    std::optional<EncryptionFileError> error;
-
-private:
-    void fail(qint64 line, const QByteArray &words)
-    {
-        error = {EncryptionCause::Malformed, qsizetype(line), QString::fromUtf8(words)};
-    }
-
-    void readItems(YamlParser &parser, std::vector<const ConfigurationNode *> &items, int depth)
-    {
-        while (!error) {
-            std::optional<YamlParser::Event> event = parser.next();
-            if (!event || event->type == YamlType::End)
-                return;
-            items.push_back(readNode(parser, std::move(*event), depth));
-        }
-    }
-
-    const ConfigurationNode *readNode(YamlParser &parser, YamlParser::Event event, int depth)
-    {
-        if (event.type == YamlType::Alias) {
-            const ConfigurationNode *const anchored = m_anchors.value(event.text);
-            if (anchored == nullptr)
-                fail(event.line, "found undefined alias");
-            return anchored;
-        }
-        ConfigurationNode &node = m_nodes.emplace_back(ConfigurationNode{event.type, qsizetype(event.line)});
-        if (node.type == YamlType::Scalar)
-            node.text = std::move(event.text);
-        else if (depth >= DecodingLimits::depth)
-            fail(event.line, "nested too deeply");
-        else
-            readItems(parser, node.items, depth + 1);
-        if (!event.anchor.isEmpty()) // register the anchor last, so that no node can contain itself
-            m_anchors[event.anchor] = &node;
-        return &node;
-    }
-
-    std::deque<ConfigurationNode> m_nodes;
-    QHash<QByteArray, const ConfigurationNode *> m_anchors;
-};
+    const Datum *found = datum.hasTag("alias") ? &datum : nullptr;
+    for (size_t i = 0; found == nullptr && i < datum.items.size(); ++i)
+        found = findUndefinedAlias(datum.items[i]);
+    return found;
+}
 
 /// Whether Kubernetes 1.27 and later accept this resource name in an EncryptionConfiguration.
 bool isEncryptableResource(const QByteArray &name)
@@ -109,135 +52,127 @@ bool isEncryptableResource(const QByteArray &name)
                              !refusedGroups.contains(groupWildcardOf(name)));
 }
 
-/// Extracts the entries from a ConfigurationTree. It continues after an error, and reports only the first.
+/// Extracts the entries from a YAML text. It continues after an error, and reports only the first.
 class ConfigurationReader
 {
 public:
-    using Node = ConfigurationNode;
-
-    EncryptionKeys::Reading read(const std::vector<const Node *> &documents)
+    explicit ConfigurationReader(const QByteArray &utf8)
+        : m_yaml(utf8, {}, {.bytes = 16 * 1024 * 1024, .items = 500'000, .followsAliases = true})
     {
-        const Node *const configuration = findConfiguration(documents);
+    }
+
+    EncryptionKeys::Reading read()
+    {
+        Datum root = yamlDecoder.decode(m_yaml);
+        const Datum *const configuration = isWellFormed(root) ? findConfiguration(root) : nullptr;
         std::vector<EncryptionEntry> entries;
         if (configuration != nullptr) {
-            for (const Node *const item : requiredList(*configuration, "resources"))
-                entries.push_back(readEntry(*item));
+            for (const Datum &item : requiredList(*configuration, "resources"))
+                entries.push_back(readEntry(item));
         }
+        wipeTexts(root);
         // Create the keys even after an error, because their destructor wipes the secrets.
         auto keys = std::make_shared<const EncryptionKeys>(std::move(entries), m_flaw);
         if (!m_error && keys->names().isEmpty())
-            fail(EncryptionCause::NoKeys, 0);
+            fail(EncryptionCause::NoKeys, nullptr);
         return {m_error ? nullptr : std::move(keys), m_error};
     }
 
 private:
-    void fail(EncryptionCause cause, qsizetype line, const QByteArray &detail = {})
+    [[nodiscard]] qsizetype lineAt(qsizetype offset) const
+    {
+        return QByteArrayView(m_yaml.source).first(offset).count('\n') + 1;
+    }
+
+    /// `node` is null if the error has no place.
+    void fail(EncryptionCause cause, const Datum *node, const QByteArray &detail = {})
     {
         if (!m_error)
-            m_error = {cause, line, QString::fromLatin1(detail)};
+            m_error = {cause, node != nullptr ? lineAt(node->begin) : 0, QString::fromLatin1(detail)};
     }
 
-    void recordFirstFlaw(FlawCause cause, const Node &node)
+    void recordFirstFlaw(FlawCause cause, const Datum &node)
     {
         if (!m_flaw)
-            m_flaw = {cause, node.line};
+            m_flaw = {cause, lineAt(node.begin)};
     }
 
-    /// Adds `steps` to the work done, and fails beyond a limit, because YAML aliases can expand enormously.
-    bool countSteps(size_t steps)
+    bool isWellFormed(const Datum &root)
     {
-        constexpr size_t maxSteps = 200'000;
-        m_steps += steps;
-        if (m_steps > maxSteps)
-            fail(EncryptionCause::TooLarge, 0);
-        return m_steps <= maxSteps;
+        const std::optional<DecodingError> &error = m_yaml.error;
+        if (error && error->problem == DecodingProblem::Malformed)
+            m_error = {EncryptionCause::Malformed, error->line, error->detail};
+        else if (error && error->problem == DecodingProblem::TooDeep)
+            m_error = {EncryptionCause::Malformed, lineAt(error->offset), QStringLiteral("nested too deeply")};
+        else if (error)
+            fail(EncryptionCause::TooLarge, nullptr);
+        else if (const Datum *const alias = findUndefinedAlias(root))
+            fail(EncryptionCause::Malformed, alias, "found undefined alias");
+        return !m_error;
     }
 
-    /// Returns the value of `name` in `map`, or null. It also searches the maps that YAML's `<<` merges in.
-    const Node *findMember(const Node &map, const char *name, int depth = 0)
+    std::span<const Datum> requiredList(const Datum &map, const char *name)
     {
-        if (map.type != YamlType::Mapping || depth >= DecodingLimits::depth ||
-            !countSteps(map.items.size() + 1))
-            return nullptr;
-        const Node *found = nullptr;
-        const Node *merged = nullptr;
-        for (size_t i = 0; i + 1 < map.items.size(); i += 2) {
-            if (map.items[i]->text == name)
-                found = map.items[i + 1];
-            else if (map.items[i]->text == "<<")
-                merged = map.items[i + 1];
-        }
-        if (found != nullptr || merged == nullptr)
-            return found;
-        if (merged->type != YamlType::List)
-            return findMember(*merged, name, depth + 1);
-        for (size_t i = 0; found == nullptr && i < merged->items.size() && countSteps(1); ++i)
-            found = findMember(*merged->items[i], name, depth + 1);
-        return found;
-    }
-
-    std::vector<const Node *> requiredList(const Node &map, const char *name)
-    {
-        const Node *const found = findMember(map, name);
-        if (found == nullptr || found->type != YamlType::List) {
-            fail(EncryptionCause::Misshapen, (found != nullptr ? *found : map).line, name);
+        const Datum *const found = map.find(name);
+        if (found == nullptr || found->kind != Datum::Kind::List) {
+            fail(EncryptionCause::Misshapen, found != nullptr ? found : &map, name);
             return {};
         }
         if (found->items.empty())
             recordFirstFlaw(FlawCause::EmptyList, *found);
-        return countSteps(found->items.size()) ? found->items : std::vector<const Node *>();
+        return found->items;
     }
 
-    QByteArray requiredText(const Node &map, const char *name)
+    QByteArray requiredText(const Datum &map, const char *name)
     {
-        constexpr qsizetype maxBytes = 253;
-        const Node *const found = findMember(map, name);
-        if (found != nullptr && !found->text.isEmpty() && found->text.size() <= maxBytes)
-            return found->text;
-        fail(EncryptionCause::Misshapen, (found != nullptr ? *found : map).line, name);
+        constexpr size_t maxBytes = 253;
+        const Datum *const found = map.find(name);
+        if (found != nullptr && !found->text.empty() && found->text.size() <= maxBytes)
+            return found->bytes();
+        fail(EncryptionCause::Misshapen, found != nullptr ? found : &map, name);
         return {};
     }
 
-    const Node *findConfiguration(const std::vector<const Node *> &documents)
+    const Datum *findConfiguration(const Datum &root)
     {
         // An error message quotes a wrong `kind` only if it matches this, which no Base64 key does.
         static const QRegularExpression word(QStringLiteral("\\A[A-Z][A-Za-z]{0,30}\\z"));
         QByteArray other;
-        for (const Node *const document : documents) {
-            const Node *const kind = findMember(*document, "kind");
-            const QByteArray name = kind != nullptr ? kind->text : QByteArray();
-            const Node *const version = findMember(*document, "apiVersion");
+        for (const Datum &document : root.hasTag("documents") ? std::span(root.items) : std::span(&root, 1)) {
+            const Datum *const kind = document.find("kind");
+            const QByteArray name = kind != nullptr ? kind->bytes() : QByteArray();
+            const Datum *const version = document.find("apiVersion");
             if (name == "EncryptionConfiguration" &&
                 (version == nullptr || version->text != "apiserver.config.k8s.io/v1"))
-                recordFirstFlaw(FlawCause::ApiVersion, version != nullptr ? *version : *document);
+                recordFirstFlaw(FlawCause::ApiVersion, version != nullptr ? *version : document);
             // The kind was "EncryptionConfig" before Kubernetes 1.13.
             if (name == "EncryptionConfiguration" || name == "EncryptionConfig")
-                return document;
+                return &document;
             if (other.isEmpty() && word.match(QString::fromLatin1(name.left(32))).hasMatch())
                 other = name;
         }
-        fail(EncryptionCause::OtherKind, 0, other);
+        fail(EncryptionCause::OtherKind, nullptr, other);
         return nullptr;
     }
 
-    EncryptionEntry readEntry(const Node &item)
+    EncryptionEntry readEntry(const Datum &item)
     {
         EncryptionEntry entry;
-        constexpr qsizetype maxNameBytes = 512; // longer names are cut, as aliases could multiply them
-        const std::vector<const Node *> resources = requiredList(item, "resources");
-        for (const Node *const resource : resources) {
-            const QByteArray name = resource->text.left(maxNameBytes);
+        constexpr qsizetype maxNameBytes = 512; // longer names are cut
+        const std::span<const Datum> resources = requiredList(item, "resources");
+        for (const Datum &resource : resources) {
+            const QByteArray name = resource.bytes().left(maxNameBytes);
             if (name.isEmpty())
-                fail(EncryptionCause::Misshapen, resource->line, "resources");
+                fail(EncryptionCause::Misshapen, &resource, "resources");
             entry.resources += name.endsWith('.') && name != "*." ? name.chopped(1) : name;
         }
         checkResources(entry.resources, resources);
-        for (const Node *const provider : requiredList(item, "providers"))
-            readProvider(*provider, entry.keys);
+        for (const Datum &provider : requiredList(item, "providers"))
+            readProvider(provider, entry.keys);
         return entry;
     }
 
-    void checkResources(const QByteArrayList &names, const std::vector<const Node *> &nodes)
+    void checkResources(const QByteArrayList &names, std::span<const Datum> nodes)
     {
         const QSet<QByteArray> listed(names.begin(), names.end());
         QSet<QByteArray> seen;
@@ -248,41 +183,41 @@ private:
                        (wildcard != name && listed.contains(wildcard));
             };
             if (!isEncryptableResource(name))
-                recordFirstFlaw(FlawCause::ResourceName, *nodes[i]);
+                recordFirstFlaw(FlawCause::ResourceName, nodes[i]);
             else if (seen.contains(name) || isCoveredBy(groupWildcardOf(name)) || isCoveredBy("*.*"))
-                recordFirstFlaw(FlawCause::Overlap, *nodes[i]);
+                recordFirstFlaw(FlawCause::Overlap, nodes[i]);
             seen += name;
         }
         m_earlierResources += listed;
     }
 
-    void readProvider(const Node &item, std::vector<EncryptionKey> &keys)
+    void readProvider(const Datum &item, std::vector<EncryptionKey> &keys)
     {
         // Only a mapping counts as a provider, because a generated file may list unused providers as null.
         const auto settings = [&](const char *name) {
-            const Node *const found = findMember(item, name);
-            return found != nullptr && found->type == YamlType::Mapping ? found : nullptr;
+            const Datum *const found = item.find(name);
+            return found != nullptr && found->kind == Datum::Kind::Map ? found : nullptr;
         };
         if (std::ranges::count_if(std::array{"aescbc", "aesgcm", "secretbox", "kms", "identity"}, settings) !=
             1)
             recordFirstFlaw(FlawCause::ProviderCount, item);
         const size_t before = keys.size();
         for (const char *const name : {"aescbc", "aesgcm", "secretbox"}) {
-            if (const Node *const provider = settings(name)) {
-                for (const Node *const key : requiredList(*provider, "keys"))
-                    keys.push_back(readKey(*key, name));
+            if (const Datum *const provider = settings(name)) {
+                for (const Datum &key : requiredList(*provider, "keys"))
+                    keys.push_back(readKey(key, name));
             }
         }
-        if (const Node *const kms = settings("kms"))
+        if (const Datum *const kms = settings("kms"))
             keys.push_back({encryptedBy(encryptionHeader("kms", "v2", requiredText(*kms, "name")))});
         if (keys.size() > before)
             return;
-        if (findMember(item, "identity") == nullptr)
-            fail(EncryptionCause::Misshapen, item.line, "providers");
+        if (item.find("identity") == nullptr)
+            fail(EncryptionCause::Misshapen, &item, "providers");
         keys.emplace_back();
     }
 
-    EncryptionKey readKey(const Node &item, const QByteArray &provider)
+    EncryptionKey readKey(const Datum &item, const QByteArray &provider)
     {
         EncryptionKey key{.prefix = encryptionHeader(provider, "v1", requiredText(item, "name"))};
         key.by = encryptedBy(key.prefix);
@@ -291,15 +226,15 @@ private:
         auto decoded = QByteArray::fromBase64Encoding(base64, QByteArray::AbortOnBase64DecodingErrors);
         wipe(base64);
         key.secret = std::move(decoded.decoded);
-        if (const Node *const secret = findMember(item, "secret"); secret != nullptr && !key.isUsable())
-            fail(EncryptionCause::InvalidKey, secret->line, provider);
+        if (const Datum *const secret = item.find("secret"); secret != nullptr && !key.isUsable())
+            fail(EncryptionCause::InvalidKey, secret, provider);
         return key;
     }
 
+    Coding m_yaml;
     std::optional<EncryptionFileError> m_error;
     std::optional<EncryptionFileFlaw> m_flaw;
     QSet<QByteArray> m_earlierResources;
-    size_t m_steps = 0;
 };
 
 EncryptionKeys::Reading readConfiguration(WholeText text)
@@ -310,10 +245,9 @@ EncryptionKeys::Reading readConfiguration(WholeText text)
                                                                  : EncryptionCause::Unreadable,
                                              .fault = *text.fault}};
     }
-    const ConfigurationTree tree(text.utf8);
+    EncryptionKeys::Reading reading = ConfigurationReader(text.utf8).read();
     wipe(text.utf8);
-    return tree.error ? EncryptionKeys::Reading{.error = tree.error}
-                      : ConfigurationReader().read(tree.documents);
+    return reading;
 }
 
 } // namespace

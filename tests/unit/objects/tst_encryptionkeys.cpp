@@ -253,6 +253,7 @@ private slots:
         row("deep", QByteArray(500'000, '['), Malformed, "1 nested too deeply");
         row("quote", "a: 1\nb: \"" + QByteArray(otherSecret), Malformed, "2 found unexpected end of stream");
         row("own alias", "a: &a [*a]", Malformed, "1 found undefined alias");
+        row("alias of another document", "a: &a 1\n---\nb: *a", Malformed, "3 found undefined alias");
         row("no resources", "kind: EncryptionConfiguration", Misshapen, "1 resources");
         row("unknown provider", only("{aesxts: {}}"), Misshapen, "3 providers");
         row("no name", only(provider("aesgcm", "", otherSecret)), Misshapen, "3 name");
