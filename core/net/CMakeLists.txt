@@ -69,8 +69,6 @@ etcdscope_room(
   tlsidentity.h
   tlskey.cpp
   tlskey.h
-  tlspem.cpp
-  tlspem.h
   tlspkcs12.cpp
   tlspkcs12.h
   tlssettings.h

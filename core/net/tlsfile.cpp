@@ -3,7 +3,7 @@
 
 #include "core/net/tlsder.h"
 #include "core/net/tlskey.h"
-#include "core/net/tlspem.h"
+#include "core/text/pem.h"
 #include "core/net/tlspkcs12.h"
 #include "core/text/textinput.h"
 

@@ -11,6 +11,8 @@ etcdscope_room(
   duration.h
   naturalorder.cpp
   naturalorder.h
+  pem.cpp
+  pem.h
   secretnames.h
   shellprograms.h
   textinput.cpp

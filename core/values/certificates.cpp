@@ -168,27 +168,11 @@ bool hasCertificate(QByteArrayView bytes)
     return isDerCertificate(bytes) || (isPemText(bytes) && bytes.contains("-----BEGIN CERTIFICATE-----"));
 }
 
-QList<CertificateBlock> certificateBlocks(QByteArrayView bytes)
+QList<PemBlock> certificateBlocks(QByteArrayView bytes)
 {
     if (isDerCertificate(bytes))
-        return {CertificateBlock{"CERTIFICATE", bytes.toByteArray()}};
-    constexpr qsizetype maxLabel = 40;
-    const QByteArrayView dashes("-----");
-    const QByteArrayView opening("-----BEGIN ");
-    QList<CertificateBlock> blocks;
-    for (qsizetype at = bytes.indexOf(opening); at >= 0; at = bytes.indexOf(opening, at)) {
-        at += opening.size();
-        const qsizetype labelEnd = bytes.indexOf(dashes, at);
-        if (labelEnd < 0 || labelEnd - at > maxLabel) // such a long "label" may hold private key data
-            continue;
-        CertificateBlock block{bytes.sliced(at, labelEnd - at).toByteArray()};
-        const QByteArrayView rest = bytes.sliced(labelEnd + dashes.size());
-        const qsizetype end = rest.indexOf(dashes);
-        if (block.isCertificate())
-            block.der = QByteArray::fromBase64((end < 0 ? rest : rest.first(end)).toByteArray());
-        blocks += block;
-    }
-    return blocks;
+        return {PemBlock{.label = "CERTIFICATE", .bytes = bytes.toByteArray()}};
+    return pemBlocks(bytes.toByteArray());
 }
 
 } // namespace etcdscope

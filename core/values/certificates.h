@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/text/pem.h"
+
 #include <QByteArray>
 #include <QByteArrayView>
 #include <QDateTime>
@@ -33,19 +35,9 @@ struct Certificate
     [[nodiscard]] static std::optional<Certificate> fromDer(const QByteArray &der);
 };
 
-/// The text from "-----BEGIN" to "-----END" (RFC 7468).
-struct CertificateBlock
-{
-    QByteArray label = {};
-    QByteArray der = {}; ///< empty unless the block is a certificate, so that no private key is copied
-
-    [[nodiscard]] bool isCertificate() const { return label == "CERTIFICATE"; }
-    [[nodiscard]] bool isPrivateKey() const { return label.contains("PRIVATE KEY"); }
-};
-
 /// Whether the bytes begin like a certificate in DER, or are a PEM text with a certificate.
 [[nodiscard]] bool hasCertificate(QByteArrayView bytes);
-/// Returns all blocks of a PEM text, or one block for a certificate in DER. A block may lack its end.
-[[nodiscard]] QList<CertificateBlock> certificateBlocks(QByteArrayView bytes);
+/// Returns all blocks of a PEM text, or one block for a certificate in DER.
+[[nodiscard]] QList<PemBlock> certificateBlocks(QByteArrayView bytes);
 
 } // namespace etcdscope

@@ -25,10 +25,10 @@ QByteArrayView examinedPart(QByteArrayView bytes)
 
 QString certificateSummary(QByteArrayView bytes)
 {
-    const QList<CertificateBlock> blocks = certificateBlocks(examinedPart(bytes));
-    const auto first = std::ranges::find_if(blocks, &CertificateBlock::isCertificate);
+    const QList<PemBlock> blocks = certificateBlocks(examinedPart(bytes));
+    const auto first = std::ranges::find_if(blocks, &PemBlock::isCertificate);
     const std::optional<Certificate> certificate =
-        first == blocks.end() ? std::nullopt : Certificate::fromDer(first->der);
+        first == blocks.end() ? std::nullopt : Certificate::fromDer(first->bytes);
     if (!certificate)
         return QStringLiteral("X.509");
     const QString name = !certificate->commonName.isEmpty()
@@ -37,7 +37,7 @@ QString certificateSummary(QByteArrayView bytes)
     const QString line = QStringLiteral("X.509 %1, %2 – %3")
                              .arg(name, certificate->notBefore.date().toString(Qt::ISODate),
                                   certificate->notAfter.date().toString(Qt::ISODate));
-    const auto others = std::ranges::count_if(blocks, &CertificateBlock::isCertificate) - 1;
+    const auto others = std::ranges::count_if(blocks, &PemBlock::isCertificate) - 1;
     return others > 0 && examinedPart(bytes).size() == bytes.size()
                ? QStringLiteral("%1 +%2").arg(line, QString::number(others))
                : line;
@@ -76,8 +76,8 @@ QString richSummary(QByteArrayView bytes)
     if (hasCertificate(examinedPart(bytes)))
         return certificateSummary(bytes);
     if (bytes.startsWith("-----BEGIN ")) {
-        const QList<CertificateBlock> blocks = certificateBlocks(examinedPart(bytes));
-        const auto key = std::ranges::find_if(blocks, &CertificateBlock::isPrivateKey);
+        const QList<PemBlock> blocks = certificateBlocks(examinedPart(bytes));
+        const auto key = std::ranges::find_if(blocks, &PemBlock::isPrivateKey);
         return key == blocks.end() ? QString() : QStringLiteral("PEM %1").arg(printable(key->label));
     }
     if (const std::optional<WebToken> token = WebToken::read(bytes)) {

@@ -31,7 +31,7 @@ etcdscope_sanitized_sources(keys decodedkey fuzzypattern indexfile indexwalk key
 etcdscope_sanitized_sources(kubernetes)
 etcdscope_sanitized_sources(logs jsonlogline logframe logjson logline logmessage logquote logrecord logtime logwarning
                             textlogline)
-etcdscope_sanitized_sources(net endpointset etcdlink pathprefix tlsfile tlskey tlspem tlspkcs12 token unixendpoint)
+etcdscope_sanitized_sources(net endpointset etcdlink pathprefix tlsfile tlskey tlspkcs12 token unixendpoint)
 etcdscope_sanitized_sources(preferences formatrules)
 etcdscope_sanitized_sources(
   profiles addresslist commandreader etcdctloptions etcdkeeperimport foreignconnections givenoptions pastedscript

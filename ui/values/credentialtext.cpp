@@ -100,12 +100,12 @@ QString indentedJson(const QByteArray &json)
 
 CredentialText CredentialText::ofCertificates(const QByteArray &value, const QDateTime &now)
 {
-    const QList<CertificateBlock> blocks = certificateBlocks(value);
-    const auto count = std::ranges::count_if(blocks, &CertificateBlock::isCertificate);
+    const QList<PemBlock> blocks = certificateBlocks(value);
+    const auto count = std::ranges::count_if(blocks, &PemBlock::isCertificate);
     QStringList sections;
     QString note;
     qint64 number = 0;
-    for (const CertificateBlock &block : blocks) {
+    for (const PemBlock &block : blocks) {
         if (!block.isCertificate()) {
             sections += (block.isPrivateKey() ? tr("Private key") : tr("Other content")) + u'\n' +
                         factLines(tr("Type"), {printable(block.label)}) +
@@ -113,7 +113,7 @@ CredentialText CredentialText::ofCertificates(const QByteArray &value, const QDa
             continue;
         }
         const QString position = formatNumber(++number);
-        const std::optional<Certificate> certificate = Certificate::fromDer(block.der);
+        const std::optional<Certificate> certificate = Certificate::fromDer(block.bytes);
         sections +=
             (count > 1 ? tr("Certificate %1 of %2").arg(position, formatNumber(count)) : tr("Certificate")) +
             u'\n' +

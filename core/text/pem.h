@@ -14,6 +14,8 @@ struct PemBlock
     QByteArray cipher = {}; ///< the DEK-Info header of a key with legacy PEM encryption
     qint64 line = 0;        ///< the line on which the block begins, counted from 1
 
+    [[nodiscard]] bool isCertificate() const { return label == "CERTIFICATE"; }
+    [[nodiscard]] bool isPrivateKey() const { return label.contains("PRIVATE KEY"); }
     [[nodiscard]] QByteArray toPem() const;
 };
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/net/tlspem.h"
+#include "core/text/pem.h"
 
 #include <QRegularExpression>
 #include <QString>
