@@ -226,6 +226,29 @@ private slots:
         }
     }
 
+    void theReportAndTheWindowNameTheSameRole_data()
+    {
+        QTest::addColumn<int>("reach");
+        QTest::addColumn<quint64>("leader");
+        QTest::addColumn<QString>("role");
+        QTest::newRow("refuses its status") << int(Reach::Refuses) << quint64(1) << u"Follower"_s;
+        QTest::newRow("refuses, and leads") << int(Reach::Refuses) << quint64(2) << u"Leader"_s;
+        QTest::newRow("down") << int(Reach::Down) << quint64(1) << u"Voter"_s;
+    }
+
+    void theReportAndTheWindowNameTheSameRole()
+    {
+        QFETCH(const int, reach);
+        QFETCH(const quint64, leader);
+        QFETCH(const QString, role);
+        ClusterState state = healthy(3);
+        state.leaderId = leader;
+        setSilent(state, 2, Reach(reach));
+        QCOMPARE(MemberText::role(state, *state.find(2)).text, role);
+        const QString report = markdownOf(reportOf(state)).simplified();
+        QVERIFY2(report.contains(u"| etcd-2 | 2 | %1 |"_s.arg(role)), qPrintable(report));
+    }
+
     void theReportHasTheMapAndTheColumn()
     {
         ClusterState state = pictured();

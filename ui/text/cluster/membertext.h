@@ -35,6 +35,7 @@ public:
     [[nodiscard]] static ListCell cell(const ClusterState &state, const ClusterGraph &graph,
                                        const Health &health, const MemberState &one, Column column,
                                        const QUrl &inUse);
+    [[nodiscard]] static ListCell role(const ClusterState &state, const MemberState &one);
     /// Whether the cluster goes on without this member. A dash if the member or the quorum is already lost.
     /// Why a request to one member has failed. Unlike errorText(), it does not speak of the whole cluster.
     [[nodiscard]] static QString failure(const Error &error);
@@ -56,7 +57,6 @@ private:
     [[nodiscard]] static ListCell status(const ClusterState &state, const Health &health,
                                          const MemberState &one);
     [[nodiscard]] static ListCell foreignCell(const StrayEndpoint &stray, Column column);
-    [[nodiscard]] static ListCell role(const ClusterState &state, const MemberState &one);
     [[nodiscard]] static ListCell database(const ClusterState &state, const MemberState &one);
 };
 

@@ -31,17 +31,6 @@ struct ReportMemberText
     Q_DECLARE_TR_FUNCTIONS(ReportMemberText)
 
 public:
-    static QString roleText(const ClusterState &state, const MemberState &one)
-    {
-        if (one.member.isLearner)
-            return tr("Learner");
-        if (one.member.id == state.leaderId)
-            return tr("Leader");
-        if (one.answers() && one.status->leaderId != 0)
-            return tr("Follower");
-        return one.answers() ? tr("Voter") : tr("unknown");
-    }
-
     static QString reachabilityText(const MemberState &one)
     {
         using enum MemberState::Reach;
@@ -75,7 +64,7 @@ public:
         const ClusterGraph graph = state.graph();
         for (const MemberState &one : state.members) {
             QStringList row{MemberText::name(state, one.member.id), QString::number(one.member.id, 16),
-                            roleText(state, one),
+                            MemberText::role(state, one).text,
                             one.status && !one.status->version.isEmpty() ? shortName(one.status->version)
                                                                          : tr("unknown")};
             for (const Figure figure : {DatabaseSize, DatabaseInUse, Quota})
