@@ -91,11 +91,7 @@ std::optional<ImportFormat> recogniseFormat(const QByteArray &start, const QStri
         return recogniseTextFormat(start, name);
     // Invalid JSON still goes to a JSON reader, which reports the exact error. The exception is a file with
     // the extension of another format, because YAML, a setting or a CSV cell may also begin with a bracket.
-    const QString ending = QFileInfo(name).suffix().toLower();
-    const bool isNamedOtherwise = ending == u"yaml" || ending == u"yml" || ending == u"csv" ||
-                                  ending == u"tsv" || ending == u"env" || ending == u"properties" ||
-                                  ending == u"ini" || ending == u"toml";
-    return json->isWellFormed || !isNamedOtherwise ? json->format : recogniseTextFormat(start, name);
+    return json->isWellFormed || !formatNamedBy(name) ? json->format : recogniseTextFormat(start, name);
 }
 
 std::optional<ImportFormat> formatOfPastedKeys(const QByteArray &text)

@@ -6,6 +6,7 @@
 #include "core/transfer/import/textreaders.h"
 #include "core/transfer/readableexport.h"
 #include "core/values/formats/formats.h"
+#include "core/values/syntaxdetection.h"
 
 #include <QFileInfo>
 #include <QHash>
@@ -13,6 +14,7 @@
 #include <QStringList>
 
 #include <algorithm>
+#include <map>
 
 namespace etcdscope {
 
@@ -79,19 +81,6 @@ const LinePatterns &linePatterns()
 {
     static const LinePatterns patterns;
     return patterns;
-}
-
-std::optional<ImportFormat> formatNamedBy(const QString &fileName)
-{
-    using enum ImportFormat;
-    static const QHash<QString, ImportFormat> endings{
-        {u"csv"_s, Csv},   {u"tsv"_s, Csv}, {u"tab"_s, Csv},        {u"yaml"_s, Yaml},
-        {u"yml"_s, Yaml},  {u"env"_s, Env}, {u"ewkv"_s, Workbench}, {u"properties"_s, Properties},
-        {u"toml"_s, Toml}, {u"ini"_s, Ini}};
-    const QString name = fileName.section(u'/', -1).toLower();
-    if (const auto found = endings.constFind(name.section(u'.', -1)); found != endings.constEnd())
-        return *found;
-    return name.startsWith(".env."_L1) ? std::optional(Env) : std::nullopt;
 }
 
 /// Whether all lines are hex, and the first decodes to at least three bytes and begins with printable ones.
@@ -244,6 +233,17 @@ std::optional<ImportFormat> recogniseTextFormat(QByteArrayView start, const QStr
 std::optional<ImportFormat> certainSettingsFormat(QByteArrayView start, const QString &fileName)
 {
     return certainSettings(FirstLines(start), formatNamedBy(fileName));
+}
+
+std::optional<ImportFormat> formatNamedBy(const QString &fileName)
+{
+    using enum ImportFormat;
+    static const QHash<QString, ImportFormat> ofKeyLists{{u"csv"_s, Csv}, {u"tsv"_s, Csv}, {u"tab"_s, Csv}, {u"ewkv"_s, Workbench}};
+    static const std::map<TextSyntax, ImportFormat> ofSyntaxes{{TextSyntax::Yaml, Yaml}, {TextSyntax::Toml, Toml}, {TextSyntax::Ini, Ini}, {TextSyntax::Env, Env}, {TextSyntax::Properties, Properties}};
+    if (const auto found = ofKeyLists.find(fileName.section(u'.', -1).toLower()); found != ofKeyLists.end())
+        return *found;
+    const auto found = ofSyntaxes.find(syntaxOfKey(fileName.toUtf8(), {}));
+    return found != ofSyntaxes.end() ? std::optional(found->second) : std::nullopt;
 }
 
 QString unpackedName(const QString &path)

@@ -35,6 +35,8 @@ namespace etcdscope {
 /// `fields` outputs. `start` is about the first 64 KiB, in UTF-8, with any line ends. `fileName` comes from
 /// unpackedName(), and counts only where the content is inconclusive.
 [[nodiscard]] std::optional<ImportFormat> recogniseTextFormat(QByteArrayView start, const QString &fileName);
+/// The format, other than JSON, that the extension names.
+[[nodiscard]] std::optional<ImportFormat> formatNamedBy(const QString &fileName);
 /// Returns Env or Properties if the file name or the content clearly tells which of the two it is.
 [[nodiscard]] std::optional<ImportFormat> certainSettingsFormat(QByteArrayView start,
                                                                 const QString &fileName);
