@@ -3,7 +3,7 @@
 
 #include "core/base/varint.h"
 
-#include <QtGlobal>
+#include <QByteArrayView>
 
 #include <cstddef>
 
@@ -60,6 +60,23 @@ inline Outcome readHead(const char *&at, const char *end, Head &head)
     }
     at = p;
     return Outcome::Ok;
+}
+
+/// Calls `take(head, contents)` for each field of a protobuf message, until it returns false. Only fields
+/// with a length have contents. Returns whether the message is well-formed and all fields were taken.
+template<class Take> [[nodiscard]] bool readFields(QByteArrayView message, Take take)
+{
+    const char *at = message.data();
+    const char *const end = at + message.size();
+    for (Head head; at != end;) {
+        if (readHead(at, end, head) != Outcome::Ok)
+            return false;
+        const quint64 size = head.type == Type::Length ? head.value : 0;
+        if (size > quint64(end - at) || !take(head, QByteArrayView(at, qsizetype(size))))
+            return false;
+        at += size;
+    }
+    return true;
 }
 
 } // namespace etcdscope::wire

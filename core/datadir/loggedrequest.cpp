@@ -32,7 +32,7 @@ class LoggedMessage final
 public:
     explicit LoggedMessage(QByteArrayView message)
     {
-        m_isValid = readLoggedFields(message, [this](const wire::Head &head, QByteArrayView contents) {
+        m_isValid = wire::readFields(message, [this](const wire::Head &head, QByteArrayView contents) {
             if (head.field < m_numbers.size()) {
                 m_numbers[head.field] = head.type == wire::Type::Varint ? head.value : 0;
                 m_contents[head.field] = contents;
@@ -73,7 +73,7 @@ bool readLoggedComparison(QByteArrayView bytes, LoggedRequest::Comparison &compa
     comparison.number = message.number(4 + message.id(2));
     if (comparison.target == Comparison::Target::Value)
         comparison.value = message.bytes(7);
-    return readLoggedFields(bytes, [&comparison](const wire::Head &head, QByteArrayView contents) {
+    return wire::readFields(bytes, [&comparison](const wire::Head &head, QByteArrayView contents) {
         if (head.field == 64)
             comparison.rangeEnd = contents.toByteArray();
         return true;
@@ -102,12 +102,12 @@ bool readLoggedStep(quint32 operation, QByteArrayView bytes, LoggedRequest::Step
                 return readLoggedComparison(contents, step.comparisons.emplace_back());
             auto &branch = part.field == 2 ? step.success : step.failure;
             bool isFirst = true;
-            return readLoggedFields(contents, [&](const wire::Head &head, QByteArrayView inner) {
+            return wire::readFields(contents, [&](const wire::Head &head, QByteArrayView inner) {
                 return std::exchange(isFirst, false) && head.field <= 4 && head.type == wire::Type::Length &&
                        readLoggedStep(head.field, inner, branch.emplace_back(), depth + 1, context);
             });
         };
-        return depth <= maxTxnDepth && readLoggedFields(bytes, takePart);
+        return depth <= maxTxnDepth && wire::readFields(bytes, takePart);
     }
     const LoggedMessage message(bytes);
     step.key = message.bytes(1);
@@ -146,7 +146,7 @@ bool readConfChange(QByteArrayView data, LoggedRequest &request)
     // Detect the format: field 2 is a number in raft's ConfChange ("first form"), a list in ConfChangeV2.
     int changes = 0;
     bool isFirstForm = false;
-    const bool isValid = readLoggedFields(data, [&](const wire::Head &head, QByteArrayView) {
+    const bool isValid = wire::readFields(data, [&](const wire::Head &head, QByteArrayView) {
         changes += int(head.field == 2 && head.type == wire::Type::Length);
         isFirstForm |= (head.field == 2 || head.field == 3) && head.type == wire::Type::Varint;
         return true;
@@ -255,7 +255,7 @@ bool readAccessRequest(quint32 field, const LoggedMessage &message, LoggedReques
 
 bool readLoggedCheckpoints(QByteArrayView bytes, LoggedRequest &request)
 {
-    return readLoggedFields(bytes, [&request](const wire::Head &head, QByteArrayView contents) {
+    return wire::readFields(bytes, [&request](const wire::Head &head, QByteArrayView contents) {
         if (head.field != 1)
             return true;
         const LoggedMessage checkpoint(contents);
@@ -267,7 +267,7 @@ bool readLoggedCheckpoints(QByteArrayView bytes, LoggedRequest &request)
 bool readPublishedMember(const LoggedMessage &message, LoggedRequest &request)
 {
     request.memberId = message.id(1);
-    return readLoggedFields(message.view(2), [&request](const wire::Head &head, QByteArrayView contents) {
+    return wire::readFields(message.view(2), [&request](const wire::Head &head, QByteArrayView contents) {
         if (head.field == 1)
             request.subject = contents.toByteArray();
         else if (head.field == 2)
@@ -344,7 +344,7 @@ bool readNormalEntry(QByteArrayView data, LoggedRequest &request)
     quint32 field = 0;
     int bodies = 0;
     bool isBareV2 = false;
-    const bool isValid = readLoggedFields(data, [&](const wire::Head &head, QByteArrayView contents) {
+    const bool isValid = wire::readFields(data, [&](const wire::Head &head, QByteArrayView contents) {
         if (head.field == 100) {
             header = contents;
         } else if (head.field != 1 && head.type == wire::Type::Length) {

@@ -65,7 +65,7 @@ LogRecord LogRecord::read(FileWindow &window, qint64 fileSize, qint64 offset)
 std::optional<LogRecordData> LogRecordData::read(QByteArrayView data)
 {
     LogRecordData result;
-    const bool isRead = readLoggedFields(data, [&result](const wire::Head &head, QByteArrayView contents) {
+    const bool isRead = wire::readFields(data, [&result](const wire::Head &head, QByteArrayView contents) {
         if (head.field > 4) // ignore fields that a newer etcd may add
             return true;
         if (head.type == wire::Type::Varint && head.field <= 3) {

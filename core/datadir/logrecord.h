@@ -12,23 +12,6 @@ namespace etcdscope {
 
 class FileWindow;
 
-/// Calls `take(head, contents)` for each field of a protobuf message, until it returns false. Only fields
-/// with a length have contents. Returns whether the message is well-formed and all fields were taken.
-template<class Take> [[nodiscard]] bool readLoggedFields(QByteArrayView message, Take take)
-{
-    const char *at = message.data();
-    const char *const end = at + message.size();
-    for (wire::Head head; at != end;) {
-        if (wire::readHead(at, end, head) != wire::Outcome::Ok)
-            return false;
-        const quint64 size = head.type == wire::Type::Length ? head.value : 0;
-        if (size > quint64(end - at) || !take(head, QByteArrayView(at, qsizetype(size))))
-            return false;
-        at += size;
-    }
-    return true;
-}
-
 /// The length prefix ("frame") and header of one record in a WAL segment. All offsets are file offsets.
 struct LogRecord
 {

@@ -7,6 +7,7 @@
 #include <array>
 #include <google/protobuf/io/coded_stream.h>
 #include <optional>
+#include <tuple>
 
 namespace etcdscope {
 
@@ -175,28 +176,6 @@ int hexDigit(char c)
     return -1;
 }
 
-/// The bytes of length-delimited field 1, or the varint of field 3, when `field` is met.
-bool findField(QByteArrayView message, quint32 field, wire::Type type, wire::Head &head,
-               QByteArrayView &bytes)
-{
-    const char *at = message.data();
-    const char *const end = at + message.size();
-    while (at != end) {
-        if (wire::readHead(at, end, head) != wire::Outcome::Ok)
-            return false;
-        bytes = {};
-        if (head.type == wire::Type::Length) {
-            if (head.value > quint64(end - at))
-                return false;
-            bytes = QByteArrayView(at, qsizetype(head.value));
-            at += head.value;
-        }
-        if (head.field == field && head.type == type)
-            return true;
-    }
-    return false;
-}
-
 } // namespace
 
 Error errorFromStatus(int code, const QString &message)
@@ -259,13 +238,18 @@ QString decodedGrpcMessage(QByteArrayView raw)
 
 qint64 headerRevision(QByteArrayView message)
 {
-    wire::Head head;
     QByteArrayView header;
-    QByteArrayView unused;
-    if (!findField(message, 1, wire::Type::Length, head, header) ||
-        !findField(header, 3, wire::Type::Varint, head, unused))
-        return 0;
-    return qint64(head.value);
+    qint64 revision = 0;
+    // Both end at the field that they look for, so the result of readFields() says nothing.
+    std::ignore = wire::readFields(message, [&header](const wire::Head &head, QByteArrayView contents) {
+        header = head.field == 1 ? contents : QByteArrayView();
+        return header.isEmpty();
+    });
+    std::ignore = wire::readFields(header, [&revision](const wire::Head &head, QByteArrayView) {
+        revision = head.field == 3 && head.type == wire::Type::Varint ? qint64(head.value) : 0;
+        return revision == 0;
+    });
+    return revision;
 }
 
 quint64 headerClusterId(QByteArrayView start)

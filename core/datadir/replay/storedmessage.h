@@ -40,21 +40,14 @@ public:
     [[nodiscard]] static std::optional<StoredMessage> read(QByteArrayView bytes)
     {
         StoredMessage message;
-        const char *const end = bytes.data() + bytes.size();
-        for (const char *at = bytes.data(); at != end;) {
-            wire::Head head;
-            if (wire::readHead(at, end, head) != wire::Outcome::Ok)
-                return std::nullopt;
-            if (head.type != wire::Type::Length) {
+        const bool isRead = wire::readFields(bytes, [&message](const wire::Head &head, QByteArrayView contents) {
+            if (head.type == wire::Type::Length)
+                message.m_fields[head.field].items += contents.toByteArray();
+            else
                 message.m_fields[head.field].number = head.value;
-                continue;
-            }
-            if (head.value > quint64(end - at))
-                return std::nullopt;
-            message.m_fields[head.field].items += QByteArray(at, qsizetype(head.value));
-            at += head.value;
-        }
-        return message;
+            return true;
+        });
+        return isRead ? std::optional(std::move(message)) : std::nullopt;
     }
 
     [[nodiscard]] qint64 number(quint32 field) const { return qint64(fieldOf(field).number); }
