@@ -51,23 +51,11 @@ bool isMark(char32_t codePoint)
            category == QChar::Mark_Enclosing;
 }
 
-int hexDigit(QChar c)
-{
-    const char16_t u = c.unicode();
-    if (u >= u'0' && u <= u'9')
-        return u - u'0';
-    if (u >= u'a' && u <= u'f')
-        return u - u'a' + 10;
-    if (u >= u'A' && u <= u'F')
-        return u - u'A' + 10;
-    return -1;
-}
-
 /// Whether a text, or bytes taken for one, begins with `\xNN`.
 template<class Text> bool looksLikeEscape(Text text)
 {
     return text.size() > 3 && text[0] == QLatin1Char('\\') && text[1] == QLatin1Char('x') &&
-           hexDigit(text[2]) >= 0 && hexDigit(text[3]) >= 0;
+           hexDigitValue(text[2]) >= 0 && hexDigitValue(text[3]) >= 0;
 }
 
 void appendHex(QString &text, uchar byte)
@@ -134,11 +122,23 @@ QByteArray fromPrintable(QStringView text)
             continue;
         }
         bytes += text.sliced(plain, i - plain).toUtf8();
-        bytes += char(hexDigit(text[i + 2]) << 4 | hexDigit(text[i + 3]));
+        bytes += char(hexDigitValue(text[i + 2]) << 4 | hexDigitValue(text[i + 3]));
         i += 4;
         plain = i;
     }
     return bytes + text.sliced(plain).toUtf8();
+}
+
+int hexDigitValue(QChar c)
+{
+    const char16_t u = c.unicode();
+    if (u >= u'0' && u <= u'9')
+        return u - u'0';
+    if (u >= u'a' && u <= u'f')
+        return u - u'a' + 10;
+    if (u >= u'A' && u <= u'F')
+        return u - u'A' + 10;
+    return -1;
 }
 
 } // namespace etcdscope

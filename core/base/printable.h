@@ -23,4 +23,7 @@ namespace etcdscope {
 /// The inverse of printable(). Any text is valid: `\xNN` is a byte, all else stands for itself.
 [[nodiscard]] QByteArray fromPrintable(QStringView text);
 
+/// Returns -1 for a character that is no hexadecimal digit.
+[[nodiscard]] int hexDigitValue(QChar c);
+
 } // namespace etcdscope

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/rpc/status.h"
 
+#include "core/base/printable.h"
 #include "core/base/refusingalarm.h"
 #include "core/base/wire.h"
 
@@ -165,17 +166,6 @@ constexpr std::array codeNames = {
     "Unauthenticated"_L1,
 };
 
-int hexDigit(char c)
-{
-    if (c >= '0' && c <= '9')
-        return c - '0';
-    if (c >= 'a' && c <= 'f')
-        return c - 'a' + 10;
-    if (c >= 'A' && c <= 'F')
-        return c - 'A' + 10;
-    return -1;
-}
-
 } // namespace
 
 Error errorFromStatus(int code, const QString &message)
@@ -223,8 +213,8 @@ QString decodedGrpcMessage(QByteArrayView raw)
     bytes.reserve(raw.size());
     for (qsizetype i = 0; i < raw.size(); ++i) {
         if (raw[i] == '%' && i + 2 < raw.size()) {
-            const int high = hexDigit(raw[i + 1]);
-            const int low = hexDigit(raw[i + 2]);
+            const int high = hexDigitValue(QLatin1Char(raw[i + 1]));
+            const int low = hexDigitValue(QLatin1Char(raw[i + 2]));
             if (high >= 0 && low >= 0) {
                 bytes.append(char(high * 16 + low));
                 i += 2;

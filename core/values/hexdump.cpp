@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/values/hexdump.h"
 
+#include "core/base/printable.h"
+
 #include <algorithm>
 
 namespace etcdscope {
@@ -13,15 +15,6 @@ void appendByte(QString &text, uchar byte)
 {
     text += QChar(digits[byte >> 4]);
     text += QChar(digits[byte & 0xf]);
-}
-
-int digitValue(QChar c)
-{
-    const char16_t u = c.unicode();
-    if (u >= u'0' && u <= u'9')
-        return u - u'0';
-    const char16_t lower = u | 0x20;
-    return lower >= u'a' && lower <= u'f' ? lower - u'a' + 10 : -1;
 }
 
 } // namespace
@@ -53,8 +46,8 @@ std::optional<QByteArray> fromHexText(QStringView text)
             at += 2;
         if (at + 1 >= text.size())
             return std::nullopt;
-        const int high = digitValue(text[at]);
-        const int low = digitValue(text[at + 1]);
+        const int high = hexDigitValue(text[at]);
+        const int low = hexDigitValue(text[at + 1]);
         if (high < 0 || low < 0)
             return std::nullopt;
         bytes += char(high << 4 | low);
