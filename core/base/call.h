@@ -3,6 +3,7 @@
 
 #include "core/base/result.h"
 
+#include <QCoreApplication>
 #include <QMetaObject>
 #include <QObject>
 
@@ -82,6 +83,13 @@ public:
         QObject::disconnect(state->contextGuard);
         auto deliver = std::exchange(state->deliver, nullptr);
         deliver(std::move(result));
+    }
+
+    /// Fails the call later, from the event loop. For a destructor, inside which the consumer must not run.
+    void abandon(const Error &error) const
+    {
+        if (QCoreApplication *const application = QCoreApplication::instance(); application && !ended())
+            QMetaObject::invokeMethod(application, [copy = *this, error] { copy.finish(error); }, Qt::QueuedConnection);
     }
 
 private:

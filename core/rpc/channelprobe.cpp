@@ -7,7 +7,6 @@
 #include "core/rpc/grpcchannel.h"
 #include "core/rpc/methods.h"
 
-#include <QCoreApplication>
 #include <QPointer>
 
 #include <array>
@@ -35,15 +34,7 @@ public:
         m_options.deadline = deadline;
     }
 
-    ~ChannelProbe() override
-    {
-        if (m_promise.ended() || !QCoreApplication::instance())
-            return;
-        QMetaObject::invokeMethod(
-            QCoreApplication::instance(),
-            [promise = m_promise] { promise.finish(Error::local(QStringLiteral("the network was closed"))); },
-            Qt::QueuedConnection);
-    }
+    ~ChannelProbe() override { m_promise.abandon(Error::local(QStringLiteral("the network was closed"))); }
 
     Call<std::shared_ptr<Channel>> start()
     {

@@ -3,7 +3,6 @@
 
 #include "core/rpc/status.h"
 
-#include <QCoreApplication>
 #include <QPointer>
 
 namespace etcdscope {
@@ -33,17 +32,7 @@ UnaryCall::UnaryCall(QObject *parent)
 
 UnaryCall::~UnaryCall()
 {
-    if (m_promise.ended() || !QCoreApplication::instance())
-        return;
-    // The consumer must not run inside the destructor of the channel.
-    QMetaObject::invokeMethod(
-        QCoreApplication::instance(),
-        [promise = m_promise] {
-            promise.finish(Error{.kind = ErrorKind::Network,
-                                 .fate = RequestFate::MaybeSent,
-                                 .detail = QStringLiteral("the channel was closed")});
-        },
-        Qt::QueuedConnection);
+    m_promise.abandon({.kind = ErrorKind::Network, .fate = RequestFate::MaybeSent, .detail = QStringLiteral("the channel was closed")});
 }
 
 void UnaryCall::end(const std::optional<Error> &error)

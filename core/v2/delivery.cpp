@@ -3,7 +3,6 @@
 
 #include "core/base/foreachcall.h"
 
-#include <QCoreApplication>
 #include <QPointer>
 #include <QTimer>
 
@@ -47,17 +46,7 @@ Delivery::Delivery(ClientState &state, const Request &request)
 
 Delivery::~Delivery()
 {
-    if (m_promise.ended() || !QCoreApplication::instance())
-        return;
-    // The consumer must not run inside the destructor of the client.
-    QMetaObject::invokeMethod(
-        QCoreApplication::instance(),
-        [promise = m_promise] {
-            promise.finish(Error{.kind = ErrorKind::Network,
-                                 .fate = RequestFate::MaybeSent,
-                                 .detail = QStringLiteral("the connection was closed")});
-        },
-        Qt::QueuedConnection);
+    m_promise.abandon({.kind = ErrorKind::Network, .fate = RequestFate::MaybeSent, .detail = QStringLiteral("the connection was closed")});
 }
 
 void Delivery::prepare()
