@@ -40,18 +40,6 @@ template<class Take> bool readFields(QByteArrayView message, Take take)
     return true;
 }
 
-/// etcd writes one byte 0 for "from the first key" and for "to the last key".
-KeyRange permittedRange(const QByteArray &key, const QByteArray &end)
-{
-    const QByteArray zero(1, '\0');
-    if (key.isEmpty())
-        return KeyRange::span({}, {});
-    if (end.isEmpty())
-        return KeyRange::single(key);
-    const QByteArray begin = key == zero ? QByteArray() : key;
-    return end == zero ? KeyRange::from(begin) : KeyRange::span(begin, end);
-}
-
 std::optional<Permission> permission(QByteArrayView message)
 {
     enum Type { Read, Write, ReadWrite };

@@ -17,6 +17,17 @@ void replacePermission(PermissionList &list, const Permission &wanted)
 
 } // namespace
 
+KeyRange permittedRange(const QByteArray &key, const QByteArray &end)
+{
+    const QByteArray zero(1, '\0');
+    if (key.isEmpty())
+        return KeyRange::span({}, {});
+    if (end.isEmpty())
+        return KeyRange::single(key);
+    const QByteArray begin = key == zero ? QByteArray() : key;
+    return end == zero ? KeyRange::from(begin) : KeyRange::span(begin, end);
+}
+
 void mergePermission(PermissionList &list, const Permission &one)
 {
     const auto same = std::ranges::find(list, one.range, &Permission::range);

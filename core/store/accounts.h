@@ -25,6 +25,10 @@ struct Permission
     friend bool operator==(const Permission &, const Permission &) = default;
 };
 
+/// The range of a permission as etcd stores it. One zero byte is the first key, and as an end it stands for
+/// none. etcd ignores a permission with an empty key.
+[[nodiscard]] KeyRange permittedRange(const QByteArray &key, const QByteArray &end);
+
 /// The permissions of a role, one for each range.
 using PermissionList = std::vector<Permission>;
 

@@ -20,19 +20,9 @@ namespace {
 
 using SharedAccounts = std::shared_ptr<Accounts>;
 
-/// One zero byte is the first key, and as an end it stands for none. etcd ignores a permission with an empty
-/// key.
 KeyRange rangeOf(const authpb::Permission &permission)
 {
-    const QByteArray key = QByteArray::fromStdString(permission.key());
-    const QByteArray end = QByteArray::fromStdString(permission.range_end());
-    const QByteArray zero(1, '\0');
-    if (key.isEmpty())
-        return KeyRange::span({}, {});
-    if (end.isEmpty())
-        return KeyRange::single(key);
-    const QByteArray begin = key == zero ? QByteArray() : key;
-    return end == zero ? KeyRange::from(begin) : KeyRange::span(begin, end);
+    return permittedRange(QByteArray::fromStdString(permission.key()), QByteArray::fromStdString(permission.range_end()));
 }
 
 authpb::Permission permissionMessage(const Permission &permission)
