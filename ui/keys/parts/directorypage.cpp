@@ -15,32 +15,12 @@
 #include "ui/widgets/layouts.h"
 #include "ui/widgets/messagebar.h"
 #include "ui/widgets/plaintext.h"
-#include "ui/workspace/actionregistry.h"
+#include "ui/workspace/itempage.h"
 
 #include <QAction>
 #include <QPushButton>
 
 namespace etcdscope {
-
-namespace {
-
-/// A button that does what an action does, and cannot when that cannot.
-QPushButton *buttonFor(QAction *action, const QString &name, QWidget *parent)
-{
-    auto *const button = new QPushButton(ActionRegistry::plainTextOf(action), parent);
-    button->setObjectName(name);
-    button->setAutoDefault(false);
-    const auto follow = [button, action] {
-        button->setEnabled(action->isEnabled());
-        button->setToolTip(plainToolTip(ActionRegistry::reasonOf(action)));
-    };
-    QObject::connect(action, &QAction::changed, button, follow);
-    QObject::connect(button, &QPushButton::clicked, action, &QAction::trigger);
-    follow();
-    return button;
-}
-
-} // namespace
 
 DirectoryPage::DirectoryPage(KeySpace &keys, const CommandPlaces &actions, WriteTarget &target,
                              QWidget *parent)
@@ -54,14 +34,16 @@ DirectoryPage::DirectoryPage(KeySpace &keys, const CommandPlaces &actions, Write
 {
     setObjectName(QStringLiteral("directoryPage"));
     m_message->setObjectName(QStringLiteral("directoryMessage"));
-    QPushButton *const newKey =
-        buttonFor(actions.actionAt(CommandPlace::NewKeyHere), QStringLiteral("directoryNewKey"), this);
+    const auto buttonAt = [&](CommandPlace place, const char *name) {
+        QPushButton *const button = newActionButton(actions.actionAt(place), this);
+        button->setObjectName(QLatin1String(name));
+        return button;
+    };
+    QPushButton *const newKey = buttonAt(CommandPlace::NewKeyHere, "directoryNewKey");
     setButtonRole(*newKey, ButtonRole::Main);
     QHBoxLayout *const buttons = newRow(m_buttons, styleSpacing);
-    buttons->addWidget(
-        buttonFor(actions.actionAt(CommandPlace::Delete), QStringLiteral("directoryDelete"), this));
-    buttons->addWidget(buttonFor(actions.actionAt(CommandPlace::NewDirectory),
-                                 QStringLiteral("directoryNewDirectory"), this));
+    buttons->addWidget(buttonAt(CommandPlace::Delete, "directoryDelete"));
+    buttons->addWidget(buttonAt(CommandPlace::NewDirectory, "directoryNewDirectory"));
     buttons->addWidget(newKey);
     QHBoxLayout *const row = newRow(this, styleSpacing);
     row->addWidget(m_facts->label(), 1);
