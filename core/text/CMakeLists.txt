@@ -9,11 +9,15 @@ etcdscope_room(
   declaredcharset.h
   duration.cpp
   duration.h
+  exactshell.cpp
+  exactshell.h
   naturalorder.cpp
   naturalorder.h
   pem.cpp
   pem.h
   secretnames.h
+  shelloutput.cpp
+  shelloutput.h
   shellprograms.h
   textinput.cpp
   textinput.h

@@ -51,8 +51,6 @@ etcdscope_room(
   import/diskfolder.h
   import/diskfolderwindows.cpp
   import/etcdctlreader.cpp
-  import/exactshell.cpp
-  import/exactshell.h
   import/exportreader.cpp
   import/filenames.cpp
   import/filenames.h
@@ -77,8 +75,6 @@ etcdscope_room(
   import/recognition.h
   import/repeatcheck.cpp
   import/repeatcheck.h
-  import/shelloutput.cpp
-  import/shelloutput.h
   import/textformat.cpp
   import/textreaders.h
   import/v2dumpreader.cpp

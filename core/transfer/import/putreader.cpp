@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/text/shellprograms.h"
-#include "core/transfer/import/exactshell.h"
+#include "core/text/exactshell.h"
 #include "core/transfer/import/textreaders.h"
 #include "core/transfer/keysource.h"
 
 #include <QRegularExpression>
 
-#include <algorithm>
+#include <array>
 #include <utility>
 
 namespace etcdscope {
@@ -23,13 +23,14 @@ bool wordMatches(const ExactShell::Word &word, const QRegularExpression &pattern
     return pattern.match(QString::fromLatin1(word.text.left(300))).hasMatch();
 }
 
-/// Whether the command only prepares the shell or the connection, as `export ETCDCTL_API=3` does.
-bool isShellSetup(const ShellWords &words)
+/// Whether the command writes no key: it sets variables or `set -e`, prints a message, or feeds a pipe.
+bool writesNoKey(const ExactShell::Command &command)
 {
-    static const QRegularExpression setting(uR"(^(export\z|ETCDCTL_\w+=))"_s);
-    return (words.first().text == "set" && words.value(1).text.startsWith("-e")) ||
-           std::ranges::all_of(words,
-                               [](const ExactShell::Word &word) { return wordMatches(word, setting); });
+    const QByteArray program = command.words.value(0).text;
+    if (program == "echo" && !command.isPiped)
+        return !command.fault || command.fault->cause == ShellFault::Cause::Variable;
+    return !command.fault && (command.isAssignment || command.isPiped || command.words.isEmpty() ||
+                              (program == "set" && command.words.value(1).text.startsWith("-e")));
 }
 
 /// Returns the place of etcdctl in a command such as `kubectl exec etcd-0 -- etcdctl …`, whose program is at
@@ -118,13 +119,16 @@ public:
         if (!m_shell)
             loadScriptText();
         while (!m_fault) {
-            const auto [words, input] = m_shell->next();
+            const std::optional<ExactShell::Command> command = m_shell->next();
             m_facts.bytesRead = m_shell->bytesRead();
-            if (words.isEmpty())
-                return m_shell->fault() ? fail(*m_shell->fault()) : std::nullopt;
-            if (!isShellSetup(words))
-                return keyOf(PutArguments(etcdctlArguments(words, input.has_value())), input,
-                             m_shell->line());
+            if (!command)
+                break;
+            if (writesNoKey(*command))
+                continue;
+            if (command->fault)
+                return fail(importFaultOf(*command->fault));
+            return keyOf(PutArguments(etcdctlArguments(command->words, command->input.has_value())),
+                         command->input, command->line);
         }
         return std::nullopt;
     }
@@ -138,12 +142,13 @@ private:
         m_facts.text = whole.facts;
         m_facts.used.charset = whole.facts.charset;
         m_facts.bytes = whole.utf8.size();
-        m_shell.emplace(whole.utf8);
+        m_variables.room += 16 * whole.utf8.size();
+        m_shell.emplace(whole.utf8, m_variables);
         if (whole.fault)
             fail({.cause = ImportFault::Cause::Text, .line = whole.fault->line, .text = *whole.fault});
     }
 
-    std::optional<ImportedKey> keyOf(const PutArguments &put, const std::optional<QByteArray> &input,
+    std::optional<ImportedKey> keyOf(const PutArguments &put, const std::optional<ExactShell::Word> &input,
                                      qint64 line)
     {
         using Cause = ImportFault::Cause;
@@ -157,22 +162,31 @@ private:
         }
         // The value is either the third operand or the piped input. etcdctl rejects an empty piped input.
         const bool hasOneValue =
-            input ? put.operands.size() == 2 && !input->isEmpty() : put.operands.size() == 3;
+            input ? put.operands.size() == 2 && !input->text.isEmpty() : put.operands.size() == 3;
         if (!hasOneValue || put.operands[1].text.isEmpty())
             return fail({Cause::PutArguments, line});
         m_facts.unknownTtls += put.lease != 0;
         return ImportedKey{.key = put.operands[1].text,
-                           .value = input ? *input : put.operands[2].text,
+                           .value = input ? input->text : put.operands[2].text,
                            .lease = put.lease,
                            .seconds = put.lease != 0 ? SourcePart::ended : 0,
                            .line = line};
     }
 
     const QString m_path;
+    ExactShell::Variables m_variables;
     std::optional<ExactShell> m_shell;
 };
 
 } // namespace
+
+ImportFault importFaultOf(const ShellFault &fault)
+{
+    using enum ImportFault::Cause;
+    constexpr std::array causes{ShellSubstitution, ShellVariable,   ShellPipe, ShellRedirection,
+                                ShellSpecial,      PowerShellQuote, OpenQuote, TextAfterQuote};
+    return {causes.at(size_t(fault.cause)), fault.line, fault.detail};
+}
 
 std::unique_ptr<KeyReader> putCommandReader(const QString &path, const ImportChoice &choice)
 {

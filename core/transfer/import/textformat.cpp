@@ -2,7 +2,7 @@
 #include "core/base/printable.h"
 #include "core/text/shellprograms.h"
 #include "core/transfer/import/csvlayout.h"
-#include "core/transfer/import/exactshell.h"
+#include "core/text/exactshell.h"
 #include "core/transfer/import/textreaders.h"
 #include "core/transfer/readableexport.h"
 #include "core/values/formats/formats.h"

@@ -11,6 +11,8 @@
 
 namespace etcdscope {
 
+struct ShellFault;
+
 // The readers for text formats other than JSON; docs/file-formats.md has their rules. A reader opens the file
 // at its first next(), and does not check for duplicate keys.
 
@@ -25,6 +27,7 @@ namespace etcdscope {
 [[nodiscard]] std::unique_ptr<KeyReader> tomlReader(const QString &path, const ImportChoice &choice);
 [[nodiscard]] std::unique_ptr<KeyReader> iniReader(const QString &path, const ImportChoice &choice);
 [[nodiscard]] std::unique_ptr<KeyReader> workbenchReader(const QString &path, const ImportChoice &choice);
+[[nodiscard]] ImportFault importFaultOf(const ShellFault &fault);
 /// Reads `etcdctl put` commands, and runs nothing.
 [[nodiscard]] std::unique_ptr<KeyReader> putCommandReader(const QString &path, const ImportChoice &choice);
 

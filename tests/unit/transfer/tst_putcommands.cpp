@@ -2,7 +2,7 @@
 #include "core/commands/shellcommand.h"
 #include "core/profiles/shellwords.h"
 #include "core/transfer/copyjob.h"
-#include "core/transfer/import/exactshell.h"
+#include "core/text/exactshell.h"
 #include "tests/support/etcdserver.h"
 #include "tests/support/seeds.h"
 #include "tests/support/shareddata.h"

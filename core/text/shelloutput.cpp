@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/transfer/import/shelloutput.h"
+#include "core/text/shelloutput.h"
 
 #include <QByteArrayList>
 #include <QRegularExpression>
@@ -67,6 +67,8 @@ std::optional<char> readShellEscape(const QByteArray &text, qsizetype &place)
 
 std::optional<QByteArray> shellOutputOf(const ExactShell::Command &command)
 {
+    if (command.fault)
+        return std::nullopt;
     QByteArrayList words;
     for (const ExactShell::Word &word : command.words) {
         if (word.wildcard != 0)
@@ -77,11 +79,15 @@ std::optional<QByteArray> shellOutputOf(const ExactShell::Command &command)
         return echoOutput(words.mid(1));
     if (words.value(0) == "printf" && words.size() > 1)
         return printfOutput(words[1], words.mid(2));
+    if (!command.input)
+        return std::nullopt;
+    if (words == QByteArrayList{"cat"})
+        return command.input->text;
     const bool decodes =
         words == QByteArrayList{"base64", "-d"} || words == QByteArrayList{"base64", "--decode"};
-    const QByteArray encoded = command.input.value_or(QByteArray()).replace('\n', "");
+    const QByteArray encoded = QByteArray(command.input->text).replace('\n', "");
     const QByteArray decoded = QByteArray::fromBase64(encoded);
-    return decodes && command.input && decoded.toBase64() == encoded ? std::optional(decoded) : std::nullopt;
+    return decodes && decoded.toBase64() == encoded ? std::optional(decoded) : std::nullopt;
 }
 
 } // namespace etcdscope

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/transfer/import/exactshell.h"
+#include "core/text/exactshell.h"
 
 namespace etcdscope {
 
@@ -9,7 +9,7 @@ namespace etcdscope {
 /// behind it. Returns std::nullopt for an escape that depends on the shell or the locale.
 [[nodiscard]] std::optional<char> readShellEscape(const QByteArray &text, qsizetype &place);
 
-/// Returns what `echo`, `printf` or `base64 -d` would print, without running it. Returns std::nullopt for any
+/// Returns what `echo`, `printf`, `cat` or `base64 -d` would print, without running it. Returns std::nullopt for any
 /// other command, and where bash and zsh would differ or fail.
 [[nodiscard]] std::optional<QByteArray> shellOutputOf(const ExactShell::Command &command);
 
