@@ -146,7 +146,12 @@ private slots:
         row("a mistake in a here string", "\netcdctl txn <<<'\nput a\n'", refusal(Operation, 3));
         row("printf", "printf 'ver(a) = 1\\n\\nput a 5%%\\n\\n\\n' | etcdctl txn",
             u"version(a) = 1|put a 5%|"_s);
-        row("printf with arguments", "printf '\\nput a %s\\n' b | etcdctl txn", refusal(ShellCommand, 1));
+        row("printf with arguments", "printf '\\nput a %s\\n' b | etcdctl txn", u"|put a b|"_s);
+        row("printf with a number", "printf '\\nput a %d\\n' 1 | etcdctl txn", refusal(ShellCommand, 1));
+        row("a variable of the text", "K=/a\netcdctl --endpoints=$E txn <<E\n\nput $K 1\n\n\nE",
+            u"|put /a 1|"_s);
+        row("a variable that may have changed", "K=/a\nread K\netcdctl txn <<E\n\nput $K 1\n\n\nE",
+            refusal(ShellVariable, 3));
         row("echo", "echo \"\nput a \\\"b c\\\"\n\ndel a\n\" | sudo etcdctl txn", u"|put a b c|del a"_s);
         row("echo -e", "echo -e '\\n\\ndel a\\n' | etcdctl txn", u"||del a"_s);
         row("typed after the command",
