@@ -32,12 +32,16 @@ SettingsText::SettingsText(QByteArrayView text, Use use)
 std::optional<SettingsText::Setting> SettingsText::nextEnvSetting()
 {
     using enum Fault::Cause;
+    if (!m_exported.isEmpty() && !m_fault)
+        return m_exported.takeFirst();
     Setting setting;
+    qsizetype exportAt = -1; // where the line begins, if an import may have to read it as a shell does
     for (;; nextLine()) {
         if (!skipToNextSetting("#"))
             return std::nullopt;
+        const qsizetype begin = m_at;
         const bool isExported = skipExport();
-        m_isInExport |= isExported && m_use != Use::Decoding;
+        exportAt = isExported && m_use != Use::Decoding ? begin : -1;
         setting = {.line = m_line, .nameBegin = m_at};
         while (m_at < m_text.size() && !isAt("=\r\n\"'") && blankSizeAt(m_at) == 0)
             ++m_at;
@@ -57,22 +61,23 @@ std::optional<SettingsText::Setting> SettingsText::nextEnvSetting()
         if (m_use != Use::Decoding || !(isExported || (isAlone && isVariableName(setting.name))))
             return fail(NoAssignment, setting.line, setting.nameEnd);
     }
-    ++m_at;
-    if (separatorSizeAt(m_at) == 0) // `export A= B=2` has an empty value
-        skipBlanks();
+    const qsizetype afterSign = ++m_at;
+    skipBlanks();
     setting.valueBegin = m_at;
     setting.isQuoted = isAt("\"'");
     if (m_use == Use::Decoding && readDotenvQuotedValue(setting)) {
         setting.isQuoted = true;
     } else if (!setting.isQuoted) {
+        static const QRegularExpression ofShell(QStringLiteral(R"(['";]|&&|\\ |\s[A-Za-z_]\w*=)"));
         readUnquotedValue(setting);
+        if (exportAt >= 0 &&
+            QString::fromLatin1(m_text.first(setting.valueEnd).sliced(afterSign)).contains(ofShell))
+            return readExportLine(exportAt, setting.line);
     } else if (readQuotedValue(setting.value)) {
         setting.valueEnd = m_at;
-        if (const qsizetype separator = separatorSizeAt(m_at)) {
-            m_at += separator;
-            return setting;
-        }
         skipBlanks();
+        if (exportAt >= 0 && m_at < lineEnd() && (m_at == setting.valueEnd || !isAt("#")))
+            return readExportLine(exportAt, setting.line);
         // Fail if text follows the closing quote. In a later line, that means our quote was never closed.
         if (m_at < lineEnd() && !isAt("#"))
             return m_line == setting.line ? fail(TextAfterQuote, setting.line, setting.valueEnd + 1)
@@ -80,23 +85,38 @@ std::optional<SettingsText::Setting> SettingsText::nextEnvSetting()
     } else {
         return fail(OpenQuote, setting.line, setting.valueBegin);
     }
-    if (const qsizetype separator = setting.isQuoted ? 0 : separatorSizeAt(setting.valueEnd))
-        m_at = setting.valueEnd + separator;
-    else
-        nextLine();
+    nextLine();
     return setting;
 }
 
-qsizetype SettingsText::separatorSizeAt(qsizetype at) const
+/// Reads a line of `export` that is more than one plain value. Returns the first of its settings.
+std::optional<SettingsText::Setting> SettingsText::readExportLine(qsizetype begin, qint64 line)
 {
-    static const QRegularExpression separator(QStringLiteral(
-        R"(^(?:[ \t]*(?:;|&&)[ \t]*(?=export[ \t])|[ \t]*;[ \t]*(?=\n|\z)|[ \t]+(?=[A-Za-z_]\w*=)))"));
-    // The text is only looked at where a separator can begin, so that the time stays linear.
-    if (!m_isInExport || at >= m_text.size() || !QByteArrayView(" \t;&").contains(m_text[at]))
-        return 0;
-    constexpr qsizetype longest = 200;
-    return separator.match(QString::fromLatin1(m_text.sliced(at, std::min(longest, m_text.size() - at))))
-        .capturedLength();
+    const QByteArray text = QByteArray::fromRawData(m_text.data() + begin, m_text.size() - begin);
+    ExactShell::Variables variables;
+    ExactShell shell(text, variables);
+    while (const std::optional<ExactShell::Command> command = shell.next()) {
+        std::optional<ShellFault> fault = command->fault;
+        for (const ExactShell::Word &word : command->words) {
+            if (!fault && (word.wildcard != 0 || word.isArray))
+                fault = {ShellFault::Cause::Special, 1, QChar::fromLatin1(word.isArray ? '(' : word.wildcard)};
+            if (const qsizetype sign = word.text.indexOf('='); sign > 0)
+                m_exported += Setting{word.text.left(sign), word.text.mid(sign + 1), line};
+            else if (!fault && &word != &command->words.first())
+                return fail(Fault::Cause::NoAssignment, line, begin);
+        }
+        if (fault) {
+            fault->line += line - 1;
+            m_fault = Fault{.line = fault->line, .shell = fault};
+        }
+        if (m_fault || !command->isAssignment || command->isPiped)
+            return fail(Fault::Cause::NoAssignment, line, begin);
+        if (text.at(shell.bytesRead() - 1) == '\n')
+            break;
+    }
+    m_at = begin + shell.bytesRead();
+    m_line = line + text.left(shell.bytesRead()).count('\n');
+    return m_exported.isEmpty() ? fail(Fault::Cause::NoAssignment, line, begin) : nextEnvSetting();
 }
 
 std::optional<SettingsText::Setting> SettingsText::nextProperty()
@@ -156,7 +176,6 @@ void SettingsText::nextLine()
     const qsizetype feed = m_text.indexOf('\n', m_at);
     m_at = feed < 0 ? m_text.size() : feed + 1;
     ++m_line;
-    m_isInExport = false;
 }
 
 bool SettingsText::skipToNextSetting(QByteArrayView commentSigns)
@@ -213,7 +232,7 @@ void SettingsText::readUnquotedValue(Setting &setting)
     qsizetype end = lineEnd();
     for (qsizetype at = m_at; at < end; ++at) {
         const bool mayBeComment = m_text[at] == '#' && (m_text[at - 1] == ' ' || m_text[at - 1] == '\t');
-        if ((mayBeComment && acceptAmbiguousSyntax()) || separatorSizeAt(at) > 0)
+        if (mayBeComment && acceptAmbiguousSyntax())
             end = at;
     }
     while (end > m_at && std::isspace(uchar(m_text[end - 1])) != 0)

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/text/exactshell.h"
+
 #include <QByteArray>
 
 #include <optional>
@@ -41,6 +43,7 @@ public:
         Cause cause = Cause::NoName;
         qint64 line = 0; ///< where the setting begins
         qsizetype at = 0;
+        std::optional<ShellFault> shell = {}; ///< if set, this is the cause
     };
 
     SettingsText(QByteArrayView text, Use use);
@@ -64,9 +67,7 @@ private:
     void nextLine();
     [[nodiscard]] bool skipToNextSetting(QByteArrayView commentSigns);
     [[nodiscard]] bool skipExport();
-    /// The size of what leads from a value that ends at `at` to the next exported one, or to the end of the
-    /// line.
-    [[nodiscard]] qsizetype separatorSizeAt(qsizetype at) const;
+    [[nodiscard]] std::optional<Setting> readExportLine(qsizetype begin, qint64 line);
     [[nodiscard]] bool readQuotedValue(QByteArray &value);
     [[nodiscard]] bool readDotenvQuotedValue(Setting &setting);
     void readUnquotedValue(Setting &setting);
@@ -79,7 +80,7 @@ private:
     const Use m_use;
     qsizetype m_at = 0;
     qint64 m_line = 1;
-    bool m_isInExport = false; // an import has seen `export` in this line
+    QList<Setting> m_exported; // the further settings of a line of `export`
     qint64 m_ambiguousLine = 0;
     qint64 m_backtickLine = 0;
     std::optional<Fault> m_fault;

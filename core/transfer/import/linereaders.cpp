@@ -49,7 +49,8 @@ public:
             using enum ImportFault::Cause;
             const std::array causes{isEnv ? NoAssignment : RowWithoutKey, NoAssignment, OpenQuote,
                                     TextAfterQuote, BadUnicodeEscape};
-            return fail({causes[size_t(fault->cause)], fault->line});
+            return fail(fault->shell ? importFaultOf(*fault->shell)
+                                     : ImportFault{causes[size_t(fault->cause)], fault->line});
         }
         if (!setting)
             return std::nullopt;
