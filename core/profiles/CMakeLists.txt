@@ -41,8 +41,6 @@ etcdscope_room(
   secretremoval.cpp
   secretremoval.h
   secretstore.h
-  shellwords.cpp
-  shellwords.h
   sshanswerstore.cpp
   sshanswerstore.h
   sshcommand.cpp

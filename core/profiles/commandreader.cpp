@@ -85,17 +85,6 @@ bool runsElsewhere(const CommandWords &words)
     return false;
 }
 
-/// Returns the here-document's delimiter, such as "EOF" for "<<EOF"; empty if there is none.
-QString endOfHereDocument(const CommandWords &words)
-{
-    static const QRegularExpression start(uR"(^<<-?(\w*)$)"_s);
-    for (qsizetype at = 0; at < words.size(); ++at) {
-        if (const auto match = start.match(words[at].text); match.hasMatch())
-            return match.capturedLength(1) > 0 ? match.captured(1) : words.value(at + 1).text;
-    }
-    return {};
-}
-
 /// Appends the next words to `list` while they continue a list of addresses, as in "a:1, b:2" or "[a:1 b:2]".
 void joinAddresses(ShellWord &list, const CommandWords &words, qsizetype &at)
 {
@@ -169,12 +158,12 @@ public:
         , m_isOfServer(script.text.contains(u"-client-urls") || script.text.contains(u"--etcd-") ||
                        script.text.contains(u"--datastore-"))
     {
-        m_variables.values.insert(u"HOME"_s, {QDir::homePath()});
+        setVariable(u"HOME"_s, {QDir::homePath()});
         if (given.rules() == PathRules::Windows)
-            m_variables.values.insert(u"USERPROFILE"_s, {QDir::toNativeSeparators(QDir::homePath())});
+            setVariable(u"USERPROFILE"_s, {QDir::toNativeSeparators(QDir::homePath())});
         readScript(script.text);
         for (const QString &name : std::as_const(m_otherVariables)) {
-            if (!m_variables.used.contains(normalizedVariableName(name)))
+            if (!m_variables.used.contains(normalizedVariableName(name).toUtf8()))
                 m_given.addUnused(name);
         }
     }
@@ -185,21 +174,43 @@ private:
         return m_dialect == ShellDialect::Posix ? name : name.toUpper();
     }
 
+    void setVariable(const QString &name, const ShellWord &value)
+    {
+        m_variables.values.insert(
+            normalizedVariableName(name).toUtf8(),
+            {ExactShell::Word{value.text.toUtf8(), value.complete, value.missing.toUtf8()}});
+    }
+
     void readScript(const QString &text)
     {
-        ShellText commands(text, m_dialect);
-        for (auto words = commands.next(m_variables); !words.isEmpty(); words = commands.next(m_variables)) {
+        ExactShell shell(repairedCommands(text, m_dialect), m_variables, m_dialect);
+        while (const std::optional<ExactShell::Command> command = shell.next()) {
+            const CommandWords words = ShellWord::listOf(*command);
+            if (words.isEmpty())
+                continue;
             if (m_depth == 0)
-                m_line = commands.line();
+                m_line = int(command->line);
             // An unquoted "--user ann:pa&ss" splits at "&". Warn, and never show the password's "ss".
             const QString option = std::exchange(m_lastOption, {});
-            if (!option.isEmpty() && commands.isAttached() && isUnknownWord(words.first()))
+            if (!option.isEmpty() && command->isAttached && isUnknownWord(words.first()))
                 m_given.addNote({ProfileImport::Note::Kind::CutValue, option});
             else
-                readCommand(words);
+                readCommand(words, scriptInDocument(*command));
         }
-        if (commands.isCut())
+        if (shell.isCut())
             m_given.addNote({ProfileImport::Note::Kind::OpenQuote});
+    }
+
+    /// A here document has commands or settings, unless it is the input of etcdctl.
+    [[nodiscard]] QString scriptInDocument(const ExactShell::Command &command)
+    {
+        if (!command.input || !command.hasDocument || command.isPiped)
+            return {};
+        if (std::ranges::none_of(command.words, [](const auto &word) { return word.text.contains("etcdctl"); }))
+            return QString::fromUtf8(command.input->text);
+        for (qsizetype line = command.input->text.count('\n'); line >= 0 && m_depth == 0; --line)
+            m_given.addUnusedLine(int(command.inputLine + line));
+        return {};
     }
 
     [[nodiscard]] bool isUnknownWord(const ShellWord &word) const
@@ -210,12 +221,19 @@ private:
 
     [[nodiscard]] bool readInnerScript(QString text)
     {
-        // Limit the nesting depth and the total size, because variables can expand to scripts recursively.
-        if (m_depth == maxScriptDepth || text.size() > m_variables.room || !holdsScript(text))
+        if (!holdsScript(text))
             return false;
-        m_variables.room -= text.size();
         if (text.startsWith(u"$(") || text.startsWith(u'`'))
             text = text.mid(1, text.endsWith(u'`') ? text.size() - 2 : -1);
+        return readNested(text);
+    }
+
+    bool readNested(const QString &text)
+    {
+        // Limit the nesting depth and the total size, because variables can expand to scripts recursively.
+        if (text.isEmpty() || m_depth >= maxScriptDepth || text.size() > m_variables.room)
+            return false;
+        m_variables.room -= text.size();
         const GivenOptions::Folder folder = m_given.workingDirectory();
         ++m_depth;
         readScript(text);
@@ -241,7 +259,7 @@ private:
     }
 
     /// Reads one command, and tracks on which host it and the following commands run (ssh, sudo, exit).
-    void readCommand(const CommandWords &words)
+    void readCommand(const CommandWords &words, const QString &document)
     {
         static const QRegularExpression wrapper(
             uR"(^(do|env|exec|sshpass|sudo|then|time|timeout|watch)$|^\w+=)"_s);
@@ -253,7 +271,7 @@ private:
         const SshRoute outer = m_given.route();
         const bool runsSsh =
             ssh < head.size() && (ssh == 0 || (first.contains(wrapper) && !runsElsewhere(head.first(ssh))));
-        if (runsSsh && readSsh(words, ssh))
+        if (runsSsh && readSsh(words, ssh, document))
             return;
         SshRoute route = outer;
         if (ssh < head.size()) // an ssh that cannot become a tunnel, such as "gcloud compute ssh"
@@ -263,7 +281,8 @@ private:
         route.usesSudo = route.usesSudo || std::ranges::count(head, u"sudo"_s, &ShellWord::text) > 0;
         m_given.setRoute(route);
         readPlainCommand(words);
-        if (first == u"exit" || first == u"logout" || (first == m_endOfRemoteLines && !first.isEmpty()))
+        readNested(document);
+        if (first == u"exit" || first == u"logout")
             m_given.setRoute({});
         else if (first != u"sudo" || program >= 0) // only "sudo -i" and the like affect later lines
             m_given.setRoute(outer);
@@ -271,7 +290,7 @@ private:
             m_given.setRoute({.tunnel = outer.tunnel, .isUnknown = outer.isUnknown, .usesSudo = true});
     }
 
-    [[nodiscard]] bool readSsh(const CommandWords &words, qsizetype start)
+    [[nodiscard]] bool readSsh(const CommandWords &words, qsizetype start, const QString &document)
     {
         const SshRoute outer = m_given.route();
         const auto ssh =
@@ -290,12 +309,10 @@ private:
         const CommandWords remote = words.sliced(start + ssh->end);
         if (!remote.isEmpty()) {
             ++m_depth;
-            readCommand(remote);
+            readCommand(remote, document);
             --m_depth;
         }
-        if (const QString end = endOfHereDocument(remote); !end.isEmpty())
-            m_endOfRemoteLines = end;
-        else if (!remote.isEmpty() || !ssh->opensShell)
+        if (!remote.isEmpty() || readNested(document) || !ssh->opensShell)
             m_given.setRoute(outer);
         return true;
     }
@@ -428,9 +445,8 @@ private:
         const auto setting = serverSetting(name);
         if (name.contains(u"ENDPOINT") || name.endsWith(u"_URLS"))
             joinAddresses(value, words, at);
-        m_variables.values.insert(normalizedVariableName(name), value);
-        if (!words[at].isArray)
-            m_variables.arrays.remove(normalizedVariableName(name));
+        if (!words[at].isArray) // also for `docker exec -e`, YAML, PowerShell and cmd
+            setVariable(name, value);
         if (const auto info = option ? option : setting; info && allowsAnyCharacter(info->option))
             m_lastOption = name;
         if (option) {
@@ -528,12 +544,11 @@ private:
     const bool m_readsCurl;
     const ShellDialect m_dialect;
     const bool m_isOfServer; // the text has etcd server flags, so lines of bare flags are not etcdctl's
-    ShellVariables m_variables;
+    ExactShell::Variables m_variables;
     QStringList m_otherVariables;
     QSet<QString> m_aliases; // the aliases and shell functions that run etcdctl
     QString m_function;      // the shell function whose body is being read
     QString m_lastOption; // the last option read, if it is a password, user or path that "&" may have split
-    QString m_endOfRemoteLines; // "EOF" after "ssh node <<EOF"
     int m_depth = 0;
     int m_line = 1;
 };

@@ -3,7 +3,7 @@
 
 #include "core/net/endpointset.h"
 #include "core/profiles/etcdctloptions.h"
-#include "core/profiles/shellwords.h"
+#include "core/profiles/pastedscript.h"
 #include "core/profiles/unusedwords.h"
 
 #include <QDir>
@@ -24,9 +24,10 @@ std::optional<QHash<QString, ShellWord>> keeperFlags(const QString &text)
     static const QRegularExpression flag(QStringLiteral(R"(^--?(\w+)(?:=(.*))?$)"));
     static const QStringList switches{QStringLiteral("usetls"), QStringLiteral("skiptls"),
                                       QStringLiteral("auth")};
-    ShellText commands(text);
-    ShellVariables none;
-    for (auto words = commands.next(none); !words.isEmpty(); words = commands.next(none)) {
+    ExactShell::Variables variables;
+    ExactShell shell(repairedCommands(text), variables);
+    while (const std::optional<ExactShell::Command> command = shell.next()) {
+        const QList<ShellWord> words = ShellWord::listOf(*command);
         std::optional<QHash<QString, ShellWord>> flags;
         for (qsizetype i = 0; i < words.size(); ++i) {
             const auto match = flag.match(words[i].text);

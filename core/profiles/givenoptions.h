@@ -3,7 +3,7 @@
 
 #include "core/profiles/etcdctloptions.h"
 #include "core/profiles/profileimport.h"
-#include "core/profiles/shellwords.h"
+#include "core/profiles/pastedscript.h"
 #include "core/profiles/sshcommand.h"
 
 #include <QMap>

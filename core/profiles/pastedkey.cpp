@@ -2,7 +2,7 @@
 #include "core/profiles/pastedkey.h"
 
 #include "core/net/etcdlink.h"
-#include "core/profiles/shellwords.h"
+#include "core/profiles/pastedscript.h"
 
 #include <QStringList>
 
@@ -62,11 +62,10 @@ std::optional<NamedKey> readPastedKey(const QString &text)
     if (const std::optional<EtcdLink> link = EtcdLink::parse(text.trimmed())) {
         named = NamedKey{link->key.value_or(link->prefix), !link->key};
     } else if (text.contains(u"etcdctl")) {
-        ShellText script(text);
-        ShellVariables variables;
-        for (QList<ShellWord> words = script.next(variables); !words.isEmpty() && !named;
-             words = script.next(variables))
-            named = keyOfGetCommand(words);
+        ExactShell::Variables variables;
+        ExactShell shell(repairedCommands(text), variables);
+        for (auto command = shell.next(); command && !named; command = shell.next())
+            named = keyOfGetCommand(ShellWord::listOf(*command));
     }
     return named && (named->isPrefix || !named->bytes.isEmpty()) ? named : std::nullopt;
 }

@@ -100,25 +100,6 @@ QList<int> removePromptsAndOutput(QStringList &lines)
     return output;
 }
 
-/// Blanks the here-documents given to etcdctl, which are data and not commands. Returns their line numbers.
-QList<int> removeInput(QStringList &lines)
-{
-    static const QRegularExpression start(uR"((?<!<)<<-? ?["']?(\w+))"_s);
-    QList<int> input;
-    QString end;
-    for (qsizetype i = 0; i < lines.size(); ++i) {
-        if (end.isEmpty()) {
-            if (lines[i].contains(u"etcdctl "))
-                end = start.match(lines[i]).captured(1);
-            continue;
-        }
-        input << int(i + 1);
-        if (std::exchange(lines[i], {}).trimmed() == end)
-            end.clear();
-    }
-    return input;
-}
-
 /// Quotes `value` as one shell word, unless it is quoted. Uses double quotes, so variables still expand.
 QString asOneWord(QString value)
 {
@@ -186,7 +167,7 @@ void rewriteYaml(QStringList &lines)
         if (name == u"name" && value.startsWith(u"ETCD")) { // an `env` entry of a container
             const auto next = entry.match(lines.value(i + 1));
             const bool hasValue = next.captured(2) == u"value";
-            lines[i] = value + u'=' + (hasValue ? asOneWord(next.captured(3).trimmed()) : u"$()"_s);
+            lines[i] = value + u'=' + (hasValue ? asOneWord(next.captured(3).trimmed()) : u"$(value)"_s);
             if (hasValue)
                 lines[++i].clear();
         } else if (value.startsWith(u'[') && value.endsWith(u']') && mentionsSettings(value)) {
@@ -199,7 +180,52 @@ void rewriteYaml(QStringList &lines)
     }
 }
 
+QRegularExpression outsideOfQuotes(const QString &pattern)
+{
+    return QRegularExpression(
+        pattern + uR"re(|(?:\$'(?:[^'\\]++|\\.)*+'|'[^']*+'|"(?:[^"\\]++|\\[\s\S])*+"|\\.|(?<!\S)#.*))re"_s +
+            u"(*SKIP)(*FAIL)"_s,
+        QRegularExpression::MultilineOption | QRegularExpression::UseUnicodePropertiesOption);
+}
+
 } // namespace
+
+QList<ShellWord> ShellWord::listOf(const ExactShell::Command &command)
+{
+    QList<ShellWord> words;
+    for (const ExactShell::Word &word : command.words) {
+        if (word.isKnown || (word.text != "$@" && word.text != "$*" && word.text != "$args"))
+            words += ShellWord{QString::fromUtf8(word.text), word.isKnown, QString::fromUtf8(word.missing),
+                               word.isQuoted, word.isArray};
+    }
+    return words;
+}
+
+QByteArray repairedCommands(QString text, ShellDialect dialect)
+{
+    static const QList<std::pair<QRegularExpression, QString>> repairs{
+        // An apostrophe in a sentence opens no quote.
+        {outsideOfQuotes(uR"((?<!\S)([A-Za-z]++)'(?=[A-Za-z][^'\n]*+$))"_s), uR"(\1"'")"_s},
+        {outsideOfQuotes(uR"((?<![^\s=:,])[‘’‚]([^‘’'\n]{0,999}+)[‘’'])"_s), uR"('\1')"_s},
+        {outsideOfQuotes(uR"((?<![^\s=:,])[“”„]([^“”"\n]{0,999}+)[“”"])"_s), uR"("\1")"_s},
+        {outsideOfQuotes(uR"([\r\x{a0}])"_s), u" "_s},
+        // Editors make one long dash of the two before a flag, and hyphens that do not break.
+        {outsideOfQuotes(uR"((?<!\S)[‐‑‒–—−－](?=[A-Za-z]{2}))"_s), u"--"_s},
+        {outsideOfQuotes(uR"((?:(?<!\S)(?=[-‐‑‒–—−－])|\G(?!\A))([-\w]*+)[‐‑‒–—−－])"_s), uR"(\1-)"_s},
+        // The mark of a continued line, after the lines were joined.
+        {outsideOfQuotes(uR"((?<!\S)[\\^`](?=[ \t]++\S|\s*+\z)|\\(?=[ \t]*+--[A-Za-z]))"_s), u" "_s},
+        {outsideOfQuotes(uR"((?<![^\s=])((?:[A-Za-z]:|\.\.?)\\[\w\\][^\s'";&|]*+)"
+                         uR"(|[\w.$-]*+\\[\w\\.$-]*\w\.(?:crt|cer|pem|key|pfx|p12|exe)\b))"_s),
+         uR"("\1")"_s}};
+    // A mark with blanks after it, or none before a line that begins with a flag.
+    static const QRegularExpression continued =
+        outsideOfQuotes(uR"((?:\\|(?<!\S)[\^`])(?:[ \t]++\n|\n(?=\s{0,99}--))|\n(?=\s{0,99}--[A-Za-z]))"_s);
+    for (const auto &[damage, repair] : repairs)
+        text.replace(damage, repair);
+    const bool isPosix = dialect == ShellDialect::Posix;
+    return text.replace(continued, isPosix ? u" \\\n"_s : dialect == ShellDialect::Cmd ? u" ^\n"_s : u" `\n"_s)
+        .toUtf8();
+}
 
 QString withPlainSpaces(QString text)
 {
@@ -223,8 +249,7 @@ PastedScript PastedScript::from(const QString &text, PathRules rules)
     const QString plain = withPlainSpaces(text);
     const ShellDialect dialect = dialectOf(plain, rules);
     QStringList lines = plain.split(u'\n');
-    QList<int> output = removePromptsAndOutput(lines);
-    output += removeInput(lines);
+    const QList<int> output = removePromptsAndOutput(lines);
     for (QString &line : lines) {
         if (!line.isEmpty())
             rewriteAssignments(line, dialect);

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/profiles/shellwords.h"
+#include "core/profiles/pastedscript.h"
 #include "core/tunnel/tunnelsettings.h"
 
 #include <QList>

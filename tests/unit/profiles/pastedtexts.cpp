@@ -306,7 +306,11 @@ QList<PastedText> pastedTexts()
         {"prompt of a course", "lab ~ ➜  etcdctl --endpoints=https://a:1 get k\nk", "https://a:1",
          "get k, line 2"},
         {"input of etcdctl", "etcdctl --endpoints=https://a:1 put k <<EOF\nETCDCTL_USER=ann\nEOF",
-         "https://a:1", "put k …, line 2, line 3"},
+         "https://a:1", "put k, line 2, line 3"},
+        {"settings in a here document",
+         "cat <<EOF | sudo tee etcd.service\nExecStart=/bin/etcd \\\\\n  --advertise-client-urls "
+         "https://a:1 \\\\\n  --trusted-ca-file=/p/ca.crt\nEOF",
+         "https://a:1 ca=/p/ca.crt !server"},
         {"command as JSON",
          "[\"etcd\",\"--advertise-client-urls=https://a:1\",\"--trusted-ca-file=/p/ca.crt\"]",
          "https://a:1 ca=/p/ca.crt !server"},

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/profiles/etcdctloptions.h"
 #include "core/profiles/profileimport.h"
-#include "core/profiles/shellwords.h"
+#include "core/profiles/pastedscript.h"
 #include "tests/support/testclass.h"
 
 #include <QDir>
@@ -352,9 +352,9 @@ void TestProfileImport::wordsAreThoseOfAShell_data()
     words("a#b #c d\ne", {s("a#b"), end, s("e"), end});
     words("a;b&&c||d|e&f\n\n",
           {s("a"), end, s("b"), end, s("c"), end, s("d"), end, s("e"), end, s("f"), end});
-    words("$V ${V}x '$V' \"$V\" \\$V $", {s("1 2"), s("1 2x"), s("$V"), s("1 2"), s("$V"), s("$"), end});
+    words("$V ${V}x '$V' \"$V\" \\$V $", {s("1"), s("2"), s("1"), s("2x"), s("$V"), s("1 2"), s("$V"), s("$"), end});
     words("$W x`y` $(z", {s("$W?"), s("x`y`?"), s("$(z?"), end});
-    words("${V:-x} ${W:-x}", {s("1 2"), s("${W:-x}?"), end});
+    words("${V:-x} ${W:-x}", {s("1"), s("2"), s("${W:-x}?"), end});
     words("'a b", {s("a b"), end});
     words("a \\", {s("a"), end});
     words("", {});
@@ -364,12 +364,12 @@ void TestProfileImport::wordsAreThoseOfAShell()
 {
     QFETCH(QString, text);
     QFETCH(QStringList, words);
-    ShellText shell(text);
-    ShellVariables variables;
-    variables.values.insert(QStringLiteral("V"), {QStringLiteral("1 2")});
+    ExactShell::Variables variables;
+    variables.values.insert("V", {ExactShell::Word{"1 2"}});
+    ExactShell shell(repairedCommands(text), variables);
     QStringList found;
-    for (auto command = shell.next(variables); !command.isEmpty(); command = shell.next(variables)) {
-        for (const ShellWord &word : std::as_const(command))
+    while (const std::optional<ExactShell::Command> command = shell.next()) {
+        for (const ShellWord &word : ShellWord::listOf(*command))
             found << word.text + (word.complete ? QString() : QStringLiteral("?"));
         found << QStringLiteral("|");
     }

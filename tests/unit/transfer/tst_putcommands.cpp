@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/commands/shellcommand.h"
-#include "core/profiles/shellwords.h"
 #include "core/transfer/copyjob.h"
 #include "core/text/exactshell.h"
 #include "tests/support/etcdserver.h"
@@ -17,6 +16,7 @@
 #include <QTemporaryFile>
 #include <QTest>
 
+#include <algorithm>
 #include <map>
 #include <utility>
 
@@ -59,10 +59,27 @@ class TestPutCommands : public QObject
         return bytes;
     }
 
-    /// Connection settings keep the backslashes of a path that begins with a drive, `.` or `..`.
-    static bool mayBeWindowsPath(const QByteArray &flag)
+    /// What the calls of `show` print: the number of arguments, each of them, and the input. Empty if refused.
+    static QByteArray shownBy(const QByteArray &script)
     {
-        return flag.contains("=.") || flag.contains("=a:") || flag.contains("=b:");
+        ExactShell::Variables variables;
+        ExactShell shell(script, variables);
+        QByteArray shown;
+        while (const std::optional<ExactShell::Command> command = shell.next()) {
+            const QList<ExactShell::Word> words =
+                command->words.mid(command->words.value(0).text == "A=1" ? 1 : 0);
+            const bool isSilent = command->isAssignment || command->isPiped;
+            if (command->fault || (!isSilent && words.value(0).text != "show") ||
+                std::ranges::any_of(words, [](const auto &word) { return word.wildcard != 0; }))
+                return {};
+            if (isSilent)
+                continue;
+            shown += QByteArray::number(words.size() - 1) + '\0';
+            for (const ExactShell::Word &word : words.mid(1))
+                shown += word.text + '\0';
+            shown += command->input ? command->input->text : QByteArray();
+        }
+        return shown;
     }
 
     /// Runs the script on an empty server. An import must find the `count` keys that it has written.
@@ -123,25 +140,43 @@ private slots:
         compareWithBash(server, script, count);
     }
 
-    /// The reader of connection settings repairs damaged text. An undamaged word means the same to both.
-    void connectionSettingsAreReadLikeValues()
+    /// Variables, subshells and here documents. `sh` has no `$'…'`, arrays or here strings.
+    void scriptsGiveTheSameWordsAsInTheShell()
     {
         m_random.seed(testSeed(111));
-        for (int compared = 0; compared < 5'000;) {
-            const QByteArray line = "etcdctl --password=" + randomWord() + " get\n";
-            ExactShell exact(line);
-            const QList<ExactShell::Word> expected = exact.next().words;
-            // Copying puts in blanks that do not break, and it joins continued lines.
-            const bool mayBeDamaged = line.contains("\xc2\xa0") || line.contains("\\\n") ||
-                                      line.contains("\\ ") || line.contains("\\—");
-            if (expected.size() != 3 || expected[2].text != "get" || expected[1].wildcard != 0 ||
-                mayBeDamaged || (line.contains('\\') && mayBeWindowsPath(expected[1].text)))
-                continue;
-            ShellVariables none;
-            const ShellWord read = ShellText(QString::fromUtf8(line)).next(none).value(1);
-            QVERIFY2(!read.complete || read.text.toUtf8() == expected[1].text,
-                     QByteArray(line + "is read as " + read.text.toUtf8()).constData());
-            ++compared;
+        for (const QString &program : {u"sh"_s, u"bash"_s}) {
+            const auto piece = [&] {
+                return pick({"$A", "\"$A\"", "${B}", "\"${B:-x}\"", "${A%.}", "$A$B", "''", "x.", "' '",
+                             "\"$(echo \"$A\")\"", randomWord(), randomWord()});
+            };
+            QByteArray script = "show() { printf '%s\\0' \"$#\" \"$@\"; cat; }\n";
+            QByteArray expected;
+            for (int accepted = 0; accepted < 400;) {
+                QByteArray text = "A=" + randomWord() + pick({"; ", "\nexport ", " && ", " "}) + "B=" + piece();
+                text += '\n' + pick({"", "(A=1)\n", "A=1 show\n", "B=$B$A\n", "echo a | A=2\n",
+                                     "A=(a 'b c'); show \"${A[@]}\" ${A[*]} \"${A[*]}\"\n"});
+                text += "show " + piece() + piece() + ' ' + piece();
+                text += pick({"", "", " <<<" + piece(), " <<E\n" + piece() + "\nE", " <<'E'\n" + piece() + "\nE",
+                              " <<-E # c\n\t" + piece() + "\n\tE"}) +
+                        "\nshow end\n";
+                if (program == u"sh" && (text.contains("$'") || text.contains("=(") || text.contains("<<<")))
+                    continue;
+                if (const QByteArray shown = shownBy(text); shown.endsWith("1\0end\0"_ba)) {
+                    script += text;
+                    expected += shown;
+                    ++accepted;
+                }
+            }
+            const QTemporaryDir empty;
+            QTemporaryFile file;
+            QVERIFY(file.open() && file.write(script) == script.size() && file.flush());
+            QProcess shell;
+            shell.setWorkingDirectory(empty.path());
+            shell.setStandardInputFile(QProcess::nullDevice());
+            shell.start(program, {file.fileName()});
+            QVERIFY(shell.waitForFinished(120'000));
+            QCOMPARE(shell.readAllStandardError(), "");
+            QCOMPARE(shell.readAllStandardOutput().split('\0'), expected.split('\0'));
         }
     }
 
@@ -272,6 +307,13 @@ private slots:
         const auto row = [](const char *name, const QByteArray &text, const QByteArray &expected) {
             QTest::newRow(name) << text << expected;
         };
+        row("export-quoted.env", "export OPTS=-Dname='shop eu=1'\n", "OPTS=-Dname=shop eu=1");
+        row("export-semicolon.env", "export A=1; B=2\nC=$A\n", "A=1|B=2|C=$A");
+        row("unknown.env", "A=1\nexport B=$X C=2\n", TextImport::refusal(ShellVariable, 2));
+        row("command.env", "export A='1\n2' B=3\nexport C=1; ls\n", TextImport::refusal(NoAssignment, 3));
+        row("seed.sh", "#!/bin/sh\necho \"filling $PWD\"\nexport ROOT=/bakery\netcdctl put $ROOT/heat 220\n",
+            "/bakery/heat=220");
+        row("document.sh", "N=7\netcdctl put a <<E\nn: $N\nE\netcdctl put b <<<x\n", "a=n: 7\n|b=x\n");
         row("quoted.env", "export A='x y' B=\"z\" C= D=4;\nexport E=5 && export F=6\n",
             "A=x y|B=z|C=|D=4|E=5|F=6");
         row("no-export.env", "OPTS=-a b=1\nDSN=host=a;port=1;\n", "OPTS=-a b=1|DSN=host=a;port=1;");
@@ -301,6 +343,13 @@ private slots:
             {"etcdctl put a \"x${B}\"", ShellVariable},
             {"etcdctl --endpoints=$E put a b", ShellVariable},
             {"etcdctl put a $?", ShellVariable},
+            {"(A=1); etcdctl put a $A", ShellVariable},
+            {"A='b c'; etcdctl put a $A", PutArguments},
+            {"A='*'; etcdctl put a $A", ShellSpecial},
+            {"IFS=/", ShellSpecial},
+            {"echo $A $(etcdctl del a)", ShellSubstitution},
+            {"echo a > b", ShellRedirection},
+            {"etcdctl put a <<E\nb", ShellRedirection},
             {"cat a.json | etcdctl put a", ShellPipe},
             {"echo 'a\\nb' | etcdctl put a", ShellPipe},
             {"echo * | etcdctl put a", ShellPipe},
