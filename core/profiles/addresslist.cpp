@@ -8,6 +8,7 @@
 #include <QRegularExpression>
 
 #include <algorithm>
+#include <tuple>
 
 namespace etcdscope {
 
@@ -78,6 +79,49 @@ AddressesWithBasePath splitBasePath(const QStringList &addresses)
     }
     split.basePath = common.value_or(QString());
     return split;
+}
+
+std::optional<PublishedPorts> PublishedPorts::of(const QString &text)
+{
+    constexpr auto lines = QRegularExpression::MultilineOption;
+    static const QRegularExpression comment(uR"(^\h*+#(?! (sudo )?(docker|podman) ).*)"_s, lines);
+    static const QRegularExpression compose(uR"(^\h*+(services|environment):|^\h*+ports:\s*+[-\[]\h*+["'\d])"_s,
+                                            lines);
+    static const QRegularExpression run(uR"(\b(docker|podman|nerdctl) (container )?(run|create)\s)"_s);
+    static const QRegularExpression server(uR"(-client-urls|_CLIENT_URLS)"_s);
+    static const QRegularExpression hostNetwork(uR"((--net(work)?[ =]|network_mode:\h*+)["']?host\b)"_s);
+    static const QRegularExpression mapping(
+        uR"((?:^\h*+-\h*+|(?:ports:\h*+\[|,)\h*+|\s(?:-p|--publish)[ =]?)["']?)"
+        uR"((?:(\d+\.\d+\.\d+\.\d+):)?(\d+):(\d+)(?:/tcp)?(?=[\s"',\]]|$))"_s,
+        lines);
+    const QString plain = QString(text).remove(comment);
+    PublishedPorts ports;
+    for (const QRegularExpressionMatch &match : mapping.globalMatch(plain)) {
+        const QString host = match.captured(1) == u"0.0.0.0" ? QString() : match.captured(1);
+        ports.m_ports.insert(match.captured(3).toInt(), {host, match.captured(2).toInt()});
+    }
+    ports.m_hasFixedAddress = plain.contains(u"ipv4_address") || plain.contains(u"--ip");
+    const bool hasContainer = plain.contains(compose) ||
+                              (plain.contains(run) && (plain.contains(server) || !ports.m_ports.isEmpty()));
+    return hasContainer && !plain.contains(hostNetwork) ? std::optional(ports) : std::nullopt;
+}
+
+QString PublishedPorts::outside(const QString &endpoint, const QUrl &url, bool isOfServer) const
+{
+    static const QRegularExpression inside(uR"(^(127\.|0\.0\.0\.0$|[^.]*$))"_s); // also a service's name
+    static const QRegularExpression number(uR"(^[\d.]+$)"_s);
+    const bool isInside = url.host().contains(inside);
+    if (!isInside && !isOfServer)
+        return endpoint;
+    auto [host, port] = m_ports.value(url.port());
+    for (const auto &published : m_ports) { // the text may name the published port already
+        if (port == 0 && published.second == url.port())
+            std::tie(host, port) = published;
+    }
+    if (host.isEmpty()) // a server that advertises a number means its host, unless the container has it
+        host = !isInside && !m_hasFixedAddress && url.host().contains(number) ? url.host() : u"127.0.0.1"_s;
+    const QString scheme = endpoint.contains(u"://") ? QString(url.scheme() + u"://"_s) : QString();
+    return port == 0 ? QString() : QString(scheme + host + u':' + QString::number(port));
 }
 
 } // namespace etcdscope

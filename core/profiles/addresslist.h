@@ -2,7 +2,12 @@
 #pragma once
 
 #include <QString>
+#include <QHash>
 #include <QStringList>
+#include <QUrl>
+
+#include <optional>
+#include <utility>
 
 namespace etcdscope {
 
@@ -25,5 +30,21 @@ struct AddressesWithBasePath
 /// the base path "/etcd", and "a:1/health" has none. As in a browser, a URL with a scheme and a path defaults
 /// to port 80 or 443. An address stays unchanged if its base path is invalid or differs from an earlier one.
 [[nodiscard]] AddressesWithBasePath splitBasePath(const QStringList &addresses);
+
+/// The ports that a compose file or `docker run` publishes.
+class PublishedPorts final
+{
+public:
+    /// Nothing if `text` starts no container with a network of its own.
+    [[nodiscard]] static std::optional<PublishedPorts> of(const QString &text);
+
+    /// Returns `endpoint`, whose parsed form is `url`, as it is reached from outside of the container. Empty
+    /// if its port is not published. A client's address of another host stays.
+    [[nodiscard]] QString outside(const QString &endpoint, const QUrl &url, bool isOfServer) const;
+
+private:
+    QHash<int, std::pair<QString, int>> m_ports; // by the container's port; the host may be empty
+    bool m_hasFixedAddress = false;
+};
 
 } // namespace etcdscope

@@ -564,6 +564,7 @@ void readCommands(const QString &text, GivenOptions &given)
         given = GivenOptions(given.rules());
         const CommandReader curlReader(script, given, true);
     }
+    given.setPorts(PublishedPorts::of(text));
     for (const int line : script.outputLines)
         given.addUnusedLine(line);
 }

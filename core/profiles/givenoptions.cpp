@@ -351,7 +351,11 @@ void GivenOptions::importEndpoint(const QString &typed, bool isSecure)
     if (!url)
         return addNote(
             {NoteKind::BadEndpoint, endpoint == typed && typed.contains(harmless) ? typed : QString()});
-    if (m_isOfServer && (url->host() == u"0.0.0.0" || url->host() == u"::")) {
+    if (m_ports && !isSocket) {
+        const QString inside = std::exchange(endpoint, m_ports->outside(endpoint, *url, m_isOfServer));
+        if (endpoint.isEmpty())
+            return addNote({NoteKind::UnpublishedPort, inside});
+    } else if (m_isOfServer && (url->host() == u"0.0.0.0" || url->host() == u"::")) {
         m_listenAddress = endpoint;
         return addUnused(endpoint);
     }

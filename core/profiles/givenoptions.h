@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/profiles/addresslist.h"
 #include "core/profiles/etcdctloptions.h"
 #include "core/profiles/profileimport.h"
 #include "core/profiles/pastedscript.h"
@@ -37,6 +38,7 @@ public:
     void endCommand();
     /// Call this if the whole pasted text is a list of addresses.
     void setAddresses(const QStringList &addresses) { m_addresses = addresses; }
+    void setPorts(const std::optional<PublishedPorts> &ports) { m_ports = ports; }
     /// The working directory of the pasted commands, against which relative paths are resolved.
     struct Folder
     {
@@ -103,6 +105,7 @@ private:
     std::array<Options, 4> m_sources;
     Options m_merged;
     QStringList m_addresses;
+    std::optional<PublishedPorts> m_ports;
     QSet<QString> m_secrets;
     QString m_place; // the endpoints of the earlier commands
     QString m_listenAddress;

@@ -28,6 +28,7 @@ struct ProfileImport
             UnresolvedWord,     ///< `about` is such a variable, which may stand for flags
             BadEndpoint,        ///< `about` is the address, or empty if that may contain a password
             ListenAddress,      ///< `about` is an address such as 0.0.0.0, and no other was given
+            UnpublishedPort,    ///< `about` is an address inside a container; it was left out
             MixedSchemes,       ///< the endpoints mix http and https, but a cluster can have only one
             PlainEndpoint,      ///< `about` is the option that requires TLS; an http address was left out
             RelativeFile,       ///< `about` is the file; its path is relative to an unknown folder

@@ -34,7 +34,7 @@ namespace {
 QString pastedResult(const ProfileImport &read)
 {
     static const QStringList kinds =
-        u"missing bad unresolved cut word endpoint listen mixed plain relative quote route large "
+        u"missing bad unresolved cut word endpoint listen unpublished mixed plain relative quote route large "
         "nothing verification several server certificate elsewhere sudo tls unencrypted"_s.split(u' ');
     const Profile &profile = read.profile;
     QStringList parts = profile.endpoints;

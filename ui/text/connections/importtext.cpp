@@ -116,6 +116,10 @@ QString importNoteText(const ProfileImport::Note &note)
         return ProfileImportText::tr(
                    "The server listens on %1, which is not an endpoint. Enter the address of its host.")
             .arg(note.about);
+    case Kind::UnpublishedPort:
+        return ProfileImportText::tr("%1 is an address inside a container, and no published port was found "
+                                     "for it. Enter an address that this computer can reach.")
+            .arg(note.about);
     case Kind::TooLarge:
         return ProfileImportText::tr("The text is too long for connection settings.") + u' ' +
                beyondLimitSentence(note.about.toLongLong(), ProfileImport::maxTextSize);
