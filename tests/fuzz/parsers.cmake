@@ -35,7 +35,7 @@ etcdscope_sanitized_sources(net endpointset etcdlink pathprefix tlsfile tlskey t
 etcdscope_sanitized_sources(preferences formatrules)
 etcdscope_sanitized_sources(
   profiles addresslist commandreader etcdctloptions etcdkeeperimport foreignconnections givenoptions pastedscript
-  profiledocument profileimport profilejson shellwords sshcommand unusedwords)
+  profiledocument profileimport profilejson sshcommand unusedwords)
 etcdscope_sanitized_sources(
   query bareliteral catalogsampler completion exactdecimal fieldcatalog fieldcomparison fieldfinder fieldtree
   fieldtreejson kubectlcells kubectlcolumns lenientfields objectfacts textescapes
@@ -51,7 +51,7 @@ etcdscope_sanitized_sources(timeline savedtimeline savedvisits)
 etcdscope_sanitized_sources(transactions txncommand txnparser)
 etcdscope_sanitized_sources(
   transfer copyjob exportlines readableexport import/bundlereader import/csvlayout import/csvreader import/csvrows
-  import/etcdctlreader import/exactshell import/putreader import/shelloutput
+  import/etcdctlreader import/putreader
   import/exportreader import/filenames import/jsonkeyreader import/jsonrecognition import/jsonrecord
   import/jsonstream import/linereaders import/plainjsonreader import/textformat import/v2dumpreader
   import/yamlevents import/yamlreader import/yamltext ignore/ignorerules ignore/memberinsertion
