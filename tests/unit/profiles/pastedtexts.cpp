@@ -289,7 +289,7 @@ QList<PastedText> pastedTexts()
         {"array",
          "FLAGS=(--endpoints https://a:1 --cacert '/my p/ca.crt')\netcdctl \"${FLAGS[@]}\" alarm list",
          "https://a:1 ca=/my p/ca.crt", "alarm list"},
-        {"array in lines", "A=(\n  --user \"ann:p w\" # ours\n)\nA+=(--endpoints a:1)\netcdctl ${A[@]} get k",
+        {"array in lines", "A=(\n  --user \"ann:p w\" # ours\n)\nA+=(--endpoints a:1)\netcdctl \"${A[@]}\" get k",
          "a:1 user=ann password=p w", "get k"},
         {"array of addresses", "H=(a:1 b:2); etcdctl --endpoints=\"${H[*]}\"", "a:1 b:2", ""},
         {"array, set again", "H=(a:1 b:2); H=c:3; etcdctl --endpoints=$H", "c:3", ""},
