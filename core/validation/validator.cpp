@@ -25,9 +25,8 @@ bool isCleanJson(const QByteArray &value)
         return false;
     QVarLengthArray<QByteArrayView, maxOpenNames> names; // the open objects' names; "" begins each object
     JsonScanner scanner(value);
-    qsizetype budget = std::numeric_limits<qsizetype>::max();
     JsonScanner::Event event{};
-    while ((event = scanner.next(budget)) == JsonScanner::Event::Token) {
+    while ((event = scanner.next()) == JsonScanner::Event::Token) {
         const JsonToken &token = scanner.token();
         const QByteArrayView text = QByteArrayView(value).sliced(token.offset, token.length);
         if (scanner.depth() >= DecodingLimits::depth || names.size() == maxOpenNames)

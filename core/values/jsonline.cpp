@@ -12,31 +12,8 @@ bool isWordPart(QChar c)
 
 bool isNumber(QStringView word)
 {
-    qsizetype at = 0;
-    const auto digits = [&] {
-        const qsizetype from = at;
-        while (at < word.size() && word[at] >= u'0' && word[at] <= u'9')
-            ++at;
-        return at - from;
-    };
-    const auto skip = [&](QStringView any) {
-        const bool found = at < word.size() && any.contains(word[at]);
-        at += found ? 1 : 0;
-        return found;
-    };
-    (void)skip(u"-");
-    const bool leadingZero = at < word.size() && word[at] == u'0';
-    const qsizetype integer = digits();
-    if (integer == 0 || (leadingZero && integer > 1))
-        return false;
-    if (skip(u".") && digits() == 0)
-        return false;
-    if (skip(u"eE")) {
-        (void)skip(u"+-");
-        if (digits() == 0)
-            return false;
-    }
-    return at == word.size();
+    std::u16string_view rest(word.utf16(), size_t(word.size()));
+    return skipJsonNumber(rest) && rest.empty();
 }
 
 qsizetype stringEnd(QStringView line, qsizetype from)

@@ -40,8 +40,10 @@ JsonRewriter::JsonRewriter(QByteArray bytes, JsonLayout layout)
 
 bool JsonRewriter::step(qsizetype budget)
 {
-    for (;;) {
-        switch (m_scanner.next(budget)) {
+    const qsizetype size = m_scanner.bytes().size();
+    m_stepEnd += std::min(budget, size);
+    while (position() < m_stepEnd || position() == size) {
+        switch (m_scanner.next()) {
         case JsonScanner::Event::Token:
             write();
             if (m_result.size() > m_limit) {
@@ -51,8 +53,6 @@ bool JsonRewriter::step(qsizetype budget)
                 return false;
             }
             break;
-        case JsonScanner::Event::Paused:
-            return true;
         case JsonScanner::Event::End:
             return false;
         case JsonScanner::Event::Error:
@@ -60,9 +60,8 @@ bool JsonRewriter::step(qsizetype budget)
             m_result.clear();
             return false;
         }
-        if (budget <= 0 && m_scanner.position() < m_scanner.bytes().size())
-            return true;
     }
+    return true;
 }
 
 void JsonRewriter::write()

@@ -21,7 +21,7 @@ class JsonRewriter final
 public:
     JsonRewriter(QByteArray bytes, JsonLayout layout);
 
-    /// Reads about `budget` more bytes. Returns true while there is more to do.
+    /// Reads about `budget` more bytes, in whole tokens. Returns true while there is more to do.
     [[nodiscard]] bool step(qsizetype budget);
 
     /// Why there is no result; to be asked when step() has returned false.
@@ -38,6 +38,7 @@ private:
     QByteArray m_result;
     std::optional<DecodingError> m_error;
     qsizetype m_limit;
+    qsizetype m_stepEnd = 0;
     JsonLayout m_layout;
     JsonTokenType m_previous = JsonTokenType::Colon;
 };

@@ -1,9 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/values/jsonscanner.h"
 
-#include <algorithm>
 #include <cstring>
-#include <limits>
 #include <utility>
 
 namespace etcdscope {
@@ -32,43 +30,15 @@ JsonScanner::JsonScanner(QByteArray bytes)
         m_at = 3;
 }
 
-JsonScanner::Event JsonScanner::next(qsizetype &budget)
+JsonScanner::Event JsonScanner::next()
 {
     if (m_failed)
         return Event::Error;
-    const qsizetype from = m_at;
-    const qsizetype limit = from + std::min(budget, m_bytes.size() - from);
-    const char *const data = m_bytes.constData();
-
-    std::optional<Event> event;
-    while (!event && m_at < limit) {
-        switch (m_inside) {
-        case Inside::None:
-            while (m_at < limit && isSpace(uchar(data[m_at])))
-                ++m_at;
-            if (m_at < limit && (event = begin(uchar(data[m_at]))) == Event::Paused)
-                event.reset();
-            break;
-        case Inside::Number:
-            event = continueNumber(limit);
-            break;
-        case Inside::Literal:
-            event = continueLiteral(limit);
-            break;
-        default:
-            event = continueString(limit);
-        }
-    }
-    if (!event && m_at == m_bytes.size()) {
-        if (m_inside == Inside::Number && numberMayEnd())
-            event = finish(m_at);
-        else if (m_inside == Inside::None && m_expect == Expect::Nothing)
-            event = Event::End;
-        else
-            event = fail(DecodingProblem::UnexpectedEnd, m_at);
-    }
-    budget -= m_at - from;
-    return event.value_or(Event::Paused);
+    while (isSpace(current()))
+        ++m_at;
+    if (m_at < m_bytes.size())
+        return readToken(current());
+    return m_expect == Expect::Nothing ? Event::End : fail(DecodingProblem::UnexpectedEnd, m_at);
 }
 
 JsonScanner::Event JsonScanner::fail(DecodingProblem problem, qsizetype offset)
@@ -78,8 +48,19 @@ JsonScanner::Event JsonScanner::fail(DecodingProblem problem, qsizetype offset)
     return Event::Error;
 }
 
-/// The first byte of a token. Paused: the token has begun and goes on.
-JsonScanner::Event JsonScanner::begin(uchar c)
+/// Fails at the current byte. If the text has ended there, that is the problem.
+JsonScanner::Event JsonScanner::failHere(DecodingProblem problem)
+{
+    return fail(m_at < m_bytes.size() ? problem : DecodingProblem::UnexpectedEnd, m_at);
+}
+
+/// Returns 0 at the end. Borrowed bytes have no terminating NUL.
+uchar JsonScanner::current() const
+{
+    return m_at < m_bytes.size() ? uchar(m_bytes[m_at]) : 0;
+}
+
+JsonScanner::Event JsonScanner::readToken(uchar c)
 {
     const bool wantsValue = m_expect == Expect::Value || m_expect == Expect::ValueOrArrayEnd;
     const bool wantsName = m_expect == Expect::Name || m_expect == Expect::NameOrObjectEnd;
@@ -106,28 +87,15 @@ JsonScanner::Event JsonScanner::begin(uchar c)
     case '"':
         if (!wantsValue && !wantsName)
             return unexpected();
-        m_token.type = wantsName ? JsonTokenType::Name : JsonTokenType::String;
-        m_inside = Inside::String;
-        ++m_at;
-        return Event::Paused;
+        return readString(wantsName ? JsonTokenType::Name : JsonTokenType::String);
     default:
         break;
     }
     if (!wantsValue)
         return unexpected();
-    if (c == '-' || isDigit(c)) {
-        m_token.type = JsonTokenType::Number;
-        m_number = c == '-' ? NumberPart::Minus : c == '0' ? NumberPart::Zero : NumberPart::Integer;
-        m_inside = Inside::Number;
-        ++m_at;
-        return Event::Paused;
-    }
-    m_literal = c == 't' ? "true" : c == 'f' ? "false" : c == 'n' ? "null" : nullptr;
-    if (!m_literal)
-        return unexpected();
-    m_token.type = JsonTokenType::Literal;
-    m_inside = Inside::Literal;
-    return Event::Paused;
+    if (c == '-' || isDigit(c))
+        return readNumber();
+    return readLiteral(c == 't' ? "true" : c == 'f' ? "false" : "null");
 }
 
 JsonScanner::Event JsonScanner::open(JsonTokenType type)
@@ -154,12 +122,11 @@ JsonScanner::Event JsonScanner::single(JsonTokenType type, Expect then)
     return Event::Token;
 }
 
-JsonScanner::Event JsonScanner::finish(qsizetype end)
+JsonScanner::Event JsonScanner::finish(JsonTokenType type)
 {
-    m_at = end;
-    m_token.length = end - m_token.offset;
-    m_inside = Inside::None;
-    if (m_token.type == JsonTokenType::Name)
+    m_token.type = type;
+    m_token.length = m_at - m_token.offset;
+    if (type == JsonTokenType::Name)
         m_expect = Expect::Colon;
     else
         m_expect = m_open.empty() ? Expect::Nothing : Expect::CommaOrEnd;
@@ -185,151 +152,81 @@ JsonScanner::Event JsonScanner::unexpected()
     return fail(DecodingProblem::TrailingContent, m_at);
 }
 
-std::optional<JsonScanner::Event> JsonScanner::continueString(qsizetype limit)
+JsonScanner::Event JsonScanner::readString(JsonTokenType type)
 {
-    const auto *const data = reinterpret_cast<const uchar *>(m_bytes.constData());
-    for (; m_at < limit; ++m_at) {
-        const uchar c = data[m_at];
-        switch (m_inside) {
-        case Inside::Escape:
-            if (c == 'u') {
-                m_inside = Inside::Hex;
-                m_left = 4;
-            } else if (c != 0 && std::strchr("\"\\/bfnrt", c)) {
-                m_inside = Inside::String;
-            } else {
-                return fail(DecodingProblem::InvalidEscape, m_at);
-            }
-            break;
-        case Inside::Hex:
-            if (!isHexDigit(c))
-                return fail(DecodingProblem::InvalidEscape, m_at);
-            if (--m_left == 0)
-                m_inside = Inside::String;
-            break;
-        case Inside::Utf8:
-            if (c < m_lowest || c > m_highest)
-                return fail(DecodingProblem::InvalidUtf8, m_at);
-            m_lowest = 0x80;
-            m_highest = 0xbf;
-            if (--m_left == 0)
-                m_inside = Inside::String;
-            break;
-        default:
-            if (c == '"')
-                return finish(m_at + 1);
-            if (c == '\\')
-                m_inside = Inside::Escape;
-            else if (c < 0x20)
-                return fail(DecodingProblem::ControlCharacter, m_at);
-            else if (c >= 0x80 && !startSequence(c))
-                return fail(DecodingProblem::InvalidUtf8, m_at);
-        }
+    ++m_at;
+    for (uchar c = current(); c != '"'; c = current()) {
+        if (c < 0x20)
+            return failHere(DecodingProblem::ControlCharacter);
+        if (c == '\\' && !skipEscape())
+            return failHere(DecodingProblem::InvalidEscape);
+        if (c >= 0x80 && !skipSequence(c))
+            return failHere(DecodingProblem::InvalidUtf8);
+        ++m_at;
     }
-    return std::nullopt;
+    ++m_at;
+    return finish(type);
 }
 
-/// The bounds of the second byte keep out overlong forms, surrogates and what lies above U+10FFFF
-/// (RFC 3629, section 4).
-bool JsonScanner::startSequence(uchar lead)
+/// Moves from a backslash to the last byte of its escape, or to the byte that is wrong.
+bool JsonScanner::skipEscape()
 {
-    if (lead < 0xc2 || lead > 0xf4)
-        return false;
-    m_left = lead < 0xe0 ? 1 : lead < 0xf0 ? 2 : 3;
-    m_lowest = lead == 0xe0 ? 0xa0 : lead == 0xf0 ? 0x90 : 0x80;
-    m_highest = lead == 0xed ? 0x9f : lead == 0xf4 ? 0x8f : 0xbf;
-    m_inside = Inside::Utf8;
+    ++m_at;
+    if (current() != 'u')
+        return current() != 0 && std::strchr("\"\\/bfnrt", current()) != nullptr;
+    for (int digit = 0; digit < 4; ++digit) {
+        ++m_at;
+        if (!isHexDigit(current()))
+            return false;
+    }
     return true;
 }
 
-bool JsonScanner::numberMayEnd() const
+/// Moves to the last byte of a UTF-8 sequence, or to the byte that is wrong. The bounds of the second byte
+/// keep out overlong forms, surrogates and what lies above U+10FFFF (RFC 3629, section 4).
+bool JsonScanner::skipSequence(uchar lead)
 {
-    return m_number == NumberPart::Zero || m_number == NumberPart::Integer ||
-           m_number == NumberPart::Fraction || m_number == NumberPart::Power;
-}
-
-std::optional<JsonScanner::Event> JsonScanner::continueNumber(qsizetype limit)
-{
-    for (; m_at < limit; ++m_at) {
-        const auto c = uchar(m_bytes[m_at]);
-        const bool digit = isDigit(c);
-        switch (m_number) {
-        case NumberPart::Minus:
-            if (digit) {
-                m_number = c == '0' ? NumberPart::Zero : NumberPart::Integer;
-                continue;
-            }
-            break;
-        case NumberPart::Point:
-        case NumberPart::Fraction:
-            if (digit) {
-                m_number = NumberPart::Fraction;
-                continue;
-            }
-            break;
-        case NumberPart::Exponent:
-            if (c == '+' || c == '-') {
-                m_number = NumberPart::ExponentSign;
-                continue;
-            }
-            [[fallthrough]];
-        case NumberPart::ExponentSign:
-        case NumberPart::Power:
-            if (digit) {
-                m_number = NumberPart::Power;
-                continue;
-            }
-            break;
-        case NumberPart::Integer:
-            if (digit)
-                continue;
-            break;
-        case NumberPart::Zero: // a digit after a leading zero is an error
-            break;
-        }
-        if (c == '.' && (m_number == NumberPart::Zero || m_number == NumberPart::Integer)) {
-            m_number = NumberPart::Point;
-            continue;
-        }
-        if ((c == 'e' || c == 'E') && numberMayEnd() && m_number != NumberPart::Power) {
-            m_number = NumberPart::Exponent;
-            continue;
-        }
-        const bool separated = isSpace(c) || c == ',' || c == ']' || c == '}';
-        if (!numberMayEnd() || !separated)
-            return fail(DecodingProblem::InvalidNumber, m_at);
-        return finish(m_at);
+    if (lead < 0xc2 || lead > 0xf4)
+        return false;
+    int lowest = lead == 0xe0 ? 0xa0 : lead == 0xf0 ? 0x90 : 0x80;
+    int highest = lead == 0xed ? 0x9f : lead == 0xf4 ? 0x8f : 0xbf;
+    for (int left = lead < 0xe0 ? 1 : lead < 0xf0 ? 2 : 3; left > 0; --left) {
+        ++m_at;
+        if (current() < std::exchange(lowest, 0x80) || current() > std::exchange(highest, 0xbf))
+            return false;
     }
-    return std::nullopt;
+    return true;
 }
 
-std::optional<JsonScanner::Event> JsonScanner::continueLiteral(qsizetype limit)
+JsonScanner::Event JsonScanner::readNumber()
 {
-    while (m_at < limit) {
-        const char wanted = m_literal[m_at - m_token.offset];
-        if (wanted != m_bytes[m_at])
+    std::string_view rest(m_bytes.constData() + m_at, size_t(m_bytes.size() - m_at));
+    const bool isNumber = skipJsonNumber(rest);
+    m_at = m_bytes.size() - std::ssize(rest);
+    const uchar c = current();
+    const bool isSeparated = rest.empty() || isSpace(c) || c == ',' || c == ']' || c == '}';
+    return isNumber && isSeparated ? finish(JsonTokenType::Number) : failHere(DecodingProblem::InvalidNumber);
+}
+
+JsonScanner::Event JsonScanner::readLiteral(std::string_view literal)
+{
+    for (const char wanted : literal) {
+        if (m_at == m_bytes.size())
+            return fail(DecodingProblem::UnexpectedEnd, m_at);
+        if (current() != uchar(wanted))
             return fail(DecodingProblem::ExpectedValue, m_token.offset);
         ++m_at;
-        if (m_literal[m_at - m_token.offset] == '\0')
-            return finish(m_at);
     }
-    return std::nullopt;
+    return finish(JsonTokenType::Literal);
 }
 
 std::optional<DecodingError> checkJson(const QByteArray &bytes)
 {
     JsonScanner scanner(bytes);
-    qsizetype budget = std::numeric_limits<qsizetype>::max();
-    for (;;) {
-        switch (scanner.next(budget)) {
-        case JsonScanner::Event::End:
-            return std::nullopt;
-        case JsonScanner::Event::Error:
-            return scanner.error();
-        default:
-            break;
-        }
-    }
+    JsonScanner::Event event = scanner.next();
+    while (event == JsonScanner::Event::Token)
+        event = scanner.next();
+    return event == JsonScanner::Event::End ? std::nullopt : std::optional(scanner.error());
 }
 
 } // namespace etcdscope

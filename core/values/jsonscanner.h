@@ -7,6 +7,7 @@
 #include <QtGlobal>
 
 #include <optional>
+#include <string_view>
 #include <vector>
 
 namespace etcdscope {
@@ -37,25 +38,21 @@ struct JsonToken
 
 /// Checks a JSON text (RFC 8259) and gives its tokens one by one with their places, without turning any of
 /// them into a value: order, duplicate names, digits and escapes stay what they are. Any value may stand
-/// alone. A byte order mark at the start is passed over like white space. Not recursive, and can stop
-/// anywhere, also in the middle of a token, to go on later.
+/// alone. A byte order mark at the start is passed over like white space. Not recursive.
 class JsonScanner final
 {
 public:
     static constexpr qsizetype maximumDepth = 10'000;
 
     enum class Event {
-        Token,  ///< token() has the next token
-        Paused, ///< the budget is used up; call next() again
-        End,    ///< the text is complete and valid
-        Error,  ///< error() says what is wrong and where; next() returns Error from now on
+        Token, ///< token() has the next token
+        End,   ///< the text is complete and valid
+        Error, ///< error() says what is wrong and where; next() returns Error from now on
     };
 
     explicit JsonScanner(QByteArray bytes);
 
-    /// Continues to the next token, but reads at most `budget` bytes. The bytes read are subtracted from
-    /// `budget`.
-    Event next(qsizetype &budget);
+    Event next();
 
     [[nodiscard]] const JsonToken &token() const { return m_token; }
     [[nodiscard]] const DecodingError &error() const { return m_error; }
@@ -67,39 +64,59 @@ public:
 
 private:
     enum class Expect : quint8 { Value, ValueOrArrayEnd, Name, NameOrObjectEnd, Colon, CommaOrEnd, Nothing };
-    enum class Inside : quint8 { None, String, Escape, Hex, Utf8, Number, Literal };
-    enum class NumberPart : quint8 { Minus, Zero, Integer, Point, Fraction, Exponent, ExponentSign, Power };
 
     [[nodiscard]] Event fail(DecodingProblem problem, qsizetype offset);
-    [[nodiscard]] Event begin(uchar c);
+    [[nodiscard]] Event failHere(DecodingProblem problem);
+    [[nodiscard]] uchar current() const;
+    [[nodiscard]] Event readToken(uchar c);
     [[nodiscard]] Event open(JsonTokenType type);
     [[nodiscard]] Event close(JsonTokenType type);
     [[nodiscard]] Event single(JsonTokenType type, Expect then);
-    [[nodiscard]] Event finish(qsizetype end);
+    [[nodiscard]] Event finish(JsonTokenType type);
     [[nodiscard]] Event unexpected();
-    [[nodiscard]] std::optional<Event> continueString(qsizetype limit);
-    [[nodiscard]] std::optional<Event> continueNumber(qsizetype limit);
-    [[nodiscard]] std::optional<Event> continueLiteral(qsizetype limit);
-    [[nodiscard]] bool startSequence(uchar lead);
-    [[nodiscard]] bool numberMayEnd() const;
+    [[nodiscard]] Event readString(JsonTokenType type);
+    [[nodiscard]] Event readNumber();
+    [[nodiscard]] Event readLiteral(std::string_view literal);
+    [[nodiscard]] bool skipEscape();
+    [[nodiscard]] bool skipSequence(uchar lead);
 
     QByteArray m_bytes;
     qsizetype m_at = 0;
     JsonToken m_token;
     DecodingError m_error;
     std::vector<bool> m_open; // one per open bracket, true for an object
-    const char *m_literal = nullptr;
-    qsizetype m_left = 0;  // missing bytes of an escape or a UTF-8 sequence
-    uchar m_lowest = 0x80; // range of the next byte of a UTF-8 sequence
-    uchar m_highest = 0xbf;
     Expect m_expect = Expect::Value;
-    Inside m_inside = Inside::None;
-    NumberPart m_number = NumberPart::Minus;
     bool m_failed = false;
 };
 
-/// Scans all of it: std::nullopt when valid. For 1 MiB about 4 ms; a longer text goes through JsonRewriter or
-/// a scanner of one's own in slices.
+/// Removes the JSON number from the start of `text`. If that is malformed, returns false, and `text` then
+/// begins with the character that does not fit.
+template<class Char> [[nodiscard]] bool skipJsonNumber(std::basic_string_view<Char> &text)
+{
+    const auto skip = [&text](Char wanted) {
+        const bool isThere = text.starts_with(wanted);
+        text.remove_prefix(isThere ? 1 : 0);
+        return isThere;
+    };
+    const auto skipDigits = [&text] {
+        const size_t before = text.size();
+        while (!text.empty() && text.front() >= '0' && text.front() <= '9')
+            text.remove_prefix(1);
+        return text.size() < before;
+    };
+    skip('-');
+    if (!skip('0') && !skipDigits())
+        return false;
+    if (skip('.') && !skipDigits())
+        return false;
+    if (!skip('e') && !skip('E'))
+        return true;
+    if (!skip('+'))
+        skip('-');
+    return skipDigits();
+}
+
+/// Scans all of it: std::nullopt when valid. For 1 MiB about 4 ms; a longer text belongs on a worker.
 [[nodiscard]] std::optional<DecodingError> checkJson(const QByteArray &bytes);
 
 } // namespace etcdscope

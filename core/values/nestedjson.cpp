@@ -33,9 +33,7 @@ QByteArray expandedStrings(const QByteArray &indented, int levelsLeft)
     QByteArray result;
     qsizetype done = 0;
     JsonScanner scanner(indented);
-    qsizetype budget = indented.size() + 1;
-    while (levelsLeft > 0 && result.size() < longestText &&
-           scanner.next(budget) == JsonScanner::Event::Token) {
+    while (levelsLeft > 0 && result.size() < longestText && scanner.next() == JsonScanner::Event::Token) {
         const JsonToken &token = scanner.token();
         const QByteArrayView string = QByteArrayView(indented).sliced(token.offset, token.length);
         if (token.type != JsonTokenType::String || (string[1] != '{' && string[1] != '['))

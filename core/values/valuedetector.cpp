@@ -7,7 +7,6 @@
 
 #include <algorithm>
 #include <array>
-#include <utility>
 
 namespace etcdscope {
 
@@ -85,24 +84,12 @@ bool readsAsText(QByteArrayView bytes)
 /// Whether `part` is JSON, or the beginning of it when there is more to come.
 bool isJson(const QByteArray &part, bool whole)
 {
-    JsonScanner scanner(part);
-    qsizetype budget = part.size();
-    bool first = true;
-    for (;;) {
-        switch (scanner.next(budget)) {
-        case JsonScanner::Event::Token:
-            if (std::exchange(first, false) && scanner.token().type != JsonTokenType::ObjectStart &&
-                scanner.token().type != JsonTokenType::ArrayStart)
-                return false;
-            break;
-        case JsonScanner::Event::End:
-            return true;
-        case JsonScanner::Event::Error:
-            return !whole && !first && scanner.error().problem == DecodingProblem::UnexpectedEnd;
-        case JsonScanner::Event::Paused:
-            return false;
-        }
-    }
+    const QByteArrayView text =
+        QByteArrayView(part).sliced(part.startsWith("\xef\xbb\xbf") ? 3 : 0).trimmed();
+    if (!text.startsWith('{') && !text.startsWith('['))
+        return false;
+    const std::optional<DecodingError> error = checkJson(part);
+    return !error || (!whole && error->problem == DecodingProblem::UnexpectedEnd);
 }
 
 } // namespace

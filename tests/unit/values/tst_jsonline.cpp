@@ -22,9 +22,8 @@ private slots:
             "{\"a\":[1,-2.5e3,true,null,\"x\\\"y\"],\"b\":{},\"c d\":{\"e\":[]},\"f\":0}";
         const QByteArray text = textOfValue(source, {"json"}).text;
         JsonScanner scanner(text);
-        qsizetype budget = std::numeric_limits<qsizetype>::max();
         QList<JsonToken> scanned;
-        while (scanner.next(budget) == JsonScanner::Event::Token)
+        while (scanner.next() == JsonScanner::Event::Token)
             scanned.append(scanner.token());
         QVERIFY(scanned.size() > 20);
 

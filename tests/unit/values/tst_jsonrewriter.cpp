@@ -62,9 +62,8 @@ QByteArray randomValue(QRandomGenerator &random, int depth)
 QByteArrayList tokenBytes(const QByteArray &text)
 {
     JsonScanner scanner(text);
-    qsizetype budget = std::numeric_limits<qsizetype>::max();
     QByteArrayList tokens;
-    while (scanner.next(budget) == JsonScanner::Event::Token)
+    while (scanner.next() == JsonScanner::Event::Token)
         tokens << text.sliced(scanner.token().offset, scanner.token().length);
     return tokens;
 }

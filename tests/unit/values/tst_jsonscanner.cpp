@@ -16,18 +16,14 @@ struct Scan
     std::optional<DecodingError> error;
 };
 
-Scan scanAll(const QByteArray &bytes, qsizetype budgetATime = std::numeric_limits<qsizetype>::max())
+Scan scanAll(const QByteArray &bytes)
 {
     JsonScanner scanner(bytes);
     Scan scan;
-    qsizetype budget = budgetATime;
     for (;;) {
-        switch (scanner.next(budget)) {
+        switch (scanner.next()) {
         case JsonScanner::Event::Token:
             scan.tokens.append(scanner.token());
-            break;
-        case JsonScanner::Event::Paused:
-            budget = budgetATime;
             break;
         case JsonScanner::Event::End:
             return scan;
@@ -153,11 +149,6 @@ private slots:
         QVERIFY(error);
         QCOMPARE(error->problem, problem);
         QCOMPARE(error->offset, offset);
-        // A scan in the smallest steps ends in the same.
-        const auto slow = scanAll(text, 1).error;
-        QVERIFY(slow);
-        QCOMPARE(slow->problem, problem);
-        QCOMPARE(slow->offset, offset);
     }
 
     void countsLinesAndCharactersOfAnError()
@@ -184,39 +175,25 @@ private slots:
         QCOMPARE(scan.tokens, expected);
     }
 
-    void aScanInStepsGivesTheSameTokens_data()
+    void aTextThatIsCutAnywhereEndsUnexpectedly()
     {
-        QTest::addColumn<qsizetype>("budget");
-        for (const qsizetype budget : {1, 2, 3, 7, 1000})
-            QTest::addRow("%d", int(budget)) << budget;
-    }
-    void aScanInStepsGivesTheSameTokens()
-    {
-        QFETCH(qsizetype, budget);
-        const QByteArray text =
-            "\xef\xbb\xbf {\"na\\u00e9me\": [-12.5e-3, true, \"\xf0\x9f\x98\x80\"], \"\": {} } ";
-        const Scan whole = scanAll(text);
-        QVERIFY(!whole.error);
-        QVERIFY(whole.tokens.size() > 10);
-        QCOMPARE(scanAll(text, budget).tokens, whole.tokens);
-    }
-
-    void neverReadsMoreThanTheBudget()
-    {
-        JsonScanner scanner('"' + QByteArray(10'000, 'x') + '"');
-        qsizetype budget = 100;
-        QCOMPARE(scanner.next(budget), JsonScanner::Event::Paused);
-        QCOMPARE(budget, 0);
-        QCOMPARE(scanner.position(), 100);
+        const QByteArray text = "{\"na\\u00e9me\\n\": [-12.5e-3, true, \"\xf0\x9f\x98\x80\"], \"\": {} }";
+        QVERIFY(!checkJson(text));
+        for (qsizetype size = 0; size < text.size(); ++size) {
+            // The bytes are borrowed, so the rest of the text follows them in memory.
+            const auto error = checkJson(QByteArray::fromRawData(text.constData(), size));
+            QVERIFY(error);
+            QCOMPARE(error->problem, DecodingProblem::UnexpectedEnd);
+            QCOMPARE(error->offset, size);
+        }
     }
 
     void anErrorStays()
     {
         JsonScanner scanner("[oops");
-        qsizetype budget = 100;
-        QCOMPARE(scanner.next(budget), JsonScanner::Event::Token);
-        QCOMPARE(scanner.next(budget), JsonScanner::Event::Error);
-        QCOMPARE(scanner.next(budget), JsonScanner::Event::Error);
+        QCOMPARE(scanner.next(), JsonScanner::Event::Token);
+        QCOMPARE(scanner.next(), JsonScanner::Event::Error);
+        QCOMPARE(scanner.next(), JsonScanner::Event::Error);
         QCOMPARE(scanner.error().offset, 1);
     }
 };
