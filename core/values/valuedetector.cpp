@@ -15,7 +15,8 @@ namespace {
 struct Magic
 {
     KnownContent content;
-    QByteArrayView bytes;
+    const char *name;
+    QByteArrayView bytes = {}; ///< how binary content begins; empty if it is recognized in another way
 };
 
 template<qsizetype Size> constexpr QByteArrayView exactly(const char (&literal)[Size])
@@ -23,32 +24,36 @@ template<qsizetype Size> constexpr QByteArrayView exactly(const char (&literal)[
     return QByteArrayView(literal, Size - 1); // may contain NUL
 }
 
-constexpr std::array binaryMagics{
-    Magic{KnownContent::KubernetesProtobuf, kubernetesProtobufMagic},
-    Magic{KnownContent::KubernetesEncrypted, kubernetesEncryptionMagic},
-    Magic{KnownContent::Gzip, exactly("\x1f\x8b\x08")},
-    Magic{KnownContent::Zstandard, exactly("\x28\xb5\x2f\xfd")},
-    Magic{KnownContent::Bzip2, exactly("BZh")},
-    Magic{KnownContent::Xz, exactly("\xfd\x37zXZ\0")},
-    Magic{KnownContent::Lz4, exactly("\x04\x22\x4d\x18")},
-    Magic{KnownContent::Zip, exactly("PK\x03\x04")},
-    Magic{KnownContent::Png, exactly("\x89PNG\r\n\x1a\n")},
-    Magic{KnownContent::Jpeg, exactly("\xff\xd8\xff")},
-    Magic{KnownContent::Gif, exactly("GIF87a")},
-    Magic{KnownContent::Gif, exactly("GIF89a")},
-    Magic{KnownContent::Pdf, exactly("%PDF-")},
-    Magic{KnownContent::Elf, exactly("\x7f"
-                                     "ELF")},
-    Magic{KnownContent::Sqlite, exactly("SQLite format 3\0")},
-    Magic{KnownContent::Wasm, exactly("\0asm")},
-    Magic{KnownContent::Cbor, exactly("\xd9\xd9\xf7")},
-    Magic{KnownContent::JavaSerialized, exactly("\xac\xed\x00\x05")},
+constexpr std::array knownMagics{
+    Magic{KnownContent::KubernetesProtobuf, "Kubernetes protobuf", kubernetesProtobufMagic},
+    Magic{KnownContent::KubernetesEncrypted, "Kubernetes encrypted", kubernetesEncryptionMagic},
+    Magic{KnownContent::Gzip, "gzip", exactly("\x1f\x8b\x08")},
+    Magic{KnownContent::Zstandard, "Zstandard", exactly("\x28\xb5\x2f\xfd")},
+    Magic{KnownContent::Bzip2, "bzip2", exactly("BZh")},
+    Magic{KnownContent::Xz, "xz", exactly("\xfd\x37zXZ\0")},
+    Magic{KnownContent::Lz4, "LZ4", exactly("\x04\x22\x4d\x18")},
+    Magic{KnownContent::Zip, "ZIP", exactly("PK\x03\x04")},
+    Magic{KnownContent::Png, "PNG", exactly("\x89PNG\r\n\x1a\n")},
+    Magic{KnownContent::Jpeg, "JPEG", exactly("\xff\xd8\xff")},
+    Magic{KnownContent::Gif, "GIF", exactly("GIF87a")},
+    Magic{KnownContent::Gif, "GIF", exactly("GIF89a")},
+    Magic{KnownContent::Pdf, "PDF", exactly("%PDF-")},
+    Magic{KnownContent::Elf, "ELF",
+          exactly("\x7f"
+                  "ELF")},
+    Magic{KnownContent::Sqlite, "SQLite", exactly("SQLite format 3\0")},
+    Magic{KnownContent::Wasm, "WebAssembly", exactly("\0asm")},
+    Magic{KnownContent::Cbor, "CBOR", exactly("\xd9\xd9\xf7")},
+    Magic{KnownContent::JavaSerialized, "Java serialization", exactly("\xac\xed\x00\x05")},
+    Magic{KnownContent::WebP, "WebP"},
+    Magic{KnownContent::Pem, "PEM"},
+    Magic{KnownContent::Xml, "XML"},
 };
 
 KnownContent binaryContent(QByteArrayView bytes)
 {
-    for (const Magic &magic : binaryMagics) {
-        if (bytes.startsWith(magic.bytes))
+    for (const Magic &magic : knownMagics) {
+        if (!magic.bytes.isEmpty() && bytes.startsWith(magic.bytes))
             return magic.content;
     }
     if (bytes.startsWith("RIFF") && bytes.size() >= 12 && bytes.sliced(8, 4) == "WEBP")
@@ -115,51 +120,8 @@ Detection detectValue(const QByteArray &bytes, qsizetype limit)
 
 const char *contentName(KnownContent content)
 {
-    switch (content) {
-    case KnownContent::None:
-        return "";
-    case KnownContent::KubernetesProtobuf:
-        return "Kubernetes protobuf";
-    case KnownContent::KubernetesEncrypted:
-        return "Kubernetes encrypted";
-    case KnownContent::Gzip:
-        return "gzip";
-    case KnownContent::Zstandard:
-        return "Zstandard";
-    case KnownContent::Bzip2:
-        return "bzip2";
-    case KnownContent::Xz:
-        return "xz";
-    case KnownContent::Lz4:
-        return "LZ4";
-    case KnownContent::Zip:
-        return "ZIP";
-    case KnownContent::Png:
-        return "PNG";
-    case KnownContent::Jpeg:
-        return "JPEG";
-    case KnownContent::Gif:
-        return "GIF";
-    case KnownContent::WebP:
-        return "WebP";
-    case KnownContent::Pdf:
-        return "PDF";
-    case KnownContent::Elf:
-        return "ELF";
-    case KnownContent::Sqlite:
-        return "SQLite";
-    case KnownContent::Wasm:
-        return "WebAssembly";
-    case KnownContent::Cbor:
-        return "CBOR";
-    case KnownContent::JavaSerialized:
-        return "Java serialization";
-    case KnownContent::Pem:
-        return "PEM";
-    case KnownContent::Xml:
-        return "XML";
-    }
-    return "";
+    const auto found = std::ranges::find(knownMagics, content, &Magic::content);
+    return found == knownMagics.end() ? "" : found->name;
 }
 
 } // namespace etcdscope
