@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/query/textescapes.h"
 
+#include "core/values/jsonescapes.h"
+
 #include <QChar>
 #include <QString>
 
@@ -41,13 +43,9 @@ TextEscape readBackslashEscape(std::string_view text)
         return {std::min(text.find_first_not_of(" \t", text.find('\n') + 1), text.size())};
     if (text.starts_with("\\U") && text.size() >= 10)
         return escapeOfCodePoint(10, codePointOfDigits(text.substr(2, 8), 16));
-    if (text.starts_with("\\u") && text.size() >= 6) {
-        const char32_t first = codePointOfDigits(text.substr(2, 4), 16);
-        const bool hasSecond = text.size() >= 12 && text.substr(6).starts_with("\\u");
-        const char32_t second = hasSecond ? codePointOfDigits(text.substr(8, 4), 16) : 0;
-        return QChar::isHighSurrogate(first) && QChar::isLowSurrogate(second)
-                   ? escapeOfCodePoint(12, QChar::surrogateToUcs4(char16_t(first), char16_t(second)))
-                   : escapeOfCodePoint(6, first);
+    if (text.starts_with("\\u")) {
+        const JsonCharacter escape = JsonCharacter::read(text, 0);
+        return escapeOfCodePoint(size_t(escape.spelling.size()), escape.codePoint);
     }
     constexpr std::string_view signs = "\\:=#!\"'/ ";
     const bool isSign = text.size() > 1 && signs.find(text[1]) != std::string_view::npos;

@@ -2,6 +2,7 @@
 #include "core/values/notation.h"
 
 #include "core/values/hexdump.h"
+#include "core/values/jsonescapes.h"
 #include "core/values/jsonscanner.h"
 #include "core/values/textconversion.h"
 
@@ -236,7 +237,7 @@ private:
             if (uchar(next()) < 0x20)
                 return fail(DecodingProblem::ControlCharacter);
             if (next() == '\\')
-                datum.text += escapes().toStdString();
+                datum.text += escape().toStdString();
             else
                 datum.text += m_text[m_at++];
         }
@@ -244,25 +245,16 @@ private:
         return datum;
     }
 
-    /// Reads all escapes that follow each other, because two of them can be one character.
-    QString escapes()
+    QByteArray escape()
     {
-        QString units;
-        while (m_coding.ok() && next() == '\\') {
+        const JsonCharacter character = JsonCharacter::read(m_text, m_at);
+        if (character.codePoint == JsonCharacter::invalid) {
             ++m_at;
-            if (const size_t simple = std::string_view("\"\\/bfnrt").find(next());
-                simple != std::string::npos) {
-                units += QLatin1Char("\"\\/\b\f\n\r\t"[simple]);
-                ++m_at;
-            } else if (const QByteArray hex = m_text.mid(m_at + 1, 4).toLower();
-                       next() == 'u' && hex.size() == 4 && QByteArray::fromHex(hex).toHex() == hex) {
-                units += QChar(hex.toUShort(nullptr, 16));
-                m_at += 5;
-            } else {
-                fail(DecodingProblem::InvalidEscape);
-            }
+            fail(DecodingProblem::InvalidEscape);
+            return {};
         }
-        return units;
+        m_at += character.spelling.size();
+        return QStringView(QChar::fromUcs4(character.codePoint)).toUtf8();
     }
 
     Coding &m_coding;
