@@ -8,8 +8,6 @@
 #include "core/values/secretrules.h"
 
 #include <algorithm>
-#include <cstdlib>
-#include <numeric>
 #include <string>
 #include <string_view>
 #include <tuple>
@@ -36,30 +34,6 @@ FieldPath withoutListIndexes(FieldPath path)
         return !name.isEmpty() && std::ranges::all_of(name, [](char c) { return c >= '0' && c <= '9'; });
     });
     return path;
-}
-
-/// The edit distance, in which swapping two adjacent letters counts as one. It gives up above `limit`.
-qsizetype typosBetween(const QByteArray &one, const QByteArray &other, qsizetype limit)
-{
-    if (std::abs(one.size() - other.size()) > limit)
-        return limit + 1;
-    std::vector<qsizetype> row(size_t(other.size()) + 1);
-    std::iota(row.begin(), row.end(), 0);
-    std::vector<qsizetype> last = row;
-    std::vector<qsizetype> beforeLast = row;
-    for (qsizetype i = 1; i <= one.size(); ++i) {
-        beforeLast.swap(last);
-        last.swap(row);
-        row[0] = i;
-        for (qsizetype j = 1; j <= other.size(); ++j) {
-            row[j] = std::min({last[j] + 1, row[j - 1] + 1, last[j - 1] + int(one[i - 1] != other[j - 1])});
-            if (i > 1 && j > 1 && one[i - 1] == other[j - 2] && one[i - 2] == other[j - 1])
-                row[j] = std::min(row[j], beforeLast[j - 2] + 1);
-        }
-        if (std::ranges::min(row) > limit)
-            return limit + 1;
-    }
-    return row.back();
 }
 
 } // namespace

@@ -2,8 +2,11 @@
 #include "core/validation/opposites.h"
 
 #include <QByteArrayView>
+#include <QVarLengthArray>
 
 #include <algorithm>
+#include <cstdlib>
+#include <numeric>
 #include <utility>
 
 namespace etcdscope {
@@ -58,6 +61,31 @@ bool areOpposites(const QByteArray &one, const QByteArray &other)
         return differsByPart(a, b, parts.first, parts.second) ||
                differsByPart(b, a, parts.first, parts.second);
     });
+}
+
+qsizetype typosBetween(QByteArrayView one, QByteArrayView other, qsizetype limit)
+{
+    if (std::abs(one.size() - other.size()) > limit)
+        return limit + 1;
+    const auto lower = [](char c) { return c >= 'A' && c <= 'Z' ? c - 'A' + 'a' : c; };
+    const auto isSame = [&](qsizetype i, qsizetype j) { return lower(one[i - 1]) == lower(other[j - 1]); };
+    const qsizetype width = other.size() + 1;
+    QVarLengthArray<qsizetype> rows(3 * width); // only the last three rows are needed
+    const auto at = [&](qsizetype i) { return rows.data() + i % 3 * width; };
+    std::iota(at(0), at(0) + width, 0);
+    for (qsizetype i = 1; i <= one.size(); ++i) {
+        qsizetype *const row = at(i);
+        const qsizetype *const last = at(i - 1);
+        row[0] = i;
+        for (qsizetype j = 1; j < width; ++j) {
+            row[j] = std::min({last[j] + 1, row[j - 1] + 1, last[j - 1] + (isSame(i, j) ? 0 : 1)});
+            if (i > 1 && j > 1 && isSame(i, j - 1) && isSame(i - 1, j))
+                row[j] = std::min(row[j], at(i - 2)[j - 2] + 1);
+        }
+        if (*std::min_element(row, row + width) > limit)
+            return limit + 1;
+    }
+    return at(one.size())[other.size()];
 }
 
 } // namespace etcdscope

@@ -18,26 +18,6 @@ char lowerAscii(char c)
     return c >= 'A' && c <= 'Z' ? char(c - 'A' + 'a') : c;
 }
 
-/// The Damerau-Levenshtein distance of two short names, without case.
-int editDistance(std::string_view a, std::string_view b)
-{
-    std::array<std::array<quint8, maxNameSize + 1>, maxNameSize + 1> d{};
-    for (size_t i = 0; i <= a.size(); ++i) {
-        for (size_t j = 0; j <= b.size(); ++j) {
-            int best = int(std::max(i, j));
-            const auto same = [&](size_t x, size_t y) {
-                return lowerAscii(a[x - 1]) == lowerAscii(b[y - 1]);
-            };
-            if (i > 0 && j > 0)
-                best = std::min({d[i - 1][j] + 1, d[i][j - 1] + 1, d[i - 1][j - 1] + (same(i, j) ? 0 : 1)});
-            if (i > 1 && j > 1 && same(i, j - 1) && same(i - 1, j))
-                best = std::min(best, d[i - 2][j - 2] + 1);
-            d[i][j] = quint8(best);
-        }
-    }
-    return d[a.size()][b.size()];
-}
-
 /// Removes digits and words of one or two letters, so that "zone_a" and "zone_b" compare equal.
 std::string withoutCounters(std::string_view name)
 {
@@ -64,7 +44,7 @@ bool isNearMiss(std::string_view typed, std::string_view known)
     if (typed == known || known.size() < 3 || longer > maxNameSize ||
         longer - std::min(typed.size(), known.size()) > size_t(allowed))
         return false;
-    const int distance = editDistance(typed, known);
+    const qsizetype distance = typosBetween(typed, known, allowed);
     if (distance == 0 || distance > allowed)
         return distance == 0;
     // In a short name, a different first letter is a different word, not a typo: "host" and "cost".
