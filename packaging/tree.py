@@ -13,6 +13,7 @@ import tempfile
 from pathlib import Path
 
 SOURCE = Path(__file__).resolve().parent.parent
+BOOST_JSON = Path("/usr/include/boost/json.hpp")  # the name of its package depends on the system
 ID = "io.github.etcdscope.Etcdscope"
 PROGRAMS = ("etcdscope", "etcdscope-cli")
 
@@ -130,7 +131,7 @@ def install(build, prefix, cache):
 
 
 def add_licences_of_compiled_in(prefix):
-    for package in ("libflatbuffers-dev", "libtomlplusplus-dev"):
+    for package in ("libflatbuffers-dev", "libtomlplusplus-dev", owner_of(BOOST_JSON)):
         add_licence(prefix, package)
 
 

@@ -34,6 +34,8 @@ etcdscope_room(
   job.h
   joblist.cpp
   joblist.h
+  jsonparser.cpp
+  jsonparser.h
   linkspeed.h
   onworker.h
   owneronly.cpp
@@ -65,3 +67,5 @@ etcdscope_room(
   windowsfile.h
   wire.h
   wholefile.h)
+target_include_directories(etcdscope_base SYSTEM PRIVATE "${BOOST_JSON_INCLUDE_DIR}")
+set_source_files_properties(jsonparser.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON) # it takes long to compile

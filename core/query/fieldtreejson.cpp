@@ -1,200 +1,125 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/base/utf8.h"
+#include "core/base/jsonparser.h"
 #include "core/query/fieldtree.h"
 #include "core/values/coding.h"
 
-#include <QChar>
-#include <QString>
+#include <boost/json/basic_parser_impl.hpp>
 
-#include <array>
-#include <charconv>
+#include <functional>
 #include <string>
 #include <string_view>
 #include <utility>
 
 namespace etcdscope {
 
-/// A fast JSON parser. JsonScanner can pause anywhere and explains errors, so it is too slow for a million
-/// values. This one may reject valid JSON, which then goes to the normal decoder. Each function returns the
-/// position after the text that it has read, or null on failure.
+/// Appends what Boost's parser reports to a tree. Going through JsonParser would make a query a fifth slower.
+/// Valid JSON that Boost refuses, such as half a surrogate pair, goes to the normal decoder.
 class FieldTree::JsonReader
 {
 public:
-    JsonReader(const FieldTree &tree, const char *end)
+    JsonReader(const FieldTree &tree, std::string_view json)
         : m_tree(tree)
-        , m_end(end)
+        , m_nodes(tree.m_nodes)
+        , m_at(json.data())
+        , m_end(json.data() + json.size())
     {
     }
 
-    [[nodiscard]] const char *afterSpace(const char *at) const
-    {
-        while (at != m_end && *at <= ' ' && (*at == ' ' || *at == '\n' || *at == '\r' || *at == '\t'))
-            ++at;
-        return at;
-    }
+    // NOLINTBEGIN(readability-identifier-naming, readability-named-parameter): Boost's interface
+    using Code = boost::system::error_code &;
+    using Text = boost::json::string_view;
+    static constexpr size_t max_object_size = SIZE_MAX;
+    static constexpr size_t max_array_size = SIZE_MAX;
+    static constexpr size_t max_key_size = SIZE_MAX;
+    static constexpr size_t max_string_size = SIZE_MAX;
 
-    const char *readValue(const char *at, int depth)
-    {
-        switch (byteAt(at)) {
-        case '"':
-            return readString(at + 1);
-        case '{':
-            return readItems(at, Node::Kind::Map, '}', depth);
-        case '[':
-            return readItems(at, Node::Kind::List, ']', depth);
-        case 't':
-            return readWord(at, "true");
-        case 'f':
-            return readWord(at, "false");
-        case 'n':
-            return readWord(at, "null");
-        default:
-            return readNumber(at);
-        }
-    }
+    bool on_object_begin(Code) { return open(Node::Kind::Map, '{'); }
+    bool on_array_begin(Code) { return open(Node::Kind::List, '['); }
+    bool on_object_end(size_t, Code) { return close('}'); }
+    bool on_array_end(size_t, Code) { return close(']'); }
+    bool on_key(Text text, size_t, Code) { return addString(text); }
+    bool on_string(Text text, size_t, Code) { return addString(text); }
+    bool on_key_part(Text text, size_t, Code) { return addPart(text); }
+    bool on_string_part(Text text, size_t, Code) { return addPart(text); }
+    bool on_int64(int64_t, Text text, Code) { return addNumber(text); }
+    bool on_uint64(uint64_t, Text text, Code) { return addNumber(text); }
+    bool on_double(double, Text text, Code) { return addNumber(text); }
+    bool on_bool(bool value, Code) { return add(value ? "true" : "false"); }
+    bool on_null(Code) { return add("null"); }
+    static bool on_number_part(Text, Code) { return true; }
+    static bool on_document_begin(Code) { return true; }
+    static bool on_document_end(Code) { return true; }
+    static bool on_comment_part(Text, Code) { return true; }
+    static bool on_comment(Text, Code) { return true; }
+    // NOLINTEND(readability-identifier-naming, readability-named-parameter)
 
 private:
-    /// The ASCII bytes that need no escape. DEL is excluded, because many DELs make decodeValue() see binary.
-    static constexpr std::array<bool, 256> isPlain = [] {
-        std::array<bool, 256> table = {};
-        for (size_t c = ' '; c < 0x7f; ++c)
-            table[c] = c != '"' && c != '\\';
-        return table;
-    }();
-
-    [[nodiscard]] char byteAt(const char *at) const { return at == m_end ? '\0' : *at; }
-
-    [[nodiscard]] quint32 nodeCount() const { return quint32(m_tree.m_nodes.size()); }
-
-    void addScalar(std::string_view text, bool isString = false)
+    /// Boost does not tell places. But behind m_at, no string precedes the token that it reports.
+    const char *passOver(char first)
     {
-        Node &node = m_tree.m_nodes.emplace_back();
-        node.text = text;
-        node.isString = isString;
-        node.next = nodeCount();
-    }
-
-    const char *readItems(const char *begin, Node::Kind kind, char closing, int depth)
-    {
-        if (depth >= DecodingLimits::depth)
-            return nullptr;
-        const quint32 index = nodeCount();
-        m_tree.m_nodes.emplace_back();
-        const char *at = afterSpace(begin + 1);
-        for (bool isFirst = true; byteAt(at) != closing; isFirst = false) {
-            if (!isFirst && byteAt(at) != ',')
-                return nullptr;
-            if (!isFirst)
-                at = afterSpace(at + 1);
-            if (kind == Node::Kind::Map)
-                at = readName(at);
-            at = at != nullptr ? readValue(at, depth + 1) : nullptr;
-            if (at == nullptr)
-                return nullptr;
-            at = afterSpace(at);
-        }
-        m_tree.m_nodes[index] = {.text = {begin, at + 1}, .next = nodeCount(), .kind = kind};
-        return at + 1;
-    }
-
-    const char *readName(const char *at)
-    {
-        at = byteAt(at) == '"' ? readString(at + 1) : nullptr;
-        if (at == nullptr)
-            return nullptr;
-        at = afterSpace(at);
-        return byteAt(at) == ':' ? afterSpace(at + 1) : nullptr;
-    }
-
-    const char *readWord(const char *at, std::string_view wanted)
-    {
-        if (!std::string_view(at, m_end).starts_with(wanted))
-            return nullptr;
-        addScalar(wanted);
-        return at + wanted.size();
-    }
-
-    [[nodiscard]] const char *afterDigits(const char *begin) const
-    {
-        const char *at = begin;
-        while (at != m_end && *at >= '0' && *at <= '9')
+        const char *at = m_at;
+        while (*at != first)
             ++at;
-        return at == begin ? nullptr : at;
-    }
-
-    const char *readNumber(const char *begin)
-    {
-        const char *at = begin + int(byteAt(begin) == '-');
-        at = byteAt(at) == '0' ? at + 1 : afterDigits(at);
-        if (at != nullptr && byteAt(at) == '.')
-            at = afterDigits(at + 1);
-        if (at != nullptr && (byteAt(at) == 'e' || byteAt(at) == 'E'))
-            at = afterDigits(at + 1 + int(byteAt(at + 1) == '+' || byteAt(at + 1) == '-'));
-        if (at != nullptr)
-            addScalar({begin, at});
+        m_at = at + 1;
         return at;
     }
 
-    /// Skips unescaped characters, up to a quote, a backslash, a control byte or invalid UTF-8.
-    [[nodiscard]] const char *afterCharacters(const char *at) const
+    bool add(std::string_view text, bool isString = false)
     {
-        for (;;) {
-            while (at != m_end && isPlain[uchar(*at)])
-                ++at;
-            char32_t codePoint = 0;
-            const int length = uchar(byteAt(at)) < 0x80 ? 0 : utf8Length({at, m_end}, 0, &codePoint);
-            if (length == 0)
-                return at;
-            at += length;
-        }
+        m_nodes.push_back({.text = text, .next = ++m_count, .isString = isString});
+        return true;
     }
 
-    const char *readString(const char *begin)
+    bool addNumber(std::string_view text)
     {
-        const char *const at = afterCharacters(begin);
-        if (byteAt(at) != '"')
-            return readEscapedString(begin, at);
-        addScalar({begin, at}, true);
-        return at + 1;
+        m_at = text.data() + text.size();
+        return add(text);
     }
 
-    const char *readEscapedString(const char *begin, const char *at)
+    bool addPart(std::string_view text)
     {
-        std::string text(begin, at);
-        while (byteAt(at) == '\\') {
-            const char *const plain = readEscapes(at, text);
-            if (plain == nullptr)
-                return nullptr;
-            at = afterCharacters(plain);
-            text.append(plain, at);
-        }
-        if (byteAt(at) != '"')
-            return nullptr;
-        addScalar(m_tree.storeText(std::move(text)), true);
-        return at + 1;
+        m_decoded += text;
+        return true;
     }
 
-    /// Reads one escape such as `\t`, or all consecutive `\u` escapes, which may form surrogate pairs.
-    const char *readEscapes(const char *at, std::string &text) const
+    bool addString(std::string_view text)
     {
-        if (const size_t simple = std::string_view("\"\\/bfnrt").find(byteAt(at + 1));
-            simple != std::string_view::npos) {
-            text += "\"\\/\b\f\n\r\t"[simple];
-            return at + 2;
-        }
-        QString units;
-        for (; m_end - at >= 6 && at[0] == '\\' && at[1] == 'u'; at += 6) {
-            ushort unit = 0;
-            if (std::from_chars(at + 2, at + 6, unit, 16).ptr != at + 6)
-                return nullptr;
-            units += QChar(unit);
-        }
-        text += units.toStdString();
-        return units.isEmpty() ? nullptr : at;
+        if (!std::less()(m_at, text.data()) || !std::less()(text.data(), m_end)) // Boost has decoded a copy
+            return addEscapedString(text);
+        m_at = text.data() + text.size() + 1;
+        return add(text, true);
+    }
+
+    Q_NEVER_INLINE bool addEscapedString(std::string_view lastPart)
+    {
+        for (passOver('"'); *m_at != '"';)
+            m_at += *m_at == '\\' ? 2 : 1;
+        ++m_at;
+        return add(m_tree.storeText(std::exchange(m_decoded, {}).append(lastPart)), true);
+    }
+
+    bool open(Node::Kind kind, char bracket)
+    {
+        m_nodes.push_back(
+            {.text = {passOver(bracket), 1}, .next = std::exchange(m_innermost, m_count++), .kind = kind});
+        return true;
+    }
+
+    bool close(char bracket)
+    {
+        Node &node = m_nodes[m_innermost];
+        node.text = {node.text.data(), passOver(bracket) + 1};
+        m_innermost = std::exchange(node.next, m_count);
+        return true;
     }
 
     const FieldTree &m_tree;
-    const char *m_end;
+    std::vector<Node> &m_nodes;
+    const char *m_at; // behind the last bracket, string or number
+    const char *const m_end;
+    quint32 m_count = quint32(m_nodes.size());
+    quint32 m_innermost = 0; // the open list or map; until its end, its `next` is the one around it
+    std::string m_decoded;
 };
 
 bool FieldTree::readJson(QByteArrayView bytes)
@@ -209,10 +134,13 @@ bool FieldTree::parseJsonAndAppendNodes(std::string_view json) const
     constexpr size_t maxBytes = 4'000'000;
     if (json.empty() || (json[0] != '{' && json[0] != '[') || json.size() > maxBytes)
         return false;
-    const char *const end = json.data() + json.size();
-    JsonReader reader(*this, end);
-    const char *const at = reader.readValue(json.data(), 0);
-    return at != nullptr && reader.afterSpace(at) == end;
+    if (json.find('\x7f') != std::string_view::npos) // many DELs make decodeValue() see binary
+        return false;
+    boost::json::parse_options options;
+    options.max_depth = DecodingLimits::depth;
+    boost::json::basic_parser<JsonReader> parser(options, *this, json);
+    boost::system::error_code error;
+    return parser.write_some(false, json.data(), json.size(), error) == json.size() && !error;
 }
 
 quint32 FieldTree::parseJsonInStringNode(quint32 at) const
@@ -220,7 +148,13 @@ quint32 FieldTree::parseJsonInStringNode(quint32 at) const
     const auto first = quint32(m_nodes.size());
     std::string_view json = m_nodes[at].text;
     json.remove_prefix(std::min(json.find_first_not_of(" \t\r\n"), json.size()));
-    if (!m_nodes[at].isString || !parseJsonAndAppendNodes(json)) {
+    if (!m_nodes[at].isString)
+        return 0;
+    if (json.find("\\u") != std::string_view::npos) { // no decoder would take over here
+        if (std::string mended(json); mendSurrogateHalves(mended) != 0)
+            json = storeText(std::move(mended));
+    }
+    if (!parseJsonAndAppendNodes(json)) {
         m_nodes.resize(first);
         return 0;
     }

@@ -60,8 +60,6 @@ etcdscope_room(
   v2maintenance.h
   v2members.cpp
   v2members.h
-  v2nodescanner.cpp
-  v2nodescanner.h
   v2services.cpp
   v2services.h
   v2status.cpp

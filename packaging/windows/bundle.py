@@ -8,7 +8,7 @@ from pathlib import Path
 
 import etcd
 from libraries import LIBRARIES, TARGET, Cache
-from tree import LANGUAGES, SOURCE, add_licence, add_licence_text, owner_of, put, run
+from tree import BOOST_JSON, LANGUAGES, SOURCE, add_licence, add_licence_text, owner_of, put, run
 
 PLUGINS = ("platforms/qwindows", "platforms/qoffscreen", "tls/qopensslbackend", "imageformats/qgif", "imageformats/qico",
            "imageformats/qjpeg")
@@ -40,6 +40,7 @@ def fill(tree: Path, build: Path, cache: Cache) -> None:
         add_licence_text(tree, library.package, cache.sources.version(library.package), text.read_bytes())
     of_this_system = {owner_of(file) for file in copies.values() if file.is_relative_to("/usr/lib")
                       or file.is_relative_to("/usr/share") or file.is_relative_to(f"/usr/{TARGET}")}
+    of_this_system.add(owner_of(BOOST_JSON))
     for package in of_this_system | {"mingw-w64-x86-64-dev", "nsis-common"}:  # in every program; in the installer
         add_licence(tree, package)
     if (cache.prefix / "bin/etcd.exe").exists():

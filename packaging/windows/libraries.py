@@ -92,6 +92,8 @@ class Cache:
         for module, name in (("snappy", "snappy"), ("yaml-0.1", "yaml")):  # for Windows, they install no such file
             (self.prefix / f"lib/pkgconfig/{module}.pc").write_text(
                 f"Name: {name}\nDescription: {name}\nVersion: 0\nLibs: -L{self.prefix}/lib -l{name}\n")
+        if not (boost := self.prefix / "include/boost").is_symlink():  # only headers, the same for every system
+            boost.symlink_to("/usr/include/boost")
 
     def build(self, library: Library, log: Path) -> None:
         source = self.sources.unpacked(library.package, library.from_newer_suite) / library.top

@@ -19,7 +19,7 @@ endfunction()
 etcdscope_sanitized_sources(apps appanalysis appchanges appdefinition appexpression appfieldchecks apppattern appvalues
                             definitionparser)
 etcdscope_sanitized_sources(base crc32c diagnosticlog envelope error filepaths fileaccess owneronly printable steadytime threadclock
-                            utf8 wholefile)
+                            jsonparser utf8 wholefile)
 etcdscope_sanitized_sources(cluster metrics metricseries)
 etcdscope_sanitized_sources(commands quoting txnsource)
 etcdscope_sanitized_sources(
@@ -57,7 +57,7 @@ etcdscope_sanitized_sources(
   import/yamlevents import/yamlreader import/yamltext ignore/ignorerules ignore/memberinsertion
   ignore/ruledvalue ignore/wordpairs)
 etcdscope_sanitized_sources(tunnel sshquestion tunnelsettings)
-etcdscope_sanitized_sources(v2 errors keysjson v2entries v2listingreader v2nodescanner)
+etcdscope_sanitized_sources(v2 errors keysjson v2entries v2listingreader)
 etcdscope_sanitized_sources(validation)
 etcdscope_sanitized_sources(values)
 etcdscope_sanitized_sources(watch watchevent)
@@ -108,7 +108,7 @@ set_target_properties(test_sanitized PROPERTIES UNITY_BUILD ${ETCDSCOPE_UNITY} U
                                                 AUTOMOC_EXECUTABLE "${CMAKE_BINARY_DIR}/moc")
 configure_file(../unit/values/places.h.in places.h)
 target_include_directories(test_sanitized PRIVATE "${CMAKE_CURRENT_BINARY_DIR}")
-target_include_directories(test_sanitized SYSTEM PRIVATE "${TOMLPLUSPLUS_INCLUDE_DIR}")
+target_include_directories(test_sanitized SYSTEM PRIVATE "${TOMLPLUSPLUS_INCLUDE_DIR}" "${BOOST_JSON_INCLUDE_DIR}")
 target_precompile_headers(test_sanitized PRIVATE ${CORE_HEADERS} <QDataStream> <QFile> <QJsonDocument> <QJsonObject>)
 target_link_libraries(test_sanitized PRIVATE etcdscope_options etcdscope_testmain etcdscope_qttest etcdscope_proto
                                              OpenSSL::Crypto PkgConfig::Archive PkgConfig::Formats PkgConfig::Sodium Qt6::Core Qt6::Network)

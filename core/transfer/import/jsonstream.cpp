@@ -6,6 +6,7 @@
 #include <QByteArrayView>
 #include <QChar>
 
+#include <algorithm>
 #include <string_view>
 #include <utility>
 
@@ -13,40 +14,7 @@ namespace etcdscope {
 
 namespace {
 
-bool isJsonDigit(int c)
-{
-    return c >= '0' && c <= '9';
-}
-
-bool isJsonLetter(int c)
-{
-    return (c | 0x20) >= 'a' && (c | 0x20) <= 'z';
-}
-
-bool isJsonWordByte(int c)
-{
-    return isJsonDigit(c) || isJsonLetter(c) || c == '-' || c == '+' || c == '.';
-}
-
-bool isJsonNumber(const QByteArray &word)
-{
-    const char *at = word.constData(); // the terminating NUL stops the scans below
-    const auto takes = [&at](char one, char other) { return (*at == one || *at == other) && *at++ != 0; };
-    const auto takesDigits = [&at] {
-        const char *const first = at;
-        while (isJsonDigit(*at))
-            ++at;
-        return at != first;
-    };
-    takes('-', '-');
-    if ((!takes('0', '0') && !takesDigits()) || (takes('.', '.') && !takesDigits()))
-        return false;
-    if (takes('e', 'E')) {
-        takes('+', '-');
-        return takesDigits() && *at == 0;
-    }
-    return *at == 0;
-}
+constexpr std::string_view jsonSeparators = " \t\r\n,:";
 
 } // namespace
 
@@ -67,272 +35,164 @@ bool JsonStream::fail(const ImportFault &fault)
     return false;
 }
 
-/// Fails because the next byte, `character`, is not allowed here. -1 means the end of the input.
-bool JsonStream::failAt(int character)
+/// Boost only reports a syntax error, so the cause is told from the text around it.
+bool JsonStream::failAtError()
 {
     using enum ImportFault::Cause;
-    if (character < 0)
-        return fail(JsonCutOff);
-    char32_t code = 0;
-    if (utf8Length(QByteArrayView(m_at, m_end), 0, &code) == 0)
-        code = char32_t(character);
+    const size_t at = errorOffset();
+    const size_t start = std::min(m_rest.find_first_not_of(jsonSeparators), at);
+    const std::string_view gap = m_rest.substr(0, start);
+    const auto lineAt = [this](size_t place) {
+        return m_line + std::ranges::count(m_rest.substr(0, place), '\n');
+    };
+    const qint64 line = lineAt(start);
+    char32_t code = uchar(m_rest[start]);
+    (void)utf8Length(m_rest, qsizetype(start), &code);
+
+    if (code == '"' && at > start) {
+        if (m_rest.substr(at) == "\n" && !refill()) // the line break at the end of the file
+            return fail(JsonCutOff, {}, line);
+        return fail(uchar(m_rest[at]) < ' ' ? RawControl : BadEscape, {}, line);
+    }
+    const size_t comma = gap.find(',');
+    if (m_depth == 0 ? code == ',' : comma != std::string_view::npos && (code == '}' || code == ']'))
+        return fail(TrailingComma, {}, lineAt(std::min(comma, start)));
+    const Kind last = lastKind();
+    const bool isLetter = code < 0x80 && QChar::isLetter(code);
+    if (isLetter || (code >= '0' && code <= '9') || code == '-' || code == '+' || code == '.') {
+        if (start == 0 && last >= Kind::Number && m_depth > 0) // the word goes on, as in 007 or nullable
+            return fail(last == Kind::Number ? BadNumber : WrongQuotes, {}, line);
+        const bool isName = openBrackets().ends_with('{') && last != Kind::Name;
+        if (m_depth == 0 || last <= Kind::Array || gap.find_first_of(",:") != std::string_view::npos)
+            return fail(isLetter || isName ? WrongQuotes : BadNumber, {}, line);
+    }
     if (code == '\'' || (code >= 0x2018 && code <= 0x201e))
-        return fail(WrongQuotes, {}, m_line);
+        return fail(WrongQuotes, {}, line);
     const QString shown = QChar::isPrint(code) && !QChar::isSpace(code)
                               ? QString::fromUcs4(&code, 1)
                               : QString::asprintf("U+%04X", uint(code));
-    return fail(code == '#' || code == '/' ? JsonComment : JsonSyntax, shown, m_line);
+    return fail(code == '#' || code == '/' ? JsonComment : JsonSyntax, shown, line);
 }
 
-bool JsonStream::appendReadBytes(QByteArray *text, const char *from)
-{
-    if (text && text->size() + (m_at - from) > maxValueBytes)
-        return fail(ImportFault::Cause::LongValue, {}, 0, maxValueBytes);
-    if (text)
-        text->append(from, m_at - from);
-    return true;
-}
-
+/// Drops what was read from the buffer, and reads more. Returns false if there is no more.
 bool JsonStream::refill()
 {
-    if (m_fault || !appendReadBytes(m_copy, m_copyFrom))
-        return false;
+    const qsizetype unread = std::ssize(m_rest);
+    const qsizetype kept = m_keptFrom < 0 ? unread : m_buffer.size() - m_keptFrom;
+    if (kept > maxValueBytes)
+        return fail(ImportFault::Cause::LongValue, {}, 0, maxValueBytes);
     if (!m_input)
         m_input = m_openInput();
-    m_piece = m_input->read();
-    m_at = m_copyFrom = m_piece.constData();
-    m_end = m_at + m_piece.size();
-    if (m_piece.isEmpty() && m_input->fault())
+    m_buffer.remove(0, m_buffer.size() - kept);
+    m_keptFrom = std::min<qsizetype>(m_keptFrom, 0);
+    // An incomplete token is parsed again from its start. Doubling the text keeps that linear.
+    for (bool wantsMore = true; wantsMore;) {
+        const QByteArray piece = m_input->read();
+        m_buffer += piece;
+        wantsMore = !piece.isEmpty() && m_buffer.size() < std::min(kept + unread, maxValueBytes);
+    }
+    m_rest = {m_buffer.constBegin() + kept - unread, m_buffer.constEnd()};
+    if (m_buffer.size() == kept && m_input->fault())
         fail({.cause = ImportFault::Cause::Text, .line = m_input->fault()->line, .text = *m_input->fault()});
-    return !m_piece.isEmpty();
+    return m_buffer.size() > kept;
 }
 
-int JsonStream::peekAfterSpace()
+bool JsonStream::take(const Token &token)
 {
-    int c = peek();
-    for (; c == ' ' || c == '\n' || c == '\t' || c == '\r'; c = peek()) {
-        m_line += c == '\n';
-        ++m_at;
-    }
-    return c;
+    constexpr size_t batch = 512;
+    m_tokens.push_back(token);
+    if (token.isEscaped)
+        m_tokens.back().text = m_decoded.emplace_back(token.text);
+    return m_tokens.size() < batch;
+}
+
+bool JsonStream::parseMore()
+{
+    m_tokens.clear();
+    m_decoded.clear();
+    m_passed = 0;
+    do {
+        // Skip what tools put between JSON texts: byte order marks of concatenated files, RS (0x1e) from `jq
+        // --seq`, and SUB (0x1a) from the `copy` command of Windows.
+        while (m_depth == 0 && !m_rest.empty()) {
+            const bool isMark = m_rest.starts_with("\xef\xbb\xbf");
+            if (!isMark && m_rest.substr(0, 1).find_first_of(" \t\r\n\x1e\x1a") != 0)
+                break;
+            m_line += qint64(m_rest.front() == '\n');
+            m_rest.remove_prefix(isMark ? 3 : 1);
+        }
+        std::string_view text = m_rest;
+        const Stop stop = parse(text);
+        if (!m_tokens.empty()) // an error behind them is met again by the next call
+            return true;
+        if (stop == Stop::Invalid)
+            return failAtError();
+    } while (refill());
+    if (const size_t start = m_rest.find_first_not_of(jsonSeparators); start != std::string_view::npos)
+        m_line += std::ranges::count(m_rest.substr(0, start), '\n');
+    return (m_depth > 0 || !m_rest.empty()) &&
+           fail(ImportFault::Cause::JsonCutOff, {}, m_keptFrom < 0 ? m_line : 0);
+}
+
+bool JsonStream::advance()
+{
+    if (m_fault || (m_passed == m_tokens.size() && !parseMore()))
+        return false;
+    const Token &token = m_tokens[m_passed++];
+    m_line += std::count(m_rest.data(), token.source.data(), '\n');
+    m_rest = {token.source.data() + token.source.size(), m_rest.data() + m_rest.size()};
+    m_depth += int(token.opens()) - int(token.kind == Kind::End);
+    return m_depth <= maxDepth || fail(ImportFault::Cause::JsonTooDeep, {}, m_line, maxDepth);
 }
 
 bool JsonStream::next()
 {
     skip();
-    if (m_fault)
-        return false;
-    if (m_open.empty())
-        return nextTopLevelValue();
-    Level &level = m_open.back();
-    int c = peekAfterSpace();
-    if (c == level.closer) {
-        ++m_at;
-        m_open.pop_back();
-        return false;
-    }
-    if (std::exchange(level.hasItems, true)) {
-        if (c != ',')
-            return failAt(c);
-        const qint64 commaLine = m_line;
-        ++m_at;
-        c = peekAfterSpace();
-        if (c == level.closer)
-            return fail(ImportFault::Cause::TrailingComma, {}, commaLine);
-    }
-    if (c >= 0 && !m_copy)
-        m_itemLine = m_line;
-    return level.closer == ']' ? beginValue(c) : readName(c) && beginValue(peekAfterSpace());
-}
-
-bool JsonStream::nextTopLevelValue()
-{
-    // Skip what tools put between JSON texts: byte order marks of concatenated files, RS (0x1e) from `jq
-    // --seq`, and SUB (0x1a) from the `copy` command of Windows.
-    constexpr QByteArrayView mark("\xef\xbb\xbf");
-    int c = peekAfterSpace();
-    for (; c == 0x1e || c == 0x1a || QByteArrayView(m_at, m_end).startsWith(mark); c = peekAfterSpace())
-        m_at += c == 0xef ? mark.size() : 1;
-    if (c < 0)
+    if (!advance() || current().kind == Kind::End)
         return false;
     m_itemLine = m_line;
-    return c == ',' ? fail(ImportFault::Cause::TrailingComma) : beginValue(c);
-}
-
-bool JsonStream::readName(int first)
-{
-    if (first != '"') {
-        return isJsonLetter(first) || isJsonDigit(first) ? fail(ImportFault::Cause::WrongQuotes, {}, m_line)
-                                                         : failAt(first);
-    }
-    if (!m_isSkipping)
+    if (current().kind == Kind::Name) {
         m_name.resize(0);
-    if (!readString(m_isSkipping ? nullptr : &m_name))
-        return false;
-    if (const int c = peekAfterSpace(); c != ':')
-        return failAt(c);
-    ++m_at;
+        m_name.append(checkedText());
+        // The start of a file may end inside of a long string. Its member still helps to tell the format.
+        m_kind = Kind::String;
+        if (!advance())
+            return m_fault->cause == ImportFault::Cause::JsonCutOff &&
+                   m_rest.find('"') != std::string_view::npos;
+    }
+    m_kind = current().kind;
+    m_isUnread = current().opens();
     return true;
-}
-
-bool JsonStream::beginValue(int first)
-{
-    if (isJsonWordByte(first))
-        return readWord();
-    if (first != '{' && first != '[' && first != '"')
-        return failAt(first);
-    m_kind = first == '{' ? Kind::Object : first == '[' ? Kind::Array : Kind::String;
-    m_isUnread = true;
-    return true;
-}
-
-bool JsonStream::readWord()
-{
-    using enum ImportFault::Cause;
-    m_word.resize(0);
-    while (peek() >= 0) {
-        const char *const from = m_at;
-        while (m_at != m_end && isJsonWordByte(*m_at))
-            ++m_at;
-        if (!appendReadBytes(&m_word, from))
-            return false;
-        if (m_at != m_end)
-            break;
-    }
-    if (m_fault || (m_at == m_end && !m_open.empty()))
-        return fail(JsonCutOff);
-    if (!isJsonLetter(m_word.front())) {
-        m_kind = Kind::Number;
-        return isJsonNumber(m_word) || fail(BadNumber, {}, m_line);
-    }
-    m_kind = m_word == "null" ? Kind::Null : Kind::Boolean;
-    return m_kind == Kind::Null || m_word == "true" || m_word == "false" || fail(WrongQuotes, {}, m_line);
-}
-
-/// Reads a string, starting at its opening quote. If `text` is null, the string is only checked.
-bool JsonStream::readString(QByteArray *text)
-{
-    for (++m_at; peek() >= 0;) {
-        const char *const from = m_at;
-        const char *at = from;
-        while (at != m_end && *at != '"' && *at != '\\' && uchar(*at) >= ' ')
-            ++at;
-        m_at = at;
-        if (!appendReadBytes(text, from))
-            return false;
-        if (m_at == m_end)
-            continue;
-        const char c = *m_at++;
-        if (c == '"')
-            return true;
-        // Fail at a raw control character. If it is the file's last line break, report a truncated file.
-        if (c != '\\')
-            return c == '\n' && peek() < 0 ? failAt(-1) : fail(ImportFault::Cause::RawControl, {}, m_line);
-        if (!readEscape(text))
-            return false;
-    }
-    return failAt(-1);
-}
-
-bool JsonStream::readEscape(QByteArray *text)
-{
-    constexpr std::string_view letters = "\"\\/bfnrtu";
-    constexpr std::string_view meanings = "\"\\/\b\f\n\r\t";
-    const int c = peek();
-    const size_t place = letters.find(char(c));
-    if (place == std::string_view::npos)
-        return c < 0 ? failAt(c) : fail(ImportFault::Cause::BadEscape, {}, m_line);
-    ++m_at;
-    if (c != 'u') {
-        if (text)
-            text->append(meanings[place]);
-        return true;
-    }
-    const std::optional<char16_t> unit = readHex();
-    // If the string is not being decoded (`text` is null), accept any \uXXXX, even a lone surrogate.
-    if (!unit || !text)
-        return unit.has_value();
-    char32_t code = *unit;
-    const auto takes = [this](char wanted) { return peek() == wanted && *m_at++ == wanted; };
-    if (QChar::isHighSurrogate(code) && takes('\\') && takes('u')) {
-        if (const std::optional<char16_t> low = readHex(); low && QChar::isLowSurrogate(*low))
-            code = QChar::surrogateToUcs4(*unit, *low);
-    }
-    if (QChar::isSurrogate(code)) {
-        return peek() < 0 ? failAt(-1)
-                          : fail(ImportFault::Cause::HalfCharacter, QString::asprintf("\\u%04x", uint(code)),
-                                 m_line);
-    }
-    const int following = code < 0x80 ? 0 : code < 0x800 ? 1 : code < 0x10000 ? 2 : 3;
-    text->append(char(following == 0 ? code : (0xff80U >> following) | (code >> (6 * following))));
-    for (int i = following - 1; i >= 0; --i)
-        text->append(char(0x80 | ((code >> (6 * i)) & 0x3f)));
-    return true;
-}
-
-std::optional<char16_t> JsonStream::readHex()
-{
-    int unit = 0;
-    for (int i = 0; i < 4; ++i, ++m_at) {
-        const int c = peek();
-        const int digit = isJsonDigit(c) ? c - '0' : isJsonLetter(c) ? (c | 0x20) - 'a' + 10 : 16;
-        if (digit >= 16) {
-            fail(c < 0 ? ImportFault::Cause::JsonCutOff : ImportFault::Cause::BadEscape, {}, m_line);
-            return std::nullopt;
-        }
-        unit = unit * 16 + digit;
-    }
-    return char16_t(unit);
-}
-
-void JsonStream::enter()
-{
-    if (!std::exchange(m_isUnread, false) || m_fault)
-        return;
-    if (depth() == maxDepth)
-        fail(ImportFault::Cause::JsonTooDeep, {}, m_line, maxDepth);
-    m_open.push_back({*m_at++ == '{' ? '}' : ']'});
 }
 
 void JsonStream::skip()
 {
-    if (!m_isUnread || m_fault)
-        return;
-    if (m_kind == Kind::String) {
-        m_isUnread = false;
-        readString(nullptr);
-        return;
-    }
-    const Kind kind = m_kind;
     const qsizetype outside = depth();
-    m_isSkipping = true;
-    for (enter(); depth() > outside && !m_fault;) {
-        if (next() && (m_kind == Kind::Object || m_kind == Kind::Array))
-            enter();
+    m_isUnread = false;
+    while (m_depth > outside && advance()) {
     }
-    m_isSkipping = false;
-    m_kind = kind;
+}
+
+QByteArrayView JsonStream::checkedText()
+{
+    if (const uint half = current().half; half != 0)
+        fail(ImportFault::Cause::HalfCharacter, QString::asprintf("\\u%04x", half), m_line);
+    return current().text;
 }
 
 QByteArray JsonStream::readValue()
 {
-    QByteArray text;
     if (m_fault)
-        return text;
-    if (!m_isUnread) {
-        text.append(QByteArrayView(m_word)); // copy instead of sharing, so that m_word can reuse its buffer
-    } else if (m_kind == Kind::String) {
-        m_isUnread = false;
-        readString(&text);
-    } else {
-        m_copy = &text;
-        m_copyFrom = m_at;
+        return {};
+    QByteArrayView text = checkedText();
+    if (m_isUnread) {
+        m_keptFrom = text.data() - m_buffer.constData();
         skip();
-        m_copy = nullptr;
-        if (!appendReadBytes(&text, m_copyFrom))
-            text.clear();
+        text = {m_buffer.constData() + std::exchange(m_keptFrom, -1), m_rest.data()};
     }
-    return text;
+    if (text.size() > maxValueBytes)
+        fail(ImportFault::Cause::LongValue, {}, 0, maxValueBytes);
+    return m_fault ? QByteArray() : text.toByteArray();
 }
 
 } // namespace etcdscope

@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/base/jsonparser.h"
 #include "core/text/textinput.h"
 #include "core/transfer/import/importchoice.h"
 
 #include <QByteArray>
 #include <QString>
 
+#include <deque>
 #include <functional>
 #include <memory>
 #include <optional>
@@ -14,8 +16,8 @@
 
 namespace etcdscope {
 
-/// A pull parser for any number of consecutive JSON texts (RFC 8259). Unlike JsonScanner, it never holds the
-/// whole input: memory grows only with a value that the caller reads. Numbers stay text.
+/// Steps through any number of consecutive JSON texts in a file. Memory grows only with the longest string,
+/// and with a value that the caller reads. Numbers stay text.
 ///
 ///     while (json.next()) {       // each top-level value
 ///         json.enter();
@@ -24,15 +26,13 @@ namespace etcdscope {
 ///     }
 ///
 /// The first fault is kept, and next() returns false from then on.
-class JsonStream final
+class JsonStream final : private JsonParser
 {
-    Q_DISABLE_COPY_MOVE(JsonStream)
-
 public:
     static constexpr qsizetype maxDepth = 10'000;
     static constexpr qsizetype maxValueBytes = 128 * 1024 * 1024;
 
-    enum class Kind { Object, Array, String, Number, Boolean, Null };
+    using JsonParser::Kind; ///< a value is never an End or a Name
 
     /// `open` is called by the first next().
     explicit JsonStream(std::function<std::unique_ptr<TextInput>()> open);
@@ -40,14 +40,14 @@ public:
     /// Goes to the next value of the innermost open object or array. At its end, closes it and returns false.
     [[nodiscard]] bool next();
     /// Enters the current value, which must be an object or an array that has not been read yet.
-    void enter();
+    void enter() { m_isUnread = false; }
     /// Reads the current value: a string's unescaped text, or the exact source bytes of any other value.
     [[nodiscard]] QByteArray readValue();
 
     [[nodiscard]] Kind kind() const { return m_kind; }
     [[nodiscard]] const QByteArray &name() const { return m_name; } ///< the name of the current member
     [[nodiscard]] qint64 line() const { return m_itemLine; } ///< where the current member or value begins
-    [[nodiscard]] qsizetype depth() const { return qsizetype(m_open.size()); }
+    [[nodiscard]] qsizetype depth() const { return m_depth - qsizetype(m_isUnread); }
     /// Call this only after the first next().
     [[nodiscard]] const TextInput &input() const { return *m_input; }
 
@@ -57,41 +57,29 @@ public:
     bool fail(const ImportFault &fault);
 
 private:
-    struct Level
-    {
-        char closer = 0;
-        bool hasItems = false;
-    };
-
-    [[nodiscard]] int peek() { return m_at != m_end || refill() ? uchar(*m_at) : -1; }
+    bool take(const Token &token) override;
+    [[nodiscard]] bool advance();
+    [[nodiscard]] bool parseMore();
     [[nodiscard]] bool refill();
-    [[nodiscard]] int peekAfterSpace();
-    [[nodiscard]] bool nextTopLevelValue();
-    [[nodiscard]] bool readName(int first);
-    [[nodiscard]] bool beginValue(int first);
-    [[nodiscard]] bool readWord();
-    bool readString(QByteArray *text);
-    [[nodiscard]] bool readEscape(QByteArray *text);
-    [[nodiscard]] std::optional<char16_t> readHex();
-    [[nodiscard]] bool appendReadBytes(QByteArray *text, const char *from);
     void skip();
-    bool failAt(int character);
+    [[nodiscard]] QByteArrayView checkedText();
+    bool failAtError();
+    [[nodiscard]] const Token &current() const { return m_tokens[m_passed - 1]; }
 
     const std::function<std::unique_ptr<TextInput>()> m_openInput;
     std::unique_ptr<TextInput> m_input;
-    QByteArray m_piece;
-    const char *m_at = nullptr; // the read position in m_piece
-    const char *m_end = nullptr;
+    QByteArray m_buffer;
+    std::string_view m_rest;           // the part of m_buffer behind the current token
+    qsizetype m_keptFrom = -1;         // where the object or array that readValue() reads begins in m_buffer
+    std::vector<Token> m_tokens;       // parsed ahead
+    std::deque<std::string> m_decoded; // the texts of those with escapes
+    size_t m_passed = 0;               // how many of m_tokens; the last of these is the current one
+    qsizetype m_depth = 0;
     qint64 m_line = 1;
     qint64 m_itemLine = 1;
-    std::vector<Level> m_open;
     Kind m_kind = Kind::Null;
     QByteArray m_name;
-    QByteArray m_word;                // the current number or literal
-    QByteArray *m_copy = nullptr;     // receives the bytes of the object or array that readValue() reads
-    const char *m_copyFrom = nullptr; // the first byte in m_piece that m_copy has not received yet
-    bool m_isUnread = false;          // m_at is at the start of the current string, object or array
-    bool m_isSkipping = false;
+    bool m_isUnread = false; // the current value is an object or array that was neither entered nor read
     std::optional<ImportFault> m_fault;
 };
 

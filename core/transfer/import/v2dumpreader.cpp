@@ -9,8 +9,8 @@ namespace etcdscope {
 
 namespace {
 
-/// Reads responses of the v2 API, or only their nodes. V2NodeScanner is not used, because it needs the whole
-/// response in memory and does not say what is wrong with it.
+/// Reads responses of the v2 API, or only their nodes. readV2Listing() is not used, because it needs the
+/// whole response in memory and does not say what is wrong with it.
 class V2DumpReader final : public JsonKeyReader
 {
 public:

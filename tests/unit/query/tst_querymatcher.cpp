@@ -434,6 +434,14 @@ private slots:
         QVERIFY(matches > 200 && matches < 1'600);
     }
 
+    void jsonInAStringMayHaveHalfACharacter()
+    {
+        FieldTree tree;
+        QVERIFY(tree.readJson("[\"[\\\"\\\\ud83d\\\",1.50]\"]"));
+        const quint32 list = tree.parseJsonInStringNode(1);
+        QVERIFY(list != 0 && tree[list + 2].text == "1.50");
+    }
+
     void theQuickWaysAgreeWithTheDecoder()
     {
         QRandomGenerator random(testSeed(37));

@@ -274,6 +274,10 @@ private slots:
         second("line end", "{'key':'a','value':'x\ny'}", RawControl, "2 ");
         second("path", "{'key':'a','value':'C:\\pki'}", BadEscape, "2 ");
         second("number", "{'key':'a','value':007}", BadNumber, "2 ");
+        second("sign", "{'key':'a','value':+7}", BadNumber, "2 ");
+        second("longer word", "{'key':'a','value':nullable}", WrongQuotes, "2 ");
+        second("bare name", "{'key':'a',\n1:'x'}", WrongQuotes, "3 ");
+        second("no colon", "{'key' 1}", JsonSyntax, "2 1");
         second("no object", "'a'", NoObject, "2 ");
         second("no value", "{'key':'a','value':null}", MissingMember, "2 value");
         second("typing error", "{'key':'a','valeu':'x'}", UnknownMember, "2 valeu");
@@ -475,6 +479,35 @@ private slots:
             const Outcome outcome = outcomeOf({.file = saved(fileOf(format, pairs))});
             QVERIFY2(!outcome.failure && outcome.last.import.used.format == format && outcome.pairs == pairs,
                      QByteArray::number(int(format)).constData());
+        }
+    }
+
+    void nestedValuesKeepTheirBytes()
+    {
+        const QByteArray deep = QByteArray(9'000, '[') + json("{'a':1e999}") + QByteArray(9'000, ']');
+        const QByteArray halves = json(R"(['\ud83d', {'\ude00\\':'\ud83d\ude00\ud83d\n'}, -0.10])");
+        const QByteArray text = json("{'a':") + deep + json(",'b':") + halves + '}';
+        QCOMPARE(imported(text).pairs, (Pairs{{"a", deep}, {"b", halves}}));
+    }
+
+    void aTokenMayEndInAnyPiece()
+    {
+        const QByteArray list = json(R"([-12.50e+3, true,null, '\ud83d', {'':[]}])");
+        const QByteArray members = json(R"('\u00fc\\':'\ud83d\ude00\'é',)"
+                                        "\n'n':1234.50,\n'l':") +
+                                   list + '}';
+        constexpr qsizetype piece = qsizetype(64) * 1024;
+        for (qsizetype padding = piece - members.size() - 8; padding < piece + 8; ++padding) {
+            const QByteArray text = '{' + QByteArray(padding, '\n') + members;
+            JsonStream stream([&] { return std::make_unique<TextInput>(text); });
+            QVERIFY(stream.next());
+            QByteArray read;
+            for (stream.enter(); stream.next();) {
+                read += QByteArray::number(stream.line() - padding) + stream.name() + '=';
+                read += stream.readValue() + ';';
+            }
+            QVERIFY(!stream.fault());
+            QCOMPARE(read, QByteArray("1ü\\=😀\"é;2n=1234.50;3l=" + list + ';'));
         }
     }
 

@@ -94,6 +94,7 @@ void V2ListingReaderTest::stringsAreDecoded_data()
     QTest::newRow("three bytes") << QByteArray(R"(\u20ac\u2028)") << QByteArray("€\u2028");
     QTest::newRow("four bytes") << QByteArray(R"(\ud83d\ude00)") << QByteArray("😀");
     QTest::newRow("utf-8 as it is") << QByteArray("é€😀") << QByteArray("é€😀");
+    QTest::newRow("no utf-8") << QByteArray("\xff\\n\xc3") << QByteArray("\xff\n\xc3");
     QTest::newRow("half a pair") << QByteArray(R"(\ud83dx)") << QByteArray("\xef\xbf\xbdx");
     QTest::newRow("half a pair, then another") << QByteArray(R"(\ud83d\u0041)")
                                                << QByteArray("\xef\xbf\xbd"
