@@ -186,11 +186,12 @@ RecognisedFile recogniseFolder(const QString &path)
     return {.kind = hasLog ? FileKind::OtherFolder : FileKind::KeyFolder, .path = path};
 }
 
-/// Reads the start of a text file. Only ASCII tells what a file is, so Latin-1 without zero bytes stands in for an
-/// unknown character set, and is put in `options`. Whoever opens the file asks for the real one.
+/// Reads the start of a text file. Only ASCII tells what a file is, so Latin-1 without zero bytes stands in
+/// for an unknown character set, and is put in `options`. Whoever opens the file asks for the real one.
 QByteArray textHeadOf(const QString &path, TextOptions &options)
 {
-    const QByteArray head = TextInput(path, {.charset = Charset::Utf8, .acceptsAnyBytes = true}).peek(fileHeadSize);
+    const QByteArray head =
+        TextInput(path, {.charset = Charset::Utf8, .acceptsAnyBytes = true}).peek(fileHeadSize);
     if (!needsCharset(head))
         return TextInput(path).peek(fileHeadSize);
     options.charset = Charset::Latin1;

@@ -77,9 +77,11 @@ void WorkMessages::connectEditKeeper(KeySpace &space, WorkKeeper &keeper)
             });
         });
     connect(&keeper, &WorkKeeper::failed, this, [this](const QString &detail) {
-        m_view.showProblem(withFullDisk(tr("Unsaved edits cannot be kept on disk or read from there. Save them to the "
-                              "cluster before you close this window."), detail),
-                           detail);
+        m_view.showProblem(
+            withFullDisk(tr("Unsaved edits cannot be kept on disk or read from there. Save them to the "
+                            "cluster before you close this window."),
+                         detail),
+            detail);
     });
     connectConflicts(space, keeper);
 }
@@ -93,7 +95,9 @@ void WorkMessages::connectHistoryKeeper(WorkKeeper &keeper)
                                            "change history of this tab is saved once that one is closed.")});
     });
     connect(&keeper, &WorkKeeper::failed, this, [this](const QString &detail) {
-        m_view.showProblem(withFullDisk(tr("The change history cannot be kept on disk or read from there."), detail), detail);
+        m_view.showProblem(
+            withFullDisk(tr("The change history cannot be kept on disk or read from there."), detail),
+            detail);
     });
     connect(&keeper, &WorkKeeper::restored, this, [this] { m_view.messages().dismiss(historyTopic); });
 }
@@ -101,11 +105,12 @@ void WorkMessages::connectHistoryKeeper(WorkKeeper &keeper)
 void WorkMessages::connectKeeper(WorkKeeper &keeper)
 {
     connect(&keeper, &WorkKeeper::undoNotKept, this, [this](const QString &detail) {
-        m_view.messages().show("undo",
-                               {.severity = Severity::Warning,
-                                .text = withFullDisk(tr("The change went ahead, but its previous values could not be "
-                                           "saved to disk. Undo may only work until you close this tab."), detail),
-                                .details = detail});
+        m_view.messages().show(
+            "undo", {.severity = Severity::Warning,
+                     .text = withFullDisk(tr("The change went ahead, but its previous values could not be "
+                                             "saved to disk. Undo may only work until you close this tab."),
+                                          detail),
+                     .details = detail});
     });
     connectEncryptionKeySignals(keeper);
     if (!keeper.secrets().keepsAll)
@@ -257,7 +262,8 @@ void WorkMessages::connectSecretSignals(WorkKeeper &keeper)
                      ? tr("Unencrypted Secrets are not kept on disk, so their staged changes last "
                           "until this tab is closed. Encrypted Secrets are kept as ciphertext.")
                      : tr("Without an unlocked keychain, values with a secret are not kept on disk. Their "
-                          "staged changes last until this tab is closed. The options of a saved connection can allow "
+                          "staged changes last until this tab is closed. The options of a saved connection "
+                          "can allow "
                           "storing them.")});
     });
     connect(&keeper, &WorkKeeper::storedSecretsFound, this, [this, &keeper] {
@@ -265,14 +271,15 @@ void WorkMessages::connectSecretSignals(WorkKeeper &keeper)
             m_view.messages().dismiss("stored secrets");
             keeper.removeStoredSecrets();
         };
-        m_view.messages().show("stored secrets",
-                               {.severity = Severity::Warning,
-                                .text = tr("Local data contains secret values. If you remove them, those "
-                                           "edits last until this tab is closed, and a later undo needs etcd's history."),
-                                .details = keeper.path(),
-                                .buttons = {{.text = tr("Remove from Disk"),
-                                             .objectName = QStringLiteral("session.removeSecrets"),
-                                             .clicked = remove}}});
+        m_view.messages().show(
+            "stored secrets",
+            {.severity = Severity::Warning,
+             .text = tr("Local data contains secret values. If you remove them, those "
+                        "edits last until this tab is closed, and a later undo needs etcd's history."),
+             .details = keeper.path(),
+             .buttons = {{.text = tr("Remove from Disk"),
+                          .objectName = QStringLiteral("session.removeSecrets"),
+                          .clicked = remove}}});
     });
 }
 

@@ -96,8 +96,9 @@ qint64 keptBytes(const QString &stateFolder)
     qint64 bytes = 0;
     for (const QFileInfo &file :
          keptFiles(stateFolder, "names", "*") + keptFiles(stateFolder, "work", "*.work") +
-             keptFiles(stateFolder, "work", "*.history") + keptFiles(stateFolder, "work", "*.wal") + keptFiles(stateFolder, "work", "*.copy") +
-             keptFiles(stateFolder, "visits", "*") + keptFiles(stateFolder, "timelines", "*.timeline"))
+             keptFiles(stateFolder, "work", "*.history") + keptFiles(stateFolder, "work", "*.wal") +
+             keptFiles(stateFolder, "work", "*.copy") + keptFiles(stateFolder, "visits", "*") +
+             keptFiles(stateFolder, "timelines", "*.timeline"))
         bytes += file.size();
     return bytes;
 }

@@ -89,7 +89,8 @@ public:
     void abandon(const Error &error) const
     {
         if (QCoreApplication *const application = QCoreApplication::instance(); application && !ended())
-            QMetaObject::invokeMethod(application, [copy = *this, error] { copy.finish(error); }, Qt::QueuedConnection);
+            QMetaObject::invokeMethod(
+                application, [copy = *this, error] { copy.finish(error); }, Qt::QueuedConnection);
     }
 
 private:

@@ -43,8 +43,8 @@ struct SavedWork
     /// The ids of the runs whose values outlive the tab also without encryption: those that were stored with
     /// consent, or before the format had this list.
     QList<quint64> lastingRuns;
-    StagedChanges staged;         ///< their conflicts are not saved, but found again
-    KeptMasks::Masks masks;       ///< of `drafts`, `newKey` and `staged`
+    StagedChanges staged;   ///< their conflicts are not saved, but found again
+    KeptMasks::Masks masks; ///< of `drafts`, `newKey` and `staged`
     TemplateStore::Texts templates;
     WorkOrigin origin;
     /// `runs` has the outcomes of all intents of the write-ahead log up to this number, but for

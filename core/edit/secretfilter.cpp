@@ -90,8 +90,7 @@ bool SecretFilter::withholdsTemplate(const QString &text) const
 {
     if (keepsAll)
         return false;
-    const bool hasSecret =
-        quotesSecret(text) || (!key && transactionHoldsSecret(rules.get(), text));
+    const bool hasSecret = quotesSecret(text) || (!key && transactionHoldsSecret(rules.get(), text));
     return hasSecret && !stored.contains(text.toUtf8());
 }
 

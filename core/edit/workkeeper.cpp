@@ -140,7 +140,8 @@ struct WorkKeeper::File
             filtered[id] = {run, isPassing ? withoutValues(run) : secrets.withoutSecrets(run, former[id])};
             run = filtered[id].storable;
         }
-        Result<void> written = replace(historyPathOf(stored.path()), history, secrets.key, needsFile(history));
+        Result<void> written =
+            replace(historyPathOf(stored.path()), history, secrets.key, needsFile(history));
         if (!written)
             return written;
         savedState = state;
@@ -708,9 +709,10 @@ Call<void> WorkKeeper::save()
     m_pending.setKept(isWhole);
     if (work.draftsLeftOut > 0)
         emit failed(QStringLiteral("%1 drafts are too large to be kept").arg(work.draftsLeftOut));
-    auto writing = onWorker<Saving>(
-        this, [all = std::move(work), secrets = m_secrets, file = m_file, state = m_history,
-               version = m_file->stored.nextVersion()] { return writeFile(*file, version, all, secrets, state); });
+    auto writing = onWorker<Saving>(this, [all = std::move(work), secrets = m_secrets, file = m_file,
+                                           state = m_history, version = m_file->stored.nextVersion()] {
+        return writeFile(*file, version, all, secrets, state);
+    });
     const Promise<void> promise;
     letFinish(std::move(writing), this, [this, promise, isWhole](const Result<Saving> &saving) {
         if (!saving->complaint.isEmpty()) {

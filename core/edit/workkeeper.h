@@ -29,7 +29,8 @@ struct SavedWork;
 /// Saves drafts, journal, stage and templates of one key space in a file, and restores them at the next
 /// start. Only this user can read the file (0600). It is written a short time after each change and when this
 /// object is destroyed. If there is nothing to save, there is no file. The former values of a write do not
-/// wait for that: the keeper gives the journal a WriteAheadLog. The journal has a second file, with the suffix
+/// wait for that: the keeper gives the journal a WriteAheadLog. The journal has a second file, with the
+/// suffix
 /// ".history", which is written only when the journal changes. What is said of the file holds for both.
 ///
 /// Worker threads read and write the file. The program does not end before an open write has ended. A file
@@ -90,10 +91,7 @@ public:
     [[nodiscard]] const SecretFilter &secrets() const { return m_secrets; }
     /// Whether the last save left out staged changes, because they have secrets.
     [[nodiscard]] bool withholdsSecrets() const { return !m_withheld.isEmpty(); }
-    [[nodiscard]] bool withholdsChange(const QByteArray &key) const
-    {
-        return m_withheld.contains(key);
-    }
+    [[nodiscard]] bool withholdsChange(const QByteArray &key) const { return m_withheld.contains(key); }
     /// Lets the secrets and lasting runs of a file that was read stay on disk. Call it when this keeper takes
     /// over that work.
     void addStoredSecrets(const SavedWork &work);

@@ -30,7 +30,8 @@ constexpr QByteArrayView encryptedWalMagic("etcdscope write-ahead log 2\n"); // 
 constexpr size_t recordHead = 8; // bytes: the size of the record's body, and its CRC-32
 // A new record starts after this many bytes, so that the disk writes one while the next is encoded.
 constexpr size_t recordBytes = 1024 * 1024;
-// Begins the records whose entries have JournalEntry::lacksValues. Older ones begin with their number, from 1.
+// Begins the records whose entries have JournalEntry::lacksValues. Older ones begin with their number,
+// from 1.
 constexpr char recordMark = 0;
 
 // Encodes numbers as protobuf varints. QDataStream is slower for 100,000 keys than etcd is at deleting them.

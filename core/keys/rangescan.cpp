@@ -151,13 +151,15 @@ void RangeScan::pump()
         const std::optional<QByteArray> missing = firstMissing();
         std::erase_if(m_ahead, [&missing](const QByteArray &key) { return !missing || key < *missing; });
     }
-    const bool isSerial = isInOrder() || (m_wantsOnePosition && (!m_at.isValid() || m_ahead.size() > maxPartsAhead)) ||
+    const bool isSerial = isInOrder() ||
+                          (m_wantsOnePosition && (!m_at.isValid() || m_ahead.size() > maxPartsAhead)) ||
                           (m_isGentle && !m_store.linkSpeed().isRemote);
     const bool isWide = m_knowsSizes && m_store.linkSpeed().isRemote;
     const size_t most = isSerial ? 1 : isWide ? remotePartsAtOnce : partsAtOnce;
     // A guessed range may be huge, and for a page the server counts all of it.
-    const bool streams = !isInOrder() && m_store.features().streams && m_at.isValid() && m_index->keyCount() == 0 &&
-                         !m_store.linkSpeed().isRemote && (!m_knowsSizes || m_partSize >= minStreamedPart);
+    const bool streams = !isInOrder() && m_store.features().streams && m_at.isValid() &&
+                         m_index->keyCount() == 0 && !m_store.linkSpeed().isRemote &&
+                         (!m_knowsSizes || m_partSize >= minStreamedPart);
     while (m_isActive && !m_isPaused && m_parts.size() < most) {
         const std::optional<KeyRange> range = nextRange();
         if (!range)

@@ -30,8 +30,8 @@ public:
         OnePosition, ///< that of the first part; requires StoreFeatures::history
     };
 
-    /// Reads a few parts at a time, which arrive in any order. The store and the index are borrowed. The index
-    /// only says where to cut the ranges into parts. Where it lacks keys, the scan guesses the cuts.
+    /// Reads a few parts at a time, which arrive in any order. The store and the index are borrowed. The
+    /// index only says where to cut the ranges into parts. Where it lacks keys, the scan guesses the cuts.
     RangeScan(KeyStore &store, const KeyIndex &index, Consistency consistency);
     /// Reads the ranges in order, one large part at a time, and at one position if the store has history. No
     /// function emits a signal before it returns, a paused scan does not finish, and a slot may destroy it.

@@ -3,8 +3,8 @@
 
 #include "core/net/tlsder.h"
 #include "core/net/tlskey.h"
-#include "core/text/pem.h"
 #include "core/net/tlspkcs12.h"
+#include "core/text/pem.h"
 #include "core/text/textinput.h"
 
 #include <QDir>
@@ -55,7 +55,8 @@ public:
         WholeText text = wholeTextOf(bytes, {.limit = TlsFile::maxSize});
         if (text.fault && text.fault->cause == TextFault::Cause::NotInCharset) {
             // PEM is ASCII, which this reads in every character set.
-            text = wholeTextOf(bytes, {.charset = Charset::Latin1, .limit = TlsFile::maxSize, .keepsLineEnds = true});
+            text = wholeTextOf(
+                bytes, {.charset = Charset::Latin1, .limit = TlsFile::maxSize, .keepsLineEnds = true});
             text = text.fault ? text : wholeTextOf(text.utf8.replace('\0', QByteArrayView()));
         }
         if (text.fault) {

@@ -85,8 +85,8 @@ std::optional<PublishedPorts> PublishedPorts::of(const QString &text)
 {
     constexpr auto lines = QRegularExpression::MultilineOption;
     static const QRegularExpression comment(uR"(^\h*+#(?! (sudo )?(docker|podman) ).*)"_s, lines);
-    static const QRegularExpression compose(uR"(^\h*+(services|environment):|^\h*+ports:\s*+[-\[]\h*+["'\d])"_s,
-                                            lines);
+    static const QRegularExpression compose(
+        uR"(^\h*+(services|environment):|^\h*+ports:\s*+[-\[]\h*+["'\d])"_s, lines);
     static const QRegularExpression run(uR"(\b(docker|podman|nerdctl) (container )?(run|create)\s)"_s);
     static const QRegularExpression server(uR"(-client-urls|_CLIENT_URLS)"_s);
     static const QRegularExpression hostNetwork(uR"((--net(work)?[ =]|network_mode:\h*+)["']?host\b)"_s);

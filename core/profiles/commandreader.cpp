@@ -206,7 +206,8 @@ private:
     {
         if (!command.input || !command.hasDocument || command.isPiped)
             return {};
-        if (std::ranges::none_of(command.words, [](const auto &word) { return word.text.contains("etcdctl"); }))
+        if (std::ranges::none_of(command.words,
+                                 [](const auto &word) { return word.text.contains("etcdctl"); }))
             return QString::fromUtf8(command.input->text);
         for (qsizetype line = command.input->text.count('\n'); line >= 0 && m_depth == 0; --line)
             m_given.addUnusedLine(int(command.inputLine + line));

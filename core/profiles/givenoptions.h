@@ -3,8 +3,8 @@
 
 #include "core/profiles/addresslist.h"
 #include "core/profiles/etcdctloptions.h"
-#include "core/profiles/profileimport.h"
 #include "core/profiles/pastedscript.h"
+#include "core/profiles/profileimport.h"
 #include "core/profiles/sshcommand.h"
 
 #include <QMap>

@@ -223,7 +223,10 @@ QByteArray repairedCommands(QString text, ShellDialect dialect)
     for (const auto &[damage, repair] : repairs)
         text.replace(damage, repair);
     const bool isPosix = dialect == ShellDialect::Posix;
-    return text.replace(continued, isPosix ? u" \\\n"_s : dialect == ShellDialect::Cmd ? u" ^\n"_s : u" `\n"_s)
+    return text
+        .replace(continued, isPosix                        ? u" \\\n"_s
+                            : dialect == ShellDialect::Cmd ? u" ^\n"_s
+                                                           : u" `\n"_s)
         .toUtf8();
 }
 

@@ -26,8 +26,9 @@ struct ShellWord
 /// lines that were joined or lost their mark. Quotes Windows paths. Returns UTF-8 with the same line numbers.
 [[nodiscard]] QByteArray repairedCommands(QString text, ShellDialect dialect = ShellDialect::Posix);
 
-/// Pasted text, rewritten as commands that ExactShell can split. Prompts and command output are removed. YAML,
-/// systemd units and other shells' assignments become `name=value` or plain words. Line numbers are kept.
+/// Pasted text, rewritten as commands that ExactShell can split. Prompts and command output are removed.
+/// YAML, systemd units and other shells' assignments become `name=value` or plain words. Line numbers are
+/// kept.
 struct PastedScript
 {
     QString text;

@@ -41,7 +41,8 @@ bool isPlainLine(std::string_view bytes)
 /// Whether unread text could have fields. One short line is more likely a binary ID, such as a UUID.
 bool mayHaveFields(const QByteArray &bytes)
 {
-    const bool mayBeId = bytes.size() <= QueriedValue::maxIdBytes && !bytes.contains('\n') && !bytes.contains('\0');
+    const bool mayBeId =
+        bytes.size() <= QueriedValue::maxIdBytes && !bytes.contains('\n') && !bytes.contains('\0');
     return !mayBeId && asStdView(bytes).find_first_of("=:<") != std::string_view::npos;
 }
 

@@ -32,7 +32,9 @@ UnaryCall::UnaryCall(QObject *parent)
 
 UnaryCall::~UnaryCall()
 {
-    m_promise.abandon({.kind = ErrorKind::Network, .fate = RequestFate::MaybeSent, .detail = QStringLiteral("the channel was closed")});
+    m_promise.abandon({.kind = ErrorKind::Network,
+                       .fate = RequestFate::MaybeSent,
+                       .detail = QStringLiteral("the channel was closed")});
 }
 
 void UnaryCall::end(const std::optional<Error> &error)

@@ -47,8 +47,8 @@ struct Recoded
 /// The character set that a byte order mark at the start names.
 [[nodiscard]] std::optional<Charset> markedCharset(QByteArrayView bytes);
 
-/// Whether at least half of the first characters have a zero byte, as ASCII has in UTF-16. Such bytes are valid
-/// UTF-8 too, so this only serves to refuse them with the cause.
+/// Whether at least half of the first characters have a zero byte, as ASCII has in UTF-16. Such bytes are
+/// valid UTF-8 too, so this only serves to refuse them with the cause.
 [[nodiscard]] bool hasZerosOfUtf16(QByteArrayView bytes);
 /// Whether `bytes` are no UTF-8 text, but could be text in some other character set.
 [[nodiscard]] bool needsCharset(QByteArrayView bytes);

@@ -9,8 +9,8 @@ namespace etcdscope {
 /// behind it. Returns std::nullopt for an escape that depends on the shell or the locale.
 [[nodiscard]] std::optional<char> readShellEscape(const QByteArray &text, qsizetype &place);
 
-/// Returns what `echo`, `printf`, `cat` or `base64 -d` would print, without running it. Returns std::nullopt for any
-/// other command, and where bash and zsh would differ or fail.
+/// Returns what `echo`, `printf`, `cat` or `base64 -d` would print, without running it. Returns std::nullopt
+/// for any other command, and where bash and zsh would differ or fail.
 [[nodiscard]] std::optional<QByteArray> shellOutputOf(const ExactShell::Command &command);
 
 } // namespace etcdscope

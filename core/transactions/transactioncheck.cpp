@@ -3,9 +3,9 @@
 
 #include "core/base/chained.h"
 #include "core/base/foreachcall.h"
-#include "core/keys/rangescan.h"
 #include "core/edit/guard/writecheck.h"
 #include "core/edit/guard/writeguard.h"
+#include "core/keys/rangescan.h"
 #include "core/store/readsteps.h"
 
 #include <QPointer>

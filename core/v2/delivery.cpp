@@ -46,7 +46,9 @@ Delivery::Delivery(ClientState &state, const Request &request)
 
 Delivery::~Delivery()
 {
-    m_promise.abandon({.kind = ErrorKind::Network, .fate = RequestFate::MaybeSent, .detail = QStringLiteral("the connection was closed")});
+    m_promise.abandon({.kind = ErrorKind::Network,
+                       .fate = RequestFate::MaybeSent,
+                       .detail = QStringLiteral("the connection was closed")});
 }
 
 void Delivery::prepare()

@@ -22,7 +22,8 @@ using SharedAccounts = std::shared_ptr<Accounts>;
 
 KeyRange rangeOf(const authpb::Permission &permission)
 {
-    return permittedRange(QByteArray::fromStdString(permission.key()), QByteArray::fromStdString(permission.range_end()));
+    return permittedRange(QByteArray::fromStdString(permission.key()),
+                          QByteArray::fromStdString(permission.range_end()));
 }
 
 authpb::Permission permissionMessage(const Permission &permission)

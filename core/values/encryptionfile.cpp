@@ -103,7 +103,8 @@ private:
         if (error && error->problem == DecodingProblem::Malformed)
             m_error = {EncryptionCause::Malformed, error->line, error->detail};
         else if (error && error->problem == DecodingProblem::TooDeep)
-            m_error = {EncryptionCause::Malformed, lineAt(error->offset), QStringLiteral("nested too deeply")};
+            m_error = {EncryptionCause::Malformed, lineAt(error->offset),
+                       QStringLiteral("nested too deeply")};
         else if (error)
             fail(EncryptionCause::TooLarge, nullptr);
         else if (const Datum *const alias = findUndefinedAlias(root))

@@ -99,7 +99,8 @@ std::optional<SettingsText::Setting> SettingsText::readExportLine(qsizetype begi
         std::optional<ShellFault> fault = command->fault;
         for (const ExactShell::Word &word : command->words) {
             if (!fault && (word.wildcard != 0 || word.isArray))
-                fault = {ShellFault::Cause::Special, 1, QChar::fromLatin1(word.isArray ? '(' : word.wildcard)};
+                fault = {ShellFault::Cause::Special, 1,
+                         QChar::fromLatin1(word.isArray ? '(' : word.wildcard)};
             if (const qsizetype sign = word.text.indexOf('='); sign > 0)
                 m_exported += Setting{word.text.left(sign), word.text.mid(sign + 1), line};
             else if (!fault && &word != &command->words.first())

@@ -274,9 +274,10 @@ Charset charsetOf(const Encoding &encoding)
 
 bool needsCharset(const DecodedValue &value, const Encoding &chosen)
 {
-    const bool mayBeText = value.encoding.format == binaryDecoder.id
-                               ? chosen.format.isEmpty()
-                               : (!chosen.format.isEmpty() || value.error) && decoderOf(value.encoding.format).isText;
+    const bool mayBeText =
+        value.encoding.format == binaryDecoder.id
+            ? chosen.format.isEmpty()
+            : (!chosen.format.isEmpty() || value.error) && decoderOf(value.encoding.format).isText;
     return mayBeText && value.isUnwrapped() && !value.decryptionProblem && needsCharset(value.layers.last());
 }
 

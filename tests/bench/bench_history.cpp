@@ -60,8 +60,9 @@ void fill(Journal &journal)
 {
     const RunTag tag = journal.newRun();
     for (int i = 0; !journal.find(tag.id) || journal.find(tag.id)->missing == 0; ++i) {
-        const Entry former{
-            .key = "/old/" + QByteArray::number(i), .value = QByteArray("a line\n").repeated(600), .modRevision = 2};
+        const Entry former{.key = "/old/" + QByteArray::number(i),
+                           .value = QByteArray("a line\n").repeated(600),
+                           .modRevision = 2};
         journal.add({Write::remove(former)}, tag, {3});
     }
 }

@@ -65,7 +65,8 @@ private slots:
 
     void settings()
     {
-        mutate(envReader, "# c\nexport A=`1` # c\nB=\"x\\n\\\ny\nz\"\nC='it'\\''s'\nexport D=a'b c' E=1; F=$E\n");
+        mutate(envReader,
+               "# c\nexport A=`1` # c\nB=\"x\\n\\\ny\nz\"\nC='it'\\''s'\nexport D=a'b c' E=1; F=$E\n");
         mutate(propertiesReader, "! c\na.b = x\\\n  y\nc\\ d:\\u00fc\\ud83d\\ude00\ne\n",
                {.format = ImportFormat::Properties});
         mutate(propertiesReader, "a.b=one\nc.d=two and three\n");
@@ -87,8 +88,9 @@ private slots:
         mutate(putCommandReader,
                "{ printf '\\000%s' a\necho -e 'b\\n'; } | (a=$(printf 'k\\012.'); etcdctl put \"${a%.}\")\n"
                "etcdctl --key=\"${K:?}\" put b \"$(echo YQ== | base64 -d)\"\n");
-        mutate(putCommandReader, "A='a b'; B=($A c); B+=(d)\necho \"${B[@]}\" $C\ncat <<-E | etcdctl put ${B:-x}\n"
-                                 "\t$A\nE\netcdctl put b <<<\"$A\"\n");
+        mutate(putCommandReader,
+               "A='a b'; B=($A c); B+=(d)\necho \"${B[@]}\" $C\ncat <<-E | etcdctl put ${B:-x}\n"
+               "\t$A\nE\netcdctl put b <<<\"$A\"\n");
         mutate(putCommandReader,
                "PS C:\\> $env:ETCDCTL_API = 3; etcdctl put `\n 'it''s' \"`$a$([char]0x20ac)\"\n");
     }

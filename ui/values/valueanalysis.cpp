@@ -37,7 +37,8 @@ void ValueAnalysis::look(const QByteArray &value, const QByteArray &saved, const
             const bool isDamaged = isEdited && damageOf(saved, value, chosen);
             // What is valid for so many items is of that format.
             return decodeValue(isDamaged ? saved : value, chosen,
-                            {.items = 50'000, .needsTree = false, .isCancelled = isCancelled}).encoding;
+                               {.items = 50'000, .needsTree = false, .isCancelled = isCancelled})
+                .encoding;
         },
         [this, isCancelled = m_isCancelled](const auto &found) {
             if (*isCancelled)

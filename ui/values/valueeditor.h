@@ -240,11 +240,11 @@ private:
     ValueViewer m_viewer;
     QSet<QByteArray> m_filled; // ids of the viewers whose widget shows the document
     bool m_editable = true;
-    QTimer m_commit;                    // gathers keystrokes in a large value
-    bool m_held = false;                // an edit that edited() was not emitted for
-    Call<void> m_committing;            // makes the bytes of a large text
-    bool m_awaitsEncoding = false;      // the viewer was picked without knowing it
-    bool m_expandsStrings = false;      // the formatted view lays out the JSON in strings
+    QTimer m_commit;               // gathers keystrokes in a large value
+    bool m_held = false;           // an edit that edited() was not emitted for
+    Call<void> m_committing;       // makes the bytes of a large text
+    bool m_awaitsEncoding = false; // the viewer was picked without knowing it
+    bool m_expandsStrings = false; // the formatted view lays out the JSON in strings
     bool m_masksSecrets = false;
     bool m_showsSecrets = false;
     std::optional<bool> m_hasSecret; // for fillCover()

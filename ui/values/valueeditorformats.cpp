@@ -270,7 +270,8 @@ void ValueEditor::updateNote()
         return m_note->sayOfCredential(showsImage() ? CredentialText() : m_credential->shown());
     if (textEditor() && textEditor()->masks().hasUnrecognizedMask())
         return m_note->sayUnrecognizedMask();
-    m_note->update(m_viewer, m_editable && m_document.isLocked(), {encoding(), {m_document.bytes()}}, chosenEncoding());
+    m_note->update(m_viewer, m_editable && m_document.isLocked(), {encoding(), {m_document.bytes()}},
+                   chosenEncoding());
 }
 
 void ValueEditor::updateDetection()

@@ -29,7 +29,8 @@ ValueNote::ValueNote(MessageBar &bar, const CodeEditor &text, const ValueReader 
 {
 }
 
-void ValueNote::update(const ValueViewer &viewer, bool isLocked, const DecodedValue &stored, const Encoding &chosen)
+void ValueNote::update(const ValueViewer &viewer, bool isLocked, const DecodedValue &stored,
+                       const Encoding &chosen)
 {
     const bool isText = viewer.id == textViewer;
     const DecodedValue &shown = viewer.decodes() ? m_reader.decoded().value : stored;

@@ -40,13 +40,14 @@ public:
     [[nodiscard]] static std::optional<StoredMessage> read(QByteArrayView bytes)
     {
         StoredMessage message;
-        const bool isRead = wire::readFields(bytes, [&message](const wire::Head &head, QByteArrayView contents) {
-            if (head.type == wire::Type::Length)
-                message.m_fields[head.field].items += contents.toByteArray();
-            else
-                message.m_fields[head.field].number = head.value;
-            return true;
-        });
+        const bool isRead =
+            wire::readFields(bytes, [&message](const wire::Head &head, QByteArrayView contents) {
+                if (head.type == wire::Type::Length)
+                    message.m_fields[head.field].items += contents.toByteArray();
+                else
+                    message.m_fields[head.field].number = head.value;
+                return true;
+            });
         return isRead ? std::optional(std::move(message)) : std::nullopt;
     }
 

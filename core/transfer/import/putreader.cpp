@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/text/shellprograms.h"
 #include "core/text/exactshell.h"
+#include "core/text/shellprograms.h"
 #include "core/transfer/import/textreaders.h"
 #include "core/transfer/keysource.h"
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/base/printable.h"
+#include "core/text/exactshell.h"
 #include "core/text/shellprograms.h"
 #include "core/transfer/import/csvlayout.h"
-#include "core/text/exactshell.h"
 #include "core/transfer/import/textreaders.h"
 #include "core/transfer/readableexport.h"
 #include "core/values/formats/formats.h"
@@ -238,8 +238,13 @@ std::optional<ImportFormat> certainSettingsFormat(QByteArrayView start, const QS
 std::optional<ImportFormat> formatNamedBy(const QString &fileName)
 {
     using enum ImportFormat;
-    static const QHash<QString, ImportFormat> ofKeyLists{{u"csv"_s, Csv}, {u"tsv"_s, Csv}, {u"tab"_s, Csv}, {u"ewkv"_s, Workbench}};
-    static const std::map<TextSyntax, ImportFormat> ofSyntaxes{{TextSyntax::Yaml, Yaml}, {TextSyntax::Toml, Toml}, {TextSyntax::Ini, Ini}, {TextSyntax::Env, Env}, {TextSyntax::Properties, Properties}};
+    static const QHash<QString, ImportFormat> ofKeyLists{
+        {u"csv"_s, Csv}, {u"tsv"_s, Csv}, {u"tab"_s, Csv}, {u"ewkv"_s, Workbench}};
+    static const std::map<TextSyntax, ImportFormat> ofSyntaxes{{TextSyntax::Yaml, Yaml},
+                                                               {TextSyntax::Toml, Toml},
+                                                               {TextSyntax::Ini, Ini},
+                                                               {TextSyntax::Env, Env},
+                                                               {TextSyntax::Properties, Properties}};
     if (const auto found = ofKeyLists.find(fileName.section(u'.', -1).toLower()); found != ofKeyLists.end())
         return *found;
     const auto found = ofSyntaxes.find(syntaxOfKey(fileName.toUtf8(), {}));

@@ -88,7 +88,8 @@ private slots:
     {
         server->etcdctl({"put", "/jp"}, japanese());
         open();
-        QVERIFY(goTo("/jp") && w->click("noteCharsets") && w->pick("Shift-JIS (Japanese)") && retype("7", "8"));
+        QVERIFY(goTo("/jp") && w->click("noteCharsets") && w->pick("Shift-JIS (Japanese)") &&
+                retype("7", "8"));
         QKeyEvent typed(QEvent::KeyPress, Qt::Key_Udiaeresis, {}, QStringLiteral("ü"));
         QApplication::sendEvent(editor(), &typed);
         QVERIFY(w->says("valueNote", "line 2, column 6: Shift-JIS does not have the character ü (U+00FC)"));
@@ -128,9 +129,12 @@ private:
         server->etcdctl({"put", key}, value);
         QVERIFY(goTo(key));
         if (!charset.isEmpty()) {
-            ETCDSCOPE_SOON(w->says("valueNote", "This value is not UTF-8. If it is text, choose its character set."));
+            ETCDSCOPE_SOON(
+                w->says("valueNote", "This value is not UTF-8. If it is text, choose its character set."));
             QVERIFY(w->has("valueHex") && w->click("noteCharsets") &&
-                    w->pick(CharsetBox::label(charsetNamed(QString::fromLatin1(charset)).value()).toUtf8().constData()));
+                    w->pick(CharsetBox::label(charsetNamed(QString::fromLatin1(charset)).value())
+                                .toUtf8()
+                                .constData()));
         }
         ETCDSCOPE_SOON(editor() && editor()->toPlainText().toUtf8().contains(text));
         QVERIFY(w->part("valueAsText")->property("checked").toBool());

@@ -147,7 +147,8 @@ private slots:
             const auto records = log.read();
             for (size_t i = 0; records && i < records->size(); ++i) {
                 const auto &[number, run, isOfOlderFormat] = (*records)[i];
-                QVERIFY(!isOfOlderFormat && run.size() == 1 && run.at(0).before == former('/' + QByteArray::number(number)));
+                QVERIFY(!isOfOlderFormat && run.size() == 1 &&
+                        run.at(0).before == former('/' + QByteArray::number(number)));
             }
         }
     }

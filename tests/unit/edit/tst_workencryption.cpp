@@ -280,8 +280,7 @@ private slots:
         m_run->journal.add({Write::create("/db/password", "hunter2")}, tag, {5});
         const WorkKeeper &keeper = m_run->keeper;
         QVERIFY(succeeds(m_run->keeper.save()) && !isOnDisk("hunter2") && isOnDisk("ordinary"));
-        QVERIFY(keeper.withholdsChange("/url") &&
-                !keeper.withholdsChange("/b"));
+        QVERIFY(keeper.withholdsChange("/url") && !keeper.withholdsChange("/b"));
         QCOMPARE(m_run->keys.requests, 1);
         QVERIFY(open(State::Locked));
         QCOMPARE(m_run->templates.texts().keys(), QStringList{u"plain"_s});

@@ -172,7 +172,8 @@ private slots:
         openWork(true);
         QFile history(path() + u".history"_s);
         const QDateTime longAgo = QDateTime::fromSecsSinceEpoch(1'000'000'000);
-        QVERIFY(history.open(QIODevice::ReadWrite) && history.setFileTime(longAgo, QFile::FileModificationTime));
+        QVERIFY(history.open(QIODevice::ReadWrite) &&
+                history.setFileTime(longAgo, QFile::FileModificationTime));
         history.close();
         m_work->pending.updateEdit({.key = "/draft", .base = {}, .isNew = true, .value = "typed"});
         QVERIFY(save() && isOnDisk("typed") && QFileInfo(path()).size() < 1'000);

@@ -238,8 +238,10 @@ QList<PastedText> pastedTexts()
          "services:\n  store:\n    environment:\n      ETCD_LISTEN_CLIENT_URLS: \"http://0.0.0.0:31050\"\n"
          "      ETCD_ADVERTISE_CLIENT_URLS: \"http://127.0.0.1:31050\"\n    ports:\n      - \"31000:31050\"",
          "http://127.0.0.1:31000 !server"},
-        {"compose, a client", "services:\n  e:\n    ports: [\"7:1\"]\n    environment:\n"
-                              "      ETCDCTL_ENDPOINTS: e:1", "127.0.0.1:7"},
+        {"compose, a client",
+         "services:\n  e:\n    ports: [\"7:1\"]\n    environment:\n"
+         "      ETCDCTL_ENDPOINTS: e:1",
+         "127.0.0.1:7"},
         {"docker run, published",
          "docker run -p 10.0.0.4:7:1 -p 8:2 etcd etcd --listen-client-urls http://0.0.0.0:1",
          "http://10.0.0.4:7 !server"},
@@ -289,7 +291,8 @@ QList<PastedText> pastedTexts()
         {"array",
          "FLAGS=(--endpoints https://a:1 --cacert '/my p/ca.crt')\netcdctl \"${FLAGS[@]}\" alarm list",
          "https://a:1 ca=/my p/ca.crt", "alarm list"},
-        {"array in lines", "A=(\n  --user \"ann:p w\" # ours\n)\nA+=(--endpoints a:1)\netcdctl \"${A[@]}\" get k",
+        {"array in lines",
+         "A=(\n  --user \"ann:p w\" # ours\n)\nA+=(--endpoints a:1)\netcdctl \"${A[@]}\" get k",
          "a:1 user=ann password=p w", "get k"},
         {"array of addresses", "H=(a:1 b:2); etcdctl --endpoints=\"${H[*]}\"", "a:1 b:2", ""},
         {"array, set again", "H=(a:1 b:2); H=c:3; etcdctl --endpoints=$H", "c:3", ""},

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/profiles/etcdctloptions.h"
-#include "core/profiles/profileimport.h"
 #include "core/profiles/pastedscript.h"
+#include "core/profiles/profileimport.h"
 #include "tests/support/testclass.h"
 
 #include <QDir>
@@ -352,7 +352,8 @@ void TestProfileImport::wordsAreThoseOfAShell_data()
     words("a#b #c d\ne", {s("a#b"), end, s("e"), end});
     words("a;b&&c||d|e&f\n\n",
           {s("a"), end, s("b"), end, s("c"), end, s("d"), end, s("e"), end, s("f"), end});
-    words("$V ${V}x '$V' \"$V\" \\$V $", {s("1"), s("2"), s("1"), s("2x"), s("$V"), s("1 2"), s("$V"), s("$"), end});
+    words("$V ${V}x '$V' \"$V\" \\$V $",
+          {s("1"), s("2"), s("1"), s("2x"), s("$V"), s("1 2"), s("$V"), s("$"), end});
     words("$W x`y` $(z", {s("$W?"), s("x`y`?"), s("$(z?"), end});
     words("${V:-x} ${W:-x}", {s("1"), s("2"), s("${W:-x}?"), end});
     words("'a b", {s("a b"), end});

@@ -64,7 +64,8 @@ private slots:
             "db-old", "db-new", "北京; has port");
         row("Latin-1", "/k.properties", everyday(u"latin1.properties"_s), "greeting; M\\xfcnchen", "Berlin",
             "münchen; Köln; port = 80; port != 80");
-        row("Latin-1 with escapes", "/k", "a=\xfc\nurl=http\\://a\nb=\\u5317\n", "http://a; 北", "http://b", "京");
+        row("Latin-1 with escapes", "/k", "a=\xfc\nurl=http\\://a\nb=\\u5317\n", "http://a; 北", "http://b",
+            "京");
         row("Latin-1 JSON", "/k", "{\"city\":\"M\xfcnchen\",\"n\":1}", "city", "town", "München; n = 1");
         row("an unknown script", "/k", "The title is \x81\xe9\x8f\xff\xe9\x90, and the port is 7",
             "port is 7", "port is 8", "é");

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/commands/shellcommand.h"
-#include "core/transfer/copyjob.h"
 #include "core/text/exactshell.h"
+#include "core/transfer/copyjob.h"
 #include "tests/support/etcdserver.h"
 #include "tests/support/seeds.h"
 #include "tests/support/shareddata.h"
@@ -59,7 +59,8 @@ class TestPutCommands : public QObject
         return bytes;
     }
 
-    /// What the calls of `show` print: the number of arguments, each of them, and the input. Empty if refused.
+    /// What the calls of `show` print: the number of arguments, each of them, and the input. Empty if
+    /// refused.
     static QByteArray shownBy(const QByteArray &script)
     {
         ExactShell::Variables variables;
@@ -152,12 +153,13 @@ private slots:
             QByteArray script = "show() { printf '%s\\0' \"$#\" \"$@\"; cat; }\n";
             QByteArray expected;
             for (int accepted = 0; accepted < 400;) {
-                QByteArray text = "A=" + randomWord() + pick({"; ", "\nexport ", " && ", " "}) + "B=" + piece();
+                QByteArray text =
+                    "A=" + randomWord() + pick({"; ", "\nexport ", " && ", " "}) + "B=" + piece();
                 text += '\n' + pick({"", "(A=1)\n", "A=1 show\n", "B=$B$A\n", "echo a | A=2\n",
                                      "A=(a 'b c'); show \"${A[@]}\" ${A[*]} \"${A[*]}\"\n"});
                 text += "show " + piece() + piece() + ' ' + piece();
-                text += pick({"", "", " <<<" + piece(), " <<E\n" + piece() + "\nE", " <<'E'\n" + piece() + "\nE",
-                              " <<-E # c\n\t" + piece() + "\n\tE"}) +
+                text += pick({"", "", " <<<" + piece(), " <<E\n" + piece() + "\nE",
+                              " <<'E'\n" + piece() + "\nE", " <<-E # c\n\t" + piece() + "\n\tE"}) +
                         "\nshow end\n";
                 if (program == u"sh" && (text.contains("$'") || text.contains("=(") || text.contains("<<<")))
                     continue;

@@ -84,12 +84,14 @@ private slots:
     void anXmlDeclarationNeedsNoChoice()
     {
         for (const Charset charset : {Charset::Latin1, Charset::Gbk, Charset::Utf16Le, Charset::Utf16Be}) {
-            const QByteArray text = "<?xml version='1.0' encoding='" + charsetName(charset).toLatin1() + "'?><a>ü 7</a>";
+            const QByteArray text =
+                "<?xml version='1.0' encoding='" + charsetName(charset).toLatin1() + "'?><a>ü 7</a>";
             const QByteArray value = stored(text, charset);
             const ValueText shown = textOfValue(value, {});
             QCOMPARE(charsetOf(shown.value.encoding), charset);
             QCOMPARE(shown.text, text);
-            QCOMPARE(valueOfText(shown, QByteArray(text).replace('7', '9')).bytes, QByteArray(value).replace('7', '9'));
+            QCOMPARE(valueOfText(shown, QByteArray(text).replace('7', '9')).bytes,
+                     QByteArray(value).replace('7', '9'));
         }
     }
 

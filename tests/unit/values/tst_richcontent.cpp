@@ -52,8 +52,10 @@ private slots:
         row("DER", expiredCertificateAsDer(), RichContent::Certificate, line);
         row("a chain after a comment and a key", "# ours\n\n" + key + pem + pem, RichContent::Certificate,
             line + u" +1"_s);
-        row("PEM with escaped line ends", QByteArray(pem).replace("\n", "\\n"), RichContent::Certificate, line);
-        row("a former certificate in a comment", pem + "# " + pem.trimmed().replace("\n", "\n# "), RichContent::Certificate, line);
+        row("PEM with escaped line ends", QByteArray(pem).replace("\n", "\\n"), RichContent::Certificate,
+            line);
+        row("a former certificate in a comment", pem + "# " + pem.trimmed().replace("\n", "\n# "),
+            RichContent::Certificate, line);
         row("the beginning of PEM", pem.left(256), RichContent::Certificate, u"X.509"_s);
         row("the beginning of DER", expiredCertificateAsDer().left(256), RichContent::Certificate,
             u"X.509"_s);
