@@ -4636,6 +4636,10 @@ Exit status: 0 if a key was found, 1 if none was, 2 after an error or if the inp
         <translation>Ohne Quelle gelten die ETCDCTL_-Variablen, sonst 127.0.0.1:2379.
 Exit-Status: 0, wenn ein Schlüssel gefunden wurde, 1, wenn keiner, 2 nach einem Fehler oder bei unvollständiger Eingabe.</translation>
     </message>
+    <message>
+        <source>Make that choice in the window, and name its connection with --profile.</source>
+        <translation>Treffen Sie diese Wahl im Fenster, und nennen Sie dessen Verbindung mit --profile.</translation>
+    </message>
 </context>
 <context>
     <name>FindFields</name>
@@ -8342,11 +8346,6 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
         <translation>Letzter Index</translation>
     </message>
     <message>
-        <source>%1: %2</source>
-        <comment>a label, its value</comment>
-        <translation>%1: %2</translation>
-    </message>
-    <message>
         <source>The database cannot be read</source>
         <translation>Die Datenbank ist nicht lesbar</translation>
     </message>
@@ -11218,22 +11217,6 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
 <context>
     <name>ReportMemberText</name>
     <message>
-        <source>Learner</source>
-        <translation>Learner</translation>
-    </message>
-    <message>
-        <source>Leader</source>
-        <translation>Leader</translation>
-    </message>
-    <message>
-        <source>Follower</source>
-        <translation>Follower</translation>
-    </message>
-    <message>
-        <source>Voter</source>
-        <translation>Voter</translation>
-    </message>
-    <message>
         <source>unknown</source>
         <translation>unbekannt</translation>
     </message>
@@ -11356,18 +11339,6 @@ Exit-Status: 0, oder 2 nach einem Fehler oder wenn ein Objekt kein Manifest hat.
     <message>
         <source>different cluster</source>
         <translation>anderer Cluster</translation>
-    </message>
-    <message>
-        <source>Database file</source>
-        <translation>Datenbankdatei</translation>
-    </message>
-    <message>
-        <source>In use</source>
-        <translation>Genutzt</translation>
-    </message>
-    <message>
-        <source>Quota</source>
-        <translation>Quota</translation>
     </message>
     <message>
         <source>being defragmented</source>
@@ -14282,10 +14253,6 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
         <translation>Das ist ein Zip-Archiv oder eine Arbeitsmappe, kein Text. Entpacken Sie das Archiv, oder speichern Sie die Mappe als CSV.</translation>
     </message>
     <message>
-        <source>Line %1 is not %2. It looks like %3.</source>
-        <translation>Zeile %1 ist kein %2. Sie sieht nach %3 aus.</translation>
-    </message>
-    <message>
         <source>Line %1 is not %2.</source>
         <translation>Zeile %1 ist kein %2.</translation>
     </message>
@@ -14312,6 +14279,14 @@ Das Zertifikat behauptet ohne Nachweis: %3</translation>
     <message>
         <source>It exceeds the limit of %1.</source>
         <translation>Die Grenze von %1 ist überschritten.</translation>
+    </message>
+    <message>
+        <source>The file has the zero bytes of UTF-16, but no byte order mark.</source>
+        <translation>Die Datei hat die Nullbytes von UTF-16, aber keine Bytereihenfolge-Markierung.</translation>
+    </message>
+    <message>
+        <source>To convert the file, run “iconv -f CHARSET -t UTF-8” with its character set.</source>
+        <translation>Um die Datei umzuwandeln, führen Sie „iconv -f CHARSET -t UTF-8“ mit ihrem Zeichensatz aus.</translation>
     </message>
 </context>
 <context>
@@ -18903,174 +18878,6 @@ Nicht verfügbar: %2</translation>
         <translation>%1 (aus)</translation>
     </message>
     <message>
-        <source>Give or Revoke a Role</source>
-        <translation>Rolle zuweisen oder entziehen</translation>
-    </message>
-    <message>
-        <source>Turn Authentication Off</source>
-        <translation>Authentifizierung ausschalten</translation>
-    </message>
-    <message>
-        <source>Turn Authentication On</source>
-        <translation>Authentifizierung einschalten</translation>
-    </message>
-    <message>
-        <source>New Permission</source>
-        <translation>Neues Recht</translation>
-    </message>
-    <message>
-        <source>Find a Key</source>
-        <translation>Schlüssel suchen</translation>
-    </message>
-    <message>
-        <source>Forget What I Changed</source>
-        <translation>„Meine Änderungen“ vergessen</translation>
-    </message>
-    <message>
-        <source>Set the Address of Metrics</source>
-        <translation>Metrik-Adresse festlegen</translation>
-    </message>
-    <message>
-        <source>Read Keys from the Connected Member Alone</source>
-        <translation>Schlüssel nur vom verbundenen Member lesen</translation>
-    </message>
-    <message>
-        <source>Change Peer Addresses</source>
-        <translation>Peer-Adressen ändern</translation>
-    </message>
-    <message>
-        <source>Clone</source>
-        <translation>Klonen</translation>
-    </message>
-    <message>
-        <source>Find a Connection</source>
-        <translation>Verbindung suchen</translation>
-    </message>
-    <message>
-        <source>Facts and Members</source>
-        <translation>Fakten und Member</translation>
-    </message>
-    <message>
-        <source>Open a File</source>
-        <translation>Datei öffnen</translation>
-    </message>
-    <message>
-        <source>Open a Data Directory</source>
-        <translation>Datenverzeichnis öffnen</translation>
-    </message>
-    <message>
-        <source>Paste a Log of etcd</source>
-        <translation>Log von etcd einfügen</translation>
-    </message>
-    <message>
-        <source>Restore Sessions at Start</source>
-        <translation>Sitzungen beim Start wiederherstellen</translation>
-    </message>
-    <message>
-        <source>Create Again</source>
-        <translation>Neu anlegen</translation>
-    </message>
-    <message>
-        <source>Take a Lock</source>
-        <translation>Sperre nehmen</translation>
-    </message>
-    <message>
-        <source>Clear Free Locks</source>
-        <translation>Freie Sperren ausblenden</translation>
-    </message>
-    <message>
-        <source>Copy as Compare</source>
-        <translation>Als Vergleich kopieren</translation>
-    </message>
-    <message>
-        <source>Look Under Another Prefix</source>
-        <translation>Unter anderem Präfix suchen</translation>
-    </message>
-    <message>
-        <source>Raise an Alarm</source>
-        <translation>Alarm auslösen</translation>
-    </message>
-    <message>
-        <source>End NOSPACE</source>
-        <translation>NOSPACE beheben</translation>
-    </message>
-    <message>
-        <source>Snapshot</source>
-        <translation>Snapshot</translation>
-    </message>
-    <message>
-        <source>Fill the Quota</source>
-        <translation>Quota füllen</translation>
-    </message>
-    <message>
-        <source>Open the Stopped Member&apos;s Data Directory</source>
-        <translation>Datenverzeichnis des gestoppten Members öffnen</translation>
-    </message>
-    <message>
-        <source>Undo the Split</source>
-        <translation>Spaltung aufheben</translation>
-    </message>
-    <message>
-        <source>Split the Cluster</source>
-        <translation>Cluster spalten</translation>
-    </message>
-    <message>
-        <source>Start a Runaway Writer</source>
-        <translation>Dauerschreiber starten</translation>
-    </message>
-    <message>
-        <source>Stop the Leader</source>
-        <translation>Leader stoppen</translation>
-    </message>
-    <message>
-        <source>Stop the Runaway Writer</source>
-        <translation>Dauerschreiber stoppen</translation>
-    </message>
-    <message>
-        <source>History of the Key</source>
-        <translation>Verlauf des Schlüssels</translation>
-    </message>
-    <message>
-        <source>Tick All Keys</source>
-        <translation>Alle Schlüssel anhaken</translation>
-    </message>
-    <message>
-        <source>Tick No Key</source>
-        <translation>Keinen Schlüssel anhaken</translation>
-    </message>
-    <message>
-        <source>Log Below</source>
-        <translation>Log unten</translation>
-    </message>
-    <message>
-        <source>Back to the Span Before</source>
-        <translation>Zum vorigen Zeitraum</translation>
-    </message>
-    <message>
-        <source>Select the Largest</source>
-        <translation>Größten auswählen</translation>
-    </message>
-    <message>
-        <source>What to Do</source>
-        <translation>Was zu tun ist</translation>
-    </message>
-    <message>
-        <source>Recognize Apps in This Connection</source>
-        <translation>Apps in dieser Verbindung erkennen</translation>
-    </message>
-    <message>
-        <source>Recognize the App in This Folder</source>
-        <translation>App in diesem Ordner erkennen</translation>
-    </message>
-    <message>
-        <source>Commands to Replace This Member</source>
-        <translation>Befehle zum Ersetzen dieses Members</translation>
-    </message>
-    <message>
-        <source>Keys Before This</source>
-        <translation>Schlüssel davor</translation>
-    </message>
-    <message>
         <source>Search commands, keys and connections</source>
         <translation>Befehle, Schlüssel und Verbindungen suchen</translation>
     </message>
@@ -19109,22 +18916,6 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>patch, unified diff</source>
         <translation>Patch, Unified Diff, copy diff</translation>
-    </message>
-    <message>
-        <source>Copy As: Value</source>
-        <translation>Kopieren als: Wert</translation>
-    </message>
-    <message>
-        <source>Cut Key</source>
-        <translation>Schlüssel ausschneiden</translation>
-    </message>
-    <message>
-        <source>Paste Keys</source>
-        <translation>Schlüssel einfügen</translation>
-    </message>
-    <message>
-        <source>Update Endpoints from Member List</source>
-        <translation>Endpunkte aus Member-Liste aktualisieren</translation>
     </message>
     <message>
         <source>delete</source>
@@ -20555,6 +20346,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>Import never deletes.</source>
         <translation>Ein Import löscht nichts.</translation>
+    </message>
+    <message>
+        <source>Choose Character Set…</source>
+        <translation>Zeichensatz wählen…</translation>
     </message>
 </context>
 <context>
@@ -24133,6 +23928,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>The address is local to another host, and this ssh command cannot be used as a tunnel. Enter the SSH server under Security in a connection.</source>
         <translation>Die Adresse gilt nur auf einem anderen Rechner, und dieser ssh-Befehl eignet sich nicht als Tunnel. Tragen Sie den SSH-Server in einer Verbindung unter „Sicherheit“ ein.</translation>
+    </message>
+    <message>
+        <source>%1 is an address inside a container, and no published port was found for it. Enter an address that this computer can reach.</source>
+        <translation>%1 ist eine Adresse in einem Container, für die kein veröffentlichter Port gefunden wurde. Geben Sie eine Adresse ein, die dieser Computer erreicht.</translation>
     </message>
 </context>
 <context>
@@ -37325,16 +37124,16 @@ Nicht verfügbar: %2</translation>
         <translation>Kubernetes-Secrets werden nicht gespeichert.</translation>
     </message>
     <message>
-        <source>Without a keychain, previous values are not stored.</source>
-        <translation>Ohne Schlüsselbund werden die vorherigen Werte nicht gespeichert.</translation>
-    </message>
-    <message>
         <source>%1 After this tab is closed, undo works until etcd compacts its history.</source>
         <translation>%1 Nach dem Schließen des Tabs geht Rückgängig, bis etcd seinen Verlauf kompaktiert.</translation>
     </message>
     <message>
         <source>%1 Undo works until this tab is closed.</source>
         <translation>%1 Rückgängig geht, bis Sie den Tab schließen.</translation>
+    </message>
+    <message>
+        <source>Without a keychain, previous values are not stored permanently.</source>
+        <translation>Ohne Schlüsselbund werden vorherige Werte nicht dauerhaft gespeichert.</translation>
     </message>
 </context>
 <context>
@@ -38131,14 +37930,6 @@ Nicht verfügbar: %2</translation>
         <translation>Bei Byte %1 beginnt ein Sonderzeichen, daher lässt sich dieser Wert nicht als Text bearbeiten.</translation>
     </message>
     <message>
-        <source>This value is not UTF-8. It may be text in %1.</source>
-        <translation>Kein UTF-8. Vielleicht Text in %1.</translation>
-    </message>
-    <message>
-        <source>Read as %1</source>
-        <translation>Als %1 lesen</translation>
-    </message>
-    <message>
         <source>Character Set…</source>
         <translation>Zeichensatz…</translation>
     </message>
@@ -38167,10 +37958,6 @@ Nicht verfügbar: %2</translation>
         <translation>Dieser Wert mischt Zeilenenden. Jede Zeile behält ihres.</translation>
     </message>
     <message>
-        <source>Other Character Set…</source>
-        <translation>Anderer…</translation>
-    </message>
-    <message>
         <source>%1 The readable part is shown.</source>
         <translation>%1 Der lesbare Teil wird angezeigt.</translation>
     </message>
@@ -38197,6 +37984,10 @@ Nicht verfügbar: %2</translation>
     <message>
         <source>After this edit, a masked secret is no longer recognized. Once the edit is saved, it is shown in the clear.</source>
         <translation>Nach dieser Änderung wird ein maskiertes Secret nicht mehr erkannt. Sobald sie gespeichert ist, wird es im Klartext angezeigt.</translation>
+    </message>
+    <message>
+        <source>This value is not UTF-8. If it is text, choose its character set.</source>
+        <translation>Dieser Wert ist kein UTF-8. Wenn er Text ist, wählen Sie seinen Zeichensatz.</translation>
     </message>
 </context>
 <context>

@@ -4606,6 +4606,10 @@ Exit status: 0 if a key was found, 1 if none was, 2 after an error or if the inp
         <translation>未指定来源时，先使用 ETCDCTL_ 环境变量，其次是 127.0.0.1:2379。
 退出状态：找到键为 0，未找到为 1，出错或输入不完整为 2。</translation>
     </message>
+    <message>
+        <source>Make that choice in the window, and name its connection with --profile.</source>
+        <translation>请在窗口中做出该选择，并用 --profile 指定其连接。</translation>
+    </message>
 </context>
 <context>
     <name>FindFields</name>
@@ -8285,11 +8289,6 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
         <translation>最后的索引</translation>
     </message>
     <message>
-        <source>%1: %2</source>
-        <comment>a label, its value</comment>
-        <translation>%1：%2</translation>
-    </message>
-    <message>
         <source>The database cannot be read</source>
         <translation>无法读取数据库</translation>
     </message>
@@ -11136,22 +11135,6 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
 <context>
     <name>ReportMemberText</name>
     <message>
-        <source>Learner</source>
-        <translation>Learner</translation>
-    </message>
-    <message>
-        <source>Leader</source>
-        <translation>Leader</translation>
-    </message>
-    <message>
-        <source>Follower</source>
-        <translation>Follower</translation>
-    </message>
-    <message>
-        <source>Voter</source>
-        <translation>投票成员</translation>
-    </message>
-    <message>
         <source>unknown</source>
         <translation>未知</translation>
     </message>
@@ -11274,18 +11257,6 @@ Exit status: 0, or 2 after an error or if an object has no manifest.</source>
     <message>
         <source>different cluster</source>
         <translation>另一个集群</translation>
-    </message>
-    <message>
-        <source>Database file</source>
-        <translation>数据库文件</translation>
-    </message>
-    <message>
-        <source>In use</source>
-        <translation>已用</translation>
-    </message>
-    <message>
-        <source>Quota</source>
-        <translation>配额</translation>
     </message>
     <message>
         <source>being defragmented</source>
@@ -14174,10 +14145,6 @@ The certificate claims, without proof: %3</source>
         <translation>这是 zip 压缩包或工作簿，不是文本。请解压，或将工作簿另存为 CSV。</translation>
     </message>
     <message>
-        <source>Line %1 is not %2. It looks like %3.</source>
-        <translation>第 %1 行不是 %2，看起来像 %3。</translation>
-    </message>
-    <message>
         <source>Line %1 is not %2.</source>
         <translation>第 %1 行不是 %2。</translation>
     </message>
@@ -14204,6 +14171,14 @@ The certificate claims, without proof: %3</source>
     <message>
         <source>It exceeds the limit of %1.</source>
         <translation>已超过 %1 的上限。</translation>
+    </message>
+    <message>
+        <source>The file has the zero bytes of UTF-16, but no byte order mark.</source>
+        <translation>该文件含有 UTF-16 的零字节，但没有字节顺序标记。</translation>
+    </message>
+    <message>
+        <source>To convert the file, run “iconv -f CHARSET -t UTF-8” with its character set.</source>
+        <translation>要转换该文件，请用它的字符集运行“iconv -f CHARSET -t UTF-8”。</translation>
     </message>
 </context>
 <context>
@@ -18727,174 +18702,6 @@ Not available: %2</source>
         <translation>%1（关）</translation>
     </message>
     <message>
-        <source>Give or Revoke a Role</source>
-        <translation>授予或收回角色</translation>
-    </message>
-    <message>
-        <source>Turn Authentication Off</source>
-        <translation>关闭认证</translation>
-    </message>
-    <message>
-        <source>Turn Authentication On</source>
-        <translation>开启认证</translation>
-    </message>
-    <message>
-        <source>New Permission</source>
-        <translation>新建权限</translation>
-    </message>
-    <message>
-        <source>Find a Key</source>
-        <translation>查找键</translation>
-    </message>
-    <message>
-        <source>Forget What I Changed</source>
-        <translation>清除“我的修改”</translation>
-    </message>
-    <message>
-        <source>Set the Address of Metrics</source>
-        <translation>设置指标地址</translation>
-    </message>
-    <message>
-        <source>Read Keys from the Connected Member Alone</source>
-        <translation>仅从所连成员读取键</translation>
-    </message>
-    <message>
-        <source>Change Peer Addresses</source>
-        <translation>修改对等地址</translation>
-    </message>
-    <message>
-        <source>Clone</source>
-        <translation>克隆</translation>
-    </message>
-    <message>
-        <source>Find a Connection</source>
-        <translation>查找连接</translation>
-    </message>
-    <message>
-        <source>Facts and Members</source>
-        <translation>概况和成员</translation>
-    </message>
-    <message>
-        <source>Open a File</source>
-        <translation>打开文件</translation>
-    </message>
-    <message>
-        <source>Open a Data Directory</source>
-        <translation>打开数据目录</translation>
-    </message>
-    <message>
-        <source>Paste a Log of etcd</source>
-        <translation>粘贴 etcd 日志</translation>
-    </message>
-    <message>
-        <source>Restore Sessions at Start</source>
-        <translation>启动时恢复会话</translation>
-    </message>
-    <message>
-        <source>Create Again</source>
-        <translation>重新创建</translation>
-    </message>
-    <message>
-        <source>Take a Lock</source>
-        <translation>获取锁</translation>
-    </message>
-    <message>
-        <source>Clear Free Locks</source>
-        <translation>清除空闲的锁</translation>
-    </message>
-    <message>
-        <source>Copy as Compare</source>
-        <translation>复制为比较条件</translation>
-    </message>
-    <message>
-        <source>Look Under Another Prefix</source>
-        <translation>在其他前缀下查找</translation>
-    </message>
-    <message>
-        <source>Raise an Alarm</source>
-        <translation>触发告警</translation>
-    </message>
-    <message>
-        <source>End NOSPACE</source>
-        <translation>处理 NOSPACE</translation>
-    </message>
-    <message>
-        <source>Snapshot</source>
-        <translation>快照</translation>
-    </message>
-    <message>
-        <source>Fill the Quota</source>
-        <translation>写满配额</translation>
-    </message>
-    <message>
-        <source>Open the Stopped Member&apos;s Data Directory</source>
-        <translation>打开已停止成员的数据目录</translation>
-    </message>
-    <message>
-        <source>Undo the Split</source>
-        <translation>撤销脑裂</translation>
-    </message>
-    <message>
-        <source>Split the Cluster</source>
-        <translation>制造脑裂</translation>
-    </message>
-    <message>
-        <source>Start a Runaway Writer</source>
-        <translation>启动失控的写入方</translation>
-    </message>
-    <message>
-        <source>Stop the Leader</source>
-        <translation>停止 Leader</translation>
-    </message>
-    <message>
-        <source>Stop the Runaway Writer</source>
-        <translation>停止失控的写入方</translation>
-    </message>
-    <message>
-        <source>History of the Key</source>
-        <translation>键的历史</translation>
-    </message>
-    <message>
-        <source>Tick All Keys</source>
-        <translation>勾选所有键</translation>
-    </message>
-    <message>
-        <source>Tick No Key</source>
-        <translation>不勾选任何键</translation>
-    </message>
-    <message>
-        <source>Log Below</source>
-        <translation>在下方显示日志</translation>
-    </message>
-    <message>
-        <source>Back to the Span Before</source>
-        <translation>返回上一个时间范围</translation>
-    </message>
-    <message>
-        <source>Select the Largest</source>
-        <translation>选中最大项</translation>
-    </message>
-    <message>
-        <source>What to Do</source>
-        <translation>如何处理</translation>
-    </message>
-    <message>
-        <source>Recognize Apps in This Connection</source>
-        <translation>识别此连接中的应用</translation>
-    </message>
-    <message>
-        <source>Recognize the App in This Folder</source>
-        <translation>识别此文件夹中的应用</translation>
-    </message>
-    <message>
-        <source>Commands to Replace This Member</source>
-        <translation>替换此成员的命令</translation>
-    </message>
-    <message>
-        <source>Keys Before This</source>
-        <translation>此前的键</translation>
-    </message>
-    <message>
         <source>Search commands, keys and connections</source>
         <translation>搜索命令、键和连接</translation>
     </message>
@@ -18933,22 +18740,6 @@ Not available: %2</source>
     <message>
         <source>patch, unified diff</source>
         <translation>补丁, 统一差异格式, copy diff</translation>
-    </message>
-    <message>
-        <source>Copy As: Value</source>
-        <translation>复制为：值</translation>
-    </message>
-    <message>
-        <source>Cut Key</source>
-        <translation>剪切键</translation>
-    </message>
-    <message>
-        <source>Paste Keys</source>
-        <translation>粘贴键</translation>
-    </message>
-    <message>
-        <source>Update Endpoints from Member List</source>
-        <translation>根据成员列表更新端点</translation>
     </message>
     <message>
         <source>delete</source>
@@ -20368,6 +20159,10 @@ Not available: %2</source>
     <message>
         <source>Import never deletes.</source>
         <translation>导入不会删除任何键。</translation>
+    </message>
+    <message>
+        <source>Choose Character Set…</source>
+        <translation>选择字符集…</translation>
     </message>
 </context>
 <context>
@@ -23911,6 +23706,10 @@ Not available: %2</source>
     <message>
         <source>The address is local to another host, and this ssh command cannot be used as a tunnel. Enter the SSH server under Security in a connection.</source>
         <translation>该地址是另一台主机的本地地址，而这条 ssh 命令无法用作隧道。请在连接的“安全”中填写 SSH 服务器。</translation>
+    </message>
+    <message>
+        <source>%1 is an address inside a container, and no published port was found for it. Enter an address that this computer can reach.</source>
+        <translation>%1 是容器内部的地址，且未找到为其发布的端口。请输入本机可以访问的地址。</translation>
     </message>
 </context>
 <context>
@@ -37025,16 +36824,16 @@ Not available: %2</source>
         <translation>Kubernetes Secret 不会被存储。</translation>
     </message>
     <message>
-        <source>Without a keychain, previous values are not stored.</source>
-        <translation>没有密钥环时不会存储旧值。</translation>
-    </message>
-    <message>
         <source>%1 After this tab is closed, undo works until etcd compacts its history.</source>
         <translation>%1关闭本标签页后，在 etcd 压缩其历史之前仍可撤销。</translation>
     </message>
     <message>
         <source>%1 Undo works until this tab is closed.</source>
         <translation>%1只能在本标签页关闭之前撤销。</translation>
+    </message>
+    <message>
+        <source>Without a keychain, previous values are not stored permanently.</source>
+        <translation>没有密钥环时，旧值不会被永久保存。</translation>
     </message>
 </context>
 <context>
@@ -37824,14 +37623,6 @@ Not available: %2</source>
         <translation>字节 %1 处是特殊字符，因此该值无法作为文本编辑。</translation>
     </message>
     <message>
-        <source>This value is not UTF-8. It may be text in %1.</source>
-        <translation>此值不是 UTF-8，可能是 %1 文本。</translation>
-    </message>
-    <message>
-        <source>Read as %1</source>
-        <translation>按 %1 读取</translation>
-    </message>
-    <message>
         <source>Character Set…</source>
         <translation>字符集…</translation>
     </message>
@@ -37860,10 +37651,6 @@ Not available: %2</source>
         <translation>此值混用了多种换行符，每行保留原有的换行符。</translation>
     </message>
     <message>
-        <source>Other Character Set…</source>
-        <translation>其他字符集…</translation>
-    </message>
-    <message>
         <source>%1 The readable part is shown.</source>
         <translation>%1 现显示可以读取的部分。</translation>
     </message>
@@ -37890,6 +37677,10 @@ Not available: %2</source>
     <message>
         <source>After this edit, a masked secret is no longer recognized. Once the edit is saved, it is shown in the clear.</source>
         <translation>此次编辑后，某个已遮盖的机密不再被识别。保存后，它将以明文显示。</translation>
+    </message>
+    <message>
+        <source>This value is not UTF-8. If it is text, choose its character set.</source>
+        <translation>此值不是 UTF-8。如果它是文本，请选择其字符集。</translation>
     </message>
 </context>
 <context>
