@@ -23,12 +23,8 @@ etcdscope_room(
   keysjson.h
   longpoll.cpp
   longpoll.h
-  membersapi.cpp
-  membersapi.h
   serverapi.cpp
   serverapi.h
-  statsapi.cpp
-  statsapi.h
   timetolive.h
   v2access.cpp
   v2access.h

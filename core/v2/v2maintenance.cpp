@@ -6,72 +6,97 @@
 #include "core/net/clusteridentity.h"
 #include "core/net/unixendpoint.h"
 #include "core/v2/answers.h"
-#include "core/v2/statsapi.h"
 #include "core/v2/v2status.h"
+
+#include <QDateTime>
+
+using namespace Qt::StringLiterals;
 
 namespace etcdscope {
 
 namespace {
 
-Statistics statisticsOf(const v2::SelfStats &self, const v2::StoreStats &store)
+Call<QJsonObject> askForObject(v2::Client &client, const QByteArray &path, const QUrl &endpoint)
 {
-    Statistics all{{QStringLiteral("self.startTime"), self.startTime.toString(Qt::ISODate)},
-                   {QStringLiteral("self.leaderInfo.uptime"), self.leaderUptime}};
-    const auto add = [&all](const QByteArray &name, qint64 number) {
-        all.emplace_back(QString::fromLatin1(name), QString::number(number));
+    return client.send({.path = path, .endpoint = endpoint}).transform(v2::objectOf);
+}
+
+/// From the answers of /stats/self and /stats/store, see https://etcd.io/docs/v2.3/api/#statistics.
+Statistics statisticsOf(const QJsonObject &self, const QJsonObject &store)
+{
+    const QDateTime start = QDateTime::fromString(self[u"startTime"].toString(), Qt::ISODateWithMs);
+    Statistics all{{u"self.startTime"_s, start.toUTC().toString(Qt::ISODate)},
+                   {u"self.leaderInfo.uptime"_s, self[u"leaderInfo"][u"uptime"].toString()}};
+    for (const QString &name : {u"recvAppendRequestCnt"_s, u"sendAppendRequestCnt"_s})
+        all.emplace_back(u"self."_s + name, QString::number(self[name].toInteger()));
+    for (const QString &name :
+         {u"recvPkgRate"_s, u"sendPkgRate"_s, u"recvBandwidthRate"_s, u"sendBandwidthRate"_s}) {
+        if (self[name].isDouble())
+            all.emplace_back(u"self."_s + name, QString::number(self[name].toDouble()));
+    }
+    const auto addCount = [&](const QString &name) {
+        all.emplace_back(u"store."_s + name, QString::number(store[name].toInteger()));
     };
-    add("self.recvAppendRequestCnt", self.receivedAppends);
-    add("self.sendAppendRequestCnt", self.sentAppends);
-    for (const auto &[name, rate] : {std::pair{"self.recvPkgRate", self.receivedPackages},
-                                     {"self.sendPkgRate", self.sentPackages},
-                                     {"self.recvBandwidthRate", self.receivedBytes},
-                                     {"self.sendBandwidthRate", self.sentBytes}}) {
-        if (rate)
-            all.emplace_back(QLatin1String(name), QString::number(*rate));
+    for (const QString &request : {u"gets"_s, u"sets"_s, u"delete"_s, u"update"_s, u"create"_s,
+                                   u"compareAndSwap"_s, u"compareAndDelete"_s}) {
+        addCount(request + u"Success"_s);
+        addCount(request + u"Fail"_s);
     }
-    for (const auto &[name, count] : {std::pair{"gets", store.gets},
-                                      {"sets", store.sets},
-                                      {"delete", store.removals},
-                                      {"update", store.updates},
-                                      {"create", store.creations},
-                                      {"compareAndSwap", store.swaps},
-                                      {"compareAndDelete", store.comparedRemovals}}) {
-        add(QByteArray("store.") + name + "Success", count.succeeded);
-        add(QByteArray("store.") + name + "Fail", count.failed);
-    }
-    add("store.expireCount", store.expired);
-    add("store.watchers", store.watchers);
+    addCount(u"expireCount"_s);
+    addCount(u"watchers"_s);
     return all;
 }
 
-void addFollowers(Statistics &all, const v2::LeaderStats &leader)
+/// Adds the latency of the leader's Raft requests in milliseconds, and how many have succeeded or failed.
+void addFollowers(Statistics &all, const QJsonObject &followers)
 {
-    for (const v2::FollowerStats &follower : leader.followers) {
-        const QString prefix = QLatin1String("leader.") + QString::fromLatin1(follower.id);
-        all.emplace_back(prefix + QLatin1String(".latency"),
-                         QStringLiteral("current %1, average %2, maximum %3")
-                             .arg(follower.current)
-                             .arg(follower.average)
-                             .arg(follower.maximum));
-        all.emplace_back(prefix + QLatin1String(".counts"),
-                         QStringLiteral("success %1, fail %2").arg(follower.succeeded).arg(follower.failed));
+    for (const QString &id : followers.keys()) {
+        const QJsonValue latency = followers[id][u"latency"];
+        const QJsonValue counts = followers[id][u"counts"];
+        all.emplace_back(u"leader.%1.latency"_s.arg(id),
+                         u"current %1, average %2, maximum %3"_s.arg(latency[u"current"].toDouble())
+                             .arg(latency[u"average"].toDouble())
+                             .arg(latency[u"maximum"].toDouble()));
+        all.emplace_back(
+            u"leader.%1.counts"_s.arg(id),
+            u"success %1, fail %2"_s.arg(counts[u"success"].toInteger()).arg(counts[u"fail"].toInteger()));
     }
 }
 
-/// Only a leader knows of its followers.
-Call<Statistics> completeStatistics(const v2::StatsApi &stats, const v2::SelfStats &self,
-                                    const Result<v2::StoreStats> &store)
+/// Returns a known endpoint of the member, or else the first that it advertises. Empty if it has none.
+QUrl endpointFor(const QJsonObject &member, const EndpointSet &known)
+{
+    QUrl first;
+    for (const QString &text : v2::textsOf(member[u"clientURLs"])) {
+        const auto url = EndpointSet::parseOne(text);
+        if (url && known.urls().contains(*url))
+            return *url;
+        if (url && first.isEmpty())
+            first = *url;
+    }
+    return first;
+}
+
+/// Only a leader knows of its followers. A member that has lost its leader also says that it leads, so
+/// /members/leader decides who is asked.
+Call<Statistics> completeStatistics(const std::shared_ptr<v2::Client> &client, const QJsonObject &self,
+                                    const Result<QJsonObject> &store)
 {
     if (!store)
         return answered<Statistics>(store.error());
     Statistics all = statisticsOf(self, *store);
-    if (!self.saysLeader)
+    if (self[u"state"].toString() != u"StateLeader")
         return answered<Statistics>(all);
-    return stats.leader().transform([all](const Result<v2::LeaderStats> &leader) mutable {
-        if (leader)
-            addFollowers(all, *leader);
-        return Result<Statistics>(all);
-    });
+    const auto askLeader = [client](const Result<QJsonObject> &leader) {
+        return leader ? askForObject(*client, "/stats/leader", endpointFor(*leader, client->endpoints()))
+                      : answered(leader);
+    };
+    return chained<QJsonObject>(askForObject(*client, "/members/leader", {}), v2::lastingContext(), askLeader)
+        .transform([all](const Result<QJsonObject> &stats) mutable {
+            if (stats)
+                addFollowers(all, stats->value(u"followers").toObject());
+            return Result<Statistics>(all);
+        });
 }
 
 } // namespace
@@ -137,14 +162,14 @@ Call<MemberStatus> V2Maintenance::probe(const QUrl &endpoint)
 
 Call<Statistics> V2Maintenance::statistics(const QUrl &endpoint)
 {
-    const v2::StatsApi stats(m_client);
-    return chained<Statistics>(
-        stats.self(endpoint), v2::lastingContext(), [stats, endpoint](const Result<v2::SelfStats> &self) {
-            if (!self)
-                return answered<Statistics>(self.error());
-            return chained<Statistics>(stats.store(endpoint), v2::lastingContext(),
-                                       std::bind_front(completeStatistics, stats, *self));
-        });
+    return chained<Statistics>(askForObject(*m_client, "/stats/self", endpoint), v2::lastingContext(),
+                               [client = m_client, endpoint](const Result<QJsonObject> &self) {
+                                   if (!self)
+                                       return answered<Statistics>(self.error());
+                                   return chained<Statistics>(
+                                       askForObject(*client, "/stats/store", endpoint), v2::lastingContext(),
+                                       std::bind_front(completeStatistics, client, *self));
+                               });
 }
 
 } // namespace etcdscope

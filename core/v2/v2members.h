@@ -2,18 +2,19 @@
 #pragma once
 
 #include "core/store/members.h"
-#include "core/v2/membersapi.h"
+#include "core/v2/client.h"
 
 #include <memory>
 
 namespace etcdscope {
 
-/// The members as the v2 API lists them. The v2 API has no learners.
+/// The members as the v2 API lists them. The v2 API has no learners. While authentication is on, anybody may
+/// read, and changes need root. https://etcd.io/docs/v2.3/members_api/
 class V2Members final : public Members
 {
 public:
     explicit V2Members(std::shared_ptr<v2::Client> client)
-        : m_members(std::move(client))
+        : m_client(std::move(client))
     {
     }
 
@@ -21,7 +22,7 @@ public:
     [[nodiscard]] Call<void> change(const MemberChange &change, const QUrl &endpoint) override;
 
 private:
-    const v2::MembersApi m_members;
+    const std::shared_ptr<v2::Client> m_client;
 };
 
 } // namespace etcdscope

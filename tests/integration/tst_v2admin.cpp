@@ -2,13 +2,15 @@
 //
 // What the v2 API says and does beside keys, on a real etcd alone: members, statistics, users, roles.
 #include "core/v2/authapi.h"
-#include "core/v2/membersapi.h"
 #include "core/v2/serverapi.h"
-#include "core/v2/statsapi.h"
+#include "core/v2/v2maintenance.h"
+#include "core/v2/v2members.h"
 #include "tests/support/etcdserver.h"
 #include "tests/unit/v2/v2testing.h"
 
 #include <QCoreApplication>
+
+#include <map>
 
 using namespace etcdscope;
 
@@ -64,41 +66,48 @@ void TestV2Admin::serverVersion()
 
 void TestV2Admin::membersOfOne()
 {
-    const v2::MembersApi api(m_fixture->client);
+    V2Members api(m_fixture->client);
     const auto members = V2ClientFixture::wait(api.list());
     V2_VERIFY_OK(members);
     QCOMPARE(members->size(), size_t(1));
-    const v2::Member &member = members->front();
-    QVERIFY(!member.id.isEmpty());
+    const Member &member = members->front();
+    QVERIFY(member.id != 0);
     QCOMPARE(member.name, QStringLiteral("test"));
     QCOMPARE(member.clientUrls, QStringList(m_server.url().toString()));
     QCOMPARE(member.peerUrls, QStringList(QStringLiteral("http://127.0.0.1:%1").arg(m_server.peerPort())));
-    QCOMPARE(V2ClientFixture::wait(api.leader())->id, member.id);
+    V2Maintenance maintenance(m_fixture->client);
+    const auto status = V2ClientFixture::wait(maintenance.status());
+    V2_VERIFY_OK(status);
+    QCOMPARE(status->memberId, member.id);
+    QCOMPARE(status->leaderId, member.id);
     // To the same place as before.
-    V2_VERIFY_OK(V2ClientFixture::wait(api.change(member.id, member.peerUrls)));
+    V2_VERIFY_OK(
+        V2ClientFixture::wait(api.change({MemberChange::Kind::Update, member.id, member.peerUrls}, {})));
 }
 
 void TestV2Admin::refusedMembers()
 {
-    const v2::MembersApi api(m_fixture->client);
+    V2Members api(m_fixture->client);
     const auto members = V2ClientFixture::wait(api.list());
-    const auto exists = V2ClientFixture::wait(api.add(members->front().peerUrls));
+    using enum MemberChange::Kind;
+    const auto send = [&api](const MemberChange &change) {
+        return V2ClientFixture::wait(api.change(change, {}));
+    };
+    const auto exists = send({AddVoter, 0, members->front().peerUrls});
     QVERIFY(!exists.ok());
     QCOMPARE(exists.error().kind, ErrorKind::AlreadyExists);
     QVERIFY(!exists.error().serverMessage.isEmpty());
-    QCOMPARE(V2ClientFixture::wait(api.add({QStringLiteral("nonsense")})).error().kind, ErrorKind::Local);
-    QCOMPARE(V2ClientFixture::wait(api.add({})).error().kind, ErrorKind::Local);
-    QCOMPARE(V2ClientFixture::wait(api.remove("123")).error().kind, ErrorKind::NotFound);
-    QCOMPARE(V2ClientFixture::wait(api.remove("xyz")).error().kind, ErrorKind::NotFound);
-    QCOMPARE(V2ClientFixture::wait(api.change("123", {QStringLiteral("http://127.0.0.1:1")})).error().kind,
-             ErrorKind::NotFound);
+    QCOMPARE(send({AddVoter, 0, {QStringLiteral("nonsense")}}).error().kind, ErrorKind::Local);
+    QCOMPARE(send({AddVoter}).error().kind, ErrorKind::Local);
+    QCOMPARE(send({Remove, 0x123}).error().kind, ErrorKind::NotFound);
+    QCOMPARE(send({Update, 0x123, {QStringLiteral("http://127.0.0.1:1")}}).error().kind, ErrorKind::NotFound);
     QCOMPARE(V2ClientFixture::wait(api.list())->size(), size_t(1));
 }
 
 void TestV2Admin::statistics()
 {
-    const v2::StatsApi api(m_fixture->client);
-    const auto before = V2ClientFixture::wait(api.store());
+    V2Maintenance maintenance(m_fixture->client);
+    const auto before = V2ClientFixture::wait(maintenance.statistics({}));
     V2_VERIFY_OK(before);
     V2_VERIFY_OK(V2ClientFixture::wait(m_fixture->keys->set("/s", {.value = "v"})));
     V2_VERIFY_OK(V2ClientFixture::wait(m_fixture->keys->set("/s", {.value = "v", .previousValue = "v"})));
@@ -107,22 +116,20 @@ void TestV2Admin::statistics()
     bool isOpen = false;
     connect(poll.get(), &v2::Poll::opened, this, [&] { isOpen = true; });
     QTRY_VERIFY(isOpen);
-    const auto after = V2ClientFixture::wait(api.store(m_server.url()));
-    QCOMPARE(after->sets.succeeded, before->sets.succeeded + 1);
-    QCOMPARE(after->swaps.succeeded, before->swaps.succeeded + 1);
-    QVERIFY(after->gets.failed > before->gets.failed);
-    QCOMPARE(after->watchers, before->watchers + 1);
+    const auto after = V2ClientFixture::wait(maintenance.statistics(m_server.url()));
+    V2_VERIFY_OK(after);
+    const std::map<QString, QString> was(before->begin(), before->end());
+    const std::map<QString, QString> now(after->begin(), after->end());
+    const auto growth = [&](const QString &name) { return now.at(name).toInt() - was.at(name).toInt(); };
+    QCOMPARE(growth(QStringLiteral("store.setsSuccess")), 1);
+    QCOMPARE(growth(QStringLiteral("store.compareAndSwapSuccess")), 1);
+    QVERIFY(growth(QStringLiteral("store.getsFail")) > 0);
+    QCOMPARE(growth(QStringLiteral("store.watchers")), 1);
 
-    const auto self = V2ClientFixture::wait(api.self());
-    V2_VERIFY_OK(self);
-    QCOMPARE(self->name, QStringLiteral("test"));
-    QVERIFY(self->saysLeader);
-    QCOMPARE(self->leaderId, self->id);
-    QVERIFY(self->startTime.isValid() && self->startTime <= QDateTime::currentDateTimeUtc().addSecs(60));
-    const auto leader = V2ClientFixture::wait(api.leader());
-    V2_VERIFY_OK(leader);
-    QCOMPARE(leader->id, self->id);
-    QVERIFY(leader->followers.empty());
+    const QDateTime start = QDateTime::fromString(now.at(QStringLiteral("self.startTime")), Qt::ISODate);
+    QVERIFY(start.isValid() && start <= QDateTime::currentDateTimeUtc().addSecs(60));
+    QVERIFY(!now.at(QStringLiteral("self.leaderInfo.uptime")).isEmpty());
+    QCOMPARE(after->back().first, QStringLiteral("store.watchers")); // no followers
 }
 
 void TestV2Admin::usersBeforeThereIsOne()
@@ -197,9 +204,10 @@ void TestV2Admin::authenticationOn()
     QCOMPARE(guest.error().kind, ErrorKind::Unauthenticated);
     QCOMPARE(guest.error().v2Code, 110);
     QCOMPARE(guest.error().httpStatus, 401);
-    const v2::MembersApi members(m_fixture->client);
+    V2Members members(m_fixture->client);
     V2_VERIFY_OK(V2ClientFixture::wait(members.list()));
-    QCOMPARE(V2ClientFixture::wait(members.remove("1")).error().kind, ErrorKind::Unauthenticated);
+    QCOMPARE(V2ClientFixture::wait(members.change({MemberChange::Kind::Remove, 1}, {})).error().kind,
+             ErrorKind::Unauthenticated);
 
     // A wrong password.
     m_fixture->client->setCredentials(reader, QStringLiteral("wrong"));

@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 //
 // The v2 API of a real cluster of three: who leads, members that come and go, members that die.
-#include "core/v2/membersapi.h"
-#include "core/v2/statsapi.h"
+#include "core/v2/v2maintenance.h"
+#include "core/v2/v2members.h"
 #include "tests/support/etcdcluster.h"
 #include "tests/unit/v2/v2testing.h"
 
 #include <QCoreApplication>
+
+#include <map>
 
 using namespace etcdscope;
 
@@ -41,51 +43,59 @@ void TestV2Cluster::statisticsOfTheLeader()
     const int leader = m_cluster.leader();
     QVERIFY(leader >= 0);
     const QUrl leaderUrl = m_cluster.at(leader).url();
-    const v2::MembersApi members(fixture.client);
+    V2Members members(fixture.client);
     const auto list = V2ClientFixture::wait(members.list());
     QCOMPARE(list->size(), size_t(3));
-    const auto leading = V2ClientFixture::wait(members.leader());
-    V2_VERIFY_OK(leading);
-    QCOMPARE(leading->clientUrls, QStringList(leaderUrl.toString()));
+    const auto leading = std::ranges::find(*list, QStringList(leaderUrl.toString()), &Member::clientUrls);
+    QVERIFY(leading != list->end());
+    const QUrl followerUrl = m_cluster.at((leader + 1) % 3).url();
+    V2Maintenance maintenance(fixture.client);
+    QCOMPARE(V2ClientFixture::wait(maintenance.probe(leaderUrl))->memberId, leading->id);
+    QCOMPARE(V2ClientFixture::wait(maintenance.probe(followerUrl))->leaderId, leading->id);
 
-    const v2::StatsApi stats(fixture.client);
-    const auto self = V2ClientFixture::wait(stats.self(leaderUrl));
-    QVERIFY(self->saysLeader);
-    QCOMPARE(self->id, leading->id);
-    QVERIFY(self->sentAppends > 0);
-    const auto follower = V2ClientFixture::wait(stats.self(m_cluster.at((leader + 1) % 3).url()));
-    QVERIFY(!follower->saysLeader);
-    QCOMPARE(follower->leaderId, leading->id);
-    const auto latencies = V2ClientFixture::wait(stats.leader());
-    V2_VERIFY_OK(latencies);
-    QCOMPARE(latencies->id, leading->id);
-    QCOMPARE(latencies->followers.size(), size_t(2));
-    for (const v2::FollowerStats &one : latencies->followers) {
-        QVERIFY(one.succeeded > 0);
-        QVERIFY(one.average > 0 && one.maximum >= one.minimum);
+    const auto ofLeader = V2ClientFixture::wait(maintenance.statistics(leaderUrl));
+    V2_VERIFY_OK(ofLeader);
+    std::map<QString, QString> values(ofLeader->begin(), ofLeader->end());
+    QVERIFY(values[QStringLiteral("self.sendAppendRequestCnt")].toInt() > 0);
+    for (const Member &one : *list) {
+        const QString prefix = QStringLiteral("leader.%1.").arg(one.id, 0, 16);
+        const QString counts = values[prefix + QStringLiteral("counts")]; // "success 5, fail 0"
+        const QString latency =
+            values[prefix + QStringLiteral("latency")]; // "current 1, average 2, maximum 3"
+        QCOMPARE(counts.section(u',', 0, 0).section(u' ', -1).toInt() > 0, one.id != leading->id);
+        QCOMPARE(latency.section(u',', 1, 1).section(u' ', -1).toDouble() > 0, one.id != leading->id);
     }
+    const auto ofFollower = V2ClientFixture::wait(maintenance.statistics(followerUrl));
+    V2_VERIFY_OK(ofFollower);
+    QCOMPARE(ofFollower->back().first, QStringLiteral("store.watchers"));
     // A follower has none; asking it alone says so.
-    const auto none = V2ClientFixture::wait(
-        fixture.client->send({.path = "/stats/leader", .endpoint = m_cluster.at((leader + 1) % 3).url()}));
+    const auto none =
+        V2ClientFixture::wait(fixture.client->send({.path = "/stats/leader", .endpoint = followerUrl}));
     QCOMPARE(none.error().kind, ErrorKind::Conflict);
 }
 
 void TestV2Cluster::membersComeAndGo()
 {
     V2ClientFixture fixture(m_cluster.urls());
-    const v2::MembersApi members(fixture.client);
-    const auto added = V2ClientFixture::wait(members.add({QStringLiteral("http://127.0.0.1:1")}));
-    V2_VERIFY_OK(added);
-    QVERIFY(!added->id.isEmpty());
+    V2Members members(fixture.client);
+    using enum MemberChange::Kind;
+    const auto send = [&members](const MemberChange &change) {
+        return V2ClientFixture::wait(members.change(change, {}));
+    };
+    const QStringList peerUrls{QStringLiteral("http://127.0.0.1:1")};
+    V2_VERIFY_OK(send({AddVoter, 0, peerUrls}));
+    const auto grown = V2ClientFixture::wait(members.list());
+    QCOMPARE(grown->size(), size_t(4));
+    const auto added = std::ranges::find(*grown, peerUrls, &Member::peerUrls);
+    QVERIFY(added != grown->end() && added->id != 0);
     QVERIFY(added->name.isEmpty() && added->clientUrls.isEmpty());
-    QCOMPARE(V2ClientFixture::wait(members.list())->size(), size_t(4));
-    V2_VERIFY_OK(V2ClientFixture::wait(members.change(added->id, {QStringLiteral("http://127.0.0.1:2")})));
+    V2_VERIFY_OK(send({Update, added->id, {QStringLiteral("http://127.0.0.1:2")}}));
     const auto list = V2ClientFixture::wait(members.list());
-    const auto changed = std::ranges::find(*list, added->id, &v2::Member::id);
+    const auto changed = std::ranges::find(*list, added->id, &Member::id);
     QVERIFY(changed != list->end());
     QCOMPARE(changed->peerUrls, QStringList(QStringLiteral("http://127.0.0.1:2")));
-    V2_VERIFY_OK(V2ClientFixture::wait(members.remove(added->id)));
-    const auto again = V2ClientFixture::wait(members.remove(added->id));
+    V2_VERIFY_OK(send({Remove, added->id}));
+    const auto again = send({Remove, added->id});
     QCOMPARE(again.error().kind, ErrorKind::NotFound);
     QCOMPARE(again.error().httpStatus, 410);
     QCOMPARE(V2ClientFixture::wait(members.list())->size(), size_t(3));
@@ -115,9 +125,9 @@ void TestV2Cluster::noLeader()
     m_cluster.killMember(1);
     m_cluster.killMember(2);
     V2ClientFixture fixture(m_cluster.at(0).url());
-    const v2::MembersApi members(fixture.client);
-    QTRY_VERIFY_WITH_TIMEOUT(!V2ClientFixture::wait(members.leader()).ok(), 30'000);
-    const auto leader = V2ClientFixture::wait(members.leader());
+    const v2::Request whoLeads{.path = "/members/leader"};
+    QTRY_VERIFY_WITH_TIMEOUT(!V2ClientFixture::wait(fixture.client->send(whoLeads)).ok(), 30'000);
+    const auto leader = V2ClientFixture::wait(fixture.client->send(whoLeads));
     QCOMPARE(leader.error().kind, ErrorKind::Unavailable);
     QCOMPARE(leader.error().httpStatus, 503);
     // One member alone still answers what it has.

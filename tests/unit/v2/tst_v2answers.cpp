@@ -2,7 +2,6 @@
 //
 // Answers of servers that cannot be had here any more.
 #include "core/v2/authapi.h"
-#include "core/v2/membersapi.h"
 #include "core/v2/serverapi.h"
 #include "tests/support/testclass.h"
 
