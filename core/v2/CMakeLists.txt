@@ -58,8 +58,6 @@ etcdscope_room(
   v2members.h
   v2services.cpp
   v2services.h
-  v2status.cpp
-  v2status.h
   USES
   base
   net

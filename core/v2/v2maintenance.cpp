@@ -2,19 +2,66 @@
 #include "core/v2/v2maintenance.h"
 
 #include "core/base/chained.h"
+#include "core/base/foreachcall.h"
 #include "core/base/steadytime.h"
 #include "core/net/clusteridentity.h"
 #include "core/net/unixendpoint.h"
 #include "core/v2/answers.h"
-#include "core/v2/v2status.h"
 
 #include <QDateTime>
+#include <QJsonDocument>
+
+#include <array>
 
 using namespace Qt::StringLiterals;
 
 namespace etcdscope {
 
 namespace {
+
+/// Asks for the member's version, its id, the leader's id and the index of its store, all at once. Only the
+/// request for the key must be answered: a proxy may block the other paths.
+Call<MemberStatus> askForStatus(const std::shared_ptr<v2::Client> &client, const QUrl &endpoint,
+                                QObject *context)
+{
+    // /stats/self names a leader too, but a member that has lost it names itself. The answer for a key is
+    // short and has the index, whether the key exists or not.
+    enum Question : size_t { Version, Self, Leader, Key };
+    static constexpr std::array paths{"/version", "/stats/self", "/members/leader", "/keys/_"};
+    const auto status = std::make_shared<MemberStatus>();
+    const auto error = std::make_shared<std::optional<Error>>();
+    const auto record = [status, error](size_t question,
+                                        const Result<v2::Response> &response) -> Result<void> {
+        if (!response) {
+            if (question == Key && response.error().v2Code == 0) // else etcd has answered, with a refusal
+                *error = response.error();
+            return {};
+        }
+        if (response->headers.clusterId != 0)
+            status->clusterId = response->headers.clusterId;
+        const QJsonDocument body = QJsonDocument::fromJson(response->body);
+        if (question == Version)
+            status->version = body[u"etcdserver"].toString().toUtf8();
+        else if (question == Key)
+            status->position = {response->headers.etcdIndex};
+        else
+            (question == Self ? status->memberId : status->leaderId) =
+                body[u"id"].toString().toULongLong(nullptr, 16);
+        return {};
+    };
+    const auto ask = [client, endpoint, record](size_t question) {
+        const v2::Request request{.path = paths[question],
+                                  .isBelowVersion = question != Version,
+                                  .deadline = 5'000, // as for the status of v3
+                                  .wantAbsence = true,
+                                  .endpoint = endpoint};
+        return client->send(request).transform(std::bind_front(record, question));
+    };
+    return forEachCall(paths.size(), paths.size(), context, ask)
+        .transform([status, error](const Result<void> &) {
+            return *error ? Result<MemberStatus>(**error) : *status;
+        });
+}
 
 Call<QJsonObject> askForObject(v2::Client &client, const QByteArray &path, const QUrl &endpoint)
 {
@@ -150,7 +197,7 @@ Call<Position> V2Maintenance::compact(Position, bool)
 
 Call<MemberStatus> V2Maintenance::probe(const QUrl &endpoint)
 {
-    return V2Status::ask(m_client, endpoint, &m_context)
+    return askForStatus(m_client, endpoint, &m_context)
         .transform([members = m_members, endpoint](Result<MemberStatus> status) {
             Progress &one = (*members)[endpoint];
             one.clusterId = status ? status->clusterId : 0;
