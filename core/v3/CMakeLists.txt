@@ -11,8 +11,6 @@ etcdscope_room(
   membercall.h
   olderservers.cpp
   olderservers.h
-  range.cpp
-  range.h
   rangestream.cpp
   rangestream.h
   v3access.cpp

@@ -8,7 +8,6 @@
 #include "core/store/keyranges.h"
 #include "core/store/listedpage.h"
 #include "core/v3/v3keystore.h"
-#include "core/v3/v3messages.h"
 #include "core/v3/watch.h"
 
 #include <QPointer>
@@ -282,11 +281,11 @@ private:
     {
         if (!m_resume.isValid())
             m_resume = now;
-        v3::WatchQuery request = v3messages::query(WatchQuery{.range = kineRequestRange(m_query.range),
-                                                              .since = m_resume,
-                                                              .openDeadline = m_query.openDeadline});
-        request.startsExactly = true;
-        m_watch = std::make_unique<v3::Watch>(channel, request, static_cast<v3::WatchSink &>(*this));
+        const WatchQuery request{.range = kineRequestRange(m_query.range),
+                                 .since = m_resume,
+                                 .openDeadline = m_query.openDeadline};
+        m_watch = std::make_unique<v3::Watch>(channel, request, static_cast<v3::WatchSink &>(*this),
+                                              v3::Watch::Start::Exactly);
         connect(m_watch.get(), &v3::Watch::created, this, [this, now] { emit opened(now); });
         connect(m_watch.get(), &v3::Watch::received, this, &KineChanges::deliverChanges);
         connect(m_watch.get(), &v3::Watch::finished, this, &ChangeStream::finished);

@@ -65,14 +65,13 @@ void V3KeyStore::noteVersion(const QByteArray &version)
 
 Call<ReadResult> V3KeyStore::get(const QByteArray &key, const ReadOptions &options)
 {
-    v3::RangeQuery query;
-    query.range = v3::Range::single(key);
-    query.revision = options.at.value;
-    query.serializable = isSerializable(options);
-    query.countOnly = options.positionOnly;
-    query.isAutomatic = options.isAutomatic;
+    const ListQuery query{.range = KeyRange::single(key),
+                          .at = options.at,
+                          .serializable = isSerializable(options),
+                          .countOnly = options.positionOnly,
+                          .deadline = options.deadline};
     return v3::Kv(*m_channel)
-        .range(query, options.deadline)
+        .range(query, options.isAutomatic)
         .transform([isPinned = options.at.isValid() && !isSerializable(options)](
                        Result<etcdserverpb::RangeResponse> response) -> Result<ReadResult> {
             if (!response)
@@ -128,10 +127,8 @@ Call<TransactionResult> V3KeyStore::commit(const Transaction &transaction)
 
 Call<TransactionResult> V3KeyStore::send(const Transaction &transaction)
 {
-    CallOptions options;
-    options.isAutomatic = transaction.isAutomatic;
     auto call = v3::Kv(*m_channel)
-                    .txn(v3messages::txn(transaction), options)
+                    .commit(transaction)
                     .transform([transaction, hasLeases = features().leasesWithoutValues](
                                    const Result<v3::TxnAnswer> &response) -> Result<TransactionResult> {
                         if (!response)

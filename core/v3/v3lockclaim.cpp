@@ -73,11 +73,8 @@ void V3LockClaim::granted(const Result<LeaseState> &lease)
 
 Call<TransactionResult> V3LockClaim::commit(const Transaction &transaction) const
 {
-    CallOptions options;
-    options.isAutomatic = transaction.isAutomatic;
-    options.permit = m_permit;
     return v3::Kv(m_leases.channel())
-        .txn(v3messages::txn(transaction), options)
+        .commit(transaction, m_permit)
         .transform([transaction](const Result<v3::TxnAnswer> &response) {
             return response ? v3messages::result(**response, transaction)
                             : Result<TransactionResult>(response.error());
@@ -106,19 +103,19 @@ void V3LockClaim::write()
 
 Call<V3LockClaim::Sighting> V3LockClaim::read() const
 {
-    v3::Txn txn;
-    txn.then(v3messages::query(ListQuery{.range = KeyRange::single(m_key)}));
+    etcdserverpb::TxnRequest txn;
+    v3messages::fill(*txn.add_success()->mutable_request_range(), {.range = KeyRange::single(m_key)});
     if (m_recipe == LockRecipe::Etcd && m_created != 0)
-        txn.then(v3messages::query(ListQuery{.range = KeyRange::prefix(m_name + '/'),
-                                             .limit = mostCounted,
-                                             .keysOnly = true,
-                                             .maxCreateRevision = m_created - 1}));
+        v3messages::fill(*txn.add_success()->mutable_request_range(),
+                         {.range = KeyRange::prefix(m_name + '/'),
+                          .limit = mostCounted,
+                          .keysOnly = true,
+                          .maxCreateRevision = m_created - 1});
     CallOptions options;
     options.isAutomatic = true;
     return v3::Kv(m_leases.channel())
         .txn(txn, options)
-        .transform([steps = txn.message().success_size()](
-                       const Result<v3::TxnAnswer> &answer) -> Result<Sighting> {
+        .transform([steps = txn.success_size()](const Result<v3::TxnAnswer> &answer) -> Result<Sighting> {
             if (!answer)
                 return answer.error();
             const v3::TxnAnswer &response = *answer;

@@ -13,44 +13,38 @@ QByteArray bytes(const std::string &text)
     return {text.data(), qsizetype(text.size())};
 }
 
-v3::PutQuery query(const PutStep &step)
+void fillOperation(etcdserverpb::RequestOp &operation, const Step &step)
 {
-    v3::PutQuery put{.key = step.key, .value = step.value, .previous = step.wantPrevious};
-    if (step.keepValue) {
-        put.value.clear();
-        put.ignoreValue = true;
+    if (const auto *const put = std::get_if<PutStep>(&step)) {
+        fill(*operation.mutable_request_put(), *put);
+    } else if (const auto *const removal = std::get_if<RemoveStep>(&step)) {
+        setRange(*operation.mutable_request_delete_range(), removal->range);
+        operation.mutable_request_delete_range()->set_prev_kv(removal->wantPrevious);
+    } else if (const auto *const read = std::get_if<ReadStep>(&step)) {
+        fill(*operation.mutable_request_range(),
+             {.range = read->range, .limit = read->limit, .at = read->at, .keysOnly = read->keysOnly});
+    } else {
+        fill(*operation.mutable_request_txn(), *std::get<NestedStep>(step).transaction);
     }
-    switch (step.lease.kind) {
-    case LeaseChoice::Kind::Keep:
-        put.ignoreLease = !step.isNew; // etcd refuses to keep the lease of a key that does not exist
+}
+
+etcdserverpb::RangeRequest::SortTarget sortTarget(ListQuery::Sort sort)
+{
+    using etcdserverpb::RangeRequest;
+    switch (sort) {
+    case ListQuery::Sort::None:
+    case ListQuery::Sort::Key:
         break;
-    case LeaseChoice::Kind::Detach:
-        break;
-    case LeaseChoice::Kind::Attach:
-        put.lease = step.lease.id;
-        break;
+    case ListQuery::Sort::Version:
+        return RangeRequest::VERSION;
+    case ListQuery::Sort::CreateRevision:
+        return RangeRequest::CREATE;
+    case ListQuery::Sort::ModRevision:
+        return RangeRequest::MOD;
+    case ListQuery::Sort::Value:
+        return RangeRequest::VALUE;
     }
-    return put;
-}
-
-v3::DeleteQuery query(const RemoveStep &step)
-{
-    return {.range = range(step.range), .previous = step.wantPrevious};
-}
-
-v3::RangeQuery query(const ReadStep &step)
-{
-    v3::RangeQuery read;
-    read.range = range(step.range);
-    read.limit = step.limit;
-    read.revision = step.at.value;
-    read.keysOnly = step.keysOnly;
-    return read;
-}
-
-v3::Txn query(const NestedStep &step)
-{
-    return txn(*step.transaction);
+    return RangeRequest::KEY;
 }
 
 /// Returns false if the response does not answer each step of the branch that ran.
@@ -88,78 +82,52 @@ bool readResponses(const etcdserverpb::TxnResponse &response, const Transaction 
 
 } // namespace
 
-v3::Range range(const KeyRange &range)
+Range range(const KeyRange &range)
 {
-    switch (range.extent) {
-    case KeyRange::Extent::Single:
-        return v3::Range::single(range.begin);
-    case KeyRange::Extent::Span: {
-        // etcd has no empty key: the least one is a zero byte.
-        const QByteArray begin = range.begin.isEmpty() ? QByteArray(1, '\0') : range.begin;
-        // As an end, etcd reads no bytes as "this one key" and a zero byte as "no end": an empty range must
-        // not become either of them.
-        if (begin >= range.end)
-            return {QByteArray(1, '\1'), QByteArray(1, '\1')};
-        return {begin, range.end};
-    }
-    case KeyRange::Extent::OpenEnd:
-        return range.begin.isEmpty() ? v3::Range::everything() : v3::Range::from(range.begin);
-    }
-    return {};
+    if (range.extent == KeyRange::Extent::Single)
+        return {range.begin, {}};
+    // etcd has no empty key: the least one is a zero byte.
+    const QByteArray zero(1, '\0');
+    const QByteArray begin = range.begin.isEmpty() ? zero : range.begin;
+    if (range.extent == KeyRange::Extent::OpenEnd)
+        return {begin, zero};
+    // As an end, etcd reads no bytes as "this one key" and a zero byte as "no end": an empty range must
+    // not become either of them.
+    if (begin >= range.end)
+        return {QByteArray(1, '\1'), QByteArray(1, '\1')};
+    return {begin, range.end};
 }
 
-v3::RangeQuery query(const ListQuery &query)
+void fill(etcdserverpb::RangeRequest &request, const ListQuery &query)
 {
-    v3::RangeQuery result;
-    result.range = range(query.range);
-    result.limit = query.limit;
-    result.revision = query.at.value;
-    if (query.sort != ListQuery::Sort::None) {
-        result.order =
-            query.descending ? v3::RangeQuery::Order::Descending : v3::RangeQuery::Order::Ascending;
-        switch (query.sort) {
-        case ListQuery::Sort::None:
-        case ListQuery::Sort::Key:
-            result.by = v3::RangeQuery::By::Key;
-            break;
-        case ListQuery::Sort::Version:
-            result.by = v3::RangeQuery::By::Version;
-            break;
-        case ListQuery::Sort::CreateRevision:
-            result.by = v3::RangeQuery::By::CreateRevision;
-            break;
-        case ListQuery::Sort::ModRevision:
-            result.by = v3::RangeQuery::By::ModRevision;
-            break;
-        case ListQuery::Sort::Value:
-            result.by = v3::RangeQuery::By::Value;
-            break;
-        }
-    }
-    result.serializable = query.serializable;
-    result.keysOnly = query.keysOnly;
-    result.countOnly = query.countOnly;
-    result.minModRevision = query.minModRevision;
-    result.maxModRevision = query.maxModRevision;
-    result.minCreateRevision = query.minCreateRevision;
-    result.maxCreateRevision = query.maxCreateRevision;
-    return result;
+    using etcdserverpb::RangeRequest;
+    setRange(request, query.range);
+    request.set_limit(query.limit);
+    request.set_revision(query.at.value);
+    if (query.sort != ListQuery::Sort::None)
+        request.set_sort_order(query.descending ? RangeRequest::DESCEND : RangeRequest::ASCEND);
+    request.set_sort_target(sortTarget(query.sort));
+    request.set_serializable(query.serializable);
+    request.set_keys_only(query.keysOnly);
+    request.set_count_only(query.countOnly);
+    request.set_min_mod_revision(query.minModRevision);
+    request.set_max_mod_revision(query.maxModRevision);
+    request.set_min_create_revision(query.minCreateRevision);
+    request.set_max_create_revision(query.maxCreateRevision);
 }
 
-v3::WatchQuery query(const WatchQuery &query)
+void fill(etcdserverpb::PutRequest &request, const PutStep &step)
 {
-    v3::WatchQuery result;
-    result.range = range(query.range);
-    // A server can say any number, and the largest has no successor.
-    if (query.since.isValid())
-        result.startRevision = query.since.value + (query.since.value < std::numeric_limits<qint64>::max());
-    result.previous = query.wantPrevious;
-    result.progressNotify = query.progressNotify;
-    result.withoutPuts = !query.puts;
-    result.withoutDeletes = !query.deletes;
-    result.once = query.once;
-    result.createdTimeout = query.openDeadline;
-    return result;
+    request.set_key(step.key.toStdString());
+    if (step.keepValue)
+        request.set_ignore_value(true);
+    else
+        request.set_value(step.value.toStdString());
+    if (step.lease.kind == LeaseChoice::Kind::Attach)
+        request.set_lease(step.lease.id);
+    // etcd refuses to keep the lease of a key that does not exist.
+    request.set_ignore_lease(step.lease.kind == LeaseChoice::Kind::Keep && !step.isNew);
+    request.set_prev_kv(step.wantPrevious);
 }
 
 etcdserverpb::Compare comparison(const Condition &condition)
@@ -215,16 +183,14 @@ etcdserverpb::Compare comparison(const Condition &condition)
     return result;
 }
 
-v3::Txn txn(const Transaction &transaction)
+void fill(etcdserverpb::TxnRequest &request, const Transaction &transaction)
 {
-    v3::Txn txn;
     for (const Condition &condition : transaction.conditions)
-        txn.when(comparison(condition));
+        *request.add_compare() = comparison(condition);
     for (const Step &step : transaction.success)
-        std::visit([&](const auto &s) { txn.then(query(s)); }, step);
+        fillOperation(*request.add_success(), step);
     for (const Step &step : transaction.failure)
-        std::visit([&](const auto &s) { txn.otherwise(query(s)); }, step);
-    return txn;
+        fillOperation(*request.add_failure(), step);
 }
 
 Entry entry(const mvccpb::KeyValue &keyValue)

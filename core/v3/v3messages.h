@@ -3,8 +3,6 @@
 
 #include "core/store/change.h"
 #include "core/store/keystore.h"
-#include "core/v3/kv.h"
-#include "core/v3/watch.h"
 
 #include "rpc.pb.h"
 
@@ -12,13 +10,32 @@
 /// implement core/store.
 namespace etcdscope::v3messages {
 
-[[nodiscard]] v3::Range range(const KeyRange &range);
-[[nodiscard]] v3::RangeQuery query(const ListQuery &query);
-[[nodiscard]] v3::WatchQuery query(const WatchQuery &query);
+/// A range as etcd's requests name it.
+struct Range
+{
+    QByteArray key;
+    QByteArray end; ///< empty = only `key`; one zero byte = no end
+
+    friend bool operator==(const Range &, const Range &) = default;
+};
+
+[[nodiscard]] Range range(const KeyRange &range);
+
+template<class Request> void setRange(Request &request, const KeyRange &keys)
+{
+    const Range named = range(keys);
+    request.set_key(named.key.toStdString());
+    request.set_range_end(named.end.toStdString());
+}
+
+// These fill an empty request in place, because it may be part of a larger one.
+void fill(etcdserverpb::RangeRequest &request, const ListQuery &query);
+void fill(etcdserverpb::PutRequest &request, const PutStep &step);
+void fill(etcdserverpb::TxnRequest &request, const Transaction &transaction);
+
 /// For a key that does not exist, version, revisions and lease are 0, and a comparison of the value is false.
 /// With a range, the comparison must hold for every key in it; it is true for a range without keys.
 [[nodiscard]] etcdserverpb::Compare comparison(const Condition &condition);
-[[nodiscard]] v3::Txn txn(const Transaction &transaction);
 [[nodiscard]] Entry entry(const mvccpb::KeyValue &keyValue);
 /// Returns the error to report when a linearizable read at a given revision failed. Such a read never lags
 /// behind. If the server does not know the revision yet, the cluster has another history (a backup was

@@ -37,10 +37,7 @@ void V3Listing::Decoder::keyValue(const KeyValueView &keyValue)
 
 V3Listing::V3Listing(Channel &channel, const ListQuery &query, bool lacksLeases)
     : m_decoder(m_pending, lacksLeases ? KeyLease::unknown() : KeyLease())
-    , m_stream(
-          query.isStreamed
-              ? v3::Kv(channel).openRangeStream(v3messages::query(query), m_decoder, query.deadline)
-              : v3::Kv(channel).openRange(v3messages::query(query), m_decoder, query.deadline, query.member))
+    , m_stream(v3::Kv(channel).openRange(query, m_decoder))
 {
     connect(m_stream.get(), &ServerStream::received, this, [this] {
         m_stream->setRevision(m_decoder.revision());
@@ -55,9 +52,7 @@ V3Listing::V3Listing(Channel &channel, const ListQuery &query, bool lacksLeases)
 V3Listing::~V3Listing() = default;
 
 V3ChangeStream::V3ChangeStream(Channel &channel, const WatchQuery &query, std::function<bool()> takesProgress)
-    : m_range(query.range)
-    , m_watch(
-          std::make_unique<v3::Watch>(channel, v3messages::query(query), static_cast<v3::WatchSink &>(*this)))
+    : m_watch(std::make_unique<v3::Watch>(channel, query, static_cast<v3::WatchSink &>(*this)))
     , m_resume(query.since)
     , m_valueBytes(query.valueBytes)
     , m_takesProgress(std::move(takesProgress))
@@ -103,8 +98,8 @@ void V3ChangeStream::requestProgress()
 
 void V3ChangeStream::keyEvent(bool isDelete, const KeyValueView &keyValue, const KeyValueView *previous)
 {
-    if (m_tooLarge || !m_range.contains(keyValue.key))
-        return; // servers before 3.5.33 can deliver keys beyond the range
+    if (m_tooLarge)
+        return;
     if (m_incoming.memorySize() >= batchSize) {
         // Events come in order: a later revision says that those before it are complete, though the response
         // goes on.

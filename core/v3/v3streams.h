@@ -88,7 +88,6 @@ private:
     void holdBack();
     void end();
 
-    KeyRange m_range;
     EntryBatch m_incoming;          // older revisions, and the newest one, which may be incomplete
     std::deque<EntryBatch> m_whole; // complete batches that wait for room in pending()
     qsizetype m_wholeSize = 0;      // memory used by m_whole, in bytes

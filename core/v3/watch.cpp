@@ -3,6 +3,7 @@
 
 #include "core/rpc/methods.h"
 #include "core/rpc/status.h"
+#include "core/v3/v3messages.h"
 
 #include <QPointer>
 
@@ -16,7 +17,7 @@ class Watch::Decoder final : public WatchDecoder
 {
 public:
     Decoder(WatchSink &sink, const WatchQuery &query)
-        : next(query.startRevision)
+        : next(query.since.isValid() ? following(query.since.value) : 0)
         , m_sink(sink)
         , m_range(query.range)
         , m_once(query.once)
@@ -42,7 +43,7 @@ protected:
         // Servers before 3.4.38, 3.5.22 and 3.6.2 send older events to a watch from a future revision, those
         // before 3.4.24 and 3.5.8 repeat some, those before 3.5.33, 3.6.14 and 3.7.1 send a reader of one key
         // others too.
-        if (keyValue.modRevision < next || !m_range.contains(keyValue.key))
+        if (keyValue.modRevision < next || keyValue.key.isEmpty() || !m_range.contains(keyValue.key))
             return;
         m_last = keyValue.modRevision;
         ++m_events;
@@ -90,7 +91,7 @@ private:
     }
 
     WatchSink &m_sink;
-    Range m_range;
+    KeyRange m_range;
     bool m_once;
     qint64 m_last = 0;   ///< revision of the last event handed out
     qint64 m_events = 0; ///< handed out since the last whole response
@@ -109,39 +110,38 @@ qint64 startOnTheWire(qint64 startRevision)
 /// Fragments keep a message small for a channel that takes it whole. One that takes it in parts is better off
 /// without: to find where to cut, servers (seen on 3.4) measure the fragment again for each event, and need
 /// half a minute for a revision of 100,000.
-etcdserverpb::WatchRequest toMessage(const WatchQuery &query, bool fragment)
+etcdserverpb::WatchRequest toMessage(const WatchQuery &query, qint64 startRevision, bool fragment)
 {
     using etcdserverpb::WatchCreateRequest;
     etcdserverpb::WatchRequest message;
     WatchCreateRequest &create = *message.mutable_create_request();
-    create.set_key(query.range.key.toStdString());
-    create.set_range_end(query.range.end.toStdString());
-    create.set_start_revision(query.startsExactly ? query.startRevision
-                                                  : startOnTheWire(query.startRevision));
+    v3messages::setRange(create, query.range);
+    create.set_start_revision(startRevision);
     create.set_progress_notify(query.progressNotify);
-    create.set_prev_kv(query.previous);
+    create.set_prev_kv(query.wantPrevious);
     create.set_fragment(fragment);
-    if (query.withoutPuts)
+    if (!query.puts)
         create.add_filters(WatchCreateRequest::NOPUT);
-    if (query.withoutDeletes)
+    if (!query.deletes)
         create.add_filters(WatchCreateRequest::NODELETE);
     return message;
 }
 
 } // namespace
 
-Watch::Watch(Channel &channel, const WatchQuery &query, WatchSink &sink, QObject *parent)
-    : QObject(parent)
-    , m_decoder(std::make_unique<Decoder>(sink, query))
+Watch::Watch(Channel &channel, const WatchQuery &query, WatchSink &sink, Start start)
+    : m_decoder(std::make_unique<Decoder>(sink, query))
 {
     CallOptions options;
     options.deadline = 0;
     options.isBulk = true;
-    options.key = query.range.key;
+    options.key = v3messages::range(query.range).key;
     options.metadata.emplace_back("hasleader", "true");
     // Nothing keeps a response whole; a server before 3.4 does not know fragments.
     options.maxMessageSize = 2'147'483'647;
-    m_stream = channel.open(methods::watch, toMessage(query, !channel.isIncremental()), *m_decoder, options);
+    const qint64 first = start == Start::Exactly ? m_decoder->next : startOnTheWire(m_decoder->next);
+    m_stream =
+        channel.open(methods::watch, toMessage(query, first, !channel.isIncremental()), *m_decoder, options);
     connect(m_stream.get(), &ServerStream::received, this, &Watch::afterBurst);
     connect(m_stream.get(), &ServerStream::finished, this, &Watch::streamFinished);
 
@@ -151,8 +151,8 @@ Watch::Watch(Channel &channel, const WatchQuery &query, WatchSink &sink, QObject
                   .fate = RequestFate::MaybeSent,
                   .detail = QStringLiteral("the server did not accept the watch in time")});
     });
-    if (query.createdTimeout > 0)
-        m_createdTimer.start(query.createdTimeout);
+    if (query.openDeadline > 0)
+        m_createdTimer.start(query.openDeadline);
 }
 
 Watch::~Watch()

@@ -3,7 +3,7 @@
 
 #include "core/rpc/channel.h"
 #include "core/rpc/hotdecoder.h"
-#include "core/v3/range.h"
+#include "core/store/keystore.h"
 
 #include <QTimer>
 
@@ -11,22 +11,6 @@
 #include <optional>
 
 namespace etcdscope::v3 {
-
-struct WatchQuery
-{
-    Range range;
-    /// The first revision to report. 0 = everything after the watch was created. To continue after revision
-    /// r, ask for r + 1. The watch ends with Compacted if r + 1 was compacted.
-    qint64 startRevision = 0;
-    bool previous = false;      ///< return each key as it was before the event
-    bool progressNotify = true; ///< ask the server to report its revision now and then while nothing changes
-    bool withoutPuts = false;
-    bool withoutDeletes = false;
-    bool once = false;           ///< end after the first response with an event
-    int createdTimeout = 10'000; ///< milliseconds to wait until the server accepts the watch; 0 = no limit
-    /// The request names `startRevision` itself, and not the one before it, which works around a bug of etcd.
-    bool startsExactly = false;
-};
 
 /// Receives the events of a watch while they are decoded. It must not destroy the watch in these functions; a
 /// slot of the watch's signals may.
@@ -58,8 +42,16 @@ class Watch final : public QObject
     Q_DISABLE_COPY_MOVE(Watch)
 
 public:
-    /// Sends the request at once. Signals are emitted from the event loop.
-    Watch(Channel &channel, const WatchQuery &query, WatchSink &sink, QObject *parent = nullptr);
+    /// Which revision the request names. The sink gets the same events with both.
+    enum class Start {
+        OneEarlier, ///< the one before the first that is wanted, which works around a bug of etcd
+        Exactly,
+    };
+
+    /// Sends the request at once. Signals are emitted from the event loop. The watch ends with Compacted if
+    /// the revision after `query.since` was compacted. Cutting values to `query.valueBytes` is up to the
+    /// sink.
+    Watch(Channel &channel, const WatchQuery &query, WatchSink &sink, Start start = Start::OneEarlier);
     ~Watch() override;
 
     /// Ends the watch. finished() is not emitted.

@@ -4,7 +4,6 @@
 // sent.
 #include "core/rpc/channelprobe.h"
 #include "core/rpc/methods.h"
-#include "core/v3/kv.h"
 #include "tests/bench/benchkeys.h"
 #include "tests/bench/benchsupport.h"
 
@@ -56,20 +55,20 @@ struct Writer
             mark();
     }
 
-    [[nodiscard]] Call<etcdserverpb::PutResponse> send(const v3::PutQuery &query) const
+    [[nodiscard]] Call<etcdserverpb::PutResponse> send(const QByteArray &key, const QByteArray &value) const
     {
+        etcdserverpb::PutRequest request;
+        request.set_key(key.toStdString());
+        request.set_value(value.toStdString());
         CallOptions options;
         options.deadline = 60'000;
-        return channel->call<etcdserverpb::PutResponse>(methods::put, v3::toMessage(query), options);
+        return channel->call<etcdserverpb::PutResponse>(methods::put, request, options);
     }
 
     void put(size_t slot, const QByteArray &key, const QByteArray &value)
     {
-        v3::PutQuery query;
-        query.key = key;
-        query.value = value;
         ++underWay;
-        calls[slot] = send(query);
+        calls[slot] = send(key, value);
         calls[slot].then(QCoreApplication::instance(),
                          [this, slot](Result<etcdserverpb::PutResponse> result) {
                              --underWay;
@@ -94,10 +93,7 @@ struct Writer
                 {QStringLiteral("writers"), writers},
                 {QStringLiteral("puts_per_second"), double(count) / seconds},
                 {QStringLiteral("last_put_ms"), now}});
-        v3::PutQuery query;
-        query.key = "bench/mark";
-        query.value = QByteArray::number(now);
-        calls[0] = send(query);
+        calls[0] = send("bench/mark", QByteArray::number(now));
         calls[0].then(QCoreApplication::instance(), [](Result<etcdserverpb::PutResponse> result) {
             QCoreApplication::exit(result ? 0 : 1);
         });

@@ -9,7 +9,6 @@
 #include "core/store/readsteps.h"
 #include "core/v3/kineservices.h"
 #include "core/v3/kv.h"
-#include "core/v3/v3messages.h"
 #include "tests/slowlink/fakekine.h"
 #include "tests/support/otherclient.h"
 
@@ -62,7 +61,7 @@ private:
             change.success.emplace_back(RemoveStep{.range = KeyRange::single(key)});
         if (before != 0)
             change.failure.emplace_back(ReadStep{.range = KeyRange::single(key)});
-        const auto written = answerOf(v3::Kv(*m_server->channel).txn(v3messages::txn(change), {}));
+        const auto written = answerOf(v3::Kv(*m_server->channel).commit(change));
         if (!written || !(*written)->succeeded())
             qFatal("kine has not taken the write of %s", key.constData());
         m_server->keys[key] = (*written)->header().revision();

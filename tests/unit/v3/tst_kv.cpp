@@ -18,12 +18,12 @@ class TestKv : public QObject
 private slots:
     void rangeSaysAllItsOptions()
     {
-        v3::RangeQuery query;
-        query.range = {QByteArray("\0\xff", 2), QByteArray("z")};
+        ListQuery query;
+        query.range = KeyRange::span(QByteArray("\0\xff", 2), "z");
         query.limit = 1;
-        query.revision = 2;
-        query.order = v3::RangeQuery::Order::Descending;
-        query.by = v3::RangeQuery::By::ModRevision;
+        query.at = {2};
+        query.descending = true;
+        query.sort = ListQuery::Sort::ModRevision;
         query.serializable = true;
         query.keysOnly = true;
         query.countOnly = true;
@@ -31,7 +31,8 @@ private slots:
         query.maxModRevision = 4;
         query.minCreateRevision = 5;
         query.maxCreateRevision = 6;
-        const RangeRequest message = v3::toMessage(query);
+        RangeRequest message;
+        v3messages::fill(message, query);
         QCOMPARE(message.key(), std::string("\0\xff", 2));
         QCOMPARE(message.range_end(), std::string("z"));
         QCOMPARE(message.limit(), 1);
@@ -47,15 +48,17 @@ private slots:
 
     void putSaysAllItsOptions()
     {
-        const PutRequest message = v3::toMessage(v3::PutQuery{.key = "k",
-                                                              .value = QByteArray("\0v", 2),
-                                                              .lease = 7,
-                                                              .previous = true,
-                                                              .ignoreValue = true,
-                                                              .ignoreLease = true});
+        PutRequest message;
+        v3messages::fill(message, {.key = "k",
+                                   .value = QByteArray("\0v", 2),
+                                   .lease = LeaseChoice::attach(7),
+                                   .wantPrevious = true});
         QCOMPARE(message.value(), std::string("\0v", 2));
         QCOMPARE(message.lease(), 7);
-        QVERIFY(message.prev_kv() && message.ignore_value() && message.ignore_lease());
+        QVERIFY(message.prev_kv() && !message.ignore_value() && !message.ignore_lease());
+        PutRequest keeping;
+        v3messages::fill(keeping, {.key = "k", .keepValue = true});
+        QVERIFY(keeping.ignore_value() && keeping.ignore_lease());
     }
 
     void comparisonSetsTheFieldOfItsTarget()
@@ -85,16 +88,16 @@ private slots:
         channel.expectReply(methods::txn, TxnResponse());
         v3::Kv kv(channel);
 
-        v3::Txn reading;
-        reading.when(v3messages::comparison(Condition::unchangedSince("c", 0)));
-        reading.then(v3::RangeQuery{.range = v3::Range::single("r")});
-        QVERIFY(answerOf(kv.txn(reading, {})));
+        const Transaction reading{.conditions = {Condition::unchangedSince("c", 0)},
+                                  .success = {ReadStep{.range = KeyRange::single("r")}},
+                                  .failure = {}};
+        QVERIFY(answerOf(kv.commit(reading)));
         QVERIFY(channel.lastCall()->options().readOnly);
         QCOMPARE(channel.lastCall()->options().key, QByteArray("r"));
 
-        v3::Txn writing = reading;
-        writing.otherwise(v3::DeleteQuery{.range = v3::Range::single("d")});
-        QVERIFY(answerOf(kv.txn(writing, {})));
+        Transaction writing = reading;
+        writing.failure.emplace_back(RemoveStep{.range = KeyRange::single("d")});
+        QVERIFY(answerOf(kv.commit(writing)));
         QVERIFY(!channel.lastCall()->options().readOnly);
         const auto message = channel.lastCall()->request<TxnRequest>();
         QCOMPARE(message.compare_size(), 1);
@@ -112,7 +115,7 @@ private slots:
         channel.expectReply(methods::status, status);
 
         v3::Kv kv(channel);
-        QVERIFY(answerOf(kv.range({.range = v3::Range::single("k")})));
+        QVERIFY(answerOf(kv.range({.range = KeyRange::single("k")})));
         QCOMPARE(channel.lastCall()->options().key, QByteArray("k"));
         QVERIFY(answerOf(kv.compact(9, true)));
         QCOMPARE(channel.lastCall()->request<CompactionRequest>().revision(), 9);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/v3/range.h"
+#include "core/v3/v3messages.h"
 #include "tests/support/testclass.h"
 
 #include <QTest>
@@ -29,15 +29,14 @@ private slots:
     {
         QFETCH(QByteArray, prefix);
         QFETCH(QByteArray, end);
-        QCOMPARE(v3::Range::prefix(prefix).end, end);
+        QCOMPARE(v3messages::range(KeyRange::prefix(prefix)).end, end);
     }
 
     void everythingIsZeroToZero()
     {
         const QByteArray zero(1, '\0');
-        QCOMPARE(v3::Range::everything(), (v3::Range{zero, zero}));
-        QCOMPARE(v3::Range::prefix({}), v3::Range::everything());
-        QCOMPARE(v3::Range::from({}), v3::Range::everything());
+        for (const KeyRange &all : {KeyRange::all(), KeyRange::prefix({}), KeyRange::from({})})
+            QCOMPARE(v3messages::range(all), (v3messages::Range{zero, zero}));
     }
 
     void contains_data()
@@ -69,7 +68,11 @@ private slots:
         QFETCH(QByteArray, end);
         QFETCH(QByteArray, key);
         QFETCH(bool, expected);
-        QCOMPARE((v3::Range{begin, end}.contains(key)), expected);
+        const KeyRange range = end.isEmpty()                ? KeyRange::single(begin)
+                               : end == QByteArray(1, '\0') ? KeyRange::from(begin)
+                                                            : KeyRange::span(begin, end);
+        QCOMPARE(v3messages::range(range), (v3messages::Range{begin, end}));
+        QCOMPARE(range.contains(key), expected);
     }
 };
 

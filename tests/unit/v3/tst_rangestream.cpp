@@ -74,10 +74,11 @@ private slots:
             call.end();
         });
         ListedKeys listing;
-        v3::RangeQuery query;
-        query.range = v3::Range::prefix("x");
+        ListQuery query;
+        query.isStreamed = true;
+        query.range = KeyRange::prefix("x");
         query.keysOnly = true;
-        WatchedStream stream(v3::Kv(channel).openRangeStream(query, listing));
+        WatchedStream stream(v3::Kv(channel).openRange(query, listing));
         QTRY_COMPARE(stream.finished, 1);
         QVERIFY(!stream.error);
         QCOMPARE(listing.keys, (QList<QByteArray>{"a", "b", "c", "d"}));
@@ -126,7 +127,7 @@ private slots:
         FakeChannel channel;
         channel.expectError(methods::rangeStream, Error{.kind = ErrorKind::Unsupported});
         ListedKeys listing;
-        WatchedStream stream(v3::Kv(channel).openRangeStream({}, listing));
+        WatchedStream stream(v3::Kv(channel).openRange({.isStreamed = true}, listing));
         stream.onFinished = [&stream] { stream.stream.reset(); };
         QTRY_COMPARE(stream.finished, 1);
         QCOMPARE(name(stream.error.value_or(Error()).kind), name(ErrorKind::Unsupported));

@@ -120,8 +120,8 @@ private slots:
         const QByteArray key = m_prefix + everyByte();
         const auto put = putKey({.key = key, .value = everyByte()});
         QVERIFY2(put, qPrintable(errorOf(put).toString()));
-        v3::RangeQuery query;
-        query.range = v3::Range::single(key);
+        ListQuery query;
+        query.range = KeyRange::single(key);
         const auto got = answerOf(kv.range(query));
         QVERIFY(got);
         QCOMPARE(got->count(), 1);
@@ -136,8 +136,8 @@ private slots:
         v3::Kv kv(*m_channel);
         QVERIFY(putKey({.key = m_prefix, .value = value}));
         EtcdListing listing;
-        v3::RangeQuery query;
-        query.range = v3::Range::single(m_prefix);
+        ListQuery query;
+        query.range = KeyRange::single(m_prefix);
         WatchedStream stream(kv.openRange(query, listing));
         QTRY_COMPARE(stream.finished, 1);
         QVERIFY(!stream.error);
@@ -156,8 +156,8 @@ private slots:
     {
         putMany(1'500);
         EtcdListing listing;
-        v3::RangeQuery query;
-        query.range = v3::Range::prefix(m_prefix);
+        ListQuery query;
+        query.range = KeyRange::prefix(m_prefix);
         query.keysOnly = true;
         query.limit = 1'000;
         WatchedStream stream(v3::Kv(*m_channel).openRange(query, listing));
@@ -180,20 +180,19 @@ private slots:
     void txnComparesAndWrites()
     {
         v3::Kv kv(*m_channel);
-        const v3::Range key = v3::Range::single(m_prefix);
-        v3::Txn create;
-        create.when(v3messages::comparison(Condition::absent(m_prefix)))
-            .then(v3::PutQuery{.key = m_prefix, .value = "first"})
-            .otherwise(v3::RangeQuery{.range = key});
-        const auto first = answerOf(kv.txn(create, {}));
+        const KeyRange key = KeyRange::single(m_prefix);
+        const Transaction create{.conditions = {Condition::absent(m_prefix)},
+                                 .success = {PutStep{.key = m_prefix, .value = "first", .isNew = true}},
+                                 .failure = {ReadStep{.range = key}}};
+        const auto first = answerOf(kv.commit(create));
         QVERIFY2(first, qPrintable(errorOf(first).toString()));
         QVERIFY((*first)->succeeded());
-        const auto second = answerOf(kv.txn(create, {}));
+        const auto second = answerOf(kv.commit(create));
         QVERIFY(second);
         QVERIFY(!(*second)->succeeded());
         QCOMPARE((*second)->responses(0).response_range().kvs(0).value(), std::string("first"));
 
-        const auto removed = deleteKeys({.range = key, .previous = true});
+        const auto removed = deleteKeys({.range = key, .wantPrevious = true});
         QVERIFY(removed);
         QCOMPARE(removed->deleted(), 1);
         QCOMPARE(removed->prev_kvs(0).value(), std::string("first"));
@@ -205,12 +204,12 @@ private slots:
         Error error = errorOf(putKey({.key = {}, .value = {}}));
         QCOMPARE(name(error.kind), name(ErrorKind::Local));
         QCOMPARE(error.grpcCode, 3);
-        error = errorOf(putKey({.key = "k", .value = {}, .lease = 4711}));
+        error = errorOf(putKey({.key = "k", .value = {}, .lease = LeaseChoice::attach(4711)}));
         QCOMPARE(name(error.kind), name(ErrorKind::NotFound));
         QCOMPARE(error.grpcCode, 5);
-        v3::RangeQuery future;
-        future.range = v3::Range::single("k");
-        future.revision = 1'000'000'000;
+        ListQuery future;
+        future.range = KeyRange::single("k");
+        future.at = {1'000'000'000};
         QCOMPARE(name(errorOf(answerOf(kv.range(future))).kind), name(ErrorKind::Unavailable));
         const auto missing = answerOf(m_channel->call<etcdserverpb::AuthStatusResponse>(
             methods::authStatus, etcdserverpb::AuthStatusRequest()));
@@ -220,9 +219,9 @@ private slots:
 
     void watchSeesPutsAndDeletes()
     {
-        v3::WatchQuery query;
-        query.range = v3::Range::prefix(m_prefix);
-        query.previous = true;
+        WatchQuery query;
+        query.range = KeyRange::prefix(m_prefix);
+        query.wantPrevious = true;
         Events sink;
         v3::Watch watch(*m_channel, query, sink);
         QSignalSpy created(&watch, &v3::Watch::created);
@@ -232,7 +231,7 @@ private slots:
         const auto put = putKey({.key = m_prefix + "x", .value = "1"});
         QVERIFY(put);
         QVERIFY(putKey({.key = "elsewhere", .value = "1"}));
-        QVERIFY(deleteKeys({.range = v3::Range::single(m_prefix + "x")}));
+        QVERIFY(deleteKeys({.range = KeyRange::single(m_prefix + "x")}));
         QTRY_COMPARE(sink.events.size(), 2);
         QVERIFY(!sink.events.at(0).isDelete && !sink.events.at(0).hasPrevious);
         QCOMPARE(sink.events.at(0).key, m_prefix + "x");
@@ -245,9 +244,9 @@ private slots:
     {
         const qint64 before = currentRevision();
         putMany(3'000);
-        v3::WatchQuery query;
-        query.range = v3::Range::prefix(m_prefix);
-        query.startRevision = before + 1;
+        WatchQuery query;
+        query.range = KeyRange::prefix(m_prefix);
+        query.since = {before};
         Events sink;
         v3::Watch watch(*m_channel, query, sink);
         QTRY_COMPARE(sink.events.size(), 3'000);
@@ -262,9 +261,9 @@ private slots:
         const QByteArray value(900'000, 'v');
         for (int i = 0; i < 6; ++i)
             QVERIFY(putKey({.key = m_prefix + QByteArray::number(i), .value = value}));
-        v3::WatchQuery query;
-        query.range = v3::Range::prefix(m_prefix);
-        query.startRevision = before + 1;
+        WatchQuery query;
+        query.range = KeyRange::prefix(m_prefix);
+        query.since = {before};
         Events sink;
         v3::Watch watch(*m_channel, query, sink);
         QTRY_COMPARE(sink.events.size(), 6);
@@ -275,9 +274,9 @@ private slots:
 
     void filtersAndOnce()
     {
-        v3::WatchQuery query;
-        query.range = v3::Range::single(m_prefix);
-        query.withoutPuts = true;
+        WatchQuery query;
+        query.range = KeyRange::single(m_prefix);
+        query.puts = false;
         query.once = true;
         Events sink;
         v3::Watch watch(*m_channel, query, sink);
@@ -287,7 +286,7 @@ private slots:
                 [&end](const std::optional<Error> &error) { end = error; });
         QTRY_COMPARE(created.size(), 1);
         QVERIFY(putKey({.key = m_prefix, .value = "1"}));
-        QVERIFY(deleteKeys({.range = v3::Range::single(m_prefix)}));
+        QVERIFY(deleteKeys({.range = KeyRange::single(m_prefix)}));
         QTRY_VERIFY(end.has_value());
         QVERIFY(!end->has_value());
         QCOMPARE(sink.events.size(), 1);
@@ -296,8 +295,8 @@ private slots:
 
     void emptyRangeIsRefused()
     {
-        v3::WatchQuery query;
-        query.range = {"b", "a"};
+        WatchQuery query;
+        query.range = KeyRange::span("b", "a");
         Events sink;
         v3::Watch watch(*m_channel, query, sink);
         std::optional<Error> end;
@@ -315,14 +314,14 @@ private slots:
         const auto compacted = answerOf(kv.compact(currentRevision()));
         QVERIFY2(compacted, qPrintable(errorOf(compacted).toString()));
 
-        v3::RangeQuery past;
-        past.range = v3::Range::everything();
-        past.revision = old;
+        ListQuery past;
+        past.range = KeyRange::all();
+        past.at = {old};
         QCOMPARE(name(errorOf(answerOf(kv.range(past))).kind), name(ErrorKind::Compacted));
 
-        v3::WatchQuery query;
-        query.range = v3::Range::everything();
-        query.startRevision = old;
+        WatchQuery query;
+        query.range = KeyRange::all();
+        query.since = {old};
         Events sink;
         v3::Watch watch(*m_channel, query, sink);
         std::optional<Error> end;
@@ -335,8 +334,8 @@ private slots:
 
     void progressIsAnswered()
     {
-        v3::WatchQuery query;
-        query.range = v3::Range::prefix(m_prefix);
+        WatchQuery query;
+        query.range = KeyRange::prefix(m_prefix);
         Events sink;
         v3::Watch watch(*m_channel, query, sink);
         QSignalSpy created(&watch, &v3::Watch::created);
@@ -355,8 +354,8 @@ private slots:
         QFETCH_GLOBAL(Transport, transport);
         const auto channel = answerOf(openChannel(*m_network, server.url(), transport));
         QVERIFY(channel);
-        v3::WatchQuery query;
-        query.range = v3::Range::everything();
+        WatchQuery query;
+        query.range = KeyRange::all();
         Events sink;
         v3::Watch watch(**channel, query, sink);
         QSignalSpy created(&watch, &v3::Watch::created);
@@ -395,35 +394,42 @@ private slots:
     }
 
 private:
-    [[nodiscard]] Result<etcdserverpb::PutResponse> putKey(const v3::PutQuery &query)
+    [[nodiscard]] Result<etcdserverpb::PutResponse> putKey(PutStep step)
     {
-        return answerOf(m_channel->call<etcdserverpb::PutResponse>(methods::put, v3::toMessage(query)));
+        step.isNew = true; // no lease is kept
+        etcdserverpb::PutRequest request;
+        v3messages::fill(request, step);
+        return answerOf(m_channel->call<etcdserverpb::PutResponse>(methods::put, request));
     }
 
-    [[nodiscard]] Result<etcdserverpb::DeleteRangeResponse> deleteKeys(const v3::DeleteQuery &query)
+    [[nodiscard]] Result<etcdserverpb::DeleteRangeResponse> deleteKeys(const RemoveStep &step)
     {
-        return answerOf(
-            m_channel->call<etcdserverpb::DeleteRangeResponse>(methods::deleteRange, v3::toMessage(query)));
+        etcdserverpb::TxnRequest txn;
+        v3messages::fill(txn, {.conditions = {}, .success = {step}, .failure = {}});
+        return answerOf(m_channel->call<etcdserverpb::DeleteRangeResponse>(
+            methods::deleteRange, txn.success(0).request_delete_range()));
     }
 
     void putMany(int count)
     {
         v3::Kv kv(*m_channel);
         for (int i = 0; i < count; i += 100) {
-            v3::Txn txn;
+            Transaction txn;
             for (int j = i; j < qMin(i + 100, count); ++j) {
-                txn.then(v3::PutQuery{.key = m_prefix + QByteArray::number(j).rightJustified(6, '0'),
-                                      .value = "v"});
+                txn.success.emplace_back(
+                    PutStep{.key = m_prefix + QByteArray::number(j).rightJustified(6, '0'),
+                            .value = "v",
+                            .isNew = true});
             }
-            const auto answer = answerOf(kv.txn(txn, {}));
+            const auto answer = answerOf(kv.commit(txn));
             QVERIFY2(answer, qPrintable(errorOf(answer).toString()));
         }
     }
 
     [[nodiscard]] qint64 currentRevision()
     {
-        v3::RangeQuery query;
-        query.range = v3::Range::single("no such key");
+        ListQuery query;
+        query.range = KeyRange::single("no such key");
         const auto answer = answerOf(v3::Kv(*m_channel).range(query));
         return answer ? answer->header().revision() : 0;
     }

@@ -77,7 +77,7 @@ void TestV3Store::emptyRangesNeverBecomeAKeyOrEverything()
 {
     QFETCH(QByteArray, begin);
     QFETCH(QByteArray, end);
-    const v3::Range range = v3messages::range(KeyRange::span(begin, end));
+    const v3messages::Range range = v3messages::range(KeyRange::span(begin, end));
     QVERIFY(!range.end.isEmpty());
     QVERIFY(range.end != QByteArray(1, '\0'));
     QVERIFY(range.key >= range.end);
@@ -86,10 +86,10 @@ void TestV3Store::emptyRangesNeverBecomeAKeyOrEverything()
 void TestV3Store::everythingBeginsAtTheLeastKey()
 {
     const QByteArray zero(1, '\0');
-    QCOMPARE(v3messages::range(KeyRange::all()), (v3::Range{zero, zero}));
-    QCOMPARE(v3messages::range(KeyRange::span({}, "b")), (v3::Range{zero, "b"}));
-    QCOMPARE(v3messages::range(KeyRange::prefix("a/")), (v3::Range{"a/", "a0"}));
-    QCOMPARE(v3messages::range(KeyRange::from("\xff")), (v3::Range{"\xff", zero}));
+    QCOMPARE(v3messages::range(KeyRange::all()), (v3messages::Range{zero, zero}));
+    QCOMPARE(v3messages::range(KeyRange::span({}, "b")), (v3messages::Range{zero, "b"}));
+    QCOMPARE(v3messages::range(KeyRange::prefix("a/")), (v3messages::Range{"a/", "a0"}));
+    QCOMPARE(v3messages::range(KeyRange::from("\xff")), (v3messages::Range{"\xff", zero}));
 }
 
 void TestV3Store::putKeepsTheLeaseUnlessToldOtherwise()
@@ -99,7 +99,8 @@ void TestV3Store::putKeepsTheLeaseUnlessToldOtherwise()
                            PutStep{.key = "off", .lease = LeaseChoice::detach()},
                            PutStep{.key = "on", .lease = LeaseChoice::attach(7)},
                            PutStep{.key = "same", .value = "dropped", .keepValue = true}};
-    const etcdserverpb::TxnRequest request = v3messages::txn(transaction).message();
+    etcdserverpb::TxnRequest request;
+    v3messages::fill(request, transaction);
     QVERIFY(request.success(0).request_put().ignore_lease());
     QVERIFY(!request.success(1).request_put().ignore_lease());
     QVERIFY(!request.success(2).request_put().ignore_lease());

@@ -56,7 +56,7 @@ WatchResponse changes(qint64 headerRevision, std::initializer_list<std::pair<con
 /// A watch with what it said.
 struct Watched
 {
-    explicit Watched(FakeChannel &channel, const v3::WatchQuery &query)
+    explicit Watched(FakeChannel &channel, const WatchQuery &query)
         : watch(std::make_unique<v3::Watch>(channel, query, sink))
     {
         QObject::connect(watch.get(), &v3::Watch::created, &context,
@@ -78,11 +78,11 @@ struct Watched
     QObject context;
 };
 
-v3::WatchQuery prefixFrom(qint64 revision)
+WatchQuery prefixFrom(qint64 revision)
 {
-    v3::WatchQuery query;
-    query.range = v3::Range::prefix("/a/");
-    query.startRevision = revision;
+    WatchQuery query;
+    query.range = KeyRange::prefix("/a/");
+    query.since = {revision - 1};
     return query;
 }
 
@@ -101,11 +101,11 @@ private slots:
 
     void requestSaysAllOptions()
     {
-        v3::WatchQuery query = prefixFrom(5);
-        query.previous = true;
+        WatchQuery query = prefixFrom(5);
+        query.wantPrevious = true;
         query.progressNotify = false;
-        query.withoutPuts = true;
-        query.withoutDeletes = true;
+        query.puts = false;
+        query.deletes = false;
         Watched watched(*m_channel, query);
         const FakeCall &call = *m_channel->lastCall();
         const auto create = call.request<etcdserverpb::WatchRequest>().create_request();
@@ -193,7 +193,7 @@ private slots:
         QTest::addColumn<qint64>("wanted");
         QTest::addColumn<qint64>("asked");
         QTest::newRow("from now on") << qint64(0) << qint64(0);
-        QTest::newRow("the first of all") << qint64(1) << qint64(1);
+        QTest::newRow("the first change of all") << qint64(2) << qint64(1);
         QTest::newRow("any other") << qint64(50) << qint64(49);
     }
 
@@ -266,7 +266,7 @@ private slots:
 
     void onceEndsWithTheFirstEvents()
     {
-        v3::WatchQuery query = prefixFrom(0);
+        WatchQuery query = prefixFrom(0);
         query.once = true;
         Watched watched(*m_channel, query);
         FakeCall &call = *m_channel->lastCall();
@@ -283,8 +283,8 @@ private slots:
 
     void silenceBeforeCreatedIsATimeout()
     {
-        v3::WatchQuery query = prefixFrom(0);
-        query.createdTimeout = 20;
+        WatchQuery query = prefixFrom(0);
+        query.openDeadline = 20;
         Watched watched(*m_channel, query);
         QTRY_COMPARE(watched.finished, 1);
         QCOMPARE(name(watched.error.value_or(Error()).kind), name(ErrorKind::Timeout));
@@ -293,8 +293,8 @@ private slots:
 
     void silenceAfterCreatedIsFine()
     {
-        v3::WatchQuery query = prefixFrom(0);
-        query.createdTimeout = 20;
+        WatchQuery query = prefixFrom(0);
+        query.openDeadline = 20;
         Watched watched(*m_channel, query);
         m_channel->lastCall()->push(created(60));
         QTRY_COMPARE(watched.createdAt.size(), 1);
