@@ -1,10 +1,9 @@
-# etcd's messages, generated from our own text of them. Include them as "rpc.pb.h", "kv.pb.h", "auth.pb.h",
-# "lock.pb.h", "election.pb.h"; who does links etcdscope_proto. Not a room: generated code gets none of our
-# warnings.
+# etcd's messages, generated from our own text of them. Include them as "rpc.pb.h", "kv.pb.h", "auth.pb.h";
+# who does links etcdscope_proto. Not a room: generated code gets none of our warnings.
 set(PROTO_OUT "${CMAKE_CURRENT_BINARY_DIR}/proto")
 set(PROTO_GENERATED)
 set(PROTO_TEXTS)
-foreach(proto kv auth rpc lock election health)
+foreach(proto kv auth rpc)
   list(APPEND PROTO_TEXTS "${CMAKE_CURRENT_SOURCE_DIR}/proto/${proto}.proto")
   list(APPEND PROTO_GENERATED "${PROTO_OUT}/${proto}.pb.cc" "${PROTO_OUT}/${proto}.pb.h")
 endforeach()

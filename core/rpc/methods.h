@@ -3,14 +3,12 @@
 
 #include "core/rpc/method.h"
 
-#include "election.pb.h"
-#include "health.pb.h"
-#include "lock.pb.h"
 #include "rpc.pb.h"
 
 #include <array>
 
-/// All remote procedures of etcd up to version 3.7. A server that lacks one answers with Unsupported.
+/// The remote procedures of etcd's main services up to version 3.7. A server that lacks one answers with
+/// Unsupported.
 namespace etcdscope::methods {
 
 namespace detail {
@@ -118,27 +116,6 @@ inline const Method roleGrantPermission{"etcdserverpb.Auth/RoleGrantPermission",
 inline const Method roleRevokePermission{"etcdserverpb.Auth/RoleRevokePermission", "/auth/role/revoke", true,
                                          detail::instance<etcdserverpb::AuthRoleRevokePermissionResponse>};
 
-inline const Method lock{"v3lockpb.Lock/Lock", "/lock/lock", true, detail::instance<v3lockpb::LockResponse>};
-inline const Method unlock{"v3lockpb.Lock/Unlock", "/lock/unlock", true,
-                           detail::instance<v3lockpb::UnlockResponse>};
-
-inline const Method campaign{"v3electionpb.Election/Campaign", "/election/campaign", true,
-                             detail::instance<v3electionpb::CampaignResponse>};
-inline const Method proclaim{"v3electionpb.Election/Proclaim", "/election/proclaim", true,
-                             detail::instance<v3electionpb::ProclaimResponse>};
-inline const Method leader{"v3electionpb.Election/Leader", "/election/leader", false,
-                           detail::instance<v3electionpb::LeaderResponse>};
-inline const Method observe{"v3electionpb.Election/Observe", "/election/observe", false,
-                            detail::instance<v3electionpb::LeaderResponse>, Method::Kind::ServerStream};
-inline const Method resign{"v3electionpb.Election/Resign", "/election/resign", true,
-                           detail::instance<v3electionpb::ResignResponse>};
-
-inline const Method healthCheck{"grpc.health.v1.Health/Check", nullptr, false,
-                                detail::instance<grpc::health::v1::HealthCheckResponse>};
-inline const Method healthWatch{"grpc.health.v1.Health/Watch", nullptr, false,
-                                detail::instance<grpc::health::v1::HealthCheckResponse>,
-                                Method::Kind::ServerStream};
-
 /// All methods above, in the same order.
 inline const std::array all{&range,
                             &put,
@@ -181,15 +158,6 @@ inline const std::array all{&range,
                             &roleList,
                             &roleDelete,
                             &roleGrantPermission,
-                            &roleRevokePermission,
-                            &lock,
-                            &unlock,
-                            &campaign,
-                            &proclaim,
-                            &leader,
-                            &observe,
-                            &resign,
-                            &healthCheck,
-                            &healthWatch};
+                            &roleRevokePermission};
 
 } // namespace etcdscope::methods

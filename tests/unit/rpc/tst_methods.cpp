@@ -25,7 +25,7 @@ private slots:
             QVERIFY2(method->gatewayPath[0] == '/', method->name);
             paths.insert(method->gatewayPath);
         }
-        QCOMPARE(names.size(), 51);
+        QCOMPARE(names.size(), 42);
     }
 
     void repliesAreThoseOfTheMethod()
@@ -48,10 +48,10 @@ private slots:
             if (!method->mutates)
                 reads.insert(QByteArray(method->name).split('/').last());
         }
-        const QSet<QByteArray> expected{
-            "Range",   "RangeStream", "Watch",    "LeaseTimeToLive", "LeaseLeases",  "MemberList", "Status",
-            "Hash",    "HashKV",      "Snapshot", "AuthStatus",      "Authenticate", "UserGet",    "UserList",
-            "RoleGet", "RoleList",    "Leader",   "Observe",         "Check"};
+        const QSet<QByteArray> expected{"Range",       "RangeStream", "Watch",      "LeaseTimeToLive",
+                                        "LeaseLeases", "MemberList",  "Status",     "Hash",
+                                        "HashKV",      "Snapshot",    "AuthStatus", "Authenticate",
+                                        "UserGet",     "UserList",    "RoleGet",    "RoleList"};
         QCOMPARE(reads, expected);
     }
 
