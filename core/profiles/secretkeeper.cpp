@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/profiles/secretkeeper.h"
 
+#include "core/base/chained.h"
+#include "core/base/foreachcall.h"
 #include "core/net/endpointset.h"
 
 #include <algorithm>
@@ -13,14 +15,33 @@ namespace {
 constexpr std::array allKinds{SecretKind::Password, SecretKind::KeyPassphrase, SecretKind::ProxyPassword,
                               SecretKind::Token, SecretKind::SshAnswers};
 
-/// Holds the inner call until it is answered, or until the outer one is cancelled.
-template<class Inner, class Outer, class Answer>
-void follow(QObject *context, Call<Inner> inner, const Promise<Outer> &outer, Answer answer)
+using ReadSecret = Result<std::optional<QString>>;
+
+template<class T> std::optional<Error> failureOf(const Result<T> &result)
 {
-    auto held = std::make_shared<Call<Inner>>(std::move(inner));
-    outer.onCancel([held] { held->cancel(); });
-    held->then(context, [held, answer = std::move(answer)](Result<Inner> result) mutable {
-        answer(std::move(result));
+    return result ? std::nullopt : std::optional(result.error());
+}
+
+/// A store that does not exist here has no secrets, so its error does not count.
+template<class T> Result<void> ignoringAbsentStore(const Result<T> &result)
+{
+    return result || result.error().kind == ErrorKind::Unsupported ? Result<void>() : result.error();
+}
+
+/// Makes the calls one after the other, also after a failure. The answer is the last error.
+Call<std::monostate> tryEachCall(size_t count, QObject *context,
+                                 const std::function<Call<void>(size_t)> &start)
+{
+    const auto outcome = std::make_shared<Result<std::monostate>>(std::monostate());
+    const auto step = [start, outcome](size_t index) {
+        return start(index).transform([outcome](const Result<void> &result) {
+            if (!result)
+                *outcome = result.error();
+            return Result<void>();
+        });
+    };
+    return forEachCall(count, 1, context, step).transform([outcome](const Result<void> &) {
+        return *outcome;
     });
 }
 
@@ -37,35 +58,25 @@ SecretKeeper::SecretKeeper(SecretStore &keychain, SecretStore &thisRun,
 
 Call<SecretKeeper::Found> SecretKeeper::find(const Profile &profile, SecretKind kind, Prompting prompting)
 {
-    const Promise<Found> promise;
-    auto call = promise.call();
-    if (profile.secretKeeping == Profile::SecretKeeping::AskEachTime) {
-        promise.finish(fromEnvironment(profile, kind, {}));
-    } else if (profile.secretKeeping == Profile::SecretKeeping::ThisRun) {
-        findInThisRun(profile, kind, {}, promise);
-    } else {
-        follow(this, m_keychain.with(prompting).read({profile.id, kind}), promise,
-               [=, this](const Result<std::optional<QString>> &read) {
-                   if (read && *read)
-                       promise.finish(Found{Place::Keychain, **read, {}});
-                   else
-                       findInThisRun(profile, kind, read ? std::nullopt : std::optional(read.error()),
-                                     promise);
-               });
-    }
-    return call;
+    if (profile.secretKeeping == Profile::SecretKeeping::AskEachTime)
+        return answered<Found>(fromEnvironment(profile, kind, {}));
+    if (profile.secretKeeping == Profile::SecretKeeping::ThisRun)
+        return findInThisRun(profile, kind, {});
+    return chained<Found>(m_keychain.with(prompting).read({profile.id, kind}), this,
+                          [=, this](const ReadSecret &read) {
+                              return read && *read ? answered<Found>(Found{Place::Keychain, **read, {}})
+                                                   : findInThisRun(profile, kind, failureOf(read));
+                          });
 }
 
-void SecretKeeper::findInThisRun(const Profile &profile, SecretKind kind, const std::optional<Error> &error,
-                                 const Promise<Found> &promise)
+Call<SecretKeeper::Found> SecretKeeper::findInThisRun(const Profile &profile, SecretKind kind,
+                                                      const std::optional<Error> &error)
 {
-    follow(this, m_thisRun.read({profile.id, kind}), promise,
-           [=, this](const Result<std::optional<QString>> &read) {
-               if (read && *read)
-                   promise.finish(Found{Place::ThisRun, **read, error});
-               else
-                   promise.finish(fromEnvironment(profile, kind, error));
-           });
+    return m_thisRun.read({profile.id, kind})
+        .transform([error, otherwise = fromEnvironment(profile, kind, error)](
+                       const ReadSecret &read) -> Result<Found> {
+            return read && *read ? Found{Place::ThisRun, **read, error} : otherwise;
+        });
 }
 
 Login SecretKeeper::environmentLogin() const
@@ -104,99 +115,57 @@ Call<SecretKeeper::Kept> SecretKeeper::keep(const Profile &profile, SecretKind k
     const SecretId id{profile.id, kind};
     if (profile.secretKeeping == Profile::SecretKeeping::AskEachTime)
         return answered(Result(Kept{}));
-    const Promise<Kept> promise;
-    auto call = promise.call();
     const auto keepForThisRun = [=, this](const std::optional<Error> &error) {
-        follow(this, m_thisRun.write(id, secret), promise, [=](const Result<std::monostate> &written) {
-            promise.finish(written ? Result(Kept{Place::ThisRun, error}) : Result<Kept>(written.error()));
+        return m_thisRun.write(id, secret).transform([error](const Result<std::monostate> &written) {
+            return written ? Result(Kept{Place::ThisRun, error}) : Result<Kept>(written.error());
         });
     };
-    if (profile.secretKeeping == Profile::SecretKeeping::ThisRun) {
-        keepForThisRun({});
-        return call;
-    }
-    follow(this, m_keychain.with(Prompting::Allowed).write(id, secret), promise,
-           [=](const Result<std::monostate> &written) {
-               if (written)
-                   promise.finish(Kept{Place::Keychain, {}});
-               else
-                   keepForThisRun(written.error());
-           });
-    return call;
+    if (profile.secretKeeping == Profile::SecretKeeping::ThisRun)
+        return keepForThisRun({});
+    return chained<Kept>(
+        m_keychain.with(Prompting::Allowed).write(id, secret), this,
+        [keepForThisRun](const Result<std::monostate> &written) {
+            return written ? answered<Kept>(Kept{Place::Keychain, {}}) : keepForThisRun(written.error());
+        });
 }
 
 Call<SecretKeeper::Kept> SecretKeeper::move(const Profile &profile, Profile::SecretKeeping former)
 {
-    const Promise<Kept> promise;
-    auto call = promise.call();
-    if (profile.secretKeeping == Profile::SecretKeeping::AskEachTime) {
-        follow(this, forget(profile.id, Prompting::Allowed), promise,
-               [promise](const Result<std::monostate> &forgotten) {
-                   promise.finish(
-                       Kept{Place::Nowhere, forgotten ? std::nullopt : std::optional(forgotten.error())});
-               });
-    } else {
-        moveNext(profile, former, 0, {}, promise);
-    }
-    return call;
+    const auto moveKind = [=, this](size_t index) { return moveSecret(profile, allKinds[index], former); };
+    auto moving = profile.secretKeeping == Profile::SecretKeeping::AskEachTime
+                      ? forget(profile.id, Prompting::Allowed)
+                      : tryEachCall(allKinds.size(), this, moveKind);
+    return std::move(moving).transform([](const Result<std::monostate> &moved) {
+        return Result(Kept{Place::Nowhere, failureOf(moved)});
+    });
 }
 
-void SecretKeeper::moveNext(const Profile &profile, Profile::SecretKeeping former, int kind, const Kept &sum,
-                            const Promise<Kept> &promise)
+Call<void> SecretKeeper::moveSecret(const Profile &profile, SecretKind kind, Profile::SecretKeeping former)
 {
-    if (kind == int(allKinds.size())) {
-        promise.finish(sum);
-        return;
+    if (kind == SecretKind::SshAnswers) { // never moved: the user has chosen the place of each
+        return profile.secretKeeping == Profile::SecretKeeping::Keychain
+                   ? answered<void>({})
+                   : withoutValue(forget(profile.id, kind, Prompting::Allowed));
     }
-    const SecretId id{profile.id, allKinds[size_t(kind)]};
-    const auto proceed = [=, this](const std::optional<Error> &error) {
-        Kept next = sum;
-        if (error)
-            next.error = error;
-        moveNext(profile, former, kind + 1, next, promise);
-    };
-    if (id.kind == SecretKind::SshAnswers) { // never moved: the user has chosen the place of each
-        if (profile.secretKeeping == Profile::SecretKeeping::Keychain)
-            return proceed({});
-        follow(this, forget(id.profile, id.kind, Prompting::Allowed), promise,
-               [proceed](const Result<std::monostate> &forgotten) {
-                   proceed(forgotten ? std::nullopt : std::optional(forgotten.error()));
-               });
-        return;
-    }
+    const SecretId id{profile.id, kind};
     SecretStore *const keychain = &m_keychain.with(Prompting::Allowed);
     const auto put = [=, this](const QString &secret) {
-        follow(this, keep(profile, id.kind, secret), promise, [=, this](const Result<Kept> &kept) {
-            const auto error = kept ? kept->error : std::optional(kept.error());
-            if (error) { // where it was it is safe
-                proceed(error);
-                return;
-            }
+        return chained<void>(keep(profile, kind, secret), this, [=, this](const Result<Kept> &kept) {
+            if (const std::optional<Error> error = kept ? kept->error : kept.error())
+                return answered<void>(*error); // the secret is safe where it was
             SecretStore &other = kept->place == Place::Keychain ? m_thisRun : *keychain;
-            follow(this, other.remove(id), promise, [proceed](const Result<std::monostate> &removed) {
-                const bool failed = !removed && removed.error().kind != ErrorKind::Unsupported;
-                proceed(failed ? std::optional(removed.error()) : std::nullopt);
-            });
+            return other.remove(id).transform(ignoringAbsentStore<std::monostate>);
         });
     };
     // The keychain may not have taken one that it was to keep: it is looked for in both.
     const bool isInKeychain = former != Profile::SecretKeeping::ThisRun;
     SecretStore &first = isInKeychain ? *keychain : m_thisRun;
     SecretStore &second = isInKeychain ? m_thisRun : *keychain;
-    using Read = Result<std::optional<QString>>;
-    follow(this, first.read(id), promise, [=, this, &second](const Read &read) {
-        if (read && *read) {
-            put(**read);
-            return;
-        }
-        follow(this, second.read(id), promise, [=](const Read &other) {
-            if (other && *other) {
-                put(**other);
-                return;
-            }
-            const Read &worse = read ? other : read;
-            const bool none = worse || worse.error().kind == ErrorKind::Unsupported;
-            proceed(none ? std::nullopt : std::optional(worse.error()));
+    return chained<void>(first.read(id), this, [=, this, &second](const ReadSecret &read) {
+        if (read && *read)
+            return put(**read);
+        return chained<void>(second.read(id), this, [put, read](const ReadSecret &other) {
+            return other && *other ? put(**other) : answered(ignoringAbsentStore(read ? other : read));
         });
     });
 }
@@ -224,35 +193,21 @@ bool SecretKeeper::isForOthers(const Profile &changed, const Profile &saved)
 
 Call<std::monostate> SecretKeeper::forget(const QUuid &profile, Prompting prompting)
 {
-    const Promise<std::monostate> promise;
-    auto call = promise.call();
-    forgetNext(m_keychain.with(prompting), profile, {allKinds.begin(), allKinds.end()}, 0, {}, promise);
-    return call;
+    return forgetKinds(profile, {allKinds.begin(), allKinds.end()}, prompting);
 }
 
 Call<std::monostate> SecretKeeper::forget(const QUuid &profile, SecretKind kind, Prompting prompting)
 {
-    const Promise<std::monostate> promise;
-    auto call = promise.call();
-    forgetNext(m_keychain.with(prompting), profile, {kind}, 0, {}, promise);
-    return call;
+    return forgetKinds(profile, {kind}, prompting);
 }
 
-void SecretKeeper::forgetNext(SecretStore &keychain, const QUuid &profile, std::vector<SecretKind> kinds,
-                              int step, const std::optional<Error> &error,
-                              const Promise<std::monostate> &promise)
+Call<std::monostate> SecretKeeper::forgetKinds(const QUuid &profile, const std::vector<SecretKind> &kinds,
+                                               Prompting prompting)
 {
-    if (step == int(2 * kinds.size())) {
-        promise.finish(error ? Result<std::monostate>(*error) : Result(std::monostate()));
-        return;
-    }
-    SecretStore &store = step % 2 ? keychain : m_thisRun;
-    follow(this, store.remove({profile, kinds[size_t(step / 2)]}), promise,
-           [=, this, &keychain](const Result<std::monostate> &removed) {
-               const bool failed = !removed && removed.error().kind != ErrorKind::Unsupported;
-               forgetNext(keychain, profile, kinds, step + 1, failed ? std::optional(removed.error()) : error,
-                          promise);
-           });
+    return tryEachCall(2 * kinds.size(), this, [=, this](size_t step) {
+        SecretStore &store = step % 2 ? m_keychain.with(prompting) : m_thisRun;
+        return store.remove({profile, kinds[step / 2]}).transform(ignoringAbsentStore<std::monostate>);
+    });
 }
 
 } // namespace etcdscope

@@ -84,12 +84,12 @@ public:
 private:
     [[nodiscard]] Found fromEnvironment(const Profile &profile, SecretKind kind,
                                         const std::optional<Error> &error) const;
-    void findInThisRun(const Profile &profile, SecretKind kind, const std::optional<Error> &error,
-                       const Promise<Found> &promise);
-    void moveNext(const Profile &profile, Profile::SecretKeeping former, int kind, const Kept &sum,
-                  const Promise<Kept> &promise);
-    void forgetNext(SecretStore &keychain, const QUuid &profile, std::vector<SecretKind> kinds, int step,
-                    const std::optional<Error> &error, const Promise<std::monostate> &promise);
+    [[nodiscard]] Call<Found> findInThisRun(const Profile &profile, SecretKind kind,
+                                            const std::optional<Error> &error);
+    [[nodiscard]] Call<void> moveSecret(const Profile &profile, SecretKind kind,
+                                        Profile::SecretKeeping former);
+    [[nodiscard]] Call<std::monostate> forgetKinds(const QUuid &profile, const std::vector<SecretKind> &kinds,
+                                                   Prompting prompting);
 
     SecretStore &m_keychain;
     SecretStore &m_thisRun;
