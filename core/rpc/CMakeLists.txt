@@ -40,6 +40,8 @@ etcdscope_room(
   clusterstream.cpp
   clusterstream.h
   credentials.h
+  endpointchannel.cpp
+  endpointchannel.h
   failedstream.h
   fieldscanner.cpp
   fieldscanner.h
@@ -63,8 +65,6 @@ etcdscope_room(
   methods.h
   replystream.cpp
   replystream.h
-  requests.cpp
-  requests.h
   status.cpp
   status.h
   unarycall.cpp
