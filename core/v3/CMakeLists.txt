@@ -5,8 +5,6 @@ etcdscope_room(
   kineservices.h
   kv.cpp
   kv.h
-  maintenance.cpp
-  maintenance.h
   membercall.cpp
   membercall.h
   olderservers.cpp

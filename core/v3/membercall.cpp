@@ -48,6 +48,14 @@ Call<CallOptions> tryConnection(Channel &channel, quint64 memberId, CallOptions 
 
 } // namespace
 
+Call<etcdserverpb::StatusResponse> askStatus(Channel &channel)
+{
+    CallOptions options;
+    options.deadline = 5'000;
+    return channel.call<etcdserverpb::StatusResponse>(methods::status, etcdserverpb::StatusRequest(),
+                                                      options);
+}
+
 Call<CallOptions> connectToMember(Channel &channel, const MemberAddress &member, int deadline)
 {
     CallOptions options;

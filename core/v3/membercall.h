@@ -5,7 +5,12 @@
 #include "core/rpc/channel.h"
 #include "core/store/maintenance.h"
 
+#include "rpc.pb.h"
+
 namespace etcdscope::v3 {
+
+/// Returns the status of the member that `channel` reaches. Works without a quorum.
+[[nodiscard]] Call<etcdserverpb::StatusResponse> askStatus(Channel &channel);
 
 /// Finds a connection to the member, and returns the options of calls that use it. `deadline` is in
 /// milliseconds; 0 = calls wait as long as it takes.

@@ -3,7 +3,7 @@
 
 #include "core/base/chained.h"
 #include "core/rpc/methods.h"
-#include "core/v3/maintenance.h"
+#include "core/v3/membercall.h"
 
 #include <algorithm>
 
@@ -157,14 +157,13 @@ Call<void> sendIfSupported(Channel &channel, const QVersionNumber &minimum,
 {
     if (QVersionNumber::fromString(QString::fromLatin1(channel.probedVersion())) >= minimum)
         return send();
-    return chained<void>(Maintenance(channel).status(), &channel,
-                         [minimum, send](const Result<etcdserverpb::StatusResponse> &status) {
-                             if (!status)
-                                 return answered<void>(beforeSending(status.error()));
-                             const auto version =
-                                 QVersionNumber::fromString(QString::fromStdString(status->version()));
-                             return version >= minimum ? send() : answered<void>(unsupportedBefore(minimum));
-                         });
+    return chained<void>(
+        askStatus(channel), &channel, [minimum, send](const Result<etcdserverpb::StatusResponse> &status) {
+            if (!status)
+                return answered<void>(beforeSending(status.error()));
+            const auto version = QVersionNumber::fromString(QString::fromStdString(status->version()));
+            return version >= minimum ? send() : answered<void>(unsupportedBefore(minimum));
+        });
 }
 
 } // namespace etcdscope::v3

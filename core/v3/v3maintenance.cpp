@@ -6,7 +6,6 @@
 #include "core/net/unixendpoint.h"
 #include "core/rpc/methods.h"
 #include "core/v3/kv.h"
-#include "core/v3/maintenance.h"
 #include "core/v3/membercall.h"
 #include "core/v3/v3snapshotstream.h"
 
@@ -69,7 +68,7 @@ Call<MemberStatus> V3Maintenance::status(const QUrl &endpoint)
 
 Call<MemberStatus> V3Maintenance::statusOf(Channel &member, const VersionSeen &versionSeen)
 {
-    return v3::Maintenance(member).status().transform(
+    return v3::askStatus(member).transform(
         [versionSeen](Result<etcdserverpb::StatusResponse> response) -> Result<MemberStatus> {
             if (!response)
                 return response.error();

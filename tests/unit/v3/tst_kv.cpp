@@ -2,7 +2,7 @@
 #include "core/v3/kv.h"
 
 #include "core/rpc/methods.h"
-#include "core/v3/maintenance.h"
+#include "core/v3/membercall.h"
 #include "core/v3/v3messages.h"
 #include "tests/support/fakechannel.h"
 #include "tests/support/testclass.h"
@@ -120,7 +120,7 @@ private slots:
         QVERIFY(answerOf(kv.compact(9, true)));
         QCOMPARE(channel.lastCall()->request<CompactionRequest>().revision(), 9);
         QVERIFY(channel.lastCall()->request<CompactionRequest>().physical());
-        const auto answer = answerOf(v3::Maintenance(channel).status());
+        const auto answer = answerOf(v3::askStatus(channel));
         QVERIFY(answer);
         QCOMPARE(answer->version(), std::string("3.4.23"));
         QCOMPARE(channel.unexpectedCalls(), 0);

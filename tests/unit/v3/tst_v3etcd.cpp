@@ -4,7 +4,7 @@
 #include "core/rpc/grpcchannel.h"
 #include "core/rpc/methods.h"
 #include "core/v3/kv.h"
-#include "core/v3/maintenance.h"
+#include "core/v3/membercall.h"
 #include "core/v3/v3messages.h"
 #include "core/v3/watch.h"
 #include "tests/support/etcdserver.h"
@@ -107,7 +107,7 @@ private slots:
 
     void statusTellsTheVersion()
     {
-        const auto status = answerOf(v3::Maintenance(*m_channel).status());
+        const auto status = answerOf(v3::askStatus(*m_channel));
         QVERIFY2(status, qPrintable(errorOf(status).toString()));
         QVERIFY(QByteArray::fromStdString(status->version()).startsWith("3."));
         QVERIFY(status->header().cluster_id() != 0);
@@ -366,7 +366,7 @@ private slots:
         server.kill();
         QTRY_VERIFY(end.has_value());
         QVERIFY(end->kind == ErrorKind::Network || end->kind == ErrorKind::Unavailable);
-        const Error error = errorOf(answerOf(v3::Maintenance(**channel).status()));
+        const Error error = errorOf(answerOf(v3::askStatus(**channel)));
         QCOMPARE(name(error.kind), name(ErrorKind::Network));
     }
 
@@ -390,7 +390,7 @@ private slots:
         m_network->setTlsIdentity(tls);
         const auto channel = answerOf(openChannel(*m_network, server.url(), transport));
         QVERIFY2(channel, qPrintable(errorOf(channel).toString()));
-        QVERIFY(answerOf(v3::Maintenance(**channel).status()));
+        QVERIFY(answerOf(v3::askStatus(**channel)));
     }
 
 private:
