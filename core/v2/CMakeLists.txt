@@ -7,8 +7,6 @@ etcdscope_room(
   authapi.h
   client.cpp
   client.h
-  clientstate.cpp
-  clientstate.h
   delivery.cpp
   delivery.h
   errors.cpp

@@ -2,13 +2,16 @@
 #pragma once
 
 #include "core/base/call.h"
+#include "core/base/firstanswer.h"
 #include "core/net/callorigin.h"
+#include "core/net/clusteridentity.h"
 #include "core/net/endpointset.h"
 #include "core/net/redirects.h"
 
 #include <QByteArray>
 #include <QList>
 #include <QObject>
+#include <QPointer>
 #include <QUrl>
 
 #include <functional>
@@ -17,12 +20,9 @@
 namespace etcdscope {
 
 class CallPermit;
-class ClusterIdentity;
 class NetworkAccess;
 
 namespace v2 {
-
-class ClientState;
 
 /// What the headers of every answer of the v2 API say about the cluster. 0 = the header is missing.
 struct Headers
@@ -69,6 +69,16 @@ struct Response
     QUrl endpoint; ///< the endpoint that answered
 };
 
+/// How a client sends its requests. Each request keeps a copy of the Route it was sent with.
+struct Route
+{
+    EndpointSet endpoints = {};
+    QByteArray basePath = {};
+    QByteArray versionPrefix = QByteArrayLiteral("/v2");
+    QByteArray authorization = {}; ///< contents of the header; empty = none
+    Redirects redirects = Redirects::SameEndpoints;
+};
+
 /// A long poll: a request that the server answers only when something happens. The caller owns the poll, and
 /// destroying it cancels the request.
 class Poll : public QObject
@@ -112,33 +122,34 @@ public:
 
     /// Sets a path that is put before every path, also before /version and /health. Example: "/etcd". Empty =
     /// none.
-    void setBasePath(const QByteArray &path);
+    void setBasePath(const QByteArray &path) { m_route.basePath = path; }
     /// Replaces "/v2" in all paths (as python-etcd's version_prefix does).
-    void setVersionPrefix(const QByteArray &prefix);
+    void setVersionPrefix(const QByteArray &prefix) { m_route.versionPrefix = prefix; }
     /// Sets the user for HTTP basic authentication, which is sent with every request. No user = no
     /// authentication. The password is kept only in memory.
     void setCredentials(const QString &user, const QString &password);
-    void setRedirects(Redirects redirects);
+    void setRedirects(Redirects redirects) { m_route.redirects = redirects; }
     /// From now on, an endpoint of another cluster counts as failed. `identity` is borrowed.
-    void setIdentity(ClusterIdentity *identity);
+    void setIdentity(ClusterIdentity *identity) { m_identity = identity; }
     /// See ClusterIdentity::verify(). Requests with an endpoint of their own are not verified otherwise.
     [[nodiscard]] bool verify(const QUrl &endpoint, quint64 clusterId);
 
-    [[nodiscard]] QUrl endpoint() const;
-    [[nodiscard]] const EndpointSet &endpoints() const;
+    [[nodiscard]] QUrl endpoint() const { return m_route.endpoints.current(); }
+    [[nodiscard]] const EndpointSet &endpoints() const { return m_route.endpoints; }
     /// Returns false when the endpoint is known already.
-    bool addEndpoint(const QUrl &url);
+    bool addEndpoint(const QUrl &url) { return m_route.endpoints.add(url); }
     /// Tells the client that the endpoint in use may have stopped answering. The next request goes to the
     /// first endpoint that answers.
-    void doubtEndpoint();
+    void doubtEndpoint() { m_isInDoubt = true; }
 
     /// Whether the user has chosen quorum reads, see Consistency::Monotonic. The default is false.
-    void setQuorumReads(bool isChosen);
-    [[nodiscard]] bool hasQuorumReads() const;
+    void setQuorumReads(bool isChosen) { m_hasQuorumReads = isChosen; }
+    [[nodiscard]] bool hasQuorumReads() const { return m_hasQuorumReads; }
     /// Each write and quorum read first waits for the call that `prepare` returns, unless that is inactive.
     /// The owner uses this to bring the CallPolicy up to date.
-    void setPreparation(std::function<Call<void>()> prepare);
-    /// Tells the client of an index that the user has seen, for example in an event.
+    void setPreparation(std::function<Call<void>()> prepare) { m_prepare = std::move(prepare); }
+    /// Tells the client of an index that the user has seen, for example in an event. The indexes of another
+    /// cluster start anew.
     void noteIndex(quint64 clusterId, qint64 index);
 
     /// Calls CallPolicy::permit() of the policy that these calls are subject to.
@@ -153,9 +164,37 @@ public:
 signals:
     /// New calls go to another endpoint.
     void endpointChanged();
+    /// Ends choose(). Without an error, some endpoint answers and is in use now. When none answered, this is
+    /// the error of the first endpoint that was asked.
+    void chosen(const std::optional<etcdscope::Error> &error);
 
 private:
-    std::unique_ptr<ClientState> m_state;
+    friend class Delivery;
+    friend class LongPoll;
+
+    /// Notes that `endpoint` works.
+    void noteAnswer(const QUrl &endpoint, const Headers &headers);
+    /// Notes that an exchange with `endpoint` failed. Another endpoint is chosen if that may help. Returns
+    /// the error as the caller has to see it, for instance PermissionDenied when the login is known to be
+    /// right.
+    [[nodiscard]] Error noteFailure(const QUrl &endpoint, Error error);
+    /// It is not known yet whether the endpoint in use answers. Requests wait for chosen().
+    [[nodiscard]] bool isInDoubt() const { return m_isInDoubt && m_route.endpoints.size() > 1; }
+    /// Looks for an endpoint that answers, see askInTurn().
+    void choose();
+    [[nodiscard]] Call<bool> isServing(const QUrl &endpoint);
+
+    NetworkAccess &m_calls;
+    NetworkAccess &m_polls;
+    Route m_route;
+    QPointer<ClusterIdentity> m_identity;
+    std::function<Call<void>()> m_prepare;
+    Call<FirstAnswer<bool>> m_choice;
+    qint64 m_newestIndex = 0;     // that this client has written or read
+    quint64 m_indexedCluster = 0; // that m_newestIndex belongs to
+    bool m_hasQuorumReads = false;
+    bool m_isInDoubt = false;
+    bool m_wasLetIn = false; // the server has taken the present login
 };
 
 } // namespace v2

@@ -18,9 +18,9 @@ constexpr int longestLag = 3'000;
 
 } // namespace
 
-Call<Response> Delivery::start(ClientState &state, const Request &request)
+Call<Response> Delivery::start(Client &client, const Request &request)
 {
-    auto *delivery = new Delivery(state, request);
+    auto *delivery = new Delivery(client, request);
     delivery->m_promise.onCancel([pointer = QPointer<Delivery>(delivery)] {
         if (!pointer)
             return;
@@ -34,13 +34,13 @@ Call<Response> Delivery::start(ClientState &state, const Request &request)
     return call.call();
 }
 
-Delivery::Delivery(ClientState &state, const Request &request)
-    : QObject(&state)
-    , m_state(state)
+Delivery::Delivery(Client &client, const Request &request)
+    : QObject(&client)
+    , m_client(client)
     , m_request(request)
     , m_deadline(request.deadline > 0 ? QDeadlineTimer(request.deadline)
                                       : QDeadlineTimer(QDeadlineTimer::Forever))
-    , m_minIndex(request.isMonotonic ? state.newestIndex : 0)
+    , m_minIndex(request.isMonotonic ? client.m_newestIndex : 0)
 {
 }
 
@@ -53,8 +53,8 @@ Delivery::~Delivery()
 
 void Delivery::prepare()
 {
-    if (m_state.prepare && (m_request.verb != Request::Verb::Get || m_request.isQuorumRead()))
-        m_step = m_state.prepare();
+    if (m_client.m_prepare && (m_request.verb != Request::Verb::Get || m_request.isQuorumRead()))
+        m_step = m_client.m_prepare();
     if (!m_step.isActive())
         return begin();
     m_step.then(this,
@@ -63,9 +63,9 @@ void Delivery::prepare()
 
 void Delivery::begin()
 {
-    const bool awaitsVerifying = m_request.verb != Request::Verb::Get && m_state.identity &&
-                                 m_state.identity->needsVerifying(m_state.route.endpoints.current());
-    if (m_request.endpoint.isEmpty() && (m_state.isInDoubt() || awaitsVerifying))
+    const bool awaitsVerifying = m_request.verb != Request::Verb::Get && m_client.m_identity &&
+                                 m_client.m_identity->needsVerifying(m_client.endpoint());
+    if (m_request.endpoint.isEmpty() && (m_client.isInDoubt() || awaitsVerifying))
         awaitChoice();
     else
         attempt();
@@ -73,7 +73,7 @@ void Delivery::begin()
 
 void Delivery::awaitChoice()
 {
-    m_waiting = connect(&m_state, &ClientState::chosen, this, [this](const std::optional<Error> &error) {
+    m_waiting = connect(&m_client, &Client::chosen, this, [this](const std::optional<Error> &error) {
         disconnect(m_waiting);
         if (error)
             endUnsent(*error);
@@ -87,19 +87,19 @@ void Delivery::awaitChoice()
                            .detail = QStringLiteral("no endpoint answered within the time given")});
         });
     }
-    m_state.choose();
+    m_client.choose();
 }
 
 void Delivery::attempt()
 {
     ++m_attempts;
     const bool isPinned = !m_request.endpoint.isEmpty();
-    const EndpointSet &endpoints = m_state.route.endpoints;
+    const EndpointSet &endpoints = m_client.endpoints();
     m_endpoint = isPinned ? m_request.endpoint : endpoints.current();
     const bool hasOthers = !isPinned && m_attempts < endpoints.size();
     const int left = m_deadline.isForever() ? 0 : int(qMax(qint64(1), m_deadline.remainingTime()));
     m_exchange =
-        std::make_unique<Exchange>(m_state.calls, m_state.route, m_endpoint, m_request, left,
+        std::make_unique<Exchange>(m_client.m_calls, m_client.m_route, m_endpoint, m_request, left,
                                    m_request.verb == Request::Verb::Get && hasOthers ? connectTime : 0);
     connect(m_exchange.get(), &Exchange::finished, this, &Delivery::attemptFinished);
 }
@@ -108,14 +108,14 @@ void Delivery::attemptFinished(const Result<Response> &response)
 {
     const Headers &headers = m_exchange->headers();
     if (m_request.endpoint.isEmpty()) {
-        if (!m_state.verify(m_endpoint, headers.clusterId))
+        if (!m_client.verify(m_endpoint, headers.clusterId))
             return attemptFailed(ClusterIdentity::mismatch(RequestFate::MaybeSent));
-        m_state.noteIndex(headers.clusterId, headers.etcdIndex);
+        m_client.noteIndex(headers.clusterId, headers.etcdIndex);
     }
     if (!response)
         return attemptFailed(response.error());
-    m_state.answered(m_endpoint, headers);
-    if (headers.etcdIndex > 0 && headers.etcdIndex < std::min(m_minIndex, m_state.newestIndex))
+    m_client.noteAnswer(m_endpoint, headers);
+    if (headers.etcdIndex > 0 && headers.etcdIndex < std::min(m_minIndex, m_client.m_newestIndex))
         awaitIndex(*response);
     else
         end(response);
@@ -137,13 +137,13 @@ void Delivery::awaitIndex(const Response &stale)
         return;
     }
     m_lag.invalidate();
-    m_step = withoutValue(start(m_state, {.path = "/members/leader", .endpoint = m_endpoint}));
+    m_step = withoutValue(start(m_client, {.path = "/members/leader", .endpoint = m_endpoint}));
     m_step.then(this, [this, stale](const Result<void> &leader) {
         if (!leader && leader.error().mayPass()) // a proxy that blocks this path says nothing
             return attemptFailed({.kind = ErrorKind::Unavailable,
                                   .fate = RequestFate::Answered,
                                   .detail = QStringLiteral("the member is behind, and has no leader")});
-        m_state.newestIndex = stale.headers.etcdIndex;
+        m_client.m_newestIndex = stale.headers.etcdIndex;
         end(stale);
     });
 }
@@ -151,7 +151,7 @@ void Delivery::awaitIndex(const Response &stale)
 void Delivery::attemptFailed(const Error &cause)
 {
     const QPointer<Delivery> self(this);
-    const Error error = m_state.failed(m_endpoint, cause);
+    const Error error = m_client.noteFailure(m_endpoint, cause);
     if (!self || m_promise.ended())
         return;
     if (!mayGoElsewhere(error)) {
@@ -164,7 +164,7 @@ void Delivery::attemptFailed(const Error &cause)
 
 bool Delivery::mayGoElsewhere(const Error &error) const
 {
-    const EndpointSet &endpoints = m_state.route.endpoints;
+    const EndpointSet &endpoints = m_client.endpoints();
     if (!error.isOfEndpoint() || !m_request.endpoint.isEmpty() || m_deadline.hasExpired() ||
         m_attempts >= endpoints.size() || endpoints.current() == m_endpoint)
         return false;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/v2/clientstate.h"
+#include "core/v2/exchange.h"
 
 #include <QDeadlineTimer>
 #include <QElapsedTimer>
@@ -16,10 +16,10 @@ class Delivery final : public QObject
     Q_DISABLE_COPY_MOVE(Delivery)
 
 public:
-    [[nodiscard]] static Call<Response> start(ClientState &state, const Request &request);
+    [[nodiscard]] static Call<Response> start(Client &client, const Request &request);
 
 private:
-    Delivery(ClientState &state, const Request &request);
+    Delivery(Client &client, const Request &request);
     ~Delivery() override;
 
     void prepare();
@@ -33,7 +33,7 @@ private:
     void endUnsent(Error error);
     void end(const Result<Response> &response);
 
-    ClientState &m_state;
+    Client &m_client;
     Request m_request;
     Promise<Response> m_promise;
     QDeadlineTimer m_deadline;

@@ -9,16 +9,6 @@ class QNetworkReply;
 
 namespace etcdscope::v2 {
 
-/// How a client sends its requests. Each request keeps a copy of the Route it was sent with.
-struct Route
-{
-    EndpointSet endpoints = {};
-    QByteArray basePath = {};
-    QByteArray versionPrefix = QByteArrayLiteral("/v2");
-    QByteArray authorization = {}; ///< contents of the header; empty = none
-    Redirects redirects = Redirects::SameEndpoints;
-};
-
 /// One request to one endpoint, including redirects. Destroying the Exchange aborts the request.
 class Exchange final : public QObject
 {

@@ -12,14 +12,14 @@ constexpr int pollConnectTime = 10'000;
 
 } // namespace
 
-LongPoll::LongPoll(ClientState &state, const Request &request)
-    : m_state(&state)
+LongPoll::LongPoll(Client &client, const Request &request)
+    : m_client(&client)
 {
-    if (request.endpoint.isEmpty() && state.isInDoubt())
+    if (request.endpoint.isEmpty() && client.isInDoubt())
         awaitChoice(request);
     else
         begin(request);
-    connect(&state, &QObject::destroyed, this, &LongPoll::closeLater);
+    connect(&client, &QObject::destroyed, this, &LongPoll::closeLater);
     if (request.deadline > 0) {
         m_deadline.setSingleShot(true);
         connect(&m_deadline, &QTimer::timeout, this, &LongPoll::timeOver);
@@ -29,23 +29,23 @@ LongPoll::LongPoll(ClientState &state, const Request &request)
 
 void LongPoll::awaitChoice(const Request &request)
 {
-    m_waiting = connect(m_state, &ClientState::chosen, this, [this, request](const auto &error) {
+    m_waiting = connect(m_client, &Client::chosen, this, [this, request](const auto &error) {
         disconnect(m_waiting);
         if (error)
             failLater(*error);
         else
             begin(request);
     });
-    m_state->choose();
+    m_client->choose();
 }
 
 void LongPoll::begin(const Request &request)
 {
-    m_endpoint = request.endpoint.isEmpty() ? m_state->route.endpoints.current() : request.endpoint;
-    m_exchange = std::make_unique<Exchange>(m_state->polls.lane(), m_state->route, m_endpoint, request, 0,
-                                            pollConnectTime);
+    m_endpoint = request.endpoint.isEmpty() ? m_client->endpoint() : request.endpoint;
+    m_exchange = std::make_unique<Exchange>(m_client->m_polls.lane(), m_client->m_route, m_endpoint, request,
+                                            0, pollConnectTime);
     connect(m_exchange.get(), &Exchange::opened, this, [this](const Headers &headers) {
-        if (m_state && !m_state->verify(m_endpoint, headers.clusterId)) {
+        if (m_client && !m_client->verify(m_endpoint, headers.clusterId)) {
             m_exchange->disconnect(this);
             return exchangeFinished(ClusterIdentity::mismatch(RequestFate::Answered), false);
         }
@@ -62,8 +62,8 @@ void LongPoll::exchangeFinished(const Result<Response> &response, bool wasCut)
     m_hasBody = m_exchange->hasBody();
     m_exchange.release()->deleteLater(); // it is the sender
     if (response || wasCut) {
-        if (m_state)
-            m_state->answered(m_endpoint, headers);
+        if (m_client)
+            m_client->noteAnswer(m_endpoint, headers);
         if (response)
             emit finished(*response);
         else
@@ -71,7 +71,7 @@ void LongPoll::exchangeFinished(const Result<Response> &response, bool wasCut)
         return;
     }
     const QPointer<LongPoll> self(this);
-    const Error error = m_state ? m_state->failed(m_endpoint, response.error()) : response.error();
+    const Error error = m_client ? m_client->noteFailure(m_endpoint, response.error()) : response.error();
     if (self)
         emit finished(error);
 }
@@ -95,8 +95,8 @@ void LongPoll::timeOver()
     Error error{.kind = ErrorKind::Timeout,
                 .fate = RequestFate::MaybeSent,
                 .detail = QStringLiteral("a poll was not answered in its time")};
-    if (m_state && !wasWaiting)
-        error = m_state->failed(m_endpoint, error);
+    if (m_client && !wasWaiting)
+        error = m_client->noteFailure(m_endpoint, error);
     if (self)
         emit finished(error);
 }

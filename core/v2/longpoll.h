@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/v2/clientstate.h"
+#include "core/v2/exchange.h"
 
 #include <QTimer>
 
@@ -15,7 +15,7 @@ class LongPoll final : public Poll
     Q_DISABLE_COPY_MOVE(LongPoll)
 
 public:
-    LongPoll(ClientState &state, const Request &request);
+    LongPoll(Client &client, const Request &request);
 
     [[nodiscard]] bool hasBody() const override { return m_hasBody || (m_exchange && m_exchange->hasBody()); }
 
@@ -28,7 +28,7 @@ private:
     void failLater(const Error &error);
     void closeLater();
 
-    QPointer<ClientState> m_state;
+    QPointer<Client> m_client;
     QUrl m_endpoint;
     std::unique_ptr<Exchange> m_exchange; // null after the end, and while the poll waits for an endpoint
     QMetaObject::Connection m_waiting;    // until an endpoint is chosen
