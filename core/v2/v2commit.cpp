@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/v2/v2commit.h"
 
+#include "core/v2/answers.h"
 #include "core/v2/v2conditions.h"
 #include "core/v2/v2entries.h"
 
@@ -74,14 +75,13 @@ void V2Commit::askVersion()
     m_version = v2::ServerApi(m_keys.sharedClient()).version();
     m_version.then(this, [this](const Result<v2::ServerVersion> &version) {
         if (!version) {
-            Error error = version.error();
-            error.fate = RequestFate::NotSent; // the write
-            fail(error);
+            finish(v2::notSent(version.error()));
         } else if (!version->isAtLeast(2, 3)) {
-            fail({.kind = ErrorKind::Unsupported,
-                  .detail =
-                      QStringLiteral("etcd %1 cannot renew a time to live without telling watchers; 2.3 can")
-                          .arg(version->server)});
+            finish(Error{
+                .kind = ErrorKind::Unsupported,
+                .detail =
+                    QStringLiteral("etcd %1 cannot renew a time to live without telling watchers; 2.3 can")
+                        .arg(version->server)});
         } else {
             act();
         }
@@ -148,9 +148,7 @@ void V2Commit::read()
 void V2Commit::wasRead(const Result<v2::KeysAnswer> &answer)
 {
     if (!answer) {
-        Error error = answer.error();
-        error.fate = RequestFate::NotSent; // the write
-        fail(error);
+        finish(v2::notSent(answer.error()));
         return;
     }
     std::optional<Entry> entry;
@@ -159,7 +157,7 @@ void V2Commit::wasRead(const Result<v2::KeysAnswer> &answer)
     m_readAt = {answer->headers.etcdIndex};
     if (entry && (entry->kind == Entry::Kind::Directory) != m_isDirectory) {
         if (put()) {
-            fail(inTheWay(!m_isDirectory));
+            finish(inTheWay(!m_isDirectory));
             return;
         }
         entry.reset();
@@ -179,9 +177,9 @@ void V2Commit::wasRead(const Result<v2::KeysAnswer> &answer)
 void V2Commit::putOver(const std::optional<Entry> &entry)
 {
     if (!entry && put()->keepValue) {
-        fail({.kind = ErrorKind::NotFound,
-              .v2Code = KeyNotFound,
-              .detail = QStringLiteral("there is no key whose value could be kept")});
+        finish(Error{.kind = ErrorKind::NotFound,
+                     .v2Code = KeyNotFound,
+                     .detail = QStringLiteral("there is no key whose value could be kept")});
         return;
     }
     v2::SetOptions options;
@@ -201,9 +199,9 @@ void V2Commit::putOver(const std::optional<Entry> &entry)
 void V2Commit::putDirectory(bool exists)
 {
     if (put()->keepValue && !exists) {
-        fail({.kind = ErrorKind::NotFound,
-              .v2Code = KeyNotFound,
-              .detail = QStringLiteral("there is no such directory")});
+        finish(Error{.kind = ErrorKind::NotFound,
+                     .v2Code = KeyNotFound,
+                     .detail = QStringLiteral("there is no such directory")});
         return;
     }
     if (put()->keepValue && put()->timeToLive.kind == TimeToLive::Kind::Keep) {
@@ -251,7 +249,7 @@ void V2Commit::written(const Result<v2::KeysAnswer> &answer)
     step.removed = put() ? 0 : 1;
     if ((put() ? put()->wantPrevious : remove().wantPrevious) && answer->previous)
         step.entries.push_back(v2entries::entry(*answer->previous));
-    finish({.succeeded = true, .position = {answer->node.modifiedIndex}, .steps = {step}});
+    finish(TransactionResult{.succeeded = true, .position = {answer->node.modifiedIndex}, .steps = {step}});
 }
 
 void V2Commit::writeFailed(const Error &error)
@@ -259,7 +257,7 @@ void V2Commit::writeFailed(const Error &error)
     const bool isAbsent = error.v2Code == KeyNotFound || (error.v2Code == NotAFile && !put());
     const bool isCompare = error.v2Code == CompareFailed || error.v2Code == AlreadyExists || isAbsent;
     if (!isCompare || error.mayHaveHappened()) {
-        fail(error);
+        finish(error);
     } else if (m_readAt.isValid()) { // somebody was faster
         if (m_attempts < mostAttempts)
             read();
@@ -268,7 +266,7 @@ void V2Commit::writeFailed(const Error &error)
     } else if (isAbsent && !put() && m_transaction.conditions.empty()) {
         read(); // at which index it is absent
     } else if (m_transaction.conditions.empty()) {
-        fail(error);
+        finish(error);
     } else if (error.v2Code == AlreadyExists) {
         read(); // of the other kind? Then the conditions say nothing about it
     } else {
@@ -280,7 +278,7 @@ void V2Commit::writeFailed(const Error &error)
 void V2Commit::refused()
 {
     if (m_transaction.failure.empty()) {
-        finish({.succeeded = false, .position = m_readAt, .steps = {}});
+        finish(TransactionResult{.succeeded = false, .position = m_readAt, .steps = {}});
         return;
     }
     m_call = m_keys.get(m_key, {.wantAbsence = true});
@@ -288,31 +286,24 @@ void V2Commit::refused()
         if (!answer) {
             Error error = answer.error();
             error.fate = RequestFate::Answered; // the write: it was refused
-            fail(error);
+            finish(error);
             return;
         }
         StepResult step;
         if (!answer->isAbsent && answer->node.isDirectory == m_isDirectory)
             step.entries.push_back(v2entries::entry(answer->node));
-        finish({.succeeded = false,
-                .position = {answer->headers.etcdIndex},
-                .steps = std::vector<StepResult>(m_transaction.failure.size(), step)});
+        finish(TransactionResult{.succeeded = false,
+                                 .position = {answer->headers.etcdIndex},
+                                 .steps = std::vector<StepResult>(m_transaction.failure.size(), step)});
     });
 }
 
 void V2Commit::nothingToDo()
 {
-    finish({.succeeded = true, .position = m_readAt, .steps = {StepResult()}});
+    finish(TransactionResult{.succeeded = true, .position = m_readAt, .steps = {StepResult()}});
 }
 
-void V2Commit::fail(const Error &error)
-{
-    deleteLater();
-    const auto promise = m_promise;
-    promise.finish(error);
-}
-
-void V2Commit::finish(TransactionResult result)
+void V2Commit::finish(Result<TransactionResult> result)
 {
     deleteLater();
     const auto promise = m_promise;

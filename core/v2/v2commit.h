@@ -46,8 +46,7 @@ private:
     void writeFailed(const Error &error);
     void refused();
     void nothingToDo();
-    void fail(const Error &error);
-    void finish(TransactionResult result);
+    void finish(Result<TransactionResult> result);
 
     v2::KeysApi m_keys;
     Transaction m_transaction;
