@@ -7,10 +7,10 @@
 #include "core/datadir/boltwriter.h"
 #include "core/datadir/replay/storedmessage.h"
 #include "core/snapshot/snapshotcontents.h"
+#include "core/store/sha256.h"
+#include "core/store/snapshotstream.h"
 
 #include <QUuid>
-
-#include <openssl/evp.h>
 
 #include <algorithm>
 #include <memory>
@@ -22,34 +22,6 @@ namespace etcdscope {
 namespace {
 
 constexpr qsizetype writtenPieceSize = qsizetype(1024) * 1024;
-
-/// Computes a SHA-256 with OpenSSL. QCryptographicHash in Qt 6.4 does not use the CPU's SHA instructions, and
-/// takes five times as long.
-class FileDigest final
-{
-public:
-    static constexpr qsizetype size = 32;
-
-    FileDigest() { m_isValid = m_hash && EVP_DigestInit_ex(m_hash.get(), EVP_sha256(), nullptr) == 1; }
-
-    void add(QByteArrayView bytes)
-    {
-        m_isValid = m_isValid && EVP_DigestUpdate(m_hash.get(), bytes.data(), size_t(bytes.size())) == 1;
-    }
-
-    [[nodiscard]] QByteArray finish()
-    {
-        QByteArray digest(size, '\0');
-        const bool isMade =
-            m_isValid &&
-            EVP_DigestFinal_ex(m_hash.get(), reinterpret_cast<uchar *>(digest.data()), nullptr) == 1;
-        return isMade ? digest : QByteArray();
-    }
-
-private:
-    std::unique_ptr<EVP_MD_CTX, decltype(&EVP_MD_CTX_free)> m_hash{EVP_MD_CTX_new(), EVP_MD_CTX_free};
-    bool m_isValid = false;
-};
 
 QByteArray revisionAsStored(qint64 main, qint64 sub)
 {
@@ -233,12 +205,12 @@ Result<WrittenSnapshot> writeSnapshot(const SnapshotContents &contents,
         false, [&written](QByteArrayView pages) { written.bytes += pages.size(); }, isFailed);
     if (!metaPages)
         return unreadable;
-    written.bytes += metaPages->size() + FileDigest::size;
+    written.bytes += metaPages->size() + SnapshotStream::checksumSize;
     progress.done = 0;
     progress.total = written.bytes;
 
     WholeFile::Writer file(path, WholeFile::Rights::Owner);
-    FileDigest digest;
+    Sha256 digest;
     QByteArray piece = *metaPages;
     Result<void> result;
     const auto flush = [&] {
@@ -302,15 +274,8 @@ Result<void> checkWrittenSnapshot(const QString &path, const WrittenSnapshot &wr
         found.users != written.users)
         return Error::local(QStringLiteral("it does not have what was written"));
 
-    const qint64 end = written.bytes - FileDigest::size;
-    FileWindow window(contents.file);
-    FileDigest digest;
-    progress.total = end;
-    for (qint64 offset = 0; offset < end && !progress.isCancelled; offset += writtenPieceSize) {
-        digest.add(window.bytes(offset, std::min(qint64(writtenPieceSize), end - offset)).value_or(""));
-        progress.done = offset;
-    }
-    if (window.bytes(end, FileDigest::size).value_or("-").toByteArray() != digest.finish())
+    progress.total = contents.checksumOffset;
+    if (!contents.matchesChecksum(progress))
         return Error::local(QStringLiteral("its SHA-256 differs"));
     return {};
 }

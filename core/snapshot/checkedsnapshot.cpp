@@ -3,12 +3,10 @@
 
 #include "core/base/background.h"
 #include "core/snapshot/snapshotcontents.h"
+#include "core/store/sha256.h"
 #include "core/store/snapshotstream.h"
 
-#include <openssl/evp.h>
-
 #include <algorithm>
-#include <array>
 
 namespace etcdscope {
 
@@ -20,27 +18,24 @@ public:
     [[nodiscard]] Checksum step(const RawFile &file, qint64 end)
     {
         constexpr int piecesInStep = 16;
-        if (m_done == 0 && (!m_hash || EVP_DigestInit_ex(m_hash.get(), EVP_sha256(), nullptr) != 1))
-            return Checksum::Unreadable;
         for (int i = 0; i < piecesInStep && m_done < end; ++i) {
             const qint64 size = std::min(qint64(m_piece.size()), end - m_done);
             if (!file.read(m_done, m_piece.data(), size))
                 return Checksum::Unreadable;
-            EVP_DigestUpdate(m_hash.get(), m_piece.data(), size_t(size));
+            m_hash.add({m_piece.data(), size});
             m_done += size;
         }
         if (m_done < end)
             return Checksum::Checking;
-        std::array<char, SnapshotStream::checksumSize> stored{};
-        std::array<char, SnapshotStream::checksumSize> found{};
-        if (!file.read(end, stored.data(), qint64(stored.size())) || file.hasChanged() ||
-            EVP_DigestFinal_ex(m_hash.get(), reinterpret_cast<uchar *>(found.data()), nullptr) != 1)
+        const QByteArray found = m_hash.finish();
+        QByteArray stored(SnapshotStream::checksumSize, '\0');
+        if (found.isEmpty() || !file.read(end, stored.data(), stored.size()) || file.hasChanged())
             return Checksum::Unreadable;
         return found == stored ? Checksum::Fits : Checksum::Differs;
     }
 
 private:
-    std::unique_ptr<EVP_MD_CTX, decltype(&EVP_MD_CTX_free)> m_hash{EVP_MD_CTX_new(), EVP_MD_CTX_free};
+    Sha256 m_hash;
     std::vector<char> m_piece = std::vector<char>(256 * 1024);
     qint64 m_done = 0;
 };

@@ -5,9 +5,6 @@
 #include "core/snapshot/boltsalvager.h"
 #include "core/snapshot/snapshotcontents.h"
 #include "core/snapshot/treesurvey.h"
-#include "core/store/snapshotstream.h"
-
-#include <openssl/evp.h>
 
 #include <algorithm>
 #include <array>
@@ -24,24 +21,6 @@ namespace {
 
 constexpr size_t maxGaps = 1'000;
 constexpr qint64 salvagePieceSize = 256 * 1024;
-
-bool matchesStoredChecksum(const RawFile &file, qint64 end, SnapshotProgress &progress)
-{
-    const std::unique_ptr<EVP_MD_CTX, decltype(&EVP_MD_CTX_free)> hash(EVP_MD_CTX_new(), EVP_MD_CTX_free);
-    if (!hash || EVP_DigestInit_ex(hash.get(), EVP_sha256(), nullptr) != 1)
-        return false;
-    FileWindow window(file);
-    for (qint64 offset = 0; offset < end; offset += salvagePieceSize) {
-        const auto piece = window.bytes(offset, std::min(salvagePieceSize, end - offset));
-        if (!piece || progress.isCancelled)
-            return false;
-        EVP_DigestUpdate(hash.get(), piece->data(), size_t(piece->size()));
-        progress.done = offset;
-    }
-    std::array<char, SnapshotStream::checksumSize> found{};
-    return EVP_DigestFinal_ex(hash.get(), reinterpret_cast<uchar *>(found.data()), nullptr) == 1 &&
-           window.bytes(end, SnapshotStream::checksumSize) == QByteArrayView(found.data(), found.size());
-}
 
 /// The offset at which the trailing zeros of the file's first `end` bytes begin. `end` if there are none.
 qint64 startOfLastZeros(const RawFile &file, qint64 end, const SnapshotProgress &progress)
@@ -83,8 +62,7 @@ public:
         // Otherwise it is verified after opening. If pages are lost, it cannot match and is skipped.
         const bool isAsked = m_contents.facts.choice.keys != RecoveryChoice::Keys::Best;
         if (hasChecksum && !findings.hasLost && (looksDamaged() || isAsked)) {
-            m_contents.isChecksumVerified =
-                matchesStoredChecksum(m_file, m_contents.checksumOffset, m_progress);
+            m_contents.isChecksumVerified = m_contents.matchesChecksum(m_progress);
             if (!m_contents.isChecksumVerified) {
                 if (!findings.hasAlignedZeros)
                     markGarbled(QStringLiteral("checksum mismatch"));

@@ -6,6 +6,7 @@
 #include "core/snapshot/packedsnapshot.h"
 #include "core/snapshot/salvage.h"
 #include "core/snapshot/storedrecords.h"
+#include "core/store/sha256.h"
 #include "core/store/snapshotstream.h"
 
 #include <QCoreApplication>
@@ -210,6 +211,21 @@ std::optional<SnapshotFault> readIntactDatabase(SnapshotContents &contents, Snap
     if (!contents.order.build(progress.isCancelled))
         return SnapshotFault{SnapshotFault::Kind::Cancelled};
     return std::nullopt;
+}
+
+bool SnapshotContents::matchesChecksum(SnapshotProgress &progress) const
+{
+    constexpr qint64 pieceSize = 256 * 1024;
+    FileWindow window(file);
+    Sha256 hash;
+    for (qint64 offset = 0; offset < checksumOffset; offset += pieceSize) {
+        const auto piece = window.bytes(offset, std::min(pieceSize, checksumOffset - offset));
+        if (!piece || progress.isCancelled)
+            return false;
+        hash.add(*piece);
+        progress.done = offset;
+    }
+    return window.bytes(checksumOffset, SnapshotStream::checksumSize) == QByteArrayView(hash.finish());
 }
 
 void SnapshotContents::makeEmpty()

@@ -66,6 +66,8 @@ struct SnapshotContents final
     [[nodiscard]] bool keepChosenKeys(SnapshotProgress &progress);
     /// Whether a SHA-256 follows the database.
     [[nodiscard]] bool hasChecksum() const { return checksumOffset > 0; }
+    /// Reads the whole database. Also false if the file cannot be read, or the work is cancelled.
+    [[nodiscard]] bool matchesChecksum(SnapshotProgress &progress) const;
 
     RawFile file;
     SnapshotFacts facts;

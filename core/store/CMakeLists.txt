@@ -29,6 +29,7 @@ etcdscope_room(
   recovery.h
   salvagedstore.h
   services.h
+  sha256.h
   snapshotinfo.h
   snapshotreceiver.cpp
   snapshotreceiver.h

@@ -2,6 +2,7 @@
 #include "core/store/snapshotreceiver.h"
 
 #include "core/base/background.h"
+#include "core/store/sha256.h"
 #include "core/store/snapshotstream.h"
 
 #include <QByteArray>
@@ -11,35 +12,23 @@
 #include <optional>
 #include <utility>
 
-#include <openssl/evp.h>
-
 namespace etcdscope {
 
 struct SnapshotReceiver::Work
 {
     bool hashAndWritePiece(qsizetype databaseBytes, qint64 databaseSize)
     {
-        if (!std::exchange(isStarted, true))
-            isHashing = hash && EVP_DigestInit_ex(hash.get(), EVP_sha256(), nullptr) == 1;
-        isHashing = isHashing && EVP_DigestUpdate(hash.get(), piece.constData(), size_t(databaseBytes)) == 1;
+        hash.add(QByteArrayView(piece).first(databaseBytes));
         checksum += QByteArrayView(piece).sliced(databaseBytes);
         return sink({.bytes = piece, .databaseBytes = databaseBytes, .databaseSize = databaseSize});
     }
 
-    [[nodiscard]] bool matchesChecksum() const
-    {
-        QByteArray found(SnapshotStream::checksumSize, '\0');
-        return isHashing &&
-               EVP_DigestFinal_ex(hash.get(), reinterpret_cast<uchar *>(found.data()), nullptr) == 1 &&
-               found == checksum;
-    }
+    [[nodiscard]] bool matchesChecksum() { return !checksum.isEmpty() && hash.finish() == checksum; }
 
     Sink sink;
     QByteArray piece;
     QByteArray checksum;
-    std::unique_ptr<EVP_MD_CTX, decltype(&EVP_MD_CTX_free)> hash{EVP_MD_CTX_new(), EVP_MD_CTX_free};
-    bool isStarted = false;
-    bool isHashing = false;
+    Sha256 hash;
 };
 
 SnapshotReceiver::SnapshotReceiver(std::unique_ptr<SnapshotStream> stream, Sink sink)
