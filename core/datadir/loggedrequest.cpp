@@ -3,6 +3,7 @@
 
 #include "core/base/wire.h"
 #include "core/datadir/logrecord.h"
+#include "core/snapshot/storedrecords.h"
 
 #include <QByteArrayList>
 #include <QJsonArray>
@@ -21,37 +22,12 @@ namespace etcdscope {
 
 namespace {
 
+using stored::MessageFields;
+
 constexpr int maxTxnDepth = 128; // deeper transactions are rejected; 128 is etcd's default --max-txn-ops
 // A request with more comparisons and operations than this is not decoded. That bounds the memory, because a
 // decoded one can need 100 times its encoded size.
 constexpr int maxTxnParts = 200'000;
-
-/// Reads fields 1 to 8 of a protobuf message. A field that is absent or has another type reads as 0 or empty.
-class LoggedMessage final
-{
-public:
-    explicit LoggedMessage(QByteArrayView message)
-    {
-        m_isValid = wire::readFields(message, [this](const wire::Head &head, QByteArrayView contents) {
-            if (head.field < m_numbers.size()) {
-                m_numbers[head.field] = head.type == wire::Type::Varint ? head.value : 0;
-                m_contents[head.field] = contents;
-            }
-            return true;
-        });
-    }
-
-    [[nodiscard]] bool isValid() const { return m_isValid; }
-    [[nodiscard]] quint64 id(size_t field) const { return m_numbers[field]; }
-    [[nodiscard]] qint64 number(size_t field) const { return qint64(m_numbers[field]); }
-    [[nodiscard]] QByteArrayView view(size_t field) const { return m_contents[field]; }
-    [[nodiscard]] QByteArray bytes(size_t field) const { return m_contents[field].toByteArray(); }
-
-private:
-    std::array<quint64, 9> m_numbers = {};
-    std::array<QByteArrayView, 9> m_contents = {};
-    bool m_isValid = false;
-};
 
 /// `name` must be a string literal, because it is not copied.
 void nameRequest(LoggedRequest &request, LoggedRequest::Kind kind, const char *name)
@@ -63,7 +39,7 @@ void nameRequest(LoggedRequest &request, LoggedRequest::Kind kind, const char *n
 bool readLoggedComparison(QByteArrayView bytes, LoggedRequest::Comparison &comparison)
 {
     using Comparison = LoggedRequest::Comparison;
-    const LoggedMessage message(bytes);
+    const MessageFields message(bytes);
     if (message.id(1) > 3 || message.id(2) > 4)
         return false;
     comparison.test = Comparison::Test(message.id(1));
@@ -109,7 +85,7 @@ bool readLoggedStep(quint32 operation, QByteArrayView bytes, LoggedRequest::Step
         };
         return depth <= maxTxnDepth && wire::readFields(bytes, takePart);
     }
-    const LoggedMessage message(bytes);
+    const MessageFields message(bytes);
     step.key = message.bytes(1);
     if (operation == 2) {
         step.kind = Put;
@@ -155,8 +131,8 @@ bool readConfChange(QByteArrayView data, LoggedRequest &request)
         nameRequest(request, LoggedRequest::Kind::Member, "member-change");
         return isValid;
     }
-    const LoggedMessage message(data);
-    const LoggedMessage change(isFirstForm ? QByteArrayView() : message.view(2));
+    const MessageFields message(data);
+    const MessageFields change(isFirstForm ? QByteArrayView() : message.view(2));
     const quint64 type = isFirstForm ? message.id(2) : change.id(1);
     constexpr std::array names{"member-add", "member-remove", "member-update", "learner-add"};
     if (type >= names.size())
@@ -192,7 +168,7 @@ bool isV2Key(const QByteArray &path)
 
 bool readV2Request(QByteArrayView bytes, LoggedRequest &request)
 {
-    const LoggedMessage message(bytes);
+    const MessageFields message(bytes);
     const char *const name = nameOfV2Method(message.view(2));
     if (name == nullptr)
         return false;
@@ -214,7 +190,7 @@ bool readV2Request(QByteArrayView bytes, LoggedRequest &request)
     return message.isValid();
 }
 
-bool readAccessRequest(quint32 field, const LoggedMessage &message, LoggedRequest &request)
+bool readAccessRequest(quint32 field, const MessageFields &message, LoggedRequest &request)
 {
     struct Form
     {
@@ -249,7 +225,7 @@ bool readAccessRequest(quint32 field, const LoggedMessage &message, LoggedReques
     if (field == 1104 || field == 1105 || field == 1204)
         request.detail = message.bytes(2);
     else if (field == 1203)
-        request.detail = LoggedMessage(message.view(2)).bytes(2);
+        request.detail = MessageFields(message.view(2)).bytes(2);
     return true;
 }
 
@@ -258,13 +234,13 @@ bool readLoggedCheckpoints(QByteArrayView bytes, LoggedRequest &request)
     return wire::readFields(bytes, [&request](const wire::Head &head, QByteArrayView contents) {
         if (head.field != 1)
             return true;
-        const LoggedMessage checkpoint(contents);
+        const MessageFields checkpoint(contents);
         request.checkpoints.push_back({checkpoint.number(1), checkpoint.number(2)});
         return checkpoint.isValid() && request.checkpoints.size() <= maxTxnParts;
     });
 }
 
-bool readPublishedMember(const LoggedMessage &message, LoggedRequest &request)
+bool readPublishedMember(const MessageFields &message, LoggedRequest &request)
 {
     request.memberId = message.id(1);
     return wire::readFields(message.view(2), [&request](const wire::Head &head, QByteArrayView contents) {
@@ -288,7 +264,7 @@ bool readRequestBody(quint32 field, QByteArrayView bytes, QByteArrayView entry, 
         nameRequest(request, request.step.kind, std::array{"range", "put", "delete", "txn"}[field - 3]);
         return isRead;
     }
-    const LoggedMessage message(bytes);
+    const MessageFields message(bytes);
     if (!message.isValid())
         return false;
     switch (field) {
@@ -357,7 +333,7 @@ bool readNormalEntry(QByteArrayView data, LoggedRequest &request)
     });
     if (isBareV2)
         return readV2Request(data, request);
-    const LoggedMessage sender(header);
+    const MessageFields sender(header);
     if (!isValid || !sender.isValid() || bodies != 1 || !readRequestBody(field, body, data, request))
         return false;
     request.user = sender.bytes(2);

@@ -18,21 +18,14 @@ struct ProtobufFields
     ProtobufFields operator[](quint32 field) const
     {
         ProtobufFields found{{}, 0, isBroken};
-        const char *const end = bytes.data() + bytes.size();
-        for (const char *at = bytes.data(); at != end;) {
-            wire::Head head;
-            const bool isRead = wire::readHead(at, end, head) == wire::Outcome::Ok;
-            const quint64 size = head.type == wire::Type::Length ? head.value : 0;
-            if (!isRead || size > quint64(end - at)) {
-                isBroken = true;
-                break;
-            }
+        const bool isRead = wire::readFields(bytes, [&](const wire::Head &head, QByteArrayView contents) {
             if (head.field == field) {
-                found.bytes = {at, qsizetype(size)};
+                found.bytes = contents;
                 found.number = head.type == wire::Type::Varint ? head.value : 0;
             }
-            at += size;
-        }
+            return true;
+        });
+        isBroken = isBroken || !isRead;
         return found;
     }
 };

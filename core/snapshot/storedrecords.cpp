@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/snapshot/storedrecords.h"
 
-#include "core/base/wire.h"
-
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
@@ -18,45 +16,14 @@ constexpr qint64 largestRevision = qint64(1) << 62; // leaves room to calculate
 constexpr qint64 longestLease = 9'000'000'000;      // seconds; etcd's MaxLeaseTTL
 constexpr qsizetype largestMember = 1024 * 1024;
 
-/// Calls `take(field, number, contents)` for each field of a protobuf message. A field has either a number or
-/// contents. Returns false when the message is malformed.
-template<class Take> bool readFields(QByteArrayView message, Take take)
-{
-    const char *at = message.data();
-    const char *const end = at + message.size();
-    while (at != end) {
-        wire::Head head;
-        if (wire::readHead(at, end, head) != wire::Outcome::Ok)
-            return false;
-        if (head.type != wire::Type::Length) {
-            take(head.field, qint64(head.value), QByteArrayView());
-            continue;
-        }
-        if (head.value > quint64(end - at))
-            return false;
-        take(head.field, 0, QByteArrayView(at, qsizetype(head.value)));
-        at += head.value;
-    }
-    return true;
-}
-
 std::optional<Permission> permission(QByteArrayView message)
 {
     enum Type { Read, Write, ReadWrite };
-    qint64 type = Read;
-    QByteArrayView key;
-    QByteArrayView end;
-    const bool isRead = readFields(message, [&](quint32 field, qint64 number, QByteArrayView contents) {
-        if (field == 1)
-            type = number;
-        else if (field == 2)
-            key = contents;
-        else if (field == 3)
-            end = contents;
-    });
-    if (!isRead)
+    const MessageFields fields(message);
+    if (!fields.isValid())
         return std::nullopt;
-    return Permission{.range = permittedRange(key.toByteArray(), end.toByteArray()),
+    const qint64 type = fields.number(1);
+    return Permission{.range = permittedRange(fields.bytes(2), fields.bytes(3)),
                       .reads = type == Read || type == ReadWrite,
                       .writes = type == Write || type == ReadWrite};
 }
@@ -87,8 +54,9 @@ std::optional<Revision> revision(QByteArrayView bytes)
                                                          qint64 offset)
 {
     StoredVersion read;
-    const bool isRead = readFields(message, [&](quint32 field, qint64 number, QByteArrayView contents) {
-        switch (field) {
+    const bool isRead = wire::readFields(message, [&](const wire::Head &head, QByteArrayView contents) {
+        const qint64 number = head.type == wire::Type::Length ? 0 : qint64(head.value);
+        switch (head.field) {
         case 1:
             read.key = contents;
             break;
@@ -111,6 +79,7 @@ std::optional<Revision> revision(QByteArrayView bytes)
         default:
             break;
         }
+        return true;
     });
     if (!isRead || read.key.isEmpty())
         return std::nullopt;
@@ -123,21 +92,19 @@ std::optional<Revision> revision(QByteArrayView bytes)
 
 std::optional<qint64> grantedTime(QByteArrayView message)
 {
-    qint64 seconds = 0;
-    const bool isRead = readFields(message, [&seconds](quint32 field, qint64 number, QByteArrayView) {
-        if (field == 2)
-            seconds = number;
-    });
+    const MessageFields fields(message);
     // etcd also corrects the time when it loads a lease.
-    return isRead ? std::optional(std::clamp<qint64>(seconds, 1, longestLease)) : std::nullopt;
+    return fields.isValid() ? std::optional(std::clamp<qint64>(fields.number(2), 1, longestLease))
+                            : std::nullopt;
 }
 
 std::optional<QByteArrayList> rolesOfUser(QByteArrayView message)
 {
     QByteArrayList roles;
-    const bool isRead = readFields(message, [&roles](quint32 field, qint64, QByteArrayView contents) {
-        if (field == 3 && !contents.isEmpty())
+    const bool isRead = wire::readFields(message, [&roles](const wire::Head &head, QByteArrayView contents) {
+        if (head.field == 3 && !contents.isEmpty())
             roles += contents.toByteArray();
+        return true;
     });
     std::sort(roles.begin(), roles.end());
     return isRead ? std::optional(roles) : std::nullopt;
@@ -146,16 +113,15 @@ std::optional<QByteArrayList> rolesOfUser(QByteArrayView message)
 std::optional<PermissionList> permissionsOfRole(QByteArrayView message)
 {
     PermissionList list;
-    bool areRead = true;
-    const bool isRead = readFields(message, [&](quint32 field, qint64, QByteArrayView contents) {
-        if (field != 2)
-            return;
-        if (const std::optional<Permission> one = permission(contents))
+    const bool isRead = wire::readFields(message, [&list](const wire::Head &head, QByteArrayView contents) {
+        if (head.field != 2)
+            return true;
+        const std::optional<Permission> one = permission(contents);
+        if (one)
             mergePermission(list, *one);
-        else
-            areRead = false;
+        return one.has_value();
     });
-    return isRead && areRead ? std::optional(list) : std::nullopt;
+    return isRead ? std::optional(list) : std::nullopt;
 }
 
 /// The JSON has the id too, but as a number that a double cannot hold.
@@ -177,16 +143,13 @@ std::optional<Member> member(QByteArrayView hexadecimalId, QByteArrayView json)
 
 std::optional<Alarm> alarm(QByteArrayView message)
 {
-    Alarm read;
-    const bool isRead = readFields(message, [&read](quint32 field, qint64 number, QByteArrayView) {
-        if (field == 1)
-            read.memberId = quint64(number);
-        else if (field == 2)
-            read.kind = number == 1   ? QByteArrayLiteral("NOSPACE")
-                        : number == 2 ? QByteArrayLiteral("CORRUPT")
-                                      : QByteArray::number(number);
-    });
-    return isRead ? std::optional(read) : std::nullopt;
+    const MessageFields fields(message);
+    const qint64 type = fields.number(2);
+    const QByteArray kind = type == 0   ? QByteArray()
+                            : type == 1 ? QByteArrayLiteral("NOSPACE")
+                            : type == 2 ? QByteArrayLiteral("CORRUPT")
+                                        : QByteArray::number(type);
+    return fields.isValid() ? std::optional(Alarm{fields.id(1), kind}) : std::nullopt;
 }
 
 } // namespace etcdscope::stored
