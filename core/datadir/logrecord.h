@@ -23,6 +23,9 @@ struct LogRecord
         PastEnd, ///< the file ends inside the record
         Malformed,
         Unreadable,
+        // read() does not look at the data, so only SegmentScan finds these.
+        WrongChecksum,
+        WrongContents,
     };
     enum class Type : quint8 { None, Metadata, Entry, HardState, Checksum, Snapshot };
 

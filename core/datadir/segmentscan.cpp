@@ -68,17 +68,17 @@ public:
     {
         while (m_offset < m_reported + logChunkBytes || reportProgress(m_offset)) {
             LogRecord record = LogRecord::read(m_window, m_size, m_offset);
-            Problem problem = scanRecord(record);
-            if (problem == Problem::Unreadable) { // retry: perhaps only the read-ahead hit a bad sector
+            Status status = scanRecord(record);
+            if (status == Status::Unreadable) { // retry: perhaps only the read-ahead hit a bad sector
                 record = LogRecord::read(m_window, m_size, m_offset);
-                problem = scanRecord(record);
+                status = scanRecord(record);
             }
-            if (problem == Problem::None) {
+            if (status == Status::Ok) {
                 m_offset = record.end;
-            } else if (problem == Problem::Zero && m_offset > 0 && offsetOfTrailingZeros() <= m_offset) {
+            } else if (status == Status::Zero && m_offset > 0 && offsetOfTrailingZeros() <= m_offset) {
                 m_scan.checksumAfter = m_checksum;
                 break;
-            } else if (!skipDamage(record, problem)) {
+            } else if (!skipDamage(record, status)) {
                 break;
             }
         }
@@ -88,7 +88,7 @@ public:
     }
 
 private:
-    enum class Problem { None, Zero, PastEnd, Frame, Checksum, Contents, Unreadable };
+    using Status = LogRecord::Status;
     struct Resumption
     {
         qint64 offset = 0;
@@ -102,42 +102,32 @@ private:
         return !m_progress.isCancelled;
     }
 
-    Problem scanRecord(const LogRecord &record)
+    Status scanRecord(const LogRecord &record)
     {
-        switch (record.status) {
-        case LogRecord::Status::Ok:
-            break;
-        case LogRecord::Status::Zero:
-            return Problem::Zero;
-        case LogRecord::Status::PastEnd:
-            return Problem::PastEnd;
-        case LogRecord::Status::Malformed:
-            return Problem::Frame;
-        case LogRecord::Status::Unreadable:
-            return Problem::Unreadable;
-        }
+        if (record.status != Status::Ok)
+            return record.status;
         if (record.type == LogRecord::Type::Checksum) {
             if (record.dataSize > 0)
-                return Problem::Contents;
+                return Status::WrongContents;
             if (m_offset == 0)
                 m_checksum = record.checksum;
-            return record.checksum == m_checksum ? Problem::None : Problem::Checksum;
+            return record.checksum == m_checksum ? Status::Ok : Status::WrongChecksum;
         }
         const std::optional<QByteArrayView> bytes = m_window.bytes(record.dataOffset, record.dataSize);
         if (!bytes)
-            return Problem::Unreadable;
+            return Status::Unreadable;
         m_computed = crc32c(*bytes, m_checksum);
         if (m_computed != record.checksum)
-            return Problem::Checksum;
+            return Status::WrongChecksum;
         const qint64 synced = m_entryBeforeState;
         const std::optional<LogRecordData> data = LogRecordData::read(*bytes);
         if (!data || !addRecordData(record.type, *data))
-            return Problem::Contents;
+            return Status::WrongContents;
         // etcd syncs after it has written entries and a hard state. So a record after that hard state proves
         // that those entries reached the disk.
         m_scan.syncedOffset = std::max(m_scan.syncedOffset, synced);
         m_checksum = m_computed;
-        return Problem::None;
+        return Status::Ok;
     }
 
     bool addRecordData(LogRecord::Type type, const LogRecordData &data)
@@ -229,20 +219,20 @@ private:
     }
 
     /// etcd's own rule: a record in the last segment is torn if one of its sectors is zeroed or missing.
-    bool isTornForEtcd(const LogRecord &record, Problem problem)
+    bool isTornForEtcd(const LogRecord &record, Status status)
     {
         if (!m_isLast)
             return false;
-        if (problem == Problem::Frame || problem == Problem::Checksum)
+        if (status == Status::Malformed || status == Status::WrongChecksum)
             return !zeroSectors(m_offset + LogRecord::frameBytes, record.end, 1).empty();
-        return problem == Problem::Zero || problem == Problem::PastEnd;
+        return status == Status::Zero || status == Status::PastEnd;
     }
 
     bool hasValidRecordAt(const Resumption &candidate)
     {
         m_searchBudget -= 64;
         const LogRecord record = LogRecord::read(m_probe, m_size, candidate.offset);
-        if (record.status != LogRecord::Status::Ok || record.dataSize == 0)
+        if (record.status != Status::Ok || record.dataSize == 0)
             return false;
         m_searchBudget -= record.dataSize;
         const std::optional<QByteArrayView> bytes = m_probe.bytes(record.dataOffset, record.dataSize);
@@ -251,10 +241,10 @@ private:
 
     /// Finds the first record after the damage that verifies. Each record's header has the running CRC. So a
     /// record can be verified from the previous record's header, even if that record's data is lost.
-    std::optional<Resumption> findResumption(const LogRecord &damaged, Problem problem)
+    std::optional<Resumption> findResumption(const LogRecord &damaged, Status status)
     {
         // Perhaps only the record's stored checksum is damaged, and its data is intact.
-        if (problem == Problem::Checksum && hasValidRecordAt({damaged.end, m_computed}))
+        if (status == Status::WrongChecksum && hasValidRecordAt({damaged.end, m_computed}))
             return Resumption{damaged.end, m_computed};
         for (qint64 offset = m_offset; offset < offsetOfTrailingZeros() && m_searchBudget > 0;
              offset += LogRecord::frameBytes) {
@@ -262,16 +252,15 @@ private:
                 break;
             const LogRecord record = LogRecord::read(m_window, m_size, offset);
             // After a read error, skip to the next chunk, because each try is slow on a failing disk.
-            if (record.status == LogRecord::Status::Unreadable)
+            if (record.status == Status::Unreadable)
                 offset = (offset / logChunkBytes + 1) * logChunkBytes - LogRecord::frameBytes;
-            else if (record.status == LogRecord::Status::Ok &&
-                     hasValidRecordAt({record.end, record.checksum}))
+            else if (record.status == Status::Ok && hasValidRecordAt({record.end, record.checksum}))
                 return Resumption{record.end, record.checksum};
         }
         return std::nullopt;
     }
 
-    RaftLogFault faultOf(const LogRecord &record, Problem problem, const std::optional<Resumption> &next)
+    RaftLogFault faultOf(const LogRecord &record, Status status, const std::optional<Resumption> &next)
     {
         using enum RaftLogFault::Kind;
         RaftLogFault fault{.offset = m_offset};
@@ -279,37 +268,37 @@ private:
             std::max<qint64>(std::max(offsetOfTrailingZeros(), next ? next->offset : 0) - m_offset, 0);
         fault.damagedBytes = next ? next->offset - m_offset : fault.bytes;
         fault.zeros = zeroSectors(m_offset, m_offset + fault.damagedBytes, 16);
-        fault.passesFileEnd = problem == Problem::PastEnd && record.end > 0;
-        if (problem == Problem::Zero) {
+        fault.passesFileEnd = status == Status::PastEnd && record.end > 0;
+        if (status == Status::Zero) {
             fault.detail = fault.bytes == 0 ? u"the segment is empty"_s : u"zeros in place of a record"_s;
             fault.kind = fault.bytes == 0 && !m_isLast ? CutShort : Malformed;
-        } else if (problem == Problem::PastEnd) {
+        } else if (status == Status::PastEnd) {
             fault.detail = u"a record is longer than the rest of the file"_s;
             fault.kind = next || m_isLast ? Malformed : CutShort;
-        } else if (problem == Problem::Checksum) {
+        } else if (status == Status::WrongChecksum) {
             fault.detail = u"crc mismatch"_s;
             fault.kind = WrongChecksum;
-        } else if (problem == Problem::Unreadable) {
+        } else if (status == Status::Unreadable) {
             fault.detail = u"the file cannot be read here"_s;
             fault.kind = Unreadable;
         } else {
-            fault.detail = problem == Problem::Frame ? u"a record does not fit its frame"_s
-                                                     : u"a record does not fit its type"_s;
+            fault.detail = status == Status::Malformed ? u"a record does not fit its frame"_s
+                                                       : u"a record does not fit its type"_s;
         }
         return fault;
     }
 
     /// Records the damage, and moves to the next record that verifies. False if there is none.
-    bool skipDamage(const LogRecord &record, Problem problem)
+    bool skipDamage(const LogRecord &record, Status status)
     {
         m_scan.events.push_back({.kind = Event::Kind::Damage,
-                                 .isTornForEtcd = isTornForEtcd(record, problem),
+                                 .isTornForEtcd = isTornForEtcd(record, status),
                                  .before = m_scan.state,
                                  .index = m_offset});
         const std::optional<Resumption> next =
-            m_searchBudget > 0 ? findResumption(record, problem) : std::nullopt;
+            m_searchBudget > 0 ? findResumption(record, status) : std::nullopt;
         if (m_scan.faults.size() < maxFaults)
-            m_scan.faults.push_back(faultOf(record, problem, next));
+            m_scan.faults.push_back(faultOf(record, status, next));
         if (next) {
             m_offset = next->offset;
             m_checksum = next->checksum;
