@@ -4,8 +4,6 @@
 #include "core/snapshot/snapshotcontents.h"
 
 #include <algorithm>
-#include <compare>
-#include <string_view>
 
 namespace etcdscope {
 
@@ -119,28 +117,12 @@ std::optional<bool> DatabaseHistory::evaluateComparison(const LoggedRequest::Com
     const State state = stateOf(comparison.key, at);
     if (!state.isKnown)
         return std::nullopt;
-    const StoredVersion version = state.version.value_or(StoredVersion());
-    std::strong_ordering order = std::strong_ordering::equal;
-    if (comparison.target == Target::Value) {
-        if (!state.version)
-            return false; // in etcd, every comparison with the value of a missing key fails
-        const std::optional<QByteArray> value = valueOf(version);
-        if (!value)
-            return std::nullopt;
-        const auto bytes = [](const QByteArray &all) {
-            return std::string_view(all.data(), size_t(all.size()));
-        };
-        order = bytes(*value).compare(bytes(comparison.value)) <=> 0;
-    } else {
-        order = (comparison.target == Target::Version    ? version.version
-                 : comparison.target == Target::Created  ? version.createRevision
-                 : comparison.target == Target::Modified ? version.modRevision
-                                                         : version.lease) <=> comparison.number;
-    }
-    return comparison.test == Test::Equal     ? std::is_eq(order)
-           : comparison.test == Test::Greater ? std::is_gt(order)
-           : comparison.test == Test::Less    ? std::is_lt(order)
-                                              : std::is_neq(order);
+    if (comparison.target != Target::Value)
+        return comparison.holdsFor(state.version.value_or(StoredVersion()), {});
+    if (!state.version)
+        return false; // in etcd, every comparison with the value of a missing key fails
+    const std::optional<QByteArray> value = valueOf(*state.version);
+    return value ? std::optional(comparison.holdsFor(*state.version, *value)) : std::nullopt;
 }
 
 bool DatabaseHistory::mayTakeBranch(const RequestWrites &row, Branch branch,

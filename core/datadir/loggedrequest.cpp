@@ -13,6 +13,7 @@
 
 #include <algorithm>
 #include <array>
+#include <compare>
 #include <utility>
 
 // The field numbers come from etcd's raft_internal.proto, rpc.proto and etcdserver.proto, and from
@@ -362,6 +363,20 @@ void collectKeySteps(const LoggedRequest::Step &step, std::vector<const LoggedRe
 }
 
 } // namespace
+
+bool LoggedRequest::Comparison::holdsFor(const StoredVersion &version, const QByteArray &storedValue) const
+{
+    const qint64 found = target == Target::Created    ? version.createRevision
+                         : target == Target::Modified ? version.modRevision
+                         : target == Target::Lease    ? version.lease
+                                                      : version.version;
+    const std::strong_ordering order =
+        target == Target::Value ? storedValue.compare(value) <=> 0 : found <=> number;
+    return test == Test::Equal     ? std::is_eq(order)
+           : test == Test::Greater ? std::is_gt(order)
+           : test == Test::Less    ? std::is_lt(order)
+                                   : std::is_neq(order);
+}
 
 std::vector<const LoggedRequest::Step *> LoggedRequest::keySteps() const
 {

@@ -9,6 +9,8 @@
 
 namespace etcdscope {
 
+struct StoredVersion;
+
 /// The decoded request of one WAL entry. It does not say whether the request succeeded. It never contains a
 /// password, a password hash or a token.
 struct LoggedRequest
@@ -42,6 +44,9 @@ struct LoggedRequest
         QByteArray rangeEnd = {};
         qint64 number = 0;
         QByteArray value = {};
+
+        /// `storedValue` is the value of `version`. Only Target::Value needs it.
+        [[nodiscard]] bool holdsFor(const StoredVersion &version, const QByteArray &storedValue) const;
     };
     /// A range, a put, a delete or a transaction, by itself or inside a transaction.
     struct Step

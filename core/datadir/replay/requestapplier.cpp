@@ -21,24 +21,6 @@ RequestApplier::Result resultOfVerdict(ReplayVerdict verdict)
     return verdict == ReplayVerdict::Refused ? refusedByEtcd : RequestApplier::Result();
 }
 
-template<class T> bool passesTest(const T &found, LoggedRequest::Comparison::Test test, const T &wanted)
-{
-    using enum LoggedRequest::Comparison::Test;
-    return test == Equal      ? found == wanted
-           : test == NotEqual ? found != wanted
-           : test == Less     ? found < wanted
-                              : wanted < found;
-}
-
-qint64 comparedNumber(const StoredVersion &version, LoggedRequest::Comparison::Target target)
-{
-    using enum LoggedRequest::Comparison::Target;
-    return target == Created    ? version.createRevision
-           : target == Modified ? version.modRevision
-           : target == Lease    ? version.lease
-                                : version.version;
-}
-
 /// Whether the database has lost its current revision, or a bucket that any request's outcome may depend on.
 bool hasLostState(const SnapshotContents &database)
 {
@@ -192,15 +174,13 @@ std::optional<bool> RequestApplier::evaluateComparison(const LoggedRequest::Comp
     const bool isOfValue = comparison.target == LoggedRequest::Comparison::Target::Value;
     const std::vector<StoredVersion> versions = m_keys.within(range);
     if (versions.empty())
-        return !isOfValue && passesTest<qint64>(0, comparison.test, comparison.number);
+        return !isOfValue && comparison.holdsFor({}, {});
     for (const StoredVersion &version : versions) {
         const std::optional<QByteArray> value =
             isOfValue ? m_keys.valueOf(version, comparison.value.size() + 1) : QByteArray();
         if (!value)
             return std::nullopt;
-        if (isOfValue
-                ? !passesTest(*value, comparison.test, comparison.value)
-                : !passesTest(comparedNumber(version, comparison.target), comparison.test, comparison.number))
+        if (!comparison.holdsFor(version, *value))
             return false;
     }
     return true;
