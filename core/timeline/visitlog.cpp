@@ -14,8 +14,6 @@
 #include <QLockFile>
 
 #include <algorithm>
-#include <array>
-#include <tuple>
 #include <utility>
 
 namespace etcdscope {
@@ -99,21 +97,6 @@ void VisitLog::withdrawConsent()
     emit visitsChanged();
 }
 
-/// The only place that changes m_state. Returns false if `trigger` has no effect in the present state.
-bool VisitLog::advanceState(Trigger trigger)
-{
-    constexpr std::array transitions{std::tuple(State::ReadingFile, Trigger::FileRead, State::Checking),
-                                     std::tuple(State::Checking, Trigger::VisitsChecked, State::Settled),
-                                     std::tuple(State::Settled, Trigger::HistoryReplaced, State::Checking)};
-    for (const auto &[from, cause, to] : transitions) {
-        if (from == m_state && cause == trigger) {
-            m_state = to;
-            return true;
-        }
-    }
-    return false;
-}
-
 /// Reads the file, merges the visit `own` into it, and writes it back. Every tab does this, so the lock is
 /// held only meanwhile. It is a QLockFile, because a FileClaim cannot wait for another holder.
 VisitLog::Exchange VisitLog::mergeIntoFile(StoredFile &file, const SavedVisit &own,
@@ -169,8 +152,9 @@ void VisitLog::applyFileResult(const Exchange &result)
 {
     if (result.problem && (result.problem != Problem::NotWritten || !std::exchange(m_hasFailed, true)))
         emit problemFound(*result.problem, result.detail);
-    if (!advanceState(Trigger::FileRead))
+    if (m_state != State::ReadingFile)
         return;
+    m_state = State::Checking;
     m_readAt = QDateTime::currentMSecsSinceEpoch();
     for (const SavedVisit &visit : result.saved.visits) {
         if (isSavingToDisk() && visit.id != m_present.id)
@@ -231,7 +215,8 @@ void VisitLog::beginNewVisit()
     m_status.reset();
     m_unpaired.reset();
     m_answers = 0;
-    advanceState(Trigger::HistoryReplaced);
+    if (m_state == State::Settled)
+        m_state = State::Checking;
     emit visitsChanged();
 }
 
@@ -344,8 +329,10 @@ void VisitLog::checkEarlierVisits()
         addVisitsToClock();
     if (isChanged && isRestored)
         synchronizeFile();
-    if (m_answers >= (isInDoubt ? patience : 1) && advanceState(Trigger::VisitsChecked))
+    if (m_answers >= (isInDoubt ? patience : 1) && m_state == State::Checking) {
+        m_state = State::Settled;
         isChanged = true;
+    }
     if (isChanged)
         emit visitsChanged();
 }

@@ -57,10 +57,8 @@ private:
         Checking, ///< the earlier visits are loaded, and wait for the cluster's status
         Settled,
     };
-    enum class Trigger { FileRead, VisitsChecked, HistoryReplaced };
     struct Exchange;
 
-    bool advanceState(Trigger trigger);
     [[nodiscard]] static Exchange mergeIntoFile(StoredFile &file, const SavedVisit &own,
                                                 const QSet<QUuid> &restored);
     void synchronizeFile();
