@@ -42,115 +42,87 @@ void coarsenFigures(FigurePoints &points, qint64 now)
     points = std::move(coarse);
 }
 
-} // namespace
-
-class Timeline::Private final
+/// Searches from the end, because the events that still change are mostly the newest.
+template<class Events> auto findEvent(Events &events, quint64 id)
 {
-public:
-    void insert(TimelineEvent event)
-    {
-        auto &events = contents.events;
-        const auto place = std::ranges::upper_bound(events, event.latest, {}, &TimelineEvent::latest);
-        events.insert(place, std::move(event));
-        if (events.size() > maxEvents) {
-            // Drop the oldest finished event. If most events are from the watch, drop one of those, so that a
-            // client that writes in bursts all day cannot push out elections and alarms.
-            constexpr auto watch = TimelineEvent::Source::Watch;
-            const bool isFlooded =
-                size_t(std::ranges::count(events, watch, &TimelineEvent::source)) > maxEvents / 2;
-            const auto oldest = std::ranges::find_if(events, [isFlooded](const TimelineEvent &one) {
-                return !one.isOngoing && (!isFlooded || one.source == watch);
-            });
-            events.erase(oldest == events.end() ? events.begin() : oldest);
-            ++contents.droppedEvents;
-        }
-    }
-
-    /// Searches from the end, because the events that still change are mostly the newest.
-    std::vector<TimelineEvent>::iterator find(quint64 id)
-    {
-        auto &events = contents.events;
-        const auto found = std::find_if(events.rbegin(), events.rend(),
-                                        [id](const TimelineEvent &one) { return one.id == id; });
-        return found == events.rend() ? events.end() : std::prev(found.base());
-    }
-
-    /// Finds or creates a chart line. With `maxSeries` lines, a new one replaces a line that got no point for
-    /// a minute. Returns null if none can be replaced.
-    FigurePoints *pointsOf(TimelineChart::Kind kind, const QString &member, qint64 now)
-    {
-        auto &series = contents.series;
-        const auto placeOf = [&] {
-            return std::ranges::partition_point(series, [&](const TimelineContents::Series &one) {
-                return std::tie(one.kind, one.line.member) < std::tie(kind, member);
-            });
-        };
-        if (const auto found = placeOf();
-            found != series.end() && found->kind == kind && found->line.member == member)
-            return &found->line.points;
-        if (series.size() >= maxSeries) {
-            const auto endOf = [](const TimelineContents::Series &one) {
-                return one.line.points.empty() ? 0 : one.line.points.back().span.end;
-            };
-            const auto stalest = std::ranges::min_element(series, {}, endOf);
-            if (now - endOf(*stalest) < 60'000)
-                return nullptr;
-            series.erase(stalest);
-        }
-        return &series.insert(placeOf(), {.kind = kind, .line = {.member = member}})->line.points;
-    }
-
-    void addObservedSpan(TimeSpan span)
-    {
-        auto &seen = contents.seen;
-        const auto first = std::ranges::lower_bound(seen, span.begin, {}, &TimeSpan::end);
-        const auto last = std::ranges::upper_bound(seen, span.end, {}, &TimeSpan::begin);
-        if (first < last)
-            span = {std::min(span.begin, first->begin), std::max(span.end, std::prev(last)->end)};
-        seen.insert(seen.erase(first, last), span);
-        if (seen.size() > maxSeenSpans)
-            seen.erase(seen.begin());
-    }
-
-    TimelineContents contents;
-    quint64 nextId = 1;
-};
-
-Timeline::Timeline(QObject *parent)
-    : QObject(parent)
-    , d(std::make_unique<Private>())
-{
+    const auto found =
+        std::find_if(events.rbegin(), events.rend(), [id](const TimelineEvent &one) { return one.id == id; });
+    return found == events.rend() ? events.end() : std::prev(found.base());
 }
 
-Timeline::~Timeline() = default;
+/// Finds or creates a chart line. With `maxSeries` lines, a new one replaces a line that got no point for
+/// a minute. Returns null if none can be replaced.
+FigurePoints *pointsOf(std::vector<TimelineContents::Series> &series, TimelineChart::Kind kind,
+                       const QString &member, qint64 now)
+{
+    const auto placeOf = [&] {
+        return std::ranges::partition_point(series, [&](const TimelineContents::Series &one) {
+            return std::tie(one.kind, one.line.member) < std::tie(kind, member);
+        });
+    };
+    if (const auto found = placeOf();
+        found != series.end() && found->kind == kind && found->line.member == member)
+        return &found->line.points;
+    if (series.size() >= Timeline::maxSeries) {
+        const auto endOf = [](const TimelineContents::Series &one) {
+            return one.line.points.empty() ? 0 : one.line.points.back().span.end;
+        };
+        const auto stalest = std::ranges::min_element(series, {}, endOf);
+        if (now - endOf(*stalest) < 60'000)
+            return nullptr;
+        series.erase(stalest);
+    }
+    return &series.insert(placeOf(), {.kind = kind, .line = {.member = member}})->line.points;
+}
+
+} // namespace
+
+void Timeline::insert(TimelineEvent event)
+{
+    auto &events = m_contents.events;
+    const auto place = std::ranges::upper_bound(events, event.latest, {}, &TimelineEvent::latest);
+    events.insert(place, std::move(event));
+    if (events.size() > maxEvents) {
+        // Drop the oldest finished event. If most events are from the watch, drop one of those, so that a
+        // client that writes in bursts all day cannot push out elections and alarms.
+        constexpr auto watch = TimelineEvent::Source::Watch;
+        const bool isFlooded =
+            size_t(std::ranges::count(events, watch, &TimelineEvent::source)) > maxEvents / 2;
+        const auto oldest = std::ranges::find_if(events, [isFlooded](const TimelineEvent &one) {
+            return !one.isOngoing && (!isFlooded || one.source == watch);
+        });
+        events.erase(oldest == events.end() ? events.begin() : oldest);
+        ++m_contents.droppedEvents;
+    }
+}
 
 quint64 Timeline::add(TimelineEvent event)
 {
-    const quint64 id = event.id = d->nextId++;
-    d->insert(std::move(event));
+    const quint64 id = event.id = m_nextId++;
+    insert(std::move(event));
     emit eventsChanged();
     return id;
 }
 
 void Timeline::update(const TimelineEvent &event)
 {
-    const auto found = d->find(event.id);
-    if (found == d->contents.events.end())
+    const auto found = findEvent(m_contents.events, event.id);
+    if (found == m_contents.events.end())
         return;
     if (found->latest == event.latest) {
         *found = event;
     } else {
         TimelineEvent moved = event;
-        d->contents.events.erase(found);
-        d->insert(std::move(moved));
+        m_contents.events.erase(found);
+        insert(std::move(moved));
     }
     emit eventsChanged();
 }
 
 void Timeline::remove(quint64 id)
 {
-    if (const auto found = d->find(id); found != d->contents.events.end()) {
-        d->contents.events.erase(found);
+    if (const auto found = findEvent(m_contents.events, id); found != m_contents.events.end()) {
+        m_contents.events.erase(found);
         emit eventsChanged();
     }
 }
@@ -159,7 +131,7 @@ void Timeline::addChartPoint(TimelineChart::Kind kind, const QString &member, Ti
 {
     if (!qIsFinite(value) || span.end < span.begin)
         return;
-    FigurePoints *const found = d->pointsOf(kind, member, span.end);
+    FigurePoints *const found = pointsOf(m_contents.series, kind, member, span.end);
     if (!found)
         return;
     FigurePoints &points = *found;
@@ -173,18 +145,21 @@ void Timeline::addChartPoint(TimelineChart::Kind kind, const QString &member, Ti
 
 void Timeline::addObservedSpan(TimeSpan span)
 {
-    if (span.end >= span.begin)
-        d->addObservedSpan(span);
-}
-
-void Timeline::setQuota(double bytes)
-{
-    d->contents.quota = bytes;
+    if (span.end < span.begin)
+        return;
+    auto &seen = m_contents.seen;
+    const auto first = std::ranges::lower_bound(seen, span.begin, {}, &TimeSpan::end);
+    const auto last = std::ranges::upper_bound(seen, span.end, {}, &TimeSpan::begin);
+    if (first < last)
+        span = {std::min(span.begin, first->begin), std::max(span.end, std::prev(last)->end)};
+    seen.insert(seen.erase(first, last), span);
+    if (seen.size() > maxSeenSpans)
+        seen.erase(seen.begin());
 }
 
 void Timeline::changeEvents(const std::function<void(TimelineEvent &)> &change)
 {
-    std::ranges::for_each(d->contents.events, change);
+    std::ranges::for_each(m_contents.events, change);
     emit eventsChanged();
 }
 
@@ -195,59 +170,39 @@ void Timeline::forgetRevisions()
 
 quint64 Timeline::addEarlierContents(TimelineContents earlier)
 {
-    const quint64 firstId = d->nextId;
+    const quint64 firstId = m_nextId;
     for (TimelineEvent &event : earlier.events)
-        event.id = d->nextId++;
+        event.id = m_nextId++;
     if (!std::ranges::is_sorted(earlier.events, {}, &TimelineEvent::latest))
         std::ranges::stable_sort(earlier.events, {}, &TimelineEvent::latest);
-    TimelineContents own = std::exchange(d->contents, std::move(earlier));
+    TimelineContents own = std::exchange(m_contents, std::move(earlier));
 
-    d->contents.droppedEvents += own.droppedEvents;
+    m_contents.droppedEvents += own.droppedEvents;
     for (TimelineEvent &event : own.events)
-        d->insert(std::move(event));
+        insert(std::move(event));
     for (const TimeSpan &span : own.seen)
-        d->addObservedSpan(span);
+        addObservedSpan(span);
     for (const TimelineContents::Series &series : own.series) {
         for (const TimelineChart::Point &point : series.line.points)
             addChartPoint(series.kind, series.line.member, point.span, point.value);
     }
     if (own.quota > 0)
-        d->contents.quota = own.quota;
+        m_contents.quota = own.quota;
     emit eventsChanged();
     return firstId;
 }
 
-const TimelineContents &Timeline::contents() const
-{
-    return d->contents;
-}
-
 const TimelineEvent *Timeline::find(quint64 id) const
 {
-    const auto found = id == 0 ? d->contents.events.end() : d->find(id);
-    return found == d->contents.events.end() ? nullptr : &*found;
-}
-
-const std::vector<TimelineEvent> &Timeline::events() const
-{
-    return d->contents.events;
-}
-
-qint64 Timeline::droppedEvents() const
-{
-    return d->contents.droppedEvents;
-}
-
-const std::vector<TimeSpan> &Timeline::observedSpans() const
-{
-    return d->contents.seen;
+    const auto found = id == 0 ? m_contents.events.end() : findEvent(m_contents.events, id);
+    return found == m_contents.events.end() ? nullptr : &*found;
 }
 
 std::vector<TimelineChart> Timeline::charts(TimeSpan span, int points) const
 {
     const qint64 width = std::max<qint64>(span.end - span.begin, 0) / std::max(points, 1) + 1;
     std::vector<TimelineChart> charts;
-    for (const TimelineContents::Series &series : d->contents.series) {
+    for (const TimelineContents::Series &series : m_contents.series) {
         TimelineChart::Line line{.member = series.line.member};
         for (const TimelineChart::Point &point : series.line.points) {
             if (point.span.begin > span.end)
@@ -260,7 +215,7 @@ std::vector<TimelineChart> Timeline::charts(TimeSpan span, int points) const
         if (charts.empty() || charts.back().kind != series.kind)
             charts.push_back(
                 {.kind = series.kind,
-                 .limit = series.kind == TimelineChart::Kind::DatabaseSize ? d->contents.quota : 0});
+                 .limit = series.kind == TimelineChart::Kind::DatabaseSize ? m_contents.quota : 0});
         charts.back().lines.push_back(std::move(line));
     }
     return charts;

@@ -7,7 +7,6 @@
 #include <QString>
 
 #include <functional>
-#include <memory>
 #include <vector>
 
 namespace etcdscope {
@@ -79,8 +78,7 @@ public:
     static constexpr size_t maxSeries = 96;
     static constexpr size_t maxPoints = 4'096; ///< per chart line; older points are then merged
 
-    explicit Timeline(QObject *parent = nullptr);
-    ~Timeline() override;
+    Timeline() = default;
 
     quint64 add(TimelineEvent event);
     /// Replaces the event with the same id, if it is still there.
@@ -90,7 +88,7 @@ public:
     void addChartPoint(TimelineChart::Kind kind, const QString &member, TimeSpan span, double value);
     void addObservedSpan(TimeSpan span);
     /// The lowest quota of the members, in bytes.
-    void setQuota(double bytes);
+    void setQuota(double bytes) { m_contents.quota = bytes; }
     /// Calls `change` for each event. `change` must not modify `id` or `latest`.
     void changeEvents(const std::function<void(TimelineEvent &)> &change);
     /// Sets the revisions of all events to 0. Call it after a restore, which invalidates them.
@@ -98,13 +96,14 @@ public:
     /// Adds the timeline of an earlier session. Its events get consecutive ids. Returns the first id.
     quint64 addEarlierContents(TimelineContents earlier);
 
-    [[nodiscard]] const TimelineContents &contents() const;
+    [[nodiscard]] const TimelineContents &contents() const { return m_contents; }
     /// Null if there is no such event. Valid until the events change.
     [[nodiscard]] const TimelineEvent *find(quint64 id) const;
-    [[nodiscard]] const std::vector<TimelineEvent> &events() const; ///< sorted by `latest`
-    [[nodiscard]] qint64 droppedEvents() const;
+    /// Sorted by `latest`.
+    [[nodiscard]] const std::vector<TimelineEvent> &events() const { return m_contents.events; }
+    [[nodiscard]] qint64 droppedEvents() const { return m_contents.droppedEvents; }
     /// The periods in which a tab observed the cluster, oldest first. Nothing was recorded outside them.
-    [[nodiscard]] const std::vector<TimeSpan> &observedSpans() const;
+    [[nodiscard]] const std::vector<TimeSpan> &observedSpans() const { return m_contents.seen; }
     /// The charts that have a point in `span`. Each line is reduced to at most about `points` points.
     [[nodiscard]] std::vector<TimelineChart> charts(TimeSpan span, int points) const;
 
@@ -112,8 +111,10 @@ signals:
     void eventsChanged();
 
 private:
-    class Private;
-    std::unique_ptr<Private> d;
+    void insert(TimelineEvent event);
+
+    TimelineContents m_contents;
+    quint64 m_nextId = 1;
 };
 
 } // namespace etcdscope

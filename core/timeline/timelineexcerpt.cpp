@@ -231,7 +231,6 @@ void addExcerptEvents(TimelineExcerpt &excerpt, const TimelineSources &sources)
         if (taken[place] ||
             (one.begin != 0 && !touchesSpan(one.begin, std::max(one.begin, one.end), excerpt.span)))
             continue;
-        excerpt.eventsWithoutTime += one.begin == 0 ? 1 : 0;
         excerpt.events.push_back(timelineEventOf(one, place, sources));
         excerpt.events.back().isForeign = foreign[place];
         if (const auto former = formerLeaders.find(place); former != formerLeaders.end())

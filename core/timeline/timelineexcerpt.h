@@ -19,8 +19,8 @@ struct TimelineExcerpt
 {
     TimeSpan span = {};
     /// The events that overlap `span`, oldest first. An event that is both recorded and logged appears once.
+    /// Log events without a time come first.
     std::vector<TimelineEvent> events = {};
-    qint64 eventsWithoutTime = 0;           ///< how many log events have no time; they come first in `events`
     qint64 droppedEvents = 0;               ///< how many old events were dropped because of the limits
     std::vector<TimeSpan> unseen = {};      ///< the periods that neither the tab nor a log covers
     std::vector<TimelineChart> charts = {}; ///< in the order of their kinds; none is empty

@@ -64,7 +64,7 @@ private slots:
         QVERIFY(kinds == std::vector({Kind::Panic, Kind::LeaderChanged, Kind::Started, Kind::LeaderChanged,
                                       Kind::Started, Kind::MemberRestarted, Kind::Compacted}));
         QCOMPARE(ids.size(), kinds.size());
-        QCOMPARE(excerpt.eventsWithoutTime, 1);
+        QCOMPARE(std::ranges::count(excerpt.events, 0, &TimelineEvent::latest), 1);
         QVERIFY(excerpt.events[3].member == u"b" && excerpt.events[3].earliest == at(102));
         QCOMPARE(excerpt.events[5].latest, at(115));
 
