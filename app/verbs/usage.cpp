@@ -129,14 +129,13 @@ private:
     void startEstimate()
     {
         KeySpace &keys = m_source.link().keys();
-        EstimatedUsage::Choice choice{.ranges = m_source.readableRanges(),
-                                      .rules = keys.preferences().rules()};
+        EstimateChoice choice{.ranges = m_source.readableRanges(), .rules = keys.preferences().rules()};
         if (m_member.memberId != 0)
             choice.member = m_member;
         choice.members = m_source.link().members();
         choice.leases = m_source.link().leases();
         choice.askMember = [this] { return m_source.link().maintenance()->status(); };
-        runSurvey(std::make_unique<EstimatedUsage>(keys, std::move(choice)));
+        runSurvey(estimateUsage(keys, std::move(choice)));
     }
 
     void checkFreeSpace()

@@ -31,26 +31,40 @@ constexpr qsizetype maxUncountedBytes = 16 * 1024 * 1024; // the scan pauses whi
 // After this many restarts due to compactions, the estimate avoids another by reading no past revision.
 constexpr int maxFreshStarts = 3;
 
-} // namespace
-
-class EstimatedUsage::Private final : public QObject
+class EstimatedUsage final : public UsageSurvey
 {
 public:
-    Private(EstimatedUsage &survey, KeySpace &keys, Choice choice)
-        : q(survey)
+    EstimatedUsage(KeySpace &keys, EstimateChoice choice)
+        : UsageSurvey(Step::Estimating)
         , m_keys(keys)
         , m_choice(std::move(choice))
         , m_span{m_choice.assumedOldest, 0}
     {
         startAttempt();
     }
-    ~Private() override { *m_isCancelled = true; }
-    Q_DISABLE_COPY_MOVE(Private)
+    ~EstimatedUsage() override { *m_isCancelled = true; }
+    Q_DISABLE_COPY_MOVE(EstimatedUsage)
+
+    void stop() override
+    {
+        if (!isActive())
+            return;
+        cancelWork();
+        setState(State::Stopped);
+    }
+
+    [[nodiscard]] qint64 progress() const override { return m_keysRead; }
+    [[nodiscard]] qint64 total() const override { return m_keysExpected; }
+
+private:
+    using Batch = std::shared_ptr<VersionedBatch>;
+
+    [[nodiscard]] bool mayReadOldRevisions() const { return m_freshStarts < maxFreshStarts; }
 
     void cancelWork()
     {
         *m_isCancelled = true;
-        m_step.cancel();
+        m_stepCall.cancel();
         m_counting.cancel();
         if (m_scan)
             m_scan->stop();
@@ -59,18 +73,10 @@ public:
         m_estimate.reset();
     }
 
-    [[nodiscard]] qint64 keysRead() const { return m_keysRead; }
-    [[nodiscard]] qint64 keysExpected() const { return m_keysExpected; }
-
-private:
-    using Batch = std::shared_ptr<VersionedBatch>;
-
-    [[nodiscard]] bool mayReadOldRevisions() const { return m_freshStarts < maxFreshStarts; }
-
     /// Calls `next` when `call` succeeds. If `call` fails, the attempt is restarted or fails.
     template<class Next> void runStep(Call<void> call, Next next)
     {
-        m_step = std::move(call).then(this, [this, next](const Result<void> &done) {
+        m_stepCall = std::move(call).then(this, [this, next](const Result<void> &done) {
             done ? next() : retryOrFail(done.error(), m_choice.ranges.hull().begin);
         });
     }
@@ -117,7 +123,7 @@ private:
         m_scan = std::make_unique<RangeScan>(m_keys.store(), m_keys.index(),
                                              mayReadOldRevisions() ? OnePosition : Newest);
         m_scan->setGentle(true);
-        connect(m_scan.get(), &RangeScan::received, this, &Private::enqueueBatch);
+        connect(m_scan.get(), &RangeScan::received, this, &EstimatedUsage::enqueueBatch);
         connect(m_scan.get(), &RangeScan::finished, this, [this](const std::optional<Error> &error) {
             m_isScanned = !error;
             error ? retryOrFail(*error, m_scan->failedAt()) : processBatches();
@@ -143,7 +149,7 @@ private:
     /// For each queued batch, reads its keys' versions at the oldest revision, then counts it on a worker.
     void processBatches()
     {
-        if (!m_step.isActive() && !m_unversioned.empty()) {
+        if (!m_stepCall.isActive() && !m_unversioned.empty()) {
             runStep(readOldestVersions(m_keys.store(), m_unversioned.front(), m_span.oldest, this), [this] {
                 m_uncounted.push_back(m_unversioned.front());
                 m_unversioned.pop_front();
@@ -260,8 +266,8 @@ private:
                 return std::make_shared<const UsageReport>(std::exchange(estimate, {})->finish(deleted));
             },
             [this](const std::shared_ptr<const UsageReport> &report) {
-                q.m_report = report;
-                q.setState(State::Finished);
+                m_report = report;
+                setState(State::Finished);
             });
     }
 
@@ -276,14 +282,13 @@ private:
             m_choice.ranges = m_choice.ranges.without(*range);
             startAttempt();
         } else {
-            q.m_error = error;
-            q.setState(State::Failed);
+            m_error = error;
+            setState(State::Failed);
         }
     }
 
-    EstimatedUsage &q;
     KeySpace &m_keys;
-    Choice m_choice;
+    EstimateChoice m_choice;
     HistorySpan m_span;
     std::shared_ptr<std::atomic<bool>> m_isCancelled = std::make_shared<std::atomic<bool>>(false);
     std::shared_ptr<HistoryEstimate> m_estimate;
@@ -291,7 +296,7 @@ private:
     std::deque<Batch> m_unversioned;
     std::vector<Batch> m_uncounted;
     std::vector<DeletedFolder> m_deleted;
-    Call<void> m_step;
+    Call<void> m_stepCall;
     Call<void> m_counting;
     qsizetype m_heldBytes = 0; // the memory of the batches that are not counted yet
     qint64 m_keysRead = 0;
@@ -300,30 +305,11 @@ private:
     bool m_isScanned = false;
 };
 
-EstimatedUsage::EstimatedUsage(KeySpace &keys, Choice choice)
-    : UsageSurvey(Step::Estimating)
-    , d(std::make_unique<Private>(*this, keys, std::move(choice)))
-{
-}
+} // namespace
 
-EstimatedUsage::~EstimatedUsage() = default;
-
-void EstimatedUsage::stop()
+std::unique_ptr<UsageSurvey> estimateUsage(KeySpace &keys, EstimateChoice choice)
 {
-    if (!isActive())
-        return;
-    d->cancelWork();
-    setState(State::Stopped);
-}
-
-qint64 EstimatedUsage::progress() const
-{
-    return d->keysRead();
-}
-
-qint64 EstimatedUsage::total() const
-{
-    return d->keysExpected();
+    return std::make_unique<EstimatedUsage>(keys, std::move(choice));
 }
 
 } // namespace etcdscope

@@ -91,7 +91,7 @@ struct Shrinking
 
 } // namespace
 
-HistoryEstimate::HistoryEstimate(const EstimatedUsage::Choice &choice, HistorySpan span, char separator,
+HistoryEstimate::HistoryEstimate(const EstimateChoice &choice, HistorySpan span, char separator,
                                  std::shared_ptr<std::atomic<bool>> isCancelled)
     : m_span(span)
     , m_ranges(choice.ranges)

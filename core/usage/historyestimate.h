@@ -15,7 +15,7 @@
 
 namespace etcdscope {
 
-/// Does the arithmetic for EstimatedUsage: turns the keys that were read into a report. Use it from one
+/// Does the arithmetic for estimateUsage(): turns the keys that were read into a report. Use it from one
 /// thread at a time, and call add() and finish() on a worker.
 class HistoryEstimate final
 {
@@ -30,7 +30,7 @@ public:
         double weight = 0;
     };
 
-    HistoryEstimate(const EstimatedUsage::Choice &choice, HistorySpan span, char separator,
+    HistoryEstimate(const EstimateChoice &choice, HistorySpan span, char separator,
                     std::shared_ptr<std::atomic<bool>> isCancelled);
 
     void add(const VersionedBatch &batch);

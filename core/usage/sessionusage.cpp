@@ -230,20 +230,20 @@ public:
         const MemberState *const member = q.memberWithLargestDatabase();
         const QUrl address = member && member->answers() ? member->endpoint : QUrl();
         surveyedRanges = keys.feed().ranges();
-        EstimatedUsage::Choice choice{.request = wanted,
-                                      .ranges = surveyedRanges,
-                                      .rules = keys.preferences().rules(),
-                                      .member = member ? member->status : link.pulse().status(),
-                                      .deleted = rates->deletedAfter({oldest}),
-                                      .assumedOldest = oldest,
-                                      .members = link.members(),
-                                      .leases = link.leases()};
+        EstimateChoice choice{.request = wanted,
+                              .ranges = surveyedRanges,
+                              .rules = keys.preferences().rules(),
+                              .member = member ? member->status : link.pulse().status(),
+                              .deleted = rates->deletedAfter({oldest}),
+                              .assumedOldest = oldest,
+                              .members = link.members(),
+                              .leases = link.leases()};
         if (Maintenance *const maintenance = link.maintenance()) {
             choice.askMember = [maintenance, address] {
                 return address.isEmpty() ? maintenance->status() : maintenance->probe(address);
             };
         }
-        setSurvey(std::make_unique<EstimatedUsage>(keys, std::move(choice)), wanted);
+        setSurvey(estimateUsage(keys, std::move(choice)), wanted);
     }
 
     void setSurvey(std::unique_ptr<UsageSurvey> next, const UsageRequest &wanted)

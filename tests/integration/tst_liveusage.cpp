@@ -272,13 +272,13 @@ private slots:
             settings.loadMode = LoadMode::OnDemand;
         }));
         // Without a size nothing is scaled, and no deleted key is looked for.
-        const EstimatedUsage survey(m_session->firstLink()->keys(), {.ranges = KeyRange::all()});
-        ETCDSCOPE_SOON(!survey.isActive());
-        QVERIFY(survey.report());
-        QCOMPARE(survey.report()->total.keys, 300);
-        QCOMPARE(survey.report()->total.oldRevisions, 600);
-        QCOMPARE(survey.report()->total.oldBytes, 60'000);
-        QCOMPARE(survey.report()->fileBytes, 0);
+        const auto survey = estimateUsage(m_session->firstLink()->keys(), {.ranges = KeyRange::all()});
+        ETCDSCOPE_SOON(!survey->isActive());
+        QVERIFY(survey->report());
+        QCOMPARE(survey->report()->total.keys, 300);
+        QCOMPARE(survey->report()->total.oldRevisions, 600);
+        QCOMPARE(survey->report()->total.oldBytes, 60'000);
+        QCOMPARE(survey->report()->fileBytes, 0);
     }
 
     void theHistoryShrinksToWhatIsInUse()
@@ -305,13 +305,13 @@ private slots:
             m_server->etcdctl({"compact", QByteArray::number(51 + starts)});
             return maintenance().status();
         };
-        const EstimatedUsage survey(m_session->firstLink()->keys(),
-                                    {.ranges = KeyRange::all(), .askMember = compactAfterTheSpan});
-        ETCDSCOPE_SOON(!survey.isActive());
-        QVERIFY(survey.report());
+        const auto survey = estimateUsage(m_session->firstLink()->keys(),
+                                          {.ranges = KeyRange::all(), .askMember = compactAfterTheSpan});
+        ETCDSCOPE_SOON(!survey->isActive());
+        QVERIFY(survey->report());
         QCOMPARE(starts, 4);
-        QCOMPARE(survey.report()->total.currentBytes, 1);
-        QVERIFY(survey.report()->total.oldRevisions <= 1);
+        QCOMPARE(survey->report()->total.currentBytes, 1);
+        QVERIFY(survey->report()->total.oldRevisions <= 1);
     }
 
     void aFullClusterNamesItsCulprit()
@@ -348,10 +348,10 @@ private slots:
         QCOMPARE(report.total.oldBytes, 19'000);
         QVERIFY(report.compactionGain(report.at.value) < 40'000); // the other keys may all be current
 
-        const EstimatedUsage survey(m_session->firstLink()->keys(),
-                                    {.ranges = KeyRanges::prefixes({"/a/", "/app/", "/secret/"})});
-        ETCDSCOPE_SOON(!survey.isActive());
-        QVERIFY(survey.report() && survey.report()->ranges == report.ranges);
+        const auto survey = estimateUsage(m_session->firstLink()->keys(),
+                                          {.ranges = KeyRanges::prefixes({"/a/", "/app/", "/secret/"})});
+        ETCDSCOPE_SOON(!survey->isActive());
+        QVERIFY(survey->report() && survey->report()->ranges == report.ranges);
 
         m_usage->measureUsageFromSnapshot();
         QVERIFY(!surveyed());
