@@ -13,8 +13,6 @@ etcdscope_room(
   fileusage.h
   historyestimate.cpp
   historyestimate.h
-  knownmanagers.cpp
-  knownmanagers.h
   pastversions.cpp
   pastversions.h
   proxynamespace.cpp

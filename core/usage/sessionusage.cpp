@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/usage/sessionusage.h"
 
-#include "core/base/call.h"
+#include "core/base/chained.h"
+#include "core/base/onworker.h"
 #include "core/base/steadytime.h"
 #include "core/cluster/clustermonitor.h"
 #include "core/history/historyspan.h"
@@ -12,7 +13,7 @@
 #include "core/session/session.h"
 #include "core/usage/estimatedusage.h"
 #include "core/usage/exactusage.h"
-#include "core/usage/knownmanagers.h"
+#include "core/usage/usagecollector.h"
 #include "core/usage/usagenotes.h"
 
 #include <QByteArray>
@@ -23,6 +24,7 @@
 #include <algorithm>
 #include <cstddef>
 #include <cstdlib>
+#include <map>
 #include <optional>
 #include <utility>
 
@@ -327,7 +329,13 @@ public:
     std::shared_ptr<const UsageReport> forRequest;
     UsageCulprit culprit;
     bool isOfOtherHistory = false;
-    KnownManagers managers{keys, session.snapshot() != nullptr};
+    struct KnownManager
+    {
+        QByteArray name;
+        qint64 askedTime = 0;
+        Call<QByteArray> call;
+    };
+    std::map<QByteArray, KnownManager> managers; // the last writers of a few Kubernetes objects, by key
 
     // The times below are steadyNow() values, except lastCompaction, which is wall-clock time.
     Call<HistorySpan> spanCheck;
@@ -346,8 +354,6 @@ public:
 SessionUsage::SessionUsage(Session &session)
     : d(std::make_unique<Private>(*this, session))
 {
-    connect(&d->managers, &KnownManagers::lastFieldManagerChanged, this,
-            &SessionUsage::liveStatisticsUpdated);
 }
 
 SessionUsage::~SessionUsage()
@@ -513,7 +519,29 @@ std::optional<MemberStatus> SessionUsage::memberStatusIfDbSizeChanged() const
 
 QByteArray SessionUsage::lastFieldManagerOf(const QByteArray &key)
 {
-    return d->managers.lastFieldManagerOf(key);
+    constexpr qint64 managerLifetime = 60'000; // milliseconds until a cached manager is read again
+    constexpr size_t maxKnownManagers = 256;
+    if (key.isEmpty())
+        return {};
+    if (d->managers.size() >= maxKnownManagers && !d->managers.contains(key))
+        d->managers.clear();
+    Private::KnownManager &known = d->managers[key];
+    if (known.askedTime > 0 && (isFile() || steadyNow() - known.askedTime < managerLifetime))
+        return known.name;
+    known.askedTime = steadyNow();
+    known.call = chained<QByteArray>(
+        d->keys.store().get(key, {.isAutomatic = true}), this, [this, key](const Result<ReadResult> &read) {
+            if (!read)
+                return answered<QByteArray>(read.error());
+            return onWorker<QByteArray>(
+                this, [key, value = read->entry.value_or(Entry()).value,
+                       rules = d->keys.preferences().rules()] { return newestManager(key, value, rules); });
+        });
+    known.call.then(this, [this, &known](const Result<QByteArray> &name) {
+        if (name && std::exchange(known.name, *name) != *name)
+            emit liveStatisticsUpdated();
+    });
+    return known.name;
 }
 
 qint64 SessionUsage::lastCompaction() const
