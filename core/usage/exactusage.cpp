@@ -6,7 +6,6 @@
 #include "core/snapshot/scratchfile.h"
 #include "core/snapshot/snapshotcontents.h"
 #include "core/snapshot/snapshotfault.h"
-#include "core/store/snapshotreceiver.h"
 #include "core/store/snapshotstream.h"
 #include "core/usage/fileusage.h"
 #include "core/usage/usagecollector.h"
@@ -21,141 +20,127 @@
 
 namespace etcdscope {
 
-class ExactUsage::Private
+/// The state that workers use, one at a time. Other threads may only use `opening` and `measuring`.
+struct ExactUsage::Work
 {
-public:
-    /// The state that workers use, one at a time. Other threads may only use `opening` and `measuring`.
-    struct Work
+    bool append(const SnapshotReceiver::Piece &piece)
     {
-        bool append(const SnapshotReceiver::Piece &piece)
-        {
-            if (!scratch)
-                fault = scratch.emplace().create(piece.databaseSize);
-            // Leave out the trailing checksum, so that the file has the DB size that the member reports.
-            if (!fault)
-                fault = scratch->append(piece.bytes.first(piece.databaseBytes));
-            return !fault;
-        }
-
-        void measure()
-        {
-            if (scratch) {
-                const std::shared_ptr<SnapshotContents> received = SnapshotContents::create();
-                received->facts.modified = askedAt;
-                scratch->moveTo(received->file);
-                fault = received->readOpenFile(opening);
-                if (fault)
-                    return;
-                contents = received;
-            }
-            report = std::make_shared<UsageReport>();
-            report->memberId = choice.memberId;
-            UsageCollector collector(choice.request, choice.separator, choice.rules, isCancelled);
-            fault = measureFile(*contents, collector, *report, measuring);
-            report->isDamaged = contents->facts.completeness() != Completeness::Complete;
-        }
-
-        Choice choice;
-        qint64 askedAt = QDateTime::currentMSecsSinceEpoch();
-        std::optional<ScratchFile> scratch;
-        std::shared_ptr<const SnapshotContents> contents;
-        std::shared_ptr<UsageReport> report;
-        std::optional<SnapshotFault> fault;
-        SnapshotProgress opening;
-        SnapshotProgress measuring;
-        std::shared_ptr<std::atomic<bool>> isCancelled = std::make_shared<std::atomic<bool>>(false);
-    };
-
-    Private(ExactUsage &owner, Choice choice)
-        : survey(owner)
-    {
-        work->choice = std::move(choice);
-    }
-
-    void measureReceivedOrFail(SnapshotReceiver::Outcome outcome)
-    {
-        switch (outcome) {
-        case SnapshotReceiver::Outcome::Whole:
-            survey.m_step = Step::Reading;
-            measure();
-            survey.setState(State::Running);
-            return;
-        case SnapshotReceiver::Outcome::NotReceived:
-            survey.m_error = receiver->error();
-            break;
-        case SnapshotReceiver::Outcome::Damaged:
-            survey.m_fault = SnapshotFault{SnapshotFault::Kind::Damaged,
-                                           QStringLiteral("the checksum of the snapshot does not fit")};
-            break;
-        case SnapshotReceiver::Outcome::NotWritten:
-            survey.m_fault = work->fault;
-            break;
-        }
-        end(State::Failed);
+        if (!scratch)
+            fault = scratch.emplace().create(piece.databaseSize);
+        // Leave out the trailing checksum, so that the file has the DB size that the member reports.
+        if (!fault)
+            fault = scratch->append(piece.bytes.first(piece.databaseBytes));
+        return !fault;
     }
 
     void measure()
     {
-        inBackground(
-            &survey,
-            [shared = work] {
-                shared->measure();
-                return shared->fault;
-            },
-            [this](const std::optional<SnapshotFault> &fault) {
-                if (!survey.isActive())
-                    return;
-                survey.m_fault = fault;
-                if (!fault) {
-                    survey.m_report = work->report;
-                    contents = work->contents;
-                }
-                end(fault ? State::Failed : State::Finished);
-            });
+        if (scratch) {
+            const std::shared_ptr<SnapshotContents> received = SnapshotContents::create();
+            received->facts.modified = askedAt;
+            scratch->moveTo(received->file);
+            fault = received->readOpenFile(opening);
+            if (fault)
+                return;
+            contents = received;
+        }
+        report = std::make_shared<UsageReport>();
+        report->memberId = choice.memberId;
+        UsageCollector collector(choice.request, choice.separator, choice.rules, isCancelled);
+        fault = measureFile(*contents, collector, *report, measuring);
+        report->isDamaged = contents->facts.completeness() != Completeness::Complete;
     }
 
-    void cancel()
-    {
-        if (receiver)
-            receiver->stop();
-        if (const std::shared_ptr<Work> ended = std::exchange(work, {}))
-            ended->opening.isCancelled = ended->measuring.isCancelled = *ended->isCancelled = true;
-    }
-
-    void end(State state)
-    {
-        cancel();
-        survey.setState(state);
-    }
-
-    ExactUsage &survey;
-    std::shared_ptr<Work> work = std::make_shared<Work>(); // null once the survey has ended
-    std::unique_ptr<SnapshotReceiver> receiver;
+    Choice choice;
+    qint64 askedAt = QDateTime::currentMSecsSinceEpoch();
+    std::optional<ScratchFile> scratch;
     std::shared_ptr<const SnapshotContents> contents;
+    std::shared_ptr<UsageReport> report;
+    std::optional<SnapshotFault> fault;
+    SnapshotProgress opening;
+    SnapshotProgress measuring;
+    std::shared_ptr<std::atomic<bool>> isCancelled = std::make_shared<std::atomic<bool>>(false);
 };
 
 ExactUsage::ExactUsage(std::shared_ptr<const SnapshotContents> contents, Choice choice)
     : UsageSurvey(Step::Reading)
-    , d(std::make_unique<Private>(*this, std::move(choice)))
+    , m_work(std::make_shared<Work>())
 {
-    d->work->contents = std::move(contents);
-    d->measure();
+    m_work->choice = std::move(choice);
+    m_work->contents = std::move(contents);
+    measure();
 }
 
 ExactUsage::ExactUsage(std::unique_ptr<SnapshotStream> stream, Choice choice)
     : UsageSurvey(Step::Receiving)
-    , d(std::make_unique<Private>(*this, std::move(choice)))
+    , m_work(std::make_shared<Work>())
 {
-    d->receiver = std::make_unique<SnapshotReceiver>(
+    m_work->choice = std::move(choice);
+    m_receiver = std::make_unique<SnapshotReceiver>(
         std::move(stream),
-        [work = d->work](const SnapshotReceiver::Piece &piece) { return work->append(piece); });
-    connect(d->receiver.get(), &SnapshotReceiver::finished, this,
-            [this](SnapshotReceiver::Outcome outcome) { d->measureReceivedOrFail(outcome); });
+        [work = m_work](const SnapshotReceiver::Piece &piece) { return work->append(piece); });
+    connect(m_receiver.get(), &SnapshotReceiver::finished, this, &ExactUsage::measureReceivedOrFail);
 }
 
 ExactUsage::~ExactUsage()
 {
-    d->cancel();
+    cancel();
+}
+
+void ExactUsage::measureReceivedOrFail(SnapshotReceiver::Outcome outcome)
+{
+    switch (outcome) {
+    case SnapshotReceiver::Outcome::Whole:
+        m_step = Step::Reading;
+        measure();
+        setState(State::Running);
+        return;
+    case SnapshotReceiver::Outcome::NotReceived:
+        m_error = m_receiver->error();
+        break;
+    case SnapshotReceiver::Outcome::Damaged:
+        m_fault = SnapshotFault{SnapshotFault::Kind::Damaged,
+                                QStringLiteral("the checksum of the snapshot does not fit")};
+        break;
+    case SnapshotReceiver::Outcome::NotWritten:
+        m_fault = m_work->fault;
+        break;
+    }
+    end(State::Failed);
+}
+
+void ExactUsage::measure()
+{
+    inBackground(
+        this,
+        [shared = m_work] {
+            shared->measure();
+            return shared->fault;
+        },
+        [this](const std::optional<SnapshotFault> &fault) {
+            if (!isActive())
+                return;
+            m_fault = fault;
+            if (!fault) {
+                m_report = m_work->report;
+                m_contents = m_work->contents;
+            }
+            end(fault ? State::Failed : State::Finished);
+        });
+}
+
+void ExactUsage::cancel()
+{
+    if (m_receiver)
+        m_receiver->stop();
+    if (const std::shared_ptr<Work> ended = std::exchange(m_work, {}))
+        ended->opening.isCancelled = ended->measuring.isCancelled = *ended->isCancelled = true;
+}
+
+void ExactUsage::end(State state)
+{
+    cancel();
+    setState(state);
 }
 
 std::shared_ptr<const SnapshotContents> ExactUsage::contentsOf(const SnapshotInfo &snapshot)
@@ -171,34 +156,29 @@ ExactUsage::Room ExactUsage::checkDiskSpace(qint64 bytes)
     return {.folder = scratch.folder(), .freeBytes = scratch.freeBytes(), .isEnough = isEnough};
 }
 
-std::shared_ptr<const SnapshotContents> ExactUsage::contents() const
-{
-    return d->contents;
-}
-
 void ExactUsage::stop()
 {
     if (isActive())
-        d->end(State::Stopped);
+        end(State::Stopped);
 }
 
 qint64 ExactUsage::progress() const
 {
     if (step() == Step::Receiving)
-        return d->receiver->receivedBytes();
-    if (!d->work)
+        return m_receiver->receivedBytes();
+    if (!m_work)
         return state() == State::Finished ? total() : 0;
     const auto partOf = [](const SnapshotProgress &progress, qint64 whole) {
         const qint64 all = progress.total;
         return all > 0 ? progress.done * whole / all : 0;
     };
-    const qint64 opening = d->receiver ? total() * 2 / 3 : 0;
-    return partOf(d->work->opening, opening) + partOf(d->work->measuring, total() - opening);
+    const qint64 opening = m_receiver ? total() * 2 / 3 : 0;
+    return partOf(m_work->opening, opening) + partOf(m_work->measuring, total() - opening);
 }
 
 qint64 ExactUsage::total() const
 {
-    return step() == Step::Receiving ? d->receiver->totalBytes() : 1'000;
+    return step() == Step::Receiving ? m_receiver->totalBytes() : 1'000;
 }
 
 } // namespace etcdscope

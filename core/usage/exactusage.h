@@ -2,6 +2,7 @@
 #pragma once
 
 #include "core/preferences/formatrules.h"
+#include "core/store/snapshotreceiver.h"
 #include "core/usage/usagesurvey.h"
 
 #include <QString>
@@ -49,16 +50,23 @@ public:
     [[nodiscard]] static Room checkDiskSpace(qint64 bytes);
 
     /// Once Finished: the parsed file, for reuse by another survey. Holding it keeps a downloaded file alive.
-    [[nodiscard]] std::shared_ptr<const SnapshotContents> contents() const;
+    [[nodiscard]] std::shared_ptr<const SnapshotContents> contents() const { return m_contents; }
 
     void stop() override;
     [[nodiscard]] qint64 progress() const override;
     [[nodiscard]] qint64 total() const override;
 
 private:
-    class Private;
+    struct Work;
 
-    std::unique_ptr<Private> d;
+    void measureReceivedOrFail(SnapshotReceiver::Outcome outcome);
+    void measure();
+    void cancel();
+    void end(State state);
+
+    std::shared_ptr<Work> m_work; // null once the survey has ended
+    std::unique_ptr<SnapshotReceiver> m_receiver;
+    std::shared_ptr<const SnapshotContents> m_contents;
 };
 
 } // namespace etcdscope
