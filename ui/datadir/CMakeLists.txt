@@ -1,8 +1,6 @@
 etcdscope_room(
   ui_datadir
   SOURCES
-  linklabel.cpp
-  linklabel.h
   livesurvivors.cpp
   livesurvivors.h
   longwork.h

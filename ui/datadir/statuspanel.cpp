@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/datadir/statuspanel.h"
 
-#include "ui/datadir/linklabel.h"
 #include "ui/widgets/plaintext.h"
 
 #include <QBoxLayout>
 #include <QEvent>
+#include <QLabel>
 #include <QPainter>
 #include <QStyle>
 
@@ -13,18 +13,41 @@
 
 namespace etcdscope {
 
+namespace {
+
+/// All arguments are plain text. `title` comes first, in bold. `link` is a part of `sentences`, or empty.
+void setLinkedSentences(QLabel &label, const QString &title, const QString &sentences, const QString &link)
+{
+    const qsizetype at = link.isEmpty() ? -1 : sentences.lastIndexOf(link);
+    QString markup = sentences.toHtmlEscaped();
+    if (at >= 0)
+        markup = QStringLiteral("%1<a href='link' style='text-decoration:none'>%2</a>%3")
+                     .arg(sentences.first(at).toHtmlEscaped(), link.toHtmlEscaped(),
+                          sentences.sliced(at + link.size()).toHtmlEscaped());
+    if (!title.isEmpty())
+        markup = QStringLiteral("<b>%1</b> %2").arg(title.toHtmlEscaped(), markup);
+    label.setText(markup);
+    label.setAccessibleName(QString(title + u' ' + sentences).trimmed());
+    label.setTextInteractionFlags(at >= 0 ? Qt::LinksAccessibleByMouse | Qt::LinksAccessibleByKeyboard
+                                          : Qt::TextInteractionFlags());
+}
+
+} // namespace
+
 StatusPanel::StatusPanel(const QString &name, Form form, QWidget *parent)
     : QWidget(parent)
     , m_form(form)
     , m_parts(new QHBoxLayout(this))
     , m_title(makeSentences(name + QLatin1String("Title"), this))
-    , m_text(new LinkLabel(name + QLatin1String("Text"), this))
+    , m_text(makeSentences(name + QLatin1String("Text"), this))
     , m_note(makeSentences(name + QLatin1String("Note"), this))
 {
     setObjectName(name);
     QFont bold = font();
     bold.setBold(true);
     m_title->setFont(bold);
+    m_text->setTextFormat(Qt::RichText); // safe, because setLinkedSentences() escapes all of its texts
+    m_text->installEventFilter(this);
     m_note->setForegroundRole(QPalette::PlaceholderText);
     auto *const lines = new QVBoxLayout;
     lines->setSpacing(2);
@@ -34,7 +57,7 @@ StatusPanel::StatusPanel(const QString &name, Form form, QWidget *parent)
     m_parts->setSpacing(0);
     m_parts->addSpacing(24);
     m_parts->addLayout(lines, 1);
-    connect(m_text, &LinkLabel::linkClicked, this, &StatusPanel::linkClicked);
+    connect(m_text, &QLabel::linkActivated, this, &StatusPanel::linkClicked);
     updateLabels();
 }
 
@@ -57,7 +80,7 @@ void StatusPanel::updateLabels()
     m_parts->setContentsMargins(16, edge, 12, edge + 1);
     m_title->setText(m_content.title);
     m_title->setVisible(isCard);
-    m_text->setSentences(isCard ? QString() : m_content.title, m_content.sentence, m_content.link);
+    setLinkedSentences(*m_text, isCard ? QString() : m_content.title, m_content.sentence, m_content.link);
     m_text->setVisible(!isCard || !m_content.sentence.isEmpty());
     m_note->setText(m_content.note);
     m_note->setVisible(m_form != Form::Line && !m_content.note.isEmpty());
@@ -78,6 +101,16 @@ bool StatusPanel::event(QEvent *event)
         update();
     }
     return QWidget::event(event);
+}
+
+bool StatusPanel::eventFilter(QObject *, QEvent *event)
+{
+    if (event->type() == QEvent::PaletteChange) { // links keep their old colour until the text is set again
+        const QString markup = m_text->text();
+        m_text->clear();
+        m_text->setText(markup);
+    }
+    return false;
 }
 
 void StatusPanel::paintEvent(QPaintEvent *)

@@ -11,8 +11,6 @@ class QLabel;
 
 namespace etcdscope {
 
-class LinkLabel;
-
 /// Shows a glyph, a title, a sentence that may have a link, and a muted note, above a separator line.
 class StatusPanel final : public QWidget
 {
@@ -50,6 +48,7 @@ signals:
 
 protected:
     bool event(QEvent *event) override;
+    bool eventFilter(QObject *watched, QEvent *event) override;
     void paintEvent(QPaintEvent *event) override;
 
 private:
@@ -59,7 +58,7 @@ private:
     Form m_form;
     QHBoxLayout *m_parts;
     QLabel *m_title;
-    LinkLabel *m_text;
+    QLabel *m_text;
     QLabel *m_note;
     int m_glyphTop = 0;
 };
