@@ -64,8 +64,8 @@ public:
         connectFeed();
         connectOwnRequests();
         connect(&session.jobs(), &JobList::changed, &q, [this] { reportMaintenanceSteps(); });
-        // Create the WriteObserver last, so that the ClusterObserver is told of a restore first.
-        writes.emplace(session, timeline, usage);
+        // Observe the writes last, so that the ClusterObserver is told of a restore first.
+        writes = observeWrites(session, timeline, usage);
     }
 
     void connectStore()
@@ -216,7 +216,7 @@ public:
     LogSet logs;
     ClusterObserver observer{timeline};
     std::optional<TimelineKeeper> keeper;
-    std::optional<WriteObserver> writes; // after `keeper`, so it is destroyed before keeper's last save
+    std::unique_ptr<QObject> writes; // after `keeper`, so it is destroyed before keeper's last save
     QTimer confirming;
     qint64 confirmedAt = 0;
     qint64 liveRevision = 0;

@@ -46,33 +46,31 @@ bool isCompactionCall(const Operation &operation)
     return operation.method.endsWith("KV/Compact");
 }
 
-} // namespace
-
-class WriteObserver::Private
+class WriteObserver final : public QObject
 {
 public:
-    Private(WriteObserver &observer, Session &ofSession, Timeline &toTimeline, SessionUsage *ofUsage)
-        : q(observer)
-        , session(ofSession)
+    WriteObserver(Session &ofSession, Timeline &toTimeline, SessionUsage *ofUsage)
+        : session(ofSession)
         , timeline(toTimeline)
         , usage(ofUsage)
         , compactions(toTimeline)
     {
         for (Link *const link : session.links())
             addKeysObserver(link);
-        connect(&session, &Session::linkAdded, &q, [this](Link *link) { addKeysObserver(link); });
-        connect(&session.network(), &NetworkAccess::operationStarted, &q, [this](const Operation &operation) {
-            if (apiWrittenBy(operation))
-                writesUnderWay[operation.id] = operation.started.toMSecsSinceEpoch();
-            else if (isCompactionCall(operation))
-                ++compactionsUnderWay;
-        });
-        connect(&session.network(), &NetworkAccess::operationFinished, &q,
+        connect(&session, &Session::linkAdded, this, [this](Link *link) { addKeysObserver(link); });
+        connect(&session.network(), &NetworkAccess::operationStarted, this,
+                [this](const Operation &operation) {
+                    if (apiWrittenBy(operation))
+                        writesUnderWay[operation.id] = operation.started.toMSecsSinceEpoch();
+                    else if (isCompactionCall(operation))
+                        ++compactionsUnderWay;
+                });
+        connect(&session.network(), &NetworkAccess::operationFinished, this,
                 [this](const Operation &operation) { recordFinishedOperation(operation); });
-        connect(&session.jobs(), &JobList::changed, &q, [this] { recordFinishedSnapshots(); });
+        connect(&session.jobs(), &JobList::changed, this, [this] { recordFinishedSnapshots(); });
         if (usage)
             connectCompactions();
-        connect(&timer, &QTimer::timeout, &q, [this] { tick(); });
+        connect(&timer, &QTimer::timeout, this, [this] { tick(); });
         timer.start(1'000);
     }
 
@@ -86,9 +84,10 @@ public:
     {
         usage->startPollingCompactions();
         const LiveFeed &feed = session.firstLink()->keys().feed();
-        connect(&feed, &LiveFeed::historyReplaced, &q, [this] { compactions.clear(); });
+        connect(&feed, &LiveFeed::historyReplaced, this, [this] { compactions.clear(); });
         connect(
-            usage, &SessionUsage::historySpanRead, &q, [this](qint64 oldest, qint64 newest, qint64 askedAt) {
+            usage, &SessionUsage::historySpanRead, this,
+            [this](qint64 oldest, qint64 newest, qint64 askedAt) {
                 // Ignore the oldest revision while this tab compacts, or another client would get the credit.
                 if (compactionsUnderWay == 0)
                     compactions.addReading({oldest, newest, askedAt, QDateTime::currentMSecsSinceEpoch()});
@@ -164,7 +163,6 @@ public:
                 .words = words};
     }
 
-    WriteObserver &q;
     Session &session;
     Timeline &timeline;
     std::map<Api, std::unique_ptr<KeysObserver>> observers;
@@ -177,11 +175,11 @@ public:
     QTimer timer;
 };
 
-WriteObserver::WriteObserver(Session &session, Timeline &timeline, SessionUsage *usage)
-    : d(std::make_unique<Private>(*this, session, timeline, usage))
-{
-}
+} // namespace
 
-WriteObserver::~WriteObserver() = default;
+std::unique_ptr<QObject> observeWrites(Session &session, Timeline &timeline, SessionUsage *usage)
+{
+    return std::make_unique<WriteObserver>(session, timeline, usage);
+}
 
 } // namespace etcdscope

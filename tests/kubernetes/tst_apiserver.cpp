@@ -432,7 +432,7 @@ private slots:
         Session session(settingsFor({m_etcd.url()}));
         session.open();
         ETCDSCOPE_SOON(isLive(session));
-        const WriteObserver observer(session, timeline, nullptr);
+        const auto observer = observeWrites(session, timeline, nullptr);
         QVERIFY(kubectl(u"delete namespace billing --wait=false"_s));
         const auto deletion = [&timeline] {
             return std::ranges::find(timeline.events(), TimelineEvent::Kind::NamespaceDeleted,

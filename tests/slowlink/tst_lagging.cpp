@@ -101,7 +101,7 @@ private slots:
         const LiveFeed &feed = keys.feed();
         Timeline timeline;
         SessionUsage usage(*session);
-        const WriteObserver observer(*session, timeline, &usage);
+        const auto observer = observeWrites(*session, timeline, &usage);
         OpenKey key(keys);
         key.open("/quiet/a");
         LAGGING_SOON(key.hasValue());

@@ -62,7 +62,7 @@ class TestAppEvents final : public QObject
         Apps &apps = Apps::of(keys());
         if (!QTest::qWaitFor([&] { return apps.at(root).has_value() && !apps.isSearching(); }, 30'000))
             return false;
-        m_observer.emplace(*m_session, m_timeline.emplace(), nullptr);
+        m_observer = observeWrites(*m_session, m_timeline.emplace(), nullptr);
         return true;
     }
 
@@ -214,7 +214,7 @@ private:
     EtcdServer m_server{EtcdServer::hasV2() ? v2Options() : EtcdOptions()};
     std::optional<Session> m_session;
     std::optional<Timeline> m_timeline;
-    std::optional<WriteObserver> m_observer;
+    std::unique_ptr<QObject> m_observer;
 };
 
 ETCDSCOPE_ETCD_TEST_MAIN(TestAppEvents, QCoreApplication)

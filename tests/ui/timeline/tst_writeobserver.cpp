@@ -79,8 +79,8 @@ private slots:
         m_own->open();
         m_narrow->open();
         ETCDSCOPE_SOON(isLive(*m_own) && isLive(*m_narrow));
-        m_observer.emplace(*m_own, m_timeline, &m_usage.emplace(*m_own));
-        m_narrowObserver.emplace(*m_narrow, m_narrowTimeline, &m_narrowUsage.emplace(*m_narrow));
+        m_observer = observeWrites(*m_own, m_timeline, &m_usage.emplace(*m_own));
+        m_narrowObserver = observeWrites(*m_narrow, m_narrowTimeline, &m_narrowUsage.emplace(*m_narrow));
         m_began = QDateTime::currentMSecsSinceEpoch();
     }
 
@@ -167,7 +167,7 @@ private slots:
         ETCDSCOPE_SOON(isLive(session));
         Timeline timeline;
         SessionObservers shared(session);
-        const WriteObserver observer(session, timeline, shared.usage());
+        const auto observer = observeWrites(session, timeline, shared.usage());
         ETCDSCOPE_SOON(!timeline.contents().series.empty());
 
         // The clock learns of a revision that the watch does not bring.
@@ -213,7 +213,7 @@ private slots:
         ETCDSCOPE_SOON(isLive(session));
         Timeline timeline;
         SessionObservers shared(session);
-        const WriteObserver observer(session, timeline, shared.usage());
+        const auto observer = observeWrites(session, timeline, shared.usage());
         session.firstLink()->keys().writer().start(Write::create("/mine", "value"));
         QVERIFY(commit(*writer.firstLink(), {RemoveStep{KeyRange::prefix("/dir/")}}));
         ETCDSCOPE_SOON(timeline.events().size() == 2);
@@ -230,7 +230,7 @@ private slots:
         Session session(settingsFor({server.url()}));
         session.open();
         ETCDSCOPE_SOON(isLive(session));
-        const WriteObserver observer(session, timeline, nullptr);
+        const auto observer = observeWrites(session, timeline, nullptr);
         QVERIFY(commit(*session.firstLink(),
                        {PutStep{"/tenant/namespaces/kube-system", "v", LeaseChoice::detach()}}));
         for (const char *key : {"/app/namespaces/a", "/registry/pods/namespaces/a",
@@ -253,8 +253,8 @@ private:
     std::optional<SessionUsage> m_narrowUsage;
     Timeline m_timeline;
     Timeline m_narrowTimeline;
-    std::optional<WriteObserver> m_observer;
-    std::optional<WriteObserver> m_narrowObserver;
+    std::unique_ptr<QObject> m_observer;
+    std::unique_ptr<QObject> m_narrowObserver;
     qint64 m_began = 0;
 };
 
