@@ -41,32 +41,11 @@ int cellCount(qint64 count)
 
 QString UsageCells::title(UsageColumn column, const UsageGrouping &grouping)
 {
-    switch (column) {
-    case UsageColumn::Name:
-        break;
-    case UsageColumn::Current:
-        return tr("Current");
-    case UsageColumn::Old:
-        return tr("Old revisions");
-    case UsageColumn::Revisions:
-        return tr("Revisions");
-    case UsageColumn::Deleted:
-        return tr("Deleted");
-    case UsageColumn::Overhead:
-        return tr("Key overhead");
-    case UsageColumn::Total:
-        return tr("Total");
-    case UsageColumn::Keys:
-        return tr("Keys");
-    case UsageColumn::Writes:
-        return tr("Writes/s");
-    case UsageColumn::Deletes:
-        return tr("Deletes/s");
-    case UsageColumn::Bytes:
-        return tr("Written");
-    case UsageColumn::Trend:
-        return tr("Last 60 min");
-    }
+    if (column != UsageColumn::Name) // in the order of UsageColumn
+        return QStringList{tr("Keys"),      tr("Current"),      tr("Old revisions"), tr("Revisions"),
+                           tr("Deleted"),   tr("Key overhead"), tr("Total"),         tr("Writes/s"),
+                           tr("Deletes/s"), tr("Written"),      tr("Last 60 min")}
+            .value(int(column) - int(UsageColumn::Keys));
     switch (grouping.kind) {
     case UsageGrouping::Kind::Folder:
         break;
