@@ -64,7 +64,6 @@ private:
                          {.charset = used.charset, .keepsLineEnds = true, .isCancelled = m_isCancelled});
         const CsvLayout layout = csvLayoutOf(m_input->peek(64 * 1024), used.separator, unpackedName(m_path));
         m_facts.text = m_input->facts();
-        m_facts.bytes = m_input->size();
         used.charset = m_facts.text.charset;
         if (!layout.rivals.isEmpty())
             return refuse({.cause = Cause::UnclearSeparator, .detail = QString::fromLatin1(layout.rivals)});
@@ -141,7 +140,6 @@ private:
         bool isRead = m_rows->next(m_row);
         while (isRead && m_row.flaw == CsvRow::Flaw::None && m_row.width() == 0)
             isRead = m_rows->next(m_row);
-        m_facts.bytesRead = m_input->bytesRead();
         if (m_row.flaw == CsvRow::Flaw::TooLong)
             return refuse({.cause = Cause::LongRow, .line = m_row.line, .limit = CsvRows::maxRowBytes});
         if (m_rows->atEnd() && m_input->fault())

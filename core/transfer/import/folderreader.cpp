@@ -36,7 +36,6 @@ public:
             return fail(unreadableInFolder(file.path, value.error()));
         if (value->size() > FolderListing::maxBytes) // the file has grown since it was listed
             return fail(tooLarge(file.path, -1));
-        m_facts.bytesRead += value->size();
         return ImportedKey{file.key, std::move(*value)};
     }
 
@@ -56,7 +55,6 @@ private:
         m_listing = FolderListing::of(m_folder, m_isCancelled.get());
         m_fault = m_listing->fault;
         for (const FolderListing::Item &file : m_listing->files) {
-            m_facts.bytes += file.status.size;
             if (!m_fault && file.status.size > FolderListing::maxBytes)
                 m_fault = tooLarge(file.path, file.status.size);
         }

@@ -125,8 +125,6 @@ struct ImportFacts
     QStringList unusedMembers = {};  ///< names of JSON members that were not imported; at most 10
     QList<SkippedFile> skipped = {}; ///< Folder: the first 1,000 files that are not imported
     qint64 skippedCount = 0;
-    qint64 bytesRead = 0; ///< for progress
-    qint64 bytes = 0;     ///< the size of the file; 0 = unknown
 };
 
 /// Why a file cannot be read any further. A new cause needs a message in ui/text/importfaulttext.cpp.

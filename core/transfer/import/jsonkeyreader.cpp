@@ -29,8 +29,6 @@ std::optional<ImportedKey> JsonKeyReader::next()
     std::optional<ImportedKey> key = read();
     m_hasEnded = !key || m_json.fault();
     m_facts.text = m_json.input().facts();
-    m_facts.bytesRead = m_json.input().bytesRead();
-    m_facts.bytes = m_json.input().size();
     if (m_json.fault())
         return fail(*m_json.fault());
     m_hasPrefix = true;

@@ -35,7 +35,6 @@ public:
         const bool isEnv = m_facts.used.format == ImportFormat::Env;
         const std::optional<Setting> setting =
             isEnv ? m_settings->nextEnvSetting() : m_settings->nextProperty();
-        m_facts.bytesRead = m_settings->bytesRead();
         m_facts.doubtfulLine = m_settings->ambiguousLine();
         m_facts.backtickLine = m_settings->firstLineWithBareBacktick();
         if (m_other) {
@@ -78,7 +77,6 @@ private:
         if (whole.fault)
             fail({.cause = ImportFault::Cause::Text, .line = whole.fault->line, .text = *whole.fault});
         m_text = std::move(whole.utf8);
-        m_facts.bytes = m_text.size();
         const auto use =
             m_facts.used.isLiteral ? SettingsText::Use::LiteralImport : SettingsText::Use::Import;
         m_settings.emplace(m_text, use);
@@ -228,8 +226,6 @@ private:
         const bool isRead = !m_fault && m_input->readLine(bytes, maxLineBytes);
         m_facts.text = m_input->facts();
         m_facts.used.charset = m_facts.text.charset;
-        m_facts.bytes = m_input->size();
-        m_facts.bytesRead = m_input->bytesRead();
         if (!isRead && !m_fault && m_input->fault())
             fail({.cause = ImportFault::Cause::Text,
                   .line = m_input->fault()->line,

@@ -120,7 +120,6 @@ public:
             loadScriptText();
         while (!m_fault) {
             const std::optional<ExactShell::Command> command = m_shell->next();
-            m_facts.bytesRead = m_shell->bytesRead();
             if (!command)
                 break;
             if (writesNoKey(*command))
@@ -141,7 +140,6 @@ private:
         const WholeText whole = readShellText(m_path, maxFileBytes);
         m_facts.text = whole.facts;
         m_facts.used.charset = whole.facts.charset;
-        m_facts.bytes = whole.utf8.size();
         m_variables.room += 16 * whole.utf8.size();
         m_shell.emplace(whole.utf8, m_variables);
         if (whole.fault)

@@ -43,7 +43,6 @@ public:
     }
 
     [[nodiscard]] const std::optional<ImportFault> &fault() const { return m_fault; }
-    [[nodiscard]] qsizetype offset() const { return m_parser.offset(); } ///< for progress
 
 private:
     struct Open

@@ -45,7 +45,6 @@ public:
         }
         if (m_fault)
             return std::nullopt;
-        m_facts.bytesRead = m_facts.bytes * m_events->offset() / std::max<qsizetype>(m_text.size(), 1);
         return std::exchange(m_key, std::nullopt);
     }
 
@@ -81,7 +80,6 @@ private:
             return;
         }
         m_text = std::move(whole.utf8);
-        m_facts.bytes = m_text.size();
         m_events.emplace(m_text);
         readExportHeader();
     }
