@@ -25,7 +25,8 @@ class TestMutatedJsonFiles : public QObject
         part.seconds.push_back(key.seconds);
         QByteArray line;
         appendKeyLine(line, part, 0);
-        const std::optional<ImportedKey> again = jsonReader(ImportFormat::Export, line, {})->next();
+        const std::optional<ImportedKey> again =
+            jsonReader({}, {.format = ImportFormat::Export, .pasted = line})->next();
         return again && again->key == key.key && again->value == key.value && again->lease == key.lease &&
                again->seconds == key.seconds && again->isDirectory == key.isDirectory;
     }
@@ -35,7 +36,7 @@ class TestMutatedJsonFiles : public QObject
     {
         parseMutations(seed.replace('\'', '"'), [format](const QByteArray &bytes) {
             static_cast<void>(recogniseJson(bytes));
-            const std::unique_ptr<KeyReader> reader = jsonReader(format, bytes, {});
+            const std::unique_ptr<KeyReader> reader = jsonReader({}, {.format = format, .pasted = bytes});
             while (const std::optional<ImportedKey> key = reader->next()) {
                 if (!survivesAnExport(*key) || !key->key.startsWith(reader->facts().head.prefix))
                     QTest::qFail("the key changes in an export, or lacks the prefix", __FILE__, __LINE__);

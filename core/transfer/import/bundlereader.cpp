@@ -10,12 +10,7 @@ namespace {
 class BundleReader final : public JsonKeyReader
 {
 public:
-    BundleReader(const JsonOrigin &origin, const ImportChoice &choice)
-        : JsonKeyReader(origin, choice)
-        , m_hasNamespaces(choice.format == ImportFormat::TableCraft)
-        , m_listName(m_hasNamespaces ? "records" : "entries")
-    {
-    }
+    using JsonKeyReader::JsonKeyReader;
 
 private:
     std::optional<ImportedKey> read() override
@@ -128,8 +123,8 @@ private:
 
     enum class Place { Outside, InBundle, InList };
 
-    const bool m_hasNamespaces;
-    const QByteArray m_listName;
+    const bool m_hasNamespaces = m_facts.used.format == ImportFormat::TableCraft;
+    const QByteArray m_listName = m_hasNamespaces ? "records" : "entries";
     JsonRecord m_entry{m_json, {}, {"formatHint"}};
     Place m_place = Place::Outside;
     std::optional<QByteArray> m_namespace;
@@ -142,9 +137,9 @@ private:
 
 } // namespace
 
-std::unique_ptr<KeyReader> bundleReader(const JsonOrigin &origin, const ImportChoice &choice)
+std::unique_ptr<KeyReader> bundleReader(const QString &path, const ImportChoice &choice)
 {
-    return std::make_unique<BundleReader>(origin, choice);
+    return std::make_unique<BundleReader>(path, choice);
 }
 
 } // namespace etcdscope

@@ -29,12 +29,7 @@ QByteArray unescapedCell(QByteArrayView text)
 class CsvReader final : public KeyReader
 {
 public:
-    CsvReader(QString path, const ImportChoice &choice)
-        : KeyReader(choice)
-        , m_path(std::move(path))
-    {
-        m_facts.used.format = ImportFormat::Csv;
-    }
+    using KeyReader::KeyReader;
 
     std::optional<ImportedKey> next() override
     {
@@ -60,8 +55,7 @@ private:
     bool openAndReadHeader()
     {
         ImportChoice &used = m_facts.used;
-        openImportedText(m_input, m_path, used,
-                         {.charset = used.charset, .keepsLineEnds = true, .isCancelled = m_isCancelled});
+        m_input = openImportedText(m_path, used, {.keepsLineEnds = true, .isCancelled = m_isCancelled});
         const CsvLayout layout = csvLayoutOf(m_input->peek(64 * 1024), used.separator, unpackedName(m_path));
         m_facts.text = m_input->facts();
         used.charset = m_facts.text.charset;
@@ -143,7 +137,7 @@ private:
         if (m_row.flaw == CsvRow::Flaw::TooLong)
             return refuse({.cause = Cause::LongRow, .line = m_row.line, .limit = CsvRows::maxRowBytes});
         if (m_rows->atEnd() && m_input->fault())
-            return refuse({.cause = Cause::Text, .line = m_input->fault()->line, .text = *m_input->fault()});
+            return refuse(importFaultOf(*m_input->fault()));
         return isRead;
     }
 
@@ -231,8 +225,7 @@ private:
         }
     }
 
-    const QString m_path;
-    std::optional<TextInput> m_input;
+    std::unique_ptr<TextInput> m_input;
     std::optional<CsvRows> m_rows;
     CsvRow m_row;
     bool m_isRowUnread = false;

@@ -12,8 +12,8 @@ namespace {
 class EtcdctlReader final : public JsonKeyReader
 {
 public:
-    EtcdctlReader(const JsonOrigin &origin, const ImportChoice &choice, bool isScout = false)
-        : JsonKeyReader(origin, choice)
+    EtcdctlReader(const QString &path, const ImportChoice &choice, bool isScout = false)
+        : JsonKeyReader(path, choice)
         , m_isScout(isScout)
     {
     }
@@ -106,7 +106,7 @@ private:
     bool scanResponseForAnyValue()
     {
         if (!m_scout) {
-            m_scout = std::make_unique<EtcdctlReader>(m_origin, m_facts.used, true);
+            m_scout = std::make_unique<EtcdctlReader>(m_path, m_facts.used, true);
             m_scout->cancelBy(m_isCancelled);
         }
         while (m_scout->m_answerWithValue != m_answer && m_scout->m_answer <= m_answer && m_scout->next()) {
@@ -139,9 +139,9 @@ private:
 
 } // namespace
 
-std::unique_ptr<KeyReader> etcdctlReader(const JsonOrigin &origin, const ImportChoice &choice)
+std::unique_ptr<KeyReader> etcdctlReader(const QString &path, const ImportChoice &choice)
 {
-    return std::make_unique<EtcdctlReader>(origin, choice);
+    return std::make_unique<EtcdctlReader>(path, choice);
 }
 
 } // namespace etcdscope

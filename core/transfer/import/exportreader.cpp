@@ -12,10 +12,7 @@ namespace {
 class ExportReader final : public JsonKeyReader
 {
 public:
-    ExportReader(const JsonOrigin &origin, const ImportChoice &choice)
-        : JsonKeyReader(origin, choice)
-    {
-    }
+    using JsonKeyReader::JsonKeyReader;
 
 private:
     std::optional<ImportedKey> read() override
@@ -147,10 +144,7 @@ private:
 class ConsulReader final : public JsonKeyReader
 {
 public:
-    ConsulReader(const JsonOrigin &origin, const ImportChoice &choice)
-        : JsonKeyReader(origin, choice)
-    {
-    }
+    using JsonKeyReader::JsonKeyReader;
 
 private:
     std::optional<ImportedKey> read() override
@@ -180,10 +174,7 @@ private:
 class ApisixReader final : public JsonKeyReader
 {
 public:
-    ApisixReader(const JsonOrigin &origin, const ImportChoice &choice)
-        : JsonKeyReader(origin, choice)
-    {
-    }
+    using JsonKeyReader::JsonKeyReader;
 
 private:
     std::optional<ImportedKey> read() override
@@ -241,19 +232,19 @@ private:
 
 } // namespace
 
-std::unique_ptr<KeyReader> apisixReader(const JsonOrigin &origin, const ImportChoice &choice)
+std::unique_ptr<KeyReader> apisixReader(const QString &path, const ImportChoice &choice)
 {
-    return std::make_unique<ApisixReader>(origin, choice);
+    return std::make_unique<ApisixReader>(path, choice);
 }
 
-std::unique_ptr<KeyReader> exportReader(const JsonOrigin &origin, const ImportChoice &choice)
+std::unique_ptr<KeyReader> exportReader(const QString &path, const ImportChoice &choice)
 {
-    return std::make_unique<ExportReader>(origin, choice);
+    return std::make_unique<ExportReader>(path, choice);
 }
 
-std::unique_ptr<KeyReader> consulReader(const JsonOrigin &origin, const ImportChoice &choice)
+std::unique_ptr<KeyReader> consulReader(const QString &path, const ImportChoice &choice)
 {
-    return std::make_unique<ConsulReader>(origin, choice);
+    return std::make_unique<ConsulReader>(path, choice);
 }
 
 } // namespace etcdscope

@@ -18,7 +18,7 @@ class FolderFilesReader final : public KeyReader
 {
 public:
     FolderFilesReader(const QString &path, const ImportChoice &choice)
-        : KeyReader(choice)
+        : KeyReader(path, choice)
         , m_folder(path)
     {
         m_facts.used.format = ImportFormat::Folder;

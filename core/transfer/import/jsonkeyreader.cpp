@@ -4,22 +4,12 @@
 #include "core/base/bytes.h"
 
 #include <utility>
-#include <variant>
 
 namespace etcdscope {
 
-JsonKeyReader::JsonKeyReader(JsonOrigin origin, const ImportChoice &choice)
-    : KeyReader(choice)
-    , m_origin(std::move(origin))
-    , m_json([this] { return openText(); })
-{
-}
-
 std::unique_ptr<TextInput> JsonKeyReader::openText() const
 {
-    const TextOptions options{.charset = m_facts.used.charset, .isCancelled = m_isCancelled};
-    return std::visit([&](const auto &origin) { return std::make_unique<TextInput>(origin, options); },
-                      m_origin);
+    return openImportedText(m_path, m_facts.used, {.isCancelled = m_isCancelled});
 }
 
 std::optional<ImportedKey> JsonKeyReader::next()
@@ -94,27 +84,24 @@ void JsonKeyReader::setLease(ImportedKey &key, const QByteArray &id)
     }
 }
 
-std::unique_ptr<KeyReader> jsonReader(ImportFormat format, const JsonOrigin &origin,
-                                      const ImportChoice &choice)
+std::unique_ptr<KeyReader> jsonReader(const QString &path, const ImportChoice &choice)
 {
-    ImportChoice used = choice;
-    used.format = format;
-    switch (format) {
+    switch (choice.format.value_or(ImportFormat::Json)) {
     case ImportFormat::Export:
-        return exportReader(origin, used);
+        return exportReader(path, choice);
     case ImportFormat::EtcdctlJson:
-        return etcdctlReader(origin, used);
+        return etcdctlReader(path, choice);
     case ImportFormat::V2Dump:
-        return v2DumpReader(origin, used);
+        return v2DumpReader(path, choice);
     case ImportFormat::Consul:
-        return consulReader(origin, used);
+        return consulReader(path, choice);
     case ImportFormat::Apisix:
-        return apisixReader(origin, used);
+        return apisixReader(path, choice);
     case ImportFormat::Dbx:
     case ImportFormat::TableCraft:
-        return bundleReader(origin, used);
+        return bundleReader(path, choice);
     case ImportFormat::Json:
-        return plainJsonReader(origin, used);
+        return plainJsonReader(path, choice);
     default:
         return nullptr;
     }

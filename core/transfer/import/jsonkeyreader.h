@@ -12,13 +12,13 @@ namespace etcdscope {
 class JsonKeyReader : public KeyReader
 {
 public:
+    using KeyReader::KeyReader;
+
     [[nodiscard]] std::optional<ImportedKey> next() final;
 
 protected:
     static constexpr qint64 maxTtl = ImportedKey::maxTtl;
     static constexpr qint64 ended = -1; ///< as a TTL: the lease has expired, or its TTL is unknown
-
-    JsonKeyReader(JsonOrigin origin, const ImportChoice &choice);
 
     /// Reads the next key from `m_json`. Report errors with JsonStream::fail(); the result is then ignored.
     [[nodiscard]] virtual std::optional<ImportedKey> read() = 0;
@@ -41,8 +41,7 @@ protected:
     void updatePartlyBase64DecodedGuess(bool fits, bool isTelling);
     [[nodiscard]] bool mayBePartlyBase64Decoded() const { return m_canBeHalfDecoded; }
 
-    const JsonOrigin m_origin;
-    JsonStream m_json;
+    JsonStream m_json{[this] { return openText(); }};
 
 private:
     bool m_hasPrefix = false;
@@ -50,14 +49,13 @@ private:
     bool m_hasEnded = false;
 };
 
-[[nodiscard]] std::unique_ptr<KeyReader> exportReader(const JsonOrigin &origin, const ImportChoice &choice);
-[[nodiscard]] std::unique_ptr<KeyReader> consulReader(const JsonOrigin &origin, const ImportChoice &choice);
-[[nodiscard]] std::unique_ptr<KeyReader> etcdctlReader(const JsonOrigin &origin, const ImportChoice &choice);
-[[nodiscard]] std::unique_ptr<KeyReader> v2DumpReader(const JsonOrigin &origin, const ImportChoice &choice);
-[[nodiscard]] std::unique_ptr<KeyReader> apisixReader(const JsonOrigin &origin, const ImportChoice &choice);
+[[nodiscard]] std::unique_ptr<KeyReader> exportReader(const QString &path, const ImportChoice &choice);
+[[nodiscard]] std::unique_ptr<KeyReader> consulReader(const QString &path, const ImportChoice &choice);
+[[nodiscard]] std::unique_ptr<KeyReader> etcdctlReader(const QString &path, const ImportChoice &choice);
+[[nodiscard]] std::unique_ptr<KeyReader> v2DumpReader(const QString &path, const ImportChoice &choice);
+[[nodiscard]] std::unique_ptr<KeyReader> apisixReader(const QString &path, const ImportChoice &choice);
 /// Reads an export of dbx or TableCraft, depending on ImportChoice::format.
-[[nodiscard]] std::unique_ptr<KeyReader> bundleReader(const JsonOrigin &origin, const ImportChoice &choice);
-[[nodiscard]] std::unique_ptr<KeyReader> plainJsonReader(const JsonOrigin &origin,
-                                                         const ImportChoice &choice);
+[[nodiscard]] std::unique_ptr<KeyReader> bundleReader(const QString &path, const ImportChoice &choice);
+[[nodiscard]] std::unique_ptr<KeyReader> plainJsonReader(const QString &path, const ImportChoice &choice);
 
 } // namespace etcdscope

@@ -8,17 +8,12 @@
 
 #include <memory>
 #include <optional>
-#include <variant>
 
 namespace etcdscope {
 
-/// The path of a file, or its bytes.
-using JsonOrigin = std::variant<QString, QByteArray>;
-
 /// Returns the reader for a JSON format (see docs/file-formats.md), or null for another format. Memory use
 /// does not grow with the file. A reader opens the file at its first next(), and does not detect duplicates.
-[[nodiscard]] std::unique_ptr<KeyReader> jsonReader(ImportFormat format, const JsonOrigin &origin,
-                                                    const ImportChoice &choice);
+[[nodiscard]] std::unique_ptr<KeyReader> jsonReader(const QString &path, const ImportChoice &choice);
 
 struct JsonRecognition
 {

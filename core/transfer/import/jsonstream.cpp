@@ -2,6 +2,7 @@
 #include "core/transfer/import/jsonstream.h"
 
 #include "core/base/utf8.h"
+#include "core/transfer/import/keyreader.h"
 
 #include <QByteArrayView>
 #include <QChar>
@@ -93,7 +94,7 @@ bool JsonStream::refill()
     }
     m_rest = {m_buffer.constBegin() + kept - unread, m_buffer.constEnd()};
     if (m_buffer.size() == kept && m_input->fault())
-        fail({.cause = ImportFault::Cause::Text, .line = m_input->fault()->line, .text = *m_input->fault()});
+        fail(importFaultOf(*m_input->fault()));
     return m_buffer.size() > kept;
 }
 

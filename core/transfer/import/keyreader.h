@@ -30,10 +30,18 @@ struct ImportedKey
     return seconds.toDouble() > double(ImportedKey::maxTtl) ? ImportFault::Cause::LongTtl : otherwise;
 }
 
-inline void openImportedText(std::optional<TextInput> &input, const QString &path, const ImportChoice &choice,
-                             const TextOptions &options)
+[[nodiscard]] inline ImportFault importFaultOf(const TextFault &fault)
 {
-    choice.pasted.isEmpty() ? input.emplace(path, options) : input.emplace(choice.pasted, options);
+    return {.cause = ImportFault::Cause::Text, .line = fault.line, .text = fault};
+}
+
+/// Opens ImportChoice::pasted, or else the file, in the chosen character set.
+[[nodiscard]] inline std::unique_ptr<TextInput>
+openImportedText(const QString &path, const ImportChoice &choice, TextOptions options)
+{
+    options.charset = choice.charset;
+    return choice.pasted.isEmpty() ? std::make_unique<TextInput>(path, options)
+                                   : std::make_unique<TextInput>(choice.pasted, options);
 }
 
 /// Reads the keys of one file or folder, in the file's order. It blocks; use it on one worker at a time.
@@ -42,6 +50,12 @@ class KeyReader
     Q_DISABLE_COPY_MOVE(KeyReader)
 
 public:
+    /// `choice.format` is the format to read.
+    KeyReader(QString path, const ImportChoice &choice)
+        : m_facts{.used = choice}
+        , m_path(std::move(path))
+    {
+    }
     virtual ~KeyReader() = default;
 
     /// Returns std::nullopt at the end and after a fault.
@@ -54,33 +68,38 @@ public:
     [[nodiscard]] const ImportFacts &facts() const { return m_facts; } ///< valid after the first next()
 
 protected:
-    explicit KeyReader(const ImportChoice &choice) { m_facts.used = choice; }
-
     std::nullopt_t fail(ImportFault fault)
     {
         m_fault = std::move(fault);
         return std::nullopt;
     }
 
-    [[nodiscard]] WholeText readAllText(const QString &path, qint64 limit, bool keepsLineEnds = false) const
+    /// Returns the whole text, and records its facts. After a fault, the text is empty.
+    [[nodiscard]] QByteArray readAllText(qint64 limit, bool keepsLineEnds = false)
     {
-        const ImportChoice &used = m_facts.used;
+        ImportChoice &used = m_facts.used;
         const TextOptions options{.charset = used.charset,
                                   .limit = limit,
                                   .keepsLineEnds = keepsLineEnds,
                                   .isCancelled = m_isCancelled};
-        return used.pasted.isEmpty() ? readWholeText(path, options) : wholeTextOf(used.pasted, options);
+        WholeText whole =
+            used.pasted.isEmpty() ? readWholeText(m_path, options) : wholeTextOf(used.pasted, options);
+        m_facts.text = whole.facts;
+        used.charset = whole.facts.charset;
+        if (whole.fault)
+            fail(importFaultOf(*whole.fault));
+        return std::move(whole.utf8);
     }
 
     /// As readAllText(), but a lone CR stays, as in a shell. It only ends a line in a text without any LF.
-    [[nodiscard]] WholeText readShellText(const QString &path, qint64 limit) const
+    [[nodiscard]] QByteArray readShellText(qint64 limit)
     {
-        WholeText whole = readAllText(path, limit, true);
-        whole.utf8.replace(whole.utf8.contains('\n') ? "\r\n" : "\r", "\n");
-        return whole;
+        QByteArray text = readAllText(limit, true);
+        return text.replace(text.contains('\n') ? "\r\n" : "\r", "\n");
     }
 
     ImportFacts m_facts;
+    const QString m_path;
     std::optional<ImportFault> m_fault;
     std::shared_ptr<std::atomic<bool>> m_isCancelled; ///< for TextOptions::isCancelled; may be null
 };

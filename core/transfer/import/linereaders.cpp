@@ -18,12 +18,10 @@ namespace {
 class SettingsReader final : public KeyReader
 {
 public:
-    SettingsReader(QString path, const ImportChoice &choice, ImportFormat format)
-        : KeyReader(choice)
-        , m_path(std::move(path))
-        , m_isChosen(choice.format.has_value())
+    SettingsReader(const QString &path, const ImportChoice &choice, bool isChosen)
+        : KeyReader(path, choice)
+        , m_isChosen(isChosen)
     {
-        m_facts.used.format = format;
     }
 
     std::optional<ImportedKey> next() override
@@ -70,13 +68,8 @@ private:
 
     void begin()
     {
-        WholeText whole = m_facts.used.format == ImportFormat::Env ? readShellText(m_path, maxFileBytes)
-                                                                   : readAllText(m_path, maxFileBytes);
-        m_facts.text = whole.facts;
-        m_facts.used.charset = whole.facts.charset;
-        if (whole.fault)
-            fail({.cause = ImportFault::Cause::Text, .line = whole.fault->line, .text = *whole.fault});
-        m_text = std::move(whole.utf8);
+        m_text = m_facts.used.format == ImportFormat::Env ? readShellText(maxFileBytes)
+                                                          : readAllText(maxFileBytes);
         const auto use =
             m_facts.used.isLiteral ? SettingsText::Use::LiteralImport : SettingsText::Use::Import;
         m_settings.emplace(m_text, use);
@@ -84,7 +77,6 @@ private:
             m_other.emplace(m_text, use);
     }
 
-    const QString m_path;
     const bool m_isChosen;
     QByteArray m_text;
     std::optional<SettingsText> m_settings;
@@ -96,17 +88,11 @@ private:
 class SectionsReader final : public KeyReader
 {
 public:
-    SectionsReader(QString path, const ImportChoice &choice, ImportFormat format)
-        : KeyReader(choice)
-        , m_path(std::move(path))
-        , m_isIni(format == ImportFormat::Ini)
-    {
-        m_facts.used.format = format;
-    }
+    using KeyReader::KeyReader;
 
     std::optional<ImportedKey> next() override
     {
-        if (m_lineStarts.empty())
+        if (m_lineStarts.empty() && !m_fault)
             begin();
         while (!m_fault && !m_levels.empty()) {
             Level &level = m_levels.back();
@@ -145,10 +131,9 @@ private:
 
     void begin()
     {
-        const WholeText whole = readAllText(m_path, maxFileBytes);
-        m_facts.text = whole.facts;
-        m_facts.used.charset = whole.facts.charset;
-        m_text = whole.utf8;
+        m_text = readAllText(maxFileBytes);
+        if (m_fault)
+            return;
         m_lineStarts = {0};
         for (qsizetype at = 0; (at = m_text.indexOf('\n', at) + 1) > 0;)
             m_lineStarts.push_back(quint32(at));
@@ -156,9 +141,7 @@ private:
         Coding coding(m_text, {}, {.isCancelled = m_isCancelled});
         m_root = decoder.decode(coding);
         m_levels = {{&m_root}};
-        if (whole.fault) {
-            fail({.cause = ImportFault::Cause::Text, .line = whole.fault->line, .text = *whole.fault});
-        } else if (coding.error) {
+        if (coding.error) {
             coding.error->step = QString::fromLatin1(decoder.name);
             const bool isDeep = coding.error->problem == DecodingProblem::TooDeep;
             fail({.cause = isDeep ? ImportFault::Cause::JsonTooDeep : ImportFault::Cause::Undecodable,
@@ -183,8 +166,7 @@ private:
         return value.isNumber() ? m_text.mid(value.begin, value.end - value.begin) : value.bytes();
     }
 
-    const QString m_path;
-    const bool m_isIni;
+    const bool m_isIni = m_facts.used.format == ImportFormat::Ini;
     QByteArray m_text;
     std::vector<quint32> m_lineStarts; // empty before begin()
     Datum m_root;
@@ -195,18 +177,12 @@ private:
 class WorkbenchReader final : public KeyReader
 {
 public:
-    WorkbenchReader(QString path, const ImportChoice &choice)
-        : KeyReader(choice)
-        , m_path(std::move(path))
-    {
-        m_facts.used.format = ImportFormat::Workbench;
-    }
+    using KeyReader::KeyReader;
 
     std::optional<ImportedKey> next() override
     {
         if (!m_input)
-            openImportedText(m_input, m_path, m_facts.used,
-                             {.charset = m_facts.used.charset, .isCancelled = m_isCancelled});
+            m_input = openImportedText(m_path, m_facts.used, {.isCancelled = m_isCancelled});
         ImportedKey key;
         while (key.key.isEmpty()) {
             if (!readHexLine(key.key))
@@ -227,9 +203,7 @@ private:
         m_facts.text = m_input->facts();
         m_facts.used.charset = m_facts.text.charset;
         if (!isRead && !m_fault && m_input->fault())
-            fail({.cause = ImportFault::Cause::Text,
-                  .line = m_input->fault()->line,
-                  .text = *m_input->fault()});
+            fail(importFaultOf(*m_input->fault()));
         if (!isRead)
             return false;
         bytes = std::move(bytes).trimmed();
@@ -240,30 +214,19 @@ private:
         return !m_fault;
     }
 
-    const QString m_path;
-    std::optional<TextInput> m_input;
+    std::unique_ptr<TextInput> m_input;
 };
 
 } // namespace
 
-std::unique_ptr<KeyReader> envReader(const QString &path, const ImportChoice &choice)
+std::unique_ptr<KeyReader> settingsReader(const QString &path, const ImportChoice &choice, bool isChosen)
 {
-    return std::make_unique<SettingsReader>(path, choice, ImportFormat::Env);
+    return std::make_unique<SettingsReader>(path, choice, isChosen);
 }
 
-std::unique_ptr<KeyReader> propertiesReader(const QString &path, const ImportChoice &choice)
+std::unique_ptr<KeyReader> sectionsReader(const QString &path, const ImportChoice &choice)
 {
-    return std::make_unique<SettingsReader>(path, choice, ImportFormat::Properties);
-}
-
-std::unique_ptr<KeyReader> tomlReader(const QString &path, const ImportChoice &choice)
-{
-    return std::make_unique<SectionsReader>(path, choice, ImportFormat::Toml);
-}
-
-std::unique_ptr<KeyReader> iniReader(const QString &path, const ImportChoice &choice)
-{
-    return std::make_unique<SectionsReader>(path, choice, ImportFormat::Ini);
+    return std::make_unique<SectionsReader>(path, choice);
 }
 
 std::unique_ptr<KeyReader> workbenchReader(const QString &path, const ImportChoice &choice)

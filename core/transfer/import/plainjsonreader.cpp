@@ -12,10 +12,7 @@ namespace {
 class PlainJsonReader final : public JsonKeyReader
 {
 public:
-    PlainJsonReader(const JsonOrigin &origin, const ImportChoice &choice)
-        : JsonKeyReader(origin, choice)
-    {
-    }
+    using JsonKeyReader::JsonKeyReader;
 
 private:
     std::optional<ImportedKey> read() override
@@ -75,9 +72,9 @@ private:
 
 } // namespace
 
-std::unique_ptr<KeyReader> plainJsonReader(const JsonOrigin &origin, const ImportChoice &choice)
+std::unique_ptr<KeyReader> plainJsonReader(const QString &path, const ImportChoice &choice)
 {
-    return std::make_unique<PlainJsonReader>(origin, choice);
+    return std::make_unique<PlainJsonReader>(path, choice);
 }
 
 } // namespace etcdscope

@@ -107,12 +107,7 @@ struct PutArguments
 class PutCommandReader final : public KeyReader
 {
 public:
-    PutCommandReader(QString path, const ImportChoice &choice)
-        : KeyReader(choice)
-        , m_path(std::move(path))
-    {
-        m_facts.used.format = ImportFormat::EtcdctlPuts;
-    }
+    using KeyReader::KeyReader;
 
     std::optional<ImportedKey> next() override
     {
@@ -137,13 +132,9 @@ private:
 
     void loadScriptText()
     {
-        const WholeText whole = readShellText(m_path, maxFileBytes);
-        m_facts.text = whole.facts;
-        m_facts.used.charset = whole.facts.charset;
-        m_variables.room += 16 * whole.utf8.size();
-        m_shell.emplace(whole.utf8, m_variables);
-        if (whole.fault)
-            fail({.cause = ImportFault::Cause::Text, .line = whole.fault->line, .text = *whole.fault});
+        const QByteArray text = readShellText(maxFileBytes);
+        m_variables.room += 16 * text.size();
+        m_shell.emplace(text, m_variables);
     }
 
     std::optional<ImportedKey> keyOf(const PutArguments &put, const std::optional<ExactShell::Word> &input,
@@ -171,7 +162,6 @@ private:
                            .line = line};
     }
 
-    const QString m_path;
     ExactShell::Variables m_variables;
     std::optional<ExactShell> m_shell;
 };

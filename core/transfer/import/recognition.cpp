@@ -19,7 +19,7 @@ class RefusedFile final : public KeyReader
 {
 public:
     RefusedFile(const ImportChoice &choice, const TextFacts &text, ImportFault fault)
-        : KeyReader(choice)
+        : KeyReader({}, choice)
     {
         m_facts.text = text;
         fail(std::move(fault));
@@ -32,25 +32,23 @@ std::unique_ptr<KeyReader> readerOfFile(const QString &path, ImportChoice choice
                                         const std::shared_ptr<std::atomic<bool>> &isCancelled)
 {
     using enum ImportFault::Cause;
-    std::optional<TextInput> opened;
-    openImportedText(opened, path, choice, {.charset = choice.charset, .isCancelled = isCancelled});
-    TextInput &input = *opened;
+    const std::unique_ptr<TextInput> input = openImportedText(path, choice, {.isCancelled = isCancelled});
     QByteArray start;
     bool hasEnded = false;
     while (!hasEnded && start.size() < 64 * 1024) {
-        const QByteArray piece = input.read();
+        const QByteArray piece = input->read();
         hasEnded = piece.isEmpty();
         if (!start.isEmpty() || !QByteArrayView(piece).trimmed().isEmpty())
             start += piece;
     }
     const std::optional<ImportFormat> format =
         choice.format || start.isEmpty() ? choice.format : recogniseFormat(start, path);
+    const bool isChosen = std::exchange(choice.format, format).has_value();
     const auto refuse = [&](ImportFault fault) {
-        choice.format = format;
-        return std::make_unique<RefusedFile>(choice, input.facts(), std::move(fault));
+        return std::make_unique<RefusedFile>(choice, input->facts(), std::move(fault));
     };
-    if (hasEnded && input.fault() && (format || !start.contains('\0')))
-        return refuse({.cause = Text, .line = input.fault()->line, .text = *input.fault()});
+    if (hasEnded && input->fault() && (format || !start.contains('\0')))
+        return refuse(importFaultOf(*input->fault()));
     if (start.isEmpty() || !format)
         return refuse({start.isEmpty() ? Empty : UnknownFormat});
     switch (*format) {
@@ -63,18 +61,15 @@ std::unique_ptr<KeyReader> readerOfFile(const QString &path, ImportChoice choice
     case ImportFormat::Csv:
         return csvReader(path, choice);
     case ImportFormat::Env:
-        return envReader(path, choice);
     case ImportFormat::Properties:
-        return propertiesReader(path, choice);
+        return settingsReader(path, choice, isChosen);
     case ImportFormat::Toml:
-        return tomlReader(path, choice);
     case ImportFormat::Ini:
-        return iniReader(path, choice);
+        return sectionsReader(path, choice);
     case ImportFormat::EtcdctlPuts:
         return putCommandReader(path, choice);
     default:
-        return jsonReader(*format, choice.pasted.isEmpty() ? JsonOrigin(path) : JsonOrigin(choice.pasted),
-                          choice);
+        return jsonReader(path, choice);
     }
 }
 

@@ -14,18 +14,17 @@ namespace etcdscope {
 struct ShellFault;
 
 // The readers for text formats other than JSON; docs/file-formats.md has their rules. A reader opens the file
-// at its first next(), and does not check for duplicate keys.
+// at its first next(), and does not check for duplicate keys. `choice.format` must be set.
 
 /// Reads CSV with any separator. Memory use does not grow with the file.
 [[nodiscard]] std::unique_ptr<KeyReader> csvReader(const QString &path, const ImportChoice &choice);
 [[nodiscard]] std::unique_ptr<KeyReader> yamlReader(const QString &path, const ImportChoice &choice);
-/// If ImportChoice::format is not set and certainSettingsFormat() cannot decide, these two readers fail at
-/// the first line that .env and .properties read differently. So `choice.format` must be the user's choice,
-/// not the detected format.
-[[nodiscard]] std::unique_ptr<KeyReader> envReader(const QString &path, const ImportChoice &choice);
-[[nodiscard]] std::unique_ptr<KeyReader> propertiesReader(const QString &path, const ImportChoice &choice);
-[[nodiscard]] std::unique_ptr<KeyReader> tomlReader(const QString &path, const ImportChoice &choice);
-[[nodiscard]] std::unique_ptr<KeyReader> iniReader(const QString &path, const ImportChoice &choice);
+/// Reads .env or .properties. Unless the user has chosen the format or certainSettingsFormat() can decide, it
+/// fails at the first line that the two read differently.
+[[nodiscard]] std::unique_ptr<KeyReader> settingsReader(const QString &path, const ImportChoice &choice,
+                                                        bool isChosen);
+/// Reads TOML or INI.
+[[nodiscard]] std::unique_ptr<KeyReader> sectionsReader(const QString &path, const ImportChoice &choice);
 [[nodiscard]] std::unique_ptr<KeyReader> workbenchReader(const QString &path, const ImportChoice &choice);
 [[nodiscard]] ImportFault importFaultOf(const ShellFault &fault);
 /// Reads `etcdctl put` commands, and runs nothing.

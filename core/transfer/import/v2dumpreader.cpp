@@ -14,8 +14,8 @@ namespace {
 class V2DumpReader final : public JsonKeyReader
 {
 public:
-    V2DumpReader(const JsonOrigin &origin, const ImportChoice &choice, bool isScout = false)
-        : JsonKeyReader(origin, choice)
+    V2DumpReader(const QString &path, const ImportChoice &choice, bool isScout = false)
+        : JsonKeyReader(path, choice)
         , m_hasScouted(isScout)
         , m_isScout(isScout)
     {
@@ -133,7 +133,7 @@ private:
     qint64 findTtlListedAfterChildren(qint64 node)
     {
         if (!m_hasScouted) {
-            V2DumpReader scout(m_origin, m_facts.used, true);
+            V2DumpReader scout(m_path, m_facts.used, true);
             scout.cancelBy(m_isCancelled);
             while (scout.next()) {
             }
@@ -155,9 +155,9 @@ private:
 
 } // namespace
 
-std::unique_ptr<KeyReader> v2DumpReader(const JsonOrigin &origin, const ImportChoice &choice)
+std::unique_ptr<KeyReader> v2DumpReader(const QString &path, const ImportChoice &choice)
 {
-    return std::make_unique<V2DumpReader>(origin, choice);
+    return std::make_unique<V2DumpReader>(path, choice);
 }
 
 } // namespace etcdscope

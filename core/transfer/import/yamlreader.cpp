@@ -23,12 +23,7 @@ namespace {
 class YamlKeyReader final : public KeyReader
 {
 public:
-    YamlKeyReader(QString path, const ImportChoice &choice)
-        : KeyReader(choice)
-        , m_path(std::move(path))
-    {
-        m_facts.used.format = ImportFormat::Yaml;
-    }
+    using KeyReader::KeyReader;
 
     std::optional<ImportedKey> next() override
     {
@@ -72,14 +67,9 @@ private:
 
     void begin()
     {
-        WholeText whole = readAllText(m_path, maxFileBytes);
-        m_facts.text = whole.facts;
-        m_facts.used.charset = whole.facts.charset;
-        if (whole.fault) {
-            fail({.cause = Cause::Text, .line = whole.fault->line, .text = *whole.fault});
+        m_text = readAllText(maxFileBytes);
+        if (m_fault)
             return;
-        }
-        m_text = std::move(whole.utf8);
         m_events.emplace(m_text);
         readExportHeader();
     }
@@ -343,7 +333,6 @@ private:
         m_key = std::move(key);
     }
 
-    const QString m_path;
     QByteArray m_text;
     std::optional<YamlEvents> m_events;
     std::deque<Level> m_levels;

@@ -306,7 +306,8 @@ private slots:
     void aValueBeyondTheLimitIsRefused()
     {
         const QByteArray text = json("{'a':'") + QByteArray(JsonStream::maxValueBytes + 1, 'x') + json("'}");
-        const std::unique_ptr<KeyReader> reader = jsonReader(ImportFormat::Json, text, {});
+        const std::unique_ptr<KeyReader> reader =
+            jsonReader({}, {.format = ImportFormat::Json, .pasted = text});
         QVERIFY(!reader->next() && reader->fault() && reader->fault()->cause == Cause::LongValue);
         QCOMPARE(reader->fault()->limit, JsonStream::maxValueBytes);
     }
