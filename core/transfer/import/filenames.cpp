@@ -10,7 +10,7 @@
 #include <QString>
 
 #include <algorithm>
-#include <string_view>
+#include <cctype>
 
 namespace etcdscope {
 
@@ -21,11 +21,6 @@ namespace {
 constexpr QByteArrayView nameMark("%key");
 constexpr QByteArrayView nameFileEnding(".name");
 constexpr qsizetype nameHashDigits = 32;
-
-bool isHexOfName(char c)
-{
-    return std::string_view("0123456789abcdefABCDEF").find(c) != std::string_view::npos;
-}
 
 /// Folds a path so that two results are equal if a file system that ignores case and Unicode normalization
 /// would confuse them. toUpper() is needed because Windows compares in upper case.
@@ -85,24 +80,14 @@ const QStringList &gitFileNames()
 
 std::optional<QByteArray> segmentOfName(const QByteArray &name)
 {
-    if (!name.startsWith(nameMark))
+    static const QRegularExpression encoded(uR"(\A%key[0-9]*=)"_s);
+    static const QRegularExpression badEscape(u"%(?![0-9a-fA-F]{2})"_s);
+    if (!name.startsWith(nameMark) || !QString::fromLatin1(name).contains(encoded))
         return name;
-    qsizetype at = nameMark.size();
-    while (at < name.size() && name[at] >= '0' && name[at] <= '9')
-        ++at;
-    if (at == name.size() || name[at] != '=')
-        return name;
-    QByteArray segment;
-    for (++at; at < name.size(); ++at) {
-        if (name[at] != '%') {
-            segment += name[at];
-            continue;
-        }
-        if (at + 2 >= name.size() || !isHexOfName(name[at + 1]) || !isHexOfName(name[at + 2]))
-            return std::nullopt;
-        segment += QByteArray::fromHex(name.mid(at + 1, 2));
-        at += 2;
-    }
+    const QByteArray escaped = name.mid(name.indexOf('=') + 1);
+    if (QString::fromLatin1(escaped).contains(badEscape))
+        return std::nullopt;
+    const QByteArray segment = QByteArray::fromPercentEncoding(escaped);
     return segment.contains('/') ? std::nullopt : std::optional(segment);
 }
 
@@ -115,7 +100,9 @@ QByteArray hashedNameOf(const QByteArray &key)
 bool isHashedName(const QByteArray &name)
 {
     return name.size() == nameMark.size() + 1 + nameHashDigits && name.startsWith(nameMark) &&
-           name[nameMark.size()] == '-' && std::all_of(name.end() - nameHashDigits, name.end(), isHexOfName);
+           name[nameMark.size()] == '-' && std::all_of(name.end() - nameHashDigits, name.end(), [](uchar c) {
+               return std::isxdigit(c) != 0;
+           });
 }
 
 QByteArray nameFileOf(const QByteArray &hashedName)
