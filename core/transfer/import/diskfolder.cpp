@@ -90,32 +90,21 @@ Result<QByteArrayList> DiskFolder::names(const QByteArray &folder, qsizetype max
 
 Result<DiskFolder::Status> DiskFolder::status(const QByteArray &path) const
 {
-    const std::filesystem::path full = fullPath(path);
-#ifdef Q_OS_LINUX
-    // Use the ctime to detect changes. Unlike the mtime, it cannot be set back by tools such as `cp -p`.
     struct stat facts = {};
-    if (::lstat(full.c_str(), &facts) != 0)
+    if (::lstat(fullPath(path).c_str(), &facts) != 0)
         return errno == ENOENT ? Result<Status>(Status()) : diskError(std::errc(errno));
+        // Use the ctime to detect changes. Unlike the mtime, it cannot be set back by tools such as `cp -p`.
+#ifdef Q_OS_DARWIN
+    const timespec changed = facts.st_ctimespec;
+#else
+    const timespec changed = facts.st_ctim;
+#endif
     return Status{S_ISREG(facts.st_mode)   ? Type::File
                   : S_ISDIR(facts.st_mode) ? Type::Folder
                   : S_ISLNK(facts.st_mode) ? Type::Link
                                            : Type::Special,
-                  facts.st_size, facts.st_ctim.tv_sec * 1'000'000'000LL + facts.st_ctim.tv_nsec,
+                  facts.st_size, changed.tv_sec * 1'000'000'000LL + changed.tv_nsec,
                   (facts.st_mode & S_IXUSR) != 0};
-#else
-    using namespace std::filesystem;
-    std::error_code code;
-    const file_status facts = symlink_status(full, code);
-    if (facts.type() == file_type::not_found)
-        return Status();
-    if (code)
-        return diskError(code);
-    if (!is_regular_file(facts))
-        return Status{is_directory(facts) ? Type::Folder : is_symlink(facts) ? Type::Link : Type::Special};
-    return Status{Type::File, qint64(file_size(full, code)),
-                  qint64(last_write_time(full, code).time_since_epoch().count()),
-                  (facts.permissions() & perms::owner_exec) != perms::none};
-#endif
 }
 
 Result<QByteArray> DiskFolder::readFile(const QByteArray &path, qint64 maxBytes) const
