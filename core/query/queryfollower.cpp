@@ -47,31 +47,11 @@ QueryFollower::~QueryFollower()
         m_sources.index.removeListener(*this);
 }
 
-void QueryFollower::changeState(Event cause)
-{
-    switch (cause) {
-    case Event::Reset:
-        m_state = State::Live;
-        break;
-    case Event::ChangesMissed:
-        m_state = State::MissedChanges;
-        break;
-    case Event::FullRoundBegan:
-        m_state = isBehind() ? State::CatchingUp : State::Live;
-        break;
-    case Event::RoundEnded:
-    case Event::RoundEndedLate:
-        if (!hasMissedChanges())
-            m_state = cause == Event::RoundEndedLate ? State::CatchingUp : State::Live;
-        break;
-    }
-}
-
 void QueryFollower::reset()
 {
     beginFullRound({});
     m_since.reset();
-    changeState(Event::Reset);
+    m_state = State::Live;
 }
 
 void QueryFollower::beginFullRound(Position since)
@@ -81,7 +61,7 @@ void QueryFollower::beginFullRound(Position since)
     m_changedBytes = 0;
     m_timed.clear();
     m_hasMoreTimed = false;
-    changeState(Event::FullRoundBegan);
+    m_state = isBehind() ? State::CatchingUp : State::Live;
     beginRound();
     m_round = Round::Full;
 }
@@ -129,12 +109,13 @@ void QueryFollower::endRound()
         m_nextWhole = now + longPause;
         m_wasFullRoundSlow = took > longestUnaskedRound && m_sources.store.linkSpeed().isSlow();
         if (m_wasFullRoundSlow && m_hasMoreTimed)
-            changeState(Event::ChangesMissed);
+            m_state = State::MissedChanges;
     }
     if (wasFull || ended == Round::WithTimedKeys)
         m_nextTick = now + (wasFull && !m_hasMoreTimed ? shortestLongPause : longPause);
     const bool isLate = !wasFull && took > longestLiveRound && !m_changed.isEmpty();
-    changeState(isLate ? Event::RoundEndedLate : Event::RoundEnded);
+    if (!hasMissedChanges())
+        m_state = isLate ? State::CatchingUp : State::Live;
     scheduleNextRound();
 }
 
@@ -158,7 +139,7 @@ void QueryFollower::scheduleNextRound()
 void QueryFollower::markChangesMissed()
 {
     const bool wasBehind = isBehind();
-    changeState(Event::ChangesMissed);
+    m_state = State::MissedChanges;
     m_changed.clear();
     scheduleNextRound();
     if (!wasBehind)

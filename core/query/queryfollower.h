@@ -60,7 +60,6 @@ private:
         CatchingUp,    ///< the results are out of date, but the running or the next round will update them
         MissedChanges, ///< it is not known which keys have changed, so a full round is needed
     };
-    enum class Event { Reset, ChangesMissed, FullRoundBegan, RoundEnded, RoundEndedLate };
     /// Which keys the running round matches. WithTimedKeys = the changed keys, and those that have a TTL.
     enum class Round { None, SomeKeys, WithTimedKeys, Full };
     /// Whether the feed is listing the keys, and whether the index has had all keys since that began.
@@ -72,8 +71,6 @@ private:
     void handleFeedState();
     void markChangesMissed();
     void scheduleNextRound();
-    /// The only place that changes m_state.
-    void changeState(Event cause);
     [[nodiscard]] bool hasMissedChanges() const { return m_state == State::MissedChanges; }
     /// Whether a full round is needed, but would be too slow to start without a reload by the user.
     [[nodiscard]] bool isStalled() const { return hasMissedChanges() && m_wasFullRoundSlow; }
