@@ -2,7 +2,7 @@
 #pragma once
 
 #include "core/base/call.h"
-#include "core/query/querymatcher.h"
+#include "core/query/matcherpool.h"
 #include "core/store/entry.h"
 
 #include <QObject>
@@ -16,7 +16,6 @@ class Leases;
 
 struct MatchedBatch
 {
-    std::shared_ptr<const EntryBatch> batch = {};
     std::vector<QueryVerdict> verdicts = {}; ///< one for each item; No for a directory or a deletion
     QueryTally tally = {};
 };
@@ -31,15 +30,13 @@ class BatchMatcher final : public QObject
 public:
     /// `leases` may be destroyed at any time; null = the store has none.
     BatchMatcher(const Query &query, FormatRules rules, Leases *leases);
-    ~BatchMatcher() override;
 
     /// Fails if the TTL of a lease cannot be read.
     [[nodiscard]] Call<MatchedBatch> match(std::shared_ptr<const EntryBatch> batch);
 
 private:
-    class Private;
-
-    std::unique_ptr<Private> d;
+    LeaseDeadlines m_deadlines;
+    MatcherPool m_pool;
 };
 
 } // namespace etcdscope
