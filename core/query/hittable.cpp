@@ -2,6 +2,7 @@
 #include "core/query/hittable.h"
 
 #include "core/query/findings.h"
+#include "core/query/querysearch.h"
 #include "core/text/naturalorder.h"
 
 #include <algorithm>

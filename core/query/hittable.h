@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/query/querysearch.h"
+#include "core/query/queryplan.h"
 
 #include <QByteArray>
 #include <QByteArrayView>

@@ -1,8 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/query/querysearch.h"
+#include "core/base/error.h"
+#include "core/keys/keymatcher.h"
+#include "core/query/querymatcher.h"
 #include "core/store/entry.h"
+#include "core/store/keyranges.h"
+#include "core/values/valueline.h"
 
 #include <QList>
 
@@ -10,7 +14,47 @@
 
 namespace etcdscope {
 
+class KeyIndex;
+class KeyStore;
 class LeaseDeadlines;
+class LiveFeed;
+
+struct QueryLayout
+{
+    QList<QuerySubject> columns = {};
+    std::optional<QuerySubject> groupedBy = {};
+    QuerySubject sortedBy = {QuerySubject::Kind::Key};
+    bool isDescending = false;
+    bool isNatural = false; ///< names are ordered by compareNaturally(), not by their bytes
+
+    bool operator==(const QueryLayout &) const = default;
+};
+
+/// The keys that a search finds by their names, whatever their values are.
+struct QueryNames
+{
+    KeyPattern pattern = {};
+    QByteArray prefix = {}; ///< restricts the whole search to the keys with this prefix
+};
+
+struct QueryGroup
+{
+    QueryCell name = {}; ///< has no text for the groups of keys whose field is missing or unknown
+    qint64 first = 0;    ///< its first row
+    qint64 count = 0;
+    std::optional<qint64> bytes = {}; ///< the total size of its values; std::nullopt = not read yet
+    bool isRest = false;              ///< the overflow group for all names beyond QuerySearch::maxGroups
+};
+
+struct QueryRow
+{
+    QByteArray key = {};
+    qint64 modRevision = 0;
+    /// For QueryLayout::columns. std::nullopt = not read yet, see QuerySearch::showRows().
+    std::optional<std::vector<QueryCell>> cells = {};
+    MatchingLine excerpt = {}; ///< the matching line of a plain-text search; loaded with the cells
+    std::optional<ValueLine> preview = {}; ///< the start of the value, if there is no excerpt
+};
 
 /// Which data a query's fields and facts (such as @ttl) need, beyond a key's name, version and mod revision.
 struct KeyNeeds

@@ -1,14 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "core/base/error.h"
-#include "core/keys/keymatcher.h"
-#include "core/query/querymatcher.h"
-#include "core/store/keyranges.h"
-#include "core/values/valueline.h"
+#include "core/keys/batchpacer.h"
+#include "core/query/hitlist.h"
+#include "core/query/leasedeadlines.h"
+#include "core/query/queryfollower.h"
+#include "core/query/querypass.h"
+#include "core/query/queryplan.h"
+#include "core/query/rowcells.h"
 
-#include <QList>
+#include <QElapsedTimer>
 #include <QObject>
+#include <QTimer>
 
 #include <memory>
 #include <optional>
@@ -16,48 +19,6 @@
 #include <vector>
 
 namespace etcdscope {
-
-class KeyIndex;
-class KeyStore;
-class Leases;
-class LiveFeed;
-
-struct QueryLayout
-{
-    QList<QuerySubject> columns = {};
-    std::optional<QuerySubject> groupedBy = {};
-    QuerySubject sortedBy = {QuerySubject::Kind::Key};
-    bool isDescending = false;
-    bool isNatural = false; ///< names are ordered by compareNaturally(), not by their bytes
-
-    bool operator==(const QueryLayout &) const = default;
-};
-
-/// The keys that a search finds by their names, whatever their values are.
-struct QueryNames
-{
-    KeyPattern pattern = {};
-    QByteArray prefix = {}; ///< restricts the whole search to the keys with this prefix
-};
-
-struct QueryGroup
-{
-    QueryCell name = {}; ///< has no text for the groups of keys whose field is missing or unknown
-    qint64 first = 0;    ///< its first row
-    qint64 count = 0;
-    std::optional<qint64> bytes = {}; ///< the total size of its values; std::nullopt = not read yet
-    bool isRest = false;              ///< the overflow group for all names beyond QuerySearch::maxGroups
-};
-
-struct QueryRow
-{
-    QByteArray key = {};
-    qint64 modRevision = 0;
-    /// For QueryLayout::columns. std::nullopt = not read yet, see QuerySearch::showRows().
-    std::optional<std::vector<QueryCell>> cells = {};
-    MatchingLine excerpt = {}; ///< the matching line of a plain-text search; loaded with the cells
-    std::optional<ValueLine> preview = {}; ///< the start of the value, if there is no excerpt
-};
 
 /// Finds all keys that match a query, and keeps the result up to date. It uses the metadata in the index
 /// where it can, and reads only the values of keys that may still match.
@@ -98,27 +59,28 @@ public:
     /// Whether start() would read the store for this query.
     [[nodiscard]] bool wouldRead(const Query &query) const;
 
-    [[nodiscard]] const Query &query() const;
-    [[nodiscard]] const QueryLayout &layout() const;
-    [[nodiscard]] State state() const;
-    [[nodiscard]] const std::optional<Error> &error() const;
+    [[nodiscard]] const Query &query() const { return m_plan.query; }
+    [[nodiscard]] const QueryLayout &layout() const { return m_layout; }
+    [[nodiscard]] State state() const { return m_state; }
+    [[nodiscard]] const std::optional<Error> &error() const { return m_error; }
     /// `matches` is rowCount(). The other counts are those of the last pass over all keys.
-    [[nodiscard]] const QueryTally &tally() const;
+    [[nodiscard]] const QueryTally &tally() const { return m_tally; }
     [[nodiscard]] qint64 expectedKeyCount() const; ///< keys to search in total; 0 = unknown
     [[nodiscard]] KeyRanges deniedRanges() const;  ///< the ranges that this user may not read
-    [[nodiscard]] Position position() const;       ///< the results include all changes up to this position
-    [[nodiscard]] Position searchedAt() const;     ///< the revision at which tally() was counted
+    /// The results include all changes up to this position.
+    [[nodiscard]] Position position() const { return m_position; }
+    [[nodiscard]] Position searchedAt() const; ///< the revision at which tally() was counted
     /// How many keys the running pass has read, and how many it will; 0 = unknown. Unlike tally(), it also
     /// counts a pass for another layout.
     [[nodiscard]] std::pair<qint64, qint64> progress() const;
     /// False while the results do not follow changes, because the watch is lost or has fallen behind.
     [[nodiscard]] bool isLive() const;
 
-    [[nodiscard]] qint64 rowCount() const;
+    [[nodiscard]] qint64 rowCount() const { return qint64(m_table->byName.size()); }
     [[nodiscard]] QueryRow row(qint64 row) const;
     [[nodiscard]] qint64 rowOf(const QByteArray &key) const; ///< -1 = it does not match
     /// In the order of their rows; none without QueryLayout::groupedBy.
-    [[nodiscard]] const std::vector<QueryGroup> &groups() const;
+    [[nodiscard]] const std::vector<QueryGroup> &groups() const { return m_table->groups; }
 
 signals:
     /// Emitted just before the rows or groups change. resultsOrStateChanged() follows synchronously.
@@ -127,9 +89,59 @@ signals:
     void resultsOrStateChanged();
 
 private:
-    class Private;
+    static constexpr qint64 reportInterval = 50; // the usual time between two resultsOrStateChanged(), in ms
 
-    std::unique_ptr<Private> d;
+    /// Why the current pass runs: the initial search, changed keys, or a new sort order or grouping.
+    enum class Purpose { First, Changes, Layout };
+
+    void cancelWork();
+    void restartSearch();
+    void scheduleRestart();
+    void startPass(Purpose why, std::optional<std::vector<QByteArray>> keys);
+    void addPassResults(const Judged &part);
+    void endPass();
+    void handlePassError(const Error &failure);
+    void publishResultsSoon(qint64 interval = reportInterval);
+    void publishProgress();
+    void publishResultsIfUiIsReady();
+    void publishResults();
+    void loadShownCells();
+    [[nodiscard]] bool isWorkDone() const { return !m_pass && !m_hits.isBusy(); }
+    /// Whether to publish without delay, because the first rows or the final result are ready.
+    [[nodiscard]] bool mustPublishNow() const
+    {
+        return (m_table->byName.empty() && !m_hits.table()->byName.empty()) ||
+               (m_state == State::Reading && isWorkDone());
+    }
+
+    LeaseDeadlines m_deadlines;
+    const QuerySources m_sources;
+    QueryPlan m_plan;
+    QueryLayout m_layout;
+    State m_state = State::Idle;
+    std::optional<Error> m_error;
+    KeyRanges m_refused; // the ranges that the server has denied to this search, although the feed has them
+    std::unique_ptr<QueryPass> m_pass;
+    Purpose m_purpose = Purpose::First;
+    QueryTally m_tally;
+    std::pair<qint64, qint64> m_layoutProgress;
+    QueryTally m_nextTally;   // replaces `m_tally` when a repeated pass over all keys ends
+    bool m_hasFailed = false; // the pass has failed, and is being retried
+    Position m_position;
+    Position m_passPosition;
+    Position m_tallyPosition;
+    QueryFollower m_follower;
+    HitList m_hits;
+    std::shared_ptr<const HitTable> m_table; // the published rows
+    bool m_holdsRows = false; // `m_table` keeps the old rows until the pass for a new sort order is complete
+    RowCells m_cells;
+    std::vector<qint64> m_shownRows;
+    QElapsedTimer m_sinceBegan;
+    QElapsedTimer m_sincePublished;
+    BatchPacer m_pacer;
+    QTimer m_publishing;
+    QTimer m_retrying;
+    QTimer m_restarting;
 };
 
 } // namespace etcdscope
