@@ -43,17 +43,21 @@ template<class Field> Field *ImportOptions::addField(const QString &name, const 
     return field;
 }
 
+/// Calls `take` and applies the choice whenever the user changes the field.
+template<class Field, class Signal, class Take>
+void ImportOptions::whenChosen(Field *field, Signal signal, Take take)
+{
+    connect(field, signal, this, [this, take] {
+        if (m_isArranging)
+            return;
+        take();
+        applyChoice();
+    });
+}
+
 void ImportOptions::addGeneralFields(const QString &name)
 {
     using enum ImportFormat;
-    const auto whenChosen = [this](auto *field, auto signal, auto take) {
-        connect(field, signal, this, [this, take] {
-            if (m_isArranging)
-                return;
-            take();
-            applyChoice();
-        });
-    };
     m_format = addField<QComboBox>(name + QLatin1String("Format"), tr("Format"));
     for (const ImportFormat format : {Export, EtcdctlJson, EtcdctlPuts, Json, Yaml, Toml, Ini, Csv, Env,
                                       Properties, V2Dump, Consul, Apisix, Workbench, Dbx, TableCraft})
@@ -82,12 +86,7 @@ void ImportOptions::addCheckBoxes(const QString &name)
 {
     const auto addBox = [&](const char *part, const QString &text, auto option) {
         auto *const box = addField<QCheckBox>(name + QLatin1String(part), text);
-        connect(box, &QCheckBox::toggled, this, [this, option](bool isChecked) {
-            if (m_isArranging)
-                return;
-            m_choice.*option = isChecked;
-            applyChoice();
-        });
+        whenChosen(box, &QCheckBox::toggled, [this, box, option] { m_choice.*option = box->isChecked(); });
         return box;
     };
     m_guards = addBox("Guards", tr("Remove apostrophes before formulas"), &ImportChoice::removesGuards);
@@ -104,38 +103,31 @@ void ImportOptions::addCheckBoxes(const QString &name)
 void ImportOptions::addTableFields(const QString &name)
 {
     // Another separator or header row changes the columns, so the chosen columns are reset.
-    const auto reshape = [this] {
-        m_choice.keyColumn = m_choice.valueColumn = -1;
-        applyChoice();
-    };
+    const auto resetColumns = [this] { m_choice.keyColumn = m_choice.valueColumn = -1; };
     m_separator = addField<QComboBox>(name + QLatin1String("Separator"), tr("Separator"));
     for (const char separator : {',', ';', '\t', '|'})
         m_separator->addItem(separatorName(separator), int(separator));
-    connect(m_separator, &QComboBox::currentIndexChanged, this, [this, reshape] {
-        if (m_isArranging)
-            return;
+    whenChosen(m_separator, &QComboBox::currentIndexChanged, [this, resetColumns] {
         m_choice.separator = char(m_separator->currentData().toInt());
-        reshape();
+        resetColumns();
     });
 
     m_headerRow = addField<QSpinBox>(name + QLatin1String("HeaderRow"), tr("Header row"));
     m_headerRow->setRange(0, 999);
     m_headerRow->setSpecialValueText(tr("no header"));
     m_headerRow->setToolTip(tr("The row with the column names. Keys begin below it."));
-    connect(m_headerRow, &QSpinBox::valueChanged, this, [this, reshape](int row) {
-        if (m_isArranging)
-            return;
-        m_choice.headerRow = row;
-        reshape();
+    whenChosen(m_headerRow, &QSpinBox::valueChanged, [this, resetColumns] {
+        m_choice.headerRow = m_headerRow->value();
+        resetColumns();
     });
 
     m_keyColumn = addField<QComboBox>(name + QLatin1String("KeyColumn"), tr("Key column"));
     m_valueColumn = addField<QComboBox>(name + QLatin1String("ValueColumn"), tr("Value column"));
-    connect(m_keyColumn, &QComboBox::currentIndexChanged, this, [this](int column) {
-        chooseColumn(&ImportChoice::keyColumn, &ImportChoice::valueColumn, column);
+    whenChosen(m_keyColumn, &QComboBox::currentIndexChanged, [this] {
+        chooseColumn(&ImportChoice::keyColumn, &ImportChoice::valueColumn, m_keyColumn->currentIndex());
     });
-    connect(m_valueColumn, &QComboBox::currentIndexChanged, this, [this](int column) {
-        chooseColumn(&ImportChoice::valueColumn, &ImportChoice::keyColumn, column);
+    whenChosen(m_valueColumn, &QComboBox::currentIndexChanged, [this] {
+        chooseColumn(&ImportChoice::valueColumn, &ImportChoice::keyColumn, m_valueColumn->currentIndex());
     });
 }
 
@@ -163,8 +155,6 @@ void ImportOptions::chooseFormat(ImportFormat format)
 /// Sets the key or value column, and pins the other to its shown column. If both collide, they are swapped.
 void ImportOptions::chooseColumn(int ImportChoice::*chosen, int ImportChoice::*other, int column)
 {
-    if (m_isArranging)
-        return;
     for (const auto side : {chosen, other}) {
         if (m_choice.*side < 0)
             m_choice.*side = m_facts.used.*side;
@@ -172,7 +162,6 @@ void ImportOptions::chooseColumn(int ImportChoice::*chosen, int ImportChoice::*o
     if (m_choice.*other == column)
         m_choice.*other = m_choice.*chosen;
     m_choice.*chosen = column;
-    applyChoice();
 }
 
 void ImportOptions::applyChoice()

@@ -43,6 +43,7 @@ signals:
 
 private:
     template<class Field> Field *addField(const QString &name, const QString &label);
+    template<class Field, class Signal, class Take> void whenChosen(Field *field, Signal signal, Take take);
     void addGeneralFields(const QString &name);
     void addTableFields(const QString &name);
     void addCheckBoxes(const QString &name);
