@@ -28,7 +28,7 @@ void CatalogSample::markOutdated()
 
 void CatalogSample::sampleValuesOnce()
 {
-    if (m_listing || std::exchange(m_isRead, true))
+    if (m_listing.isActive() || std::exchange(m_isRead, true))
         return;
     m_isOld = true;
     m_bytes = 0;
@@ -101,15 +101,12 @@ void CatalogSample::readNextRange()
     if (m_ranges.empty() || m_bytes > maxBytes ||
         m_keys.store().linkSpeed().millisecondsFor(m_bytes) > maxSlowTime)
         return;
-    m_listing = m_keys.store().list({.range = m_ranges.back(), .limit = keysOfFolder});
+    m_listing = listPage(m_keys.store(), {.range = m_ranges.back(), .limit = keysOfFolder}, this);
     m_ranges.pop_back();
-    connect(m_listing.get(), &Listing::finished, this, [this](const std::optional<Error> &error) {
-        Listing *const done = m_listing.release();
-        done->setParent(this);
-        done->deleteLater();
-        if (error) // stop silently: only completions are lost, and a real search reports the error
+    m_listing.then(this, [this](Result<ListedPage> page) {
+        if (!page) // stop silently: only completions are lost, and a real search reports the error
             return;
-        addToCatalog(done->pending());
+        addToCatalog(page->entries);
         readNextRange();
     });
 }

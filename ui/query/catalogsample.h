@@ -2,11 +2,10 @@
 #pragma once
 
 #include "core/query/fieldcatalog.h"
-#include "core/store/keystore.h"
+#include "core/store/listedpage.h"
 
 #include <QObject>
 
-#include <memory>
 #include <vector>
 
 namespace etcdscope {
@@ -44,7 +43,7 @@ private:
 
     KeySpace &m_keys;
     std::vector<KeyRange> m_ranges; // the key ranges still to read, in reverse order
-    std::unique_ptr<Listing> m_listing;
+    Call<ListedPage> m_listing;
     FieldCatalog m_catalog;
     qsizetype m_bytes = 0;
     bool m_isRead = false;
