@@ -71,7 +71,7 @@ void ExportPreview::startCountingKeys()
     m_range = 0;
     m_nextKey.clear();
     m_total.reset();
-    m_found = {.certainty = Certainty::Exact};
+    m_found = {.isExact = true};
     if (m_choice.isFiltered()) {
         m_pause.start();
         return;
@@ -86,7 +86,7 @@ void ExportPreview::startCountingKeys()
     const auto isHidden = [](const KeyRange &range) { return range.begin.contains("/_"); };
     if (!m_keySet || !m_choice.hidden.isEmpty() ||
         (features.hiddenKeys && std::ranges::any_of(m_ranges, isHidden)))
-        m_found.certainty = Certainty::Unknown;
+        m_found.isExact = false;
     if (!m_ranges.isEmpty()) {
         const QByteArray &prefix = m_ranges.front().begin;
         const std::optional<DirectoryId> directory = index.findDirectory(prefix);
@@ -118,9 +118,9 @@ bool ExportPreview::countNextKeysInIndex()
 
 void ExportPreview::requestNextRange()
 {
-    constexpr std::size_t maxRequests = 20; // one for each range; with more, the count is Unknown
+    constexpr std::size_t maxRequests = 20; // one for each range; with more, the count is unknown
     if (m_range < m_ranges.size() && m_range == maxRequests)
-        m_found.certainty = Certainty::Unknown;
+        m_found.isExact = false;
     if (m_range == std::min(m_ranges.size(), maxRequests)) {
         finish();
         return;

@@ -37,13 +37,11 @@ class ExportPreview final : public QObject
 public:
     static constexpr qsizetype maxNames = 5;
 
-    enum class Certainty { Exact, Unknown };
-
     struct Outcome
     {
-        Certainty certainty = Certainty::Unknown;
-        qint64 keys = 0; ///< how many keys, without empty v2 directories; meaningless if Unknown
-        /// The first key names in byte order, at most maxNames. Unless Exact, the list may have gaps.
+        bool isExact = false;
+        qint64 keys = 0; ///< how many keys, without empty v2 directories; meaningless unless isExact
+        /// The first key names in byte order, at most maxNames. Unless isExact, the list may have gaps.
         QByteArrayList names = {};
         std::optional<Error> error = {};
         /// What the query has searched and skipped; empty without a query.

@@ -256,8 +256,7 @@ void ExportPage::showPreview()
         m_count->setText({});
     else if (waitsForEnter())
         m_count->setText(tr("Counting matches requires reading the values."), tr("Count Keys"));
-    else if (outcome && isToFolder() && outcome->certainty == ExportPreview::Certainty::Exact &&
-             outcome->keys > 0)
+    else if (outcome && isToFolder() && outcome->isExact && outcome->keys > 0)
         m_count->setText(
             tr("%Ln key(s) will be exported, except any that expire.", nullptr, int(outcome->keys)));
     else if (outcome)
@@ -271,8 +270,7 @@ void ExportPage::showPreview()
     m_names->setAccessibleName(isToFolder() ? tr("File preview") : tr("Key preview"));
     refresh();
     const qsizetype names = first.size();
-    const bool hasMore =
-        names > 0 && outcome->certainty == ExportPreview::Certainty::Exact && outcome->keys > names;
+    const bool hasMore = names > 0 && outcome->isExact && outcome->keys > names;
     const int rows = int(names) + (hasMore ? 1 : 0);
     m_names->setNumberedRows(size_t(rows));
     m_names->refresh();

@@ -185,13 +185,9 @@ QString TransferText::warnings(const Survey &survey, const CopyChoices &choices,
 
 QString TransferText::count(const ExportPreview::Outcome &outcome)
 {
-    switch (outcome.certainty) {
-    case ExportPreview::Certainty::Exact:
+    if (outcome.isExact)
         return outcome.keys == 0 ? tr("There are no such keys.")
                                  : tr("%Ln key(s) will be exported.", nullptr, int(outcome.keys));
-    case ExportPreview::Certainty::Unknown:
-        break;
-    }
     if (!outcome.error)
         return tr("The number of keys is not known before the export.");
     return tr("The number of keys is not known. %1")
