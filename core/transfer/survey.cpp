@@ -14,14 +14,6 @@ namespace etcdscope {
 
 namespace {
 
-/// The keys of a file may stand in any order.
-StagedChanges sortedByKey(StagedChanges changes)
-{
-    const auto keyOf = [](const SharedChange &change) -> const QByteArray & { return change->write.key; };
-    std::ranges::stable_sort(changes, {}, keyOf);
-    return changes;
-}
-
 SharedChange copiedChange(Write write, ValueOrigin origin)
 {
     write.isVerbatim = isVerbatim(origin, write.expected.has_value());
@@ -463,23 +455,21 @@ StagedChanges changesOfCopy(const QList<SharedPair> &rows, const CopyChoices &ch
         if (choices.takes(*row))
             changes += copiedChange(choices.writeOf(*row), origin);
     }
-    return sortedByKey(std::move(changes));
+    // The keys of a file may stand in any order.
+    std::ranges::stable_sort(
+        changes, {}, [](const SharedChange &change) -> const QByteArray & { return change->write.key; });
+    return changes;
 }
 
-StagedChanges changesOfComparison(const QList<SharedPair> &rows, bool isForSource, bool deletes,
-                                  ValueOrigin origin)
+SharedChange changeOfComparison(const KeyPair &pair, bool isForSource, ValueOrigin origin)
 {
+    if (pair.there)
+        return copiedChange(writeOfDifference(pair, isForSource), origin);
+    if (pair.isReversed != isForSource)
+        return pair.standing == KeyPair::Standing::Unfit ? nullptr
+                                                         : sharedChange({Write::remove(pair.source)});
     const CopyChoices newKeys{.keepsDirectories = true};
-    StagedChanges changes;
-    for (const SharedPair &row : rows) {
-        if (row->there)
-            changes += copiedChange(writeOfDifference(*row, isForSource), origin);
-        else if (row->isReversed == isForSource && newKeys.takes(row->standing, row->sort))
-            changes += copiedChange(newKeys.writeOf(*row), origin);
-        else if (row->isReversed != isForSource && deletes && row->standing != KeyPair::Standing::Unfit)
-            changes += sharedChange({Write::remove(row->source)});
-    }
-    return sortedByKey(std::move(changes));
+    return newKeys.takes(pair.standing, pair.sort) ? copiedChange(newKeys.writeOf(pair), origin) : nullptr;
 }
 
 } // namespace etcdscope

@@ -195,10 +195,9 @@ private:
 /// Returns the changes that a copy with these choices would write.
 [[nodiscard]] StagedChanges changesOfCopy(const QList<SharedPair> &rows, const CopyChoices &choices,
                                           ValueOrigin origin);
-/// Returns the changes that give one side of a comparison the values of the other. A key that exists keeps
-/// its lease, and a new one gets the time to live of the other side. With `deletes`, a key that the other
-/// side lacks is deleted.
-[[nodiscard]] StagedChanges changesOfComparison(const QList<SharedPair> &rows, bool isForSource,
-                                                bool deletes = false, ValueOrigin origin = ValueOrigin::File);
+/// Returns the change that gives one side of a comparison the value of the other; null if there is none. A
+/// key that exists keeps its lease, a new one gets the time to live of the other side, and a key that the
+/// other side lacks is deleted.
+[[nodiscard]] SharedChange changeOfComparison(const KeyPair &pair, bool isForSource, ValueOrigin origin);
 
 } // namespace etcdscope

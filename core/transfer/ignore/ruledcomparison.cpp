@@ -231,13 +231,13 @@ void RuledComparison::prepareChange(ComparedKey &key) const
         key.promoted.refusal = PromotionRefusal{MayBeLost};
     if (key.promoted.refusal)
         return;
-    const auto written = std::make_shared<KeyPair>(*key.pair);
+    KeyPair written = *key.pair;
     if (key.promoted.value)
-        (key.source == &key.pair->source ? written->source : *written->there).value = *key.promoted.value;
-    key.change = changesOfComparison({written}, m_input.target == 0, true, m_input.origin).value(0);
+        (key.source == &key.pair->source ? written.source : *written.there).value = *key.promoted.value;
+    key.change = changeOfComparison(written, m_input.target == 0, m_input.origin);
     if (!key.change)
         key.promoted = {
-            .refusal = PromotionRefusal{written->standing == KeyPair::Standing::Unfit ? Unfit : LeaseEnded}};
+            .refusal = PromotionRefusal{written.standing == KeyPair::Standing::Unfit ? Unfit : LeaseEnded}};
 }
 
 QStringList RuledComparison::unmatchedRules() const

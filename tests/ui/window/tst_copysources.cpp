@@ -92,8 +92,9 @@ private slots:
                                 {}, Survey::Extent::Source);
             ETCDSCOPE_SOON(survey.state() == Job::State::Finished);
             QCOMPARE(survey.counts().keptValues(), empties ? 0 : 1);
-            const StagedChanges staged = changesOfComparison(survey.rows(), false);
-            QVERIFY(staged.size() == 1 && staged.first()->write.key == (empties ? "/a" : "/b"));
+            QCOMPARE(survey.rows().size(), 1);
+            const SharedChange staged = changeOfComparison(*survey.rows().first(), false, ValueOrigin::File);
+            QVERIFY(staged && staged->write.key == (empties ? "/a" : "/b"));
 
             CopyRun run({.source = survey.choice(),
                          .mapping = survey.mapping(),
