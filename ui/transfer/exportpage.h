@@ -19,6 +19,7 @@ class GroupedList;
 class NoteLine;
 class OpenPlaces;
 class OpenTabs;
+class PlaceForm;
 class Session;
 struct ListCell;
 
