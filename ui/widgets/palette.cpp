@@ -67,54 +67,50 @@ QColor tint(const QPalette &palette, const QColor &colour, QPalette::ColorRole b
     return ground;
 }
 
-} // namespace
-
-namespace {
-
 /// Every role is named: Qt mixes missing ones with what it had before, which gives black placeholders on
 /// dark.
-struct Colours
+QPalette paletteOf(bool hasDarkGround, bool hasHighContrast)
 {
-    QColor window, text, base, alternate, button, mid, light, midlight, dark, shadow;
-    QColor accent, accentText, pale, link, visited, placeholder, toolTip, toolTipText, disabled, bright;
-};
-
-QPalette paletteOf(const Colours &c)
-{
-    QPalette palette;
-    const auto set = [&palette](QPalette::ColorRole role, const QColor &colour) {
-        palette.setColor(role, colour);
+    const auto pick = [=](QRgb light, QRgb dark, const QColor &highContrast) {
+        return hasHighContrast ? highContrast : QColor(hasDarkGround ? dark : light);
     };
-    set(QPalette::Window, c.window);
-    set(QPalette::WindowText, c.text);
-    set(QPalette::Base, c.base);
-    set(QPalette::AlternateBase, c.alternate);
-    set(QPalette::Text, c.text);
-    set(QPalette::Button, c.button);
-    set(QPalette::ButtonText, c.text);
-    set(QPalette::BrightText, c.bright);
-    set(QPalette::Light, c.light);
-    set(QPalette::Midlight, c.midlight);
-    set(QPalette::Mid, c.mid);
-    set(QPalette::Dark, c.dark);
-    set(QPalette::Shadow, c.shadow);
-    set(QPalette::Highlight, c.accent);
-    set(QPalette::HighlightedText, c.accentText);
+    // The colours of high contrast.
+    const QColor ground = hasDarkGround ? Qt::black : Qt::white;
+    const QColor text = hasDarkGround ? Qt::white : Qt::black;
+    const QColor accent(hasDarkGround ? 0x9cc4ff : 0x003c96);
+    const QColor pale(hasDarkGround ? 0x143a78 : 0xb3cdf0);
+    const QColor line = blended(ground, text, 0.75);
+
+    QPalette palette;
+    for (const auto role :
+         {QPalette::WindowText, QPalette::Text, QPalette::ButtonText, QPalette::ToolTipText})
+        palette.setColor(role, pick(0x1c1f24, 0xe4e6ea, text));
+    palette.setColor(QPalette::Window, pick(0xf3f4f6, 0x25282d, ground));
+    palette.setColor(QPalette::Base, pick(0xffffff, 0x1a1c20, ground));
+    palette.setColor(QPalette::AlternateBase, pick(0xf8f9fb, 0x1f2226, ground));
+    palette.setColor(QPalette::Button, pick(0xfbfbfc, 0x30343b, ground));
+    palette.setColor(QPalette::BrightText, QColor(hasDarkGround ? 0xff958c : 0xb3261e));
+    palette.setColor(QPalette::Light, pick(0xffffff, 0x4b515c, line));
+    palette.setColor(QPalette::Midlight, pick(0xd9dce2, 0x383d45, blended(ground, text, 0.5)));
+    palette.setColor(QPalette::Mid, pick(0xb9bec7, 0x555c67, line));
+    palette.setColor(QPalette::Dark, pick(0x9aa1ac, 0x14161a, line));
+    palette.setColor(QPalette::Shadow, pick(0x6b7280, 0x0b0c0e, text));
+    palette.setColor(QPalette::Highlight, pick(0x1f62c4, 0x2f6bc8, accent));
+    palette.setColor(QPalette::HighlightedText, pick(0xffffff, 0xffffff, ground));
 #if QT_VERSION >= QT_VERSION_CHECK(6, 6, 0)
-    set(QPalette::Accent, c.accent);
+    palette.setColor(QPalette::Accent, palette.color(QPalette::Highlight));
 #endif
-    set(QPalette::Link, c.link);
-    set(QPalette::LinkVisited, c.visited);
-    set(QPalette::PlaceholderText, c.placeholder);
-    set(QPalette::ToolTipBase, c.toolTip);
-    set(QPalette::ToolTipText, c.toolTipText);
+    palette.setColor(QPalette::Link, pick(0x1a5fc0, 0x86b5ff, accent));
+    palette.setColor(QPalette::LinkVisited, pick(0x6f42a8, 0xc3a1f0, accent));
+    palette.setColor(QPalette::PlaceholderText, pick(0x59606c, 0xa3aab6, blended(ground, text, 0.8)));
+    palette.setColor(QPalette::ToolTipBase, pick(0xffffff, 0x33373e, ground));
     // A selected row, and selected text in a window that is not active.
-    palette.setColor(QPalette::Inactive, QPalette::Highlight, c.pale);
-    palette.setColor(QPalette::Inactive, QPalette::HighlightedText, c.text);
+    palette.setColor(QPalette::Inactive, QPalette::Highlight, pick(0xdbe7f8, 0x2b3d5a, pale));
+    palette.setColor(QPalette::Inactive, QPalette::HighlightedText, palette.color(QPalette::Text));
     for (const auto role : {QPalette::WindowText, QPalette::Text, QPalette::ButtonText,
                             QPalette::HighlightedText, QPalette::PlaceholderText})
-        palette.setColor(QPalette::Disabled, role, c.disabled);
-    palette.setColor(QPalette::Disabled, QPalette::Highlight, c.mid);
+        palette.setColor(QPalette::Disabled, role, pick(0x7c828c, 0x7d838d, blended(ground, text, 0.6)));
+    palette.setColor(QPalette::Disabled, QPalette::Highlight, palette.color(QPalette::Mid));
     return palette;
 }
 
@@ -122,78 +118,17 @@ QPalette paletteOf(const Colours &c)
 
 QPalette lightPalette()
 {
-    return paletteOf({.window = QColor(0xf3f4f6),
-                      .text = QColor(0x1c1f24),
-                      .base = QColor(0xffffff),
-                      .alternate = QColor(0xf8f9fb),
-                      .button = QColor(0xfbfbfc),
-                      .mid = QColor(0xb9bec7),
-                      .light = QColor(0xffffff),
-                      .midlight = QColor(0xd9dce2),
-                      .dark = QColor(0x9aa1ac),
-                      .shadow = QColor(0x6b7280),
-                      .accent = QColor(0x1f62c4),
-                      .accentText = QColor(0xffffff),
-                      .pale = QColor(0xdbe7f8),
-                      .link = QColor(0x1a5fc0),
-                      .visited = QColor(0x6f42a8),
-                      .placeholder = QColor(0x59606c),
-                      .toolTip = QColor(0xffffff),
-                      .toolTipText = QColor(0x1c1f24),
-                      .disabled = QColor(0x7c828c),
-                      .bright = QColor(0xb3261e)});
+    return paletteOf(false, false);
 }
 
 QPalette darkPalette()
 {
-    return paletteOf({.window = QColor(0x25282d),
-                      .text = QColor(0xe4e6ea),
-                      .base = QColor(0x1a1c20),
-                      .alternate = QColor(0x1f2226),
-                      .button = QColor(0x30343b),
-                      .mid = QColor(0x555c67),
-                      .light = QColor(0x4b515c),
-                      .midlight = QColor(0x383d45),
-                      .dark = QColor(0x14161a),
-                      .shadow = QColor(0x0b0c0e),
-                      .accent = QColor(0x2f6bc8),
-                      .accentText = QColor(0xffffff),
-                      .pale = QColor(0x2b3d5a),
-                      .link = QColor(0x86b5ff),
-                      .visited = QColor(0xc3a1f0),
-                      .placeholder = QColor(0xa3aab6),
-                      .toolTip = QColor(0x33373e),
-                      .toolTipText = QColor(0xe4e6ea),
-                      .disabled = QColor(0x7d838d),
-                      .bright = QColor(0xff958c)});
+    return paletteOf(true, false);
 }
 
 QPalette contrastPalette(bool isInverse)
 {
-    const QColor ground = isInverse ? Qt::black : Qt::white;
-    const QColor text = isInverse ? Qt::white : Qt::black;
-    const QColor accent(isInverse ? 0x9cc4ff : 0x003c96);
-    const QColor line = blended(ground, text, 0.75);
-    return paletteOf({.window = ground,
-                      .text = text,
-                      .base = ground,
-                      .alternate = ground,
-                      .button = ground,
-                      .mid = line,
-                      .light = line,
-                      .midlight = blended(ground, text, 0.5),
-                      .dark = line,
-                      .shadow = text,
-                      .accent = accent,
-                      .accentText = ground,
-                      .pale = QColor(isInverse ? 0x143a78 : 0xb3cdf0),
-                      .link = accent,
-                      .visited = accent,
-                      .placeholder = blended(ground, text, 0.8),
-                      .toolTip = ground,
-                      .toolTipText = text,
-                      .disabled = blended(ground, text, 0.6),
-                      .bright = QColor(isInverse ? 0xff958c : 0xb3261e)});
+    return paletteOf(isInverse, true);
 }
 
 void usePalette(const QPalette &palette)
